@@ -1,10 +1,8 @@
 //! `bivalent compare`: two runs of one diagram, and what differs.
 
 use crate::text::{Align, table, wrapped};
-use crate::{Status, open, text};
-use anyhow::{Result, anyhow};
-use diagrams::ENTRIES;
-use lab::NoDiagram;
+use crate::{Status, open};
+use anyhow::Result;
 use lab::compare::{Compare, Error};
 use std::io::Write;
 
@@ -28,11 +26,9 @@ Examples:
 
 /// Compares.
 pub fn run(asked: &Asked, out: &mut dyn Write) -> Result<Status> {
-    let begun = Compare::new([&asked.one, &asked.other]).map_err(|error| match &error {
-        Error::NoDiagram(NoDiagram::Unknown(id)) => {
-            anyhow!("{error}{}", text::meant(id, ENTRIES.iter().map(|entry| entry.id)))
-        }
-        _ => error.into(),
+    let begun = Compare::new([&asked.one, &asked.other]).map_err(|error| {
+        let none = if let Error::NoDiagram(none) = &error { Some(none) } else { None };
+        open::explained(&error, none)
     });
     let (mut compare, issues) = begun?;
     issues.iter().for_each(open::note);

@@ -11,14 +11,19 @@ use params::Issue;
 /// # Errors
 /// It names no diagram that there is.
 pub fn link(typed: &str) -> Result<(Box<dyn Figure>, Vec<Issue>)> {
-    let (figure, issues) = lab::open::link(typed).map_err(|error| match &error {
-        NoDiagram::Unknown(id) => {
-            anyhow!("{error}{}", text::meant(id, ENTRIES.iter().map(|entry| entry.id)))
-        }
-        NoDiagram::Empty(_) => error.into(),
-    })?;
+    let (figure, issues) =
+        lab::open::link(typed).map_err(|error| explained(&error, Some(&error)))?;
     issues.iter().for_each(note);
     Ok((figure, issues))
+}
+
+/// An error, with what may have been meant if it is that there is no such diagram.
+pub fn explained(error: &dyn std::error::Error, none: Option<&NoDiagram>) -> anyhow::Error {
+    let meant = match none {
+        Some(NoDiagram::Unknown(id)) => text::meant(id, ENTRIES.iter().map(|entry| entry.id)),
+        _ => String::new(),
+    };
+    anyhow!("{error}{meant}")
 }
 
 /// Computes and judges the whole run; if its limits end it early, that is said.

@@ -2,9 +2,7 @@
 
 use crate::stop::Stop;
 use crate::{Status, open, text};
-use anyhow::{Result, anyhow};
-use diagrams::ENTRIES;
-use lab::NoDiagram;
+use anyhow::Result;
 use lab::shrink::{Error, Shrink};
 use std::io::Write;
 
@@ -32,11 +30,9 @@ Examples:
 
 /// Shrinks.
 pub fn run(asked: &Asked, out: &mut dyn Write) -> Result<Status> {
-    let begun = Shrink::new(&asked.link, asked.verdict.as_deref()).map_err(|error| match &error {
-        Error::NoDiagram(NoDiagram::Unknown(id)) => {
-            anyhow!("{error}{}", text::meant(id, ENTRIES.iter().map(|entry| entry.id)))
-        }
-        _ => error.into(),
+    let begun = Shrink::new(&asked.link, asked.verdict.as_deref()).map_err(|error| {
+        let none = if let Error::NoDiagram(none) = &error { Some(none) } else { None };
+        open::explained(&error, none)
     });
     let (mut shrink, issues) = begun?;
     issues.iter().for_each(open::note);
