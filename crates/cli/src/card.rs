@@ -26,20 +26,50 @@ const LINE: f32 = 1.3;
 /// # Errors
 /// It cannot be drawn.
 pub fn card(figure: &mut dyn Figure) -> Result<Vec<u8>> {
+    let mut face = face();
+    words(figure, &mut face);
+    beside(&face, figure)
+}
+
+/// The card of the site: what it is about, beside a still of one of its figures.
+///
+/// # Errors
+/// It cannot be drawn.
+pub fn of_site(figure: &mut dyn Figure) -> Result<Vec<u8>> {
+    let mut face = face();
+    let bottom = paragraph(&mut face, 108.0, ABOUT.0, Lettering::new(54.0).bold());
+    paragraph(&mut face, bottom + 12.0, ABOUT.1, Lettering::new(27.0).token(Token::Muted));
+    beside(&face, figure)
+}
+
+/// What the site is about.
+const ABOUT: (&str, &str) = (
+    "What distributed systems cannot do",
+    "An atlas of real protocols that run in your browser, and of what goes wrong.",
+);
+
+/// The side of the words, with the site's name.
+fn face() -> Scene {
     let (width, height) = (f32::from(SIZE.0), f32::from(SIZE.1));
-    let (left, zoom) = STILL;
     let mut face = Scene::default();
     face.clear(width, height);
-    face.rect(Rect::new(0.0, 0.0, left, height), 0.0, Style::fill(Token::Ground));
-    words(figure, &mut face);
+    face.rect(Rect::new(0.0, 0.0, STILL.0, height), 0.0, Style::fill(Token::Ground));
+    let name = Lettering::new(26.0).bold().token(Token::Blue);
+    face.text(Point::new(COLUMN.0, height - 48.0), "Bivalent", name);
+    face
+}
 
+/// Both sides as PNG.
+fn beside(face: &Scene, figure: &mut dyn Figure) -> Result<Vec<u8>> {
+    let (width, height) = (f32::from(SIZE.0), f32::from(SIZE.1));
+    let (left, zoom) = STILL;
     let mut still = Scene::default();
     let frame =
         Frame { width: (width - left) / zoom, height: height / zoom, view: Some(0), zoom: 1.0 };
     figure.scene(frame, &mut still);
     let options = Options { theme: Coloring::Light, ..Options::default() };
     let still = svg::to_svg(&still, &options);
-    let face = svg::to_svg(&face, &Options { standalone: true, ..options });
+    let face = svg::to_svg(face, &Options { standalone: true, ..options });
     let face = face.trim_end().trim_end_matches("</svg>");
     let card =
         format!("{face}<g transform=\"translate({left} 0) scale({zoom})\">{still}</g></svg>");
@@ -49,7 +79,6 @@ pub fn card(figure: &mut dyn Figure) -> Result<Vec<u8>> {
 /// The column of words.
 fn words(figure: &dyn Figure, face: &mut Scene) {
     let entry = figure.entry();
-    let (left, _) = COLUMN;
     let title = Lettering::new(54.0).bold();
     let bottom = paragraph(face, 108.0, entry.title, title);
     let purpose = Lettering::new(27.0).token(Token::Muted);
@@ -68,8 +97,6 @@ fn words(figure: &dyn Figure, face: &mut Scene) {
         let says = format!("{} {}", lab::glyph(verdict.standing), verdict.label);
         paragraph(face, bottom + 30.0, &says, Lettering::new(30.0).bold().token(token));
     }
-    let name = Lettering::new(26.0).bold().token(Token::Blue);
-    face.text(Point::new(left, f32::from(SIZE.1) - 48.0), "Bivalent", name);
 }
 
 /// As many whole sentences of a text as fit into so many lines, and the first at any rate.

@@ -67,16 +67,15 @@ pub fn page(
     illustrated(title, description, (&root, page), (version, base.is_some()))
 }
 
-/// The lines of a page with the first diagram's card, which stands below `root`.
+/// The lines of a page with the site's card, which stands below `root`.
 fn illustrated(
     title: &str,
     description: &str,
     (root, page): (&str, String),
     (version, absolute): (&str, bool),
 ) -> String {
-    let Some(first) = ENTRIES.first() else { return String::new() };
-    let picture = format!("{root}{}/card.png", first.id);
-    let alt = format!("One of its figures: {}.", first.title);
+    let picture = format!("{root}card.png");
+    let alt = "What distributed systems cannot do, beside a figure.".to_owned();
     Preview { title, description, page, picture, alt }.lines(version, absolute)
 }
 

@@ -82,6 +82,9 @@ pub fn run(asked: &Asked, out: &mut dyn Write) -> Result<Status> {
         stills.join().expect("no panic")
     })?;
     write(&path, gallery)?;
+    if let Some(first) = ENTRIES.first() {
+        write(&dir.join("card.png"), card::of_site(opened(first, "").as_mut())?)?;
+    }
     let pages = [
         (reference::FOLDER, reference::page(&version, base)),
         (COMPARE.folder, COMPARE.html(&version, base)),
