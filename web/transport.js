@@ -154,8 +154,13 @@ export class Transport {
     let cut = null;
     let cuts = "";
     const shade = (from, to) => (cuts += `M${this.x(from)} 16H${this.x(to)}v12H${this.x(from)}z`);
+    let free = 0;
     for (const { kind, at } of this.marks) {
-      paths[kind] = (paths[kind] ?? "") + `M${this.x(at)} 8${GLYPHS[kind]}`;
+      const x = this.x(at);
+      // What would cover the one before stands beside it.
+      const place = free - x < 9 ? Math.max(x, free) : x;
+      free = place + 8;
+      paths[kind] = (paths[kind] ?? "") + `M${place} 8${GLYPHS[kind]}`;
       if (kind === "cut") cut ??= at;
       if (kind === "heal" && cut != null) {
         shade(cut, at);
