@@ -128,3 +128,21 @@ fn figures_on_one_clock_show_one_moment() {
     seek(2, 1.0);
     at(["0.5", "0.5", "1"]);
 }
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test"]
+fn a_small_figure_has_its_transport_under_its_picture_at_any_width() {
+    let browser = reads("<div id=place></div>");
+    let put = "told.length = 0; const place = document.querySelector('#place'); \
+               place.style.setProperty('width', `${arguments[0]}px`); \
+               place.innerHTML = `<bivalent-figure src=cap transport=${arguments[1]}></bivalent-figure>`";
+    let fits = "(([area, bar]) => area.getBoundingClientRect().bottom <= bar.getBoundingClientRect().top \
+                && bar.scrollWidth <= bar.clientWidth)(figure.shadowRoot.querySelectorAll('.area,.bar'))";
+    for transport in ["full", "play"] {
+        for width in [340, 560, 1000] {
+            browser.run(put, &[json!(width), json!(transport)]);
+            sees_live(&browser, 1);
+            assert_eq!(of_figure(&browser, fits), json!(true), "{transport} in {width} px");
+        }
+    }
+}
