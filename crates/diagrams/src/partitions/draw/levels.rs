@@ -33,7 +33,11 @@ pub fn draw(picture: &Picture<'_>, area: Rect, zoom: f32, scene: &mut Scene) {
         Rect::new(area.x + INDENT, area.y + 38.0, area.w - INDENT - 8.0, area.h - 52.0 - 7.0 * ROW);
     let x = Axis::window("time, s", (from.as_s_f64(), to.as_s_f64()), 6);
     let y = Axis::linear("% of the threshold, up to 150", (0.0, LEVEL_MAX), 3);
-    let series = Method::ALL.map(|method| curve(picture, method, &(from..to)));
+    let mut series = Method::ALL.map(|method| curve(picture, method, &(from..to)));
+    // On a phone a legend would leave no room for the curves; the rows below name them too.
+    if rect.w < 330.0 {
+        series.iter_mut().for_each(|one| one.name.clear());
+    }
     let rules = [Rule::Level(100.0, String::new()), Rule::Moment(now.as_s_f64(), String::new())];
     let chart = Lines { x: &x, y: &y, note: "", series: &series, rules: &rules };
     chart.draw_beside_a_table(scene, rect);
