@@ -402,6 +402,7 @@ becomes the nearest that is, and both are said.
 | `ev` | the reader's interventions |
 | `t` | the moment that is shown, in seconds |
 | `play` | the page plays at once |
+| `why` | the page shows the causal past of an operation, message, process or verdict, as seen at a moment: `o:3@1.5`, `m:41@1.5`, `n:A@1.5`, `verdict:linearizable@1.5` |
 | others | the diagram's parameters, where they differ from their defaults |
 
 Durations are written with their unit: `250us`, `20ms`, `1.5s`, `2min`. A parameter of a link takes a

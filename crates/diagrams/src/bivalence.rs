@@ -105,5 +105,6 @@ pub static ENTRY: Entry = Entry {
     ],
     claims: &[("decided", "somebody has decided"), ("validity", "validity")],
     gesture: Gesture::Pan,
+    causal: false,
     ..Entry::of::<figure::Bivalence>("bivalence", 2)
 };

@@ -88,7 +88,7 @@ pub trait Figure {
     /// What a hit's target is, in full: what a message carries, and for which operation.
     fn describe(&self, target: &str) -> Option<String>;
     /// Lights up these targets in the scenes drawn from now on, with what is related to them; also
-    /// all of a sign (`sign:ID`).
+    /// all of a sign (`sign:ID`). Where some are named as `past:TARGET`, all but these is pale.
     fn light(&mut self, targets: Vec<String>);
     /// What can be done with a hit's target.
     fn menu(&self, target: &str) -> Vec<Choice>;

@@ -71,6 +71,7 @@ pub static ENTRY: Entry = Entry {
         View { id: "charts", label: "Charts" },
     ],
     charts: CHARTS,
+    causal: false,
     ..Entry::of::<figure::Hol>("hol", 11)
 };
 

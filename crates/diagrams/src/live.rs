@@ -423,6 +423,10 @@ impl<D: Diagram> Figure for Live<D> {
         if self.lit.is_empty() {
             return;
         }
+        let past = || self.lit.iter().filter_map(|target| target.strip_prefix("past:"));
+        if past().next().is_some() {
+            into.pale_but(|hit| past().any(|target| hit.target == target));
+        }
         let related = |target: &String| self.diagram.related(self.at(), target);
         let related: Vec<String> = self.lit.iter().flat_map(related).collect();
         into.light(|hit| self.lit.iter().chain(&related).any(|target| hit.is(target)));

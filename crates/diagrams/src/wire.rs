@@ -114,6 +114,8 @@ impl Schema {
 pub struct Texts {
     /// The examples, whole.
     presets: &'static [Preset],
+    /// Whether a reader can ask for an event's causal past.
+    causal: bool,
     /// The Socratic prompt.
     prompt: &'static str,
     /// The signs of its pictures: an id, and what it stands for.
@@ -136,6 +138,7 @@ impl Texts {
     pub fn of(entry: &Entry) -> Self {
         Self {
             presets: entry.presets,
+            causal: entry.causal,
             prompt: entry.prompt,
             legend: entry.legend.iter().map(|sign| (sign.id, sign.name)).collect(),
             tasks: entry.tasks,

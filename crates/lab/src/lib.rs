@@ -8,6 +8,7 @@ pub mod compare;
 pub mod open;
 pub mod shrink;
 pub mod sweep;
+pub mod why;
 
 pub mod history;
 pub mod trace;

@@ -25,8 +25,9 @@ pub struct Link {
 /// The link's own keys, which no parameter has as its id.
 pub(crate) const RESERVED: [&str; 4] = ["v", "ev", "t", "play"];
 
-/// Keys that mails and searches add to links they pass on, besides those that begin with [`CAMPAIGN`].
-const ADDED: [&str; 5] = ["fbclid", "gclid", "msclkid", "mc_cid", "mc_eid"];
+/// Keys that say nothing of the run: a page's own question about it, and what mails and searches add to
+/// links they pass on, besides those that begin with [`CAMPAIGN`].
+const ADDED: [&str; 6] = ["why", "fbclid", "gclid", "msclkid", "mc_cid", "mc_eid"];
 
 /// How the keys of campaigns begin.
 const CAMPAIGN: &str = "utm_";

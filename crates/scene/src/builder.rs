@@ -108,6 +108,27 @@ impl Scene {
         self.hits.push(hit);
     }
 
+    /// Makes all pale but what `kept` chooses: a veil with a hole for each thing, and each line in ink.
+    pub fn pale_but(&mut self, kept: impl Fn(&Hit) -> bool) {
+        let (mut holes, mut lines) = (Vec::new(), Vec::new());
+        for hit in self.hits.iter().filter(|hit| kept(hit)) {
+            let style = Style::stroke(Token::Ink, 1.25);
+            match hit.line {
+                Some((from, to)) => lines.push(Item::Line { from, to, style }),
+                None => join(&mut holes, hit.rect.inset(-1.0, -1.0)),
+            }
+        }
+        // The veil's own outline winds the other way round.
+        holes.push(Rect::new(self.width, 0.0, -self.width, self.height));
+        let mut veil = self.path();
+        for Rect { x, y, w, h } in holes {
+            veil = veil.move_to(Point::new(x, y)).line_to(Point::new(x + w, y));
+            veil = veil.line_to(Point::new(x + w, y + h)).line_to(Point::new(x, y + h));
+        }
+        veil.draw(Style::fill(Token::Surface).alpha(175));
+        self.items.append(&mut lines);
+    }
+
     /// Lights up what can be pointed at and is chosen by `lit`, as a highlighter does: a line along
     /// both its sides, so that its own colour and dashes stay to be seen; anything else by a frame, one
     /// for all that lie side by side.

@@ -1,5 +1,6 @@
 //! A link's whole run, written out.
 
+use crate::js::given;
 use diagrams::Figure;
 use diagrams::figure::Frame;
 use diagrams::still;
@@ -53,6 +54,15 @@ impl Whole {
         let address = still::address(self.figure.as_ref(), &self.opened);
         let frame = Frame { width, height, view: None, zoom: 1.0 };
         still::signed(self.figure.as_mut(), frame, theme, &address)
+    }
+
+    /// The causal past of a target at a moment, as in `o:3@1.5`.
+    ///
+    /// # Errors
+    /// Why there is none.
+    #[wasm_bindgen(unchecked_return_type = "wire.Past")]
+    pub fn why(&mut self, question: &str) -> Result<JsValue, JsError> {
+        Ok(given(&lab::why::past(self.figure.as_mut(), question)?))
     }
 
     /// A link as a QR code, in SVG.

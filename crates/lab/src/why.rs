@@ -1,0 +1,277 @@
+//! The causal past of an event: all that happened before it (Lamport, CACM 21(7), 1978).
+//!
+//! It is read from a run's trace, so it knows no diagram. As in [`crate::trace`], a message that
+//! arrives at a paused process counts from its arrival.
+
+use diagrams::figure::{Told, TraceEvent, TraceKind};
+use diagrams::{Figure, still};
+use machine::Time;
+use serde::Serialize;
+use std::collections::{BTreeMap, BTreeSet};
+
+/// Why a question has no answer.
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+pub enum Error {
+    /// The question cannot be read.
+    #[error("{0:?} is not a target with a moment in seconds, like o:3@1.5")]
+    Unreadable(String),
+    /// The run has no such event by that moment.
+    #[error("this run has no event of {0} by {1} s")]
+    NoEvent(String, Time),
+    /// The diagram's trace does not follow messages from sender to receiver.
+    #[error("the runs of this figure have no causal past to show")]
+    NotCausal,
+}
+
+/// The answer to "why?".
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub struct Past {
+    /// How many events happened before the event.
+    pub events: usize,
+    /// The targets of their processes, operations and messages, each with its first moment in microseconds.
+    pub targets: Vec<(u64, String)>,
+    /// The event, the event that triggered it, and so on back to the first cause.
+    pub path: Vec<Cause>,
+}
+
+/// A step on the path to the first cause.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub struct Cause {
+    /// When, in microseconds.
+    pub at: u64,
+    /// What happened.
+    pub words: String,
+    /// The target of its message, operation or process.
+    pub target: String,
+}
+
+/// Answers a question such as `o:3@1.5`: a target, and the moment at which it is looked at. Targets are
+/// messages (`m:ID`), operations (`o:INDEX`), the state of a process (`n:NAME`) and `verdict:ID`.
+///
+/// # Errors
+/// The question is unreadable, or names nothing that has happened by its moment.
+pub fn past(figure: &mut dyn Figure, question: &str) -> Result<Past, Error> {
+    let (target, moment) = read(question).ok_or_else(|| Error::Unreadable(question.to_owned()))?;
+    if !figure.entry().causal {
+        return Err(Error::NotCausal);
+    }
+    while figure.work(still::SLICE) {}
+    figure.seek(moment.min(figure.computed()));
+    let order = Order::of(figure, moment);
+    let event = order.find(figure, target);
+    let event = event.ok_or_else(|| Error::NoEvent(target.to_owned(), moment))?;
+    let past = order.past(event);
+    let path = std::iter::successors(Some(event), |at| order.trigger(*at)).collect();
+    Ok(Past {
+        events: past.len() - 1,
+        targets: order.targets(&past),
+        path: order.tell(figure, &path),
+    })
+}
+
+fn read(question: &str) -> Option<(&str, Time)> {
+    let (target, seconds) = question.split_once('@')?;
+    Some((target, Time::us(params::duration_with_unit(&format!("{seconds}s")).ok()?)))
+}
+
+/// An event at a process, with its two direct predecessors.
+struct Event {
+    at: Time,
+    kind: TraceKind,
+    /// The target of its process.
+    process: String,
+    /// The target of its message or operation.
+    about: Option<String>,
+    /// Whether a client calls an operation here, which nothing in the run triggers.
+    is_call: bool,
+    /// The event before it at its process.
+    previous: Option<usize>,
+    /// Of an arrival: the event that sent the message.
+    sent: Option<usize>,
+}
+
+/// Happened-before as a graph; an event stands after its predecessors.
+struct Order(Vec<Event>);
+
+impl Order {
+    fn of(figure: &dyn Figure, until: Time) -> Self {
+        let (mut events, mut last, mut sent) = (Vec::new(), BTreeMap::new(), BTreeMap::new());
+        let mut operations = operations(figure);
+        figure.trace(&mut |&TraceEvent { at, kind, ref process, ref message, .. }| {
+            let Some(process) = process.as_ref().filter(|_| at <= until) else { return };
+            let message = message.as_ref().map(|message| message.id);
+            let operation = if kind == TraceKind::Client { operations.next() } else { None };
+            let about = message.map(|id| format!("m:{id}"));
+            let event = Event {
+                at,
+                kind,
+                process: format!("n:{process}"),
+                about: about.or(operation.map(|(index, _)| format!("o:{index}"))),
+                is_call: operation.is_some_and(|(_, told)| told == Told::Invoke),
+                previous: last.insert(process.clone(), events.len()),
+                sent: message.and_then(|id| sent.remove(&id)),
+            };
+            sent.extend(message.filter(|_| kind == TraceKind::Sent).map(|id| (id, events.len())));
+            events.push(event);
+        });
+        Self(events)
+    }
+
+    /// The last event of a target; of a verdict the last thing that a process noted before it turned.
+    fn find(&self, figure: &dyn Figure, target: &str) -> Option<usize> {
+        let Some(id) = target.strip_prefix("verdict:") else {
+            // A message has the past of its sender, not that of its receiver.
+            let about =
+                |event: &Event| event.about.as_deref() == Some(target) && event.sent.is_none();
+            return self.0.iter().rposition(|event| event.process == target || about(event));
+        };
+        let verdict = figure.report().verdicts.into_iter().find(|verdict| verdict.id == id)?;
+        let turned = verdict.since.unwrap_or(figure.now());
+        self.0.iter().rposition(|event| {
+            let is_note =
+                !matches!(event.kind, TraceKind::Sent | TraceKind::Arrived | TraceKind::Timeout);
+            !event.is_call
+                && (event.at < turned && is_note
+                    || event.at == turned && event.kind != TraceKind::Sent)
+        })
+    }
+
+    /// An event and all that happened before it.
+    fn past(&self, event: usize) -> BTreeSet<usize> {
+        let (mut past, mut open) = (BTreeSet::new(), vec![event]);
+        while let Some(at) = open.pop() {
+            if past.insert(at) {
+                open.extend(self.0[at].previous.into_iter().chain(self.0[at].sent));
+            }
+        }
+        past
+    }
+
+    /// What shows these events. A message counts where it arrived among them, or is the last of them.
+    fn targets(&self, past: &BTreeSet<usize>) -> Vec<(u64, String)> {
+        let (mut seen, mut targets) = (BTreeSet::new(), Vec::new());
+        for at in past {
+            let event = &self.0[*at];
+            let counts = event.kind != TraceKind::Sent || past.last() == Some(at);
+            let since = self.0[event.sent.unwrap_or(*at)].at.as_us();
+            for target in event.about.iter().filter(|_| counts).chain([&event.process]) {
+                if seen.insert(target) {
+                    targets.push((since, target.clone()));
+                }
+            }
+        }
+        targets
+    }
+
+    /// The event that made a process take the step which an event belongs to; none for a first cause.
+    fn trigger(&self, at: usize) -> Option<usize> {
+        use TraceKind::{Arrived, Crash, Pause, Restart, Resume, Timeout};
+        let begins_step = |event: &Event| {
+            event.is_call
+                || matches!(event.kind, Arrived | Timeout | Crash | Restart | Pause | Resume)
+        };
+        let event = &self.0[at];
+        if begins_step(event) {
+            return event.sent;
+        }
+        let earlier = std::iter::successors(event.previous, |at| self.0[*at].previous);
+        earlier.take_while(|at| self.0[*at].at == event.at).find(|at| begins_step(&self.0[*at]))
+    }
+
+    /// Some events in words, the last first. The trace is read again, so that no other texts are kept.
+    fn tell(&self, figure: &dyn Figure, path: &BTreeSet<usize>) -> Vec<Cause> {
+        let (mut index, mut causes) = (0, Vec::new());
+        figure.trace(&mut |traced| {
+            if traced.process.is_some() && path.contains(&index) {
+                let event = &self.0[index];
+                let target = event.about.as_ref().unwrap_or(&event.process).clone();
+                causes.push(Cause { at: event.at.as_us(), words: words(traced), target });
+            }
+            index += usize::from(traced.process.is_some());
+        });
+        causes.reverse();
+        causes
+    }
+}
+
+/// For each call and return of the history, the index of its operation.
+fn operations(figure: &dyn Figure) -> impl Iterator<Item = (usize, Told)> {
+    let (mut count, mut open) = (0, BTreeMap::new());
+    figure.history().into_iter().map(move |event| {
+        if event.told == Told::Invoke {
+            open.insert(event.process, count);
+            count += 1;
+        }
+        (open.get(&event.process).copied().unwrap_or_default(), event.told)
+    })
+}
+
+fn words(TraceEvent { kind, process, message, text, .. }: &TraceEvent) -> String {
+    let carried = |id| text.split_once(&format!("#{id} ")).map_or(text.as_str(), |(_, what)| what);
+    match (kind, message) {
+        (TraceKind::Sent, Some(it)) => {
+            format!("{} sends to {}: {}", it.from, it.to, carried(it.id))
+        }
+        (_, Some(it)) => format!("{} receives from {}: {}", it.to, it.from, carried(it.id)),
+        (TraceKind::Timeout, _) => {
+            format!("a timer of {} runs out", process.as_deref().unwrap_or("?"))
+        }
+        _ => text.trim_start_matches("client ").trim_start_matches("server ").to_owned(),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::{open, trace};
+
+    /// c1 writes twice, the second time behind a cut; then c2 reads on the other side.
+    const PROOF: &str = "cap?mode=ap&pace=manual&clients=2&part=none&sync=0&lat=20ms&len=3s\
+                         &ev=ic1-1@0.45,pCD@0.8,ic1-1@1,ic2-0@1.6,h@2.6";
+
+    fn ask(link: &str, question: &str) -> Result<Past, Error> {
+        past(open::link(link).expect("a run").0.as_mut(), question)
+    }
+
+    #[test]
+    fn a_stale_read_has_the_first_write_in_its_past_and_not_the_second() {
+        let past = ask(PROOF, "o:2@3").expect("the read");
+        let operations = past.targets.iter().map(|(_, it)| it).filter(|it| it.starts_with("o:"));
+        assert_eq!(operations.collect::<Vec<_>>(), ["o:0", "o:2"]);
+        assert_eq!(ask(PROOF, "verdict:linearizable@3"), Ok(past));
+    }
+
+    #[test]
+    fn a_path_leads_from_an_answer_back_to_its_call() {
+        let path = ask(PROOF, "o:0@3").expect("the write").path;
+        assert!(path[0].words.starts_with("c1 is told") && path.len() > 4, "{path:?}");
+        assert_eq!(path.last().map(|first| (first.at, &*first.target)), Some((450_000, "o:0")));
+    }
+
+    #[test]
+    fn the_past_is_what_vector_clocks_say() {
+        for link in ["cap?mode=cp&len=1s&loss=5%&dup=5%&crash=60", "layers?show=pbft"] {
+            let (mut figure, _) = open::link(link).expect("a run");
+            still::complete(figure.as_mut());
+            let log = crate::text(|line| trace::write(figure.as_ref(), trace::Form::Shiviz, line));
+            let clock = |line: &str| serde_json::from_str(line.split_once(' ')?.1).ok();
+            let clocks: Vec<BTreeMap<String, u64>> = log.lines().filter_map(clock).collect();
+            let order = Order::of(figure.as_ref(), figure.end());
+            assert!(clocks.len() == order.0.len() && clocks.len() > 30, "{link}");
+            for (event, clock) in clocks.iter().enumerate().step_by(7) {
+                let before =
+                    |at: &usize| clocks[*at].iter().all(|(of, n)| Some(n) <= clock.get(of));
+                assert_eq!(order.past(event), (0..clocks.len()).filter(before).collect(), "{link}");
+            }
+        }
+    }
+
+    #[test]
+    fn a_question_without_an_answer_is_told_why() {
+        assert_eq!(ask(PROOF, "o:2"), Err(Error::Unreadable("o:2".into())));
+        assert_eq!(ask(PROOF, "o:2@1"), Err(Error::NoEvent("o:2".into(), Time::s(1))));
+        assert_eq!(ask("hol", "n:A@1"), Err(Error::NotCausal));
+    }
+}
