@@ -4,7 +4,7 @@ use std::fs;
 use ts_rs::{Config, TS};
 
 use diagrams::{figure, models, reading, report, wire};
-use lab::{compare, outside, sweep};
+use lab::{compare, outside, sweep, why};
 
 /// Where they stand, beside those of the classes, which wasm-bindgen makes.
 const FILE: &str = "web/types/wire.d.ts";
@@ -74,6 +74,9 @@ fn declarations() -> String {
         declared::<sweep::SweptVerdict<'_>>(),
         declared::<sweep::Found>(),
         declared::<compare::Parting>(),
+        declared::<compare::Between>(),
+        declared::<why::Past>(),
+        declared::<why::Cause>(),
         declared::<outside::Told>(),
         declared::<outside::ToldKey>(),
         declared::<outside::Drawing>(),

@@ -10,6 +10,10 @@ export class Compare {
     free(): void;
     [Symbol.dispose](): void;
     /**
+     * The values between both links, if they differ in one parameter.
+     */
+    between(): wire.Between | undefined;
+    /**
      * The parameters, verdicts and readings that differ.
      */
     differences(): wire.TextAlternative;
@@ -438,6 +442,13 @@ export class Whole {
      * There is no such form, or the browser has no room for the file.
      */
     trace(form: string): Blob;
+    /**
+     * The causal past of a target at a moment, as in `o:3@1.5`.
+     *
+     * # Errors
+     * Why there is none.
+     */
+    why(question: string): wire.Past;
     /**
      * Computes on; how much of the run is computed, up to 1, which says that all is done.
      */

@@ -166,6 +166,10 @@ export type Texts = {
  */
 presets: Array<Preset>,
 /**
+ * Whether a reader can ask for an event's causal past.
+ */
+causal: boolean,
+/**
  * The Socratic prompt.
  */
 prompt: string,
@@ -746,6 +750,57 @@ at: number,
  * What happened in each run, and when; nothing where it had ended.
  */
 events: [string, string], };
+
+/**
+ * The values between two links that differ in one parameter.
+ */
+export type Between = {
+/**
+ * The parameter.
+ */
+id: string,
+/**
+ * Its label.
+ */
+label: string,
+/**
+ * From the first link's value to the second's: as in a link, and for people.
+ */
+values: Array<[string, string]>, };
+
+/**
+ * The answer to "why?".
+ */
+export type Past = {
+/**
+ * How many events happened before the event.
+ */
+events: number,
+/**
+ * The targets of their processes, operations and messages, each with its first moment in microseconds.
+ */
+targets: Array<[number, string]>,
+/**
+ * The event, the event that triggered it, and so on back to the first cause.
+ */
+path: Array<Cause>, };
+
+/**
+ * A step on the path to the first cause.
+ */
+export type Cause = {
+/**
+ * When, in microseconds.
+ */
+at: number,
+/**
+ * What happened.
+ */
+words: string,
+/**
+ * The target of its message, operation or process.
+ */
+target: string, };
 
 /**
  * A judgement as a page shows it.

@@ -4,7 +4,7 @@ use crate::open::{self, NoDiagram};
 use diagrams::figure::{Reading, TextAlternative, Verdict};
 use diagrams::{Figure, still};
 use machine::{Time, stable_hash};
-use params::Issue;
+use params::{Issue, Scale, Spec};
 use serde::Serialize;
 use std::collections::BTreeSet;
 
@@ -28,6 +28,21 @@ pub struct Parting {
     /// What happened in each run, and when; nothing where it had ended.
     pub events: [String; 2],
 }
+
+/// The values between two links that differ in one parameter.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub struct Between {
+    /// The parameter.
+    pub id: &'static str,
+    /// Its label.
+    pub label: &'static str,
+    /// From the first link's value to the second's: as in a link, and for people.
+    pub values: Vec<(String, String)>,
+}
+
+/// Into how many steps the way between two values is divided, at most.
+const STEPS: u32 = 12;
 
 /// Two runs, on their way to their ends.
 pub struct Compare {
@@ -79,6 +94,19 @@ impl Compare {
         Some(Parting { at: at.as_us(), events: events.map(says) })
     }
 
+    /// The way from one link to the other, if they differ in a single parameter.
+    #[must_use]
+    pub fn between(&self) -> Option<Between> {
+        let ends = |spec: &Spec| {
+            self.runs.each_ref().map(|run| spec.parse(&run.value(spec.id).unwrap_or_default(), 0).0)
+        };
+        let specs = self.runs[0].entry().specs.iter().map(|spec| (spec, ends(spec)));
+        let mut differing = specs.filter(|(_, ends)| ends[0] != ends[1]);
+        let (spec, ends) = differing.next().filter(|_| differing.next().is_none())?;
+        let values = steps(spec, ends).into_iter().map(|at| (spec.text(at), spec.display(at)));
+        Some(Between { id: spec.id, label: spec.label, values: values.collect() })
+    }
+
     /// The parameters, verdicts and readings that differ.
     #[must_use]
     pub fn differences(&self) -> TextAlternative {
@@ -105,6 +133,20 @@ impl Compare {
         });
         differing(&values)
     }
+}
+
+/// Round values from one to another, evenly spaced on the parameter's own scale.
+fn steps(spec: &Spec, [from, to]: [u64; 2]) -> Vec<u64> {
+    let (a, b) = (from as f64, to as f64);
+    let inner = (1..STEPS).map(|step| {
+        let part = f64::from(step) / f64::from(STEPS);
+        let is_log = spec.scale == Scale::Log && from.min(to) > 0;
+        let value = if is_log { a * libm::pow(b / a, part) } else { a + (b - a) * part };
+        ((value / spec.step as f64).round() as u64 * spec.step).clamp(from.min(to), from.max(to))
+    });
+    let mut values: Vec<u64> = [from].into_iter().chain(inner).chain([to]).collect();
+    values.dedup();
+    values
 }
 
 /// Event number `index` of a run.
@@ -163,8 +205,36 @@ mod tests {
     }
 
     #[test]
+    fn the_first_difference_is_that_of_the_traces_line_by_line() {
+        let lines = |link: &str| {
+            let (mut run, _) = open::link(link).expect("a run");
+            still::complete(run.as_mut());
+            let mut lines = Vec::new();
+            run.trace(&mut |event| lines.push(format!("{} s: {}", event.at, event.text)));
+            lines.into_iter().chain([String::new()])
+        };
+        for other in ["cap?len=2s&loss=1%", "cap?len=2s&at=1200ms", "cap?len=2s&w=3", "cap?len=1s"]
+        {
+            let naive = lines("cap?len=2s").zip(lines(other)).find(|(a, b)| a != b).expect(other);
+            let parting = compared("cap?len=2s", other).0.expect(other);
+            assert_eq!(parting.events, <[String; 2]>::from(naive));
+        }
+    }
+
+    #[test]
+    fn a_slider_leads_through_the_one_number_that_differs() {
+        let between = |one, other| {
+            let between = Compare::new([one, other]).expect("two runs").0.between()?;
+            Some(between.values.into_iter().map(|(value, _)| value).collect::<Vec<_>>().join(" "))
+        };
+        assert_eq!(between("cap?w=3", "cap?w=1").as_deref(), Some("3 2 1"));
+        assert_eq!(between("cap?w=3", "cap?w=1&r=1"), None);
+        assert_eq!(between("cap", "cap"), None);
+    }
+
+    #[test]
     fn a_run_is_as_itself() {
-        assert_eq!(compared("hol?len=1s", "hol"), (None, Vec::new()));
+        assert_eq!(compared("hol?k=4", "hol"), (None, Vec::new()));
     }
 
     #[test]

@@ -23,6 +23,13 @@ impl Compare {
         self.0.work()
     }
 
+    /// The values between both links, if they differ in one parameter.
+    #[must_use]
+    #[wasm_bindgen(unchecked_return_type = "wire.Between | undefined")]
+    pub fn between(&self) -> JsValue {
+        given_if(self.0.between().as_ref())
+    }
+
     /// The first event that differs.
     #[must_use]
     #[wasm_bindgen(unchecked_return_type = "wire.Parting | undefined")]
