@@ -298,14 +298,15 @@ export class Stage {
 
   open({ target, label, rect }) {
     if (this.take(target, ({ direct }) => direct)) return;
-    const choices = this.figure.call("menu", target) ?? [];
+    const choices = (this.figure.call("menu", target) ?? []).map((one) => ({ label: one.label, pick: () => this.figure.act(one.action) }));
+    choices.push(...(this.figure.notes?.why(target) ?? []));
     this.point(choices.length ? null : { target, label, rect });
     if (!choices.length) return this.figure.status(this.figure.call("describe", target) ?? label);
     const resume = this.figure.hold();
     this.figure.later("menu", {
       rect,
       title: label,
-      choices: choices.map(({ action, label: words }) => ({ label: words, pick: () => this.figure.act(action) })),
+      choices,
       closed: resume,
     });
   }

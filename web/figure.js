@@ -58,8 +58,8 @@ export class Figure {
   voice = new Voice(this);
   /** Whether the reader has opened or changed a run: what the page opens by itself achieves nothing. */
   touched = false;
-  /** @type {Report["tasks"]} which tasks the run has achieved */
-  achieved = [];
+  /** @type {Report} what was known when it last changed */
+  report = { verdicts: [], readout: [], tasks: [], marks: [] };
   /** @type {Record<string, string[]>} what is lit, by who lights it */
   lights = {};
   /** @type {number | null} the workers that measure for it; none where none can start, and null while none is asked */
@@ -68,6 +68,8 @@ export class Figure {
   onTold = null;
   /** @type {((time: number) => void) | null} called when the playhead has moved */
   onMoved = null;
+  /** @type {import("./why.js").Answer | null} the causal past that is shown */
+  asked = null;
 
   /**
    * Opens `link` in `root` with the `Player` of its module; with `page`, address bar and keyboard are the figure's as well.
@@ -195,7 +197,7 @@ export class Figure {
 
   /** A still plate for paper: light, with the address of this moment. */
   plate() {
-    this.status(this.address(this.call("link", true)));
+    this.status(this.address(this.link(true)));
     this.sections[0].open = true;
     this.stage.paint(false);
   }
@@ -203,6 +205,7 @@ export class Figure {
   /** Ends it for good. */
   close() {
     this.until?.abort();
+    this.asked?.close();
     // A dialog that is removed with its figure does not close by itself: its worker would stay.
     for (const dialog of this.root.querySelectorAll("dialog")) dialog.close();
     // Chromium keeps what is gone for the groups of its radio buttons, and with them the whole figure.
@@ -225,6 +228,8 @@ export class Figure {
     // Where nothing moves by itself, a run that is not narrated is first seen past its middle, and not at its empty start.
     this.resting = stillness.matches && this.call("plays") && !this.arriving;
     this.known();
+    this.asked?.close();
+    if (query.has("why")) this.later("why", query.get("why"));
     this.want = this.at = null;
     this.position = this.call("now");
     this.voice.hush();
@@ -427,11 +432,11 @@ export class Figure {
     const report = this.call("report");
     if (report) {
       this.panel.show(report);
-      this.achieved = report.tasks;
+      this.report = report;
       this.transport.showMarks(report.marks);
       this.dirty = true;
     }
-    if (this.touched) this.notes?.showTasks(this.achieved);
+    if (this.touched) this.notes?.showTasks(this.report.tasks);
     this.transport.showComputed(this.call("computed"));
     const hits = this.call("hits");
     if (hits) this.stage.showHits(hits);
@@ -452,11 +457,17 @@ export class Figure {
     if (!this.page || this.syncing || this.arriving) return;
     this.syncing = setTimeout(() => {
       this.syncing = 0;
-      const link = this.call("link", !this.playing);
+      const link = this.link(!this.playing);
       if (link == null || link === this.opened) return;
       this.opened = link;
       history.replaceState(null, "", location.pathname + search(link) + location.hash);
     }, 400);
+  }
+
+  /** The link to this run; with the moment, also to the question that is answered. */
+  link(moment) {
+    const link = this.call("link", moment);
+    return link && moment && this.asked ? `${link}&why=${this.asked.question}` : link;
   }
 
   /** The absolute address of a link. */
@@ -513,7 +524,7 @@ export class Figure {
   hold() {
     const was = this.playing;
     if (was) this.pause();
-    return () => was && !this.playing && this.toggle();
+    return () => was && !this.playing && !this.asked && this.toggle();
   }
 
   seek(time) {
@@ -591,6 +602,7 @@ export class Figure {
     if (!this.player) return null;
     this.touched = true;
     if (this.known()) {
+      this.asked?.close();
       this.voice.hush();
       this.opens(null);
       this.guide.narrate(null);

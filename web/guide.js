@@ -156,10 +156,10 @@ export class Guide {
   }
 
   finish() {
-    const { achieved, notes } = this.figure;
+    const { report, notes } = this.figure;
     this.narrate(null);
     // What she was led through need not be done again.
-    notes?.showTasks(achieved, "Seen");
+    notes?.showTasks(report.tasks, "Seen");
     notes?.propose();
   }
 

@@ -71,6 +71,7 @@ function deed(figure, key, shift) {
     ".": () => figure.transport.jump(1),
   };
   if (key === "Escape") return figure.stage.drawing && (() => figure.stage.setDrawing(false));
+  if (key === "W") return figure.notes.why(figure.stage.pointed ?? figure.panel.chips.firstChild?.dataset.see)[0]?.pick;
   if (/^[1-9]$/.test(key)) return () => figure.stage.choose(Number(key) - 1);
   const choice = acts(figure)[key];
   return fixed[key] ?? (choice && (() => figure.act(choice.action)));

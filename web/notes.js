@@ -24,7 +24,8 @@ export class Notes {
    * @param {Figure} figure
    * @param {Texts} texts
    */
-  constructor(figure, { tasks, prompt }) {
+  constructor(figure, { tasks, prompt, causal }) {
+    this.causal = causal;
     this.figure = figure;
     this.kept = `bivalent-done-${figure.entry.id}`;
     const done = new Set((stored.get(this.kept) ?? "").split(" "));
@@ -50,6 +51,20 @@ export class Notes {
     /** @type {any} */
     const keyed = figure.page ? document : figure.root;
     keyed.addEventListener("keydown", (event) => pressed(figure, event));
+    figure.panel.chips.addEventListener("toggle", ({ target }) => this.offerWhy(target), true);
+  }
+
+  /** The choice that shows a target's causal past, if it has one: messages, operations, processes and verdicts do. */
+  why(target) {
+    const { figure } = this;
+    const pick = () => figure.later("why", `${target}@${Math.round(figure.moment) / 1e6}`);
+    return this.causal && /^([mno]|verdict):/.test(target) ? [{ label: "Why? Show what led to it", pick }] : [];
+  }
+
+  /** Puts that choice into a verdict's reason, when it is first opened. */
+  offerWhy(chip) {
+    chip.causes ??= this.why(chip.dataset.see).map(({ label, pick }) => button(label, pick));
+    chip.see.after(...chip.causes);
   }
 
   makeTasks() {

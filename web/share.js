@@ -27,7 +27,7 @@ export async function share(figure) {
         "p",
         {},
         "To sweep over many runs, search every schedule or judge a history of your own, ",
-        h("a", { href: figure.address(figure.call("link", true)), target: "_blank" }, "open this run on its own page"),
+        h("a", { href: figure.address(figure.link(true)), target: "_blank" }, "open this run on its own page"),
         ".",
       );
   const room =
@@ -71,7 +71,7 @@ const section = (title, ...content) => h("section", {}, h("h3", {}, title), ...c
 /** What can be copied. */
 function links(figure) {
   const { base, entry } = figure;
-  const [run, moment] = [false, true].map((at) => figure.call("link", at));
+  const [run, moment] = [false, true].map((at) => figure.link(at));
   const frame = new URL(figure.address(run));
   frame.search = `?embed${frame.search.replace("?", "&")}`;
   const size = 'width="700" height="800"';
@@ -123,7 +123,7 @@ class Files {
   constructor(figure) {
     this.figure = figure;
     this.id = figure.entry.id;
-    this.address = figure.address(figure.call("link", true));
+    this.address = figure.address(figure.link(true));
     this.status = h("p", { role: "status" });
     this.stop = button("Cancel", () => this.cancel());
     this.stop.hidden = true;
@@ -267,7 +267,7 @@ export const size = (bytes) => (bytes < 1e6 ? `${Math.ceil(bytes / 1e3)} kB` : `
 /** For a class: the figure by itself in large type, and the link for those who sit too far away to copy it. */
 function forRoom(figure, go) {
   const place = h("div.code", { role: "status" });
-  const link = figure.address(figure.call("link", true));
+  const link = figure.address(figure.link(true));
   const code = async () => {
     const job = new Job(figure.base, "Whole", link);
     try {
