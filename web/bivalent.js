@@ -7,6 +7,9 @@ const AHEAD = "50%";
 
 const NAME = "bivalent-figure";
 
+/** The attributes that ask for a part of the figure. */
+const PARTS = ["view", "verdicts", "params", "transport", "actions"];
+
 /** Loads something once, and again if that failed. */
 function once(load) {
   let kept;
@@ -79,7 +82,9 @@ function chosen(id, weights) {
 
 /** The page's own styles, of which constructed sheets are made: those no policy of the host page forbids. */
 async function styles() {
-  const texts = await Promise.all(["tokens.css", "style.css", "below.css", "embed.css"].map(async (name) => (await file(name)).text()));
+  const texts = await Promise.all(
+    ["tokens.css", "style.css", "below.css", "embed.css", "compare.css"].map(async (name) => (await file(name)).text()),
+  );
   // In a shadow root neither the page's root nor its body is in reach: one element is both.
   return texts.join("\n").replace(/:root|\bbody(?=\{)/g, ".root");
 }
@@ -147,8 +152,11 @@ function make(tag, props, ...children) {
   return el;
 }
 
+/** @import { BivalentMethods } from "./types/element.d.ts" */
+
+/** @implements {BivalentMethods} */
 class BivalentFigure extends HTMLElement {
-  static observedAttributes = ["src", "theme", "controls"];
+  static observedAttributes = ["src", "against", "theme", "controls"];
 
   constructor() {
     super();
@@ -170,7 +178,7 @@ class BivalentFigure extends HTMLElement {
     for (const el of [document.documentElement, document.body]) el && surroundings.observe(el, { attributes: true });
     this.showTheme();
     // Moved, not removed: it goes on.
-    if (!this.figure) this.wait();
+    if (!this.figure && !this.pair) this.wait();
   }
 
   /** In another document, which takes no sheet of the one before. */
@@ -182,6 +190,7 @@ class BivalentFigure extends HTMLElement {
     standing.delete(this);
     this.sight?.disconnect();
     queueMicrotask(() => {
+      if (!this.isConnected && this.pair) this.end();
       if (this.isConnected || !this.figure) return;
       // Put back later, it goes on where it was.
       const playing = this.figure.playing;
@@ -265,9 +274,10 @@ class BivalentFigure extends HTMLElement {
   async begin() {
     const turn = (this.turn = {});
     const link = this.kept?.link ?? this.source;
-    let parts;
+    let parts, paired;
     try {
       parts = await load(link.split("?")[0]);
+      if (this.hasAttribute("against")) paired = await import("./pair.js");
     } catch (error) {
       if (turn === this.turn) this.failed(error);
       return null;
@@ -282,6 +292,7 @@ class BivalentFigure extends HTMLElement {
     this.dressIn(style);
     this.stand.hidden = true;
     this.live.hidden = false;
+    if (paired) return this.compare(paired.Pair);
     const box = make("div", {});
     this.live.replaceChildren(box);
     const playing = this.kept ? this.kept.playing : this.wishes("autoplay");
@@ -294,6 +305,17 @@ class BivalentFigure extends HTMLElement {
     this.dress();
     this.dispatchEvent(new CustomEvent("ready"));
     return this.figure;
+  }
+
+  /** Shows its run beside that of `against`; what a page asks of it is asked of the first. */
+  async compare(Pair) {
+    const given = [...PARTS, "theme", "autoplay", "controls"].filter((name) => this.hasAttribute(name));
+    const attributes = Object.fromEntries(given.map((name) => [name, this.getAttribute(name)]));
+    this.pair = new Pair([this.source, this.getAttribute("against")], attributes);
+    this.live.replaceChildren(this.pair.el);
+    const figure = await this.pair.elements[0].start();
+    this.dispatchEvent(new CustomEvent("ready"));
+    return figure;
   }
 
   /** Puts on the still's styles, and those of the live figure. */
@@ -368,7 +390,7 @@ class BivalentFigure extends HTMLElement {
 
   /** Whether its page asks for a part of the figure alone. */
   get small() {
-    return ["view", "verdicts", "params", "transport", "actions"].some((name) => this.hasAttribute(name));
+    return PARTS.some((name) => this.hasAttribute(name));
   }
 
   /** The names in an attribute, or null without it; `none` is a list of none. */
@@ -381,11 +403,12 @@ class BivalentFigure extends HTMLElement {
   /** Says which of the names in the attributes there are none of here. */
   check() {
     const { entry } = this.figure;
+    this.figure.tell(0);
     const known = {
       view: entry.views.map(({ id }) => id),
       params: entry.specs.map(({ id }) => id),
       transport: ["full", "play", "none"],
-      verdicts: (this.figure.call("report")?.verdicts ?? []).map(({ id }) => id),
+      verdicts: this.figure.report.verdicts.map(({ id }) => id),
     };
     const issues = Object.entries(known).flatMap(([key, all]) =>
       (this.names(key) ?? [])
@@ -460,7 +483,8 @@ class BivalentFigure extends HTMLElement {
     this.steps?.disconnect();
     this.frame.classList.remove("alone");
     this.figure?.close();
-    this.figure = this.starting = this.turn = null;
+    this.pair?.close();
+    this.pair = this.figure = this.starting = this.turn = null;
     this.live.replaceChildren();
     this.foot?.remove();
     this.button?.remove();
@@ -501,7 +525,7 @@ class BivalentFigure extends HTMLElement {
 
   /** The run at hand as `src` would have it; with the playhead's moment if asked for. */
   link(moment = false) {
-    return this.figure?.call("link", moment) ?? this.source;
+    return this.figure?.link(moment) ?? this.source;
   }
 }
 

@@ -45,11 +45,9 @@ pub const COMPARE: Page<'_> = Page {
     title: "Two runs beside each other",
     about: "Two runs of one figure, on one clock: where they part, and what differs.",
     body: "<form class=\"line\">\n\
-           <label>First run <input name=\"a\" placeholder=\"cap?mode=cp\" autocomplete=\"off\" required></label>\n\
-           <label>Second run <input name=\"b\" placeholder=\"cap?mode=ap\" autocomplete=\"off\" required></label>\n\
-           <button>Compare</button>\n</form>\n\
-           <p id=\"says\" role=\"status\"></p>\n<div id=\"runs\"></div>\n\
-           <div class=\"scroll\"><table id=\"differs\" hidden></table></div>\n\
+           <label>First run <input type=\"text\" name=\"a\" placeholder=\"cap?mode=cp\" autocomplete=\"off\" required></label>\n\
+           <label>Second run <input type=\"text\" name=\"b\" placeholder=\"cap?mode=ap\" autocomplete=\"off\" required></label>\n\
+           <button type=\"submit\">Compare</button>\n</form>\n\
            <noscript><p>Runs are compared by scripts, which are switched off here. \
            <code>bivalent compare A B</code> does it on the command line.</p></noscript>\n",
 };

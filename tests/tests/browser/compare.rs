@@ -13,8 +13,8 @@ fn a_run_stands_beside_the_one_before_an_intervention() {
     let reader = Reader::at_a_desk("cap/?part=none&len=1s&t=0.5");
     reader.does_to("Replica A", "Crash A");
     reader.press_named("Compare with the run without them");
-    reader.sees("#says", "Second run: 0.5 s: crash A");
-    reader.sees("#differs", "interventions");
+    reader.sees(".parting", "Second run: 0.5 s: crash A");
+    reader.sees(".differs", "interventions");
     reader.wait_for("both", "return [...document.querySelectorAll('bivalent-figure')].every(one => one.shadowRoot.querySelector('canvas')?.width)");
     reader.press_named("Go there");
     reader.wait_for("one moment", &format!("return {MOMENTS} === '0.5,0.5'"));
@@ -26,5 +26,33 @@ fn a_run_stands_beside_the_one_before_an_intervention() {
 fn runs_of_two_figures_are_not_compared() {
     let reader = Reader::at_a_desk("cap/");
     reader.open(&format!("{}compare/?a=cap&b=hol", site::url()));
-    reader.sees("#says", "cap and hol are two diagrams");
+    reader.sees(".parting", "cap and hol are two diagrams");
+}
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test"]
+fn a_slider_takes_one_run_to_the_other_until_nothing_is_marked() {
+    let reader = Reader::at_a_desk("cap/");
+    reader.open(&format!("{}compare/?a=cap?w=3%26t=2&b=cap?w=1%26t=2", site::url()));
+    let marked = "document.querySelector('bivalent-figure').shadowRoot.querySelector('.lit')";
+    reader.sees(".parting", "The first event that differs");
+    reader.wait_for("a difference", &format!("return {marked} != null"));
+    reader.type_into(".between input", &suite::browser::key::HOME.to_string());
+    reader.sees(".parting", "Both runs have the same events");
+    reader.wait_for("no difference", &format!("return {marked} == null"));
+}
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test"]
+fn a_widget_shows_a_run_against_another() {
+    let reader = Reader::at_a_desk("cap/");
+    let render = "const { render } = (await imported(arguments[0], 'widget.js')).default; \
+                  const model = new Map([['src', arguments[0] + 'cap/?mode=cp'], ['against', 'cap?mode=ap']]); \
+                  render({ model: Object.assign(model, { on() {} }), el: document.querySelector('.purpose') })";
+    reader.run_async(render, &[site::url().into()]);
+    let table = "document.querySelector('bivalent-figure').shadowRoot.querySelector('.differs')";
+    reader.wait_for(
+        "what differs",
+        &format!("return {table}.textContent.includes('not linearizable')"),
+    );
 }

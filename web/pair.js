@@ -1,0 +1,141 @@
+// Two runs of one diagram on one clock: what differs is marked in both, a worker finds the first event
+// that differs, and a slider leads from one link to the other.
+
+import "./bivalent.js";
+import { Job } from "./job.js";
+import { fillTable } from "./notes.js";
+import { button, h, slide, text } from "./shell.js";
+
+/** @import { Between, Parting } from "./types/page.d.ts" */
+/** @import { Figure } from "./figure.js" */
+
+const base = new URL(".", import.meta.url);
+const NAMES = ["First run", "Second run"];
+let pairs = 0;
+
+export class Pair {
+  /** @type {Job<"Compare"> | null} */
+  job = null;
+  waiting = 0;
+
+  /**
+   * @param {string[]} links
+   * @param {Record<string, string>} [attributes] of both elements
+   * @param {string[]} [names] what the runs are called
+   */
+  constructor(links, attributes = {}, names = NAMES) {
+    const clock = `pair ${++pairs}`;
+    this.names = names;
+    this.elements = links.map((src, at) => {
+      const el = h("bivalent-figure", { src, clock }, h("b", { slot: "caption" }, names[at]));
+      for (const [name, value] of Object.entries(attributes)) el.setAttribute(name, value);
+      el.addEventListener("ready", () => this.watch(el.figure));
+      el.addEventListener("change", () => this.changed());
+      return el;
+    });
+    this.between = h("div.between");
+    this.says = h("div.parting", { role: "status" });
+    this.table = h("table.differs");
+    this.scroll = h("div.scroll", { tabIndex: 0, role: "group", "aria-label": "What differs", hidden: true }, this.table);
+    this.el = h("div.pair", {}, this.between, h("div.runs", {}, ...this.elements), this.says, this.scroll);
+    this.compare();
+  }
+
+  close() {
+    clearTimeout(this.waiting);
+    this.job?.end();
+  }
+
+  /** @param {Figure} figure */
+  watch(figure) {
+    // A narration is of one run.
+    figure.guide.narrate(null);
+    figure.onTold = () => this.mark();
+  }
+
+  /** Lights up in both figures the processes, verdicts and readings that differ at the moment shown. */
+  mark() {
+    const figures = this.elements.map((el) => el.figure);
+    if (!figures.every((figure) => figure?.player)) return;
+    // While they play, one is a frame behind the other.
+    const comparable = !figures.some((figure) => figure.playing || figure.want != null);
+    const [one, other] = figures.map((figure) => (comparable ? shown(figure) : new Map()));
+    const differing = [...new Set([...one.keys(), ...other.keys()])].filter((target) => one.get(target) !== other.get(target));
+    for (const figure of figures) if (String(figure.lights.pair) !== String(differing)) figure.light("pair", differing);
+  }
+
+  /** Compares again, once the reader's hand rests. */
+  changed() {
+    this.close();
+    this.waiting = setTimeout(() => this.compare(), 300);
+  }
+
+  async compare() {
+    const [one, other] = this.elements.map((el) => el.link());
+    const job = (this.job = new Job(base, "Compare", one, other));
+    text(this.says, "Both runs are being computed.");
+    try {
+      if (!this.between.firstChild) this.offer(await job.ask("between"));
+      while (await job.ask("work"));
+      const differences = await job.ask("differences");
+      this.tell(await job.ask("parting"));
+      fillTable(this.table, { ...differences, head: [differences.head[0], ...this.names] });
+      this.scroll.hidden = !differences.rows.length;
+    } catch (error) {
+      if (job.why !== "it was cancelled") this.refuse(error, one);
+    }
+    job.end();
+  }
+
+  /** Says why they cannot be compared, and offers the nearest pair that can. */
+  refuse(error, link) {
+    const href = new URL(`compare/?${new URLSearchParams({ a: link, b: link })}`, base).href;
+    this.says.replaceChildren(`${error.message}. `, h("a", { href }, "Open the first run twice, and change one"));
+    this.el.prepend(this.says);
+  }
+
+  /** @param {Parting | undefined} parting */
+  tell(parting) {
+    if (!parting) return text(this.says, "Both runs have the same events.");
+    const go = button("Go there", () => this.elements.forEach((el) => (el.pause(), el.seek(parting.at / 1e6))));
+    const events = parting.events.map((event, at) => h("li", {}, `${this.names[at]}: ${event || "it has ended."}`));
+    const marks = h("small", {}, "While the runs stand still, yellow frames mark what differs at that moment.");
+    this.says.replaceChildren(h("p", {}, "The first event that differs: ", go), h("ul", {}, ...events), marks);
+  }
+
+  /**
+   * Offers the slider, which takes the second run towards the first.
+   * @param {Between | undefined} between
+   */
+  offer(between) {
+    if (!between) return;
+    const { id, label, values } = between;
+    const last = values.length - 1;
+    const range = h("input", { type: "range", min: 0, max: last, step: 1 });
+    const output = h("b");
+    const put = (at) => {
+      slide(range, at);
+      text(output, values[at][1]);
+      range.setAttribute("aria-valuetext", values[at][1]);
+    };
+    range.addEventListener("input", async () => {
+      put(Number(range.value));
+      (await this.elements[1].start())?.set(id, values[range.value][0]);
+    });
+    put(last);
+    this.between.append(h("label", {}, `${label}: ${values[0][1]} in the first run; in the second`, range), output);
+  }
+}
+
+/**
+ * What a figure shows, in words, by target.
+ * @param {Figure} figure
+ */
+function shown(figure) {
+  const { verdicts, readout } = figure.report;
+  const words = new Map();
+  for (const [target, el] of figure.stage.hits.kept ?? []) words.set(target, el.ariaLabel);
+  for (const { id, label } of verdicts) words.set(`verdict:${id}`, label);
+  for (const reading of readout) words.set(`readout:${reading.id}`, reading.text);
+  return words;
+}
