@@ -9,15 +9,15 @@ pub struct Group {
     pub plates: &'static [Plate],
 }
 
-/// A plate of the atlas, there or to come.
+/// A plate of the atlas.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Plate {
     /// The diagram's id.
     pub id: &'static str,
     /// The chapter's number.
     pub number: u8,
-    /// Its name, where the diagram is to come.
-    pub title: &'static str,
+    /// The question that it answers.
+    pub question: &'static str,
     /// The ids of others that shed light on it.
     pub related: &'static [&'static str],
 }
@@ -25,10 +25,10 @@ pub struct Plate {
 const fn plate(
     number: u8,
     id: &'static str,
-    title: &'static str,
+    question: &'static str,
     related: &'static [&'static str],
 ) -> Plate {
-    Plate { id, number, title, related }
+    Plate { id, number, question, related }
 }
 
 /// All of them.
@@ -36,41 +36,91 @@ pub const GROUPS: &[Group] = &[
     Group {
         title: "Impossible, and the ways around",
         plates: &[
-            plate(1, "flp-triangle", "The FLP triangle", &["bivalence", "partitions"]),
-            plate(2, "bivalence", "The undecided run", &["flp-triangle"]),
-            plate(3, "cap", "CAP", &["partitions", "flp-triangle"]),
-            plate(4, "pacelc", "PACELC", &["cap", "latency"]),
+            plate(
+                1,
+                "flp-triangle",
+                "Which assumption must go before consensus can be guaranteed?",
+                &["bivalence", "partitions"],
+            ),
+            plate(
+                2,
+                "bivalence",
+                "How can the order of messages alone prevent a decision?",
+                &["flp-triangle"],
+            ),
+            plate(
+                3,
+                "cap",
+                "What can a store promise while its network is cut?",
+                &["partitions", "flp-triangle"],
+            ),
+            plate(
+                4,
+                "pacelc",
+                "What does your database give up, with a cut and without?",
+                &["cap", "latency"],
+            ),
         ],
     },
     Group {
         title: "Evidence and guarantees",
         plates: &[
-            plate(5, "evidence", "The life of evidence", &["partitions", "modes"]),
-            plate(6, "guarantees", "Guarantees composed", &["modes"]),
-            plate(7, "modes", "Modes of operation", &["cap", "evidence"]),
+            plate(
+                5,
+                "evidence",
+                "What lets a server act, and what if that has expired?",
+                &["partitions", "modes"],
+            ),
+            plate(
+                6,
+                "guarantees",
+                "What is left of a guarantee after a chain of services?",
+                &["modes"],
+            ),
+            plate(
+                7,
+                "modes",
+                "How does a replica know that it should degrade?",
+                &["cap", "evidence"],
+            ),
         ],
     },
     Group {
         title: "What consistency costs",
         plates: &[
-            plate(8, "latency", "Latency against consistency", &["pacelc", "quorums"]),
-            plate(9, "guardian", "Invariants and their guardians", &["cap"]),
-            plate(10, "quorums", "Quorums", &["cap", "latency"]),
+            plate(
+                8,
+                "latency",
+                "How many milliseconds does each promise cost?",
+                &["pacelc", "quorums"],
+            ),
+            plate(9, "guardian", "What breaks if one mechanism is left out?", &["cap"]),
+            plate(10, "quorums", "How many replicas are enough?", &["cap", "latency"]),
         ],
     },
     Group {
         title: "Networks",
         plates: &[
-            plate(11, "hol", "Head-of-line blocking", &["partitions"]),
-            plate(12, "partitions", "Partitions and detectors", &["cap", "flp-triangle"]),
+            plate(11, "hol", "Who waits when one packet is lost?", &["partitions"]),
+            plate(
+                12,
+                "partitions",
+                "Can anybody tell a slow machine from a dead one?",
+                &["cap", "flp-triangle"],
+            ),
         ],
     },
     Group {
         title: "The whole picture",
         plates: &[
-            plate(13, "evidence-cost", "What evidence costs", &["evidence"]),
-            plate(14, "layers", "Three layers", &[]),
-            plate(15, "frontier", "The frontier of designs", &["quorums", "latency"]),
+            plate(
+                13,
+                "evidence-cost",
+                "How long should a lease or a heartbeat last?",
+                &["evidence"],
+            ),
+            plate(14, "layers", "Which limits are theorems, and which are only assumptions?", &[]),
+            plate(15, "frontier", "Is there a design that beats yours?", &["quorums", "latency"]),
         ],
     },
 ];

@@ -3,6 +3,7 @@
 //! What can be run has a run, which says what it shows; a test holds it to that.
 
 mod agreement;
+mod debugging;
 mod dualities;
 mod evidence;
 mod insights;
@@ -10,9 +11,12 @@ mod results;
 mod runs;
 mod sources;
 mod systems;
+pub mod tours;
 
+pub use debugging::DEBUGGING;
 pub use dualities::DUALITIES;
 pub use insights::INSIGHTS;
+pub use runs::BOARD;
 
 /// Where something was shown, or is documented.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -25,6 +29,22 @@ pub struct Source {
     pub place: &'static str,
 }
 
+impl Source {
+    /// Where to find it: the page of an RFC or of a vendor's documentation, or else a search for its title.
+    #[must_use]
+    pub fn address(&self) -> String {
+        if let Some(number) = self.name.strip_prefix("RFC ") {
+            return format!("https://www.rfc-editor.org/rfc/rfc{number}");
+        }
+        if let Some((page, _)) = self.place.split_once(", read in") {
+            return format!("https://{page}");
+        }
+        let words = self.title.split(|letter: char| !letter.is_ascii_alphanumeric());
+        let words: Vec<_> = words.filter(|word| !word.is_empty()).collect();
+        format!("https://scholar.google.com/scholar?q={}", words.join("+"))
+    }
+}
+
 /// A run of a diagram, and what it shows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Run {
@@ -34,6 +54,24 @@ pub struct Run {
     pub link: &'static str,
     /// What the run must have for that to be true.
     pub shows: Shows,
+}
+
+impl Run {
+    /// Its words, with what was measured.
+    #[must_use]
+    pub fn sentence(&self) -> String {
+        match self.shows {
+            Shows::Says(_, text) | Shows::Reads(_, text) => format!("{}: {text}", self.words),
+            Shows::Holds(_) | Shows::Violated(_) => self.words.to_owned(),
+        }
+    }
+
+    /// Its page, relative to the site.
+    #[must_use]
+    pub fn page(&self) -> String {
+        let (id, query) = self.link.split_once('?').unwrap_or((self.link, ""));
+        format!("{id}/?{}", query.replace('%', "%25"))
+    }
 }
 
 /// What a run was found to have.
@@ -125,8 +163,16 @@ pub struct Pole {
 pub struct Duality {
     /// Stable id.
     pub id: &'static str,
-    /// Both sides.
+    /// Both sides. Their links differ in one parameter, so that a slider leads from one to the other.
     pub poles: [Pole; 2],
+}
+
+impl Duality {
+    /// The names of both poles.
+    #[must_use]
+    pub fn title(&self) -> String {
+        self.poles.map(|pole| pole.name).join(" \u{2194} ")
+    }
 }
 
 /// The ten tables.
@@ -156,7 +202,7 @@ mod tests {
 
     #[test]
     fn each_row_fills_its_columns_and_has_a_source() {
-        for Table { id, head, rows, .. } in TABLES {
+        for Table { id, head, rows, .. } in TABLES.iter().chain([&DEBUGGING]) {
             for row in *rows {
                 let at = format!("{id}-{}", row.id);
                 assert_eq!(row.cells.len(), head.len(), "{at}");

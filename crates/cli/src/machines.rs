@@ -164,7 +164,11 @@ pub fn oembed(entry: &Entry, base: Option<&str>) -> String {
 /// Every page of the site at `base`, for search engines.
 pub fn sitemap(base: &str) -> String {
     let pages = ENTRIES.iter().map(|entry| address(entry, "", Some(base)));
-    let others = [format!("{base}/"), format!("{base}/{}/", reference::FOLDER)];
+    let others = [
+        format!("{base}/"),
+        format!("{base}/{}/", reference::FOLDER),
+        format!("{base}/{}/", crate::tours::FOLDER),
+    ];
     let pages = others.into_iter().chain(pages);
     let urls = pages.map(|page| format!("<url><loc>{}</loc></url>\n", escaped(&page)));
     format!(

@@ -25,7 +25,9 @@ mod render;
 mod docs;
 mod frame;
 mod reference;
+mod search;
 mod site;
+mod tours;
 
 mod card;
 mod machines;

@@ -3,8 +3,11 @@
 
 use crate::frame::Page;
 use crate::site::escaped;
+use crate::tours;
+use chapter::reference::tours::{QUIZ, stops};
 use chapter::reference::{
-    DUALITIES, Duality, INSIGHTS, Insight, Pole, Row, Run, Shows, Source, TABLES, Table,
+    BOARD, DEBUGGING, DUALITIES, Duality, INSIGHTS, Insight, Pole, Row, Run, Shows, Source, TABLES,
+    Table,
 };
 use chapter::{Erratum, errata, glossary};
 use diagrams::{ENTRIES, Entry};
@@ -30,6 +33,9 @@ pub fn page(version: &str, base: Option<&str>) -> String {
         ("tables", "Ten tables", tables()),
         ("insights", "25 insights", insights()),
         ("dualities", "Seven dualities", dualities()),
+        ("quiz", "Anti-patterns: a quiz", quiz()),
+        ("debugging", "Debugging", debugging()),
+        ("board", "The operator's board", board()),
         ("errata", "Errata", errata()),
         ("glossary", "Glossary", terms()),
         ("sources", "Sources", sources()),
@@ -58,16 +64,16 @@ fn contents() -> String {
 }
 
 fn tables() -> String {
-    (1..).zip(TABLES).map(|(number, it)| table(number, it)).collect()
+    (1..).zip(TABLES).map(|(number, it)| table(Some(number), it)).collect()
 }
 
 /// A table, which a narrow screen shows as a card for each row: its cells then say their columns.
-fn table(number: usize, Table { id, title, about, head, rows }: &Table) -> String {
+fn table(number: Option<usize>, Table { id, title, about, head, rows }: &Table) -> String {
     let columns = head.iter().map(|name| format!("<th scope=\"col\">{}</th>", escaped(name)));
     format!(
         "<table id=\"{id}\">\n<caption>{}<p>{}</p></caption>\n\
          <thead>\n<tr>{}</tr>\n</thead>\n{}</table>\n",
-        heading(id, Some(number), title),
+        heading(id, number, title),
         escaped(about),
         columns.collect::<String>(),
         rows.iter().map(|row| self::row(id, head, row)).collect::<String>()
@@ -124,7 +130,8 @@ fn dualities() -> String {
     DUALITIES.iter().map(duality).collect()
 }
 
-fn duality(Duality { id, poles }: &Duality) -> String {
+fn duality(duality: &Duality) -> String {
+    let Duality { id, poles } = duality;
     let pole = |Pole { name, words, run }: &Pole| {
         format!(
             "<div>\n<h4>{}</h4>\n<p>{}</p>\n<p>{}</p>\n</div>\n",
@@ -134,10 +141,40 @@ fn duality(Duality { id, poles }: &Duality) -> String {
         )
     };
     let id = format!("duality-{id}");
+    let [a, b] = poles.map(|pole| pole.run.link.replace('%', "%25").replace('&', "%26"));
+    let verdicts = poles.map(|pole| match pole.run.shows {
+        Shows::Holds(id) | Shows::Violated(id) | Shows::Says(id, _) => id,
+        Shows::Reads(..) => "none",
+    });
+    let verdicts = verdicts.join(",");
     format!(
-        "<article class=\"duality\" id=\"{id}\">\n{}{}</article>\n",
-        heading(&id, None, &poles.map(|pole| pole.name).join(" \u{2194} ")),
+        "<article class=\"duality\" id=\"{id}\">\n{}{}\
+         <p><a class=\"run both\" data-verdicts=\"{verdicts}\" href=\"../compare/?a={a}&amp;b={b}\">\
+         Run both, with a slider between them</a></p>\n</article>\n",
+        heading(&id, None, &duality.title()),
         poles.each_ref().map(pole).concat()
+    )
+}
+
+fn quiz() -> String {
+    let stop = |(number, it)| tours::stop(it, &format!("{number} of {}", QUIZ.len()), "");
+    format!(
+        "{}<div class=\"key\">\n{}</div>\n",
+        (1..).zip(QUIZ).map(stop).collect::<String>(),
+        QUIZ.iter().map(tours::answer).collect::<String>()
+    )
+}
+
+/// The cases, and the place of the form that the page's script makes of them.
+fn debugging() -> String {
+    format!("<div id=\"guide\" aria-live=\"polite\"></div>\n{}", table(None, &DEBUGGING))
+}
+
+fn board() -> String {
+    format!(
+        "<p>One screen for an operator: how fresh each replica's news of each other one is, whether it \
+         hears a majority, and the mode that it is in for that reason.</p>\n<p>{}</p>\n",
+        run(&BOARD)
     )
 }
 
@@ -191,13 +228,16 @@ fn terms() -> String {
 
 /// All that is cited, by name.
 fn sources() -> String {
-    let rows = TABLES.iter().flat_map(|table| table.rows).flat_map(|row| row.sources);
+    let rows =
+        TABLES.iter().chain([&DEBUGGING]).flat_map(|table| table.rows).flat_map(|row| row.sources);
     let all = rows.chain(INSIGHTS.iter().flat_map(|insight| insight.sources));
-    let source = |Source { name, title, place }: &Source| {
+    let all = all.chain(stops().map(|stop| &stop.source));
+    let source = |it @ Source { name, title, place }: &Source| {
         format!(
-            "<li id=\"{}\">{} <cite>{}</cite> {}</li>\n",
+            "<li id=\"{}\">{} <cite><a href=\"{}\">{}</a></cite> {}</li>\n",
             slug(name),
             escaped(name),
+            it.address(),
             escaped(title),
             escaped(place)
         )
@@ -217,22 +257,16 @@ fn cited(sources: &[Source]) -> String {
 }
 
 /// The way to a run, by what it shows.
-fn run(Run { words, link, shows }: &Run) -> String {
-    let (id, query) = link.split_once('?').unwrap_or((link, ""));
-    let measured = match shows {
-        Shows::Says(_, text) | Shows::Reads(_, text) => format!(": {text}"),
-        Shows::Holds(_) | Shows::Violated(_) => String::new(),
-    };
+fn run(run: &Run) -> String {
     format!(
-        "<a class=\"run\" href=\"../{id}/?{}\">{}{}</a> ",
-        escaped(&query.replace('%', "%25")),
-        escaped(words),
-        escaped(&measured)
+        "<a class=\"run\" href=\"../{}\">{}</a> ",
+        escaped(&run.page()),
+        escaped(&run.sentence())
     )
 }
 
 /// A name as an anchor.
-fn slug(name: &str) -> String {
+pub fn slug(name: &str) -> String {
     let words =
         name.split(|letter: char| !letter.is_alphanumeric()).filter(|word| !word.is_empty());
     words.collect::<Vec<_>>().join("-").to_lowercase()

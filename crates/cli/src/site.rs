@@ -2,7 +2,7 @@
 
 use crate::files::write;
 use crate::frame::COMPARE;
-use crate::{Status, card, machines, offline, open, reference, text, weigh};
+use crate::{Status, card, machines, offline, open, reference, search, text, tours, weigh};
 use anyhow::{Context, Result, bail};
 use chapter::{atlas, glossary};
 use diagrams::figure::{Figure, Frame, Preset, TextAlternative};
@@ -42,7 +42,8 @@ Writes for every diagram
   DIR/ID/texts.json   what the page says about the figure once it is live
   DIR/ID/oembed.json  what a program is told that embeds the page
 
-and DIR/chapter/index.html, the tables, insights and sources, DIR/tokens.css, the colours of both
+and DIR/chapter/index.html, the tables, insights and sources, DIR/tours/ and DIR/compare/,
+DIR/search.json, what the gallery finds, DIR/tokens.css, the colours of both
 themes, DIR/glossary.json, what words mean, and DIR/catalogue.json, what there is and what each
 module weighs. If there is a DIR/sw.js, it is given the lists of all files, so that readers have
 every page offline after their first visit.
@@ -54,7 +55,7 @@ Examples:
   bivalent site dist --base https://example.org/bivalent";
 
 /// How large a poster is, in CSS pixels: what the gallery's plates ask for.
-const POSTER: (f32, f32) = (640.0, 360.0);
+pub const POSTER: (f32, f32) = (640.0, 360.0);
 
 /// The folder of a diagram's stills.
 pub const STILLS: &str = "stills";
@@ -67,6 +68,7 @@ pub fn run(asked: &Asked, out: &mut dyn Write) -> Result<Status> {
     write(&dir.join("tokens.css"), tokens::css())?;
     write(&dir.join("catalogue.json"), catalogue(dir)?)?;
     write(&dir.join("glossary.json"), serde_json::to_string(glossary::TERMS)?)?;
+    write(&dir.join("search.json"), serde_json::to_string(&search::index())?)?;
     let version = offline::version(dir)?;
     let base = base.as_deref();
     let gallery = gallery(&template, &version, base);
@@ -87,6 +89,7 @@ pub fn run(asked: &Asked, out: &mut dyn Write) -> Result<Status> {
     }
     let pages = [
         (reference::FOLDER, reference::page(&version, base)),
+        (tours::FOLDER, tours::page(&version, base)),
         (COMPARE.folder, COMPARE.html(&version, base)),
     ];
     for (folder, page) in pages {
@@ -129,17 +132,22 @@ fn diagram(
     write(&folder.join("oembed.json"), machines::oembed(entry, base))
 }
 
-/// Writes a still of every example's run.
+/// Writes a still of the run of every example and every stop.
 fn stills(dir: &Path) -> Result<()> {
-    for (entry, preset) in examples() {
-        let file = dir.join(still(entry, preset));
+    let examples =
+        examples().map(|(entry, it)| (still(entry, it), format!("{}?{}", entry.id, it.query)));
+    let stops =
+        chapter::reference::tours::stops().map(|it| (tours::still(it), it.run.link.to_owned()));
+    for (file, link) in examples.chain(stops) {
+        let (file, entry) = (dir.join(file), lab::open::entry(&Link::parse(&link).0.diagram)?);
         fs::create_dir_all(file.with_file_name(""))?;
-        write(&file, poster(opened(entry, preset.query).as_mut()))?;
+        write(&file, poster(opened(entry, &link).as_mut()))?;
     }
     Ok(())
 }
 
-fn examples() -> impl Iterator<Item = (&'static Entry, &'static Preset)> {
+/// Every example, with its diagram.
+pub fn examples() -> impl Iterator<Item = (&'static Entry, &'static Preset)> {
     ENTRIES.iter().flat_map(|entry| entry.presets.iter().map(|preset| (*entry, preset)))
 }
 
@@ -266,13 +274,14 @@ fn gallery(template: &str, version: &str, base: Option<&str>) -> Result<String> 
     let page = put(template, "<!--machines-->", "<!--/machines-->", &head)?;
     let page = ENTRIES.first().map_or(Ok(page.clone()), |first| with_live(&page, first))?;
     let page = put(&page, "<!--picture-->", "<!--/picture-->", "")?;
+    let page = put(&page, "<!--tours-->", "<!--/tours-->", &tours::links())?;
     put(&page, "<!--way-->", "<!--/way-->", &plates())
 }
 
-/// All plates, grouped, those to come named.
+/// All plates, grouped.
 fn plates() -> String {
     let group = |group: &atlas::Group| {
-        let plates: String = group.plates.iter().map(card).collect();
+        let plates: String = group.plates.iter().filter_map(card).collect();
         format!(
             "<section class=\"group\">\n<h2>{}</h2>\n<div>\n{plates}</div>\n</section>\n",
             group.title
@@ -286,23 +295,17 @@ fn plates() -> String {
     )
 }
 
-/// A plate of the gallery: a link with its picture, or a name.
-fn card(plate: &atlas::Plate) -> String {
-    let atlas::Plate { id, number, .. } = plate;
-    match ENTRIES.iter().find(|entry| entry.id == *id) {
-        Some(entry) => format!(
-            "<a class=\"card\" href=\"./{id}/\"><img src=\"./{id}/poster.svg\" alt=\"\" width=\"{}\" height=\"{}\" loading=\"lazy\">\
-             <h3><span>{number}</span> {}</h3><p>{}</p></a>\n",
-            POSTER.0,
-            POSTER.1,
-            escaped(entry.title),
-            escaped(entry.purpose)
-        ),
-        None => format!(
-            "<div class=\"card later\"><h3><span>{number}</span> {}</h3><p>To come.</p></div>\n",
-            plate.title
-        ),
-    }
+/// A plate of the gallery: a link with its picture and the question that it answers.
+fn card(atlas::Plate { id, number, question, .. }: &atlas::Plate) -> Option<String> {
+    let entry = lab::open::entry(id).ok()?;
+    Some(format!(
+        "<a class=\"card\" href=\"./{id}/\"><img src=\"./{id}/poster.svg\" alt=\"\" width=\"{}\" height=\"{}\" loading=\"lazy\">\
+         <h3><span>{number}</span> {}</h3><p>{}</p></a>\n",
+        POSTER.0,
+        POSTER.1,
+        escaped(entry.title),
+        escaped(question)
+    ))
 }
 
 /// What the way to the next diagram begins with.

@@ -1,17 +1,19 @@
 //! What the chapter's reference says of its runs: each link opens as it stands, and its run has what
 //! it is said to show.
 
-use chapter::reference::{DUALITIES, INSIGHTS, Run, Shows, TABLES};
+use chapter::reference::{BOARD, DEBUGGING, DUALITIES, INSIGHTS, Run, Shows, TABLES, tours};
 use diagrams::figure::{Report, Standing};
 use diagrams::still;
 use std::collections::BTreeSet;
 
 /// Each run that the page leads to, once.
 fn runs() -> BTreeSet<Run> {
-    let of_rows = TABLES.iter().flat_map(|table| table.rows).flat_map(|row| row.runs);
+    let of_rows =
+        TABLES.iter().chain([&DEBUGGING]).flat_map(|table| table.rows).flat_map(|row| row.runs);
     let of_insights = INSIGHTS.iter().flat_map(|insight| insight.runs);
     let of_poles = DUALITIES.iter().flat_map(|duality| &duality.poles).map(|pole| &pole.run);
-    of_rows.chain(of_insights).chain(of_poles).copied().collect()
+    let of_stops = tours::stops().map(|stop| &stop.run).chain([&BOARD]);
+    of_rows.chain(of_insights).chain(of_poles).chain(of_stops).copied().collect()
 }
 
 fn judged(link: &str) -> Report {
@@ -42,8 +44,14 @@ fn found(report: &Report, shows: Shows) -> Option<Shows> {
 
 #[test]
 fn every_run_shows_what_is_said_of_it() {
-    for Run { words, link, shows } in runs() {
-        let report = judged(link);
-        assert_eq!(found(&report, shows), Some(shows), "{words}: {link}");
+    let is_wrong = |run: &Run| found(&judged(run.link), run.shows) != Some(run.shows);
+    assert_eq!(runs().into_iter().filter(is_wrong).collect::<Vec<_>>(), []);
+}
+
+#[test]
+fn a_slider_leads_from_one_pole_of_each_duality_to_the_other() {
+    for duality in DUALITIES {
+        let pair = lab::compare::Compare::new(duality.poles.map(|pole| pole.run.link));
+        assert!(pair.expect(duality.id).0.between().is_some(), "{}", duality.id);
     }
 }

@@ -34,5 +34,7 @@ mod share;
 mod shrink;
 mod stories;
 mod sweep;
+mod tours;
 mod transports;
 mod undecided;
+mod why;

@@ -42,3 +42,35 @@ fn a_row_leads_to_its_run() {
     let address = browser.address();
     assert!(address.contains("/cap/?") && address.contains("mode=cp"), "{address}");
 }
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test"]
+fn a_table_is_sorted_and_a_symptom_leads_to_its_runs_without_a_module() {
+    let browser = open(Screen::DESKTOP, Theme::Light);
+    let first = || browser.text("#results tbody th");
+    let [up, down, as_it_was] = [(); 3].map(|()| {
+        browser.click("#results thead button");
+        first()
+    });
+    assert!(up.to_lowercase() < down.to_lowercase() && as_it_was.contains("FLP"), "{up}, {down}");
+    browser.click(".contents [href='#debugging']");
+    browser.click("#guide label");
+    browser.click("#guide [name=Invariant]");
+    assert!(browser.text("#guide .found").contains("Three of five are frozen"));
+    let modules = "return performance.getEntriesByType('resource').some(({ name }) => name.endsWith('.wasm'))";
+    assert_eq!(browser.run(modules, &[]), json!(false));
+}
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test"]
+fn a_duality_and_the_board_run_where_they_stand() {
+    let browser = open(Screen::DESKTOP, Theme::Light);
+    let press =
+        |css: &str| browser.run("document.querySelector(arguments[0]).click()", &[json!(css)]);
+    press("#duality-availability .both");
+    browser.wait_for("a slider", "return document.querySelector('.between input').max === '2'");
+    press("#board .run");
+    let inside = "const el = document.querySelector('#board bivalent-figure'); el.scrollIntoView(); \
+                  return el.shadowRoot.querySelector('[aria-label*=\"hears 2 of 5\"]') != null";
+    browser.wait_for("a replica without a majority", inside);
+}

@@ -1,5 +1,6 @@
 //! The seven dualities: a table of when there is a choice, and a pair of runs for each.
 
+use super::runs::{holds, reads, violated};
 use super::{Duality, Pole, Run, Table, row, runs, sources};
 
 const fn pole(name: &'static str, words: &'static str, run: Run) -> Pole {
@@ -13,13 +14,21 @@ pub const DUALITIES: &[Duality] = &[
         poles: [
             pole(
                 "Safety",
-                "A protocol that waits as long as it must disagrees with nobody, whatever the network does.",
-                runs::NEVER_WRONG,
+                "The more blocks a process waits for, the less likely an attacker undoes its decision, and the longer it stays undecided.",
+                holds(
+                    "After twelve blocks: nobody is wrong so far",
+                    "agreement",
+                    "layers?show=chain&n=5&f=2&len=45&seed=1&deep=12&t=45",
+                ),
             ),
             pole(
                 "Liveness",
-                "One that decides at a fixed time has decided by then, and may have decided twice.",
-                runs::ALWAYS_DONE,
+                "A process that decides at the first block decides soon, and may have to take it back.",
+                violated(
+                    "After one block: the decision is undone",
+                    "agreement",
+                    "layers?show=chain&n=5&f=2&len=45&seed=1&deep=1&t=45",
+                ),
             ),
         ],
     },
@@ -29,19 +38,43 @@ pub const DUALITIES: &[Duality] = &[
             pole(
                 "Linearizability",
                 "Whoever is cut off from the majority refuses, and tells nobody what may be old.",
-                runs::REFUSED,
+                violated(
+                    "A read needs three of five, and gets no answer",
+                    "available",
+                    "quorums?n=5&w=3&wb=never&pace=manual&len=3s&ev=ic1-1@0.2,pDE@0.5,ic1-1@0.7,ic3-0@1.2&t=3&r=3",
+                ),
             ),
-            pole("Availability", "Whoever is cut off answers with what it has.", runs::STALE),
+            pole(
+                "Availability",
+                "Whoever is cut off answers with what it has.",
+                violated(
+                    "A read needs one, and gets an old value",
+                    "linearizable",
+                    "quorums?n=5&w=3&wb=never&pace=manual&len=3s&ev=ic1-1@0.2,pDE@0.5,ic1-1@0.7,ic3-0@1.2&t=3&r=1",
+                ),
+            ),
         ],
     },
     Duality {
         id: "freshness",
         poles: [
-            pole("Freshness", "To know the newest value a replica has to ask others.", runs::INDEX),
+            pole(
+                "Freshness",
+                "To know a very recent value a replica has to wait for news from the leader.",
+                reads(
+                    "A read in Singapore that may be 10 ms old takes",
+                    ("read", "218.1 ms"),
+                    "latency?level=bounded&len=6s&age=10ms&t=6",
+                ),
+            ),
             pole(
                 "Speed of reads",
-                "To answer at once it says what it has, however old.",
-                runs::EVENTUAL,
+                "To answer at once it says what it has, which may be old.",
+                reads(
+                    "One that may be 2 s old takes",
+                    ("read", "1.0 ms"),
+                    "latency?level=bounded&len=6s&age=2s&t=6",
+                ),
             ),
         ],
     },
@@ -51,12 +84,20 @@ pub const DUALITIES: &[Duality] = &[
             pole(
                 "Order",
                 "If all are to see writes in one order, each waits for a majority.",
-                runs::TRANSACTION,
+                holds(
+                    "Three of five store a write, and one order explains all",
+                    "linearizable",
+                    "quorums?n=5&r=3&net=continents&w=3&t=4",
+                ),
             ),
             pole(
                 "Speed of writes",
-                "If the leader alone acknowledges a write, it is quick, and lost with the leader.",
-                runs::LEADER_ALONE,
+                "If a single replica acknowledges a write, it is quicker, and a later read may miss it.",
+                violated(
+                    "One stores it, and no order does",
+                    "linearizable",
+                    "quorums?n=5&r=3&net=continents&w=1&t=4",
+                ),
             ),
         ],
     },
@@ -66,12 +107,16 @@ pub const DUALITIES: &[Duality] = &[
             pole(
                 "Coordination",
                 "What could break a rule when two do it at once, such as taking the last seat, is done one after the other.",
-                runs::ONE_ORDER,
+                violated(
+                    "No side has a majority, and all writes wait",
+                    "available",
+                    "cap?mode=cp&part=middle&t=4",
+                ),
             ),
             pole(
                 "Confluence",
-                "What can be merged in any order, such as adding to a counter, is done everywhere at once.",
-                runs::MERGED,
+                "What can be merged in any order, such as a set of versions, is done everywhere at once.",
+                runs::SIBLINGS,
             ),
         ],
     },
@@ -95,13 +140,21 @@ pub const DUALITIES: &[Duality] = &[
         poles: [
             pole(
                 "Strong in one place",
-                "Beside the leader the newest value is there at once.",
-                runs::LEASE_NEAR,
+                "Within one region the newest value is there almost at once.",
+                reads(
+                    "A linearizable read within a region",
+                    ("read", "1.3 ms"),
+                    "latency?level=lease&len=6s&net=region&t=6",
+                ),
             ),
             pole(
                 "The same everywhere",
-                "For the others it is a round trip away, or they take an older one.",
-                runs::LEASE_FAR,
+                "Across the planet it is a long round trip away, unless an older one will do.",
+                reads(
+                    "The same read from Singapore",
+                    ("read", "226.0 ms"),
+                    "latency?level=lease&len=6s&net=planet&t=6",
+                ),
             ),
         ],
     },

@@ -2,11 +2,11 @@
 
 use super::{Run, Shows};
 
-const fn holds(words: &'static str, verdict: &'static str, link: &'static str) -> Run {
+pub const fn holds(words: &'static str, verdict: &'static str, link: &'static str) -> Run {
     Run { words, link, shows: Shows::Holds(verdict) }
 }
 
-const fn violated(words: &'static str, verdict: &'static str, link: &'static str) -> Run {
+pub const fn violated(words: &'static str, verdict: &'static str, link: &'static str) -> Run {
     Run { words, link, shows: Shows::Violated(verdict) }
 }
 
@@ -19,7 +19,7 @@ const fn says(
     Run { words, link, shows: Shows::Says(verdict, label) }
 }
 
-const fn reads(
+pub const fn reads(
     words: &'static str,
     (reading, text): (&'static str, &'static str),
     link: &'static str,
@@ -287,6 +287,10 @@ pub const BACK: Run = reads(
     "modes?part=none&pace=manual&jitter=0%&ev=ic1-1@0.7,pDE@1,ic3-0@1.5,h@2.5",
 );
 
+/// The cluster under the operator's board.
+pub const BOARD: Run =
+    holds("Watch five replicas through a cut", "contract", "modes?mode=cp&wait=400ms&hold=300ms");
+
 // Quorums and liars.
 pub const INVERSION: Run = reads(
     "Quorums meet, and reads go back in time. Times",
@@ -329,6 +333,54 @@ pub const FRONTIER: Run = holds(
     "frontier",
     "frontier?store=flexible&net=continents&runs=1&x=stored&y=asked&t=10",
 );
+
+// Failures as an operator meets them, and their fixes.
+pub const HANG: Run = violated(
+    "Three of five are frozen, and nobody is served",
+    "available",
+    "cap?mode=cp&part=none&len=56s&rate=1&lat=100ms&et=1s&ev=zC@5,zD@5,zE@5,aC@52,aD@52,aE@52",
+);
+pub const HANG_IS_SAFE: Run =
+    holds("It hangs, and every answer is right", "linearizable", HANG.link);
+pub const TWO_FROZEN: Run = holds(
+    "Two of five are frozen, and the write is acknowledged",
+    "available",
+    "cap?mode=cp&part=none&len=1800ms&pace=manual&ev=zD@0.7,zE@0.7,ic1-1@1.5",
+);
+pub const WAIT_FOR_ALL: Run = violated(
+    "One of three is down, and the write is never acknowledged",
+    "available",
+    "quorums?n=3&r=1&w=3&pace=manual&len=1200ms&ev=xC@0.1,ic1-1@0.3",
+);
+pub const SUSPICIOUS: Run = reads(
+    "Messages are late, and nobody crashes. Wrong suspicions",
+    ("mistakes", "1297"),
+    "partitions?on=all&way=both&loss=0%&det=fixed&to=100ms&jit=50ms",
+);
+pub const PATIENT: Run = reads(
+    "The crash is noticed after",
+    ("detect", "4988 ms"),
+    "partitions?loss=0%&det=fixed&to=5s&ev=xB@5",
+);
+pub const TOO_FEW_ROUNDS: Run = violated(
+    "Three crash in three rounds, and two differ",
+    "agreement",
+    "layers?show=flood&n=6&bad=3&early=off&rounds=3",
+);
+pub const PRE_VOTE: Run =
+    holds("With a pre-vote the leader stays", "leader", "partitions?raft=on&prevote=on");
+pub const WRITTEN_BACK: Run = holds(
+    "Reads write back, and none goes back in time",
+    "linearizable",
+    "quorums?n=3&r=2&w=2&wb=needed&pace=manual&jitter=0%&len=1s&ev=ic1-1@0.05,ic1-1@0.3,kAB@0.345,kAC@0.345,mAB@0.37,kBC@0.37,ic2-0@0.4,mBC@0.5,kAB@0.5,ic3-0@0.55,h@0.7",
+);
+pub const DRIFT_ASSUMED: Run = holds(
+    "The holder allows for the drift, and gives up in time",
+    "one-holder",
+    "evidence?rho=20%&drift=20%&pace=manual&jitter=0%&len=2500ms&ev=ic1-1@0.3,kAD@0.8,ic3-1@1.6,ic1-0@1.7",
+);
+pub const SIBLINGS: Run =
+    holds("Both sides write, and no write is lost", "no-lost-write", "cap?mode=ap&part=middle&t=4");
 
 // Transport.
 pub const TCP_LATE: Run = reads(

@@ -159,6 +159,8 @@ pub const ABD: Source = source(
     "Sharing memory robustly in message-passing systems",
     "JACM 42(1)",
 );
+pub const DUTTA: Source =
+    source("Dutta et al. 2004", "How fast can a distributed atomic read be?", "PODC");
 pub const CASTRO_LISKOV: Source =
     source("Castro & Liskov 1999", "Practical Byzantine fault tolerance", "OSDI");
 pub const HOTSTUFF: Source =
@@ -283,6 +285,7 @@ pub const VINCENTY: Source = source(
 pub const RFC_5681: Source = source("RFC 5681", "TCP congestion control", "IETF, 2009");
 pub const RFC_6298: Source =
     source("RFC 6298", "Computing TCP's retransmission timer", "IETF, 2011");
+pub const RFC_9111: Source = source("RFC 9111", "HTTP caching", "IETF, 2022");
 pub const RFC_9000: Source =
     source("RFC 9000", "QUIC: a UDP-based multiplexed and secure transport", "IETF, 2021");
 pub const RFC_9204: Source =

@@ -1,0 +1,125 @@
+//! The debugging framework: from a symptom to its fix in six steps.
+
+use super::{Table, row, runs, sources};
+
+/// Known cases, a step a column. Each has the run that fails, then the run with the fix.
+pub const DEBUGGING: Table = Table {
+    id: "cases",
+    title: "Cases",
+    about: "Name the symptom, the promise that it breaks, and the evidence that was missing. Each case ends in the run that fails and the run with the fix.",
+    head: &["Symptom", "Invariant", "Evidence", "Impossibility", "Cause", "Fix"],
+    rows: &[
+        row(
+            "majority",
+            &[
+                "Requests hang or are refused",
+                "Every request is answered",
+                "The leader does not hear a majority",
+                "CAP: without a majority, a linearizable store must wait",
+                "Most replicas are paused or cut off together",
+                "Place replicas so that one fault takes only a minority",
+            ],
+            "",
+            &[sources::GILBERT_LYNCH],
+            &[runs::HANG, runs::TWO_FROZEN],
+        ),
+        row(
+            "elections",
+            &[
+                "Requests hang or are refused",
+                "A leader stays in office",
+                "Terms keep rising, and one server hears no heartbeats",
+                "No timeout tells a slow leader from a dead one",
+                "A link works in one direction only",
+                "Ask for a pre-vote before raising the term",
+            ],
+            "",
+            &[sources::ONGARO],
+            &[runs::DEAF, runs::PRE_VOTE],
+        ),
+        row(
+            "cut",
+            &[
+                "A read returns an old value",
+                "A read sees every acknowledged write",
+                "The replica answered without asking a quorum",
+                "CAP: a side that is cut off cannot know the newest value",
+                "The network is cut, and the store stays available",
+                "Read through a majority, and accept refusals",
+            ],
+            "",
+            &[sources::GILBERT_LYNCH],
+            &[runs::STALE, runs::ONE_ORDER],
+        ),
+        row(
+            "pause",
+            &[
+                "A read returns an old value",
+                "A read sees every acknowledged write",
+                "The replica answered on a lease that had expired",
+                "A process cannot rule out that it was paused",
+                "A long pause of the lease's holder",
+                "Have the storage check a fencing token",
+            ],
+            "",
+            &[sources::CHUBBY],
+            &[runs::OVERSLEPT, runs::FENCED],
+        ),
+        row(
+            "inversion",
+            &[
+                "A read returns an old value",
+                "Reads never go back in time",
+                "The newer value was not yet stored by a quorum",
+                "With many readers, an atomic read cannot always finish in one round trip",
+                "Two reads overlap one slow write",
+                "Write the value back before returning it",
+            ],
+            "",
+            &[sources::ABD, sources::DUTTA],
+            &[runs::INVERSION, runs::WRITTEN_BACK],
+        ),
+        row(
+            "drift",
+            &[
+                "Two servers act as the leader",
+                "One holder at a time",
+                "Holder and grantor disagree on when the lease ended",
+                "Without a bound on drift, a clock proves nothing",
+                "Clocks drift by more than assumed",
+                "Give the lease up earlier, by the true drift",
+            ],
+            "",
+            &[sources::GRAY_CHERITON],
+            &[runs::DRIFT, runs::DRIFT_ASSUMED],
+        ),
+        row(
+            "conflict",
+            &[
+                "An acknowledged write is gone",
+                "Acknowledged writes are kept",
+                "Timestamps hide that two writes were concurrent",
+                "CAP: if both sides accept writes, they conflict",
+                "The last writer wins",
+                "Keep siblings by version vectors, and merge them",
+            ],
+            "",
+            &[sources::DYNAMO],
+            &[runs::DISCARDED, runs::SIBLINGS],
+        ),
+        row(
+            "distance",
+            &[
+                "Reads are slow in one region",
+                "Reads meet their latency goal",
+                "Each read fetches proof of freshness from far away",
+                "PACELC, and the speed of light",
+                "Linearizable reads far from the leader",
+                "Ask for causal reads where they are enough",
+            ],
+            "",
+            &[sources::ABADI],
+            &[runs::INDEX, runs::CAUSAL],
+        ),
+    ],
+};

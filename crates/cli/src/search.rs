@@ -1,0 +1,93 @@
+//! The index that the gallery's search reads.
+
+use crate::reference::slug;
+use chapter::reference::tours::{QUIZ, Stop, TOURS};
+use chapter::reference::{DEBUGGING, DUALITIES, INSIGHTS, TABLES};
+use chapter::{atlas, glossary};
+use diagrams::ENTRIES;
+
+/// Something to find: its title, what it is, its address relative to the site, and more words that find it.
+type Item = [String; 4];
+
+fn item(title: &str, kind: &str, address: String, words: &str) -> Item {
+    [title.to_owned(), kind.to_owned(), address, words.to_owned()]
+}
+
+/// All that can be found, the more important first.
+pub fn index() -> Vec<Item> {
+    let figures = ENTRIES.iter().map(|it| {
+        let question = atlas::plate_of(it.id).map_or("", |plate| plate.question);
+        item(it.title, "Figure", format!("{}/", it.id), &[it.id, question, it.purpose].join(" "))
+    });
+    let terms = glossary::TERMS.iter().map(|it| {
+        item(it.name, "Term", format!("chapter/#term-{}", slug(it.name)), &it.forms.join(" "))
+    });
+    let stop = |kind, page, it: &Stop| item(it.title, kind, format!("{page}/#{}", it.id), it.story);
+    let stops = TOURS.iter().flat_map(|tour| tour.stops).map(|it| stop("Tour", "tours", it));
+    let quiz = QUIZ.iter().map(|it| stop("Quiz", "chapter", it));
+    figures.chain(terms).chain(stops).chain(quiz).chain(examples()).chain(reference()).collect()
+}
+
+fn examples() -> impl Iterator<Item = Item> {
+    crate::site::examples().map(|(entry, preset)| {
+        let address = format!("{}/?{}", entry.id, preset.query);
+        item(preset.label, &format!("Example in {}", entry.title), address, "")
+    })
+}
+
+fn reference() -> Vec<Item> {
+    let mut all = Vec::new();
+    for table in TABLES.iter().chain([&DEBUGGING]) {
+        all.push(item(table.title, "Table", format!("chapter/#{}", table.id), ""));
+        all.extend(table.rows.iter().map(|row| {
+            let address = format!("chapter/#{}-{}", table.id, row.id);
+            item(
+                row.cells[0],
+                &format!("Row in {}", table.title),
+                address,
+                &row.cells[1..].join(" "),
+            )
+        }));
+    }
+    for (number, insight) in (1..).zip(INSIGHTS) {
+        all.push(item(
+            insight.thesis,
+            "Insight",
+            format!("chapter/#insight-{number}"),
+            insight.why,
+        ));
+    }
+    for duality in DUALITIES {
+        all.push(item(&duality.title(), "Duality", format!("chapter/#duality-{}", duality.id), ""));
+    }
+    all
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use flate2::{Compression, write::GzEncoder};
+
+    #[test]
+    fn it_weighs_at_most_30_kb() {
+        let mut packed = GzEncoder::new(Vec::new(), Compression::best());
+        serde_json::to_writer(&mut packed, &index()).expect("JSON");
+        let bytes = packed.finish().expect("gzip").len();
+        assert!(bytes <= 30 * 1024, "{bytes} bytes");
+    }
+
+    #[test]
+    fn every_anchor_that_is_found_or_linked_to_is_there_once() {
+        let pages = [
+            ("chapter/#", crate::reference::page("", None)),
+            ("tours/#", crate::tours::page("", None)),
+        ];
+        let index = index();
+        for (folder, page) in &pages {
+            let linked = page.split("href=\"#").skip(1).filter_map(|rest| rest.split('"').next());
+            for id in index.iter().filter_map(|item| item[2].strip_prefix(folder)).chain(linked) {
+                assert_eq!(page.matches(&format!(" id=\"{id}\"")).count(), 1, "{folder}{id}");
+            }
+        }
+    }
+}

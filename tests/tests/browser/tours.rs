@@ -1,0 +1,92 @@
+//! The tours, and the ways into them from the gallery.
+
+use crate::reader::Reader;
+use chapter::reference::tours::TOURS;
+use serde_json::json;
+use suite::browser::{Means, Screen, Theme, key};
+use suite::site;
+
+fn at(screen: Screen, theme: Theme, page: &str) -> Reader {
+    let reader = Reader::with(screen, theme, "");
+    reader.open(&format!("{}{page}", site::url()));
+    reader
+}
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test"]
+fn keys_alone_predict_and_the_run_settles_it() {
+    let reader = Reader::at_a_desk("");
+    reader.press_named("Tour 1");
+    reader.wait_for(
+        "the stop",
+        "return document.querySelector('#hang details') && document.activeElement.id === 'hang'",
+    );
+    assert_eq!(reader.count("bivalent-figure"), 0, "it runs before the prediction");
+    for pressed in [key::TAB, key::TAB, key::SPACE, key::TAB, key::ENTER] {
+        reader.press(pressed);
+    }
+    reader.sees("#hang .result", "Not as you predicted. No: nobody is served");
+    reader.finds_nothing_wrong("a stop that is revealed");
+    reader.press_named("All stops");
+    reader.sees("#intuition", "surprised");
+    let progress =
+        reader.run("localStorage.clear(); return document.getElementById('progress').href", &[]);
+    reader.open(progress.as_str().expect("a link"));
+    reader.sees("#intuition", "surprised");
+}
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test"]
+fn every_stop_runs_to_what_it_measures() {
+    let reader = at(Screen::PHONE, Theme::Dark, "tours/");
+    for stop in TOURS.iter().flat_map(|tour| tour.stops) {
+        let predict = "location.hash = arguments[0]; \
+                       const form = document.querySelector(location.hash + ' form'); \
+                       form.choice.value = arguments[1]; form.requestSubmit()";
+        reader.run(predict, &[json!(stop.id), json!(stop.right)]);
+        let skip = "document.querySelector(':target .result button')?.click(); \
+                    return document.querySelector(':target .measured')?.textContent";
+        let measured = reader.wait_for(stop.id, skip).to_string();
+        let expected = match stop.run.shows {
+            chapter::reference::Shows::Reads(_, text) => text,
+            _ => "Checked: ",
+        };
+        assert!(
+            measured.contains(expected) && !measured.contains("undefined"),
+            "{}: {measured}",
+            stop.id
+        );
+    }
+    reader.finds_nothing_wrong("the last stop");
+}
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test"]
+fn a_link_leads_to_a_question_or_to_the_nearest_stop() {
+    let reader = at(Screen::NARROW, Theme::Light, "tours/#fencing-question");
+    assert!(reader.is_shown("#fencing .ask") && !reader.is_shown("#hang"));
+    reader.run("location.hash = 'retrying'", &[]);
+    reader.sees("#gone", "The nearest is A retry is a second request");
+    reader.finds_nothing_wrong("the overview");
+    if Means::Paper.are_there() {
+        reader.show_on_paper();
+        assert!(
+            ["#hang .still", "#frontier .ask", "#hang-lesson"]
+                .iter()
+                .all(|css| reader.is_shown(css))
+        );
+    }
+}
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test"]
+fn the_gallery_finds_a_term_by_keys() {
+    let reader = Reader::at_a_desk("");
+    reader.press('/');
+    reader.type_into(":focus", "read repair");
+    reader.sees(".search li", "Term");
+    reader.finds_nothing_wrong("what was found");
+    reader.press(key::DOWN);
+    reader.press(key::ENTER);
+    reader.wait_for("the term", "return location.hash === '#term-read-repair'");
+}
