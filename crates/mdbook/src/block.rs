@@ -35,7 +35,8 @@ const OPTIONS: [(&str, &[&str]); 4] = [
 ];
 
 /// Options that take names, as on the element.
-const NAMED: [&str; 7] = ["view", "verdicts", "params", "transport", "actions", "steps", "clock"];
+const NAMED: [&str; 8] =
+    ["against", "view", "verdicts", "params", "transport", "actions", "steps", "clock"];
 
 impl Block {
     /// Reads a block whose first line is number `first`.
@@ -121,6 +122,12 @@ impl Block {
         let moment = link.moment.map(machine::Time::us);
         figure.seek(moment.unwrap_or_else(|| still::telling(figure.as_ref())));
         Ok(figure)
+    }
+
+    /// The block of the run that it stands beside, if it names one.
+    pub fn against(&self) -> Option<Self> {
+        let (_, link) = self.attributes.iter().find(|(name, _)| *name == "against")?;
+        Some(Self { link: bare(link), ..Self::default() })
     }
 
     fn keeps(&self, figure: &dyn Figure) -> Result<(), Wrong> {

@@ -1,6 +1,7 @@
 //! A chapter with its blocks replaced.
 
 use crate::block::{Block, Wrong};
+use crate::reference::Parts;
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use diagrams::figure::{Figure, Frame};
@@ -26,16 +27,39 @@ const STILL: (f32, f32) = (640.0, 360.0);
 /// # Errors
 /// All blocks that are wrong.
 pub fn expand(chapter: &str, book: Book<'_>) -> Result<String, Vec<Wrong>> {
+    let mut writer = Writer { book, parts: Parts::new(book), script: true };
+    Ok(expand_with(chapter, &mut writer)? + &writer.parts.answers())
+}
+
+/// What the blocks of one chapter share.
+struct Writer<'a> {
+    book: Book<'a>,
+    parts: Parts<'a>,
+    /// Whether the element's script is still to be named.
+    script: bool,
+}
+
+impl Writer<'_> {
+    /// What takes the place of a block that begins on a line.
+    fn block(&mut self, body: &str, line: usize) -> Result<String, Wrong> {
+        let Some(part) = self.parts.named(body) else {
+            return replaced(body, line, self.book, std::mem::take(&mut self.script));
+        };
+        let part = part.map_err(|message| Wrong { line, message })?;
+        expand_with(&part, self).map_err(|mut all| Wrong { line, ..all.remove(0) })
+    }
+}
+
+fn expand_with(chapter: &str, writer: &mut Writer<'_>) -> Result<String, Vec<Wrong>> {
     let (mut out, mut done, mut wrong) = (String::new(), 0, Vec::new());
     for (range, body) in blocks(chapter) {
         let line = chapter[..range.start].matches('\n').count() + 1;
-        let script = done == 0;
         let room = Room::round(chapter, &range);
         out.push_str(&chapter[done..range.start]);
         out.push_str(&room.before);
         done = range.end;
-        match replaced(&body, line + 1, book, script) {
-            Ok(text) => out.push_str(&text),
+        match writer.block(&body, line + 1) {
+            Ok(text) => out.push_str(&text.trim_end().replace('\n', &room.between)),
             Err(error) => wrong.push(error),
         }
         out.push_str(&room.after);
@@ -51,6 +75,8 @@ pub fn expand(chapter: &str, book: Book<'_>) -> Result<String, Vec<Wrong>> {
 /// HTML, or the picture, that takes its place would swallow what stands next to it.
 struct Room {
     before: String,
+    /// What ends a line of the replacement and begins the next.
+    between: String,
     after: String,
 }
 
@@ -76,7 +102,7 @@ impl Room {
         let below = rest.lines().next().unwrap_or_default();
         let after =
             if is_blank(below) { String::new() } else { format!("\n{}", prefix.trim_end()) };
-        Self { before, after }
+        Self { before, between: format!("\n{prefix}"), after }
     }
 }
 
@@ -113,28 +139,48 @@ fn replaced(body: &str, line: usize, book: Book<'_>, script: bool) -> Result<Str
     let block = Block::read(body, line)?;
     let mut figure = block.run(line)?;
     let caption = if block.caption.is_empty() { figure.entry().title } else { &block.caption };
-    let picture = still(figure.as_mut());
+    let mut stills = vec![(&block, still(figure.as_mut(), &block))];
+    let against = block.against();
+    if let Some(against) = &against {
+        let mut other = against.run(line)?;
+        let ids = [&figure, &other].map(|run| run.entry().id);
+        if ids[0] != ids[1] {
+            let message =
+                format!("against: {} are two diagrams; compare runs of one", ids.join(" and "));
+            return Err(Wrong { line, message });
+        }
+        stills.push((against, still(other.as_mut(), &block)));
+    }
     if !book.html {
-        return Ok(plate(&block, caption, &picture, book.base));
+        let which = if against.is_some() { [": first run", ": second run"] } else { [""; 2] };
+        let plates = stills.iter().zip(which).map(|((run, picture), which)| {
+            plate(run, &format!("{caption}{which}"), picture, book.base)
+        });
+        return Ok(plates.collect::<Vec<_>>().join("\n\n"));
     }
     let Some(base) = book.base else {
         let message = "book.toml does not say where the atlas is: add base = \"https://...\" under \
                        [preprocessor.bivalent]";
         return Err(Wrong { line, message: message.to_owned() });
     };
-    Ok(element(&block, caption, &picture, base, script))
+    let alt = escaped(caption);
+    let poster = |(_, src): &(_, String)| {
+        format!("<img slot=\"poster\" src=\"{src}\" alt=\"A still: {alt}\">")
+    };
+    Ok(element(&block, caption, &stills.iter().map(poster).collect::<String>(), base, script))
 }
 
 /// The still as an address that needs no file beside the book.
-fn still(figure: &mut dyn Figure) -> String {
+fn still(figure: &mut dyn Figure, block: &Block) -> String {
+    let is_asked = |id: &str| block.attributes.contains(&("view", id.to_owned()));
+    let view = figure.entry().views.iter().position(|view| is_asked(view.id)).or(Some(0));
     let (width, height) = STILL;
-    let svg =
-        still::picture(figure, Frame { width, height, view: Some(0), zoom: 1.0 }, Coloring::Auto);
+    let svg = still::picture(figure, Frame { width, height, view, zoom: 1.0 }, Coloring::Auto);
     format!("data:image/svg+xml;base64,{}", STANDARD.encode(svg))
 }
 
 /// The live figure, in one line, so that it may stand in a list or a quotation.
-fn element(block: &Block, caption: &str, picture: &str, base: &str, script: bool) -> String {
+fn element(block: &Block, caption: &str, posters: &str, base: &str, script: bool) -> String {
     let script = if script {
         format!("<script type=\"module\" src=\"{}bivalent.js\"></script>", escaped(base))
     } else {
@@ -147,8 +193,8 @@ fn element(block: &Block, caption: &str, picture: &str, base: &str, script: bool
         .collect();
     let caption = escaped(caption);
     format!(
-        "<div>{script}<bivalent-figure src=\"{}\"{attributes}><img slot=\"poster\" src=\"{picture}\" \
-         alt=\"A still: {caption}\"><div slot=\"caption\">{caption}</div></bivalent-figure></div>",
+        "<div>{script}<bivalent-figure src=\"{}\"{attributes}>{posters}\
+         <div slot=\"caption\">{caption}</div></bivalent-figure></div>",
         escaped(&block.link)
     )
 }
@@ -164,7 +210,7 @@ fn plate(block: &Block, caption: &str, picture: &str, base: Option<&str>) -> Str
 }
 
 /// Text that Markdown takes as it stands: no emphasis, no link, no HTML.
-fn literal(text: &str) -> String {
+pub fn literal(text: &str) -> String {
     let mut out = String::new();
     for char in text.chars() {
         if char.is_ascii_punctuation() && !",.:;".contains(char) {
@@ -276,6 +322,42 @@ caption = "say \"x\" *now* <script>alert(1)</script> [a](b)"
             );
             assert!(!text.contains("Bold** and</div>"), "{text}");
         }
+    }
+
+    #[test]
+    fn a_stop_folds_its_answers_away_or_has_them_at_the_end() {
+        let chapter = "```bivalent\nstop refuse\n```\n\nThe end.\n";
+        let html = expand(chapter, HTML).expect("it is right");
+        assert_eq!(
+            ["<details>", "<bivalent-figure", "<script"].map(|tag| html.matches(tag).count()),
+            [2, 1, 1]
+        );
+        let paper = expand(chapter, PAPER).expect("it is right");
+        let (before, after) = paper.split_once("The end.").expect("the end");
+        assert!(before.contains("See answer 2.") && !before.contains("CAP theorem"), "{before}");
+        assert!(
+            after.contains("1. **It gets no value") && after.contains("CAP theorem"),
+            "{after}"
+        );
+    }
+
+    #[test]
+    fn a_table_stays_in_its_quotation_and_one_that_is_none_names_the_others() {
+        let text = expand("> ```bivalent\n> table results\n> ```\n", PAPER).expect("it is right");
+        assert!(
+            text.lines().all(|line| line.starts_with('>')) && text.contains("> |---|"),
+            "{text}"
+        );
+        let (line, message) = error("```bivalent\ntable chairs\n```\n");
+        assert!(line == 2 && message.contains("there are results, evidence"), "{message}");
+    }
+
+    #[test]
+    fn a_comparison_has_two_stills_of_one_diagram() {
+        let paper = expand("```bivalent\nduality availability\n```\n", PAPER).expect("it is right");
+        assert_eq!(paper.matches("data:image").count(), 2);
+        let (_, message) = error("```bivalent\ncap?len=1s\nagainst = hol\n```\n");
+        assert!(message.contains("cap and hol are two diagrams"), "{message}");
     }
 
     #[test]

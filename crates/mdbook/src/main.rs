@@ -12,6 +12,7 @@
 
 mod block;
 mod expand;
+mod reference;
 
 use anyhow::{Context, Result, bail};
 use clap::{Parser, Subcommand};

@@ -1,0 +1,142 @@
+//! Blocks that name a part of the chapter's reference, such as `table results`. Each becomes Markdown,
+//! in which a run is an ordinary block again.
+
+use crate::expand::{Book, literal};
+use chapter::reference::tours::{self, DISTANCES, QUIZ, Question, Stop, TOURS, Tour};
+use chapter::reference::{
+    DEBUGGING, DUALITIES, Duality, INSIGHTS, Insight, Row, Run, Source, TABLES, Table,
+};
+
+/// Writes the parts of one chapter.
+pub struct Parts<'a> {
+    book: Book<'a>,
+    /// Where nothing can be folded away: the answers so far.
+    answers: Vec<String>,
+}
+
+impl<'a> Parts<'a> {
+    /// For such a book.
+    pub fn new(book: Book<'a>) -> Self {
+        Self { book, answers: Vec::new() }
+    }
+
+    /// The part that a block names; none if the block is a link. An error lists the parts of its kind.
+    pub fn named(&mut self, body: &str) -> Option<Result<String, String>> {
+        let (kind, id) = body.trim().split_once(char::is_whitespace).unwrap_or((body.trim(), ""));
+        let asked = (kind, id.trim());
+        let tables = TABLES.iter().chain([&DEBUGGING]);
+        Some(match kind {
+            "table" => find(asked, tables.map(|it| (it.id, it))).map(|it| self.table(it)),
+            "insight" => find(asked, (1..).zip(INSIGHTS)).map(|it| self.insight(it)),
+            "stop" => find(asked, tours::stops().map(|it| (it.id, it))).map(|it| self.stop(it)),
+            "tour" => find(asked, TOURS.iter().map(|it| (it.id, it))).map(|it| self.tour(it)),
+            "duality" => find(asked, DUALITIES.iter().map(|it| (it.id, it))).map(duality),
+            "quiz" if id.is_empty() => Ok(QUIZ.iter().map(|it| self.stop(it)).collect()),
+            _ => return None,
+        })
+    }
+
+    /// What ends the chapter: the answers that were not given in place.
+    pub fn answers(self) -> String {
+        let line = |(number, answer)| format!("{number}. {answer}\n");
+        let lines: String = (1..).zip(self.answers).map(line).collect();
+        if lines.is_empty() { lines } else { format!("\n\n## Answers\n\n{lines}") }
+    }
+
+    fn table(&self, Table { title, about, head, rows, .. }: &Table) -> String {
+        let cells = |cells: &[&str]| {
+            cells.iter().map(|it| format!("| {} ", literal(it))).collect::<String>()
+        };
+        let row = |row: &Row| format!("{}|\n", cells(row.cells));
+        let note = |row: &Row| {
+            let said = chapter::errata::find(row.said);
+            let said = said.map(|it| format!("Often said: {} In fact: {} ", it.said, it.right));
+            let [name, said] = [row.cells[0], &said.unwrap_or_default()].map(literal);
+            format!("- *{name}.* {said}{}\n", self.shown(row.runs, row.sources))
+        };
+        format!(
+            "**{}.** {}\n\n{}|\n{}|\n{}\n{}",
+            literal(title),
+            literal(about),
+            cells(head),
+            "|---".repeat(head.len()),
+            rows.iter().map(row).collect::<String>(),
+            rows.iter().map(note).collect::<String>()
+        )
+    }
+
+    fn insight(&mut self, it: &Insight) -> String {
+        let [thesis, why, model] = [it.thesis, it.why, it.model].map(literal);
+        let question = self.question(&Question { words: it.question, answer: it.answer });
+        format!(
+            "> **{thesis}.** {why} *{model}*\n>\n> {}\n\n{question}",
+            self.shown(it.runs, it.sources)
+        )
+    }
+
+    fn tour(&mut self, tour: &Tour) -> String {
+        let stops: String = tour.stops.iter().map(|it| self.stop(it)).collect();
+        let test = |(distance, it)| format!("*{distance}.* {}", self.question(it));
+        let tests: String = DISTANCES.iter().zip(&tour.transfer).map(test).collect();
+        format!("{}\n\n{stops}### Transfer tests\n\n{tests}", literal(tour.about))
+    }
+
+    fn stop(&mut self, it: &Stop) -> String {
+        let [title, story, predict, right, lesson] =
+            [it.title, it.story, it.predict, it.choices[it.right], it.lesson].map(literal);
+        let choices: String = it.choices.iter().map(|it| format!("- {}\n", literal(it))).collect();
+        let answer =
+            self.answer(format!("**{right}.** {lesson} {}", self.shown(&[it.run], &[it.source])));
+        let figure = format!(
+            "```bivalent\n{}\ncaption = {}\nreveal = interaction\n```",
+            it.run.link, it.title
+        );
+        let question = self.question(&it.question);
+        format!(
+            "### {title}\n\n{story}\n\n**Predict.** {predict}\n\n{choices}\n{figure}\n\n{answer}{question}"
+        )
+    }
+
+    fn question(&mut self, Question { words, answer }: &Question) -> String {
+        format!("**Question.** {}\n\n{}", literal(words), self.answer(literal(answer)))
+    }
+
+    /// An answer folded away, or the way to it at the chapter's end.
+    fn answer(&mut self, answer: String) -> String {
+        if self.book.html {
+            return format!("<details><summary>Answer</summary>\n\n{answer}\n\n</details>\n\n");
+        }
+        self.answers.push(answer);
+        format!("*See answer {}.*\n\n", self.answers.len())
+    }
+
+    /// Links to runs, and their sources.
+    fn shown(&self, runs: &[Run], sources: &[Source]) -> String {
+        let run = |run: &Run| match self.book.base {
+            Some(base) => format!("[{}](<{base}{}>). ", literal(&run.sentence()), run.page()),
+            None => format!("{}. ", literal(&run.sentence())),
+        };
+        let sources: Vec<_> = sources.iter().map(|source| literal(source.name)).collect();
+        format!("{}({})", runs.iter().map(run).collect::<String>(), sources.join("; "))
+    }
+}
+
+fn duality(duality: &Duality) -> String {
+    let poles = duality.poles.map(|it| {
+        format!("- **{}.** {} {}.\n", it.name, literal(it.words), literal(&it.run.sentence()))
+    });
+    let [one, other] = duality.poles.map(|pole| pole.run.link);
+    let (poles, title) = (poles.concat(), duality.title());
+    format!(
+        "{poles}\n```bivalent\n{one}\nagainst = {other}\ncaption = {title}\nactions = none\nreveal = interaction\n```\n"
+    )
+}
+
+fn find<T>(
+    (kind, id): (&str, &str),
+    all: impl Iterator<Item = (impl ToString, T)>,
+) -> Result<T, String> {
+    let (ids, mut all): (Vec<_>, Vec<_>) = all.map(|(id, it)| (id.to_string(), it)).unzip();
+    let found = ids.iter().position(|known| known == id).map(|at| all.swap_remove(at));
+    found.ok_or_else(|| format!("there is no {kind} {id:?}: there are {}", ids.join(", ")))
+}
