@@ -60,6 +60,37 @@ fn main() {
     loading(&browser, &one);
     frames(&browser, &many);
     memory(&browser, &one, &many);
+    chapter(&browser);
+    comparing(&browser);
+}
+
+/// How soon the reference is painted, and a tour's first stop live after the prediction.
+fn chapter(browser: &Browser) {
+    let (mut paints, mut lives) = (Vec::new(), Vec::new());
+    for _ in 0..5 {
+        browser.open(&format!("{}chapter/", site::url()));
+        let painted = "return performance.getEntriesByName('first-contentful-paint')[0]?.startTime";
+        paints.push(number(&browser.wait_for("a first paint", painted)));
+        browser.open(&format!("{}tours/#hang", site::url()));
+        let predict = "const [form] = document.forms, now = performance.now(); \
+                       form.choice.value = 0; form.requestSubmit(); return now";
+        let asked = number(&browser.run(predict, &[]));
+        lives.push(number(&browser.wait_for("a live figure", "return window.liveAt")) - asked);
+    }
+    print("chapter: first paint", share(&mut paints, 0.5), "ms");
+    print("chapter: a stop is live", share(&mut lives, 0.5), "ms");
+}
+
+/// What two runs of 51 replicas on one clock cost in a frame.
+fn comparing(browser: &Browser) {
+    let run = "cap?mode=cp%26n=51%26t=0.5";
+    browser.open(&format!("{}compare/?a={run}&b={run}%26seed=8", site::url()));
+    browser.wait_for("what differs", "return document.querySelector('.differs tr') != null");
+    let play = "document.querySelector('bivalent-figure').play(); frames_.clear(); \
+                await new Promise((done) => setTimeout(done, 4000)); return [...frames_.values()]";
+    let costs = browser.run_async(play, &[]);
+    let mut costs: Vec<_> = costs.as_array().expect("costs").iter().map(number).collect();
+    print("compare: frame p95", share(&mut costs, 0.95), "ms");
 }
 
 /// Writes a page of so many figures beside what else is measured, and gives its address.

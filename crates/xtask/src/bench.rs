@@ -10,7 +10,7 @@ use xtask::engine::Engine;
 use xtask::tools::{self, Need, command};
 
 /// Figures with a goal: the name, whether more is better, the goal in the figure's own unit.
-const GOALS: [(&str, Better, f64); 47] = [
+const GOALS: &[(&str, Better, f64)] = &[
     ("browser: deliveries", Better::More, 3_000_000.0),
     ("browser: deliveries with rewind", Better::More, 1_500_000.0),
     ("history", Better::Less, 4.0),
@@ -33,6 +33,9 @@ const GOALS: [(&str, Better, f64); 47] = [
     ("element: script in a frame p95, playing", Better::Less, 4.0),
     ("element: script out of sight", Better::Less, 0.0),
     ("element: memory a figure", Better::Less, 1024.0),
+    ("chapter: first paint", Better::Less, 200.0),
+    ("chapter: a stop is live", Better::Less, 400.0),
+    ("compare: frame p95", Better::Less, 12.0),
     ("social previews of all pages", Better::Less, 5.0),
     ("load of 16 nodes", Better::Less, 20.0),
     ("staleness, 100,000 trials", Better::Less, 200.0),

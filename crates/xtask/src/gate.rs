@@ -1,6 +1,6 @@
 //! The one gate: every check in a fixed order, the quick ones first, up to the first failure.
 
-use crate::{scripts, size};
+use crate::{release, scripts, size};
 use anyhow::{Context, Result};
 use std::fmt::Write;
 use std::process::Command;
@@ -31,6 +31,9 @@ fn steps(all_browsers: bool) -> Vec<Step> {
         }),
         step("scripts", scripts::check),
         step("site", || site::build(Way::Whole)),
+        step("valid HTML", || {
+            tools::run(command("html-validate").args(["--preset", "standard", "dist"]))
+        }),
         step("declarations of the modules", scripts::declared),
         step("the same runs in WebAssembly", || {
             cargo("test --workspace --test determinism -- --ignored node")
@@ -39,12 +42,12 @@ fn steps(all_browsers: bool) -> Vec<Step> {
     let all = move |engine| all_browsers || engine == Engine::Chromium;
     let browser = |engine: Engine| step(engine.title(), move || browse(engine, all(engine)));
     steps.extend(Engine::ALL.map(browser));
-    steps.push(step("size", size::check));
+    steps.extend([step("size", size::check), step("release", release::pack)]);
     steps
 }
 
 fn install(all_browsers: bool) -> Result<()> {
-    tools::install(&[Need::Site, Need::Browser(Engine::Chromium), Need::Deny])?;
+    tools::install(&[Need::Site, Need::Browser(Engine::Chromium), Need::Deny, Need::Epub])?;
     let others = [Need::Browser(Engine::Firefox), Need::Browser(Engine::WebKit)];
     if all_browsers { tools::install(&others) } else { Ok(()) }
 }

@@ -11,6 +11,7 @@ use xtask::tools::{self, Need};
 mod bench;
 mod gate;
 mod licences;
+mod release;
 mod scripts;
 mod serve;
 mod size;
@@ -28,6 +29,7 @@ cargo xtask COMMAND
   shots   picture every page in both themes, wide and narrow, or those named after it;
           writes target/shots/
   build   build the site into dist/ as it is published
+  dist    pack a release into target/dist/: the site, the npm package, checksums
 
 Each installs the tools it misses, once, into ~/.cache/bivalent/tools.";
 
@@ -42,6 +44,7 @@ fn main() -> ExitCode {
         ["types"] => built().and_then(|()| scripts::declared()),
         ["size"] => built().and_then(|()| size::check()),
         ["shots", ref pages @ ..] => shots(pages),
+        ["dist"] => built().and_then(|()| release::pack()),
         ["build"] => built(),
         // Of Trunk.toml's hooks.
         ["modules", out] => site::modules(out.as_ref()),

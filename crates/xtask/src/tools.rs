@@ -61,7 +61,7 @@ const QUICKLY: [(&str, &str); 5] = [
 ];
 
 /// Packages from npm: binaryen brings wasm-opt, esbuild takes what only people read out of scripts
-/// and styles, axe-core judges accessibility; the others check the page's scripts. The lock holds a
+/// and styles, axe-core judges accessibility; the others check scripts and HTML. The lock holds a
 /// checksum of each package and of all that it needs.
 const NPM: &str = include_str!("../npm/package.json");
 const NPM_LOCK: &str = include_str!("../npm/package-lock.json");
@@ -75,6 +75,8 @@ pub enum Need {
     Browser(Engine),
     /// What reads licences, bans and sources of dependencies: cargo-deny.
     Deny,
+    /// What makes an EPUB of the sample book: pandoc.
+    Epub,
 }
 
 /// Installs what is missing of `needs`, with a line about each installation.
@@ -102,7 +104,11 @@ pub fn install(needs: &[Need]) -> Result<()> {
         jobs.push(Box::new(npm_packages));
     }
     // One after the other: the system's packages have one lock.
-    jobs.push(Box::new(move || engines.iter().try_for_each(|engine| browser(*engine))));
+    let pandoc = needs.contains(&Need::Epub) && which("pandoc").is_none();
+    jobs.push(Box::new(move || {
+        engines.iter().try_for_each(|engine| browser(*engine))?;
+        if pandoc { system(&["pandoc"], &["pandoc"]) } else { Ok(()) }
+    }));
     side_by_side(&jobs, |job| job())
 }
 
@@ -246,14 +252,20 @@ fn browser(engine: Engine) -> Result<()> {
     if engine.is_present() {
         return Ok(());
     }
-    let (name, packages) = (engine.title(), engine.packages());
+    system(engine.packages(), engine.programs())?;
+    ensure!(engine.is_present(), "{} is installed, and still not found", engine.title());
+    Ok(())
+}
+
+/// Installs the system's packages that bring these programs.
+fn system(packages: &[&str], programs: &[&str]) -> Result<()> {
     let root = output("id", &["-u"]).is_some_and(|id| id.trim() == "0");
     if !root || which("apt-get").is_none() {
         bail!(
-            "{name} or its driver is missing. On Debian or Ubuntu: sudo apt-get install {}; \
+            "A program is missing. On Debian or Ubuntu: sudo apt-get install {}; \
              elsewhere put these on the PATH: {}.",
             packages.join(" "),
-            engine.programs().join(", ")
+            programs.join(", ")
         );
     }
     announce(&packages.join(", "), || {
@@ -269,9 +281,7 @@ fn browser(engine: Engine) -> Result<()> {
         };
         run(apt().arg("update"))?;
         run(apt().args(["install", "-y", "--no-install-recommends"]).args(packages))
-    })?;
-    ensure!(engine.is_present(), "{name} is installed, and still not found");
-    Ok(())
+    })
 }
 
 fn announce(what: &str, install: impl FnOnce() -> Result<()>) -> Result<()> {
