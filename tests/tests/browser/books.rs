@@ -5,10 +5,11 @@ use mdbook_driver::config::Config;
 use serde_json::{Map, Value, json};
 use std::fs;
 use std::path::{Path, PathBuf};
+use std::sync::OnceLock;
 use suite::browser::{Browser, Screen, Setting, Theme};
 use suite::site;
 
-/// A book made by a test, and what was said while it was made; removed when dropped.
+/// A book made by a test, and what was said while it was made.
 struct Made {
     dir: PathBuf,
     done: bool,
@@ -41,8 +42,11 @@ impl Made {
         Self { dir, done }
     }
 
-    fn sample(name: &str, base: &str) -> Self {
-        let made = Self::of(name, &xtask::root().join("docs/book"), base);
+    /// The sample chapter, built once.
+    fn sample() -> &'static Self {
+        static MADE: OnceLock<Made> = OnceLock::new();
+        let made =
+            MADE.get_or_init(|| Self::of("sample", &xtask::root().join("docs/book"), site::url()));
         assert!(made.done, "{}", made.read("said"));
         made
     }
@@ -52,31 +56,51 @@ impl Made {
     }
 }
 
-impl Drop for Made {
-    fn drop(&mut self) {
-        drop(fs::remove_dir_all(&self.dir));
-    }
-}
-
+/// An empty folder in target/books, which stays so that its book can be looked at.
 fn folder(name: &str) -> PathBuf {
-    let dir = std::env::temp_dir().join(format!("bivalent-{name}-{}", std::process::id()));
+    let dir = xtask::root().join("target/books").join(name);
+    drop(fs::remove_dir_all(&dir));
     fs::create_dir_all(dir.join("src")).expect("a folder");
     dir
 }
 
 #[test]
+#[ignore = "needs the built site: cargo xtask test"]
 fn a_book_has_live_figures_in_html_and_stills_elsewhere() {
-    let made = Made::sample("book", "https://example.org/atlas");
+    let (made, base) = (Made::sample(), site::url());
     let html = made.read("html/cut.html");
     assert_eq!(html.matches("<bivalent-figure src=\"cap?mode=").count(), 2);
-    assert_eq!(html.matches("src=\"https://example.org/atlas/bivalent.js\"").count(), 1);
+    assert_eq!(html.matches(&format!("src=\"{base}bivalent.js\"")).count(), 1);
 
     let plain = made.read("markdown/cut.md");
     assert!(!plain.contains("<bivalent-figure") && !plain.contains("```"), "{plain}");
     let caption = "Raft: the smaller side does not answer, and the history is linearizable";
     assert!(plain.contains(&format!("![{caption}](data:image/svg+xml;base64,")), "{plain}");
-    let link = format!("[*{caption}*](<https://example.org/atlas/cap/?mode=cp>)");
+    let link = format!("[*{caption}*](<{base}cap/?mode=cp>)");
     assert!(plain.contains(&link), "{plain}");
+}
+
+#[test]
+#[ignore = "needs the built site and pandoc: cargo xtask test"]
+fn the_sample_chapter_has_every_diagram_in_print_and_in_epub() {
+    let made = Made::sample();
+    let pandoc = |args: &[&str]| {
+        let mut pandoc = xtask::tools::command("pandoc");
+        xtask::tools::run(pandoc.current_dir(made.dir.join("markdown")).args(args))
+            .expect("pandoc");
+    };
+    let summary = include_str!("../../../docs/book/src/SUMMARY.md");
+    let pages = summary.split(['(', ')']).filter(|word| word.ends_with(".md"));
+    let options =
+        ["-f", "gfm", "-M", "title=What distributed systems cannot do", "-o", "../book.epub"];
+    pandoc(&options.into_iter().chain(pages).collect::<Vec<_>>());
+    pandoc(&["../book.epub", "--wrap=none", "-o", "../epub.html"]);
+    let (print, epub) = (made.read("html/print.html"), made.read("epub.html"));
+    for diagrams::Entry { id, .. } in diagrams::ENTRIES {
+        assert!(print.contains(&format!("<bivalent-figure src=\"{id}")), "{id} is not in print");
+        assert!(epub.contains(&format!("{}{id}/", site::url())), "{id} is not in the EPUB");
+    }
+    assert_eq!(epub.matches("<img ").count(), print.matches("slot=\"poster\"").count());
 }
 
 #[test]
@@ -107,7 +131,7 @@ fn a_book_that_claims_what_is_not_so_is_not_built() {
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn a_book_is_read_with_its_figures_running() {
-    let made = Made::sample("read-book", site::url());
+    let made = Made::sample();
     // Opened from its folder, as `mdbook build --open` does.
     let page = format!("file://{}", made.dir.join("html/quorums.html").display());
     let browser = Browser::start(Screen::DESKTOP, Theme::Light);
