@@ -524,7 +524,7 @@ fn a_site_has_a_page_and_a_poster_for_every_diagram() {
     assert_eq!(site().status, 0);
     let again = fs::read_to_string(dir.join("sw.js")).expect("the service worker");
     assert_eq!(again, worker, "all is written anew as it was");
-    // The gallery has a card, and a plate for every diagram, once; those to come are named.
+    // The gallery has a card, and a plate for every diagram, once.
     let gallery = fs::read_to_string(dir.join("index.html")).expect("the gallery");
     assert_eq!(content(&gallery, "property=\"og:title\""), "Bivalent");
     for entry in diagrams::ENTRIES {
@@ -536,6 +536,8 @@ fn a_site_has_a_page_and_a_poster_for_every_diagram() {
     assert_eq!(tokens, scene::tokens::css());
     has_a_still_of_every_example(&dir);
     has_the_reference(&dir);
+    has_cards_with_words_beside_a_still(&dir);
+    speaks_to_machines(&dir, None);
     assert!(worker.contains("\"chapter/\""), "not kept: {worker}");
     for absolute in ["sitemap.xml", "404.html"] {
         assert!(!dir.join(absolute).exists(), "{absolute} needs the site's address");
@@ -595,42 +597,40 @@ fn content<'a>(page: &'a str, words: &str) -> &'a str {
     rest.split('"').nth(1).expect("a value")
 }
 
+/// Every page says to machines what it is, by addresses below `base` or relative ones.
+fn speaks_to_machines(dir: &Path, base: Option<&str>) {
+    let site = base.unwrap_or("..");
+    for entry in diagrams::ENTRIES {
+        let read = |name: &str| fs::read_to_string(dir.join(entry.id).join(name)).expect(name);
+        let page = read("index.html");
+        let here = format!("{site}/{}/", entry.id);
+        assert_eq!(content(&page, "rel=\"canonical\""), here);
+        assert_eq!(content(&page, "property=\"og:title\""), entry.title);
+        assert_eq!(content(&page, "property=\"og:image\""), here.clone() + "card.png");
+        assert_eq!(content(&page, "json+oembed\""), here.clone() + "oembed.json");
+        assert_eq!(page.contains("og:url"), base.is_some());
+        assert!(page.contains(concat!("content=\"Bivalent ", env!("CARGO_PKG_VERSION"), "+")));
+
+        let data = page.split("<script type=\"application/ld+json\">").nth(1).expect("data");
+        let data = data.split("</script>").next().expect("its end");
+        let data: Value = serde_json::from_str(data).expect("JSON");
+        assert_eq!((&data["name"], &data["url"]), (&entry.title.into(), &here.clone().into()));
+
+        let oembed: Value = serde_json::from_str(&read("oembed.json")).expect("JSON");
+        assert_eq!((&oembed["version"], &oembed["title"]), (&"1.0".into(), &entry.title.into()));
+        let frame = oembed["html"].as_str().unwrap_or_default();
+        assert_eq!(frame.contains(&format!("<iframe src=\"{here}?embed\"")), base.is_some());
+        assert_eq!(oembed["type"], if base.is_some() { "rich" } else { "link" });
+    }
+}
+
 #[test]
-fn a_page_says_to_machines_what_it_is() {
+fn a_site_that_knows_its_address_tells_it_to_machines() {
     let dir = folder("machines");
     fs::write(dir.join("index.html"), template()).expect("written");
-    let dir_name = dir.to_str().expect("text");
-    for (base, site) in
-        [(None, ".."), (Some("https://example.org/atlas/"), "https://example.org/atlas")]
-    {
-        let based: Vec<_> = base.iter().flat_map(|base| ["--base", base]).collect();
-        assert_eq!(call(&[&["site", dir_name], based.as_slice()].concat(), b"").status, 0);
-        for entry in diagrams::ENTRIES {
-            let read = |name: &str| fs::read_to_string(dir.join(entry.id).join(name)).expect(name);
-            let page = read("index.html");
-            let here = format!("{site}/{}/", entry.id);
-            assert_eq!(content(&page, "rel=\"canonical\""), here);
-            assert_eq!(content(&page, "property=\"og:title\""), entry.title);
-            assert_eq!(content(&page, "property=\"og:image\""), here.clone() + "card.png");
-            assert_eq!(content(&page, "json+oembed\""), here.clone() + "oembed.json");
-            assert_eq!(page.contains("og:url"), base.is_some());
-            assert!(page.contains(concat!("content=\"Bivalent ", env!("CARGO_PKG_VERSION"), "+")));
-
-            let data = page.split("<script type=\"application/ld+json\">").nth(1).expect("data");
-            let data = data.split("</script>").next().expect("its end");
-            let data: Value = serde_json::from_str(data).expect("JSON");
-            assert_eq!((&data["name"], &data["url"]), (&entry.title.into(), &here.clone().into()));
-
-            let oembed: Value = serde_json::from_str(&read("oembed.json")).expect("JSON");
-            assert_eq!(
-                (&oembed["version"], &oembed["title"]),
-                (&"1.0".into(), &entry.title.into())
-            );
-            let frame = oembed["html"].as_str().unwrap_or_default();
-            assert_eq!(frame.contains(&format!("<iframe src=\"{here}?embed\"")), base.is_some());
-            assert_eq!(oembed["type"], if base.is_some() { "rich" } else { "link" });
-        }
-    }
+    let words = ["site", dir.to_str().expect("text"), "--base", "https://example.org/atlas/"];
+    assert_eq!(call(&words, b"").status, 0);
+    speaks_to_machines(&dir, Some("https://example.org/atlas"));
     // For a page that is not there, those that are, from whichever folder it is shown in.
     let missing = fs::read_to_string(dir.join("404.html")).expect("a page");
     assert!(missing.contains("<a href=\"https://example.org/atlas/cap/\">"), "{missing}");
@@ -644,11 +644,7 @@ fn a_page_says_to_machines_what_it_is() {
     }
 }
 
-#[test]
-fn a_card_has_words_beside_a_still() {
-    let dir = folder("cards");
-    fs::write(dir.join("index.html"), template()).expect("written");
-    assert_eq!(call(&["site", dir.to_str().expect("text")], b"").status, 0);
+fn has_cards_with_words_beside_a_still(dir: &Path) {
     for entry in diagrams::ENTRIES {
         let card = pixels(&dir.join(entry.id).join("card.png"));
         assert_eq!((card.width(), card.height()), (1200, 630));
