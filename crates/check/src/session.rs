@@ -26,12 +26,14 @@
 //! assert_eq!(witness.ops, [0, 1, 2, 3]); // 2 was read, and then 1, which is older
 //! ```
 
+mod cycle;
 mod order;
 
 use crate::history::{End, NEVER, Op};
 use crate::measure::{Stale, staleness};
 use crate::model::RegisterOp;
 use crate::verdict::{Limit, Witness};
+pub use cycle::Serial;
 use machine::Time;
 use order::{ByBegin, Source, Span, Step, Steps, sources, spans};
 

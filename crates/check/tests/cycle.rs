@@ -1,0 +1,58 @@
+//! The small search for cycles against the complete checker of transactions.
+
+use check::session::{Serial, Sessions};
+use check::transactions::{Model, Step, Transactions};
+use check::{History, Progress, RegisterOp, Standing};
+use machine::{Time, stable_hash};
+
+/// Three clients take turns at two operations each: writes of keys not yet written, or reads of any version.
+/// A key is written once, so that both checkers know the order of its versions.
+fn histories(seed: u32, pairs: bool) -> (History<RegisterOp>, History<Vec<Step>>) {
+    let (mut ops, mut transactions, mut written) = (History::default(), History::default(), [0; 3]);
+    for turn in 0..5_u32 {
+        let draw = |what: u32, of: u64| (stable_hash(&(seed, turn, what)) % of) as u32;
+        let (client, at, mut groups) = (draw(0, 3), Time(turn.into()), Vec::new());
+        for place in [1, 2] {
+            let key = draw(place, 3);
+            let value = written[key as usize] * draw(place + 2, 2);
+            let (op, step) = match std::mem::replace(&mut written[key as usize], key + 1) {
+                0 => (RegisterOp::Write(key + 1), Step::Write(key, key + 1)),
+                _ => (RegisterOp::Read(value), Step::Read(key, value)),
+            };
+            let number = ops.invoke(at, client, key, op);
+            ops.ok(number, at, op);
+            groups.push(vec![step]);
+        }
+        if pairs && groups.iter().all(|steps| matches!(steps[0], Step::Read(..))) {
+            groups = vec![groups.concat()];
+        }
+        for steps in groups {
+            let number = transactions.invoke(at, client, 0, steps.clone());
+            transactions.ok(number, at, steps);
+        }
+    }
+    (ops, transactions)
+}
+
+#[test]
+fn a_cycle_is_found_exactly_where_no_serial_order_exists() {
+    for (serial, model) in [
+        (Serial::Sessions, Model::StrongSessionSerializable),
+        (Serial::Transactions(2), Model::Serializable),
+    ] {
+        let mut cycles = 0;
+        for seed in 0..2_000 {
+            let (ops, transactions) = histories(seed, serial != Serial::Sessions);
+            let mut judge = Transactions::new(transactions).expect("values are written once");
+            while judge.advance(10_000) == Progress::Working {}
+            let found = Sessions::new(ops.ops()).cycle(serial).is_some();
+            assert_eq!(
+                found,
+                judge.standing(model) == Standing::Violated,
+                "{serial:?}, seed {seed}"
+            );
+            cycles += u32::from(found);
+        }
+        assert!((100..1_900).contains(&cycles), "{serial:?}: {cycles}");
+    }
+}
