@@ -33,7 +33,7 @@ mod words;
 
 pub use design::{Design, Run, Travel, process_name};
 pub use draw::{cut, look};
-pub use judge::Asked;
+pub use judge::{Asked, Contradiction};
 pub use legend::LEGEND;
 pub use over::{Clustered, Stage, entry};
 pub use report::{CONVERGED, Known};

@@ -161,16 +161,21 @@ impl Judgement {
         let Verdict::Violated(found) = Sessions::new(history.ops()).judge(guarantee) else {
             return None;
         };
+        Some(self.explain(found))
+    }
+
+    /// A witness from [`Judgement::history`], in words.
+    pub fn explain(&self, found: check::Witness) -> Contradiction {
         let in_words = |op: &u32| {
-            let op = history.op(*op);
+            let op = self.check.op(*op);
             self.in_words(op.key as Key, op)
         };
         let why = found.ops.iter().map(in_words).collect::<Vec<_>>().join(", then ");
-        Some(Contradiction { turned_at: found.turned_at, ops: found.ops, why })
+        Contradiction { turned_at: found.turned_at, ops: found.ops, why }
     }
 
     /// All operations as one history, in the order of [`Judgement::asked`].
-    fn history(&self) -> History<RegisterOp> {
+    pub fn history(&self) -> History<RegisterOp> {
         let asked = self.asked.iter().enumerate();
         let ends = asked.clone().filter_map(|(op, asked)| Some((asked.ended?, false, op)));
         let begins = asked.map(|(op, asked)| (asked.invoked, true, op));

@@ -70,6 +70,11 @@ pub trait Clustered: Default + 'static {
         let _ = run;
     }
 
+    /// Takes what is known of the whole run once it is judged, and none until then.
+    fn judged(&mut self, params: &Self::Params, known: Option<&Known<'_>>) {
+        let _ = (params, known);
+    }
+
     /// Measures in other runs; true while there is more to do. See [`Diagram::refine`].
     fn refine(&mut self, params: &Self::Params, events: u32) -> bool {
         let _ = (params, events);
@@ -224,7 +229,10 @@ impl<C: Clustered> Diagram for Over<C> {
     }
 
     fn follow(&mut self, at: At<'_, Self>, complete: bool) -> bool {
-        self.watch.follow(at.run, complete)
+        let more = self.watch.follow(at.run, complete);
+        let known = (complete && !more).then(|| self.watch.known(at.run, Time::MAX));
+        self.own.judged(at.params, known.as_ref());
+        more
     }
 
     fn turn(&mut self, run: &mut Run<C::Store>, code: &str) -> Result<(), String> {

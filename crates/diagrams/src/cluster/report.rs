@@ -348,6 +348,32 @@ impl Known<'_> {
         self.judgement.contradicts(guarantee).filter(|found| found.turned_at <= self.now)
     }
 
+    /// All operations of the run, for further checkers.
+    pub fn history(&self) -> check::History<check::RegisterOp> {
+        self.judgement.history()
+    }
+
+    /// A witness that one of them found, in words.
+    pub fn explain(&self, witness: check::Witness) -> Contradiction {
+        self.judgement.explain(witness)
+    }
+
+    /// What contradicts linearizability by the moment.
+    pub fn contradiction(&self) -> Option<&Contradiction> {
+        self.judgement.contradiction_at(self.now)
+    }
+
+    /// The first violation of an invariant in the run.
+    pub fn broken(&self, id: &str) -> Option<Contradiction> {
+        let (at, broken) = self.record.broken.iter().find(|(_, broken)| broken.id == id)?;
+        Some(Contradiction { turned_at: *at, ops: Vec::new(), why: broken.why.clone() })
+    }
+
+    /// Whether the network is cut at any time of the run.
+    pub fn was_cut(&self) -> bool {
+        self.record.wirings.iter().any(|wiring| wiring.cut)
+    }
+
     /// What was asked during each cut, on the side with most replicas and on the others.
     fn sides(&self) -> Vec<(Tally, Tally)> {
         let wirings = &self.record.wirings;
