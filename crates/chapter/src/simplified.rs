@@ -136,9 +136,13 @@ const LAYERS: &[&str] = &[
 
 /// Diagram 6, guarantees composed.
 const GUARANTEES: &[&str] = &[
-    "Each replica has its own caches, in memory, and all its clients share them. They forget what is too old, and nothing else.",
-    "Four guarantees are compared. Others compose by rules of their own: availability multiplies, and what happens once does so only if its key is passed on.",
-    "Ages are measured between a write's acknowledgement and the read that missed it; 50 ms more than the parts allow count as messages under way.",
+    "Every replica runs every service, and calls between services take no time. Each store has its own Raft log; the cluster view shows the leader and value of the first.",
+    "Transactions only read: the reads among a client's first and second operation are one, those among the third and fourth the next. Each write is a transaction by itself.",
+    "The sequential and the causal store run the same protocol, and are held to different promises. The axes list only the levels that a service here offers.",
+    "A run can refute a guarantee but not prove it. Cycles are searched within 64 operations of each read.",
+    "Staleness is the time from a write's acknowledgement to a read that missed it. A bound is granted the duration of the slowest request, for values under way.",
+    "Services fail independently for each request. Computed availability is that of requests which no cache answers; it is judged only in runs without partitions, crashes, pauses and message loss.",
+    "An identity is a mark on a call. Nothing is signed, and a store records a missing identity but still executes the call.",
 ];
 
 /// Diagram 7, modes of operation.

@@ -173,6 +173,17 @@ pub struct Seen {
     at: Index,
 }
 
+impl Seen {
+    /// A position in the log, outside any snapshot.
+    pub(crate) fn at(at: Index) -> Self {
+        Self { snapshot: 0, at }
+    }
+
+    pub(crate) fn position(self) -> Index {
+        self.at
+    }
+}
+
 impl Session for Seen {
     fn learn(&mut self, news: Self) {
         *self = news.max(*self);
@@ -350,7 +361,7 @@ impl Levels {
     }
 
     /// How far in the log a server's reads are.
-    fn position(&self, state: &State) -> Index {
+    pub(crate) fn position(&self, state: &State) -> Index {
         if self.reads_uncommitted() { state.raft.last_index() } else { state.raft.commit_index() }
     }
 }

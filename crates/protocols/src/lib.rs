@@ -5,7 +5,6 @@
 pub mod approximate;
 pub mod ben_or;
 pub mod byzantine;
-pub mod cache;
 pub mod chandra_toueg;
 pub mod client;
 pub mod common_coin;
@@ -38,6 +37,7 @@ pub mod raft;
 pub mod register;
 pub mod reliable_broadcast;
 pub mod rounds;
+pub mod services;
 pub mod store;
 pub mod tcp;
 pub mod timeline;

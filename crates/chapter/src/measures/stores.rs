@@ -286,10 +286,24 @@ pub const LAYERS: Defined = &[
 ];
 
 /// Diagram 6, guarantees composed.
-pub const GUARANTEES: Defined = &[(
-    "ceiling",
-    "Whether the run kept everything that caches and store both promise. The weaker of two promises is the most that both together can keep.",
-)];
+pub const GUARANTEES: Defined = &[
+    (
+        "ceiling",
+        "Whether the run kept the meet of the services' vectors: the weakest promise on each axis. The whole can promise no more, and often less. For availability, services in parallel count as one.",
+    ),
+    (
+        "composed",
+        "Whether the run kept what the rules of composition leave: staleness adds, availability multiplies, only linearizability holds across stores by itself, and keys and identity count only if they are passed on.",
+    ),
+    (
+        "own-writes",
+        "Whether every read returned a value at least as new as the last that its client had written to that key.",
+    ),
+    (
+        "served",
+        "The share of ended requests that got a value or an acknowledgement, through all services.",
+    ),
+];
 
 /// Diagram 7, modes of operation.
 pub const MODES: Defined = &[

@@ -8,6 +8,7 @@ mod levels;
 mod lock;
 mod raft;
 mod register;
+mod services;
 mod timeline;
 
 use super::record::{Broken, What};

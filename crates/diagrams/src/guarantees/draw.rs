@@ -1,155 +1,190 @@
-//! The chain from client to store, and what each link of it promises beside what the whole did.
+//! The views side by side, and the table of the vector: ceiling, composed, measured.
 
-use super::figure::{Guarantees, Row, Value, rows};
-use crate::cluster::Stage;
+use super::canvas::{self, Canvas};
+use super::compose::Composed;
+use super::figure::{Guarantees, answered};
+use super::lattice::{Axis, within};
+use crate::cluster::{Known, Stage};
 use crate::figure::{Frame, SAMPLE, Sign, words};
 use crate::parts::signs::{MIDDLE, kept};
 use machine::Time;
-use scene::metrics::text_width;
-use scene::{Hit, Lettering, Point, Rect, Scene, Shape, Style, Token, number};
+use scene::{Hit, Lettering, Point, Rect, Scene, Shape, Style, Token};
 
 /// The signs that the views of a cluster do without.
 pub const SIGNS: &[Sign] = &[
-    Sign { id: "part", name: words("cache or store that requests pass"), draw: |s| plate(s, BOX) },
-    Sign { id: "kept", name: words("as good as its parts"), draw: |s| kept(s, MIDDLE, true) },
-    Sign { id: "free", name: words("not promised"), draw: |s| free(s, MIDDLE) },
+    Sign {
+        id: "part",
+        name: words("service, with its value at each replica"),
+        draw: |s| s.rect(BOX, 4.0, canvas::CARD),
+    },
+    Sign {
+        id: "tool",
+        name: words("tool: drag it onto a service"),
+        draw: |s| s.rect(BOX, 7.0, canvas::TOOL),
+    },
+    Sign {
+        id: "capsule",
+        name: words("context capsule; filled during a call"),
+        draw: |s| canvas::capsule(s, MIDDLE, Token::Cyan, false),
+    },
+    Sign {
+        id: "stripped",
+        name: words("capsule without the client's key or identity"),
+        draw: |s| canvas::capsule(s, MIDDLE, Token::Red, false),
+    },
+    Sign {
+        id: "preserved",
+        name: words("guarantee preserved"),
+        draw: |s| Fate::Preserved.draw(s, MIDDLE),
+    },
+    Sign {
+        id: "degraded",
+        name: words("guarantee degraded"),
+        draw: |s| Fate::Degraded.draw(s, MIDDLE),
+    },
+    Sign { id: "forfeited", name: words("guarantee lost"), draw: |s| Fate::Lost.draw(s, MIDDLE) },
+    Sign { id: "free", name: words("promised by no store"), draw: |s| Fate::Free.draw(s, MIDDLE) },
     Sign {
         id: "below",
-        name: words("less than its parts allow"),
-        draw: |s| kept(s, MIDDLE, false),
+        name: words("below the ceiling: opens a counterexample"),
+        draw: |s| badge(s, MIDDLE),
     },
 ];
 
-const BOX: Rect = Rect { x: 2.0, y: 3.0, w: SAMPLE.0 - 4.0, h: SAMPLE.1 - 6.0 };
+const BOX: Rect = Rect { x: 2.0, y: 2.0, w: SAMPLE.0 - 4.0, h: SAMPLE.1 - 4.0 };
 
-fn plate(scene: &mut Scene, rect: Rect) {
-    scene.rect(rect, 4.0, Style::stroke(Token::Blue, 1.5).filled(Token::Surface));
+/// What composition does to a guarantee of the stores.
+#[derive(Clone, Copy)]
+enum Fate {
+    Preserved,
+    Degraded,
+    Lost,
+    Free,
 }
 
-/// What happened with a promise that nobody gave.
-fn free(scene: &mut Scene, at: Point) {
-    scene.mark(at, Shape::Circle, 2.0, Style::fill(Token::Gray));
-}
-
-/// All that is drawn.
-pub struct Picture<'a> {
-    stage: Stage<'a, Guarantees>,
-    rows: [Row; 4],
-}
-
-impl<'a> Picture<'a> {
-    /// Of a moment of a run.
-    pub fn of(stage: Stage<'a, Guarantees>) -> Self {
-        let known = stage.watch.known(stage.run, stage.run.playhead().now());
-        let rows = rows(stage.params, &known);
-        Self { rows, stage }
-    }
-
-    /// Draws the views that `frame` asks for.
-    pub fn draw(mut self, frame: Frame, scene: &mut Scene) {
-        let all = Rect::new(0.0, 0.0, frame.width, frame.height);
-        scene.rect(all, 0.0, Style::fill(Token::Surface));
-        let Some(view) = frame.view else {
-            let (left, ring) = all.split_left((all.w * 0.6).round());
-            let (table, history) = left.split_top((all.h * 0.5).round());
-            for (view, area) in [(0, table), (1, ring), (3, history)] {
-                self.draw_view(view, area, frame.zoom, scene);
-            }
-            let hairline = Style::stroke(Token::Line, 1.25);
-            scene.line(Point::new(0.0, history.y), Point::new(ring.x, history.y), hairline);
-            return scene.line(Point::new(ring.x, 0.0), Point::new(ring.x, all.h), hairline);
-        };
-        self.draw_view(view, all, frame.zoom, scene);
-    }
-
-    fn draw_view(&mut self, view: usize, area: Rect, zoom: f32, scene: &mut Scene) {
-        if view > 0 {
-            let Stage { run, watch, .. } = &mut self.stage;
-            return watch.draw_view(run, (view - 1, area, zoom), scene);
-        }
-        scene.heading(area, "WHAT REQUESTS PASS, AND WHAT IS LEFT OF ITS PROMISES");
-        let chain = Rect::new(area.x + 16.0, area.y + 38.0, area.w - 32.0, 34.0);
-        self.draw_chain(chain, scene);
-        let table = Rect::new(
-            chain.x,
-            chain.bottom() + 22.0,
-            chain.w,
-            area.bottom() - chain.bottom() - 30.0,
-        );
-        self.draw_table(table, scene);
-    }
-
-    fn draw_chain(&self, area: Rect, scene: &mut Scene) {
-        let params = self.stage.params;
-        let cache = |life: Time| {
-            (life > Time::ZERO).then(|| format!("cache, {}", number::duration(life.as_us())))
-        };
-        let parts = [
-            Some("client".to_owned()),
-            cache(params.first),
-            cache(params.second),
-            Some(format!("store, {}", params.promise.label())),
-        ];
-        let parts: Vec<String> = parts.into_iter().flatten().collect();
-        const GAP: f32 = 22.0;
-        let width = (area.w - GAP * (parts.len() - 1) as f32) / parts.len() as f32;
-        for (at, name) in parts.into_iter().enumerate() {
-            let rect = Rect::new(area.x + at as f32 * (width + GAP), area.y, width, area.h);
-            plate(scene, rect);
-            let lettering = Lettering::new(12.0).middle();
-            // "cache, 500 ms" or, where there is no room for it, "cache".
-            let fits = text_width(&name, lettering.font) <= width - 8.0;
-            let text = if fits { &name } else { name.split(',').next().unwrap_or_default() };
-            scene.text_middle(rect.center(), text, lettering);
-            scene.add_hit(Hit::pointer(format!("part:{at}"), name, rect).sign("part"));
-            if at > 0 {
-                let (from, tip) = (
-                    Point::new(rect.x - GAP + 3.0, rect.center().y),
-                    Point::new(rect.x - 2.0, rect.center().y),
-                );
-                scene.line(from, tip, Style::stroke(Token::Muted, 1.25));
-                scene.arrow_head(from, tip, 6.0, Style::fill(Token::Muted));
+impl Fate {
+    fn draw(self, scene: &mut Scene, at: Point) {
+        match self {
+            Self::Preserved => kept(scene, at, true),
+            Self::Lost => kept(scene, at, false),
+            Self::Free => scene.mark(at, Shape::Circle, 1.5, Style::fill(Token::Gray)),
+            Self::Degraded => {
+                let yellow = Style::fill(Token::Yellow).outlined(Token::Ink, 1.0);
+                scene.mark(at, Shape::TriangleDown, 4.5, yellow);
             }
         }
     }
+}
 
-    fn draw_table(&self, area: Rect, scene: &mut Scene) {
-        let columns = [0.0, 0.34, 0.5, 0.66, 0.84].map(|share| area.x + area.w * share);
-        let small = Lettering::new(11.5).muted();
-        let heads = ["caches", "store", "at most", "this run"];
-        for (x, head) in columns[1..].iter().zip(heads) {
-            scene.text(Point::new(*x, area.y + 8.0), head, small);
+/// Draws the glyph of what became of a guarantee; returns its sign and a sentence.
+pub fn glyph(scene: &mut Scene, at: Point, whole: &Composed, axis: Axis) -> (&'static str, String) {
+    let (offered, left) = (whole.offered[axis], whole.vector[axis]);
+    let (fate, sign, word) = match (offered, left) {
+        (0, _) => (Fate::Free, "free", "not promised"),
+        (_, 0) => (Fate::Lost, "forfeited", "lost"),
+        _ if axis.at_most(offered, left) => (Fate::Preserved, "preserved", "preserved"),
+        _ => (Fate::Degraded, "degraded", "degraded"),
+    };
+    fate.draw(scene, at);
+    (
+        sign,
+        format!(
+            "{} {word}: stores {}, composed {}",
+            axis.name(),
+            axis.text(offered),
+            axis.text(left)
+        ),
+    )
+}
+
+fn badge(scene: &mut Scene, at: Point) {
+    scene.circle(at, 7.5, Style::fill(Token::Red));
+    scene.text_middle(at, "!", Lettering::new(12.0).bold().middle().token(Token::Surface));
+}
+
+/// Draws the views that `frame` asks for; returns the places of the tools and the services.
+pub fn draw(
+    own: &Guarantees,
+    stage: Stage<'_, Guarantees>,
+    frame: Frame,
+    scene: &mut Scene,
+) -> Vec<Rect> {
+    let Stage { params, run, watch } = stage;
+    let ((graph, composed), mut places) = (own.computed(params), Vec::new());
+    let all = Rect::new(0.0, 0.0, frame.width, frame.height);
+    scene.rect(all, 0.0, Style::fill(Token::Surface));
+    let mut view = |view: usize, area: Rect| match view {
+        0 => places = Canvas { graph, composed, run }.draw(area, scene),
+        1 => table(own, &composed[0], &watch.known(run, run.playhead().now()), area, scene),
+        _ => watch.draw_view(run, (view - 2, area, frame.zoom), scene),
+    };
+    if let Some(only) = frame.view {
+        view(only, all);
+        return places;
+    }
+    let (left, right) = all.split_left((all.w * 0.6).min(all.w - 300.0).max(all.w / 2.0).round());
+    let (services, history) = left.split_top((all.h * 0.6).round());
+    let (vector, ring) = right.split_top((all.h * 0.46).round());
+    for (index, area) in [(0, services), (1, vector), (2, ring), (4, history)] {
+        view(index, area);
+    }
+    let hairline = Style::stroke(Token::Line, 1.25);
+    for area in [history, ring] {
+        scene.line(Point::new(area.x, area.y), Point::new(area.right(), area.y), hairline);
+    }
+    scene.line(Point::new(ring.x, 0.0), Point::new(ring.x, all.h), hairline);
+    places
+}
+
+/// What the run had on an axis: a number, or whether it kept the ceiling.
+fn measured(own: &Guarantees, whole: &Composed, known: &Known<'_>, axis: Axis) -> String {
+    let word = match axis {
+        Axis::Recency => {
+            let reads = known.asked().iter().filter(|asked| asked.answered_by(known.now));
+            let ages = reads.filter_map(|asked| Some(asked.stale?.behind));
+            return axis.text(within(ages.fold(Time::ZERO, Time::max)));
         }
-        let height = ((area.h - 14.0) / self.rows.len() as f32).min(42.0);
-        for (at, row) in self.rows.iter().enumerate() {
-            let y = area.y + 14.0 + height * (at as f32 + 0.5);
-            let below = row.is_below();
-            let plain = Lettering::new(12.5);
-            scene.text_middle(Point::new(columns[0], y), row.name, plain.bold());
-            for (x, value) in columns[1..4].iter().zip(row.promised) {
-                scene.text_middle(Point::new(*x, y), value.text(), plain);
-            }
-            let had = if below { plain.bold() } else { plain };
-            scene.text_middle(Point::new(columns[4] + 14.0, y), row.had.text(), had);
-            let (promised, mark) = (row.promised[2] != Value::Is(false), columns[4] + 2.0);
-            if promised {
-                kept(scene, Point::new(mark, y), !below);
-            } else {
-                free(scene, Point::new(mark, y));
-            }
-            let [caches, store, most] = row.promised.map(Value::text);
-            let words = format!(
-                "{}: caches {caches}, store {store}, so {most} at most; in this run {}",
-                row.name,
-                row.had.text()
-            );
-            let place = Rect::new(area.x, y - height / 2.0, area.w, height);
-            let sign = match (promised, below) {
-                (false, _) => "free",
-                (_, true) => "below",
-                _ => "kept",
-            };
-            scene.add_hit(Hit::pointer(format!("row:{at}"), words, place).sign(sign));
+        Axis::Availability => match answered(known) {
+            (_, 0) => "–",
+            (part, all) => return axis.text((part * 10_000 / all * 100) as u32),
+        },
+        _ if whole.ceiling[axis] == 0 || own.findings.is_none() => "–",
+        _ if own.below(axis, known.now).is_some() => "violated",
+        _ => "kept",
+    };
+    word.to_owned()
+}
+
+fn table(own: &Guarantees, whole: &Composed, known: &Known<'_>, area: Rect, scene: &mut Scene) {
+    scene.heading(area, "END TO END");
+    let narrow = area.w < 350.0;
+    let area = area.inset(if narrow { 6.0 } else { 16.0 }, 0.0);
+    let columns = [0.0, 0.265, 0.56, 0.84].map(|share| area.x + area.w * share);
+    let plain = Lettering::new(if narrow { 11.0 } else { 12.0 });
+    for (x, head) in columns[1..].iter().zip(["ceiling", "composed", "this run"]) {
+        scene.text(Point::new(*x, area.y + 40.0), head, plain.muted());
+    }
+    let height = ((area.h - 48.0) / 7.0).max(1.0).min(44.0);
+    for (index, &axis) in Axis::ALL.iter().enumerate() {
+        let row = Rect::new(area.x, area.y + 45.0 + height * index as f32, area.w, height);
+        let at = |column: usize| Point::new(columns[column], row.center().y);
+        let (found, had) = (own.below(axis, known.now), measured(own, whole, known, axis));
+        let (sign, fate) = glyph(scene, at(2).offset(-10.0, 0.0), whole, axis);
+        let label = format!("{fate}; this run: {}", found.map_or(&had, |found| &found.why));
+        scene.add_hit(Hit::pointer(format!("row:{index}"), label, row).sign(sign));
+        scene.text_middle(at(0), axis.name(), plain.bold());
+        scene.text_middle(at(1), axis.text(whole.ceiling[axis]), plain);
+        scene.text_middle(at(2), axis.text(whole.vector[axis]), plain);
+        scene.text_middle(at(3), had, if found.is_some() { plain.bold() } else { plain });
+        if whole.examples[index].is_some() {
+            let at = at(3).offset(-area.w * 0.05, 0.0);
+            badge(scene, at);
+            let label = format!("Open the counterexample: {} is below the ceiling", axis.name());
+            let place = Rect::around(at, 12.0, 12.0);
+            // One stop of the keyboard for each example.
+            let repeated = whole.examples[..index].contains(&whole.examples[index]);
+            let hit = if repeated { Hit::pointer } else { Hit::new };
+            scene.add_hit(hit(format!("badge:{index}"), label, place).sign("below"));
         }
     }
 }

@@ -1,8 +1,9 @@
 //! What a reader can set.
 
+use super::chain::{Chain, Kind, Part};
 use crate::cluster::groups::{Clients, Faults, Network};
 use machine::Time;
-use params::{choice, ms, params, percent, secs};
+use params::{With, choice, ms, params, percent, secs};
 
 choice! {
     /// What the store promises to whoever asks it.
@@ -27,27 +28,44 @@ choice! {
 }
 
 params! {
-    /// A store with caches in front of it.
-    pub struct Params {
-        /// What the store promises by itself.
+    /// The numbers beside the chain of services.
+    pub struct Settings {
+        /// What a store promises, unless the chain gives it a level of its own.
         "store" promise: Choice(Promise) = Promise::Strong, label "the store is";
-        /// For how long the first cache answers with what it has; 0 is none.
+        /// How long a cache keeps an entry, unless the chain gives it a lifetime of its own; 0 is no cache.
         "cache" first: Duration = ms(500), in 0..=secs(5), link secs(60), label "cache keeps";
-        /// The same of a second cache behind it; 0 is none.
+        /// The same of a second cache behind it; 0 is none. An edited chain has it only if it had it before.
         "behind" second: Duration = 0, in 0..=secs(5), link secs(60), label "one behind it keeps";
         /// How writes pass the caches.
         "writes" writes: Choice(Writes) = Writes::Around, label "writes go";
-        /// Replicas, each with caches of its own.
+        /// Replicas, each of which runs every service.
         "n" replicas: Count("replicas") = 3, in 2..=7, link 20, label "replicas";
         /// How messages travel.
         network: Group(Network);
         /// What goes wrong.
         faults: Group(Faults) { "part" = 0, more; };
         /// Who asks, and how often.
-        clients: Group(Clients) { "reads" = percent(70); "keys", hide; };
+        clients: Group(Clients) { "reads" = percent(70); };
         /// The length of the run.
         "len" length: Duration = secs(4), in secs(1)..=secs(20), link secs(600), log, label "run length", more, group "Run";
         /// The number that all chance in the run is drawn from.
         "seed" seed: Seed = 7, label "seed", more, group "Run";
     }
+}
+
+/// What a reader can set, and the services that she connects.
+pub type Params = With<Settings, Chain>;
+
+/// The link's chain, or else a store behind those of the two caches that have a lifetime.
+pub fn chain(params: &Params) -> Chain {
+    let mut chain = params.told.clone();
+    if chain.0.is_empty() {
+        for (kind, life) in [(Kind::Cache, params.set.first), (Kind::Behind, params.set.second)] {
+            if life > Time::ZERO {
+                chain.add(Part::new(kind, &[chain.0.len() as u8 + 1]));
+            }
+        }
+        chain.add(Part::new(Kind::Store, &[]));
+    }
+    chain
 }

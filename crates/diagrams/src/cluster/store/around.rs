@@ -1,85 +1,77 @@
-//! Stores around another store, as ones that can be watched: servers with modes, and with caches.
+//! Servers with modes around another store, as a store that can be watched.
 
 use super::{Broken, Face, Kept, Kind, Rule, Servers, Watched, What, Write};
 use check::evidence::Event;
 use machine::{NodeId, Time};
-use protocols::cache::{self, Cached};
 use protocols::client::OpId;
 use protocols::modes::{self, Modes};
 
-/// What is true of the store within is so of the one around it.
-macro_rules! within {
-    ($around:ident, $disk:expr) => {
-        type Ghost = S::Ghost;
-        type Goal = S::Goal;
-
-        fn rules(&self) -> &'static [Rule] {
-            self.store.rules()
-        }
-
-        fn ghost(&self) -> S::Ghost {
-            self.store.ghost()
-        }
-
-        fn observe(
-            &self,
-            ghost: &mut S::Ghost,
-            servers: &Servers<'_, Self>,
-            node: NodeId,
-        ) -> Vec<Broken> {
-            self.store.observe(ghost, &|at| servers(at).map($around::State::store), node)
-        }
-
-        fn goal(&self, servers: &Servers<'_, Self>) -> S::Goal {
-            self.store.goal(&|at| servers(at).map($around::State::store))
-        }
-
-        fn reached(&self, goal: &S::Goal, servers: &Servers<'_, Self>) -> bool {
-            self.store.reached(goal, &|at| servers(at).map($around::State::store))
-        }
-
-        fn holds(ghost: &S::Ghost, kept: Kept<'_, Self>, write: Write) -> bool {
-            match kept {
-                Kept::Up(state) => S::holds(ghost, Kept::Up(state.store()), write),
-                Kept::Down(disk) => S::holds(ghost, Kept::Down($disk(disk)), write),
-            }
-        }
-
-        fn has_leaders(&self) -> bool {
-            self.store.has_leaders()
-        }
-
-        fn leader(&self, servers: &Servers<'_, Self>) -> Option<NodeId> {
-            self.store.leader(&|at| servers(at).map($around::State::store))
-        }
-
-        fn discards(&self) -> bool {
-            self.store.discards()
-        }
-
-        fn alarm(&self) -> Option<(Self::Timer, Time)> {
-            self.store.alarm().map(|(timer, most)| ($around::Timer::Store(timer), most))
-        }
-
-        fn log(state: &Self::State) -> Option<(u32, u32)> {
-            S::log(state.store())
-        }
-
-        fn face(state: &Self::State) -> Face {
-            S::face(state.store())
-        }
-
-        fn evidence(node: NodeId, note: &Self::Note) -> Option<Event> {
-            match note {
-                $around::Note::Store(note) => S::evidence(node, note),
-                _ => None,
-            }
-        }
-    };
-}
-
 impl<S: Watched> Watched for Modes<S> {
-    within!(modes, modes::Disk::store);
+    type Ghost = S::Ghost;
+    type Goal = S::Goal;
+
+    fn rules(&self) -> &'static [Rule] {
+        self.store.rules()
+    }
+
+    fn ghost(&self) -> S::Ghost {
+        self.store.ghost()
+    }
+
+    fn observe(
+        &self,
+        ghost: &mut S::Ghost,
+        servers: &Servers<'_, Self>,
+        node: NodeId,
+    ) -> Vec<Broken> {
+        self.store.observe(ghost, &|at| servers(at).map(modes::State::store), node)
+    }
+
+    fn goal(&self, servers: &Servers<'_, Self>) -> S::Goal {
+        self.store.goal(&|at| servers(at).map(modes::State::store))
+    }
+
+    fn reached(&self, goal: &S::Goal, servers: &Servers<'_, Self>) -> bool {
+        self.store.reached(goal, &|at| servers(at).map(modes::State::store))
+    }
+
+    fn holds(ghost: &S::Ghost, kept: Kept<'_, Self>, write: Write) -> bool {
+        match kept {
+            Kept::Up(state) => S::holds(ghost, Kept::Up(state.store()), write),
+            Kept::Down(disk) => S::holds(ghost, Kept::Down(disk.store()), write),
+        }
+    }
+
+    fn has_leaders(&self) -> bool {
+        self.store.has_leaders()
+    }
+
+    fn leader(&self, servers: &Servers<'_, Self>) -> Option<NodeId> {
+        self.store.leader(&|at| servers(at).map(modes::State::store))
+    }
+
+    fn discards(&self) -> bool {
+        self.store.discards()
+    }
+
+    fn alarm(&self) -> Option<(Self::Timer, Time)> {
+        self.store.alarm().map(|(timer, most)| (modes::Timer::Store(timer), most))
+    }
+
+    fn log(state: &Self::State) -> Option<(u32, u32)> {
+        S::log(state.store())
+    }
+
+    fn face(state: &Self::State) -> Face {
+        S::face(state.store())
+    }
+
+    fn evidence(node: NodeId, note: &Self::Note) -> Option<Event> {
+        match note {
+            modes::Note::Store(note) => S::evidence(node, note),
+            _ => None,
+        }
+    }
 
     fn detail(state: &Self::State) -> String {
         let (mode, heard) = (state.mode().name(), state.heard());
@@ -114,35 +106,5 @@ impl<S: Watched> Watched for Modes<S> {
             modes::Peer::Here => "I am here".to_owned(),
             modes::Peer::Store(peer) => S::describe(peer),
         }
-    }
-}
-
-impl<S: Watched> Watched for Cached<S> {
-    within!(cache, std::convert::identity);
-
-    fn detail(state: &Self::State) -> String {
-        let held = (0..2).filter_map(|cache| state.held(cache, 0));
-        let held: Vec<String> =
-            held.map(|value| format!("A cache of it holds x={value}.")).collect();
-        [held.join(" "), S::detail(state.store())].join(" ").trim().to_owned()
-    }
-
-    fn tell(note: &Self::Note) -> Option<What> {
-        match note {
-            cache::Note::Store(note) => S::tell(note),
-            cache::Note::Answered(..) => Some(What::Tended("answers from its cache".to_owned())),
-        }
-    }
-
-    fn kind(peer: &S::Peer) -> Kind {
-        S::kind(peer)
-    }
-
-    fn operation(peer: &S::Peer) -> Option<OpId> {
-        S::operation(peer)
-    }
-
-    fn describe(peer: &S::Peer) -> String {
-        S::describe(peer)
     }
 }

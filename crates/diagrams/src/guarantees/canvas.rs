@@ -1,0 +1,210 @@
+//! The graph of services, with the tools that change it.
+
+use super::chain::Kind;
+use super::compose::{Composed, Graph};
+use super::draw::glyph;
+use super::edit::TOOLS;
+use super::lattice::Axis;
+use crate::cluster::Run;
+use crate::parts::words;
+use machine::NodeId;
+use protocols::client::Process;
+use protocols::services::{Flag, Role, SERVICES_MAX, Services, State};
+use scene::metrics::ellipsize;
+use scene::{Hit, Lettering, Point, Rect, Scene, Style, Token};
+
+pub const CARD: Style = Style::stroke(Token::Blue, 1.5).filled(Token::Surface);
+pub const TOOL: Style = Style::stroke(Token::Gray, 1.0).dashed();
+
+/// The room between two columns, for an arrow and its capsule.
+const GAP: f32 = 30.0;
+/// The height of a line in a card.
+const LINE: f32 = 15.0;
+
+/// Draws a capsule. A red one is struck through.
+pub fn capsule(scene: &mut Scene, at: Point, token: Token, busy: bool) {
+    let style = Style::stroke(token, 1.5);
+    scene.rect(
+        Rect::around(at, 6.5, 4.0),
+        4.0,
+        style.filled(if busy { token } else { Token::Surface }),
+    );
+    if token == Token::Red {
+        scene.line(at.offset(-4.0, 7.0), at.offset(4.0, -7.0), style);
+    }
+}
+
+/// What the view is drawn from.
+pub struct Canvas<'a> {
+    pub graph: &'a Graph,
+    pub composed: &'a [Composed],
+    pub run: &'a Run<Services>,
+}
+
+impl Canvas<'_> {
+    /// Returns the places of the tools, and after them those of the services.
+    pub fn draw(&self, area: Rect, scene: &mut Scene) -> Vec<Rect> {
+        scene.heading(area, "SERVICES, FROM CLIENTS TO STORES");
+        let (mut places, step) = (Vec::new(), ((area.w - 12.0) / 5.0).min(84.0));
+        for (index, (_, text, does)) in TOOLS.iter().enumerate() {
+            let x = area.center().x + step * (index as f32 - 2.0);
+            let place = Rect::around(Point::new(x, area.bottom() - 20.0), step / 2.0 - 1.5, 12.0);
+            scene.rect(place, 12.0, TOOL);
+            scene.text_middle(place.center(), *text, Lettering::new(11.0).middle());
+            let hit = Hit::new(format!("tool:{index}"), format!("{does} a service"), place);
+            scene.add_hit(hit.sign("tool"));
+            places.push(place);
+        }
+        self.lay_out(
+            Rect::new(area.x + 2.0, area.y + 30.0, area.w - 10.0, area.h - 66.0),
+            &mut places,
+        );
+        let cards = &places[TOOLS.len()..];
+        self.call(None, 0, cards, scene);
+        for (at, service) in (0..).zip(&self.graph.services.graph) {
+            service.calls.iter().for_each(|callee| self.call(Some(at), *callee, cards, scene));
+        }
+        (0..).zip(cards).for_each(|(at, card)| self.card(at, *card, scene));
+        places
+    }
+
+    /// Puts each service in the column of its longest path. Columns that do not fit wind on in rows below.
+    fn lay_out(&self, area: Rect, places: &mut Vec<Rect>) {
+        let services = &self.graph.services.graph;
+        let [mut depth, mut rank, mut count, mut lanes] = [[0_usize; SERVICES_MAX]; 4];
+        let (fit, mut columns) = (((area.w / 125.0) as usize).max(3), 1);
+        for (at, service) in services.iter().enumerate() {
+            let own = depth[at];
+            (rank[at], columns) = (count[own], columns.max(own + 1).min(fit));
+            count[own] += 1;
+            lanes[own / fit] = lanes[own / fit].max(count[own]);
+            for callee in service.calls.iter().map(|callee| usize::from(*callee)) {
+                depth[callee] = depth[callee].max(own + 1);
+            }
+        }
+        let above = |row: usize| lanes[..row].iter().sum::<usize>() as f32;
+        let (w, h) = (area.w / columns as f32, area.h / above(SERVICES_MAX));
+        let gap = if lanes[1] > 0 { 22.0 } else { 8.0 };
+        let size = ((w - GAP).max(8.0).min(136.0), (h - gap).max(LINE).min(LINE * 5.0));
+        for at in 0..services.len() {
+            let (row, column) = (depth[at] / fit, depth[at] % fit);
+            let column = if row % 2 == 0 { column } else { columns - 1 - column };
+            let lane = lanes[row] as f32 * (rank[at] as f32 + 0.5) / count[depth[at]] as f32;
+            let x = area.x + w * (column as f32 + 0.5) + GAP / 2.0;
+            let middle = Point::new(x, area.y + h * (above(row) + lane));
+            places.push(Rect::around(middle, size.0 / 2.0, size.1 / 2.0));
+        }
+    }
+
+    /// The state of each replica; none while it is down.
+    fn replicas(&self) -> impl Iterator<Item = Option<&State>> {
+        (0..self.run.setup().machine.workload.servers).map(|node| {
+            match self.run.playhead().state(NodeId(node)) {
+                Some(Process::Server(state)) => Some(state),
+                _ => None,
+            }
+        })
+    }
+
+    fn call(&self, caller: Option<u8>, callee: u8, cards: &[Rect], scene: &mut Scene) {
+        let to = cards[usize::from(callee)];
+        let clients = Rect::new(to.x - GAP + 2.0, to.y, 0.0, to.h);
+        let from = caller.map_or(clients, |caller| cards[usize::from(caller)]);
+        // Between columns a call goes from side to side, within one straight down.
+        let side = |of: Rect, other: Rect| {
+            let stacked = of.x < other.right() && other.x < of.right();
+            of.nearest(Point::new(other.center().x, if stacked { other.y } else { of.center().y }))
+        };
+        let (mut start, mut tip) = (side(from, to), side(to, from));
+        let mut middle = start.lerp(tip, 0.5).toward(start, 3.0);
+        // A call that skips a service bends over it.
+        let crossed =
+            |card: &&Rect| (1..8).any(|at| card.contains(start.lerp(tip, at as f32 / 8.0)));
+        if let Some(card) = cards.iter().find(crossed) {
+            middle = Point::new(card.center().x, card.y - 14.0);
+            (start, tip) = (from.nearest(middle), to.nearest(middle));
+        }
+        scene
+            .path()
+            .move_to(start)
+            .line_to(middle)
+            .line_to(tip)
+            .draw(Style::stroke(Token::Muted, 1.25));
+        scene.arrow_head(middle, tip, 6.0, Style::fill(Token::Muted));
+        let stripped =
+            self.graph.passed(caller, Flag::Rekey) || self.graph.passed(caller, Flag::Anonymous);
+        let (token, sign) =
+            if stripped { (Token::Red, "stripped") } else { (Token::Cyan, "capsule") };
+        let busy = self.replicas().any(|state| state.is_some_and(|it| it.waits(caller, callee)));
+        capsule(scene, middle, token, busy);
+        let target = format!("capsule:{}", caller.map_or(0, |at| at + 1) << 4 | callee);
+        let label = format!("Capsule to {}", self.graph.name(callee));
+        scene.add_hit(Hit::new(target, label, Rect::around(middle, 12.0, 12.0)).sign(sign));
+    }
+
+    /// A service's settings, in a line.
+    fn settings(&self, at: u8) -> String {
+        let ((kind, own), service) = (self.graph.own[usize::from(at)], self.graph.service(at));
+        let mut words = Vec::new();
+        match service.role {
+            Role::Cache(life) => words.push(scene::number::duration(life.as_us())),
+            Role::Store(_) => words.push(kind.word().to_owned()),
+            Role::Router => words.push("by key".to_owned()),
+            Role::Gateway if service.calls.len() > 1 => words.push("first success".to_owned()),
+            Role::Gateway => {}
+        }
+        if kind == Kind::Bounded {
+            words.push(Axis::Recency.text(own[Axis::Recency]));
+        }
+        self.graph.chain.0[usize::from(at)].options(&mut words);
+        words.join(", ")
+    }
+
+    /// The value of a service's first register at each replica.
+    fn values(&self, at: u8) -> String {
+        let graph = self.graph;
+        let key =
+            (0..graph.keys).find(|key| graph.stores(0, *key, 0) & graph.stores(at, *key, 0) != 0);
+        let key = key.unwrap_or_default();
+        let mut out = words::key(key) + " =";
+        for state in self.replicas() {
+            let value = match graph.service(at).role {
+                Role::Store(store) => state.map(|it| it.store(store.into()).raft().value(key)),
+                Role::Cache(_) => state.and_then(|it| it.cached(at, key)),
+                _ => return String::new(),
+            };
+            out += &value.map_or_else(|| " –".to_owned(), |value| format!(" {value}"));
+        }
+        out
+    }
+
+    /// Draws as much as fits of a service's name, settings, composed vector and values.
+    fn card(&self, at: u8, card: Rect, scene: &mut Scene) {
+        let (name, settings) = (self.graph.name(at), self.settings(at));
+        scene.rect(card, 5.0, CARD);
+        let label = format!("{} {settings}", words::capital(&name));
+        scene.add_hit(Hit::new(format!("part:{at}"), label, card).sign("part"));
+        let lines = ((card.h / LINE) as usize).max(1).min(4);
+        let line = |index: usize| {
+            card.center().offset(0.0, LINE * (index as f32 + 0.5 - lines as f32 / 2.0))
+        };
+        let small = Lettering::new(11.0).middle();
+        let texts = [(name, small.bold()), (settings, small), (self.values(at), small.muted())];
+        for (index, (text, lettering)) in
+            texts.iter().enumerate().take(lines - usize::from(lines > 2))
+        {
+            if !text.is_empty() {
+                scene.text_middle(
+                    line(index),
+                    ellipsize(text, lettering.font, card.w - 2.0),
+                    *lettering,
+                );
+            }
+        }
+        let step = ((card.w - 4.0) / 7.0).min(15.0);
+        for axis in Axis::ALL.into_iter().filter(|_| lines > 2) {
+            let place = line(lines - 1).offset(step * (f32::from(axis as u8) - 3.0), 0.0);
+            glyph(scene, place, &self.composed[usize::from(at)], axis);
+        }
+    }
+}

@@ -1,0 +1,155 @@
+//! Changes of the graph. Menus and drags make the same ones, and each sets the parameter `chain`.
+
+use super::chain::{Chain, FLAGS, KINDS, Kind, Part, UP};
+use super::compose::Graph;
+use crate::figure::{Action, Choice};
+use machine::Ratio;
+
+/// What is applied to a service.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Tool {
+    Cache,
+    Gateway,
+    Copy,
+    Shard,
+    Remove,
+}
+
+/// Each tool, with the text on it and what it does.
+pub const TOOLS: [(Tool, &str, &str); 5] = [
+    (Tool::Cache, "+ cache", "Add a cache before"),
+    (Tool::Gateway, "+ gateway", "Add a gateway before"),
+    (Tool::Copy, "+ copy", "Add a parallel copy of"),
+    (Tool::Shard, "+ shard", "Add a shard beside"),
+    (Tool::Remove, "remove", "Remove"),
+];
+
+/// How each of [`FLAGS`] is set, and cleared.
+const TOGGLES: [[&str; 2]; 4] = [
+    ["Upgrade with session tokens", "Ignore session tokens"],
+    ["Downgrade on failure", "Never downgrade"],
+    ["Make up idempotency keys", "Pass idempotency keys on"],
+    ["Drop the identity", "Pass the identity on"],
+];
+
+fn set(chain: &Chain) -> Action {
+    Action::Set(format!("chain={}", chain.write()))
+}
+
+impl Chain {
+    /// Has all callers of a service call others instead.
+    fn redirect(&mut self, from: u8, to: &[u8]) {
+        for part in &mut self.0 {
+            for callee in std::mem::take(&mut part.calls) {
+                let same = [callee];
+                for callee in if callee == from { to } else { &same } {
+                    part.call(*callee);
+                }
+            }
+        }
+    }
+
+    /// Puts a new service in the place of the first that it calls, and returns its index.
+    fn insert(&mut self, kind: Kind, calls: &[u8]) -> u8 {
+        self.redirect(calls[0], &[self.0.len() as u8]);
+        self.add(Part::new(kind, calls))
+    }
+
+    /// Copies a service, and has one of this kind call both: a new one, unless its callers are such.
+    fn fork(&mut self, kind: Kind, at: u8) -> u8 {
+        let both = [at, self.add(self.0[usize::from(at)].clone())];
+        if at == 0 || self.0.iter().any(|part| part.calls.contains(&at) && part.kind != kind) {
+            return self.insert(kind, &both);
+        }
+        self.redirect(at, &both);
+        at
+    }
+
+    /// Applies a tool to a service; none if a path would be left without a store.
+    pub fn apply(&self, tool: Tool, at: u8) -> Option<Action> {
+        let (mut chain, calls) = (self.clone(), &self.0.get(usize::from(at))?.calls);
+        let successor = match tool {
+            Tool::Cache => chain.insert(Kind::Cache, &[at]),
+            Tool::Gateway => chain.insert(Kind::Gateway, &[at]),
+            Tool::Copy => chain.fork(Kind::Gateway, at),
+            Tool::Shard => chain.fork(Kind::Router, at),
+            Tool::Remove if at == 0 => *calls.first()?,
+            Tool::Remove => {
+                // One of several parallel branches goes without a replacement.
+                let needed = self.0.iter().any(|part| part.calls == [at]);
+                if needed && calls.is_empty() {
+                    return None;
+                }
+                chain.redirect(at, if needed { calls } else { &[] });
+                0
+            }
+        };
+        Some(set(&chain.from(if at == 0 { successor } else { 0 })))
+    }
+
+    /// Adds a call, or removes one that is not the last. Reading the result refuses a cycle.
+    pub fn connect(&self, from: u8, to: u8) -> Option<Action> {
+        let mut chain = self.clone();
+        let part = chain.0.get_mut(usize::from(from))?;
+        if part.kind.is_store() || part.calls == [to] || from == to {
+            return None;
+        }
+        let Some(place) = part.calls.iter().position(|callee| *callee == to) else {
+            part.call(to);
+            return Some(set(&chain));
+        };
+        part.calls.remove(place);
+        Some(set(&chain.from(0)))
+    }
+}
+
+impl Graph {
+    /// A service's kind and number: `cache 1`.
+    pub(super) fn name(&self, at: u8) -> String {
+        let kind = self.own[usize::from(at)].0;
+        format!("{} {}", if kind.is_store() { "store" } else { kind.word() }, at + 1)
+    }
+
+    /// The services that a tool can be applied to.
+    pub(super) fn tool_menu(&self, tool: u8) -> Option<Vec<Choice>> {
+        let ((tool, _, does), mut choices) = (TOOLS.get(usize::from(tool))?, Vec::new());
+        for at in 0..self.own.len() as u8 {
+            if let Some(action) = self.chain.apply(*tool, at) {
+                choices.push(Choice::offered(action, format!("{does} {}", self.name(at))));
+            }
+        }
+        Some(choices)
+    }
+
+    /// A service's level, flags, availability and calls.
+    pub(super) fn service_menu(&self, at: u8) -> Option<Vec<Choice>> {
+        let (index, mut choices) = (usize::from(at), Vec::new());
+        let (part, is) = (self.chain.0.get(index)?, self.own[index].0);
+        let mut offer = |label: String, change: &dyn Fn(&mut Part)| {
+            let mut chain = self.chain.clone();
+            change(&mut chain.0[index]);
+            choices.push(Choice::offered(set(&chain), label));
+        };
+        for (kind, word) in
+            KINDS.iter().filter(|it| is.is_store() && it.0 > Kind::Store && it.0 != is)
+        {
+            offer(format!("Make it {word}"), &|part| (part.kind, part.age) = (*kind, None));
+        }
+        for ((flag, _), labels) in FLAGS.iter().zip(&TOGGLES).filter(|it| is.takes(it.0.0)) {
+            let label = labels[usize::from(self.service(at).has(*flag))];
+            offer(label.to_owned(), &|part| part.flags ^= *flag as u8);
+        }
+        for up in [1_000_000, 999_000, 990_000].iter().filter(|up| **up != u64::from(part.up)) {
+            offer(format!("Make it {} available", UP.text(*up)), &|part| {
+                part.up = Ratio::from(*up);
+            });
+        }
+        for to in (0..self.own.len() as u8).filter(|to| !self.chain.below(*to).contains(&at)) {
+            if let Some(action) = self.chain.connect(at, to) {
+                let does = if part.calls.contains(&to) { "Disconnect from" } else { "Connect to" };
+                choices.push(Choice::offered(action, format!("{does} {}", self.name(to))));
+            }
+        }
+        Some(choices)
+    }
+}

@@ -1,0 +1,147 @@
+//! Guarantee vectors: a product of seven lattices, one for each axis.
+
+use machine::{Ratio, Time};
+use scene::number;
+use std::ops::{Index, IndexMut};
+
+/// A component of a vector. Its values are numbers, and 0 promises nothing.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Axis {
+    /// What order and visibility extend over: an object, [`RANGE`], [`TRANSACTION`], [`GLOBAL`].
+    Scope,
+    /// None, [`CAUSAL`], [`SEQUENTIAL`], [`LINEARIZABLE`]: a chain for operations on single objects.
+    Order,
+    /// Fractured, or 1: read-only transactions are serializable.
+    Visibility,
+    /// Eventual, or [`FRESH`] minus the bound on staleness in microseconds.
+    Recency,
+    /// 1 if a repeated write is executed once.
+    Idempotence,
+    /// 1 if stores know whose request they execute.
+    Auth,
+    /// The chance of an answer, in parts per million.
+    Availability,
+}
+
+/// Scope: all keys of one store.
+pub const RANGE: u32 = 1;
+/// Scope: the keys of a transaction. Not comparable with [`RANGE`].
+pub const TRANSACTION: u32 = 2;
+/// Scope: all keys.
+pub const GLOBAL: u32 = RANGE | TRANSACTION;
+/// Order: no effect is seen before its cause. [Ahamad et al. 1995]
+pub const CAUSAL: u32 = 1;
+/// Order: one order that respects each client's. [Lamport 1979]
+pub const SEQUENTIAL: u32 = 2;
+/// Order: one order that respects real time. [Herlihy & Wing 1990]
+pub const LINEARIZABLE: u32 = 3;
+/// Recency: never stale.
+pub const FRESH: u32 = u32::MAX;
+
+/// The recency of reads that are at most so stale.
+#[must_use]
+pub fn within(age: Time) -> u32 {
+    u64::from(FRESH).saturating_sub(age.as_us()) as u32
+}
+
+impl Axis {
+    /// In the order of a vector.
+    pub const ALL: [Self; 7] = [
+        Self::Scope,
+        Self::Order,
+        Self::Visibility,
+        Self::Recency,
+        Self::Idempotence,
+        Self::Auth,
+        Self::Availability,
+    ];
+
+    /// Its name, in lower case.
+    #[must_use]
+    pub fn name(self) -> &'static str {
+        ["scope", "order", "visibility", "recency", "idempotence", "auth", "availability"]
+            [self as usize]
+    }
+
+    /// Whether the first value promises no more than the second.
+    #[must_use]
+    pub fn at_most(self, a: u32, b: u32) -> bool {
+        if self == Self::Scope { a & !b == 0 } else { a <= b }
+    }
+
+    /// A value in a word or two.
+    #[must_use]
+    pub fn text(self, value: u32) -> String {
+        let names: &[&str] = match self {
+            Self::Scope => &["object", "range", "transaction", "global"],
+            Self::Order => &["none", "causal", "sequential", "linearizable"],
+            Self::Visibility => &["fractured", "serializable"],
+            Self::Idempotence => &["none", "by key"],
+            Self::Auth => &["none", "identity"],
+            Self::Recency if value == 0 => &["eventual"],
+            Self::Recency if value == FRESH => return "fresh".to_owned(),
+            Self::Recency => return number::duration((FRESH - value).into()),
+            Self::Availability => return super::chain::UP.text(value.into()),
+        };
+        names[value as usize].to_owned()
+    }
+}
+
+/// What a service, or a graph of services, guarantees.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Vector(pub [u32; 7]);
+
+impl Vector {
+    /// The vector of a service that takes nothing away.
+    pub const TOP: Self = Self([GLOBAL, LINEARIZABLE, 1, FRESH, 1, 1, Ratio::ONE.as_ppm()]);
+
+    /// The greatest lower bound.
+    #[must_use]
+    pub fn meet(mut self, other: Self) -> Self {
+        for axis in Axis::ALL {
+            let (a, b) = (self[axis], other[axis]);
+            self[axis] = if axis == Axis::Scope { a & b } else { a.min(b) };
+        }
+        self
+    }
+
+    /// The least upper bound.
+    #[must_use]
+    pub fn join(mut self, other: Self) -> Self {
+        for axis in Axis::ALL {
+            let (a, b) = (self[axis], other[axis]);
+            self[axis] = if axis == Axis::Scope { a | b } else { a.max(b) };
+        }
+        self
+    }
+
+    /// The order of the lattice.
+    #[must_use]
+    pub fn at_most(self, other: Self) -> bool {
+        Axis::ALL.iter().all(|&axis| axis.at_most(self[axis], other[axis]))
+    }
+
+    /// All components, with their names.
+    #[must_use]
+    pub fn text(self) -> String {
+        let mut parts = Vec::new();
+        for axis in Axis::ALL {
+            parts.push(format!("{} {}", axis.name(), axis.text(self[axis])));
+        }
+        parts.join(", ")
+    }
+}
+
+impl Index<Axis> for Vector {
+    type Output = u32;
+
+    fn index(&self, axis: Axis) -> &u32 {
+        &self.0[axis as usize]
+    }
+}
+
+impl IndexMut<Axis> for Vector {
+    fn index_mut(&mut self, axis: Axis) -> &mut u32 {
+        &mut self.0[axis as usize]
+    }
+}

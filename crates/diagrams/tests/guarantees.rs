@@ -1,0 +1,279 @@
+//! Guarantees composed: the lattice, the counterexamples, random chains, and editing.
+
+use diagrams::Figure;
+use diagrams::figure::{Action, Frame, Standing, Verdict};
+use diagrams::guarantees::lattice::{Axis, FRESH, RANGE, TRANSACTION, Vector, within};
+use diagrams::guarantees::{Composed, ENTRY, Graph, Params};
+use machine::Time;
+use params::{Declared, Link};
+use proptest::prelude::*;
+use scene::Scene;
+use sim::Rng;
+
+fn finish(figure: &mut dyn Figure) {
+    while figure.work(100_000) {}
+    figure.seek(figure.end());
+}
+
+fn run(query: &str) -> Box<dyn Figure> {
+    let mut figure = ENTRY.open(&Link::parse(&format!("guarantees?{query}")).0);
+    finish(figure.as_mut());
+    figure
+}
+
+fn preset(id: &str) -> &'static str {
+    ENTRY.presets.iter().find(|preset| preset.id == id).expect("a preset").query
+}
+
+fn verdict(figure: &dyn Figure, id: &str) -> Verdict {
+    figure.report().verdicts.into_iter().find(|verdict| verdict.id == id).expect("a verdict")
+}
+
+fn composed(query: &str) -> Composed {
+    Graph::of(&Params::from_pairs(&Link::parse(query).0.pairs).0).compose(0)
+}
+
+fn vectors() -> impl Strategy<Value = Vector> {
+    let recency = prop_oneof![Just(0), FRESH - 2..=FRESH];
+    (0..4_u32, 0..4_u32, 0..2_u32, recency, 0..2_u32, 0..2_u32, 999_998..=1_000_000_u32)
+        .prop_map(|values| Vector(values.into()))
+}
+
+proptest! {
+    #[test]
+    fn vectors_are_a_lattice(a in vectors(), b in vectors(), c in vectors()) {
+        for op in [Vector::meet, Vector::join] {
+            prop_assert_eq!(op(a, a), a);
+            prop_assert_eq!(op(a, b), op(b, a));
+            prop_assert_eq!(op(op(a, b), c), op(a, op(b, c)));
+        }
+        prop_assert_eq!((a.meet(a.join(b)), a.join(a.meet(b)), a.meet(Vector::TOP)), (a, a, a));
+        // Random vectors are rarely comparable, so meets are tried too.
+        for low in [a, c, c.meet(a), c.meet(a).meet(b)] {
+            prop_assert_eq!(low.at_most(a), low.meet(a) == low);
+            prop_assert_eq!(low.at_most(a) && a.at_most(low), low == a);
+            prop_assert_eq!(low.at_most(a) && low.at_most(b), low.at_most(a.meet(b)));
+        }
+    }
+}
+
+#[test]
+fn ranges_and_transactions_meet_in_objects() {
+    assert!(!Axis::Scope.at_most(RANGE, TRANSACTION) && !Axis::Scope.at_most(TRANSACTION, RANGE));
+    assert_eq!(composed("chain=router:2:3,causal,serializable&keys=2").ceiling[Axis::Scope], 0);
+}
+
+#[test]
+fn staleness_adds_and_availability_multiplies() {
+    assert_eq!(composed(preset("ages")).vector[Axis::Recency], within(Time::ms(1_800)));
+    assert_eq!(composed(preset("series")).vector[Axis::Availability], 990_045);
+    assert_eq!(composed(preset("parallel")).vector[Axis::Availability], 999_999);
+    // Both paths need the store: (1 - 0.5 * 0.5) * 0.8.
+    let shared =
+        "chain=gateway:2:3,gateway:50%:4,gateway:50%,eventual:80%&rate=100&reads=100%&len=9s";
+    assert_eq!(composed(shared).vector[Axis::Availability], 600_000);
+    let reading = |query: &str, id: &str| {
+        let readout = run(query).report().readout;
+        readout.iter().find(|it| it.id == id).and_then(|it| it.amount).expect("a reading").get()
+    };
+    for (query, id, expected) in [
+        (shared, "served", 57.0..63.0),
+        (preset("series"), "served", 98.3..99.7),
+        (preset("parallel"), "served", 99.99..100.01),
+        (preset("ages"), "oldest", 1.6..1.8),
+    ] {
+        assert!(expected.contains(&reading(query, id)), "{query}: {}", reading(query, id));
+    }
+}
+
+/// Each is found on its axis, its badge leads to it, and the same requests pass once the cause is removed.
+#[test]
+fn checkers_find_each_counterexample() {
+    for (id, axis, repaired) in [
+        ("serializable", Axis::Visibility, "serializable"),
+        ("sequential", Axis::Order, "sequential"),
+        ("ages", Axis::Recency, "bounded"),
+        ("causal", Axis::Order, "router:2:3,causal:token,causal:token"),
+        ("retry", Axis::Idempotence, "gateway,store"),
+        ("series", Axis::Availability, "eventual:99.9%"),
+        ("identity", Axis::Auth, "gateway,store"),
+        ("dual", Axis::Order, "gateway,store"),
+    ] {
+        let mut figure = run(preset(id));
+        let found = verdict(&*figure, "ceiling");
+        assert!(found.why.starts_with(&format!("Against {}", axis.name())), "{id}: {found:?}");
+        assert_eq!(verdict(&*figure, "composed").standing, Standing::Holds, "{id}");
+        let badge = format!("badge:{}", axis as u8);
+        assert_eq!(
+            figure.menu(&badge)[0].action,
+            Action::Open(format!("guarantees?{}", preset(id)))
+        );
+        figure.set("chain", repaired).expect("a chain");
+        finish(figure.as_mut());
+        assert_eq!(verdict(&*figure, "ceiling").standing, Standing::Holds, "{repaired}");
+        assert_eq!(figure.menu(&badge), []);
+    }
+    for (chain, standing) in [
+        ("causal", Standing::Holds),
+        ("cache,causal", Standing::Violated),
+        ("cache:token,causal", Standing::Holds),
+    ] {
+        let figure = run(&format!("chain={chain}&{}", preset("cache")));
+        assert_eq!(verdict(&*figure, "own-writes").standing, standing, "{chain}");
+    }
+}
+
+fn pick<'a>(rng: &mut Rng, words: &[&'a str]) -> &'a str {
+    words[rng.below(words.len() as u32) as usize]
+}
+
+/// Up to four services before up to three stores, which mostly have one level.
+fn random_chain(rng: &mut Rng) -> String {
+    let levels = [
+        "linearizable",
+        "serializable",
+        "sequential",
+        "causal",
+        "causal:token",
+        "sequential:token",
+        "bounded:60ms",
+        "eventual",
+    ];
+    let usual = ["router", "router", "gateway", "cache:30ms", "cache:70ms:token"];
+    let rare = ["gateway:rekey", "router:anonymous", "cache:20ms:fallback"];
+    let (before, level) = (1 + rng.below(4), pick(rng, &levels));
+    let count = before + 1 + rng.below(3);
+    let service = |number: u32| {
+        let mut text = match (number <= before, rng.below(8)) {
+            (true, 0) => pick(rng, &rare),
+            (true, _) => pick(rng, &usual),
+            (false, 0) => pick(rng, &levels),
+            (false, _) => level,
+        }
+        .to_owned();
+        if number <= before && (text == "router" || rng.below(4) == 0) {
+            text += &format!(":{}:{}", number + 1, count - rng.below(count - number) / 2);
+        }
+        text + pick(rng, &["", "", "", "", "", ":80%"])
+    };
+    (1..=count).map(service).collect::<Vec<_>>().join(",")
+}
+
+/// The composed vector is never above the ceiling, and no run is staler, less available or less ordered than
+/// it says. The ceiling itself does not survive this test.
+#[test]
+fn ten_thousand_random_chains_keep_their_composed_vector() {
+    let mut below = [0; 7];
+    for seed in 0..10_000 {
+        let rng = &mut Rng::new(seed);
+        let chain = random_chain(rng);
+        let trouble = [
+            "",
+            "",
+            "&writes=through",
+            "&loss=8%&dup=5%&timeout=40ms",
+            "&ev=kAB@0.45,h@0.55",
+            "&ev=xB@0.5,rB@0.52&timeout=40ms",
+        ];
+        let trouble = pick(rng, &trouble);
+        let query = format!("chain={chain}&keys=2&lat=4ms&rate=30&len=1s&seed={seed}{trouble}");
+        let whole = composed(&query);
+        assert!(whole.vector.at_most(whole.ceiling), "{query}");
+        let verdicts = run(&query).report().verdicts;
+        assert_eq!(
+            (verdicts[1].id, verdicts[1].standing),
+            ("composed", Standing::Holds),
+            "{query}: {}",
+            verdicts[1].why
+        );
+        for axis in Axis::ALL {
+            if verdicts[0].why.starts_with(&format!("Against {}", axis.name())) {
+                assert!(whole.examples[axis as usize].is_some(), "{query}: no badge");
+                below[axis as usize] += 1;
+            }
+        }
+    }
+    println!("first violations of the ceiling, by axis: {below:?}");
+    assert!(below[1..].iter().all(|runs| *runs > 0), "{below:?}");
+}
+
+#[test]
+fn a_bad_chain_is_said_and_the_nearest_runs() {
+    for (chain, said, nearest) in [
+        ("cache,gateway:1:3,store", "from 2 to 1 closes a cycle", Some("cache,gateway,store")),
+        ("cache,gateway:1", "closes a cycle", Some("cache,gateway,store")),
+        ("cache:1,causal", "from 1 to 1 closes a cycle", Some("cache,causal")),
+        ("proxy,store", "no known kind", Some("gateway,store")),
+        ("cache:0:9:rekey,store", "service 1", Some("cache,store")),
+        ("store,cache:1", "no request reaches", Some("store")),
+        ("router:2:3:4:5,store,store,store,store", "3 stores", None),
+        (&"cache,".repeat(300), "12 services", None),
+    ] {
+        let figure = run(&format!("chain={chain}&len=1s"));
+        assert!(figure.issues()[0].message.contains(said), "{chain}: {:?}", figure.issues());
+        assert_eq!(figure.value("chain").as_deref(), nearest);
+    }
+}
+
+fn drawn(figure: &mut dyn Figure) -> Scene {
+    let mut scene = Scene::default();
+    figure.scene(Frame { width: 915.0, height: 472.0, view: None, zoom: 1.0 }, &mut scene);
+    assert_eq!(scene.validate(), Ok(()));
+    scene
+}
+
+proptest! {
+    #[test]
+    fn any_chain_runs_and_its_link_reads_back(chain in "((cache|router|gateway|causal|x)(:[0-7]){0,3},){0,7}store") {
+        let mut figure = run(&format!("chain={chain}&len=1s"));
+        drawn(figure.as_mut());
+        let again = ENTRY.open(&figure.link(false));
+        prop_assert_eq!((again.issues(), again.link(false)), (&[][..], figure.link(false)));
+    }
+}
+
+#[test]
+fn services_are_added_connected_and_removed_by_drag() {
+    let mut figure = run("");
+    for (from, to, chain, taken) in [
+        ("tool:1", "part:0", "gateway,cache,store", true),
+        ("part:0", "part:2", "gateway:2:3,cache,store", true),
+        ("part:1", "part:0", "gateway:2:3,cache,store", false),
+        ("part:1", "tool:4", "gateway,store", true),
+        ("part:1", "tool:4", "gateway,store", true),
+        ("tool:3", "part:1", "gateway,router:3:4,store,store", true),
+    ] {
+        let scene = drawn(figure.as_mut());
+        let place =
+            |target| scene.hits.iter().find(|hit| hit.is(target)).expect(target).rect.center();
+        let action = figure.drawn(&[place(from), place(to)]).expect("a drag");
+        assert_eq!(figure.act(&action).is_ok(), taken, "{action:?}");
+        assert_eq!(figure.value("chain").as_deref(), Some(chain));
+    }
+}
+
+#[test]
+fn tasks_are_solved_through_menus() {
+    let remove = "Remove cache 1";
+    for (task, start, labels) in [
+        ("lose", "chain=store", &["Add a cache before store 1"][..]),
+        ("regain", "", &["Upgrade with session tokens"]),
+        (
+            "serializable",
+            "rate=100&clients=8",
+            &[remove, "Make it serializable", "Add a shard beside store 1"],
+        ),
+        ("nines", "", &[remove, "Make it 99.9% available", "Add a parallel copy of store 1"]),
+    ] {
+        let mut figure = run(start);
+        for label in labels {
+            assert!(figure.report().tasks.contains(&(task, false)), "{task} before {label}");
+            let hits = drawn(figure.as_mut()).hits;
+            let choice =
+                hits.iter().flat_map(|hit| figure.menu(&hit.target)).find(|it| it.label == *label);
+            figure.act(&choice.expect(label).action).expect(label);
+            finish(figure.as_mut());
+        }
+        assert!(figure.report().tasks.contains(&(task, true)), "{task}");
+    }
+}
