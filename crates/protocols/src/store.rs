@@ -106,6 +106,21 @@ macro_rules! one_of {
                 }
             }
 
+            fn takes(&self, node: NodeId, code: u32) -> bool {
+                match self {
+                    $(Self::$side(store) => store.takes(node, code),)+
+                }
+            }
+
+            fn command(&self, state: &mut Self::State, out: &mut dyn Out<Self>) {
+                match (self, state) {
+                    $((Self::$side(store), $name::$side(state)) => {
+                        store.command(state, &mut $part(out));
+                    })+
+                    _ => debug_assert!(false, "all servers are of one store"),
+                }
+            }
+
             fn crash(&self, state: Self::State) -> Self::Disk {
                 match (self, state) {
                     $((Self::$side(store), $name::$side(state)) => {
