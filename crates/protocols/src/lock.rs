@@ -19,6 +19,7 @@ mod display;
 mod replica;
 mod service;
 mod storage;
+mod table;
 
 pub use replica::{Lease, Replica};
 pub use service::Service;

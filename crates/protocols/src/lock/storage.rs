@@ -1,9 +1,9 @@
 //! The storage, which knows nothing of time: it checks tokens, or takes what comes.
 
+use super::table::Table;
 use super::{Act, Epoch, Lock, Note, Out, Peer};
 use crate::client::{Key, OpId, Value};
 use machine::NodeId;
-use std::collections::BTreeMap;
 
 /// What is stored under a key.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -20,10 +20,10 @@ pub struct Storage {
     /// The highest token it has seen.
     highest: Epoch,
     version: u32,
-    copies: BTreeMap<Key, Copy>,
+    copies: Table<Copy>,
     /// The last write of each client, and its version: it is written with the value, so that no write that is
     /// sent again happens twice.
-    done: BTreeMap<NodeId, (u32, u32)>,
+    done: Table<(u32, u32)>,
 }
 
 impl Storage {
@@ -36,23 +36,23 @@ impl Storage {
     /// What is stored under a key.
     #[must_use]
     pub fn copy(&self, key: Key) -> Copy {
-        self.copies.get(&key).copied().unwrap_or_default()
+        self.copies.get(key)
     }
 
     /// Whether a write was carried out.
     #[must_use]
     pub fn has_done(&self, id: OpId) -> bool {
-        self.done.get(&id.client).is_some_and(|(number, _)| *number >= id.number)
+        self.done.get(id.client.0).0 >= id.number
     }
 
     /// Writes, unless it has; the version. None if the client has written since: it waits for no answer.
     fn write(&mut self, id: OpId, key: Key, value: Value) -> Option<u32> {
         if !self.has_done(id) {
             self.version += 1;
-            self.copies.insert(key, Copy { version: self.version, value });
-            self.done.insert(id.client, (id.number, self.version));
+            self.copies.set(key, Copy { version: self.version, value });
+            self.done.set(id.client.0, (id.number, self.version));
         }
-        let (last, version) = self.done[&id.client];
+        let (last, version) = self.done.get(id.client.0);
         (last == id.number).then_some(version)
     }
 }
@@ -81,10 +81,7 @@ impl Lock {
                 storage.write(id, key, value).map(|version| Peer::Done(id, version))
             }
             Peer::Act(_, id, None) => Some(Peer::Done(id, 0)),
-            _ => {
-                let copies = storage.copies.iter().map(|(key, copy)| (*key, *copy));
-                Some(Peer::Loaded(epoch, copies.collect()))
-            }
+            _ => Some(Peer::Loaded(epoch, storage.copies.entries().to_vec())),
         };
         answer.into_iter().for_each(|answer| out.send(from, answer));
     }
