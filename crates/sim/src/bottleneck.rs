@@ -5,7 +5,6 @@
 
 use crate::{Loss, Rng};
 use machine::{NodeId, Ratio, Time};
-use std::collections::BTreeSet;
 
 /// What a link sees of a message.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -75,7 +74,7 @@ pub struct Bottleneck<Msg> {
     /// The chance that a packet falls behind, and how much longer it flies then.
     pub behind: (Ratio, Time),
     /// The numbers of packets that it loses at somebody's wish, counted from 0.
-    pub drops: BTreeSet<u32>,
+    pub drops: Vec<u32>,
 }
 
 /// What such a link is at one moment.
@@ -141,7 +140,7 @@ mod tests {
 
     fn bottleneck(losses: Losses) -> Bottleneck<u32> {
         let parcel = |msg: &u32| Parcel { bytes: 1_000, sure: *msg == 1 };
-        let drops = BTreeSet::new();
+        let drops = Vec::new();
         Bottleneck {
             from: NodeId(0),
             to: NodeId(1),
@@ -209,7 +208,7 @@ mod tests {
     fn a_drop_by_hand_changes_no_other_fate() {
         let mut dropping = bottleneck(Losses::bursts(Ratio::percent(20), 3));
         let before = fates(&dropping, 11, 1_000);
-        dropping.drops.insert(500);
+        dropping.drops.push(500);
         let mut after = fates(&dropping, 11, 1_000);
         assert!(after[500]);
         after[500] = before[500];

@@ -230,7 +230,7 @@ fn one<M: Carrier>(machine: M, load: &Transport, lossy: &Lossy, drops: &BTreeSet
         queue: u64::from(lossy.queue) * u64::from(BYTES),
         losses: lossy.losses,
         behind: lossy.behind,
-        drops: drops.clone(),
+        drops: drops.iter().copied().collect(),
     });
     let none = vec![None; load.all_frames() as usize];
     let lane =
