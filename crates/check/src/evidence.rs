@@ -6,6 +6,10 @@
 //! what was noted of such evidence ([`Event`]) side by side: what its issuer promised, and what its holder
 //! relied on.
 
+mod life;
+
+pub use life::{State, Stretch};
+
 use machine::{NodeId, Time};
 
 /// Numbers leases in the order of their grants: a fencing token.
@@ -14,8 +18,16 @@ pub type Epoch = u32;
 /// What is noted of evidence.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Event {
-    /// Its issuer promises it to a process, or prolongs its promise: nobody else gets it meanwhile.
-    Granted(Epoch, NodeId),
+    /// An issuer, named last, promises it to a process, or prolongs its promise: nobody else gets it meanwhile.
+    Granted(Epoch, NodeId, NodeId),
+    /// The leader just elected asks for a lease, which is good while so many followers promise not to vote.
+    Asked(Epoch, u8),
+    /// A follower promises that.
+    Promised(Epoch, NodeId),
+    /// A follower's promise is over.
+    Released(NodeId),
+    /// A leader has learnt that a majority prolonged its lease.
+    Renewed(Epoch),
     /// The promise is over.
     Ended(Epoch),
     /// The promise is over before its time: its holder gave it back when asked to.
@@ -60,48 +72,60 @@ pub enum Kind {
     Write,
 }
 
-/// A lease, or the votes of a majority, as it was in true time.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Lease {
-    /// Its number.
+/// Kinds of evidence.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Basis {
+    /// A lease of a lock service, with its fencing token.
+    Lock,
+    /// The votes of a majority. They do not expire; a later term supersedes them.
+    Votes,
+    /// Votes, and the promise of a majority not to vote again for a time. [Ongaro 2014, sec. 6.4.1]
+    LeaderLease,
+}
+
+/// What lets a process act, as it was in true time.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Evidence {
+    /// What it is.
+    pub kind: Basis,
+    /// Its holder.
+    pub about: NodeId,
+    /// Its issuer; none if that is a majority.
+    pub by: Option<NodeId>,
+    /// Its token or term.
     pub epoch: Epoch,
-    /// Whose it is.
-    pub holder: NodeId,
-    /// Whether these are votes, which do not expire; a later term replaces them.
-    pub votes: bool,
     /// When it was granted.
     pub made: Time,
     /// When it was last prolonged.
     pub renewed: Time,
-    /// How often.
-    pub renewals: u32,
-    /// When the promise was over, or a later term began.
-    pub ended: Option<Time>,
-    /// Whether its holder gave it back before its time.
-    pub returned: bool,
-    /// From when until when its holder relied on it: more than once if it had given it up too early.
-    pub relied: Vec<(Time, Option<Time>)>,
+    /// When it ended, and in which state.
+    pub ends: Option<(Time, State)>,
+    /// Whether a third party can check it, as a resource does a fencing token. Unsigned votes convince only
+    /// the process that counted them.
+    pub transferable: bool,
 }
 
-impl Lease {
-    /// Whether its holder relies on it.
-    #[must_use]
-    pub fn is_relied_on(&self) -> bool {
-        self.relied.last().is_some_and(|(_, until)| until.is_none())
-    }
+const _: () = assert!(size_of::<Evidence>() <= 48 && size_of::<(Time, Event)>() <= 48);
 
-    /// For how long its holder had relied on it by a moment: while the promise held, and after it.
+impl Evidence {
+    /// When it ended.
     #[must_use]
-    pub fn relied_by(&self, now: Time) -> (Time, Time) {
-        let ended = self.ended.unwrap_or(now);
-        let mut sum = (Time::ZERO, Time::ZERO);
-        for (from, until) in &self.relied {
-            let until = until.unwrap_or(now);
-            sum.0 += until.min(ended).saturating_sub(*from);
-            sum.1 += until.saturating_sub(ended.max(*from));
-        }
-        sum
+    pub fn ended(&self) -> Option<Time> {
+        self.ends.map(|(at, _)| at)
     }
+}
+
+/// A time in which a holder relied on evidence. There are several if it had given that up too early.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Reliance {
+    /// On which, by its index in [`Ledger::evidence`].
+    pub on: usize,
+    /// From when.
+    pub from: Time,
+    /// When it first acted; [`Time::MAX`] until then.
+    pub used: Time,
+    /// Until when; [`Time::MAX`] while it lasts.
+    pub until: Time,
 }
 
 /// An act, and what became of the evidence that it was done on.
@@ -109,25 +133,29 @@ impl Lease {
 pub struct Acted {
     /// When it took effect.
     pub at: Time,
-    /// On which lease.
-    pub on: Epoch,
+    /// On which evidence, by its index in [`Ledger::evidence`].
+    pub on: usize,
     /// What.
     pub act: Act,
-    /// For how long that lease had been over; none if it was good, as votes always are.
+    /// For how long that had been over; none if it was good, or if a majority certified the act.
     pub late: Option<Time>,
 }
 
 /// All evidence of a run up to a moment.
 #[derive(Clone, Debug, Default)]
 pub struct Ledger {
-    /// The leases, in the order of their grants.
-    pub leases: Vec<Lease>,
+    /// Leases and votes, in the order of their grants.
+    pub evidence: Vec<Evidence>,
+    /// When their holders relied on them.
+    pub relied: Vec<Reliance>,
+    /// When a lease was prolonged, and which.
+    pub renewals: Vec<(Time, usize)>,
     /// What was done on them, in order of time.
     pub acts: Vec<Acted>,
     /// What a resource refused, and on which lease it was tried.
     pub refused: Vec<(Time, Epoch)>,
     /// When two processes relied on leases at once for the first time, and on which.
-    pub both: Option<(Time, [Epoch; 2])>,
+    pub both: Option<(Time, [Evidence; 2])>,
     /// When the shared resource did something on a lease after it had on a later one, and on which.
     pub backwards: Option<(Time, [Epoch; 2])>,
     /// The longest time in which nobody relied on a lease, after the first.
@@ -136,6 +164,9 @@ pub struct Ledger {
     pub doubts: Vec<(Time, NodeId)>,
     free_since: Option<Time>,
     highest: Epoch,
+    /// The promises of followers that are in force, and how many a leader's lease takes.
+    promises: Vec<(Epoch, NodeId)>,
+    needed: usize,
 }
 
 impl Ledger {
@@ -157,121 +188,189 @@ impl Ledger {
         self.acts.iter().filter(|acted| acted.act.kind == kind).count()
     }
 
-    /// How often a lease was prolonged.
+    /// What an act on good evidence would have taken into account: how many writes later holders had stored.
     #[must_use]
-    pub fn renewals(&self) -> u32 {
-        self.leases.iter().map(|lease| lease.renewals).sum()
+    pub fn missed(&self, acted: &Acted) -> usize {
+        let before = self.acts.iter().take_while(|other| other.at <= acted.at);
+        before.filter(|other| other.act.kind == Kind::Write && other.on > acted.on).count()
     }
 
-    /// The sums of [`Lease::relied_by`].
+    /// For how long holders had relied on this evidence, or on any, by a moment: while it was good, and after.
     #[must_use]
-    pub fn relied_by(&self, now: Time) -> (Time, Time) {
-        let relied = self.leases.iter().map(|lease| lease.relied_by(now));
-        relied.fold((Time::ZERO, Time::ZERO), |sum, one| (sum.0 + one.0, sum.1 + one.1))
-    }
-
-    /// The lease of a number.
-    #[must_use]
-    pub fn lease(&self, epoch: Epoch) -> Option<&Lease> {
-        self.leases.iter().rev().find(|lease| lease.epoch == epoch)
+    pub fn relied_by(&self, on: Option<usize>, now: Time) -> (Time, Time) {
+        let mut sum = (Time::ZERO, Time::ZERO);
+        for span in self.relied.iter().filter(|span| on.is_none_or(|on| on == span.on)) {
+            let (until, ended) =
+                (span.until.min(now), self.evidence[span.on].ended().unwrap_or(now));
+            sum.0 += until.min(ended).saturating_sub(span.from);
+            sum.1 += until.saturating_sub(ended.max(span.from));
+        }
+        sum
     }
 
     /// Takes in what happened next.
     pub fn note(&mut self, at: Time, event: Event) {
+        debug_assert!(self.acts.last().is_none_or(|last| last.at <= at), "events are in order");
         match event {
-            Event::Granted(epoch, holder) => self.granted(at, epoch, holder),
-            Event::Ended(epoch) => {
-                self.change(epoch, |lease| lease.ended = Some(at));
-            }
-            Event::Returned(epoch) => {
-                self.change(epoch, |lease| (lease.ended, lease.returned) = (Some(at), true));
-            }
-            Event::Relies(epoch) => self.relies(at, epoch),
-            Event::Stops(epoch) => {
-                self.stop(at, |lease| lease.epoch == epoch);
-            }
-            Event::Resigned(node) => self.stop(at, |lease| lease.holder == node),
+            Event::Granted(epoch, holder, by) => self.granted(at, (epoch, holder), by),
             Event::Elected(epoch, node) => self.elected(at, epoch, node),
+            Event::Resigned(node) => self.stop(at, node),
+            Event::Released(node) => self.released(at, node),
             Event::Stored(node) => {
-                let term = self.leases.iter().rfind(|lease| lease.holder == node);
-                if let Some(epoch) = term.map(|lease| lease.epoch) {
-                    self.acted(at, epoch, Act { kind: Kind::Write, of: None, shared: false });
+                if let Some(on) = self.evidence.iter().rposition(|it| it.about == node) {
+                    let act = Act { kind: Kind::Write, of: None, shared: false };
+                    self.acted(Acted { at, on, act, late: None });
                 }
             }
             Event::Doubted(node) => self.doubts.push((at, node)),
-            Event::Acted(epoch, act) => self.acted(at, epoch, act),
             Event::Refused(epoch) => self.refused.push((at, epoch)),
+            Event::Asked(epoch, _)
+            | Event::Promised(epoch, _)
+            | Event::Renewed(epoch)
+            | Event::Ended(epoch)
+            | Event::Returned(epoch)
+            | Event::Relies(epoch)
+            | Event::Stops(epoch)
+            | Event::Acted(epoch, _) => self.change(at, epoch, event),
         }
     }
 
-    fn change(&mut self, epoch: Epoch, change: impl Fn(&mut Lease)) {
-        let lease = self.leases.iter_mut().rev().find(|lease| lease.epoch == epoch);
-        debug_assert!(lease.is_some(), "nobody knows of lease {epoch}");
-        lease.into_iter().for_each(change);
+    /// The latest evidence of a number.
+    fn find(&self, epoch: Epoch) -> Option<usize> {
+        let found = self.evidence.iter().rposition(|it| it.epoch == epoch);
+        debug_assert!(found.is_some(), "nobody knows of epoch {epoch}");
+        found
     }
 
-    fn granted(&mut self, at: Time, epoch: Epoch, holder: NodeId) {
-        let same = |lease: &&mut Lease| (lease.epoch, lease.holder) == (epoch, holder);
-        if let Some(lease) = self.leases.last_mut().filter(same) {
-            (lease.renewed, lease.renewals) = (at, lease.renewals + 1);
-            return;
+    /// Takes in an event of evidence that is known.
+    fn change(&mut self, at: Time, epoch: Epoch, event: Event) {
+        let Some(on) = self.find(epoch) else { return };
+        let it = &mut self.evidence[on];
+        let (holder, ended) = (it.about, it.ended());
+        match event {
+            Event::Asked(_, needed) => {
+                // Votes alone do not let it read.
+                let by_votes = self.relied.pop();
+                debug_assert!(by_votes.is_some_and(|span| span.on == on), "it was just elected");
+                (it.kind, self.needed) = (Basis::LeaderLease, needed.into());
+            }
+            Event::Promised(_, by) => self.promised(at, on, by),
+            Event::Renewed(_) => {
+                it.renewed = at;
+                self.renewals.push((at, on));
+            }
+            Event::Ended(_) => it.ends = Some((at, State::Expired)),
+            Event::Returned(_) => it.ends = Some((at, State::Revoked)),
+            Event::Relies(_) => self.relies(at, on),
+            Event::Stops(_) => self.stop(at, holder),
+            Event::Acted(_, act) => {
+                self.acted(Acted { at, on, act, late: ended.map(|ended| at - ended) });
+            }
+            _ => debug_assert!(false, "{event:?} is about no epoch"),
         }
-        self.begin(at, (epoch, holder), false);
     }
 
-    fn begin(&mut self, at: Time, (epoch, holder): (Epoch, NodeId), votes: bool) {
-        self.leases.push(Lease {
+    fn granted(&mut self, at: Time, (epoch, holder): (Epoch, NodeId), by: NodeId) {
+        if self.evidence.last().is_some_and(|it| (it.epoch, it.about) == (epoch, holder)) {
+            return self.change(at, epoch, Event::Renewed(epoch));
+        }
+        self.begin(at, (epoch, holder), Basis::Lock, Some(by));
+    }
+
+    fn begin(
+        &mut self,
+        made: Time,
+        (epoch, about): (Epoch, NodeId),
+        kind: Basis,
+        by: Option<NodeId>,
+    ) {
+        debug_assert!(by != Some(about), "nobody vouches for itself");
+        let transferable = kind == Basis::Lock;
+        self.evidence.push(Evidence {
+            kind,
+            about,
+            by,
             epoch,
-            holder,
-            votes,
-            made: at,
-            renewed: at,
-            renewals: 0,
-            ended: None,
-            returned: false,
-            relied: Vec::new(),
+            made,
+            renewed: made,
+            ends: None,
+            transferable,
         });
     }
 
     fn elected(&mut self, at: Time, epoch: Epoch, node: NodeId) {
-        self.begin(at, (epoch, node), true);
-        let last = self.leases.iter().map(|lease| lease.epoch).max();
-        let older = self.leases.iter_mut().filter(|lease| Some(lease.epoch) < last);
-        older.for_each(|lease| lease.ended = lease.ended.or(Some(at)));
-        self.relies(at, epoch);
+        self.begin(at, (epoch, node), Basis::Votes, None);
+        let last = self.evidence.iter().map(|it| it.epoch).max();
+        let older = self.evidence.iter_mut().filter(|it| Some(it.epoch) < last);
+        older.for_each(|it| it.ends = it.ends.or(Some((at, State::Superseded))));
+        self.relies(at, self.evidence.len() - 1);
     }
 
-    fn relies(&mut self, at: Time, epoch: Epoch) {
-        let excludes =
-            |lease: &&Lease| !lease.votes && lease.epoch != epoch && lease.is_relied_on();
-        let other = self.leases.iter().find(excludes);
-        let both = other.map(|other| (at, [other.epoch, epoch]));
-        self.both = self.both.or(both);
+    fn is_backed(&self, epoch: Epoch) -> bool {
+        self.promises.iter().filter(|promise| promise.0 == epoch).count() >= self.needed
+    }
+
+    /// A leader whose lease expired gets a new one in the same term, unless another was elected.
+    fn promised(&mut self, at: Time, on: usize, by: NodeId) {
+        let Evidence { epoch, about, ends, kind, .. } = self.evidence[on];
+        debug_assert!(by != about, "followers promise");
+        self.promises.retain(|promise| promise.1 != by);
+        self.promises.push((epoch, by));
+        if ends.is_some()
+            && self.is_backed(epoch)
+            && self.evidence.iter().all(|it| it.epoch <= epoch)
+        {
+            self.begin(at, (epoch, about), kind, None);
+            if self.relied.iter().any(|span| span.on == on && span.until == Time::MAX) {
+                self.relies(at, self.evidence.len() - 1);
+            }
+        }
+    }
+
+    /// A leader's lease expires once enough followers are free to elect another.
+    fn released(&mut self, at: Time, by: NodeId) {
+        let Some(index) = self.promises.iter().position(|promise| promise.1 == by) else { return };
+        let (epoch, _) = self.promises.swap_remove(index);
+        if let Some(on) = self.find(epoch).filter(|_| !self.is_backed(epoch)) {
+            self.evidence[on].ends.get_or_insert((at, State::Expired));
+        }
+    }
+
+    fn relies(&mut self, at: Time, on: usize) {
+        let new = self.evidence[on];
+        self.stop(at, new.about);
+        let other = self.relied.iter().find(|span| span.until == Time::MAX);
+        if let Some(other) = other.filter(|_| new.kind != Basis::Votes) {
+            self.both.get_or_insert((at, [self.evidence[other.on], new]));
+        }
         if let Some(since) = self.free_since.take() {
             self.nobody = self.nobody.max(at - since);
         }
-        self.change(epoch, |lease| lease.relied.push((at, None)));
+        self.relied.push(Reliance { on, from: at, used: Time::MAX, until: Time::MAX });
     }
 
-    fn stop(&mut self, at: Time, of: impl Fn(&Lease) -> bool) {
-        let mut stopped = false;
-        for lease in self.leases.iter_mut().filter(|lease| lease.is_relied_on() && of(lease)) {
-            lease.relied.last_mut().into_iter().for_each(|span| span.1 = Some(at));
-            stopped = true;
-        }
-        if stopped && !self.leases.iter().any(Lease::is_relied_on) {
+    fn stop(&mut self, at: Time, holder: NodeId) {
+        let mut open = self.relied.iter_mut().filter(|span| span.until == Time::MAX);
+        let Some(span) = open.rfind(|span| self.evidence[span.on].about == holder) else { return };
+        debug_assert!(span.from <= at);
+        span.until = at;
+        if self.relied.iter().all(|span| span.until <= at) {
             self.free_since = Some(at);
         }
     }
 
-    fn acted(&mut self, at: Time, on: Epoch, act: Act) {
-        let ended = self.lease(on).filter(|lease| !lease.votes).and_then(|lease| lease.ended);
-        self.acts.push(Acted { at, on, act, late: ended.map(|ended| at - ended) });
+    fn acted(&mut self, acted: Acted) {
+        let Acted { at, on, act, .. } = acted;
+        self.acts.push(acted);
+        if let Some(span) = self.relied.iter_mut().rfind(|span| span.on == on) {
+            span.used = span.used.min(at);
+        }
         if act.shared {
-            if on < self.highest {
-                self.backwards = self.backwards.or(Some((at, [self.highest, on])));
+            let epoch = self.evidence[on].epoch;
+            if epoch < self.highest {
+                self.backwards = self.backwards.or(Some((at, [self.highest, epoch])));
             }
-            self.highest = self.highest.max(on);
+            self.highest = self.highest.max(epoch);
         }
     }
 }
@@ -282,6 +381,7 @@ mod tests {
 
     const A: NodeId = NodeId(0);
     const B: NodeId = NodeId(1);
+    const C: NodeId = NodeId(2);
 
     fn ledger(events: &[(u64, Event)]) -> Ledger {
         let events: Vec<_> = events.iter().map(|(ms, event)| (Time::ms(*ms), *event)).collect();
@@ -295,38 +395,41 @@ mod tests {
     #[test]
     fn a_holder_that_stops_in_time_does_nothing_late() {
         let ledger = ledger(&[
-            (0, Event::Granted(1, A)),
+            (0, Event::Granted(1, A, C)),
             (1, Event::Relies(1)),
-            (5, Event::Granted(1, A)),
+            (5, Event::Granted(1, A, C)),
             (9, Event::Acted(1, act(Kind::Write, true))),
             (10, Event::Stops(1)),
             (12, Event::Ended(1)),
-            (12, Event::Granted(2, B)),
+            (12, Event::Granted(2, B, C)),
             (13, Event::Relies(2)),
             (14, Event::Acted(2, act(Kind::Read, false))),
         ]);
         assert_eq!((ledger.late().count(), ledger.both, ledger.backwards), (0, None, None));
-        assert_eq!((ledger.nobody, ledger.leases[0].renewals), (Time::ms(3), 1));
-        assert_eq!(ledger.leases[0].relied_by(Time::ms(20)), (Time::ms(9), Time::ZERO));
+        assert_eq!((ledger.nobody, ledger.renewals.len()), (Time::ms(3), 1));
+        assert_eq!(ledger.relied_by(Some(0), Time::ms(20)), (Time::ms(9), Time::ZERO));
     }
 
     #[test]
     fn a_holder_that_goes_on_is_late_and_not_alone() {
         let ledger = ledger(&[
-            (0, Event::Granted(1, A)),
+            (0, Event::Granted(1, A, C)),
             (1, Event::Relies(1)),
             (12, Event::Ended(1)),
-            (12, Event::Granted(2, B)),
+            (12, Event::Granted(2, B, C)),
             (13, Event::Relies(2)),
             (14, Event::Acted(2, act(Kind::Load, true))),
             (15, Event::Acted(1, act(Kind::Write, true))),
             (16, Event::Resigned(A)),
         ]);
         let late: Vec<_> = ledger.late().map(|acted| (acted.on, acted.late)).collect();
-        assert_eq!(late, [(1, Some(Time::ms(3)))]);
-        assert_eq!(ledger.both, Some((Time::ms(13), [1, 2])));
+        assert_eq!(late, [(0, Some(Time::ms(3)))]);
+        assert_eq!(
+            ledger.both.map(|(at, two)| (at, two.map(|it| it.epoch))),
+            Some((Time::ms(13), [1, 2]))
+        );
         assert_eq!(ledger.backwards, Some((Time::ms(15), [2, 1])));
-        assert_eq!(ledger.leases[0].relied_by(Time::ms(20)), (Time::ms(11), Time::ms(4)));
+        assert_eq!(ledger.relied_by(Some(0), Time::ms(20)), (Time::ms(11), Time::ms(4)));
         assert_eq!(ledger.nobody, Time::ZERO, "B relies on its lease");
     }
 
@@ -343,8 +446,32 @@ mod tests {
             (13, Event::Stored(B)),
         ]);
         assert_eq!((ledger.late().count(), ledger.both, ledger.backwards), (0, None, None));
-        assert_eq!(ledger.acts.iter().map(|acted| acted.on).collect::<Vec<_>>(), [1, 1, 2]);
-        assert_eq!(ledger.leases[0].relied_by(Time::ms(20)), (Time::ms(10), Time::ms(2)));
+        assert_eq!(ledger.acts.iter().map(|acted| acted.on).collect::<Vec<_>>(), [0, 0, 1]);
+        assert_eq!(ledger.relied_by(Some(0), Time::ms(20)), (Time::ms(10), Time::ms(2)));
         assert_eq!(ledger.doubts, [(Time::ms(9), B)]);
+    }
+
+    #[test]
+    fn a_leader_lease_ends_with_the_last_promise_that_it_needs() {
+        let read = Event::Acted(1, act(Kind::Read, false));
+        let ledger = ledger(&[
+            (0, Event::Elected(1, A)),
+            (0, Event::Asked(1, 1)),
+            (1, Event::Promised(1, B)),
+            (1, Event::Promised(1, C)),
+            (2, Event::Relies(1)),
+            (5, Event::Released(B)),
+            (6, read),
+            (8, Event::Released(C)),
+            (9, read),
+            (10, Event::Promised(1, B)),
+            (11, read),
+        ]);
+        let late: Vec<_> = ledger.acts.iter().map(|acted| (acted.on, acted.late)).collect();
+        assert_eq!(late, [(0, None), (0, Some(Time::ms(1))), (1, None)]);
+        let life = ledger.life(0, Time::ms(7), Time::ms(20)).into_iter();
+        let life: Vec<_> = life.map(|(state, _, to)| (state, to.as_us() / 1_000)).collect();
+        use State::{Active, Checked, Expired, Expiring, Made};
+        assert_eq!(life, [(Made, 2), (Checked, 6), (Active, 7), (Expiring, 8), (Expired, 10)]);
     }
 }

@@ -43,10 +43,10 @@ pub static ENTRY: Entry = Entry {
         },
         Task {
             id: "drift",
-            words: "Have something done on an expired lease by wrong clocks alone: pause and crash nobody, and let clocks be wrong by no more than 2 points above what is assumed.",
+            words: "Get two holders by clock drift alone, right at the bound: pause and crash nobody, and let the true drift exceed the assumed one by 0.1 points at most.",
             hints: [
                 "While a lease is renewed nothing happens: cut the link between its holder and the lock service.",
-                "Assume 1 % and let clocks drift by 3 %. The leases must be long, so that a message's way counts for little: 5 s, in a run of 12 s.",
+                "Assume 1 % and type a true drift of 1.1 %. Message delays hide so small an error, so take a latency of 1 ms and a lease of 5 s, in a run of 12 s. At 1 % the same run is safe.",
             ],
         },
         Task {
@@ -113,6 +113,14 @@ static PRESETS: &[Preset] = &[
             ("x=3, the newest value", "c1 reads 3"),
             ("nothing: A refuses", "c1 is refused"),
         ]),
+    Preset::new(
+        "leader",
+        "A paused Raft leader reads by its lease",
+        "check=leader&pace=manual&jitter=0%&len=3500ms&ev=ic1-1@0.3,ic1-0@0.4,pA@0.8,zA@0.8,ic3-1@2.3,ic1-0@2.5,aA@2.8",
+        LEADER,
+    ).asks(1, "A goes on. What will c1 read?", &[("x=1, which was replaced", "c1 reads 1"), ("x=3, the newest value", "c1 reads 3"), ("nothing: A refuses", "c1 is refused")]),
+    Preset::new("revoked", "A lease is revoked before its end", "pace=manual&jitter=0%&lat=60ms&len=2s&ev=iD-0@0.8", REVOKED)
+        .asks(0, "A's lease has most of a second left. Must the next holder wait for that?", &[("yes, until it expires", "lets the lease of token 1 end"), ("no: A gives it back", "has the lock of token 1 back")]),
     Preset::new(
         "drift",
         "Clocks wrong by more than assumed",
@@ -198,6 +206,39 @@ static VOTES: &[Step] = &[
         Time::ms(2_950),
         "A asked a majority before it answered, and so heard of term 2. What it believed was out of date, and did no harm: it was checked when it was used. The price is a round trip for every read.",
         &["verdict:linearizable", "readout:deposed", "readout:read"],
+    ),
+];
+
+/// Leader leases in Raft.
+static LEADER: &[Step] = &[
+    step(
+        Time::ms(700),
+        "A leads. With each heartbeat B and C promise not to vote for a second. That is A's lease: it answers c1's read without asking them.",
+        &["sign:active", "sign:renewed"],
+    ),
+    step(
+        Time::ms(2_700),
+        "A has been paused and cut off since 0.8 s. B and C kept their promise, then elected a new leader, and c3 wrote x=3. Now c1 asks A for x.",
+        &["sign:expired", "n:c1"],
+    ),
+    step(
+        Time::ms(2_850),
+        "A counted no time while it was paused, and answered on its expired lease. Let a majority check each read, and the same run is safe.",
+        &["sign:late", "verdict:linearizable", "control:check"],
+    ),
+];
+
+/// A recall.
+static REVOKED: &[Step] = &[
+    step(
+        Time::ms(820),
+        "A holds the lock, and the lock service, D, has just asked for it back.",
+        &["n:A", "n:D"],
+    ),
+    step(
+        Time::ms(1_300),
+        "A stopped relying on the lease and said so. Only then did D grant the next one. A holder that cannot be reached keeps its lease until it expires.",
+        &["sign:revoked", "verdict:one-holder"],
     ),
 ];
 

@@ -10,7 +10,10 @@
 mod display;
 mod latency;
 mod lease;
+mod noted;
 mod read;
+
+pub use noted::LeaseNote;
 
 use crate::client::{self, Key, Op, OpId, Outcome, Server, ServerEvent, Session};
 use crate::raft::{self, Index, Message, Raft};
@@ -226,6 +229,7 @@ impl Server for Levels {
     }
 
     fn step(&self, _me: NodeId, state: &mut State, event: ServerEvent<Self>, out: &mut Out) {
+        let before = self.lease_status(state);
         match event {
             ServerEvent::Request(id, Op::Read(key), seen) => {
                 self.request(state, (id, key, seen), out);
@@ -254,6 +258,7 @@ impl Server for Levels {
             }
             ServerEvent::Chosen(_) => {}
         }
+        self.note_lease(before, state, out);
         self.serve(state, out);
     }
 

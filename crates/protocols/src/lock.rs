@@ -185,7 +185,8 @@ impl Lock {
     }
 
     /// The time between two beats.
-    fn beat(&self) -> Time {
+    #[must_use]
+    pub fn beat(&self) -> Time {
         (self.reliance() / u64::from(self.beats())).max(Time::us(1))
     }
 }

@@ -211,6 +211,8 @@ pub enum Note {
     },
     /// A home replica that knows no leader turned an operation away.
     Refused(OpId),
+    /// A store over Raft reads by leader leases, and notes this of one.
+    Lease(crate::levels::LeaseNote),
 }
 
 /// What survives a crash (thesis figure 3.1, "persistent state", and figure 5.3).

@@ -5,35 +5,29 @@ mod trust;
 
 use super::figure::{Evidence, Store};
 use super::params::Checks;
+use super::words as say;
 use crate::cluster::{Run, Stage, zoom_to};
 use crate::figure::{Frame, SAMPLE, Sign, words};
 use crate::lanes::{self, SpaceTime};
 use crate::parts::signs::{self, MIDDLE};
-use check::evidence::{Acted, Kind, Lease, Ledger};
+use check::evidence::{Acted, Basis, Kind, Ledger, State, Stretch};
 use machine::{NodeId, Time};
 use scene::layout::Lanes;
 use scene::metrics::text_width;
 use scene::{Hit, Lettering, Point, Rect, Scene, Shape, Style, Token};
 
-/// What became of a lease, as its bar shows it.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum State {
-    /// It is good.
-    Active,
-    /// It is good, and ends soon unless it is renewed.
-    Expiring,
-    /// It is over, and its holder relies on it.
-    Expired,
-}
-
-impl State {
-    fn sign(self) -> &'static str {
-        ["active", "expiring", "expired"][self as usize]
-    }
-}
-
 /// The signs that the views of a cluster do without.
 pub const SIGNS: &[Sign] = &[
+    Sign {
+        id: "made",
+        name: words("made: not yet with its holder"),
+        draw: |s| bar(s, BAR, State::Made),
+    },
+    Sign {
+        id: "checked",
+        name: words("checked by its holder, not yet used"),
+        draw: |s| bar(s, BAR, State::Checked),
+    },
     Sign {
         id: "active",
         name: words("evidence that is relied on: a lease, votes, heartbeats"),
@@ -48,6 +42,17 @@ pub const SIGNS: &[Sign] = &[
         id: "expired",
         name: words("expired, and still relied on"),
         draw: |s| bar(s, BAR, State::Expired),
+    },
+    Sign { id: "renewed", name: words("renewed"), draw: |s| notch(s, MIDDLE.offset(0.0, -3.0)) },
+    Sign {
+        id: "revoked",
+        name: words("revoked: given back before its end"),
+        draw: |s| bar(s, BAR, State::Revoked),
+    },
+    Sign {
+        id: "superseded",
+        name: words("superseded by a later term, and still relied on"),
+        draw: |s| bar(s, BAR, State::Superseded),
     },
     Sign {
         id: "promise",
@@ -78,13 +83,18 @@ const PROMISE: Style = Style::stroke(Token::Ink, 1.25).filled(Token::Surface);
 
 /// A lease; if it is over, hatched.
 fn bar(scene: &mut Scene, rect: Rect, state: State) {
-    let (token, outline) = match state {
-        State::Active => (Token::Green, Token::Green),
-        State::Expiring => (Token::Yellow, Token::Ink),
-        State::Expired => (Token::Red, Token::Red),
+    let token = match state {
+        State::Made => Token::Line,
+        State::Checked | State::Active | State::Renewed => Token::Green,
+        State::Expiring => Token::Yellow,
+        State::Expired => Token::Red,
+        State::Revoked => Token::Orange,
+        State::Superseded => Token::Purple,
     };
-    if state != State::Expired {
-        return scene.rect(rect, 3.0, Style::stroke(outline, 1.25).filled(token));
+    if !matches!(state, State::Expired | State::Superseded) {
+        let outline = if token == Token::Green { token } else { Token::Ink };
+        let fill = if state == State::Checked { Token::Surface } else { token };
+        return scene.rect(rect, 3.0, Style::stroke(outline, 1.25).filled(fill));
     }
     scene.rect(rect, 3.0, Style::fill(token).alpha(70));
     scene.clip(rect, |scene| {
@@ -92,9 +102,14 @@ fn bar(scene: &mut Scene, rect: Rect, state: State) {
         let path = lines.fold(scene.path(), |path, x| {
             path.move_to(Point::new(x, rect.y)).line_to(Point::new(x - rect.h, rect.bottom()))
         });
-        path.draw(Style::stroke(Token::Red, 1.25));
+        path.draw(Style::stroke(token, 1.25));
     });
-    scene.rect(rect, 3.0, Style::stroke(outline, 1.5));
+    scene.rect(rect, 3.0, Style::stroke(token, 1.5));
+}
+
+/// A renewal, on the upper edge of a bar.
+fn notch(scene: &mut Scene, at: Point) {
+    scene.line(at.offset(0.0, -2.0), at.offset(0.0, 3.0), Style::stroke(Token::Ink, 1.5));
 }
 
 /// Something done on a lease.
@@ -143,7 +158,7 @@ impl Picture<'_> {
         let Some(view) = frame.view else {
             let (left, right) = all.split_left((all.w * 0.38).round());
             let (top, bottom) = right.split_top((all.h * 0.6).round());
-            let (ring, life) = left.split_top((all.h * 0.68).round());
+            let (ring, life) = left.split_top(all.h - life::HEIGHT.min(all.h * 0.4));
             for (view, area) in [(0, top), (1, life), (2, ring), (4, bottom)] {
                 self.draw_view(view, area, frame.zoom, scene);
             }
@@ -170,7 +185,7 @@ impl Picture<'_> {
 
     fn draw_lanes(&self, area: Rect, window: Time, scene: &mut Scene) {
         let votes = self.votes();
-        let heading = if votes {
+        let heading = if self.stage.params.checks == Checks::Majority {
             "VOTES AND HEARTBEATS, RELIED ON"
         } else {
             "LEASES: PROMISED, AND RELIED ON"
@@ -187,7 +202,8 @@ impl Picture<'_> {
             if votes {
                 plot.draw_trust(scene);
             }
-            self.ledger.leases.iter().for_each(|lease| plot.draw_lease(scene, lease));
+            (0..self.ledger.evidence.len()).for_each(|on| plot.draw_evidence(scene, on));
+            plot.draw_renewals(scene);
             plot.draw_absences(scene);
             if !votes {
                 plot.draw_storage(scene);
@@ -199,7 +215,7 @@ impl Picture<'_> {
 
     /// Whether there is no lock, but a majority that votes.
     fn votes(&self) -> bool {
-        self.stage.params.checks == Checks::Majority
+        self.stage.params.is_raft()
     }
 
     /// How long a lease lasts in true time.
@@ -208,12 +224,10 @@ impl Picture<'_> {
         set.lease * million / (million + u64::from(set.drift.as_ppm()))
     }
 
-    /// When a lease is worth a warning; votes never are.
-    fn warns_at(&self, lease: &Lease) -> Time {
-        if lease.votes {
-            return Time::MAX;
-        }
-        lease.renewed + self.lasts() * 3 / 4
+    /// The states of evidence number `on`. A lease is expiring in the last quarter of its time; votes never are.
+    fn life(&self, on: usize) -> Vec<Stretch> {
+        let lasting = self.ledger.evidence[on].kind == Basis::Votes;
+        self.ledger.life(on, if lasting { Time::MAX } else { self.lasts() * 3 / 4 }, self.now)
     }
 }
 
@@ -266,36 +280,40 @@ impl Plot<'_> {
 
     /// What the lock service promised, in its lane; what the holder relied on, in the holder's. Votes are promised
     /// for good, which an arrow over them says.
-    fn draw_lease(&self, scene: &mut Scene, lease: &Lease) {
-        let now = self.picture.now;
-        let ended = lease.ended.unwrap_or(now);
-        if lease.votes {
-            if let Some(rect) = self.place(lease.holder.index(), (lease.made, now)) {
+    fn draw_evidence(&self, scene: &mut Scene, on: usize) {
+        let (it, now) = (&self.picture.ledger.evidence[on], self.picture.now);
+        if it.kind != Basis::Lock {
+            if let Some(rect) = self.place(it.about.index(), (it.made, now)) {
                 let above = Rect { y: rect.y - 7.0, h: 6.0, ..rect };
-                lasting(scene, above, &super::words::lease(lease, now));
+                lasting(scene, above, "Votes do not expire: nobody else ever leads in their term.");
             }
-        } else if let Some(rect) = self.place(self.last_lanes().0, (lease.made, ended)) {
+        } else if let Some(rect) =
+            self.place(self.last_lanes().0, (it.made, it.ended().unwrap_or(now)))
+        {
             scene.rect(rect, 3.0, PROMISE);
-            self.name(scene, rect, &format!("{}, token {}", lease.holder, lease.epoch), Token::Ink);
-            self.add_hit(scene, lease, rect, "promise");
+            self.name(scene, rect, &format!("{}, token {}", it.about, it.epoch), Token::Ink);
+            self.add_hit(scene, on, rect, "promise");
         }
-        let warned = self.picture.warns_at(lease).min(ended);
-        for &(from, until) in &lease.relied {
-            let until = until.unwrap_or(now);
-            let spans = [
-                (State::Active, (from, until.min(warned))),
-                (State::Expiring, (from.max(warned), until.min(ended))),
-                (State::Expired, (from.max(ended), until)),
-            ];
-            for (state, span) in spans {
-                let Some(rect) = self.place(lease.holder.index(), span) else { continue };
-                bar(scene, rect, state);
-                if state == State::Active {
-                    let what = if lease.votes { "term" } else { "token" };
-                    self.name(scene, rect, &format!("{what} {}", lease.epoch), Token::Night);
-                }
-                self.add_hit(scene, lease, rect, state.sign());
+        for (state, from, to) in self.picture.life(on) {
+            let Some(rect) = self.place(it.about.index(), (from, to)) else { continue };
+            bar(scene, rect, state);
+            match state {
+                State::Active => self.name(scene, rect, &say::epoch(it), Token::Night),
+                State::Checked => self.name(scene, rect, &say::epoch(it), Token::Ink),
+                _ => {}
             }
+            self.add_hit(scene, on, rect, say::state(state));
+        }
+    }
+
+    fn draw_renewals(&self, scene: &mut Scene) {
+        let ledger = self.picture.ledger;
+        let latest = ledger.renewals.iter().rev().take(ACTS_MAX);
+        for &(at, on) in latest.take_while(|(at, _)| at.as_us() >= self.lanes.from_us) {
+            let y = self.lanes.y(ledger.evidence[on].about.index()) - self.height / 2.0;
+            let at = Point::new(self.x(at), y);
+            notch(scene, at);
+            self.add_hit(scene, on, Rect::around(at, 2.0, 3.0), "renewed");
         }
     }
 
@@ -307,13 +325,9 @@ impl Plot<'_> {
         }
     }
 
-    fn add_hit(&self, scene: &mut Scene, lease: &Lease, rect: Rect, sign: &'static str) {
-        let Lease { holder, epoch, .. } = lease;
-        let label = match lease.votes {
-            true => format!("Votes for {holder} in term {epoch}, {sign}"),
-            false => format!("Lease of {holder}, token {epoch}, {sign}"),
-        };
-        scene.add_hit(Hit::pointer(format!("lease:{}", lease.epoch), label, rect).sign(sign));
+    fn add_hit(&self, scene: &mut Scene, on: usize, rect: Rect, sign: &'static str) {
+        let label = format!("{}, {sign}", say::name(&self.picture.ledger.evidence[on]));
+        scene.add_hit(Hit::pointer(format!("lease:{on}"), label, rect).sign(sign));
     }
 
     /// A process that stands still or is down does nothing, whatever it relies on.
@@ -366,7 +380,7 @@ impl Plot<'_> {
             let Some(at) = self.spot(acted) else { continue };
             let late = acted.late.is_some();
             mark(scene, at, acted.act.kind, late);
-            let label = super::words::act(self.picture.ledger, acted);
+            let label = say::act(self.picture.ledger, acted);
             let hit = Hit::pointer(format!("act:{index}"), label, Rect::around(at, 7.0, 7.0));
             scene.add_hit(hit.sign(if late { "late" } else { "acted" }));
         }
@@ -377,7 +391,7 @@ impl Plot<'_> {
 
     /// Where something was done: on the lower side of its lease's bar.
     fn spot(&self, acted: &Acted) -> Option<Point> {
-        let lane = self.picture.ledger.lease(acted.on)?.holder.index();
+        let lane = self.picture.ledger.evidence.get(acted.on)?.about.index();
         Some(Point::new(self.x(acted.at), self.lanes.y(lane) + self.height / 2.0))
     }
 

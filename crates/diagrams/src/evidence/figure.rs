@@ -8,7 +8,7 @@ use crate::diagram::Moment;
 use crate::figure::{Choice, Claim, Entry, Frame, Reading, Standing, TextAlternative, Verdict};
 use crate::parts::menu::{offer, process_named};
 use crate::reading::us;
-use check::evidence::{Epoch, Kind, Lease, Ledger};
+use check::evidence::{Kind, Ledger};
 use check::measure::percentile;
 use machine::{NodeId, Ratio, Time};
 use params::Issue;
@@ -16,7 +16,7 @@ use protocols::client::Op;
 use protocols::levels::{Level, Levels};
 use protocols::lock::Lock;
 use protocols::store::Either;
-use scene::{Scene, number};
+use scene::Scene;
 use sim::{Clock, Intervention};
 
 /// That nothing was done on a lease that was over.
@@ -34,31 +34,42 @@ pub struct Evidence {
 }
 
 /// By how much true drift may exceed what is assumed, where that is to be enough: a message takes its time.
-const EDGE_PPM: u32 = 20_000;
+const EDGE_PPM: u32 = 1_000;
 
 fn store(params: &Params) -> Store {
     let replicas = params.replicas as u8;
-    if params.checks != Checks::Majority {
-        return Either::Left(Lock {
-            replicas,
-            lease: params.lease,
-            renewal: params.renewal,
-            drift: params.assumed,
-            fencing: params.checks == Checks::Storage,
-        });
+    let lock = Lock {
+        replicas,
+        lease: params.lease,
+        renewal: params.renewal,
+        drift: params.assumed,
+        fencing: params.checks == Checks::Storage,
+    };
+    if !params.is_raft() {
+        return Either::Left(lock);
     }
     let mut levels = Levels::new(replicas, params.network.latency * 2, Level::ReadIndex);
-    levels.raft.election = params.lease / 2..=params.lease;
+    let Params { lease, detector, .. } = *params;
     levels.raft.heartbeat = params.renewal;
+    levels.raft.election = if params.checks == Checks::Leader {
+        (levels.level, levels.drift) = (Level::Lease, params.assumed);
+        // A leader counts its lease in heartbeats, as the holder of a lock does.
+        levels.raft.heartbeat = lock.beat();
+        lease..=detector.max(lease * 5 / 4)
+    } else {
+        let longest = if detector == Time::ZERO { lease } else { detector.max(params.renewal) };
+        longest / 2..=longest
+    };
     Either::Right(levels)
 }
 
 /// What is run.
 fn design(params: &Params) -> Design<'_, Store> {
     let drift = params.drift.as_ppm().cast_signed();
-    let slow = Clock { rate_ppm: -drift, ..Clock::default() };
-    let mut clocks = vec![slow; params.replicas as usize];
-    clocks.push(Clock { rate_ppm: drift, ..Clock::default() });
+    let holders = if params.checks == Checks::Leader { 1 } else { params.replicas };
+    let clock =
+        |at| Clock { rate_ppm: if at < holders { -drift } else { drift }, ..Clock::default() };
+    let clocks = (0..=params.replicas).map(clock).collect();
     Design {
         server: store(params),
         servers: params.servers(),
@@ -98,8 +109,9 @@ impl Clustered for Evidence {
         let (kind, id) = target.split_once(':')?;
         let id: usize = id.parse().ok()?;
         match kind {
-            "lease" => self.ledger.lease(id as Epoch).map(|lease| words::lease(lease, self.now)),
-            "act" => self.ledger.acts.get(id).map(|acted| words::act(&self.ledger, acted)),
+            "lease" => (id < self.ledger.evidence.len())
+                .then(|| words::evidence(&self.ledger, id, self.now)),
+            "act" => self.ledger.acts.get(id).map(|acted| words::judged(&self.ledger, acted)),
             _ => None,
         }
     }
@@ -115,8 +127,8 @@ impl Clustered for Evidence {
                 let act = self.ledger.acts.get(id as usize);
                 act.map(|acted| (acted.at, "Go there")).into_iter().collect()
             }
-            "lease" => self.ledger.lease(id).map_or_else(Vec::new, |lease| {
-                let ended = lease.ended.map(|ended| (ended, "Go to its end"));
+            "lease" => self.ledger.evidence.get(id as usize).map_or_else(Vec::new, |lease| {
+                let ended = lease.ended().map(|ended| (ended, "Go to its end"));
                 [(lease.made, "Go to its grant")].into_iter().chain(ended).collect()
             }),
             _ => Vec::new(),
@@ -132,7 +144,7 @@ impl Clustered for Evidence {
         let pace = |percent| Intervention::Pace { node, percent };
         let clock = [50, 200, 100].into_iter().filter(|_| node <= service).map(pace);
         let recall = Intervention::Command { node, code: 0 };
-        let recalls = node == service && params.checks != Checks::Majority;
+        let recalls = node == service && !params.is_raft();
         let all = clock.chain(recalls.then_some(recall));
         all.map(|what| offer(names, &what)).collect()
     }
@@ -147,7 +159,7 @@ impl Clustered for Evidence {
                 of.into_iter().chain([format!("lease:{}", acted.on)]).collect()
             }
             Some(("lease", Ok(id))) => acts
-                .filter(|(_, acted)| acted.on as usize == id)
+                .filter(|(_, acted)| acted.on == id)
                 .map(|(at, _)| format!("act:{at}"))
                 .collect(),
             Some(("o", Ok(id))) => acts
@@ -164,7 +176,8 @@ impl Clustered for Evidence {
         if params.checks == Checks::Majority {
             verdicts.extend(known.invariants().find(|one| one.id == "election-safety"));
         } else {
-            verdicts.extend([one_holder(&ledger), ascending(&ledger)]);
+            verdicts.push(one_holder(&ledger));
+            verdicts.extend((!params.is_raft()).then(|| ascending(&ledger)));
         }
         verdicts.push(known.answered());
         verdicts
@@ -182,20 +195,18 @@ impl Clustered for Evidence {
 
     fn tasks(&self, params: &Params, known: &Known<'_>) -> Vec<(&'static str, bool)> {
         let ledger = known.evidence();
-        let close = params.drift.as_ppm() <= params.assumed.as_ppm() + EDGE_PPM;
-        let wrote = |epoch| {
-            let mut acts = ledger.acts.iter();
-            acts.any(|acted| acted.act.kind == Kind::Write && acted.on < epoch)
-        };
+        let excess = params.drift.as_ppm().saturating_sub(params.assumed.as_ppm());
+        let close = (1..=EDGE_PPM).contains(&excess);
+        let written = ledger.acts.iter().find(|acted| acted.act.kind == Kind::Write);
         // It went on leading in a term that was over, until somebody told it.
-        let late = |lease: &Lease| lease.votes && lease.relied_by(known.now).1 > Time::ZERO;
-        let deposed = known.has_stopped() && ledger.leases.iter().any(late);
+        let late = ledger.relied_by(None, known.now).1 > Time::ZERO;
+        let deposed = known.has_stopped() && late && params.checks == Checks::Majority;
         let mut reads = ledger.acts.iter().filter(|acted| acted.act.kind == Kind::Read);
         vec![
             ("two", ledger.both.is_some()),
             ("harmless", (!ledger.refused.is_empty() || deposed) && !known.is_contradicted()),
-            ("drift", close && ledger.late().count() > 0 && !known.has_stopped()),
-            ("lasting", reads.any(|acted| wrote(acted.on))),
+            ("drift", close && ledger.both.is_some() && !known.has_stopped()),
+            ("lasting", written.is_some_and(|first| reads.any(|read| read.on > first.on))),
         ]
     }
 
@@ -216,12 +227,12 @@ fn waits(known: &Known<'_>) -> [Reading; 2] {
 fn under_majority(ledger: &Ledger, known: &Known<'_>) -> Vec<Reading> {
     let count = |id, label, count: usize| Reading::count(id, label, count as u64);
     let trusted = known.trusted(&ledger.doubts);
-    let (_, late) = ledger.relied_by(known.now);
+    let (_, late) = ledger.relied_by(None, known.now);
     let first = [
         Reading::ms("trusted", "heartbeat trusted too long", trusted.map(us)),
         Reading::ms("nobody", "longest without a leader", Some(us(ledger.nobody))),
         Reading::ms("deposed", "led after the next election", Some(us(late))),
-        count("terms", "leaders elected", ledger.leases.len()),
+        count("terms", "leaders elected", ledger.evidence.len()),
         count("certified", "stored by a majority, for good", ledger.count(Kind::Write)),
     ];
     first.into_iter().chain(waits(known)).collect()
@@ -230,17 +241,18 @@ fn under_majority(ledger: &Ledger, known: &Known<'_>) -> Vec<Reading> {
 /// What was measured of leases.
 fn of_leases(ledger: &Ledger, known: &Known<'_>) -> Vec<Reading> {
     let count = |id, label, count: usize| Reading::count(id, label, count as u64);
-    let (good, dead) = ledger.relied_by(known.now);
-    let rate = f64::from(ledger.renewals()) / known.now.as_s_f64();
+    let (good, dead) = ledger.relied_by(None, known.now);
+    let rate = ledger.renewals.len() as f64 / known.now.as_s_f64();
     vec![
         count("late", "acts on an expired lease", ledger.late().count())
             .note(format!("of {}", ledger.acts.len())),
         Reading::ms("dead", "relied on after its end", Some(us(dead))),
         Reading::s("good", "relied on while good", Some(good)).decimals(2),
         Reading::ms("nobody", "longest without a holder", Some(us(ledger.nobody))),
-        count("leases", "leases granted", ledger.leases.len()),
+        count("leases", "leases granted", ledger.evidence.len()),
         Reading::new("renewals", "renewals", Some(rate)).decimals(1).unit("/s"),
         count("fenced", "refused by token", ledger.refused.len()),
+        count("served", "reads on a lease", ledger.count(Kind::Read)),
         count("decided", "writes stored, for good", ledger.count(Kind::Write)),
     ]
 }
@@ -259,28 +271,25 @@ fn unless(
 }
 
 fn in_time(ledger: &Ledger) -> Verdict {
-    let found = ledger.late().next().and_then(|acted| {
-        let late = number::duration(acted.late?.as_us());
-        let why = format!("{} That lease had been over for {late}.", words::act(ledger, acted));
-        Some((acted.at, why))
-    });
+    let found = ledger.late().next().map(|acted| (acted.at, words::judged(ledger, acted)));
     let good = "By true time, which no process has, all evidence was still good when something was done on it. Leases expire; the votes and answers of a majority do not.";
     unless((IN_TIME.0, IN_TIME.1, "done on an expired lease"), good, found)
 }
 
 fn one_holder(ledger: &Ledger) -> Verdict {
     let found = ledger.both.map(|(at, [old, new])| {
-        let name = |epoch| ledger.lease(epoch).map_or_else(String::new, |it| it.holder.to_string());
         (
             at,
             format!(
-                "{} and {} both took the lock for their own, with tokens {old} and {new}.",
-                name(old),
-                name(new)
+                "{} and {} both relied on a lease, with {} and {}.",
+                old.about,
+                new.about,
+                words::epoch(&old),
+                words::epoch(&new)
             ),
         )
     });
-    let good = "At no moment of true time did two replicas take the lock for their own.";
+    let good = "At no moment of true time did two replicas rely on a lease.";
     unless(("one-holder", "one holder at a time", "two holders at once"), good, found)
 }
 

@@ -14,6 +14,8 @@ choice! {
         Storage "storage" => "the storage, by the token",
         /// A majority, which elects a leader and is asked again before each read and for each write. There is no lock then. [Ongaro 2014, sec. 6.4]
         Majority "majority" => "a majority, by its votes",
+        /// Raft's leader, by its own clock: a majority has promised not to elect another for a time, so it answers reads from its memory. [Ongaro 2014, sec. 6.4.1]
+        Leader "leader" => "a Raft leader, by its lease",
     }
 }
 
@@ -27,9 +29,11 @@ params! {
         /// How often the holder asks for more time, about. Kubernetes: 2 s. Under a majority: how often the leader sends a heartbeat.
         "renew" renewal: Duration = ms(200), in ms(50)..=secs(10), link secs(300), log, label "renewed every";
         /// By how much a clock's rate may be wrong, as the holder assumes: it gives the lock up so much earlier. [Ongaro 2014, sec. 6.4.1]
-        "rho" assumed: Share = percent(1), in 0..=percent(40), link percent(90), label "drift assumed", when ("check", "holder|storage");
-        /// By how much clocks are wrong: those of the replicas too slow, that of the lock service too fast.
+        "rho" assumed: Share = percent(1), in 0..=percent(40), link percent(90), label "drift assumed", when ("check", "holder|storage|leader");
+        /// By how much clocks are wrong: those of the replicas too slow, that of the lock service too fast. With a Raft leader's lease, that of A is too slow and the others too fast.
         "drift" drift: Share = 0, in 0..=percent(40), link percent(90), label "true drift", fault;
+        /// The longest time for which a follower hears no leader before it suspects it and stands for election. With 0 it follows the lease; a follower never stands before its promise is over.
+        "detect" detector: Duration = 0, in 0..=secs(20), link secs(600), label "detector's timeout", when ("check", "majority|leader");
         /// Replicas that serve clients. The two servers after them are the lock service and the storage; under a majority there are none.
         "n" replicas: Count("replicas") = 3, in 2..=7, link 20, label "replicas that serve";
         /// How messages travel.
@@ -48,7 +52,12 @@ params! {
 impl Params {
     /// How many servers there are.
     pub fn servers(&self) -> u64 {
-        self.replicas + if self.checks == Checks::Majority { 0 } else { 2 }
+        self.replicas + if self.is_raft() { 0 } else { 2 }
+    }
+
+    /// Whether replicas elect a leader, and need no lock service.
+    pub fn is_raft(&self) -> bool {
+        matches!(self.checks, Checks::Majority | Checks::Leader)
     }
 
     /// A lease that is not renewed twice in its life is lost at every delay.

@@ -1,7 +1,7 @@
 //! Leases, and what was done on them, in words.
 
 use crate::figure::TextAlternative;
-use check::evidence::{Acted, Kind, Lease, Ledger};
+use check::evidence::{Acted, Basis, Evidence, Kind, Ledger, State};
 use machine::Time;
 use scene::number;
 
@@ -9,61 +9,84 @@ fn at(time: Time) -> String {
     format!("{} s", number::seconds(time.as_us(), 3))
 }
 
-/// A lease, and how long its holder believed in it.
-pub fn lease(lease: &Lease, now: Time) -> String {
-    let Lease { epoch, holder, made, renewals, .. } = lease;
-    if lease.votes {
-        let (led, late) = lease.relied_by(now);
-        let led = number::duration((led + late).as_us());
-        return format!(
-            "Votes of a majority for {holder} in term {epoch}, at {}. They do not expire: nobody else ever leads in that term. {holder} has led for {led}.",
-            at(*made)
-        );
-    }
-    let end = lease
-        .ended
-        .map_or_else(|| "still good".to_owned(), |ended| format!("over at {}", at(ended)));
-    let (good, dead) = lease.relied_by(now);
-    let good = number::duration(good.as_us());
-    let dead = if dead == Time::ZERO {
-        String::new()
-    } else {
-        format!(", and {} longer than it was good", number::duration(dead.as_us()))
-    };
-    format!(
-        "Lease of {holder}, token {epoch}: granted at {}, renewed {renewals} times, {end}. {holder} relied on it for {good}{dead}.",
-        at(*made)
+/// The name of a state, and the id of its sign.
+pub fn state(state: State) -> &'static str {
+    ["made", "checked", "active", "expiring", "renewed", "expired", "revoked", "superseded"]
+        [state as usize]
+}
+
+/// `token 2`, or `term 2`.
+pub fn epoch(it: &Evidence) -> String {
+    format!("{} {}", if it.kind == Basis::Lock { "token" } else { "term" }, it.epoch)
+}
+
+/// `Lease of A, token 2`.
+pub fn name(it: &Evidence) -> String {
+    let what = if it.kind == Basis::Votes { "Votes for" } else { "Lease of" };
+    format!("{what} {}, {}", it.about, epoch(it))
+}
+
+fn end(it: &Evidence) -> String {
+    it.ends.map_or_else(
+        || "still good".to_owned(),
+        |(time, how)| format!("{} at {}", state(how), at(time)),
     )
 }
 
-/// What was done, and on which lease.
+/// Evidence number `on`, and how long its holder relied on it.
+pub fn evidence(ledger: &Ledger, on: usize, now: Time) -> String {
+    let it = &ledger.evidence[on];
+    let (good, dead) = ledger.relied_by(Some(on), now);
+    format!(
+        "{}: granted by {} at {}, {}. Relied on for {}, and for {} after its end. {}.",
+        name(it),
+        it.by.map_or_else(|| "a majority".to_owned(), |by| by.to_string()),
+        at(it.made),
+        end(it),
+        number::duration(good.as_us()),
+        number::duration(dead.as_us()),
+        if it.transferable {
+            "Its token is transferable: others can check it"
+        } else {
+            "Not transferable: it is not signed"
+        },
+    )
+}
+
+/// What was done, and on which evidence.
 pub fn act(ledger: &Ledger, acted: &Acted) -> String {
-    if ledger.lease(acted.on).is_some_and(|lease| lease.votes) {
-        return format!(
-            "A majority had stored what was sent in term {} by {}.",
-            acted.on,
-            at(acted.at)
-        );
-    }
+    let it = &ledger.evidence[acted.on];
     let what = match acted.act.kind {
         Kind::Load => "All that is stored was loaded",
         Kind::Read => "A read was answered",
-        Kind::Write => "A write was stored",
+        Kind::Write if it.kind == Basis::Lock => "A write was stored",
+        Kind::Write => "A majority had stored an entry",
     };
     let good = if acted.late.is_some() { ", made on expired evidence" } else { "" };
-    format!("{what} at {} with token {}{good}.", at(acted.at), acted.on)
+    format!("{what} at {} with {}{good}.", at(acted.at), epoch(it))
+}
+
+/// The same, with what good evidence would have changed.
+pub fn judged(ledger: &Ledger, acted: &Acted) -> String {
+    let Some(late) = acted.late else { return act(ledger, acted) };
+    format!(
+        "{} That lease had been over for {}. Writes of later holders that it ignored: {}.",
+        act(ledger, acted),
+        number::duration(late.as_us()),
+        ledger.missed(acted)
+    )
 }
 
 /// A row for each lease.
 pub fn text_alternative(ledger: &Ledger, now: Time) -> TextAlternative {
-    let row = |lease: &Lease| {
-        let (good, dead) = lease.relied_by(now);
-        let on = || ledger.acts.iter().filter(|acted| acted.on == lease.epoch);
+    let row = |(index, it): (usize, &Evidence)| {
+        let (good, dead) = ledger.relied_by(Some(index), now);
+        let on = || ledger.acts.iter().filter(|acted| acted.on == index);
         vec![
-            lease.epoch.to_string(),
-            lease.holder.to_string(),
-            at(lease.made),
-            lease.ended.map_or_else(|| "still good".to_owned(), at),
+            it.epoch.to_string(),
+            it.about.to_string(),
+            at(it.made),
+            end(it),
             number::duration(good.as_us()),
             number::duration(dead.as_us()),
             on().count().to_string(),
@@ -83,6 +106,6 @@ pub fn text_alternative(ledger: &Ledger, now: Time) -> TextAlternative {
     TextAlternative {
         caption: format!("Leases granted and leaders elected by {now} s"),
         head: head.map(str::to_owned).into(),
-        rows: ledger.leases.iter().map(row).collect(),
+        rows: ledger.evidence.iter().enumerate().map(row).collect(),
     }
 }

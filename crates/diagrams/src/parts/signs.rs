@@ -53,3 +53,9 @@ pub fn lost(scene: &mut Scene) {
 pub fn lost_at(at: Point, scene: &mut Scene) {
     scene.mark(at, Shape::Cross, 4.0, Style::stroke(Token::Red, 2.0));
 }
+
+/// A transition of a state diagram.
+pub fn arrow(scene: &mut Scene, from: Point, to: Point) {
+    scene.line(from, to, Style::stroke(Token::Muted, 1.25));
+    scene.arrow_head(from, to, 5.0, Style::fill(Token::Muted));
+}

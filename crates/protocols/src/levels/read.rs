@@ -1,8 +1,8 @@
 //! Reads, and what they wait for.
 
-use super::{Level, Levels, Out, Part, Peer, Seen, State};
+use super::{LeaseNote, Level, Levels, Out, Part, Peer, Seen, State};
 use crate::client::{Key, OpId, Outcome};
-use crate::raft::Index;
+use crate::raft::{Index, Note};
 use machine::NodeId;
 
 /// A read that waits.
@@ -88,6 +88,9 @@ impl Levels {
         reads.retain(|read| {
             if !deposed && !self.is_ready(state, read) {
                 return true;
+            }
+            if self.level == Level::Lease && !deposed {
+                out.note(Note::Lease(LeaseNote::Read(state.raft.term(), read.id)));
             }
             let at = read.at.unwrap_or_else(|| self.position(state));
             let value = if deposed { None } else { state.raft.value_at(read.key, at) };

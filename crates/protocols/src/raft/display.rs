@@ -83,6 +83,7 @@ impl Display for Note {
             Self::Truncated { from } => write!(f, "throws its entries from {from} on away"),
             Self::SentSnapshot { to, index } => write!(f, "sends {to} its state up to {index}"),
             Self::InstalledSnapshot { index } => write!(f, "takes over the state up to {index}"),
+            Self::Lease(note) => note.fmt(f),
             Self::Refused(id) => write!(f, "refuses {id}: it knows no leader"),
         }
     }

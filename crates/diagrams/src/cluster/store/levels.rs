@@ -2,10 +2,10 @@
 
 use super::{Broken, Face, Kept, Kind, Rule, Servers, Watched, What, Write};
 use crate::cluster::words;
-use check::evidence::Event;
+use check::evidence::{self, Act, Event};
 use machine::NodeId;
 use protocols::client::{OpId, Outcome};
-use protocols::levels::{Levels, Peer, State};
+use protocols::levels::{LeaseNote, Levels, Peer, State};
 use protocols::raft::{self, Note, Raft};
 
 /// Raft's part of the servers.
@@ -64,7 +64,19 @@ impl Watched for Levels {
     }
 
     fn evidence(node: NodeId, note: &Note) -> Option<Event> {
-        Raft::evidence(node, note)
+        let Note::Lease(note) = *note else { return Raft::evidence(node, note) };
+        Some(match note {
+            LeaseNote::Asked(term, needed) => Event::Asked(term, needed),
+            LeaseNote::Promised(term) => Event::Promised(term, node),
+            LeaseNote::Released => Event::Released(node),
+            LeaseNote::Relies(term) => Event::Relies(term),
+            LeaseNote::Renewed(term) => Event::Renewed(term),
+            LeaseNote::Stops(term) => Event::Stops(term),
+            LeaseNote::Read(term, id) => {
+                let of = Some((id.client, id.number));
+                Event::Acted(term, Act { kind: evidence::Kind::Read, of, shared: false })
+            }
+        })
     }
 
     fn tell(note: &Note) -> Option<What> {

@@ -101,9 +101,9 @@ impl Watched for Lock {
         }
     }
 
-    fn evidence(_: NodeId, note: &Note) -> Option<Event> {
+    fn evidence(node: NodeId, note: &Note) -> Option<Event> {
         Some(match *note {
-            Note::Granted(epoch, to) => Event::Granted(epoch, to),
+            Note::Granted(epoch, to) => Event::Granted(epoch, to, node),
             Note::Ended(epoch) => Event::Ended(epoch),
             Note::Returned(epoch) => Event::Returned(epoch),
             Note::Relies(epoch) => Event::Relies(epoch),

@@ -162,6 +162,7 @@ impl Watched for Raft {
             | Note::BecameFollower { .. }
             | Note::Committed { .. }
             | Note::SentSnapshot { .. }
+            | Note::Lease(_)
             | Note::Refused(_) => return None,
         })
     }

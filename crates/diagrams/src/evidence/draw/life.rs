@@ -1,91 +1,116 @@
-//! The life of a lease as a state machine, lit where leases are.
+//! The life of evidence as a state machine: how often each state was reached and for how long, lit where
+//! evidence is now.
 
-use super::{PROMISE, Picture, State, bar, lasting};
-use check::evidence::Kind;
+use super::{Picture, State, bar, say};
+use crate::parts::signs::arrow;
 use machine::Time;
 use scene::{Hit, Lettering, Point, Rect, Scene, Style, Token, number};
 
-/// A stage: what leads to it, its name, how many leases came to it, what else is to be said.
-type Stage = (&'static str, &'static str, usize, String);
+/// The height that it needs.
+pub const HEIGHT: f32 = 160.0;
 
-fn stages(picture: &Picture<'_>) -> [Stage; 4] {
+/// The states in their order, each with its column and row.
+const PLACES: [(State, u8, u8); 8] = [
+    (State::Made, 0, 0),
+    (State::Checked, 0, 1),
+    (State::Active, 1, 1),
+    (State::Expiring, 1, 0),
+    (State::Renewed, 1, 2),
+    (State::Expired, 2, 0),
+    (State::Revoked, 2, 1),
+    (State::Superseded, 2, 2),
+];
+
+/// The transitions.
+const ARROWS: [(State, State); 9] = [
+    (State::Made, State::Checked),
+    (State::Checked, State::Active),
+    (State::Active, State::Expiring),
+    (State::Expiring, State::Active),
+    (State::Active, State::Renewed),
+    (State::Renewed, State::Active),
+    (State::Expiring, State::Expired),
+    (State::Active, State::Revoked),
+    (State::Active, State::Superseded),
+];
+
+/// What is known of a state.
+#[derive(Clone, Copy, Default)]
+struct Tally {
+    count: usize,
+    time: Time,
+    lit: bool,
+}
+
+fn tallies(picture: &Picture<'_>) -> [Tally; 8] {
     let (ledger, now) = (picture.ledger, picture.now);
-    let (good, dead) = ledger.relied_by(now);
-    let took = |time: Time| number::duration(time.as_us());
-    let received = ledger.leases.iter().filter(|lease| !lease.relied.is_empty()).count();
-    let ended = ledger.leases.iter().filter(|lease| lease.ended.is_some()).count();
-    let returned = ledger.leases.iter().filter(|lease| lease.returned).count();
-    let still = match (dead, returned) {
-        (Time::ZERO, 0) => String::new(),
-        (Time::ZERO, _) => format!("{returned} given back"),
-        _ => format!("{} too long", took(dead)),
-    };
-    let replaced = ledger.leases.len().saturating_sub(1);
-    if picture.votes() {
-        return [
-            ("majority votes", "Made", received, String::new()),
-            ("told so", "Active", received, took(good)),
-            ("never", "Expired", 0, "votes last".to_owned()),
-            ("next term", "Replaced", replaced, still),
-        ];
+    // What takes no time stays lit for long enough to be seen.
+    let is_recent = |at: Time| now - at < picture.stage.params.renewal / 4;
+    let mut all = [Tally::default(); 8];
+    for (on, it) in ledger.evidence.iter().enumerate() {
+        for (state, from, to) in picture.life(on) {
+            let tally = &mut all[state as usize];
+            tally.count += usize::from(it.ends.is_none_or(|(_, end)| end != state));
+            tally.time += to - from;
+            tally.lit |= to == now;
+        }
+        if let Some((at, end)) = it.ends {
+            all[end as usize].count += 1;
+            all[end as usize].lit |= is_recent(at);
+        }
     }
-    [
-        ("granted", "Made", ledger.leases.len(), format!("renewed {}\u{d7}", ledger.renewals())),
-        ("received", "Active", received, took(good)),
-        ("not renewed", "Expired", ended, still),
-        ("next token", "Replaced", replaced, String::new()),
-    ]
+    all[State::Made as usize].count = ledger.evidence.len();
+    let renewed = &mut all[State::Renewed as usize];
+    renewed.count = ledger.renewals.len();
+    renewed.lit = ledger.renewals.last().is_some_and(|(at, _)| is_recent(*at));
+    all
 }
 
-/// The stages in which a lease is relied on now.
-fn lit(picture: &Picture<'_>) -> [Option<State>; 4] {
-    let mut relied = picture.ledger.leases.iter().filter(|lease| lease.is_relied_on());
-    let is_dead = relied.clone().any(|lease| lease.ended.is_some() && !lease.votes);
-    let good = relied.find(|lease| lease.ended.is_none());
-    let good = good.map(|lease| match picture.now >= picture.warns_at(lease) {
-        true => State::Expiring,
-        false => State::Active,
-    });
-    [None, good, is_dead.then_some(State::Expired), None]
-}
-
-/// Draws the stages into `area`, and below them what never ends.
+/// Draws the state machine into `area`.
 pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
-    scene.heading(area, if picture.votes() { "LIFE OF VOTES" } else { "LIFE OF A LEASE" });
-    let step = (area.w - 24.0) / 4.0;
-    let small = Lettering::new(11.0).middle();
-    let mut place = Rect::new(area.x + 21.0, area.y + 54.0, step - 18.0, 24.0);
-    for (index, (stage, lit)) in stages(picture).into_iter().zip(lit(picture)).enumerate() {
-        let (why, name, count, more) = stage;
-        match lit {
-            Some(state) => bar(scene, place, state),
-            None => scene.rect(place, 3.0, PROMISE),
-        }
-        let good = matches!(lit, Some(State::Active | State::Expiring));
-        let lettering = Lettering::new(12.0).middle();
-        let lettering = if good { lettering.token(Token::Night) } else { lettering };
-        let middle = place.center();
-        scene.text_middle(middle, name, if lit.is_some() { lettering.bold() } else { lettering });
-        scene.text(Point::new(middle.x, place.y - 5.0), why, small.muted());
-        scene.text(Point::new(middle.x, place.bottom() + 14.0), count.to_string(), small.bold());
-        if !more.is_empty() {
-            scene.text(Point::new(middle.x, place.bottom() + 28.0), more, small.muted());
-        }
-        if index > 0 {
-            let tip = Point::new(place.x - 1.0, middle.y);
-            scene.line(tip.offset(-16.0, 0.0), tip, Style::stroke(Token::Ink, 1.25));
-            scene.arrow_head(tip.offset(-16.0, 0.0), tip, 5.0, Style::fill(Token::Ink));
-        }
-        let hit = Hit::pointer(format!("stage:{index}"), format!("{name}: {count} so far"), place);
-        scene.add_hit(hit.sign("stage"));
-        place.x += step;
+    scene.heading(area, "STATES: HOW OFTEN, HOW LONG");
+    let (across, down) = ((area.w - 10.0) / 3.0, ((area.h - 32.0) / 3.0).min(80.0));
+    let place = |state: State| {
+        let (_, column, row) = PLACES[state as usize];
+        let (x, y) = (across * f32::from(column), down * f32::from(row));
+        Rect::new(area.x + 12.0 + x, area.y + 36.0 + y, across - 14.0, 32.0)
+    };
+    for (from, to) in ARROWS {
+        join(scene, place(from), place(to));
     }
-    let y = place.bottom() + 46.0;
-    if y + 8.0 <= area.bottom() {
-        let what = if picture.votes() { "by a majority" } else { "writes stored" };
-        let words = format!("{what}: {}", picture.ledger.count(Kind::Write));
-        scene.text_middle(Point::new(area.x + 21.0, y), words, Lettering::new(11.0));
-        let rect = Rect::new(area.x + 130.0, y - 6.0, area.w - 151.0, 12.0);
-        lasting(scene, rect, "never expires");
+    for (tally, (state, ..)) in tallies(picture).iter().zip(PLACES) {
+        draw_state(scene, place(state), state, tally);
     }
+}
+
+/// An arrow to the right, down or up.
+fn join(scene: &mut Scene, from: Rect, to: Rect) {
+    let x = from.center().x;
+    let (from, to) = if to.x > from.x {
+        (Point::new(from.right(), from.center().y), Point::new(to.x, to.center().y))
+    } else if to.y > from.y {
+        (Point::new(x - 6.0, from.bottom()), Point::new(x - 6.0, to.y))
+    } else {
+        (Point::new(x + 6.0, from.y), Point::new(x + 6.0, to.bottom()))
+    };
+    arrow(scene, from, to);
+}
+
+fn draw_state(scene: &mut Scene, rect: Rect, state: State, &Tally { count, time, lit }: &Tally) {
+    let (name, plain) = (say::state(state), Lettering::new(11.0));
+    let (outline, lettering) = match lit {
+        true => (Style::stroke(Token::Ink, 2.0), plain.bold()),
+        false => (Style::stroke(Token::Line, 1.25), plain),
+    };
+    scene.rect(rect, 4.0, outline);
+    bar(scene, Rect::new(rect.x + 5.0, rect.y + 5.0, 8.0, 22.0), state);
+    let mut counted = format!("{count}\u{d7}");
+    if time > Time::ZERO {
+        counted = format!("{counted}, {}", number::duration(time.as_us()));
+    }
+    scene.add_hit(
+        Hit::pointer(format!("stage:{name}"), format!("{name}: {counted}"), rect).sign("stage"),
+    );
+    scene.text(Point::new(rect.x + 18.0, rect.y + 13.0), name, lettering);
+    scene.text(Point::new(rect.x + 18.0, rect.y + 27.0), counted, plain.muted());
 }

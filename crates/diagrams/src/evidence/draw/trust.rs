@@ -1,9 +1,9 @@
 //! Heartbeats as evidence: how long each follower trusts who leads, and how long it does so in vain.
 
-use super::{Picture, Plot, State, bar};
+use super::{Picture, Plot, State, bar, say};
 use crate::cluster::{Kind, Watched};
 use crate::evidence::figure::Store;
-use check::evidence::Lease;
+use check::evidence::Evidence;
 use machine::{NodeId, Time};
 use protocols::client::Wire;
 use scene::{Hit, Rect, Scene, Token};
@@ -23,7 +23,7 @@ impl Picture<'_> {
         let mut trusts: Vec<Trust> = Vec::new();
         let beats = self.stage.run.trail().crossings().filter(|one| {
             let is_beat = |peer| matches!(Store::kind(peer), Kind::Heartbeat | Kind::Append);
-            let leads = |lease: &Lease| lease.ended.is_none_or(|ended| one.ended < ended);
+            let leads = |it: &Evidence| it.ended().is_none_or(|ended| one.ended < ended);
             one.lost.is_none()
                 && matches!(&one.msg, Wire::Peer(peer) if is_beat(peer))
                 && self.term(one.from, one.ended).is_some_and(leads)
@@ -48,13 +48,9 @@ impl Picture<'_> {
     }
 
     /// The votes on which a process leads at a moment, or takes itself for the leader.
-    fn term(&self, node: NodeId, at: Time) -> Option<&Lease> {
-        let relied = |lease: &&Lease| {
-            let mut spans = lease.relied.iter();
-            spans.any(|(from, until)| *from <= at && until.is_none_or(|until| at < until))
-        };
-        let mut of_node = self.ledger.leases.iter().filter(|lease| lease.holder == node);
-        of_node.rfind(relied)
+    fn term(&self, node: NodeId, at: Time) -> Option<&Evidence> {
+        let then = self.ledger.relied.iter().filter(|span| span.from <= at && at < span.until);
+        then.map(|span| &self.ledger.evidence[span.on]).rfind(|it| it.about == node)
     }
 
     /// When a process doubted who led, the first time after a moment.
@@ -68,8 +64,8 @@ impl Picture<'_> {
         let absences = self.stage.run.record().record.absences(self.now);
         let absent = absences.into_iter().filter(|(node, ..)| *node == trust.of);
         let absent = absent.map(|(_, span, _)| span).filter(|span| span.1 > trust.last);
-        let terms = self.ledger.leases.iter().filter(|lease| lease.holder == trust.of);
-        let replaced = terms.filter_map(|lease| lease.ended).filter(|ended| *ended >= trust.made);
+        let terms = self.ledger.evidence.iter().filter(|it| it.about == trust.of);
+        let replaced = terms.filter_map(Evidence::ended).filter(|ended| *ended >= trust.made);
         absent.map(|span| span.0).chain(replaced).min()
     }
 }
@@ -102,7 +98,8 @@ impl Plot<'_> {
                     trust.by, trust.of, trust.beats, trust.last
                 );
                 scene.add_hit(
-                    Hit::pointer(format!("heard:{}", trust.by), label, rect).sign(state.sign()),
+                    Hit::pointer(format!("heard:{}", trust.by), label, rect)
+                        .sign(say::state(state)),
                 );
             }
         }

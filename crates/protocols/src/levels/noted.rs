@@ -1,0 +1,69 @@
+//! What servers note of leader leases, so that a judge can compare promise and belief in true time.
+
+use super::{Level, Levels, Out, State};
+use crate::client::OpId;
+use crate::raft::{Note, Term};
+
+/// An event in the life of the lease of a term.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum LeaseNote {
+    /// A new leader asks for a lease, which takes the promises of so many followers.
+    Asked(Term, u8),
+    /// A follower promises not to vote for another server.
+    Promised(Term),
+    /// Its promise is over.
+    Released,
+    /// The leader relies on its lease from now on.
+    Relies(Term),
+    /// A quorum has answered another round of heartbeats.
+    Renewed(Term),
+    /// The leader no longer relies on it.
+    Stops(Term),
+    /// The leader answers a read without asking anybody.
+    Read(Term, OpId),
+}
+
+/// A server's part in the lease of its term.
+#[derive(Clone, Copy)]
+pub(super) struct Status {
+    term: Term,
+    leads: bool,
+    promises: bool,
+    knows_leader: bool,
+    holds: bool,
+    /// Whether a quorum has answered the current round.
+    confirmed: bool,
+}
+
+impl Levels {
+    /// None unless reads go by leases.
+    pub(super) fn lease_status(&self, state: &State) -> Option<Status> {
+        let raft = &state.raft;
+        (self.level == Level::Lease).then(|| Status {
+            term: raft.term(),
+            leads: raft.leads(),
+            promises: raft.is_led() && !raft.leads(),
+            knows_leader: raft.leader().is_some(),
+            holds: self.holds_lease(state),
+            confirmed: self.is_answered(state, raft.round() + 1),
+        })
+    }
+
+    /// Notes what a step has changed.
+    pub(super) fn note_lease(&self, before: Option<Status>, state: &State, out: &mut Out) {
+        let Some((was, is)) = before.zip(self.lease_status(state)) else { return };
+        debug_assert!(is.leads || !is.holds, "only a leader holds a lease");
+        let mut note = |happened: bool, note| {
+            if happened {
+                out.note(Note::Lease(note));
+            }
+        };
+        let backs = |it: Status| (it.promises && it.knows_leader).then_some(it.term);
+        note(was.holds && !is.holds, LeaseNote::Stops(was.term));
+        note(was.promises && !is.promises, LeaseNote::Released);
+        note(backs(is) > backs(was), LeaseNote::Promised(is.term));
+        note(is.leads && !was.leads, LeaseNote::Asked(is.term, self.raft.quorum() as u8 - 1));
+        note(is.holds && !was.holds, LeaseNote::Relies(is.term));
+        note(is.holds && was.holds && is.confirmed && !was.confirmed, LeaseNote::Renewed(is.term));
+    }
+}
