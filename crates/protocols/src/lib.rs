@@ -3,6 +3,7 @@
 //! Nothing here knows who drives it: no clock, no randomness, no simulator, no checker.
 
 pub mod approximate;
+pub mod attest;
 pub mod ben_or;
 pub mod byzantine;
 pub mod cache;

@@ -5,7 +5,8 @@ use super::figure::design;
 use super::params::{Kind, Params};
 use crate::batch::{Batch, Beside};
 use crate::cluster::{Cluster, Travel};
-use machine::{NodeId, Time};
+use machine::{Machine, NodeId, Time};
+use protocols::attest::Attest;
 use protocols::client::{Note, Wire};
 use protocols::detector::estimate::{Method, Tuning};
 use protocols::detector::swim::Swim;
@@ -22,6 +23,8 @@ impl Kind {
             Self::Ring => (Token::Green, Shape::Triangle),
             Self::Swim => (Token::Cyan, Shape::Diamond),
             Self::Lease => (Token::Blue, Shape::Circle),
+            Self::Reads => (Token::Orange, Shape::TriangleDown),
+            Self::Certificate => (Token::Gray, Shape::Square),
         }
     }
 }
@@ -50,6 +53,7 @@ pub struct Costs {
     of: Option<Params>,
     beats: Option<Batch<(Spread, Time), Watch, Silence>>,
     leases: Option<Batch<Time, Cluster<Lock>, Grants>>,
+    quorums: Option<Batch<(Kind, Time), Attest, Silence>>,
     /// What came of them.
     pub all: Vec<Cost>,
 }
@@ -69,7 +73,6 @@ impl Costs {
         }
         if let Some(ended) = self.beats.as_mut().and_then(|batch| batch.work(events)) {
             let (spread, life) = ended.key;
-            let before = ended.setup.inputs[0].at;
             let kinds = [if spread == Spread::All { Kind::All } else { Kind::Ring }, Kind::Swim];
             let known = ended.record;
             for (at, kind) in kinds.into_iter().enumerate() {
@@ -77,17 +80,20 @@ impl Costs {
                 if kind == Kind::Swim && spread == Spread::Ring {
                     continue;
                 }
-                let rate = f64::from(known.sent[at]) / before.as_s_f64();
-                let dead = known.last[at].map(|last| last.saturating_sub(before));
-                self.all.push(Cost { kind, life, rate, dead });
+                self.all.push(known.cost(at, (kind, life)));
             }
+        }
+        if let Some(ended) = self.quorums.as_mut().and_then(|batch| batch.work(events)) {
+            self.all.push(ended.record.cost(0, ended.key));
         }
         self.is_working()
     }
 
     fn is_working(&self) -> bool {
         let left = |batch: Option<usize>| batch.is_some_and(|left| left > 0);
-        left(self.leases.as_ref().map(Batch::left)) || left(self.beats.as_ref().map(Batch::left))
+        left(self.leases.as_ref().map(Batch::left))
+            || left(self.quorums.as_ref().map(Batch::left))
+            || left(self.beats.as_ref().map(Batch::left))
     }
 
     fn begin(&mut self, params: Params) {
@@ -101,6 +107,8 @@ impl Costs {
         let keys = lives.iter().flat_map(|life| spreads.map(|spread| (spread, *life)));
         self.beats = Some(Batch::new(keys.map(|key| beats(&params, key))));
         self.leases = Some(Batch::new(lives.iter().map(|life| lease(&params, *life))));
+        let keys = lives.iter().flat_map(|life| [(Kind::Reads, *life), (Kind::Certificate, *life)]);
+        self.quorums = Some(Batch::new(keys.map(|key| quorums(&params, key))));
         self.of = Some(params);
     }
 
@@ -137,10 +145,25 @@ fn beats(params: &Params, key: (Spread, Time)) -> Beside<(Spread, Time), Watch, 
         spread,
         swim: Swim { period: beat, wait: beat / 3, proxies: 3, objection: beat },
     };
-    let nodes = params.replicas as usize;
+    crashing(params, key, watch)
+}
+
+/// Processes that learn from a majority that the first one lives, until it crashes.
+fn quorums(params: &Params, (kind, life): (Kind, Time)) -> Beside<(Kind, Time), Attest, Silence> {
+    let (nodes, signed) = (params.replicas as u8, kind == Kind::Certificate);
+    crashing(params, (kind, life), Attest { nodes, beat: life / BEATS, life, signed })
+}
+
+/// A run whose first process crashes between two beats, after eight lifetimes.
+fn crashing<K, M: Machine>(
+    params: &Params,
+    key: (K, Time),
+    machine: M,
+) -> Beside<(K, Time), M, Silence> {
+    let (nodes, life) = (params.replicas as usize, key.1);
     let network = params.network.network(nodes, 0);
-    let mut setup = Setup::new(watch, nodes, params.seed, network);
-    let at = life * 8 + beat / 2;
+    let mut setup = Setup::new(machine, nodes, params.seed, network);
+    let at = life * 8 + life / BEATS / 2;
     setup.inputs = crash(at);
     let record = Silence { until: at, sent: [0; 2], last: [None; 2] };
     Beside { key, setup, end: at + life * 8, record }
@@ -152,6 +175,28 @@ struct Silence {
     until: Time,
     sent: [u32; 2],
     last: [Option<Time>; 2],
+}
+
+impl Silence {
+    fn cost(&self, method: usize, (kind, life): (Kind, Time)) -> Cost {
+        let rate = f64::from(self.sent[method]) / self.until.as_s_f64();
+        Cost {
+            kind,
+            life,
+            rate,
+            dead: self.last[method].map(|last| last.saturating_sub(self.until)),
+        }
+    }
+}
+
+impl Observer<Attest> for Silence {
+    fn see(&mut self, at: Time, what: &Happening<'_, Attest>) {
+        match what {
+            Happening::Sent(_) if at < self.until => self.sent[0] += 1,
+            Happening::Noted(..) if at >= self.until => self.last[0] = Some(at),
+            _ => {}
+        }
+    }
 }
 
 impl Observer<Watch> for Silence {

@@ -29,15 +29,23 @@ fn own(scene: &mut Scene, at: Point) {
 }
 
 const DAY: f64 = 86_400.0;
+/// The most messages a day that the chart shows.
+const TOP: f64 = 1e9;
 
 /// Evidence in use: how long it lasts, in seconds, how many messages renew it in that time, and where that is
 /// said.
-const IN_USE: [(&str, f64, f64, &str); 5] = [
+const IN_USE: [(&str, f64, f64, &str); 6] = [
+    (
+        "etcd",
+        1.0,
+        20.0,
+        "election timeout of 1 s, a heartbeat and its answer every 100 ms for each follower (defaults of etcd 3.5, 2021)",
+    ),
     (
         "Kubernetes",
         15.0,
         15.0,
-        "a leader's lease of 15 s, renewed every 2 s with an answer (client-go's defaults)",
+        "a leader's lease of 15 s, renewed every 2 s with an answer (defaults of Kubernetes 1.30, 2024)",
     ),
     (
         "Spanner, Chubby",
@@ -96,7 +104,7 @@ fn draw_in_use(
     };
     let wishes: Vec<Wish> = places.iter().zip(&IN_USE).map(wish).collect();
     taken.extend(places.map(|at| Rect::around(at, size, size)));
-    let [top, foot] = [place(0.1, 1e8 / DAY), place(2e7, 1e-3 / DAY)];
+    let [top, foot] = [place(0.1, TOP / DAY), place(2e7, 1e-3 / DAY)];
     let area = Rect::new(top.x, top.y, rect.right() - top.x, foot.y - top.y);
     let labels = place_labels(area, &wishes, &taken);
     for (((name, .., source), at), label) in IN_USE.iter().zip(places).zip(labels) {
@@ -162,12 +170,16 @@ impl Charts<'_> {
         let rect = Rect::new(area.x + 16.0, area.y + 36.0, area.w - 28.0, area.h - 44.0);
         let params = self.stage.params;
         let x = Axis::log("evidence lasts, in seconds", (0.1, 2e7), 9);
-        let y = Axis::log("messages a day, of all together", (1e-3, 1e8), 6);
+        let y = Axis::log("messages a day, of all together", (1e-3, TOP), 7);
         let mut series: Vec<Series> =
             Kind::ALL.iter().map(|kind| self.series(*kind, |cost| Some(cost.rate * DAY))).collect();
         let own = self.costs.own(params);
         let best = own.and_then(|own| Some((own, costs::best(params, own)?)));
-        series.extend(best.map(|(own, best)| self.as_dear(own, best)));
+        for (times, name) in
+            [(1.0, "equal cost: your least, \u{d7}10, \u{d7}100"), (10.0, ""), (100.0, "")]
+        {
+            series.extend(best.map(|best| self.as_dear(best, times, name)));
+        }
         let rules = best
             .map(|(_, best)| Rule::Moment(best, format!("cheapest for you: {} s", short(best))));
         let chart = Lines { x: &x, y: &y, note: "", series: &series, rules: rules.as_slice() };
@@ -177,7 +189,7 @@ impl Charts<'_> {
         let curves = series.iter().flat_map(|series| &series.samples);
         let curves =
             curves.filter_map(|one| Some(Rect::around(place(one.x, one.y? / DAY), 5.0, 5.0)));
-        let top = place(best.map_or(0.1, |(_, best)| best), 1e8 / DAY);
+        let top = place(best.map_or(0.1, |(_, best)| best), TOP / DAY);
         let taken = curves.chain([Rect::new(top.x, top.y, 140.0, 16.0)]).collect();
         draw_in_use(scene, rect, &place, taken);
         let own = own?;
@@ -224,12 +236,12 @@ impl Charts<'_> {
         Series { name: kind.label().to_owned(), trace: Trace::Points, shape, token, samples }
     }
 
-    /// What costs the reader as much as her kind does at its cheapest: above the line is dearer.
-    fn as_dear(&self, own: &costs::Cost, best: f64) -> Series {
+    /// An iso-cost line: all that costs so many times as much as the reader's kind at its cheapest.
+    fn as_dear(&self, (own, best): (&costs::Cost, f64), times: f64, name: &str) -> Series {
         let params = self.stage.params;
         let life = own.life.as_s_f64();
         let dead = own.dead.map_or(0.0, Time::as_s_f64) / life;
-        let least = costs::a_year(params, own.rate * life / best, dead * best);
+        let least = times * costs::a_year(params, own.rate * life / best, dead * best);
         let sample = |step: u32| {
             let at = 0.1 * libm::pow(10.0, f64::from(step) / 8.0);
             let rate =
@@ -237,7 +249,7 @@ impl Charts<'_> {
             Sample { x: at, y: (rate > 1e-7).then_some(rate * DAY), ..Sample::default() }
         };
         let samples = (0..=66).map(sample).take_while(|sample| sample.y.is_some()).collect();
-        let name = "above this it is dearer for you than need be".to_owned();
+        let name = name.to_owned();
         Series { name, trace: Trace::Expected, shape: Shape::Circle, token: Token::Muted, samples }
     }
 }

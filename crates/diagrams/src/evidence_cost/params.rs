@@ -16,6 +16,10 @@ choice! {
         Swim "swim" => "SWIM",
         /// One service promises a lock to one holder. [Gray 1989]
         Lease "lease" => "lease",
+        /// The subject writes to a majority, and each process reads one. [Gifford 1979]
+        Reads "reads" => "quorum reads",
+        /// A majority signs, and the subject hands that certificate to all. [Castro 1999]
+        Certificate "certificate" => "certificates",
     }
 }
 
