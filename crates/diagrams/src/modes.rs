@@ -9,7 +9,9 @@ mod figure;
 mod params;
 
 use crate::cluster::{self, LEGEND};
-use crate::figure::{Entry, Preset, Sign, Step, Task, View, signs, step, told, words};
+use crate::figure::{
+    Chart, Curve, Entry, Preset, Sign, Step, Task, View, signs, step, told, words,
+};
 use machine::Time;
 
 /// The diagram's entry.
@@ -56,11 +58,23 @@ pub static ENTRY: Entry = Entry {
         },
     ]),
     presets: PRESETS,
+    charts: CHARTS,
     claims: &[figure::KEPT],
     views: VIEWS,
     legend: &SIGNS,
     ..cluster::entry::<figure::Operation>("modes", 7)
 };
+
+const CHARTS: &[Chart] = &[Chart {
+    id: "noticed",
+    label: "Time in the wrong mode against its bound",
+    over: ("wait", "100ms, 200ms, 400ms, 800ms"),
+    log: true,
+    curves: &[
+        Curve { of: "longest", name: "in the wrong mode, at most", closed: false },
+        Curve { of: "bound", name: "patience + delay", closed: true },
+    ],
+}];
 
 const VIEWS: &[View] = &[
     View { id: "modes", label: "Modes" },
@@ -68,6 +82,7 @@ const VIEWS: &[View] = &[
     View { id: "cluster", label: "Cluster" },
     View { id: "lanes", label: "Space-time" },
     View { id: "history", label: "History" },
+    View { id: "states", label: "States" },
 ];
 
 static SIGNS: [Sign; LEGEND.len() + draw::SIGNS.len()] = signs(LEGEND, draw::SIGNS);
@@ -146,7 +161,35 @@ static PRESETS: &[Preset] = &[
             ("nothing: it is refused", "c3 is refused"),
         ],
     ),
+    Preset::new("floor", "No side has a majority", "part=middle", FLOOR),
+    Preset::new("hystrix", "A breaker with the defaults of Hystrix", "n=3&callers=1&breaker=hystrix&for=3s&len=10s", HYSTRIX),
+    Preset::new("resilience4j", "A breaker with the defaults of resilience4j", "n=3&wait=1s&lat=50ms&callers=1&breaker=resilience4j&at=2s&for=24s&rate=5&len=90s", RESILIENCE4J),
+    Preset::new("budget", "A retry budget stops a retry storm", "part=none&timeout=30ms&tries=5&budget=10%", BUDGET),
 ];
+
+static FLOOR: &[Step] = &[step(
+    Time::ms(2_000),
+    "The network is cut into three, and no side has a majority: all replicas refuse. Each knows only that it hears too few, as in any minority.",
+    &["sign:floor", "verdict:contract"],
+)];
+
+static HYSTRIX: &[Step] = &[step(
+    Time::ms(9_500),
+    "C was cut off for 3 s. The breaker in front of it opened once it had seen 20 calls, half of them failures. It stayed open for 5 s, long after the cut; then one trial call closed it.",
+    &["sign:call", "readout:stopped"],
+)];
+
+static RESILIENCE4J: &[Step] = &[step(
+    Time::s(89),
+    "The breaker in front of C needed 100 calls to open, which took most of the cut. Then it refused for 60 s, until ten trial calls closed it. These defaults suit far more traffic.",
+    &["sign:call", "readout:stopped"],
+)];
+
+static BUDGET: &[Step] = &[step(
+    Time::ms(3_000),
+    "Clients time out before Raft can answer, and retry. The budget lets one retry through for ten first attempts, and the others fail. Set it to 100 %, and retries outnumber requests.",
+    &["readout:retried", "readout:over-budget", "control:budget"],
+)];
 
 static CHAIN: &[Step] = &[
     step(
@@ -166,7 +209,7 @@ static CHAIN: &[Step] = &[
     ),
     step(
         Time::ms(2_500),
-        "c3 was refused, though nothing is wrong any more. Each service between believes bad news for longer than the one before.",
+        "c3 was refused, though nothing is wrong any more. A chain is at best as available as its worst link, and each breaker lags behind the one it calls.",
         &["n:c3", "control:callers"],
     ),
     step(Time::ms(2_800), "The next trial goes through, and all is as it was.", &["n:c3"]),

@@ -12,7 +12,7 @@
 
 pub mod breaker;
 
-use breaker::{Breaker, Callers, Chain};
+use breaker::{Callers, Chain, Fate};
 
 use crate::client::gate::{Admission, Gate, admit};
 use crate::client::{Op, OpId, Out, Outcome, Server, ServerEvent};
@@ -79,6 +79,8 @@ pub enum Timer<T> {
     Hold,
     /// The service of this place has made no calls for long enough.
     Rest(u8),
+    /// The window of the circuit breakers moves on.
+    Second,
     /// Of the store.
     Store(T),
 }
@@ -90,6 +92,8 @@ pub enum Note<N> {
     Entered(Mode, NodeSet),
     /// The service of this place has, on the evidence of how its calls ended.
     Called(u8, Mode),
+    /// A call was a retry, or did not reach the server.
+    Gated(Fate),
     /// Of the store.
     Store(N),
 }
@@ -131,11 +135,6 @@ impl<T> State<T> {
         self.mode
     }
 
-    /// The services in front of it, the nearest first.
-    pub fn breakers(&self) -> &[Breaker] {
-        self.chain.breakers()
-    }
-
     /// Itself, and whom it has heard within its patience.
     pub fn heard(&self) -> NodeSet {
         self.heard
@@ -170,7 +169,9 @@ impl<S: Server> Server for Modes<S> {
         }
         if disk.begun {
             out.note(Note::Entered(mode, heard));
+            (0..self.callers.count).for_each(|at| out.note(Note::Called(at, Mode::Target)));
         }
+        self.tick(out);
         // Beats of several servers are not in step.
         out.set_timer(Timer::Beat, Time::ZERO..=self.patience / BEATS);
         State { store, gates: disk.gates, heard, mode, chain: Chain::new(self.callers) }
@@ -184,19 +185,11 @@ impl<S: Server> Server for Modes<S> {
         out: &mut dyn Out<Self>,
     ) {
         let event = match event {
-            ServerEvent::Request(id, op, seen) => {
-                if !state.chain.call(id, self.callers, &mut self.changes(out)) {
-                    return out.answer(id, Outcome::Refused, seen);
-                }
-                match self.admits(state, id, op) {
-                    Admission::Pass => ServerEvent::Request(id, op, seen),
-                    Admission::Refuse => {
-                        state.chain.end(id, false, self.callers, &mut self.changes(out));
-                        return out.answer(id, Outcome::Refused, seen);
-                    }
-                    Admission::Ignore => return,
-                }
-            }
+            ServerEvent::Request(id, op, seen) => match self.request(state, id, op, out) {
+                Ok(()) => ServerEvent::Request(id, op, seen),
+                Err(Some(outcome)) => return out.answer(id, outcome, seen),
+                Err(None) => return,
+            },
             ServerEvent::Peer(from, peer) => {
                 self.hear(state, from, out);
                 match peer {
@@ -215,6 +208,10 @@ impl<S: Server> Server for Modes<S> {
             ServerEvent::Timeout(Timer::Rest(at)) => {
                 return state.chain.rested(at, &mut self.changes(out));
             }
+            ServerEvent::Timeout(Timer::Second) => {
+                state.chain.second += 1;
+                return self.tick(out);
+            }
             ServerEvent::Chosen(pick) => ServerEvent::Chosen(pick),
         };
         let mut part = Part { out, answered: Vec::new() };
@@ -230,22 +227,49 @@ impl<S: Server> Server for Modes<S> {
 }
 
 impl<S: Server> Modes<S> {
-    /// What becomes of a request. A write that was refused stays so; one that was passed on cannot be refused.
-    fn admits(&self, state: &mut State<S::State>, id: OpId, op: Op) -> Admission {
-        let passes = !self.refuses || state.mode == Mode::Target;
-        match op {
+    /// Lets a request through to the store, or says what its client is told. A write that was refused stays so;
+    /// one that was passed on before cannot be refused.
+    fn request(
+        &self,
+        state: &mut State<S::State>,
+        id: OpId,
+        op: Op,
+        out: &mut dyn Out<Self>,
+    ) -> Result<(), Option<Outcome>> {
+        let fate = state.chain.call(id, self.callers, &mut self.changes(out));
+        if fate != Fate::Passed {
+            out.note(Note::Gated(fate));
+        }
+        let arrives = matches!(fate, Fate::Passed | Fate::Retried);
+        let passes = arrives && (!self.refuses || state.mode == Mode::Target);
+        let admission = match op {
             Op::Write(..) => admit(&mut state.gates, id, passes),
             Op::Read(_) if passes => Admission::Pass,
             Op::Read(_) => Admission::Refuse,
+        };
+        match admission {
+            Admission::Pass => Ok(()),
+            Admission::Refuse => {
+                state.chain.end(id, false, self.callers, &mut self.changes(out));
+                Err(Some(Outcome::Refused))
+            }
+            Admission::Ignore => Err((!arrives).then_some(Outcome::Unknown)),
+        }
+    }
+
+    /// Counts seconds for breakers that go by time.
+    fn tick(&self, out: &mut dyn Out<Self>) {
+        if self.callers.policy.seconds.is_some() {
+            out.set_timer(Timer::Second, Time::s(1)..=Time::s(1));
         }
     }
 
     /// Notes how services change, and has those that make no calls rest.
-    fn changes<'a>(&self, out: &'a mut dyn Out<Self>) -> impl FnMut(u8, Breaker) + 'a {
-        let rest = self.callers.rest;
-        move |at, breaker| {
-            out.note(Note::Called(at, breaker.mode()));
-            if breaker == Breaker::Open {
+    fn changes<'a>(&self, out: &'a mut dyn Out<Self>) -> impl FnMut(u8, Mode) + 'a {
+        let rest = self.callers.policy.rest;
+        move |at, mode| {
+            out.note(Note::Called(at, mode));
+            if mode == Mode::Minority {
                 out.set_timer(Timer::Rest(at), rest..=rest);
             }
         }

@@ -5,6 +5,7 @@ use super::record::What;
 use super::report::Known;
 use machine::{NodeId, NodeSet, Time};
 use protocols::modes::Mode;
+use protocols::modes::breaker::Fate;
 
 impl Known<'_> {
     /// Each change of a server's mode by the moment, in order of time, with whom it heard then.
@@ -23,6 +24,14 @@ impl Known<'_> {
             What::Called(at, mode) => Some((one.at, one.node, at, mode)),
             _ => None,
         })
+    }
+
+    /// How many calls have had a fate by the moment.
+    pub fn gated(&self, fate: Fate) -> u64 {
+        let moments = self.record.moments.iter().take_while(|one| one.at <= self.now);
+        moments
+            .filter(|one| matches!(&one.what, What::Tended(words) if words == fate.words()))
+            .count() as u64
     }
 
     /// When somebody could reach others than before: the network was cut or mended, a process crashed or came

@@ -60,7 +60,7 @@ pub fn what(names: Names, node: NodeId, what: &What) -> String {
             let does = match mode {
                 Mode::Target => "calls it again",
                 Mode::Minority => "calls it no more",
-                Mode::Recovery => "tries one call",
+                Mode::Recovery => "makes trial calls",
             };
             format!("service {} in front of {name} {does}", at + 1)
         }

@@ -16,9 +16,21 @@ pub struct Span {
     pub mode: Mode,
     /// Whether it could in fact reach a majority; none while it was down.
     pub majority: Option<bool>,
+    /// Whether it was in the minority mode while no replica at all could reach one.
+    pub floor: bool,
 }
 
+/// The modes that are shown: those of [`Mode`], and the floor.
+pub const NAMES: [&str; 4] = ["target", "minority", "recovery", "floor"];
+/// The minority mode while no side has a majority. A replica cannot tell the two apart; an operator can.
+pub const FLOOR: usize = 3;
+
 impl Span {
+    /// Its mode, as an index into [`NAMES`].
+    pub fn shown(&self) -> usize {
+        if self.floor { FLOOR } else { self.mode as usize }
+    }
+
     /// How long it was.
     pub fn length(&self) -> Time {
         self.times.1 - self.times.0
@@ -45,7 +57,9 @@ pub fn spans(known: &Known<'_>) -> Vec<Span> {
                 changes.iter().rfind(|one| one.0 <= two[0]).map_or(Mode::Target, |one| one.1);
             let reach = known.reach(server, two[0]).len();
             let majority = (reach > 0).then_some(2 * reach > known.servers());
-            let span = Span { server, times: (two[0], two[1]), mode, majority };
+            let is_minor = |other| 2 * known.reach(NodeId(other), two[0]).len() <= known.servers();
+            let floor = mode == Mode::Minority && (0..known.servers() as u8).all(is_minor);
+            let span = Span { server, times: (two[0], two[1]), mode, majority, floor };
             match spans.last_mut() {
                 Some(last) if is_same(last, &span) => last.times.1 = span.times.1,
                 _ => spans.push(span),
@@ -74,7 +88,7 @@ pub fn calls(known: &Known<'_>, count: u8) -> Vec<Call> {
 }
 
 fn is_same(one: &Span, next: &Span) -> bool {
-    (one.server, one.mode, one.majority) == (next.server, next.mode, next.majority)
+    (one.server, one.shown(), one.majority) == (next.server, next.shown(), next.majority)
 }
 
 /// What clients were told by replicas in a mode.
@@ -90,17 +104,18 @@ pub struct Told {
     pub unanswered: u32,
 }
 
-/// What clients were told in each mode, by the mode that their replica was in when it was asked.
-pub fn told(known: &Known<'_>, spans: &[Span]) -> [Told; 3] {
-    let mut all = [Told::default(); 3];
+/// What clients were told in each mode, by the mode that their replica was in when their request arrived,
+/// `way` after they made it.
+pub fn told(known: &Known<'_>, spans: &[Span], way: Time) -> [Told; 4] {
+    let mut all = [Told::default(); 4];
     for asked in known.asked() {
         let Some(outcome) = asked.ended_by(known.now) else { continue };
         let home = known.home(asked.id.client);
-        let is_then = |span: &&Span| {
-            span.server == home && span.times.0 <= asked.invoked && asked.invoked < span.times.1
-        };
+        let arrived = asked.invoked + way;
+        let is_then =
+            |span: &&Span| span.server == home && span.times.0 <= arrived && arrived < span.times.1;
         let Some(span) = spans.iter().find(is_then) else { continue };
-        let told = &mut all[span.mode as usize];
+        let told = &mut all[span.shown()];
         match outcome {
             Outcome::Refused => told.refused += 1,
             Outcome::Unknown => told.unanswered += 1,

@@ -1,7 +1,9 @@
 //! A lane for each replica: what it believed as a bar, what was true as a line under it; and what each mode
 //! promised, with what its clients were told.
 
-use super::believed::{self, Call, Span, Told};
+mod states;
+
+use super::believed::{self, Call, FLOOR, NAMES, Span, Told};
 use super::figure::{Operation, keeps, long, promise};
 use super::params::Policy;
 use crate::cluster::{Stage, zoom_to};
@@ -19,22 +21,27 @@ pub const SIGNS: &[Sign] = &[
     Sign {
         id: "target",
         name: words("target: hears a majority"),
-        draw: |s| bar(s, BAR, Mode::Target, false),
+        draw: |s| bar(s, BAR, Mode::Target as usize, false),
     },
     Sign {
         id: "minority",
         name: words("takes itself for a minority"),
-        draw: |s| bar(s, BAR, Mode::Minority, false),
+        draw: |s| bar(s, BAR, Mode::Minority as usize, false),
     },
     Sign {
         id: "recovery",
         name: words("hears a majority again, and waits"),
-        draw: |s| bar(s, BAR, Mode::Recovery, false),
+        draw: |s| bar(s, BAR, Mode::Recovery as usize, false),
+    },
+    Sign {
+        id: "floor",
+        name: words("floor: no side has a majority"),
+        draw: |s| bar(s, BAR, FLOOR, false),
     },
     Sign {
         id: "wrong",
         name: words("hatched: in the wrong mode"),
-        draw: |s| bar(s, BAR, Mode::Target, true),
+        draw: |s| bar(s, BAR, Mode::Target as usize, true),
     },
     Sign {
         id: "truth",
@@ -44,7 +51,7 @@ pub const SIGNS: &[Sign] = &[
     Sign {
         id: "call",
         name: words("service in front: its breaker is closed, open, or tries"),
-        draw: |s| bar(s, Rect { y: 7.0, h: 5.0, ..BAR }, Mode::Target, false),
+        draw: |s| bar(s, Rect { y: 7.0, h: 5.0, ..BAR }, Mode::Target as usize, false),
     },
     Sign { id: "changed", name: words("change of mode"), draw: |s| changed(s, MIDDLE) },
     Sign { id: "promise", name: words("what a mode promises"), draw: |s| kept(s, MIDDLE, true) },
@@ -55,13 +62,15 @@ const BAR: Rect = Rect { x: 2.0, y: 3.0, w: SAMPLE.0 - 4.0, h: SAMPLE.1 - 6.0 };
 const PROMISES_WIDE: f32 = 480.0;
 const TRUTH: Style = Style::stroke(Token::Ink, 2.5);
 
-fn token(mode: Mode) -> Token {
-    [Token::Blue, Token::Orange, Token::Yellow][mode as usize]
-}
+/// The colours of the modes, in the order of [`NAMES`].
+const TOKENS: [Token; 4] = [Token::Blue, Token::Orange, Token::Green, Token::Yellow];
 
 /// A bar of a mode; hatched where it is wrong.
-fn bar(scene: &mut Scene, rect: Rect, mode: Mode, wrong: bool) {
-    scene.rect(rect, 2.0, Style::fill(token(mode)).alpha(if wrong { 90 } else { 255 }));
+fn bar(scene: &mut Scene, rect: Rect, mode: usize, wrong: bool) {
+    scene.rect(rect, 2.0, Style::fill(TOKENS[mode]).alpha(if wrong { 90 } else { 255 }));
+    if mode == FLOOR {
+        scene.rect(rect, 2.0, Style::stroke(Token::Ink, 1.25));
+    }
     if !wrong {
         return;
     }
@@ -85,7 +94,7 @@ pub struct Picture<'a> {
     stage: Stage<'a, Operation>,
     spans: Vec<Span>,
     changes: Vec<(Time, NodeId, Mode, NodeSet)>,
-    told: [Told; 3],
+    told: [Told; 4],
     calls: Vec<Call>,
     now: Time,
 }
@@ -96,7 +105,8 @@ impl<'a> Picture<'a> {
         let now = stage.run.playhead().now();
         let known = stage.watch.known(stage.run, now);
         let spans = believed::spans(&known);
-        let (told, changes) = (believed::told(&known, &spans), known.modes().collect());
+        let (told, changes) =
+            (believed::told(&known, &spans, stage.params.way()), known.modes().collect());
         let calls = believed::calls(&known, stage.params.callers as u8);
         Self { spans, changes, told, calls, now, stage }
     }
@@ -106,17 +116,18 @@ impl<'a> Picture<'a> {
         let all = Rect::new(0.0, 0.0, frame.width, frame.height);
         scene.rect(all, 0.0, Style::fill(Token::Surface));
         let Some(view) = frame.view else {
-            let (ring, right) = all.split_left((all.w * 0.4).round());
+            let (left, right) = all.split_left((all.w * 0.4).round());
+            let (ring, states) = left.split_top(all.h - states::HEIGHT.min(all.h * 0.4));
             let share = if self.calls.is_empty() { 0.44 } else { 0.5 };
             let (top, below) = right.split_top((all.h * share).round());
-            let (table, bottom) = below.split_top((all.h * 0.23).round().max(96.0));
-            for (view, area) in [(0, top), (1, table), (2, ring), (4, bottom)] {
+            let (table, bottom) = below.split_top((all.h * 0.23).round().max(112.0));
+            for (view, area) in [(0, top), (1, table), (2, ring), (4, bottom), (5, states)] {
                 self.draw_view(view, area, frame.zoom, scene);
             }
             let hairline = Style::stroke(Token::Line, 1.25);
             scene.line(Point::new(right.x, 0.0), Point::new(right.x, all.h), hairline);
-            for area in [table, bottom] {
-                scene.line(Point::new(area.x, area.y), Point::new(all.w, area.y), hairline);
+            for area in [table, bottom, states] {
+                scene.line(Point::new(area.x, area.y), Point::new(area.right(), area.y), hairline);
             }
             return;
         };
@@ -129,6 +140,7 @@ impl<'a> Picture<'a> {
         match view {
             0 => self.draw_lanes(area, window, scene),
             1 => self.draw_promises(area, scene),
+            5 => states::draw(&self.spans, self.now, area, scene),
             // The history has the axis of time that the modes have.
             4 => {
                 let Stage { run, watch, .. } = &mut self.stage;
@@ -170,7 +182,7 @@ impl<'a> Picture<'a> {
                 let y = lanes.y(server.index()) - rise + height + 6.0;
                 let y = y + (thin + 1.0) * f32::from(*place);
                 let rect = Rect::new(x(times.0), y, (x(times.1) - x(times.0)).max(1.0), thin);
-                bar(scene, rect, *mode, false);
+                bar(scene, rect, *mode as usize, false);
                 let target = format!("call:{server}:{place}:{}", times.0.as_us());
                 let words = self.capsule(*server, *place + 1, times.0);
                 scene.add_hit(Hit::pointer(target, words, rect).sign("call"));
@@ -198,13 +210,13 @@ impl<'a> Picture<'a> {
             );
         };
         let wrong = span.is_wrong();
-        bar(scene, place, span.mode, wrong);
-        let sign = if wrong { "wrong" } else { span.mode.name() };
+        bar(scene, place, span.shown(), wrong);
+        let sign = if wrong { "wrong" } else { NAMES[span.shown()] };
         let truth = if majority { "could" } else { "could not" };
         let words = format!(
             "{} was in the mode {} for {}, and {truth} reach a majority",
             span.server,
-            span.mode.name(),
+            NAMES[span.shown()],
             long(span.length()),
         );
         let target = format!("span:{}:{}", span.server, span.times.0.as_us());
@@ -256,12 +268,12 @@ impl<'a> Picture<'a> {
         let policy: Policy = self.stage.params.policy;
         // Side by side or below each other.
         let wide = area.w >= PROMISES_WIDE;
-        let height = ((area.h - 36.0) / 3.0).min(if wide { 26.0 } else { 52.0 });
+        let height = ((area.h - 36.0) / 4.0).min(if wide { 26.0 } else { 52.0 });
         for (mode, told) in self.told.iter().enumerate() {
             let y = area.y + 34.0 + mode as f32 * height;
             let sample = Rect::new(area.x + 16.0, y + 2.0, 14.0, 12.0);
-            bar(scene, sample, Mode::ALL[mode], false);
-            let name = Mode::ALL[mode].name();
+            bar(scene, sample, mode, false);
+            let name = NAMES[mode];
             let words = format!("{name}: {}", promise(policy, mode));
             let lettering = Lettering::new(12.0).bold();
             let (width, counts_at) = if wide {

@@ -1,14 +1,14 @@
 //! Replicas that know modes: what is run, what they believed, and what it came to.
 
 use super::ENTRY;
-use super::believed::{self, Span, Told};
+use super::believed::{self, NAMES, Span, Told};
 use super::draw::Picture;
-use super::params::{Params, Policy};
+use super::params::{Breaker, Params, Policy};
 use crate::cluster::{CONVERGED, Clustered, Design, Known, Stage};
 use crate::figure::{Claim, Entry, Frame, Reading, Standing, Verdict};
-use machine::{NodeId, Time};
+use machine::{NodeId, Ratio, Time};
 use protocols::dynamo::{self, Dynamo};
-use protocols::modes::breaker::Callers;
+use protocols::modes::breaker::{self, Callers, Fate};
 use protocols::modes::{Mode, Modes};
 use protocols::raft::Raft;
 use protocols::store::{Either, Store};
@@ -63,8 +63,13 @@ impl Clustered for Operation {
             refuses: params.policy == Policy::Cp,
             callers: Callers {
                 count: params.callers as u8,
-                trips: params.trips as u8,
-                rest: params.rest,
+                policy: match params.breaker {
+                    Breaker::Own => breaker::Policy::in_a_row(params.trips as u8, params.rest),
+                    Breaker::Hystrix => breaker::Policy::HYSTRIX,
+                    Breaker::Resilience4j => breaker::Policy::RESILIENCE4J,
+                },
+                admits: params.admits as u8,
+                budget: (params.budget != Ratio::ONE).then_some(params.budget),
             },
         };
         Design {
@@ -85,13 +90,13 @@ impl Clustered for Operation {
     }
 
     fn verdicts(&self, params: &Params, known: &Known<'_>) -> Vec<Verdict> {
-        let mut verdicts = vec![contract(params.policy, known)];
+        let mut verdicts = vec![contract(params, known)];
         verdicts.extend(known.verdicts());
         verdicts.retain(|verdict| verdict.id != CONVERGED.0);
         verdicts
     }
 
-    fn readout(&self, _params: &Params, known: &Known<'_>) -> Vec<Reading> {
+    fn readout(&self, params: &Params, known: &Known<'_>) -> Vec<Reading> {
         let spans = believed::spans(known);
         let sum = |chosen: &dyn Fn(&Span) -> bool| {
             let lengths = spans.iter().filter(|span| chosen(span)).map(Span::length);
@@ -103,9 +108,18 @@ impl Clustered for Operation {
             Reading::s("wrong", "in the wrong mode, all together", Some(sum(&Span::is_wrong)))
                 .decimals(2),
             Reading::s("longest", "in the wrong mode, at most", longest).decimals(2),
+            Reading::s("bound", "patience + delay", params.bound()).decimals(2),
             Reading::count("fallen", "times in a minority", changes as u64),
         ];
         readout.extend(known.readout());
+        for (id, label, fate) in [
+            ("stopped", "stopped by a breaker", Fate::Stopped),
+            ("shed", "not admitted", Fate::Shed),
+            ("retried", "retries let through", Fate::Retried),
+            ("over-budget", "retries over budget", Fate::OverBudget),
+        ] {
+            readout.push(Reading::count(id, label, known.gated(fate)));
+        }
         readout
     }
 
@@ -122,7 +136,7 @@ impl Clustered for Operation {
             all.windows(2).filter(|two| *two == [Mode::Target, Mode::Minority]).count()
         };
         let most = (0..params.replicas as u8).map(fallen).max().unwrap_or(0);
-        let recovered = believed::told(known, &spans)[Mode::Recovery as usize];
+        let recovered = believed::told(known, &spans, params.way())[Mode::Recovery as usize];
         vec![
             ("both", both),
             ("time", by_time && never_cut),
@@ -133,9 +147,10 @@ impl Clustered for Operation {
 }
 
 /// Whether each mode kept its promise, by what clients were told.
-fn contract(policy: Policy, known: &Known<'_>) -> Verdict {
-    let told = believed::told(known, &believed::spans(known));
-    let broken = (0..3).find(|mode| !keeps(policy, *mode, &told[*mode]));
+fn contract(params: &Params, known: &Known<'_>) -> Verdict {
+    let (policy, told) =
+        (params.policy, believed::told(known, &believed::spans(known), params.way()));
+    let broken = (0..NAMES.len()).find(|mode| !keeps(policy, *mode, &told[*mode]));
     let verdict = |standing, label: &str, why| Verdict::new(KEPT.0, label, standing, why);
     match broken {
         None => {
@@ -147,7 +162,7 @@ fn contract(policy: Policy, known: &Known<'_>) -> Verdict {
             let Told { answered, stale, refused, unanswered } = told[mode];
             let why = format!(
                 "In the mode {} a replica {}. Clients got {answered} answers, {stale} of them old, {refused} refusals and {unanswered} times nothing.",
-                Mode::ALL[mode].name(),
+                NAMES[mode],
                 promise(policy, mode),
             );
             verdict(Standing::Violated, "a mode broke its promise", why)

@@ -91,6 +91,7 @@ impl<S: Watched> Watched for Modes<S> {
         match note {
             modes::Note::Store(note) => S::tell(note),
             modes::Note::Entered(mode, heard) => Some(What::Entered(*mode, *heard)),
+            modes::Note::Gated(fate) => Some(What::Tended(fate.words().to_owned())),
             modes::Note::Called(at, mode) => Some(What::Called(*at, *mode)),
         }
     }
