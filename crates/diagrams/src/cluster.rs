@@ -40,6 +40,7 @@ pub use report::{CONVERGED, Known};
 pub use search::Search;
 pub use snapshot::{Crossing, Flight};
 
-pub use store::{Cluster, Kind, Watched};
+pub use store::{Cluster, Kind, Watched, server};
 pub use trial::{Heard, Trial};
 pub use watch::{Watch, zoom_to};
+pub use words::message;

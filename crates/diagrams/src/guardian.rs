@@ -1,12 +1,17 @@
 //! Diagram 9, guardians: what keeps each promise of a distributed system, and what becomes of it without.
 //!
 //! A mechanism of a real protocol is left out of the run shown, and in place in the run beside it, or the other
-//! way round (`twin`); all else is the same. Many short runs are searched for those that go wrong.
+//! way round (`twin`); all else is the same. Many short runs are searched for the smallest that goes wrong
+//! (`hunt`), and of a run that does, the step is named that the mechanism would have stopped (`blame`).
 
+mod blame;
 mod chain;
 mod draw;
 mod figure;
+mod hunt;
+mod nemesis;
 mod params;
+mod probe;
 mod twin;
 
 use crate::cluster::{self, LEGEND};
@@ -38,7 +43,7 @@ pub static ENTRY: Entry = Entry {
             words: "Lose a write that was acknowledged.",
             hints: [
                 "What was acknowledged must be somewhere when servers come back.",
-                "Choose entries on disk, and open the first run to go wrong.",
+                "Choose entries on disk. Right after a write is acknowledged, crash all servers, and restart all but the leader; restart it when they have elected another.",
             ],
         },
         Task {
@@ -56,15 +61,15 @@ pub static ENTRY: Entry = Entry {
         },
         Task {
             id: "shorter",
-            words: "Break an invariant sooner than the search did.",
+            words: "Break an invariant by hand with fewer faults than the search needed, or with as many and fewer requests.",
             hints: [
-                "Open the first run to go wrong, and see when it does.",
-                "Cut the network as soon as clients begin.",
+                "Open the smallest violation. Where the readout says that none is smaller, choose another mechanism.",
+                "Choose dependency tracking: a slow message does what a cut does. Undo the cut, set the jitter to 100 %, let c1 write x and c2 write y 10 ms later, and try some seeds.",
             ],
         },
     ]),
     presets: PRESETS,
-    models: &["paxos", "register"],
+    models: &["paxos", "register", "levels"],
     views: VIEWS,
     legend: &SIGNS,
     ..cluster::entry::<figure::Guardian>("guardian", 9)
@@ -112,6 +117,13 @@ static PRESETS: &[Preset] = &[
         OWN_TERM,
     ).asks(2, "C comes back and stands for election. What becomes of the entry that two of three have?", &[("it stays: a majority has it", "keeps entry 2"), ("it is replaced", "throws away its log from entry 2")]),
     Preset::new(
+        "five-servers",
+        "The same among the five servers of Raft's paper",
+        "guard=own-term&pace=manual&jitter=0%&len=2s&seed=19&\
+         ev=pAB@0.59,ic1-1@0.6,xA@0.63,h@0.802,pE@0.802,xE@0.812,rA@0.812,h@1.122,pAB@1.122,rE@1.122",
+        FIVE_SERVERS,
+    ).asks(2, "Four of five have the entry. Can E, which lacks it, still be elected?", &[("no", "C leads"), ("yes", "E leads")]),
+    Preset::new(
         "read-index",
         "A leader of yesterday answers a read",
         "guard=read-index&n=3&pace=manual&jitter=0%&len=2500ms&\
@@ -125,6 +137,13 @@ static PRESETS: &[Preset] = &[
          ev=ic1-1@0.6,kAc1@0.65,ic3-0@0.69,mAc1@0.8,ic2-1@0.81,ic3-0@0.95,ic3-0@1.4",
         SESSION,
     ).asks(2, "c3 has read 2. What will it read next?", &[("2 again", "c3 reads 2"), ("1, the older value", "c3 reads 1")]),
+    Preset::new(
+        "dedup-atomic",
+        "A crash keeps a write, and loses its record",
+        "guard=dedup-atomic&n=3&pace=manual&jitter=0%&timeout=1s&len=2s&\
+         ev=ic1-1@0.6,kAc1@0.65,ic3-0@0.69,mAc1@0.8,ic2-1@0.81,xA@1,xB@1,xC@1,rA@1.05,rB@1.05,rC@1.05,ic3-0@1.8",
+        STORED_SESSION,
+    ).asks(1, "c1 retries its write, and then c3 reads. What will it get?", &[("2", "c3 reads 2"), ("1, the older value", "c3 reads 1")]),
     Preset::new(
         "fencing",
         "A holder wakes up after its lease",
@@ -144,6 +163,8 @@ static PRESETS: &[Preset] = &[
         "guard=masking&pace=manual&jitter=0%&len=1s&ev=ic1-1@0.05,kAB@0.25,kBC@0.25,ic2-0@0.3",
         MASKING,
     ).asks(0, "c2 reads, and two of the three who answer are honest. What will it get?", &[("x=1, which two of them say", "c2 reads 1"), ("what the liar says", "c2 reads 999999")]),
+    Preset::new("pbft", "A lying leader gets two values decided", "guard=pbft&n=4&q=2&jitter=0%&len=1s", PBFT)
+        .asks(0, "B will decide 1. What will C decide?", &[("1, as B does", "C decides 1"), ("0", "C decides 0")]),
     Preset::new(
         "causes",
         "An answer without its question",
@@ -162,6 +183,25 @@ static PRESETS: &[Preset] = &[
         "guard=tombstones&n=3&pace=manual&jitter=0%&len=1500ms&ev=ic1-1@0.1,pC@0.3,ic2-0@0.7,h@0.75,ic2-0@1.2",
         TOMBSTONES,
     ).asks(1, "The network is whole again. What will c2 read?", &[("nothing: x is deleted", "c2 reads nothing"), ("x=1", "c2 reads 1")]),
+];
+
+/// Quorums that share only the liar.
+static PBFT: &[Step] = &[
+    step(
+        Time::ms(15),
+        "Four replicas run PBFT, with a quorum of two instead of three. The leader, A, lies: it proposes 1 to B, and 0 to C and D.",
+        &["n:A", "sign:link-gone"],
+    ),
+    step(
+        Time::ms(100),
+        "B decided 1, and C and D decided 0. Their quorums have no honest replica in common.",
+        &["verdict:agreement", "sign:stopped"],
+    ),
+    step(
+        Time::ms(300),
+        "With a quorum of three, in the other run, A's view decides nothing. The replicas time out, change to B's view, and agree. Set two liars, and three votes fail as well.",
+        &["said:with", "control:f"],
+    ),
 ];
 
 /// Effects before causes.
@@ -302,6 +342,45 @@ static OWN_TERM: &[Step] = &[
         Time::ms(1_600),
         "C is back. Its last entry is of a later term than A's, so A votes for it, and has its entry replaced. (Ongaro 2014, figure 3.7)",
         &["n:C", "verdict:leader-completeness"],
+    ),
+];
+
+/// Figure 8 of Raft's paper, (a) to (d).
+static FIVE_SERVERS: &[Step] = &[
+    step(Time::ms(640), "A led term 1, copied entry 2 to B alone, and crashed.", &["n:A", "n:B"]),
+    step(
+        Time::ms(805),
+        "C and D have elected E. It writes another entry 2, which reaches nobody, and will crash.",
+        &["n:E"],
+    ),
+    step(
+        Time::ms(1_121),
+        "A leads again, and has copied its old entry to C and D. It counts the copies, and commits. Next it is cut off with B, and E comes back.",
+        &["n:A", "sign:stopped"],
+    ),
+    step(
+        Time::ms(1_600),
+        "E's entry has the later term, so C and D elect E, and it replaces the committed entry. (Ongaro 2014, figure 3.7)",
+        &["n:E", "verdict:leader-completeness"],
+    ),
+];
+
+/// The effect and its record in two places.
+static STORED_SESSION: &[Step] = &[
+    step(
+        Time::ms(950),
+        "c1 wrote x=1, and its answer was lost. c3 read that value; then c2 wrote x=2.",
+        &["n:c1", "n:c2"],
+    ),
+    step(
+        Time::ms(1_400),
+        "The power failed. The snapshots on disk have x=2, but not the record of which requests were carried out.",
+        &["sign:link-gone", "sign:stopped"],
+    ),
+    step(
+        Time::ms(1_900),
+        "The retry looked new, and was carried out again: x=1 is back.",
+        &["verdict:linearizable", "said:with"],
     ),
 ];
 

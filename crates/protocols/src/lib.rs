@@ -12,6 +12,7 @@ pub mod client;
 pub mod common_coin;
 pub mod consensus;
 pub mod crdt;
+pub mod decider;
 pub mod detector;
 pub mod dolev_strong;
 pub mod dynamo;

@@ -77,6 +77,9 @@ pub enum Mechanism {
     ReadIndex,
     /// What was done for a client is not done again (thesis 6.3).
     Session,
+    /// The record of that is stored with its effect, in snapshots too (thesis 6.3). Without it a crash leaves
+    /// the data of a snapshot, and not its sessions.
+    StoredSession,
 }
 
 impl<S> Raft<S> {
@@ -416,6 +419,9 @@ impl<S: Replicated> Server for Raft<S> {
         let State { mut disk, commit, .. } = state;
         if self.lacks(Mechanism::StoredVote) {
             disk.voted_for = None;
+        }
+        if self.lacks(Mechanism::StoredSession) {
+            disk.snapshot.store.forget(None);
         }
         if self.lacks(Mechanism::StoredEntry) && disk.log.last_index() > commit {
             disk.log.truncate(commit + 1);

@@ -15,10 +15,12 @@ fn a_mechanism_is_put_back_and_a_run_that_goes_wrong_is_opened() {
     reader.goes_to(1.0);
     reader.sees_verdict("linearizable");
 
-    reader.press_named("Open the first of 100 runs to go wrong");
+    reader.sees_measured("smallest violation: requests", "parseInt(value) === 1");
+    reader.press_named("Open the smallest violation");
     reader.wait_for("that run", "return !location.search.includes('on=on')");
     reader.pauses();
     reader.goes_to(1.0);
     reader.sees_verdict("not linearizable");
+    assert_eq!(reader.deeds().len(), 1);
     reader.finds_nothing_wrong("with a run that was found");
 }

@@ -6,6 +6,7 @@ mod either;
 mod lazy;
 mod levels;
 mod lock;
+mod pbft;
 mod raft;
 mod register;
 mod timeline;

@@ -3,7 +3,7 @@
 
 use super::store::{Cluster, Watched};
 use crate::batch::Beside;
-use check::{End, History, Op as Asked, RegisterOp};
+use check::{End, History, Judge, Op as Asked, Progress, Register, RegisterOp};
 use machine::Time;
 use protocols::client::{ClientNote, Note, Op, OpId, Outcome};
 use sim::{Happening, Observer};
@@ -22,6 +22,13 @@ pub struct Heard {
 }
 
 impl Heard {
+    /// When the history stopped being linearizable, if it did.
+    pub fn contradicted_at(self) -> Option<Time> {
+        let mut judge = Judge::of(Register::default(), self.history);
+        while judge.advance(u64::MAX) == Progress::Working {}
+        judge.violations().first().map(|found| found.witness.turned_at)
+    }
+
     /// How long the answered operations that are chosen took, ascending.
     pub fn waits(&self, chosen: impl Fn(&Asked<RegisterOp>) -> bool) -> Vec<Time> {
         let answered = self.history.ops().iter().filter(|op| op.end == End::Ok && chosen(op));

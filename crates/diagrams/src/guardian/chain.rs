@@ -1,5 +1,6 @@
 //! The chain from a threat to the action that a mechanism allows, for each mechanism.
 
+use super::nemesis::{Cue, Fault, Nemesis};
 use super::params::Guard;
 
 /// A chain, and where it breaks without its mechanism.
@@ -16,14 +17,20 @@ pub struct Chain {
     pub evidence: &'static str,
     /// What it may do then.
     pub action: &'static str,
-    /// Settings under which runs without the mechanism soon go wrong, and how many have to be searched.
-    pub harsh: (&'static str, u64),
+    /// Settings under which runs without the mechanism soon go wrong.
+    pub harsh: &'static str,
+    /// The faults of these runs.
+    pub nemesis: Nemesis,
+    /// No violating run has fewer faults, and none has fewer requests, whatever its delays.
+    pub least: super::hunt::Size,
 }
 
 /// The chain of a mechanism.
 pub fn of(guard: Guard) -> &'static Chain {
     CHAINS.iter().find(|chain| chain.of == guard).expect("every mechanism has one")
 }
+
+const NO_FAULTS: Nemesis = Nemesis(Cue::Never, 1, Fault::Cut, 0);
 
 static CHAINS: &[Chain] = &[
     Chain {
@@ -33,7 +40,9 @@ static CHAINS: &[Chain] = &[
         mechanism: "More than half must agree. Two majorities share a server.",
         evidence: "Votes, or acknowledgements, of a majority in one term.",
         action: "Lead. Tell a client that its write is done.",
-        harsh: ("part=minority&at=800ms&for=1s&len=2s", 100),
+        harsh: "jitter=0%&rate=5&len=1s",
+        nemesis: Nemesis(Cue::Lead, 2, Fault::Isolate, 400),
+        least: (0, 0),
     },
     Chain {
         of: Guard::Vote,
@@ -42,7 +51,10 @@ static CHAINS: &[Chain] = &[
         mechanism: "The vote is on disk before it is given.",
         evidence: "Votes of a majority in one term, each given once.",
         action: "Lead.",
-        harsh: ("n=3&lat=40ms&jitter=50%&et=60ms&crash=600&down=10ms&len=2s", 200),
+        harsh: "lat=40ms&jitter=50%&et=60ms&rate=0.1&len=1s",
+        nemesis: Nemesis(Cue::Vote, 1, Fault::Crash, 1),
+        // Only a crash loses a vote.
+        least: (1, 0),
     },
     Chain {
         of: Guard::Flush,
@@ -51,7 +63,10 @@ static CHAINS: &[Chain] = &[
         mechanism: "The entry is on disk before it is acknowledged.",
         evidence: "Acknowledgements of a majority that has it on disk.",
         action: "Tell the client that its write is done.",
-        harsh: ("n=3&crash=240&down=300ms&len=3s", 100),
+        harsh: "jitter=0%&rate=3&len=1s",
+        nemesis: Nemesis(Cue::Lead, 2, Fault::Outage, 30),
+        // Only a crash loses an entry.
+        least: (1, 0),
     },
     Chain {
         of: Guard::OwnTerm,
@@ -60,7 +75,9 @@ static CHAINS: &[Chain] = &[
         mechanism: "Copies count only for entries of the leader's own term.",
         evidence: "An entry of this term on a majority.",
         action: "Commit it, and all entries before it.",
-        harsh: ("n=3&lat=40ms&jitter=100%&et=50ms&crash=600&down=60ms&rate=50&len=4s", 600),
+        harsh: "jitter=0%&rate=0.1",
+        nemesis: Nemesis(Cue::Lead, 2, Fault::Isolate, 2000),
+        least: (0, 0),
     },
     Chain {
         of: Guard::ReadIndex,
@@ -69,16 +86,34 @@ static CHAINS: &[Chain] = &[
         mechanism: "The leader asks a majority whether it still leads.",
         evidence: "Answers of a majority, given after the read began.",
         action: "Answer the read from memory.",
-        harsh: ("part=leader&at=800ms&for=1s&len=2s&rate=20", 400),
+        harsh: "jitter=0%&rate=30&timeout=100ms&tries=1&len=1500ms",
+        nemesis: Nemesis(Cue::Lead, 3, Fault::Isolate, 800),
+        // A write, and a read that misses it.
+        least: (0, 2),
     },
     Chain {
         of: Guard::Session,
         threat: "An answer is lost, and the client asks again.",
         invariant: "A write happens once.",
-        mechanism: "What was done last for each client is stored with the data.",
+        mechanism: "Servers remember the last request of each client.",
         evidence: "The request's number is a new one.",
         action: "Carry it out.",
-        harsh: ("loss=10%&timeout=60ms&tries=5&rate=20&len=2s", 100),
+        harsh: "jitter=0%&timeout=200ms&rate=30&len=1500ms",
+        nemesis: Nemesis(Cue::Request, 3, Fault::Cut, 80),
+        // Two writes, and a read that shows their order.
+        least: (0, 3),
+    },
+    Chain {
+        of: Guard::StoredSession,
+        threat: "A server crashes, and the client asks again.",
+        invariant: "A write happens once.",
+        mechanism: "The record of a request reaches the disk with its effect.",
+        evidence: "The request's number is a new one.",
+        action: "Carry it out.",
+        harsh: "lat=5ms&jitter=0%&et=80ms&rate=40",
+        nemesis: Nemesis(Cue::Lead, 4, Fault::Outage, 10),
+        // The same, and a crash that loses the record.
+        least: (1, 3),
     },
     Chain {
         of: Guard::Fencing,
@@ -87,7 +122,10 @@ static CHAINS: &[Chain] = &[
         mechanism: "The storage takes no token below the highest it has seen.",
         evidence: "The token of the newest lease.",
         action: "Write, or answer a read.",
-        harsh: ("n=3&part=leader&at=800ms&for=1500ms&len=3s&rate=20", 100),
+        harsh: "jitter=0%&rate=20&len=3s",
+        nemesis: Nemesis(Cue::Request, 15, Fault::Isolate, 1500),
+        // A write, and a read that misses it.
+        least: (0, 2),
     },
     Chain {
         of: Guard::WriteBack,
@@ -96,7 +134,10 @@ static CHAINS: &[Chain] = &[
         mechanism: "A read stores what it found at a quorum before it answers.",
         evidence: "A quorum has that value.",
         action: "Answer the read.",
-        harsh: ("n=3&shape=exp&jitter=100%&clients=4&rate=40&reads=70%&len=1s", 200),
+        harsh: "shape=exp&jitter=100%&rate=60&len=1s",
+        nemesis: NO_FAULTS,
+        // A write, and a read that meets it.
+        least: (0, 2),
     },
     Chain {
         of: Guard::Masking,
@@ -105,7 +146,21 @@ static CHAINS: &[Chain] = &[
         mechanism: "Quorums share so many replicas that liars are outvoted.",
         evidence: "The same copy from more replicas than can lie.",
         action: "Answer the read.",
-        harsh: ("len=1s", 100),
+        harsh: "n=5&len=1s",
+        nemesis: NO_FAULTS,
+        // The liar has to be asked.
+        least: (0, 1),
+    },
+    Chain {
+        of: Guard::Pbft,
+        threat: "The leader proposes two values, and votes for both.",
+        invariant: "No two honest replicas decide differently.",
+        mechanism: "2f + 1 of 3f + 1 vote. Two quorums share an honest replica.",
+        evidence: "Prepares and commits of a quorum in one view.",
+        action: "Decide.",
+        harsh: "n=4&q=2&jitter=100%&len=1s",
+        nemesis: NO_FAULTS,
+        least: (0, 0),
     },
     Chain {
         of: Guard::Dependencies,
@@ -114,7 +169,10 @@ static CHAINS: &[Chain] = &[
         mechanism: "An update waits for all that its writer had seen.",
         evidence: "Everything that it was written after is here.",
         action: "Show the update.",
-        harsh: ("n=3&keys=2&loss=10%&rate=20&len=2s", 100),
+        harsh: "keys=2&jitter=0%&reads=0%&rate=20&len=1s",
+        nemesis: Nemesis(Cue::Request, 4, Fault::Cut, 200),
+        // A cause and its effect.
+        least: (0, 2),
     },
     Chain {
         of: Guard::CommitWait,
@@ -123,7 +181,10 @@ static CHAINS: &[Chain] = &[
         mechanism: "A write waits until its timestamp has passed by every clock.",
         evidence: "The clock, and by how much it may be wrong.",
         action: "Tell the client that its write is done.",
-        harsh: ("n=3&lat=40ms&rate=30&reads=0%&len=1s", 100),
+        harsh: "lat=40ms&rate=30&reads=0%&len=1s",
+        nemesis: NO_FAULTS,
+        // An earlier write and a later one.
+        least: (0, 2),
     },
     Chain {
         of: Guard::Tombstones,
@@ -132,6 +193,9 @@ static CHAINS: &[Chain] = &[
         mechanism: "The deletion is kept, with its timestamp.",
         evidence: "A deletion that is later than the copy.",
         action: "Turn the old copy away.",
-        harsh: ("n=3&part=minority&at=400ms&for=600ms&rate=2&len=2s", 100),
+        harsh: "jitter=0%&rate=2",
+        nemesis: Nemesis(Cue::Request, 2, Fault::Isolate, 600),
+        // A write, whose value expires.
+        least: (0, 1),
     },
 ];

@@ -2,13 +2,14 @@
 
 use super::chain::{self, Chain};
 use super::figure::{Guardian, at_stake};
+use super::params::Guard;
 use super::twin::Twin;
 use crate::cluster::Stage;
 use crate::figure::{Frame, SAMPLE, Sign, Standing, Verdict, words};
-use crate::parts::signs::kept;
+use crate::parts::signs::{MIDDLE, arrow, kept};
 use machine::Time;
 use scene::metrics::{text_width, wrap};
-use scene::{Hit, Lettering, Point, Rect, Scene, Style, Token};
+use scene::{Hit, Lettering, Point, Rect, Scene, Shape, Style, Token, number};
 
 /// The signs that the views of a cluster do without.
 pub const SIGNS: &[Sign] = &[
@@ -18,6 +19,11 @@ pub const SIGNS: &[Sign] = &[
         draw: |scene| plate(scene, BOX, false),
     },
     Sign { id: "link-gone", name: words("left out"), draw: |scene| plate(scene, BOX, true) },
+    Sign {
+        id: "stopped",
+        name: words("step that the mechanism would have stopped"),
+        draw: |scene| stopped(scene, MIDDLE),
+    },
 ];
 
 const BOX: Rect = Rect { x: 2.0, y: 3.0, w: SAMPLE.0 - 4.0, h: SAMPLE.1 - 6.0 };
@@ -32,6 +38,10 @@ fn plate(scene: &mut Scene, rect: Rect, gone: bool) {
     scene.rect(rect, 4.0, style.filled(Token::Surface));
 }
 
+fn stopped(scene: &mut Scene, at: Point) {
+    scene.mark(at, Shape::Triangle, 5.0, Style::fill(Token::Red));
+}
+
 /// All that is drawn.
 pub struct Picture<'a> {
     /// The run and its pictures.
@@ -42,8 +52,12 @@ pub struct Picture<'a> {
     pub now: Time,
 }
 
+/// Beyond this width the links stand side by side.
+const ROW: f32 = 620.0;
+/// The width that the heading of a view takes, with margins.
+const HEADING: f32 = 150.0;
 /// How high the chain is where it stands over the rest.
-const CHAIN: f32 = 104.0;
+const CHAIN: f32 = 122.0;
 
 impl Picture<'_> {
     /// Draws the views that `frame` asks for.
@@ -71,20 +85,42 @@ impl Picture<'_> {
         self.draw_view(view, all, frame.zoom, scene);
     }
 
+    /// Names the step that the mechanism would have stopped, once it has happened.
+    fn draw_step(&self, area: Rect, scene: &mut Scene) {
+        let step = self.twin.as_ref().and_then(|twin| twin.blame.step());
+        let Some((at, what)) = step.filter(|(at, _)| *at <= self.now) else { return };
+        let at = number::seconds(at.as_us(), 3);
+        let words = format!("The mechanism would have stopped the step at {at} s: {what}.");
+        let (lettering, mut at) = (Lettering::new(12.0), Point::new(area.x + 19.0, area.y + 4.0));
+        stopped(scene, at);
+        for line in wrap(&words, lettering.font, area.w - 42.0) {
+            scene.text_middle(at.offset(12.0, 0.0), line, lettering);
+            at.y += 15.0;
+        }
+        let rect = Rect::new(area.x + 12.0, area.y - 5.0, area.w - 24.0, area.h);
+        scene.add_hit(Hit::new("stopped", words, rect).sign("stopped"));
+    }
+
     fn draw_view(&mut self, view: usize, area: Rect, zoom: f32, scene: &mut Scene) {
         let on = self.stage.params.on;
+        // Without clients there is no history: the two runs show their messages.
+        let compared = if self.stage.params.guard == Guard::Pbft { 1 } else { 2 };
         match view {
-            0 => draw_chain(chain::of(self.stage.params.guard), !on, area, scene),
+            0 => {
+                let (links, foot) = area.split_top(area.h - if area.w > ROW { 18.0 } else { 42.0 });
+                draw_chain(chain::of(self.stage.params.guard), !on, links, scene);
+                self.draw_step(foot, scene);
+            }
             4 => {
                 let Some(twin) = &mut self.twin else {
                     return scene.heading(area, "THE OTHER WAY: STILL BEING RUN");
                 };
-                twin.draw(area, zoom, scene);
+                twin.draw((compared, area, zoom), scene);
                 say(scene, area, !on, &twin.verdict(self.now));
             }
             view => {
                 let Stage { run, watch, params } = &mut self.stage;
-                watch.draw_view(run, (view - 1, area, zoom), scene);
+                watch.draw_view(run, (compared.min(view - 1), area, zoom), scene);
                 if view == 3 {
                     let verdict = at_stake(params.guard, &watch.known(run, self.now));
                     say(scene, area, on, &verdict);
@@ -97,7 +133,12 @@ impl Picture<'_> {
 /// Over a history: whether the mechanism is in place, and what came of it.
 fn say(scene: &mut Scene, area: Rect, on: bool, verdict: &Verdict) {
     let lettering = Lettering::new(12.0).bold();
-    let text = format!("{}: {}", if on { "with it" } else { "without it" }, verdict.label);
+    let way = if on { "with it" } else { "without it" };
+    let mut text = format!("{way}: {}", verdict.label);
+    if text_width(&text, lettering.font) > area.w - HEADING {
+        text.clear();
+        text += way;
+    }
     let at = Point::new(area.right() - 14.0, area.y + 21.0);
     let mark = at.offset(-text_width(&text, lettering.font) - 11.0, 0.0);
     if verdict.standing != Standing::Unknown {
@@ -118,18 +159,18 @@ fn draw_chain(chain: &Chain, gone: bool, area: Rect, scene: &mut Scene) {
         ("EVIDENCE", chain.evidence),
         ("ACTION", chain.action),
     ];
-    const GAP: f32 = 18.0;
     let inner = area.inset(12.0, 10.0);
     let count = links.len() as f32;
-    let is_row = area.w > 620.0;
+    let is_row = area.w > ROW;
+    let (gap, first, leading) = if is_row { (18.0, 17.0, 16.0) } else { (9.0, 13.0, 14.0) };
     let (w, h) = if is_row {
-        ((inner.w - GAP * (count - 1.0)) / count, inner.h)
+        ((inner.w - gap * (count - 1.0)) / count, inner.h)
     } else {
-        (inner.w, ((inner.h - GAP * (count - 1.0)) / count).min(62.0))
+        (inner.w, ((inner.h - gap * (count - 1.0)) / count).min(62.0))
     };
     for (at, (name, words)) in links.into_iter().enumerate() {
         let step = at as f32;
-        let (dx, dy) = if is_row { (step * (w + GAP), 0.0) } else { (0.0, step * (h + GAP)) };
+        let (dx, dy) = if is_row { (step * (w + gap), 0.0) } else { (0.0, step * (h + gap)) };
         let rect = Rect::new(inner.x + dx, inner.y + dy, w, h);
         let is_gone = gone && name == "MECHANISM";
         plate(scene, rect, is_gone);
@@ -137,14 +178,14 @@ fn draw_chain(chain: &Chain, gone: bool, area: Rect, scene: &mut Scene) {
         scene.add_hit(Hit::pointer(format!("chain:{at}"), words, rect).sign(sign));
         let title = if is_gone { "LEFT OUT" } else { name };
         let small = Lettering::new(11.0).bold();
-        scene.text(Point::new(rect.x + 9.0, rect.y + 17.0), title, small.muted());
+        scene.text(Point::new(rect.x + 9.0, rect.y + first), title, small.muted());
         let lettering = Lettering::new(12.0);
         for (line, text) in wrap(words, lettering.font, rect.w - 16.0).into_iter().enumerate() {
-            let y = rect.y + 34.0 + line as f32 * 15.0;
+            let y = rect.y + first + (line + 1) as f32 * leading;
             scene.text(Point::new(rect.x + 9.0, y), text, lettering);
         }
         if at > 0 {
-            draw_arrow(scene, rect, is_row, GAP);
+            draw_arrow(scene, rect, is_row, gap);
         }
     }
 }
@@ -157,6 +198,5 @@ fn draw_arrow(scene: &mut Scene, rect: Rect, is_row: bool, gap: f32) {
         Point::new(rect.center().x, rect.y - 2.0)
     };
     let from = if is_row { tip.offset(4.0 - gap, 0.0) } else { tip.offset(0.0, 4.0 - gap) };
-    scene.line(from, tip, Style::stroke(Token::Muted, 1.25));
-    scene.arrow_head(from, tip, 6.0, Style::fill(Token::Muted));
+    arrow(scene, from, tip);
 }

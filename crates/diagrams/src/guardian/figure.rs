@@ -3,24 +3,30 @@
 use super::ENTRY;
 use super::chain;
 use super::draw::Picture;
+use super::hunt::{self, Hunt};
 use super::params::{Guard, Params};
 use super::twin::Twin;
-use crate::cluster::{CONVERGED, Clustered, Design, Known, Run, Search, Stage, Travel};
+use crate::cluster::groups::{Clients, Pace, Partition};
+use crate::cluster::{CONVERGED, Clustered, Design, Known, Run, Stage, Travel};
+use crate::diagram::Moment;
 use crate::figure::{Action, Choice, Entry, Frame, Reading, Standing, Verdict};
 use crate::run::Run as _;
 use machine::{NodeId, Ratio, Time};
-use params::{Declared, Issue, Link};
+use params::{Declared, Issue};
+use protocols::byzantine::{Among, Lie};
+use protocols::decider::Decider;
 use protocols::lazy::{self, Lazy};
 use protocols::lock::Lock;
+use protocols::pbft::Pbft;
 use protocols::quorum::Quorums;
 use protocols::raft::{Mechanism, Raft};
 use protocols::register::{Abd, WriteBack};
-use protocols::store::OneOfFour::{self, First, Fourth, Second, Third};
+use protocols::store::OneOfFive::{self, Fifth, First, Fourth, Second, Third};
 use scene::Scene;
 use sim::{Clock, Input};
 
 /// What the mechanisms belong to.
-pub type Store = OneOfFour<Raft, Lock, Abd, Lazy>;
+pub type Store = OneOfFive<Raft, Lock, Abd, Lazy, Decider<Among<Pbft>>>;
 
 /// By how much clocks are wrong where leases are at stake, and by how much their holders think.
 const DRIFT: Ratio = Ratio::percent(20);
@@ -31,8 +37,19 @@ const ERROR: Time = Time::ms(40);
 /// For how long values live where deletions are.
 const LIFE: Time = Time::ms(500);
 
-/// Settings, and the search through runs with the mechanism or without, of each seed.
-type Searched = (Params, Search<(bool, u64), Store>);
+/// The replicas of PBFT have their inputs from the start.
+static NO_CLIENTS: Clients = Clients {
+    rate: 1,
+    reads: Ratio::ONE,
+    count: 0,
+    keys: 1,
+    pace: Pace::Rate,
+    timeout: Time::s(1),
+    tries: 1,
+};
+
+/// Seeds of the longer search that a page offers.
+const MANY_SEEDS: u64 = 2_000;
 
 /// The diagram.
 #[derive(Default)]
@@ -41,7 +58,7 @@ pub struct Guardian {
     inputs: Vec<Input>,
     now: Time,
     twin: Option<Twin>,
-    search: Option<Searched>,
+    hunt: Option<Hunt>,
 }
 
 /// What is run.
@@ -53,7 +70,7 @@ pub fn design(params: &Params) -> Design<'_, Store> {
         servers: params.replicas + more,
         network: params,
         faults: &params.faults,
-        clients: &params.clients,
+        clients: if params.guard == Guard::Pbft { &NO_CLIENTS } else { &params.clients },
         clocks,
         begin,
         length: params.length,
@@ -82,7 +99,7 @@ fn server(params: &Params) -> (Store, Time, Vec<Clock>) {
     let (n, on) = (params.replicas as u8, params.on);
     let raft = |mechanism| {
         let election = params.election;
-        let raft = Raft {
+        let mut raft = Raft {
             election: election..=election * 2,
             heartbeat: election / 3,
             // So that an old entry is on a majority before the new leader's first.
@@ -90,6 +107,10 @@ fn server(params: &Params) -> (Store, Time, Vec<Clock>) {
             without: (!on).then_some(mechanism),
             ..Raft::new(n)
         };
+        if mechanism == Mechanism::StoredSession {
+            // So that a short run has snapshots.
+            raft.log_kept = 2;
+        }
         (First(raft), election * 3, Vec::new())
     };
     let register = |abd| (Third(abd), Time::ZERO, Vec::new());
@@ -108,6 +129,8 @@ fn server(params: &Params) -> (Store, Time, Vec<Clock>) {
         Guard::OwnTerm => raft(Mechanism::OwnTerm),
         Guard::ReadIndex => raft(Mechanism::ReadIndex),
         Guard::Session => raft(Mechanism::Session),
+        Guard::StoredSession => raft(Mechanism::StoredSession),
+        Guard::Pbft => (Fifth(Decider(pbft(params))), Time::ZERO, Vec::new()),
         Guard::Fencing => {
             let (lease, renewal) = (Time::s(1), Time::ms(200));
             let lock = Lock { replicas: n, lease, renewal, drift: ASSUMED, fencing: on };
@@ -137,32 +160,56 @@ fn server(params: &Params) -> (Store, Time, Vec<Clock>) {
     }
 }
 
-/// What shows whether the mechanism was needed.
+/// PBFT among liars: the first leader, then the last replicas, so that honest ones hear both proposals.
+fn pbft(params: &Params) -> Among<Pbft> {
+    let mut machine = Pbft::new(vec![1; params.replicas as usize], params.election);
+    if !params.on {
+        machine.quorum = params.quorum as usize;
+    }
+    let n = params.replicas;
+    let liars = (0..params.liars).map(|at| NodeId(((n - at) % n) as u8)).collect();
+    Among { machine, liars, lie: Lie::TwoFaces }
+}
+
+/// What shows whether the mechanism was needed: its own invariant, else what clients saw, else any that fell.
 pub fn at_stake(guard: Guard, known: &Known<'_>) -> Verdict {
-    let its = known.invariants().find(|verdict| Some(verdict.id) == guard.rule());
+    let its = known.invariants().find(|verdict| match guard.rule() {
+        Some(id) => verdict.id == id,
+        None => verdict.standing == Standing::Violated && !known.is_contradicted(),
+    });
     its.unwrap_or_else(|| known.linearizable())
 }
 
-/// The same mechanism where it is soon needed.
-fn harsh(params: &Params) -> Params {
-    let mut harsh = Params { guard: params.guard, ..Params::default() };
-    for (id, text) in &Link::parse(chain::of(params.guard).harsh.0).0.pairs {
-        let set = harsh.set_text(id, text);
-        debug_assert!(set.is_ok(), "{set:?}");
-    }
-    harsh
-}
-
 impl Guardian {
-    fn begin(&mut self, harsh: &Params) {
-        let run = |(on, seed)| {
-            let params = Params { on, seed, ..harsh.clone() };
-            design(&params).trial((on, seed), harsh.length)
-        };
-        let seeds = 1..=chain::of(harsh.guard).harsh.1;
-        let runs = seeds.flat_map(|seed| [(false, seed), (true, seed)]).map(run);
-        let alone = harsh.guard.rule().is_some();
-        self.search = Some((harsh.clone(), Search::of(runs).with_invariants(alone)));
+    /// The search for these parameters, if it has begun.
+    fn hunt(&self, params: &Params) -> Option<&Hunt> {
+        self.hunt
+            .as_ref()
+            .filter(|hunt| hunt.harsh.guard == params.guard && hunt.tried <= params.seeds)
+    }
+
+    /// The size of the smallest violating run that it found.
+    fn smallest(&self, params: &Params) -> Option<hunt::Size> {
+        Some(hunt::size(&self.hunt(params)?.smallest(params.seeds)?.inputs))
+    }
+
+    /// Whether the reader makes all faults and requests by hand, and fewer than the search needed.
+    fn is_smaller(&self, params: &Params) -> bool {
+        let Params { faults, network, clients, .. } = params;
+        clients.pace == Pace::Manual
+            && (faults.partition, faults.crashes) == (Partition::None, 0)
+            && network.loss.as_ppm() + network.duplication.as_ppm() == 0
+            && Some(hunt::size(&self.inputs)) < self.smallest(params)
+    }
+
+    /// Opens the smallest violating run.
+    fn open_smallest(&self, params: &Params) -> Option<Choice> {
+        let hunt = self.hunt(params)?;
+        let witness = hunt.smallest(params.seeds)?;
+        let found = Params { seed: witness.seed, seeds: params.seeds, ..hunt.harsh.clone() };
+        let ev = design(&found).names().write_inputs(&witness.inputs);
+        let query = found.change_from(params) + "&ev=" + &ev;
+        Some(Choice::offered(Action::Set(query), "Open the smallest violation"))
     }
 }
 
@@ -212,11 +259,10 @@ impl Clustered for Guardian {
         if let Some(twin) = &mut self.twin {
             twin.seek(self.now);
         }
-        let harsh = harsh(params);
-        if self.search.as_ref().is_none_or(|(of, _)| *of != harsh) {
-            self.begin(&harsh);
+        if self.hunt(params).is_none() {
+            self.hunt = Some(Hunt::new(params.guard));
         }
-        self.search.as_mut().is_some_and(|(_, search)| search.work(events))
+        self.hunt.as_mut().is_some_and(|hunt| hunt.work(params.seeds))
     }
 
     fn draw(&mut self, stage: Stage<'_, Self>, frame: Frame, into: &mut Scene) {
@@ -228,27 +274,45 @@ impl Clustered for Guardian {
         self.twin.as_ref()?.describe(target)
     }
 
+    fn moments(&self, target: &str) -> Vec<Moment> {
+        let step = self.twin.as_ref().and_then(|twin| twin.blame.step());
+        step.filter(|_| target == "stopped")
+            .map_or_else(Vec::new, |step| vec![(step.0, "Go to this step")])
+    }
+
     fn verdicts(&self, params: &Params, known: &Known<'_>) -> Vec<Verdict> {
         if params.guard.rule().is_some() {
-            return known.invariants().chain([known.answered()]).collect();
+            let answered = (params.guard != Guard::Pbft).then(|| known.answered());
+            return known.invariants().chain(answered).collect();
         }
         let mut verdicts = known.verdicts();
         verdicts.retain(|verdict| verdict.id != CONVERGED.0);
         verdicts
     }
 
-    fn readout(&self, _params: &Params, known: &Known<'_>) -> Vec<Reading> {
-        let share = |id, label, on| {
-            let search = self.search.as_ref().filter(|(_, search)| search.is_done());
-            let runs = search.map_or((0, 0), |(_, search)| search.wrong(|(with, _)| with == on));
-            let note = if runs.1 == 0 { "still being run" } else { &format!("of {} runs", runs.1) };
-            Reading::share(id, label, runs).decimals(1).note(note).beside()
+    fn readout(&self, params: &Params, known: &Known<'_>) -> Vec<Reading> {
+        let (wrong, tried) = self.hunt(params).map_or(([0; 2], 0), |hunt| (hunt.wrong, hunt.tried));
+        let share = |id, label, wrong| {
+            Reading::share(id, label, (wrong, tried))
+                .decimals(1)
+                .note(format!("of {tried} runs"))
+                .beside()
         };
+        let size = self.smallest(params);
+        let count = |id, label, count: Option<usize>| {
+            Reading::new(id, label, count.map(|count| count as f64)).beside()
+        };
+        let is_least = size == Some(chain::of(params.guard).least);
         let mut readout = vec![
-            share("without", "goes wrong without it", false),
-            share("with", "goes wrong with it", true),
+            share("without", "goes wrong without it", wrong[0]),
+            share("with", "goes wrong with it", wrong[1]),
+            count("faults", "smallest violation: faults", size.map(|size| size.0)),
+            count("requests", "smallest violation: requests", size.map(|size| size.1))
+                .note(if is_least { "none is smaller" } else { "" }),
         ];
-        readout.extend(known.readout());
+        if params.guard != Guard::Pbft {
+            readout.extend(known.readout());
+        }
         readout
     }
 
@@ -257,15 +321,13 @@ impl Clustered for Guardian {
             known.invariants().any(|it| it.id == id && it.standing == Standing::Violated)
         };
         let wrong = known.is_contradicted();
-        let found = self.search.as_ref().filter(|(of, _)| of.guard == params.guard);
-        let first = found.and_then(|(_, search)| search.first()).map(|(at, _)| at);
         let since = at_stake(params.guard, known).since;
         vec![
             ("leaders", broken("election-safety")),
             ("lost", known.kept().standing == Standing::Violated),
             ("stale", params.guard == Guard::ReadIndex && wrong),
             ("forged", params.guard == Guard::Masking && wrong),
-            ("shorter", since.zip(first).is_some_and(|(since, first)| since < first)),
+            ("shorter", since.is_some() && !params.on && self.is_smaller(params)),
         ]
     }
 
@@ -276,14 +338,11 @@ impl Clustered for Guardian {
         let (to, label) =
             if params.on { ("off", "Leave it out") } else { ("on", "Put it in place") };
         let mut choices = vec![Choice::offered(Action::Set(format!("on={to}")), label)];
-        let first = self.search.as_ref().and_then(|(_, search)| search.first());
-        choices.extend(first.map(|(_, (_, seed))| {
-            let runs = chain::of(params.guard).harsh.1;
-            let found = Params { on: false, seed, ..harsh(params) };
-            let query = found.change_from(params) + "&ev=";
-            let label = format!("Open the first of {runs} runs to go wrong");
-            Choice::offered(Action::Set(query), label)
-        }));
+        choices.extend(self.open_smallest(params));
+        if params.seeds < MANY_SEEDS {
+            let more = Action::Set(format!("seeds={MANY_SEEDS}"));
+            choices.push(Choice::offered(more, format!("Search {MANY_SEEDS} seeds")));
+        }
         choices
     }
 }

@@ -20,12 +20,16 @@ choice! {
         ReadIndex "read-index" => "ReadIndex",
         /// A request that comes twice is carried out once. [Ongaro 2014, sec. 6.3]
         Session "dedup" => "deduplication",
+        /// The record of a request is stored atomically with its effect. [Ongaro 2014, sec. 6.3]
+        StoredSession "dedup-atomic" => "atomic deduplication",
         /// The storage refuses tokens of old leases. [Kleppmann 2016]
         Fencing "fencing" => "fencing tokens",
         /// A read stores what it found before it answers. [Attiya 1995]
         WriteBack "write-back" => "write-back",
         /// Quorums share more replicas than there can be liars. [Malkhi 1998]
         Masking "masking" => "Byzantine quorums",
+        /// PBFT decides by 2f + 1 votes of 3f + 1. [Castro 1999, sec. 4.2]
+        Pbft "pbft" => "PBFT's 2f + 1",
         /// An update waits for what its writer had seen. [Lloyd 2011]
         Dependencies "causes" => "dependency tracking",
         /// A write is acknowledged once its timestamp has surely passed. [Corbett 2012]
@@ -39,6 +43,7 @@ impl Guard {
     /// The invariant that falls without it, where reads may be old anyway.
     pub fn rule(self) -> Option<&'static str> {
         match self {
+            Self::Pbft => Some("agreement"),
             Self::Dependencies => Some(CAUSES_FIRST.id),
             Self::CommitWait => Some(LATER_WINS.id),
             Self::Tombstones => Some(NEVER_BACK.id),
@@ -56,6 +61,10 @@ params! {
         "on" on: Switch = false, label "in place";
         /// Replicas of the store.
         "n" replicas: Count("replicas") = 5, in 3..=7, link 12, label "replicas";
+        /// Replicas that lie, the first leader and then the last ones: they propose two values and vote for both. PBFT tolerates fewer than a third.
+        "f" liars: Count("replicas") = 1, in 0..=3, label "liars", when ("guard", "pbft");
+        /// Votes that decide where the mechanism is left out. With it they are 3 of 4, 4 of 5, 5 of 7.
+        "q" quorum: Count("votes") = 3, in 2..=7, link 12, label "quorum without it", when ("guard", "pbft");
         /// A server that hears of no leader for this long, up to twice this long, stands for election, where there are leaders. [Ongaro 2014, sec. 3.4]
         "et" election: Duration = ms(150), in ms(20)..=secs(2), link secs(60), log, label "election timeout", more;
         /// How messages travel.
@@ -64,6 +73,8 @@ params! {
         faults: Group(Faults) { "part" = 0; };
         /// Who asks, and how often.
         clients: Group(Clients);
+        /// Seeds that the search tries under faults, each with the mechanism and without.
+        "seeds" seeds: Count("seeds") = 200, in 100..=10_000, log, label "seeds searched", more, group "Run";
         /// The length of the run.
         "len" length: Duration = secs(3), in secs(1)..=secs(20), link secs(600), log, label "run length", more, group "Run";
         /// The number that all chance in the run is drawn from.

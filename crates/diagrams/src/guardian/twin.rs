@@ -1,5 +1,6 @@
 //! The same run the other way: with the mechanism if the one shown is without, and without if it is with.
 
+use super::blame::Blame;
 use super::figure::{Store, at_stake, design};
 use super::params::Params;
 use crate::cluster::{Run, Watch};
@@ -16,6 +17,8 @@ pub struct Twin {
     of: (Params, Vec<Input>),
     run: Run<Store>,
     watch: Watch,
+    /// The step that the mechanism would have stopped, in whichever run is without it.
+    pub blame: Blame,
 }
 
 impl Twin {
@@ -27,7 +30,7 @@ impl Twin {
             design.run(inputs.to_vec(), sim::Limits::default().events),
             Watch::new(design.servers),
         );
-        Self { of: (params.clone(), inputs.to_vec()), run, watch }
+        Self { of: (params.clone(), inputs.to_vec()), run, watch, blame: Blame::default() }
     }
 
     /// Whether it is the other run of this one.
@@ -38,7 +41,7 @@ impl Twin {
     /// Computes and judges on; true while there is more to do.
     pub fn work(&mut self, events: u32) -> bool {
         let running = self.run.work(events);
-        self.watch.follow(&self.run, !running) || running
+        self.watch.follow(&self.run, !running) || running || self.blame.work(&self.of.0, &self.of.1)
     }
 
     /// Goes to the moment that the run shown is at.
@@ -52,10 +55,10 @@ impl Twin {
         at_stake(self.of.0.guard, &self.watch.known(&self.run, now))
     }
 
-    /// What its clients saw.
-    pub fn draw(&mut self, area: Rect, zoom: f32, scene: &mut Scene) {
+    /// Draws one of the views of its cluster.
+    pub fn draw(&mut self, view: (usize, Rect, f32), scene: &mut Scene) {
         let before = scene.hits.len();
-        self.watch.draw_view(&self.run, (2, area, zoom), scene);
+        self.watch.draw_view(&self.run, view, scene);
         for hit in &mut scene.hits[before..] {
             hit.target.insert_str(0, PREFIX);
         }

@@ -121,7 +121,7 @@ impl<S: Replicated> Raft<S> {
             let entry = state.disk.log.entry(index);
             if let Some(command) = entry.and_then(|entry| entry.command) {
                 if self.lacks(Mechanism::Session) {
-                    state.store.forget(&command);
+                    state.store.forget(Some(&command));
                 }
                 state.store.apply(&command);
             }

@@ -13,8 +13,8 @@ pub trait Replicated: Clone + Default + Eq + Ord + Hash {
     /// Changes it.
     fn apply(&mut self, command: &Self::Command);
 
-    /// Forgets that a command, or another of its client, was executed, where that is kept.
-    fn forget(&mut self, command: &Self::Command) {
+    /// Forgets what was executed for the client of a command, or for all clients, where that is kept.
+    fn forget(&mut self, command: Option<&Self::Command>) {
         let _ = command;
     }
 
@@ -48,8 +48,8 @@ impl Replicated for Store {
         self.apply(command);
     }
 
-    fn forget(&mut self, command: &Command) {
-        self.sessions.retain(|session| session.client != command.id.client);
+    fn forget(&mut self, command: Option<&Command>) {
+        self.sessions.retain(|session| command.is_some_and(|it| session.client != it.id.client));
     }
 
     fn write(id: OpId, key: Key, value: Value) -> Option<Command> {

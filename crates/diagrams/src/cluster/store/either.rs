@@ -4,7 +4,7 @@ use super::{Broken, Face, Kept, Kind, Rule, Servers, Watched, What, Write};
 use check::evidence::Event;
 use machine::{NodeId, Time};
 use protocols::client::OpId;
-use protocols::store::{Either, OneOfFour, OneOfThree};
+use protocols::store::{Either, OneOfFive, OneOfThree};
 
 /// The servers, all of which are of this side.
 macro_rules! those {
@@ -156,4 +156,4 @@ macro_rules! watched {
 
 watched!(Either<L, R>; Left L, Right R);
 watched!(OneOfThree<A, B, C>; First A, Second B, Third C);
-watched!(OneOfFour<A, B, C, D>; First A, Second B, Third C, Fourth D);
+watched!(OneOfFive<A, B, C, D, E>; First A, Second B, Third C, Fourth D, Fifth E);

@@ -1,0 +1,72 @@
+//! The step that a mechanism would have stopped, found by experiment.
+//!
+//! The run is made again and again, and the mechanism is switched on after some of its events. Bisection finds an
+//! event such that the run is correct if the mechanism comes just before it, and wrong if it comes just after.
+
+use super::figure::{Store, design};
+use super::params::Params;
+use super::probe::{EVENTS_MAX, Event, Probe};
+use crate::cluster;
+use machine::Time;
+use sim::{Happening, Input, Names};
+
+/// A bisection under way.
+#[derive(Default)]
+pub struct Blame {
+    /// After so many events the mechanism is known to come in time, and too late.
+    in_time: Option<u64>,
+    too_late: Option<u64>,
+    /// The last event before it comes too late.
+    step: (Time, String),
+}
+
+impl Blame {
+    /// When the step happens, and what it is; none if the run is correct without the mechanism, or wrong with it.
+    pub fn step(&self) -> Option<&(Time, String)> {
+        (self.too_late? - self.in_time? == 1).then_some(&self.step)
+    }
+
+    /// Makes one more run; false if none is needed.
+    pub fn work(&mut self, params: &Params, inputs: &[Input]) -> bool {
+        let switch = match (self.in_time, self.too_late) {
+            (None, None) => EVENTS_MAX,
+            (None, Some(1..)) => 0,
+            (Some(early), Some(late)) if late - early > 1 => early.midpoint(late),
+            _ => return false,
+        };
+        let mut probe = Probe::new(&Params { on: false, ..params.clone() }, inputs.to_vec());
+        let with = Params { on: true, ..params.clone() };
+        let with = design(&with);
+        while probe.world.events() + 1 < switch && probe.step(&mut |_| {}) {}
+        let mut words = None;
+        if switch > 0 {
+            probe.step(&mut |event| _ = words.get_or_insert_with(|| in_words(with.names(), event)));
+        }
+        let step = (probe.world.now(), words.unwrap_or_default());
+        probe.setup.machine.server = with.server;
+        match probe.finish() {
+            Some(_) => (self.too_late, self.step) = (Some(switch), step),
+            None => self.in_time = Some(switch),
+        }
+        true
+    }
+}
+
+/// What sets a step off.
+fn in_words(names: Names, event: &Event<'_>) -> String {
+    let (node, does) = match event {
+        Happening::Arrived(flight) => {
+            let what = cluster::message::<Store>(&flight.msg);
+            return format!(
+                "{} acts on \"{what}\" from {}",
+                names.name(flight.to),
+                names.name(flight.from)
+            );
+        }
+        Happening::Crashed(node) => (node, " crashes and forgets what is not on disk"),
+        Happening::Resumed(node) => (node, " resumes and acts on what has waited"),
+        Happening::TimedOut(node, _) => (node, " acts on a timeout"),
+        _ => return "a process starts".to_owned(),
+    };
+    names.name(*node) + does
+}

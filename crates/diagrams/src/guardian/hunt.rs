@@ -1,0 +1,135 @@
+//! The search: runs under attack with a mechanism and without, and the smallest that goes wrong.
+//!
+//! The first violating runs are shrunk by delta debugging. [Zeller & Hildebrandt 2002, sec. 3]
+
+use super::params::{Guard, Params};
+use super::probe::Probe;
+use super::{chain, nemesis};
+use machine::Time;
+use params::{Declared, Link};
+use sim::{Input, Intervention};
+
+/// How many violating runs are shrunk: each ends in a local minimum, and the least of these is kept.
+const SHRUNK: u64 = 16;
+
+/// The faults of a run, then the requests of its clients.
+pub type Size = (usize, usize);
+
+/// The size of a run in which all is done by these interventions. Repairs count for nothing.
+pub fn size(inputs: &[Input]) -> Size {
+    use Intervention::{Command, Heal, Mend, Restart, Resume};
+    inputs.iter().fold((0, 0), |(faults, requests), input| match input.what {
+        Command { .. } => (faults, requests + 1),
+        Heal | Mend(..) | Resume(_) | Restart { wiped: false, .. } => (faults, requests),
+        _ => (faults + 1, requests),
+    })
+}
+
+/// A run that goes wrong.
+pub struct Witness {
+    /// Its seed.
+    pub seed: u64,
+    /// All that is done to it.
+    pub inputs: Vec<Input>,
+    /// When it goes wrong.
+    pub at: Time,
+}
+
+impl Witness {
+    fn new(seed: u64, mut inputs: Vec<Input>, at: Time) -> Self {
+        inputs.retain(|input| input.at <= at);
+        Self { seed, inputs, at }
+    }
+
+    fn rank(&self) -> (Size, Time) {
+        (size(&self.inputs), self.at)
+    }
+}
+
+/// A run that is being shrunk: `count` interventions from number `from` on are left out next.
+struct Shrinking {
+    witness: Witness,
+    from: usize,
+    count: usize,
+    /// Whether this pass has left some out.
+    gained: bool,
+}
+
+/// A search under way.
+pub struct Hunt {
+    /// The settings of its runs.
+    pub harsh: Params,
+    /// How many seeds were tried, each both ways.
+    pub tried: u64,
+    /// How many of them went wrong without the mechanism, and with it.
+    pub wrong: [u64; 2],
+    shrinking: Option<Shrinking>,
+    best: Option<Witness>,
+}
+
+impl Hunt {
+    /// No seed tried yet.
+    pub fn new(guard: Guard) -> Self {
+        let mut harsh = Params { guard, ..Params::default() };
+        for query in ["n=3&pace=manual&len=2s", chain::of(guard).harsh] {
+            for (id, text) in &Link::parse(query).0.pairs {
+                let set = harsh.set_text(id, text);
+                debug_assert!(set.is_ok(), "{set:?}");
+            }
+        }
+        Self { harsh, tried: 0, wrong: [0; 2], shrinking: None, best: None }
+    }
+
+    /// The smallest violating run among so many seeds, once it is final.
+    pub fn smallest(&self, seeds: u64) -> Option<&Witness> {
+        let is_final = self.shrinking.is_none() && (self.wrong[0] >= SHRUNK || self.tried >= seeds);
+        self.best.as_ref().filter(|_| is_final)
+    }
+
+    /// Makes one run or two; false once so many seeds are tried.
+    pub fn work(&mut self, seeds: u64) -> bool {
+        match self.shrinking.take() {
+            Some(shrinking) => self.shrink(shrinking),
+            None if self.tried < seeds => self.try_seed(),
+            None => return false,
+        }
+        true
+    }
+
+    fn try_seed(&mut self) {
+        self.tried += 1;
+        for on in [false, true] {
+            let params = Params { on, seed: self.tried, ..self.harsh.clone() };
+            let (inputs, Some(at)) = nemesis::attack(&params) else { continue };
+            self.wrong[usize::from(on)] += 1;
+            if !on && self.wrong[0] <= SHRUNK {
+                let witness = Witness::new(self.tried, inputs, at);
+                let count = witness.inputs.len();
+                self.shrinking = Some(Shrinking { witness, from: 0, count, gained: false });
+            }
+        }
+    }
+
+    fn shrink(&mut self, mut it: Shrinking) {
+        let (seed, all) = (it.witness.seed, it.witness.inputs.len());
+        if it.from < all {
+            let mut inputs = it.witness.inputs.clone();
+            (it.from..all.min(it.from + it.count)).for_each(|_| _ = inputs.remove(it.from));
+            let mut probe = Probe::new(&Params { seed, ..self.harsh.clone() }, inputs);
+            match probe.finish() {
+                Some(at) => {
+                    (it.witness, it.gained) = (Witness::new(seed, probe.setup.inputs, at), true);
+                }
+                None => it.from += it.count,
+            }
+        } else if it.count > 1 || it.gained {
+            (it.from, it.count, it.gained) = (0, it.count.div_ceil(2), false);
+        } else {
+            if self.best.as_ref().is_none_or(|best| it.witness.rank() < best.rank()) {
+                self.best = Some(it.witness);
+            }
+            return;
+        }
+        self.shrinking = Some(it);
+    }
+}

@@ -1,0 +1,75 @@
+//! One run beside the one shown, made event by event until an invariant falls.
+
+use super::figure::{Store, design};
+use super::params::Params;
+use crate::cluster::{self, Cluster, Heard, Watched};
+use machine::{NodeId, Time};
+use sim::{Happening, Input, Observer, Setup, World};
+
+/// An event of such a run.
+pub type Event<'a> = Happening<'a, Cluster<Store>>;
+
+/// A run is made in one go, within a frame or two: it ends after so many events.
+pub const EVENTS_MAX: u64 = 32_768;
+
+/// A run under way. Its set-up may change between two events.
+pub struct Probe {
+    /// What it is made from.
+    pub setup: Setup<Cluster<Store>>,
+    /// Where it is.
+    pub world: World<Cluster<Store>>,
+    end: Time,
+    /// Whether its history is to be linearizable.
+    linear: bool,
+    seen: Seen,
+}
+
+/// What is written down of it.
+struct Seen {
+    heard: Heard,
+    ghost: <Store as Watched>::Ghost,
+    fallen: Option<Time>,
+}
+
+/// Writes that down, and shows each event to the caller.
+struct Watcher<'a>(&'a Store, &'a mut Seen, &'a mut dyn FnMut(&Event<'_>));
+
+impl Observer<Cluster<Store>> for Watcher<'_> {
+    fn see(&mut self, at: Time, what: &Event<'_>) {
+        self.1.heard.see(at, what);
+        self.2(what);
+    }
+
+    fn stepped(&mut self, world: &World<Cluster<Store>>, node: NodeId) {
+        if !self.0.observe(&mut self.1.ghost, &|at| cluster::server(world, at), node).is_empty() {
+            self.1.fallen = Some(world.now());
+        }
+    }
+}
+
+impl Probe {
+    /// The run of these parameters and interventions, at its start.
+    pub fn new(params: &Params, inputs: Vec<Input>) -> Self {
+        let trial = design(params).trial((), params.length);
+        let mut setup = trial.setup;
+        (setup.inputs, setup.limits.events) = (inputs, EVENTS_MAX);
+        let store = &setup.machine.server;
+        let mut seen = Seen { heard: trial.record, ghost: store.ghost(), fallen: None };
+        let world = World::new(&setup, &mut Watcher(store, &mut seen, &mut |_| {}));
+        Self { setup, world, end: trial.end, linear: params.guard.rule().is_none(), seen }
+    }
+
+    /// Lets the next event happen; false if the run is over.
+    pub fn step(&mut self, see: &mut dyn FnMut(&Event<'_>)) -> bool {
+        let mut watcher = Watcher(&self.setup.machine.server, &mut self.seen, see);
+        watcher.1.fallen.is_none() && self.world.next(&self.setup, self.end, &mut watcher)
+    }
+
+    /// Runs to the end; returns when an invariant fell or the history stopped being linearizable.
+    pub fn finish(&mut self) -> Option<Time> {
+        while self.step(&mut |_| {}) {}
+        let heard = std::mem::take(&mut self.seen.heard);
+        // The run ends where an invariant falls, so a contradiction is no later.
+        self.linear.then(|| heard.contradicted_at()).flatten().or(self.seen.fallen)
+    }
+}

@@ -1,0 +1,48 @@
+//! Runs of links, and what a reader finds at their end.
+
+use diagrams::ENTRIES;
+use diagrams::figure::{Figure, Frame, Standing};
+use params::Link;
+use scene::Scene;
+
+/// The run of a link, at its end.
+pub fn run(text: &str) -> Box<dyn Figure> {
+    let link = Link::parse(text).0;
+    let mut figure = ENTRIES.iter().find(|entry| entry.id == link.diagram).expect(text).open(&link);
+    while figure.work(10_000) {}
+    figure.seek(figure.end());
+    figure
+}
+
+/// The same, with all that is measured beside it.
+pub fn measured(link: &str) -> Box<dyn Figure> {
+    let mut figure = run(link);
+    finish(figure.as_mut());
+    figure
+}
+
+pub fn finish(figure: &mut dyn Figure) {
+    while figure.work(10_000) || figure.refine(100_000) {}
+    figure.seek(figure.end());
+}
+
+pub fn violated(figure: &dyn Figure) -> Vec<&'static str> {
+    let verdicts = figure.report().verdicts.into_iter();
+    verdicts.filter(|it| it.standing == Standing::Violated).map(|it| it.id).collect()
+}
+
+pub fn amount(figure: &dyn Figure, id: &str) -> f64 {
+    let reading = figure.report().readout.into_iter().find(|it| it.id == id);
+    reading.and_then(|it| it.amount).expect(id).get()
+}
+
+pub fn achieved(figure: &dyn Figure, task: &str) -> bool {
+    figure.report().tasks.contains(&(task, true))
+}
+
+/// The labels of all that is drawn as a sign.
+pub fn labels(figure: &mut dyn Figure, sign: &str) -> Vec<String> {
+    let mut scene = Scene::default();
+    figure.scene(Frame { width: 960.0, height: 520.0, view: None, zoom: 4.0 }, &mut scene);
+    scene.hits.into_iter().filter(|hit| hit.sign == sign).map(|hit| hit.label).collect()
+}
