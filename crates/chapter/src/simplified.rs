@@ -86,7 +86,8 @@ const PACELC: &[&str] = &[
 const EVIDENCE: &[&str] = &[
     "The lock service is one process, and so is the storage. Chubby's lock service is five replicas that agree by Paxos. (Burrows 2006, sec. 2.2)",
     "A holder counts its lease in beats of a timer, so that a pause stops the count. One that looks at a clock before each act can still be paused between the look and the act: it does one thing too late, and not several.",
-    "A lease ends when it is over, or when the storage refuses its token. Nobody gives the lock back early, and nobody revokes it. (Gray & Cheriton 1989 do both)",
+    "There is one lock, so a holder's session is its lease, and each request for more time is its keep-alive. A lease is revoked by asking its holder to give it back. (Burrows 2006, sec. 2.8; Gray & Cheriton 1989)",
+    "A paused process handles what has waited in order of arrival. So a Raft leader hears of its successor before any later read, unless it is cut off as well; a real one may serve its sockets in any order.",
     "A new holder loads all that is stored before it serves anybody. Clients ask for single reads and writes, for which the storage would do without a lock; locks are for what takes several steps. (Kleppmann 2016)",
     "Without tokens a write that is under way when the lease ends comes too late even if all clocks are right and nobody is paused.",
     "All replicas' clocks are wrong by the same rate, and the lock service's by as much the other way: the worst that the bound allows.",
@@ -116,6 +117,7 @@ const FRONTIER: &[&str] = &[
 /// Diagram 13, what evidence costs.
 const EVIDENCE_COST: &[&str] = &[
     "All kinds are renewed, sent or asked for three times in their lifetime. Systems do it two to seven times.",
+    "The result of a quorum read is reused for its lifetime, and a certificate is one that its subject is alive. A read before every use is never stale, and the certificate of a decision never expires.",
     "The run that is shown is always of a lease, whichever evidence is yours.",
     "Heartbeats say that a process was up, a lease that nobody else may act. One does not do for the other.",
     "A message costs the same whatever is in it. A certificate is signed as well, and sent with every connection.",
@@ -146,7 +148,9 @@ const MODES: &[&str] = &[
     "A replica counts whom it hears. That those hear it as well, or each other, it cannot know: under a one-way cut it may be wrong for as long as that lasts.",
     "Whether a side has a majority is one question. Where no side has one, all refuse, or all answer; no replica can tell that from being alone.",
     "A store that refuses does so until its replicas have heard a majority for the time of the hysteresis. Raft by itself takes up writes as soon as there is a leader.",
-    "What services do that depend on each other, and breakers between them, is not shown here.",
+    "Services in front of a replica run on its machine, and calls between them take no time. A call counts as failed when it is refused, or when its client asks again.",
+    "Of Hystrix and resilience4j only the circuit breaker is run, without their timeouts and thread pools. It becomes half-open by a timer; theirs do at the next call.",
+    "Admission limit and retry budget are kept in front of each replica, as a proxy does. Replicas do not slow down under load.",
 ];
 
 /// Diagram 9, guardians.
@@ -156,7 +160,10 @@ const GUARDIAN: &[&str] = &[
     "Raft's messages carry one entry each, so that an old one can be on a majority before the new leader's first.",
     "Where a lease is at stake, the clocks of its holders are 20 % too slow and that of the lock service is 20 % too fast; holders allow for 1 %. A token needs no clock.",
     "One replica lies, the last one. (Malkhi & Reiter 1998)",
-    "That some hundred runs with a mechanism go right proves nothing by itself. That it always does is proved in the papers, and searched exhaustively for small systems under \"Explore every schedule\" elsewhere.",
+    "Without atomic deduplication a snapshot reaches the disk without its sessions. Servers take one every other entry there.",
+    "PBFT makes one decision, without clients. Its liars, the first leader among them, propose two values and vote for both. (Castro & Liskov 1999)",
+    "The step that a mechanism would have stopped is found by switching the mechanism on in mid-run: just before that step the run stays correct, just after it does not. Only the first 32,768 events are tried.",
+    "That thousands of runs with a mechanism go right proves nothing by itself. That it always does is proved in the papers, and searched exhaustively for small systems under \"Explore every schedule\" elsewhere.",
 ];
 
 /// Diagram 10, quorums.

@@ -134,14 +134,12 @@ pub const FRONTIER: Defined = &[
 
 /// Diagram 5, evidence.
 pub const EVIDENCE: Defined = &[
+    ("served", "Reads that a holder answered on its lease, good or expired."),
     (
         "in-time",
         "Whether every lease was still promised to its holder, by true time, when something that it allows took effect. Votes do not expire.",
     ),
-    (
-        "one-holder",
-        "Whether at every moment of true time at most one replica took the lock for its own.",
-    ),
+    ("one-holder", "Whether at every moment of true time at most one replica relied on a lease."),
     (
         "ascending",
         "Whether the storage never served a lower token after a higher one. It is sure to only if it checks them. (Burrows 2006, sec. 2.4; Kleppmann 2016)",
@@ -160,7 +158,10 @@ pub const EVIDENCE: Defined = &[
         "The longest time from when the last replica stopped relying on a lease until one relied on the next, in milliseconds. After the holder crashes it is what is left of its lease.",
     ),
     ("leases", "Leases granted up to now, each with a token of its own."),
-    ("renewals", "How often the lock service prolonged a lease, a second of the run."),
+    (
+        "renewals",
+        "How often the lock service or a majority prolonged a lease, a second of the run.",
+    ),
     (
         "fenced",
         "Reads and writes that the storage refused, since it had seen a higher token than theirs.",
@@ -191,7 +192,7 @@ pub const EVIDENCE_COST: Defined = &[
     ),
     (
         "best",
-        "The lifetime at which your kind of evidence costs least: the square root of what messages cost by what crashes cost, both at a lifetime of a second.",
+        "The lifetime at which your kind of evidence costs least: the square root of what messages cost by what crashes cost, both at a lifetime of a second. That is √(2c/h) where a renewal costs c, dead evidence h a second, and it is trusted for half its life; here that share is measured.",
     ),
     (
         "rate",
@@ -294,6 +295,14 @@ pub const GUARANTEES: Defined = &[(
 /// Diagram 7, modes of operation.
 pub const MODES: Defined = &[
     (
+        "bound",
+        "The patience plus the longest delay of a message. After a clean cut no replica is in the wrong mode for longer; delays with a tail have no such bound.",
+    ),
+    ("stopped", "Calls that an open or half-open circuit breaker refused."),
+    ("shed", "Calls refused because the admission limit of calls in flight was reached."),
+    ("retried", "Repeated attempts of a request that reached a replica."),
+    ("over-budget", "Repeated attempts refused because the retry budget was spent."),
+    (
         "contract",
         "Whether clients were told what the mode of their replica promises: by the mode that it was in when it was asked.",
     ),
@@ -310,6 +319,15 @@ pub const MODES: Defined = &[
 
 /// Diagram 9, guardians.
 pub const GUARDIAN: Defined = &[
+    (
+        "faults",
+        "Cuts and crashes in the smallest violating run that the search found. It shrinks the first 16 until each intervention is needed, and keeps the one with the fewest faults, then requests, then the earliest.",
+    ),
+    (
+        "requests",
+        "Requests of clients in that run. None is smaller where the invariant cannot fall with less: a stale read takes a write and a read, and a lost vote takes a crash.",
+    ),
+    ("agreement", "Whether all honest replicas that decided have decided the same value."),
     (
         "without",
         "The share of short runs without the mechanism, under faults that it is made for, that were not linearizable or in which an invariant fell.",
