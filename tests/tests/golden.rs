@@ -58,6 +58,8 @@ fn known_runs_look_as_they_did() {
             "guardian?pace=manual&jitter=0%&len=2500ms&ev=ic1-1@0.6,pDE@0.8,ic3-1@1.6,ic1-0@1.9",
             Time::ms(2_050),
         ),
+        ("equivocation", "guardian?guard=pbft&n=4&q=2&jitter=0%&len=1s", Time::ms(300)),
+        ("leader-lease", "evidence?check=leader&part=leader&drift=20%&reads=90%", Time::ms(2_400)),
         ("modes", "modes", Time::ms(2_700)),
         (
             "two-caches",
