@@ -10,6 +10,7 @@ async function measure(base, id) {
   await start();
   const figures = [...delivered(), ...computed(long), ...painted(crowd, "frame", 20e6), ...(await transported())];
   for (const id of ["latency", "pacelc", "quorums", "frontier"]) figures.push(...(await compared(id)));
+  figures.push(...(await leased()), await remeasured(), ...(await hunted()));
   return figures;
 
   // Messages that arrive a second in five Raft servers under a steady workload.
@@ -92,6 +93,49 @@ async function measure(base, id) {
     const start = performance.now();
     while (player.work(50_000));
     return [...frames, { name: `browser: runs beside ${id}`, value: performance.now() - start, unit: "ms" }];
+  }
+
+  async function playerOf(id, query) {
+    const { default: init, Player } = await import(`${base}${id}.js`);
+    await init();
+    return new Player(`${id}?${query}`);
+  }
+
+  // Seven replicas, a lock service and a storage over ten minutes; frames are those at the end.
+  async function leased() {
+    const player = await playerOf("evidence", "n=7&len=600s&crash=6");
+    while (player.work(50_000));
+    const seeks = timed(300, (index) => player.seek(((index * 0.618034) % 1) * player.computed()));
+    return [{ name: "browser: seek in evidence p95", value: p95(seeks), unit: "ms" }, ...painted(player, "frame of evidence", 595e6)];
+  }
+
+  // From a new lifetime until all is measured again: the slowest of three.
+  async function remeasured() {
+    const player = await playerOf("evidence-cost", "");
+    while (player.work(50_000));
+    const times = timed(3, (index) => {
+      player.set("life", ["200ms", "4s", "29s"][index]);
+      while (player.work(50_000));
+    });
+    return { name: "browser: evidence remeasured", value: Math.max(...times), unit: "ms" };
+  }
+
+  // In one thread, of the slowest mechanism: until a violating run is found, and from there until the smallest is.
+  async function hunted() {
+    const { presets } = await (await fetch(`${base}guardian/texts.json`)).json();
+    const [found, shrunk] = [[], []];
+    for (const { query } of presets) {
+      const player = await playerOf("guardian", query);
+      const until = (done) => {
+        while (!done()) if (!player.work(5_000) && !done()) throw new Error(`no violation: ${query}`);
+      };
+      found.push(...timed(1, () => until(() => player.report()?.readout[0].value > 0)));
+      shrunk.push(...timed(1, () => until(() => player.menu("").some(({ label }) => label.includes("smallest")))));
+    }
+    return [
+      { name: "browser: violation found, slowest", value: Math.max(...found) / 1000, unit: "s" },
+      { name: "browser: violation shrunk, slowest", value: Math.max(...shrunk) / 1000, unit: "s" },
+    ];
   }
 
   function timed(count, work) {

@@ -10,7 +10,7 @@ use xtask::engine::Engine;
 use xtask::tools::{self, Need, command};
 
 /// Figures with a goal: the name, whether more is better, the goal in the figure's own unit.
-const GOALS: [(&str, Better, f64); 47] = [
+const GOALS: [(&str, Better, f64); 52] = [
     ("browser: deliveries", Better::More, 3_000_000.0),
     ("browser: deliveries with rewind", Better::More, 1_500_000.0),
     ("history", Better::Less, 4.0),
@@ -56,6 +56,11 @@ const GOALS: [(&str, Better, f64); 47] = [
     ("browser: first live frame, pacelc", Better::Less, 400.0),
     ("browser: first live frame, quorums", Better::Less, 400.0),
     ("browser: first live frame, frontier", Better::Less, 400.0),
+    ("browser: seek in evidence p95", Better::Less, 4.0),
+    ("browser: frame of evidence p95", Better::Less, 8.0),
+    ("browser: evidence remeasured", Better::Less, 300.0),
+    ("browser: violation found, slowest", Better::Less, 2.0),
+    ("browser: violation shrunk, slowest", Better::Less, 3.0),
     ("browser: first frontier", Better::Less, 1.0),
     ("browser: 2,000 designs", Better::Less, 10.0),
 ];
