@@ -3,6 +3,7 @@
 //! Nothing here knows who drives it: no clock, no randomness, no simulator, no checker.
 
 pub mod approximate;
+pub mod attest;
 pub mod ben_or;
 pub mod byzantine;
 pub mod chandra_toueg;
@@ -10,6 +11,7 @@ pub mod client;
 pub mod common_coin;
 pub mod consensus;
 pub mod crdt;
+pub mod decider;
 pub mod detector;
 pub mod dolev_strong;
 pub mod dynamo;

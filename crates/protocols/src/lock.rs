@@ -19,6 +19,7 @@ mod display;
 mod replica;
 mod service;
 mod storage;
+mod table;
 
 pub use replica::{Lease, Replica};
 pub use service::Service;
@@ -184,7 +185,8 @@ impl Lock {
     }
 
     /// The time between two beats.
-    fn beat(&self) -> Time {
+    #[must_use]
+    pub fn beat(&self) -> Time {
         (self.reliance() / u64::from(self.beats())).max(Time::us(1))
     }
 }

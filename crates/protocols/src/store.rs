@@ -106,6 +106,21 @@ macro_rules! one_of {
                 }
             }
 
+            fn takes(&self, node: NodeId, code: u32) -> bool {
+                match self {
+                    $(Self::$side(store) => store.takes(node, code),)+
+                }
+            }
+
+            fn command(&self, state: &mut Self::State, out: &mut dyn Out<Self>) {
+                match (self, state) {
+                    $((Self::$side(store), $name::$side(state)) => {
+                        store.command(state, &mut $part(out));
+                    })+
+                    _ => debug_assert!(false, "all servers are of one store"),
+                }
+            }
+
             fn crash(&self, state: Self::State) -> Self::Disk {
                 match (self, state) {
                     $((Self::$side(store), $name::$side(state)) => {
@@ -172,7 +187,7 @@ one_of!(
 );
 
 one_of!(
-    /// One of four, like [`Either`].
-    OneOfFour (A B C D), First;
-    First A 0 First4, Second B 1 Second4, Third C 2 Third4, Fourth D 3 Fourth4
+    /// One of five, like [`Either`].
+    OneOfFive (A B C D E), First;
+    First A 0 First5, Second B 1 Second5, Third C 2 Third5, Fourth D 3 Fourth5, Fifth E 4 Fifth5
 );

@@ -59,6 +59,11 @@ const GOALS: &[(&str, Better, f64)] = &[
     ("browser: first live frame, pacelc", Better::Less, 400.0),
     ("browser: first live frame, quorums", Better::Less, 400.0),
     ("browser: first live frame, frontier", Better::Less, 400.0),
+    ("browser: seek in evidence p95", Better::Less, 4.0),
+    ("browser: frame of evidence p95", Better::Less, 8.0),
+    ("browser: evidence remeasured", Better::Less, 300.0),
+    ("browser: violation found, slowest", Better::Less, 2.0),
+    ("browser: violation shrunk, slowest", Better::Less, 3.0),
     ("browser: first frontier", Better::Less, 1.0),
     ("browser: 2,000 designs", Better::Less, 10.0),
 ];
