@@ -83,6 +83,7 @@ const VIEWS: &[View] = &[
     View { id: "lanes", label: "Space-time" },
     View { id: "history", label: "History" },
     View { id: "states", label: "States" },
+    View { id: "board", label: "Board" },
 ];
 
 static SIGNS: [Sign; LEGEND.len() + draw::SIGNS.len()] = signs(LEGEND, draw::SIGNS);

@@ -1,6 +1,7 @@
 //! A lane for each replica: what it believed as a bar, what was true as a line under it; and what each mode
 //! promised, with what its clients were told.
 
+mod board;
 mod states;
 
 use super::believed::{self, Call, FLOOR, NAMES, Span, Told};
@@ -52,6 +53,11 @@ pub const SIGNS: &[Sign] = &[
         id: "call",
         name: words("service in front: its breaker is closed, open, or tries"),
         draw: |s| bar(s, Rect { y: 7.0, h: 5.0, ..BAR }, Mode::Target as usize, false),
+    },
+    Sign {
+        id: "news",
+        name: words("how fresh a replica's news of another is"),
+        draw: |s| board::gauge(s, BAR, 0.6),
     },
     Sign { id: "changed", name: words("change of mode"), draw: |s| changed(s, MIDDLE) },
     Sign { id: "promise", name: words("what a mode promises"), draw: |s| kept(s, MIDDLE, true) },
@@ -140,6 +146,7 @@ impl<'a> Picture<'a> {
         match view {
             0 => self.draw_lanes(area, window, scene),
             1 => self.draw_promises(area, scene),
+            6 => board::draw(&self.stage, area, scene),
             5 => states::draw(&self.spans, self.now, area, scene),
             // The history has the axis of time that the modes have.
             4 => {

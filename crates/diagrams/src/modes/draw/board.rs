@@ -1,0 +1,74 @@
+//! The operator's board: for each replica how fresh its evidence of the others is, whether that makes a
+//! quorum, and its mode. It shows only what the replicas know themselves.
+
+use super::bar;
+use crate::cluster::{Stage, server};
+use crate::modes::figure::{Operation, long};
+use crate::parts::signs::kept;
+use machine::{NodeId, Time};
+use protocols::{client, modes};
+use scene::{Hit, Lettering, Point, Rect, Scene, Style, Token};
+
+/// The width of the columns of quorum and mode together.
+const STATUS: f32 = 132.0;
+const SMALL: Lettering = Lettering::new(11.5);
+
+/// A gauge that empties as evidence ages; dashed and red once it has expired.
+pub fn gauge(scene: &mut Scene, rect: Rect, left: f32) {
+    scene.rect(Rect { w: rect.w * left, ..rect }, 0.0, Style::fill(Token::Green));
+    let expired = Style::stroke(Token::Red, 1.25).dashed();
+    scene.rect(rect, 0.0, if left > 0.0 { Style::stroke(Token::Muted, 1.25) } else { expired });
+}
+
+/// Draws a row for each replica.
+pub fn draw(stage: &Stage<'_, Operation>, area: Rect, scene: &mut Scene) {
+    scene.heading(area, "FRESHNESS OF NEWS, QUORUM, MODE");
+    let count = stage.params.replicas as u8;
+    let (width, height) =
+        ((area.w - 44.0 - STATUS) / f32::from(count), (area.h - 64.0) / f32::from(count));
+    let cell = |row: u8, column: u8| {
+        let (x, y) = (36.0 + width * f32::from(column), 56.0 + height * f32::from(row));
+        Rect::new(area.x + x, area.y + y, width, height).inset(width * 0.1, height * 0.3)
+    };
+    for row in 0..count {
+        let (me, middle) = (NodeId(row), cell(row, row).center());
+        for at in [Point::new(area.x + 22.0, middle.y), Point::new(middle.x, area.y + 48.0)] {
+            scene.text_middle(at, me.to_string(), SMALL.bold().middle());
+        }
+        for column in (0..count).filter(|column| *column != row) {
+            draw_news(stage, (me, NodeId(column)), cell(row, column), scene);
+        }
+        draw_status(stage, me, Point::new(area.right() - STATUS, middle.y), scene);
+    }
+}
+
+fn draw_news(
+    stage: &Stage<'_, Operation>,
+    (me, of): (NodeId, NodeId),
+    rect: Rect,
+    scene: &mut Scene,
+) {
+    let world = stage.run.playhead();
+    let ends = world.timer(me, client::Timer::Server(modes::Timer::Silence(of)));
+    let left = ends.map_or(Time::ZERO, |ends| ends.saturating_sub(world.now()));
+    gauge(scene, rect, left.as_us() as f32 / stage.params.patience.as_us() as f32);
+    let words = format!("{me} trusts its last news of {of} for {} more", long(left));
+    scene.add_hit(Hit::pointer(format!("news:{me}{of}"), words, rect).sign("news"));
+}
+
+fn draw_status(stage: &Stage<'_, Operation>, me: NodeId, at: Point, scene: &mut Scene) {
+    let Some(state) = server(stage.run.playhead(), me) else {
+        return scene.text_middle(at, "down", SMALL);
+    };
+    let (heard, all, mode) =
+        (state.heard().len() as u64, stage.params.replicas, state.mode().name());
+    kept(scene, at.offset(6.0, 0.0), 2 * heard > all);
+    scene.text_middle(at.offset(18.0, 0.0), format!("{heard}/{all}"), SMALL);
+    bar(scene, Rect::around(at.offset(60.0, 0.0), 6.0, 6.0), state.mode() as usize, false);
+    scene.text_middle(at.offset(72.0, 0.0), mode, SMALL);
+    let place = Rect::new(at.x - 4.0, at.y - 12.0, STATUS, 24.0);
+    scene.add_hit(
+        Hit::new(format!("n:{me}"), format!("{me} hears {heard} of {all}: {mode}"), place)
+            .sign(mode),
+    );
+}
