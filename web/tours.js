@@ -43,7 +43,7 @@ function arrive() {
 
 /** A link to the stop whose id and title have the most triples of letters in common with an id. */
 function nearest(id) {
-  const triples = [...id.slice(0, 40)].map((_, at) => id.slice(at, at + 3));
+  const triples = [...id.slice(2, 40)].map((_, at) => id.slice(at, at + 3));
   const shared = (link) => triples.filter((triple) => `${link.hash} ${link.text}`.toLowerCase().includes(triple)).length;
   return links.reduce((best, link) => (shared(link) > shared(best) ? link : best)).cloneNode(true);
 }
