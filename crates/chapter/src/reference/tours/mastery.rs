@@ -28,12 +28,12 @@ const STOPS: &[Stop] = &[
     Stop {
         id: "lease",
         title: "Evidence expires",
-        story: "Asking a majority for every read is slow. So replica A holds a lease: a lock that is its own for one second. Then A is paused for two seconds, clock and all. Another replica takes over and accepts a write. A wakes up with a read waiting.",
+        story: "Asking a majority for every read is slow. So replica A holds a lease: a lock that is its own for one second. Then A is paused for two seconds. Another replica takes over and accepts a write. A wakes up with a read waiting.",
         predict: "What does A do?",
         choices: &["It notices that the lease is over", "It answers from its memory"],
         right: 1,
         run: runs::OVERSLEPT,
-        lesson: "A acts on evidence that was good when it last looked. To a paused process no time has passed, so it keeps all its rules and still gives a wrong answer.",
+        lesson: "A acts on evidence that was good when it last looked. It takes the waiting read before the timer that would end its lease, so it keeps all its rules and still gives a wrong answer.",
         question: ask(
             "Would it help to check the clock once more, just before acting?",
             "No. The pause can fall between that check and the action.",
