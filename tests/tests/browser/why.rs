@@ -9,7 +9,7 @@ const PROOF: &str = "cap/?mode=ap&pace=manual&clients=2&part=none&sync=0&lat=20m
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn a_verdict_is_followed_to_its_cause_and_the_link_asks_again() {
     let reader = Reader::at_a_desk(PROOF);
-    reader.sees(".notes", "Now you");
+    reader.sees(".notes", "Hint");
     reader.press('W');
     reader.sees(".causes", "c2 is told");
     reader.press_named("Its cause");
