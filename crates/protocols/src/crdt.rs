@@ -1,15 +1,17 @@
 //! Data that all may change at once, without agreement: what two processes have is joined.
 //!
 //! After Shapiro, Preguiça, Baquero and Zawirski, "Conflict-free replicated data types" (SSS 2011), called *the paper*
-//! here; the types are those of their "Comprehensive study" (INRIA RR-7506, 2011), sections 3.1.3, 3.2.1 and 3.3.5.
+//! here; the types are those of their "Comprehensive study" (INRIA RR-7506, 2011), sections 3.1, 3.2 and 3.3.5.
 //! A join is the least upper bound of two states. So it does not matter in which order states come, how often, or
 //! which of them are lost: who has had the same updates has the same state (the paper, strong eventual consistency).
 //!
 //! A list is after Roh et al. (2011): see [`list`].
 //!
 //! Each process makes some updates, one a round, and tells its whole state to another one, picked at random.
+//! [`operations`] replicates the same types by their operations.
 
 pub mod list;
+pub mod operations;
 
 use crate::consensus::{Bit, Consensus, Note};
 use list::List;
@@ -56,10 +58,10 @@ impl Counts {
     /// All of them.
     #[must_use]
     pub fn sum(&self) -> u32 {
-        self.0.iter().sum()
+        self.0.iter().fold(0, |sum, count| sum.saturating_add(*count))
     }
 
-    fn of(&self, node: NodeId) -> u32 {
+    pub(crate) fn of(&self, node: NodeId) -> u32 {
         self.0.get(node.index()).copied().unwrap_or(0)
     }
 
@@ -92,6 +94,10 @@ pub enum Data {
     Set(Vec<(u8, Tag)>, Vec<Tag>),
     /// Letters in an order (replicated growable array).
     List(List),
+    /// What each process has added (G-counter).
+    Tally(Counts),
+    /// The values that no write has replaced, each with its write, and the replaced writes (multi-value register).
+    Siblings(Vec<(u8, Tag)>, Vec<Tag>),
 }
 
 /// Puts what is new of a sorted list into another.
@@ -115,7 +121,9 @@ impl Join for Data {
                     (*number, *writer, *value) = (*other, *by, *theirs);
                 }
             }
-            (Self::Set(added, removed), Self::Set(more, less)) => {
+            (Self::Tally(mine), Self::Tally(theirs)) => mine.join(theirs),
+            (Self::Set(added, removed), Self::Set(more, less))
+            | (Self::Siblings(added, removed), Self::Siblings(more, less)) => {
                 unite(added, more);
                 unite(removed, less);
                 added.retain(|(_, tag)| removed.binary_search(tag).is_err());
@@ -129,30 +137,8 @@ impl Join for Data {
 impl Data {
     /// An update of a process, its `number`-th.
     pub fn update(&mut self, me: NodeId, number: u32) {
-        match self {
-            // Every third time something is taken away.
-            Self::Counter(_, taken) if number.is_multiple_of(3) => taken.add(me, 1),
-            Self::Counter(added, _) => added.add(me, number),
-            Self::Register(last, writer, value) => {
-                (*last, *writer, *value) = (*last + 1, me, u32::from(me.0) * 10 + number);
-            }
-            // Every other time what is there first is removed.
-            Self::Set(added, removed) if number.is_multiple_of(2) && !added.is_empty() => {
-                let (element, _) = added[0];
-                let gone = added.iter().filter(|one| one.0 == element).map(|one| one.1);
-                let gone: Vec<Tag> = gone.collect();
-                gone.iter().for_each(|tag| unite(removed, &[*tag]));
-                added.retain(|one| one.0 != element);
-            }
-            Self::Set(added, _) => unite(added, &[((me.0 + number as u8) % 4, (me, number))]),
-            // Every third time the first letter is removed.
-            Self::List(list) if number.is_multiple_of(3) => list.remove_first(),
-            // A writes ab, B cd, and so on.
-            Self::List(list) => {
-                let letter = (u32::from(me.0) * 2 + number - 1) % 26;
-                list.write(me, char::from(b'a' + letter as u8));
-            }
-        }
+        debug_assert!(number > 0, "updates count from 1");
+        self.apply((me, number), &self.prepare((me, number)));
     }
 
     /// What goes wrong: it adds up what it hears, takes it for newer, or puts it at the same position.
@@ -162,7 +148,8 @@ impl Data {
                 added.with(more, u32::saturating_add);
                 taken.with(less, u32::saturating_add);
             }
-            (mine @ Self::Register(..), theirs) => *mine = theirs.clone(),
+            (Self::Tally(mine), Self::Tally(theirs)) => mine.with(theirs, u32::saturating_add),
+            (mine @ (Self::Register(..) | Self::Siblings(..)), theirs) => *mine = theirs.clone(),
             (Self::Set(added, _), Self::Set(more, _)) => unite(added, more),
             (Self::List(mine), Self::List(theirs)) => mine.mix(theirs),
             _ => {}
@@ -274,6 +261,10 @@ impl Display for Data {
                 write!(f, "{}", i64::from(added.sum()) - i64::from(taken.sum()))
             }
             Self::Register(_, _, value) => write!(f, "{value}"),
+            Self::Tally(added) => added.sum().fmt(f),
+            Self::Siblings(values, _) => values.iter().enumerate().try_for_each(|(at, one)| {
+                write!(f, "{}{}", if at > 0 { "|" } else { "" }, char::from(b'a' + one.0))
+            }),
             Self::List(list) => list.fmt(f),
             Self::Set(added, _) => {
                 let mut elements: Vec<char> =

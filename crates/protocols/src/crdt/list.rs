@@ -19,7 +19,7 @@ const START: Id = (0, NodeId(0));
 
 /// An element, or its tombstone.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-struct Element {
+pub struct Element {
     id: Id,
     after: Id,
     letter: char,
@@ -33,17 +33,32 @@ pub struct List(Vec<Element>);
 impl List {
     /// Writes a letter after the last one that the same process has put there, or at the front.
     pub fn write(&mut self, me: NodeId, letter: char) {
-        let own = self.0.iter().map(|one| one.id).filter(|id| id.1 == me);
-        let after = own.max().unwrap_or(START);
-        let highest = self.0.iter().map(|one| one.id.0).max().unwrap_or(0);
-        debug_assert!(after.0 <= highest, "an element is higher than what it is put after");
-        self.insert(Element { id: (highest + 1, me), after, letter, removed: false });
+        self.put(self.written(me, letter));
     }
 
     /// Removes the first letter.
     pub fn remove_first(&mut self) {
-        let first = self.0.iter_mut().find(|one| !one.removed);
-        first.into_iter().for_each(|one| one.removed = true);
+        self.first_removed().into_iter().for_each(|gone| self.put(gone));
+    }
+
+    /// The element that [`Self::write`] adds.
+    pub(super) fn written(&self, me: NodeId, letter: char) -> Element {
+        let own = self.0.iter().map(|one| one.id).filter(|id| id.1 == me);
+        let after = own.max().unwrap_or(START);
+        let highest = self.0.iter().map(|one| one.id.0).max().unwrap_or(0);
+        debug_assert!(after.0 <= highest, "an element is higher than what it is put after");
+        Element { id: (highest + 1, me), after, letter, removed: false }
+    }
+
+    /// The tombstone of the first letter.
+    pub(super) fn first_removed(&self) -> Option<Element> {
+        self.0.iter().find(|one| !one.removed).map(|one| Element { removed: true, ..*one })
+    }
+
+    /// Takes in one element or tombstone.
+    pub(super) fn put(&mut self, element: Element) {
+        self.join(&Self(vec![element]));
+        debug_assert!(self.place(element.id).is_some());
     }
 
     fn place(&self, id: Id) -> Option<usize> {

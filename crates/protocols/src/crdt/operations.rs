@@ -1,0 +1,193 @@
+//! Operation-based replication: processes pass on what was done, not what they have.
+//!
+//! An operation is prepared at its source and takes effect at every replica. Concurrent operations commute, so replicas
+//! converge if each applies every operation once, after those that its source had applied (Shapiro et al., SSS 2011,
+//! section 2.4). Gossip provides both: a process tells its log in the order in which it applied it, and the receiver
+//! skips what its version vector covers (after Wuu and Bernstein, PODC 1984).
+//!
+//! Deviation: logs are never trimmed.
+
+use super::list::Element;
+use super::{Data, Join, Replicated, Tag, unite};
+use crate::consensus::{Bit, Consensus, Note};
+use machine::{Effect, Effects, Event, Machine, NodeId};
+use std::fmt::{Display, Formatter, Result};
+
+/// An update, as it takes effect at every replica.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum Operation {
+    /// Adds to a counter.
+    Add(u32),
+    /// Takes one from a counter.
+    Take,
+    /// Writes to a register: the timestamp, and the value.
+    Write(u32, u32),
+    /// Removes what these updates added, and may add an element.
+    Replace(Vec<Tag>, Option<u8>),
+    /// Puts a letter or its tombstone into a list; none if there was no letter to remove.
+    Put(Option<Element>),
+}
+
+impl Data {
+    /// The operation that a process makes of its update of this number.
+    #[must_use]
+    pub fn prepare(&self, (me, number): Tag) -> Operation {
+        // A writes ab, B cd, and so on.
+        let letter = ((u32::from(me.0) * 2 + number - 1) % 26) as u8;
+        let tags = |added: &[(u8, Tag)], of: Option<u8>| {
+            added.iter().filter(|one| of.is_none_or(|of| one.0 == of)).map(|one| one.1).collect()
+        };
+        match self {
+            Self::Counter(..) if number.is_multiple_of(3) => Operation::Take,
+            Self::Counter(..) | Self::Tally(_) => Operation::Add(number),
+            Self::Register(last, ..) => Operation::Write(last + 1, u32::from(me.0) * 10 + number),
+            Self::Siblings(values, _) => Operation::Replace(tags(values, None), Some(letter)),
+            // Every other time the first element is removed.
+            Self::Set(added, _) if number.is_multiple_of(2) && !added.is_empty() => {
+                Operation::Replace(tags(added, Some(added[0].0)), None)
+            }
+            Self::Set(..) => Operation::Replace(Vec::new(), Some((me.0 + number as u8) % 4)),
+            Self::List(list) if number.is_multiple_of(3) => Operation::Put(list.first_removed()),
+            Self::List(list) => Operation::Put(Some(list.written(me, char::from(b'a' + letter)))),
+        }
+    }
+
+    /// Lets the operation of an update take effect.
+    pub fn apply(&mut self, tag: Tag, operation: &Operation) {
+        match (self, operation) {
+            (Self::Counter(added, _) | Self::Tally(added), Operation::Add(more)) => {
+                added.add(tag.0, *more);
+            }
+            (Self::Counter(_, taken), Operation::Take) => taken.add(tag.0, 1),
+            (register, Operation::Write(stamp, value)) => {
+                register.join(&Self::Register(*stamp, tag.0, *value));
+            }
+            (
+                Self::Set(added, removed) | Self::Siblings(added, removed),
+                Operation::Replace(gone, new),
+            ) => {
+                unite(removed, gone);
+                added.retain(|one| !gone.contains(&one.1));
+                unite(added, new.map(|new| (new, tag)).as_slice());
+            }
+            (Self::List(list), Operation::Put(element)) => {
+                element.iter().for_each(|it| list.put(*it));
+            }
+            _ => debug_assert!(false, "an operation of another type"),
+        }
+    }
+}
+
+/// The same updates and the same gossip, by operations. Without [`Replicated::joins`] repeated ones are applied again.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ByOperations(pub Replicated);
+
+/// Operations in a causal order.
+#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub struct Log(Vec<(Tag, Operation)>);
+
+/// What one process knows.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct State {
+    /// Its data.
+    pub replica: super::State,
+    log: Log,
+}
+
+impl ByOperations {
+    fn receive(&self, state: &mut State, log: Log) {
+        let has = &mut state.replica.has;
+        for (tag, operation) in log.0 {
+            debug_assert!(tag.1 <= has.seen.of(tag.0) + 1, "a log has no gaps");
+            let new = tag.1 > has.seen.of(tag.0);
+            if new || !self.0.joins {
+                has.data.apply(tag, &operation);
+            }
+            if new {
+                has.seen.add(tag.0, 1);
+                state.log.0.push((tag, operation));
+            }
+        }
+    }
+
+    /// Hands on what the replica does, with the log in place of its state.
+    fn pass_on(log: &Log, mut inner: Effects<Replicated>, out: &mut Effects<Self>) {
+        for effect in inner.drain() {
+            match effect {
+                Effect::Send { to, .. } => out.send(to, log.clone()),
+                Effect::SetTimer((), after) => out.set_timer((), after),
+                Effect::CancelTimer(()) => out.cancel_timer(()),
+                Effect::Choose { of } => out.choose(of),
+                Effect::Note(note) => out.note(note),
+            }
+        }
+    }
+}
+
+impl Machine for ByOperations {
+    type State = State;
+    type Disk = Option<State>;
+    type Msg = Log;
+    type Timer = ();
+    type Note = Note;
+
+    fn boot(&self, me: NodeId, disk: Option<State>, out: &mut Effects<Self>) -> State {
+        let mut inner = Effects::default();
+        let state = disk
+            .unwrap_or(State { replica: self.0.boot(me, None, &mut inner), log: Log::default() });
+        Self::pass_on(&state.log, inner, out);
+        state
+    }
+
+    fn step(&self, me: NodeId, state: &mut State, event: Event<Self>, out: &mut Effects<Self>) {
+        let mut inner = Effects::default();
+        match event {
+            Event::Message { msg, .. } => {
+                self.receive(state, msg);
+                self.0.look(&mut state.replica, &mut inner);
+            }
+            Event::Timeout(()) => {
+                let tag = (me, state.replica.has.seen.of(me) + 1);
+                let operation = state.replica.has.data.prepare(tag);
+                self.0.begin(me, &mut state.replica, &mut inner);
+                if state.replica.has.seen.of(me) == tag.1 {
+                    state.log.0.push((tag, operation));
+                }
+            }
+            Event::Chosen(pick) => {
+                self.0.step(me, &mut state.replica, Event::Chosen(pick), &mut inner);
+            }
+            Event::Command(_) => {}
+        }
+        debug_assert_eq!(state.log.0.len(), state.replica.has.seen.sum() as usize);
+        Self::pass_on(&state.log, inner, out);
+    }
+
+    /// All is on disk.
+    fn crash(&self, state: State) -> Option<State> {
+        Some(state)
+    }
+}
+
+impl Consensus for ByOperations {
+    fn inputs(&self) -> &[Bit] {
+        &self.0.inputs
+    }
+
+    fn decision(state: &State) -> Option<Bit> {
+        Replicated::decision(&state.replica)
+    }
+}
+
+/// `log of 5`.
+impl Display for Log {
+    fn fmt(&self, f: &mut Formatter<'_>) -> Result {
+        write!(f, "log of {}", self.0.len())
+    }
+}
+
+impl Display for State {
+    fn fmt(&self, f: &mut Formatter<'_>) -> Result {
+        self.replica.fmt(f)
+    }
+}
