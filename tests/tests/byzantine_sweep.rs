@@ -8,6 +8,7 @@ use protocols::consensus::{Bit, Note};
 use protocols::hotstuff::HotStuff;
 use protocols::local_coin::LocalCoin;
 use protocols::pbft::Pbft;
+use protocols::rabin::{self, Rabin};
 use protocols::reliable_broadcast::ReliableBroadcast;
 use sim::{Delay, Happening, Network, Observer, Rng, Setup, Unstable, World};
 
@@ -15,7 +16,8 @@ use sim::{Delay, Happening, Network, Observer, Rng, Setup, Unstable, World};
 const GST: Time = Time::s(20);
 const END: Time = Time::s(4_000);
 const PATIENCE: Time = Time::s(8);
-const LIES: [Lie; 3] = [Lie::Silence, Lie::TwoFaces, Lie::Denial];
+const LIES: [Lie; 5] = [Lie::Silence, Lie::TwoFaces, Lie::Denial, Lie::DoubleVotes, Lie::Lateness];
+const SEEDS: u64 = 10_000;
 
 /// Who decided what.
 struct Decisions(Vec<Option<Bit>>);
@@ -65,11 +67,18 @@ fn run<M: Byzantine>(
     while lying.len() < liars {
         lying.insert(NodeId(rng.below(n as u32) as u8));
     }
-    let lie = LIES[rng.below(3) as usize];
+    // The first seeds are also searched for failures, which the last two kinds seldom cause.
+    let kinds = if seed < 1_000 { 3 } else { LIES.len() as u32 };
+    let lie = LIES[rng.below(kinds) as usize];
     let machine = Among { machine: make(inputs.clone(), &mut rng), liars: lying, lie };
     let mut network = Network::uniform(Delay::Uniform(Time::ms(100), Time::s(1)));
     let delay = Delay::Exponential { floor: Time::ms(100), mean: Time::s(3) };
     network.unstable = (rng.below(2) == 0).then_some(Unstable { until: GST, delay });
+    if lie == Lie::Lateness {
+        network.delays.push(Delay::Uniform(Time::s(1), PATIENCE * 2));
+        network.kinds =
+            (0..n * n).map(|link| lying.contains(NodeId((link / n) as u8)).into()).collect();
+    }
     let setup = Setup::new(machine, n, seed, network);
     let mut seen = Decisions(vec![None; n]);
     World::new(&setup, &mut seen).run(&setup, END, &mut seen);
@@ -82,10 +91,15 @@ fn run<M: Byzantine>(
 
 const SIZES: [usize; 5] = [4, 5, 6, 7, 10];
 
+/// The first `varied` seeds take all sizes in turn; the others four processes, which run fastest.
+fn size(seed: u64, varied: u64) -> usize {
+    if seed < varied { SIZES[seed as usize % SIZES.len()] } else { 4 }
+}
+
 /// All agree and all decide, with as many liars as are tolerated.
 fn is_right<M: Byzantine>(make: impl Fn(Vec<Bit>, &mut Rng) -> M) {
-    for seed in 0..2_000 {
-        let n = SIZES[seed as usize % SIZES.len()];
+    for seed in 0..SEEDS {
+        let n = size(seed, 2_000);
         let outcome = run(n, tolerated(n), seed, &make);
         assert!(outcome.agrees(), "seed {seed}: {:?}", outcome.decided);
         assert!(outcome.ends(), "seed {seed}: {:?}", outcome.decided);
@@ -180,8 +194,8 @@ fn a_common_coin_agrees_and_ends_without_timing() {
 #[test]
 fn local_coins_agree_and_end_without_timing() {
     let local_coin = |inputs, _: &mut Rng| LocalCoin::new(inputs);
-    for seed in 0..500 {
-        let n = SIZES[seed as usize % SIZES.len()];
+    for seed in 0..SEEDS {
+        let n = size(seed % 1_000, 50);
         let outcome = run(n, tolerated(n), seed, local_coin);
         assert!(outcome.agrees(), "seed {seed}: {:?}", outcome.decided);
         assert!(outcome.ends() && outcome.is_valid(), "seed {seed}: {:?}", outcome.decided);
@@ -193,14 +207,55 @@ fn local_coins_agree_and_end_without_timing() {
 #[test]
 fn a_reliable_broadcast_reaches_all_or_nobody() {
     let mut silent = 0;
-    for seed in 0..2_000 {
-        let n = SIZES[seed as usize % SIZES.len()];
+    for seed in 0..SEEDS {
+        let n = size(seed, 2_000);
         let outcome = run(n, tolerated(n), seed, broadcast);
         assert!(outcome.agrees(), "seed {seed}: {:?}", outcome.decided);
         let nobody = outcome.decided.iter().all(Option::is_none);
         assert!(outcome.ends() || nobody, "seed {seed}: {:?}", outcome.decided);
         silent += usize::from(nobody);
     }
-    assert!((1..700).contains(&silent), "only a liar leaves all without a value: {silent}");
+    assert!((1..2_500).contains(&silent), "only a liar leaves all without a value: {silent}");
     assert!(disagreements(2, broadcast) > 0, "f + 1 liars");
+}
+
+#[test]
+fn a_coin_that_is_bound_first_agrees_and_ends() {
+    let bound = |inputs, rng: &mut Rng| CommonCoin { bound: true, ..common_coin(inputs, rng) };
+    is_right(bound);
+    assert!(disagreements(2, bound) > 0, "f + 1 liars");
+}
+
+fn dealt(inputs: Vec<Bit>, rng: &mut Rng) -> Rabin {
+    Rabin { inputs, coins: rng.bits() }
+}
+
+#[test]
+fn dealt_coins_agree_and_end_if_fewer_than_a_tenth_lie() {
+    for seed in 0..SEEDS {
+        let n = if seed < 100 { 21 } else { 11 };
+        let outcome = run(n, rabin::tolerated(n), seed, dealt);
+        assert!(outcome.agrees() && outcome.ends() && outcome.is_valid(), "seed {seed}");
+    }
+    assert!((0..100).any(|seed| !run(11, 2, seed, dealt).ends()), "f + 1 liars stall it");
+}
+
+/// Three processes with one liar have no good quorum: two votes can be had for both values, and three for none.
+#[test]
+fn with_3f_processes_each_protocol_disagrees_or_stalls() {
+    fn breaks<M: Byzantine>(name: &str, make: impl Fn(Vec<Bit>, &mut Rng) -> M) {
+        assert!((0..3_000).any(|seed| !run(3, 1, seed, &make).agrees()), "{name} disagrees");
+    }
+    fn stalls<M: Byzantine>(name: &str, make: impl Fn(Vec<Bit>, &mut Rng) -> M) {
+        assert!((0..100).any(|seed| !run(3, 1, seed, &make).ends()), "{name} stalls");
+    }
+    breaks("PBFT", pbft);
+    breaks("HotStuff", hotstuff);
+    breaks("chained HotStuff", chained);
+    breaks("the broadcast", broadcast);
+    stalls("local coins", |inputs, _| LocalCoin::new(inputs));
+    stalls("PBFT", |inputs, rng| Pbft { quorum: 3, ..pbft(inputs, rng) });
+    stalls("HotStuff", |inputs, rng| HotStuff { quorum: 3, ..hotstuff(inputs, rng) });
+    stalls("the common coin", common_coin);
+    stalls("dealt coins", dealt);
 }

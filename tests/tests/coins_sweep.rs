@@ -1,10 +1,12 @@
 //! How many rounds agreement by coins takes: the more processes, the more with coins of their own, but not with a
 //! common one.
 
-use machine::Time;
+use machine::{NodeId, NodeSet, Time};
+use protocols::byzantine::{Among, Lie};
 use protocols::common_coin::CommonCoin;
 use protocols::consensus::{Bit, Consensus, Note};
 use protocols::local_coin::LocalCoin;
+use protocols::rabin::Rabin;
 use sim::{Delay, Happening, Intervention, Network, Observer, Planned, Setup, World};
 
 const STEP: Time = Time::ms(10);
@@ -80,4 +82,60 @@ fn a_common_coin_takes_as_long_however_many_there_are() {
         });
         assert!((1.0..4.0).contains(&found), "n = {n}: {found}");
     }
+}
+
+/// The round in which the last process decides within a second; 0 if nobody does. Then the rounds that D has begun.
+fn rounds<M: Consensus>(setup: &Setup<M>) -> (u32, u32) {
+    let mut seen = Rounds::default();
+    World::new(setup, &mut seen).run(setup, STEP * 100, &mut seen);
+    (seen.decided, seen.begun[3])
+}
+
+/// Holds a protocol to the exact chain in which the first round unites all and each later one decides with chance 1/2,
+/// so that 3 rounds are expected: of all 64 ways in which six coins can fall, 32 decide in round 2, 16 in round 3...
+fn follows_the_chain<M: Consensus>(setup: impl Fn(u64) -> Setup<M>) {
+    let found: Vec<u32> = (0..64).map(|coins| rounds(&setup(coins << 1)).0).collect();
+    let counts = [1, 2, 3, 4, 5, 6].map(|round| found.iter().filter(|it| **it == round).count());
+    assert_eq!(counts, [0, 32, 16, 8, 4, 2]);
+}
+
+/// Four processes with a liar, and an adversary that reads the coin as soon as the liar can.
+fn attacked(bound: bool, coins: u64) -> Setup<Among<CommonCoin>> {
+    fn what(
+        world: &World<Among<CommonCoin>>,
+        setup: &Setup<Among<CommonCoin>>,
+    ) -> Vec<Intervention> {
+        let states = [0, 1, 2, 3].map(|node| world.state(NodeId(node)));
+        let (ids, flying): (Vec<_>, Vec<_>) =
+            world.flights().map(|it| (it.id, (it.to, it.msg))).unzip();
+        let held = setup.machine.machine.held(&states, &flying).into_iter();
+        held.map(|at| Intervention::Delay { id: ids[at], by: STEP }).collect()
+    }
+    let machine = CommonCoin { bound, ..CommonCoin::new(vec![1, 1, 1, 0], coins) };
+    let among = Among { machine, liars: NodeSet::first(1), lie: Lie::TwoFaces };
+    let mut setup = Setup::new(among, 4, 0, Network::uniform(Delay::Fixed(STEP)));
+    setup.plan = (0..100).map(|at| Planned { at: STEP * at, what }).collect();
+    setup
+}
+
+#[test]
+fn a_coin_that_is_shown_early_never_decides_and_one_that_is_bound_does() {
+    for coins in 0..64 {
+        let (decided, begun) = rounds(&attacked(false, coins << 1));
+        assert!(
+            decided == 0 && begun > 10,
+            "coins {coins}: decided in {decided} of {begun} rounds"
+        );
+    }
+    follows_the_chain(|coins| attacked(true, coins));
+}
+
+/// Seven in ten begin with 1: whatever the liars say, all are above the low threshold and below the high one.
+#[test]
+fn dealt_coins_take_three_rounds_on_average() {
+    follows_the_chain(|coins| {
+        let machine = Rabin { inputs: (0..11).map(|node| Bit::from(node < 8)).collect(), coins };
+        let among = Among { machine, liars: NodeSet::first(1), lie: Lie::TwoFaces };
+        Setup::new(among, 11, coins, Network::uniform(Delay::Uniform(STEP / 10, STEP)))
+    });
 }

@@ -1,17 +1,21 @@
 //! Replicated data types: the laws of joins, and that replicas converge whatever becomes of messages.
 
 use check::convergence::diverged;
-use machine::{NodeId, NodeSet, Ratio, Time};
+use machine::{Effect, Effects, Event, Machine, NodeId, NodeSet, Ratio, Time};
 use protocols::crdt::list::List;
-use protocols::crdt::{Counts, Data, Join, Replicated};
-use sim::{Crashes, Delay, Network, Rng, Setup, World};
+use protocols::crdt::operations::ByOperations;
+use protocols::crdt::{Counts, Data, Join, Message, Replicated};
+use protocols::escrow::{Bank, Rule};
+use sim::{Crashes, Delay, Life, Network, Rng, Setup, World};
 
-fn types() -> [Data; 4] {
+fn types() -> [Data; 6] {
     [
         Data::Counter(Counts::default(), Counts::default()),
         Data::Register(0, NodeId(0), 0),
         Data::Set(Vec::new(), Vec::new()),
         Data::List(List::default()),
+        Data::Tally(Counts::default()),
+        Data::Siblings(Vec::new(), Vec::new()),
     ]
 }
 
@@ -50,30 +54,46 @@ fn joins_are_least_upper_bounds() {
     }
 }
 
-/// Whether all had everything in the end, and whether two with the same updates ever differed.
-fn run(data: &Data, joins: bool, seed: u64) -> (bool, bool) {
-    let machine = Replicated {
-        inputs: vec![0; 5],
+fn replicated(n: usize, data: &Data, joins: bool) -> Replicated {
+    Replicated {
+        inputs: vec![0; n],
         data: data.clone(),
         updates: 3,
         joins,
         round: Time::ms(10),
         rounds: 60,
-    };
+    }
+}
+
+/// Five processes that crash, on a network that loses, repeats and reorders.
+fn rough<M: Machine>(machine: M, seed: u64) -> Setup<M> {
     let mut network = Network::uniform(Delay::Uniform(Time::ms(1), Time::ms(40)));
     (network.loss, network.duplication) = (Ratio::percent(20), Ratio::percent(20));
     let mut setup = Setup::new(machine, 5, seed, network);
     let down = Time::ms(5)..=Time::ms(30);
     setup.crashes = Some(Crashes { among: NodeSet::first(5), every: Time::ms(150), down });
+    setup
+}
+
+/// What a process has.
+type Has<M> = fn(&<M as Machine>::State) -> &Message;
+
+fn run(data: &Data, joins: bool, seed: u64) -> (bool, bool) {
+    watch(replicated(5, data, joins), |state| &state.has, seed)
+}
+
+/// Whether all had everything in the end, and whether two with the same updates ever differed.
+fn watch<M: Machine>(machine: M, has: Has<M>, seed: u64) -> (bool, bool) {
+    let setup = rough(machine, seed);
     let (mut world, mut differed) = (World::new(&setup, &mut ()), false);
     for end in (1..=90).map(|step| Time::ms(10 * step)) {
         world.run(&setup, end, &mut ());
         let states = (0..5).filter_map(|node| world.state(NodeId(node)));
-        let states: Vec<_> = states.map(|state| (&state.has.seen, &state.has.data)).collect();
+        let states: Vec<_> = states.map(|state| (&has(state).seen, &has(state).data)).collect();
         differed |= diverged(&states).is_some();
     }
     let all = (0..5).filter_map(|node| world.state(NodeId(node)));
-    (all.into_iter().all(|state| state.has.seen.sum() == 15), differed)
+    (all.into_iter().all(|state| has(state).seen.sum() == 15), differed)
 }
 
 #[test]
@@ -89,4 +109,99 @@ fn without_a_join_they_do_not() {
         let differed = (0..50).filter(|seed| run(data, false, *seed).1).count();
         assert!(differed > 25, "{data:?}: {differed} of 50");
     }
+}
+
+#[test]
+fn operations_converge_if_each_is_applied_once() {
+    let run = |data, once, seed| {
+        watch(ByOperations(replicated(5, data, once)), |state| &state.replica.has, seed)
+    };
+    let types = types();
+    for (data, seed) in types.iter().flat_map(|data| (0..100).map(move |seed| (data, seed))) {
+        assert_eq!(run(data, true, seed), (true, false), "{data:?}, seed {seed}");
+    }
+    assert!(run(&types[0], false, 0).1, "a counter counts repeated operations again");
+}
+
+/// The six messages of A and B, which update concurrently three times and hear each other after the first.
+fn messages<M: Machine<Timer = ()>>(machine: &M) -> Vec<M::Msg> {
+    let (mut out, mut sent) = (Effects::default(), Vec::<M::Msg>::new());
+    let mut states = [0, 1].map(|me| machine.boot(NodeId(me), M::Disk::default(), &mut out));
+    for turn in 0..6 {
+        let (me, state) = (NodeId(turn as u8 % 2), &mut states[turn % 2]);
+        let heard = (turn / 2 == 1)
+            .then(|| Event::Message { from: NodeId(1 - me.0), msg: sent[3 - turn].clone() });
+        for event in heard.into_iter().chain([Event::Timeout(()), Event::Chosen(0)]) {
+            machine.step(me, state, event, &mut out);
+        }
+        sent.extend(
+            out.drain()
+                .filter_map(|it| if let Effect::Send { msg, .. } = it { Some(msg) } else { None }),
+        );
+    }
+    sent
+}
+
+/// Delivers these to C in every order, each any number of times or never: until no new state comes of it.
+fn converges_in_every_order<M: Machine<Timer = ()>>(machine: &M, has: Has<M>) -> bool {
+    let (sent, me, out) = (messages(machine), NodeId(2), &mut Effects::default());
+    let (mut reached, mut at) = (vec![machine.boot(me, M::Disk::default(), out)], 0);
+    while at < reached.len() {
+        for msg in sent.iter().cloned() {
+            let mut state = reached[at].clone();
+            machine.step(me, &mut state, Event::Message { from: NodeId(0), msg }, out);
+            if !reached.contains(&state) {
+                reached.push(state);
+            }
+        }
+        let all: Vec<_> = reached.iter().map(has).map(|it| (&it.seen, &it.data)).collect();
+        if diverged(&all).is_some() {
+            return false;
+        }
+        at += 1;
+    }
+    reached.iter().any(|state| has(state).seen.sum() == 6)
+}
+
+#[test]
+fn every_order_of_delivery_duplication_and_loss_converges() {
+    for data in &types() {
+        let machine = replicated(3, data, true);
+        assert!(converges_in_every_order(&machine, |it| &it.has), "{data:?}");
+        assert!(converges_in_every_order(&ByOperations(machine), |it| &it.replica.has), "{data:?}");
+    }
+    assert!(!converges_in_every_order(&replicated(3, &types()[0], false), |it| &it.has));
+}
+
+#[test]
+fn a_multi_value_register_keeps_concurrent_writes_until_one_replaces_them() {
+    let [mut a, mut b] = [0; 2].map(|_| Data::Siblings(Vec::new(), Vec::new()));
+    a.update(NodeId(0), 1);
+    b.update(NodeId(1), 1);
+    a.join(&b);
+    assert_eq!(a.to_string(), "a|c");
+    a.update(NodeId(0), 2);
+    assert_eq!(joined(&b, &a).to_string(), "b");
+}
+
+/// The last balance of a bank of 10 whose customers want 11, and how many of them waited.
+fn bank(rule: Rule, seed: u64) -> (i64, u32) {
+    let setup = rough(Bank { inputs: vec![0; 5], share: 2, rule, round: Time::ms(10) }, seed);
+    let mut world = World::new(&setup, &mut ());
+    world.run(&setup, Time::s(3), &mut ());
+    let all = (0..5).filter_map(|node| match world.life(NodeId(node)) {
+        Life::Up(state) => Some(state),
+        Life::Down(disk) => disk.as_ref(),
+    });
+    (setup.machine.balance(all.clone()), all.map(|state| state.waited).sum())
+}
+
+#[test]
+fn escrow_keeps_the_balance_with_less_waiting_and_merging_does_not_keep_it() {
+    for seed in 0..1_000 {
+        let (escrow, central) = (bank(Rule::Escrow, seed), bank(Rule::Central, seed));
+        assert_eq!((escrow.0, central.0), (0, 0), "seed {seed}: all is paid out, and no more");
+        assert!(0 < escrow.1 && escrow.1 < central.1, "seed {seed}");
+    }
+    assert!((0..100).filter(|seed| bank(Rule::Merge, *seed) == (-1, 0)).count() > 50);
 }

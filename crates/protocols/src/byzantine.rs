@@ -59,6 +59,10 @@ pub enum Lie {
     TwoFaces,
     /// They say that they have seen no vote.
     Denial,
+    /// They propose as they should, but cast each vote twice, and one for the other value.
+    DoubleVotes,
+    /// They say what they should, too late. No receiver can tell that from a slow link, so the driver delays it.
+    Lateness,
 }
 
 /// A protocol among liars.
@@ -103,7 +107,12 @@ impl<M: Byzantine> Among<M> {
                 }
             }
             (Lie::TwoFaces, Word::Proof(value)) if value != side => {}
-            (Lie::TwoFaces, _) => out.send(to, msg.clone()),
+            (Lie::DoubleVotes, Word::Vote(value)) => {
+                for value in [value, value, Bit::from(value == 0)] {
+                    out.send(to, M::saying(msg, value));
+                }
+            }
+            (Lie::TwoFaces | Lie::DoubleVotes | Lie::Lateness, _) => out.send(to, msg.clone()),
         }
     }
 }

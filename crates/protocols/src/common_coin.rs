@@ -10,6 +10,11 @@
 //! more processes than can lie, so nobody knows it before an honest one is ready for it. That the shares belong to
 //! it is assumed of cryptography.
 //!
+//! As published in 2014, the coin can be read while a slow process may still be led to either value. One liar who also
+//! orders messages then prevents every decision ([`CommonCoin::held`]; E. MacBrough, "Cobalt", 2018). With
+//! [`CommonCoin::bound`] processes first confirm which candidates they heard, as MacBrough proposes: the only value that
+//! can stand alone is then fixed before the coin is shown, as in Cachin, Kursawe and Shoup (PODC 2000).
+//!
 //! Deviation: the paper's processes go on for ever. Here a process stops after a round whose coin shows what it has
 //! decided: by then all have decided it.
 
@@ -27,6 +32,8 @@ pub struct CommonCoin {
     pub quorum: usize,
     /// The coins of 64 rounds, which then come again.
     pub coins: u64,
+    /// Whether processes confirm their candidates before they show their shares of the coin.
+    pub bound: bool,
 }
 
 /// A message of a round.
@@ -45,6 +52,8 @@ pub enum Says {
     Estimate(Bit),
     /// A candidate that I know.
     Candidate(Bit),
+    /// The candidates that I heard of: this one alone, or both.
+    Confirm(Option<Bit>),
     /// My share of the coin.
     Share,
 }
@@ -67,13 +76,46 @@ impl CommonCoin {
     #[must_use]
     pub fn new(inputs: Vec<Bit>, coins: u64) -> Self {
         let quorum = quorum(inputs.len());
-        Self { inputs, quorum, coins }
+        Self { inputs, quorum, coins, bound: false }
     }
 
     /// What the coin of a round shows.
     #[must_use]
     pub fn coin(&self, round: u32) -> Bit {
         (self.coins >> (round % 64) & 1) as Bit
+    }
+
+    /// Which of these messages in flight an adversary holds back, by their places. It plays against four processes,
+    /// of which the first votes for both values, and never holds back all messages.
+    #[must_use]
+    pub fn held(&self, states: &[Option<&State>], flying: &[(NodeId, Message)]) -> Vec<usize> {
+        debug_assert_eq!(states.len(), 4);
+        let holds = |at: &usize| {
+            let (to, msg) = flying[*at];
+            // With the liar's own share, that of one honest process opens the coin.
+            let share = Message { says: Says::Share, ..msg };
+            let open = states[1..].iter().flatten().any(|it| it.votes.of(share).contains(it.me));
+            let coin = open.then(|| self.coin(msg.round));
+            states[to.index()].is_some_and(|state| Self::spoils(state, msg, coin))
+        };
+        let held: Vec<usize> = (0..flying.len()).filter(holds).collect();
+        if held.len() < flying.len() { held } else { Vec::new() }
+    }
+
+    /// Whether a message would spoil the attack: B and C are to name different values, so that they take the coin's,
+    /// and D is to hear of the other value alone.
+    fn spoils(state: &State, msg: Message, coin: Option<Bit>) -> bool {
+        if state.me == NodeId(0) || msg.round < state.round {
+            return false;
+        }
+        let early = msg.round > state.round;
+        if state.me == NodeId(3) {
+            let tells = |coin| Self::word(&msg) == Word::Vote(coin);
+            return early || state.named.is_none() && coin.is_none_or(tells);
+        }
+        let side = state.me.0 % 2;
+        let has_named = Self::by(state, Says::Candidate(side)).contains(state.me);
+        msg.says == Says::Estimate(1 - side) && (early || !has_named)
     }
 
     fn tolerated(&self) -> usize {
@@ -121,6 +163,9 @@ impl CommonCoin {
         let Some(named) = state.named else {
             return self.name(state, candidates, out);
         };
+        if !Self::by(state, Says::Share).contains(state.me) {
+            return self.confirm(state, candidates, out);
+        }
         if Self::by(state, Says::Share).len() <= self.tolerated() {
             return false;
         }
@@ -145,7 +190,26 @@ impl CommonCoin {
             );
         let enough = heard[0].union(heard[1]).len() >= self.inputs.len() - self.tolerated();
         if enough {
-            state.named = Some(heard.map(|by| !by.is_empty()));
+            let named = heard.map(|by| !by.is_empty());
+            state.named = Some(named);
+            let alone = (named[0] != named[1]).then_some(Bit::from(named[1]));
+            self.say(state, if self.bound { Says::Confirm(alone) } else { Says::Share }, out);
+        }
+        enough
+    }
+
+    /// Waits until all but the liars have confirmed candidates, and only then shows its share.
+    fn confirm(&self, state: &mut State, candidates: [bool; 2], out: &mut Effects<Self>) -> bool {
+        debug_assert!(self.bound && state.named.is_some());
+        let by = |what, counts: bool| {
+            if counts { Self::by(state, Says::Confirm(what)) } else { NodeSet::default() }
+        };
+        let both = by(None, candidates[0] && candidates[1]);
+        let (zero, one) =
+            (by(Some(0), candidates[0]).union(both), by(Some(1), candidates[1]).union(both));
+        let enough = zero.union(one).len() >= self.inputs.len() - self.tolerated();
+        if enough {
+            state.named = Some([!zero.is_empty(), !one.is_empty()]);
             self.say(state, Says::Share, out);
         }
         enough
@@ -219,7 +283,11 @@ impl Consensus for CommonCoin {
 impl Byzantine for CommonCoin {
     fn word(msg: &Message) -> Word {
         match msg.says {
-            Says::Estimate(value) | Says::Candidate(value) => Word::Vote(value),
+            Says::Estimate(value) | Says::Candidate(value) | Says::Confirm(Some(value)) => {
+                Word::Vote(value)
+            }
+            // A vote for both: a liar may make one for either value of it.
+            Says::Confirm(None) => Word::Vote(0),
             Says::Share => Word::None,
         }
     }
@@ -228,6 +296,7 @@ impl Byzantine for CommonCoin {
         let says = match msg.says {
             Says::Estimate(_) => Says::Estimate(value),
             Says::Candidate(_) => Says::Candidate(value),
+            Says::Confirm(_) => Says::Confirm(Some(value)),
             Says::Share => Says::Share,
         };
         Message { says, ..*msg }
@@ -245,6 +314,8 @@ impl Display for Message {
         match self.says {
             Says::Estimate(value) => write!(f, "tells {value}"),
             Says::Candidate(value) => write!(f, "names {value}"),
+            Says::Confirm(Some(value)) => write!(f, "confirms {value}"),
+            Says::Confirm(None) => f.write_str("confirms both"),
             Says::Share => f.write_str("share"),
         }
     }

@@ -1,0 +1,198 @@
+//! A bank balance that must not fall below zero: where coordination cannot be avoided.
+//!
+//! Two withdrawals that are each covered may overdraw the account together, so no merge keeps the invariant (Bailis et
+//! al., "Coordination avoidance in database systems", PVLDB 8(3), 2014). Escrow is the way between: each branch holds
+//! the right to a part of the balance, and asks others only when that is used up (P. O'Neil, "The escrow transactional
+//! method", TODS 11(4), 1986; Balegas et al., SRDS 2015). Messages carry totals, so they may be lost or repeated.
+//!
+//! Every withdrawal is of one unit. The branches have 1, 2, 3, 4, 1, ... customers, who come one a round.
+
+use crate::byzantine::tell_all;
+use crate::consensus::{Bit, Consensus, Note};
+use crate::crdt::Counts;
+use machine::{Effects, Event, Machine, NodeId, Time};
+use std::fmt::{Display, Formatter, Result};
+
+/// The configuration, the same at every branch.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Bank {
+    /// One for each branch; nobody proposes anything here.
+    pub inputs: Vec<Bit>,
+    /// The opening balance, divided by the number of branches.
+    pub share: u32,
+    /// When a branch pays.
+    pub rule: Rule,
+    /// The time between two customers. An unanswered request is repeated after three times as long.
+    pub round: Time,
+}
+
+/// When a branch pays.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Rule {
+    /// If the balance is positive as far as it knows.
+    Merge,
+    /// If it holds a right; all begin with equal shares.
+    Escrow,
+    /// If the first branch, which holds all rights, agrees.
+    Central,
+}
+
+/// A message between two branches.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum Message {
+    /// I have paid so much in all.
+    Paid(u32),
+    /// Give me a right: this will be the so manieth from you.
+    Ask(u32),
+    /// Whether you get the right of this number.
+    Answer(u32, bool),
+}
+
+/// What one branch knows.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+pub struct State {
+    /// What it may still pay without asking.
+    pub rights: u32,
+    /// The withdrawals that it has paid.
+    pub paid: u32,
+    /// Those that it has refused.
+    pub refused: u32,
+    /// Those for which it had to ask another branch.
+    pub waited: u32,
+    /// The first branch that may have rights left.
+    lender: NodeId,
+    asking: bool,
+    done: bool,
+    /// What each other branch has paid, or how many rights it gave.
+    heard: Counts,
+    given: Counts,
+}
+
+impl Bank {
+    /// The true balance, by the states of all branches. The invariant is that it is never negative.
+    pub fn balance<'a>(&self, all: impl Iterator<Item = &'a State>) -> i64 {
+        i64::from(self.opening()) - all.map(|state| i64::from(state.paid)).sum::<i64>()
+    }
+
+    fn opening(&self) -> u32 {
+        self.share * self.inputs.len() as u32
+    }
+
+    /// Pays the customer at hand, asks the next lender, or refuses if none is left.
+    fn serve(&self, me: NodeId, state: &mut State, out: &mut Effects<Self>) {
+        debug_assert!(!state.done);
+        let lenders = match self.rule {
+            Rule::Merge => 0,
+            Rule::Central => 1,
+            Rule::Escrow => self.inputs.len(),
+        };
+        state.lender.0 += u8::from(state.lender == me);
+        if state.rights > 0 {
+            (state.rights, state.paid) = (state.rights - 1, state.paid + 1);
+            if self.rule == Rule::Merge {
+                tell_all(self, me, &Message::Paid(state.paid), out);
+            }
+        } else if state.lender.index() < lenders {
+            (state.waited, state.asking) = (state.waited + u32::from(!state.asking), true);
+            out.send(state.lender, Message::Ask(state.heard.of(state.lender) + 1));
+            return out.set_timer((), self.round * 3..=self.round * 3);
+        } else {
+            state.refused += 1;
+        }
+        (state.asking, state.done) = (false, state.paid + state.refused > u32::from(me.0 % 4));
+        out.set_timer((), self.round..=self.round);
+        if state.done {
+            out.note(Note::Decided(1));
+        }
+    }
+
+    /// Gives away the right of this number, once, if there is one; returns whether it is given.
+    fn lend(state: &mut State, to: NodeId, number: u32) -> bool {
+        debug_assert!(number <= state.given.of(to) + 1, "rights are asked for in order");
+        if number > state.given.of(to) && state.rights > 0 {
+            state.rights -= 1;
+            state.given.add(to, 1);
+        }
+        number <= state.given.of(to)
+    }
+}
+
+impl Machine for Bank {
+    type State = State;
+    type Disk = Option<State>;
+    type Msg = Message;
+    type Timer = ();
+    type Note = Note;
+
+    fn boot(&self, me: NodeId, disk: Option<State>, out: &mut Effects<Self>) -> State {
+        out.set_timer((), self.round / 4..=self.round);
+        let rights = match self.rule {
+            Rule::Escrow => self.share,
+            Rule::Central if me != NodeId(0) => 0,
+            Rule::Central | Rule::Merge => self.opening(),
+        };
+        disk.unwrap_or(State { rights, ..State::default() })
+    }
+
+    fn step(&self, me: NodeId, state: &mut State, event: Event<Self>, out: &mut Effects<Self>) {
+        match event {
+            Event::Timeout(()) if !state.done => {
+                if !state.asking {
+                    out.note(Note::Began(state.paid + state.refused + 1));
+                }
+                self.serve(me, state, out);
+            }
+            Event::Message { from, msg: Message::Paid(total) } => {
+                let more = total.saturating_sub(state.heard.of(from));
+                state.heard.add(from, more);
+                state.rights = state.rights.saturating_sub(more);
+            }
+            Event::Message { from, msg: Message::Ask(number) } => {
+                out.send(from, Message::Answer(number, Self::lend(state, from, number)));
+            }
+            Event::Message { from, msg: Message::Answer(number, given) }
+                if from == state.lender && number > state.heard.of(from) =>
+            {
+                debug_assert!(state.asking && state.rights == 0);
+                state.heard.add(from, u32::from(given));
+                state.rights = u32::from(given);
+                state.lender.0 += u8::from(!given);
+                self.serve(me, state, out);
+            }
+            _ => {}
+        }
+    }
+
+    /// All is on disk.
+    fn crash(&self, state: State) -> Option<State> {
+        Some(state)
+    }
+}
+
+impl Consensus for Bank {
+    fn inputs(&self) -> &[Bit] {
+        &self.inputs
+    }
+
+    fn decision(state: &State) -> Option<Bit> {
+        state.done.then_some(1)
+    }
+}
+
+/// `paid 2`, `one more?`, `granted`, `none left`.
+impl Display for Message {
+    fn fmt(&self, f: &mut Formatter<'_>) -> Result {
+        match self {
+            Self::Paid(total) => write!(f, "paid {total}"),
+            Self::Ask(_) => f.write_str("one more?"),
+            Self::Answer(_, given) => f.write_str(if *given { "granted" } else { "none left" }),
+        }
+    }
+}
+
+/// `paid 2, refused 0, may pay 1 more`.
+impl Display for State {
+    fn fmt(&self, f: &mut Formatter<'_>) -> Result {
+        write!(f, "paid {}, refused {}, may pay {} more", self.paid, self.refused, self.rights)
+    }
+}
