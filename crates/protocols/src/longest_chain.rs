@@ -4,122 +4,147 @@
 //! a block adds it to the longest chain that it knows, and tells all. Finding one is luck: as many are found in a time
 //! as there is computing power. What stands under so many blocks is taken for decided (section 11).
 //!
-//! Here the first block of a chain says 0 or 1, and chains differ in no more than that and their length. Liars are one
-//! attacker with the power of all of them. It waits until its victims have decided, and builds another chain
-//! meanwhile, which it shows once that is longer: then the others take it up, and some have decided twice. That is
-//! never impossible, only unlikely ([`LongestChain::risk`]).
-//!
-//! Deviation: a process tries its luck ten times in the time that a message takes, and not at any moment.
+//! Each miner finds blocks as a Poisson process. The first block of a chain says 0 or 1, and chains differ in no more
+//! than that, their length and who found how many blocks. Attackers act as one miner: see [`Attack`].
 
+use crate::byzantine::tell_all;
 use crate::consensus::{Bit, Consensus, Note};
 use machine::{Effects, Event, Machine, NodeId, NodeSet, Time};
-use std::cmp::Ordering;
 use std::fmt::{Display, Formatter, Result};
+
+/// The bits of a draw, and of the fraction of its logarithm.
+const BITS: u32 = 20;
+/// ln 2, with a fraction of [`BITS`] bits.
+const LN_2: u64 = 726_817;
 
 /// The configuration, the same at every process.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LongestChain {
-    /// What a process's first block would say. The attacker's says the contrary of the first honest one's.
+    /// What a process's first block would say.
     pub inputs: Vec<Bit>,
     /// Who attacks, with the power of all of them in the hands of the first.
     pub attackers: NodeSet,
+    /// How.
+    pub attack: Attack,
     /// How many blocks decide what stands in the first.
     pub depth: u32,
-    /// How long a try takes.
-    pub attempt: Time,
-    /// How many tries of one process it takes to find a block, on average.
-    pub difficulty: u32,
+    /// The mean time that one honest process takes for a block, and that the attackers take together.
+    pub intervals: (Time, Time),
 }
 
-/// A chain, by what its first block says and its length.
+/// What attackers do with their blocks.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Attack {
+    /// They start with one block in hand and withhold a conflicting chain, until the others have decided and it is the
+    /// longer one: a double spend. (M. Rosenfeld, "Analysis of hashrate-based double-spending", 2012, section 4)
+    Withhold,
+    /// They keep a lead secret and publish just in time to displace honest blocks. (I. Eyal and E. G. Sirer, "Majority
+    /// is not enough", FC 2014, algorithm 1.) Honest miners keep the first of two equal chains, so the attackers leave
+    /// out the partial publications that could only tie.
+    Selfish,
+}
+
+/// A chain of blocks.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Chain {
     /// How many blocks it has.
     pub length: u32,
     /// What the first one says.
     pub says: Bit,
+    /// How many of them attackers found.
+    pub by_attackers: u32,
 }
 
 /// What one process knows.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct State {
-    /// The longest chain that it knows; of several the first.
-    chain: Chain,
-    /// The attacker's own.
-    hidden: Chain,
+    /// The longest public chain that it knows; of several the first.
+    pub chain: Chain,
+    /// The chain that it mines on: the same, unless it attacks.
+    pub own: Chain,
+    /// Whether it keeps the blocks that it finds secret.
+    pub hiding: bool,
     decided: Option<Bit>,
 }
 
+/// An exponentially distributed time of this mean, from a uniform draw u: -ln(1 - u), bit by bit in integers.
+fn exponential(mean: Time, draw: u32) -> Time {
+    debug_assert!(draw < 1 << BITS);
+    let tail: u32 = (1 << BITS) - draw;
+    let whole = tail.ilog2();
+    let (mut log2, mut rest) = (u64::from(whole), u64::from(tail) << (30 - whole));
+    for _ in 0..BITS {
+        rest = (rest * rest) >> 30;
+        let bit = rest >> 31;
+        (log2, rest) = (log2 << 1 | bit, rest >> bit);
+    }
+    let factor = (((u64::from(BITS) << BITS) - log2) * LN_2) >> BITS;
+    Time::us((mean.as_us() * factor) >> BITS)
+}
+
 impl LongestChain {
-    /// The chance that an attacker with a share `q` of all power, below a half, has what was decided undone, if
-    /// messages take no time: it has found `m` blocks when the others have found `depth`, and overtakes them from
-    /// there (the paper, section 11; the first step as in M. Rosenfeld, 2012).
-    #[must_use]
-    pub fn risk(q: f64, depth: u32) -> f64 {
-        let (p, catch_up) = (1.0 - q, q / (1.0 - q));
-        // What it may have found when the others have found `depth`, and how likely that is.
-        let mut chance = (0..depth).fold(1.0, |chance, _| chance * p);
-        let mut safe = 0.0;
-        for found in 0..=depth {
-            let behind = depth + 1 - found;
-            safe += chance * (1.0 - (0..behind).fold(1.0, |chance, _| chance * catch_up));
-            chance *= q * f64::from(depth + found) / f64::from(found + 1);
-        }
-        1.0 - safe
-    }
-
-    fn is_attacker(&self, me: NodeId) -> bool {
-        self.attackers.contains(me)
-    }
-
-    fn try_again(&self, out: &mut Effects<Self>) {
-        out.set_timer((), self.attempt..=self.attempt);
-        out.choose(self.difficulty);
-    }
-
-    /// Tells all others.
-    fn publish(&self, me: NodeId, chain: Chain, out: &mut Effects<Self>) {
-        let all = NodeSet::first(self.inputs.len()).without(me);
-        all.iter().for_each(|to| out.send(to, chain));
-    }
-
-    /// A block is found.
+    /// Adds a block to the process's own chain.
     fn find(&self, me: NodeId, state: &mut State, out: &mut Effects<Self>) {
-        if self.is_attacker(me) {
-            let honest = NodeSet::first(self.inputs.len()).minus(self.attackers);
-            let says = honest.iter().next().map_or(1, |first| self.inputs[first.index()]);
-            state.hidden = Chain { length: state.hidden.length + 1, says: 1 - says };
-            return self.attack(me, state, out);
+        if state.own.length == 0 {
+            state.own.says = self.inputs[me.index()];
         }
-        let says = if state.chain.length == 0 { self.inputs[me.index()] } else { state.chain.says };
-        let chain = Chain { length: state.chain.length + 1, says };
-        self.take(state, chain, out);
-        self.publish(me, chain, out);
+        state.own.length += 1;
+        state.own.by_attackers += u32::from(self.attackers.contains(me));
+        if !state.hiding {
+            self.publish(me, state, out);
+        }
+    }
+
+    fn publish(&self, me: NodeId, state: &mut State, out: &mut Effects<Self>) {
+        debug_assert!(state.own.length >= state.chain.length, "a shorter chain convinces nobody");
+        tell_all(self, me, &state.own, out);
+        self.take(me, state, state.own, out);
     }
 
     /// Takes up a longer chain, and decides what is deep enough in it, again if need be.
-    fn take(&self, state: &mut State, chain: Chain, out: &mut Effects<Self>) {
-        if chain.length.cmp(&state.chain.length) != Ordering::Greater {
+    fn take(&self, me: NodeId, state: &mut State, chain: Chain, out: &mut Effects<Self>) {
+        if chain.length <= state.chain.length {
             return;
         }
-        if state.chain.length == 0 || state.chain.says != chain.says {
+        let before = std::mem::replace(&mut state.chain, chain);
+        if !state.hiding {
+            state.own = chain;
+        }
+        if self.attackers.contains(me) {
+            return;
+        }
+        debug_assert!(!state.hiding, "the honest hide nothing");
+        if before.length == 0 || before.says != chain.says {
             out.note(Note::Adopted(chain.says));
         }
-        state.chain = chain;
         if chain.length >= self.depth && state.decided != Some(chain.says) {
             state.decided = Some(chain.says);
             out.note(Note::Decided(chain.says));
         }
-        debug_assert!(state.chain.length > 0, "a chain has a first block");
     }
 
-    /// Shows the hidden chain once others have decided and it is longer than theirs.
-    fn attack(&self, me: NodeId, state: &mut State, out: &mut Effects<Self>) {
-        let (known, hidden) = (state.chain, state.hidden);
-        if known.length >= self.depth && known.says != hidden.says && hidden.length > known.length {
-            state.chain = hidden;
-            self.publish(me, hidden, out);
+    /// The attacker's move after a block was found: by the `others`, or by itself.
+    fn attack(&self, me: NodeId, state: &mut State, others: bool, out: &mut Effects<Self>) {
+        debug_assert!(self.attackers.contains(me));
+        let (public, own) = (state.chain.length, state.own.length);
+        match self.attack {
+            Attack::Withhold if state.hiding && public >= self.depth && own > public => {
+                (state.own.says, state.hiding) = (1 - state.chain.says, false);
+                self.publish(me, state, out);
+            }
+            // This block has settled a tie.
+            Attack::Selfish if !state.hiding => state.hiding = true,
+            Attack::Selfish if own < public => state.own = state.chain,
+            Attack::Selfish if others && own <= public + 1 => {
+                state.hiding = own > public;
+                self.publish(me, state, out);
+            }
+            Attack::Withhold | Attack::Selfish => {}
         }
+    }
+
+    fn leads_attack(&self, me: NodeId) -> bool {
+        self.attackers.iter().next() == Some(me)
     }
 }
 
@@ -131,24 +156,34 @@ impl Machine for LongestChain {
     type Note = Note;
 
     fn boot(&self, me: NodeId, disk: Option<State>, out: &mut Effects<Self>) -> State {
-        let first = self.attackers.iter().next();
-        if !self.is_attacker(me) || first == Some(me) {
-            self.try_again(out);
+        let hiding = self.leads_attack(me);
+        if hiding || !self.attackers.contains(me) {
+            out.choose(1 << BITS);
         }
-        disk.unwrap_or_default()
+        let length = u32::from(hiding && self.attack == Attack::Withhold);
+        let own = Chain { length, says: 0, by_attackers: length };
+        disk.unwrap_or(State { own, hiding, ..State::default() })
     }
 
     fn step(&self, me: NodeId, state: &mut State, event: Event<Self>, out: &mut Effects<Self>) {
-        let power = if self.is_attacker(me) { self.attackers.len() as u32 } else { 1 };
+        let (attacks, others) = (self.leads_attack(me), matches!(event, Event::Message { .. }));
         match event {
-            Event::Message { msg, .. } if self.is_attacker(me) => {
-                state.chain = state.chain.max(msg);
-                self.attack(me, state, out);
+            Event::Message { msg, .. } if msg.length > state.chain.length => {
+                self.take(me, state, msg, out);
             }
-            Event::Message { msg, .. } => self.take(state, msg, out),
-            Event::Timeout(()) => self.try_again(out),
-            Event::Chosen(pick) if pick < power => self.find(me, state, out),
-            Event::Chosen(_) | Event::Command(_) => {}
+            Event::Timeout(()) => {
+                self.find(me, state, out);
+                out.choose(1 << BITS);
+            }
+            Event::Chosen(draw) => {
+                let wait =
+                    exponential(if attacks { self.intervals.1 } else { self.intervals.0 }, draw);
+                return out.set_timer((), wait..=wait);
+            }
+            Event::Message { .. } | Event::Command(_) => return,
+        }
+        if attacks {
+            self.attack(me, state, others, out);
         }
     }
 
@@ -180,5 +215,19 @@ impl Display for State {
     fn fmt(&self, f: &mut Formatter<'_>) -> Result {
         write!(f, "{} blocks on {}", self.chain.length, self.chain.says)?;
         self.decided.map_or(Ok(()), |value| write!(f, ", decided {value}"))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn waiting_times_are_the_quantiles_of_an_exponential_distribution() {
+        // For 1 - u = 1, 3/4, 1/2 and 1/16.
+        for (sixteenths, us) in [(16, 0), (12, 287_682), (8, 693_147), (1, 2_772_589)] {
+            let found = exponential(Time::s(1), (16 - sixteenths) << (BITS - 4));
+            assert!(found.as_us().abs_diff(us) < 5, "{sixteenths}/16: {found}");
+        }
     }
 }

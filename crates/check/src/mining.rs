@@ -1,0 +1,67 @@
+//! Closed forms for proof of work. The attacker has a share `q` of all power, and messages take no time.
+
+/// The chance of a double spend after `depth` confirmations, exactly: the attacker's progress by then has a negative
+/// binomial distribution. (M. Rosenfeld, "Analysis of hashrate-based double-spending", 2012, equation 1)
+#[must_use]
+pub fn rosenfeld(q: f64, depth: u32) -> f64 {
+    catches_up(q, depth, power(1.0 - q, depth), &|found| q * f64::from(depth + found))
+}
+
+/// The same, approximately: as if the confirmations took exactly their mean time, so that the attacker's progress has a
+/// Poisson distribution. (S. Nakamoto, "Bitcoin", 2008, section 11)
+#[must_use]
+pub fn nakamoto(q: f64, depth: u32) -> f64 {
+    let mean = f64::from(depth) * q / (1.0 - q);
+    catches_up(q, depth, libm::exp(-mean), &|_| mean)
+}
+
+/// The chance that at least `depth` blocks are found in a time in which `mean` are expected.
+#[must_use]
+pub fn confirmed(mean: f64, depth: u32) -> f64 {
+    catches_up(0.0, depth, libm::exp(-mean), &|_| mean)
+}
+
+/// The share of the chain that a selfish miner gets if honest miners never take its side in a tie. (I. Eyal and
+/// E. G. Sirer, "Majority is not enough", FC 2014, equation 8 with gamma = 0)
+#[must_use]
+pub fn selfish(q: f64) -> f64 {
+    let (q, p) = (q.min(0.5), 1.0 - q.min(0.5));
+    (4.0 * q * q * p * p - q * q * q) / (1.0 - q * (1.0 + (2.0 - q) * q))
+}
+
+/// The chance that a miner has `depth` blocks or makes up for those it lacks (the gambler's ruin). It has no block with
+/// chance `none`, and k + 1 blocks `factor(k)` / (k + 1) times as often as k.
+fn catches_up(q: f64, depth: u32, none: f64, factor: &dyn Fn(u32) -> f64) -> f64 {
+    debug_assert!((0.0..1.0).contains(&q));
+    let (mut chance, mut never) = (none, 0.0);
+    for found in 0..depth {
+        never += chance * (1.0 - power((q / (1.0 - q)).min(1.0), depth - found));
+        chance *= factor(found) / f64::from(found + 1);
+    }
+    1.0 - never
+}
+
+fn power(base: f64, exponent: u32) -> f64 {
+    (0..exponent).fold(1.0, |product, _| product * base)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn they_give_the_figures_of_their_papers() {
+        for (q, depth, printed) in
+            [(0.1, 1, 0.204_587_3), (0.1, 5, 0.000_913_7), (0.3, 10, 0.041_660_5)]
+        {
+            assert!((nakamoto(q, depth) - printed).abs() < 1e-7, "{q}, {depth}");
+        }
+        for (q, depth, printed) in
+            [(0.1, 1, 0.2), (0.1, 6, 0.000_59), (0.3, 6, 0.156_45), (0.5, 6, 1.0), (0.0, 6, 0.0)]
+        {
+            assert!((rosenfeld(q, depth) - printed).abs() < 1e-5, "{q}, {depth}");
+        }
+        assert!((selfish(1.0 / 3.0) - 1.0 / 3.0).abs() < 1e-12, "it pays from a third on");
+        assert!((confirmed(2.0, 2) - (1.0 - 3.0 * libm::exp(-2.0))).abs() < 1e-12);
+    }
+}
