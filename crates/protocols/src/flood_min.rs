@@ -83,8 +83,9 @@ impl Synchronous for FloodMin {
         }
         let words = || inbox.iter().map(|(_, word)| word);
         let heard = words().count() as u8 + 1;
-        debug_assert!(heard <= state.heard, "who has crashed stays away");
-        let sure = state.heard - heard < self.k || words().any(|word| word.decides);
+        debug_assert!(usize::from(heard) <= self.inputs.len(), "one word from each");
+        // Outside the model, where messages are late or lost, a process may hear more than before.
+        let sure = state.heard.saturating_sub(heard) < self.k || words().any(|word| word.decides);
         let least = words().map(|word| word.least).chain([state.word.least]).min();
         state.word = Word { least: least.unwrap_or_default(), decides: self.early && sure };
         state.heard = heard;
