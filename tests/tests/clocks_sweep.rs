@@ -7,9 +7,8 @@ use sim::Rng;
 /// How far events are apart.
 const APART: Time = Time::ms(10);
 
-/// Sixty events at four processes, whose physical clocks are ahead by less than `off`.
-fn run(seed: u64, off: Time) -> Ordered {
-    let mut rng = Rng::new(seed);
+/// Sixty events at four processes.
+fn messages(rng: &mut Rng) -> Vec<Sent> {
     let mut sent: Vec<Sent> = Vec::new();
     for now in (1..=60).map(|at| APART * at) {
         let flying: Vec<usize> = (0..sent.len()).filter(|at| sent[*at].3.is_none()).collect();
@@ -20,6 +19,13 @@ fn run(seed: u64, off: Time) -> Ordered {
             sent.push((node(), node(), now, None));
         }
     }
+    sent
+}
+
+/// What clocks tell of them, if physical ones are ahead by less than `off`.
+fn run(seed: u64, off: Time) -> Ordered {
+    let mut rng = Rng::new(seed);
+    let sent = messages(&mut rng);
     let ahead = [0; 4].map(|_| off * u64::from(rng.below(100)) / 100);
     compare(4, &sent, &|node, time| time + ahead[node.index()])
 }
@@ -46,4 +52,30 @@ fn only_hybrid_clocks_follow_time_and_only_vector_clocks_never_err() {
     let [vector, lamport, hybrid] = seen;
     assert!(vector[0] < lamport[0] && lamport[0] < hybrid[0], "{seen:?}");
     assert!(vector[1] == 0 && hybrid[1] > 0 && hybrid[1] < lamport[1], "{seen:?}");
+}
+
+/// The pairs of events at different processes that a chain of messages connects, counted without any clock.
+fn connected(sent: &[Sent]) -> u64 {
+    // Sets of events, a bit each: what each process knows, what it did itself, what each message carries.
+    let (mut known, mut own, mut carried, mut pairs) = ([0u64; 4], [0u64; 4], [0u64; 60], 0);
+    for event in 1..=60 {
+        let now = APART * event;
+        let at = sent.iter().position(|it| it.2 == now || it.3 == Some(now)).expect("an event");
+        let node = if sent[at].2 == now { sent[at].0 } else { sent[at].1 }.index();
+        own[node] |= 1 << event;
+        known[node] |= own[node] | carried[at];
+        carried[at] = known[node];
+        pairs += u64::from((known[node] & !own[node]).count_ones());
+    }
+    pairs
+}
+
+/// `compare` asserts the clock condition of every pair: an effect has the higher timestamp.
+#[test]
+fn the_converse_of_the_clock_condition_holds_of_vector_clocks_alone() {
+    for seed in 0..500 {
+        let (caused, ordered) = (connected(&messages(&mut Rng::new(seed))), run(seed, APART * 20));
+        assert_eq!(ordered.vector, Told { rightly: caused, wrongly: 0 }, "seed {seed}");
+        assert!(ordered.lamport.rightly > caused && ordered.hybrid.rightly > caused, "seed {seed}");
+    }
 }

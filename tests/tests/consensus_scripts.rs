@@ -1,6 +1,9 @@
 //! Consensus protocols, event by event: the scripts named after each of them. Agreement and
 //! validity are judged at every step.
 
+#[path = "consensus_scripts/workbench.rs"]
+mod workbench;
+
 use machine::{NodeId, NodeSet};
 use protocols::ben_or::{BenOr, Coin};
 use protocols::chandra_toueg::{self, ChandraToueg};

@@ -1,0 +1,133 @@
+//! The scripts of coins, mining, gossip and replicated data.
+
+use super::{Speaker, Spoken, bits};
+use machine::{NodeSet, Time};
+use protocols::approximate::Approximate;
+use protocols::common_coin::CommonCoin;
+use protocols::crdt::operations::ByOperations;
+use protocols::crdt::{Data, Replicated};
+use protocols::escrow::{Bank, Rule};
+use protocols::gossip::{Exchange, Gossip};
+use protocols::local_coin::LocalCoin;
+use protocols::longest_chain::{Attack, LongestChain};
+use protocols::rabin::Rabin;
+
+const ROUND: Time = Time::s(1);
+
+/// The inputs; every coin shows 1.
+impl Spoken for CommonCoin {
+    fn read(words: &[&str]) -> Option<Self> {
+        Some(Self { bound: true, ..Self::new(bits(words.first()?)?, u64::MAX) })
+    }
+
+    fn timer(_: &str) -> Option<()> {
+        None
+    }
+}
+
+/// The inputs; every coin shows 0.
+impl Spoken for Rabin {
+    fn read(words: &[&str]) -> Option<Self> {
+        Some(Self { inputs: bits(words.first()?)?, coins: 0 })
+    }
+
+    fn timer(_: &str) -> Option<()> {
+        None
+    }
+}
+
+/// The inputs.
+impl Spoken for LocalCoin {
+    fn read(words: &[&str]) -> Option<Self> {
+        Some(Self::new(bits(words.first()?)?))
+    }
+
+    fn timer(_: &str) -> Option<()> {
+        None
+    }
+}
+
+/// The inputs, in hundredths.
+impl Spoken for Approximate {
+    fn read(words: &[&str]) -> Option<Self> {
+        words.iter().map(|word| word.parse().ok()).collect::<Option<_>>().map(Self::new)
+    }
+
+    /// It only says that it has ended.
+    fn proposed(&self) -> Vec<u8> {
+        vec![0, 1]
+    }
+
+    fn timer(_: &str) -> Option<()> {
+        None
+    }
+}
+
+/// The inputs; A mines selfishly.
+impl Spoken for LongestChain {
+    fn read(words: &[&str]) -> Option<Self> {
+        Some(Self {
+            inputs: bits(words.first()?)?,
+            attackers: NodeSet::first(1),
+            attack: Attack::Selfish,
+            depth: 6,
+            intervals: (ROUND, ROUND),
+        })
+    }
+
+    fn timer(name: &str) -> Option<()> {
+        (name == "block").then_some(())
+    }
+}
+
+/// Who knows the rumour.
+impl Spoken for Gossip {
+    fn read(words: &[&str]) -> Option<Self> {
+        Some(Self {
+            inputs: bits(words.first()?)?,
+            exchange: Exchange::PushPull,
+            round: ROUND,
+            rounds: 9,
+        })
+    }
+
+    fn timer(name: &str) -> Option<()> {
+        (name == "round").then_some(())
+    }
+}
+
+/// The number of replicas of a cart.
+impl Spoken for ByOperations {
+    fn read(words: &[&str]) -> Option<Self> {
+        let (inputs, data) =
+            (vec![1; words.first()?.parse().ok()?], Data::Set(Vec::new(), Vec::new()));
+        Some(Self(Replicated { inputs, data, updates: 2, joins: true, round: ROUND, rounds: 9 }))
+    }
+
+    fn timer(name: &str) -> Option<()> {
+        (name == "round").then_some(())
+    }
+}
+
+/// `merge` or `escrow`, of two branches with a balance of 2.
+impl Spoken for Bank {
+    fn read(words: &[&str]) -> Option<Self> {
+        let rule = if words == ["merge"] { Rule::Merge } else { Rule::Escrow };
+        Some(Self { inputs: vec![1; 2], share: 1, rule, round: ROUND })
+    }
+
+    fn timer(name: &str) -> Option<()> {
+        (name == "round").then_some(())
+    }
+}
+
+suite::scripts! {
+    Speaker<CommonCoin>: common_coin;
+    Speaker<Rabin>: rabin;
+    Speaker<LocalCoin>: local_coin;
+    Speaker<Approximate>: approximate;
+    Speaker<LongestChain>: selfish_mining;
+    Speaker<Gossip>: gossip;
+    Speaker<ByOperations>: cart;
+    Speaker<Bank>: escrow;
+}
