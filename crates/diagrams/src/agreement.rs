@@ -17,7 +17,7 @@ use std::fmt::Display;
 pub use lanes::Lanes;
 pub use legend::{SIGNS, across};
 pub use record::{DECIDED, Ran, Record, VALID, What, Writer};
-pub use story::{DECIDES, Found, Story};
+pub use story::{DECIDES, Story};
 #[cfg(feature = "files")]
 pub use trace::Tracer;
 
@@ -25,6 +25,15 @@ pub use trace::Tracer;
 pub trait Shown: Consensus<State: Display, Msg: Display> + 'static {
     /// What a process does that sees a coin, up to its value.
     const COIN: &'static str;
+
+    /// What became of a message that was dropped.
+    const DROPPED: &'static str = "not sent any more, as its sender crashed,";
+
+    /// How many signatures a message carries.
+    fn signatures(&self, msg: &Self::Msg) -> u32 {
+        let _ = msg;
+        0
+    }
 
     /// Whether a message only says that its sender is alive.
     fn is_heartbeat(msg: &Self::Msg) -> bool {

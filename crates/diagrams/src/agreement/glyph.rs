@@ -6,6 +6,9 @@ use scene::{Lettering, Point, Scene, Shape, Style, Token};
 /// The cross of a crash.
 pub const CRASHED: Style = Style::stroke(Token::Gray, 2.0);
 
+/// The ground of every other round or view.
+pub const BAND: Style = Style::fill(Token::Gray).alpha(26);
+
 /// The mark of a value: 0 is a green circle, 1 an orange square, any other a cyan diamond.
 fn of(value: Bit) -> (Shape, Token) {
     match value {
@@ -57,6 +60,6 @@ pub fn round(scene: &mut Scene, at: Point) {
 }
 
 /// A process that lies.
-pub fn liar(scene: &mut Scene, at: Point) {
-    scene.mark(at, Shape::Cross, 5.0, Style::stroke(Token::Red, 2.5));
+pub fn liar(scene: &mut Scene, at: Point, size: f32) {
+    scene.mark(at, Shape::Cross, size, Style::stroke(Token::Red, size / 2.0));
 }

@@ -25,6 +25,8 @@ pub struct Lanes<'a, P: Shown> {
     pub window: Time,
     /// Whether time is counted in steps, each a second long.
     pub steps: bool,
+    /// The number of the first round, if rounds are drawn as bands.
+    pub bands: Option<u32>,
     /// The heading.
     pub title: &'a str,
     /// How a message is drawn that takes so long.
@@ -46,6 +48,7 @@ impl<P: Shown> Lanes<'_, P> {
             every => scene.heading(area, &format!("RUN, 1 MESSAGE IN {every}")),
         }
         view.plot.draw_axis(scene, area);
+        view.draw_bands(scene);
         view.draw_gst(scene);
         lanes::playhead(scene, &view.plot.lanes, view.plot.now);
         view.draw_names(scene);
@@ -63,7 +66,7 @@ struct View<'a, P: Shown> {
     ended: Vec<Way>,
     flying: Vec<Way>,
     /// What each message says, with its way; heartbeats say nothing.
-    words: Vec<(Way, String)>,
+    words: Vec<(Way, &'a P::Msg)>,
     from: Time,
 }
 
@@ -76,30 +79,30 @@ impl<'a, P: Shown> View<'a, P> {
         let (from_us, to_us) = (from.as_us(), to.as_us());
         let lanes = layout::Lanes { rect, count, from_us, to_us };
         let (mut ended, mut flying, mut words) = (Vec::new(), Vec::new(), Vec::new());
-        let mut say = |way: Way, msg: &P::Msg| {
+        let crossings = || run.trail().crossings().filter(|crossing| crossing.ended >= from);
+        let messages = crossings().count() + world.in_flight();
+        let plot = SpaceTime::new(lanes, (0..count).map(Some).collect(), world.now(), messages);
+        let mut say = |way: Way, msg: &'a P::Msg| {
             if !P::is_heartbeat(msg) && way.sent >= from {
-                words.push((way, msg.to_string()));
+                words.push((way, msg));
             }
         };
-        for crossing in run.trail().crossings().filter(|crossing| crossing.ended >= from) {
+        for crossing in crossings().filter(|it| it.id.0.is_multiple_of(plot.every)) {
             let (id, ends) = (crossing.id.0, (crossing.from, crossing.to));
-            let lost = crossing.lost.is_some_and(|loss| loss == sim::Loss::Dropped);
+            let lost = crossing.lost.is_some_and(|loss| loss != sim::Loss::Down);
             let (sent, until) = (crossing.sent, crossing.ended);
             let look = (of.look)(&crossing.msg, until - sent);
             let way = Way { id, ends, sent, until, lost, look };
             say(way, &crossing.msg);
             ended.push(way);
         }
-        for flight in world.flights() {
-            let (id, ends) = (flight.id.0, (flight.from, flight.to));
+        for flight in world.flights().filter(|it| it.id.0.is_multiple_of(plot.every)) {
+            let (id, ends, lost) = (flight.id.0, (flight.from, flight.to), flight.doomed.is_some());
             let look = (of.look)(&flight.msg, flight.due - flight.sent);
-            let way = Way { id, ends, sent: flight.sent, until: flight.due, lost: false, look };
+            let way = Way { id, ends, sent: flight.sent, until: flight.due, lost, look };
             say(way, &flight.msg);
             flying.push(way);
         }
-        let messages = ended.len() + flying.len();
-        let lane_of = (0..count).map(Some).collect();
-        let plot = SpaceTime::new(lanes, lane_of, world.now(), messages);
         Self { of, plot, ended, flying, words, from }
     }
 
@@ -117,27 +120,64 @@ impl<'a, P: Shown> View<'a, P> {
             let height = self.plot.lanes.height().min(44.0);
             let place = Rect::new(rect.x - 56.0, y - height / 2.0, 50.0, height);
             scene.add_hit(Hit::new(target.clone(), words.clone(), place).sign("process"));
-            let size = self.plot.lanes.height().max(10.0).min(13.0);
+            let size = self.plot.lanes.height().max(11.0).min(13.0);
             let lettering = Lettering::new(size).bold().middle();
             if lane.is_multiple_of((size / self.plot.lanes.height()).ceil() as usize) {
                 scene.text_middle(Point::new(rect.x - 44.0, y), name, lettering);
             }
             let at = Point::new(rect.x - 18.0, y);
-            if let Some(has) = (self.of.holds)(node) {
+            if let Some(has) = (self.of.holds)(node).filter(|_| height > 26.0) {
                 let under = Point::new(rect.x - 32.0, y + size + 1.0);
                 scene.text_middle(under, has, Lettering::new(11.0).middle());
             }
             let sign = if record.liars.contains(node) {
-                glyph::liar(scene, at);
+                glyph::liar(scene, at, (height / 2.0).min(5.0));
                 "liar"
             } else if let Some(value) = proposal {
-                glyph::value(scene, at, (value, 8.0));
+                glyph::value(scene, at, (value, (height / 2.0).min(8.0)));
                 glyph::sign(value)
             } else {
                 continue;
             };
             scene.add_hit(Hit::pointer(target, words, Rect::around(at, 9.0, 9.0)).sign(sign));
         }
+    }
+
+    /// A band for each round, from when the first honest process begins it.
+    fn draw_bands(&self, scene: &mut Scene) {
+        let Some(first) = self.of.bands else { return };
+        let (record, mut open) = (self.of.story.record(), (first, Time::ZERO));
+        for moment in record.until(self.plot.now) {
+            if let What::Noted(Note::Began(round)) = moment.what
+                && round > open.0
+                && !record.liars.contains(moment.node)
+            {
+                self.draw_band(scene, open, moment.at);
+                open = (round, moment.at);
+            }
+        }
+        self.draw_band(scene, open, self.plot.now);
+    }
+
+    fn draw_band(&self, scene: &mut Scene, (round, start): (u32, Time), end: Time) {
+        let lanes = &self.plot.lanes;
+        let (left, right) =
+            (lanes.x(start.max(self.from).as_us()), lanes.x(end.max(self.from).as_us()));
+        let band = Rect::new(left, lanes.rect.y, right - left, lanes.rect.h);
+        if band.w < 1.0 {
+            return;
+        }
+        if round % 2 == 1 {
+            scene.rect(band, 0.0, glyph::BAND);
+        }
+        let name = format!("{} {round}", self.of.story.step);
+        if band.w > 16.0 && lanes.height() > 30.0 {
+            let label = if band.w > 52.0 { name.clone() } else { round.to_string() };
+            scene.text(Point::new(left + 4.0, band.y + 11.0), label, Lettering::new(11.0).muted());
+        }
+        scene.add_hit(
+            Hit::pointer(format!("band:{round}"), name, Rect { h: 14.0, ..band }).sign("band"),
+        );
     }
 
     /// The moment from which on messages are on time.
@@ -168,7 +208,7 @@ impl<'a, P: Shown> View<'a, P> {
         let mut taken: Vec<Rect> = Vec::new();
         for (way, words) in &self.words {
             if (all || some && flies(way)) && self.plot.share(way) > 0.3 {
-                self.draw_word(scene, &mut taken, (way, words));
+                self.draw_word(scene, &mut taken, (way, &words.to_string()));
             }
         }
     }
@@ -238,7 +278,7 @@ impl<'a, P: Shown> View<'a, P> {
         let Some(at) = self.plot.place(moment.node, moment.at) else { return };
         if let What::Noted(Note::Began(round)) = moment.what {
             glyph::round(scene, at);
-            if moment.node == NodeId(0) {
+            if moment.node == NodeId(0) && self.of.bands.is_none() {
                 let label = Lettering::new(11.0).middle().muted();
                 scene.text(at.offset(0.0, -12.0), round.to_string(), label);
             }
@@ -250,7 +290,9 @@ impl<'a, P: Shown> View<'a, P> {
         let Some(at) = self.plot.place(moment.node, moment.at) else { return };
         match moment.what {
             What::Crashed => scene.mark(at, Shape::Cross, 5.0, glyph::CRASHED),
-            What::Noted(Note::Adopted(held)) => glyph::held(scene, at, held),
+            What::Noted(Note::Adopted(held)) => {
+                glyph::value(scene, at, (held, (self.plot.lanes.height() / 2.0).min(5.0)));
+            }
             _ => {}
         }
     }

@@ -26,6 +26,8 @@ pub struct Record {
     pub moments: Vec<Moment>,
     /// When messages arrived, and how long each took.
     pub arrivals: Vec<(Time, Time)>,
+    /// When honest processes sent messages, each with the number of signatures up to it: see [`Writer::counting`].
+    sent: Vec<(Time, u64)>,
     /// When all processes stood as they had stood a round before, but for the round's number.
     pub returned: Option<Return>,
 }
@@ -123,6 +125,12 @@ impl Record {
         &self.arrivals[..self.arrivals.partition_point(|(at, _)| *at <= now)]
     }
 
+    /// How many messages honest processes sent before `end`, and how many signatures these carried.
+    pub fn cost(&self, end: Time) -> (u64, u64) {
+        let sent = &self.sent[..self.sent.partition_point(|(at, _)| *at < end)];
+        (sent.len() as u64, sent.last().map_or(0, |last| last.1))
+    }
+
     /// How many rounds (or views, or ballots) the farthest had begun by `now`.
     pub fn rounds(&self, now: Time) -> Option<u32> {
         let begun = self.until(now).iter().filter_map(|moment| match moment.what {
@@ -168,7 +176,8 @@ pub struct Writer<P> {
     /// What is written so far.
     pub record: Record,
     pending: Pending,
-    of: std::marker::PhantomData<P>,
+    /// The protocol, if its messages are counted.
+    counted: Option<P>,
 }
 
 /// What it keeps in mind: how all stood when the slowest began its present round.
@@ -182,7 +191,12 @@ impl<P: Shown> Writer<P> {
     /// An empty record of a run with these proposals and liars.
     pub fn new(proposals: Vec<Option<Bit>>, liars: NodeSet) -> Self {
         let record = Record { proposals, liars, ..Record::default() };
-        Self { record, pending: Pending::default(), of: std::marker::PhantomData }
+        Self { record, pending: Pending::default(), counted: None }
+    }
+
+    /// The same writer, which also counts the messages and signatures of this protocol.
+    pub fn counting(self, protocol: P) -> Self {
+        Self { counted: Some(protocol), ..self }
     }
 
     fn moment(&mut self, at: Time, node: NodeId, what: What) {
@@ -196,6 +210,11 @@ impl<P: Shown> Observer<P> for Writer<P> {
             Happening::Noted(node, note) => self.moment(at, *node, What::Noted(**note)),
             Happening::Crashed(node) => self.moment(at, *node, What::Crashed),
             Happening::Restarted(node, _) => self.moment(at, *node, What::Restarted),
+            Happening::Sent(flight) if !self.record.liars.contains(flight.from) => {
+                let Some(protocol) = &self.counted else { return };
+                let before = self.record.sent.last().map_or(0, |last| last.1);
+                self.record.sent.push((at, before + u64::from(protocol.signatures(&flight.msg))));
+            }
             Happening::Arrived(flight) if !P::is_heartbeat(&flight.msg) => {
                 self.record.arrivals.push((at, at - flight.sent));
             }
@@ -224,7 +243,7 @@ impl<P: Shown> Observer<P> for Writer<P> {
 /// A place in a record.
 #[derive(Clone)]
 pub struct Page {
-    lengths: [usize; 2],
+    lengths: [usize; 3],
     returned: Option<Return>,
     pending: Pending,
 }
@@ -234,12 +253,13 @@ impl<P: Shown> Recorder<P> for Writer<P> {
 
     fn page(&self) -> Page {
         let r = &self.record;
-        let lengths = [r.moments.len(), r.arrivals.len()];
+        let lengths = [r.moments.len(), r.arrivals.len(), r.sent.len()];
         Page { lengths, returned: r.returned, pending: self.pending.clone() }
     }
 
     fn turn_back(&mut self, page: &Page) {
-        let [moments, arrivals] = page.lengths;
+        let [moments, arrivals, sent] = page.lengths;
+        self.record.sent.truncate(sent);
         self.record.moments.truncate(moments);
         self.record.arrivals.truncate(arrivals);
         self.record.returned = page.returned;

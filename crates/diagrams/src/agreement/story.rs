@@ -109,8 +109,9 @@ impl<'a, P: Shown> Story<'a, P> {
             until: crossing.ended,
             fate: match crossing.lost {
                 None => "arrived",
-                Some(sim::Loss::Dropped) => "not sent any more, as its sender crashed,",
-                Some(_) => "not received, as its receiver had crashed,",
+                Some(sim::Loss::Dropped) => P::DROPPED,
+                Some(sim::Loss::Down) => "not received, as its receiver had crashed,",
+                Some(_) => "lost",
             },
             msg: &crossing.msg,
         });

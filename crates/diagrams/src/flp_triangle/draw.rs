@@ -92,6 +92,7 @@ impl Picture<'_> {
             story,
             window: self.window,
             steps: false,
+            bands: None,
             title,
             look: &look,
             gst,
