@@ -24,7 +24,7 @@ export class Notes {
    * @param {Figure} figure
    * @param {Texts} texts
    */
-  constructor(figure, { tasks, prompt }) {
+  constructor(figure, { tasks, prompt, search }) {
     this.figure = figure;
     this.kept = `bivalent-done-${figure.entry.id}`;
     const done = new Set((stored.get(this.kept) ?? "").split(" "));
@@ -47,9 +47,26 @@ export class Notes {
     this.count();
     asks(figure.guide);
     if (figure.entry.samples) figure.later("samples");
+    if (search && figure.page) this.makeSearch(search);
     /** @type {any} */
     const keyed = figure.page ? document : figure.root;
     keyed.addEventListener("keydown", (event) => pressed(figure, event));
+  }
+
+  /** A field under the picture that sets `key`. The figure offers what it finds beside it; Enter takes the first. */
+  makeSearch(key) {
+    const { figure } = this;
+    const value = new URLSearchParams(location.search).get(key) ?? "";
+    const field = h("input", { type: "text", role: "searchbox", "aria-label": "Search", placeholder: "Search", size: 12, value });
+    const search = () => {
+      const issue = figure.set(key, field.value);
+      figure.status(issue?.message ?? "");
+      return !issue && field.value.trim();
+    };
+    field.addEventListener("input", search);
+    field.addEventListener("focus", () => field.select());
+    field.addEventListener("keydown", (event) => event.key === "Enter" && search() && figure.stage.take("", Boolean));
+    figure.stage.acts.before(field);
   }
 
   makeTasks() {

@@ -184,7 +184,11 @@ measures: Record<string, string>,
 /**
  * What parameters mean, by their ids.
  */
-helps: Record<string, string>, };
+helps: Record<string, string>,
+/**
+ * The key that a search field sets.
+ */
+search?: string, };
 
 /**
  * Something to try.

@@ -108,6 +108,9 @@ impl Schema {
     }
 }
 
+/// The id of the text that a diagram is searched by, if it has one: its page then has a search field.
+pub const SEARCH: &str = "find";
+
 /// What a page reads of a diagram after its figure is live: `texts.json`.
 #[derive(Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
@@ -128,6 +131,10 @@ pub struct Texts {
     /// What parameters mean, by their ids.
     #[cfg_attr(feature = "types", ts(type = "Record<string, string>"))]
     helps: BTreeMap<&'static str, &'static str>,
+    /// The key that a search field sets.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "types", ts(optional))]
+    search: Option<&'static str>,
 }
 
 impl Texts {
@@ -143,6 +150,7 @@ impl Texts {
             simplified: chapter::simplified::of(entry.id),
             measures: chapter::measures::of(entry.id).into_iter().collect(),
             helps: entry.specs.iter().map(|spec| (spec.id, spec.help)).collect(),
+            search: entry.texts.iter().map(|text| text.id).find(|id| *id == SEARCH),
         }
     }
 }
