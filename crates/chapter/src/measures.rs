@@ -1,10 +1,10 @@
 //! What is measured and checked, defined in a sentence each.
 
+mod layers;
 mod stores;
 
 use stores::{
-    EVIDENCE, EVIDENCE_COST, FRONTIER, GUARANTEES, GUARDIAN, LATENCY, LAYERS, MODES, PACELC,
-    QUORUMS,
+    EVIDENCE, EVIDENCE_COST, FRONTIER, GUARANTEES, GUARDIAN, LATENCY, MODES, PACELC, QUORUMS,
 };
 
 /// What a diagram defines: the id of a readout or a verdict, and its sentence.
@@ -23,7 +23,7 @@ pub fn of(id: &str) -> Vec<(&'static str, &'static str)> {
         "latency" => (LATENCY, true),
         "guarantees" => (GUARANTEES, true),
         "guardian" => (GUARDIAN, true),
-        "layers" => (LAYERS, false),
+        "layers" => (layers::LAYERS, false),
         "modes" => (MODES, true),
         "quorums" => (QUORUMS, true),
         "hol" => (HOL, false),

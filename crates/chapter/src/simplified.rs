@@ -130,8 +130,10 @@ const LAYERS: &[&str] = &[
     "A place that does not apply says nothing of others: another theorem may forbid the same thing.",
     "Protocols among liars decide once, on 0 or 1. In use they decide on one command after another.",
     "Crashes in rounds come as late and as unfavourably as they can: whoever alone knows the least value tells one other, and is gone.",
-    "Chains differ only in what their first block says. Their transactions, rewards and changing difficulty are left out.",
+    "Chains differ only in their length, in who found how many blocks, and in what the first block says. Their transactions, rewards and changing difficulty are left out.",
     "Signatures cannot be forged here, and take no time. Liars follow the protocol but for what they say.",
+    "A late liar is an honest process behind slow links: no receiver can tell the two apart.",
+    "Of a large run the picture shows a sample of the messages in flight and of the last 6,000 that arrived. The readout counts all.",
 ];
 
 /// Diagram 6, guarantees composed.

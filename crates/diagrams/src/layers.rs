@@ -5,14 +5,19 @@
 //! place opens a run that shows it. Protocols that have no page of their own run here (`setup` makes them, `bench` shows
 //! them).
 
+mod attacks;
 mod bench;
 mod draw;
 mod figure;
+mod focus;
 mod params;
 mod presets;
 mod protocol;
 mod run;
+mod schedule;
+mod settle;
 mod setup;
+mod visit;
 mod way;
 
 use crate::agreement;
@@ -34,10 +39,34 @@ pub static ENTRY: Entry = Entry {
     tasks: told(&[
         Task {
             id: "escape",
-            words: "Make FLP disappear. There are three ways.",
+            words: "Make FLP disappear in four different ways, one at a time.",
             hints: [
-                "It speaks of deterministic protocols, of crashes, and of messages that may take any time.",
-                "Switch off asynchrony, crashes or determinism.",
+                "It speaks of consensus by deterministic protocols, of crashes, and of messages that may take any time.",
+                "Switch asynchrony, crashes and determinism off and on again, each alone. Then select “a weaker problem”.",
+            ],
+        },
+        Task {
+            id: "stays",
+            words: "Select a limit that none of the eight assumptions removes.",
+            hints: [
+                "Look for a truth without assumptions beside its name.",
+                "Select the speed of light.",
+            ],
+        },
+        Task {
+            id: "code",
+            words: "Go from a truth to code in three taps.",
+            hints: [
+                "Follow the edges: a truth, a design, an implementation.",
+                "Tap FLP, then timeouts, then HotStuff.",
+            ],
+        },
+        Task {
+            id: "confused",
+            words: "Select two truths in a row that are often both called physics, though only one is.",
+            hints: [
+                "A theorem falls with its assumptions; physics does not.",
+                "Select FLP, and then the speed of light.",
             ],
         },
         Task {
@@ -54,14 +83,6 @@ pub static ENTRY: Entry = Entry {
             hints: [
                 "What is signed cannot be forged; that alone does not do it.",
                 "Switch on liars and signatures, and switch off asynchrony.",
-            ],
-        },
-        Task {
-            id: "code",
-            words: "Walk from a truth to something that runs.",
-            hints: [
-                "If a way ends early, too much is assumed against it.",
-                "Begin at CAP, and play to the end.",
             ],
         },
         Task {
@@ -89,5 +110,13 @@ pub static ENTRY: Entry = Entry {
     ..Entry::of::<figure::Layers>("layers", 14)
 };
 
-static SIGNS: [Sign; draw::SIGNS.len() + agreement::SIGNS.len()] =
-    signs(draw::SIGNS, agreement::SIGNS);
+static SIGNS: [Sign; draw::SIGNS.len() + agreement::SIGNS.len()] = {
+    let mut all: [Sign; _] = signs(draw::SIGNS, agreement::SIGNS);
+    // Messages are lost here in more ways than by a crash.
+    let mut at = 0;
+    while !all[at].id.eq_ignore_ascii_case(crate::lanes::LOST) {
+        at += 1;
+    }
+    all[at].name = words("lost, or not sent as its sender crashed");
+    all
+};

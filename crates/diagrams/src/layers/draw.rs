@@ -1,15 +1,16 @@
-//! Three bands of places, the way through them, and what the place that is stood at says.
+//! The map: three layers side by side with their edges, or a list of one layer where room is short.
+
+mod card;
 
 use super::bench;
-use super::figure::in_full;
-use super::params::Params;
-use super::way::{Way, applies};
-use crate::agreement::glyph;
+use super::focus::Settings;
+use super::way::{Way, applies, assumptions};
+use crate::agreement::{across, glyph};
 use crate::figure::{SAMPLE, Sign, words};
 use crate::parts::signs::MIDDLE;
-use chapter::layers::{Layer, PLACES, Place};
+use chapter::layers::{EDGES, Layer, PLACES, Place, Relation};
 use machine::Time;
-use scene::metrics::{ellipsize, wrap};
+use scene::metrics::{ellipsize, text_width, wrap};
 use scene::{Hit, Lettering, Point, Rect, Scene, Style, Token};
 
 /// The signs of the map, and of a protocol's messages and liars.
@@ -31,16 +32,28 @@ pub const SIGNS: &[Sign] = &[
         draw: |s| plate(s, BOX, Layer::Truth, GONE),
     },
     Sign {
-        id: "leads",
-        name: words("leads to"),
-        draw: |s| s.line(Point::new(2.0, MIDDLE.y), Point::new(SAMPLE.0 - 2.0, MIDDLE.y), LINK),
+        id: "forces",
+        name: words("forces: leaves this choice"),
+        draw: |s| across(s, edge(Relation::Forces)),
+    },
+    Sign { id: "enables", name: words("enables"), draw: |s| across(s, edge(Relation::Enables)) },
+    Sign {
+        id: "escapes",
+        name: words("escapes, by changing an assumption or a demand"),
+        draw: |s| across(s, edge(Relation::Escapes)),
     },
     Sign {
-        id: "way",
-        name: words("the way from truth to code"),
-        draw: |s| s.line(Point::new(2.0, MIDDLE.y), Point::new(SAMPLE.0 - 2.0, MIDDLE.y), WAY),
+        id: "classifies",
+        name: words("classifies"),
+        draw: |s| across(s, edge(Relation::Classifies)),
     },
-    Sign { id: "liar", name: words("lies"), draw: |s| glyph::liar(s, MIDDLE) },
+    Sign {
+        id: "assumed",
+        name: words("assumption; struck out if it is not made"),
+        draw: |s| s.rect(BOX, 7.0, CHIP),
+    },
+    Sign { id: "band", name: words("a round or view"), draw: |s| s.rect(BOX, 0.0, glyph::BAND) },
+    Sign { id: "liar", name: words("lies"), draw: |s| glyph::liar(s, MIDDLE, 5.0) },
     Sign {
         id: "more",
         name: words("holds 2 or 3; at the left: began with it"),
@@ -51,50 +64,125 @@ pub const SIGNS: &[Sign] = &[
     Sign { id: "proof", name: words("votes, shown to others"), draw: |s| bench::PROOF.sample(s) },
     Sign {
         id: "ask",
-        name: words("asks for another leader, or for the coin"),
+        name: words("asks for another leader, the coin, news or a share"),
         draw: |s| bench::OTHER.sample(s),
     },
 ];
 
 const BOX: Rect = Rect { x: 2.0, y: 2.0, w: SAMPLE.0 - 4.0, h: SAMPLE.1 - 4.0 };
-const WAY: Style = Style::stroke(Token::Ink, 2.0);
-const LINK: Style = Style::stroke(Token::Line, 1.25);
+const CHIP: Style = Style::fill(Token::Gray).alpha(36);
+const SMALL: Lettering = Lettering::new(11.0);
 const GONE: u8 = 70;
+const TITLES: [&str; 3] = ["Truths", "Designs", "Implementations"];
+/// The least height of what can be tapped, the height of the layers' titles, and the most places in a column.
+const ROW: f32 = 24.0;
+const HEAD: f32 = 26.0;
+const ROWS: usize = 11;
+
+fn edge(relation: Relation) -> Style {
+    match relation {
+        Relation::Forces => Style::stroke(Token::Purple, 2.5),
+        Relation::Enables => Style::stroke(Token::Ink, 1.25),
+        Relation::Escapes => Style::stroke(Token::Orange, 1.75).dashed(),
+        Relation::Classifies => Style::stroke(Token::Muted, 1.5).dotted(),
+    }
+}
 
 fn plate(scene: &mut Scene, rect: Rect, layer: Layer, alpha: u8) {
     let token = [Token::Purple, Token::Blue, Token::Green][layer as usize];
-    // Ways that lead on behind it are hidden, however faint it is.
-    scene.rect(rect, 4.0, Style::fill(Token::Surface));
-    scene.rect(rect, 4.0, Style::stroke(token, 1.5).alpha(alpha));
-    let stripe = Rect { w: 4.0, ..rect };
-    scene.rect(stripe, 1.0, Style::fill(token).alpha(alpha));
+    scene.rect(rect, 4.0, Style::stroke(token, 1.25).alpha(alpha));
+    scene.rect(Rect { w: 4.0, ..rect }, 1.0, Style::fill(token).alpha(alpha));
+}
+
+fn chip_width(text: &str) -> f32 {
+    text_width(text, SMALL.font) + 10.0
+}
+
+/// An assumption, struck out unless it is `made`; `at` is the middle of its left end.
+fn chip(scene: &mut Scene, at: Point, (text, made): (&str, bool)) -> Rect {
+    let rect = Rect::new(at.x, at.y - 7.5, chip_width(text), 15.0);
+    scene.rect(rect, 7.0, CHIP);
+    scene.text_middle(rect.center(), text, SMALL.middle().muted());
+    if !made {
+        scene.line(
+            at.offset(3.0, 0.0),
+            at.offset(rect.w - 3.0, 0.0),
+            Style::stroke(Token::Red, 1.0),
+        );
+    }
+    let label = format!("{text}: {}assumed", if made { "" } else { "not " });
+    scene.add_hit(Hit::pointer(format!("needs:{text}"), label, rect).sign("assumed"));
+    rect
+}
+
+fn button(scene: &mut Scene, cell: Rect, target: String, label: &str) {
+    scene.rect(cell.inset(1.0, 2.0), 5.0, Style::stroke(Token::Muted, 1.0));
+    scene.text_middle(cell.center(), ellipsize(label, SMALL.font, cell.w - 6.0), SMALL.middle());
+    scene.add_hit(Hit::new(target, label, cell));
+}
+
+/// Cells for the places of a layer, row by row.
+fn cells(area: Rect, layer: usize, columns: usize) -> impl Iterator<Item = (&'static Place, Rect)> {
+    let places = PLACES.iter().filter(move |place| place.layer as usize == layer);
+    let (w, h) =
+        (area.w / columns as f32, area.h / places.clone().count().div_ceil(columns) as f32);
+    places.enumerate().map(move |(at, place)| {
+        (
+            place,
+            Rect::new(area.x + (at % columns) as f32 * w, area.y + (at / columns) as f32 * h, w, h),
+        )
+    })
 }
 
 /// The map at a moment of the way.
 pub struct Map<'a> {
-    /// What is assumed.
-    pub params: &'a Params,
+    /// What is assumed, selected and searched for.
+    pub params: &'a Settings,
     /// The way.
     pub way: &'a Way,
     /// How far along it is.
     pub now: Time,
 }
 
-/// How high the words under the map are.
-const FOOT: f32 = 92.0;
-const GAP: f32 = 8.0;
-
 impl Map<'_> {
-    /// Draws it.
-    pub fn draw(&self, all: Rect, scene: &mut Scene) {
-        let (map, foot) = all.split_top((all.h - FOOT).max(all.h * 0.5));
-        let places = places(map);
-        let at = |id: &str| PLACES.iter().position(|place| place.id == id).map(|at| places[at]);
-        self.draw_ways(scene, &places, &at);
-        for (place, rect) in PLACES.iter().zip(&places) {
-            self.draw_place(scene, place, *rect);
+    /// Draws it; a list is of the layer of this `tab`, or else of the one that the way has reached.
+    pub fn draw(&self, all: Rect, tab: Option<usize>, scene: &mut Scene) {
+        let (all, least) = (all.inset(10.0, 4.0), HEAD + ROW * ROWS as f32);
+        let selected = self.params.told.place().is_some();
+        if all.w >= 680.0 && all.h >= least + if selected { 62.0 } else { 0.0 } {
+            let (map, foot) = all.split_top((all.h - 104.0).max(least));
+            self.draw_layers(scene, map);
+            return self.draw_card(scene, foot.split_top(4.0).1, false);
         }
-        self.draw_words(scene, foot);
+        let (head, body) = all.split_top(34.0);
+        let layer = tab.unwrap_or(self.way.at(self.now).layer as usize);
+        for (at, title) in TITLES.into_iter().enumerate() {
+            let cell = Rect::new(head.x + head.w / 3.0 * at as f32, head.y, head.w / 3.0, 32.0);
+            if at == layer {
+                scene.rect(cell.inset(1.0, 2.0), 5.0, CHIP.alpha(70));
+            }
+            button(scene, cell, format!("layer:{at}"), title);
+        }
+        if selected && tab.is_none() {
+            return self.draw_card(scene, body, true);
+        }
+        let columns = cells(body, layer, 1).count().div_ceil(((body.h / ROW) as usize).max(1));
+        cells(body, layer, columns).for_each(|(place, cell)| self.draw_place(scene, place, cell));
+    }
+
+    fn draw_layers(&self, scene: &mut Scene, area: Rect) {
+        let mut all = Vec::new();
+        for (layer, (left, width)) in
+            [(0.0, 0.35), (0.43, 0.165), (0.675, 0.325)].into_iter().enumerate()
+        {
+            let column =
+                Rect::new(area.x + left * area.w, area.y + HEAD, width * area.w, area.h - HEAD);
+            let title = TITLES[layer].to_ascii_uppercase();
+            scene.text(Point::new(column.x + 3.0, area.y + 18.0), title, SMALL.bold().muted());
+            all.extend(cells(column, layer, 1 + layer / 2));
+        }
+        self.draw_edges(scene, &all, area.x + 0.68 * area.w);
+        all.into_iter().for_each(|(place, cell)| self.draw_place(scene, place, cell));
     }
 
     /// Whether the way leads through a place, and has come there.
@@ -103,123 +191,90 @@ impl Map<'_> {
         self.way.places.iter().take(passed).any(|one| one.id == place.id)
     }
 
-    fn draw_ways(&self, scene: &mut Scene, places: &[Rect], at: &dyn Fn(&str) -> Option<Rect>) {
-        for from in PLACES {
-            for (to, id) in from.to.iter().filter_map(|id| Some((at(id)?, id))) {
-                let Some(start) = at(from.id) else { continue };
-                let passed =
-                    |id: &str| PLACES.iter().any(|one| one.id == id && self.is_passed(one));
-                let on_way = passed(from.id) && passed(id) && applies(self.params, from);
-                let (style, sign) = if on_way { (WAY, "way") } else { (LINK, "leads") };
-                let (a, b) =
-                    (Point::new(start.center().x, start.bottom()), Point::new(to.center().x, to.y));
-                // A place in a second row is reached through the gap beside the one above it.
-                let above = places.iter().find(|one| {
-                    one.bottom() < b.y
-                        && b.y - one.bottom() < 2.0 * GAP
-                        && one.x < b.x
-                        && b.x < one.right()
-                });
-                draw_way(scene, (a, b), above, style);
-                let words = format!("{} leads to {id}", from.name);
-                let hit = Hit::pointer(
-                    format!("{}-{id}", from.id),
-                    words,
-                    Rect::around(a.lerp(b, 0.5), 4.0, 4.0),
+    /// Edges on the way and at the present place stand out. Places right of `wall` are reached between two rows.
+    fn draw_edges(&self, scene: &mut Scene, cells: &[(&Place, Rect)], wall: f32) {
+        let here = self.way.at(self.now).id;
+        for (index, one) in EDGES.iter().enumerate() {
+            let ((from, start), (to, end)) = (cells[one.ends.0], cells[one.ends.1]);
+            let lit =
+                from.id == here || to.id == here || self.is_passed(from) && self.is_passed(to);
+            let (a, door) = (
+                Point::new(start.right() - 3.0, start.center().y),
+                Point::new(end.x + 3.0, end.center().y),
+            );
+            let b = if end.x > wall { Point::new(wall - 4.0, end.bottom()) } else { door };
+            let bend = (b.x - a.x) / 2.0;
+            let mut path =
+                scene.path().move_to(a).cubic_to(a.offset(bend, 0.0), b.offset(-bend, 0.0), b);
+            if end.x > wall {
+                let corner = Point::new(end.x + 2.0, b.y);
+                path = path.line_to(corner.offset(-8.0, 0.0)).cubic_to(
+                    corner,
+                    door.offset(-5.0, 0.0),
+                    door,
                 );
-                scene.add_hit(hit.along(a, b).sign(sign));
             }
+            path.draw(edge(one.relation).alpha(if lit { 255 } else { 48 }));
+            let hit = Hit::pointer(
+                format!("edge:{index}"),
+                one.words(),
+                Rect::around(a.lerp(b, 0.5), 4.0, 4.0),
+            );
+            scene.add_hit(hit.along(a, b).sign(one.relation.verb()));
         }
     }
 
-    fn draw_place(&self, scene: &mut Scene, place: &Place, rect: Rect) {
-        let stands = applies(self.params, place);
+    fn draw_place(&self, scene: &mut Scene, place: &Place, cell: Rect) {
+        let (stands, rect) =
+            (applies(self.params, place), cell.inset(3.0, (cell.h * 0.085).min(6.0)));
+        let (here, focus) = (self.way.at(self.now).id == place.id, &self.params.told);
+        if focus.finds(place) || here && focus.find.is_empty() {
+            scene.rect(rect, 4.0, Style::fill(Token::Yellow).alpha(70));
+        }
         plate(scene, rect, place.layer, if stands { 255 } else { GONE });
-        let here = self.way.at(self.now).id == place.id;
         if here {
-            scene.rect(rect, 4.0, Style::fill(Token::Yellow).alpha(110));
             scene.rect(rect, 4.0, Style::stroke(Token::Ink, 2.0));
         }
-        let lettering = Lettering::new(12.0).middle();
-        let lettering = if here { lettering.bold() } else { lettering };
+        let lettering = Lettering::new(if rect.w < 146.0 { 11.0 } else { 12.0 });
         let lettering = if stands { lettering } else { lettering.muted() };
-        let mut lines = wrap(place.name, lettering.font, rect.w - 12.0);
-        if 14.0 * lines.len() as f32 > rect.h {
-            lines = vec![ellipsize(place.name, lettering.font, rect.w - 12.0)];
+        let mut lines = wrap(place.name, lettering.font, rect.w - 11.0);
+        if 12.0 * lines.len() as f32 > rect.h {
+            lines = vec![ellipsize(place.name, lettering.font, rect.w - 11.0)];
         }
-        let top = rect.center().y - (lines.len() as f32 - 1.0) * 7.0;
+        let top = rect.center().y - (lines.len() as f32 - 1.0) * 6.0;
         for (line, text) in lines.into_iter().enumerate() {
-            scene.text_middle(
-                Point::new(rect.center().x + 2.0, top + 14.0 * line as f32),
-                text,
-                lettering,
+            scene.text_middle(Point::new(rect.x + 9.0, top + 12.0 * line as f32), text, lettering);
+        }
+        if place.layer == Layer::Truth {
+            self.draw_model(
+                scene,
+                place,
+                rect.split_left(text_width(place.name, lettering.font) + 12.0).1,
             );
         }
         let sign =
             if stands { ["truth", "design", "running"][place.layer as usize] } else { "gone" };
-        let hit = Hit::new(
-            format!("place:{}", place.id),
-            format!("{}: {}", place.name, place.words),
-            rect,
-        );
-        scene.add_hit(hit.sign(sign));
+        let label = format!("{}: {}", place.name, place.words);
+        scene.add_hit(Hit::new(format!("place:{}", place.id), label, cell).sign(sign));
     }
 
-    /// What the place that is stood at says.
-    fn draw_words(&self, scene: &mut Scene, area: Rect) {
-        let hairline = Style::stroke(Token::Line, 1.25);
-        scene.line(Point::new(area.x, area.y), Point::new(area.right(), area.y), hairline);
-        let lettering = Lettering::new(13.0);
-        let words = in_full(self.params, self.way.at(self.now));
-        for (line, text) in wrap(&words, lettering.font, area.w - 32.0).into_iter().enumerate() {
-            let y = area.y + 24.0 + 18.0 * line as f32;
-            if y < area.bottom() - 4.0 {
-                scene.text(Point::new(area.x + 16.0, y), text, lettering);
-            }
+    /// A theorem's assumptions; where there are none, or they do not fit, the kind of truth.
+    fn draw_model(&self, scene: &mut Scene, place: &Place, room: Rect) {
+        let mut chips = assumptions(self.params, place);
+        let width =
+            |chips: &[(&str, bool)]| chips.iter().map(|it| chip_width(it.0) + 3.0).sum::<f32>();
+        if width(&chips) > room.w {
+            chips.retain(|it| !it.1);
+        }
+        let mut at = Point::new(room.right() - width(&chips), room.center().y);
+        if !chips.is_empty() && at.x >= room.x {
+            chips.into_iter().for_each(|it| at.x += chip(scene, at, it).w + 3.0);
+        } else if chip_width(place.kind) < room.w {
+            scene.text_middle(
+                Point::new(room.right() - 8.0, at.y),
+                place.kind,
+                SMALL.end().muted(),
+            );
         }
     }
-}
-
-/// A line from place to place, through the gap beside one that stands in the way.
-fn draw_way(scene: &mut Scene, (a, b): (Point, Point), above: Option<&Rect>, style: Style) {
-    let end = above.map_or(b, |above| Point::new(above.x - GAP / 2.0, above.y));
-    let bend = (end.y - a.y) / 2.0;
-    let path = scene.path().move_to(a);
-    let mut path = path.cubic_to(a.offset(0.0, bend), end.offset(0.0, -bend), end);
-    if above.is_some() {
-        let gutter = b.y - GAP / 2.0;
-        path = path.line_to(Point::new(end.x, gutter)).line_to(Point::new(b.x, gutter)).line_to(b);
-    }
-    path.draw(style);
-}
-
-/// Where each place stands: a band for each layer, in as many rows as it takes.
-fn places(area: Rect) -> Vec<Rect> {
-    let columns = if area.w > 620.0 { 9 } else { 3 };
-    let count = |layer: Layer| PLACES.iter().filter(|place| place.layer == layer).count();
-    let layers = [Layer::Truth, Layer::Design, Layer::Running];
-    let rows: usize = layers.iter().map(|layer| count(*layer).div_ceil(columns)).sum();
-    // Between bands there is room for the ways.
-    let between = if columns == 9 { 78.0 } else { 22.0 };
-    let height =
-        ((area.h - 24.0 - 2.0 * between - GAP * (rows - 3) as f32) / rows as f32).min(72.0);
-    let width = (area.w - 24.0 - GAP * (columns - 1) as f32) / columns as f32;
-    let used = rows as f32 * height + 2.0 * between + GAP * (rows - 3) as f32;
-    let mut y = area.y + ((area.h - used) / 2.0).max(12.0);
-    let mut places = Vec::new();
-    for layer in layers {
-        let count = count(layer);
-        // As many in each row, or one more.
-        let columns = count.div_ceil(count.div_ceil(columns));
-        for at in 0..count {
-            let (row, column) = (at / columns, at % columns);
-            let in_row = (count - row * columns).min(columns) as f32;
-            let left = area.x + (area.w - in_row * width - (in_row - 1.0) * GAP) / 2.0;
-            let x = left + column as f32 * (width + GAP);
-            places.push(Rect::new(x, y + row as f32 * (height + GAP), width, height));
-        }
-        let rows = count.div_ceil(columns) as f32;
-        y += rows * height + (rows - 1.0) * GAP + between;
-    }
-    places
 }

@@ -1,18 +1,23 @@
 //! The map as a diagram: what applies, what is possible, and where a click leads; and a protocol at work.
 
 use super::ENTRY;
-use super::bench::{Bench, CLOSENESS, CONVERGENCE};
+use super::attacks::Attacks;
+use super::bench::{Bench, CLOSENESS, CONVERGENCE, COVERED, TOTALITY};
 use super::draw::Map;
-use super::params::{Params, Show, Truth};
+use super::focus::Settings;
+use super::params::Show;
 use super::run::Run;
+use super::settle::settle;
 use super::setup::STEP;
+use super::visit::{Visit, results};
 use super::way::{applies, missing};
 use crate::agreement::DECIDED;
 use crate::diagram::{At, Diagram, Keeps, Moment, Plan};
 use crate::figure::{
-    Action, Choice, Claim, Entry, FeedLine, Frame, Reading, Standing, TextAlternative, Verdict,
+    Choice, Claim, Entry, FeedLine, Frame, Reading, Standing, TextAlternative, Verdict,
 };
 use crate::parts::words as common;
+use crate::units::Units;
 use chapter::layers::{Layer, PLACES, Place, place};
 use machine::Time;
 use params::Issue;
@@ -27,10 +32,15 @@ pub const CLAIMS: &[Claim] = &[
     DECIDED,
     CONVERGENCE,
     CLOSENESS,
+    TOTALITY,
+    COVERED,
 ];
 
 /// The diagram.
-pub struct Layers;
+pub struct Layers {
+    visit: Visit,
+    attacks: Option<Attacks>,
+}
 
 /// What the playhead moves over, with what is known of it.
 enum Seen<'a> {
@@ -43,17 +53,17 @@ enum Seen<'a> {
 fn seen(At { params, run, now }: At<'_, Layers>) -> Seen<'_> {
     match run {
         Run::Way(way) => Seen::Map(Map { params, way, now }),
-        Run::Live(run) => Seen::Bench(Bench { params, run, now }),
+        Run::Live(run) => Seen::Bench(Bench { params: &params.set, run, now }),
     }
 }
 
 impl Diagram for Layers {
     const ENTRY: &'static Entry = &ENTRY;
-    type Params = Params;
+    type Params = Settings;
     type Run = Run;
 
-    fn notation(params: &Params) -> Names {
-        let nodes = if params.show == Show::Map { 0 } else { params.processes as u8 };
+    fn notation(params: &Settings) -> Names {
+        let nodes = if params.set.show == Show::Map { 0 } else { params.set.processes as u8 };
         Names { servers: nodes, nodes }
     }
 
@@ -61,38 +71,57 @@ impl Diagram for Layers {
         Run::new(plan.params, plan.inputs, plan.events)
     }
 
-    fn new(_: &Params) -> Self {
-        Self
+    fn new(params: &Settings) -> Self {
+        let mut new = Self { visit: Visit::default(), attacks: None };
+        new.reset(params);
+        new
     }
 
-    fn settle(params: &mut Params) -> Vec<Issue> {
-        let most = params.processes - 1;
-        if params.liars <= most {
-            return Vec::new();
-        }
-        params.liars = most;
-        let message = format!("One process at least is honest: {most} lie.");
-        vec![Issue { key: "f".to_owned(), message }]
+    fn reset(&mut self, params: &Settings) {
+        self.visit.see(params);
+        self.attacks = Attacks::of(&params.set);
     }
 
-    /// Processes crash and messages are late; none is lost, as these protocols ask for channels that lose nothing.
-    fn allows(_: &Params, input: &Input) -> Result<(), String> {
+    fn settle(params: &mut Settings) -> Vec<Issue> {
+        params.told.settle(params.set.from);
+        settle(&mut params.set)
+    }
+
+    fn allows(_: &Settings, input: &Input) -> Result<(), String> {
         match input.what {
-            Intervention::Crash(_)
-            | Intervention::Restart { wiped: false, .. }
-            | Intervention::Delay { .. } => Ok(()),
-            _ => {
-                Err("Processes can be crashed and restarted here, and messages held back."
-                    .to_owned())
+            Intervention::Command { .. } | Intervention::Restart { wiped: true, .. } => {
+                Err("Processes take no commands here, and keep their disks.".to_owned())
             }
+            _ => Ok(()),
         }
     }
 
-    fn keeps(before: &Params, after: &Params) -> Keeps {
-        if before.show == after.show { Keeps::Inputs } else { Keeps::Nothing }
+    fn keeps(before: &Settings, after: &Settings) -> Keeps {
+        let selected = |params: &Settings| params.told.place().map(|place| place.id);
+        if before.set.show != after.set.show || selected(before) != selected(after) {
+            Keeps::Nothing
+        } else if before.set == after.set {
+            Keeps::Run
+        } else {
+            Keeps::Inputs
+        }
     }
 
-    fn label(params: &Params, input: &Input) -> String {
+    fn refine(&mut self, _: &Settings, _: &mut Run, _: u32) -> bool {
+        self.attacks.as_mut().is_some_and(Attacks::work)
+    }
+
+    fn units(&mut self, _: &Settings) -> Option<&mut dyn Units> {
+        Some(self.attacks.as_mut()?)
+    }
+
+    /// The list shows a layer by its number, and otherwise the selected place.
+    fn turn(&mut self, _: &mut Run, code: &str) -> Result<(), String> {
+        self.visit.tab = code.parse().ok().filter(|layer| *layer < 3);
+        Ok(())
+    }
+
+    fn label(params: &Settings, input: &Input) -> String {
         match &input.what {
             Intervention::Delay { id, by } => {
                 format!("hold message {} back for {} steps", id.0, by.as_us() / STEP.as_us())
@@ -125,7 +154,7 @@ impl Diagram for Layers {
     fn related(&self, at: At<'_, Self>, target: &str) -> Vec<String> {
         match seen(at) {
             Seen::Map(_) => named(target).map_or_else(Vec::new, |place| {
-                place.to.iter().map(|id| format!("place:{id}")).collect()
+                place.edges().map(|edge| format!("place:{}", edge.to().id)).collect()
             }),
             Seen::Bench(bench) => bench.story().related(target),
         }
@@ -139,17 +168,19 @@ impl Diagram for Layers {
     }
 
     fn menu(&self, at: At<'_, Self>, target: &str) -> Vec<Choice> {
-        match seen(at) {
-            Seen::Map(_) => named(target).map_or_else(Vec::new, of_place),
+        let mut all = if target.is_empty() { results(at.params) } else { Vec::new() };
+        all.extend(match seen(at) {
+            Seen::Map(_) => self.visit.menu(at.params, target).unwrap_or_default(),
             Seen::Bench(bench) => bench.menu(Self::notation(at.params), target),
-        }
+        });
+        all
     }
 
     fn draw(&mut self, at: At<'_, Self>, frame: Frame, into: &mut Scene) {
         let all = Rect::new(0.0, 0.0, frame.width, frame.height);
         into.rect(all, 0.0, Style::fill(Token::Surface));
         match seen(at) {
-            Seen::Map(map) => map.draw(all, into),
+            Seen::Map(map) => map.draw(all, self.visit.tab, into),
             Seen::Bench(bench) => bench.draw(all, into),
         }
     }
@@ -172,30 +203,27 @@ impl Diagram for Layers {
                 count("truths", "truths that apply", Layer::Truth),
                 count("designs", "designs possible", Layer::Design),
                 count("running", "protocols that work", Layer::Running),
+                Reading::count("escapes", "ways out of FLP found", self.visit.escapes())
+                    .note("of 4"),
             ],
-            Seen::Bench(bench) => bench.readout(),
+            Seen::Bench(bench) => {
+                let mut all = bench.readout();
+                all.extend(self.attacks.as_ref().map(Attacks::reading));
+                all
+            }
         }
     }
 
     fn tasks(&self, at: At<'_, Self>) -> Vec<(&'static str, bool)> {
-        let holds = |id: &str| place(id).is_some_and(|place| applies(at.params, place));
-        let (map, runs) = match at.run {
-            Run::Way(way) => (true, way.at(at.now).layer == Layer::Running),
-            Run::Live(_) => (false, false),
-        };
+        let verdicts = self.verdicts(at);
         let found = |id: &str, standing| {
-            let verdicts = if map { Vec::new() } else { self.verdicts(at) };
             verdicts.iter().any(|verdict| verdict.id == id && verdict.standing == standing)
         };
         let agree = found("agreement", Standing::Holds) && found(DECIDED.0, Standing::Holds);
-        vec![
-            ("escape", map && !holds("flp")),
-            ("neither", map && !holds("flp") && !holds("cap")),
-            ("liars", map && at.params.liars_about && !holds("liars")),
-            ("code", runs),
-            ("among", agree && at.params.liars > 0),
-            ("split", found("agreement", Standing::Violated)),
-        ]
+        let mut all = self.visit.tasks(at.params);
+        all.push(("among", agree && at.params.set.show.has_liars() && at.params.set.liars > 0));
+        all.push(("split", found("agreement", Standing::Violated)));
+        all
     }
 
     fn text_alternative(&self, at: At<'_, Self>) -> TextAlternative {
@@ -230,20 +258,8 @@ fn named(target: &str) -> Option<&'static Place> {
     place(target.strip_prefix("place:")?)
 }
 
-/// What can be done with a place: see it run, here or on its own page, or begin there.
-fn of_place(place: &Place) -> Vec<Choice> {
-    let open = match place.run.strip_prefix("layers?") {
-        Some(query) => Action::Set(query.to_owned()),
-        None => Action::Open(place.run.to_owned()),
-    };
-    let begins = Truth::ALL.iter().any(|truth| truth.id() == place.id);
-    let begin = Action::Set(format!("from={}", place.id));
-    let begin = begins.then(|| Choice::offered(begin, "Begin the way here"));
-    [Choice::offered(open, "See it run")].into_iter().chain(begin).collect()
-}
-
 /// Whether agreement can be had, and which of the two theorems applies.
-fn of_map(params: &Params) -> Vec<Verdict> {
+fn of_map(params: &Settings) -> Vec<Verdict> {
     let consensus = ["raft", "paxos", "ben-or", "flood-set", "pbft", "hotstuff", "common-coin"];
     let sure = consensus.into_iter().filter_map(place).find(|one| applies(params, one));
     let agreement = match sure {
@@ -273,7 +289,7 @@ fn of_map(params: &Params) -> Vec<Verdict> {
 }
 
 /// What a place says, and why it does not apply if it does not.
-pub fn in_full(params: &Params, place: &Place) -> String {
+fn in_full(params: &Settings, place: &Place) -> String {
     let lacks = missing(params, place);
     let Place { name, kind, words, source, .. } = place;
     let why = match lacks.as_slice() {

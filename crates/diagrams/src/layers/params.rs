@@ -1,8 +1,8 @@
-//! What a reader can set: a truth to begin with, and what is assumed.
+//! What a reader can set: what the map assumes, and the run on the workbench.
 
 use chapter::layers::Assumption;
 use machine::Ratio;
-use params::{choice, params, percent};
+use params::{Declared, Link, choice, params, percent};
 
 choice! {
     /// What is shown.
@@ -17,6 +17,8 @@ choice! {
         Broadcast "bracha" => "Bracha's broadcast",
         /// Agreement without timing, by a coin that all see alike. [Mostéfaoui 2014]
         Coin "coin" => "a common coin",
+        /// Agreement without timing, by coins from a trusted dealer. [Rabin 1983]
+        Rabin "rabin" => "Rabin's dealt coins",
         /// Agreement without timing, by coins that each tosses alone. [Bracha 1987]
         Local "local" => "local coins",
         /// Agreement on at most k values, in synchronous rounds with crashes. [Chaudhuri 2000]
@@ -29,18 +31,24 @@ choice! {
         Gossip "gossip" => "gossip",
         /// What all may change at once, without agreement. [Shapiro 2011]
         Data "data" => "replicated data",
+        /// A balance that must not fall below zero. [O'Neil 1986]
+        Bank "bank" => "a bank balance",
     }
 }
 
 choice! {
     /// What is replicated.
     pub enum Type {
-        /// A number that is added to, and taken from.
+        /// A number that is added to, and taken from (PN-counter).
         Counter "counter" => "counter",
+        /// A number that only grows (G-counter).
+        Tally "grow" => "grow-only counter",
         /// A value that the last one to write wins.
         Register "register" => "register",
-        /// Elements that are added and removed.
-        Set "set" => "set",
+        /// A register that keeps all concurrent writes, until a later one replaces them.
+        Siblings "values" => "multi-value register",
+        /// Elements that are added and removed, as in a shopping cart (OR-set).
+        Set "set" => "set (a cart)",
         /// Letters in an order, each put after another one. [Roh 2011]
         List "list" => "list",
     }
@@ -65,8 +73,56 @@ choice! {
         TwoFaced "two-faced" => "say 1 and 0",
         /// They say nothing.
         Silent "silent" => "say nothing",
-        /// They deny what they have seen before.
+        /// They deny the locks and prepared values that they have seen.
         Denying "deny" => "deny",
+        /// They propose honestly, but cast each vote twice, and one for the other value.
+        Twice "twice" => "vote twice",
+        /// They say the right things, 2 to 12 steps late.
+        Late "late" => "are late",
+    }
+}
+
+choice! {
+    /// Who decides the order of messages.
+    pub enum Scheduler {
+        /// The oldest message first: every process has its turn in every step.
+        RoundRobin "turns" => "round-robin",
+        /// Each message takes a random time, from a tenth of a step to a whole one.
+        Random "random" => "random",
+        /// It reads messages, and holds back those that would bring processes together. Against a common coin it also reads the coin, as soon as a liar could.
+        Adversary "adversary" => "adversary",
+    }
+}
+
+choice! {
+    /// What attacking miners do.
+    pub enum Mining {
+        /// They withhold a conflicting chain until it undoes a decision. [Rosenfeld 2012]
+        Withhold "withhold" => "spend twice",
+        /// They publish blocks just in time to displace those of others. [Eyal & Sirer 2014]
+        Selfish "selfish" => "mine selfishly",
+    }
+}
+
+choice! {
+    /// What replicas tell each other.
+    pub enum Sends {
+        /// Their whole states.
+        States "states" => "states",
+        /// The operations that they have applied, in causal order.
+        Operations "ops" => "operations",
+    }
+}
+
+choice! {
+    /// When a branch pays.
+    pub enum Pays {
+        /// If the balance is positive as far as it knows.
+        Merge "merge" => "at once",
+        /// From its own share of the balance; then it asks others for theirs.
+        Escrow "escrow" => "by escrow",
+        /// If A agrees.
+        Central "central" => "if A agrees",
     }
 }
 
@@ -103,6 +159,8 @@ choice! {
         Cap "cap" => "CAP",
         /// Agreement takes f + 1 rounds. [Dolev & Strong 1983]
         Rounds "f-rounds" => "f + 1 rounds",
+        /// Agreement among f liars takes messages in proportion to n + f². [Dolev & Reischuk 1985]
+        Messages "messages" => "n + f² messages",
         /// f liars need more than 3f processes. [Pease 1980]
         Liars "liars" => "n > 3f",
         /// Reads and writes take together as long as a message. [Lipton & Sandberg 1988]
@@ -115,6 +173,10 @@ choice! {
         Pacelc "pacelc" => "PACELC",
     }
 }
+
+/// The condition of what every protocol has.
+const RUNS: (&str, &str) =
+    ("show", "pbft|hotstuff|bracha|coin|rabin|local|flood|close|chain|gossip|data|bank");
 
 params! {
     /// The map.
@@ -139,15 +201,19 @@ params! {
         "clock" clocks: Switch = false, label "clocks that keep time", when ("show", "map"), group "Assumed";
         /// More than half of all processes are right.
         "most" majority: Switch = true, label "a majority is right", when ("show", "map"), group "Assumed";
-        /// Processes, A, B, C and so on. The first half and one more would propose 1, the others 0.
-        "n" processes: Count("processes") = 4, in 4..=13, link 60, label "processes", when ("show", "pbft|hotstuff|bracha|coin|local|flood|close|chain|gossip|data"), group "Processes";
+        /// Processes, A, B, C and so on; up to 100 can be typed. The first half and one more would propose 1, the others 0.
+        "n" processes: Count("processes") = 4, in 4..=13, link 100, label "processes", when RUNS, group "Processes";
         /// How many of them lie: A first, then the last, then B, and so on. Fewer than a third can be lived with.
-        "f" liars: Count("liars") = 1, in 0..=6, label "liars", when ("show", "pbft|hotstuff|bracha|coin|local|close|chain"), group "Processes";
+        "f" liars: Count("liars") = 1, in 0..=6, link 99, label "liars", when ("show", "pbft|hotstuff|bracha|coin|rabin|local|close|chain"), group "Processes";
         /// How they lie.
-        "how" how: Choice(How) = How::TwoFaced, label "they", when ("show", "pbft|hotstuff|bracha|coin|local|close"), group "Processes";
+        "how" how: Choice(How) = How::TwoFaced, label "they", when ("show", "pbft|hotstuff|bracha|coin|rabin|local|close"), group "Processes";
         /// How many votes decide.
         "quorum" quorum: Choice(Quorum) = Quorum::Enough, label "votes to decide", when ("show", "pbft|hotstuff|bracha|coin|local"), group "Processes";
-        /// An adversary makes some messages half a step late, so that some processes see more of 0, and others more of 1.
+        /// Who decides the order of messages.
+        "sched" scheduler: Choice(Scheduler) = Scheduler::RoundRobin, label "scheduler", when RUNS, group "Processes";
+        /// Whether processes confirm their candidates before they open the coin, so that an adversary learns it too late. [MacBrough 2018]
+        "bound" bound: Switch = false, label "bound before the coin is shown", when ("show", "coin"), group "Processes";
+        /// Within the round-robin schedule an adversary makes some messages half a step late, so that some processes see more of 0, and others more of 1.
         "order" ordered: Switch = true, label "an adversary orders", when ("show", "local"), group "Processes";
         /// How many different values may be decided; one more are proposed.
         "k" values: Count("values") = 1, in 1..=3, label "values to decide", when ("show", "flood"), group "Processes";
@@ -159,32 +225,49 @@ params! {
         "early" early: Switch = true, label "decide early", when ("show", "flood"), group "Processes";
         /// How votes are spread over views.
         "views" views: Choice(Views) = Views::Apart, label "views", when ("show", "hotstuff"), group "Processes";
+        /// What the liars do with their blocks.
+        "attack" mining: Choice(Mining) = Mining::Withhold, label "they", when ("show", "chain"), group "Processes";
         /// How many blocks decide what stands in the first of them.
         "deep" depth: Count("blocks") = 3, in 1..=12, label "blocks to decide", when ("show", "chain"), group "Processes";
         /// How long it takes all processes together to find a block, on average, in steps.
         "every" every: Count("steps") = 5, in 1..=60, label "a block every", when ("show", "chain"), group "Processes";
         /// What is replicated.
         "type" data: Choice(Type) = Type::Counter, label "type", when ("show", "data"), group "Processes";
-        /// Whether a process joins what it hears with what it has, so that neither order nor repetition matters. If not, it adds up what it hears, takes it for newer, or puts it at the same position.
+        /// What replicas tell each other.
+        "by" sends: Choice(Sends) = Sends::States, label "replicas send", when ("show", "data"), group "Processes";
+        /// When a branch pays. The balance is 2 for each branch, and they have 1, 2, 3 and 4 customers in turn, who want 1 each.
+        "pay" pays: Choice(Pays) = Pays::Escrow, label "branches pay", when ("show", "bank"), group "Processes";
+        /// Whether a process joins what it hears with what it has, so that neither order nor repetition matters. If not, it adds up what it hears, takes it for newer, or puts it at the same position; an operation is applied as often as it is heard.
         "join" joins: Switch = true, label "states are joined", when ("show", "data"), group "Processes";
         /// How far physical clocks are apart, from the first process to the last, as a share of a step. Only hybrid clocks go by them.
         "skew" skew: Share = percent(20), in 0..=percent(100), label "clocks differ by", more, when ("show", "data"), group "Time";
         /// What processes do when they pick another one, once a step.
         "meet" meet: Choice(Meet) = Meet::Both, label "they", when ("show", "gossip"), group "Processes";
+        /// The share of messages that is lost. Only gossip and requests between branches are repeated: the other protocols assume reliable channels, and may stall.
+        "drop" loss: Share = 0, in 0..=percent(50), label "message loss", more, when RUNS, group "Faults";
+        /// How many honest processes crash, from the first one on. They count against the same limit as liars.
+        "down" down: Count("processes") = 0, in 0..=6, link 99, label "processes that crash", more, when RUNS, group "Faults";
+        /// In which step they crash, half-way through it.
+        "when" crash_step: Count("steps") = 1, in 1..=60, label "they crash in step", more, when RUNS, group "Faults";
         /// How long a leader has to bring about a decision, in steps; each next one has twice as long.
         "wait" patience: Count("steps") = 9, in 2..=60, label "timeout", more, when ("show", "pbft|hotstuff"), group "Time";
         /// How much less than a step a message may take.
-        "spread" spread: Share = percent(0), in 0..=percent(90), label "delay spread", more, when ("show", "pbft|hotstuff|bracha|coin|local|flood|close|chain|gossip|data"), group "Time";
+        "spread" spread: Share = percent(0), in 0..=percent(90), label "delay spread", more, when RUNS, group "Time";
         /// The global stabilization time, in steps: before it, messages may take any time. [Dwork, Lynch & Stockmeyer 1988]
-        "gst" gst: Count("steps") = 0, in 0..=60, label "GST", more, when ("show", "pbft|hotstuff|bracha|coin|local|flood|close|chain|gossip|data"), group "Time";
+        "gst" gst: Count("steps") = 0, in 0..=60, label "GST", more, when RUNS, group "Time";
         /// The length of the run in steps, if not all decide before.
-        "len" length: Count("steps") = 60, in 10..=400, label "run length", more, when ("show", "pbft|hotstuff|bracha|coin|local|flood|close|chain|gossip|data"), group "Time";
+        "len" length: Count("steps") = 60, in 10..=400, label "run length", more, when RUNS, group "Time";
         /// The number that all chance in the run is drawn from.
-        "seed" seed: Seed = 7, label "seed", more, when ("show", "pbft|hotstuff|bracha|coin|local|flood|close|chain|gossip|data"), group "Time";
+        "seed" seed: Seed = 7, label "seed", more, when RUNS, group "Time";
     }
 }
 
 impl Show {
+    /// Whether any of its processes can lie.
+    pub fn has_liars(self) -> bool {
+        !matches!(self, Self::Map | Self::Gossip | Self::Data | Self::Flood | Self::Bank)
+    }
+
     /// Over its lanes.
     pub fn title(self) -> &'static str {
         match self {
@@ -196,6 +279,8 @@ impl Show {
             Self::Flood => "FLOODMIN; TIME IN MESSAGE DELAYS",
             Self::Chain => "THE LONGEST CHAIN; TIME IN MESSAGE DELAYS",
             Self::Close => "APPROXIMATE AGREEMENT; TIME IN MESSAGE DELAYS",
+            Self::Rabin => "DEALT COINS; TIME IN MESSAGE DELAYS",
+            Self::Bank => "A BANK; TIME IN MESSAGE DELAYS",
             Self::Gossip => "A RUMOUR; TIME IN ROUNDS",
             Self::Data => "REPLICATED DATA; TIME IN ROUNDS",
             Self::Coin => "AGREEMENT BY A COMMON COIN; TIME IN MESSAGE DELAYS",
@@ -204,6 +289,17 @@ impl Show {
 }
 
 impl Params {
+    /// The run of a query, with the map as it is here.
+    pub fn running(&self, query: &str) -> Self {
+        let (mut run, _) = Self::from_pairs(&Link::parse(query).0.pairs);
+        for (at, spec) in Self::SPECS.iter().enumerate() {
+            if spec.when == Some(("show", "map")) {
+                run.set(at, self.get(at));
+            }
+        }
+        run
+    }
+
     /// Whether something is assumed.
     pub fn assumes(&self, what: Assumption) -> bool {
         match what {
@@ -223,7 +319,7 @@ impl Params {
 pub fn in_words(what: Assumption, is: bool) -> &'static str {
     match (what, is) {
         (Assumption::Asynchrony, true) => "asynchrony",
-        (Assumption::Asynchrony, false) => "messages that are on time at last",
+        (Assumption::Asynchrony, false) => "timely messages",
         (Assumption::Crashes, true) => "crashes",
         (Assumption::Crashes, false) => "no crashes",
         (Assumption::Liars, true) => "liars",
@@ -236,7 +332,7 @@ pub fn in_words(what: Assumption, is: bool) -> &'static str {
         (Assumption::Losses, false) => "no lost messages",
         (Assumption::Clocks, true) => "clocks that keep time",
         (Assumption::Clocks, false) => "no clocks",
-        (Assumption::Majority, true) => "a majority that is right",
+        (Assumption::Majority, true) => "a correct majority",
         (Assumption::Majority, false) => "no majority",
     }
 }

@@ -2,17 +2,21 @@
 
 use crate::agreement::Shown;
 use crate::one_of::one_of;
+use machine::NodeSet;
 use protocols::approximate::Approximate;
 use protocols::byzantine::{Among, Byzantine, Word};
 use protocols::common_coin::{self, CommonCoin};
 use protocols::consensus::letter;
 use protocols::crdt::Replicated;
+use protocols::crdt::operations::ByOperations;
+use protocols::escrow::{self, Bank};
 use protocols::flood_min::FloodMin;
 use protocols::gossip::{self, Gossip};
 use protocols::hotstuff::{self, Certificate, HotStuff, Phase};
 use protocols::local_coin::LocalCoin;
 use protocols::longest_chain::{Chain, LongestChain};
 use protocols::pbft::{self, Pbft};
+use protocols::rabin::Rabin;
 use protocols::reliable_broadcast::{self, ReliableBroadcast};
 use protocols::rounds::Rounds;
 
@@ -26,18 +30,25 @@ one_of!(
     Gossip(Gossip),
     Chain(LongestChain),
     Data(Replicated),
-    Close(Among<Approximate>)
+    Close(Among<Approximate>),
+    Rabin(Among<Rabin>),
+    Operations(ByOperations),
+    Bank(Bank)
 );
 
 impl Protocol {
-    /// How many signatures a message carries.
-    pub fn signatures(&self, msg: &Msg) -> u32 {
-        match (self, msg) {
-            (Self::Pbft(among), Msg::Pbft(msg)) => among.machine.signatures(msg),
-            (Self::HotStuff(among), Msg::HotStuff(msg)) => among.machine.signatures(msg),
-            (Self::Broadcast(among), Msg::Broadcast(msg)) => among.machine.signatures(msg),
-            (Self::Coin(among), Msg::Coin(msg)) => among.machine.signatures(msg),
-            _ => 0,
+    /// Who lies.
+    pub fn liars(&self) -> NodeSet {
+        match self {
+            Self::Pbft(Among { liars, .. })
+            | Self::HotStuff(Among { liars, .. })
+            | Self::Broadcast(Among { liars, .. })
+            | Self::Coin(Among { liars, .. })
+            | Self::Local(Among { liars, .. })
+            | Self::Close(Among { liars, .. })
+            | Self::Rabin(Among { liars, .. })
+            | Self::Chain(LongestChain { attackers: liars, .. }) => *liars,
+            _ => NodeSet::default(),
         }
     }
 }
@@ -49,20 +60,34 @@ impl Msg {
             Self::Pbft(msg) => Pbft::word(msg),
             Self::HotStuff(msg) => HotStuff::word(msg),
             Self::Broadcast(msg) => ReliableBroadcast::word(msg),
-            Self::Coin(msg) => CommonCoin::word(msg),
+            Self::Coin(msg) | Self::Rabin(msg) => CommonCoin::word(msg),
             Self::Local(msg) => LocalCoin::word(msg),
             Self::Close(msg) => Approximate::word(msg),
             Self::Chain(chain) => Word::Proposal(chain.says),
-            Self::Gossip(gossip::Message::Tell) | Self::Data(_) | Self::Flood(_) => {
-                Word::Proposal(1)
-            }
-            Self::Gossip(gossip::Message::Ask) => Word::None,
+            Self::Gossip(gossip::Message::Ask) | Self::Bank(escrow::Message::Ask(_)) => Word::None,
+            Self::Gossip(_)
+            | Self::Bank(_)
+            | Self::Operations(_)
+            | Self::Data(_)
+            | Self::Flood(_) => Word::Proposal(1),
         }
     }
 }
 
 impl Shown for Protocol {
     const COIN: &'static str = "sees a coin that says";
+    const DROPPED: &'static str = "lost";
+
+    fn signatures(&self, msg: &Msg) -> u32 {
+        match (self, msg) {
+            (Self::Pbft(among), Msg::Pbft(msg)) => among.machine.signatures(msg),
+            (Self::HotStuff(among), Msg::HotStuff(msg)) => among.machine.signatures(msg),
+            (Self::Broadcast(among), Msg::Broadcast(msg)) => among.machine.signatures(msg),
+            (Self::Coin(among), Msg::Coin(msg)) => among.machine.signatures(msg),
+            (Self::Rabin(among), Msg::Rabin(msg)) => among.machine.signatures(msg),
+            _ => 0,
+        }
+    }
 
     fn message(msg: &Msg) -> String {
         match msg {
@@ -75,10 +100,12 @@ impl Shown for Protocol {
                 format!("on {}'s word in step {step} of round {round}: {says}", msg.of)
             }
             Msg::Flood(msg) => format!("the least value that it knows is {msg}"),
-            Msg::Chain(Chain { length, says }) => {
+            Msg::Chain(Chain { length, says, .. }) => {
                 format!("a chain of {length} blocks, the first of which says {says}")
             }
             Msg::Close(msg) => format!("in round {} it has {msg}", msg.round),
+            Msg::Operations(log) => format!("its {log} operations"),
+            Msg::Bank(_) | Msg::Rabin(_) => msg.to_string(),
             Msg::Data(all) => format!("all it has: {all}"),
             Msg::Gossip(gossip::Message::Tell) => "the rumour".to_owned(),
             Msg::Gossip(gossip::Message::Ask) => "is there anything new?".to_owned(),
@@ -89,6 +116,7 @@ impl Shown for Protocol {
                 common_coin::Says::Candidate(value) => {
                     format!("in round {round} it names {value}, which most were told")
                 }
+                common_coin::Says::Confirm(_) => format!("in round {round} it {msg}"),
                 common_coin::Says::Share => format!("its share of round {round}'s coin"),
             },
         }

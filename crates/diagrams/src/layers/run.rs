@@ -1,6 +1,7 @@
 //! What the playhead moves over: the way on the map, or a protocol at work.
 
-use super::params::{Params, Show};
+use super::focus::Settings;
+use super::params::Show;
 use super::protocol::Protocol;
 use super::setup;
 use super::way::Way;
@@ -20,10 +21,10 @@ pub enum Run {
 
 impl Run {
     /// What the parameters ask for.
-    pub fn new(params: &Params, inputs: Vec<Input>, events: u64) -> Self {
-        match params.show {
+    pub fn new(params: &Settings, inputs: Vec<Input>, events: u64) -> Self {
+        match params.set.show {
             Show::Map => Self::Way(Way::new(params)),
-            _ => Self::Live(Box::new(setup::open(params, inputs, events))),
+            _ => Self::Live(Box::new(setup::open(&params.set, inputs, events))),
         }
     }
 

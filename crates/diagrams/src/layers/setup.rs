@@ -1,7 +1,8 @@
 //! The runs of the workbench, as parameters ask for them.
 
-use super::params::{How, Meet, Params, Quorum, Show, Type, Views};
-use super::protocol::{Msg, Protocol};
+use super::params::{How, Meet, Mining, Params, Pays, Quorum, Sends, Show, Type, Views};
+use super::protocol::Protocol;
+use super::schedule::{network, plan};
 use crate::agreement::{Ran, Writer};
 use machine::{NodeId, NodeSet, Time};
 use protocols::approximate::{Approximate, MOST};
@@ -9,25 +10,28 @@ use protocols::byzantine::{Among, Byzantine, Lie, quorum};
 use protocols::common_coin::CommonCoin;
 use protocols::consensus::Bit;
 use protocols::crdt::list::List;
+use protocols::crdt::operations::ByOperations;
 use protocols::crdt::{Counts, Data, Replicated};
+use protocols::escrow::{Bank, Rule};
 use protocols::flood_min::FloodMin;
 use protocols::gossip::{Exchange, Gossip};
 use protocols::hotstuff::HotStuff;
 use protocols::local_coin::LocalCoin;
-use protocols::longest_chain::LongestChain;
+use protocols::longest_chain::{Attack, LongestChain};
 use protocols::pbft::Pbft;
+use protocols::rabin::Rabin;
 use protocols::reliable_broadcast::ReliableBroadcast;
 use protocols::rounds::Rounds;
-use sim::{Clock, Delay, Input, Intervention, Network, Planned, Setup, Unstable, World};
+use sim::{Clock, Input, Setup};
 
 /// The longest time that a message takes once messages are on time.
 pub const STEP: Time = Time::s(1);
 
 /// A synchronous round: longer than a message takes.
-const ROUND: Time = Time::ms(1_250);
+pub const ROUND: Time = Time::ms(1_250);
 
-/// How often a process tries to find a block in a step.
-const TRIES: u64 = 10;
+/// The opening balance of the bank, for each branch.
+const SHARE: u32 = 2;
 
 /// How many updates each process makes, where data is replicated.
 const UPDATES: u32 = 3;
@@ -35,65 +39,19 @@ const UPDATES: u32 = 3;
 /// The run that these parameters and inputs make.
 pub fn open(params: &Params, inputs: Vec<Input>, events: u64) -> Ran<Protocol> {
     let nodes = params.processes as usize;
-    let mut network = Network::uniform(Delay::Uniform(STEP - params.spread.of(STEP), STEP));
-    let late = Delay::Exponential { floor: STEP / 2, mean: STEP * 3 };
-    let gst = STEP * params.gst;
-    network.unstable = (params.gst > 0).then_some(Unstable { until: gst, delay: late });
-    let mut setup = Setup::new(protocol(params), nodes, params.seed, network);
+    let mut setup = Setup::new(protocol(params), nodes, params.seed, network(params));
     setup.clocks = clocks(params);
     setup.plan = plan(params);
     setup.inputs = inputs;
     setup.limits.events = events;
     let length = STEP * params.length;
-    let writer = Writer::new(proposals(params), liars(params));
+    let writer = Writer::new(proposals(params), liars(params)).counting(setup.machine.clone());
     let run = Ran::new(setup, length, length, writer);
     // A decision of the longest chain may be undone, so that run goes on.
     match params.show {
         Show::Chain => run,
         _ => run.ending(STEP, |writer| writer.record.settled()),
     }
-}
-
-/// What happens anyway, while messages are under way.
-fn plan(params: &Params) -> Vec<Planned<Protocol>> {
-    let planned = |at, what| Planned { at, what };
-    match params.show {
-        Show::Local if params.ordered => {
-            (0..params.length).map(|step| planned(STEP * step, hold)).collect()
-        }
-        Show::Flood => {
-            (0..params.bad).map(|round| planned(ROUND * round + STEP / 4, crash)).collect()
-        }
-        _ => Vec::new(),
-    }
-}
-
-/// Some messages arrive after the others of their step.
-fn hold(world: &World<Protocol>, setup: &Setup<Protocol>) -> Vec<Intervention> {
-    let Protocol::Local(among) = &setup.machine else { return Vec::new() };
-    let new = world.flights().filter(|flight| flight.sent == world.now());
-    let new = new.filter_map(|flight| match flight.msg {
-        Msg::Local(msg) => Some((flight.id, (flight.to, msg))),
-        _ => None,
-    });
-    let (ids, sent): (Vec<_>, Vec<_>) = new.unzip();
-    let held = among.machine.held(&sent).into_iter();
-    held.map(|at| Intervention::Delay { id: ids[at], by: STEP / 2 }).collect()
-}
-
-/// Those crash who alone know the least values, from the last process on; each has told one other, who is next.
-fn crash(world: &World<Protocol>, setup: &Setup<Protocol>) -> Vec<Intervention> {
-    let Protocol::Flood(rounds) = &setup.machine else { return Vec::new() };
-    let k = usize::from(rounds.protocol.k);
-    let round = (world.now().as_us() / ROUND.as_us()) as usize;
-    let mut all = Vec::new();
-    for after in (round * k..(round + 1) * k).filter(|after| after + k < setup.nodes) {
-        let [victim, next] = [after, after + k].map(|at| NodeId((setup.nodes - 1 - at) as u8));
-        let sent = world.flights().filter(|flight| flight.from == victim && flight.to != next);
-        all.extend(sent.map(|flight| Intervention::Drop(flight.id)));
-        all.push(Intervention::Crash(victim));
-    }
-    all
 }
 
 /// What each process proposes: one more than half of them 1, the others 0. Only the first one broadcasts, or
@@ -107,15 +65,16 @@ fn proposals(params: &Params) -> Vec<Option<Bit>> {
         _ => Bit::from(node < nodes / 2 + 1),
     };
     let one_alone = matches!(params.show, Show::Broadcast | Show::Gossip);
-    let has =
-        |node: usize| !matches!(params.show, Show::Data | Show::Close) && (!one_alone || node == 0);
+    let has = |node: usize| {
+        !matches!(params.show, Show::Data | Show::Close | Show::Bank) && (!one_alone || node == 0)
+    };
     (0..nodes).map(|node| has(node).then(|| one(node))).collect()
 }
 
 /// Who lies: the first, the last, the second, and so on, so that there are some on either side.
 pub fn liars(params: &Params) -> NodeSet {
     let (nodes, liars) = (params.processes as u8, params.liars as u8);
-    if matches!(params.show, Show::Gossip | Show::Data | Show::Flood) {
+    if !params.show.has_liars() {
         return NodeSet::default();
     }
     let liar = |at: u8| if at.is_multiple_of(2) { at / 2 } else { nodes - 1 - at / 2 };
@@ -126,6 +85,7 @@ fn protocol(params: &Params) -> Protocol {
     let inputs: Vec<Bit> = proposals(params).into_iter().map(Option::unwrap_or_default).collect();
     let quorum = quorum(inputs.len()) - usize::from(params.quorum == Quorum::Small);
     let patience = STEP * params.patience;
+    let coins = machine::hash_words(&[params.seed as u32]);
     match params.show {
         Show::HotStuff => {
             let (chained, tenure) = match params.views {
@@ -141,9 +101,9 @@ fn protocol(params: &Params) -> Protocol {
             Protocol::Broadcast(among(params, machine))
         }
         Show::Coin => {
-            let coins = machine::hash_words(&[params.seed as u32]);
-            Protocol::Coin(among(params, CommonCoin { quorum, ..CommonCoin::new(inputs, coins) }))
+            Protocol::Coin(among(params, CommonCoin { inputs, quorum, coins, bound: params.bound }))
         }
+        Show::Rabin => Protocol::Rabin(among(params, Rabin { inputs, coins })),
         Show::Local => {
             let broadcast = ReliableBroadcast { quorum, ..ReliableBroadcast::new(inputs) };
             Protocol::Local(among(params, LocalCoin { broadcast }))
@@ -153,13 +113,8 @@ fn protocol(params: &Params) -> Protocol {
             let protocol = FloodMin { inputs, k, rounds, early: params.early };
             Protocol::Flood(Rounds { length: ROUND, ..Rounds::new(protocol) })
         }
-        Show::Chain => Protocol::Chain(LongestChain {
-            difficulty: (params.every * TRIES * inputs.len() as u64) as u32,
-            inputs,
-            attackers: liars(params),
-            depth: params.depth as u32,
-            attempt: STEP / TRIES,
-        }),
+        Show::Chain => Protocol::Chain(miners(params, inputs)),
+        Show::Bank => Protocol::Bank(bank(params, inputs)),
         Show::Gossip => {
             let exchange = match params.meet {
                 Meet::Both => Exchange::PushPull,
@@ -169,11 +124,34 @@ fn protocol(params: &Params) -> Protocol {
             Protocol::Gossip(Gossip { inputs, exchange, round: STEP, rounds: params.length as u32 })
         }
         Show::Close => Protocol::Close(among(params, Approximate::new(values(params)))),
+        Show::Data if params.sends == Sends::Operations => {
+            Protocol::Operations(ByOperations(replicated(params, inputs)))
+        }
         Show::Data => Protocol::Data(replicated(params, inputs)),
         Show::Pbft | Show::Map => {
             Protocol::Pbft(among(params, Pbft { quorum, ..Pbft::new(inputs, patience) }))
         }
     }
+}
+
+/// Miners of equal power.
+pub fn miners(params: &Params, inputs: Vec<Bit>) -> LongestChain {
+    let attack = match params.mining {
+        Mining::Withhold => Attack::Withhold,
+        Mining::Selfish => Attack::Selfish,
+    };
+    let alone = STEP * params.every * params.processes;
+    let intervals = (alone, alone / params.liars.max(1));
+    LongestChain { inputs, attackers: liars(params), attack, depth: params.depth as u32, intervals }
+}
+
+fn bank(params: &Params, inputs: Vec<Bit>) -> Bank {
+    let rule = match params.pays {
+        Pays::Merge => Rule::Merge,
+        Pays::Escrow => Rule::Escrow,
+        Pays::Central => Rule::Central,
+    };
+    Bank { inputs, share: SHARE, rule, round: STEP }
 }
 
 fn replicated(params: &Params, inputs: Vec<Bit>) -> Replicated {
@@ -182,6 +160,8 @@ fn replicated(params: &Params, inputs: Vec<Bit>) -> Replicated {
         data: match params.data {
             Type::Counter => Data::Counter(Counts::default(), Counts::default()),
             Type::Register => Data::Register(0, NodeId(0), 0),
+            Type::Tally => Data::Tally(Counts::default()),
+            Type::Siblings => Data::Siblings(Vec::new(), Vec::new()),
             Type::Set => Data::Set(Vec::new(), Vec::new()),
             Type::List => Data::List(List::default()),
         },
@@ -210,6 +190,8 @@ fn among<M: Byzantine>(params: &Params, machine: M) -> Among<M> {
         How::Silent => Lie::Silence,
         How::TwoFaced => Lie::TwoFaces,
         How::Denying => Lie::Denial,
+        How::Twice => Lie::DoubleVotes,
+        How::Late => Lie::Lateness,
     };
     Among { machine, liars: liars(params), lie }
 }

@@ -1,27 +1,47 @@
 //! The way from a truth to what runs, a place a step.
 
-use super::params::{Params, in_words};
+use super::focus::Settings;
+use super::params::in_words;
 use crate::figure::FeedLine;
 use crate::run::Run;
-use chapter::layers::{Place, place};
+use chapter::layers::{Edge, Place, place};
 use machine::Time;
 use params::Issue;
 use sim::{Input, Names};
 
+/// The assumptions of a place, each with whether it is made; of alternatives the nearest.
+pub fn assumptions(params: &Settings, place: &Place) -> Vec<(&'static str, bool)> {
+    let made = |(what, is): &(_, bool)| params.set.assumes(*what) == *is;
+    let nearest =
+        place.needs.iter().min_by_key(|needs| needs.iter().filter(|it| !made(it)).count());
+    let mut all: Vec<_> = nearest
+        .copied()
+        .unwrap_or_default()
+        .iter()
+        .map(|it| (in_words(it.0, it.1), made(it)))
+        .collect();
+    // No switch stands for the problem itself: a reader selects a weaker one.
+    if place.id == "flp" && is_weaker(params) {
+        all.insert(0, ("exact consensus", false));
+    }
+    all
+}
+
+/// Whether the selected place asks for less than consensus.
+pub fn is_weaker(params: &Settings) -> bool {
+    params
+        .told
+        .place()
+        .is_some_and(|it| matches!(it.id, "weaker" | "close" | "broadcast" | "register"))
+}
+
 /// What is missing of what a place needs; empty if it applies.
-pub fn missing(params: &Params, place: &Place) -> Vec<&'static str> {
-    let lacks = |needs: &&[_]| {
-        let needs = needs.iter().copied();
-        needs
-            .filter(|(what, is)| params.assumes(*what) != *is)
-            .map(|(what, is)| in_words(what, is))
-            .collect::<Vec<_>>()
-    };
-    place.needs.iter().map(lacks).min_by_key(Vec::len).unwrap_or_default()
+pub fn missing(params: &Settings, place: &Place) -> Vec<&'static str> {
+    assumptions(params, place).into_iter().filter(|it| !it.1).map(|it| it.0).collect()
 }
 
 /// Whether a place applies, or is possible, under what is assumed.
-pub fn applies(params: &Params, place: &Place) -> bool {
+pub fn applies(params: &Settings, place: &Place) -> bool {
     missing(params, place).is_empty()
 }
 
@@ -33,12 +53,15 @@ pub struct Way {
 }
 
 impl Way {
-    /// From the truth that is asked for, as far as what is assumed lets it lead.
-    pub fn new(params: &Params) -> Self {
-        let mut places: Vec<&'static Place> = place(params.from.id()).into_iter().collect();
+    /// From the truth that is asked for, as far as what is assumed lets it lead. It stays at a selected place.
+    pub fn new(params: &Settings) -> Self {
+        if let Some(selected) = params.told.place() {
+            return Self { places: vec![selected], now: Time::ZERO };
+        }
+        let mut places: Vec<&'static Place> = place(params.set.from.id()).into_iter().collect();
         let mut at = 0;
         while let Some(from) = places.get(at).copied() {
-            let next = from.to.iter().filter_map(|id| place(id));
+            let next = from.edges().map(Edge::to);
             let new = next
                 .filter(|next| applies(params, next) && places.iter().all(|one| one.id != next.id));
             let new: Vec<_> = new.collect();

@@ -1,0 +1,127 @@
+//! The edges of the map, each from one layer to the next.
+
+use super::{PLACES, Place, same};
+use Relation::{Classifies, Enables, Escapes, Forces};
+
+/// How a place bears on one of the next layer.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Relation {
+    /// Where the truth applies, a system needs this design or one of its alternatives.
+    Forces,
+    /// The first makes the second possible, or leaves room for it.
+    Enables,
+    /// The design gives up an assumption or a demand of the truth.
+    Escapes,
+    /// A definition names the design, and forces nothing.
+    Classifies,
+}
+
+impl Relation {
+    /// Its verb.
+    #[must_use]
+    pub const fn verb(self) -> &'static str {
+        ["forces", "enables", "escapes", "classifies"][self as usize]
+    }
+}
+
+/// An edge.
+pub struct Edge {
+    /// Its ends, as indices of [`PLACES`].
+    pub ends: (usize, usize),
+    /// Its kind.
+    pub relation: Relation,
+}
+
+impl Edge {
+    /// Its end in the earlier layer.
+    #[must_use]
+    pub fn from(&self) -> &'static Place {
+        &PLACES[self.ends.0]
+    }
+
+    /// Its end in the later layer.
+    #[must_use]
+    pub fn to(&self) -> &'static Place {
+        &PLACES[self.ends.1]
+    }
+
+    /// What it says: `“coins” escapes “FLP”`.
+    #[must_use]
+    pub fn words(&self) -> String {
+        let (from, to) = (self.from().name, self.to().name);
+        let (subject, object) = if self.relation == Escapes { (to, from) } else { (from, to) };
+        format!("“{subject}” {} “{object}”", self.relation.verb())
+    }
+}
+
+/// The index of a place; an unknown id does not compile.
+const fn index(id: &str) -> usize {
+    let mut at = 0;
+    while !same(PLACES[at].id, id) {
+        at += 1;
+    }
+    at
+}
+
+const fn edge(from: &str, relation: Relation, to: &str) -> Edge {
+    Edge { ends: (index(from), index(to)), relation }
+}
+
+/// All edges.
+pub static EDGES: &[Edge] = &[
+    edge("flp", Escapes, "timeouts"),
+    edge("flp", Escapes, "coins"),
+    edge("flp", Escapes, "rounds"),
+    edge("flp", Escapes, "weaker"),
+    edge("f-rounds", Forces, "rounds"),
+    edge("f-rounds", Escapes, "coins"),
+    edge("messages", Escapes, "coins"),
+    edge("liars", Forces, "outvote"),
+    edge("silence", Forces, "timeouts"),
+    edge("silence", Forces, "majorities"),
+    edge("silence", Escapes, "leases"),
+    edge("waiting", Enables, "leases"),
+    edge("waiting", Escapes, "answer"),
+    edge("light", Escapes, "leases"),
+    edge("light", Escapes, "answer"),
+    edge("cap", Forces, "refuse"),
+    edge("cap", Forces, "answer"),
+    edge("pacelc", Classifies, "refuse"),
+    edge("pacelc", Classifies, "answer"),
+    edge("calm", Enables, "merge"),
+    edge("calm", Forces, "escrow"),
+    edge("weaker", Enables, "close"),
+    edge("weaker", Enables, "broadcast"),
+    edge("weaker", Enables, "register"),
+    edge("rounds", Enables, "flood-set"),
+    edge("rounds", Enables, "flood-min"),
+    edge("coins", Enables, "ben-or"),
+    edge("coins", Enables, "rabin"),
+    edge("coins", Enables, "common-coin"),
+    edge("coins", Enables, "local-coin"),
+    edge("coins", Enables, "chain"),
+    edge("outvote", Enables, "byzantine"),
+    edge("outvote", Enables, "pbft"),
+    edge("outvote", Enables, "hotstuff"),
+    edge("outvote", Enables, "broadcast"),
+    edge("outvote", Enables, "common-coin"),
+    edge("outvote", Enables, "local-coin"),
+    edge("timeouts", Enables, "raft"),
+    edge("timeouts", Enables, "paxos"),
+    edge("timeouts", Enables, "pbft"),
+    edge("timeouts", Enables, "hotstuff"),
+    edge("timeouts", Enables, "breaker"),
+    edge("majorities", Enables, "raft"),
+    edge("majorities", Enables, "paxos"),
+    edge("majorities", Enables, "register"),
+    edge("leases", Enables, "lock"),
+    edge("leases", Enables, "raft"),
+    edge("refuse", Enables, "raft"),
+    edge("refuse", Enables, "paxos"),
+    edge("answer", Enables, "dynamo"),
+    edge("merge", Enables, "dynamo"),
+    edge("merge", Enables, "gossip"),
+    edge("merge", Enables, "data"),
+    edge("merge", Enables, "clocks"),
+    edge("escrow", Enables, "bank"),
+];

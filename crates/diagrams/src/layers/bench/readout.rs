@@ -1,0 +1,183 @@
+//! What is measured of a run on the workbench, beside bounds and the figures of the papers.
+
+use super::Bench;
+use crate::figure::Reading;
+use crate::layers::params::{Mining, Show};
+use crate::layers::protocol::State;
+use crate::layers::setup::STEP;
+use check::{clocks, mining};
+use machine::{NodeId, Time};
+use protocols::byzantine::tolerated;
+use protocols::escrow;
+use protocols::local_coin::LocalCoin;
+
+/// Of more messages the order is not looked at.
+const PAIRED: usize = 200;
+
+fn in_steps(time: Time) -> f64 {
+    time.as_us() as f64 / STEP.as_us() as f64
+}
+
+fn percent(id: &'static str, label: &'static str, share: f64) -> Reading {
+    Reading::new(id, label, Some(share * 100.0)).unit("%").decimals(2)
+}
+
+impl Bench<'_> {
+    /// What was measured.
+    pub fn readout(self) -> Vec<Reading> {
+        let record = self.story().record();
+        let ended = record.ended(self.now);
+        let (messages, signatures) = record.cost(ended.unwrap_or(self.now));
+        let honest = if record.liars.is_empty() { "" } else { "by the honest" };
+        let heard =
+            |label| Reading::count("heard", label, record.decisions(self.now).count() as u64);
+        let mut all = vec![
+            Reading::new("steps", "all decided after", ended.map(in_steps))
+                .unit("steps")
+                .decimals(1),
+            Reading::count("messages", "messages until then", messages).note(honest),
+        ];
+        all.extend(match self.params.show {
+            Show::Gossip => {
+                let n = self.params.processes as f64;
+                let expected = Reading::new(
+                    "expected",
+                    "expected, if they tell",
+                    Some(libm::log2(n) + libm::log(n)),
+                );
+                vec![heard("know it"), expected.unit("steps").decimals(1)]
+            }
+            Show::Data => [heard("know all")].into_iter().chain(self.clocks()).collect(),
+            Show::Chain => self.mining(),
+            Show::Bank => self.withdrawals(),
+            _ => self.costs(signatures),
+        });
+        all
+    }
+
+    /// What agreement costs, beside what the paper counts and what no protocol can beat.
+    fn costs(self, signatures: u64) -> Vec<Reading> {
+        let params = self.params;
+        let (n, f) = (params.processes, tolerated(params.processes as usize) as u64);
+        let mut all = Vec::new();
+        if let Some((messages, note)) = self.usual() {
+            all.push(Reading::count("usual", "if nobody lies", messages).note(note));
+        }
+        let signed = Reading::count("signatures", "signatures sent", signatures);
+        match params.show {
+            // The bounds are of deterministic protocols that are sure to end.
+            Show::Pbft | Show::HotStuff => all.extend([
+                Reading::count("least", "fewest messages at worst", (n - 1).max(f * f / 4 + 1)),
+                signed.note(if params.show == Show::Pbft {
+                    "paper: O(n²)"
+                } else {
+                    "paper: O(n)"
+                }),
+                Reading::count(
+                    "least-signed",
+                    "fewest signatures at worst",
+                    (n * (f + 1)).div_ceil(4),
+                )
+                .note("uncombined"),
+            ]),
+            Show::Flood => {
+                let crashes = self.story().record().crashes(self.now) as u64;
+                let early = if params.early { crashes / params.values + 2 } else { params.rounds };
+                all.push(Reading::count(
+                    "enough",
+                    "rounds at most, by the paper",
+                    early.min(params.rounds),
+                ));
+            }
+            Show::Local if params.ordered => {
+                let coins = LocalCoin::expected(n as usize);
+                all.push(Reading::new("coins", "rounds on average", Some(coins)).decimals(1));
+            }
+            _ => all.push(signed),
+        }
+        let round = self.story().record().rounds(self.now).map(f64::from);
+        all.push(Reading::new("rounds", "latest view or round", round));
+        all
+    }
+
+    /// How many messages the normal case takes, and in what time, counted from the protocol's text.
+    fn usual(self) -> Option<(u64, &'static str)> {
+        let n = self.params.processes;
+        match self.params.show {
+            // Pre-prepare, prepare by all but the leader, commit by all.
+            Show::Pbft => Some(((n - 1) + (n - 1) * (n - 1) + n * (n - 1), "in 3 steps")),
+            // Four words of the leader, three votes of each other.
+            Show::HotStuff => Some((7 * (n - 1), "in 7 steps")),
+            // One word of the sender, echo and ready by all.
+            Show::Broadcast => Some(((n - 1) + 2 * n * (n - 1), "in 3 steps")),
+            // A value and a share from all to all.
+            Show::Rabin => Some((2 * n * (n - 1), "a round")),
+            _ => None,
+        }
+    }
+
+    /// Liveness and safety of the longest chain, as chances.
+    fn mining(self) -> Vec<Reading> {
+        let params = self.params;
+        let (q, depth) = (params.liars as f64 / params.processes as f64, params.depth as u32);
+        let blocks = (1.0 - q) * in_steps(self.now) / params.every as f64;
+        let live = percent(
+            "confirmed",
+            "chance of a decision by now",
+            mining::confirmed(blocks, depth).min(0.9999),
+        );
+        if params.mining == Mining::Withhold {
+            let risk = |id, label, chance: f64| {
+                percent(id, label, chance).decimals(if chance < 1e-3 { 6 } else { 2 })
+            };
+            return vec![
+                live,
+                risk("risk", "chance that it is undone", mining::rosenfeld(q, depth)),
+                risk("nakamoto", "by Nakamoto's estimate", mining::nakamoto(q, depth)),
+            ];
+        }
+        let blocks = match self.run.playhead().state(NodeId(params.liars.div_ceil(2) as u8)) {
+            Some(State::Chain(state)) => {
+                (state.chain.by_attackers.into(), state.chain.length.into())
+            }
+            _ => (0, 0),
+        };
+        vec![
+            live,
+            Reading::share("theirs", "liars' share of this chain", blocks),
+            percent("selfish", "by Eyal and Sirer", mining::selfish(q)),
+        ]
+    }
+
+    fn withdrawals(self) -> Vec<Reading> {
+        let sum = |id, label, of: fn(&escrow::State) -> u32| {
+            Reading::count(id, label, self.branches().map(of).sum::<u32>().into())
+        };
+        vec![
+            sum("paid", "withdrawals paid", |it| it.paid),
+            sum("refused", "refused", |it| it.refused),
+            sum("waited", "waited for another branch", |it| it.waited),
+        ]
+    }
+
+    /// What clocks tell of the order of what has happened.
+    fn clocks(self) -> [Reading; 3] {
+        let ended = self.run.trail().crossings();
+        let ended =
+            ended.map(|it| (it.from, it.to, it.sent, it.lost.is_none().then_some(it.ended)));
+        let flying = self.run.playhead().flights().map(|it| (it.from, it.to, it.sent, None));
+        let sent: Vec<clocks::Sent> = ended.chain(flying).take(PAIRED).collect();
+        let read = |node, now| self.run.setup().read_clock(node, now).time;
+        let ordered = clocks::compare(self.params.processes as usize, &sent, &read);
+        let share = |id, label, clocks::Told { rightly, wrongly }| {
+            let open = ordered.pairs - rightly - wrongly;
+            Reading::share(id, label, (rightly, ordered.pairs))
+                .note(format!("{wrongly} wrongly, {open} not"))
+        };
+        [
+            share("caused", "ordered rightly by vector clocks", ordered.vector),
+            share("lamport", "by Lamport's clocks", ordered.lamport),
+            share("hybrid", "by hybrid clocks", ordered.hybrid),
+        ]
+    }
+}

@@ -1,0 +1,74 @@
+//! The card of a place: its assumptions, its sentence and source, and where it leads.
+
+use super::{Map, ROW, button, chip, chip_width};
+use crate::layers::way::{applies, assumptions};
+use chapter::layers::Relation;
+use scene::metrics::{text_width, wrap};
+use scene::{Lettering, Point, Rect, Scene};
+
+/// Lays out boxes from left to right, in lines.
+struct Flow {
+    area: Rect,
+    last: Rect,
+}
+
+impl Flow {
+    /// The next box, unless the area is full.
+    fn next(&mut self, w: f32, h: f32) -> Option<Rect> {
+        let (area, last) = (self.area, self.last);
+        let beside = Rect::new(last.right() + 4.0, last.y, w.min(area.w), h);
+        self.last = if beside.right() > area.right() {
+            Rect { x: area.x, y: last.bottom(), ..beside }
+        } else {
+            beside
+        };
+        (self.last.bottom() <= area.bottom()).then_some(self.last)
+    }
+
+    fn text(&mut self, scene: &mut Scene, text: String, (w, h): (f32, f32), lettering: Lettering) {
+        if let Some(cell) = self.next(w, h) {
+            scene.text_middle(Point::new(cell.x, cell.center().y), text, lettering);
+        }
+    }
+}
+
+impl Map<'_> {
+    /// Draws the card of the present place. If it stands `alone`, its edges are buttons.
+    pub(super) fn draw_card(&self, scene: &mut Scene, area: Rect, alone: bool) {
+        let (place, area) = (self.way.at(self.now), area.inset(3.0, 0.0));
+        let mut flow = Flow { area, last: Rect { h: 0.0, ..area } };
+        let (plain, gone) = (
+            Lettering::new(13.0),
+            if applies(self.params, place) { "" } else { ": does not apply" },
+        );
+        let title = format!("{}, {}{gone}", place.name, place.kind);
+        let width = text_width(&title, plain.bold().font) + 6.0;
+        flow.text(scene, title, (width, ROW), plain.bold());
+        for one in assumptions(self.params, place) {
+            if let Some(cell) = flow.next(chip_width(one.0), ROW) {
+                chip(scene, Point::new(cell.x, cell.center().y), one);
+            }
+        }
+        for line in wrap(&format!("{} ({})", place.words, place.source), plain.font, area.w) {
+            flow.text(scene, line, (area.w, 17.0), plain);
+        }
+        flow.last.h += 4.0;
+        let mut offer = |target, label: &str| {
+            if let Some(cell) = flow.next(chip_width(label) + 8.0, if alone { 30.0 } else { ROW }) {
+                button(scene, cell, target, label);
+            }
+        };
+        offer(format!("choice:{}:0", place.id), "Run it");
+        for edge in place.edges().filter(|_| alone) {
+            let verb = if edge.relation == Relation::Escapes {
+                "escaped by"
+            } else {
+                edge.relation.verb()
+            };
+            offer(format!("place:{}", edge.to().id), &format!("{verb} {}", edge.to().name));
+        }
+        for (at, row) in (1..).zip(place.mentions()) {
+            offer(format!("choice:{}:{at}", place.id), &row.label());
+        }
+    }
+}

@@ -1,0 +1,77 @@
+//! What a reader looks for on the map: the selected place, and a search.
+
+use super::params::{Params, Truth};
+use crate::figure::words;
+use chapter::layers::{PLACES, Place};
+use params::{Text, Texts, With};
+
+/// All that a link sets.
+pub type Settings = With<Params, Focus>;
+
+/// The texts of a link.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Focus {
+    /// The selected place, as an index of [`PLACES`].
+    at: Option<usize>,
+    /// Where the way began when it was selected.
+    from: Option<Truth>,
+    /// What is searched for.
+    pub find: String,
+}
+
+impl Focus {
+    /// The selected place.
+    pub fn place(&self) -> Option<&'static Place> {
+        PLACES.get(self.at?)
+    }
+
+    /// Drops the selection if the reader has since chosen another truth to begin at.
+    pub fn settle(&mut self, from: Truth) {
+        if self.from.replace(from).is_some_and(|before| before != from) {
+            self.at = None;
+        }
+    }
+
+    /// Whether the search finds a place, by its name, kind, sentence or source.
+    pub fn finds(&self, place: &Place) -> bool {
+        [place.name, place.kind, place.words, place.source].into_iter().any(|text| self.is_in(text))
+    }
+
+    /// The places that it finds, those by name first.
+    pub fn found(&self) -> Vec<&'static Place> {
+        let mut found: Vec<_> = PLACES.iter().filter(|place| self.finds(place)).collect();
+        machine::sort_by_key(&mut found, |place| !self.is_in(place.name));
+        found
+    }
+
+    fn is_in(&self, text: &str) -> bool {
+        let wanted = self.find.as_bytes();
+        !wanted.is_empty()
+            && text.as_bytes().windows(wanted.len()).any(|part| part.eq_ignore_ascii_case(wanted))
+    }
+}
+
+impl Texts for Focus {
+    const ALL: &'static [Text] = &[
+        Text { id: "at", help: words("the selected place of the map: `hotstuff`.") },
+        Text { id: crate::wire::SEARCH, help: words("words to search the map for: `Bracha`.") },
+    ];
+
+    fn text(&self, index: usize) -> Option<String> {
+        let text = if index == 0 { self.place()?.id } else { &self.find };
+        (!text.is_empty()).then(|| text.to_owned())
+    }
+
+    fn take(&mut self, index: usize, text: &str) -> Result<(), String> {
+        if index == 1 {
+            self.find = text.trim().to_owned();
+        } else {
+            (self.at, self.from) = (PLACES.iter().position(|place| place.id == text), None);
+        }
+        let found = if index == 1 { !self.found().is_empty() } else { self.at.is_some() };
+        if found || text.trim().is_empty() {
+            return Ok(());
+        }
+        Err("The map has no such place: none is marked.".to_owned())
+    }
+}

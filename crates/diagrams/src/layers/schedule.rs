@@ -1,0 +1,111 @@
+//! The network of the workbench, and what adversaries and crashes do to a run.
+
+use super::params::{How, Params, Scheduler, Show};
+use super::protocol::{Msg, Protocol, State};
+use super::setup::{ROUND, STEP, liars};
+use machine::{NodeId, NodeSet};
+use protocols::byzantine::Word;
+use sim::{Delay, Intervention, Network, Planned, Setup, Unstable, World};
+
+/// The links between all processes.
+pub fn network(params: &Params) -> Network {
+    let fastest = match params.scheduler {
+        Scheduler::RoundRobin => STEP - params.spread.of(STEP),
+        Scheduler::Random => STEP / 10,
+        Scheduler::Adversary => STEP,
+    };
+    let mut network = Network::uniform(Delay::Uniform(fastest, STEP));
+    let late = Delay::Exponential { floor: STEP / 2, mean: STEP * 3 };
+    network.unstable =
+        (params.gst > 0).then_some(Unstable { until: STEP * params.gst, delay: late });
+    network.loss = params.loss;
+    if params.how == How::Late {
+        let (n, liars) = (params.processes, liars(params));
+        network.delays.push(Delay::Uniform(STEP * 3, STEP * 13));
+        network.kinds =
+            (0..n * n).map(|link| liars.contains(NodeId((link / n) as u8)).into()).collect();
+    }
+    network
+}
+
+/// What happens anyway, while messages are under way.
+pub fn plan(params: &Params) -> Vec<Planned<Protocol>> {
+    let mut plan = Vec::new();
+    let mut add = |count: u64, first, every: machine::Time, what| {
+        plan.extend((0..count).map(|at| Planned { at: every * at + first, what }));
+    };
+    let (steps, none) = (params.length, machine::Time::ZERO);
+    match (params.show, params.scheduler) {
+        (Show::Flood, _) => add(params.bad, STEP / 4, ROUND, crash),
+        (Show::Local, Scheduler::RoundRobin) if params.ordered => add(steps, none, STEP, hold),
+        (Show::Local, Scheduler::Adversary) => add(steps, none, STEP, hold),
+        (Show::Coin, Scheduler::Adversary) => add(steps, none, STEP, read_coin),
+        (_, Scheduler::Adversary) => add(steps, none, STEP, split),
+        _ => {}
+    }
+    add(params.down, STEP * params.crash_step - STEP / 2, none, crash_next);
+    machine::sort_by_key(&mut plan, |planned| planned.at);
+    plan
+}
+
+/// The first honest process that is up crashes.
+fn crash_next(world: &World<Protocol>, setup: &Setup<Protocol>) -> Vec<Intervention> {
+    let mut honest = NodeSet::first(setup.nodes).minus(setup.machine.liars()).iter();
+    honest.find(|node| world.state(*node).is_some()).map(Intervention::Crash).into_iter().collect()
+}
+
+/// The first half of all processes hears of 1 first, and the others of 0.
+fn split(world: &World<Protocol>, setup: &Setup<Protocol>) -> Vec<Intervention> {
+    let held = world.flights().filter(|flight| {
+        let (Word::Proposal(value) | Word::Vote(value) | Word::Proof(value)) = flight.msg.word()
+        else {
+            return false;
+        };
+        flight.sent == world.now() && (value == 1) != (2 * flight.to.index() < setup.nodes)
+    });
+    held.map(|flight| Intervention::Delay { id: flight.id, by: STEP * 2 }).collect()
+}
+
+/// The attack on a common coin that is shown too early.
+fn read_coin(world: &World<Protocol>, setup: &Setup<Protocol>) -> Vec<Intervention> {
+    let Protocol::Coin(among) = &setup.machine else { return Vec::new() };
+    let states = [0, 1, 2, 3].map(|node| match world.state(NodeId(node))? {
+        State::Coin(state) => Some(state),
+        _ => None,
+    });
+    let flying = world.flights().filter_map(|flight| match flight.msg {
+        Msg::Coin(msg) => Some((flight.id, (flight.to, msg))),
+        _ => None,
+    });
+    let (ids, flying): (Vec<_>, Vec<_>) = flying.unzip();
+    let held = among.machine.held(&states, &flying).into_iter();
+    held.map(|at| Intervention::Delay { id: ids[at], by: STEP }).collect()
+}
+
+/// Some messages arrive after the others of their step.
+fn hold(world: &World<Protocol>, setup: &Setup<Protocol>) -> Vec<Intervention> {
+    let Protocol::Local(among) = &setup.machine else { return Vec::new() };
+    let new = world.flights().filter(|flight| flight.sent == world.now());
+    let new = new.filter_map(|flight| match flight.msg {
+        Msg::Local(msg) => Some((flight.id, (flight.to, msg))),
+        _ => None,
+    });
+    let (ids, sent): (Vec<_>, Vec<_>) = new.unzip();
+    let held = among.machine.held(&sent).into_iter();
+    held.map(|at| Intervention::Delay { id: ids[at], by: STEP / 2 }).collect()
+}
+
+/// Those crash who alone know the least values, from the last process on; each has told one other, who is next.
+fn crash(world: &World<Protocol>, setup: &Setup<Protocol>) -> Vec<Intervention> {
+    let Protocol::Flood(rounds) = &setup.machine else { return Vec::new() };
+    let k = usize::from(rounds.protocol.k);
+    let round = (world.now().as_us() / ROUND.as_us()) as usize;
+    let mut all = Vec::new();
+    for after in (round * k..(round + 1) * k).filter(|after| after + k < setup.nodes) {
+        let [victim, next] = [after, after + k].map(|at| NodeId((setup.nodes - 1 - at) as u8));
+        let sent = world.flights().filter(|flight| flight.from == victim && flight.to != next);
+        all.extend(sent.map(|flight| Intervention::Drop(flight.id)));
+        all.push(Intervention::Crash(victim));
+    }
+    all
+}

@@ -1,0 +1,133 @@
+//! A reader on the map: what a tap does, and which tasks the taps so far have achieved.
+
+use super::focus::Settings;
+use super::params::{Show, Truth};
+use super::way::{applies, is_weaker};
+use crate::figure::{Action, Choice};
+use chapter::layers::{Layer, Place, place};
+use params::Declared;
+
+/// The most results of a search that are offered.
+const RESULTS: usize = 4;
+
+/// What a reader has done since the figure opened.
+#[derive(Default)]
+pub struct Visit {
+    /// The layer that was chosen for the list.
+    pub tab: Option<usize>,
+    /// The last places selected, the newest last.
+    selected: [Option<&'static Place>; 3],
+    /// Which of the four ways have each made FLP disappear by itself.
+    escapes: [bool; 4],
+}
+
+fn holds(params: &Settings, id: &str) -> bool {
+    place(id).is_some_and(|place| applies(params, place))
+}
+
+impl Visit {
+    /// Takes note of new settings.
+    pub fn see(&mut self, params: &Settings) {
+        let (set, new) = (&params.set, params.told.place());
+        if new.map(|it| it.id) != self.selected[2].map(|it| it.id) {
+            (self.selected, self.tab) = ([self.selected[1], self.selected[2], new], None);
+        }
+        let ways = [
+            !set.asynchrony,
+            !set.crashes && !set.liars_about,
+            !set.determinism,
+            is_weaker(params),
+        ];
+        if ways.iter().filter(|taken| **taken).count() == 1 {
+            self.escapes.iter_mut().zip(ways).for_each(|(found, taken)| *found |= taken);
+        }
+    }
+
+    /// How many ways out of FLP were found.
+    pub fn escapes(&self) -> u64 {
+        self.escapes.iter().filter(|found| **found).count() as u64
+    }
+
+    /// The tasks of the map.
+    pub fn tasks(&self, params: &Settings) -> Vec<(&'static str, bool)> {
+        let (map, [first, before, last]) = (params.set.show == Show::Map, self.selected);
+        let leads = |from: Option<&Place>, to: Option<&Place>| {
+            from.zip(to).is_some_and(|(from, to)| from.edges().any(|edge| edge.to().id == to.id))
+        };
+        let stays = |it: &Place| {
+            it.layer == Layer::Truth && it.kind != "definition" && it.needs[0].is_empty()
+        };
+        let pair = [before, last].map(|it| it.map_or("", |it| it.id));
+        vec![
+            ("escape", self.escapes() == 4),
+            ("stays", last.is_some_and(stays)),
+            ("code", leads(first, before) && leads(before, last)),
+            (
+                "confused",
+                pair.contains(&"light")
+                    && pair.iter().any(|id| ["flp", "cap", "pacelc", "silence"].contains(id)),
+            ),
+            ("neither", map && !holds(params, "flp") && !holds(params, "cap")),
+            ("liars", map && params.set.liars_about && !holds(params, "liars")),
+        ]
+    }
+
+    /// What can be done with a target of the map.
+    pub fn menu(&self, params: &Settings, target: &str) -> Option<Vec<Choice>> {
+        let action = match target.split_once(':')? {
+            ("layer", at) => Action::Look(at.to_owned()),
+            ("choice", which) => {
+                let (id, at) = which.split_once(':')?;
+                choices(params, place(id)?).into_iter().nth(at.parse().ok()?)?.action
+            }
+            ("place", id) if params.told.place().is_some_and(|it| it.id == id) => match self.tab {
+                Some(_) => Action::Look("card".to_owned()),
+                None => return Some(choices(params, place(id)?)),
+            },
+            // A protocol of the workbench starts at once.
+            ("place", id) => match place(id).map(|it| (it.layer, run(params, it)))? {
+                (Layer::Running, run @ Action::Set(_)) => run,
+                _ => select(id),
+            },
+            _ => return None,
+        };
+        Some(vec![Choice::direct(action, "Show it")])
+    }
+}
+
+/// The results of the search.
+pub fn results(params: &Settings) -> Vec<Choice> {
+    let found = params.told.found().into_iter().take(RESULTS);
+    found.map(|it| Choice::offered(select(it.id), format!("Go to {}", it.name))).collect()
+}
+
+fn select(id: &str) -> Action {
+    Action::Set(format!("show=map&at={id}"))
+}
+
+/// Opens the run of a place, here or on its own page.
+fn run(params: &Settings, place: &Place) -> Action {
+    if !place.run.starts_with("layers?") {
+        return Action::Open(place.run.to_owned());
+    }
+    let change = params.set.running(place.run).change_from(&params.set);
+    Action::Set(format!("{change}&at={}", place.id))
+}
+
+/// The run of a place, then the rows that mention it, then the way from there.
+fn choices(params: &Settings, place: &Place) -> Vec<Choice> {
+    let mut all = vec![Choice::offered(run(params, place), "See it run")];
+    for row in place.mentions() {
+        all.push(Choice::offered(
+            Action::Open(format!("chapter?#{}-{}", row.ids.0, row.ids.1)),
+            row.label(),
+        ));
+    }
+    if Truth::ALL.iter().any(|truth| truth.id() == place.id) {
+        all.push(Choice::offered(
+            Action::Set(format!("at=&from={}", place.id)),
+            "Begin the way here",
+        ));
+    }
+    all
+}

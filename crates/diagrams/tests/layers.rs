@@ -1,0 +1,214 @@
+//! The map and its workbench, as a reader uses them.
+
+use chapter::layers::PLACES;
+use diagrams::Figure;
+use diagrams::figure::Standing::{self, Holds, Unknown, Violated};
+use diagrams::figure::{Action, Frame};
+use machine::Time;
+use params::Link;
+use scene::Scene;
+
+struct Page(Box<dyn Figure>);
+
+/// The figure of a query, at the end of its run.
+fn page(query: &str) -> Page {
+    let mut page = Page(diagrams::layers::ENTRY.open(&Link::parse(&format!("layers?{query}")).0));
+    page.finish();
+    page
+}
+
+impl Page {
+    fn finish(&mut self) {
+        while self.0.work(10_000) {}
+        self.0.seek(self.0.end());
+    }
+
+    fn reads(&self, id: &str) -> f64 {
+        let reading = self.0.report().readout.into_iter().find(|it| it.id == id);
+        reading.and_then(|it| it.amount).expect(id).get()
+    }
+
+    fn standing(&self, id: &str) -> Standing {
+        self.0.report().verdicts.iter().find(|it| it.id == id).expect(id).standing
+    }
+
+    fn tap(&mut self, target: &str) {
+        let choice = self.0.menu(target).into_iter().find(|it| it.direct).expect(target);
+        assert_eq!(self.0.act(&choice.action), Ok(()), "{target}");
+    }
+
+    fn has_done(&self, task: &str) -> bool {
+        self.0.report().tasks.contains(&(task, true))
+    }
+
+    fn targets(&mut self, (width, height): (f32, f32), kind: &str) -> Vec<String> {
+        let mut scene = Scene::default();
+        self.0.scene(Frame { width, height, view: None, zoom: 1.0 }, &mut scene);
+        assert_eq!(scene.validate(), Ok(()), "{}", self.0.link(false));
+        scene.hits.into_iter().map(|it| it.target).filter(|it| it.starts_with(kind)).collect()
+    }
+}
+
+const DESK: (f32, f32) = (915.0, 460.0);
+const PHONE: (f32, f32) = (296.0, 330.0);
+
+#[test]
+fn messages_per_decision_equal_the_closed_forms_from_4_to_100_processes() {
+    for n in (4..=100).map(f64::from) {
+        let linear = 7.0 * (n - 1.0);
+        for (show, messages, steps) in [
+            ("pbft", 2.0 * n * (n - 1.0), 3.0),
+            ("hotstuff", linear, 7.0),
+            ("hotstuff&views=chained", linear, 7.0),
+        ] {
+            let page = page(&format!("show={show}&f=0&n={n}"));
+            let found = ["messages", "usual", "steps"].map(|id| page.reads(id) as u64);
+            assert_eq!(found, [messages, messages, steps].map(|it| it as u64), "{show}, n = {n}");
+        }
+    }
+}
+
+#[test]
+fn counts_after_an_intervention_are_those_of_its_link() {
+    let mut by_hand = page("show=pbft&f=0");
+    by_hand.0.seek(Time::ms(500));
+    by_hand.0.act(&Action::Intervene("xD".to_owned())).expect("a crash");
+    by_hand.finish();
+    for page in [by_hand, page("show=pbft&f=0&ev=xD@0.5")] {
+        assert_eq!(page.reads("messages") as u64, 3 + 2 * 3 + 3 * 3);
+    }
+}
+
+#[test]
+fn faults_and_schedulers_cost_time_but_not_agreement() {
+    for faults in
+        ["f=0&down=1", "how=late", "how=twice&sched=random", "f=0&sched=adversary", "f=0&drop=20%"]
+    {
+        let page = page(&format!("show=hotstuff&len=400&{faults}"));
+        assert_eq!((page.0.issues(), page.standing("agreement")), (&[][..], Holds), "{faults}");
+        assert!(
+            page.standing("termination") == Unknown || (page.reads("steps") - 7.0).abs() > 0.1,
+            "{faults}"
+        );
+    }
+    assert_eq!(page("show=pbft&f=0&down=2").standing("termination"), Unknown);
+    assert_eq!(page("show=pbft").targets(DESK, "band:"), ["band:0", "band:1"]);
+}
+
+#[test]
+fn every_protocol_runs_outside_its_model() {
+    let all =
+        "pbft hotstuff bracha coin rabin local flood chain close gossip data data&by=ops bank";
+    for (show, seed) in all.split(' ').flat_map(|show| (0..5).map(move |seed| (show, seed))) {
+        let faults = "n=7&drop=10%&down=1&gst=5&ev=zC@1,pD@2,aC@6,h@7,rB@8";
+        page(&format!("show={show}&seed={seed}&{faults}")).targets(PHONE, "");
+    }
+    page("show=pbft&n=100&f=33").targets(PHONE, "");
+}
+
+#[test]
+fn monitors_find_what_breaks() {
+    assert_eq!(page("show=bracha").standing("totality"), Holds);
+    assert_eq!(page("show=bracha&f=0&ev=pD@0.5").standing("totality"), Violated);
+    assert_eq!(page("show=bank").standing("covered"), Holds);
+    assert_eq!(page("show=bank&pay=merge").standing("covered"), Violated);
+    assert_eq!(page("show=chain&f=0&deep=6").standing("agreement"), Unknown, "never certain");
+}
+
+#[test]
+fn many_attacks_agree_with_the_closed_forms_wherever_they_run() {
+    for (query, measured, closed) in
+        [("f=3&deep=6", "undone", "risk"), ("f=4&attack=selfish", "earned", "selfish")]
+    {
+        let [mut shown, mut worker] = [0; 2].map(|_| page(&format!("show=chain&n=10&{query}")));
+        let units = shown.0.units().expect("units");
+        let results = worker.0.units().expect("units").run(&units.next(50));
+        units.take(&results);
+        assert_eq!((0..100).filter(|_| shown.0.refine(1)).count(), 50);
+        let (found, known) = (shown.reads(measured), shown.reads(closed));
+        assert!((found - known).abs() < 1.2, "{query}: {found} %, {known} %");
+    }
+}
+
+#[test]
+fn bad_input_says_what_was_taken_instead() {
+    for (query, key, taken, why) in [
+        ("show=pbft&n=6&f=2", "f", "2", "needs 7 processes. These 6 use thresholds for f = 1"),
+        ("show=rabin", "f", "1", "needs 11 processes"),
+        ("show=pbft&f=9", "f", "3", "is honest"),
+        ("show=pbft&down=9", "down", "2", "stays up"),
+        ("show=bracha&how=deny", "how", "two-faced", "no locks"),
+        ("show=gossip&how=silent", "how", "two-faced", "nobody lies"),
+        ("show=hotstuff&n=500", "n", "100", "100"),
+        ("show=local&n=99", "n", "25", "too many to show"),
+        ("show=coin&n=7&sched=adversary", "sched", "random", "4 processes"),
+        ("at=nowhere", "at", "", "no such place"),
+    ] {
+        let figure =
+            diagrams::layers::ENTRY.open_within(1, &Link::parse(&format!("layers?{query}")).0);
+        assert_eq!(figure.value(key).unwrap_or_default(), taken, "{query}");
+        let said = figure.issues();
+        assert!(
+            said.iter().any(|it| it.key == key && it.message.contains(why)),
+            "{query}: {said:?}"
+        );
+    }
+}
+
+#[test]
+fn the_tasks_of_the_map_are_done_by_their_last_taps() {
+    let mut page = page("");
+    for switch in ["async", "crash", "det"] {
+        for (value, standing) in [("off", Holds), ("on", Violated)] {
+            page.0.set(switch, value).expect(switch);
+            assert_eq!(page.standing("flp"), standing, "{switch}");
+        }
+    }
+    for (task, taps) in [
+        ("escape", "weaker"),
+        ("stays", "pacelc rounds light"),
+        ("confused", "flp"),
+        ("code", "timeouts hotstuff"),
+    ] {
+        for id in taps.split(' ') {
+            assert!(!page.has_done(task), "{task} before {id}");
+            page.tap(&format!("place:{id}"));
+        }
+        assert!(page.has_done(task), "{task}");
+    }
+    page.finish();
+    assert!(page.has_done("among"), "HotStuff agrees, though one of four lies");
+}
+
+#[test]
+fn every_place_has_a_link_to_its_card_with_its_run_and_rows() {
+    for place in PLACES {
+        let mut page = page(&format!("at={}&f=3&how=deny", place.id));
+        for size in [DESK, PHONE] {
+            let offered = page.targets(size, &format!("choice:{}:", place.id));
+            assert_eq!(offered.len(), 1 + place.mentions().count(), "{}, {size:?}", place.id);
+        }
+        page.tap(&format!("choice:{}:0", place.id));
+    }
+}
+
+#[test]
+fn a_phone_lists_every_place_under_its_layer() {
+    let mut page = page("");
+    let list = |layer| {
+        page.tap(&format!("layer:{layer}"));
+        page.targets(PHONE, "place:")
+    };
+    assert_eq!([0, 1, 2].map(list).concat(), page.targets(DESK, "place:"));
+}
+
+#[test]
+fn a_search_offers_places_and_another_beginning_drops_the_selection() {
+    let mut page = page("find=BRACHA");
+    let found = page.0.menu("");
+    assert!(found.iter().map(|it| &it.label).eq(["Go to reliable broadcast", "Go to local coins"]));
+    page.0.act(&found[1].action).expect("a place");
+    assert_eq!(page.0.value("at").as_deref(), Some("local-coin"));
+    page.0.set("from", "cap").expect("a truth");
+    assert_eq!(page.0.value("at"), None);
+}
