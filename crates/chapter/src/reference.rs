@@ -62,6 +62,8 @@ pub struct Row {
     pub sources: &'static [Source],
     /// Runs that show it; none of what cannot be run.
     pub runs: &'static [Run],
+    /// Why some of what it claims cannot be measured by them; empty if all can.
+    pub unmeasured: &'static str,
 }
 
 const fn row(
@@ -71,7 +73,13 @@ const fn row(
     sources: &'static [Source],
     runs: &'static [Run],
 ) -> Row {
-    Row { id, cells, said, sources, runs }
+    Row { id, cells, said, sources, runs, unmeasured: "" }
+}
+
+impl Row {
+    const fn but(self, unmeasured: &'static str) -> Self {
+        Self { unmeasured, ..self }
+    }
 }
 
 /// A table.
@@ -166,6 +174,13 @@ mod tests {
             }
         }
         assert!(INSIGHTS.iter().all(|it| !it.sources.is_empty() && !it.runs.is_empty()));
+    }
+
+    #[test]
+    fn every_result_bound_detector_and_coin_has_a_run() {
+        for row in [1, 7, 8, 9].iter().flat_map(|number| TABLES[number - 1].rows) {
+            assert!(!row.runs.is_empty(), "{}", row.cells[0]);
+        }
     }
 
     #[test]

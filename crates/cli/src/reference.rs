@@ -81,17 +81,26 @@ fn heading(id: &str, number: Option<usize>, title: &str) -> String {
 }
 
 /// A row, and under it what belongs to all of it.
-fn row(table: &str, head: &[&str], Row { id, cells, said, sources, runs }: &Row) -> String {
+fn row(
+    table: &str,
+    head: &[&str],
+    Row { id, cells, said, sources, runs, unmeasured }: &Row,
+) -> String {
     let id = format!("{table}-{id}");
     let cell = |(name, text): (&&str, &&str)| {
         format!("<td data-of=\"{}\">{}</td>", escaped(name), escaped(text))
     };
     let cells_after = head.iter().zip(*cells).skip(1).map(cell).collect::<String>();
     let said = errata::find(said).map(erratum).unwrap_or_default();
+    let but = if unmeasured.is_empty() {
+        String::new()
+    } else {
+        format!("<p>Not measured: {}</p>", escaped(unmeasured))
+    };
     format!(
         "<tbody id=\"{id}\">\n\
          <tr><th scope=\"rowgroup\" rowspan=\"2\"><a href=\"#{id}\">{}</a></th>{cells_after}</tr>\n\
-         <tr><td colspan=\"{}\"><p>{}{}</p>{said}</td></tr>\n</tbody>\n",
+         <tr><td colspan=\"{}\"><p>{}{}</p>{but}{said}</td></tr>\n</tbody>\n",
         escaped(cells[0]),
         head.len() - 1,
         runs.iter().map(run).collect::<String>(),

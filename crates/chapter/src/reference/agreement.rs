@@ -25,7 +25,7 @@ pub const DETECTORS: Table = Table {
             ],
             "",
             &[sources::CHANDRA_TOUEG],
-            &[runs::CRASH_FOUND],
+            &[runs::CRASH_FOUND, runs::NO_MISTAKE, runs::ALL_BUT_ONE],
         ),
         row(
             "s",
@@ -38,8 +38,9 @@ pub const DETECTORS: Table = Table {
             ],
             "S never suspects anybody who is up.",
             &[sources::CHANDRA_TOUEG],
-            &[],
-        ),
+            &[runs::NO_MISTAKE],
+        )
+        .but("a detector that is S and not P. The one that runs is perfect, and so strong as well."),
         row(
             "eventually-p",
             &[
@@ -52,7 +53,8 @@ pub const DETECTORS: Table = Table {
             "",
             &[sources::CHANDRA_TOUEG],
             &[runs::FIXED, runs::ADDITIVE],
-        ),
+        )
+        .but("“from some moment on”, which no finite run can confirm."),
         row(
             "eventually-s",
             &[
@@ -65,7 +67,8 @@ pub const DETECTORS: Table = Table {
             "The weaker failure detectors only need that all processes agree on who failed.",
             &[sources::CHANDRA_TOUEG],
             &[runs::DETECTOR],
-        ),
+        )
+        .but("“from some moment on”, which no finite run can confirm."),
         row(
             "omega",
             &[
@@ -78,7 +81,8 @@ pub const DETECTORS: Table = Table {
             "",
             &[sources::WEAKEST],
             &[runs::ON_TIME],
-        ),
+        )
+        .but("that the leader stays for ever, which no finite run can confirm."),
         row(
             "weak",
             &[
@@ -90,8 +94,9 @@ pub const DETECTORS: Table = Table {
             ],
             "The weakest failure detector is of no use.",
             &[sources::CHANDRA_TOUEG, sources::WEAKEST],
-            &[],
-        ),
+            &[runs::CRASH_FOUND],
+        )
+        .but("that no weaker detector will do, which is a claim about all detectors. The one that runs is strongly complete, and so weakly too."),
         row(
             "sigma",
             &[
@@ -103,8 +108,9 @@ pub const DETECTORS: Table = Table {
             ],
             "",
             &[sources::DELPORTE],
-            &[],
-        ),
+            &[runs::ON_TIME],
+        )
+        .but("consensus without a correct majority, where Σ is an oracle that messages cannot implement. The run uses majorities as Σ."),
     ],
 };
 pub const COINS: Table = Table {
@@ -125,7 +131,8 @@ pub const COINS: Table = Table {
             "Randomized consensus is only probably safe.",
             &[sources::BEN_OR],
             &[runs::COIN],
-        ),
+        )
+        .but("growth in n, which is a claim about all sizes, and the variant for liars, which no page runs."),
         row(
             "rabin",
             &[
@@ -137,8 +144,9 @@ pub const COINS: Table = Table {
             ],
             "",
             &[sources::RABIN],
-            &[runs::COMMON_COIN],
-        ),
+            &[runs::DEALT],
+        )
+        .but("the mean of rounds, which takes a sweep over seeds, and the synchronous variant, which no page runs."),
         row(
             "bracha",
             &[
@@ -150,8 +158,9 @@ pub const COINS: Table = Table {
             ],
             "Bracha's protocol has a shared coin, and ends in O(log n) rounds.",
             &[sources::BRACHA, sources::BRACHA_ROUNDS],
-            &[],
-        ),
+            &[runs::LOCAL_COINS],
+        )
+        .but("the mean of rounds, which takes a sweep over seeds; the run shows the exact mean beside its own."),
         row(
             "cachin",
             &[
@@ -163,8 +172,9 @@ pub const COINS: Table = Table {
             ],
             "",
             &[sources::CKS],
-            &[],
-        ),
+            &[runs::BOUND_COIN],
+        )
+        .but("the paper's signed justifications and threshold cryptography. The run binds its value before an ideal threshold coin is shown, as the paper does, but by unsigned votes."),
         row(
             "mostefaoui",
             &[
@@ -176,8 +186,9 @@ pub const COINS: Table = Table {
             ],
             "",
             &[sources::MOSTEFAOUI],
-            &[runs::BYZANTINE_COIN],
-        ),
+            &[runs::BYZANTINE_COIN, runs::EARLY_COIN, runs::BOUND_COIN],
+        )
+        .but("the mean of rounds, which takes a sweep over seeds."),
         row(
             "bitcoin",
             &[
@@ -189,7 +200,8 @@ pub const COINS: Table = Table {
             ],
             "",
             &[sources::NAKAMOTO, sources::GARAY],
-            &[runs::UNDONE],
-        ),
+            &[runs::UNDONE, runs::DEEP],
+        )
+        .but("the ten minutes, which are a setting of the network."),
     ],
 };

@@ -47,7 +47,7 @@ pub const RESULTS: Table = Table {
                 sources::AGUILERA_TOUEG,
                 sources::CHARRON_BOST_SCHIPER,
             ],
-            &[runs::ROUNDS],
+            &[runs::ALL_ROUNDS, runs::FEW_ROUNDS, runs::EARLY],
         ),
         row(
             "liars",
@@ -59,8 +59,9 @@ pub const RESULTS: Table = Table {
             ],
             "With signatures 2f + 1 processes are enough against f liars.",
             &[sources::PEASE, sources::DLS, sources::BRACHA_TOUEG],
-            &[runs::ONE_VOTE_LESS],
-        ),
+            &[runs::THIRD, runs::ONE_VOTE_LESS],
+        )
+        .but("the synchronous protocols with signatures, which no page runs."),
         row(
             "waiting",
             &[
@@ -84,7 +85,8 @@ pub const RESULTS: Table = Table {
             "No algorithm can solve consensus in an asynchronous system.",
             &[sources::BEN_OR, sources::RABIN],
             &[runs::COIN],
-        ),
+        )
+        .but("probability 1, which is a limit over all runs. The run has crashes at most, and no liars."),
     ],
 };
 pub const BOUNDS: Table = Table {
@@ -103,8 +105,9 @@ pub const BOUNDS: Table = Table {
             ],
             "",
             &[sources::AMDUR, sources::LAMPORT, sources::ONGARO],
-            &[runs::HOTSTUFF_MESSAGES],
-        ),
+            &[runs::HOTSTUFF_FOUR, runs::HOTSTUFF_MESSAGES],
+        )
+        .but("that no protocol needs fewer, which takes the proof. The runs show linear growth with a stable leader."),
         row(
             "rounds",
             &[
@@ -115,7 +118,7 @@ pub const BOUNDS: Table = Table {
             ],
             "Every run takes f + 1 rounds.",
             &[sources::FISCHER_LYNCH, sources::DOLEV_STRONG],
-            &[runs::ROUNDS],
+            &[runs::ALL_ROUNDS, runs::FEW_ROUNDS, runs::ROUNDS],
         ),
         row(
             "processes",
@@ -127,7 +130,7 @@ pub const BOUNDS: Table = Table {
             ],
             "",
             &[sources::PEASE, sources::DLS, sources::CASTRO_LISKOV],
-            &[runs::TOO_MANY_LIARS],
+            &[runs::THIRD, runs::ONE_VOTE_LESS, runs::TOO_MANY_LIARS],
         ),
         row(
             "byzantine",
@@ -140,7 +143,8 @@ pub const BOUNDS: Table = Table {
             "HotStuff beats the quadratic bound.",
             &[sources::DOLEV_REISCHUK, sources::CIVIT, sources::HOTSTUFF],
             &[runs::PBFT_MESSAGES, runs::HOTSTUFF_MESSAGES],
-        ),
+        )
+        .but("the worst case, which the proof constructs for each protocol. The runs have a correct leader."),
         row(
             "order",
             &[

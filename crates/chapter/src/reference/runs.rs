@@ -314,6 +314,54 @@ pub const BYZANTINE_COIN: Run =
     holds("Agreement among liars, without any clock", "termination", "layers?show=coin");
 pub const UNDONE: Run =
     violated("A decision is undone", "agreement", "layers?show=chain&n=5&f=2&len=45&seed=1");
+pub const DEEP: Run = reads(
+    "A tenth of all power attacks, two blocks deep. Of 10,000 attacks succeed",
+    ("undone", "5.7 %"),
+    "layers?show=chain&n=10&deep=2",
+);
+pub const THIRD: Run =
+    holds("Seven processes decide, though two lie", "termination", "layers?show=pbft&n=7&f=2");
+pub const HOTSTUFF_FOUR: Run = reads(
+    "HotStuff among 4, messages for a decision",
+    ("messages", "21"),
+    "layers?show=hotstuff&f=0&t=8",
+);
+pub const ALL_ROUNDS: Run = holds(
+    "Two crash, and after three rounds all agree",
+    "agreement",
+    "layers?show=flood&n=5&bad=2&rounds=3",
+);
+pub const FEW_ROUNDS: Run =
+    violated("After two rounds they differ", "agreement", "layers?show=flood&n=5&bad=2&rounds=2");
+pub const EARLY: Run = reads(
+    "Five may crash and one does. All stop in round",
+    ("rounds", "3"),
+    "layers?show=flood&n=7&rounds=6",
+);
+pub const ALL_BUT_ONE: Run = holds(
+    "Three of four crash, and the last one decides",
+    "termination",
+    "layers?show=flood&bad=3",
+);
+pub const NO_MISTAKE: Run = reads(
+    "Messages are on time. Wrong suspicions",
+    ("mistakes", "0"),
+    "partitions?det=add&loss=0%&ev=xB@5&t=16",
+);
+pub const DEALT: Run =
+    holds("Eleven decide, though one lies", "termination", "layers?show=rabin&n=11");
+pub const LOCAL_COINS: Run =
+    holds("Four decide, though one lies", "termination", "layers?show=local");
+pub const EARLY_COIN: Run = says(
+    "The version of 2014, against an adversary that reads the coin",
+    ("termination", "not all have decided"),
+    "layers?show=coin&sched=adversary",
+);
+pub const BOUND_COIN: Run = holds(
+    "Bound before the coin is shown, four decide in spite of a liar who orders messages",
+    "termination",
+    "layers?show=coin&sched=adversary&bound=on",
+);
 pub const MERGED: Run = holds(
     "A counter that all change at once ends equal everywhere",
     "convergence",
