@@ -10,6 +10,7 @@ async function measure(base, id) {
   await start();
   const figures = [...delivered(), ...computed(long), ...painted(crowd, "frame", 20e6), ...(await transported())];
   for (const id of ["latency", "pacelc", "quorums", "frontier"]) figures.push(...(await compared(id)));
+  figures.push(...(await workbench()));
   return figures;
 
   // Messages that arrive a second in five Raft servers under a steady workload.
@@ -78,6 +79,25 @@ async function measure(base, id) {
       { name: "browser: 4 MB over TCP and QUIC, p95", value: p95(opened), unit: "ms" },
       ...painted(crowd, "frame of packets", 9e6),
     ];
+  }
+
+  // Frames of a hundred processes, which in PBFT have 4,000 to 10,000 messages in flight for most of the
+  // time; and all units of attacks on a chain, by 30 % of all power and six blocks deep, in one worker.
+  async function workbench() {
+    const { default: init, Player } = await import(`${base}layers.js`);
+    await init();
+    const frames = (name) =>
+      painted(new Player(`layers?show=${name.toLowerCase()}&n=100&f=0&spread=50%`), `frame of ${name} among 100`, 0);
+    const figures = ["PBFT", "HotStuff"].flatMap(frames);
+    const { Job } = await import(`${base}job.js`);
+    const [job, link] = [new Job(base, "Units"), "layers?show=chain&n=10&f=3&deep=6"];
+    const units = new Player(link).share(new Float32Array(), 100);
+    await job.ask("run", link, units.slice(0, 1));
+    const start = performance.now();
+    await job.ask("run", link, units);
+    const value = (performance.now() - start) / 1000;
+    job.end();
+    return [...figures, { name: "browser: 10,000 attacks in a worker", value, unit: "s" }];
   }
 
   // A figure's frames, and how long the runs take that it measures beside the one that it shows.

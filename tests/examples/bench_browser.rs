@@ -28,7 +28,7 @@ fn main() {
     }
     drop(browser);
     loading(diagram, "");
-    for diagram in ["bivalence", "latency", "pacelc", "quorums", "frontier"] {
+    for diagram in ["bivalence", "layers", "latency", "pacelc", "quorums", "frontier"] {
         loading(diagram, &format!(", {diagram}"));
     }
     exploring(diagram);

@@ -10,7 +10,7 @@ use xtask::engine::Engine;
 use xtask::tools::{self, Need, command};
 
 /// Figures with a goal: the name, whether more is better, the goal in the figure's own unit.
-const GOALS: [(&str, Better, f64); 47] = [
+const GOALS: [(&str, Better, f64); 51] = [
     ("browser: deliveries", Better::More, 3_000_000.0),
     ("browser: deliveries with rewind", Better::More, 1_500_000.0),
     ("history", Better::Less, 4.0),
@@ -46,6 +46,10 @@ const GOALS: [(&str, Better, f64); 47] = [
     ("browser: 4 MB over TCP and QUIC, p95", Better::Less, 100.0),
     ("browser: frame of packets p95", Better::Less, 8.0),
     ("browser: sweep of 10,000", Better::Less, 5.0),
+    ("browser: frame of PBFT among 100 p95", Better::Less, 8.0),
+    ("browser: frame of HotStuff among 100 p95", Better::Less, 8.0),
+    ("browser: 10,000 attacks in a worker", Better::Less, 1.0),
+    ("browser: first live frame, layers", Better::Less, 400.0),
     ("browser: runs beside latency", Better::Less, 300.0),
     ("browser: runs beside pacelc", Better::Less, 150.0),
     ("browser: frame of latency p95", Better::Less, 8.0),
