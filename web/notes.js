@@ -24,7 +24,7 @@ export class Notes {
    * @param {Figure} figure
    * @param {Texts} texts
    */
-  constructor(figure, { tasks, prompt, causal }) {
+  constructor(figure, { tasks, prompt, search, causal }) {
     this.causal = causal;
     this.figure = figure;
     this.kept = `bivalent-done-${figure.entry.id}`;
@@ -48,6 +48,7 @@ export class Notes {
     this.count();
     asks(figure.guide);
     if (figure.entry.samples) figure.later("samples");
+    if (search && figure.page) this.makeSearch(search);
     /** @type {any} */
     const keyed = figure.page ? document : figure.root;
     keyed.addEventListener("keydown", (event) => pressed(figure, event));
@@ -65,6 +66,22 @@ export class Notes {
   offerWhy(chip) {
     chip.causes ??= this.why(chip.dataset.see).map(({ label, pick }) => button(label, pick));
     chip.see.after(...chip.causes);
+  }
+
+  /** A field under the picture that sets `key`. The figure offers what it finds beside it; Enter takes the first. */
+  makeSearch(key) {
+    const { figure } = this;
+    const value = new URLSearchParams(location.search).get(key) ?? "";
+    const field = h("input", { type: "text", role: "searchbox", "aria-label": "Search", placeholder: "Search", size: 12, value });
+    const search = () => {
+      const issue = figure.set(key, field.value);
+      figure.status(issue?.message ?? "");
+      return !issue && field.value.trim();
+    };
+    field.addEventListener("input", search);
+    field.addEventListener("focus", () => field.select());
+    field.addEventListener("keydown", (event) => event.key === "Enter" && search() && figure.stage.take("", Boolean));
+    figure.stage.acts.before(field);
   }
 
   makeTasks() {
