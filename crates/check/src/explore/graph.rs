@@ -16,6 +16,9 @@ pub struct Graph {
     ends: Vec<u32>,
     targets: Vec<u32>,
     by: Vec<By>,
+    /// Where only the edges that found a state are kept: the action of each, and how many others there were.
+    places: Vec<u16>,
+    omitted: u64,
     /// How many states there were after every so many were expanded: see [`Graph::parent`].
     found: Vec<u32>,
     /// The first state of each level.
@@ -50,7 +53,7 @@ impl Graph {
     /// How many edges were found: actions of the expanded states.
     #[must_use]
     pub fn edges(&self) -> u64 {
-        self.targets.len() as u64
+        self.targets.len() as u64 + self.omitted
     }
 
     /// How many states were expanded, in order of their numbers.
@@ -123,7 +126,7 @@ impl Graph {
         let range = self.range(state);
         let first = range.start;
         range.map(move |at| Edge {
-            action: (at - first) as u32,
+            action: self.places.get(at).map_or((at - first) as u32, |place| u32::from(*place)),
             by: self.by[at],
             to: self.targets[at],
         })
@@ -132,7 +135,7 @@ impl Graph {
     /// What one action of a state does.
     #[must_use]
     pub fn action(&self, state: u32, action: u32) -> Option<Edge> {
-        self.actions(state).nth(action as usize)
+        self.actions(state).find(|edge| edge.action == action)
     }
 
     /// How much memory the graph takes.
@@ -144,6 +147,7 @@ impl Graph {
             + self.decided.capacity()
             + self.holds.capacity()
             + self.by.capacity()
+            + self.places.capacity() * 2
     }
 
     /// The state with this fingerprint that is the `same`, or a slot for it.
@@ -185,6 +189,17 @@ impl Graph {
         push(&mut self.targets, to);
         push(&mut self.by, by);
         debug_assert!(to < self.states() && self.by.len() == self.targets.len());
+    }
+
+    /// Adds an edge if it is the first to its state, and only counts it otherwise.
+    pub(super) fn link_first(&mut self, to: u32, by: By, action: usize) {
+        if to == self.initial + self.targets.len() as u32 {
+            debug_assert!(action <= usize::from(u16::MAX), "actions are numbered in 16 bits");
+            self.link(to, by);
+            push(&mut self.places, action as u16);
+        } else {
+            self.omitted += 1;
+        }
     }
 
     /// Ends the expansion of a state.

@@ -34,6 +34,11 @@ impl<T: Eq + Hash> Interner<T> {
         }
     }
 
+    /// The number of a value, if it has one.
+    pub fn get(&self, value: &T) -> Option<u32> {
+        self.table.find(stable_hash(value), |at| self.values[at as usize] == *value).ok()
+    }
+
     /// The value of a number.
     pub fn value(&self, number: u32) -> &T {
         &self.values[number as usize]

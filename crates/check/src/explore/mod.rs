@@ -4,8 +4,11 @@
 //!   a few words. Any rounds-based or set-of-messages specification can be one.
 //! - [`System`]: the model that any [`machine::Machine`] is: deliveries, timeouts, choices, crashes
 //!   and losses as actions. A [`View`] says what of a configuration counts.
+//! - [`Pool`]: honest machines among liars that send whatever they can sign.
+//! - [`Reduced`]: a [`Symmetric`] model, with one configuration for all that differ in process names.
 //! - [`Search`]: the search itself, in slices, within a budget of states; it keeps a fingerprint
 //!   and the edges of each state, and whole configurations only where it still needs them.
+//!   A [`Shared`] model can be searched on the caller's [`Threads`].
 //! - [`Schedule`]: how to get somewhere, the shortest way.
 //!
 //! ```
@@ -52,6 +55,8 @@ mod graph;
 mod judge;
 mod path;
 
+mod pool;
+mod symmetry;
 mod system;
 mod view;
 
@@ -63,8 +68,11 @@ pub use event::{Event, Happening, Letter};
 pub(crate) use fair::Cycles;
 pub use graph::{Edge, Graph};
 pub use judge::{Finding, Outcome};
-pub use model::{After, By, Kind, Look, Model, Property, Successors};
+pub use model::{After, By, Kind, Look, Model, Property, Shared, Successors};
 pub use path::{Executions, Schedule, Step};
+pub use pool::{Pool, Rules};
+pub use search::parallel::{Job, Threads};
 pub use search::{Limits, Search};
+pub use symmetry::{Reduced, Symmetric};
 pub use system::{Action, Faults, Process, System};
 pub use view::{Fate, View};

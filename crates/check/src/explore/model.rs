@@ -1,7 +1,7 @@
 //! What can be searched.
 
 use super::event::{Event, Happening};
-use machine::NodeId;
+use machine::{NodeId, NodeSet};
 
 /// Initial configurations, and what can happen in each.
 ///
@@ -51,6 +51,28 @@ pub trait Model {
     /// What becomes of the `event`, an action of `state`, when `taken`, another, happens first.
     fn after(&mut self, _state: &[u32], _taken: u32, _event: u32) -> After {
         After::Unknown
+    }
+}
+
+/// A model that several threads can expand at once, from what it has worked out before.
+pub trait Shared: Model + Sync {
+    /// Pushes exactly what [`Model::expand`] would. Returns none if that takes a step that the model has not
+    /// worked out yet; what was pushed until then is ignored.
+    fn recall(&self, state: &[u32], out: &mut Successors) -> Option<()>;
+
+    /// The Byzantine processes of a configuration.
+    fn liars(&self, _state: &[u32]) -> NodeSet {
+        NodeSet::default()
+    }
+}
+
+impl<M: Shared + ?Sized> Shared for Box<M> {
+    fn recall(&self, state: &[u32], out: &mut Successors) -> Option<()> {
+        (**self).recall(state, out)
+    }
+
+    fn liars(&self, state: &[u32]) -> NodeSet {
+        (**self).liars(state)
     }
 }
 
@@ -216,6 +238,12 @@ impl Successors {
         &self.words[start..self.ends[index] as usize]
     }
 
+    /// A configuration, to be changed in place.
+    pub(super) fn state_mut(&mut self, index: usize) -> &mut [u32] {
+        let start = if index == 0 { 0 } else { self.ends[index - 1] as usize };
+        &mut self.words[start..self.ends[index] as usize]
+    }
+
     /// Who made it.
     #[must_use]
     pub fn by(&self, index: usize) -> By {
@@ -226,6 +254,14 @@ impl Successors {
     #[must_use]
     pub fn bytes(&self) -> usize {
         (self.words.capacity() + self.ends.capacity()) * 4 + self.by.capacity()
+    }
+
+    /// Keeps the first `len`.
+    pub(super) fn truncate(&mut self, len: usize) {
+        debug_assert!(len <= self.len());
+        self.ends.truncate(len);
+        self.by.truncate(len);
+        self.words.truncate(self.ends.last().map_or(0, |end| *end as usize));
     }
 
     /// Takes them all out, keeping the memory.

@@ -1,7 +1,9 @@
 //! The search.
 
+pub(super) mod parallel;
+
 use super::graph::Graph;
-use super::model::{Kind, Model, Successors};
+use super::model::{By, Kind, Model, Successors};
 use super::queue::Queue;
 use crate::verdict::{Limit, Progress};
 use machine::hash_words;
@@ -38,6 +40,8 @@ pub struct Search<M> {
     model: M,
     limits: Limits,
     graph: Graph,
+    /// Whether only the first edge to each state is kept.
+    is_tree: bool,
     starts: Vec<u32>,
     /// All configurations, if they are kept; otherwise those that are not expanded yet.
     kept: Successors,
@@ -60,6 +64,7 @@ impl<M: Model> Search<M> {
             model,
             limits,
             graph: Graph::default(),
+            is_tree: false,
             starts: Vec::new(),
             kept: Successors::default(),
             waiting: Queue::default(),
@@ -72,14 +77,23 @@ impl<M: Model> Search<M> {
             bytes_max: 0,
         };
         search.graph.level();
-        search.out.clear();
-        search.model.initial(&mut search.out);
-        for index in 0..search.out.len() {
-            let state = search.find(index, hash_words(search.out.state(index)));
+        let mut out = Successors::default();
+        search.model.initial(&mut out);
+        for index in 0..out.len() {
+            let state = search.find(out.state(index), hash_words(out.state(index)));
             search.starts.push(state);
         }
         search.graph.level();
         search
+    }
+
+    /// Keeps only the edge by which each state was found, if all properties are invariants ([`Kind::Always`]).
+    /// Their shortest witnesses need no more. Valencies cannot be computed from such a graph.
+    #[must_use]
+    pub fn lean(mut self) -> Self {
+        debug_assert_eq!(self.graph.expanded(), 0, "no edge was kept yet");
+        self.is_tree = self.model.properties().iter().all(|property| property.kind == Kind::Always);
+        self
     }
 
     /// Expands so many states more; done when all are, or when the budget is spent.
@@ -91,9 +105,6 @@ impl<M: Model> Search<M> {
             }
             self.expand(state);
             debug_assert_eq!(self.graph.expanded(), state + 1, "one is expanded at a time");
-            if self.graph.levels().last() == Some(&self.graph.expanded()) {
-                self.advance_level();
-            }
         }
         if self.graph.is_complete() || self.is_cut() { Progress::Done } else { Progress::Working }
     }
@@ -214,17 +225,41 @@ impl<M: Model> Search<M> {
             debug_assert!(is_there, "what is not expanded waits");
             self.model.expand(&self.words, &mut self.out);
         }
-        let hashes = (0..self.out.len()).map(|index| hash_words(self.out.state(index)));
+        self.record();
+    }
+
+    /// Enters what the model has pushed as the successors of the next state.
+    fn record(&mut self) {
+        let out = std::mem::take(&mut self.out);
+        let hashes = (0..out.len()).map(|index| hash_words(out.state(index)));
         self.hashes.clear();
         self.hashes.extend(hashes);
         self.graph.touch(&self.hashes);
-        for index in 0..self.out.len() {
-            let to = self.find(index, self.hashes[index]);
-            self.graph.link(to, self.out.by(index));
+        for index in 0..out.len() {
+            let to = self.find(out.state(index), self.hashes[index]);
+            self.link(to, out.by(index), index);
         }
-        debug_assert_eq!(self.hashes.len(), self.out.len());
+        debug_assert_eq!(self.hashes.len(), out.len());
+        self.close(out.is_empty());
+        self.out = out;
+    }
+
+    fn link(&mut self, to: u32, by: By, action: usize) {
+        if self.is_tree {
+            self.graph.link_first(to, by, action);
+        } else {
+            self.graph.link(to, by);
+        }
+    }
+
+    /// Ends the expansion of a state, and of its level if it is the last.
+    fn close(&mut self, is_stuck: bool) {
+        let state = self.graph.expanded();
         self.graph.close();
-        if self.out.is_empty() && !self.graph.may_end(state) {
+        if self.graph.levels().last() == Some(&self.graph.expanded()) {
+            self.advance_level();
+        }
+        if is_stuck && !self.graph.may_end(state) {
             self.first_deadlock.get_or_insert(state);
             self.deadlocks += 1;
             debug_assert!(
@@ -251,8 +286,7 @@ impl<M: Model> Search<M> {
     }
 
     /// The number of a configuration that the model pushed; it is kept if it is new.
-    fn find(&mut self, index: usize, hash: u64) -> u32 {
-        let words = self.out.state(index);
+    fn find(&mut self, words: &[u32], hash: u64) -> u32 {
         let slot = match self.graph.find(hash, |at| self.is_same(at, words)) {
             Ok(number) => return number,
             Err(slot) => slot,
@@ -269,7 +303,7 @@ impl<M: Model> Search<M> {
             }
         }
         if self.limits.keep {
-            self.kept.push(words, self.out.by(index));
+            self.kept.push(words, By::ENVIRONMENT);
         } else {
             self.waiting.push(words);
         }

@@ -1,5 +1,6 @@
 //! The model that a machine is.
 
+mod recall;
 mod run;
 mod squeeze;
 mod steps;

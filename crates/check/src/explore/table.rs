@@ -30,10 +30,15 @@ impl Table {
         }
     }
 
-    /// The number that stands where a search for `hash` begins; any other if none does.
+    /// The number that stands where a search for `hash` begins, if it may be the one; otherwise 0.
     pub fn first(&self, hash: u64) -> u32 {
         let slot = self.slots.get(self.home(hash)).copied().unwrap_or_default();
-        (slot as u32).wrapping_sub(1)
+        // A branch would wait for the slot.
+        std::hint::select_unpredictable(
+            (slot ^ hash) & UPPER == 0,
+            (slot as u32).wrapping_sub(1),
+            0,
+        )
     }
 
     /// Gives the next number to what hashes to `hash`, for which [`Table::find`] answered `slot`.
@@ -47,6 +52,11 @@ impl Table {
             self.slots = Vec::new();
             self.slots.resize(size, 0);
             for old in 0..number {
+                // These wait for memory together.
+                if old % 64 == 0 {
+                    let next = (old..number.min(old + 64)).map(|at| self.first(hash_of(at)));
+                    std::hint::black_box(next.fold(0, |all, one| all ^ one));
+                }
                 self.place(old, hash_of(old));
             }
             self.place(number, hash);

@@ -7,7 +7,7 @@ use crate::explore::view::{Fate, View};
 use machine::{Machine, NodeId, NodeSet};
 
 /// In the first word: how many crashes there were, and how many losses from this bit on.
-const LOSSES: u32 = 8;
+pub(super) const LOSSES: u32 = 8;
 
 impl<M: Machine, V: View<M>> System<M, V> {
     /// The values decided, as bits.
@@ -93,7 +93,8 @@ impl<M: Machine, V: View<M>> System<M, V> {
                     self.outcomes(words, out, (node, known, None), raw);
                 }
             } else if words[0] & 255 < u32::from(self.faults.crashes) {
-                let fresh = self.steps.is_fresh(process, &words[1 + self.nodes..]);
+                let fresh =
+                    self.steps.unheard(process, &words[1 + self.nodes..]).map(<[u32]>::to_vec);
                 let process = self.steps.crash(process);
                 debug_assert!(words[0] & 255 < 255, "crashes are counted in eight bits");
                 let (head, by) = (words[0] + 1, By::ENVIRONMENT);

@@ -10,17 +10,7 @@ const ROW_MAX: usize = 3;
 impl<M: Machine, V: View<M>> Steps<M, V> {
     /// Puts in order, and shortens, what the one process that is behind all others has to read.
     pub fn squeeze(&mut self, processes: &mut [u32], messages: &mut Vec<u32>) {
-        let rounds: Vec<u32> = processes.iter().map(|at| self.round(*at)).collect();
-        let Some((behind, first)) = rounds.iter().enumerate().min_by_key(|(_, round)| **round)
-        else {
-            return;
-        };
-        let others = rounds.iter().enumerate().filter(|(at, _)| *at != behind);
-        let next = others.map(|(_, round)| *round).min().unwrap_or(NO_ROUND);
-        if next == NO_ROUND || next < first + 2 {
-            return;
-        }
-        let passed = first + 1..next;
+        let Some((behind, passed)) = self.straggler(processes) else { return };
         for round in passed.clone() {
             self.order(messages, NodeId(behind as u8), round);
         }
@@ -40,6 +30,14 @@ impl<M: Machine, V: View<M>> Steps<M, V> {
             passed.end -= 1;
             debug_assert!(passed.start <= passed.end, "a round that was passed is left");
         }
+    }
+
+    /// The process that is behind, and the later rounds that all others have left, if there are any.
+    pub fn straggler(&self, processes: &[u32]) -> Option<(usize, std::ops::Range<u32>)> {
+        let rounds = processes.iter().map(|at| self.round(*at)).enumerate();
+        let (behind, first) = rounds.clone().min_by_key(|(_, round)| *round)?;
+        let next = rounds.filter(|(at, _)| *at != behind).map(|(_, round)| round).min()?;
+        (next != NO_ROUND && next >= first + 2).then(|| (behind, first + 1..next))
     }
 
     /// Says what was said at each place of a round in order, the least by the first sender.

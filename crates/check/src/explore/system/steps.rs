@@ -1,5 +1,7 @@
 //! What a step of one process does, worked out once and remembered.
 
+mod known;
+
 use super::Process;
 use crate::explore::intern::{Interner, Memo};
 use crate::explore::view::{Fate, View};
@@ -99,7 +101,7 @@ pub enum Raw {
 
 /// What can happen to a process, as the key under which its step is remembered.
 #[derive(Clone, Copy)]
-enum What {
+pub enum What {
     Deliver(u32),
     Timeout(u32),
     Boot,
@@ -200,7 +202,7 @@ impl<M: Machine, V: View<M>> Steps<M, V> {
 
     /// Starts a process by one of the machines.
     pub fn boot(&mut self, who: Who) -> Known {
-        let key = u64::from(who.machine) << 8 | u64::from(who.node.0);
+        let key = known::boot_key(who);
         if let Some(known) = self.boots.get(key) {
             return known;
         }
@@ -266,22 +268,6 @@ impl<M: Machine, V: View<M>> Steps<M, V> {
         at
     }
 
-    /// What a machine's start leaves of a process and its messages.
-    pub fn is_fresh(&mut self, process: u32, messages: &[u32]) -> Option<Vec<u32>> {
-        let who = self.processes.value(process).0;
-        for machine in 0..self.machines() {
-            let boot = self.boot(Who { machine, ..who });
-            for index in 0.. {
-                let Some(outcome) = self.outcome(boot, index) else { break };
-                let sent = self.sent(outcome);
-                if outcome.process == process && sent.iter().all(|sent| messages.contains(sent)) {
-                    return Some(sent.to_vec());
-                }
-            }
-        }
-        None
-    }
-
     /// Shifts back processes and messages.
     pub fn shift(&mut self, processes: &mut [u32], messages: &mut [u32], rounds: u32) {
         for process in processes {
@@ -293,7 +279,7 @@ impl<M: Machine, V: View<M>> Steps<M, V> {
     }
 
     pub fn shifted(&mut self, number: u32, is_process: bool, rounds: u32) -> u32 {
-        let key = u64::from(number) << 32 | u64::from(rounds) << 1 | u64::from(is_process);
+        let key = known::shift_key(number, is_process, rounds);
         if let Some(known) = self.shifted.get(key) {
             return known;
         }
