@@ -46,6 +46,9 @@ pub trait Byzantine: Consensus {
         msg.clone()
     }
 
+    /// Makes a process two-faced in the votes that it casts without a message.
+    fn corrupt(_state: &mut Self::State) {}
+
     /// How many signatures it carries; votes that are combined into one signature count as one.
     fn signatures(&self, msg: &Self::Msg) -> u32;
 }
@@ -117,7 +120,10 @@ impl<M: Byzantine> Machine for Among<M> {
 
     fn boot(&self, me: NodeId, disk: M::Disk, out: &mut Effects<Self>) -> M::State {
         let mut inner = Effects::default();
-        let state = self.machine.boot(me, disk, &mut inner);
+        let mut state = self.machine.boot(me, disk, &mut inner);
+        if self.lie == Lie::TwoFaces && self.liars.contains(me) {
+            M::corrupt(&mut state);
+        }
         self.pass_on(me, &mut inner, out);
         state
     }
@@ -176,6 +182,25 @@ impl<K: Copy + Ord> Votes<K> {
     /// Forgets the votes for all else.
     pub fn keep(&mut self, of: impl Fn(K) -> bool) {
         self.0.retain(|(what, _)| of(*what));
+    }
+
+    /// All that has votes.
+    pub(crate) fn keys(&self) -> impl Iterator<Item = K> {
+        self.0.iter().map(|(what, _)| *what)
+    }
+
+    /// Replaces each set of voters.
+    pub(crate) fn map(&mut self, with: impl Fn(NodeSet) -> NodeSet) {
+        self.0.iter_mut().for_each(|(_, voters)| *voters = with(*voters));
+        debug_assert!(
+            self.0.iter().all(|(_, voters)| !voters.is_empty()),
+            "equal votes, equal lists"
+        );
+    }
+
+    /// Calls voter `i` by `names[i]`.
+    pub(crate) fn rename(&mut self, names: &[NodeId]) {
+        self.map(|voters| voters.iter().map(|voter| names[voter.index()]).collect());
     }
 
     /// Who has voted for it.

@@ -15,6 +15,8 @@
 //! same; the first leader need not be asked; who has decided shows the last certificate to whoever asks it to lead.
 //! Processes change views by their own timers, twice as long each time (the paper leaves that to a pacemaker).
 
+mod reduce;
+
 use crate::byzantine::{Byzantine, Votes, Word, quorum, tell_all};
 use crate::consensus::{Bit, Consensus, Note};
 use machine::{Effects, Event, Machine, NodeId, Time};
@@ -95,6 +97,8 @@ pub struct State {
     votes: Votes<(View, Phase, Bit)>,
     /// At a leader: who has asked for which view.
     asked: Votes<View>,
+    /// Whether it is a liar that adds its signature to any certificate of a view that it leads.
+    signs_all: bool,
 }
 
 impl HotStuff {
@@ -129,6 +133,7 @@ impl HotStuff {
 
     fn receive(&self, state: &mut State, from: NodeId, msg: Message, out: &mut Effects<Self>) {
         match msg {
+            Message::NewView(view, _) if state.me != self.leader(view) => {}
             Message::NewView(view, known) => self.ask(state, from, (view, known), out),
             Message::Propose(view, value, after) => {
                 let follows = after.is_none_or(|after| after.value == value);
@@ -143,7 +148,12 @@ impl HotStuff {
                     self.count(state, from, Certificate { view, phase, value }, out);
                 }
             }
-            Message::Certified(certificate) => self.see(state, certificate, out),
+            // Anybody may pass on a decision; only the leader of a basic view asks for its next round.
+            Message::Certified(seen) => {
+                if seen.phase == Phase::Commit || !self.chained && from == self.leader(seen.view) {
+                    self.see(state, seen, out);
+                }
+            }
         }
     }
 
@@ -220,8 +230,8 @@ impl HotStuff {
         let new = state.votes.add(key, from);
         let mut voters = state.votes.of(key);
         debug_assert!(voters.contains(from));
-        // Who has proposed it stands by it; a liar may do so for two values.
-        if state.me == self.leader(what.view) {
+        // An honest leader counts itself only if it has voted: it may have left the view since it proposed.
+        if state.signs_all && state.me == self.leader(what.view) {
             voters.insert(state.me);
         }
         if !new || voters.len() != self.quorum {
@@ -235,6 +245,9 @@ impl HotStuff {
         if !Self::has_begun(state, what.view + 1) {
             self.enter(state, what.view + 1, out);
             self.propose(state, out);
+        } else if state.signs_all {
+            // A two-faced leader extends both branches.
+            tell_all(self, state.me, &Message::Propose(what.view + 1, what.value, Some(what)), out);
         }
     }
 
@@ -318,6 +331,7 @@ impl Machine for HotStuff {
             decided: None,
             votes: Votes::default(),
             asked: Votes::default(),
+            signs_all: false,
         };
         self.wait(&state, out);
         if me == self.leader(0) {
@@ -383,6 +397,10 @@ impl Byzantine for HotStuff {
             Message::NewView(view, _) => Message::NewView(view, None),
             other => other,
         }
+    }
+
+    fn corrupt(state: &mut State) {
+        state.signs_all = true;
     }
 
     /// Its own, and one for what is certified.
