@@ -29,6 +29,8 @@ pub enum Note {
     Suspects(NodeId),
     /// Its failure detector no longer does.
     Trusts(NodeId),
+    /// Its checkpoint after so many requests is stable.
+    Stable(u32),
     /// It decides, for ever.
     Decided(Bit),
 }
@@ -41,6 +43,7 @@ impl Display for Note {
             Self::Flipped(value) => write!(f, "flips {value}"),
             Self::Suspects(node) => write!(f, "suspects {node}"),
             Self::Trusts(node) => write!(f, "trusts {node}"),
+            Self::Stable(number) => write!(f, "has stable checkpoint #{number}"),
             Self::Decided(value) => write!(f, "decides {value}"),
         }
     }

@@ -5,9 +5,12 @@
 //! (`commit`). A quorum of these decides. If that takes too long, processes ask for the next view (section 4.4),
 //! whose leader has to propose what any of a quorum may have seen prepared, and shows their words for it.
 //!
-//! Deviations: one decision instead of a log, so no checkpoints; who has decided tells those who ask for another
+//! Deviations: one decision ([`log`] has many, and checkpoints); who has decided tells those who ask for another
 //! view, and f + 1 such words are believed (the paper has them fetch a checkpoint, section 4.3). The request of a
 //! client, which is anybody's, is the leader's input.
+
+pub mod log;
+mod reduce;
 
 use crate::byzantine::{Byzantine, Votes, Word, quorum, tell_all, tolerated};
 use crate::consensus::{Bit, Consensus, Note};
@@ -30,6 +33,8 @@ pub struct Pbft {
     pub inputs: Vec<Bit>,
     /// How many votes decide.
     pub quorum: usize,
+    /// How many liars a process allows for: the word of one more is believed.
+    pub tolerated: usize,
     /// How long a process waits for a decision in view 0; twice as long in each next one (section 4.5.2).
     pub patience: Time,
 }
@@ -80,15 +85,11 @@ impl Pbft {
     #[must_use]
     pub fn new(inputs: Vec<Bit>, patience: Time) -> Self {
         let quorum = quorum(inputs.len());
-        Self { inputs, quorum, patience }
+        Self { tolerated: tolerated(inputs.len()), inputs, quorum, patience }
     }
 
     fn leader(&self, view: View) -> NodeId {
         NodeId((view as usize % self.inputs.len()) as u8)
-    }
-
-    fn tolerated(&self) -> usize {
-        tolerated(self.inputs.len())
     }
 
     fn receive(&self, state: &mut State, from: NodeId, msg: Message, out: &mut Effects<Self>) {
@@ -121,7 +122,7 @@ impl Pbft {
                 let what = (0, Kind::Decided, value);
                 state.votes.add(what, from);
                 // Of so many one at least is honest.
-                if state.votes.of(what).len() > self.tolerated() {
+                if state.votes.of(what).len() > self.tolerated {
                     Self::decide(state, value, out);
                 }
             }
@@ -211,7 +212,7 @@ impl Pbft {
         debug_assert!(state.changes.is_sorted());
         let later = state.changes.iter().filter(|(at, _)| *at > state.view);
         let askers: NodeSet = later.clone().map(|(_, (who, _))| *who).collect();
-        if askers.len() > self.tolerated() {
+        if askers.len() > self.tolerated {
             let next = later.map(|(at, _)| *at).min().unwrap_or(view);
             return self.leave(state, next, out);
         }
