@@ -8,7 +8,7 @@ import { button, clamp, h, s, show, SIGNS, text } from "./shell.js";
 /** How long the worker works between two answers, in milliseconds. */
 const SLICE = 100;
 /** How many states are searched unless more are asked for. */
-const BUDGET = "1000000";
+const BUDGET = "2000000";
 
 const VALENCIES = { zero: "0-valent", one: "1-valent", bivalent: "bivalent", undecidable: "undecidable", unknown: "unknown" };
 

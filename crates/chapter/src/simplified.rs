@@ -128,7 +128,7 @@ const LAYERS: &[&str] = &[
     "Eight assumptions are switched on or off. The theorems say more exactly how many may crash or lie, and when messages must be on time.",
     "\"Asynchrony\" switched off stands for messages that are on time one day, and for rounds also for messages that always are.",
     "A place that does not apply says nothing of others: another theorem may forbid the same thing.",
-    "Protocols among liars decide once, on 0 or 1. In use they decide on one command after another.",
+    "Protocols among liars decide once, on 0 or 1. Only PBFT can also order several requests, with a checkpoint after every second where its paper has a hundred.",
     "Crashes in rounds come as late and as unfavourably as they can: whoever alone knows the least value tells one other, and is gone.",
     "Chains differ only in what their first block says. Their transactions, rewards and changing difficulty are left out.",
     "Signatures cannot be forged here, and take no time. Liars follow the protocol but for what they say.",

@@ -5,9 +5,11 @@ use crate::stop::Stop;
 use crate::text::{self, Align, say, table, wrapped};
 use anyhow::{Result, anyhow};
 use check::Progress;
+use check::explore::{Job, Threads};
 use diagrams::models::{self, BadSpec, Exploration, MODELS, Report, Violation};
 use params::Spec;
 use std::io::{self, IsTerminal, Write};
+use std::thread;
 use std::time::{Duration, Instant};
 
 /// Search every schedule of a model
@@ -22,6 +24,9 @@ pub struct Asked {
     #[arg(long, value_name = "N", verbatim_doc_comment, default_value_t = 5_000_000,
           value_parser = clap::value_parser!(u32).range(1..))]
     budget: u32,
+    /// How many threads search; the result is the same [default: one a core]
+    #[arg(long, value_name = "N", value_parser = clap::value_parser!(u16).range(1..=256))]
+    threads: Option<u16>,
     /// Print one object, with the fields that docs/reference.md lists
     #[arg(long)]
     json: bool,
@@ -43,6 +48,7 @@ Examples:
   bivalent explore ben-or
   bivalent explore ben-or coin=parity crash=yes --json | jq .valency
   bivalent explore two-phase-commit rms=7
+  bivalent explore pbft n=3
   bivalent explore flood-set n=4 f=2 rounds=2";
 
 /// Searches a model.
@@ -56,7 +62,9 @@ pub fn run(asked: &Asked, out: &mut dyn Write) -> Result<Status> {
     let spec = asked.model.join(" ");
     let start = Instant::now();
     let mut exploration = models::start(&spec, asked.budget).map_err(explained)?;
-    search(&mut exploration, start, &Stop::watch()?);
+    let cores = thread::available_parallelism().map_or(1, usize::from);
+    let threads = Threads { count: asked.threads.map_or(cores, usize::from), run: together };
+    search(&mut exploration, threads, start, &Stop::watch()?);
     let report = exploration.report();
     let seconds = start.elapsed().as_secs_f64();
     if asked.json {
@@ -73,11 +81,24 @@ pub fn run(asked: &Asked, out: &mut dyn Write) -> Result<Status> {
     })
 }
 
+/// Runs each job on a thread of its own, the last on this one.
+fn together(mut jobs: Vec<Job<'_>>) {
+    thread::scope(|scope| {
+        let own = jobs.pop();
+        for job in jobs {
+            scope.spawn(job);
+        }
+        own.into_iter().for_each(|job| job());
+    });
+}
+
 /// Works to the end; on a terminal it says now and then how far it is.
-fn search(exploration: &mut Exploration, start: Instant, stop: &Stop) {
+fn search(exploration: &mut Exploration, threads: Threads, start: Instant, stop: &Stop) {
     let shows = io::stderr().is_terminal();
     let mut said = start;
-    while exploration.work(20_000) == Progress::Working && !stop.is_wanted() {
+    while exploration.work_on(20_000 * threads.count as u32, threads) == Progress::Working
+        && !stop.is_wanted()
+    {
         if shows && said.elapsed() > Duration::from_millis(200) {
             said = Instant::now();
             let far = exploration.far();

@@ -8,6 +8,7 @@
 mod bench;
 mod draw;
 mod figure;
+mod log;
 mod params;
 mod presets;
 mod protocol;
@@ -17,7 +18,9 @@ mod way;
 
 use crate::agreement;
 use crate::figure::{Clock, Entry, Sign, Task, View, signs, told, words};
+pub(crate) use params::Type;
 use presets::PRESETS;
+pub(crate) use setup::empty;
 
 /// The diagram's entry.
 pub static ENTRY: Entry = Entry {
@@ -83,7 +86,7 @@ pub static ENTRY: Entry = Entry {
     ]),
     presets: PRESETS,
     claims: figure::CLAIMS,
-    models: &["broadcast"],
+    models: &["pbft", "hotstuff", "bracha", "broadcast", "flood-min", "epaxos", "crdt"],
     views: &[View { id: "map", label: "Map" }],
     legend: &SIGNS,
     ..Entry::of::<figure::Layers>("layers", 14)

@@ -22,9 +22,12 @@ mod witness;
 
 pub mod ben_or;
 mod broadcast;
+mod byzantine;
 pub mod chandra_toueg;
 pub mod consensus;
 mod count;
+mod joins;
+pub mod liars;
 pub mod served;
 mod stores;
 mod timeline;

@@ -18,6 +18,8 @@ pub struct ReliableBroadcast {
     pub inputs: Vec<Bit>,
     /// How many echoes make a process ready.
     pub quorum: usize,
+    /// How many liars a process allows for: the word of one more is believed.
+    pub tolerated: usize,
 }
 
 /// A message.
@@ -59,6 +61,13 @@ impl State {
         }
     }
 
+    /// Calls process `i` by `names[i]`.
+    pub fn rename(&mut self, names: &[NodeId]) {
+        debug_assert_eq!(names[self.sender.index()], self.sender, "the sender keeps its name");
+        self.me = names[self.me.index()];
+        self.votes.rename(names);
+    }
+
     /// Forgets the votes that nothing depends on any more.
     pub fn forget(&mut self) {
         let (ready, delivered) = (self.ready.is_some(), self.delivered.is_some());
@@ -71,7 +80,19 @@ impl ReliableBroadcast {
     #[must_use]
     pub fn new(inputs: Vec<Bit>) -> Self {
         let quorum = quorum(inputs.len());
-        Self { inputs, quorum }
+        Self { tolerated: tolerated(inputs.len()), inputs, quorum }
+    }
+
+    /// How many more such messages a process needs before it acts on them.
+    #[must_use]
+    pub fn lacks(&self, state: &State, msg: Message) -> usize {
+        let needed = match msg {
+            Message::Initial(_) => 1,
+            Message::Echo(_) => self.quorum,
+            Message::Ready(_) if state.ready.is_none() => self.tolerated + 1,
+            Message::Ready(_) => 2 * self.tolerated + 1,
+        };
+        needed.saturating_sub(state.votes.of(msg).len())
     }
 
     /// The sender tells its value.
@@ -101,7 +122,7 @@ impl ReliableBroadcast {
         debug_assert!(state.votes.of(msg).contains(from));
         let echoes = state.votes.of(Message::Echo(value)).len();
         let ready = state.votes.of(Message::Ready(value)).len();
-        let few = tolerated(self.inputs.len());
+        let few = self.tolerated;
         if state.ready.is_none() && (echoes >= self.quorum || ready > few) {
             state.ready = Some(value);
             return self.say(state, Message::Ready(value), out);

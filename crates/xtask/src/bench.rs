@@ -10,7 +10,7 @@ use xtask::engine::Engine;
 use xtask::tools::{self, Need, command};
 
 /// Figures with a goal: the name, whether more is better, the goal in the figure's own unit.
-const GOALS: [(&str, Better, f64); 47] = [
+const GOALS: [(&str, Better, f64); 49] = [
     ("browser: deliveries", Better::More, 3_000_000.0),
     ("browser: deliveries with rewind", Better::More, 1_500_000.0),
     ("history", Better::Less, 4.0),
@@ -38,6 +38,8 @@ const GOALS: [(&str, Better, f64); 47] = [
     ("staleness, 100,000 trials", Better::Less, 200.0),
     ("explored, native", Better::More, 1_000_000.0),
     ("explored, bytes", Better::Less, 100.0),
+    ("explored with symmetry, two cores", Better::More, 2_400_000.0),
+    ("explored with symmetry, bytes", Better::Less, 40.0),
     ("browser: explored", Better::More, 500_000.0),
     ("browser: explored, bytes", Better::Less, 100.0),
     ("browser: the theorem's graph, coloured", Better::Less, 50.0),

@@ -70,6 +70,8 @@ fn a_worker_finds_what_the_command_line_finds() {
         ("ben-or", 10_000),
         ("ben-or coin=parity crash=yes", 100_000),
         ("wait-one", 10_000),
+        ("pbft n=3", 10_000),
+        ("bracha f=2", 10_000),
         ("paxos ballots=2", 5_000),
         ("flood-set n=3 f=1 rounds=1", 10_000),
     ] {
@@ -86,7 +88,7 @@ fn every_schedule_of_ben_or_is_told_in_words() {
     let options = "return [...document.querySelector('.explore select').options].map(o => o.value)";
     assert_eq!(strings(&reader.run(options, &[])), ["ben-or", "wait-one"]);
     reader.sets("coin", "parity");
-    reader.sees(".explore code", "bivalent explore ben-or coin=parity --budget 1000000");
+    reader.sees(".explore code", "bivalent explore ben-or coin=parity --budget 2000000");
     reader.press_named("Start");
     let found = natively("ben-or coin=parity", 1_000_000);
     let states = counted(&found["states"]);

@@ -267,6 +267,14 @@ pub const LAYERS: Defined = &[
         "How many rounds it takes on average if all are honest, and an adversary orders messages: until so many coins show the same by chance that no order can keep values apart. With a third of all that may lie, it grows exponentially in the number of processes; with a common coin it does not grow. (Bracha 1987)",
     ),
     (
+        "checkpoint",
+        "The last request after which a quorum announced the same state, as far as any honest replica knows. It is the low water mark: messages up to it are discarded. (Castro & Liskov 1999)",
+    ),
+    (
+        "logged",
+        "The most sequence numbers for which an honest replica holds messages. It refuses those beyond its high water mark, four above its stable checkpoint.",
+    ),
+    (
         "signatures",
         "Signatures that these messages carried. Votes that are combined into one signature count as one.",
     ),

@@ -51,6 +51,12 @@ pub fn decided(scene: &mut Scene, at: Point, (bit, size): (Option<Bit>, f32)) {
     }
 }
 
+/// A stable checkpoint, with its sequence number.
+pub fn checkpoint(scene: &mut Scene, at: Point, number: u32) {
+    scene.mark(at, Shape::Square, 7.5, Style::fill(Token::Surface).outlined(Token::Blue, 1.75));
+    scene.text_middle(at, number.to_string(), Lettering::new(11.0).bold().middle());
+}
+
 /// The beginning of a round.
 pub fn round(scene: &mut Scene, at: Point) {
     scene.mark(at, Shape::Tick, 7.0, Style::stroke(Token::Ink, 1.25));

@@ -251,6 +251,7 @@ impl<'a, P: Shown> View<'a, P> {
         match moment.what {
             What::Crashed => scene.mark(at, Shape::Cross, 5.0, glyph::CRASHED),
             What::Noted(Note::Adopted(held)) => glyph::held(scene, at, held),
+            What::Noted(Note::Stable(number)) => glyph::checkpoint(scene, at, number),
             _ => {}
         }
     }
@@ -261,6 +262,7 @@ impl<'a, P: Shown> View<'a, P> {
         let sign = match moment.what {
             What::Noted(Note::Began(_)) => "round",
             What::Noted(Note::Adopted(held)) => glyph::sign(held),
+            What::Noted(Note::Stable(_)) => "checkpoint",
             What::Crashed => "crashed",
             _ => return,
         };

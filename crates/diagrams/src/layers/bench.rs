@@ -89,6 +89,7 @@ impl<'a> Bench<'a> {
             _ => "view",
         };
         let decides = match self.params.show {
+            Show::Pbft if self.params.has_log() => ["ends its log with", "ended its log with"],
             Show::Broadcast => ["delivers", "delivered"],
             Show::Gossip => ["hears of it", "heard of it"],
             Show::Close => ["has its last value", "had its last value"],
@@ -220,6 +221,9 @@ impl<'a> Bench<'a> {
 
     /// Whether no more different values were decided than may be.
     fn agreement(self) -> Verdict {
+        if self.params.has_log() {
+            return self.same_logs();
+        }
         let record = self.story().record();
         let mut values: Vec<_> = record.decisions(self.now).map(|one| one.2).collect();
         machine::sort_by_key(&mut values, |value| *value);
@@ -312,6 +316,9 @@ impl<'a> Bench<'a> {
             let coins = LocalCoin::expected(n as usize);
             readout.push(Reading::new("coins", "rounds on average", Some(coins)).decimals(1));
         }
+        if self.params.has_log() {
+            readout.extend(self.checkpoints());
+        }
         let round = record.rounds(self.now).map(f64::from);
         readout.push(Reading::new("rounds", "latest view or round", round));
         readout
@@ -353,6 +360,7 @@ impl<'a> Bench<'a> {
     fn usual(self) -> Option<u64> {
         let n = self.params.processes;
         match self.params.show {
+            Show::Pbft if self.params.has_log() => Some(self.params.log_messages()),
             // Pre-prepare, prepare by all but the leader, commit by all.
             Show::Pbft => Some((n - 1) + (n - 1) * (n - 1) + n * (n - 1)),
             // Four words of the leader, three votes of each other.

@@ -47,6 +47,11 @@ pub const SIGNS: &[Sign] = &[
         draw: |s| glyph::held(s, MIDDLE, 2),
     },
     Sign { id: "proposal", name: words("proposal, or news"), draw: |s| bench::PROPOSAL.sample(s) },
+    Sign {
+        id: "checkpoint",
+        name: words("stable checkpoint: the log up to this request is discarded"),
+        draw: |s| glyph::checkpoint(s, MIDDLE, 2),
+    },
     Sign { id: "vote", name: words("vote"), draw: |s| bench::VOTE.sample(s) },
     Sign { id: "proof", name: words("votes, shown to others"), draw: |s| bench::PROOF.sample(s) },
     Sign {

@@ -157,6 +157,8 @@ params! {
         "rounds" rounds: Count("rounds") = 4, in 1..=8, label "rounds at most", when ("show", "flood"), group "Processes";
         /// Whether a process decides a round after one that brought no news of crashes.
         "early" early: Switch = true, label "decide early", when ("show", "flood"), group "Processes";
+        /// How many requests are ordered. More than one make a log, with a checkpoint after every second request and water marks four apart. [Castro & Liskov 1999]
+        "requests" requests: Count("requests") = 1, in 1..=super::log::REQUESTS_MAX, label "requests", when ("show", "pbft"), group "Processes";
         /// How votes are spread over views.
         "views" views: Choice(Views) = Views::Apart, label "views", when ("show", "hotstuff"), group "Processes";
         /// How many blocks decide what stands in the first of them.

@@ -33,6 +33,7 @@ pub static PRESETS: &[Preset] = &[
         "B was told 1, C and D were told 0. What will B decide?",
         &[("1", "B decides 1"), ("0", "B decides 0"), ("nothing", "B begins view")],
     ),
+    super::log::PRESET,
     Preset::new("hotstuff", "HotStuff: all votes go to the leader", "show=hotstuff&f=0", HOTSTUFF)
         .asks(
             1,

@@ -12,12 +12,14 @@ use protocols::gossip::{self, Gossip};
 use protocols::hotstuff::{self, Certificate, HotStuff, Phase};
 use protocols::local_coin::LocalCoin;
 use protocols::longest_chain::{Chain, LongestChain};
+use protocols::pbft::log::Log;
 use protocols::pbft::{self, Pbft};
 use protocols::reliable_broadcast::{self, ReliableBroadcast};
 use protocols::rounds::Rounds;
 
 one_of!(
     Pbft(Among<Pbft>),
+    Log(Among<Log>),
     HotStuff(Among<HotStuff>),
     Broadcast(Among<ReliableBroadcast>),
     Coin(Among<CommonCoin>),
@@ -34,6 +36,7 @@ impl Protocol {
     pub fn signatures(&self, msg: &Msg) -> u32 {
         match (self, msg) {
             (Self::Pbft(among), Msg::Pbft(msg)) => among.machine.signatures(msg),
+            (Self::Log(among), Msg::Log(msg)) => among.machine.signatures(msg),
             (Self::HotStuff(among), Msg::HotStuff(msg)) => among.machine.signatures(msg),
             (Self::Broadcast(among), Msg::Broadcast(msg)) => among.machine.signatures(msg),
             (Self::Coin(among), Msg::Coin(msg)) => among.machine.signatures(msg),
@@ -47,6 +50,7 @@ impl Msg {
     pub fn word(&self) -> Word {
         match self {
             Self::Pbft(msg) => Pbft::word(msg),
+            Self::Log(msg) => Log::word(msg),
             Self::HotStuff(msg) => HotStuff::word(msg),
             Self::Broadcast(msg) => ReliableBroadcast::word(msg),
             Self::Coin(msg) => CommonCoin::word(msg),
@@ -67,6 +71,7 @@ impl Shown for Protocol {
     fn message(msg: &Msg) -> String {
         match msg {
             Msg::Pbft(msg) => pbft(msg),
+            Msg::Log(msg) => msg.to_string(),
             Msg::HotStuff(msg) => hotstuff(msg),
             Msg::Broadcast(msg) => broadcast(msg),
             Msg::Local(msg) => {

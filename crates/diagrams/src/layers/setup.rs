@@ -16,6 +16,7 @@ use protocols::hotstuff::HotStuff;
 use protocols::local_coin::LocalCoin;
 use protocols::longest_chain::LongestChain;
 use protocols::pbft::Pbft;
+use protocols::pbft::log::Log;
 use protocols::reliable_broadcast::ReliableBroadcast;
 use protocols::rounds::Rounds;
 use sim::{Clock, Delay, Input, Intervention, Network, Planned, Setup, Unstable, World};
@@ -136,6 +137,10 @@ fn protocol(params: &Params) -> Protocol {
             let machine = HotStuff { quorum, chained, tenure, ..HotStuff::new(inputs, patience) };
             Protocol::HotStuff(among(params, machine))
         }
+        Show::Pbft if params.has_log() => {
+            let pbft = Pbft { quorum, ..Pbft::new(inputs, patience) };
+            Protocol::Log(among(params, Log { pbft, requests: params.requests as u32 }))
+        }
         Show::Broadcast => {
             let machine = ReliableBroadcast { quorum, ..ReliableBroadcast::new(inputs) };
             Protocol::Broadcast(among(params, machine))
@@ -190,6 +195,11 @@ fn replicated(params: &Params, inputs: Vec<Bit>) -> Replicated {
         round: STEP,
         rounds: params.length as u32,
     }
+}
+
+/// A data type before any update.
+pub fn empty(data: Type) -> Data {
+    replicated(&Params { data, ..Params::default() }, Vec::new()).data
 }
 
 /// Physical clocks: the first is right, and the last so much ahead. No protocol here reads them; hybrid clocks do.

@@ -3,12 +3,12 @@
 use super::consensus::{Plain, model};
 use super::explore::{Exploration, Model};
 use super::keys::{
-    BenOr, Broadcast, Commit, Crash, Duel, Early, Egalitarian, Kings, Levelled, Moving, Register,
-    Rotating, Rounds, Sets, Sharded, Simple, Toss, Until,
+    BenOr, Broadcast, Commit, Crash, Duel, Early, Echoed, Egalitarian, Gossiped, Kings, Levelled,
+    Moving, Register, Rotating, Rounds, Sets, Sharded, Simple, Toss, Until, Viewed,
 };
 use super::{
-    ben_or, broadcast, chandra_toueg, count, inputs, stores, timeline, transactions,
-    two_phase_commit,
+    ben_or, broadcast, byzantine, chandra_toueg, count, inputs, joins, stores, timeline,
+    transactions, two_phase_commit,
 };
 use check::explore::Faults;
 use machine::NodeSet;
@@ -266,11 +266,39 @@ pub static MODELS: &[Entry] = &[
         make: |values| Ok(What::Search(broadcast::model(&given(values)))),
     },
     Entry {
+        name: "bracha",
+        about: "reliable broadcast (Bracha 1987) where any process may be a liar that sends anything",
+        specs: Echoed::SPECS,
+        make: |values| Ok(What::Search(byzantine::bracha(&given(values)))),
+    },
+    Entry {
+        name: "pbft",
+        about: "PBFT (Castro and Liskov 1999) with a view change, among liars that send whatever they \
+                can sign; safe if n > 3f",
+        specs: Viewed::SPECS,
+        make: |values| Ok(What::Search(byzantine::pbft(&given(values)))),
+    },
+    Entry {
+        name: "hotstuff",
+        about: "basic HotStuff (Yin et al. 2019) with a view change, among liars that send whatever they \
+                can sign; safe if n > 3f",
+        specs: Viewed::SPECS,
+        make: |values| Ok(What::Search(byzantine::hotstuff(&given(values)))),
+    },
+    Entry {
+        name: "crdt",
+        about: "state-based replicated data types (Shapiro et al. 2011): replicas that have had the same \
+                updates have the same data, in every order of joins",
+        specs: Gossiped::SPECS,
+        make: |values| Ok(What::Search(joins::model(&given(values)))),
+    },
+    Entry {
         name: "two-phase-commit",
         about: "Gray and Lamport's specification TwoPhase (2006): messages are a set",
         specs: Commit::SPECS,
         make: |values| {
-            Ok(What::Search(two_phase_commit::model(given::<Commit>(values).managers as u32)))
+            let Commit { managers, symmetry } = given(values);
+            Ok(What::Search(two_phase_commit::model(managers as u32, symmetry)))
         },
     },
     Entry {

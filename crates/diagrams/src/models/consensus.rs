@@ -72,6 +72,7 @@ pub fn model<M: Consensus + 'static>(
     until_decided: bool,
 ) -> Model
 where
+    System<M, Plain<M>>: Sync,
     M::Msg: Display,
 {
     let inputs: Vec<Vec<Bit>> = starts.iter().map(|start| start.inputs().to_vec()).collect();

@@ -1,10 +1,11 @@
 //! A search or a count, worked on in slices.
 
+use super::keys::Symmetry;
 use super::report::Report;
 use super::witness::{Name, Witness};
-use check::explore::{Limits, Search};
+use check::Progress;
+use check::explore::{Limits, Reduced, Search, Shared, Symmetric, Threads};
 use check::valency::Valency;
-use check::{Progress, explore};
 use machine::NodeId;
 use protocols::consensus::{Bit, Broken};
 use serde::Serialize;
@@ -12,13 +13,21 @@ use serde::Serialize;
 /// What there is to explore.
 pub struct Model {
     /// To be searched.
-    pub search: Box<dyn explore::Model>,
+    pub search: Box<dyn Shared>,
     /// What its initial states are called, in order.
     pub inputs: Inputs,
     /// Whether it decides between 0 and 1, so that valencies mean something.
     pub valency: bool,
     /// What the model leaves out of what it stands for, in a sentence; empty if nothing.
     pub leaves_out: String,
+}
+
+/// The model, with or without symmetry reduction.
+pub(super) fn reduced(model: impl Symmetric + 'static, symmetry: Symmetry) -> Box<dyn Shared> {
+    match symmetry {
+        Symmetry::On => Box::new(Reduced(model)),
+        Symmetry::Off => Box::new(model),
+    }
 }
 
 /// The initial states by their inputs.
@@ -104,7 +113,7 @@ pub struct Exploration {
 
 pub(super) enum What {
     Search {
-        search: Box<Search<Box<dyn explore::Model>>>,
+        search: Box<Search<Box<dyn Shared>>>,
         inputs: Inputs,
         valency: bool,
         leaves_out: String,
@@ -119,7 +128,8 @@ impl Exploration {
     pub(super) fn search(spec: String, budget: u32, model: Model) -> Self {
         let limits = Limits { states: budget, keep: false };
         let Model { search, inputs, valency, leaves_out } = model;
-        let search = Box::new(Search::new(search, limits));
+        let search = Search::new(search, limits);
+        let search = Box::new(if valency { search } else { search.lean() });
         let what = What::Search { search, inputs, valency, leaves_out };
         Self { spec, budget, what, name: letter }
     }
@@ -144,6 +154,14 @@ impl Exploration {
                 let is_cut = count.counted().executions >= u64::from(self.budget);
                 if *is_done || is_cut { Progress::Done } else { Progress::Working }
             }
+        }
+    }
+
+    /// The same on several threads, with the same result. Executions are counted on one.
+    pub fn work_on(&mut self, steps: u32, threads: Threads) -> Progress {
+        match &mut self.what {
+            What::Search { search, .. } => search.work_on(steps, threads),
+            What::Count { .. } => self.work(steps),
         }
     }
 

@@ -1,6 +1,7 @@
 //! What can be set of each model.
 
 use super::two_phase_commit;
+use crate::layers::Type;
 use params::{choice, params};
 
 choice! {
@@ -104,6 +105,8 @@ params! {
     pub struct Commit {
         /// resource managers
         "rms" managers: Count("") = 3, in 1..=two_phase_commit::MANAGERS_MAX as u64;
+        /// whether states that differ only in names count as one
+        "symmetry" symmetry: Choice(Symmetry) = Symmetry::Off;
     }
 }
 
@@ -338,5 +341,71 @@ params! {
         "f" liars: Count("") = 1, in 0..=2;
         /// how many echoes make a process ready
         "votes" votes: Choice(Votes) = Votes::Enough;
+    }
+}
+
+choice! {
+    /// Whether states that differ only in the names of processes count as one.
+    pub enum Symmetry {
+        /// They do.
+        On "on" => "on",
+        /// Each is searched.
+        Off "off" => "off",
+    }
+}
+
+params! {
+    /// Agreement among liars, in views with a leader each.
+    pub struct Viewed {
+        /// processes; the protocol is set up for one liar
+        "n" processes: Count("") = 4, in 3..=5;
+        /// how many of them lie
+        "f" liars: Count("") = 1, in 0..=2;
+        /// how many views are searched
+        "views" views: Count("") = 2, in 1..=2;
+        /// how many votes decide: n - 1, or one fewer
+        "votes" votes: Choice(Votes) = Votes::Enough;
+        /// whether states that differ only in names count as one
+        "symmetry" symmetry: Choice(Symmetry) = Symmetry::On;
+    }
+}
+
+params! {
+    /// Reliable broadcast among liars that send anything.
+    pub struct Echoed {
+        /// processes; the protocol is set up for one liar
+        "n" processes: Count("") = 4, in 3..=5;
+        /// how many of them lie
+        "f" liars: Count("") = 1, in 0..=2;
+        /// how many echoes make a process ready: n - 1, or one fewer
+        "votes" votes: Choice(Votes) = Votes::Enough;
+        /// whether states that differ only in names count as one
+        "symmetry" symmetry: Choice(Symmetry) = Symmetry::On;
+    }
+}
+
+choice! {
+    /// What a replica does with a state that it receives.
+    pub enum Merge {
+        /// It takes the least upper bound.
+        Join "join" => "join",
+        /// It adds up, overwrites, or inserts by position.
+        Naive "naive" => "naive",
+    }
+}
+
+params! {
+    /// A replicated data type.
+    pub struct Gossiped {
+        /// what is replicated
+        "type" data: Choice(Type) = Type::Set;
+        /// replicas
+        "n" replicas: Count("") = 2, in 2..=4;
+        /// how many updates each makes, one a round
+        "updates" updates: Count("") = 3, in 1..=4;
+        /// how often each sends its state
+        "rounds" rounds: Count("") = 4, in 1..=6;
+        /// how a replica merges a state that it receives
+        "merge" merge: Choice(Merge) = Merge::Join;
     }
 }

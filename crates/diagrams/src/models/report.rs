@@ -69,7 +69,7 @@ impl Violation {
     }
 }
 
-type Searched = Search<Box<dyn explore::Model>>;
+type Searched = Search<Box<dyn explore::Shared>>;
 
 impl Report {
     pub(super) fn of(exploration: &mut Exploration) -> Self {

@@ -1,7 +1,8 @@
 //! Two-phase commit as Gray and Lamport specify it: messages are a set that only grows.
 
-use super::explore::{Inputs, Model};
-use check::explore::{self, By, Kind, Look, Property, Successors};
+use super::explore::{Inputs, Model, reduced};
+use super::keys::Symmetry;
+use check::explore::{self, By, Kind, Look, Property, Shared, Successors, Symmetric};
 use protocols::two_phase_commit::Phase;
 use protocols::two_phase_commit::spec::{Action, State};
 
@@ -17,17 +18,17 @@ pub struct Spec<const N: usize>;
 
 /// The model with so many resource managers, 1 to [`MANAGERS_MAX`].
 #[must_use]
-pub fn model(managers: u32) -> Model {
-    let search: Box<dyn explore::Model> = match managers {
-        1 => Box::new(Spec::<1>),
-        2 => Box::new(Spec::<2>),
-        3 => Box::new(Spec::<3>),
-        4 => Box::new(Spec::<4>),
-        5 => Box::new(Spec::<5>),
-        6 => Box::new(Spec::<6>),
-        7 => Box::new(Spec::<7>),
-        8 => Box::new(Spec::<8>),
-        _ => Box::new(Spec::<9>),
+pub(super) fn model(managers: u32, symmetry: Symmetry) -> Model {
+    let search = match managers {
+        1 => reduced(Spec::<1>, symmetry),
+        2 => reduced(Spec::<2>, symmetry),
+        3 => reduced(Spec::<3>, symmetry),
+        4 => reduced(Spec::<4>, symmetry),
+        5 => reduced(Spec::<5>, symmetry),
+        6 => reduced(Spec::<6>, symmetry),
+        7 => reduced(Spec::<7>, symmetry),
+        8 => reduced(Spec::<8>, symmetry),
+        _ => reduced(Spec::<9>, symmetry),
     };
     let inputs = Inputs { labels: vec!["working".to_owned()], allowed: vec![3] };
     Model { search, inputs, valency: true, leaves_out: String::new() }
@@ -67,17 +68,7 @@ impl<const N: usize> explore::Model for Spec<N> {
     }
 
     fn expand(&mut self, words: &[u32], out: &mut Successors) {
-        let state = decode::<N>(words);
-        for action in state.actions() {
-            let process = match action {
-                Action::TmCommit | Action::TmAbort | Action::TmRcvPrepared(_) => 0,
-                Action::RmPrepare(at)
-                | Action::RmChooseToAbort(at)
-                | Action::RmRcvCommitMsg(at)
-                | Action::RmRcvAbortMsg(at) => at as u8 + 1,
-            };
-            out.push(&encode(&state.after(action)), By::process(process));
-        }
+        self.recall(words, out);
     }
 
     fn look(&mut self, words: &[u32]) -> Look {
@@ -98,5 +89,36 @@ impl<const N: usize> explore::Model for Spec<N> {
     fn describe(&mut self, words: &[u32], action: u32) -> String {
         let action = decode::<N>(words).actions().nth(action as usize);
         action.map_or_else(String::new, |action| action.to_string())
+    }
+}
+
+/// Resource managers are interchangeable: the canonical form has them sorted.
+impl<const N: usize> Symmetric for Spec<N> {
+    fn canonical(&self, words: &mut [u32]) {
+        let mut state = decode::<N>(words);
+        let mut all: [_; N] =
+            std::array::from_fn(|at| (state.resources[at], state.known[at], state.prepared[at]));
+        machine::sort_by_key(&mut all, |&(phase, known, said)| (phase as u8, known, said));
+        for (at, one) in all.into_iter().enumerate() {
+            (state.resources[at], state.known[at], state.prepared[at]) = one;
+        }
+        words.copy_from_slice(&encode(&state));
+    }
+}
+
+impl<const N: usize> Shared for Spec<N> {
+    fn recall(&self, words: &[u32], out: &mut Successors) -> Option<()> {
+        let state = decode::<N>(words);
+        for action in state.actions() {
+            let process = match action {
+                Action::TmCommit | Action::TmAbort | Action::TmRcvPrepared(_) => 0,
+                Action::RmPrepare(at)
+                | Action::RmChooseToAbort(at)
+                | Action::RmRcvCommitMsg(at)
+                | Action::RmRcvAbortMsg(at) => at as u8 + 1,
+            };
+            out.push(&encode(&state.after(action)), By::process(process));
+        }
+        Some(())
     }
 }

@@ -1,7 +1,7 @@
 //! Runs that violate something, in words and so that they can be drawn.
 
 use super::explore::Inputs;
-use check::explore::{Event, Happening, Letter, Model, Schedule, Search};
+use check::explore::{Event, Happening, Letter, Schedule, Search, Shared};
 use machine::{NodeId, NodeSet};
 use protocols::consensus::Consensus;
 use protocols::rounds::census::{Census, Execution};
@@ -18,7 +18,7 @@ pub struct Witness {
     pub names: Vec<String>,
     /// What each of them begins with; empty where that is not told.
     pub inputs: String,
-    /// Who is faulty, in synchronous rounds.
+    /// Who lies, or crashes in synchronous rounds.
     pub faulty: NodeSet,
     /// What happens, each event with its moment: its number, or the round; 0 is the start.
     pub events: Vec<(usize, Event)>,
@@ -30,18 +30,22 @@ pub struct Witness {
 
 impl Witness {
     /// A way through the graph of a search.
-    pub(super) fn of_schedule<M: Model>(
+    pub(super) fn of_schedule<M: Shared>(
         search: &mut Search<M>,
         way: &Schedule,
         (inputs, name): (&Inputs, Name),
     ) -> Self {
         let start = search.starts().iter().position(|state| *state == way.start);
         let inputs = start.and_then(|at| inputs.labels.get(at)).cloned().unwrap_or_default();
+        let state = search.state(way.start);
+        let faulty = search.model().liars(&state);
+        let liars: Vec<String> = faulty.iter().map(name).collect();
         let first = match &*inputs {
+            "" if liars.len() > 1 => format!("{} lie.", liars.join(", ")),
+            "" if liars.len() == 1 => format!("{} lies.", liars[0]),
             "" => "The start.".to_owned(),
             inputs => format!("The inputs are {inputs}."),
         };
-        let state = search.state(way.start);
         let actions: Vec<u32> = way.steps.iter().map(|step| step.action).collect();
         let events = search.model_mut().tell(&state, &actions);
         let before = events.len() - actions.len();
@@ -51,7 +55,7 @@ impl Witness {
             lines: [first].into_iter().chain(lines).collect(),
             cycle: way.cycle.map(|at| at + before + 1),
             events: (1..).zip(events).collect(),
-            faulty: NodeSet::default(),
+            faulty,
             inputs,
         }
     }
