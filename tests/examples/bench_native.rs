@@ -39,6 +39,7 @@ fn main() {
         transactions(txns, name);
     }
     explored();
+    explored_together();
     transported();
     quorums();
     compared();
@@ -89,6 +90,17 @@ fn explored() {
     let far = exploration.far();
     print("explored, native", f64::from(far.states) / seconds, "states/s");
     print("explored, bytes", far.bytes as f64 / f64::from(far.states), "bytes/state");
+}
+
+/// The same of five million states of HotStuff, with symmetry reduction, on two threads.
+fn explored_together() {
+    let (far, seconds) = timed(|| {
+        let mut exploration = models::start("hotstuff n=5", 5_000_000).expect("a model");
+        while exploration.work_on(1 << 16, suite::threads::threads(2)) == Progress::Working {}
+        exploration.far()
+    });
+    print("explored with symmetry, two cores", f64::from(far.states) / seconds, "states/s");
+    print("explored with symmetry, bytes", far.bytes as f64 / f64::from(far.states), "bytes/state");
 }
 
 /// A page of 4 MB over 100 ms at 2 % loss, over both transports; a small run of a sweep; a frame

@@ -9,4 +9,5 @@ pub mod faults;
 pub mod regions;
 pub mod script;
 pub mod site;
+pub mod threads;
 pub mod txn;
