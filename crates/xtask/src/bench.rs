@@ -41,6 +41,8 @@ const GOALS: &[(&str, Better, f64)] = &[
     ("staleness, 100,000 trials", Better::Less, 200.0),
     ("explored, native", Better::More, 1_000_000.0),
     ("explored, bytes", Better::Less, 100.0),
+    ("explored with symmetry, two cores", Better::More, 2_400_000.0),
+    ("explored with symmetry, bytes", Better::Less, 40.0),
     ("browser: explored", Better::More, 500_000.0),
     ("browser: explored, bytes", Better::Less, 100.0),
     ("browser: the theorem's graph, coloured", Better::Less, 50.0),

@@ -5,6 +5,14 @@ use super::Defined;
 /// Diagram 14, the layers.
 pub const LAYERS: Defined = &[
     (
+        "checkpoint",
+        "The last request after which a quorum announced the same state, as far as any honest replica knows. It is the low water mark: messages up to it are discarded. (Castro & Liskov 1999)",
+    ),
+    (
+        "logged",
+        "The most sequence numbers for which an honest replica holds messages. It refuses those beyond its high water mark, four above its stable checkpoint.",
+    ),
+    (
         "possible",
         "Whether some protocol on the map is sure to reach agreement under what is assumed.",
     ),

@@ -293,6 +293,7 @@ impl<'a, P: Shown> View<'a, P> {
             What::Noted(Note::Adopted(held)) => {
                 glyph::value(scene, at, (held, (self.plot.lanes.height() / 2.0).min(5.0)));
             }
+            What::Noted(Note::Stable(number)) => glyph::checkpoint(scene, at, number),
             _ => {}
         }
     }
@@ -303,6 +304,7 @@ impl<'a, P: Shown> View<'a, P> {
         let sign = match moment.what {
             What::Noted(Note::Began(_)) => "round",
             What::Noted(Note::Adopted(held)) => glyph::sign(held),
+            What::Noted(Note::Stable(_)) => "checkpoint",
             What::Crashed => "crashed",
             _ => return,
         };

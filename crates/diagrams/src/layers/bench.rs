@@ -82,6 +82,7 @@ impl<'a> Bench<'a> {
             _ => "view",
         };
         let decides = match self.params.show {
+            Show::Pbft if self.params.has_log() => ["ends its log with", "ended its log with"],
             Show::Broadcast => ["delivers", "delivered"],
             Show::Gossip => ["hears of it", "heard of it"],
             Show::Close => ["has its last value", "had its last value"],

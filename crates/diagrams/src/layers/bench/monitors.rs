@@ -82,6 +82,9 @@ impl Bench<'_> {
 
     /// Whether no more different values were decided than may be.
     fn agreement(self) -> Verdict {
+        if self.params.has_log() {
+            return self.same_logs();
+        }
         let record = self.story().record();
         let mut values: Vec<_> = record.decisions(self.now).map(|one| one.2).collect();
         machine::sort_by_key(&mut values, |value| *value);

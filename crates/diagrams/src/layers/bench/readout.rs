@@ -97,6 +97,9 @@ impl Bench<'_> {
         }
         let round = self.story().record().rounds(self.now).map(f64::from);
         all.push(Reading::new("rounds", "latest view or round", round));
+        if self.params.has_log() {
+            all.extend(self.checkpoints());
+        }
         all
     }
 
@@ -104,6 +107,9 @@ impl Bench<'_> {
     fn usual(self) -> Option<(u64, &'static str)> {
         let n = self.params.processes;
         match self.params.show {
+            Show::Pbft if self.params.has_log() => {
+                Some((self.params.log_messages(), "for all requests"))
+            }
             // Pre-prepare, prepare by all but the leader, commit by all.
             Show::Pbft => Some(((n - 1) + (n - 1) * (n - 1) + n * (n - 1), "in 3 steps")),
             // Four words of the leader, three votes of each other.
