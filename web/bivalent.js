@@ -141,7 +141,7 @@ const STILL =
   "@media screen{.coming{height:calc(var(--high) + var(--foot))}.coming img{max-height:100%;object-fit:contain}}" +
   // In a corner: what the still shows stays in sight.
   ".start{position:absolute;inset:0;width:100%;border:0;background:none;font:600 16px system-ui;cursor:pointer;display:grid;place-items:end;padding:12px}" +
-  ".start span{padding:10px 18px;border-radius:6px;background:canvastext;color:canvas}";
+  ".start span{padding:10px 18px;border-radius:6px;background:canvastext;color:canvas}@media print{.start{display:none}}";
 
 /** What a figure says, whatever the page around it is; but not its caption. */
 const ENGLISH = { dir: "ltr", lang: "en" };

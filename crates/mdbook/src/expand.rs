@@ -202,11 +202,11 @@ fn element(block: &Block, caption: &str, posters: &str, base: &str, script: bool
 /// The still for paper, with its caption, which is the link.
 fn plate(block: &Block, caption: &str, picture: &str, base: Option<&str>) -> String {
     let plain = literal(caption);
-    let Some(base) = base else { return format!("![{plain}]({picture}) *{plain}*") };
+    let Some(base) = base else { return format!("![{plain}]({picture})  \n*{plain}*") };
     let (id, query) = block.link.split_once('?').unwrap_or((&block.link, ""));
     let mark = if query.is_empty() { "" } else { "?" };
     let query = query.replace('<', "%3C").replace('>', "%3E").replace('\\', "%5C");
-    format!("![{plain}]({picture}) [*{plain}*](<{base}{id}/{mark}{query}>)")
+    format!("![{plain}]({picture})  \n[*{plain}*](<{base}{id}/{mark}{query}>)")
 }
 
 /// Text that Markdown takes as it stands: no emphasis, no link, no HTML.
@@ -287,6 +287,7 @@ caption = "say \"x\" *now* <script>alert(1)</script> [a](b)"
         for event in Parser::new(&paper) {
             match event {
                 Event::Text(part) => text.push_str(&part),
+                Event::HardBreak => text.push(' '),
                 Event::Html(html) | Event::InlineHtml(html) => panic!("{html}"),
                 _ => {}
             }
@@ -325,7 +326,7 @@ caption = "say \"x\" *now* <script>alert(1)</script> [a](b)"
     }
 
     #[test]
-    fn a_stop_folds_its_answers_away_or_has_them_at_the_end() {
+    fn a_stop_folds_its_answers_away_and_has_them_at_the_end() {
         let chapter = "```bivalent\nstop refuse\n```\n\nThe end.\n";
         let html = expand(chapter, HTML).expect("it is right");
         assert_eq!(

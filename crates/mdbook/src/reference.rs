@@ -10,7 +10,7 @@ use chapter::reference::{
 /// Writes the parts of one chapter.
 pub struct Parts<'a> {
     book: Book<'a>,
-    /// Where nothing can be folded away: the answers so far.
+    /// The answers so far.
     answers: Vec<String>,
 }
 
@@ -36,7 +36,7 @@ impl<'a> Parts<'a> {
         })
     }
 
-    /// What ends the chapter: the answers that were not given in place.
+    /// What ends the chapter: its answers.
     pub fn answers(self) -> String {
         let line = |(number, answer)| format!("{number}. {answer}\n");
         let lines: String = (1..).zip(self.answers).map(line).collect();
@@ -101,13 +101,13 @@ impl<'a> Parts<'a> {
         format!("**Question.** {}\n\n{}", literal(words), self.answer(literal(answer)))
     }
 
-    /// An answer folded away, or the way to it at the chapter's end.
+    /// The way to an answer at the chapter's end. HTML has it folded away here as well; paper cannot unfold it.
     fn answer(&mut self, answer: String) -> String {
-        if self.book.html {
-            return format!("<details><summary>Answer</summary>\n\n{answer}\n\n</details>\n\n");
-        }
+        let number = self.answers.len() + 1;
+        let folded =
+            format!("<details><summary>Answer {number}</summary>\n\n{answer}\n\n</details>\n\n");
         self.answers.push(answer);
-        format!("*See answer {}.*\n\n", self.answers.len())
+        if self.book.html { folded } else { format!("*See answer {number}.*\n\n") }
     }
 
     /// Links to runs, and their sources.
