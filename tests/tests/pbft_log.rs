@@ -50,7 +50,7 @@ fn run(n: usize, faulty: usize, seed: u64) -> Seen {
     while liars.len() < faulty {
         liars.insert(NodeId(rng.below(n as u32) as u8));
     }
-    let lie = [Lie::Silence, Lie::TwoFaces, Lie::Denial][rng.below(3) as usize];
+    let lie = [Lie::Silence, Lie::TwoFaces, Lie::Denial, Lie::DoubleVotes][rng.below(4) as usize];
     let machine = Log { pbft: Pbft::new(inputs, Time::s(5)), requests: REQUESTS };
     let mut network = Network::uniform(Delay::Uniform(Time::ms(100), Time::s(1)));
     let delay = Delay::Exponential { floor: Time::ms(100), mean: Time::s(2) };
