@@ -1,6 +1,6 @@
 //! The seven dualities: a table of when there is a choice, and a pair of runs for each.
 
-use super::runs::{holds, reads, violated};
+use super::runs::{holds, reads, says, violated};
 use super::{Duality, Pole, Run, Table, row, runs, sources};
 
 const fn pole(name: &'static str, words: &'static str, run: Run) -> Pole {
@@ -15,9 +15,9 @@ pub const DUALITIES: &[Duality] = &[
             pole(
                 "Safety",
                 "The more blocks a process waits for, the less likely an attacker undoes its decision, and the longer it stays undecided.",
-                holds(
-                    "After twelve blocks: nobody is wrong so far",
-                    "agreement",
+                says(
+                    "Waiting for twelve blocks",
+                    ("agreement", "agreement so far"),
                     "layers?show=chain&n=5&f=2&len=45&seed=1&deep=12&t=45",
                 ),
             ),

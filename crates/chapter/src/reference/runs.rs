@@ -11,7 +11,7 @@ pub const fn violated(words: &'static str, verdict: &'static str, link: &'static
 }
 
 /// A run whose verdict says more than that it holds.
-const fn says(
+pub const fn says(
     words: &'static str,
     (verdict, label): (&'static str, &'static str),
     link: &'static str,

@@ -34,6 +34,7 @@ pub const CLAIMS: &[Claim] = &[
     CLOSENESS,
     TOTALITY,
     COVERED,
+    ("agreement", "agreement"),
 ];
 
 /// The diagram.
