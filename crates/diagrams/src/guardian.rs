@@ -69,7 +69,7 @@ pub static ENTRY: Entry = Entry {
         },
     ]),
     presets: PRESETS,
-    models: &["paxos", "register", "levels"],
+    models: &["paxos", "register", "levels", "pbft"],
     views: VIEWS,
     legend: &SIGNS,
     ..cluster::entry::<figure::Guardian>("guardian", 9)
