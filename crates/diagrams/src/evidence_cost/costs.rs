@@ -24,7 +24,7 @@ impl Kind {
             Self::Swim => (Token::Cyan, Shape::Diamond),
             Self::Lease => (Token::Blue, Shape::Circle),
             Self::Reads => (Token::Orange, Shape::TriangleDown),
-            Self::Certificate => (Token::Gray, Shape::Square),
+            Self::Certificate => (Token::Gray, Shape::Cross),
         }
     }
 }
