@@ -157,7 +157,9 @@ pub fn optimise(out: &Path) -> Result<()> {
     let files = fs::read_dir(out).with_context(|| out.display().to_string())?;
     let files = files.flatten().map(|entry| entry.path());
     let modules = files.filter_map(|file| Some((module_of(&file)?.to_owned(), file)));
-    let modules = modules.collect::<Vec<_>>();
+    let mut modules = modules.collect::<Vec<_>>();
+    // The largest first, or one core ends alone with it.
+    modules.sort_by_key(|(_, file)| Reverse(file.metadata().map_or(0, |it| it.len())));
     side_by_side(&modules, |(name, file)| optimised(name, file, &cache))
 }
 
