@@ -35,7 +35,7 @@ const WATCH: &str = "
 const HELD: &str = "
     const { source } = document.querySelector('bivalent-figure');
     const { default: init } = await import(new URL(`../${source.split('?')[0]}.js`, location));
-    const { memory } = await init();
+    const memory = Object.values(await init()).find((one) => one instanceof WebAssembly.Memory);
     const canvases = [...document.querySelectorAll('bivalent-figure')]
         .map((figure) => figure.shadowRoot.querySelector('canvas'));
     const pixels = canvases.reduce((sum, el) => sum + (el ? el.width * el.height * 4 : 0), 0);
