@@ -17,7 +17,7 @@ fn a_paused_holder_acts_on_an_expired_lease_until_the_storage_checks_it() {
     reader.sees(".tasks .done", "Have two replicas take the lock for their own at the same time");
 
     // One switch, and the same pause is harmless.
-    reader.press_named("the storage, by the token");
+    reader.click(".above option[value=storage]");
     reader.goes_to(5.0);
     reader.sees_verdict("linearizable");
     reader.sees(".tasks .done", "Make such a pause harmless.");
@@ -39,7 +39,7 @@ fn a_paused_raft_leader_reads_by_its_lease_until_a_majority_checks() {
     reader.sees_verdict("done on an expired lease");
     reader.sees_verdict("not linearizable");
 
-    reader.press_named("a majority, by its votes");
+    reader.click(".above option[value=majority]");
     reader.goes_to(3.5);
     reader.sees_verdict("nothing done on expired evidence");
     reader.sees(".tasks .done", "Make such a pause harmless.");
