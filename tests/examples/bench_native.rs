@@ -96,7 +96,7 @@ fn explored() {
 fn explored_together() {
     let (far, seconds) = timed(|| {
         let mut exploration = models::start("hotstuff n=5", 5_000_000).expect("a model");
-        while exploration.work_on(1 << 16, suite::threads::threads(2)) == Progress::Working {}
+        suite::threads::finish(&mut exploration, 2);
         exploration.far()
     });
     print("explored with symmetry, two cores", f64::from(far.states) / seconds, "states/s");

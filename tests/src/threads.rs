@@ -1,19 +1,18 @@
 //! Threads for the explorer, as the command supplies them.
 
-use check::explore::{Job, Threads};
+use check::Progress;
+use check::explore::Job;
+use diagrams::models::Exploration;
 
-/// So many threads, the caller's among them.
-#[must_use]
-pub fn threads(count: usize) -> Threads {
-    Threads { count, run }
+/// Searches to the end on so many threads.
+///
+/// # Panics
+/// If they cannot be started.
+pub fn finish(exploration: &mut Exploration, count: usize) {
+    let threads = rayon_core::ThreadPoolBuilder::new().num_threads(count).build().expect("threads");
+    threads.install(|| while exploration.work_on(1 << 16, &together) == Progress::Working {});
 }
 
-fn run(mut jobs: Vec<Job<'_>>) {
-    std::thread::scope(|scope| {
-        let own = jobs.pop();
-        for job in jobs {
-            scope.spawn(job);
-        }
-        own.into_iter().for_each(|job| job());
-    });
+fn together(jobs: Vec<Job<'_>>) {
+    rayon_core::scope_fifo(|scope| jobs.into_iter().for_each(|job| scope.spawn_fifo(|_| job())));
 }

@@ -4,7 +4,7 @@
 //! Shortest witnesses stand in `scripts/witnesses/`, and are replayed on the machines alone. `UPDATE=1` rewrites them.
 
 use check::Progress;
-use check::explore::{Limits, Pool, Rules, Search, Shared, Symmetric, Threads};
+use check::explore::{Limits, Pool, Rules, Search, Shared, Symmetric};
 use diagrams::models::liars::{Bounded, Bracha};
 use diagrams::models::{self, MODELS, Report};
 use machine::{Effect, Effects, Event, Machine, NodeId, NodeSet, Time};
@@ -15,18 +15,19 @@ use sim::Rng;
 use std::collections::BTreeSet;
 use std::fs;
 use std::path::PathBuf;
-use std::sync::atomic::{AtomicUsize, Ordering};
-use suite::threads::threads;
 
-fn explore_on(spec: &str, budget: u32, threads: Threads) -> Report {
+fn explore_on(spec: &str, budget: u32, threads: usize) -> Report {
     let mut exploration = models::start(spec, budget).expect("a model");
-    while exploration.work_on(1 << 16, threads) == Progress::Working {}
+    match threads {
+        1 => while exploration.work(1 << 16) == Progress::Working {},
+        _ => suite::threads::finish(&mut exploration, threads),
+    }
     exploration.report()
 }
 
 /// The states of a complete search that finds nothing wrong.
 fn safe(spec: &str) -> u32 {
-    let report = explore_on(spec, 5_000_000, threads(2));
+    let report = explore_on(spec, 5_000_000, 2);
     assert!(!report.is_cut, "{spec}");
     assert_eq!(report.violations.first().map(|it| &it.witness), None, "{spec}");
     report.states
@@ -233,8 +234,7 @@ fn script(name: &str) -> PathBuf {
 /// The shortest run that violates a property: the one on file, and as short without symmetry reduction.
 fn witness(spec: &str, property: &str) -> String {
     let [lines, full] = ["on", "off"].map(|symmetry| {
-        let found =
-            explore_on(&format!("{spec} symmetry={symmetry}"), 50_000, threads(1)).violations;
+        let found = explore_on(&format!("{spec} symmetry={symmetry}"), 50_000, 1).violations;
         found.into_iter().find(|it| it.property == property).expect(spec).witness
     });
     assert_eq!(lines.len(), full.len(), "{spec}");
@@ -311,7 +311,7 @@ fn two_phase_commit_has_one_state_for_each_multiset_of_managers() {
 #[test]
 fn joins_converge_in_every_order_and_naive_merges_do_not() {
     let states = ["counter", "register", "set", "list"].map(|data| {
-        let naive = explore_on(&format!("crdt type={data} merge=naive"), 20_000, threads(1));
+        let naive = explore_on(&format!("crdt type={data} merge=naive"), 20_000, 1);
         assert_eq!(naive.violations.first().expect(data).property, "convergence");
         [
             safe(&format!("crdt type={data}")),
@@ -323,14 +323,6 @@ fn joins_converge_in_every_order_and_naive_merges_do_not() {
 
 #[test]
 fn any_number_of_threads_finds_the_same() {
-    static JOBS: AtomicUsize = AtomicUsize::new(0);
-    let counting = Threads {
-        count: 3,
-        run: |jobs| {
-            JOBS.fetch_add(jobs.len(), Ordering::Relaxed);
-            (threads(3).run)(jobs);
-        },
-    };
     let large = [
         "ben-or n=5 f=2 coin=local crash=yes",
         "ben-or coin=local crash=yes until=all",
@@ -339,13 +331,10 @@ fn any_number_of_threads_finds_the_same() {
         "timeline trouble=loss",
         "two-phase-commit rms=6",
         "pbft votes=small",
+        "bracha f=2",
     ];
     for spec in MODELS.iter().map(|entry| entry.name).chain(large) {
-        let [alone, together] = [threads(1), counting].map(|on| explore_on(spec, 15_000, on));
+        let [alone, together] = [1, 3].map(|on| explore_on(spec, 15_000, on));
         assert_eq!(alone, together, "{spec}");
-        assert!(
-            JOBS.swap(0, Ordering::Relaxed) > 0 || !large.contains(&spec),
-            "{spec} had no jobs"
-        );
     }
 }

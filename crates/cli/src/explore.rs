@@ -5,11 +5,10 @@ use crate::stop::Stop;
 use crate::text::{self, Align, say, table, wrapped};
 use anyhow::{Result, anyhow};
 use check::Progress;
-use check::explore::{Job, Threads};
+use check::explore::Job;
 use diagrams::models::{self, BadSpec, Exploration, MODELS, Report, Violation};
 use params::Spec;
 use std::io::{self, IsTerminal, Write};
-use std::thread;
 use std::time::{Duration, Instant};
 
 /// Search every schedule of a model
@@ -62,9 +61,10 @@ pub fn run(asked: &Asked, out: &mut dyn Write) -> Result<Status> {
     let spec = asked.model.join(" ");
     let start = Instant::now();
     let mut exploration = models::start(&spec, asked.budget).map_err(explained)?;
-    let cores = thread::available_parallelism().map_or(1, usize::from);
-    let threads = Threads { count: asked.threads.map_or(cores, usize::from), run: together };
-    search(&mut exploration, threads, start, &Stop::watch()?);
+    let threads =
+        rayon_core::ThreadPoolBuilder::new().num_threads(asked.threads.map_or(0, usize::from));
+    let stop = Stop::watch()?;
+    threads.build()?.install(|| search(&mut exploration, start, &stop));
     let report = exploration.report();
     let seconds = start.elapsed().as_secs_f64();
     if asked.json {
@@ -81,24 +81,15 @@ pub fn run(asked: &Asked, out: &mut dyn Write) -> Result<Status> {
     })
 }
 
-/// Runs each job on a thread of its own, the last on this one.
-fn together(mut jobs: Vec<Job<'_>>) {
-    thread::scope(|scope| {
-        let own = jobs.pop();
-        for job in jobs {
-            scope.spawn(job);
-        }
-        own.into_iter().for_each(|job| job());
-    });
+fn together(jobs: Vec<Job<'_>>) {
+    rayon_core::scope_fifo(|scope| jobs.into_iter().for_each(|job| scope.spawn_fifo(|_| job())));
 }
 
 /// Works to the end; on a terminal it says now and then how far it is.
-fn search(exploration: &mut Exploration, threads: Threads, start: Instant, stop: &Stop) {
+fn search(exploration: &mut Exploration, start: Instant, stop: &Stop) {
     let shows = io::stderr().is_terminal();
     let mut said = start;
-    while exploration.work_on(20_000 * threads.count as u32, threads) == Progress::Working
-        && !stop.is_wanted()
-    {
+    while exploration.work_on(1 << 16, &together) == Progress::Working && !stop.is_wanted() {
         if shows && said.elapsed() > Duration::from_millis(200) {
             said = Instant::now();
             let far = exploration.far();

@@ -7,13 +7,13 @@ use super::table::Table;
 /// between them.
 #[derive(Clone, Default)]
 pub struct Graph {
-    fingerprints: Vec<u64>,
     table: Table,
     /// The values decided; what holds, and whether a run may end there.
     decided: Vec<u8>,
     holds: Vec<u8>,
     /// Where the edges of each expanded state end.
     ends: Vec<u32>,
+    /// Empty where only the edges that found a state are kept: those lead to one state after another.
     targets: Vec<u32>,
     by: Vec<By>,
     /// Where only the edges that found a state are kept: the action of each, and how many others there were.
@@ -47,13 +47,13 @@ impl Graph {
     /// How many states were found.
     #[must_use]
     pub fn states(&self) -> u32 {
-        self.fingerprints.len() as u32
+        self.table.len()
     }
 
     /// How many edges were found: actions of the expanded states.
     #[must_use]
     pub fn edges(&self) -> u64 {
-        self.targets.len() as u64 + self.omitted
+        self.by.len() as u64 + self.omitted
     }
 
     /// How many states were expanded, in order of their numbers.
@@ -99,7 +99,7 @@ impl Graph {
         // with an edge to it, and among the few that were expanded since there were fewer states.
         let before = self.found.partition_point(|found| *found <= state) * BETWEEN;
         let mut parents = before as u32..self.expanded();
-        let leads = |parent: &u32| self.targets[self.range(*parent)].contains(&state);
+        let leads = |parent: &u32| self.actions(*parent).any(|edge| edge.to == state);
         if state < self.initial { None } else { parents.find(leads) }
     }
 
@@ -128,7 +128,7 @@ impl Graph {
         range.map(move |at| Edge {
             action: self.places.get(at).map_or((at - first) as u32, |place| u32::from(*place)),
             by: self.by[at],
-            to: self.targets[at],
+            to: self.targets.get(at).copied().unwrap_or(self.initial + at as u32),
         })
     }
 
@@ -142,7 +142,6 @@ impl Graph {
     #[must_use]
     pub fn bytes(&self) -> usize {
         self.table.bytes()
-            + self.fingerprints.capacity() * 8
             + (self.ends.capacity() + self.targets.capacity() + self.found.capacity()) * 4
             + self.decided.capacity()
             + self.holds.capacity()
@@ -152,36 +151,31 @@ impl Graph {
 
     /// The state with this fingerprint that is the `same`, or a slot for it.
     pub(super) fn find(&self, hash: u64, same: impl Fn(u32) -> bool) -> Result<u32, usize> {
-        self.table.find(hash, |at| self.fingerprints[at as usize] == hash && same(at))
+        self.table.find(hash, same)
     }
 
-    /// Looks where [`Graph::find`] will look for each of these: together they wait for memory once,
-    /// one by one each would.
+    /// Brings into the cache what [`Graph::find`] will read for these.
     pub(super) fn touch(&self, hashes: &[u64]) {
-        let looked = hashes.iter().map(|hash| {
-            let number = self.table.first(*hash) as usize;
-            self.fingerprints.get(number).copied().unwrap_or_default()
-        });
-        std::hint::black_box(looked.fold(0, |all, fingerprint| all ^ fingerprint));
+        self.table.touch(hashes);
     }
 
     /// Adds a state in the slot that [`Graph::find`] answered.
     pub(super) fn add(&mut self, slot: usize, hash: u64) -> u32 {
-        push(&mut self.fingerprints, hash);
-        self.table.insert(slot, hash, |at| self.fingerprints[at as usize]);
+        self.table.insert(slot, hash);
         // Those of the first level are initial.
         self.initial += u32::from(self.levels.len() == 1);
         debug_assert!(self.initial <= self.states(), "states at the start are states");
         self.states() - 1
     }
 
-    /// Says what is known about the state added last.
-    pub(super) fn note(&mut self, look: Look) {
+    /// Says what is known about the first state of which nothing is; returns its number.
+    pub(super) fn note(&mut self, look: Look) -> u32 {
         push(&mut self.decided, look.decided);
         push(&mut self.holds, look.holds & !MAY_END | if look.end { MAY_END } else { 0 });
         debug_assert!(
-            self.holds.len() == self.decided.len() && self.holds.len() <= self.fingerprints.len()
+            self.holds.len() == self.decided.len() && self.holds.len() <= self.states() as usize
         );
+        self.holds.len() as u32 - 1
     }
 
     /// Adds an edge of the state that is being expanded.
@@ -193,9 +187,9 @@ impl Graph {
 
     /// Adds an edge if it is the first to its state, and only counts it otherwise.
     pub(super) fn link_first(&mut self, to: u32, by: By, action: usize) {
-        if to == self.initial + self.targets.len() as u32 {
+        if to == self.initial + self.by.len() as u32 {
             debug_assert!(action <= usize::from(u16::MAX), "actions are numbered in 16 bits");
-            self.link(to, by);
+            push(&mut self.by, by);
             push(&mut self.places, action as u16);
         } else {
             self.omitted += 1;
@@ -205,8 +199,8 @@ impl Graph {
     /// Ends the expansion of a state.
     pub(super) fn close(&mut self) {
         debug_assert!(self.expanded() < self.states(), "only what was found is expanded");
-        debug_assert!(self.ends.last().is_none_or(|end| *end as usize <= self.targets.len()));
-        push(&mut self.ends, self.targets.len() as u32);
+        debug_assert!(self.ends.last().is_none_or(|end| *end as usize <= self.by.len()));
+        push(&mut self.ends, self.by.len() as u32);
         if self.ends.len().is_multiple_of(BETWEEN) {
             self.found.push(self.states());
         }
@@ -219,7 +213,7 @@ impl Graph {
     }
 
     fn range(&self, state: u32) -> std::ops::Range<usize> {
-        let end = |at: usize| self.ends.get(at).map_or(self.targets.len(), |end| *end as usize);
+        let end = |at: usize| self.ends.get(at).map_or(self.by.len(), |end| *end as usize);
         let start = if state == 0 { 0 } else { end(state as usize - 1) };
         if state < self.expanded() { start..end(state as usize) } else { start..start }
     }

@@ -8,13 +8,12 @@ use std::hash::Hash;
 #[derive(Clone)]
 pub struct Interner<T> {
     values: Vec<T>,
-    hashes: Vec<u64>,
     table: Table,
 }
 
 impl<T> Default for Interner<T> {
     fn default() -> Self {
-        Self { values: Vec::new(), hashes: Vec::new(), table: Table::default() }
+        Self { values: Vec::new(), table: Table::default() }
     }
 }
 
@@ -25,11 +24,9 @@ impl<T: Eq + Hash> Interner<T> {
         match self.table.find(hash, |at| self.values[at as usize] == value) {
             Ok(number) => (number, false),
             Err(slot) => {
-                self.hashes.push(hash);
+                debug_assert_eq!(self.values.len(), self.table.len() as usize, "a number a value");
                 self.values.push(value);
-                debug_assert_eq!(self.values.len(), self.hashes.len(), "a hash a value");
-                self.table.insert(slot, hash, |at| self.hashes[at as usize]);
-                (self.values.len() as u32 - 1, true)
+                (self.table.insert(slot, hash), true)
             }
         }
     }
@@ -49,33 +46,31 @@ impl<T: Eq + Hash> Interner<T> {
 #[derive(Clone)]
 pub struct Memo<T> {
     table: Table,
-    keys: Vec<u64>,
     answers: Vec<T>,
 }
 
 impl<T> Default for Memo<T> {
     fn default() -> Self {
-        Self { table: Table::default(), keys: Vec::new(), answers: Vec::new() }
+        Self { table: Table::default(), answers: Vec::new() }
     }
 }
 
 impl<T: Copy> Memo<T> {
     pub fn get(&self, key: u64) -> Option<T> {
-        let found = self.table.find(mixed(key), |at| self.keys[at as usize] == key);
+        let found = self.table.find(mixed(key), |_| true);
         found.ok().map(|at| self.answers[at as usize])
     }
 
     pub fn insert(&mut self, key: u64, answer: T) {
-        if let Err(slot) = self.table.find(mixed(key), |at| self.keys[at as usize] == key) {
-            self.keys.push(key);
+        if let Err(slot) = self.table.find(mixed(key), |_| true) {
+            debug_assert_eq!(self.answers.len(), self.table.len() as usize, "an answer a key");
             self.answers.push(answer);
-            debug_assert_eq!(self.keys.len(), self.answers.len(), "an answer a key");
-            self.table.insert(slot, mixed(key), |at| mixed(self.keys[at as usize]));
+            self.table.insert(slot, mixed(key));
         }
     }
 }
 
-/// Spreads the bits of a key (the end of splitmix64, Steele, Lea and Flood 2014).
+/// Spreads the bits of a key, one to one (the end of splitmix64, Steele, Lea and Flood 2014).
 fn mixed(key: u64) -> u64 {
     let key = (key ^ key >> 30).wrapping_mul(0xbf58_476d_1ce4_e5b9);
     let key = (key ^ key >> 27).wrapping_mul(0x94d0_49bb_1331_11eb);

@@ -55,7 +55,7 @@ pub trait Model {
 }
 
 /// A model that several threads can expand at once, from what it has worked out before.
-pub trait Shared: Model + Sync {
+pub trait Shared: Model + Send + Sync {
     /// Pushes exactly what [`Model::expand`] would. Returns none if that takes a step that the model has not
     /// worked out yet; what was pushed until then is ignored.
     fn recall(&self, state: &[u32], out: &mut Successors) -> Option<()>;

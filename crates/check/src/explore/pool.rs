@@ -9,16 +9,20 @@
 //! put off until just before the next visible step of its process (R. J. Lipton, "Reduction", CACM 18(12), 1975). So
 //! after an invisible step only the same process moves. The same decisions are reached, in as few steps.
 
+mod mail;
+mod orbits;
 mod steps;
 
 use super::event::{Event, Happening, Letter};
 use super::intern::{Interner, Memo};
 use super::model::{By, Kind, Look, Model, Property, Shared, Successors};
 use super::symmetry::Symmetric;
-use machine::{Machine, NodeId, NodeSet, hash_words};
-use steps::{Facts, Local, Mail};
+use machine::{Machine, NodeId, NodeSet};
+use mail::Mail;
+use orbits::Orbits;
+use steps::{Facts, Local};
 
-/// The most processes: the canonical form tries every permutation.
+/// The most processes: a word is kept under every permutation.
 const NODES_MAX: usize = 5;
 
 /// In the order of their bits.
@@ -28,13 +32,13 @@ static PROPERTIES: [Property; 2] = [
 ];
 
 /// What a [`Pool`] has to know about a machine, which has one timer and makes no random choices.
-pub trait Rules: Sync {
+pub trait Rules: Send + Sync {
     /// What honest processes run.
     type Machine: Machine<State = Self::State, Msg = Self::Msg, Timer = ()>;
     /// Its state.
-    type State: Clone + Eq + std::hash::Hash + Sync;
+    type State: Clone + Eq + std::hash::Hash + Send + Sync;
     /// Its messages.
-    type Msg: Clone + Ord + std::hash::Hash + Sync;
+    type Msg: Clone + Ord + std::hash::Hash + Send + Sync;
 
     /// Whether totality is checked besides agreement: once all honest messages have arrived, all honest processes
     /// have decided or none has. That depends on invisible steps, so none is put off.
@@ -84,12 +88,9 @@ pub struct Pool<R: Rules> {
     rules: R,
     nodes: usize,
     faulty: usize,
-    /// The permutations of interchangeable processes, without the identity.
-    renamings: Vec<Vec<NodeId>>,
+    orbits: Orbits,
     locals: Interner<Local<R::State, R::Msg>>,
     facts: Vec<Facts>,
-    /// For each process's word, what each of the renamings makes of it.
-    renamed: Vec<u32>,
     /// Messages with their senders.
     letters: Interner<(NodeId, R::Msg)>,
     /// Sets of letters.
@@ -103,7 +104,7 @@ pub struct Pool<R: Rules> {
 enum Missing {
     Lies,
     Timeout { word: u32 },
-    Moves { word: u32, mail: u32 },
+    Moves { node: usize, lies: u32 },
 }
 
 impl<R: Rules> Pool<R> {
@@ -114,13 +115,12 @@ impl<R: Rules> Pool<R> {
     pub fn new(rules: R, nodes: usize, faulty: usize) -> Self {
         assert!(faulty < nodes && nodes <= NODES_MAX, "at most five processes, one of them honest");
         Self {
-            renamings: renamings(rules.roles(), nodes),
+            orbits: Orbits::new(rules.roles(), nodes),
             rules,
             nodes,
             faulty,
             locals: Interner::default(),
             facts: Vec::new(),
-            renamed: Vec::new(),
             letters: Interner::default(),
             mails: Interner::default(),
             lies: Memo::default(),
@@ -139,8 +139,14 @@ impl<R: Rules> Pool<R> {
     }
 
     fn lies_key(&self, words: &[u32]) -> u64 {
-        let signed = |at: usize| words.get(at).map_or(0, |word| self.facts(*word).signed);
-        hash_words(&std::array::from_fn::<u32, NODES_MAX, _>(signed))
+        words.iter().fold(0, |all, word| all ^ self.facts(*word).signed)
+    }
+
+    /// All that a process can receive.
+    #[inline]
+    fn inbox(&self, words: &[u32], node: usize, lies: u32) -> Mail {
+        let honest = words.iter().map(|word| self.facts(*word).mails[node]);
+        Mail::union(honest.chain(std::iter::once(lies)).map(|mail| self.mails.value(mail)))
     }
 
     /// Visits the actions of a configuration in order: the process, the letter that it reads (none for its timer), and
@@ -150,27 +156,29 @@ impl<R: Rules> Pool<R> {
         words: &[u32],
         mut each: impl FnMut(usize, Option<u32>, u32),
     ) -> Result<(), Missing> {
-        let all = || words.iter().map(|word| self.facts(*word));
+        let (mut is_open, mut busy) = (false, None);
+        for (node, word) in words.iter().enumerate() {
+            let facts = self.facts(*word);
+            is_open |= !facts.lies & (facts.decided == 0);
+            busy = if facts.is_busy { Some(node) } else { busy };
+        }
         // Decisions are final.
-        if all().all(|facts| facts.lies || facts.decided != 0) {
+        if !is_open {
             return Ok(());
         }
         let lies = self.lies.get(self.lies_key(words)).ok_or(Missing::Lies)?;
-        let busy = all().position(|facts| facts.is_busy);
         for node in busy.map_or(0..words.len(), |node| node..node + 1) {
             let (word, facts) = (words[node], self.facts(words[node]));
             if facts.lies {
                 continue;
             }
-            let mut mails = [self.mails.value(lies); NODES_MAX];
-            for (sender, place) in all().zip(&mut mails) {
-                let mail = if sender.lies { lies } else { sender.mails[node] };
-                *place = self.mails.value(mail);
-                facts.tried.covers(place).then_some(()).ok_or(Missing::Moves { word, mail })?;
+            let inbox = self.inbox(words, node, lies);
+            if !facts.tried.covers(&inbox) {
+                return Err(Missing::Moves { node, lies });
             }
             let mut last = word;
             for step in &facts.moves {
-                if step.to != last && mails[step.from.index()].contains(step.letter) {
+                if step.to != last && inbox.contains(step.letter) {
                     each(node, Some(step.letter), step.to);
                     last = step.to;
                 }
@@ -189,7 +197,9 @@ impl<R: Rules> Pool<R> {
             match missing {
                 Missing::Lies => self.work_out_lies(words),
                 Missing::Timeout { word } => self.work_out_timeout(word),
-                Missing::Moves { word, mail } => self.work_out_moves(word, mail),
+                Missing::Moves { node, lies } => {
+                    self.work_out_moves(words[node], &self.inbox(words, node, lies));
+                }
             }
         }
     }
@@ -203,11 +213,15 @@ impl<R: Rules> Pool<R> {
     }
 
     /// Whether all honest processes have decided, or one of them can still read another's message.
-    fn may_be_total(&mut self, words: &[u32]) -> bool {
-        let (actions, liars) = (self.actions(words), self.liars(words));
-        let is_honest = |letter: u32| !liars.contains(self.letters.value(letter).0);
-        actions.iter().any(|(_, letter, _)| letter.is_none_or(is_honest))
-            || words.iter().all(|word| self.facts(*word).lies || self.facts(*word).decided != 0)
+    fn may_be_total(&self, words: &[u32]) -> bool {
+        let local = |word: &u32| self.locals.value(*word);
+        let is_unread = |from: NodeId, (to, msg): &(NodeId, R::Msg)| {
+            self.step(local(&words[to.index()]), Some(&(from, msg.clone()))).is_some()
+        };
+        let all = || words.iter().map(|word| self.facts(*word));
+        all().all(|facts| facts.lies || facts.decided != 0)
+            || all().any(|facts| facts.may_time_out)
+            || words.iter().map(local).any(|by| by.sent.iter().any(|sent| is_unread(by.node, sent)))
     }
 
     /// The event of an action, and the configuration after it. `past` has the configuration after each earlier event.
@@ -294,39 +308,9 @@ impl<R: Rules> Shared for Pool<R> {
     }
 }
 
-/// The canonical form is the least of all renamings.
 impl<R: Rules> Symmetric for Pool<R> {
     fn canonical(&self, words: &mut [u32]) {
-        // A configuration as one number, with the first process in the lowest bits.
-        const BITS: usize = 128 / NODES_MAX;
-        debug_assert!(words.iter().all(|word| word >> BITS == 0));
-        let mut least = words.iter().rfold(0, |all, word| all << BITS | u128::from(*word));
-        for (at, names) in self.renamings.iter().enumerate() {
-            let renamed = words.iter().zip(names).fold(0, |all, (word, name)| {
-                let word = self.renamed[*word as usize * self.renamings.len() + at];
-                all | u128::from(word) << (BITS * name.index())
-            });
-            least = least.min(renamed);
-        }
-        for word in words {
-            *word = least as u32 & ((1 << BITS) - 1);
-            least >>= BITS;
-        }
+        debug_assert_eq!(words.len(), self.nodes, "a word a process");
+        self.orbits.canonical(words);
     }
-}
-
-/// All permutations of `nodes` names that keep the first `fixed`, without the identity.
-fn renamings(fixed: usize, nodes: usize) -> Vec<Vec<NodeId>> {
-    let mut all: Vec<Vec<NodeId>> = vec![NodeSet::first(nodes).iter().collect()];
-    for last in fixed..nodes {
-        for known in 0..all.len() {
-            for other in fixed..last {
-                let mut names = all[known].clone();
-                names.swap(other, last);
-                all.push(names);
-            }
-        }
-    }
-    debug_assert_eq!(all.len(), (1..=nodes - fixed).product::<usize>());
-    all.split_off(1)
 }

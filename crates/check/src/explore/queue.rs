@@ -3,7 +3,7 @@
 use std::collections::VecDeque;
 
 /// Lists of words, first in, first out, in a byte for each word below 128, two below 16,384 and so
-/// on (LEB128): most words of a configuration are small numbers.
+/// on (a prefix varint): most words of a configuration are small numbers.
 #[derive(Clone, Default)]
 pub struct Queue {
     chunks: VecDeque<Vec<u8>>,
@@ -19,7 +19,7 @@ const CHUNK: usize = 1 << 16;
 impl Queue {
     /// Puts a list at the end.
     pub fn push(&mut self, words: &[u32]) {
-        let most = 5 * (words.len() + 1);
+        let most = 5 * words.len() + 8;
         let fits = |chunk: &Vec<u8>| chunk.capacity() - chunk.len() >= most;
         if !self.chunks.back().is_some_and(fits) {
             let chunk = self.spare.take().filter(fits);
@@ -52,25 +52,21 @@ impl Queue {
     }
 }
 
-fn write(chunk: &mut Vec<u8>, mut word: u32) {
-    while word >= 128 {
-        chunk.push(word as u8 | 128);
-        word >>= 7;
-    }
-    chunk.push(word as u8);
+/// The lowest set bit says how many bytes a word takes, so neither side branches on its size.
+fn write(chunk: &mut Vec<u8>, word: u32) {
+    let bytes = (word | 1).ilog2() as usize / 7 + 1;
+    let end = chunk.len() + bytes;
+    chunk.extend_from_slice(&((u64::from(word) << 1 | 1) << (bytes - 1)).to_le_bytes());
+    chunk.truncate(end);
 }
 
 fn read(chunk: &[u8], at: &mut usize) -> u32 {
-    let (mut word, mut shift) = (0, 0);
-    loop {
-        let byte = chunk[*at];
-        *at += 1;
-        word |= u32::from(byte & 127) << shift;
-        if byte < 128 {
-            return word;
-        }
-        shift += 7;
-    }
+    let rest = &chunk[*at..];
+    let last = || rest.iter().rfold(0, |all, byte| all << 8 | u64::from(*byte));
+    let bits = rest.first_chunk().map_or_else(last, |bytes| u64::from_le_bytes(*bytes));
+    let bytes = bits.trailing_zeros() + 1;
+    *at += bytes as usize;
+    (bits >> bytes & ((1 << (7 * bytes)) - 1)) as u32
 }
 
 #[cfg(test)]

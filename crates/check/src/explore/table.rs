@@ -1,91 +1,134 @@
-//! An index from hashes to numbers: open addressing, linear probing.
+//! An index from hashes to numbers: open addressing, linear probing by buckets.
 
-/// Numbers `0..len` found by the hashes of what they stand for, which the owner keeps.
+/// Numbers `0..len`, found by the hashes of what they stand for.
 #[derive(Clone, Default)]
 pub struct Table {
-    /// In the upper half the upper half of the hash, in the lower the number and one; 0 is free.
-    slots: Vec<u64>,
+    buckets: Vec<Bucket>,
     len: u32,
 }
 
-const UPPER: u64 = 0xffff_ffff_0000_0000;
+const SLOTS: usize = 5;
 
-impl Table {
-    /// The number that stands for what hashes to `hash` and is the `same`, or the slot for it.
-    pub fn find(&self, hash: u64, same: impl Fn(u32) -> bool) -> Result<u32, usize> {
-        if self.slots.is_empty() {
-            return Err(0);
-        }
-        let mut at = self.home(hash);
-        loop {
-            let slot = self.slots[at];
-            if slot == 0 {
-                return Err(at);
-            }
-            let number = (slot as u32).wrapping_sub(1);
-            if (slot ^ hash) & UPPER == 0 && same(number) {
-                return Ok(number);
-            }
-            at = self.next(at);
-        }
+/// As large as a cache line, and with whole hashes: a look-up waits for memory once.
+#[derive(Clone, Copy, Default)]
+#[repr(C)]
+struct Bucket {
+    hashes: [u64; SLOTS],
+    len: u32,
+    numbers: [u32; SLOTS],
+}
+
+impl Bucket {
+    fn has_room(&self) -> bool {
+        (self.len as usize) < SLOTS
     }
 
-    /// The number that stands where a search for `hash` begins, if it may be the one; otherwise 0.
-    pub fn first(&self, hash: u64) -> u32 {
-        let slot = self.slots.get(self.home(hash)).copied().unwrap_or_default();
-        // A branch would wait for the slot.
-        std::hint::select_unpredictable(
-            (slot ^ hash) & UPPER == 0,
-            (slot as u32).wrapping_sub(1),
-            0,
-        )
+    fn push(&mut self, hash: u64, number: u32) {
+        debug_assert!(self.has_room());
+        (self.hashes[self.len as usize], self.numbers[self.len as usize]) = (hash, number);
+        self.len += 1;
+    }
+}
+
+impl Table {
+    /// How many numbers were given.
+    pub fn len(&self) -> u32 {
+        self.len
+    }
+
+    /// The number that stands for what hashes to `hash` and is the `same`, or the slot for it.
+    pub fn find(&self, hash: u64, same: impl Fn(u32) -> bool) -> Result<u32, usize> {
+        let mut at = self.home(hash);
+        while let Some(bucket) = self.buckets.get(at) {
+            // As bits: a branch for each would be mispredicted.
+            let mut equal =
+                bucket.hashes.iter().rfold(0, |all, one| all << 1 | u32::from(*one == hash));
+            equal &= (1 << bucket.len) - 1;
+            while equal != 0 {
+                let number = bucket.numbers[equal.trailing_zeros() as usize];
+                if same(number) {
+                    return Ok(number);
+                }
+                equal &= equal - 1;
+            }
+            if bucket.has_room() {
+                break;
+            }
+            at = if at + 1 == self.buckets.len() { 0 } else { at + 1 };
+        }
+        Err(at)
+    }
+
+    /// Reads the two buckets in which most searches for these hashes end. Together the reads wait for memory once;
+    /// one search after another, each would.
+    pub fn touch(&self, hashes: &[u64]) {
+        let read = |at: usize| self.buckets.get(at).map_or(0, |bucket| bucket.len);
+        let homes = hashes.iter().map(|hash| self.home(*hash));
+        std::hint::black_box(homes.fold(0, |all, home| all ^ read(home) ^ read(home + 1)));
     }
 
     /// Gives the next number to what hashes to `hash`, for which [`Table::find`] answered `slot`.
-    pub fn insert(&mut self, slot: usize, hash: u64, hash_of: impl Fn(u32) -> u64) {
-        let number = self.len;
-        self.len += 1;
-        // Full to five sixths at most, and after growing to five ninths: twice as large would be a
-        // fifth of a large search's memory.
-        if (self.slots.len() as u64) * 5 < u64::from(self.len) * 6 {
-            let size = (self.slots.len() / 2 * 3).max(64);
-            self.slots = Vec::new();
-            self.slots.resize(size, 0);
-            for old in 0..number {
-                // These wait for memory together.
-                if old % 64 == 0 {
-                    let next = (old..number.min(old + 64)).map(|at| self.first(hash_of(at)));
-                    std::hint::black_box(next.fold(0, |all, one| all ^ one));
-                }
-                self.place(old, hash_of(old));
-            }
-            self.place(number, hash);
+    pub fn insert(&mut self, slot: usize, hash: u64) -> u32 {
+        if (self.len as usize) < self.buckets.len() * (SLOTS - 1) {
+            self.buckets[slot].push(hash, self.len);
         } else {
-            debug_assert_eq!(self.slots[slot], 0, "a slot is free");
-            self.slots[slot] = hash & UPPER | u64::from(number + 1);
+            self.grow(hash);
         }
+        self.len += 1;
+        self.len - 1
     }
 
     /// How much memory it takes.
     pub fn bytes(&self) -> usize {
-        self.slots.capacity() * 8
+        self.buckets.capacity() * size_of::<Bucket>()
     }
 
-    fn place(&mut self, number: u32, hash: u64) {
-        debug_assert!((self.len as usize) <= self.slots.len(), "a place is left");
-        let mut at = self.home(hash);
-        while self.slots[at] != 0 {
-            at = self.next(at);
+    /// Grows by a half, in place, for a new hash. Homes keep their order and move up, so one pass from the end moves
+    /// all entries but a few at both ends.
+    #[cold]
+    fn grow(&mut self, new: u64) {
+        let (before, mut later) = (self.buckets.len(), vec![(new, self.len)]);
+        let more = (before / 2).max(8);
+        self.buckets.reserve_exact(more);
+        self.buckets.resize(before + more, Bucket::default());
+        for at in (0..before).rev() {
+            let old = std::mem::take(&mut self.buckets[at]);
+            for (&hash, &number) in old.hashes[..old.len as usize].iter().zip(&old.numbers) {
+                let home = self.home(hash);
+                match self.buckets[home..].iter_mut().find(|bucket| bucket.has_room()) {
+                    Some(bucket) if home >= at => bucket.push(hash, number),
+                    _ => later.push((hash, number)),
+                }
+            }
         }
-        self.slots[at] = hash & UPPER | u64::from(number + 1);
+        debug_assert!((self.len as usize) < self.buckets.len() * SLOTS, "a slot stays free");
+        for (hash, number) in later {
+            if let Err(free) = self.find(hash, |_| false) {
+                self.buckets[free].push(hash, number);
+            }
+        }
     }
 
     /// Where a search begins: the lower half of the hash, as a part of the whole.
     fn home(&self, hash: u64) -> usize {
-        ((u64::from(hash as u32) * self.slots.len() as u64) >> 32) as usize
+        ((u64::from(hash as u32) * self.buckets.len() as u64) >> 32) as usize
     }
+}
 
-    fn next(&self, at: usize) -> usize {
-        if at + 1 == self.slots.len() { 0 } else { at + 1 }
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn growing_loses_nothing_even_where_entries_crowd_at_both_ends() {
+        let hash = |at: u32| {
+            [u64::from(at) << 16, !u64::from(at), machine::hash_words(&[at])][at as usize % 3]
+        };
+        let mut table = Table::default();
+        for at in 0..600 {
+            let slot = table.find(hash(at), |_| true).expect_err("it is new");
+            assert_eq!(table.insert(slot, hash(at)), at);
+            assert!((0..=at).all(|old| table.find(hash(old), |_| true) == Ok(old)), "after {at}");
+        }
     }
 }

@@ -72,7 +72,7 @@ pub fn model<M: Consensus + 'static>(
     until_decided: bool,
 ) -> Model
 where
-    System<M, Plain<M>>: Sync,
+    System<M, Plain<M>>: Send + Sync,
     M::Msg: Display,
 {
     let inputs: Vec<Vec<Bit>> = starts.iter().map(|start| start.inputs().to_vec()).collect();

@@ -46,6 +46,7 @@ pub fn phase_king(n: u32, f: u32, phases: u32) -> Box<dyn Count> {
 
 impl<P: Synchronous, With: Fn(Vec<Bit>) -> P> Count for Census<P, With>
 where
+    Self: Send,
     P::Msg: Display,
 {
     fn advance(&mut self, most: u64) -> bool {

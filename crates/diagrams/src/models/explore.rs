@@ -53,7 +53,7 @@ impl Inputs {
 }
 
 /// A count of executions, in slices.
-pub trait Count {
+pub trait Count: Send {
     /// Judges at most so many executions more; true when there are no others.
     fn advance(&mut self, most: u64) -> bool;
     /// What was counted so far.
@@ -158,7 +158,7 @@ impl Exploration {
     }
 
     /// The same on several threads, with the same result. Executions are counted on one.
-    pub fn work_on(&mut self, steps: u32, threads: Threads) -> Progress {
+    pub fn work_on(&mut self, steps: u32, threads: Threads<'_>) -> Progress {
         match &mut self.what {
             What::Search { search, .. } => search.work_on(steps, threads),
             What::Count { .. } => self.work(steps),

@@ -68,7 +68,7 @@ impl<S: Server> Told<S> {
 
 impl<S: Server + 'static> Served<S>
 where
-    System<Self, Told<S>>: Sync,
+    System<Self, Told<S>>: Send + Sync,
     S::Peer: Display,
 {
     /// The store as a model of the catalogue.

@@ -1,45 +1,13 @@
 //! The steps of one process, worked out once by the machine itself.
 
-use super::{NODES_MAX, Pool, Rules};
+use super::{Mail, NODES_MAX, Pool, Rules};
 use crate::explore::model::Shared;
 use machine::{Effect, Effects, Event, Machine, NodeId, NodeSet};
-
-/// A set of letters, as bits by their numbers.
-#[derive(Clone, Default, PartialEq, Eq, Hash)]
-pub struct Mail(Vec<u64>);
-
-impl Mail {
-    #[inline]
-    pub fn contains(&self, letter: u32) -> bool {
-        self.0.get(letter as usize / 64).is_some_and(|bits| bits >> (letter % 64) & 1 == 1)
-    }
-
-    #[inline]
-    pub fn covers(&self, other: &Self) -> bool {
-        self.0.len() >= other.0.len()
-            && self.0.iter().zip(&other.0).all(|(mine, its)| its & !mine == 0)
-    }
-
-    fn insert(&mut self, letter: u32) {
-        let at = letter as usize / 64;
-        self.0.resize(self.0.len().max(at + 1), 0);
-        self.0[at] |= 1 << (letter % 64);
-        debug_assert_ne!(self.0.last(), Some(&0), "equal sets, equal bits");
-    }
-
-    /// The first letter that another set lacks.
-    fn first_beyond(&self, other: &Self) -> Option<u32> {
-        self.0.iter().enumerate().find_map(|(at, bits)| {
-            let new = bits & !other.0.get(at).unwrap_or(&0);
-            (new != 0).then(|| at as u32 * 64 + new.trailing_zeros())
-        })
-    }
-}
 
 /// What a word stands for.
 #[derive(Clone, PartialEq, Eq, Hash)]
 pub struct Local<State, Msg> {
-    node: NodeId,
+    pub node: NodeId,
     pub liars: NodeSet,
     /// None for a liar.
     pub state: Option<State>,
@@ -59,8 +27,8 @@ pub struct Facts {
     pub may_time_out: bool,
     /// The value decided, as a bit.
     pub decided: u8,
-    /// Its evidence as a mail; the highest number for a liar.
-    pub signed: u32,
+    /// A fingerprint of its name, whether it lies, and its evidence.
+    pub signed: u64,
     /// Its mail to each process.
     pub mails: [u32; NODES_MAX],
     /// The letters whose effect was worked out, and those of them that change it, in order.
@@ -75,10 +43,9 @@ pub struct Facts {
 pub struct Move {
     /// The word after it.
     pub to: u32,
-    /// Honest letters come first among those with the same effect: totality asks for them.
+    /// Honest letters come first among those with the same effect: a witness lies only where it must.
     is_lie: bool,
     pub letter: u32,
-    pub from: NodeId,
 }
 
 type Of<R> = Local<<R as Rules>::State, <R as Rules>::Msg>;
@@ -125,20 +92,20 @@ impl<R: Rules> Pool<R> {
         self.facts[word as usize].timed_out = Some(next.map_or(word, |next| self.number(next)));
     }
 
-    pub(super) fn work_out_moves(&mut self, word: u32, mail: u32) {
-        while let Some(letter) = self.mails.value(mail).first_beyond(&self.facts(word).tried) {
+    pub(super) fn work_out_moves(&mut self, word: u32, mail: &Mail) {
+        while let Some(letter) = mail.first_beyond(&self.facts(word).tried) {
             self.facts[word as usize].tried.insert(letter);
             let message = self.letters.value(letter);
             let Some(next) = self.step(self.locals.value(word), Some(message)) else { continue };
-            let (from, is_lie) = (message.0, next.liars.contains(message.0));
+            let is_lie = next.liars.contains(message.0);
             let to = self.number(next);
-            insert(&mut self.facts[word as usize].moves, Move { to, is_lie, letter, from });
+            insert(&mut self.facts[word as usize].moves, Move { to, is_lie, letter });
         }
-        debug_assert!(self.facts(word).tried.covers(self.mails.value(mail)));
+        debug_assert!(self.facts(word).tried.covers(mail));
     }
 
     /// A process after a message, or after its timer; none if nothing changes.
-    fn step(&self, before: &Of<R>, message: Option<&(NodeId, R::Msg)>) -> Option<Of<R>> {
+    pub(super) fn step(&self, before: &Of<R>, message: Option<&(NodeId, R::Msg)>) -> Option<Of<R>> {
         let state = before.state.as_ref()?;
         let lying = |from: &NodeId| before.liars.contains(*from).then_some(self.faulty);
         let event = match message {
@@ -185,13 +152,17 @@ impl<R: Rules> Pool<R> {
     fn number(&mut self, local: Of<R>) -> u32 {
         let (word, is_new) = self.locals.number(local);
         if is_new {
-            debug_assert_eq!(word as usize, self.facts.len());
-            let (local, count) = (self.locals.value(word).clone(), self.renamings.len());
-            self.note(&local);
-            self.renamed.resize(self.facts.len() * count, 0);
-            for at in 0..count {
-                let other = self.number(Self::rename(local.clone(), &self.renamings[at]));
-                self.renamed[word as usize * count + at] = other;
+            let local = self.locals.value(word).clone();
+            let renamed =
+                self.orbits.renamings[1..].iter().map(|names| Self::rename(local.clone(), names));
+            let orbit: Vec<u32> =
+                [word].into_iter().chain(renamed.map(|it| self.locals.number(it).0)).collect();
+            self.orbits.add(&orbit);
+            for word in orbit {
+                debug_assert!(word as usize <= self.facts.len(), "words are numbered as they come");
+                if word as usize == self.facts.len() {
+                    self.note(&self.locals.value(word).clone());
+                }
             }
         }
         word
@@ -203,7 +174,6 @@ impl<R: Rules> Pool<R> {
             "equal sets, equal words"
         );
         let (state, mine) = (local.state.as_ref(), |msg: &R::Msg| (local.node, msg.clone()));
-        let signed = self.mail(local.signed.iter().map(mine));
         let mails = std::array::from_fn(|node| {
             let sent = local.sent.iter().filter(|(to, _)| to.index() == node);
             self.mail(sent.map(|(_, msg)| mine(msg)))
@@ -213,7 +183,7 @@ impl<R: Rules> Pool<R> {
             is_busy: local.is_busy,
             may_time_out: local.has_timer && state.is_some_and(|it| self.rules.may_time_out(it)),
             decided: state.and_then(R::decided).map_or(0, |value| 1 << value),
-            signed: state.map_or(u32::MAX, |_| signed),
+            signed: machine::stable_hash(&(local.node, state.is_none(), &local.signed)),
             mails,
             tried: Mail::default(),
             moves: Vec::new(),

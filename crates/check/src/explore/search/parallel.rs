@@ -1,141 +1,126 @@
 //! The same search on several threads, which the caller supplies.
 //!
-//! Each thread expands a part of the frontier and looks up the successors, reading the model and the graph. One
-//! thread then numbers the new states in the order of the sequential search. Counts, witnesses and the point at which
-//! a budget ends the search are therefore the same for any number of threads.
+//! The frontier goes through a pipeline. While one job numbers the successors of a batch in the order of the sequential
+//! search, another works out the steps that the model lacked for the next batch, and then has all free threads expand
+//! the one after it. Counts, witnesses and the point at which a budget ends
+//! the search are therefore the same for any number of threads.
 
 use super::Search;
-use crate::explore::By;
-use crate::explore::graph::Graph;
-use crate::explore::model::{Shared, Successors};
+use super::found::{Candidates, Found};
+use crate::explore::model::{By, Shared, Successors};
 use crate::explore::queue::Queue;
 use crate::verdict::Progress;
-use machine::hash_words;
 use std::ops::Range;
 
 /// Work for one thread.
 pub type Job<'a> = Box<dyn FnOnce() + Send + 'a>;
 
-/// The threads that a search may use.
-#[derive(Clone, Copy)]
-pub struct Threads {
-    /// How many there are.
-    pub count: usize,
-    /// Runs the jobs at the same time, and returns when all have ended.
-    pub run: fn(Vec<Job<'_>>),
-}
+/// Runs jobs on the caller's threads, and returns when all have ended. A job may run jobs itself.
+pub type Threads<'a> = &'a (dyn Fn(Vec<Job<'_>>) + Sync);
 
-/// How many states a thread takes at once: fewer do not pay for starting it, more leave its cache.
-const PART: Range<u32> = 128..4_096;
+/// How many states a job expands, and how many such jobs a batch has: fewer do not pay for waking threads, more leave
+/// their caches.
+const PART: u32 = 256;
+const PARTS: usize = 12;
 
-/// How many look-ups wait for memory together.
-const TOGETHER: usize = 64;
+type Batch = Box<[Part; PARTS]>;
 
-/// One thread's states, and what it found. Aligned so that no two threads write to one cache line.
+/// One job's states, and what it found. Aligned so that no two threads write to one cache line.
 #[derive(Default)]
 #[repr(align(128))]
 struct Part {
     states: Successors,
-    /// For each state, where its successors are in `out`; none if the model has to work out a step first.
-    ranges: Vec<Option<Range<u32>>>,
-    out: Successors,
-    hashes: Vec<u64>,
-    /// For each successor its number, if the graph had it already.
-    numbers: Vec<Option<u32>>,
+    /// For each state, where its successors are; none while the model has to work out a step first.
+    ranges: Vec<Option<Range<usize>>>,
+    next: Candidates,
 }
 
 impl<M: Shared> Search<M> {
     /// Does what [`Search::work`] does, on several threads.
-    pub fn work_on(&mut self, states: u32, threads: Threads) -> Progress {
-        if threads.count < 2 || self.limits.keep {
+    pub fn work_on(&mut self, mut states: u32, threads: Threads<'_>) -> Progress {
+        if self.found.limits.keep {
             return self.work(states);
         }
-        let mut parts: Vec<Part> = (0..threads.count).map(|_| Part::default()).collect();
-        let end = self.graph.expanded().saturating_add(states);
-        while self.graph.expanded() < end && self.work(0) == Progress::Working {
-            let ready = self.frontier().min(end - self.graph.expanded());
-            let count = threads.count.min((ready / PART.start) as usize);
-            if count < 2 {
-                self.work(ready);
-            } else {
-                self.share(&mut parts[..count], PART.end.min(ready / count as u32), threads);
+        let mut batches: [Batch; 3] = Default::default();
+        while !self.found.is_cut() {
+            self.advance(&mut batches, &mut states, threads);
+            batches.rotate_left(1);
+            if batches.iter().flat_map(|batch| batch.iter()).all(|part| part.states.is_empty()) {
+                break;
             }
         }
-        let buffers: usize = parts.iter().map(Part::bytes).sum();
-        self.bytes_max = self.bytes_max.max(self.bytes_now() + buffers);
+        let buffers: usize = batches.iter().flat_map(|batch| batch.iter()).map(Part::bytes).sum();
+        self.found.bytes_max = self.found.bytes_max.max(self.found.bytes() + buffers);
         self.work(0)
     }
 
-    /// Expands `each` states for every part.
-    fn share(&mut self, parts: &mut [Part], each: u32, threads: Threads) {
-        let (model, graph) = (&self.model, &self.graph);
-        let mut jobs: Vec<Job<'_>> = Vec::new();
-        for part in &mut *parts {
-            part.fill(&mut self.waiting, each);
-            jobs.push(Box::new(move || part.expand(model, graph)));
-        }
-        (threads.run)(jobs);
-        for part in parts {
-            self.merge(part);
-        }
-    }
-
-    fn merge(&mut self, part: &Part) {
-        assert_eq!(part.ranges.len(), part.states.len(), "every job was run");
-        for (at, range) in part.ranges.iter().enumerate() {
-            if self.is_cut() {
-                return;
+    /// Takes each batch one stage on. The one that is entered is filled anew, with at most so many states.
+    fn advance(&mut self, batches: &mut [Batch; 3], states: &mut u32, threads: Threads<'_>) {
+        let ([expanded, recalled, filled], model, found) =
+            (batches, &mut self.model, &mut self.found);
+        let enter = || {
+            expanded.iter_mut().for_each(|part| part.record(found));
+            for part in expanded.iter_mut() {
+                *states -= part.fill(&mut found.waiting, PART.min(*states));
             }
-            let Some(range) = range else {
-                self.out.clear();
-                self.model.expand(part.states.state(at), &mut self.out);
-                self.record();
-                continue;
-            };
-            for (action, at) in (range.start as usize..range.end as usize).enumerate() {
-                if at % TOGETHER == 0 {
-                    self.graph.touch(&part.hashes[at..part.hashes.len().min(at + TOGETHER)]);
-                }
-                let known = part.numbers[at];
-                let to = known.unwrap_or_else(|| self.find(part.out.state(at), part.hashes[at]));
-                self.link(to, part.out.by(at), action);
-            }
-            self.close(range.is_empty());
-        }
+        };
+        let expand = || {
+            recalled.iter_mut().for_each(|part| part.complete(model));
+            let model = &*model;
+            threads(
+                filled.iter_mut().map(|part| Box::new(|| part.recall(model)) as Job<'_>).collect(),
+            );
+        };
+        threads(vec![Box::new(enter), Box::new(expand)]);
+        expanded.iter().for_each(|part| self.look(&part.next));
     }
 }
 
 impl Part {
-    fn fill(&mut self, waiting: &mut Queue, states: u32) {
+    /// Takes at most so many states; returns how many.
+    fn fill(&mut self, waiting: &mut Queue, most: u32) -> u32 {
         let mut words = Vec::new();
         self.states.clear();
-        self.ranges.clear();
-        for _ in 0..states {
-            let is_there = waiting.pop(&mut words);
-            debug_assert!(is_there, "what is not expanded waits");
+        while self.states.len() < most as usize && waiting.pop(&mut words) {
             self.states.push(&words, By::ENVIRONMENT);
         }
+        self.states.len() as u32
     }
 
-    fn expand(&mut self, model: &impl Shared, graph: &Graph) {
-        self.out.clear();
+    fn recall(&mut self, model: &impl Shared) {
+        self.ranges.clear();
+        self.next.clear();
         for at in 0..self.states.len() {
-            let first = self.out.len() as u32;
-            let known = model.recall(self.states.state(at), &mut self.out);
-            self.ranges.push(known.map(|()| first..self.out.len() as u32));
+            let first = self.next.out.len();
+            let known = model.recall(self.states.state(at), &mut self.next.out);
+            self.ranges.push(known.map(|()| first..self.next.out.len()));
         }
-        self.hashes.clear();
-        self.hashes.extend((0..self.out.len()).map(|at| hash_words(self.out.state(at))));
-        self.numbers.clear();
-        for hashes in self.hashes.chunks(TOGETHER) {
-            graph.touch(hashes);
-            self.numbers.extend(hashes.iter().map(|hash| graph.find(*hash, |_| true).ok()));
+        self.next.hash();
+    }
+
+    /// Expands the states that could not be recalled.
+    fn complete(&mut self, model: &mut impl Shared) {
+        assert_eq!(self.ranges.len(), self.states.len(), "every job was run");
+        for (at, range) in self.ranges.iter_mut().enumerate().filter(|(_, it)| it.is_none()) {
+            let first = self.next.out.len();
+            model.expand(self.states.state(at), &mut self.next.out);
+            *range = Some(first..self.next.out.len());
         }
-        debug_assert_eq!(self.numbers.len(), self.out.len(), "each successor was looked up");
+        self.next.hash();
+    }
+
+    fn record(&mut self, found: &mut Found) {
+        debug_assert!(self.ranges.iter().all(Option::is_some), "every state was expanded");
+        for range in self.ranges.iter().flatten() {
+            if !found.is_cut() {
+                found.record(&mut self.next, range.clone());
+            }
+        }
     }
 
     fn bytes(&self) -> usize {
-        let found = (self.hashes.capacity() + self.numbers.capacity()) * 8;
-        self.states.bytes() + self.out.bytes() + self.ranges.capacity() * 12 + found
+        let words =
+            self.next.hashes.capacity() + self.next.fresh.capacity() + self.ranges.capacity() * 3;
+        self.states.bytes() + self.next.out.bytes() + words * 8
     }
 }

@@ -11,7 +11,7 @@ use machine::{Machine, NodeId, NodeSet};
 
 impl<M: Machine, V: View<M>> Shared for System<M, V>
 where
-    Self: Sync,
+    Self: Send + Sync,
 {
     fn recall(&self, words: &[u32], out: &mut Successors) -> Option<()> {
         let all = self.processes(words);

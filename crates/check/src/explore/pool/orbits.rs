@@ -1,0 +1,104 @@
+//! What the permutations of interchangeable processes make of the words of a configuration.
+
+use super::NODES_MAX;
+use machine::{NodeId, NodeSet};
+
+/// The permutations, and each word's images under them: its orbit.
+pub struct Orbits {
+    /// How many of the first processes keep their names.
+    fixed: usize,
+    /// The new name of each process; the identity comes first.
+    pub renamings: Vec<Vec<NodeId>>,
+    /// For each word, its image under each renaming.
+    images: Vec<u32>,
+    /// For each word the first of its orbit, which no renaming changes.
+    firsts: Vec<u32>,
+    /// For each outcome of [`Orbits::order`], the renamings that sort the processes.
+    sorting: Vec<Vec<usize>>,
+}
+
+impl Orbits {
+    pub fn new(fixed: usize, nodes: usize) -> Self {
+        let (images, firsts, sorting) = Default::default();
+        let mut orbits =
+            Self { fixed, renamings: renamings(fixed, nodes), images, firsts, sorting };
+        for code in 0..nodes.pow((nodes - fixed) as u32) {
+            let keys: Vec<u32> =
+                (0..nodes as u32).rev().map(|at| (code / nodes.pow(at) % nodes) as u32).collect();
+            let sorts = |at: &usize| {
+                let names = &orbits.renamings[*at];
+                (fixed..nodes)
+                    .all(|a| (fixed..nodes).all(|b| keys[a] >= keys[b] || names[a] < names[b]))
+            };
+            let (order, all) =
+                (orbits.order(&keys), (0..orbits.renamings.len()).filter(sorts).collect());
+            orbits.sorting.resize(orbits.sorting.len().max(order + 1), Vec::new());
+            orbits.sorting[order] = all;
+        }
+        orbits
+    }
+
+    /// Takes the images of a new word, in the order of the renamings. Their own images follow by composition.
+    pub fn add(&mut self, orbit: &[u32]) {
+        debug_assert_eq!(orbit[0] as usize, self.firsts.len(), "words come orbit by orbit");
+        for (word, first) in orbit.iter().zip(&self.renamings) {
+            if *word as usize == self.firsts.len() {
+                self.firsts.push(orbit[0]);
+                self.images.extend(self.renamings.iter().map(|then| {
+                    let is_both =
+                        |both: &Vec<NodeId>| first.iter().map(|name| &then[name.index()]).eq(both);
+                    orbit[self.renamings.iter().position(is_both).expect("they are a group")]
+                }));
+            }
+        }
+    }
+
+    /// Takes the least of the renamings that sort processes by their orbits. Mostly there is only one.
+    pub fn canonical(&self, words: &mut [u32]) {
+        let keys: [u32; NODES_MAX] =
+            std::array::from_fn(|at| words.get(at).map_or(0, |word| self.firsts[*word as usize]));
+        let sorting = &self.sorting[self.order(&keys[..words.len()])];
+        debug_assert!(!sorting.is_empty(), "anything can be sorted");
+        if sorting == &[0] {
+            return;
+        }
+        // A configuration as one number, with the first process in the lowest bits.
+        const BITS: usize = 128 / NODES_MAX;
+        debug_assert_eq!(self.firsts.len() >> BITS, 0);
+        let renamed = |&at: &usize| {
+            words.iter().zip(&self.renamings[at]).fold(0, |all, (word, name)| {
+                let image = self.images[*word as usize * self.renamings.len() + at];
+                all | u128::from(image) << (BITS * name.index())
+            })
+        };
+        let mut least = sorting.iter().map(renamed).min().unwrap_or_default();
+        for word in words {
+            *word = least as u32 & ((1 << BITS) - 1);
+            least >>= BITS;
+        }
+    }
+
+    /// The ranks of the interchangeable processes' keys, as one number.
+    fn order(&self, keys: &[u32]) -> usize {
+        let free: [u32; NODES_MAX] =
+            std::array::from_fn(|at| *keys.get(self.fixed + at).unwrap_or(&u32::MAX));
+        let rank = |key: &u32| free.iter().filter(|other| *other < key).count();
+        free.iter().fold(0, |all, key| all * NODES_MAX + rank(key))
+    }
+}
+
+/// All permutations of `nodes` names that keep the first `fixed`.
+fn renamings(fixed: usize, nodes: usize) -> Vec<Vec<NodeId>> {
+    let mut all: Vec<Vec<NodeId>> = vec![NodeSet::first(nodes).iter().collect()];
+    for last in fixed..nodes {
+        for known in 0..all.len() {
+            for other in fixed..last {
+                let mut names = all[known].clone();
+                names.swap(other, last);
+                all.push(names);
+            }
+        }
+    }
+    debug_assert_eq!(all.len(), (1..=nodes - fixed).product::<usize>());
+    all
+}
