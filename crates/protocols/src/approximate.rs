@@ -12,6 +12,7 @@
 
 use crate::byzantine::{Byzantine, Word, tell_all};
 use crate::consensus::{Bit, Consensus, Note};
+use crate::invariant::{Invariant, Invariants, OfStates};
 use machine::{Effects, Event, Machine, NodeId};
 use std::fmt::{Display, Formatter, Result};
 
@@ -109,6 +110,20 @@ impl Approximate {
         out.note(Note::Began(state.now.round));
         tell_all(self, me, &state.now, out);
     }
+}
+
+impl Invariants for Approximate {
+    const INVARIANTS: &[OfStates<Self>] = &[Invariant {
+        id: "within",
+        name: "Validity",
+        sentence: "Every value lies between two values that honest processes began with.",
+        falls: |it, all| {
+            let began = || all.iter().map(|(node, _)| it.values[node.index()]);
+            let range = began().min()?..=began().max()?;
+            let (node, state) = all.iter().find(|(_, state)| !range.contains(&state.now.value))?;
+            Some(format!("{node} ({state})"))
+        },
+    }];
 }
 
 impl Machine for Approximate {

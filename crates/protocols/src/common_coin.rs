@@ -20,6 +20,7 @@
 
 use crate::byzantine::{Byzantine, Votes, Word, quorum, tell_all, tolerated};
 use crate::consensus::{Bit, Consensus, Note};
+use crate::invariant::{Invariant, Invariants, OfStates, conflict, differ};
 use machine::{Effects, Event, Machine, NodeId, NodeSet};
 use std::fmt::{Display, Formatter, Result};
 
@@ -30,6 +31,8 @@ pub struct CommonCoin {
     pub inputs: Vec<Bit>,
     /// How many have to tell a value before it is a candidate.
     pub quorum: usize,
+    /// How many liars a process allows for: the word of one more is believed.
+    pub tolerated: usize,
     /// The coins of 64 rounds, which then come again.
     pub coins: u64,
     /// Whether processes confirm their candidates before they show their shares of the coin.
@@ -76,7 +79,7 @@ impl CommonCoin {
     #[must_use]
     pub fn new(inputs: Vec<Bit>, coins: u64) -> Self {
         let quorum = quorum(inputs.len());
-        Self { inputs, quorum, coins, bound: false }
+        Self { tolerated: tolerated(inputs.len()), inputs, quorum, coins, bound: false }
     }
 
     /// What the coin of a round shows.
@@ -118,10 +121,6 @@ impl CommonCoin {
         msg.says == Says::Estimate(1 - side) && (early || !has_named)
     }
 
-    fn tolerated(&self) -> usize {
-        tolerated(self.inputs.len())
-    }
-
     fn begin(&self, state: &mut State, out: &mut Effects<Self>) {
         out.note(Note::Began(state.round));
         state.named = None;
@@ -143,7 +142,7 @@ impl CommonCoin {
         state.votes.add(msg, from);
         // Passed on whatever round it is of: others may wait for it.
         let told = state.votes.of(msg).len();
-        if matches!(msg.says, Says::Estimate(_)) && told > self.tolerated() {
+        if matches!(msg.says, Says::Estimate(_)) && told > self.tolerated {
             self.tell(state, msg, out);
         }
         while self.go_on(state, out) {}
@@ -166,7 +165,7 @@ impl CommonCoin {
         if !Self::by(state, Says::Share).contains(state.me) {
             return self.confirm(state, candidates, out);
         }
-        if Self::by(state, Says::Share).len() <= self.tolerated() {
+        if Self::by(state, Says::Share).len() <= self.tolerated {
             return false;
         }
         self.conclude(state, named, out);
@@ -188,7 +187,7 @@ impl CommonCoin {
                     if candidates[usize::from(value)] { by(value) } else { NodeSet::default() }
                 },
             );
-        let enough = heard[0].union(heard[1]).len() >= self.inputs.len() - self.tolerated();
+        let enough = heard[0].union(heard[1]).len() >= self.inputs.len() - self.tolerated;
         if enough {
             let named = heard.map(|by| !by.is_empty());
             state.named = Some(named);
@@ -207,7 +206,7 @@ impl CommonCoin {
         let both = by(None, candidates[0] && candidates[1]);
         let (zero, one) =
             (by(Some(0), candidates[0]).union(both), by(Some(1), candidates[1]).union(both));
-        let enough = zero.union(one).len() >= self.inputs.len() - self.tolerated();
+        let enough = zero.union(one).len() >= self.inputs.len() - self.tolerated;
         if enough {
             state.named = Some([!zero.is_empty(), !one.is_empty()]);
             self.say(state, Says::Share, out);
@@ -237,6 +236,19 @@ impl CommonCoin {
             self.begin(state, out);
         }
     }
+}
+
+impl Invariants for CommonCoin {
+    const INVARIANTS: &[OfStates<Self>] = &[Invariant {
+        id: "one-alone",
+        name: "Unique candidate",
+        sentence: "In a round, at most one value is the only candidate that somebody hears.",
+        falls: |_, all| {
+            let alone =
+                |it: &State| Some((it.round, it.named.filter(|named| named[0] != named[1])?));
+            conflict(all, |a, b| differ(alone(a), alone(b)))
+        },
+    }];
 }
 
 impl Machine for CommonCoin {

@@ -10,6 +10,7 @@
 use crate::byzantine::tell_all;
 use crate::consensus::{Bit, Consensus, Note};
 use crate::crdt::Counts;
+use crate::invariant::{Invariant, Invariants, OfStates};
 use machine::{Effects, Event, Machine, NodeId, Time};
 use std::fmt::{Display, Formatter, Result};
 
@@ -115,6 +116,20 @@ impl Bank {
         }
         number <= state.given.of(to)
     }
+}
+
+impl Invariants for Bank {
+    const INVARIANTS: &[OfStates<Self>] = &[Invariant {
+        id: "covered",
+        name: "Covered rights",
+        sentence: "What the branches may still pay without asking is no more than the balance.",
+        falls: |it, all| {
+            let rights: u32 = all.iter().map(|(_, state)| state.rights).sum();
+            let balance = it.balance(all.iter().map(|(_, state)| *state));
+            (i64::from(rights) > balance)
+                .then(|| format!("{rights} rights to a balance of {balance}"))
+        },
+    }];
 }
 
 impl Machine for Bank {

@@ -19,6 +19,7 @@ mod reduce;
 
 use crate::byzantine::{Byzantine, Votes, Word, quorum, tell_all};
 use crate::consensus::{Bit, Consensus, Note};
+use crate::invariant::{Invariant, Invariants, OfStates, conflict, differ};
 use machine::{Effects, Event, Machine, NodeId, Time};
 use std::fmt::{Display, Formatter, Result};
 
@@ -308,6 +309,22 @@ impl HotStuff {
             out.set_timer((), patience..=patience);
         }
     }
+}
+
+impl Invariants for HotStuff {
+    const INVARIANTS: &[OfStates<Self>] = &[Invariant {
+        id: "one-certified",
+        name: "Unique certificate",
+        sentence: "No two values are certified in one view.",
+        falls: |_, all| {
+            let held = |it: &State| {
+                [it.prepared, it.locked, it.decided].map(|it| it.map(|it| (it.view, it.value)))
+            };
+            conflict(all, |a, b| {
+                held(a).iter().any(|one| held(b).iter().any(|other| differ(*one, *other)))
+            })
+        },
+    }];
 }
 
 impl Machine for HotStuff {

@@ -18,6 +18,7 @@
 
 use crate::byzantine::{Byzantine, Votes, Word, tolerated};
 use crate::consensus::{Bit, Consensus, Note, letter};
+use crate::invariant::{Invariant, Invariants, OfStates, conflict};
 use crate::reliable_broadcast::{self as reliable, ReliableBroadcast};
 use machine::{Effect, Effects, Event, Machine, NodeId};
 use std::collections::BTreeMap;
@@ -76,7 +77,7 @@ impl LocalCoin {
     }
 
     fn tolerated(&self) -> usize {
-        tolerated(self.inputs().len())
+        self.broadcast.tolerated
     }
 
     /// How many are sure to answer.
@@ -227,6 +228,22 @@ impl LocalCoin {
         };
         ready.iter().filter(|one| is_held(one.1, one.2, one.3)).map(|one| one.0).collect()
     }
+}
+
+impl Invariants for LocalCoin {
+    const INVARIANTS: &[OfStates<Self>] = &[Invariant {
+        id: "one-word",
+        name: "No equivocation",
+        sentence: "Nobody is counted for different values in one step.",
+        falls: |_, all| {
+            conflict(all, |a, b| {
+                a.counted.keys().any(|(step, value)| {
+                    let others = b.counted.of((step, (value + 1) % 3));
+                    a.counted.of((step, value)).iter().any(|by| others.contains(by))
+                })
+            })
+        },
+    }];
 }
 
 impl Machine for LocalCoin {

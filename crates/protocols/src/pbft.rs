@@ -14,6 +14,7 @@ mod reduce;
 
 use crate::byzantine::{Byzantine, Votes, Word, quorum, tell_all, tolerated};
 use crate::consensus::{Bit, Consensus, Note};
+use crate::invariant::{Invariant, Invariants, OfStates, conflict, differ};
 use machine::{Effects, Event, Machine, NodeId, NodeSet, Time};
 use std::fmt::{Display, Formatter, Result};
 
@@ -244,6 +245,15 @@ impl Pbft {
 /// The value that was prepared last, as far as these have seen.
 fn last_prepared(changes: &[Change]) -> Option<Bit> {
     changes.iter().filter_map(|(_, prepared)| *prepared).max().map(|(_, value)| value)
+}
+
+impl Invariants for Pbft {
+    const INVARIANTS: &[OfStates<Self>] = &[Invariant {
+        id: "one-prepared",
+        name: "Unique preparation",
+        sentence: "No two values are prepared in one view.",
+        falls: |_, all| conflict(all, |a, b| differ(a.prepared, b.prepared)),
+    }];
 }
 
 impl Machine for Pbft {

@@ -13,6 +13,7 @@
 use crate::byzantine::{Byzantine, Votes, Word, tell_all};
 use crate::common_coin::{CommonCoin, Message, Says};
 use crate::consensus::{Bit, Consensus, Note};
+use crate::invariant::{Invariant, Invariants, OfStates, conflict};
 use machine::{Effects, Event, Machine, NodeId, NodeSet};
 use std::fmt::{Display, Formatter, Result};
 
@@ -101,6 +102,17 @@ impl Rabin {
         }
         true
     }
+}
+
+impl Invariants for Rabin {
+    const INVARIANTS: &[OfStates<Self>] = &[Invariant {
+        id: "kept",
+        name: "Persistence",
+        sentence: "Once a value is decided, all hold it in every later round.",
+        falls: |_, all| {
+            conflict(all, |a, b| b.round >= a.round && a.decided.is_some_and(|it| it != b.value))
+        },
+    }];
 }
 
 impl Machine for Rabin {

@@ -8,6 +8,7 @@
 
 use crate::byzantine::{Byzantine, Votes, Word, quorum, tell_all, tolerated};
 use crate::consensus::{Bit, Consensus, Note};
+use crate::invariant::{Invariant, Invariants, OfStates, conflict};
 use machine::{Effects, Event, Machine, NodeId};
 use std::fmt::{Display, Formatter, Result};
 
@@ -132,6 +133,15 @@ impl ReliableBroadcast {
             out.note(Note::Decided(value));
         }
     }
+}
+
+impl Invariants for ReliableBroadcast {
+    const INVARIANTS: &[OfStates<Self>] = &[Invariant {
+        id: "one-ready",
+        name: "Unique readiness",
+        sentence: "All honest processes that are ready are ready for one value.",
+        falls: |_, all| conflict(all, |a, b| a.ready.zip(b.ready).is_some_and(|(a, b)| a != b)),
+    }];
 }
 
 impl Machine for ReliableBroadcast {

@@ -105,9 +105,10 @@ fn protocol(params: &Params) -> Protocol {
             let machine = ReliableBroadcast { quorum, ..ReliableBroadcast::new(inputs) };
             Protocol::Broadcast(among(params, machine))
         }
-        Show::Coin => {
-            Protocol::Coin(among(params, CommonCoin { inputs, quorum, coins, bound: params.bound }))
-        }
+        Show::Coin => Protocol::Coin(among(
+            params,
+            CommonCoin { quorum, bound: params.bound, ..CommonCoin::new(inputs, coins) },
+        )),
         Show::Rabin => Protocol::Rabin(among(params, Rabin { inputs, coins })),
         Show::Local => {
             let broadcast = ReliableBroadcast { quorum, ..ReliableBroadcast::new(inputs) };

@@ -14,6 +14,7 @@
 use super::{Pbft, View};
 use crate::byzantine::{Byzantine, Votes, Word, tell_all};
 use crate::consensus::{Bit, Consensus, Note};
+use crate::invariant::{Invariant, Invariants, OfStates, conflict};
 use machine::{Effects, Event, Machine, NodeId, NodeSet};
 use std::fmt::{Display, Formatter, Result};
 
@@ -321,6 +322,17 @@ impl Log {
             }
         }
     }
+}
+
+impl Invariants for Log {
+    const INVARIANTS: &[OfStates<Self>] = &[Invariant {
+        id: "prefix",
+        name: "Total order",
+        sentence: "Of two replicas' executed requests, one list begins with the other.",
+        falls: |_, all| {
+            conflict(all, |a, b| !a.executed.agrees(b.executed) || !a.executed.agrees(b.stable))
+        },
+    }];
 }
 
 impl Machine for Log {
