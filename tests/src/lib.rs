@@ -6,6 +6,7 @@
 pub mod browser;
 pub mod clients;
 pub mod faults;
+pub mod liars;
 pub mod regions;
 pub mod script;
 pub mod site;

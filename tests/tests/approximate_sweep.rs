@@ -5,8 +5,8 @@ use protocols::approximate::{Approximate, CLOSE, MOST};
 use protocols::byzantine::{Among, Lie};
 use sim::{Delay, Network, Rng, Setup, World};
 
-/// What honest processes began with, and what they ended with.
-fn run(n: usize, liars: usize, seed: u64) -> (Vec<u32>, Vec<u32>) {
+/// What honest processes began with, what they ended with, and the invariant that fell.
+fn run(n: usize, liars: usize, seed: u64) -> (Vec<u32>, Vec<u32>, Option<String>) {
     let mut rng = Rng::new(seed);
     let values: Vec<u32> = (0..n).map(|_| rng.below(MOST / 2) + MOST / 4).collect();
     let lie = [Lie::Silence, Lie::TwoFaces, Lie::Denial][rng.below(3) as usize];
@@ -19,7 +19,11 @@ fn run(n: usize, liars: usize, seed: u64) -> (Vec<u32>, Vec<u32>) {
     let honest = || NodeSet::first(n).minus(liars).iter();
     let ended =
         |node: NodeId| world.state(node).filter(|state| state.is_done()).map(|it| it.now.value);
-    (honest().map(|at| values[at.index()]).collect(), honest().filter_map(ended).collect())
+    (
+        honest().map(|at| values[at.index()]).collect(),
+        honest().filter_map(ended).collect(),
+        suite::liars::fallen(&setup.machine, &world),
+    )
 }
 
 fn range(values: &[u32]) -> (u32, u32) {
@@ -30,7 +34,8 @@ fn range(values: &[u32]) -> (u32, u32) {
 fn all_end_close_to_each_other_and_between_what_they_began_with() {
     for (seed, (n, liars)) in (0..1_000).zip([(6, 1), (11, 2), (4, 0), (8, 1)].into_iter().cycle())
     {
-        let (began, ended) = run(n, liars, seed);
+        let (began, ended, fallen) = run(n, liars, seed);
+        assert_eq!(fallen, None, "seed {seed}");
         assert_eq!(ended.len(), began.len(), "seed {seed}: all end");
         let ((least, most), (low, high)) = (range(&began), range(&ended));
         assert!(high - low <= CLOSE, "seed {seed}: {ended:?}");
@@ -41,9 +46,9 @@ fn all_end_close_to_each_other_and_between_what_they_began_with() {
 #[test]
 fn with_a_liar_too_many_they_need_not() {
     let apart = |seed: &u64| {
-        let (_, ended) = run(6, 2, *seed);
+        let (_, ended, fallen) = run(6, 2, *seed);
         let (low, high) = range(&ended);
-        high - low > CLOSE
+        high - low > CLOSE && fallen.is_some()
     };
     assert!((0..200).filter(apart).count() > 0);
 }

@@ -6,6 +6,7 @@ use protocols::crdt::list::List;
 use protocols::crdt::operations::ByOperations;
 use protocols::crdt::{Counts, Data, Join, Message, Replicated};
 use protocols::escrow::{Bank, Rule};
+use protocols::invariant::Invariants;
 use sim::{Crashes, Delay, Life, Network, Rng, Setup, World};
 
 fn types() -> [Data; 6] {
@@ -193,7 +194,11 @@ fn bank(rule: Rule, seed: u64) -> (i64, u32) {
         Life::Up(state) => Some(state),
         Life::Down(disk) => disk.as_ref(),
     });
-    (setup.machine.balance(all.clone()), all.map(|state| state.waited).sum())
+    let balance = setup.machine.balance(all.clone());
+    let named: Vec<_> = (0..).map(NodeId).zip(all.clone()).collect();
+    let fallen = setup.machine.fallen(&named);
+    assert!(if fallen.is_some() { rule == Rule::Merge } else { balance >= 0 }, "{fallen:?}");
+    (balance, all.map(|state| state.waited).sum())
 }
 
 #[test]

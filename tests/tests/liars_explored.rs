@@ -13,8 +13,6 @@ use protocols::pbft::Pbft;
 use protocols::reliable_broadcast::ReliableBroadcast;
 use sim::Rng;
 use std::collections::BTreeSet;
-use std::fs;
-use std::path::PathBuf;
 
 fn explore_on(spec: &str, budget: u32, threads: usize) -> Report {
     let mut exploration = models::start(spec, budget).expect("a model");
@@ -227,10 +225,6 @@ fn a_broadcast_agrees_and_is_total_whatever_a_liar_sends() {
     assert_eq!((in_full(&bracha(4)), safe("bracha")), ((10_719, 1_877), 1_877));
 }
 
-fn script(name: &str) -> PathBuf {
-    xtask::root().join(format!("tests/scripts/witnesses/{name}.txt"))
-}
-
 /// The shortest run that violates a property: the one on file, and as short without symmetry reduction.
 fn witness(spec: &str, property: &str) -> String {
     let [lines, full] = ["on", "off"].map(|symmetry| {
@@ -238,12 +232,7 @@ fn witness(spec: &str, property: &str) -> String {
         found.into_iter().find(|it| it.property == property).expect(spec).witness
     });
     assert_eq!(lines.len(), full.len(), "{spec}");
-    let (file, text) = (script(&spec.replace([' ', '='], "_")), lines.join("\n") + "\n");
-    if std::env::var_os("UPDATE").is_some() {
-        fs::write(&file, &text).expect("a script is written");
-    }
-    assert_eq!(fs::read_to_string(file).expect("UPDATE=1 writes it"), text, "{spec}");
-    text
+    suite::liars::keep_witness(&spec.replace([' ', '='], "_"), &lines)
 }
 
 fn disagrees(rules: &impl Rules, n: usize, spec: &str) {
@@ -290,9 +279,9 @@ fn quorums_of_2f_break_agreement() {
 /// If a leader counted itself for all that it had proposed, A would go on to certify 1, though D has decided 0.
 #[test]
 fn a_hotstuff_leader_that_has_left_its_view_does_not_vote_in_it() {
-    let text = fs::read_to_string(script("hotstuff_leader_has_left")).expect("a script");
+    let text = include_str!("../scripts/witnesses/hotstuff_leader_has_left.txt");
     let rules = hotstuff(4);
-    let run = Plain::replay(&rules, 4, &text);
+    let run = Plain::replay(&rules, 4, text);
     assert_eq!(run.decided(NodeId(3)), Some(0));
     assert!(run.said().iter().all(|(_, msg)| msg.to_string() != "1 locked"));
 }

@@ -6,6 +6,7 @@ use protocols::byzantine::{Among, Lie, tolerated};
 use protocols::pbft::Pbft;
 use protocols::pbft::log::{Change, Checkpoint, Entry, Log, Message, Phase, State, WINDOW};
 use sim::{Delay, Happening, Network, Observer, Rng, Setup, Unstable, World};
+use suite::liars::{self, LIES, trials};
 
 const REQUESTS: u32 = 7;
 
@@ -15,6 +16,7 @@ struct Seen {
     liars: NodeSet,
     longest: Checkpoint,
     differs: bool,
+    fallen: Option<String>,
     done: NodeSet,
     held: u32,
     /// Whether a new view began from a checkpoint, with prepared requests after it.
@@ -43,32 +45,37 @@ impl Observer<Among<Log>> for Seen {
 }
 
 /// A run with random inputs and liars, and with timeouts that are too short before GST.
-fn run(n: usize, faulty: usize, seed: u64) -> Seen {
+fn run(n: usize, faulty: usize, (lie, seed): (Lie, u64)) -> Seen {
     let mut rng = Rng::new(seed);
     let inputs = (0..n).map(|_| rng.below(2) as u8).collect();
-    let mut liars = NodeSet::default();
-    while liars.len() < faulty {
-        liars.insert(NodeId(rng.below(n as u32) as u8));
-    }
-    let lie = [Lie::Silence, Lie::TwoFaces, Lie::Denial, Lie::DoubleVotes][rng.below(4) as usize];
+    let liars = liars::pick(faulty, n, &mut rng);
     let machine = Log { pbft: Pbft::new(inputs, Time::s(5)), requests: REQUESTS };
     let mut network = Network::uniform(Delay::Uniform(Time::ms(100), Time::s(1)));
     let delay = Delay::Exponential { floor: Time::ms(100), mean: Time::s(2) };
     network.unstable = Some(Unstable { until: Time::s(60), delay });
-    let setup = Setup::new(Among { machine, liars, lie }, n, seed, network);
+    let mut setup = Setup::new(Among { machine, liars, lie }, n, seed, network);
+    liars::delay(&mut setup, Time::s(10));
     let mut seen = Seen { liars, ..Seen::default() };
-    World::new(&setup, &mut seen).run(&setup, Time::s(20_000), &mut seen);
+    let mut world = World::new(&setup, &mut seen);
+    world.run(&setup, Time::s(20_000), &mut seen);
+    seen.fallen = liars::fallen(&setup.machine, &world);
     seen
 }
 
 #[test]
 fn logs_agree_stay_short_and_end_among_f_liars() {
+    std::thread::scope(|scope| {
+        LIES.into_iter().for_each(|lie| _ = scope.spawn(move || is_right(lie)));
+    });
+}
+
+fn is_right(lie: Lie) {
     let (mut carried, mut held) = (0, 0);
-    for seed in 0..2_000 {
-        let n = [4, 4, 5, 7][seed as usize % 4];
-        let seen = run(n, tolerated(n), seed);
-        assert!(!seen.differs, "seed {seed}");
-        assert_eq!(seen.done, NodeSet::first(n).minus(seen.liars), "seed {seed}");
+    for (lie, seed) in trials(&[lie]) {
+        let n = if seed < 250 { [5, 7][seed as usize % 2] } else { 4 };
+        let seen = run(n, tolerated(n), (lie, seed));
+        assert!(!seen.differs && seen.fallen.is_none(), "{lie:?}, seed {seed}");
+        assert_eq!(seen.done, NodeSet::first(n).minus(seen.liars), "{lie:?}, seed {seed}");
         (carried, held) = (carried + u32::from(seen.carried), held.max(seen.held));
     }
     assert_eq!(held, WINDOW, "the high water mark is reached and never passed");
@@ -77,8 +84,10 @@ fn logs_agree_stay_short_and_end_among_f_liars() {
 
 #[test]
 fn logs_differ_with_one_more_liar_or_one_replica_fewer() {
-    assert!((0..500).any(|seed| run(4, 2, seed).differs));
-    assert!((0..500).any(|seed| run(3, 1, seed).differs));
+    for (n, faulty) in [(4, 2), (3, 1)] {
+        let mut all = (0..500).map(|seed| run(n, faulty, (Lie::TwoFaces, seed)));
+        assert!(all.any(|seen| seen.differs && seen.fallen.is_some()), "{faulty} of {n}");
+    }
 }
 
 /// Replica D of four, driven by hand.

@@ -1,0 +1,58 @@
+//! What sweeps among liars share.
+
+use machine::{NodeId, NodeSet, Time};
+use protocols::byzantine::{Among, Byzantine, Lie};
+use protocols::invariant::Invariants;
+use sim::{Delay, Rng, Setup, World};
+
+/// Every kind of liar. The last is one only where processes have locks to deny.
+pub const LIES: [Lie; 5] =
+    [Lie::Silence, Lie::TwoFaces, Lie::DoubleVotes, Lie::Lateness, Lie::Denial];
+
+/// 10,000 seeds for each of these kinds.
+pub fn trials(lies: &[Lie]) -> impl Iterator<Item = (Lie, u64)> {
+    lies.iter().flat_map(|lie| (0..10_000).map(|seed| (*lie, seed)))
+}
+
+/// So many of `n` processes, at random.
+pub fn pick(count: usize, n: usize, rng: &mut Rng) -> NodeSet {
+    let mut liars = NodeSet::default();
+    while liars.len() < count {
+        liars.insert(NodeId(rng.below(n as u32) as u8));
+    }
+    liars
+}
+
+/// Delays what late liars send, by up to `most`.
+pub fn delay<M: Byzantine>(setup: &mut Setup<Among<M>>, most: Time) {
+    let Among { machine, liars, lie: Lie::Lateness } = &setup.machine else { return };
+    let n = machine.inputs().len();
+    setup.network.delays.push(Delay::Uniform(Time::s(1), most));
+    setup.network.kinds =
+        (0..n * n).map(|link| liars.contains(NodeId((link / n) as u8)).into()).collect();
+}
+
+/// The invariant that does not hold now, if any.
+pub fn fallen<M: Byzantine + Invariants>(
+    among: &Among<M>,
+    world: &World<Among<M>>,
+) -> Option<String> {
+    let honest = NodeSet::first(world.size()).minus(among.liars).iter();
+    among
+        .machine
+        .fallen(&honest.filter_map(|node| Some((node, world.state(node)?))).collect::<Vec<_>>())
+}
+
+/// Compares a run with `scripts/witnesses/NAME.txt`, which `UPDATE=1` rewrites; returns its text.
+///
+/// # Panics
+/// If they differ.
+pub fn keep_witness(name: &str, lines: &[String]) -> String {
+    let file = xtask::root().join(format!("tests/scripts/witnesses/{name}.txt"));
+    let text = lines.join("\n") + "\n";
+    if std::env::var_os("UPDATE").is_some() {
+        std::fs::write(&file, &text).expect("a script is written");
+    }
+    assert_eq!(std::fs::read_to_string(file).expect("UPDATE=1 writes it"), text, "{name}");
+    text
+}
