@@ -9,11 +9,12 @@ use fantoccini::actions::{Actions, InputSource, KeyAction, KeyActions};
 use fantoccini::actions::{MOUSE_BUTTON_LEFT, MouseActions, PointerAction, TouchActions};
 use fantoccini::elements::Element;
 use fantoccini::error::{CmdError, ErrorStatus};
-use fantoccini::wd::TimeoutConfiguration;
+use fantoccini::wd::{TimeoutConfiguration, WindowHandle};
 use fantoccini::{Client, Locator};
 use hyper_util::client::legacy::connect::HttpConnector;
 use serde_json::{Value, json};
 use std::fs;
+use std::sync::{Arc, Mutex};
 use std::thread::sleep;
 use std::time::{Duration, Instant};
 use tokio::runtime::{self, Runtime};
@@ -103,14 +104,43 @@ impl Setting {
     }
 }
 
-/// One browser with a fresh profile and one window; it ends when dropped.
+/// One window of a browser, with storage and caches of its own; it is closed when dropped.
 pub struct Browser {
     engine: Engine,
     client: Client,
+    session: Arc<Session>,
+    /// In Chromium, what keeps it apart from earlier windows of the session.
+    context: Option<Value>,
+}
+
+/// A running browser.
+struct Session {
+    client: Client,
+    /// The window that it started with.
+    home: WindowHandle,
     /// What waits for the answers.
     runtime: Runtime,
     /// Ends with the browser, after it.
-    _driver: Driver,
+    driver: Driver,
+}
+
+/// The sessions of Chromium that no test is using. The other engines take their settings only at their start.
+static IDLE: Mutex<Vec<Arc<Session>>> = Mutex::new(Vec::new());
+
+impl Session {
+    fn start(engine: Engine, setting: &Setting) -> Self {
+        let driver = Driver::start(engine, setting);
+        let runtime = runtime::Builder::new_current_thread().enable_all().build();
+        let runtime = runtime.expect("what waits for answers");
+        let capabilities = engines::capabilities(engine, setting, driver.profile());
+        let capabilities = capabilities.as_object().expect("capabilities have names");
+        let address = format!("http://127.0.0.1:{}", driver.port);
+        let started =
+            Client::with_capabilities_and_connector(&address, capabilities, HttpConnector::new());
+        let client = runtime.block_on(started).unwrap_or_else(|error| panic!("{error}"));
+        let home = runtime.block_on(client.window()).expect("a window");
+        Self { client, home, runtime, driver }
+    }
 }
 
 impl Browser {
@@ -130,16 +160,11 @@ impl Browser {
     #[must_use]
     pub fn start_in(setting: &Setting) -> Self {
         let engine = Engine::chosen();
-        let driver = Driver::start(engine, setting);
-        let runtime = runtime::Builder::new_current_thread().enable_all().build();
-        let runtime = runtime.expect("what waits for answers");
-        let capabilities = engines::capabilities(engine, setting, driver.profile());
-        let capabilities = capabilities.as_object().expect("capabilities have names");
-        let address = format!("http://127.0.0.1:{}", driver.port);
-        let started =
-            Client::with_capabilities_and_connector(&address, capabilities, HttpConnector::new());
-        let client = runtime.block_on(started).unwrap_or_else(|error| panic!("{error}"));
-        let browser = Self { engine, client, runtime, _driver: driver };
+        let idle = IDLE.lock().expect("the idle sessions").pop();
+        let session = idle.unwrap_or_else(|| Arc::new(Session::start(engine, setting)));
+        let mut browser = Self { engine, client: session.client.clone(), session, context: None };
+        browser.context =
+            (engine == Engine::Chromium).then(|| browser.open_context(setting.screen));
         let limits = TimeoutConfiguration::new(Some(SCRIPT), Some(PATIENCE * 3), None);
         browser.ask(browser.client.update_timeouts(limits), "timeouts");
         browser.settle(setting);
@@ -148,7 +173,7 @@ impl Browser {
 
     /// Waits for an answer; `what` says what was asked for.
     fn ask<T>(&self, answer: impl Future<Output = Result<T, CmdError>>, what: &str) -> T {
-        self.runtime.block_on(answer).unwrap_or_else(|error| panic!("{what}: {error}"))
+        self.session.runtime.block_on(answer).unwrap_or_else(|error| panic!("{what}: {error}"))
     }
 
     /// Opens an address and waits until it is loaded.
@@ -211,7 +236,7 @@ impl Browser {
         let start = Instant::now();
         loop {
             // What a script stumbles over may not be there yet.
-            let value = self.runtime.block_on(self.client.execute(script, Vec::new()));
+            let value = self.session.runtime.block_on(self.client.execute(script, Vec::new()));
             let value = value.unwrap_or_else(|error| {
                 assert!(start.elapsed() < PATIENCE, "waited in vain for {what}: {error}");
                 Value::Null
@@ -249,7 +274,7 @@ impl Browser {
         let missed = |error: &CmdError| matches!(error, CmdError::Standard(told) if told.error == ErrorStatus::ElementClickIntercepted);
         for _ in 0..10 {
             self.wait_for_rest(element, what);
-            match self.runtime.block_on(element.click()) {
+            match self.session.runtime.block_on(element.click()) {
                 Err(error) if missed(&error) => {}
                 pressed => return self.ask(async { pressed }, what),
             }
@@ -380,7 +405,16 @@ impl Browser {
 
 impl Drop for Browser {
     fn drop(&mut self) {
-        // Ends the session, and with it the browser.
+        // After a failure the browser may be stuck.
+        if let Some(context) = self.context.as_ref().filter(|_| !std::thread::panicking()) {
+            self.close_context(context);
+            IDLE.lock().expect("the idle sessions").push(self.session.clone());
+        }
+    }
+}
+
+impl Drop for Session {
+    fn drop(&mut self) {
         drop(self.runtime.block_on(self.client.clone().close()));
     }
 }

@@ -3,7 +3,8 @@
 use super::{Setting, engines};
 use std::fs;
 use std::io::{self, BufRead, BufReader};
-use std::net::{TcpListener, TcpStream};
+use std::net::TcpStream;
+use std::os::unix::process::CommandExt;
 use std::path::{Path, PathBuf};
 use std::process::{Child, Command, Stdio};
 use std::sync::atomic::{AtomicU32, Ordering};
@@ -15,12 +16,17 @@ use xtask::tools;
 /// Longest time a program may take to start.
 const START: Duration = Duration::from_secs(20);
 
+/// Ends a process group and removes a folder when its input ends: also if the tests are killed, or leave a driver
+/// in a static.
+const REAPER: &str = r#"read _; kill -9 "-$0"; rm -rf "$1""#;
+
 /// A driver that answers on a port; it and all that was started for it end when it is dropped.
 pub(super) struct Driver {
     pub(super) port: u16,
     /// The driver, then what it needs.
     programs: Vec<Child>,
     profile: PathBuf,
+    reaper: Child,
 }
 
 impl Driver {
@@ -44,9 +50,12 @@ impl Driver {
                 programs = surroundings(&mut command, setting, &profile);
             }
         }
-        programs.insert(0, spawn(command.stdout(Stdio::null())));
+        programs.insert(0, spawn(command.stdout(Stdio::null()).process_group(0)));
+        let mut reaper = Command::new("sh");
+        reaper.args(["-c", REAPER, &programs[0].id().to_string()]).arg(&profile).process_group(0);
+        let reaper = reaper.stdin(Stdio::piped()).stderr(Stdio::null()).spawn().expect("a shell");
         await_port(port, name);
-        Self { port, programs, profile }
+        Self { port, programs, profile, reaper }
     }
 
     /// A folder for the browser's profile.
@@ -57,11 +66,11 @@ impl Driver {
 
 impl Drop for Driver {
     fn drop(&mut self) {
+        drop(self.reaper.wait());
         for program in &mut self.programs {
             drop(program.kill());
             drop(program.wait());
         }
-        drop(fs::remove_dir_all(&self.profile));
     }
 }
 
@@ -106,7 +115,9 @@ fn free_port() -> u16 {
     static COUNT: AtomicU32 = AtomicU32::new(0);
     let tried = || std::process::id() * 101 + COUNT.fetch_add(1, Ordering::Relaxed);
     let ports = std::iter::repeat_with(|| 10_000 + (tried() % 20_000) as u16);
-    let is_free = |port: &u16| TcpListener::bind(("127.0.0.1", *port)).is_ok();
+    // Not by listening: a program that another test starts meanwhile inherits the socket for a moment, and
+    // would answer in place of the driver.
+    let is_free = |port: &u16| TcpStream::connect(("127.0.0.1", *port)).is_err();
     ports.take(1_000).find(is_free).expect("a free port")
 }
 

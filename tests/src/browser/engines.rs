@@ -177,6 +177,25 @@ impl Browser {
         self.show_on(setting.screen);
     }
 
+    /// Changes to a window of Chromium that shares nothing with any before it.
+    pub(super) fn open_context(&self, screen: Screen) -> Value {
+        let context =
+            self.as_browser("Target.createBrowserContext", &json!({}))["browserContextId"].take();
+        let window = json!({ "url": "about:blank", "browserContextId": context, "width": screen.width.max(500), "height": screen.height });
+        let window = text_of(&self.as_browser("Target.createTarget", &window)["targetId"]);
+        self.ask(
+            self.client.switch_to_window(window.try_into().expect("a window")),
+            "the new window",
+        );
+        drop(self.console_errors());
+        context
+    }
+
+    pub(super) fn close_context(&self, context: &Value) {
+        self.ask(self.client.switch_to_window(self.session.home.clone()), "the first window");
+        self.as_browser("Target.disposeBrowserContext", &json!({ "browserContextId": context }));
+    }
+
     /// Changes to a window without tools, which may be as narrow as a phone.
     fn bare_window(&self) {
         self.run("open('about:blank', '', 'popup')", &[]);
@@ -260,8 +279,7 @@ impl Browser {
     pub fn clipboard(&self) -> String {
         match self.engine {
             Engine::Chromium => {
-                let permissions =
-                    json!({ "permissions": ["clipboardReadWrite", "clipboardSanitizedWrite"] });
+                let permissions = json!({ "browserContextId": self.context, "permissions": ["clipboardReadWrite", "clipboardSanitizedWrite"] });
                 self.devtools("Browser.grantPermissions", &permissions);
             }
             Engine::Firefox => {}
@@ -348,6 +366,21 @@ impl Browser {
     pub fn devtools(&self, command: &str, params: &Value) -> Value {
         assert_eq!(self.engine, Engine::Chromium, "{command} is Chromium's");
         self.post("goog/cdp/execute", &json!({ "cmd": command, "params": params }))
+    }
+
+    /// Sends a command of that protocol to the browser itself. Its driver passes commands on to pages only.
+    fn as_browser(&self, command: &str, params: &Value) -> Value {
+        let place = fs::read_to_string(self.session.driver.profile().join("DevToolsActivePort"));
+        let address =
+            format!("ws://127.0.0.1:{}", place.expect("a port and a path").replace('\n', ""));
+        let (mut socket, _) = tungstenite::connect(address).expect("the browser answers");
+        socket
+            .send(json!({ "id": 1, "method": command, "params": params }).to_string().into())
+            .expect(command);
+        let mut answer: Value =
+            serde_json::from_slice(&socket.read().expect(command).into_data()).expect(command);
+        assert!(answer["error"].is_null(), "{command}: {answer}");
+        answer["result"].take()
     }
 
     /// Sends a command that one engine's driver alone knows.
