@@ -59,8 +59,9 @@ impl Table {
 
 /// How many cells of a line are the first cells of lines below it.
 fn named(lines: &[Vec<String>], head: usize) -> usize {
-    let below = &lines[head + 1..];
-    lines[head].iter().filter(|cell| below.iter().any(|row| names(cell, &row[0]))).count()
+    let below: Vec<String> = lines[head + 1..].iter().map(|row| name(&row[0])).collect();
+    let cells = lines[head].iter().filter(|cell| !cell.is_empty()).map(|cell| name(cell));
+    cells.filter(|cell| below.iter().any(|row| row.eq_ignore_ascii_case(cell))).count()
 }
 
 fn names(column: &str, row: &str) -> bool {

@@ -57,6 +57,12 @@ fn of(ids: &[&str]) -> Matrix {
 
 /// The measured matrix, its regions named by their cities.
 fn measured() -> Matrix {
+    // Reports ask for it, several times a second.
+    static READ: std::sync::LazyLock<Matrix> = std::sync::LazyLock::new(read);
+    READ.clone()
+}
+
+fn read() -> Matrix {
     let (matrix, issues) = Matrix::read(MEASURED);
     debug_assert!(issues.is_empty(), "{issues:?}");
     let Some(matrix) = matrix else { unreachable!("the file is embedded") };
