@@ -8,7 +8,7 @@ use machine::{Machine, Time};
 
 /// Events between two checkpoints: what a seek replays at most, and what a checkpoint's memory is
 /// spread over.
-const CHECKPOINT_EVERY: u64 = 8_192;
+const CHECKPOINT_EVERY: u64 = 5_120;
 
 /// Somebody who writes down what a run does, and can go back to an earlier page.
 pub trait Recorder<M: Machine>: Observer<M> {

@@ -110,7 +110,7 @@ impl Judgement {
         if self.settled {
             return false;
         }
-        let due = self.points.len() + self.points.len() / 8 + 32;
+        let due = 2 * self.points.len() + 32;
         if self.check.advance(SEARCH_STEPS) == Progress::Done
             && (complete || self.asked.len() >= due)
         {

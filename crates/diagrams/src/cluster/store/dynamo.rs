@@ -4,12 +4,15 @@ use super::{Broken, Face, Kept, Kind, Role, Servers, Watched, What, Write};
 use crate::cluster::words;
 use machine::{NodeId, NodeSet};
 use protocols::client::{Key, OpId, Value};
-use protocols::dynamo::{Conflict, Disk, Dot, Dynamo, Note, Peer, State, Versions};
+use protocols::dynamo::{Conflict, Disk, Dot, Dynamo, Note, Peer, State, VersionVector, Versions};
 
 /// Which write got which dot, and which value it replaced where it was made.
 #[derive(Clone, Default)]
 pub struct Lineage {
     born: Vec<Born>,
+    /// Their values in order, and all their dots: so a new write is known as new without a search.
+    values: Vec<Value>,
+    dots: VersionVector,
     /// Dots that name two writes, since a server lost its disk and counted anew.
     twins: Vec<(Key, Dot)>,
     /// The value that each server held last.
@@ -37,20 +40,28 @@ impl Lineage {
             return;
         }
         for sibling in versions.siblings() {
-            if self.born.iter().rev().all(|born| born.value != sibling.value) {
-                if self.born.len() >= BORN_MAX {
-                    self.born.remove(0);
-                }
-                if self.born.iter().any(|born| (born.key, born.dot) == (key, sibling.dot)) {
-                    self.twins.push((key, sibling.dot));
-                }
-                self.born.push(Born { value: sibling.value, key, dot: sibling.dot, replaced });
-            }
+            self.add(Born { value: sibling.value, key, dot: sibling.dot, replaced });
         }
         match entry {
             Some(index) => self.last[index].2 = value,
             None => self.last.push((at, key, value)),
         }
+    }
+
+    fn add(&mut self, new: Born) {
+        let Err(place) = self.values.binary_search(&new.value) else { return };
+        self.values.insert(place, new.value);
+        if self.born.len() >= BORN_MAX
+            && let Ok(oldest) = self.values.binary_search(&self.born.remove(0).value)
+        {
+            self.values.remove(oldest);
+        }
+        let name = (new.key, new.dot);
+        if self.dots.covers(new.dot) && self.born.iter().any(|born| (born.key, born.dot) == name) {
+            self.twins.push(name);
+        }
+        self.dots.add(new.dot);
+        self.born.push(new);
     }
 
     fn born(&self, value: Value) -> Option<Born> {
