@@ -16,8 +16,8 @@ pub struct Key<'a> {
     pub unit: &'a str,
 }
 
-/// Height of a line.
-const LINE: f32 = 20.0;
+/// Height of a line: a key is a button. [WCAG 2.2, 2.5.8]
+const LINE: f32 = 24.0;
 /// Width of a series' line and glyph.
 const SAMPLE: f32 = 26.0;
 

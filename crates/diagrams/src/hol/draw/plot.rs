@@ -154,7 +154,9 @@ impl Plot<'_> {
         };
         // From here on each stream's row is free.
         let mut free = vec![f32::MIN; self.picture.load.streams as usize];
-        for (index, given) in all.iter().enumerate() {
+        // Stream by stream: a painter takes longer to change its colour than to fill a box.
+        let of = |stream| all.iter().enumerate().filter(move |(_, given)| given.stream == stream);
+        for (index, given) in (0..self.picture.load.streams).flat_map(of) {
             let (rect, free) = (place(given), &mut free[given.stream as usize]);
             if rect.x >= *free {
                 *free = rect.x + 0.9 * rect.w;
