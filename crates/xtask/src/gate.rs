@@ -34,6 +34,7 @@ fn steps(all_browsers: bool) -> Vec<Step> {
         step("valid HTML", || {
             tools::run(command("html-validate").args(["--preset", "standard", "dist"]))
         }),
+        step("spelling", spelling),
         step("declarations of the modules", scripts::declared),
         step("the same runs in WebAssembly", || {
             cargo("test --workspace --test determinism -- --ignored node")
@@ -47,9 +48,23 @@ fn steps(all_browsers: bool) -> Vec<Step> {
 }
 
 fn install(all_browsers: bool) -> Result<()> {
-    tools::install(&[Need::Site, Need::Browser(Engine::Chromium), Need::Deny, Need::Epub])?;
+    tools::install(&[
+        Need::Site,
+        Need::Browser(Engine::Chromium),
+        Need::Deny,
+        Need::Epub,
+        Need::Spelling,
+    ])?;
     let others = [Need::Browser(Engine::Firefox), Need::Browser(Engine::WebKit)];
     if all_browsers { tools::install(&others) } else { Ok(()) }
+}
+
+/// Of every page and text of the site, and of the documents.
+fn spelling() -> Result<()> {
+    let mut codespell = command("codespell");
+    codespell.args(["--ignore-words-list", "abd,cachin,edn,golab,mattern,pease"]);
+    codespell.args(["--skip", "*.js,*.css,*.wasm,*.png,licences.txt"]);
+    tools::run(codespell.args(["dist", "docs", "README.md", "ARCHITECTURE.md", "CHANGELOG.md"]))
 }
 
 /// What engines do in ways of their own: these are tested in each that is here, the others in

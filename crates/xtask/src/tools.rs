@@ -77,6 +77,8 @@ pub enum Need {
     Deny,
     /// What makes an EPUB of the sample book: pandoc.
     Epub,
+    /// What finds misspelt words: codespell.
+    Spelling,
 }
 
 /// Installs what is missing of `needs`, with a line about each installation.
@@ -104,10 +106,12 @@ pub fn install(needs: &[Need]) -> Result<()> {
         jobs.push(Box::new(npm_packages));
     }
     // One after the other: the system's packages have one lock.
-    let pandoc = needs.contains(&Need::Epub) && which("pandoc").is_none();
+    let programs = [(Need::Epub, "pandoc"), (Need::Spelling, "codespell")].into_iter();
+    let missing = programs.filter(|(need, name)| needs.contains(need) && which(name).is_none());
+    let missing: Vec<_> = missing.map(|(_, name)| name).collect();
     jobs.push(Box::new(move || {
         engines.iter().try_for_each(|engine| browser(*engine))?;
-        if pandoc { system(&["pandoc"], &["pandoc"]) } else { Ok(()) }
+        if missing.is_empty() { Ok(()) } else { system(&missing, &missing) }
     }));
     side_by_side(&jobs, |job| job())
 }
