@@ -39,7 +39,20 @@ const SMALL: &[&str] = &[
     "--minify-imports-and-exports-and-modules",
 ];
 
-/// What it makes of [`LAB`], which no page waits for: the fastest.
+/// What LLVM leaves undone in those modules. These passes serve machines with registers, and cost 3 % over the wire;
+/// a browser's compiler does their work again anyway.
+const UNDONE: &[&str] = &[
+    "-disable-lsr",
+    "-disable-machine-licm",
+    "-disable-machine-cse",
+    "-disable-constant-hoisting",
+    "-opt-disable=licm,indvars,LICMPass,IndVarSimplifyPass",
+    "-max-store-memcpy=2",
+    "-max-store-memmove=2",
+    "-max-store-memset=2",
+];
+
+/// What wasm-opt makes of [`LAB`], which no page waits for: the fastest.
 const FAST: &[&str] = &["-O3", "--low-memory-unused"];
 
 /// What the site is built from.
@@ -96,7 +109,7 @@ pub fn build(way: Way) -> Result<()> {
 
 fn bundle(way: Way) -> Result<()> {
     let mut trunk = tools::command("trunk");
-    anywhere(&mut trunk).arg("build");
+    anywhere(&mut trunk, &[]).arg("build");
     if way == Way::Draft {
         trunk.args(["--cargo-profile", DRAFT_PROFILE]).env(DRAFT, "1");
     }
@@ -112,13 +125,14 @@ fn is_draft() -> bool {
 const MEMORY_MAX: u64 = 2 << 30;
 
 /// Has the compiler leave out where this machine keeps crates, so that a module has the same bytes
-/// everywhere.
-fn anywhere(command: &mut Command) -> &mut Command {
+/// everywhere. `llvm` are options for its optimiser.
+fn anywhere<'a>(command: &'a mut Command, llvm: &[&str]) -> &'a mut Command {
     let home = || PathBuf::from(env::var_os("HOME").unwrap_or_default()).join(".cargo");
     let crates = env::var_os("CARGO_HOME").map_or_else(home, PathBuf::from).join("registry/src");
     let folders = fs::read_dir(crates).into_iter().flatten().flatten();
     let flags = folders.map(|folder| format!("--remap-path-prefix={}=", folder.path().display()));
     let flags = flags.chain([format!("-Clink-arg=--max-memory={MEMORY_MAX}")]);
+    let flags = flags.chain(llvm.iter().map(|option| format!("-Cllvm-args={option}")));
     let flags = flags.collect::<Vec<_>>().join(" ");
     command.env("CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUSTFLAGS", flags)
 }
@@ -224,7 +238,7 @@ fn rename(script: &Path, names: &Path) -> Result<()> {
 /// Compiles programs of `web`, chosen by more words for cargo, with the page's profile.
 fn compiled(which: &[&str]) -> Result<Vec<PathBuf>> {
     let mut cargo = tools::command("cargo");
-    anywhere(&mut cargo)
+    anywhere(&mut cargo, if is_draft() { &[] } else { UNDONE })
         .args(["build", "--package", "bivalent_web", "--profile"])
         .arg(if is_draft() { DRAFT_PROFILE } else { "web" })
         .args(which);
