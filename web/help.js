@@ -32,7 +32,7 @@ const keys = (figure) => [
         ["+ -", "less or more time in the picture"],
         ["0", "as much time as at first"],
       ]),
-  ...(figure.notes.causal ? [["Shift W", "why? What led to the thing pointed at, or else to the first verdict"]] : []),
+  ["Shift W", "why? What led to the thing pointed at, or else to the first verdict"],
   ["1 to 9", "go to the first to ninth thing in the picture"],
   ...Object.entries(acts(figure)).map(([key, { label }]) => [key, label]),
 ];

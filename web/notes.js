@@ -25,7 +25,7 @@ export class Notes {
    * @param {Texts} texts
    */
   constructor(figure, { tasks, prompt, search, causal }) {
-    this.causal = causal;
+    this.causal = [...causal, "verdict"];
     this.figure = figure;
     this.kept = `bivalent-done-${figure.entry.id}`;
     const done = new Set((stored.get(this.kept) ?? "").split(" "));
@@ -59,7 +59,7 @@ export class Notes {
   why(target) {
     const { figure } = this;
     const pick = () => figure.later("why", `${target}@${Math.round(figure.moment) / 1e6}`);
-    return this.causal && /^([mno]|verdict):/.test(target) ? [{ label: "Why? Show what led to it", pick }] : [];
+    return this.causal.includes(target?.split(":")[0]) ? [{ label: "Why? Show what led to it", pick }] : [];
   }
 
   /** Puts that choice into a verdict's reason, when it is first opened. */

@@ -166,9 +166,9 @@ export type Texts = {
  */
 presets: Array<Preset>,
 /**
- * Whether a reader can ask for an event's causal past.
+ * The kinds of target whose causal past a reader can ask for, besides verdicts.
  */
-causal: boolean,
+causal: Array<string>,
 /**
  * The Socratic prompt.
  */

@@ -105,6 +105,6 @@ pub static ENTRY: Entry = Entry {
     ],
     claims: &[("decided", "somebody has decided"), ("validity", "validity")],
     gesture: Gesture::Pan,
-    causal: false,
+    causal: &["m", "p", "turn"],
     ..Entry::of::<figure::Bivalence>("bivalence", 2)
 };

@@ -41,9 +41,8 @@ pub struct Entry {
     /// Whether clients use registers in it: its runs have a history to write out, and a history
     /// from elsewhere can be judged and drawn as theirs are.
     pub history: bool,
-    /// Whether its trace follows each message of one system from sender to receiver, so that a reader
-    /// can ask for an event's causal past.
-    pub causal: bool,
+    /// The kinds of target whose causal past a reader can ask for, besides verdicts.
+    pub causal: &'static [&'static str],
     /// What to do in the picture, said under it.
     pub hint: &'static str,
     /// The drag gesture that the picture supports.
@@ -85,7 +84,7 @@ impl Entry {
             clock: Clock::Time,
             views: &[],
             history: false,
-            causal: true,
+            causal: &["m", "n", "o"],
             hint: "Point at anything in the picture.",
             gesture: Gesture::Idle,
             process: |node| node.to_string(),

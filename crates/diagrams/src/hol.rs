@@ -71,7 +71,7 @@ pub static ENTRY: Entry = Entry {
         View { id: "charts", label: "Charts" },
     ],
     charts: CHARTS,
-    causal: false,
+    causal: &["p", "s", "m", "w", "d"],
     ..Entry::of::<figure::Hol>("hol", 11)
 };
 

@@ -117,8 +117,8 @@ pub const SEARCH: &str = "find";
 pub struct Texts {
     /// The examples, whole.
     presets: &'static [Preset],
-    /// Whether a reader can ask for an event's causal past.
-    causal: bool,
+    /// The kinds of target whose causal past a reader can ask for, besides verdicts.
+    causal: &'static [&'static str],
     /// The Socratic prompt.
     prompt: &'static str,
     /// The signs of its pictures: an id, and what it stands for.

@@ -16,15 +16,11 @@ pub struct TraceEvent {
     pub message: Option<Carried>,
     /// In words, as a line of the plain trace has it after the time.
     pub text: String,
+    /// The targets that show it, besides `n:NAME` of its process and `m:ID` of its message.
+    pub targets: Vec<String>,
 }
 
 impl TraceEvent {
-    /// A failure detector makes a process suspect another: nothing arrives.
-    #[must_use]
-    pub fn of_suspicion(at: Time, process: String, text: String) -> Self {
-        Self { at, kind: TraceKind::Suspected, process: Some(process), message: None, text }
-    }
-
     /// What happened to a message between processes that are called by their letters.
     #[must_use]
     pub fn of_message<M: std::fmt::Display>(
@@ -40,7 +36,7 @@ impl TraceEvent {
             _ => None,
         };
         let message = Some(Carried { id: id.into(), from, to });
-        Self { at, kind, process, message, text }
+        Self { at, kind, process, message, text, targets: Vec::new() }
     }
 }
 

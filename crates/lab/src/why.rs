@@ -18,9 +18,6 @@ pub enum Error {
     /// The run has no such event by that moment.
     #[error("this run has no event of {0} by {1} s")]
     NoEvent(String, Time),
-    /// The diagram's trace does not follow messages from sender to receiver.
-    #[error("the runs of this figure have no causal past to show")]
-    NotCausal,
 }
 
 /// The answer to "why?".
@@ -54,9 +51,6 @@ pub struct Cause {
 /// The question is unreadable, or names nothing that has happened by its moment.
 pub fn past(figure: &mut dyn Figure, question: &str) -> Result<Past, Error> {
     let (target, moment) = read(question).ok_or_else(|| Error::Unreadable(question.to_owned()))?;
-    if !figure.entry().causal {
-        return Err(Error::NotCausal);
-    }
     while figure.work(still::SLICE) {}
     figure.seek(moment.min(figure.computed()));
     let order = Order::of(figure, moment);
@@ -84,6 +78,8 @@ struct Event {
     process: String,
     /// The target of its message or operation.
     about: Option<String>,
+    /// What else shows it.
+    targets: Vec<String>,
     /// Whether a client calls an operation here, which nothing in the run triggers.
     is_call: bool,
     /// The event before it at its process.
@@ -99,7 +95,9 @@ impl Order {
     fn of(figure: &dyn Figure, until: Time) -> Self {
         let (mut events, mut last, mut sent) = (Vec::new(), BTreeMap::new(), BTreeMap::new());
         let mut operations = operations(figure);
-        figure.trace(&mut |&TraceEvent { at, kind, ref process, ref message, .. }| {
+        figure.trace(&mut |&TraceEvent {
+                               at, kind, ref process, ref message, ref targets, ..
+                           }| {
             let Some(process) = process.as_ref().filter(|_| at <= until) else { return };
             let message = message.as_ref().map(|message| message.id);
             let operation = if kind == TraceKind::Client { operations.next() } else { None };
@@ -109,6 +107,7 @@ impl Order {
                 kind,
                 process: format!("n:{process}"),
                 about: about.or(operation.map(|(index, _)| format!("o:{index}"))),
+                targets: targets.clone(),
                 is_call: operation.is_some_and(|(_, told)| told == Told::Invoke),
                 previous: last.insert(process.clone(), events.len()),
                 sent: message.and_then(|id| sent.remove(&id)),
@@ -121,18 +120,25 @@ impl Order {
 
     /// The last event of a target; of a verdict the last thing that a process noted before it turned.
     fn find(&self, figure: &dyn Figure, target: &str) -> Option<usize> {
+        let shows = |event: &Event| event.targets.iter().any(|it| it == target);
         let Some(id) = target.strip_prefix("verdict:") else {
             // A message has the past of its sender, not that of its receiver.
             let about =
                 |event: &Event| event.about.as_deref() == Some(target) && event.sent.is_none();
-            return self.0.iter().rposition(|event| event.process == target || about(event));
+            return self
+                .0
+                .iter()
+                .rposition(|event| event.process == target || about(event) || shows(event));
         };
         let verdict = figure.report().verdicts.into_iter().find(|verdict| verdict.id == id)?;
         let turned = verdict.since.unwrap_or(figure.now());
+        // A verdict that no event names is of the whole run.
+        let is_of_all = !self.0.iter().any(shows);
         self.0.iter().rposition(|event| {
             let is_note =
                 !matches!(event.kind, TraceKind::Sent | TraceKind::Arrived | TraceKind::Timeout);
-            !event.is_call
+            (is_of_all || shows(event))
+                && !event.is_call
                 && (event.at < turned && is_note
                     || event.at == turned && event.kind != TraceKind::Sent)
         })
@@ -156,7 +162,9 @@ impl Order {
             let event = &self.0[*at];
             let counts = event.kind != TraceKind::Sent || past.last() == Some(at);
             let since = self.0[event.sent.unwrap_or(*at)].at.as_us();
-            for target in event.about.iter().filter(|_| counts).chain([&event.process]) {
+            for target in
+                event.about.iter().filter(|_| counts).chain([&event.process]).chain(&event.targets)
+            {
                 if seen.insert(target) {
                     targets.push((since, target.clone()));
                 }
@@ -186,7 +194,12 @@ impl Order {
         figure.trace(&mut |traced| {
             if traced.process.is_some() && path.contains(&index) {
                 let event = &self.0[index];
-                let target = event.about.as_ref().unwrap_or(&event.process).clone();
+                let target = event
+                    .targets
+                    .first()
+                    .or(event.about.as_ref())
+                    .unwrap_or(&event.process)
+                    .clone();
                 causes.push(Cause { at: event.at.as_us(), words: words(traced), target });
             }
             index += usize::from(traced.process.is_some());
@@ -214,7 +227,9 @@ fn words(TraceEvent { kind, process, message, text, .. }: &TraceEvent) -> String
         (TraceKind::Sent, Some(it)) => {
             format!("{} sends to {}: {}", it.from, it.to, carried(it.id))
         }
-        (_, Some(it)) => format!("{} receives from {}: {}", it.to, it.from, carried(it.id)),
+        (_, Some(it)) if carried(it.id) != text => {
+            format!("{} receives from {}: {}", it.to, it.from, carried(it.id))
+        }
         (TraceKind::Timeout, _) => {
             format!("a timer of {} runs out", process.as_deref().unwrap_or("?"))
         }
@@ -252,7 +267,12 @@ mod tests {
 
     #[test]
     fn the_past_is_what_vector_clocks_say() {
-        for link in ["cap?mode=cp&len=1s&loss=5%&dup=5%&crash=60", "layers?show=pbft"] {
+        for link in [
+            "cap?mode=cp&len=1s&loss=5%&dup=5%&crash=60",
+            "layers?show=pbft",
+            "bivalence",
+            "hol?n=30",
+        ] {
             let (mut figure, _) = open::link(link).expect("a run");
             still::complete(figure.as_mut());
             let log = crate::text(|line| trace::write(figure.as_ref(), trace::Form::Shiviz, line));
@@ -272,6 +292,27 @@ mod tests {
     fn a_question_without_an_answer_is_told_why() {
         assert_eq!(ask(PROOF, "o:2"), Err(Error::Unreadable("o:2".into())));
         assert_eq!(ask(PROOF, "o:2@1"), Err(Error::NoEvent("o:2".into(), Time::s(1))));
-        assert_eq!(ask("hol", "n:A@1"), Err(Error::NotCausal));
+    }
+
+    #[test]
+    fn a_late_frame_goes_back_to_an_acknowledgement_and_to_nothing_of_the_other_transport() {
+        let link = "hol?mode=window&loss=0%&ev=d3@0";
+        let past = ask(link, "d:TCP:3@9").expect("the frame");
+        assert!(
+            past.path.iter().any(|it| it.words.ends_with("acknowledgement")),
+            "{:?}",
+            past.path
+        );
+        assert!(past.targets.iter().any(|it| it.1 == "p:TCP:3"), "the lost packet");
+        for past in [past, ask(link, "verdict:tcp-held@9").expect("the verdict")] {
+            assert!(past.targets.iter().all(|it| !it.1.contains("QUIC")));
+        }
+    }
+
+    #[test]
+    fn a_delivery_of_the_undecided_run_goes_back_to_a_first_message() {
+        let past = ask("bivalence", "turn:9@9").expect("the delivery");
+        assert_eq!((&*past.path[0].target, past.path.last().map(|it| it.at)), ("turn:9", Some(0)));
+        assert!(past.path.len() > 2, "{:?}", past.path);
     }
 }

@@ -30,3 +30,17 @@ fn a_bad_question_is_said_and_a_replica_is_asked_from_its_menu() {
     reader.does_to("Replica A", "Why?");
     reader.sees(".causes", "earlier events");
 }
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test"]
+fn packets_and_deliveries_have_causes_too() {
+    for (page, cause) in [("hol/?t=1", "TCP."), ("bivalence/?t=9", "sends to p")] {
+        let reader = Reader::at_a_desk(page);
+        reader.sees(".notes", "Hint");
+        reader.press('W');
+        reader.sees(".causes", "earlier events");
+        reader.press_named("Its cause");
+        reader.sees(".causes", "2 of");
+        reader.sees(".causes p", cause);
+    }
+}

@@ -21,7 +21,7 @@ impl<P: Shown> Tracer<'_, P> {
     fn of_process(&mut self, at: Time, kind: TraceKind, (node, what): (NodeId, &What)) {
         let (process, message) = (Some(node.to_string()), None);
         let text = self.story.what(node, what);
-        (self.each)(&TraceEvent { at, kind, process, message, text });
+        (self.each)(&TraceEvent { targets: Vec::new(), at, kind, process, message, text });
     }
 
     fn of_message(&mut self, at: Time, kind: TraceKind, (verb, flight): (&str, &Flight<P::Msg>)) {
@@ -40,7 +40,14 @@ impl<P: Shown> Observer<P> for Tracer<'_, P> {
             Happening::TimedOut(node, _) => {
                 let (kind, process) = (TraceKind::Timeout, Some(node.to_string()));
                 let text = format!("timeout {node}");
-                (self.each)(&TraceEvent { at, kind, process, message: None, text });
+                (self.each)(&TraceEvent {
+                    targets: Vec::new(),
+                    at,
+                    kind,
+                    process,
+                    message: None,
+                    text,
+                });
             }
             Happening::Noted(node, note) => {
                 self.of_process(at, TraceKind::Server, (*node, &What::Noted(**note)));
@@ -54,7 +61,14 @@ impl<P: Shown> Observer<P> for Tracer<'_, P> {
             Happening::Missed(what) => {
                 let text = format!("not possible then: {}", common::intervention(self.names, what));
                 let kind = TraceKind::Impossible;
-                (self.each)(&TraceEvent { at, kind, process: None, message: None, text });
+                (self.each)(&TraceEvent {
+                    targets: Vec::new(),
+                    at,
+                    kind,
+                    process: None,
+                    message: None,
+                    text,
+                });
             }
             // Nobody is paused here, and no link is cut.
             Happening::Paused(_) | Happening::Resumed(_) | Happening::Rewired(_) => {}

@@ -26,6 +26,8 @@ pub struct Face {
 /// A message on its way.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Letter {
+    /// How many were sent before it.
+    pub id: u32,
     /// Whose.
     pub from: NodeId,
     /// To whom.
@@ -45,7 +47,9 @@ pub struct Live {
     view: SilentView<ProtocolView>,
     states: Vec<Life<Protocol>>,
     sent: Vec<Option<Msg>>,
-    letters: Vec<(NodeId, NodeId, Msg, u32)>,
+    /// Sender, receiver, message, and its [`Letter::since`] and [`Letter::id`].
+    letters: Vec<(NodeId, NodeId, Msg, (u32, u32))>,
+    count: u32,
     notes: Vec<(NodeId, Note)>,
 }
 
@@ -57,6 +61,7 @@ impl Live {
             states: Vec::new(),
             sent: vec![None; nodes],
             letters: Vec::new(),
+            count: 0,
             notes: Vec::new(),
             machine,
         };
@@ -71,7 +76,7 @@ impl Live {
 
     /// The message of a delivery. If the graph counts rounds in another way, it is the one that would
     /// be read now.
-    fn find(&self, what: &Delivery, shift: u32) -> Option<usize> {
+    pub fn find(&self, what: &Delivery, shift: u32) -> Option<usize> {
         let own = |(from, to): (&NodeId, &NodeId)| (*from, *to) == (what.from, what.to);
         let said = self.letters.iter().position(|(from, to, msg, _)| {
             let mut shifted = msg.clone();
@@ -114,7 +119,8 @@ impl Live {
                 match effect {
                     Effect::Send { to, msg } => {
                         self.sent[me.index()] = Some(msg.clone());
-                        self.letters.push((me, to, msg, step));
+                        self.letters.push((me, to, msg, (step, self.count)));
+                        self.count += 1;
                     }
                     Effect::Choose { .. } => {
                         let mut out = Effects::default();
@@ -169,7 +175,8 @@ impl Live {
 
     /// The messages that are still of use, oldest first.
     pub fn letters(&self) -> Vec<Letter> {
-        let letter = |(from, to, msg, since): &(NodeId, NodeId, Msg, u32)| Letter {
+        let letter = |(from, to, msg, (since, id)): &(NodeId, NodeId, Msg, (u32, u32))| Letter {
+            id: *id,
             from: *from,
             to: *to,
             says: said(&self.view.say(msg)),
@@ -189,7 +196,8 @@ impl Live {
         let mut hasher = machine::StableHasher::default();
         self.states.hash(&mut hasher);
         // In which order they stand here, no process could tell.
-        let mut letters = self.letters.clone();
+        let mut letters: Vec<_> =
+            self.letters.iter().map(|it| (it.0, it.1, &it.2, it.3.0)).collect();
         machine::sort_by_key(&mut letters, Clone::clone);
         letters.hash(&mut hasher);
         hasher.finish()

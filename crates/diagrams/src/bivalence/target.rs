@@ -5,6 +5,7 @@
 //! (`m:2`), a mark (`v:both`), and a reason (`lens:waits`).
 
 use super::game::{event, name};
+use super::live::Letter;
 use super::map::Map;
 use super::play::{self, Choice, Run};
 use super::snapshot::{Pair, Snapshot};
@@ -41,7 +42,7 @@ impl Known<'_> {
     /// The targets that belong to another: a process's messages, a message's delivery and its process.
     pub fn related(&self, target: &str) -> Vec<String> {
         let Some((kind, which)) = target.split_once(':') else { return Vec::new() };
-        let letters = || (0..).zip(&self.snapshot.letters);
+        let letters = || self.snapshot.letters.iter().map(|letter| (letter.id, letter));
         let to = |who: NodeId| letters().filter(move |(_, letter)| letter.to == who);
         match kind {
             "p" => which.parse().map_or_else(
@@ -54,7 +55,7 @@ impl Known<'_> {
                 own.chain([format!("p:{}", receiver.0)]).collect()
             }),
             "m" => {
-                let letter = which.parse().ok().and_then(|at: usize| self.snapshot.letters.get(at));
+                let letter = which.parse().ok().and_then(|id| self.flying(id));
                 letter.filter(|letter| letter.now).map_or_else(Vec::new, |letter| {
                     vec![format!("e:{}", play::write(Choice::Deliver(letter.to, letter.from)))]
                 })
@@ -98,8 +99,12 @@ impl Known<'_> {
         Some(format!("{own} {does}. It last received something {wait} ago."))
     }
 
-    fn letter(&self, index: usize) -> Option<String> {
-        let letter = self.snapshot.letters.get(index)?;
+    fn flying(&self, id: u32) -> Option<&Letter> {
+        self.snapshot.letters.iter().find(|letter| letter.id == id)
+    }
+
+    fn letter(&self, id: u32) -> Option<String> {
+        let letter = self.flying(id)?;
         let (from, to) = (name(letter.from), name(letter.to));
         let age = words::deliveries(self.snapshot.step - letter.since);
         let now = if letter.now {

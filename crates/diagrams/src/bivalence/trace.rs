@@ -1,25 +1,47 @@
 //! The complete trace of a run, for files.
 
 use super::game;
+use super::live::Letter;
 use super::map::Map;
 use super::play::Run;
 use super::words;
 use crate::figure::{Carried, TraceEvent, TraceKind};
 use machine::Time;
 
-/// Hands out every delivery in order.
+/// Hands out every delivery in order, each followed by what it made its receiver send.
 pub fn trace(map: &Map, run: &Run, each: &mut dyn FnMut(&TraceEvent)) {
-    for step in 0..run.len() {
-        let what = &run.turns[step as usize].what;
-        let (at, to) = (Time::s(u64::from(step) + 1), game::name(what.to));
-        let text = words::turn(map, run, step);
-        if game::suspected(what.from).is_some() {
-            each(&TraceEvent::of_suspicion(at, to, text));
-            continue;
+    for (step, live) in (0_u32..).zip(&run.lives) {
+        if let Some(before) = step.checked_sub(1) {
+            each(&delivery(map, run, before));
         }
-        let (process, from) = (Some(to.clone()), game::name(what.from));
-        // A message is named by the delivery it arrives with.
-        let message = Some(Carried { id: u64::from(step) + 1, from, to });
-        each(&TraceEvent { at, kind: TraceKind::Arrived, process, message, text });
+        for letter in live.letters().iter().filter(|letter| letter.since == step) {
+            let it = carried(letter);
+            each(&TraceEvent {
+                at: Time::s(step.into()),
+                kind: TraceKind::Sent,
+                process: Some(it.from.clone()),
+                text: format!("sent {}->{} #{} {}", it.from, it.to, it.id, letter.says),
+                message: Some(it),
+                targets: vec![format!("p:{}", letter.from.0)],
+            });
+        }
     }
+}
+
+fn delivery(map: &Map, run: &Run, step: u32) -> TraceEvent {
+    let (what, live) = (&run.turns[step as usize].what, &run.lives[step as usize]);
+    let shift = run.turns[..step as usize].last().map_or(0, |turn| turn.shift);
+    let is_suspicion = game::suspected(what.from).is_some();
+    TraceEvent {
+        at: Time::s(u64::from(step) + 1),
+        kind: if is_suspicion { TraceKind::Suspected } else { TraceKind::Arrived },
+        process: Some(game::name(what.to)),
+        message: live.find(what, shift).map(|at| carried(&live.letters()[at])),
+        text: words::turn(map, run, step),
+        targets: vec![format!("turn:{}", step + 1), format!("p:{}", what.to.0)],
+    }
+}
+
+fn carried(letter: &Letter) -> Carried {
+    Carried { id: letter.id.into(), from: game::name(letter.from), to: game::name(letter.to) }
 }

@@ -67,7 +67,7 @@ impl<S: Watched> Observer<Cluster<S>> for Tracer<'_> {
         };
         let process = process.map(name);
         let message = carried(what, self.names);
-        (self.each)(&TraceEvent { at, kind, process, message, text });
+        (self.each)(&TraceEvent { targets: Vec::new(), at, kind, process, message, text });
     }
 }
 

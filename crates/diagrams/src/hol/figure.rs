@@ -173,6 +173,6 @@ impl Diagram for Hol {
 
     #[cfg(feature = "files")]
     fn trace(&self, at: At<'_, Self>, each: &mut dyn FnMut(&crate::figure::TraceEvent)) {
-        super::trace::trace(&at.run.load, &at.run.lanes, each);
+        super::trace::trace(at.run, &at.params.lossy(), each);
     }
 }

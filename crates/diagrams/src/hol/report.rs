@@ -14,6 +14,9 @@ use scene::number;
 /// What the two lanes are called.
 pub const TRANSPORTS: [&str; 2] = ["TCP", "QUIC"];
 
+/// The ids of each lane's verdicts.
+pub const VERDICTS: [[&str; 2]; 2] = [["tcp-order", "tcp-held"], ["quic-order", "quic-held"]];
+
 /// What is known at a moment.
 pub struct Known<'a> {
     /// The parameters.
@@ -42,7 +45,7 @@ impl Known<'_> {
     }
 
     fn ordered(&self, index: usize, measured: &Measured) -> Verdict {
-        let (id, name) = (["tcp-order", "quic-order"][index], TRANSPORTS[index]);
+        let (id, name) = (VERDICTS[index][0], TRANSPORTS[index]);
         let frames = measured.frames;
         match measured.wrong {
             None => Verdict::new(
@@ -64,7 +67,7 @@ impl Known<'_> {
     }
 
     fn held(&self, index: usize, measured: &Measured) -> Verdict {
-        let (id, name) = (["tcp-held", "quic-held"][index], TRANSPORTS[index]);
+        let (id, name) = (VERDICTS[index][1], TRANSPORTS[index]);
         let Some(held) = measured.first_held else {
             return Verdict::new(
                 id,

@@ -37,7 +37,8 @@ pub struct Lossy {
 /// A packet's way, as far as it went.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Sending {
-    id: MsgId,
+    /// The message that it is.
+    pub id: MsgId,
     /// Its number on the link, if the link may lose it.
     pub number: Option<u32>,
     /// Which bytes of the load it carries.
@@ -209,16 +210,25 @@ impl Recorder {
 }
 
 /// The load over TCP and over QUIC; packets of the numbers `drops` are lost in both.
-///
-/// The handshakes, before, found the link empty. TCP's has no data; QUIC's first datagrams are padded
-/// to a full packet (RFC 9000, sec. 14.1).
 pub fn run(load: &Transport, lossy: &Lossy, drops: &BTreeSet<u32>) -> [Lane; 2] {
-    let tcp = lossy.one_way + lossy.one_way;
-    let quic = tcp + lossy.every.unwrap_or(Time::ZERO);
-    [one(Tcp(*load, tcp), load, lossy, drops), one(Quic(*load, quic), load, lossy, drops)]
+    let (tcp, quic) = setups(load, lossy, drops);
+    [one(&tcp, load, lossy), one(&quic, load, lossy)]
 }
 
-fn one<M: Carrier>(machine: M, load: &Transport, lossy: &Lossy, drops: &BTreeSet<u32>) -> Lane {
+/// The handshakes, before, found the link empty. TCP's has no data; QUIC's first datagrams are padded
+/// to a full packet (RFC 9000, sec. 14.1).
+pub fn setups(load: &Transport, lossy: &Lossy, drops: &BTreeSet<u32>) -> (Setup<Tcp>, Setup<Quic>) {
+    let tcp = lossy.one_way + lossy.one_way;
+    let quic = tcp + lossy.every.unwrap_or(Time::ZERO);
+    (setup(Tcp(*load, tcp), load, lossy, drops), setup(Quic(*load, quic), load, lossy, drops))
+}
+
+fn setup<M: Carrier>(
+    machine: M,
+    load: &Transport,
+    lossy: &Lossy,
+    drops: &BTreeSet<u32>,
+) -> Setup<M> {
     let network = Network::uniform(Delay::Fixed(lossy.one_way));
     let mut setup = Setup::new(machine, 2, lossy.seed, network);
     let rate = lossy.every.map_or(0, |every| u64::from(BYTES) * 1_000_000 / every.as_us().max(1));
@@ -232,14 +242,18 @@ fn one<M: Carrier>(machine: M, load: &Transport, lossy: &Lossy, drops: &BTreeSet
         behind: lossy.behind,
         drops: drops.iter().copied().collect(),
     });
+    setup
+}
+
+fn one<M: Carrier>(setup: &Setup<M>, load: &Transport, lossy: &Lossy) -> Lane {
     let none = vec![None; load.all_frames() as usize];
     let lane =
         Lane { due: none.clone(), arrived: none.clone(), delivered: none, ..Lane::default() };
     let (sent, arrived) = (Spans::default(), Spans::default());
     let mut recorder =
         Recorder { lane, load: *load, one_way: lossy.one_way, counted: 0, sent, arrived };
-    let mut world = World::new(&setup, &mut recorder);
-    world.run(&setup, END, &mut recorder);
+    let mut world = World::new(setup, &mut recorder);
+    world.run(setup, END, &mut recorder);
     recorder.lane.events = world.events();
     recorder.lane.hash = world.hash();
     recorder.lane()

@@ -1,45 +1,121 @@
 //! The complete trace of both runs, for files.
 
-use super::report::TRANSPORTS;
-use super::run::Lane;
+use super::both::{Both, dropped};
+use super::report::{TRANSPORTS, VERDICTS};
+use super::run::{Lossy, setups};
+use super::target::code;
 use super::words;
 use crate::figure::{Carried, TraceEvent, TraceKind};
-use machine::Time;
-use protocols::transport::Transport;
+use crate::run::Run;
+use machine::{Machine, NodeId, Time};
+use protocols::transport::Note;
+use sim::{Flight, Happening, Observer, Setup, World};
 
-/// Hands out every event in order of time.
-pub fn trace(load: &Transport, lanes: &[Lane; 2], each: &mut dyn FnMut(&TraceEvent)) {
-    let mut events = Vec::new();
-    for (index, (lane, name)) in lanes.iter().zip(TRANSPORTS).enumerate() {
-        for (place, sending) in lane.sendings.iter().enumerate() {
-            let packet = words::packet(load, sending);
-            let id = (2 * place + index) as u64;
-            let carried = || Some(Carried { id, from: "A".to_owned(), to: "B".to_owned() });
-            let mut event = |at: Time, kind, text: String| {
-                let process = Some(if kind == TraceKind::Sent { "A" } else { "B" }.to_owned());
-                let process = process.filter(|_| kind != TraceKind::Lost);
-                events.push(TraceEvent { at, kind, process, message: carried(), text });
-            };
-            event(sending.sent, TraceKind::Sent, format!("sent {name} A->B #{id} {packet}"));
-            let (kind, text) = match sending.lost {
-                Some(why) => (
-                    TraceKind::Lost,
-                    format!("lost {name} A->B #{id} {packet} ({})", words::loss(why)),
-                ),
-                None => (TraceKind::Arrived, format!("arrived {name} A->B #{id} {packet}")),
-            };
-            event(sending.ended, kind, text);
-        }
-        for &(at, frame) in &lane.order {
-            let text = format!(
-                "server B {name} delivers frame {} of stream {}",
-                frame + 1,
-                load.stream(frame) + 1
-            );
-            let process = Some("B".to_owned());
-            events.push(TraceEvent { at, kind: TraceKind::Server, process, message: None, text });
+/// Hands out every event in order of time. The runs are made again: no lane keeps acknowledgements and timers.
+pub fn trace(both: &Both, lossy: &Lossy, each: &mut dyn FnMut(&TraceEvent)) {
+    let (tcp, quic) =
+        setups(&both.load, lossy, &both.inputs().iter().filter_map(dropped).collect());
+    let mut tracer = Tracer { both, lane: 0, events: Vec::new() };
+    tracer.follow(&tcp);
+    tracer.follow(&quic);
+    tracer.events.sort_by_key(|event| event.at);
+    tracer.events.iter().for_each(each);
+}
+
+struct Tracer<'a> {
+    both: &'a Both,
+    lane: usize,
+    events: Vec<TraceEvent>,
+}
+
+impl Tracer<'_> {
+    fn follow<M: Machine<Note = Note>>(&mut self, setup: &Setup<M>) {
+        World::new(setup, self).run(setup, self.both.end(), self);
+        self.lane += 1;
+    }
+
+    /// Each transport has ends of its own: nothing in one run is a cause in the other.
+    fn name(&self, node: NodeId) -> String {
+        format!("{}.{node}", TRANSPORTS[self.lane])
+    }
+
+    fn local(&self, at: Time, kind: TraceKind, node: NodeId, text: String) -> TraceEvent {
+        TraceEvent {
+            at,
+            kind,
+            process: Some(self.name(node)),
+            message: None,
+            text,
+            targets: Vec::new(),
         }
     }
-    events.sort_by_key(|event| event.at);
-    events.iter().for_each(each);
+
+    fn packet<M>(
+        &self,
+        at: Time,
+        (kind, verb): (TraceKind, &str),
+        flight: &Flight<M>,
+    ) -> TraceEvent {
+        let (load, sendings) = (&self.both.load, &self.both.lanes[self.lane].sendings);
+        let place = sendings.binary_search_by_key(&flight.id, |sending| sending.id).ok();
+        let what = place
+            .map_or("acknowledgement".to_owned(), |place| words::packet(load, &sendings[place]));
+        let (from, to) = (self.name(flight.from), self.name(flight.to));
+        let id = 2 * u64::from(flight.id.0) + self.lane as u64;
+        let text = format!("{verb} {from}->{to} #{id} {what}");
+        let node = if kind == TraceKind::Sent { flight.from } else { flight.to };
+        let targets = place.map(|place| self.targets(kind, place)).unwrap_or_default();
+        TraceEvent {
+            message: Some(Carried { id, from, to }),
+            targets,
+            ..self.local(at, kind, node, text)
+        }
+    }
+
+    /// A frame goes missing after its first sending, and begins to wait with its arrival.
+    fn targets(&self, kind: TraceKind, place: usize) -> Vec<String> {
+        let sending = &self.both.lanes[self.lane].sendings[place];
+        let bars =
+            |kind| sending.frames(&self.both.load).map(move |frame| code(kind, self.lane, frame));
+        if kind == TraceKind::Sent {
+            [code('p', self.lane, place as u32)]
+                .into_iter()
+                .chain(bars('m').filter(|_| !sending.again))
+                .collect()
+        } else {
+            bars('w').collect()
+        }
+    }
+}
+
+impl<M: Machine<Note = Note>> Observer<M> for Tracer<'_> {
+    fn see(&mut self, at: Time, what: &Happening<'_, M>) {
+        let mut event = match what {
+            Happening::Sent(flight) => self.packet(at, (TraceKind::Sent, "sent"), flight),
+            Happening::Arrived(flight) => self.packet(at, (TraceKind::Arrived, "arrived"), flight),
+            Happening::Lost(flight, why) => {
+                let lost = self.packet(at, (TraceKind::Lost, "lost"), flight);
+                TraceEvent {
+                    process: None,
+                    text: format!("{} ({})", lost.text, words::loss(*why)),
+                    ..lost
+                }
+            }
+            Happening::TimedOut(node, _) => {
+                self.local(at, TraceKind::Timeout, *node, format!("timeout {}", self.name(*node)))
+            }
+            Happening::Noted(node, Note::Delivered(frame)) => {
+                let (name, stream) = (self.name(*node), self.both.load.stream(*frame));
+                let text =
+                    format!("server {name} delivers frame {} of stream {}", frame + 1, stream + 1);
+                let targets = vec![code('d', self.lane, *frame), code('s', self.lane, stream)];
+                TraceEvent { targets, ..self.local(at, TraceKind::Server, *node, text) }
+            }
+            _ => return,
+        };
+        if event.process == Some(self.name(protocols::transport::RECEIVER)) {
+            event.targets.extend(VERDICTS[self.lane].map(|id| format!("verdict:{id}")));
+        }
+        self.events.push(event);
+    }
 }

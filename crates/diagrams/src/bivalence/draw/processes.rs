@@ -127,7 +127,7 @@ fn draw_letters(picture: &Picture<'_>, scene: &mut Scene, area: Rect) {
         let label = format!("Message of {} to {}", name(letter.from), name(letter.to));
         let rect = Rect::new(at.x - 4.0, at.y - 8.5, wide - 8.0, 17.0);
         let sign = if letter.now { "ready" } else { "later" };
-        scene.add_hit(Hit::pointer(format!("m:{index}"), label, rect).sign(sign));
+        scene.add_hit(Hit::pointer(format!("m:{}", letter.id), label, rect).sign(sign));
     }
 }
 
