@@ -83,11 +83,13 @@ impl Preview<'_> {
     fn lines(&self, version: &str, absolute: bool) -> String {
         let (width, height) = (card::SIZE.0.to_string(), card::SIZE.1.to_string());
         let mut out = format!(
-            "<meta name=\"generator\" content=\"{NAME} {}+{version}\">\n\
-             <link rel=\"canonical\" href=\"{}\">\n",
+            "<meta name=\"generator\" content=\"{NAME} {}+{version}\">\n",
             env!("CARGO_PKG_VERSION"),
-            self.page,
         );
+        // A relative one would name whichever copy of the page it stands in.
+        if absolute {
+            out += &format!("<link rel=\"canonical\" href=\"{}\">\n", self.page);
+        }
         let mut property = |name: &str, content: &str| {
             let content = escaped(content);
             out.push_str(&format!("<meta property=\"og:{name}\" content=\"{content}\">\n"));

@@ -604,7 +604,8 @@ fn speaks_to_machines(dir: &Path, base: Option<&str>) {
         let read = |name: &str| fs::read_to_string(dir.join(entry.id).join(name)).expect(name);
         let page = read("index.html");
         let here = format!("{site}/{}/", entry.id);
-        assert_eq!(content(&page, "rel=\"canonical\""), here);
+        let canonical = page.contains("canonical").then(|| content(&page, "rel=\"canonical\""));
+        assert_eq!(canonical, base.map(|_| &*here));
         assert_eq!(content(&page, "property=\"og:title\""), entry.title);
         assert_eq!(content(&page, "property=\"og:image\""), here.clone() + "card.png");
         assert_eq!(content(&page, "json+oembed\""), here.clone() + "oembed.json");
