@@ -55,6 +55,8 @@ pub trait Model {
 }
 
 /// A model that several threads can expand at once, from what it has worked out before.
+///
+/// Its [`Model::look`] is asked some expansions late, so it must not change which words later configurations get.
 pub trait Shared: Model + Send + Sync {
     /// Pushes exactly what [`Model::expand`] would. Returns none if that takes a step that the model has not
     /// worked out yet; what was pushed until then is ignored.

@@ -2,8 +2,8 @@
 //!
 //! The frontier goes through a pipeline. While one job numbers the successors of a batch in the order of the sequential
 //! search, another works out the steps that the model lacked for the next batch, and then has all free threads expand
-//! the one after it. Counts, witnesses and the point at which a budget ends
-//! the search are therefore the same for any number of threads.
+//! the one after it. Counts, witnesses and the point at which a budget ends the search are the same for any
+//! number of threads.
 
 use super::Search;
 use super::found::{Candidates, Found};
