@@ -67,7 +67,6 @@ impl Bench<'_> {
         match params.show {
             // The bounds are of deterministic protocols that are sure to end.
             Show::Pbft | Show::HotStuff => all.extend([
-                Reading::count("least", "fewest messages at worst", (n - 1).max(f * f / 4 + 1)),
                 signed.note(if params.show == Show::Pbft {
                     "paper: O(n²)"
                 } else {
@@ -79,6 +78,7 @@ impl Bench<'_> {
                     (n * (f + 1)).div_ceil(4),
                 )
                 .note("uncombined"),
+                Reading::count("least", "fewest messages at worst", (n - 1).max(f * f / 4 + 1)),
             ]),
             Show::Flood => {
                 let crashes = self.story().record().crashes(self.now) as u64;
