@@ -230,6 +230,7 @@ fn words(TraceEvent { kind, process, message, text, .. }: &TraceEvent) -> String
         (_, Some(it)) if carried(it.id) != text => {
             format!("{} receives from {}: {}", it.to, it.from, carried(it.id))
         }
+        (_, Some(it)) => format!("{} receives from {}", it.to, it.from),
         (TraceKind::Timeout, _) => {
             format!("a timer of {} runs out", process.as_deref().unwrap_or("?"))
         }
