@@ -71,8 +71,8 @@ fn tables() -> String {
 fn table(number: Option<usize>, Table { id, title, about, head, rows }: &Table) -> String {
     let columns = head.iter().map(|name| format!("<th scope=\"col\">{}</th>", escaped(name)));
     format!(
-        "<table id=\"{id}\">\n<caption>{}<p>{}</p></caption>\n\
-         <thead>\n<tr>{}</tr>\n</thead>\n{}</table>\n",
+        "<div class=\"long\"><table id=\"{id}\">\n<caption>{}<p>{}</p></caption>\n\
+         <thead>\n<tr>{}</tr>\n</thead>\n{}</table></div>\n",
         heading(id, number, title),
         escaped(about),
         columns.collect::<String>(),
