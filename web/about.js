@@ -5,8 +5,6 @@ import { openAt } from "./menu.js";
 import { button, dark, h, list, mark, show } from "./shell.js";
 import { marks as marksOf, samples } from "./legend.js";
 
-/** As wide as this, a figure has its measurements beside its picture. */
-const BESIDE = 760;
 /** Lines of the feed that are kept in sight. */
 const LINES = 40;
 
@@ -98,8 +96,7 @@ class Legend {
 
   /** Puts it in its place. Beside a narrated run it stands open, where the controls are otherwise. */
   settle() {
-    const { panel, root, stage } = this.figure;
-    const beside = root.clientWidth >= BESIDE;
+    const { panel, root, stage, wide: beside } = this.figure;
     const place = beside ? panel.el : stage.pin;
     if (this.el.parentElement !== place) place.append(this.el);
     const guided = root.classList.contains("guided");

@@ -36,6 +36,8 @@ export class Stage {
     this.zoom = 1;
     this.width = 0;
     this.height = 0;
+    /** Its CSS zoom; asking for that lays out the page. */
+    this.enlarged = 1;
     this.canvas = h("canvas", { role: "img", "aria-label": `${figure.entry.title}: the run` });
     this.hits = h("div.hits", { role: "group", "aria-label": "In the picture" });
     this.tip = h("div.tip", { hidden: true });
@@ -151,19 +153,25 @@ export class Stage {
   }
 
   resize() {
+    const { width, height } = this.canvas;
+    // A canvas of a new size is empty, and this comes after the frame's own painting.
+    if (this.measure() && (width !== this.canvas.width || height !== this.canvas.height)) this.figure.paint();
+  }
+
+  /** Takes the size of its place; whether there is something to paint. */
+  measure() {
     const { clientWidth, clientHeight } = this.area;
-    if (!clientWidth || !clientHeight) return;
+    if (!clientWidth || !clientHeight) return false;
     this.width = clientWidth;
     this.height = clientHeight;
-    if (!this.figure.seen) return;
-    this.frame();
-    // A canvas of a new size is empty, and this comes after the frame's own painting.
-    this.figure.paint();
+    this.enlarged = this.area.currentCSSZoom ?? 1;
+    if (this.figure.seen) this.frame();
+    return this.figure.seen;
   }
 
   /** Pixels of the screen to one of the picture, which the page may show larger than it is laid out. */
   get fineness() {
-    return (devicePixelRatio || 1) * (this.area.currentCSSZoom ?? 1);
+    return (devicePixelRatio || 1) * this.enlarged;
   }
 
   /** Tells the figure how large it is drawn, and how finely, and has it drawn. */
@@ -216,6 +224,7 @@ export class Stage {
         const place = `${x},${y},${w},${height}`;
         if (el.place === place) return;
         el.place = place;
+        el.small = Math.min(w, height) < FINGER;
         el.style.setProperty("left", `${x}px`);
         el.style.setProperty("top", `${y}px`);
         el.style.setProperty("width", `${w}px`);
@@ -227,7 +236,7 @@ export class Stage {
   }
 
   /**
-   * Of many things of one kind the last that had the focus is a stop of the keyboard; arrows lead to the others: see keys.js.
+   * Of many or small things of one kind the last that had the focus is a stop of the keyboard; arrows lead to the others: see keys.js.
    * @param {Hit[]} hits
    */
   joinStops(hits) {
@@ -235,7 +244,7 @@ export class Stage {
     const kinds = {};
     for (const { target } of hits) (kinds[target.split(":")[0]] ??= []).push(this.hits.kept.get(target));
     for (const all of Object.values(kinds)) {
-      const many = all.length > STOPS;
+      const many = all.length > (all.some((el) => el.small) ? 1 : STOPS);
       const stop = all.find((el) => el.others && !el.tabIndex) ?? all[0];
       for (const el of all) {
         el.others = many ? all : null;

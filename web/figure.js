@@ -13,6 +13,8 @@ import { Voice } from "./voice.js";
 
 /** Milliseconds between two looks at report, overlay and narration while it plays. */
 const TELL = 125;
+/** Events in the first slice of a run's work; later ones are as long as there is time for. */
+const SLICE = 250;
 /** As wide as this, readout and controls stand open beside the picture. */
 const WIDE = 760;
 /** How far into a run its pictures are taken, as a share of it. */
@@ -50,6 +52,10 @@ export class Figure {
   want = null;
   /** @type {number | null} where it was last */
   at = null;
+  /** @type {boolean | null} whether readout and controls stand beside the picture; null until it is laid out */
+  wide = null;
+  /** Whether the last frame ended after computing. */
+  cut = false;
   position = 0;
   /** Whether the run is to be shown at a telling moment as soon as it is computed. */
   resting = false;
@@ -91,7 +97,7 @@ export class Figure {
     /** Whether readout and controls stand open however narrow it is. */
     this.unfolded = false;
     /** Events in a slice of work. */
-    this.slice = 2000;
+    this.slice = SLICE;
     this.seen = true;
     this.request = 0;
     /** @type {any[]} the parts that can be folded */
@@ -101,6 +107,8 @@ export class Figure {
     this.build();
     this.started();
     this.listen();
+    // Tabs that came later would push the picture down.
+    this.stage.measure();
     /** What is told of it, once that is read. */
     this.texts = this.learn();
     // Who cannot be told of the run sees it all the same.
@@ -167,10 +175,10 @@ export class Figure {
       this.seen = Boolean(entries.at(-1)?.isIntersecting);
       this.sighted();
     });
-    /** @type {boolean | null} */
-    let wide = null;
     const width = new ResizeObserver(() => {
-      if (wide === (wide = root.clientWidth >= WIDE)) return;
+      const wide = root.clientWidth >= WIDE;
+      if (wide === this.wide) return;
+      this.wide = wide;
       for (const section of this.sections) section.open = wide || this.unfolded;
       // What stands open for good, the guide does not close after a caption.
       if (wide) this.guide.opened = [];
@@ -328,6 +336,7 @@ export class Figure {
   /** Has the run computed and told again after a change to it. */
   anew() {
     this.working = true;
+    this.slice = SLICE;
     this.told = 0;
     this.changed();
     // What workers can do as well, they are asked to.
@@ -348,18 +357,31 @@ export class Figure {
     if (!this.seen) return;
     const elapsed = this.last ? Math.min(time - this.last, 100) : 0;
     this.last = time;
+    const begun = performance.now();
+    // Of those that go on, one a frame.
+    const due = time - (this.told || 0) >= TELL && shared.told !== time;
+    // Telling takes the place of computing, unless frames are so few that it always would.
+    const busy = due && elapsed < TELL / 4 && this.want == null;
     // Where painting is slow and frames are few, a share of each frame's time.
     const free = this.want != null || !(this.playing || this.helpers);
-    if (this.working) this.work(time, free ? 12 : Math.max(this.page ? 4 : 2, elapsed / 8));
+    if (this.working && !busy && !this.cut) this.work(time, free ? 8 : Math.max(this.page ? 4 : 1, (elapsed - 12) / 6));
+    // After a slice that could not be kept short, the page may answer its reader before the picture is drawn.
+    if ((this.cut = !this.cut && performance.now() - begun > 16)) return this.wake();
     this.advance(elapsed);
     if (this.dirty && this.want == null) this.paint();
     if (!this.player) return;
     this.transport.show(this.call("now"), this.call("end"), this.playing);
-    // Of those that go on, one a frame.
-    const due = time - (this.told || 0) >= TELL && shared.told !== time;
     if (due || !(this.playing || this.working)) this.tell((shared.told = time));
-    if (this.playing || this.working || this.want != null || this.dirty || this.voice.unsaid) this.wake();
-    else this.last = 0;
+    if (this.playing || this.working || this.want != null || this.dirty) return this.wake();
+    this.last = 0;
+    if (this.voice.unsaid) setTimeout(() => this.wake(), this.voice.wait(time));
+  }
+
+  /** Shows the wanted moment now, and not in the next frame. */
+  catchUp() {
+    this.advance(0);
+    this.paint();
+    this.tell(performance.now());
   }
 
   paint() {

@@ -27,6 +27,8 @@ export class Transport {
   marks = [];
   /** @type {number | null} */
   computed = null;
+  /** Of the track. Asking the element for it would lay out the page in the middle of a frame. */
+  width = 0;
 
   /** @param {Figure} figure */
   constructor(figure) {
@@ -42,7 +44,10 @@ export class Transport {
     this.tip = h("div.tip", { hidden: true });
     this.track = h("div.track", {}, this.lines, this.range, this.tip);
     this.track.addEventListener("pointermove", (event) => this.hover(event));
-    new ResizeObserver(() => this.draw()).observe(this.track);
+    new ResizeObserver(([{ contentRect }]) => {
+      this.width = contentRect.width;
+      this.draw();
+    }).observe(this.track);
     this.el = h(
       "div.bar",
       { role: "group", "aria-label": "Playback" },
@@ -145,7 +150,7 @@ export class Transport {
   }
 
   x(time) {
-    return Math.round((INSET + (clamp(time / this.end, 0, 1) || 0) * (this.track.clientWidth - 2 * INSET)) * 10) / 10;
+    return Math.round((INSET + (clamp(time / this.end, 0, 1) || 0) * (this.width - 2 * INSET)) * 10) / 10;
   }
 
   draw() {

@@ -34,9 +34,14 @@ export class Voice {
   /** Says at a readable pace what has happened: of what came in between, the last that counts. */
   speak(time) {
     this.hear();
-    if (!this.unsaid || time - this.last < LINE) return;
+    if (!this.unsaid || this.wait(time) > 0) return;
     const { at, words } = this.unsaid;
     this.say(this.figure.entry.clock ? words : `${this.figure.says(at)}: ${words}`, time);
+  }
+
+  /** Milliseconds from a time until the next line may be said. */
+  wait(time) {
+    return this.last && this.last + LINE - time;
   }
 
   /** Says something now. */

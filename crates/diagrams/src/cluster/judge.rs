@@ -79,7 +79,7 @@ pub struct Judgement {
 }
 
 /// Steps of search between two looks at the budget.
-const SEARCH_STEPS: u64 = 20_000;
+const SEARCH_STEPS: u64 = 4_000;
 
 impl Judgement {
     /// Of a run with so many servers, of which nothing is known yet.

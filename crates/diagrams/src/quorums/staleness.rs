@@ -92,7 +92,7 @@ impl Staleness {
         let frozen = 100.0 * (1.0 - sizes.frozen(1));
         let still = |at: u32, after: f64| Sample {
             label: format!("{} % of reads would see a write that never spreads", short(frozen)),
-            target: format!("f:{at}"),
+            target: format!("t:frozen-{at}"),
             ..Sample::at(after, frozen)
         };
         let series = [
