@@ -35,7 +35,6 @@ function start(figure) {
   const [visit] = performance.getEntriesByType("navigation");
   const chosen = page && visit?.type === "navigate";
   figure.touched = Boolean(chosen) && !figure.same(new URLSearchParams(location.search), new URLSearchParams());
-  if (!page) live.before(heading(figure.entry));
   live.addEventListener("task", () => leadOn(figure));
   controls(figure);
   figure.texts?.then(() => below(figure)).catch(() => {});
@@ -79,9 +78,6 @@ async function keep() {
   const { active } = await serviceWorker.ready;
   idle(() => active?.postMessage({ open: id }));
 }
-
-/** The live figure's own, with the way to its page. */
-const heading = ({ id, number, title }) => h("h2.live.serif", {}, h("a", { href: new URL(`${id}/`, root).href }, `${number} ${title}`));
 
 /** Says that nothing can run here, and shows what a page without scripts shows. */
 function missing(error) {

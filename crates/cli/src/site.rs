@@ -272,7 +272,9 @@ fn gallery(template: &str, version: &str, base: Option<&str>) -> Result<String> 
         .context("there is no description in it; it is not the page that others are made from")?;
     let head = machines::gallery(description, version, base);
     let page = put(template, "<!--machines-->", "<!--/machines-->", &head)?;
-    let page = ENTRIES.first().map_or(Ok(page.clone()), |first| with_live(&page, first))?;
+    let first @ Entry { id, number, title, .. } = ENTRIES[0];
+    let heading = format!("<a href=\"./{id}/\">{number} {}</a>", escaped(title));
+    let page = put(&with_live(&page, first)?, "<!--live-->", "<!--/live-->", &heading)?;
     let page = put(&page, "<!--picture-->", "<!--/picture-->", "")?;
     let page = put(&page, "<!--tours-->", "<!--/tours-->", &tours::links())?;
     put(&page, "<!--way-->", "<!--/way-->", &plates())

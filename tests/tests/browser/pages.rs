@@ -119,3 +119,15 @@ fn a_page_without_scripts_says_so() {
         browser.wait_for(&format!("no promise of what never comes, {page}"), &promise);
     }
 }
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test"]
+fn no_page_jumps_while_it_loads() {
+    // Only Chromium tells of shifts.
+    let shifted = "const seen = new PerformanceObserver(() => {}); seen.observe({ type: 'layout-shift', buffered: true }); \
+                   return seen.takeRecords().reduce((sum, { value }) => sum + value, 0)";
+    on_each_page(Screen::DESKTOP, Theme::Light, |browser, page| {
+        let shift = browser.run(shifted, &[]);
+        assert!(shift.as_f64() < Some(0.03), "{page}: {shift}");
+    });
+}
