@@ -50,15 +50,18 @@ export class Pair {
   watch(figure) {
     // A narration is of one run.
     figure.guide.narrate(null);
-    figure.onTold = () => this.mark();
+    figure.onTold = () => this.mark(figure);
   }
 
   /** Lights up in both figures the processes, verdicts and readings that differ at the moment shown. */
-  mark() {
+  mark(told) {
     const figures = this.elements.map((el) => el.figure);
     if (!figures.every((figure) => figure?.player)) return;
-    // While they play, one is a frame behind the other.
-    const comparable = !figures.some((figure) => figure.playing || figure.want != null);
+    const fellow = figures.find((figure) => figure !== told);
+    if (fellow.playing) return;
+    // The one that follows is a frame behind.
+    if (told.playing) fellow.catchUp();
+    const comparable = figures.every((figure) => figure.want == null);
     const [one, other] = figures.map((figure) => (comparable ? shown(figure) : new Map()));
     const differing = [...new Set([...one.keys(), ...other.keys()])].filter((target) => one.get(target) !== other.get(target));
     for (const figure of figures) if (String(figure.lights.pair) !== String(differing)) figure.light("pair", differing);
@@ -99,7 +102,7 @@ export class Pair {
     if (!parting) return text(this.says, "Both runs have the same events.");
     const go = button("Go there", () => this.elements.forEach((el) => (el.pause(), el.seek(parting.at / 1e6))));
     const events = parting.events.map((event, at) => h("li", {}, `${this.names[at]}: ${event || "it has ended."}`));
-    const marks = h("small", {}, "While the runs stand still, yellow frames mark what differs at that moment.");
+    const marks = h("small", {}, "Yellow frames mark what differs at the moment shown.");
     this.says.replaceChildren(h("p", {}, "The first event that differs: ", go), h("ul", {}, ...events), marks);
   }
 
