@@ -14,7 +14,6 @@ use scene::{Lettering, Scene, tokens};
 use std::fs;
 use std::io::Write;
 use std::path::{Path, PathBuf};
-use std::thread;
 use svg::Coloring;
 
 /// Write a page and its pictures for every diagram
@@ -73,16 +72,13 @@ pub fn run(asked: &Asked, out: &mut dyn Write) -> Result<Status> {
     let base = base.as_deref();
     let gallery = gallery(&template, &version, base);
     let gallery = gallery.with_context(|| path.display().to_string())?;
-    // The runs take the time: those of the stills are made beside those of the pages.
-    thread::scope(|scope| -> Result<()> {
-        let stills = scope.spawn(|| stills(dir));
-        for entry in ENTRIES {
-            let folder = dir.join(entry.id);
-            diagram(entry, &folder, &template, (&version, base))?;
-            writeln!(out, "{}", folder.display())?;
-        }
-        stills.join().expect("no panic")
+    on_all_cores(ENTRIES, |entry| {
+        diagram(entry, &dir.join(entry.id), &template, (&version, base))
     })?;
+    stills(dir)?;
+    for entry in ENTRIES {
+        writeln!(out, "{}", dir.join(entry.id).display())?;
+    }
     write(&path, gallery)?;
     if let Some(first) = ENTRIES.first() {
         write(&dir.join("card.png"), card::of_site(opened(first, "").as_mut())?)?;
@@ -138,12 +134,22 @@ fn stills(dir: &Path) -> Result<()> {
         examples().map(|(entry, it)| (still(entry, it), format!("{}?{}", entry.id, it.query)));
     let stops =
         chapter::reference::tours::stops().map(|it| (tours::still(it), it.run.link.to_owned()));
-    for (file, link) in examples.chain(stops) {
-        let (file, entry) = (dir.join(file), lab::open::entry(&Link::parse(&link).0.diagram)?);
+    on_all_cores(&examples.chain(stops).collect::<Vec<_>>(), |(file, link)| {
+        let (file, entry) = (dir.join(file), lab::open::entry(&Link::parse(link).0.diagram)?);
         fs::create_dir_all(file.with_file_name(""))?;
-        write(&file, poster(opened(entry, &link).as_mut()))?;
-    }
-    Ok(())
+        write(&file, poster(opened(entry, link).as_mut()))
+    })
+}
+
+/// Does something for each; the first failure in their order is the answer.
+fn on_all_cores<T: Sync>(all: &[T], work: impl Fn(&T) -> Result<()> + Sync) -> Result<()> {
+    let mut results: Vec<Result<()>> = all.iter().map(|_| Ok(())).collect();
+    rayon_core::scope(|scope| {
+        for (one, result) in all.iter().zip(&mut results) {
+            scope.spawn(|_| *result = work(one));
+        }
+    });
+    results.into_iter().collect()
 }
 
 /// Every example, with its diagram.
