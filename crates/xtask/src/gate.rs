@@ -62,7 +62,7 @@ fn install(all_browsers: bool) -> Result<()> {
 /// Of every page and text of the site, and of the documents.
 fn spelling() -> Result<()> {
     let mut codespell = command("codespell");
-    codespell.args(["--ignore-words-list", "abd,cachin,edn,golab,mattern,pease"]);
+    codespell.args(["--ignore-words-list", "abd,cachin,crate,edn,golab,mattern,pease"]);
     codespell.args(["--skip", "*.js,*.css,*.wasm,*.png,licences.txt"]);
     tools::run(codespell.args(["dist", "docs", "README.md", "ARCHITECTURE.md", "CHANGELOG.md"]))
 }
