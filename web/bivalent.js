@@ -502,24 +502,31 @@ class BivalentFigure extends HTMLElement {
 
   // What a page may ask of it. All but `link` start it if need be.
 
-  async play() {
+  /** The figure, leading the others on its clock. */
+  async leading() {
     const figure = await this.start();
+    this.take();
+    return figure;
+  }
+
+  async play() {
+    const figure = await this.leading();
     if (figure?.player && !figure.playing) figure.toggle();
   }
 
   async pause() {
-    (await this.start())?.pause();
+    (await this.leading())?.pause();
   }
 
   /** Goes to a moment, in seconds. */
   async seek(seconds) {
-    const figure = await this.start();
+    const figure = await this.leading();
     if (figure?.player && Number.isFinite(seconds)) figure.seek(Math.round(seconds * 1e6));
   }
 
   /** Goes one event on, or back. */
   async step(forward = true) {
-    const figure = await this.start();
+    const figure = await this.leading();
     if (figure?.player) figure.step(forward);
   }
 
