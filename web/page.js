@@ -72,9 +72,11 @@ async function keep() {
   if (!serviceWorker) return;
   const registration = await serviceWorker.register(trusted.createScriptURL(new URL("sw.js", root)));
   // A newer version waits until no page of the older one is open but one, which is loaded again with it.
-  if (serviceWorker.controller) serviceWorker.addEventListener("controllerchange", () => location.reload());
-  // The page that was just left is counted for a moment.
-  setTimeout(() => registration.waiting?.postMessage("skip"), 1000);
+  if (serviceWorker.controller) {
+    serviceWorker.addEventListener("controllerchange", () => location.reload());
+    // The page that was just left is counted for a moment.
+    setTimeout(() => registration.waiting?.postMessage("skip"), 1000);
+  }
   const { active } = await serviceWorker.ready;
   idle(() => active?.postMessage({ open: id }));
 }
