@@ -100,11 +100,11 @@ fn the_picture_can_be_read_in_words() {
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn a_matrix_is_one_stop_and_arrows_lead_through_it() {
     let reader = Reader::at_a_desk("partitions/?t=2");
-    let stops = "const cells = [...document.querySelectorAll('.hits button')].filter(el => el.others); \
+    let stops = "const cells = [...document.querySelectorAll('.hits button')].filter(el => el.others?.length > 12); \
                  return cells.length > 12 && cells.filter(el => el.tabIndex === 0).length === 1";
     reader.wait_for("one stop of many", stops);
     let name = "return document.activeElement.ariaLabel";
-    reader.run("[...document.querySelectorAll('.hits button')].find(el => el.others && !el.tabIndex).focus()", &[]);
+    reader.run("[...document.querySelectorAll('.hits button')].find(el => el.others?.length > 12 && !el.tabIndex).focus()", &[]);
     let first = reader.run(name, &[]);
     reader.press(key::RIGHT);
     let next = reader.run(name, &[]);
