@@ -199,6 +199,7 @@ export class Figure {
 
   /** Paints what is in sight; what is not rests. */
   sighted() {
+    this.seekUnseen();
     if (this.seen) this.changed();
     else this.stage.rest(dark(this.themed));
   }
@@ -345,6 +346,11 @@ export class Figure {
       ({ units }) => units(this),
       () => (this.helpers = 0),
     );
+  }
+
+  /** Out of sight there are no frames, but its link is to name the moment that was asked for. */
+  seekUnseen() {
+    if (!this.seen && this.want != null) this.advance(0);
   }
 
   wake() {
@@ -552,6 +558,7 @@ export class Figure {
   seek(time) {
     this.arriving = false;
     this.position = this.want = clamp(time, 0, this.call("end"));
+    this.seekUnseen();
     this.told = 0;
     this.wake();
   }

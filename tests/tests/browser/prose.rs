@@ -123,6 +123,11 @@ fn figures_on_one_clock_show_one_moment() {
     };
     seek(0, 1.5);
     at(["1.5", "1.5", "0"]);
+    seek(1, 0.7);
+    browser.wait_for(
+        "the first out of sight",
+        "return !document.querySelector('bivalent-figure').figure.seen",
+    );
     seek(1, 0.5);
     at(["0.5", "0.5", "0"]);
     seek(2, 1.0);
