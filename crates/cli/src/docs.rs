@@ -74,7 +74,16 @@ const LIST: &Fields = &[
 
 const RUN: &Fields = &[
     ("link", "text", "the run that was made: the shortest link to it"),
-    ("hash", "text", "16 hexadecimal digits over the whole run, the same on every machine"),
+    (
+        "hash",
+        "text",
+        "16 hexadecimal digits over the run and its internal state; may change between releases",
+    ),
+    (
+        "fingerprint",
+        "text",
+        "16 hexadecimal digits over the run's messages and results; the same in every release",
+    ),
     ("events", "number", "how many events the run has"),
     ("until", "time", "the moment that verdicts and readout are of: the end, or `--until`"),
     ("verdicts", "array", "the verdicts, the diagram's own question first"),

@@ -151,6 +151,7 @@ fn lines(out: &mut dyn Write, hand_out: impl FnOnce(&mut dyn FnMut(&str))) -> io
 struct Judged<'a> {
     link: String,
     hash: String,
+    fingerprint: Option<String>,
     events: u64,
     until: Time,
     verdicts: Vec<JudgedVerdict<'a>>,
@@ -176,6 +177,7 @@ impl<'a> Judged<'a> {
         Self {
             link: figure.link(false).to_string(),
             hash: format!("{:016x}", figure.hash()),
+            fingerprint: figure.fingerprint().map(|fingerprint| fingerprint.to_string()),
             events: figure.events(),
             until: figure.now(),
             verdicts: report.verdicts.iter().map(JudgedVerdict::of).collect(),

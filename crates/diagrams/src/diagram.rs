@@ -2,7 +2,7 @@
 
 use crate::action::{Action, Choice};
 use crate::entry::Entry;
-use crate::figure::Frame;
+use crate::figure::{Fingerprint, Frame};
 use crate::report::{FeedLine, Mark, MarkKind, Reading, TextAlternative, Verdict};
 use crate::run::{InputOf, Notation, Run};
 use crate::units::Units;
@@ -40,6 +40,9 @@ pub trait Diagram: Sized + 'static {
     }
     /// The diagram beside a run that has just begun.
     fn new(params: &Self::Params) -> Self;
+
+    /// The fingerprint of a run's messages and results, as far as the run is computed.
+    fn fingerprint(params: &Self::Params, run: &Self::Run) -> Fingerprint;
 
     /// Makes parameters that depend on each other fit, and says what was done.
     fn settle(params: &mut Self::Params) -> Vec<Issue> {

@@ -9,6 +9,7 @@ pub use crate::entry::{
     Chart, Claim, Clock, Curve, Entry, Gesture, Preset, Question, SAMPLE, Sign, Step, Task, View,
     signs, step, told, words,
 };
+pub use crate::fingerprint::Fingerprint;
 pub use crate::report::{
     FeedLine, Mark, MarkKind, Reading, Report, Standing, TextAlternative, Verdict,
 };
@@ -72,6 +73,8 @@ pub trait Figure {
     fn step(&mut self, forward: bool);
     /// The run's hash: equal for equal runs, on every machine. Computes what is missing.
     fn hash(&mut self) -> u64;
+    /// The fingerprint of the whole run, once [`Figure::work`] has computed all of it.
+    fn fingerprint(&self) -> Option<Fingerprint>;
     /// How many events the whole run has so far.
     fn events(&self) -> u64;
 

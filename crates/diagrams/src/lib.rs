@@ -15,6 +15,7 @@ pub mod entry;
 pub mod evidence;
 pub mod evidence_cost;
 pub mod figure;
+pub mod fingerprint;
 pub mod flp_triangle;
 pub mod frontier;
 mod geography;

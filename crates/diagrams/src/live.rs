@@ -5,7 +5,7 @@
 use crate::action::{Action, Choice, Intervened};
 use crate::diagram::{At, Diagram, Keeps, Moment, Plan};
 use crate::entry::{Clock, Entry};
-use crate::figure::{Figure, Frame};
+use crate::figure::{Figure, Fingerprint, Frame};
 use crate::report::{FeedLine, Mark, MarkKind, Report, Standing, TextAlternative};
 use crate::run::{InputOf, Notation, Run};
 use crate::units::Units;
@@ -342,6 +342,10 @@ impl<D: Diagram> Figure for Live<D> {
         while self.run.work(SLICE) {}
         self.arrive();
         self.run.hash()
+    }
+
+    fn fingerprint(&self) -> Option<Fingerprint> {
+        self.complete.then(|| D::fingerprint(&self.params, &self.run))
     }
 
     fn events(&self) -> u64 {

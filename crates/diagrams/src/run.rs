@@ -1,5 +1,6 @@
 //! What the shell needs of a run, and the run of a simulated system.
 
+use crate::fingerprint::Fingerprint;
 use machine::{Machine, Time};
 use params::Issue;
 use sim::{
@@ -119,7 +120,7 @@ struct Ends<R> {
 impl<M: Machine, R: Recorder<M>> Timed<M, R> {
     /// The run of `setup` until `end`; the trail behind the playhead is `trail` long.
     pub fn new(setup: Setup<M>, end: Time, trail: Time, record: R) -> Self {
-        let logged = Logged { record, missed: Vec::new() };
+        let logged = Logged { record, missed: Vec::new(), messages: Fingerprint::default() };
         Self { timeline: Timeline::new(setup, end, trail, logged), stops: None, ends: None }
     }
 
@@ -139,6 +140,11 @@ impl<M: Machine, R: Recorder<M>> Timed<M, R> {
     /// What the diagram recorded.
     pub fn record(&self) -> &R {
         &self.timeline.record().record
+    }
+
+    /// The fingerprint of the messages so far.
+    pub fn messages(&self) -> Fingerprint {
+        self.timeline.record().messages
     }
 
     /// Takes the last intervention at the playhead back.
@@ -248,10 +254,11 @@ impl<M: Machine, R: Recorder<M>> Run for Timed<M, R> {
     }
 }
 
-/// A diagram's record, and beside it the interventions that could not be done.
+/// A diagram's record, the interventions that had no effect, and the fingerprint of the messages.
 pub struct Logged<R> {
     record: R,
     missed: Vec<Input>,
+    messages: Fingerprint,
 }
 
 impl<M: Machine, R: Recorder<M>> Observer<M> for Logged<R> {
@@ -259,6 +266,7 @@ impl<M: Machine, R: Recorder<M>> Observer<M> for Logged<R> {
         if let Happening::Missed(what) = what {
             self.missed.push(Input { at, what: Intervention::clone(what) });
         }
+        self.messages.add_message(at, what);
         self.record.see(at, what);
     }
 
@@ -268,15 +276,16 @@ impl<M: Machine, R: Recorder<M>> Observer<M> for Logged<R> {
 }
 
 impl<M: Machine, R: Recorder<M>> Recorder<M> for Logged<R> {
-    type Page = (R::Page, usize);
+    type Page = (R::Page, usize, Fingerprint);
 
     fn page(&self) -> Self::Page {
-        (self.record.page(), self.missed.len())
+        (self.record.page(), self.missed.len(), self.messages)
     }
 
-    fn turn_back(&mut self, (page, missed): &Self::Page) {
+    fn turn_back(&mut self, (page, missed, messages): &Self::Page) {
         self.record.turn_back(page);
         self.missed.truncate(*missed);
+        self.messages = *messages;
     }
 
     fn is_full(&self) -> bool {

@@ -2,6 +2,7 @@
 
 use super::Shown;
 use crate::figure::{Claim, Standing, Verdict};
+use crate::fingerprint::{Fingerprint, Observed};
 use crate::run::Timed;
 use machine::{NodeId, NodeSet, Time};
 use protocols::consensus::{Bit, Note};
@@ -75,6 +76,12 @@ impl Record {
             What::Noted(Note::Decided(value)) => Some((moment.at, moment.node, value)),
             _ => None,
         })
+    }
+
+    /// The fingerprint of a run with these `messages` and this record's decisions.
+    pub fn fingerprint(&self, messages: Fingerprint) -> Fingerprint {
+        let decided = |(at, node, value)| (at, Observed::Decided { node, value });
+        messages.with(self.decisions(Time::MAX).map(decided))
     }
 
     /// Who is down at `now`.

@@ -14,6 +14,7 @@ use crate::diagram::{At, Diagram, Keeps, Moment, Plan};
 use crate::figure::{
     self, Action, Entry, FeedLine, Frame, Mark, Reading, TextAlternative, Verdict,
 };
+use crate::fingerprint::Fingerprint;
 use crate::run::Run as _;
 use machine::Time;
 use params::Issue;
@@ -77,6 +78,10 @@ impl Diagram for Bivalence {
 
     fn rerun(plan: Plan<'_, Self>, run: &mut Schedule) {
         run.change(plan.params, plan.inputs);
+    }
+
+    fn fingerprint(_params: &Params, run: &Schedule) -> Fingerprint {
+        run.fingerprint()
     }
 
     fn new(_params: &Params) -> Self {

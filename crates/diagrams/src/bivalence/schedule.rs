@@ -6,9 +6,11 @@ use super::map::Map;
 use super::odds::Odds;
 use super::params::{Params, Player};
 use super::play::{self, Act, Choice, Run};
+use crate::fingerprint::{Fingerprint, Observed};
 use crate::run::{Notation, Run as Driven};
 use machine::{StableHasher, Time};
 use params::Issue;
+use protocols::consensus::Note;
 use std::hash::{Hash, Hasher};
 
 /// States searched before the first picture: all of a game without coins.
@@ -88,6 +90,27 @@ impl Schedule {
         let hand =
             |known: &Known| known.run.turn == Player::Hand && self.step_now() == known.run.len();
         self.known.as_ref().is_some_and(hand)
+    }
+
+    /// The fingerprint of the deliveries, suspicions and decisions. Delivery N happens at second N.
+    pub fn fingerprint(&self) -> Fingerprint {
+        let mut fingerprint = Fingerprint::default();
+        let Some(Known { run, .. }) = &self.known else { return fingerprint };
+        let steps = (1..).map(Time::s).zip(run.turns.iter().zip(&run.lives[1..]));
+        for (at, (turn, after)) in steps.filter(|(_, (turn, _))| !turn.what.is_clock()) {
+            let (from, to) = (turn.what.from, turn.what.to);
+            let event = match game::suspected(from) {
+                Some(of) => Observed::Suspicion { by: to, of, suspected: true },
+                None => Observed::Delivered { from, to, sent: Time::ZERO },
+            };
+            fingerprint.add(at, event);
+            for &(node, note) in after.notes() {
+                if let Note::Decided(value) = note {
+                    fingerprint.add(at, Observed::Decided { node, value });
+                }
+            }
+        }
+        fingerprint
     }
 
     /// Searches so many states more; true while there are others.

@@ -9,6 +9,7 @@ use crate::diagram::{At, Diagram, Keeps, Moment, Plan};
 use crate::figure::{
     Action, Choice, Entry, FeedLine, Frame, Gesture, Mark, Reading, TextAlternative, Verdict,
 };
+use crate::fingerprint::{Fingerprint, Observed};
 use crate::parts::words;
 use crate::units::Units;
 use machine::{NodeSet, Time};
@@ -194,6 +195,11 @@ impl<C: Clustered> Diagram for Over<C> {
 
     fn new(params: &C::Params) -> Self {
         Self { watch: Watch::new(C::design(params).servers), own: C::default() }
+    }
+
+    fn fingerprint(_params: &C::Params, run: &Run<C::Store>) -> Fingerprint {
+        let history = run.record().record.history.iter();
+        run.messages().with(history.map(|&(at, note)| (at, Observed::Client(note))))
     }
 
     fn settle(params: &mut C::Params) -> Vec<Issue> {

@@ -12,6 +12,7 @@ use crate::diagram::{At, Diagram, Moment, Plan};
 use crate::figure::{
     Action, Choice, Entry, FeedLine, Frame, Mark, Reading, TextAlternative, Verdict,
 };
+use crate::fingerprint::Fingerprint;
 use crate::parts::{menu, words as common};
 use machine::{NodeId, Time};
 use params::Declared;
@@ -48,6 +49,10 @@ impl Diagram for Triangle {
 
     fn run(plan: Plan<'_, Self>) -> Run {
         run::open(plan.params, plan.inputs, plan.events)
+    }
+
+    fn fingerprint(_params: &Params, run: &Run) -> Fingerprint {
+        run.record().record.fingerprint(run.messages())
     }
 
     fn new(_params: &Params) -> Self {

@@ -13,6 +13,7 @@ use crate::diagram::{At, Diagram, Moment, Plan};
 use crate::figure::{
     Action, Choice, Entry, FeedLine, Frame, Mark, Reading, TextAlternative, Verdict,
 };
+use crate::fingerprint::Fingerprint;
 use crate::parts::words::capital;
 use crate::run::Run as _;
 use machine::Time;
@@ -66,6 +67,11 @@ impl Diagram for Hol {
 
     fn run(plan: Plan<'_, Self>) -> Both {
         Both::open(plan.params, plan.inputs)
+    }
+
+    fn fingerprint(_params: &Params, run: &Both) -> Fingerprint {
+        let [tcp, quic] = &run.lanes;
+        tcp.fingerprint.beside(quic.fingerprint)
     }
 
     fn new(_params: &Params) -> Self {

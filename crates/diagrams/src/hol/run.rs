@@ -1,5 +1,6 @@
 //! One load over both transports, on equal links, and what became of each packet and frame.
 
+use crate::fingerprint::{Fingerprint, Observed};
 use machine::{Machine, Ratio, Time};
 use protocols::quic::{self, Quic};
 use protocols::tcp::{self, Tcp};
@@ -77,6 +78,8 @@ pub struct Lane {
     pub events: u64,
     /// The run's hash.
     pub hash: u64,
+    /// The fingerprint of the packets and the delivered frames.
+    pub fingerprint: Fingerprint,
 }
 
 impl Lane {
@@ -132,6 +135,7 @@ struct Recorder {
 
 impl<M: Carrier> Observer<M> for Recorder {
     fn see(&mut self, at: Time, what: &Happening<'_, M>) {
+        self.lane.fingerprint.add_message(at, what);
         match what {
             Happening::Sent(flight) => {
                 if let Some((data, again)) = M::data(&flight.msg) {
@@ -152,6 +156,7 @@ impl<M: Carrier> Observer<M> for Recorder {
             Happening::Noted(_, Note::Delivered(frame)) => {
                 self.lane.delivered[*frame as usize].get_or_insert(at);
                 self.lane.order.push((at, *frame));
+                self.lane.fingerprint.add(at, Observed::FrameDelivered { frame: *frame });
             }
             _ => {}
         }

@@ -16,6 +16,7 @@ use crate::diagram::{At, Diagram, Keeps, Moment, Plan};
 use crate::figure::{
     Choice, Claim, Entry, FeedLine, Frame, Reading, Standing, TextAlternative, Verdict,
 };
+use crate::fingerprint::Fingerprint;
 use crate::parts::words as common;
 use crate::units::Units;
 use chapter::layers::{Layer, PLACES, Place, place};
@@ -70,6 +71,14 @@ impl Diagram for Layers {
 
     fn run(plan: Plan<'_, Self>) -> Run {
         Run::new(plan.params, plan.inputs, plan.events)
+    }
+
+    fn fingerprint(_: &Settings, run: &Run) -> Fingerprint {
+        match run {
+            // No protocol runs on the map.
+            Run::Way(_) => Fingerprint::default(),
+            Run::Live(run) => run.record().record.fingerprint(run.messages()),
+        }
     }
 
     fn new(params: &Settings) -> Self {

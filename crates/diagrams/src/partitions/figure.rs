@@ -13,6 +13,7 @@ use crate::diagram::{At, Diagram, Keeps, Moment, Plan, went};
 use crate::figure::{
     Action, Choice, Entry, FeedLine, Frame, Mark, Reading, TextAlternative, Verdict,
 };
+use crate::fingerprint::{Fingerprint, Observed};
 use crate::parts::{menu, words as common};
 use machine::Time;
 use params::{Declared, Issue};
@@ -56,6 +57,16 @@ impl Diagram for Partitions {
 
     fn new(_params: &Params) -> Self {
         Self::default()
+    }
+
+    /// Only the chosen detector counts, so that adding a detector changes no fingerprint.
+    fn fingerprint(params: &Params, run: &Run) -> Fingerprint {
+        let flips = run.record().record.flips.iter();
+        let chosen = flips.filter(|flip| flip.note.method == params.method());
+        run.messages().with(chosen.map(|flip| {
+            let (by, of, suspected) = (flip.by, flip.note.node, flip.note.suspects);
+            (flip.at, Observed::Suspicion { by, of, suspected })
+        }))
     }
 
     /// Two percentiles that cross are read as one.
