@@ -9,6 +9,7 @@ pub mod clients;
 pub mod faults;
 pub mod liars;
 pub mod regions;
+pub mod runs;
 pub mod script;
 pub mod site;
 pub mod threads;

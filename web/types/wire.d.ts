@@ -1,4 +1,4 @@
-// Made from the Rust types by `UPDATE=1 cargo test -p suite --test declarations`.
+// Made from the Rust types by `UPDATE=1 cargo test --test all declarations`.
 
 /**
  * What a site has: `catalogue.json`.

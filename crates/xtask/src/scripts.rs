@@ -6,7 +6,7 @@ use std::fs;
 use xtask::tools::{self, command};
 
 /// The declarations of the modules' classes, made by wasm-bindgen; those of the values that cross
-/// stand beside them (tests/tests/declarations.rs).
+/// stand beside them (tests/tests/all/declarations.rs).
 const CLASSES: &str = "web/types/module.d.ts";
 
 /// Where wasm-bindgen's declarations end that are about a module's inside.

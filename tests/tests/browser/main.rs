@@ -7,6 +7,7 @@ mod circumstances;
 mod compare;
 mod controls;
 mod detectors;
+mod determinism;
 mod embedding;
 mod evidence;
 mod evidence_cost;

@@ -279,7 +279,7 @@ fn quorums_of_2f_break_agreement() {
 /// If a leader counted itself for all that it had proposed, A would go on to certify 1, though D has decided 0.
 #[test]
 fn a_hotstuff_leader_that_has_left_its_view_does_not_vote_in_it() {
-    let text = include_str!("../scripts/witnesses/hotstuff_leader_has_left.txt");
+    let text = include_str!("../../scripts/witnesses/hotstuff_leader_has_left.txt");
     let rules = hotstuff(4);
     let run = Plain::replay(&rules, 4, text);
     assert_eq!(run.decided(NodeId(3)), Some(0));

@@ -1,7 +1,6 @@
 //! Consensus protocols, event by event: the scripts named after each of them. Agreement and
 //! validity are judged at every step.
 
-#[path = "consensus_scripts/workbench.rs"]
 mod workbench;
 
 use machine::{NodeId, NodeSet};

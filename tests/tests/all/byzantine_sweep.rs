@@ -1,7 +1,6 @@
 //! Agreement among liars under thousands of seeds: right with as many liars as are tolerated, whatever they do and
 //! however late messages are, and wrong with one more, or with quorums that are too small.
 
-#[path = "byzantine_sweep/witnesses.rs"]
 mod witnesses;
 
 use machine::{NodeId, NodeSet, Time};

@@ -1,8 +1,6 @@
 //! Evidence, what it costs, and modes of operation, held against what the literature says of them.
 
-mod reader;
-
-use reader::{achieved, amount, labels, measured, run, violated};
+use crate::reader::{achieved, amount, labels, measured, run, violated};
 
 const PAUSE: &str =
     "pace=manual&jitter=0%&len=3500ms&ev=ic1-1@0.3,pA@0.8,zA@0.8,ic3-1@2.3,ic1-0@2.5,aA@2.8";

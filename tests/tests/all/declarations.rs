@@ -10,7 +10,7 @@ use lab::{compare, outside, sweep, why};
 const FILE: &str = "web/types/wire.d.ts";
 
 const HEAD: &str =
-    "// Made from the Rust types by `UPDATE=1 cargo test -p suite --test declarations`.\n";
+    "// Made from the Rust types by `UPDATE=1 cargo test --test all declarations`.\n";
 
 /// A declaration, with its documentation. Every number is a double: `Spec` and links hold none
 /// above 2^53 - 1.

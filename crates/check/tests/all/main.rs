@@ -1,0 +1,9 @@
+//! The checkers, against oracles and example histories.
+
+mod cycle;
+mod oracle;
+mod outside;
+mod session;
+mod system;
+mod transactions;
+mod witness;

@@ -1,0 +1,3 @@
+//! Pasted tables of round-trip times.
+
+mod paste;

@@ -1,0 +1,5 @@
+//! Metrics, shrinking and exports of whole runs.
+
+mod readouts;
+mod shrink;
+mod written;

@@ -1,0 +1,4 @@
+//! Clocks and time travel in the simulator.
+
+mod clocks;
+mod time_travel;

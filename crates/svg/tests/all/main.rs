@@ -1,0 +1,3 @@
+//! SVG output, against golden files.
+
+mod golden;

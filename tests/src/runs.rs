@@ -1,0 +1,29 @@
+//! The runs that the determinism tests compare.
+
+use diagrams::{ENTRIES, Figure};
+use params::Link;
+
+/// Every diagram as it opens, with three seeds, and every run that it presents.
+pub fn links() -> Vec<String> {
+    let of_entry = |entry: &'static diagrams::Entry| {
+        let seeds = (1..=3).map(|seed| format!("seed={seed}"));
+        let presets = entry.presets.iter().map(|preset| preset.query.to_owned());
+        let queries = [String::new()].into_iter().chain(seeds).chain(presets);
+        queries.map(|query| format!("{}?{query}", entry.id))
+    };
+    assert!(!ENTRIES.is_empty(), "nothing to run");
+    ENTRIES.iter().copied().flat_map(of_entry).collect()
+}
+
+/// Opens a link of a known diagram.
+pub fn open(link: &str) -> Box<dyn Figure> {
+    let (link, _) = Link::parse(link);
+    let entry = ENTRIES.iter().find(|entry| entry.id == link.diagram).expect("a diagram");
+    entry.open(&link)
+}
+
+/// The hash of a link's run, computed natively.
+pub fn native_hash(link: &str) -> String {
+    format!("{:016x}", open(link).hash())
+}
+

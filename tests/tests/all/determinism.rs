@@ -1,0 +1,44 @@
+//! A link gives the same run twice, however the run is computed.
+
+use diagrams::ENTRIES;
+use machine::Time;
+use suite::runs::{links, native_hash, open};
+
+#[test]
+fn a_link_gives_the_same_run_twice() {
+    for link in links() {
+        assert_eq!(native_hash(&link), native_hash(&link), "{link}");
+    }
+}
+
+#[test]
+fn another_seed_is_another_run() {
+    for entry in ENTRIES.iter().filter(|entry| entry.seed().is_some()) {
+        // The map of `layers` is no run; the protocols on it are.
+        let of = if entry.id == "layers" { "show=coin&" } else { "" };
+        let hash = |seed: u32| native_hash(&format!("{}?{of}seed={seed}", entry.id));
+        assert_ne!(hash(1), hash(2), "{}", entry.id);
+    }
+}
+
+#[test]
+fn a_figures_own_link_gives_its_run() {
+    for link in links() {
+        let again = open(&link).link(true).to_string();
+        assert_eq!(native_hash(&link), native_hash(&again), "{link}, as {again}");
+    }
+}
+
+#[test]
+fn slices_and_seeks_do_not_change_the_run() {
+    for link in links() {
+        let mut figure = open(&link);
+        for slice in [1, 7, 1000].into_iter().cycle() {
+            if !figure.work(slice) {
+                break;
+            }
+            figure.seek(Time::us(figure.computed().as_us() / 2));
+        }
+        assert_eq!(format!("{:016x}", figure.hash()), native_hash(&link), "{link}");
+    }
+}

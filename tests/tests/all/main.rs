@@ -1,0 +1,34 @@
+//! Native tests that need more than one crate.
+
+mod approximate_sweep;
+mod ben_or_sweep;
+mod byzantine_sweep;
+mod clocks_sweep;
+mod coins_sweep;
+mod consensus_scripts;
+mod consensus_sweep;
+mod crdt_sweep;
+mod declarations;
+mod determinism;
+mod dynamo_sweep;
+mod either_store;
+mod epaxos_sweep;
+mod flp;
+mod golden;
+mod gossip_sweep;
+mod lazy_sweep;
+mod levels_latency;
+mod levels_sweep;
+mod liars_explored;
+mod lock_sweep;
+mod longest_chain_sweep;
+mod pbft_log;
+mod quorum_load;
+mod raft_sweep;
+mod register_sweep;
+mod store_scripts;
+mod stores_explored;
+mod tidy;
+mod timeline_sweep;
+mod txn_scripts;
+mod txn_sweep;

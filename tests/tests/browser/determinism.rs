@@ -1,0 +1,53 @@
+//! A link gives the same run in WebAssembly as natively.
+
+use diagrams::ENTRIES;
+use serde_json::json;
+use std::collections::BTreeMap;
+use suite::browser::{Browser, Screen, Theme};
+use suite::runs::{links, native_hash, open};
+use suite::site;
+use xtask::tools;
+
+/// The same links, with the module of the site that runs them.
+fn links_by_module() -> BTreeMap<&'static str, Vec<String>> {
+    let mut by_module = BTreeMap::<_, Vec<_>>::new();
+    for link in links() {
+        by_module.entry(open(&link).entry().id).or_default().push(link);
+    }
+    // The module with all diagrams runs each as it opens.
+    let opens = ENTRIES.iter().map(|entry| format!("{}?", entry.id)).collect();
+    by_module.insert("all", opens);
+    by_module
+}
+
+#[test]
+#[ignore = "needs the built site: cargo xtask test"]
+fn node_runs_what_the_native_build_runs() {
+    for (module, links) in links_by_module() {
+        let mut node = tools::command("node");
+        node.args(["tests/wasm_hash.mjs".as_ref(), xtask::site::dist().as_os_str()]);
+        let output = node.arg(module).args(&links).output().expect("node runs");
+        assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
+        let hashes = String::from_utf8(output.stdout).expect("text");
+        let hashes = hashes.lines().collect::<Vec<_>>();
+        let native = links.iter().map(|link| native_hash(link)).collect::<Vec<_>>();
+        assert_eq!(hashes, native, "{links:?}");
+    }
+}
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test"]
+fn a_browser_runs_what_the_native_build_runs() {
+    let browser = Browser::start(Screen::DESKTOP, Theme::Light);
+    browser.open(site::url());
+    for (module, links) in links_by_module() {
+        let hashes = browser.run_async(
+            "const [base, module, links] = arguments; \
+             const { default: init, run_hash } = await imported(base, module); \
+             await init(); return links.map(link => run_hash(link));",
+            &[json!(site::url()), json!(format!("{module}.js")), json!(links)],
+        );
+        let native = links.iter().map(|link| native_hash(link)).collect::<Vec<_>>();
+        assert_eq!(hashes, json!(native), "{links:?}");
+    }
+}
