@@ -26,4 +26,3 @@ pub fn open(link: &str) -> Box<dyn Figure> {
 pub fn native_hash(link: &str) -> String {
     format!("{:016x}", open(link).hash())
 }
-

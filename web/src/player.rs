@@ -35,7 +35,7 @@ pub fn run(entries: Vec<&'static Entry>) {
 pub fn run_hash(link: &str) -> Result<String, JsError> {
     let (link, _) = Link::parse(link);
     let mut figure = entry(&link)?.open(&link);
-    Ok(hexadecimal(figure.hash()))
+    Ok(format!("{:016x}", figure.hash()))
 }
 
 /// A run, a playhead on it, and the scene last drawn.
@@ -334,7 +334,7 @@ impl Player {
 
     /// The hash of the run, in sixteen hexadecimal digits. Computes what is missing.
     pub fn hash(&mut self) -> String {
-        hexadecimal(self.figure.hash())
+        format!("{:016x}", self.figure.hash())
     }
 }
 
@@ -352,11 +352,4 @@ fn from_time(time: Time) -> f64 {
 
 fn theme(dark: bool) -> Theme {
     if dark { Theme::Dark } else { Theme::Light }
-}
-
-fn hexadecimal(hash: u64) -> String {
-    (0..16)
-        .rev()
-        .map(|digit| char::from(b"0123456789abcdef"[(hash >> (digit * 4) & 15) as usize]))
-        .collect()
 }

@@ -98,7 +98,7 @@ impl<D: Diagram> Live<D> {
             }
         }
         marks.extend(self.diagram.marks_of_inputs(whole));
-        machine::sort_by_key(&mut marks, |mark| mark.at);
+        marks.sort_by_key(|mark| mark.at);
         marks
     }
 
@@ -459,7 +459,7 @@ impl<D: Diagram> Figure for Live<D> {
                 }
             }
         }
-        machine::sort_by_key(&mut lines, |line| line.at);
+        lines.sort_by_key(|line| line.at);
         lines.dedup();
         lines
     }

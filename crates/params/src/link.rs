@@ -220,8 +220,7 @@ fn diagram(path: &str) -> String {
         None => path,
     };
     let named = |part: &String| !["", ".", "..", "index.html"].contains(&part.as_str());
-    // From the front: searching from the back is code of its own, which no page has otherwise.
-    path.split('/').map(decode).filter(named).reduce(|_, last| last).unwrap_or_default()
+    path.rsplit('/').map(decode).find(named).unwrap_or_default()
 }
 
 /// Undoes percent-encoding as browsers do for a query: a `%` without two hexadecimal digits stays.

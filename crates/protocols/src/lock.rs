@@ -19,7 +19,6 @@ mod display;
 mod replica;
 mod service;
 mod storage;
-mod table;
 
 pub use replica::{Lease, Replica};
 pub use service::Service;

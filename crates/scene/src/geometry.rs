@@ -2,20 +2,11 @@
 
 use crate::item::{Point, Rect};
 
-/// Sine and cosine of an angle in radians, by their power series.
-///
-/// It is as exact as an `f32` can show, and the same everywhere; `libm`'s would bring 4 KB to the
-/// page for angles of many turns.
+/// Sine and cosine of an angle in radians, the same natively and in WebAssembly.
 #[must_use]
 pub fn sin_cos(angle: f32) -> (f32, f32) {
-    let turns = f64::from(angle) / std::f64::consts::TAU;
-    let x = (turns - turns.round_ties_even()) * std::f64::consts::TAU;
-    // cos x = 1 - x^2/(1*2) * (1 - x^2/(3*4) * (1 - ...)), and sin x/x the same one farther on.
-    let series = |first: i32| {
-        let factors = (0..9).rev().map(|k| (first + 2 * k) * (first + 2 * k + 1));
-        factors.fold(1.0, |sum, factor| 1.0 - sum * x * x / f64::from(factor))
-    };
-    ((x * series(2)) as f32, series(1) as f32)
+    let (sin, cos) = libm::sincos(angle.into());
+    (sin as f32, cos as f32)
 }
 
 impl Point {
@@ -57,7 +48,7 @@ impl Point {
         let (dx, dy) = (to.x - from.x, to.y - from.y);
         let along = (self.x - from.x) * dx + (self.y - from.y) * dy;
         let share = along / (dx * dx + dy * dy).max(f32::MIN_POSITIVE);
-        self.distance(from.lerp(to, share.max(0.0).min(1.0)))
+        self.distance(from.lerp(to, share.clamp(0.0, 1.0)))
     }
 }
 
@@ -148,7 +139,6 @@ impl Rect {
     /// The point inside that is nearest to `point`.
     #[must_use]
     pub fn nearest(self, point: Point) -> Point {
-        // `clamp` would bring in its panic's text, and with it the formatting of floats.
         Point::new(point.x.max(self.x).min(self.right()), point.y.max(self.y).min(self.bottom()))
     }
 

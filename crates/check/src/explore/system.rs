@@ -226,7 +226,7 @@ impl<M: Machine, V: View<M>> System<M, V> {
             self.steps.squeeze(&mut next[1..], &mut messages);
             next.extend(messages);
         }
-        machine::sort_by_key(&mut next[1 + nodes..], |message| *message);
+        next[1 + nodes..].sort_unstable();
         debug_assert!(next.len() > nodes && next[0] == head);
         out.push(next, by.shifted(rounds.min(3)));
     }

@@ -120,7 +120,7 @@ impl<'a, P: Shown> View<'a, P> {
             let height = self.plot.lanes.height().min(44.0);
             let place = Rect::new(rect.x - 56.0, y - height / 2.0, 50.0, height);
             scene.add_hit(Hit::new(target.clone(), words.clone(), place).sign("process"));
-            let size = self.plot.lanes.height().max(11.0).min(13.0);
+            let size = self.plot.lanes.height().clamp(11.0, 13.0);
             let lettering = Lettering::new(size).bold().middle();
             if lane.is_multiple_of((size / self.plot.lanes.height()).ceil() as usize) {
                 scene.text_middle(Point::new(rect.x - 44.0, y), name, lettering);

@@ -181,7 +181,7 @@ fn send(config: &mut Config, me: NodeId, mut out: Effects<Silent<ChandraToueg>>)
     let letters = std::mem::take(&mut config.letters);
     let kept = letters.into_iter().filter(|sent| config.fate(sent) != Fate::Never);
     config.letters = kept.collect();
-    machine::sort_by_key(&mut config.letters, |sent| *sent);
+    config.letters.sort_unstable();
 }
 
 /// What of a configuration counts: two with equal keys go on alike.
@@ -201,7 +201,7 @@ fn key(config: &Config) -> Vec<u32> {
         _ => None,
     });
     let mut old: Vec<u32> = stamps.chain(sent).filter(|since| *since <= base).collect();
-    machine::sort_by_key(&mut old, |since| *since);
+    old.sort_unstable();
     old.dedup();
     // There are at most three processes and six letters to have one.
     let stamp = |since: u32| match old.iter().position(|own| *own == since) {
@@ -228,7 +228,7 @@ fn key(config: &Config) -> Vec<u32> {
     let mut words = vec![8 | u32::from(config.accurate)];
     words.extend(config.processes.iter().map(process));
     words.extend(config.letters.iter().map(letter));
-    machine::sort_by_key(&mut words[1 + usize::from(PROCESSES)..], |word| *word);
+    words[1 + usize::from(PROCESSES)..].sort_unstable();
     words
 }
 

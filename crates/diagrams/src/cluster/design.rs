@@ -116,7 +116,7 @@ impl<S: Watched> Design<'_, S> {
 
     /// How much time the lanes show at first: a handful of round trips, fewer where there are many lanes.
     fn window(&self) -> Time {
-        let latencies = (160 / self.servers).max(3).min(18);
+        let latencies = (160 / self.servers).clamp(3, 18);
         // What is done by hand is done slowly.
         let least = if self.clients.pace == Pace::Manual { Time::ms(1_200) } else { Time::ms(50) };
         (self.network.latency() * latencies).max(least).min(Time::s(20))

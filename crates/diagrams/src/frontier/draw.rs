@@ -61,7 +61,6 @@ fn places(chart: &Lines<'_>, rect: Rect) -> impl Fn(f64, f64) -> Point + use<> {
     let from = chart.point(rect, x.start, y.start);
     let to = chart.point(rect, x.end, y.end);
     let share = |value: f64, along: &Range<f64>| {
-        // Not `clamp`, which brings all of Rust's float formatting for its panic.
         let value = value.max(along.start).min(along.end);
         (libm::log(value / along.start) / libm::log(along.end / along.start)) as f32
     };

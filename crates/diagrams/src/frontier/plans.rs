@@ -34,7 +34,7 @@ impl Plan {
     /// A store with replicas there, the first of which leads if any does.
     fn new(store: Store, mut regions: Vec<usize>) -> Self {
         let led = usize::from(store.leads());
-        machine::sort_by_key(&mut regions[led..], |region| *region);
+        regions[led..].sort_unstable();
         Self { store, regions }
     }
 

@@ -85,7 +85,7 @@ impl Canvas<'_> {
         let above = |row: usize| lanes[..row].iter().sum::<usize>() as f32;
         let (w, h) = (area.w / columns as f32, area.h / above(SERVICES_MAX));
         let gap = if lanes[1] > 0 { 22.0 } else { 8.0 };
-        let size = ((w - GAP).max(8.0).min(136.0), (h - gap).max(LINE).min(LINE * 5.0));
+        let size = ((w - GAP).clamp(8.0, 136.0), (h - gap).max(LINE).min(LINE * 5.0));
         for at in 0..services.len() {
             let (row, column) = (depth[at] / fit, depth[at] % fit);
             let column = if row % 2 == 0 { column } else { columns - 1 - column };
@@ -189,7 +189,7 @@ impl Canvas<'_> {
         scene.rect(card, 5.0, CARD);
         let label = format!("{} {settings}", words::capital(&name));
         scene.add_hit(Hit::new(format!("part:{at}"), label, card).sign("part"));
-        let lines = ((card.h / LINE) as usize).max(1).min(4);
+        let lines = ((card.h / LINE) as usize).clamp(1, 4);
         let line = |index: usize| {
             card.center().offset(0.0, LINE * (index as f32 + 0.5 - lines as f32 / 2.0))
         };

@@ -164,7 +164,7 @@ fn table(own: &Guarantees, whole: &Composed, known: &Known<'_>, area: Rect, scen
     for (x, head) in columns[1..].iter().zip(["ceiling", "composed", "this run"]) {
         scene.text(Point::new(*x, area.y + 40.0), head, plain.muted());
     }
-    let height = ((area.h - 48.0) / 7.0).max(1.0).min(44.0);
+    let height = ((area.h - 48.0) / 7.0).clamp(1.0, 44.0);
     for (index, &axis) in Axis::ALL.iter().enumerate() {
         let row = Rect::new(area.x, area.y + 45.0 + height * index as f32, area.w, height);
         let at = |column: usize| Point::new(columns[column], row.center().y);

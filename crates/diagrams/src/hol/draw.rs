@@ -121,7 +121,7 @@ impl Picture<'_> {
 
     fn lane(&self, index: usize, area: Rect, scene: &mut Scene) {
         let streams = self.load.streams as f32;
-        let row = ((area.h - 128.0) / (2.0 * streams)).max(5.0).min(15.0);
+        let row = ((area.h - 128.0) / (2.0 * streams)).clamp(5.0, 15.0);
         let left = area.x + GUTTER;
         let rect = Rect::new(left, area.y + 30.0, area.w - GUTTER - 16.0, area.h - 38.0);
         let (sender, rest) = rect.split_top(16.0);

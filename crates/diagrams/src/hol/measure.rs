@@ -86,7 +86,7 @@ pub fn measure(load: &Transport, lane: &Lane, now: Time) -> Measured {
             out.first_held.get_or_insert_with(held);
         }
     }
-    machine::heap_sort_by_key(&mut out.late, |late| *late);
+    out.late.sort_unstable();
     out
 }
 

@@ -98,7 +98,7 @@ impl<const N: usize> Symmetric for Spec<N> {
         let mut state = decode::<N>(words);
         let mut all: [_; N] =
             std::array::from_fn(|at| (state.resources[at], state.known[at], state.prepared[at]));
-        machine::sort_by_key(&mut all, |&(phase, known, said)| (phase as u8, known, said));
+        all.sort_by_key(|&(phase, known, said)| (phase as u8, known, said));
         for (at, one) in all.into_iter().enumerate() {
             (state.resources[at], state.known[at], state.prepared[at]) = one;
         }

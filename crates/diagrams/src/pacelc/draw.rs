@@ -77,7 +77,7 @@ impl Tree<'_> {
             return self.draw_list(inner, scene);
         }
         let width = inner.w / 4.0;
-        let foot = (inner.h - 34.0 - 3.0 * STORE).max(96.0).min(118.0);
+        let foot = (inner.h - 34.0 - 3.0 * STORE).clamp(96.0, 118.0);
         let root = Point::new(inner.center().x, inner.y + 12.0);
         for (cut, refuses) in [(0, true), (1, false)] {
             let at = Point::new(inner.x + width * (2.0 * cut as f32 + 1.0), inner.y + foot * 0.52);

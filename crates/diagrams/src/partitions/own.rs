@@ -48,7 +48,7 @@ pub fn fit(text: &str) -> Fit {
     if more > 0 {
         issues.push(format!("{more} more lines have something that was left out."));
     }
-    machine::heap_sort_by_key(&mut samples, |sample| *sample);
+    samples.sort_unstable();
     let rank = |percent: usize| {
         samples.get((samples.len() * percent).div_ceil(100).max(1) - 1).map(|us| Time::us(*us))
     };

@@ -1,9 +1,9 @@
 //! What a reader of the guardians sees, as runs of links.
 
+use crate::reader::{achieved, amount, finish, labels, measured, run, violated};
 use diagrams::figure::Figure;
 use diagrams::guardian::ENTRY;
 use params::Kind;
-use crate::reader::{achieved, amount, finish, labels, measured, run, violated};
 
 fn guards() -> impl Iterator<Item = &'static str> {
     let Kind::Choice(guards) = ENTRY.specs[0].kind else { panic!("the mechanism comes first") };

@@ -223,7 +223,7 @@ impl<'a> Window<'a> {
         let bars: Vec<Bar> = self.ops.iter().map(|op| self.bar(op)).collect();
         let accused = bars.iter().filter(|bar| bar.witness);
         let mut accused: Vec<Rect> = accused.map(|bar| bar.rect).collect();
-        machine::sort_by_key(&mut accused, |rect| rect.x.max(0.0) as u32);
+        accused.sort_by_key(|rect| rect.x.max(0.0) as u32);
         // Under the bars, whose words stay readable.
         history::draw_thread(scene, &accused);
         for (op, bar) in self.ops.iter().zip(bars) {

@@ -327,7 +327,7 @@ fn lines(scene: &mut Scene, drawn: &Drawn<'_>, width: f32) {
         (low, high) => Axis::linear(title, (low.min(0.0), high), 5),
     };
     let note = if quantity.is_verdict { NOTE_SHARE } else { NOTE_MEAN };
-    scene.clear(width, (width * 0.5).max(260.0).min(380.0));
+    scene.clear(width, (width * 0.5).clamp(260.0, 380.0));
     let bounds = scene.bounds();
     Lines { x: &axis, y: &y, note, series: &series, rules: &[] }.draw(scene, bounds);
 }

@@ -15,7 +15,7 @@ impl Turn<'_> {
             (instance.proposal.map_or(0, |proposal| proposal.deps.len()), id)
         };
         let mut waiting: Vec<(u32, CommandId)> = waiting.map(size).collect();
-        machine::sort_by_key(&mut waiting, |waiting| *waiting);
+        waiting.sort_unstable();
         let mut progress = false;
         let mut failed = Vec::new();
         for (_, id) in waiting {
@@ -82,7 +82,7 @@ impl Disk {
         {
             least = smaller;
         }
-        machine::sort_by_key(&mut least, |id| *id);
+        least.sort_unstable();
         Some(least)
     }
 

@@ -197,7 +197,7 @@ impl Turn<'_> {
             return;
         }
         it.doubts.extend(doubts);
-        machine::sort_by_key(&mut it.doubts, |doubt| *doubt);
+        it.doubts.sort_unstable();
         it.doubts.dedup();
         it.refuted |= refuted;
         if it.answered != it.quorum {

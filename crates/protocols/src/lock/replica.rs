@@ -1,9 +1,9 @@
 //! A replica: it wants the lock, and serves clients while it takes it for its own.
 
-use super::table::Table;
 use super::{Act, Copy, Disk, Epoch, Lock, Note, Out, Peer, Timer};
 use crate::client::{Key, Op, OpId, Outcome, ServerEvent};
 use machine::NodeId;
+use std::collections::BTreeMap;
 
 /// A replica.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -14,7 +14,7 @@ pub struct Replica {
     /// Who has the lock, as far as it has heard.
     holder: Option<NodeId>,
     lease: Option<Lease>,
-    memory: Table<Copy>,
+    memory: BTreeMap<u8, Copy>,
     /// What the storage has not answered yet, at most one operation a client, and who asked.
     waiting: Vec<(NodeId, OpId, Op)>,
 }
@@ -41,7 +41,7 @@ impl Replica {
     #[must_use]
     pub fn copy(&self, key: Key) -> Option<Copy> {
         self.lease.filter(|lease| lease.loaded)?;
-        Some(self.memory.get(key))
+        Some(self.cached(key))
     }
 
     pub(super) fn disk(&self) -> Disk {
@@ -49,7 +49,12 @@ impl Replica {
     }
 
     fn learn(&mut self, key: Key, copy: Copy) {
-        self.memory.set(key, copy.max(self.memory.get(key)));
+        self.memory.insert(key, copy.max(self.cached(key)));
+    }
+
+    /// The value of a key in this replica's memory.
+    fn cached(&self, key: u8) -> Copy {
+        self.memory.get(&key).copied().unwrap_or_default()
     }
 
     fn stop(&mut self, out: &mut Out) {
@@ -72,7 +77,7 @@ impl Lock {
             out.send(self.service(), Peer::Ask(beat));
         }
         out.set_timer(Timer::Beat, self.beat()..=self.beat());
-        let (memory, waiting) = (Table::default(), Vec::new());
+        let (memory, waiting) = (BTreeMap::new(), Vec::new());
         Replica { beat, returned, holder: None, lease: None, memory, waiting }
     }
 
@@ -206,7 +211,7 @@ fn take(waiting: &mut Vec<(NodeId, OpId, Op)>, id: OpId) -> Option<(NodeId, OpId
 }
 
 fn read(it: &Replica, key: Key) -> Outcome {
-    Outcome::Read(it.memory.get(key).value, 1)
+    Outcome::Read(it.cached(key).value, 1)
 }
 
 /// Answers a client, or the replica that passed its request on.

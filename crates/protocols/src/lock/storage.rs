@@ -1,9 +1,9 @@
 //! The storage, which knows nothing of time: it checks tokens, or takes what comes.
 
-use super::table::Table;
 use super::{Act, Epoch, Lock, Note, Out, Peer};
 use crate::client::{Key, OpId, Value};
 use machine::NodeId;
+use std::collections::BTreeMap;
 
 /// What is stored under a key.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -20,10 +20,10 @@ pub struct Storage {
     /// The highest token it has seen.
     highest: Epoch,
     version: u32,
-    copies: Table<Copy>,
+    copies: BTreeMap<u8, Copy>,
     /// The last write of each client, and its version: it is written with the value, so that no write that is
     /// sent again happens twice.
-    done: Table<(u32, u32)>,
+    done: BTreeMap<u8, (u32, u32)>,
 }
 
 impl Storage {
@@ -36,23 +36,28 @@ impl Storage {
     /// What is stored under a key.
     #[must_use]
     pub fn copy(&self, key: Key) -> Copy {
-        self.copies.get(key)
+        self.copies.get(&key).copied().unwrap_or_default()
     }
 
     /// Whether a write was carried out.
     #[must_use]
     pub fn has_done(&self, id: OpId) -> bool {
-        self.done.get(id.client.0).0 >= id.number
+        self.last_write(id).0 >= id.number
+    }
+
+    /// The number and the version of the last write by this operation's client.
+    fn last_write(&self, id: OpId) -> (u32, u32) {
+        self.done.get(&id.client.0).copied().unwrap_or_default()
     }
 
     /// Writes, unless it has; the version. None if the client has written since: it waits for no answer.
     fn write(&mut self, id: OpId, key: Key, value: Value) -> Option<u32> {
         if !self.has_done(id) {
             self.version += 1;
-            self.copies.set(key, Copy { version: self.version, value });
-            self.done.set(id.client.0, (id.number, self.version));
+            self.copies.insert(key, Copy { version: self.version, value });
+            self.done.insert(id.client.0, (id.number, self.version));
         }
-        let (last, version) = self.done.get(id.client.0);
+        let (last, version) = self.last_write(id);
         (last == id.number).then_some(version)
     }
 }
@@ -81,7 +86,7 @@ impl Lock {
                 storage.write(id, key, value).map(|version| Peer::Done(id, version))
             }
             Peer::Act(_, id, None) => Some(Peer::Done(id, 0)),
-            _ => Some(Peer::Loaded(epoch, storage.copies.entries().to_vec())),
+            _ => Some(Peer::Loaded(epoch, storage.copies.clone().into_iter().collect())),
         };
         answer.into_iter().for_each(|answer| out.send(from, answer));
     }

@@ -59,7 +59,7 @@ impl State {
         self.me = names[self.me.index()];
         self.votes.rename(names);
         self.changes.iter_mut().for_each(|(_, (who, _))| *who = names[who.index()]);
-        machine::sort_by_key(&mut self.changes, |change| *change);
+        self.changes.sort_unstable();
     }
 
     fn awaits(&self, view: View) -> bool {
@@ -84,7 +84,7 @@ impl Message {
         if let Self::NewView(_, _, changes) = self {
             debug_assert!(changes.is_sorted(), "a leader lists them in order");
             changes.iter_mut().for_each(|(who, _)| *who = names[who.index()]);
-            machine::sort_by_key(changes, |change| *change);
+            changes.sort_unstable();
         }
     }
 }

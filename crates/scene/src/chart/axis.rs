@@ -63,7 +63,7 @@ impl Axis {
     /// Equal lengths are equal ratios; all values are above 0.
     #[must_use]
     pub fn log(title: impl Into<String>, (low, high): (f64, f64), ticks_max: usize) -> Self {
-        let low = if low.is_finite() { low.max(LOG_MIN).min(MOST) } else { 1.0 };
+        let low = if low.is_finite() { low.clamp(LOG_MIN, MOST) } else { 1.0 };
         let high = if high > low && high.is_finite() { high.min(MOST) } else { low * 2.0 };
         let high = high.max(low * (1.0 + 1e-6));
         // The outermost values stand a little inside.
@@ -147,7 +147,7 @@ pub fn short(value: f64) -> String {
 
 /// Two ends with room for a step between them.
 fn proper((low, high): (f64, f64)) -> (f64, f64) {
-    let low = if low.is_finite() { low.max(-MOST).min(MOST) } else { 0.0 };
+    let low = if low.is_finite() { low.clamp(-MOST, MOST) } else { 0.0 };
     let high = if high > low && high.is_finite() { high.min(MOST) } else { low + 1.0 };
     (low, high.max(low + STEP_MIN).max(low + 1e-6 * low.abs()))
 }

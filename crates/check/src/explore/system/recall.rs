@@ -142,7 +142,7 @@ impl<M: Machine, V: View<M>> Recall<'_, M, V> {
         if steps.squeezes(&next[1 + nodes..]) && steps.straggler(&next[1..=nodes]).is_some() {
             return None;
         }
-        machine::sort_by_key(&mut next[1 + nodes..], |message| *message);
+        next[1 + nodes..].sort_unstable();
         debug_assert!(next.len() > nodes && next[0] == head);
         self.out.push(next, by.shifted(rounds.min(3)));
         Some(())

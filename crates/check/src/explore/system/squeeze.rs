@@ -47,7 +47,7 @@ impl<M: Machine, V: View<M>> Steps<M, V> {
             (place.0 == round && self.envelope(message).to == to).then_some(place.1)
         };
         let mut places: Vec<u32> = messages.iter().filter_map(|at| mine(*at)).collect();
-        machine::sort_by_key(&mut places, |place| *place);
+        places.sort_unstable();
         places.dedup();
         for place in places {
             let at = |at: &usize| {
@@ -59,8 +59,8 @@ impl<M: Machine, V: View<M>> Steps<M, V> {
                 at.iter().map(|at| self.envelope(messages[*at]).from).collect();
             let mut said: Vec<M::Msg> =
                 at.iter().map(|at| self.envelope(messages[*at]).msg.clone()).collect();
-            machine::sort_by_key(&mut from, |from| *from);
-            machine::sort_by_key(&mut said, Clone::clone);
+            from.sort_unstable();
+            said.sort_unstable();
             debug_assert!(
                 at.len() == from.len() && from.len() == said.len(),
                 "each has its sender"
@@ -81,7 +81,7 @@ impl<M: Machine, V: View<M>> Steps<M, V> {
             debug_assert!(round > 0, "rounds begin at 1");
             let shifted = of_round.iter().map(|at| self.shifted(*at, false, round - 1));
             let mut now: Vec<u32> = shifted.collect();
-            machine::sort_by_key(&mut now, |message| *message);
+            now.sort_unstable();
             row = if now == before { row + 1 } else { 1 };
             if row > ROW_MAX {
                 return Some(round);

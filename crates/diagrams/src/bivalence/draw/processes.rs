@@ -13,7 +13,7 @@ const FULL: f32 = 12.0;
 pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
     heading(scene, area, "PROCESSES");
     let snapshot = picture.snapshot;
-    let height = ((area.h - 38.0) * 0.2).max(38.0).min(56.0);
+    let height = ((area.h - 38.0) * 0.2).clamp(38.0, 56.0);
     let mut y = area.y + 36.0;
     let begun = snapshot.waits.iter().any(|wait| *wait > 0);
     for (index, face) in snapshot.faces.iter().enumerate() {

@@ -68,7 +68,7 @@ fn draw_waits(picture: &Picture<'_>, scene: &mut Scene, area: Rect) {
     let noun = words::noun(why.pair);
     let title = if must { format!("WHY {noun} MUST WAIT") } else { format!("WHAT {noun} DOES") };
     heading(scene, area, &title);
-    let size = ((area.h - 90.0) * 0.1).max(11.0).min(16.0);
+    let size = ((area.h - 90.0) * 0.1).clamp(11.0, 16.0);
     let top = Point::new(area.center().x, area.y + 40.0 + size);
     if must {
         draw_detour(scene, area, (top, now, size), why);
@@ -146,7 +146,7 @@ fn draw_commuting(picture: &Picture<'_>, scene: &mut Scene, area: Rect) {
         return draw_words(scene, area, lines);
     };
     let Diamond { events, sides, end, same } = diamond;
-    let size = ((area.h - 90.0) * 0.1).max(11.0).min(16.0);
+    let size = ((area.h - 90.0) * 0.1).clamp(11.0, 16.0);
     let (top, bottom) = (area.y + 38.0 + size, area.bottom() - 54.0 - size);
     let middle = (top + bottom) / 2.0;
     let x = area.center().x;

@@ -145,7 +145,6 @@ fn label(asked: &Asked, outcome: Option<Outcome>) -> String {
 /// The same where there is little room: `w7` for `w x=7`, `r` for a read without a value.
 fn brief(label: &str) -> String {
     let value = label.split_once('=').map_or("", |(_, value)| value);
-    // A slice of a text would bring the words of its panic, 4 KB of them.
     label.chars().next().map_or_else(String::new, String::from) + value
 }
 

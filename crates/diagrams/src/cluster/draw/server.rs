@@ -47,7 +47,7 @@ pub fn draw_server(
         Up::Running => {}
     }
     if radius >= 9.0 {
-        let size = (radius * 0.7).max(11.0).min(16.0);
+        let size = (radius * 0.7).clamp(11.0, 16.0);
         let dy = if node.up == Up::Paused { radius * 0.25 } else { 0.0 };
         let lettering = Lettering::new(size).bold().middle();
         let lettering =
