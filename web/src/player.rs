@@ -126,6 +126,24 @@ impl Player {
         self.figure.link(with_moment).to_string()
     }
 
+    /// The link to share. It carries the run's fingerprint once the run is computed.
+    #[must_use]
+    pub fn permalink(&self, with_moment: bool) -> String {
+        self.figure.permalink(with_moment).to_string()
+    }
+
+    /// Returns true once the run is computed, so that it has a fingerprint.
+    #[must_use]
+    pub fn has_fingerprint(&self) -> bool {
+        self.figure.fingerprint().is_some()
+    }
+
+    /// Returns true if a link can hold all of the figure's settings.
+    #[must_use]
+    pub fn fits_in_link(&self) -> bool {
+        self.figure.fits_in_link()
+    }
+
     /// Computes on, for about so many events; false when all is done.
     pub fn work(&mut self, events: u32) -> bool {
         self.figure.work(events) || self.figure.refine(events)

@@ -33,6 +33,7 @@ pub fn run(asked: &Asked, out: &mut dyn Write) -> Result<Status> {
     let (mut compare, issues) = begun?;
     issues.iter().for_each(open::note);
     while compare.work() {}
+    compare.replay_warnings().for_each(open::note);
     let parting = compare.parting();
     let mut differences = compare.differences();
     if parting.is_none() && differences.rows.is_empty() {

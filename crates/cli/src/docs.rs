@@ -74,6 +74,7 @@ const LIST: &Fields = &[
 
 const RUN: &Fields = &[
     ("link", "text", "the run that was made: the shortest link to it"),
+    ("permalink", "text", "the same link with the run's fingerprint, for sharing"),
     (
         "hash",
         "text",
@@ -400,7 +401,7 @@ fn fields(out: &mut String, of: &str, fields: &Fields) {
 const LINKS: &str = "\
 ## Links
 
-A link is a run: `cap?v=1&n=7&loss=2%&ev=pAB@2,h@3&t=2.5`. Whatever stands before the diagram's id
+A link is a run: `cap?v=1&n=7&loss=2%25&ev=pAB@2,h@3&t=2.5`. Whatever stands before the diagram's id
 does not matter, so that the address of a page is a link too. The order of keys does not matter
 either. Nothing in a link is an error: an unknown key is left out, a value that is not allowed
 becomes the nearest that is, and both are said.
@@ -411,12 +412,16 @@ becomes the nearest that is, and both are said.
 | `ev` | the reader's interventions |
 | `t` | the moment that is shown, in seconds |
 | `play` | the page plays at once |
+| `view` | the id of the one view to show; without it, a wide page shows all views |
+| `zoom` | how much time the page's time axes show, as a multiple of the usual span, or `all` |
+| `fp` | the fingerprint of the sender's run: see [compatibility](compatibility.md#fingerprints) |
+| `z` | long settings, compressed into the fragment: see [compatibility](compatibility.md#large-links) |
 | `why` | the page shows the causal past of an operation, message, process or verdict, as seen at a moment: `o:3@1.5`, `m:41@1.5`, `n:A@1.5`, `verdict:linearizable@1.5` |
 | others | the diagram's parameters, where they differ from their defaults |
 
 Durations are written with their unit: `250us`, `20ms`, `1.5s`, `2min`. A parameter of a link takes a
-bare number as milliseconds, so that links without units stay readable; a command's options refuse
-it. Shares are written `2%`; switches `on` and `off`.
+bare number as milliseconds. The options `--until`, `--at` and `judge --budget` take a bare number as
+seconds. A percentage is written `2%25` in a link, and `2%` is read too. Switches are `on` and `off`.
 ";
 
 const SWEEP_CSV: &str = "

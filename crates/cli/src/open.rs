@@ -26,11 +26,13 @@ pub fn explained(error: &dyn std::error::Error, none: Option<&NoDiagram>) -> any
     anyhow!("{error}{meant}")
 }
 
-/// Computes and judges the whole run; if its limits end it early, that is said.
-pub fn complete(figure: &mut dyn Figure) -> Option<Issue> {
-    let issue = still::complete(figure);
-    issue.iter().for_each(note);
-    issue
+/// Computes and checks the whole run. Warns if a limit ends it early, or if it differs from the
+/// fingerprint in its link.
+pub fn complete(figure: &mut dyn Figure) -> Vec<Issue> {
+    let stopped = still::complete(figure);
+    let issues: Vec<Issue> = stopped.into_iter().chain(figure.replay_warning().cloned()).collect();
+    issues.iter().for_each(note);
+    issues
 }
 
 /// Says what was changed.

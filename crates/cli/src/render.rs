@@ -35,7 +35,7 @@ pub struct Asked {
     /// million in all at most; 1 without it
     #[arg(long, verbatim_doc_comment, value_name = "N", value_parser = scale)]
     scale: Option<f32>,
-    /// One view, otherwise all side by side
+    /// One view; otherwise the link's view, or all views side by side
     #[arg(long, value_name = "ID")]
     view: Option<String>,
 }
@@ -69,9 +69,11 @@ pub fn run(asked: &Asked, out: &mut dyn Write) -> Result<Status> {
     let png_scale = asked.png_scale()?;
     let link = &asked.link;
     let (mut figure, _) = open::link(link)?;
+    let (parsed, _) = params::Link::parse(link);
     let view = asked.view.as_ref().map(|id| view(figure.entry(), id)).transpose()?;
+    let view = view.or(figure.entry().linked_view(&parsed).unwrap_or_default());
     // A run of many events is not at its link's moment before it is computed.
-    let moment = params::Link::parse(link).0.moment.map(|us| Time::us(us).min(figure.end()));
+    let moment = parsed.moment.map(|us| Time::us(us).min(figure.end()));
     let at = asked.at.or(moment).unwrap_or_else(|| still::telling(figure.as_ref()));
     if at > figure.end() {
         bail!("--at {at} s is after the end of the run, at {} s", figure.end());

@@ -43,8 +43,8 @@ pub struct Asked {
 
 const NOTES: &str = "\
 What of the link cannot be taken as it stands is said on standard error, and the run is made with
-the nearest allowed settings. The hash is the run's: the same link has the same hash on every
-machine, in a browser too.
+the nearest allowed settings. If the link has a fingerprint (fp) and the run differs from it,
+a note on standard error says so.
 
 Without --verdict the status is 1 if any verdict is violated, and 2 if none is, but the first, the
 diagram's own question, is unknown.
@@ -150,6 +150,7 @@ fn lines(out: &mut dyn Write, hand_out: impl FnOnce(&mut dyn FnMut(&str))) -> io
 #[derive(Serialize)]
 struct Judged<'a> {
     link: String,
+    permalink: String,
     hash: String,
     fingerprint: Option<String>,
     events: u64,
@@ -176,6 +177,7 @@ impl<'a> Judged<'a> {
     fn of(figure: &mut dyn Figure, report: &'a Report, issues: &'a [Issue]) -> Self {
         Self {
             link: figure.link(false).to_string(),
+            permalink: figure.permalink(false).to_string(),
             hash: format!("{:016x}", figure.hash()),
             fingerprint: figure.fingerprint().map(|fingerprint| fingerprint.to_string()),
             events: figure.events(),

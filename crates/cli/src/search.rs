@@ -31,7 +31,7 @@ pub fn index() -> Vec<Item> {
 
 fn examples() -> impl Iterator<Item = Item> {
     crate::site::examples().map(|(entry, preset)| {
-        let address = format!("{}/?{}", entry.id, preset.query);
+        let address = format!("{}/?{}", entry.id, preset.query.replace('%', "%25"));
         item(preset.label, &format!("Example in {}", entry.title), address, "")
     })
 }

@@ -5,7 +5,7 @@ use crate::figure::Figure;
 use crate::live::Live;
 use check::measure::Summary;
 use machine::{NodeId, Time};
-use params::{Declared, Kind, Link, Spec};
+use params::{Declared, Issue, Kind, Link, Spec};
 use scene::Scene;
 use serde::Serialize;
 
@@ -101,6 +101,19 @@ impl Entry {
     #[must_use]
     pub fn seed(&self) -> Option<&'static Spec> {
         self.specs.iter().find(|spec| spec.kind == Kind::Seed)
+    }
+
+    /// The index of the view that a link names, if it names one.
+    ///
+    /// # Errors
+    /// This diagram has no such view.
+    pub fn linked_view(&self, link: &Link) -> Result<Option<usize>, Issue> {
+        let Some(id) = &link.view else { return Ok(None) };
+        self.views.iter().position(|view| view.id == id).map(Some).ok_or_else(|| {
+            let ids = self.views.iter().map(|view| view.id).collect::<Vec<_>>().join(", ");
+            let message = format!("The link names an unknown view. The views are: {ids}.");
+            Issue { key: "view".to_owned(), message }
+        })
     }
 
     /// Opens a link; what could not be taken as it stood is in [`Figure::issues`].

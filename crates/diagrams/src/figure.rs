@@ -1,7 +1,7 @@
 //! What every diagram offers to a page, a command line or a test.
 
 use machine::Time;
-use params::{Issue, Link};
+use params::{Issue, Link, ShortHash};
 use scene::{Point, Scene};
 
 pub use crate::action::{Action, Choice, Intervened};
@@ -51,6 +51,18 @@ pub trait Figure {
     fn paste(&mut self, text: &str) -> Result<String, Issue>;
     /// The link to this run: parameters and interventions; with the moment if asked for.
     fn link(&self, with_moment: bool) -> Link;
+    /// The link to share. It carries the run's fingerprint once the run is computed.
+    fn permalink(&self, with_moment: bool) -> Link {
+        let fingerprint = self.fingerprint().map(|run| ShortHash::of(run.bits()));
+        Link { fingerprint, ..self.link(with_moment) }
+    }
+    /// Returns true if the link's text reads back as the same settings. Only a link that exceeds a
+    /// limit does not.
+    fn fits_in_link(&self) -> bool;
+    /// The warning that the computed run differs from the fingerprint in its link, if it does.
+    fn replay_warning(&self) -> Option<&Issue> {
+        self.issues().iter().find(|issue| issue.key == crate::fingerprint::KEY)
+    }
     /// What the link that was opened asked for and did not get.
     fn issues(&self) -> &[Issue];
 

@@ -5,9 +5,13 @@
 //! a run's behaviour therefore keeps its fingerprint.
 
 use machine::{Machine, NodeId, Time, hash_words};
+use params::{Issue, ShortHash};
 use protocols::client::{ClientNote, Op, Outcome};
 use sim::Happening;
 use std::fmt;
+
+/// The link key that carries a fingerprint, and the key of the warning about it.
+pub(crate) const KEY: &str = "fp";
 
 /// The sum of the hashes of a run's observable events. The order of adding them does not matter.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -61,6 +65,17 @@ impl Fingerprint {
     #[must_use]
     pub fn bits(self) -> u64 {
         self.0
+    }
+
+    /// Returns a warning if a link carried another fingerprint than this one.
+    pub(crate) fn compare(self, shared: ShortHash) -> Option<Issue> {
+        (ShortHash::of(self.0) != shared).then(|| Issue {
+            key: KEY.to_owned(),
+            message:
+                "This link replays differently. It was made with another version of Bivalent, \
+                      so the messages and results here differ from those that the sender saw."
+                    .to_owned(),
+        })
     }
 
     /// Adds an event that happened at time `at`.

@@ -12,7 +12,7 @@ use crate::units::Units;
 #[cfg(feature = "files")]
 use crate::written::{Happened, TraceEvent};
 use machine::Time;
-use params::{Declared, Issue, Link};
+use params::{Declared, Issue, Link, ShortHash};
 use scene::{Point, Scene};
 use sim::INPUTS_MAX;
 
@@ -51,6 +51,8 @@ pub struct Live<D: Diagram> {
     bounded: bool,
     /// Whether this run is computed to its end, and what became clear of it has been said.
     complete: bool,
+    /// The fingerprint in the link, until the reader changes the run.
+    shared: Option<ShortHash>,
 }
 
 impl<D: Diagram> Live<D> {
@@ -59,6 +61,7 @@ impl<D: Diagram> Live<D> {
     pub fn start(link: &Link, events: u64) -> Box<dyn Figure> {
         let (mut params, mut issues) = D::Params::from_pairs(&link.pairs);
         issues.extend(D::settle(&mut params));
+        issues.extend(D::ENTRY.linked_view(link).err());
         let inputs = taken::<D>(&params, &link.ev, &mut issues);
         let mut live = Self {
             run: D::run(Plan { params: &params, inputs, events }),
@@ -74,6 +77,7 @@ impl<D: Diagram> Live<D> {
             named: link.moment.is_some(),
             bounded: false,
             complete: false,
+            shared: link.fingerprint,
         };
         live.look();
         live.want(link.moment.map_or(Time::ZERO, Time::us));
@@ -153,12 +157,14 @@ impl<D: Diagram> Live<D> {
     fn unsay(&mut self) {
         self.issues.truncate(self.link_issues);
         (self.named, self.bounded, self.complete) = (false, false, false);
+        self.shared = None;
     }
 
     /// Runs anew with other parameters; the playhead is to be where it was. With other interventions, `ev`, it
     /// is another run, to be seen from its beginning.
     fn rerun(&mut self, params: D::Params, ev: Option<String>) {
         let before = std::mem::replace(&mut self.params, params);
+        self.shared = None;
         let keeps = D::keeps(&before, &self.params);
         if keeps == Keeps::Run && ev.is_none() {
             return self.look();
@@ -278,8 +284,15 @@ impl<D: Diagram> Figure for Live<D> {
             pairs: self.params.to_pairs(),
             ev: D::notation(&self.params).write_all(self.run.inputs()),
             moment: with_moment.then(|| self.now().as_us()),
-            play: None,
+            ..Link::default()
         }
+    }
+
+    fn fits_in_link(&self) -> bool {
+        let (link, issues) = Link::parse(&self.permalink(true).to_string());
+        let (mut params, _) = D::Params::from_pairs(&link.pairs);
+        D::settle(&mut params);
+        issues.is_empty() && params == self.params
     }
 
     fn issues(&self) -> &[Issue] {
@@ -292,6 +305,8 @@ impl<D: Diagram> Figure for Live<D> {
         if !running && !self.complete {
             self.complete = true;
             self.issues.extend(self.run.issues(&D::notation(&self.params)));
+            let compare = |shared| D::fingerprint(&self.params, &self.run).compare(shared);
+            self.issues.extend(self.shared.and_then(compare));
         }
         self.diagram.follow(at(&self.params, &self.run), !running) || running
     }
@@ -301,11 +316,9 @@ impl<D: Diagram> Figure for Live<D> {
     }
 
     fn units(&mut self) -> Option<&mut dyn Units> {
-        let units = self.diagram.units(&self.params)?;
-        let (mut linked, _) = D::Params::from_pairs(&self.params.to_pairs());
-        D::settle(&mut linked);
-        // Not all that can be pasted fits into a link.
-        (linked == self.params).then_some(units)
+        // Workers know only the link. Most diagrams have no units, and skip the check.
+        self.diagram.units(&self.params)?;
+        if self.fits_in_link() { self.diagram.units(&self.params) } else { None }
     }
 
     fn now(&self) -> Time {

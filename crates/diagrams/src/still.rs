@@ -58,7 +58,7 @@ pub fn signed(figure: &mut dyn Figure, frame: Frame, theme: Coloring, address: &
 /// by its bare link.
 #[must_use]
 pub fn address(figure: &dyn Figure, opened: &str) -> String {
-    let link = figure.link(true).to_string();
+    let link = figure.permalink(true).to_string();
     let page = opened.trim().split(['?', '#']).next().unwrap_or_default();
     let page = page.trim_end_matches("index.html").trim_end_matches('/');
     match page.rfind('/') {

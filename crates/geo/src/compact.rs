@@ -6,20 +6,14 @@
 
 use crate::Matrix;
 use crate::matrix::IN_REGION;
-use crate::paste::{Pairs, milliseconds};
+use crate::paste::{Pairs, REGIONS_MAX, milliseconds};
 use crate::table::name;
 use std::fmt::Write;
 
-/// The most regions that a link holds.
-const REGIONS_MAX: usize = 8;
-
 impl Matrix {
-    /// The matrix as a link holds it; none if it has more than 8 regions.
+    /// The matrix as a link holds it.
     #[must_use]
-    pub fn to_link(&self) -> Option<String> {
-        if self.regions().len() > REGIONS_MAX {
-            return None;
-        }
+    pub fn to_link(&self) -> String {
         let mut out = String::new();
         for (at, region) in self.regions().iter().enumerate() {
             out.push_str(if at == 0 { "" } else { "," });
@@ -37,7 +31,7 @@ impl Matrix {
                 }
             }
         }
-        Some(out)
+        out
     }
 
     /// Reads what [`Matrix::to_link`] wrote, or somebody by hand, and says what could not be taken.
@@ -87,7 +81,7 @@ mod tests {
         let text = "Virginia,Dublin,74,South_Africa:0.4,226,178/179.5";
         let (matrix, issues) = Matrix::from_link(text);
         let matrix = matrix.expect("a matrix");
-        assert_eq!((issues.len(), matrix.to_link().as_deref()), (0, Some(text)));
+        assert_eq!((issues.len(), matrix.to_link().as_str()), (0, text));
         assert_eq!(matrix.rtt(1, 2), Rtt::us(178_000));
         assert_eq!(matrix.rtt(2, 1), Rtt::us(179_500));
         assert_eq!(matrix.rtt(2, 2), Rtt::us(400));
@@ -111,18 +105,18 @@ mod tests {
 
         #[test]
         fn what_is_written_is_read(
-            us in prop::collection::vec(1u32..60_000_000, 64),
-            count in 2usize..=8,
+            us in prop::collection::vec(1u32..60_000_000, REGIONS_MAX * REGIONS_MAX),
+            count in 2..=REGIONS_MAX,
             alike in any::<bool>(),
         ) {
             let names = (0..count).map(|at| format!("Region {at}")).collect();
             let rtt = |from: usize, to: usize| {
                 let (low, high) = if alike { (from.min(to), from.max(to)) } else { (from, to) };
-                Some(Rtt::us(us[low * 8 + high]))
+                Some(Rtt::us(us[low * REGIONS_MAX + high]))
             };
             let rtts = (0..count).map(|from| (0..count).map(|to| rtt(from, to)).collect()).collect();
             let matrix = Pairs { names, rtts }.complete(&mut Vec::new()).expect("complete");
-            let text = matrix.to_link().expect("short enough");
+            let text = matrix.to_link();
             prop_assert_eq!(Matrix::from_link(&text), (Some(matrix), Vec::new()));
         }
     }

@@ -74,6 +74,11 @@ impl Compare {
         working
     }
 
+    /// A warning for each computed run that differs from the fingerprint in its link.
+    pub fn replay_warnings(&self) -> impl Iterator<Item = &Issue> {
+        self.runs.iter().filter_map(|run| run.replay_warning())
+    }
+
     /// Where they part; nowhere if all that is written of both is the same.
     #[must_use]
     pub fn parting(&self) -> Option<Parting> {

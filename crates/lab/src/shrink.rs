@@ -93,8 +93,9 @@ impl Shrink {
     /// # Errors
     /// There is no such run, or nothing is violated in it.
     pub fn new(link: &str, verdict: Option<&str>) -> Result<(Self, Vec<Issue>), Error> {
-        let (mut figure, issues) = open::link(link)?;
+        let (mut figure, mut issues) = open::link(link)?;
         let ids: Vec<_> = violated(figure.as_mut()).iter().map(|verdict| verdict.id).collect();
+        issues.extend(figure.replay_warning().cloned());
         let asked = ids.iter().find(|id| verdict.is_none_or(|verdict| verdict == **id));
         let verdict = *asked.ok_or_else(|| match verdict {
             Some(verdict) if !ids.is_empty() => Error::Other(verdict.to_owned(), ids.join(", ")),

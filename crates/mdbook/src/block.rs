@@ -114,6 +114,7 @@ impl Block {
         let mut figure = entry.open(&link);
         issues.extend_from_slice(figure.issues());
         issues.extend(still::complete(figure.as_mut()));
+        issues.extend(figure.replay_warning().cloned());
         if let Some(issue) = issues.first() {
             return Err(at_link(format!("{}: {}: {}", self.link, issue.key, issue.message)));
         }

@@ -6,6 +6,7 @@ use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use diagrams::figure::{Figure, Frame};
 use diagrams::still;
+use params::Link;
 use pulldown_cmark::{CodeBlockKind, Event, Options, Parser, Tag, TagEnd};
 use std::ops::Range;
 use svg::Coloring;
@@ -139,7 +140,7 @@ fn replaced(body: &str, line: usize, book: Book<'_>, script: bool) -> Result<Str
     let block = Block::read(body, line)?;
     let mut figure = block.run(line)?;
     let caption = if block.caption.is_empty() { figure.entry().title } else { &block.caption };
-    let mut stills = vec![(&block, still(figure.as_mut(), &block))];
+    let mut stills = vec![(printed(figure.as_ref(), &block), still(figure.as_mut(), &block))];
     let against = block.against();
     if let Some(against) = &against {
         let mut other = against.run(line)?;
@@ -149,7 +150,7 @@ fn replaced(body: &str, line: usize, book: Book<'_>, script: bool) -> Result<Str
                 format!("against: {} are two diagrams; compare runs of one", ids.join(" and "));
             return Err(Wrong { line, message });
         }
-        stills.push((against, still(other.as_mut(), &block)));
+        stills.push((printed(other.as_ref(), against), still(other.as_mut(), &block)));
     }
     if !book.html {
         let which = if against.is_some() { [": first run", ": second run"] } else { [""; 2] };
@@ -170,10 +171,17 @@ fn replaced(body: &str, line: usize, book: Book<'_>, script: bool) -> Result<Str
     Ok(element(&block, caption, &stills.iter().map(poster).collect::<String>(), base, script))
 }
 
+/// The link for print: the author's link, with the fingerprint of its run.
+fn printed(figure: &dyn Figure, block: &Block) -> Link {
+    Link { fingerprint: figure.permalink(false).fingerprint, ..Link::parse(&block.link).0 }
+}
+
 /// The still as an address that needs no file beside the book.
 fn still(figure: &mut dyn Figure, block: &Block) -> String {
     let is_asked = |id: &str| block.attributes.contains(&("view", id.to_owned()));
-    let view = figure.entry().views.iter().position(|view| is_asked(view.id)).or(Some(0));
+    let linked = figure.entry().linked_view(&Link::parse(&block.link).0).unwrap_or_default();
+    let view = figure.entry().views.iter().position(|view| is_asked(view.id));
+    let view = view.or(linked).or(Some(0));
     let (width, height) = STILL;
     let svg = still::picture(figure, Frame { width, height, view, zoom: 1.0 }, Coloring::Auto);
     format!("data:image/svg+xml;base64,{}", STANDARD.encode(svg))
@@ -200,13 +208,10 @@ fn element(block: &Block, caption: &str, posters: &str, base: &str, script: bool
 }
 
 /// The still for paper, with its caption, which is the link.
-fn plate(block: &Block, caption: &str, picture: &str, base: Option<&str>) -> String {
+fn plate(link: &Link, caption: &str, picture: &str, base: Option<&str>) -> String {
     let plain = literal(caption);
     let Some(base) = base else { return format!("![{plain}]({picture})  \n*{plain}*") };
-    let (id, query) = block.link.split_once('?').unwrap_or((&block.link, ""));
-    let mark = if query.is_empty() { "" } else { "?" };
-    let query = query.replace('<', "%3C").replace('>', "%3E").replace('\\', "%5C");
-    format!("![{plain}]({picture})  \n[*{plain}*](<{base}{id}/{mark}{query}>)")
+    format!("![{plain}]({picture})  \n[*{plain}*](<{base}{}/?{}>)", link.diagram, link.query())
 }
 
 /// Text that Markdown takes as it stands: no emphasis, no link, no HTML.

@@ -1,8 +1,13 @@
-//! The link to a run: `cap?v=1&seed=7&n=7&loss=2%&ev=...&t=12.48&play`.
+//! The link to a run: `cap?v=1&seed=7&n=7&loss=2%25&ev=...&t=12.48&play`.
+
+mod fingerprint;
+mod packed;
+
+pub use fingerprint::ShortHash;
 
 use std::fmt;
 
-use percent_encoding::percent_decode_str;
+use percent_encoding::{percent_decode_str, percent_encode_byte};
 
 use crate::text::{decimal, duration, plain, quote, switch};
 use crate::{Issue, LARGEST};
@@ -20,14 +25,18 @@ pub struct Link {
     pub moment: Option<u64>,
     /// Whether it plays at once, if the link says so.
     pub play: Option<bool>,
+    /// The id of the view to show alone.
+    pub view: Option<String>,
+    /// The fingerprint that the sender's run had. An edited link has none.
+    pub fingerprint: Option<ShortHash>,
 }
 
 /// The link's own keys, which no parameter has as its id.
-pub(crate) const RESERVED: [&str; 4] = ["v", "ev", "t", "play"];
+pub(crate) const RESERVED: [&str; 7] = ["v", "ev", "t", "play", "view", "fp", packed::KEY];
 
-/// Keys that say nothing of the run: a page's own question about it, and what mails and searches add to
+/// Keys that say nothing of the run: a page's own question and zoom, and what mails and searches add to
 /// links they pass on, besides those that begin with [`CAMPAIGN`].
-const ADDED: [&str; 6] = ["why", "fbclid", "gclid", "msclkid", "mc_cid", "mc_eid"];
+const ADDED: [&str; 7] = ["why", "zoom", "fbclid", "gclid", "msclkid", "mc_cid", "mc_eid"];
 
 /// How the keys of campaigns begin.
 const CAMPAIGN: &str = "utm_";
@@ -52,9 +61,19 @@ impl Link {
     pub fn parse(text: &str) -> (Self, Vec<Issue>) {
         let mut issues = Vec::new();
         let text = text.trim();
-        let (path, query) = split(text.split_once('#').map_or(text, |(link, _)| link));
-        let (path, query) = within_length(path, query, &mut issues);
+        let (text, fragment) = text.split_once('#').unwrap_or((text, ""));
+        let (path, query) = split(text);
+        let query = packed::expanded(query, fragment, &mut issues);
+        let (path, query) = within_length(path, &query, &mut issues);
         let mut link = Self { diagram: diagram(path), ..Self::default() };
+        let fp = link.take_query(query, &mut issues);
+        link.fingerprint = fingerprint::read(&link, &fp);
+        (link, issues)
+    }
+
+    /// Takes the pairs of a query. Returns the value of `fp`, which depends on all the others.
+    fn take_query(&mut self, query: &str, issues: &mut Vec<Issue>) -> String {
+        let mut fp = String::new();
         let mut seen = [false; RESERVED.len()];
         let mut pieces = query.split('&').filter(|piece| !piece.is_empty());
         for piece in pieces.by_ref().take(PAIRS + RESERVED.len()) {
@@ -70,24 +89,26 @@ impl Link {
                     issues.push(Issue::twice(RESERVED[own]));
                 }
                 seen[own] = true;
-                issues.extend(link.take(RESERVED[own], value));
-            } else if link.pairs.len() < PAIRS {
-                link.pairs.push((key, value));
+                match RESERVED[own] {
+                    "fp" => fp = value,
+                    key => issues.extend(self.take(key, value)),
+                }
+            } else if self.pairs.len() < PAIRS {
+                self.pairs.push((key, value));
             } else {
                 issues.push(too_many());
-                return (link, issues);
+                return fp;
             }
         }
         if pieces.next().is_some() {
             issues.push(too_many());
         }
-        (link, issues)
+        fp
     }
 
     /// The part after the question mark; empty if there is nothing to say.
     ///
-    /// It escapes only what must be, so that a link can be read and edited by hand: a `%` stands as
-    /// it is unless two hexadecimal digits follow, as every browser reads it.
+    /// It escapes only what must be, so that a link can be read and edited by hand.
     #[must_use]
     pub fn query(&self) -> String {
         const VERSION: &str = "v=1";
@@ -111,6 +132,14 @@ impl Link {
             Some(false) => out.push_str("&play=off"),
             None => {}
         }
+        if let Some(view) = &self.view {
+            out.push_str("&view=");
+            encode(view, IN_VALUE, &mut out);
+        }
+        if let Some(run) = self.fingerprint {
+            out.push_str("&fp=");
+            out.push_str(&fingerprint::write(self, run));
+        }
         if out == VERSION {
             out.clear();
         }
@@ -130,12 +159,17 @@ impl Link {
                 None
             }
             "t" => self.take_moment(&value),
-            _ => {
+            "view" => {
+                self.view = Some(value);
+                None
+            }
+            "play" => {
                 let on = switch(&plain(&value));
                 self.play = Some(on.unwrap_or(false));
                 let message = format!("play: {} is not on or off; it stays off.", quote(&value));
                 on.is_none().then(|| issue(key, message))
             }
+            _ => Some(issue(key, format!("The value of {key} is not valid, so it was ignored."))),
         }
     }
 
@@ -229,22 +263,13 @@ fn decode(text: &str) -> String {
     percent_decode_str(&spaced).decode_utf8_lossy().into_owned()
 }
 
-/// Escapes what must be. A space becomes a plus; a `%` stays unless it would be read as an escape.
+/// Percent-encodes all but letters, digits and the bytes in `kept`. A space becomes a plus.
 fn encode(text: &str, kept: &[u8], out: &mut String) {
-    // By itself, since the library has a table of all escapes, which every page would carry.
-    const DIGITS: &[u8; 16] = b"0123456789ABCDEF";
-    let bytes = text.as_bytes();
-    for (at, &byte) in bytes.iter().enumerate() {
-        let digit = |digit: u8| char::from(DIGITS[usize::from(digit)]);
+    for byte in text.bytes() {
         match byte {
             b' ' => out.push('+'),
-            b'%' if !is_escape(&bytes[at + 1..]) => out.push('%'),
             _ if byte.is_ascii_alphanumeric() || kept.contains(&byte) => out.push(byte.into()),
-            _ => out.extend(['%', digit(byte >> 4), digit(byte & 15)]),
+            _ => out.push_str(percent_encode_byte(byte)),
         }
     }
-}
-
-fn is_escape(after: &[u8]) -> bool {
-    matches!(after, [high, low, ..] if high.is_ascii_hexdigit() && low.is_ascii_hexdigit())
 }

@@ -67,7 +67,7 @@ impl Texts for Regions {
 
     fn text(&self, index: usize) -> Option<String> {
         match index {
-            0 => self.own.as_ref().and_then(Matrix::to_link),
+            0 => self.own.as_ref().map(Matrix::to_link),
             _ => Some(self.named[index - 1].clone()).filter(|named| !named.is_empty()),
         }
     }
@@ -102,14 +102,9 @@ impl Regions {
         let (own, issues) = Matrix::paste(text);
         let Some(own) = own else { return Err(issues.join(" ")) };
         let count = own.regions().len();
-        let kept = if own.to_link().is_some() {
-            String::new()
-        } else {
-            " Links hold at most 8 regions: a link to this run will not have them.".to_owned()
-        };
         self.own = Some(own);
         self.named = Default::default();
-        let taken = format!("Regions taken: {count}.{kept}");
+        let taken = format!("Regions taken: {count}.");
         if issues.is_empty() { Ok(taken) } else { Err(format!("{} {taken}", issues.join(" "))) }
     }
 

@@ -18,7 +18,7 @@ fn said(text: &str) -> Vec<(String, String)> {
 
 #[test]
 fn a_whole_link_is_read_and_written() {
-    let text = "cap?v=1&seed=7&n=7&loss=2%&ev=2.5:cut(0,1/2,3,4);8:heal&t=12.48&play";
+    let text = "cap?v=1&seed=7&n=7&loss=2%25&ev=2.5:cut(0,1/2,3,4);8:heal&t=12.48&play";
     let want = Link {
         ev: "2.5:cut(0,1/2,3,4);8:heal".to_string(),
         moment: Some(12_480_000),
@@ -27,7 +27,7 @@ fn a_whole_link_is_read_and_written() {
     };
     assert_eq!(want.to_string(), text);
     reads(text, &want);
-    reads(&text.replace("2%&", "2%25&").replace(';', "%3b"), &want);
+    reads(&text.replace("2%25&", "2%&").replace(';', "%3b"), &want);
 }
 
 #[test]
@@ -77,8 +77,8 @@ fn only_what_must_be_is_encoded() {
         ("a=b", ""),
     ];
     let written = link("a/b", &pairs);
-    let want = "a%2Fb?v=1&readable=azAZ09._~-,:;@!*()'/?$=&percent=2%\
-        &ambiguous=%2541+%4+%%2525+50%%C3%A9&other=%26%23%2B+%22%3C%3E%7C%0A&a%3Db=";
+    let want = "a%2Fb?v=1&readable=azAZ09._~-,:;@!*()'/?$=&percent=2%25\
+        &ambiguous=%2541+%254+%25%2525+50%25%C3%A9&other=%26%23%2B+%22%3C%3E%7C%0A&a%3Db=";
     assert_eq!(written.to_string(), want);
     reads(want, &written);
 }
@@ -160,7 +160,7 @@ proptest! {
         moment in prop::option::of(0..=LARGEST),
         play in prop::option::of(any::<bool>()),
     ) {
-        let link = Link { diagram, pairs, ev, moment, play };
+        let link = Link { diagram, pairs, ev, moment, play, ..Link::default() };
         prop_assert_eq!(Link::parse(&link.to_string()), (link.clone(), vec![]));
     }
 

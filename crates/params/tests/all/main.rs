@@ -4,6 +4,7 @@ mod declared;
 mod flood;
 mod group;
 mod link;
+mod permalink;
 mod reference;
 mod sample;
 mod text;

@@ -1,0 +1,47 @@
+//! The link key `fp`: four characters that check the settings, then four of the run's fingerprint.
+//!
+//! The settings check tells an edited link from a link that replays differently. It hashes the
+//! link's own text, not the parameters that a release reads from that text, so it stays valid when
+//! a release reads a value differently. Shared links store both halves: never change this encoding.
+
+use super::Link;
+use xxhash_rust::xxh64::Xxh64;
+
+/// Crockford's base 32, which has no letters that look like digits in print.
+const DIGITS: &[u8; 32] = b"0123456789abcdefghjkmnpqrstvwxyz";
+
+/// The 20 bits of a hash that a link carries.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct ShortHash([u8; 4]);
+
+impl ShortHash {
+    /// The lowest 20 bits of `hash`.
+    #[must_use]
+    pub fn of(hash: u64) -> Self {
+        Self([15, 10, 5, 0].map(|shift| DIGITS[(hash >> shift & 31) as usize]))
+    }
+}
+
+/// The value of `fp` for this link and the fingerprint of its run.
+pub(super) fn write(link: &Link, run: ShortHash) -> String {
+    settings_check(link).0.into_iter().chain(run.0).map(char::from).collect()
+}
+
+/// The run's fingerprint in a value of `fp`. Returns `None` if the link's settings were edited after
+/// it was shared, or if the value is malformed.
+pub(super) fn read(link: &Link, value: &str) -> Option<ShortHash> {
+    let value = value.trim().to_ascii_lowercase();
+    let run: [u8; 4] = value.as_bytes().strip_prefix(&settings_check(link).0)?.try_into().ok()?;
+    run.iter().all(|digit| DIGITS.contains(digit)).then_some(ShortHash(run))
+}
+
+/// A hash of everything in a link that determines the run. The order of the keys does not matter.
+fn settings_check(link: &Link) -> ShortHash {
+    let hash = |key: &str, value: &str| {
+        let mut hasher = Xxh64::new(0);
+        [key, "=", value].iter().for_each(|text| hasher.update(text.as_bytes()));
+        hasher.digest()
+    };
+    let pairs = link.pairs.iter().map(|(key, value)| hash(key, value));
+    ShortHash::of(pairs.fold(hash(&link.diagram, &link.ev), u64::wrapping_add))
+}
