@@ -154,7 +154,11 @@ const JUDGE: &Fields = &[
         "text",
         "`linearizable`, `not-linearizable` or `unknown`; of the isolation of transactions `holds`, `violated` or `unknown`",
     ),
-    ("limit", "text", "only if unknown: `time` or `memory` ended the search"),
+    (
+        "limit",
+        "text",
+        "only if unknown: `time` or `memory` ended the search, or the history is `empty`",
+    ),
     (
         "criterion",
         "text",

@@ -37,8 +37,8 @@ pub struct Asked {
     /// out
     #[arg(long, verbatim_doc_comment, default_value = "auto", hide_possible_values = true, value_parser = text::one_of(&FORMATS))]
     format: Format,
-    /// How long to search at most, once the file is read; a search that
-    /// fills its memory, 1 GB for all keys together, ends too
+    /// The time limit of the search, once the file is read; a bare number
+    /// means seconds. The search also ends when it has used 1 GB of memory
     #[arg(long, verbatim_doc_comment, value_name = "TIME", default_value = "60s", value_parser = duration,
           allow_hyphen_values = true)]
     budget: Time,
@@ -160,6 +160,9 @@ fn words(found: &Found<'_>, spent: &str) -> String {
     out.push_str(&format!("  {count}, {}\n", counted(*steps, "step")));
     match found.limit() {
         Some("memory") => out.push_str("  The search gave up: its memory is full.\n"),
+        Some("empty") => {
+            out.push_str("  The history has no operations, so there was nothing to check.\n")
+        }
         Some(_) => out.push_str(&format!("  {spent}\n")),
         None => {}
     }
@@ -168,9 +171,6 @@ fn words(found: &Found<'_>, spent: &str) -> String {
     if keys.len() > 1 && !bad.is_empty() {
         let (of, bad) = (keys.len(), bad.join(", "));
         out.push_str(&wrapped(&format!("Of {of} keys not {}: {bad}", found.criterion()), 2));
-    }
-    if *operations == 0 {
-        out.push_str("  No operation is in it: there is nothing to explain.\n");
     }
     out.push_str(&isolation(found));
     if let Some(heading) = found.heading() {

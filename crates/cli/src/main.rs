@@ -110,7 +110,7 @@ impl Command {
 const STATUSES: &str = "\
 0  what was asked holds
 1  it is violated
-2  it is unknown: the search ended before it was decided
+2  it is unknown: the search ended early, or there was nothing to check
 3  bad input: the message says where, and what was expected
 ";
 

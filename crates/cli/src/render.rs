@@ -16,8 +16,8 @@ use svg::Coloring;
 pub struct Asked {
     /// What a page's address ends in, or the whole address: cap, cap?n=7&t=3
     link: String,
-    /// The moment: 3s, 200ms; otherwise the link's, or one past the middle
-    /// of the run
+    /// The moment: 3s, 200ms, or a bare number of seconds; otherwise the
+    /// link's moment, or one past the middle of the run
     #[arg(long, verbatim_doc_comment, value_name = "TIME", value_parser = text::duration, allow_hyphen_values = true)]
     at: Option<Time>,
     /// Where to, a name that ends in .svg or .png; - is SVG on standard

@@ -17,8 +17,8 @@ use std::io::{self, Write};
 pub struct Asked {
     /// What a page's address ends in, or the whole address: cap, cap?n=7&seed=3
     link: String,
-    /// How long the run is to be: 20s, 1.5s, 200ms, or 24 where deliveries
-    /// are counted; the same as len=TIME in the link
+    /// The length of the run: 20s, 1.5s, 200ms. A bare number means seconds,
+    /// or steps in a diagram that counts steps
     #[arg(long, verbatim_doc_comment, value_name = "TIME", value_parser = text::until, allow_hyphen_values = true)]
     until: Option<Until>,
     /// Let the exit status be about this verdict alone
@@ -87,15 +87,14 @@ pub fn run(asked: &Asked, out: &mut dyn Write) -> Result<Status> {
 /// Gives the run this length, if its diagram lets it be set: by the parameter `len`. Where its end is then,
 /// and what could not be done.
 pub fn lengthen(figure: &mut dyn Figure, until: Until) -> Result<(Time, Option<Issue>)> {
+    let seconds = |count: u64| Time::s(count.min(u64::from(u32::MAX)));
     let (length, end) = match (figure.entry().clock, until) {
-        (Clock::Steps(_), Until::Steps(count)) => (count, Time::s(count.min(u64::from(u32::MAX)))),
+        (Clock::Steps(_), Until::Bare(count)) => (count, seconds(count)),
         (Clock::Steps(name), Until::Time(_)) => {
             bail!("--until: this run has no seconds: give a number, each is one {name}")
         }
         (_, Until::Time(until)) => (until.as_us(), until),
-        (_, Until::Steps(count)) => {
-            bail!("--until {count}: a duration needs a unit, {count}s or {count}ms for instance")
-        }
+        (_, Until::Bare(count)) => (seconds(count).as_us(), seconds(count)),
     };
     let issue = match figure.entry().specs.iter().find(|spec| spec.id == "len") {
         Some(spec) if length > spec.link_max => {

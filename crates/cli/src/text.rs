@@ -45,8 +45,8 @@ impl<W: Write> Write for Plain<W> {
 pub enum Until {
     /// `20s`.
     Time(Time),
-    /// `24`.
-    Steps(u64),
+    /// `24`: steps where the diagram counts them, and seconds elsewhere.
+    Bare(u64),
 }
 
 /// The length typed for a run.
@@ -54,15 +54,15 @@ pub enum Until {
 /// # Errors
 /// It is neither a number nor a duration.
 pub fn until(typed: &str) -> std::result::Result<Until, String> {
-    typed.parse().map(Until::Steps).or_else(|_| duration(typed).map(Until::Time))
+    typed.parse().map(Until::Bare).or_else(|_| duration(typed).map(Until::Time))
 }
 
-/// The duration typed for an option: `250us`, `20ms`, `1.5s`, `2min`.
+/// The duration typed for an option: `250us`, `20ms`, `1.5s`, `2min`, or `20` for 20 seconds.
 ///
 /// # Errors
-/// What is wrong with it; a unit is needed.
+/// The text is not a duration.
 pub fn duration(typed: &str) -> std::result::Result<Time, String> {
-    params::duration_with_unit(typed).map(Time::us)
+    params::duration_in_seconds(typed).map(Time::us)
 }
 
 /// Reads one of these words.
@@ -205,10 +205,11 @@ mod tests {
     #[test]
     fn durations_are_read_as_they_are_typed() {
         let us = |typed| duration(typed).map(Time::as_us).ok();
-        let typed = ["20s", "1.5s", "200 ms", "250us", "2min", ".5s"].map(us);
-        let read = [20_000_000, 1_500_000, 200_000, 250, 120_000_000, 500_000];
+        let typed = ["20s", "1.5s", "200 ms", "250us", "2min", ".5s", "20", "1.5"].map(us);
+        let read =
+            [20_000_000, 1_500_000, 200_000, 250, 120_000_000, 500_000, 20_000_000, 1_500_000];
         assert_eq!(typed, read.map(Some));
-        for typed in ["", "s", "20", "-1s", "inf", "NaN", "1.2.3", "9".repeat(30).as_str()] {
+        for typed in ["", "s", "-1s", "inf", "NaN", "1.2.3", "9".repeat(30).as_str()] {
             assert_eq!(us(typed), None, "{typed}");
         }
     }

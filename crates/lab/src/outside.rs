@@ -68,7 +68,7 @@ impl Outside {
         Ok(Self { model, isolation, init, judging, events, ends })
     }
 
-    /// Whether no operation is in it: then there is nothing to explain.
+    /// Returns true if the history has no operations, so that there is nothing to check.
     #[must_use]
     pub fn is_empty(&self) -> bool {
         self.events.is_empty()
@@ -88,7 +88,12 @@ impl Outside {
     /// What is known so far.
     #[must_use]
     pub fn found(&self) -> Found<'_> {
-        let (judged, order) = (self.judging.report(), self.judging.order());
+        let (mut judged, order) = (self.judging.report(), self.judging.order());
+        if self.is_empty() {
+            // A test that crashed before its first operation must not pass.
+            judged.standing = Standing::Unknown(Limit::Slice);
+            judged.models.iter_mut().for_each(|(_, standing)| *standing = judged.standing);
+        }
         let mut states = outside::states(&self.events, self.init.as_deref(), &order);
         if judged.standing == Standing::Violated {
             // The last one fits nowhere.
@@ -145,10 +150,11 @@ impl Found<'_> {
         }
     }
 
-    /// What ended the search before it was decided: `memory` or `time`.
+    /// The reason for an unknown verdict: `memory`, `time`, or `empty` for a history without operations.
     #[must_use]
     pub fn limit(&self) -> Option<&'static str> {
         match self.judged.standing {
+            Standing::Unknown(_) if self.outside.is_empty() => Some("empty"),
             Standing::Unknown(Limit::Memory) => Some("memory"),
             Standing::Unknown(Limit::Slice | Limit::Steps) => Some("time"),
             Standing::Holds | Standing::Violated => None,

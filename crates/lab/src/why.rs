@@ -78,7 +78,7 @@ fn verdict(figure: &dyn Figure, target: &str) -> Option<Verdict> {
 
 fn read(question: &str) -> Option<(&str, Time)> {
     let (target, seconds) = question.split_once('@')?;
-    Some((target, Time::us(params::duration_with_unit(&format!("{seconds}s")).ok()?)))
+    Some((target, Time::us(params::duration_in_seconds(seconds).ok()?)))
 }
 
 /// An event at a process, with its two direct predecessors.

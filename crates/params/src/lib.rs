@@ -24,7 +24,7 @@ pub use reference::reference;
 pub use spec::{
     Kind, LARGEST, Opt, Scale, Spec, check, check_options, ms, percent, rate, secs, us,
 };
-pub use text::duration_with_unit;
+pub use text::duration_in_seconds;
 pub use values::{find, from_pairs, to_pairs};
 pub use with::{Text, Texts, With};
 

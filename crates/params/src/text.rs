@@ -113,16 +113,13 @@ impl Spec {
     }
 }
 
-/// The microseconds that a text with a unit stands for: `250us`, `20ms`, `1.5s`, `2min`.
+/// The microseconds in a command's duration: `250us`, `20ms`, `1.5s`, `2min`, or a bare number of
+/// seconds.
 ///
 /// # Errors
-/// What is wrong with the text: a bare number says nothing, since 20 could be seconds or milliseconds.
-pub fn duration_with_unit(text: &str) -> Result<u64, String> {
-    let plain = plain(text);
-    if number(&plain, 0).is_some() {
-        return Err(format!("a duration needs a unit, {plain}s or {plain}ms for instance"));
-    }
-    duration(&plain, 0)
+/// The text is not a duration.
+pub fn duration_in_seconds(text: &str) -> Result<u64, String> {
+    duration(&plain(text), 6)
         .filter(|number| !number.negative && number.value <= LARGEST)
         .map(|number| number.value)
         .ok_or_else(|| "not a duration like 20s, 1.5s, 200ms or 2min".to_owned())

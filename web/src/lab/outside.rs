@@ -34,7 +34,9 @@ impl Outside {
         let question = Question { init, budget, ..Question::of(model) };
         let outside = lab::Outside::read(text, Format::Auto, &question)?;
         if outside.is_empty() {
-            return Err(JsError::new("no operation is in it"));
+            return Err(JsError::new(
+                "the history has no operations, so there is nothing to check",
+            ));
         }
         Ok(Self { outside, steps: 1_000 })
     }

@@ -313,8 +313,8 @@ fn an_initial_value_can_explain_a_history() {
 #[test]
 fn a_history_without_operations_holds() {
     let empty = call(&["judge", "-", "--model", "register"], b"");
-    assert_eq!(empty.status, 0);
-    assert!(empty.out.contains("there is nothing to explain"), "{}", empty.out);
+    assert_eq!(empty.status, 2);
+    assert!(empty.out.contains("there was nothing to check"), "{}", empty.out);
 }
 
 #[test]
