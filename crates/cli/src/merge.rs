@@ -1,7 +1,7 @@
 //! `bivalent merge`: the parts of a sweep, made one.
 
-use crate::Status;
 use crate::sweep::Form;
+use crate::{Status, text};
 use anyhow::{Context, Result};
 use lab::sweep::Merge;
 use std::io::Write;
@@ -19,9 +19,9 @@ pub struct Asked {
 }
 
 const NOTES: &str = "\
-The result is exactly that of the same sweep without --shard. Parts of different sweeps, or of
-different versions of this program, are refused; so is a sweep of which a run is missing or there
-twice.
+The result is exactly that of the same sweep without --shard. Parts from an earlier version
+merge if that version wrote all of them. Parts of mixed versions or of different sweeps are refused,
+and so is a sweep with a missing or repeated run.
 
 Example:
   bivalent merge part-*.json --csv > sweep.csv";
@@ -35,7 +35,13 @@ pub fn run(asked: &Asked, out: &mut dyn Write) -> Result<Status> {
         let text = std::fs::read_to_string(file).with_context(|| name.clone())?;
         merge.add(&name, &text)?;
     }
+    let earlier = merge.earlier_writer().map(str::to_owned);
     let (plan, outcomes) = merge.finish()?;
+    if let Some(writer) = earlier {
+        text::say(&format!(
+            "note: These numbers were measured by {writer}, which wrote the parts.\n"
+        ));
+    }
     form.check(&plan)?;
     out.write_all(form.show(&plan, &outcomes)?.as_bytes())?;
     Ok(Status::Holds)

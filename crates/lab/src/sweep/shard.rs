@@ -1,5 +1,7 @@
 //! A part of a sweep as a file: every value of every run, so that parts make one sweep again.
 
+mod first_form;
+
 use super::{Asked, Column, Error, Outcome, Outcomes, Plan, STANDINGS, Setting};
 use crate::json;
 use diagrams::figure::Standing;
@@ -135,13 +137,30 @@ pub enum MergeError {
     /// It is JSON of something else.
     #[error("{0}: not what `sweep --shard` writes")]
     Unsigned(String),
-    /// Another version of this program wrote it.
-    #[error("{name} was written by bivalent {version}; this is {VERSION}")]
+    /// A later release wrote it, perhaps in a form that this release cannot read.
+    #[error(
+        "{name} was written by bivalent {version}, and this is {VERSION}: merge it with that release or a later one"
+    )]
     Version {
         /// The file.
         name: String,
-        /// What wrote it.
+        /// The release that wrote it.
         version: String,
+    },
+    /// Two versions wrote the parts, so their metrics may not be comparable.
+    #[error(
+        "{name} was written by {writer}, but {first} by {first_writer}: parts of mixed versions \
+         cannot be merged, so run all parts with one version"
+    )]
+    MixedVersions {
+        /// The file.
+        name: String,
+        /// The version that wrote it.
+        writer: String,
+        /// The first of the files.
+        first: String,
+        /// The version that wrote the first file.
+        first_writer: String,
     },
     /// It is of another sweep.
     #[error("{name} is of another sweep than {first}")]
@@ -204,6 +223,8 @@ pub struct Merge {
 struct Whole {
     /// The file that was taken first.
     first: String,
+    /// The version that wrote it.
+    writer: String,
     sweep: Value,
     plan: Plan,
     outcomes: Outcomes,
@@ -217,24 +238,20 @@ impl Merge {
     pub fn add(&mut self, name: &str, text: &str) -> Result<(), MergeError> {
         let name = || name.to_owned();
         let wrong = |fault| MergeError::Wrong(name(), fault);
-        let part: Value =
-            serde_json::from_str(text).map_err(|error| MergeError::NoPart(name(), error))?;
-        let version = part["bivalent"].as_str().ok_or_else(|| MergeError::Unsigned(name()))?;
-        if version != VERSION {
-            return Err(MergeError::Version { name: name(), version: version.to_owned() });
-        }
-        if !is_whole(text) {
-            return Err(wrong(Fault::Changed));
-        }
+        let (part, writer) = read(&name(), text)?;
         let whole = match &mut self.whole {
             Some(whole) => whole,
             None => {
                 let plan = plan(&part["sweep"]).map_err(wrong)?;
                 let (first, sweep) = (name(), part["sweep"].clone());
                 let outcomes = vec![None; plan.runs()];
-                self.whole.insert(Whole { first, sweep, plan, outcomes })
+                self.whole.insert(Whole { first, writer: writer.clone(), sweep, plan, outcomes })
             }
         };
+        if writer != whole.writer {
+            let (first, first_writer) = (whole.first.clone(), whole.writer.clone());
+            return Err(MergeError::MixedVersions { name: name(), writer, first, first_writer });
+        }
         if part["sweep"] != whole.sweep {
             return Err(MergeError::OtherSweep { name: name(), first: whole.first.clone() });
         }
@@ -247,6 +264,13 @@ impl Merge {
             whole.outcomes[index] = Some(outcome);
         }
         Ok(())
+    }
+
+    /// The version that wrote the parts, if it is earlier than this one.
+    #[must_use]
+    pub fn earlier_writer(&self) -> Option<&str> {
+        let writer = self.whole.as_ref()?.writer.as_str();
+        (writer.strip_prefix("bivalent ") != Some(VERSION)).then_some(writer)
     }
 
     /// The sweep.
@@ -263,6 +287,29 @@ impl Merge {
         }
         Ok((plan, outcomes))
     }
+}
+
+/// Reads the file `name`. Returns the part in the current form, and the version that wrote it.
+fn read(name: &str, text: &str) -> Result<(Value, String), MergeError> {
+    let name = name.to_owned();
+    let mut part: Value =
+        serde_json::from_str(text).map_err(|error| MergeError::NoPart(name.clone(), error))?;
+    let Some(version) = part["bivalent"].as_str().map(str::to_owned) else {
+        return Err(MergeError::Unsigned(name));
+    };
+    let numbers =
+        |version: &str| version.split('.').map(|it| it.parse().ok()).collect::<Option<Vec<u32>>>();
+    if numbers(&version).is_none() || numbers(&version) > numbers(VERSION) {
+        return Err(MergeError::Version { name, version });
+    }
+    if first_form::is_first_form(&part) {
+        first_form::migrate(&mut part);
+        return Ok((part, format!("bivalent {version} (first form)")));
+    }
+    if !is_whole(text) {
+        return Err(MergeError::Wrong(name, Fault::Changed));
+    }
+    Ok((part, format!("bivalent {version}")))
 }
 
 fn plan(sweep: &Value) -> Result<Plan, Fault> {
