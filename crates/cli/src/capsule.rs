@@ -1,5 +1,7 @@
 //! `bivalent capsule`: what a service tells its caller of its own mode, checked as the caller would.
 
+mod schema;
+
 use crate::Status;
 use crate::text::text_of;
 use anyhow::{Context, Result};
@@ -23,8 +25,6 @@ Examples:
   echo '{\"replica\": \"D\", \"mode\": \"target\", \"since\": 2, \"heard\": [\"D\", \"E\"], \"members\": 5}' |
     bivalent capsule -";
 
-const SCHEMA: &str = include_str!("../../../static/context-capsule.schema.json");
-
 /// Checks the capsules of a file.
 pub fn run(asked: &Asked, out: &mut dyn Write) -> Result<Status> {
     let text = text_of(&asked.file, &asked.file)?;
@@ -32,16 +32,11 @@ pub fn run(asked: &Asked, out: &mut dyn Write) -> Result<Status> {
 }
 
 fn check(text: &str, out: &mut dyn Write) -> Result<Status> {
-    let schema = serde_json::from_str(SCHEMA)?;
-    let schema = jsonschema::validator_for(&schema).context("the schema itself is wrong")?;
     let (mut count, mut status) = (0, Status::Holds);
     for capsule in serde_json::Deserializer::from_str(text).into_iter::<Value>() {
         count += 1;
         let capsule = capsule.with_context(|| format!("capsule {count} is no JSON"))?;
-        let wrong = schema.iter_errors(&capsule);
-        let mut wrong: Vec<String> = wrong
-            .map(|error| format!("{error}{}", place(error.instance_path().as_str())))
-            .collect();
+        let mut wrong = schema::violations(&capsule, "");
         if wrong.is_empty() {
             wrong.extend(unsupported(&capsule));
         }
@@ -57,17 +52,13 @@ fn check(text: &str, out: &mut dyn Write) -> Result<Status> {
     Ok(status)
 }
 
-fn place(path: &str) -> String {
-    if path.is_empty() { String::new() } else { format!(", in {path}") }
-}
-
 /// What a replica claims without having heard a majority.
 fn unsupported(capsule: &Value) -> Option<String> {
     if let Some(calls) = capsule.get("calls") {
         return unsupported(calls);
     }
     let heard = capsule["heard"].as_array().map_or(0, Vec::len) as u64;
-    let members = capsule["members"].as_u64()?;
+    let members = capsule["members"].as_f64()? as u64;
     let claims = capsule["mode"] == "target" && 2 * heard <= members;
     claims.then(|| {
         format!(
@@ -123,6 +114,7 @@ mod tests {
             "{said}"
         );
         assert_eq!(checked(&format!("{replica},\"members\":3}}")).0, Status::Holds);
+        assert_eq!(checked(&format!("{replica},\"members\":5.0}}")).0, Status::Violated);
         let nested = format!(r#"{{"service":"D.1","mode":"open","since":1,"calls":{replica}}}}}"#);
         assert!(checked(&nested).1.contains("in /calls"));
         assert!(check("{", &mut Vec::new()).is_err());
