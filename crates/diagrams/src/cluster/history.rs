@@ -6,12 +6,14 @@ use super::words;
 use crate::figure::{Access, Happened, Told};
 use machine::Time;
 use protocols::client::{ClientNote, Op, Outcome};
+use std::collections::BTreeMap;
 
 /// The events in the order in which they happened; clients come after the `servers`.
 pub fn history(record: &Record, asked: &[Asked], servers: u32) -> Vec<Happened> {
+    let by_id: BTreeMap<_, _> = asked.iter().rev().map(|asked| (asked.id, asked)).collect();
     let event = |(at, note): &(Time, ClientNote)| {
         let (ClientNote::Invoked(id, _) | ClientNote::Returned(id, _)) = note;
-        let asked = asked.iter().find(|asked| asked.id == *id)?;
+        let asked = by_id.get(id)?;
         let returned = matches!(note, ClientNote::Returned(..)).then_some(asked.outcome).flatten();
         Some(happened(*at, asked, returned, servers))
     };

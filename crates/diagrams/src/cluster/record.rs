@@ -283,7 +283,7 @@ impl<S: Watched> Writer<S> {
             }
             acknowledged.remove(at);
             self.record.lost.push((world.now(), write.0, write.2));
-            let mut before = written_before(&self.record.history, write, since).into_iter();
+            let mut before = written_before(&self.record.history, write, since);
             let still = before.by_ref().find(|&earlier| {
                 let is_held = held(&[earlier]);
                 if !is_held {
@@ -321,26 +321,26 @@ fn written_before(
     history: &[(Time, ClientNote)],
     (before, key, _): Write,
     since: u32,
-) -> Vec<Write> {
-    let (mut found, mut written) = (Vec::new(), None);
-    let of_client = history.iter().rev().filter_map(|(_, note)| match note {
+) -> impl Iterator<Item = Write> {
+    let of_client = history.iter().rev().filter_map(move |(_, note)| match note {
         ClientNote::Invoked(id, op) if id.client == before.client => Some((*id, Some(*op))),
         ClientNote::Returned(id, Outcome::Written) if id.client == before.client => {
             Some((*id, None))
         }
         _ => None,
     });
-    for (id, op) in of_client.skip_while(|(id, _)| id.number >= before.number) {
-        match op {
-            _ if id.number < since => break,
-            None => written = Some(id),
-            Some(Op::Write(of, value)) if of == key && written == Some(id) => {
-                found.push((id, key, value));
-            }
-            Some(_) => {}
+    let earlier = of_client.skip_while(move |(id, _)| id.number >= before.number);
+    let mut acknowledged = None;
+    earlier.take_while(move |(id, _)| id.number >= since).filter_map(move |(id, op)| match op {
+        None => {
+            acknowledged = Some(id);
+            None
         }
-    }
-    found
+        Some(Op::Write(of, value)) if of == key && acknowledged == Some(id) => {
+            Some((id, key, value))
+        }
+        Some(_) => None,
+    })
 }
 
 impl<S: Watched> Observer<Cluster<S>> for Writer<S> {

@@ -2,7 +2,7 @@
 
 use super::elections::Elections;
 use super::judge::{Asked, Contradiction, Judgement, Tally, wiring_at};
-use super::record::{Record, What};
+use super::record::{Moment, Record, What};
 use super::store::Rule;
 use super::words;
 use crate::figure::{Claim, Mark, MarkKind, Reading, Standing, Verdict};
@@ -104,11 +104,14 @@ impl Known<'_> {
     /// (Gilbert & Lynch 2002, sec. 2)
     pub fn answered(&self) -> Verdict {
         let id = "available";
+        let is_fault = |it: &&Moment| matches!(it.what, What::Crashed | What::Restarted(_));
+        let mut faults: Vec<&Moment> = self.record.moments.iter().filter(is_fault).collect();
+        faults.sort_by_key(|fault| fault.node);
         let failed = |asked: &&Asked| {
             let outcome = asked.ended_by(self.now);
             matches!(outcome, Some(Outcome::Refused | Outcome::Unknown))
                 && !asked.astray
-                && !self.home_was_down(asked)
+                && !self.home_was_down(asked, &faults)
         };
         let failed: Vec<&Asked> = self.judgement.asked().iter().filter(failed).collect();
         let total = self.total();
@@ -140,19 +143,16 @@ impl Known<'_> {
 
     /// Whether the replica that a request was made at was down at some time until it ended. One that stands
     /// still has not failed: in an asynchronous system it is slow. (Gilbert & Lynch 2002, sec. 2)
-    fn home_was_down(&self, asked: &Asked) -> bool {
+    ///
+    /// `faults` has every crash and restart, sorted by node and then by time.
+    fn home_was_down(&self, asked: &Asked, faults: &[&Moment]) -> bool {
         let home = self.home(asked.id.client);
-        let until = asked.ended.unwrap_or(self.now);
-        let mut down = false;
-        for moment in self.record.moments.iter().filter(|moment| moment.node == home) {
-            match moment.what {
-                _ if moment.at > until => break,
-                What::Crashed => down = true,
-                What::Restarted(_) => down &= moment.at > asked.invoked,
-                _ => {}
-            }
-        }
-        down
+        let after = |at: Time| faults.partition_point(|fault| (fault.node, fault.at) <= (home, at));
+        // The last fault before the request, and all faults during it.
+        let first = after(asked.invoked).saturating_sub(1);
+        let last = after(asked.ended.unwrap_or(self.now));
+        let mut relevant = faults[first..last].iter().filter(|fault| fault.node == home);
+        relevant.any(|fault| matches!(fault.what, What::Crashed))
     }
 
     /// Whether each of the store's invariants has held.

@@ -85,7 +85,7 @@ impl Canvas<'_> {
         let above = |row: usize| lanes[..row].iter().sum::<usize>() as f32;
         let (w, h) = (area.w / columns as f32, area.h / above(SERVICES_MAX));
         let gap = if lanes[1] > 0 { 22.0 } else { 8.0 };
-        let size = ((w - GAP).clamp(8.0, 136.0), (h - gap).max(LINE).min(LINE * 5.0));
+        let size = ((w - GAP).clamp(8.0, 136.0), (h - gap).clamp(LINE, LINE * 5.0));
         for at in 0..services.len() {
             let (row, column) = (depth[at] / fit, depth[at] % fit);
             let column = if row % 2 == 0 { column } else { columns - 1 - column };
