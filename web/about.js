@@ -2,7 +2,7 @@
 // has happened, what is often said, what is simplified.
 
 import { openAt } from "./menu.js";
-import { button, dark, h, list, mark, show } from "./shell.js";
+import { button, currentPanel, dark, h, list, mark, show } from "./shell.js";
 import { marks as marksOf, samples } from "./legend.js";
 
 /** Lines of the feed that are kept in sight. */
@@ -32,7 +32,7 @@ export async function about(figure) {
 /** Has the address name the view or the reason that was opened last, and opens the one that it names. */
 function remember(figure) {
   const { stage, panel, entry } = figure;
-  const named = location.hash.slice(1);
+  const named = currentPanel();
   if (named === "present") figure.later("present");
   const view = entry.views.findIndex(({ id }) => id === named);
   if (view >= 0) stage.look(view);

@@ -1,9 +1,24 @@
 // Links as addresses, and the address bar of a figure that has a page to itself.
 
+import { currentPanel, fragment, packed, withData } from "./fragment.js";
+
 /** @import { Figure } from "./figure.js" */
 
-/** The query of a link, with its question mark. */
-export const search = (link) => (link.includes("?") ? link.slice(link.indexOf("?")) : "");
+/** The query of a link, with its question mark and with every bare `%` encoded. */
+export const search = (link) => (link.includes("?") ? link.slice(link.indexOf("?")).replace(/%(?![0-9a-f]{2})/gi, "%25") : "");
+
+/**
+ * The link to share. It has the run's fingerprint once the run is computed. With `here`, it also has
+ * the moment, the view and the question that the reader sees.
+ * @param {Figure} figure
+ * @param {boolean} here
+ * @returns {string}
+ */
+export function permalink(figure, here) {
+  const link = figure.call("permalink", here);
+  if (!here) return link;
+  return link + figure.stage.viewKeys(true) + (figure.asked ? `&why=${figure.asked.question}` : "");
+}
 
 /**
  * Whether two queries mean the same run of a diagram.
@@ -15,7 +30,7 @@ export function same(entry, ...queries) {
   for (const spec of entry.specs) usual[spec.id] = spec.default;
   const plain = (query) =>
     [...query]
-      .filter(([key, value]) => key !== "t" && usual[key] !== value)
+      .filter(([key, value]) => !["t", "view", "zoom", "fp"].includes(key) && usual[key] !== value)
       .sort()
       .join("&");
   return plain(queries[0]) === plain(queries[1]);
@@ -27,7 +42,7 @@ export class AddressBar {
   /** @param {Figure} figure */
   constructor(figure) {
     this.figure = figure;
-    addEventListener("popstate", () => figure.load(figure.entry.id + location.search) && figure.started());
+    addEventListener("popstate", () => figure.load(withData(figure.entry.id + location.search, location.hash)) && figure.started());
   }
 
   /** Makes a link a new entry of the browser's history. */
@@ -39,12 +54,17 @@ export class AddressBar {
   follow() {
     const { figure } = this;
     if (this.timer || figure.arriving) return;
-    this.timer = setTimeout(() => {
+    this.timer = setTimeout(async () => {
       this.timer = 0;
-      const link = figure.link(!figure.playing);
-      if (link == null || link === figure.opened) return;
+      const run = figure.link(!figure.playing);
+      if (run == null) return;
+      const view = figure.stage.viewKeys(false);
+      const link = view && !run.includes("?") ? `${run}?v=1${view}` : run + view;
+      if (link === figure.opened) return;
       figure.opened = link;
-      history.replaceState(null, "", location.pathname + search(link) + location.hash);
+      const [query, data] = (await packed(search(link))).split("#z=");
+      // The reader may have opened another run while the link was compressed.
+      if (figure.opened === link) history.replaceState(null, "", location.pathname + query + fragment(currentPanel(), data ?? ""));
     }, 400);
   }
 }

@@ -1,6 +1,7 @@
 // The element <bivalent-figure src="LINK">: a live figure in a page of somebody else's.
 // A still stands at once; what runs is loaded once for all figures, when the first is in sight.
 
+import { withData } from "./fragment.js";
 import { base, load, NAME, picture, plain } from "./loading.js";
 
 /** How far below the window a figure begins to load. */
@@ -420,7 +421,8 @@ class BivalentFigure extends HTMLElement {
 
   /** The link, though it may be given as an address. */
   get source() {
-    return (this.getAttribute("src") ?? "").replace(/#.*/s, "").replace(/^(?:[^?]*\/)?([^/?]+)\/?(?=\?|$)/, "$1");
+    const [address, hash = ""] = (this.getAttribute("src") ?? "").split(/(?=#)/);
+    return withData(address.replace(/^(?:[^?]*\/)?([^/?]+)\/?(?=\?|$)/, "$1"), hash);
   }
 
   // What a page may ask of it. All but `link` start it if need be.

@@ -25,6 +25,8 @@ export class Stage {
   pointed;
   /** @type {((view: number) => void) | null} called when another view has its turn */
   onLook = null;
+  /** @type {number | null} the link's moment if the link chose a view; tabs then show on a wide screen too */
+  linkedAt = null;
 
   /** @param {Figure} figure */
   constructor(figure) {
@@ -52,6 +54,8 @@ export class Stage {
     this.part.hidden = true;
     this.part.title = "Draw a loop round some of them to cut them off";
     this.acts = h("div.acts");
+    this.showAll = button("Show all views", () => this.leaveLinkedView());
+    this.showAll.hidden = true;
     const { gesture } = figure.entry;
     this.gesture = gesture;
     this.pin = h(
@@ -59,7 +63,7 @@ export class Stage {
       {},
       this.tabs,
       this.area,
-      h("div.deeds", {}, this.part, this.acts, this.makeZoom(), h("small", {}, figure.entry.hint)),
+      h("div.deeds", {}, this.showAll, this.part, this.acts, this.makeZoom(), h("small", {}, figure.entry.hint)),
     );
     this.el = h("div.stage", {}, this.pin);
     this.listen();
@@ -108,9 +112,36 @@ export class Stage {
     this.frame();
   }
 
+  /** @param {URLSearchParams} query a link's query, whose view and zoom are to be shown */
+  restore(query) {
+    const at = this.figure.entry.views.findIndex(({ id }) => id === query.get("view"));
+    this.zoom = query.get("zoom") === "all" ? Infinity : clamp(Number(query.get("zoom")) || 1, 1 / 64, 64);
+    this.linkedAt = at < 0 ? null : Math.round(Number(query.get("t")) * 1e6);
+    if (at >= 0) this.look(at);
+  }
+
+  leaveLinkedView() {
+    this.linkedAt = null;
+    this.frame();
+    this.hits.tabIndex = -1;
+    this.hits.focus({ preventScroll: true });
+  }
+
+  /**
+   * The link keys for the current view and zoom, each with its `&`.
+   * @param {boolean} always also name a view that is shown alone only because the screen is narrow
+   */
+  viewKeys(always) {
+    const at = this.single ?? (!this.tabs.hidden && (always || this.linkedAt != null) ? this.view : null);
+    const zoom = this.zoom === Infinity ? "all" : Number(this.zoom.toPrecision(4));
+    return (at == null ? "" : `&view=${this.figure.entry.views[at].id}`) + (zoom === 1 ? "" : `&zoom=${zoom}`);
+  }
+
   /** Where views take turns, shows one in which something of these targets is drawn. */
   turnTo(targets) {
-    if (this.tabs.hidden || !targets.length) return;
+    // At a link's own moment, the sender's view takes precedence.
+    const linked = this.linkedAt != null && (this.figure.arriving || this.figure.moment === this.linkedAt);
+    if (this.tabs.hidden || !targets.length || linked) return;
     const view = this.figure.call("view_of", targets, this.view);
     if (view != null && view !== this.view) this.look(view);
   }
@@ -180,7 +211,9 @@ export class Stage {
   /** Tells the figure how large it is drawn, and how finely, and has it drawn. */
   frame(ratio = this.fineness) {
     if (!this.width) return;
-    const turns = this.single == null && this.width < SIDE_BY_SIDE && this.figure.entry.views.length > 1;
+    const narrow = this.width < SIDE_BY_SIDE;
+    const turns = this.single == null && (narrow || this.linkedAt != null) && this.figure.entry.views.length > 1;
+    show(this.showAll, turns && !narrow);
     if (this.tabs.hidden === turns) {
       show(this.tabs, turns);
       if (turns) {

@@ -1,5 +1,7 @@
 // Small helpers for building the page. They know no figure.
 
+import { currentPanel, setPanel } from "./fragment.js";
+
 /**
  * Makes an element: `h("button.quiet", { type: "button", onclick }, "Play")`.
  * @param {string} tag
@@ -93,8 +95,8 @@ export function list(parent, items, { key, make, update }) {
 
 /** Has the address name what was opened last, so that a link leads to it; or no longer. */
 export function mark(name, open) {
-  const named = location.hash.slice(1).split("?")[0] === name;
-  if (named !== open) history.replaceState(null, "", location.pathname + location.search + (open ? `#${name}` : ""));
+  const named = currentPanel().split("?")[0] === name;
+  if (named !== open) setPanel(open ? name : "");
 }
 
 /** Hands the reader a file. */

@@ -11,7 +11,7 @@ const own = (pair) => pair && !/^(embed|theme)(=|$)/.test(pair);
 const query = location.search.slice(1).split("&").filter(own).join("&");
 const asked = new URLSearchParams(location.search);
 
-figure.setAttribute("src", document.body.dataset.page + (query && `?${query}`));
+figure.setAttribute("src", document.body.dataset.page + (query && `?${query}`) + location.hash);
 setTheme(asked.get("theme"));
 document.documentElement.style.setProperty("scrollbar-gutter", "auto");
 document.body.replaceChildren(figure);

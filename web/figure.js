@@ -11,13 +11,14 @@ import { later } from "./modules.js";
 import { Notice } from "./notice.js";
 import { Panel } from "./panel.js";
 import { follow, stillness } from "./surroundings.js";
+import { loadTexts } from "./texts.js";
 import { dark } from "./theme.js";
 import { Transport } from "./transport.js";
 import { Voice } from "./voice.js";
 
 let figures = 0;
 
-/** @import { Answer, Args, Methods, Player, Preset, Report, Schema, Texts } from "./types/page.d.ts" */
+/** @import { Answer, Args, Methods, Player, Preset, Report, Schema } from "./types/page.d.ts" */
 
 export class Figure {
   /** @type {Player | null} what runs; none after it has failed or was closed */
@@ -96,27 +97,9 @@ export class Figure {
     // Tabs that came later would push the picture down.
     this.stage.measure();
     /** What is told of it, once that is read. */
-    this.texts = this.learn();
+    this.texts = loadTexts(this);
     // Who cannot be told of the run sees it all the same.
     this.texts.catch(() => this.guide.end());
-  }
-
-  /** Reads what is told of the diagram; its run does not wait for that. */
-  async learn() {
-    const file = fetch(new URL(`${this.entry.id}/texts.json`, this.base));
-    const { Notes } = await later("notes");
-    const answer = await file;
-    if (!answer.ok) throw new Error(`texts.json: ${answer.status}`);
-    /** @type {Texts} */
-    const texts = await answer.json();
-    this.entry.presets = texts.presets;
-    this.guide.learn(texts.presets);
-    const notes = (this.notes = new Notes(this, texts));
-    this.root.append(notes.el);
-    notes.showOpen(this.preset);
-    notes.showDeeds(this.call("interventions") ?? []);
-    this.anew();
-    return texts;
   }
 
   /** Puts the run of a link in place of the one at hand; false if there is no such run. */
@@ -194,6 +177,7 @@ export class Figure {
     this.voice.hush();
     const preset = this.entry.presets.find((preset) => same(this.entry, new URLSearchParams(preset.query), query));
     this.opens(preset);
+    this.stage.restore(query);
     this.guide.narrate(preset);
     this.controls.show(this.call("values"));
     this.notes?.showDeeds(this.call("interventions"));
@@ -321,8 +305,8 @@ export class Figure {
   }
 
   /** The absolute address of a link. */
-  address(link) {
-    return new URL(`${link.split("?")[0]}/${search(link)}`, this.base).href;
+  address(link, base = this.base) {
+    return new URL(`${link.split("?")[0]}/${search(link)}`, base).href;
   }
 
   /** A moment in words, as this figure counts. */

@@ -6,7 +6,23 @@ import { Job } from "./job.js";
 import { size, styles } from "./share.js";
 import { fillTable } from "./notes.js";
 import { openDialog } from "./menu.js";
-import { button, clamp, dark, h, mark, save, show, SIGNS, text, wheeled, WORDS, zoomButtons } from "./shell.js";
+import {
+  button,
+  clamp,
+  compressed,
+  currentPanel,
+  dark,
+  fragment,
+  h,
+  mark,
+  save,
+  show,
+  SIGNS,
+  text,
+  wheeled,
+  WORDS,
+  zoomButtons,
+} from "./shell.js";
 
 /** Larger files are for the command line, in bytes. */
 const FILE_MAX = 32e6;
@@ -96,7 +112,7 @@ class Judge {
 
   /** Judges the history that the address carries, if it does. */
   async recall() {
-    const asked = new URLSearchParams(location.hash.split("?")[1]);
+    const asked = new URLSearchParams(currentPanel().split("?")[1]);
     const packed = asked.get("history");
     if (!packed) return;
     this.model.value = asked.get("model") ?? "auto";
@@ -108,8 +124,12 @@ class Judge {
 
   /** A link to this history, if it is short enough for one. */
   async link() {
-    const asked = new URLSearchParams({ model: this.model.value, init: this.init.value, history: await pack(this.field.value) });
-    const { href } = new URL(`#judge?${asked}`, location.href.split("#")[0]);
+    const asked = new URLSearchParams({
+      model: this.model.value,
+      init: this.init.value,
+      history: await compressed(this.field.value, "deflate-raw"),
+    });
+    const { href } = new URL(fragment(`judge?${asked}`), location.href.split("#")[0]);
     return !this.long && href.length <= LINK_MAX ? href : null;
   }
 
@@ -291,22 +311,12 @@ class Judge {
   }
 }
 
-/** A text as letters that a link can carry. */
-async function pack(content) {
-  const bytes = await through(new Blob([content]), new CompressionStream("deflate-raw"));
-  return btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(""))
-    .replaceAll("+", "-")
-    .replaceAll("/", "_");
-}
-
-/** The text that was packed so. */
+/** The text of a compressed history in a link. */
 async function unpack(letters) {
   const packed = atob(letters.replaceAll("-", "+").replaceAll("_", "/"));
   const bytes = Uint8Array.from(packed, (letter) => letter.charCodeAt(0));
-  return new TextDecoder().decode(await through(new Blob([bytes]), new DecompressionStream("deflate-raw")));
+  return new Response(new Blob([bytes]).stream().pipeThrough(new DecompressionStream("deflate-raw"))).text();
 }
-
-const through = async (blob, stream) => new Uint8Array(await new Response(blob.stream().pipeThrough(stream)).arrayBuffer());
 
 /** The picture of a history: a part of it at a time, closer or farther. */
 class Lanes {

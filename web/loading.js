@@ -45,7 +45,7 @@ export async function load(id) {
 /** The run that a link means, whatever its moment: its pairs in order. */
 function run(link) {
   const [id, query] = link.split("?");
-  const pairs = [...new URLSearchParams(query)].filter(([key]) => !/^(v|t|play)$/i.test(key));
+  const pairs = [...new URLSearchParams(query)].filter(([key]) => !/^(v|t|play|view|zoom|fp)$/i.test(key));
   return [id, ...pairs.map(String).sort()].join("&");
 }
 

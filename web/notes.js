@@ -73,7 +73,7 @@ export class Notes {
   /** A field under the picture that sets `key`. The figure offers what it finds beside it; Enter takes the first. */
   makeSearch(key) {
     const { figure } = this;
-    const value = new URLSearchParams(location.search).get(key) ?? "";
+    const value = this.figure.call("value", key) ?? "";
     const field = h("input", { type: "text", role: "searchbox", "aria-label": "Search", placeholder: "Search", size: 12, value });
     const search = () => {
       const issue = figure.set(key, field.value);

@@ -15,14 +15,21 @@ export class Notice {
   showIssues(issues, fresh = false) {
     if (!issues || (!fresh && issues.length === this.count)) return;
     this.count = issues.length;
-    this.show("Some settings in the link were adjusted:", issues);
+    const replay = issues.find(({ key }) => key === "fp");
+    const adjusted = issues.filter((issue) => issue !== replay);
+    this.show("Some settings in the link were adjusted:", adjusted, replay?.message);
   }
 
-  /** @param {string} head @param {Issue[]} issues */
-  show(head, issues) {
+  /**
+   * @param {string} head
+   * @param {Issue[]} issues
+   * @param {string} [warning] a sentence to show above the list
+   */
+  show(head, issues, warning) {
     const close = button("Dismiss", () => (this.el.hidden = true));
     const items = issues.map(({ key, message }) => h("li", {}, h("b", {}, key), ` ${message}`));
-    this.el.replaceChildren(h("p", {}, head), h("ul", {}, ...items), close);
-    this.el.hidden = !issues.length;
+    const list = issues.length ? [h("p", {}, head), h("ul", {}, ...items)] : [];
+    this.el.replaceChildren(...(warning ? [h("p.warning", {}, warning)] : []), ...list, close);
+    this.el.hidden = !issues.length && !warning;
   }
 }

@@ -1,6 +1,6 @@
 // A page of the atlas: the gallery, or one figure. What is the same on all pages starts here.
 
-import { button, Figure, h, later, module, same, stored, themeButton, trusted } from "./shell.js";
+import { button, currentPanel, Figure, h, later, module, same, stored, themeButton, trusted, withData } from "./shell.js";
 
 const { page, base, live: id } = document.body.dataset;
 const root = new URL(base ?? "", location.href);
@@ -21,7 +21,7 @@ async function opened() {
   const { Player } = await module(id ?? "");
   // Without a link of its own, a page opens on its narrated run.
   const { first, told } = document.body.dataset;
-  const linked = page && location.search;
+  const linked = page && withData(location.search, location.hash);
   const query = linked || (first ? `?${first}` : "");
   // What the first screen has besides the picture: the page's head, and the foot of the figure.
   if (page) live.style.setProperty("--above", `${live.offsetTop + 57}px`);
@@ -97,7 +97,7 @@ function offers(figure, label, name) {
   const open = button(label, () => figure.later(name, open));
   figure.notes.second.append(h("section", {}, open));
   // A link may lead to a panel, and say what it is to do.
-  if (location.hash.split("?")[0] === `#${name}`) open.click();
+  if (currentPanel().split("?")[0] === name) open.click();
 }
 
 function controls(figure) {

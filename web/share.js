@@ -2,15 +2,17 @@
 
 import { Job } from "./job.js";
 import { openDialog } from "./menu.js";
-import { button, dark, h, save, SIDE_BY_SIDE, text, trusted } from "./shell.js";
+import { linkSection } from "./share-links.js";
+import { button, dark, h, packed, permalink, save, SIDE_BY_SIDE, text, trusted } from "./shell.js";
 
 /** Opens it for the run at hand; in a frame of no origin, which may keep none, without files. */
 export async function share(figure) {
-  await styles(figure.root.getRootNode());
   const host = figure.page ? document.body : figure.root;
-  // Asked for twice, or of a figure that has stopped meanwhile.
-  if (!figure.player || host.querySelector("dialog")) return;
+  const closed = new AbortController();
   const resume = figure.hold();
+  const [links] = await Promise.all([linkSection(figure, closed.signal), styles(figure.root.getRootNode())]);
+  // Asked for twice, or of a figure that has stopped meanwhile.
+  if (!figure.player || host.querySelector("dialog")) return closed.abort();
   const files = origin === "null" ? null : new Files(figure);
   /** @type {(() => void) | null} */
   let next = null;
@@ -36,10 +38,11 @@ export async function share(figure) {
       next = () => figure.later("present");
       dialog.close();
     });
-  const sections = [links(figure), room, files && files.el, own, more].filter(Boolean);
+  const sections = [links, room, files && files.el, own, more].filter(Boolean);
   const dialog = openDialog(host, "Share this run", ...sections);
   dialog.classList.add("share");
   dialog.addEventListener("close", () => {
+    closed.abort();
     files?.cancel();
     resume();
     next?.();
@@ -68,62 +71,12 @@ export async function styles(root) {
 
 const section = (title, ...content) => h("section", {}, h("h3", {}, title), ...content);
 
-/** What can be copied. */
-function links(figure) {
-  const { base, entry } = figure;
-  const [run, moment] = [false, true].map((at) => figure.link(at));
-  const frame = new URL(figure.address(run));
-  frame.search = `?embed${frame.search.replace("?", "&")}`;
-  const size = 'width="700" height="800"';
-  const said = h("p.hide", { role: "status" });
-  const row = (label, value) => field(label, value, said);
-  return section(
-    "Copy",
-    row("Link", figure.address(run)),
-    row("Link to this moment", figure.address(moment)),
-    row(
-      "HTML element",
-      `<script type="module" src="${new URL("bivalent.js", base)}"></script>\n<bivalent-figure src="${escaped(run)}"></bivalent-figure>`,
-    ),
-    row("iframe", `<iframe src="${escaped(frame.href)}" sandbox="allow-scripts" ${size} title="${escaped(entry.title)}"></iframe>`),
-    row("mdBook block", `\`\`\`bivalent\n${run}\n\`\`\``),
-    said,
-  );
-}
-
-const escaped = (value) => value.replace(/&/g, "&amp;").replace(/"/g, "&quot;").replace(/</g, "&lt;");
-
-/** A text with a button that copies it; where the browser refuses, it is selected to be copied by hand. */
-function field(label, value, said) {
-  const rows = value.split("\n").length;
-  const box = rows > 1 ? h("textarea", { rows }) : h("input", { type: "text" });
-  Object.assign(box, { readOnly: true, value, spellcheck: false });
-  box.setAttribute("aria-label", label);
-  box.addEventListener("focus", () => box.select());
-  const copy = button("Copy", async () => {
-    const done = await navigator.clipboard?.writeText(value).then(
-      () => true,
-      () => false,
-    );
-    if (!done) box.select();
-    call(done ? "Copied" : "Selected");
-    text(said, done ? `${label} copied.` : `${label} is selected: copy it with the keyboard.`);
-    setTimeout(() => call("Copy"), 2000);
-  });
-  const call = (word) => {
-    text(copy, word);
-    copy.setAttribute("aria-label", `${word}: ${label}`);
-  };
-  call("Copy");
-  return h("div.copy", {}, h("span", { "aria-hidden": "true" }, label), box, copy);
-}
-
 /** What can be kept as a file. The whole run is computed once, in a worker, when the first is asked for. */
 class Files {
   constructor(figure) {
     this.figure = figure;
     this.id = figure.entry.id;
-    this.address = figure.address(figure.link(true));
+    this.address = figure.address(permalink(figure, true));
     this.status = h("p", { role: "status" });
     this.stop = button("Cancel", () => this.cancel());
     this.stop.hidden = true;
@@ -267,8 +220,8 @@ export const size = (bytes) => (bytes < 1e6 ? `${Math.ceil(bytes / 1e3)} kB` : `
 /** For a class: the figure by itself in large type, and the link for those who sit too far away to copy it. */
 function forRoom(figure, go) {
   const place = h("div.code", { role: "status" });
-  const link = figure.address(figure.link(true));
   const code = async () => {
+    const link = await packed(figure.address(permalink(figure, true)));
     const job = new Job(figure.base, "Whole", link);
     try {
       const svg = await job.ask("code", link);

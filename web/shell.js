@@ -1,10 +1,11 @@
 // All that a live figure needs, one file of the site: the build puts into it what it names. What is
 // loaded beside it or later takes from here what it shares with the figure, so that there is one of each.
 
-export { same } from "./address.js";
+export { permalink, same } from "./address.js";
 export { SIDE_BY_SIDE } from "./canvas.js";
 export * from "./dom.js";
 export { Figure } from "./figure.js";
+export * from "./fragment.js";
 export { later, module } from "./modules.js";
 export { SIGNS, WORDS } from "./panel.js";
 export { dark, themeButton } from "./theme.js";

@@ -1,5 +1,7 @@
 // What a figure follows without being asked: sight, width, theme, reduced motion, and printing.
 
+import { permalink } from "./address.js";
+
 import { onTheme } from "./theme.js";
 
 /** @import { Figure } from "./figure.js" */
@@ -53,7 +55,7 @@ function folding(figure) {
  * @param {Figure} figure
  */
 function plate(figure) {
-  figure.status(figure.address(figure.link(true)));
+  figure.status(figure.address(permalink(figure, true)));
   figure.sections[0].open = true;
   figure.stage.paint(false);
 }

@@ -2,7 +2,7 @@
 
 import { Below, scroller, toggle } from "./below.js";
 import { Job } from "./job.js";
-import { button, clamp, dark, h, s, save, show, text, trusted } from "./shell.js";
+import { button, clamp, currentPanel, dark, h, s, save, setPanel, show, text, trusted } from "./shell.js";
 
 /** Workers at most, and how long a slice of theirs is to take, in milliseconds. */
 const WORKERS = 4;
@@ -123,7 +123,7 @@ class Panel extends Below {
 
   /** Fills the fields as the address says: `#sweep?seeds=40&loss=1%25,4%25`. */
   recall() {
-    const asked = new URLSearchParams(location.hash.split("?")[1]);
+    const asked = new URLSearchParams(currentPanel().split("?")[1]);
     this.seeds.input.value = asked.get("seeds") ?? this.seeds.input.value;
     asked.delete("seeds");
     const known = [...asked].filter(([id]) => this.parameters.some((one) => one.id === id));
@@ -141,7 +141,7 @@ class Panel extends Below {
   /** Has the address lead to this sweep. */
   remember(seeds, varied) {
     const asked = new URLSearchParams([["seeds", seeds], ...varied.map(({ key, values }) => [key.input.value, values.input.value])]);
-    history.replaceState(null, "", `${location.pathname}${location.search}#sweep?${asked}`);
+    setPanel(`sweep?${asked}`);
   }
 
   fillValues({ key, values }) {

@@ -38,7 +38,7 @@ pub struct Asked {
     #[arg(long, verbatim_doc_comment, default_value = "auto", hide_possible_values = true, value_parser = text::one_of(&FORMATS))]
     format: Format,
     /// The time limit of the search, once the file is read; a bare number
-    /// means seconds. The search also ends when it has used 1 GB of memory
+    /// means seconds. The search also ends at 1 GB of memory
     #[arg(long, verbatim_doc_comment, value_name = "TIME", default_value = "60s", value_parser = duration,
           allow_hyphen_values = true)]
     budget: Time,
@@ -161,7 +161,7 @@ fn words(found: &Found<'_>, spent: &str) -> String {
     match found.limit() {
         Some("memory") => out.push_str("  The search gave up: its memory is full.\n"),
         Some("empty") => {
-            out.push_str("  The history has no operations, so there was nothing to check.\n")
+            out.push_str("  The history has no operations, so there was nothing to check.\n");
         }
         Some(_) => out.push_str(&format!("  {spent}\n")),
         None => {}

@@ -244,6 +244,44 @@ mod tests {
     }
 
     #[test]
+    fn a_block_takes_every_key_of_release_0_1_0() {
+        let attributes = [
+            ("autoplay", ""),
+            ("controls", ""),
+            ("reveal", "interaction"),
+            ("theme", "dark"),
+            ("against", "cap?mode=ap"),
+            ("view", "cluster"),
+            ("verdicts", "linearizable"),
+            ("params", "mode,lat"),
+            ("transport", "play"),
+            ("actions", "part"),
+            ("steps", ".step"),
+            ("clock", "one"),
+        ];
+        let lines: String =
+            attributes.map(|(key, value)| format!("{key} = \"{value}\"\n")).concat();
+        let own = "caption = \"Raft\"\nexpect = \"linearizable: holds\"";
+        let html = expand(&format!("```bivalent\ncap?mode=cp\n{lines}{own}\n```\n"), HTML);
+        let html = html.expect("a valid block");
+        for (key, value) in attributes {
+            assert!(html.contains(&format!(" {key}=\"{value}\"")), "{key}");
+        }
+        assert!(html.contains("<div slot=\"caption\">Raft</div>"));
+        for part in ["table results", "insight 3", "duality freshness", "stop hang", "quiz"] {
+            assert!(expand(&format!("```bivalent\n{part}\n```\n"), HTML).is_ok(), "{part}");
+        }
+    }
+
+    #[test]
+    fn print_carries_the_fingerprint_and_a_different_replay_fails_the_build() {
+        let paper = expand("```bivalent\ncap?loss=2%\n```\n", PAPER).expect("a valid block");
+        let (_, fp) = paper.split_once("cap/?v=1&loss=2%25&fp=").expect("a permalink");
+        let (_, message) = error(&format!("```bivalent\ncap?loss=2%&fp={}0000\n```\n", &fp[..4]));
+        assert!(message.contains("replays differently"), "{message}");
+    }
+
+    #[test]
     fn a_block_is_a_live_figure_in_html() {
         let chapter = "# One\n\n```bivalent\ncap?n=3&len=2s\ncaption = \"Three <replicas>\"\ncontrols\nview = \"cluster\"\n```\n\nEnd\n";
         let html = expand(chapter, HTML).expect("it is right");
@@ -267,7 +305,10 @@ mod tests {
         let html = expand(block, HTML).expect("it is right");
         assert!(html.contains("<bivalent-figure src=\"cap?v=1&amp;len=2s\">"), "{html}");
         let paper = expand(block, PAPER).expect("it is right");
-        assert!(paper.ends_with("(<https://example.org/atlas/cap/?v=1&len=2s>)\n"), "{paper}");
+        assert!(
+            paper.ends_with("(<https://example.org/atlas/cap/?v=1&len=2s&fp=yd2azprw>)\n"),
+            "{paper}"
+        );
     }
 
     #[test]
@@ -275,7 +316,9 @@ mod tests {
         let paper = expand("```bivalent\ncap?len=2s\n```\n", PAPER).expect("it is right");
         assert!(paper.starts_with("![CAP, corrected](data:image/svg+xml;base64,"), "{paper}");
         assert!(
-            paper.ends_with("[*CAP, corrected*](<https://example.org/atlas/cap/?len=2s>)\n"),
+            paper.ends_with(
+                "[*CAP, corrected*](<https://example.org/atlas/cap/?v=1&len=2s&fp=yd2azprw>)\n"
+            ),
             "{paper}"
         );
     }

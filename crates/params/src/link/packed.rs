@@ -2,7 +2,7 @@
 //!
 //! The page moves long values into the fragment, which browsers do not send to the server, and
 //! leaves a bare `z` in the query: `latency?v=1&net=own&z#z=eJwrKimx…`. The bare key shows when a
-//! fragment was lost on the way. `web/address.js` writes this form.
+//! fragment was lost on the way. `web/fragment.js` writes this form.
 
 use super::{LENGTH, issue};
 use crate::Issue;
@@ -22,7 +22,7 @@ fn value(piece: &str) -> Option<&str> {
 /// The query with its compressed part written out. If that part is missing or damaged, the rest of
 /// the query is returned and `issues` says so.
 pub(super) fn expanded(query: &str, fragment: &str, issues: &mut Vec<Issue>) -> String {
-    let Some(data) = query.split('&').chain(fragment.split('&')).filter_map(value).last() else {
+    let Some(data) = query.split('&').chain(fragment.split('&')).rev().find_map(value) else {
         return query.to_owned();
     };
     let unpacked = unpack(data).unwrap_or_else(|| {

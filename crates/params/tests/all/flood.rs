@@ -83,6 +83,7 @@ impl Lcg {
 }
 
 #[test]
+#[ignore = "slow: cargo xtask test"]
 fn a_million_random_links_are_read() {
     let mut lcg = Lcg(7);
     let mut text = String::new();

@@ -15,7 +15,7 @@ fn packed(query: &str) -> String {
 
 #[test]
 fn the_form_of_a_fingerprint_is_fixed() {
-    assert_eq!(shared(), "cap?v=1&n=7&loss=2%25&ev=xA@1&t=2&fp=PINME");
+    assert_eq!(shared(), "cap?v=1&n=7&loss=2%25&ev=xA@1&t=2&fp=f1da28t5");
 }
 
 #[test]

@@ -188,7 +188,7 @@ proptest! {
 }
 
 #[test]
-fn a_duration_of_the_command_line_has_a_unit() {
+fn a_duration_of_the_command_line_has_a_unit_or_is_seconds() {
     let read = ["20s", "1.5s", "200 ms", "250us", "2min", "0.5 min"].map(duration_in_seconds);
     let us = [20_000_000, 1_500_000, 200_000, 250, 120_000_000, 30_000_000];
     assert_eq!(read, us.map(Ok));

@@ -1,0 +1,68 @@
+// The fragment of a figure's address. It names the open panel and then holds long settings, compressed:
+// `#lanes`, `#z=eJwr…` or `#sweep?seeds=40&z=eJwr…`. crates/params/src/link/packed.rs reads the settings.
+
+/** A longer `key=value` pair moves from the query to the fragment, because servers limit the length of a query. */
+const PAIR_MAX = 300;
+
+const DATA = /(?:^#|&)z=([^&]*)$/;
+
+/**
+ * The compressed settings in a fragment, or "".
+ * @param {string} hash
+ */
+const dataIn = (hash) => DATA.exec(hash)?.[1] ?? "";
+
+/** The part of the page's fragment that names a panel, without the `#`. */
+export const currentPanel = () => location.hash.replace(DATA, "").slice(1);
+
+/**
+ * A fragment with its `#`, or "" if it would be empty.
+ * @param {string} panel
+ * @param {string} [data] the compressed settings; by default those in the page's address
+ */
+export function fragment(panel, data = dataIn(location.hash)) {
+  const parts = [panel, data && `z=${data}`].filter(Boolean);
+  return parts.length ? `#${parts.join("&")}` : "";
+}
+
+/**
+ * Names a panel in the page's address, or none for "".
+ * @param {string} panel
+ */
+export const setPanel = (panel) => history.replaceState(null, "", location.pathname + location.search + fragment(panel));
+
+/**
+ * Moves a fragment's compressed settings into the query, because links have no fragment inside the page.
+ * @param {string} link
+ * @param {string} hash
+ */
+export function withData(link, hash) {
+  const data = dataIn(hash);
+  return data ? `${link}${link.includes("?") ? "&" : "?"}z=${data}` : link;
+}
+
+/**
+ * Compresses the long settings of a link or an address into its fragment.
+ * @param {string} link
+ * @returns {Promise<string>}
+ */
+export async function packed(link) {
+  const [first, ...pairs] = link.split("&");
+  const long = pairs.filter((pair) => pair.length > PAIR_MAX);
+  if (!long.length) return link;
+  const short = pairs.filter((pair) => pair.length <= PAIR_MAX);
+  return [first, ...short, "z"].join("&") + fragment("", await compressed(long.join("&"), "deflate"));
+}
+
+/**
+ * Compresses a text, and returns the bytes as base64url without padding.
+ * @param {string} text
+ * @param {CompressionFormat} format
+ * @returns {Promise<string>}
+ */
+export async function compressed(text, format) {
+  const stream = new Blob([text]).stream().pipeThrough(new CompressionStream(format));
+  const bytes = new Uint8Array(await new Response(stream).arrayBuffer());
+  const base64 = btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(""));
+  return base64.replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "");
+}
