@@ -15,7 +15,15 @@ weights: Record<string, number>,
 /**
  * The stills of its examples, by the links of their runs.
  */
-stills: Record<string, string>, };
+stills: Record<string, string>,
+/**
+ * The version of the release.
+ */
+version: string,
+/**
+ * The folder of this release's unchanging copy, such as `v/0.2.0/`, if the site has one.
+ */
+pinned: string | null, };
 
 /**
  * What a gallery shows of a diagram.

@@ -1,6 +1,6 @@
 //! The service worker's lists: every file of the site, with what is in it; modules apart.
 
-use crate::site::STILLS;
+use crate::site::{RELEASES, STILLS};
 use crate::weigh;
 use anyhow::{Context, Result};
 use base64::Engine;
@@ -14,9 +14,17 @@ use std::path::Path;
 const WORKER: &str = "sw.js";
 
 /// What only machines ask for, or pages of others, or hardly anybody, what stands for pages that are not
-/// there, and the worker itself.
-const LEFT_OUT: [&str; 7] =
-    [WORKER, "card.png", "oembed.json", "sitemap.xml", "404.html", "licences.txt", STILLS];
+/// there, the worker itself, and the copies of releases, which have workers of their own.
+const LEFT_OUT: [&str; 8] = [
+    WORKER,
+    "card.png",
+    "oembed.json",
+    "sitemap.xml",
+    "404.html",
+    "licences.txt",
+    STILLS,
+    RELEASES,
+];
 
 /// Digests of the files that are kept, by their address below the site's.
 type Files = BTreeMap<String, String>;

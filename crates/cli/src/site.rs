@@ -6,7 +6,7 @@ use crate::{Status, card, machines, offline, open, reference, search, text, tour
 use anyhow::{Context, Result, bail};
 use chapter::{atlas, glossary};
 use diagrams::figure::{Figure, Frame, Preset, TextAlternative};
-use diagrams::still::{picture, telling};
+use diagrams::still::{SLICE, picture, telling};
 use diagrams::wire::{Catalogue, Listed, Texts};
 use diagrams::{ENTRIES, Entry};
 use params::Link;
@@ -28,6 +28,10 @@ pub struct Asked {
     /// not there; without it the site can be put anywhere
     #[arg(long, value_name = "URL", verbatim_doc_comment, value_parser = address)]
     base: Option<String>,
+    /// For a quick draft: finish the pictures of this diagram alone. The
+    /// others get a page and a rough poster
+    #[arg(long, value_name = "ID", verbatim_doc_comment)]
+    only: Option<String>,
 }
 
 const NOTES: &str = "\
@@ -59,9 +63,16 @@ pub const POSTER: (f32, f32) = (640.0, 360.0);
 /// The folder of a diagram's stills.
 pub const STILLS: &str = "stills";
 
+/// The folder that holds an unchanging copy of each release.
+pub const RELEASES: &str = "v";
+
 /// Writes the site's pages.
 pub fn run(asked: &Asked, out: &mut dyn Write) -> Result<Status> {
-    let Asked { dir, base } = asked;
+    let Asked { dir, base, only } = asked;
+    if let Some(id) = only {
+        lab::open::entry(id).map_err(|error| open::explained(&error, Some(&error)))?;
+    }
+    let is_finished = |entry: &Entry| only.as_ref().is_none_or(|id| id == entry.id);
     let path = dir.join("index.html");
     let template = fs::read_to_string(&path).with_context(|| path.display().to_string())?;
     write(&dir.join("tokens.css"), tokens::css())?;
@@ -70,12 +81,13 @@ pub fn run(asked: &Asked, out: &mut dyn Write) -> Result<Status> {
     write(&dir.join("search.json"), serde_json::to_string(&search::index())?)?;
     let version = offline::version(dir)?;
     let base = base.as_deref();
-    let gallery = gallery(&template, &version, base);
+    let draft = is_draft(dir);
+    let gallery = gallery(&template, &version, base, draft);
     let gallery = gallery.with_context(|| path.display().to_string())?;
     on_all_cores(ENTRIES, |entry| {
-        diagram(entry, &dir.join(entry.id), &template, (&version, base))
+        diagram(entry, dir, &template, (&version, base), is_finished(entry))
     })?;
-    stills(dir)?;
+    stills(dir, is_finished)?;
     for entry in ENTRIES {
         writeln!(out, "{}", dir.join(entry.id).display())?;
     }
@@ -109,33 +121,48 @@ pub fn run(asked: &Asked, out: &mut dyn Write) -> Result<Status> {
     Ok(Status::Holds)
 }
 
-/// Writes a diagram's page and what belongs to it.
+/// Returns true if the site is a draft, in which every diagram runs in the module `lab`.
+fn is_draft(dir: &Path) -> bool {
+    weigh::modules(dir).is_ok_and(|modules| modules == [DRAFT_MODULE])
+}
+
+const DRAFT_MODULE: &str = "lab";
+
+/// Writes a diagram's page and what belongs to it. Unless it is to be `finished`, the slow parts are
+/// left out: its social card, and the auxiliary runs behind its charts.
 fn diagram(
     entry: &Entry,
-    folder: &Path,
+    dir: &Path,
     template: &str,
     (version, base): (&str, Option<&str>),
+    finished: bool,
 ) -> Result<()> {
-    let mut figure = opened(entry, "");
+    let folder = &dir.join(entry.id);
+    let mut figure = if finished { opened(entry, "") } else { opened_roughly(entry) };
     let alternative = figure.text_alternative();
     let head = machines::head(entry, &alternative, version, base);
     fs::create_dir_all(folder).with_context(|| folder.display().to_string())?;
-    write(&folder.join("index.html"), page(template, entry, &alternative, &head)?)?;
+    write(&folder.join("index.html"), page(template, entry, &alternative, &head, is_draft(dir))?)?;
     write(&folder.join("poster.svg"), poster(figure.as_mut(), None))?;
     write(&folder.join("cover.svg"), cover(entry))?;
-    write(&folder.join("card.png"), card::card(figure.as_mut())?)?;
+    if finished {
+        write(&folder.join("card.png"), card::card(figure.as_mut())?)?;
+    }
     write(&folder.join("texts.json"), serde_json::to_string(&Texts::of(entry))?)?;
     write(&folder.join("oembed.json"), machines::oembed(entry, base))
 }
 
-/// Writes a still of the run of every example and every stop.
-fn stills(dir: &Path) -> Result<()> {
+/// Writes a still of the run of every example and every stop, for the diagrams that are `wanted`.
+fn stills(dir: &Path, wanted: impl Fn(&Entry) -> bool + Sync) -> Result<()> {
     let examples = examples()
         .map(|(entry, it)| (still(entry, it), format!("{}?{}", entry.id, it.query), None));
     let stops = chapter::reference::tours::stops()
         .map(|it| (tours::still(it), it.run.link.to_owned(), it.run.view));
     on_all_cores(&examples.chain(stops).collect::<Vec<_>>(), |(file, link, view)| {
         let (file, entry) = (dir.join(file), lab::open::entry(&Link::parse(link).0.diagram)?);
+        if !wanted(entry) {
+            return Ok(());
+        }
         fs::create_dir_all(file.with_file_name(""))?;
         write(&file, poster(opened(entry, link).as_mut(), *view))
     })
@@ -160,7 +187,8 @@ pub fn examples() -> impl Iterator<Item = (&'static Entry, &'static Preset)> {
 /// What there is, and what each module in `dir` weighs: a page with figures of many diagrams loads the
 /// module with all where that is less.
 fn catalogue(dir: &Path) -> Result<String> {
-    let modules = weigh::modules(dir)?.into_iter();
+    // A draft has no modules to choose between, and its one module is slow to compress.
+    let modules = if is_draft(dir) { Vec::new() } else { weigh::modules(dir)? }.into_iter();
     let weights = modules.map(|name| Ok((name.clone(), weigh::weight(dir, &name)?)));
     let weights = weights.collect::<Result<_>>()?;
     let figures = ENTRIES.iter().map(|entry| Listed::of(entry)).collect();
@@ -168,7 +196,9 @@ fn catalogue(dir: &Path) -> Result<String> {
         let run = entry.open(&Link::parse(preset.query).0).link(false);
         (run.to_string(), still(entry, preset))
     });
-    Ok(serde_json::to_string(&Catalogue { figures, weights, stills: stills.collect() })?)
+    let (stills, version) = (stills.collect(), env!("CARGO_PKG_VERSION"));
+    let pinned = Some(format!("{RELEASES}/{version}/")).filter(|folder| dir.join(folder).is_dir());
+    Ok(serde_json::to_string(&Catalogue { figures, weights, stills, version, pinned })?)
 }
 
 /// Where the still of an example stands in the site.
@@ -191,6 +221,14 @@ fn address(typed: &str) -> Result<String> {
 fn opened(entry: &Entry, query: &str) -> Box<dyn Figure> {
     let mut figure = entry.open(&Link::parse(query).0);
     open::complete(figure.as_mut());
+    figure.seek(telling(figure.as_ref()));
+    figure
+}
+
+/// The default run without its auxiliary runs.
+fn opened_roughly(entry: &Entry) -> Box<dyn Figure> {
+    let mut figure = entry.open(&Link::default());
+    while figure.work(SLICE) {}
     figure.seek(telling(figure.as_ref()));
     figure
 }
@@ -218,6 +256,7 @@ fn page(
     entry: &Entry,
     alternative: &TextAlternative,
     for_machines: &str,
+    draft: bool,
 ) -> Result<String> {
     let Entry { id, number, title, purpose, prompt, .. } = entry;
     let (title, purpose, prompt) = (escaped(title), escaped(purpose), escaped(prompt));
@@ -235,7 +274,7 @@ fn page(
     // What the template says about itself is of no use to a reader, and weighs.
     let (before, rest) = template.split_once("<!-- ").unwrap_or((template, ""));
     let page = [before, rest.split_once(" -->\n").map_or(rest, |(_, after)| after)].concat();
-    let mut page = with_live(&page, entry)?;
+    let mut page = with_live(&page, entry, draft)?;
     for here in ["href=\"./", "src=\"./", "data-base=\"./"] {
         page = page.replace(here, &here.replace("./", "../"));
     }
@@ -257,9 +296,10 @@ fn page(
 }
 
 /// The page with the figure that runs in it, whose module is fetched before a script asks.
-fn with_live(page: &str, Entry { id, presets, .. }: &Entry) -> Result<String> {
+fn with_live(page: &str, Entry { id, presets, .. }: &Entry, draft: bool) -> Result<String> {
+    let module = if draft { DRAFT_MODULE } else { id };
     let links = format!(
-        "<link rel=\"preload\" href=\"./{id}_bg.wasm\" as=\"fetch\" type=\"application/wasm\" crossorigin>\n\
+        "<link rel=\"preload\" href=\"./{module}_bg.wasm\" as=\"fetch\" type=\"application/wasm\" crossorigin>\n\
          <link rel=\"modulepreload\" href=\"./{id}.js\">"
     );
     let first = presets.first().map_or("", |preset| preset.query);
@@ -272,7 +312,7 @@ fn with_live(page: &str, Entry { id, presets, .. }: &Entry) -> Result<String> {
 }
 
 /// The gallery: the template itself, with what machines read, and a plate for every diagram.
-fn gallery(template: &str, version: &str, base: Option<&str>) -> Result<String> {
+fn gallery(template: &str, version: &str, base: Option<&str>, draft: bool) -> Result<String> {
     let description = template
         .split_once("<meta name=\"description\" content=\"")
         .and_then(|(_, rest)| Some(rest.split_once('"')?.0))
@@ -281,7 +321,7 @@ fn gallery(template: &str, version: &str, base: Option<&str>) -> Result<String> 
     let page = put(template, "<!--machines-->", "<!--/machines-->", &head)?;
     let first @ Entry { id, number, title, .. } = ENTRIES[0];
     let heading = format!("<a href=\"./{id}/\">{number} {}</a>", escaped(title));
-    let page = put(&with_live(&page, first)?, "<!--live-->", "<!--/live-->", &heading)?;
+    let page = put(&with_live(&page, first, draft)?, "<!--live-->", "<!--/live-->", &heading)?;
     let page = put(&page, "<!--picture-->", "<!--/picture-->", "")?;
     let page = put(&page, "<!--tours-->", "<!--/tours-->", &tours::links())?;
     put(&page, "<!--way-->", "<!--/way-->", &plates())

@@ -45,6 +45,10 @@ pub struct Catalogue {
     /// The stills of its examples, by the links of their runs.
     #[cfg_attr(feature = "types", ts(type = "Record<string, string>"))]
     pub stills: BTreeMap<String, String>,
+    /// The version of the release.
+    pub version: &'static str,
+    /// The folder of this release's unchanging copy, such as `v/0.2.0/`, if the site has one.
+    pub pinned: Option<String>,
 }
 
 /// A diagram, whole, as a page needs it to build its controls and texts.

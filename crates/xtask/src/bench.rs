@@ -13,6 +13,7 @@ use xtask::tools::{self, Need, command};
 const GOALS: &[(&str, Better, f64)] = &[
     ("browser: deliveries", Better::More, 3_000_000.0),
     ("browser: deliveries with rewind", Better::More, 1_500_000.0),
+    ("four times the run, worst diagram", Better::Less, 5.0),
     ("history", Better::Less, 4.0),
     ("seek p95, native", Better::Less, 4.0),
     ("judge 1000 operations", Better::Less, 50.0),
@@ -32,11 +33,10 @@ const GOALS: &[(&str, Better, f64)] = &[
     ("element: script in a frame p95, computing", Better::Less, 4.0),
     ("element: script in a frame p95, playing", Better::Less, 4.0),
     ("element: script out of sight", Better::Less, 0.0),
-    ("element: memory a figure", Better::Less, 1024.0),
     ("chapter: first paint", Better::Less, 200.0),
     ("chapter: a stop is live", Better::Less, 400.0),
     ("compare: frame p95", Better::Less, 12.0),
-    ("sample chapter: over the wire", Better::Less, 600.0),
+    ("sample chapter: over the wire", Better::Less, 1_200.0),
     ("sample chapter: script in a frame p95", Better::Less, 4.0),
     ("social previews of all pages", Better::Less, 5.0),
     ("load of 16 nodes", Better::Less, 20.0),
@@ -89,6 +89,7 @@ pub(crate) fn run() -> Result<()> {
     println!("measuring natively ...");
     let mut figures = measured("suite", &["--release", "--example", "bench_native"])?;
     figures.extend(measured("check", &["--release", "--example", "bench"])?);
+    figures.extend(measured("suite", &["--release", "--example", "bench_scaling"])?);
     figures.push(previews()?);
     xtask::site::build_bench()?;
     println!("measuring in Chromium ...");

@@ -6,15 +6,15 @@ use std::hash::{DefaultHasher, Hash, Hasher};
 use std::path::{Path, PathBuf};
 
 /// What was built from what. It is read and written as one line of a file.
-pub(crate) struct Stamp<'a> {
+pub struct Stamp<'a> {
     /// Where it is kept.
-    pub(crate) file: PathBuf,
+    pub file: PathBuf,
     /// Files and folders that it is built from.
-    pub(crate) sources: Vec<PathBuf>,
+    pub sources: Vec<PathBuf>,
     /// The folder that it is built into.
-    pub(crate) output: &'a Path,
+    pub output: &'a Path,
     /// How it is built; then the other ways that do as well.
-    pub(crate) ways: &'a [&'a str],
+    pub ways: &'a [&'a str],
 }
 
 impl Stamp<'_> {
@@ -22,7 +22,7 @@ impl Stamp<'_> {
     ///
     /// # Errors
     /// What failed to build, or a file that cannot be read.
-    pub(crate) fn build(&self, build: impl FnOnce() -> Result<()>) -> Result<()> {
+    pub fn build(&self, build: impl FnOnce() -> Result<()>) -> Result<()> {
         // Before it is built: a source that changes meanwhile makes another digest next time.
         let sources = digest(&self.sources)?;
         let line = |way: &str| Ok::<_, anyhow::Error>(format!("{way} {sources} {}", self.built()?));
@@ -45,8 +45,11 @@ impl Stamp<'_> {
     }
 }
 
-/// Of the names and bytes of all files at or below these paths.
-fn digest(paths: &[PathBuf]) -> Result<String> {
+/// A hash of the names and bytes of all files at or below these paths.
+///
+/// # Errors
+/// A file cannot be read.
+pub fn digest(paths: &[PathBuf]) -> Result<String> {
     let mut hasher = DefaultHasher::new();
     for path in paths {
         fold(path, &mut hasher).with_context(|| path.display().to_string())?;

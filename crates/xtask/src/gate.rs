@@ -1,65 +1,174 @@
-//! The one gate: every check in a fixed order, the quick ones first, up to the first failure.
+//! The checks of `cargo xtask test` and `cargo xtask check`. They run cheapest first, and stop at the
+//! first failure.
 
-use crate::{release, scripts, size};
+use crate::{browser, built, release, scripts, size};
 use anyhow::{Context, Result};
+use clap::ValueEnum;
 use std::fmt::Write;
 use std::process::Command;
 use std::time::Instant;
-use xtask::engine::{self, Engine};
-use xtask::site::{self, Way};
+use xtask::engine::Engine;
 use xtask::tools::{self, Need, command};
 
-/// A check, and what it is called.
-type Step = (&'static str, Box<dyn Fn() -> Result<()>>);
-
-fn step(name: &'static str, check: impl Fn() -> Result<()> + 'static) -> Step {
-    (name, Box::new(check))
+/// The steps, in the order in which they run.
+#[derive(Clone, Copy, PartialEq, Eq, ValueEnum)]
+pub(crate) enum Step {
+    /// rustfmt
+    Format,
+    /// Prettier, ESLint and the type checker on the scripts
+    Scripts,
+    /// The licences and sources of dependencies
+    Licences,
+    /// Clippy, natively and for the modules as they ship
+    Lints,
+    /// The native tests, with all seeds
+    Tests,
+    /// rustdoc and the examples in doc comments
+    Docs,
+    /// Build the site
+    Site,
+    /// Each page's download size
+    Size,
+    /// The modules' TypeScript declarations
+    Types,
+    /// Valid HTML
+    Html,
+    /// The spelling of the site and the docs
+    Spelling,
+    /// Pack the release
+    Release,
+    /// All browser tests
+    Chromium,
+    /// The tests that differ between engines, if Firefox is installed
+    Firefox,
+    /// The same, if WebKit is installed
+    Webkit,
 }
 
-fn steps(all_browsers: bool) -> Vec<Step> {
-    let mut steps = vec![
-        step("tools", move || install(all_browsers)),
-        step("format", || cargo("fmt --all --check")),
-        step("lints", || cargo("clippy --workspace --all-targets --all-features -- -D warnings")),
-        // Rules about the tree itself (tests/tests/tidy.rs) are among these.
-        step("tests", || cargo("test --workspace")),
-        step("docs", || {
-            tools::run(words("doc --workspace --no-deps").env("RUSTDOCFLAGS", "-D warnings"))
-        }),
-        step("licences, bans, sources", || {
-            tools::run(command("cargo-deny").args(["check", "bans", "licenses", "sources"]))
-        }),
-        step("scripts", scripts::check),
-        step("site", || site::build(Way::Whole)),
-        step("valid HTML", || {
-            tools::run(command("html-validate").args(["--preset", "standard", "dist"]))
-        }),
-        step("spelling", spelling),
-        step("declarations of the modules", scripts::declared),
-        step("the same runs in WebAssembly", || {
-            cargo("test --workspace --test determinism -- --ignored node")
-        }),
-    ];
-    let all = move |engine| all_browsers || engine == Engine::Chromium;
-    let browser = |engine: Engine| step(engine.title(), move || browse(engine, all(engine)));
-    steps.extend(Engine::ALL.map(browser));
-    steps.extend([step("size", size::check), step("release", release::pack)]);
-    steps
+/// Selects the native tests: everything but the browser tests and the doc tests.
+const NATIVE_TESTS: &str = "test --lib --bins --test all";
+
+impl Step {
+    fn name(self) -> String {
+        self.to_possible_value().map(|value| value.get_name().to_owned()).unwrap_or_default()
+    }
+
+    fn needs(self, all_browsers: bool) -> Vec<Need> {
+        let browser = |engine| vec![Need::Browser(engine), Need::Epub];
+        match self {
+            Self::Scripts | Self::Html => vec![Need::Npm],
+            Self::Licences => vec![Need::Deny],
+            Self::Lints => vec![Need::WasmTarget],
+            Self::Site | Self::Types => vec![Need::Site],
+            Self::Spelling => vec![Need::Spelling],
+            Self::Chromium => browser(Engine::Chromium),
+            Self::Firefox if all_browsers => browser(Engine::Firefox),
+            Self::Webkit if all_browsers => browser(Engine::WebKit),
+            _ => Vec::new(),
+        }
+    }
+
+    /// Runs the step. A step that needs the site or the release builds it unless it is up to date.
+    fn run(self, all_browsers: bool) -> Result<()> {
+        let site_then = |check: &dyn Fn() -> Result<()>| built().and_then(|()| check());
+        let browse = |engine, all_tests| {
+            site_then(&release::pack).and_then(|()| browser::in_engine(engine, all_tests))
+        };
+        match self {
+            Self::Format => tools::run(&mut cargo("fmt --all --check")),
+            Self::Scripts => scripts::check(),
+            Self::Licences => {
+                tools::run(command("cargo-deny").args(["check", "bans", "licenses", "sources"]))
+            }
+            Self::Lints => lint_native().and_then(|()| lint_modules()),
+            Self::Tests => tools::run(cargo(NATIVE_TESTS).args(["--", "--include-ignored"])),
+            Self::Docs => docs(),
+            Self::Site => built(),
+            Self::Size => site_then(&size::check),
+            Self::Types => site_then(&scripts::declared),
+            Self::Html => site_then(&html),
+            Self::Spelling => site_then(&spelling),
+            Self::Release => site_then(&release::pack),
+            Self::Chromium => browse(Engine::Chromium, true),
+            Self::Firefox => browse(Engine::Firefox, all_browsers),
+            Self::Webkit => browse(Engine::WebKit, all_browsers),
+        }
+    }
 }
 
-fn install(all_browsers: bool) -> Result<()> {
-    tools::install(&[
-        Need::Site,
-        Need::Browser(Engine::Chromium),
-        Need::Deny,
-        Need::Epub,
-        Need::Spelling,
-    ])?;
-    let others = [Need::Browser(Engine::Firefox), Need::Browser(Engine::WebKit)];
-    if all_browsers { tools::install(&others) } else { Ok(()) }
+/// Runs the steps in `only`, or all steps if it is empty.
+pub(crate) fn test(only: &[Step], all_browsers: bool) -> Result<()> {
+    let mut steps = Step::value_variants().to_vec();
+    steps.retain(|step| only.is_empty() || only.contains(step));
+    tools::install(&steps.iter().flat_map(|step| step.needs(all_browsers)).collect::<Vec<_>>())?;
+    let mut times = Times::default();
+    steps.iter().try_for_each(|step| times.run(&step.name(), || step.run(all_browsers)))?;
+    times.finish();
+    Ok(())
 }
 
-/// Of every page and text of the site, and of the documents.
+/// The quick checks. They skip the native tests that are marked as slow.
+pub(crate) fn check() -> Result<()> {
+    tools::install(&[Need::Npm])?;
+    let mut times = Times::default();
+    times.run("format", || Step::Format.run(false))?;
+    times.run("scripts", scripts::check)?;
+    times.run("lints", lint_native)?;
+    times.run("tests", || {
+        tools::run(cargo(NATIVE_TESTS).arg("-q").env("BIVALENT_FEW_SEEDS", "1"))
+    })?;
+    times.finish();
+    Ok(())
+}
+
+/// The time that each step has taken.
+#[derive(Default)]
+struct Times {
+    table: String,
+    seconds: f32,
+}
+
+impl Times {
+    fn run(&mut self, name: &str, step: impl FnOnce() -> Result<()>) -> Result<()> {
+        println!("\n=== {name}");
+        let start = Instant::now();
+        let result = step();
+        let seconds = start.elapsed().as_secs_f32();
+        self.seconds += seconds;
+        let _ = writeln!(self.table, "{seconds:>8.1} s  {name}");
+        if result.is_err() {
+            print!("\n{}", self.table);
+        }
+        result.with_context(|| {
+            format!("{name} failed; repeat it with `cargo xtask test --only {name}`")
+        })
+    }
+
+    fn finish(self) {
+        println!("\n{}\nall steps passed in {:.0} s", self.table, self.seconds);
+    }
+}
+
+fn lint_native() -> Result<()> {
+    tools::run(&mut cargo("clippy --workspace --all-targets --all-features -- -D warnings"))
+}
+
+/// Lints the pages' modules as they ship: for WebAssembly, and without any feature.
+fn lint_modules() -> Result<()> {
+    let modules = "clippy --package bivalent_web --target wasm32-unknown-unknown -- -D warnings";
+    tools::run(&mut cargo(modules))
+}
+
+fn docs() -> Result<()> {
+    tools::run(&mut cargo("test --doc"))?;
+    // With the features of the lints, so that their checked dependencies are reused.
+    tools::run(cargo("doc --workspace --all-features --no-deps").env("RUSTDOCFLAGS", "-D warnings"))
+}
+
+fn html() -> Result<()> {
+    tools::run(command("html-validate").args(["--preset", "standard", "dist"]))
+}
+
 fn spelling() -> Result<()> {
     let mut codespell = command("codespell");
     codespell.args(["--ignore-words-list", "abd,cachin,crate,edn,golab,mattern,pease"]);
@@ -67,56 +176,7 @@ fn spelling() -> Result<()> {
     tools::run(codespell.args(["dist", "docs", "README.md", "ARCHITECTURE.md", "CHANGELOG.md"]))
 }
 
-/// What engines do in ways of their own: these are tested in each that is here, the others in
-/// Chromium alone unless all browsers are asked for.
-const ENGINES_DIFFER: &[&str] = &[
-    "circumstances::",
-    "controls::",
-    "embedding::",
-    "glossary::",
-    "hands::",
-    "keyboard::",
-    "offline::",
-    // The same runs as natively.
-    "a_browser_runs",
-];
-
-/// The site and the run hashes in one engine, if it is here: all tests, or a third of them.
-fn browse(engine: Engine, all: bool) -> Result<()> {
-    if !engine.is_present() {
-        println!("it is not here; `cargo xtask test --all-browsers` installs it");
-        return Ok(());
-    }
-    // Two browsers at once keep two cores busy without starving either.
-    let tests = "test --workspace --test browser --test determinism -- --ignored --test-threads=2 --skip node";
-    let chosen = if all { &[] } else { ENGINES_DIFFER };
-    tools::run(words(tests).args(chosen).env(engine::VARIABLE, engine.name()))
-}
-
-/// Runs every step, and says at the end what each took.
-pub(crate) fn run(all_browsers: bool) -> Result<()> {
-    let start = Instant::now();
-    let steps = steps(all_browsers);
-    let mut took = String::new();
-    for (index, (name, check)) in steps.iter().enumerate() {
-        println!("\n=== {}/{} {name}", index + 1, steps.len());
-        let begun = Instant::now();
-        let checked = check();
-        let _ = writeln!(took, "{:>8.1} s  {name}", begun.elapsed().as_secs_f32());
-        if checked.is_err() {
-            print!("\n{took}");
-        }
-        checked.with_context(|| format!("{name} failed"))?;
-    }
-    println!("\n{took}\nall {} steps passed in {} s", steps.len(), start.elapsed().as_secs());
-    Ok(())
-}
-
-fn cargo(args: &str) -> Result<()> {
-    tools::run(&mut words(args))
-}
-
-fn words(args: &str) -> Command {
+fn cargo(args: &str) -> Command {
     let mut cargo = command("cargo");
     cargo.args(args.split(' '));
     cargo

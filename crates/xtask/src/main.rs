@@ -1,15 +1,15 @@
-//! `cargo xtask`: installs what is missing, then builds, serves, tests, measures or pictures.
+//! `cargo xtask`: installs missing tools, then builds, serves, tests or measures.
 
 use anyhow::Result;
 use clap::Parser;
 use std::path::PathBuf;
 use std::process::ExitCode;
 use xtask::engine::Engine;
-use xtask::server::Server;
 use xtask::site::{self, Way};
 use xtask::tools::{self, Need};
 
 mod bench;
+mod browser;
 mod gate;
 mod licences;
 mod release;
@@ -17,30 +17,51 @@ mod scripts;
 mod serve;
 mod size;
 
-/// Each command installs the tools it misses, once, into ~/.cache/bivalent/tools.
+/// Each command installs the tools it needs, once, into ~/.cache/bivalent/tools.
 #[derive(Parser)]
 #[command(bin_name = "cargo xtask")]
 enum Task {
-    /// Build a draft of the site, which is larger and slower, serve it, and build again when a source changes
-    Serve,
-    /// The gate: format, lints, tests, docs, licences, site, browsers, size
+    /// Build a draft of the site, serve it, and rebuild it when a source changes
+    Serve {
+        /// Finish the static pictures of this diagram alone, which makes each rebuild faster
+        #[arg(value_parser = diagram)]
+        diagram: Option<String>,
+    },
+    /// Run the quick checks: format, lints, and the native tests with few seeds
+    Check,
+    /// Run every check, cheapest first, as CI does
     Test {
-        /// Install Firefox and WebKit, and run all tests in them; else they run a third, where they are
+        /// Run only these steps
+        #[arg(long, value_name = "STEP", value_delimiter = ',')]
+        only: Vec<gate::Step>,
+        /// Install Firefox and WebKit, and run all browser tests in them too
         #[arg(long)]
         all_browsers: bool,
     },
+    /// Run browser tests against a draft of the site
+    Browser {
+        /// Part of a test's name, such as links::a_bad_link
+        test: String,
+        /// Finish the static pictures of this diagram alone, which makes the draft faster
+        #[arg(long, value_parser = diagram)]
+        diagram: Option<String>,
+    },
     /// Measure natively and in Chromium; writes target/bench.json
     Bench,
-    /// Build the site and hold its weight over the wire against tests/size.toml
+    /// Build the site and check each page's download size against its budget
     Size,
-    /// Build the site and hold web/types/module.d.ts against it; UPDATE=1 rewrites it
+    /// Build the site and check web/types/module.d.ts against it; UPDATE=1 rewrites the file
     Types,
-    /// Picture every page, or those named, in both themes, wide and narrow; writes target/shots/
+    /// Take screenshots of every page, or of the named ones; writes target/shots/
     Shots { pages: Vec<String> },
     /// Build the site into dist/ as it is published
     Build,
-    /// Pack a release into target/dist/: the site, the npm package, checksums
-    Dist,
+    /// Pack a release into target/dist/: the site, the npm package and checksums
+    Dist {
+        /// Also add the release to this hosted folder, keeping the releases that are there
+        #[arg(long, value_name = "DIR")]
+        into: Option<PathBuf>,
+    },
     // These two are for the hooks of Trunk.toml.
     #[command(hide = true)]
     Modules { out: PathBuf },
@@ -50,13 +71,15 @@ enum Task {
 
 fn main() -> ExitCode {
     let result = match Task::parse() {
-        Task::Serve => build(Way::Draft).and_then(|()| serve::forever()),
-        Task::Test { all_browsers } => gate::run(all_browsers),
+        Task::Serve { diagram } => serve::forever(diagram.as_deref()),
+        Task::Check => gate::check(),
+        Task::Test { only, all_browsers } => gate::test(&only, all_browsers),
+        Task::Browser { test, diagram } => browser::on_draft(&test, diagram.as_deref()),
         Task::Bench => bench::run(),
         Task::Types => built().and_then(|()| scripts::declared()),
         Task::Size => built().and_then(|()| size::check()),
         Task::Shots { pages } => shots(&pages),
-        Task::Dist => built().and_then(|()| release::pack()),
+        Task::Dist { into } => built().and_then(|()| release::dist(into.as_deref())),
         Task::Build => built(),
         Task::Modules { out } => site::modules(&out),
         Task::Optimise { out } => site::optimise(&out).and_then(|()| licences::write(&out)),
@@ -70,18 +93,17 @@ fn main() -> ExitCode {
     }
 }
 
-fn built() -> Result<()> {
-    build(Way::Whole)
+/// Refuses an unknown diagram before anything is built. Each diagram has a program of its name.
+fn diagram(id: &str) -> Result<String, &'static str> {
+    let is_program = xtask::root().join(format!("web/src/bin/{id}.rs")).is_file();
+    let is_diagram = is_program && !["all", "bench", "lab"].contains(&id);
+    is_diagram
+        .then(|| id.to_owned())
+        .ok_or("there is no such diagram; `bivalent list` prints the ids")
 }
 
-fn build(way: Way) -> Result<()> {
-    // The command that writes the pages needs none of the tools: on a new machine it is compiled
-    // while they are.
-    let command = || tools::run(tools::command("cargo").args(["build", "-q", "--bin", "bivalent"]));
-    let install = || tools::install(&[Need::Site]);
-    let both: [&(dyn Fn() -> Result<()> + Sync); 2] = [&install, &command];
-    tools::side_by_side(&both, |one| one())?;
-    site::build(way)
+fn built() -> Result<()> {
+    site::build(Way::Whole)
 }
 
 fn shots(pages: &[String]) -> Result<()> {

@@ -1,10 +1,13 @@
 //! The files of a release: the site as an archive, the element as an npm package, and their checksums.
 
-use anyhow::{Context, Result};
+use anyhow::{Context, Result, ensure};
 use serde_json::json;
 use sha2::{Digest, Sha256};
 use std::fs;
-use std::path::Path;
+use std::path::{Path, PathBuf};
+use std::process::Stdio;
+use std::slice;
+use xtask::fresh::{Stamp, digest};
 use xtask::tools::{command, run};
 
 const VERSION: &str = env!("CARGO_PKG_VERSION");
@@ -12,22 +15,72 @@ const VERSION: &str = env!("CARGO_PKG_VERSION");
 /// The npm package's name.
 const PACKAGE: &str = "bivalent-figure";
 
-/// Packs the built site into target/dist.
+/// The folder of the packed release.
+fn out() -> PathBuf {
+    xtask::root().join("target/dist")
+}
+
+/// The name of the site's folder in the archive.
+fn name() -> String {
+    format!("bivalent-{VERSION}")
+}
+
+/// Packs the release and, if a hosted folder is given, adds the release to it.
+pub(crate) fn dist(hosted: Option<&Path>) -> Result<()> {
+    pack()?;
+    hosted.map_or(Ok(()), |hosted| add_to(hosted, &out().join(name())))
+}
+
+/// Packs the built site into target/dist, unless it is packed already.
 pub(crate) fn pack() -> Result<()> {
-    let out = xtask::root().join("target/dist");
+    let root = xtask::root();
+    let sources = ["dist", "CHANGELOG.md", "docs/release.md"].map(|it| root.join(it)).into();
+    let file = root.join("target/dist.stamp");
+    Stamp { file, sources, output: &out(), ways: &[VERSION] }.build(|| pack_into(&out()))
+}
+
+/// Copies a site into a hosted folder. The top level is replaced, and earlier releases in `v/` stay.
+fn add_to(hosted: &Path, site: &Path) -> Result<()> {
+    let [old, new] = [hosted, site].map(|folder| folder.join("v").join(VERSION));
+    ensure!(
+        !old.exists() || digest(slice::from_ref(&old))? == digest(&[new])?,
+        "{} holds another build of version {VERSION}. A published version must never change: \
+         raise the version in Cargo.toml",
+        old.display()
+    );
+    fs::create_dir_all(hosted).with_context(|| hosted.display().to_string())?;
+    run(command("cp").arg("-R").arg(site.join(".")).arg(std::path::absolute(hosted)?))
+}
+
+/// The site is in the archive twice: at the top, and under `v/VERSION/`, where it never changes.
+fn pack_into(out: &Path) -> Result<()> {
     if out.exists() {
-        fs::remove_dir_all(&out).with_context(|| out.display().to_string())?;
+        fs::remove_dir_all(out).with_context(|| out.display().to_string())?;
     }
-    fs::create_dir_all(&out)?;
-    let name = format!("bivalent-{VERSION}");
-    let (site, archive) = (out.join(&name), format!("{name}.tar.gz"));
-    run(command("cp").arg("-R").arg(xtask::site::dist()).arg(&site))?;
+    fs::create_dir_all(out)?;
+    let copy = |from: &Path, to: &Path| run(command("cp").arg("-R").args([from, to]));
+    let (site, archive) = (out.join(name()), format!("{}.tar.gz", name()));
+    copy(&xtask::site::dist(), &site)?;
     run(command("cp").args(["CHANGELOG.md", "LICENSE-APACHE", "LICENSE-MIT"]).arg(&site))?;
     run(command("cp").arg("docs/release.md").arg(site.join("README.md")))?;
-    fs::write(site.join("VERSION"), format!("{VERSION}\n"))?;
-    run(command("tar").current_dir(&out).args(["-czf", &archive, &name]))?;
-    package(&site)?;
-    fs::remove_dir_all(&site)?;
+    fs::write(
+        site.join("VERSION"),
+        format!(
+            "{VERSION}
+"
+        ),
+    )?;
+    let (npm, pinned) = (out.join(PACKAGE), out.join(VERSION));
+    copy(&site, &npm)?;
+    package(&npm)?;
+    fs::remove_dir_all(&npm)?;
+    copy(&site, &pinned)?;
+    fs::create_dir(site.join("v"))?;
+    fs::rename(&pinned, site.join("v").join(VERSION))?;
+    // The top-level pages are written again, so that Share offers the copy in `v/`.
+    let pages = ["run", "--quiet", "--bin", "bivalent", "--", "site"];
+    run(command("cargo").args(pages).arg(&site).stdout(Stdio::null()))?;
+    run(command("tar").current_dir(out).args(["-czf", &archive, &name()]))?;
     let sum =
         |file: String| Ok(format!("{:x}  {file}\n", Sha256::digest(fs::read(out.join(&file))?)));
     let files = [archive, format!("{PACKAGE}-{VERSION}.tgz")];
@@ -51,4 +104,39 @@ fn package(site: &Path) -> Result<()> {
     fs::write(site.join("package.json"), format!("{manifest:#}\n"))?;
     run(command("cp").args(["web/types/element.d.ts", "web/types/wire.d.ts"]).arg(site))?;
     run(command("npm").current_dir(site).args(["pack", "--silent", "--pack-destination", ".."]))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_hosted_folder_keeps_earlier_releases_and_refuses_to_change_one() {
+        let root = std::env::temp_dir().join(format!("bivalent-release-{}", std::process::id()));
+        let (hosted, site) = (root.join("hosted"), root.join("site"));
+        let write = |file: PathBuf, text: &str| {
+            fs::create_dir_all(file.with_file_name("")).expect("a folder");
+            fs::write(file, text).expect("a file");
+        };
+        let read = |file: &str| fs::read_to_string(hosted.join(file)).expect("a file");
+        let pinned = format!("v/{VERSION}/bivalent.js");
+        for file in ["bivalent.js", "v/0.0.1/bivalent.js"] {
+            write(hosted.join(file), "old");
+        }
+        for file in ["bivalent.js", &pinned] {
+            write(site.join(file), "new");
+        }
+        add_to(&hosted, &site).expect("a new release");
+        add_to(&hosted, &site).expect("the same release again");
+        assert_eq!(
+            ["bivalent.js", &pinned, "v/0.0.1/bivalent.js"].map(read),
+            ["new", "new", "old"]
+        );
+
+        write(site.join(&pinned), "changed");
+        let refusal = add_to(&hosted, &site).expect_err("another build").to_string();
+        assert!(refusal.contains("must never change"), "{refusal}");
+        assert_eq!(read(&pinned), "new");
+        fs::remove_dir_all(&root).expect("the folder");
+    }
 }

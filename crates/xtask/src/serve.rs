@@ -1,12 +1,11 @@
 //! Serves the built site and builds it again when a source changes.
 
-use crate::{Server, site};
 use anyhow::Result;
 use notify::{Event, RecursiveMode, Watcher};
 use std::sync::mpsc::{Receiver, channel};
 use std::time::Duration;
-use xtask::server::Instead;
-use xtask::site::Way;
+use xtask::server::{Instead, Server};
+use xtask::site::{self, Way};
 
 /// Without its worker the browser keeps no version, and a reload shows what was just built.
 const NO_WORKER: Instead = &[("/sw.js", None)];
@@ -14,8 +13,9 @@ const NO_WORKER: Instead = &[("/sw.js", None)];
 /// Changes within so long of each other are one.
 const QUIET: Duration = Duration::from_millis(300);
 
-/// Serves until interrupted.
-pub(crate) fn forever() -> Result<()> {
+/// Builds a draft and serves it until interrupted. With `only`, one diagram's pictures are finished.
+pub(crate) fn forever(only: Option<&str>) -> Result<()> {
+    site::build(Way::Draft(only))?;
     let server = Server::start_with(&site::dist(), 8080, NO_WORKER)?;
     println!("\nBivalent is at {} (Ctrl-C ends it)", server.url());
     let (tell, told) = channel();
@@ -25,7 +25,7 @@ pub(crate) fn forever() -> Result<()> {
     }
     while is_changed(&told) {
         println!("a source changed: building");
-        match site::build(Way::Draft) {
+        match site::build(Way::Draft(only)) {
             Ok(()) => println!("built: reload {}", server.url()),
             Err(error) => eprintln!("error: {error:#}; the last good site stays"),
         }

@@ -2,9 +2,8 @@
 //! other programs and [`optimise`] for all, and write a page per diagram.
 
 use crate::fresh::Stamp;
-use crate::tools::{self, side_by_side};
+use crate::tools::{self, Need, side_by_side};
 use anyhow::{Context, Result, ensure};
-use serde::Deserialize;
 use serde_json::Value;
 use std::cmp::Reverse;
 use std::collections::hash_map::DefaultHasher;
@@ -14,45 +13,9 @@ use std::hash::{Hash, Hasher};
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 
-/// What wasm-opt makes of a module that a page waits for: the smallest but for 0.7 %, which would take
-/// as long again.
-const SMALL: &[&str] = &[
-    "-Oz",
-    "--flatten",
-    "--rereloop",
-    "-Oz",
-    "--one-caller-inline-max-function-size=0",
-    "--always-inline-max-function-size=5",
-    "--low-memory-unused",
-    "--merge-blocks",
-    "--vacuum",
-    "--remove-unused-brs",
-    "--code-folding",
-    "--optimize-instructions",
-    "--reorder-locals",
-    "--reorder-functions-by-name",
-    "--skip-pass=memory-packing",
-    "--strip-producers",
-    "--strip-target-features",
-    // The script that loads it is told the new names: 2 KB less over the wire.
-    "--minify-imports-and-exports-and-modules",
-];
-
-/// What LLVM leaves undone in those modules. These passes serve machines with registers, and cost 3 % over the wire;
-/// a browser's compiler does their work again anyway.
-const UNDONE: &[&str] = &[
-    "-disable-lsr",
-    "-disable-machine-licm",
-    "-disable-machine-cse",
-    "-disable-constant-hoisting",
-    "-opt-disable=licm,indvars,LICMPass,IndVarSimplifyPass",
-    "-max-store-memcpy=2",
-    "-max-store-memmove=2",
-    "-max-store-memset=2",
-];
-
-/// What wasm-opt makes of [`LAB`], which no page waits for: the fastest.
-const FAST: &[&str] = &["-O3", "--low-memory-unused"];
+/// wasm-opt's flags for the modules that pages wait for. Functions with similar names end up next to
+/// each other, where they compress well.
+const SMALL: &[&str] = &["-Oz", "--reorder-functions-by-name", "--strip-producers"];
 
 /// What the site is built from.
 pub const SOURCES: [&str; 8] = [
@@ -80,14 +43,15 @@ pub fn dist() -> PathBuf {
 
 /// How the site is built.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Way {
+pub enum Way<'a> {
     /// As it is published: small.
     Whole,
-    /// Soon: its modules are not optimised for size, and not by wasm-opt.
-    Draft,
+    /// Quickly: one lightly optimised module runs all diagrams. If a diagram is named, only its
+    /// pictures are finished.
+    Draft(Option<&'a str>),
 }
 
-/// Tells the hooks that a draft is wanted.
+/// Tells the hooks that a draft is wanted. Its value is the id of the one diagram, or empty.
 const DRAFT: &str = "BIVALENT_DRAFT";
 
 /// The profile that a draft is compiled with.
@@ -98,19 +62,27 @@ const DRAFT_PROFILE: &str = "draft";
 ///
 /// # Errors
 /// What failed to build.
-pub fn build(way: Way) -> Result<()> {
+pub fn build(way: Way<'_>) -> Result<()> {
     let root = crate::root();
     let sources = SOURCES.iter().map(|source| root.join(source)).collect();
-    let ways: &[&str] = if way == Way::Draft { &["draft", "whole"] } else { &["whole"] };
+    let ways: &[&str] = match way {
+        Way::Whole => &["whole"],
+        Way::Draft(None) => &["draft", "whole"],
+        Way::Draft(Some(id)) => &[&format!("draft:{id}"), "draft", "whole"],
+    };
     let stamp = Stamp { file: root.join("target/site.stamp"), sources, output: &dist(), ways };
-    stamp.build(|| bundle(way))
+    // The command that writes the pages is needed last, so it is compiled beside everything else.
+    let command = || tools::run(tools::command("cargo").args(["build", "-q", "--bin", "bivalent"]));
+    let modules = || tools::install(&[Need::Site]).and_then(|()| bundle(way));
+    let both: [&(dyn Fn() -> Result<()> + Sync); 2] = [&modules, &command];
+    stamp.build(|| side_by_side(&both, |job| job()))
 }
 
-fn bundle(way: Way) -> Result<()> {
+fn bundle(way: Way<'_>) -> Result<()> {
     let mut trunk = tools::command("trunk");
-    anywhere(&mut trunk, &[]).arg("build");
-    if way == Way::Draft {
-        trunk.args(["--cargo-profile", DRAFT_PROFILE]).env(DRAFT, "1");
+    anywhere(&mut trunk).arg("build");
+    if let Way::Draft(only) = way {
+        trunk.args(["--cargo-profile", DRAFT_PROFILE]).env(DRAFT, only.unwrap_or_default());
     }
     // With a lone CI=1 or NO_COLOR=1 Trunk stops: it takes only true and false for an answer.
     tools::run(trunk.env_remove("NO_COLOR"))
@@ -124,25 +96,41 @@ fn is_draft() -> bool {
 const MEMORY_MAX: u64 = 2 << 30;
 
 /// Has the compiler leave out where this machine keeps crates, so that a module has the same bytes
-/// everywhere. `llvm` are options for its optimiser.
-fn anywhere<'a>(command: &'a mut Command, llvm: &[&str]) -> &'a mut Command {
+/// everywhere.
+fn anywhere(command: &mut Command) -> &mut Command {
     let home = || PathBuf::from(env::var_os("HOME").unwrap_or_default()).join(".cargo");
     let crates = env::var_os("CARGO_HOME").map_or_else(home, PathBuf::from).join("registry/src");
     let folders = fs::read_dir(crates).into_iter().flatten().flatten();
     let flags = folders.map(|folder| format!("--remap-path-prefix={}=", folder.path().display()));
     let flags = flags.chain([format!("-Clink-arg=--max-memory={MEMORY_MAX}")]);
-    let flags = flags.chain(llvm.iter().map(|option| format!("-Cllvm-args={option}")));
     let flags = flags.collect::<Vec<_>>().join(" ");
     command.env("CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUSTFLAGS", flags)
 }
 
 /// Compiles every program of `web` that needs no feature, the diagrams' and `all`, into `out`: one
-/// call of cargo, which links them side by side.
+/// call of cargo, which links them side by side. A draft gets scripts that forward to `lab` instead.
 ///
 /// # Errors
 /// What failed to build.
 pub fn modules(out: &Path) -> Result<()> {
-    bind(&compiled(&["--bins"])?, out)
+    if is_draft() { forward_to_lab(out) } else { bind(&compiled(&["--bins"])?, out) }
+}
+
+/// The draft's one module. It starts once, however many diagrams of a page ask for it.
+const DRAFT_SCRIPT: &str = "import start from './lab.js'; export * from './lab.js'; \
+                            let started; export default () => (started ??= start());";
+
+/// Writes a script for each program of `web`, with the exports that its own module would have.
+fn forward_to_lab(out: &Path) -> Result<()> {
+    fs::write(out.join("draft.js"), DRAFT_SCRIPT)?;
+    for program in fs::read_dir(crate::root().join("web/src/bin"))? {
+        let script = PathBuf::from(program?.file_name()).with_extension("js");
+        if !["lab.js", "bench.js"].map(Path::new).contains(&script.as_path()) {
+            let text = "export * from './draft.js'; export { default } from './draft.js';";
+            fs::write(out.join(script), text)?;
+        }
+    }
+    Ok(())
 }
 
 /// Builds what is measured in a browser, as `bench/bench.js` within [`dist`]: compiled and optimised
@@ -156,8 +144,8 @@ pub fn build_bench() -> Result<()> {
     optimise(&out)
 }
 
-/// Optimises every module in `out`, in place, unless it is a draft. What was made of the same bytes
-/// before is taken from target/wasm-opt.
+/// Optimises the modules in `out` for size, in place, unless the site is a draft. No page waits for
+/// `lab`, so it stays as it is. Results are cached in target/wasm-opt.
 ///
 /// # Errors
 /// If wasm-opt fails, or a file cannot be read or written.
@@ -170,7 +158,7 @@ pub fn optimise(out: &Path) -> Result<()> {
     let files = fs::read_dir(out).with_context(|| out.display().to_string())?;
     let files = files.flatten().map(|entry| entry.path());
     let modules = files.filter_map(|file| Some((module_of(&file)?.to_owned(), file)));
-    let mut modules = modules.collect::<Vec<_>>();
+    let mut modules = modules.filter(|(name, _)| name != LAB).collect::<Vec<_>>();
     // The largest first, or one core ends alone with it.
     modules.sort_by_key(|(_, file)| Reverse(file.metadata().map_or(0, |it| it.len())));
     side_by_side(&modules, |(name, file)| optimised(name, file, &cache))
@@ -182,59 +170,28 @@ fn module_of(file: &Path) -> Option<&str> {
 }
 
 fn optimised(name: &str, file: &Path, cache: &Path) -> Result<()> {
-    let flags = if name == LAB { FAST } else { SMALL };
     let mut hasher = DefaultHasher::new();
-    (flags, fs::read(file)?).hash(&mut hasher);
+    (SMALL, fs::read(file)?).hash(&mut hasher);
     let kept = cache.join(format!("{name}@{:016x}", hasher.finish()));
-    let names = kept.with_extension("json");
     if !kept.is_file() {
         let made = cache.join(format!("{name}.new"));
-        let mut wasm_opt = tools::command("wasm-opt");
-        wasm_opt.args(flags).arg(file).arg("-o").arg(&made).stderr(Stdio::inherit());
-        let output = wasm_opt.output().context("wasm-opt does not start")?;
-        ensure!(output.status.success(), "wasm-opt failed on {name}: {}", output.status);
+        tools::run(tools::command("wasm-opt").args(SMALL).arg(file).arg("-o").arg(&made))?;
         for entry in fs::read_dir(cache)?.flatten() {
             if entry.file_name().to_string_lossy().starts_with(&format!("{name}@")) {
                 fs::remove_file(entry.path())?;
             }
         }
-        fs::write(&names, output.stdout)?;
         fs::rename(&made, &kept)?;
     }
     fs::copy(&kept, file).with_context(|| file.display().to_string())?;
-    if flags == FAST { Ok(()) } else { rename(&file.with_file_name(format!("{name}.js")), &names) }
-}
-
-/// What wasm-opt calls otherwise, as it says.
-#[derive(Deserialize)]
-struct Renamed {
-    /// What a module takes in: of which module, its name, the new one.
-    imports: Vec<(String, String, String)>,
-    /// What it hands out: its name, the new one.
-    exports: Vec<(String, String)>,
-}
-
-/// Has the script that loads a module use the new names.
-fn rename(script: &Path, names: &Path) -> Result<()> {
-    let mut renamed: Renamed = serde_json::from_slice(&fs::read(names)?)?;
-    let mut text = fs::read_to_string(script).with_context(|| script.display().to_string())?;
-    for (module, old, new) in renamed.imports {
-        text = text.replace(&format!("{old}:"), &format!("{new}:")).replace(&module, "a");
-    }
-    // Some begin as others are called.
-    renamed.exports.sort_by_key(|(old, _)| Reverse(old.len()));
-    for (old, new) in renamed.exports {
-        text = text.replace(&format!("wasm.{old}"), &format!("wasm.{new}"));
-    }
-    Ok(fs::write(script, text)?)
+    Ok(())
 }
 
 /// Compiles programs of `web`, chosen by more words for cargo, with the page's profile.
 fn compiled(which: &[&str]) -> Result<Vec<PathBuf>> {
     let mut cargo = tools::command("cargo");
-    anywhere(&mut cargo, if is_draft() { &[] } else { UNDONE })
-        .args(["build", "--package", "bivalent_web", "--profile"])
-        .arg(if is_draft() { DRAFT_PROFILE } else { "web" })
+    anywhere(&mut cargo)
+        .args(["build", "--package", "bivalent_web", "--profile", "web"])
         .args(which);
     cargo.args(["--target", "wasm32-unknown-unknown"]);
     cargo.args(["--message-format", "json-render-diagnostics"]).stderr(Stdio::inherit());

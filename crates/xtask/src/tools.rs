@@ -23,15 +23,7 @@ struct Tool {
     built: bool,
 }
 
-const CARGO: [Tool; 4] = [
-    // The command must equal the wasm-bindgen library's version in Cargo.lock.
-    Tool {
-        package: "wasm-bindgen-cli",
-        program: "wasm-bindgen",
-        version: "0.2.126",
-        whole: false,
-        built: false,
-    },
+const CARGO: [Tool; 3] = [
     // The newest that Rust 1.95 builds.
     Tool { package: "trunk", program: "trunk", version: "0.21.14", whole: false, built: true },
     Tool {
@@ -49,6 +41,9 @@ const CARGO: [Tool; 4] = [
         built: false,
     },
 ];
+
+/// The version of the wasm-bindgen library in Cargo.lock. The command must have the same version.
+const BINDGEN: &str = "0.2.126";
 
 /// How they are compiled. Optimised, Trunk alone takes ten minutes on two cores and saves half a
 /// second a build.
@@ -71,6 +66,10 @@ const NPM_LOCK: &str = include_str!("../npm/package-lock.json");
 pub enum Need {
     /// What builds the site: wasm target, wasm-bindgen, Trunk, wasm-opt, esbuild.
     Site,
+    /// The Rust target of the site's modules.
+    WasmTarget,
+    /// The npm packages, which include the linters of scripts and HTML.
+    Npm,
     /// What drives a browser of this engine: the browser, its driver, axe-core.
     Browser(Engine),
     /// What reads licences, bans and sources of dependencies: cargo-deny.
@@ -87,7 +86,7 @@ pub enum Need {
 /// What could not be installed, and how to install it by hand.
 pub fn install(needs: &[Need]) -> Result<()> {
     let site = needs.contains(&Need::Site);
-    if site {
+    if site || needs.contains(&Need::WasmTarget) {
         wasm_target()?;
     }
     type Job = Box<dyn Fn() -> Result<()> + Sync>;
@@ -95,14 +94,14 @@ pub fn install(needs: &[Need]) -> Result<()> {
     // One tool by itself seldom keeps two cores busy; the longest comes first.
     let mut jobs: Vec<Job> = Vec::new();
     if site {
-        jobs.extend([tool("trunk"), tool("wasm-bindgen-cli")]);
+        jobs.extend([tool("trunk"), Box::new(bindgen)]);
     }
     if needs.contains(&Need::Deny) {
         jobs.push(tool("cargo-deny"));
     }
     let wanted = |engine: &Engine| needs.contains(&Need::Browser(*engine));
     let engines: Vec<Engine> = Engine::ALL.into_iter().filter(wanted).collect();
-    if site || !engines.is_empty() {
+    if site || needs.contains(&Need::Npm) || !engines.is_empty() {
         jobs.push(Box::new(npm_packages));
     }
     // One after the other: the system's packages have one lock.
@@ -218,6 +217,25 @@ fn cargo_tool(package: &str) -> Result<()> {
     })
 }
 
+/// Builds crates/xtask/bindgen. It runs after every edit, so it is worth optimising a little.
+fn bindgen() -> Result<()> {
+    if output("wasm-bindgen", &["--version"]).is_some_and(|text| names_version(&text, BINDGEN)) {
+        return Ok(());
+    }
+    announce(&format!("wasm-bindgen {BINDGEN}"), || {
+        let mut cargo = command("cargo");
+        cargo.args(["install", "--locked", "--force", "--path", "crates/xtask/bindgen", "--root"]);
+        cargo.arg(cache()).arg("--target-dir").arg(crate::root().join("target/tools"));
+        run(cargo.envs(QUICKLY).env("CARGO_PROFILE_RELEASE_OPT_LEVEL", "1"))
+    })
+}
+
+/// Returns true if this process runs as root.
+#[must_use]
+pub fn is_root() -> bool {
+    output("id", &["-u"]).is_some_and(|id| id.trim() == "0")
+}
+
 /// Gets a program that is built already, in a folder of its own, and puts it among the others.
 fn unpack(tool: &Tool) -> Result<()> {
     let (folder, bin) = (cache().join("conda").join(tool.program), cache().join("bin"));
@@ -246,7 +264,7 @@ fn npm_packages() -> Result<()> {
         run(command("npm").arg("ci").args(quietly).arg(&dir))?;
         fs::write(&done, NPM_LOCK).context("cannot note that it is installed")
     })
-    .context("Node.js 18 or later with npm is needed for wasm-opt, esbuild and axe-core")
+    .context("Node.js 20.19 or later with npm is needed for wasm-opt, esbuild and axe-core")
 }
 
 fn browser(engine: Engine) -> Result<()> {
@@ -263,8 +281,7 @@ fn browser(engine: Engine) -> Result<()> {
 
 /// Installs the system's packages that bring these programs.
 fn system(packages: &[&str], programs: &[&str]) -> Result<()> {
-    let root = output("id", &["-u"]).is_some_and(|id| id.trim() == "0");
-    if !root || which("apt-get").is_none() {
+    if !is_root() || which("apt-get").is_none() {
         bail!(
             "A program is missing. On Debian or Ubuntu: sudo apt-get install {}; \
              elsewhere put these on the PATH: {}.",

@@ -109,7 +109,6 @@ pub(super) fn capabilities(engine: Engine, setting: &Setting, profile: &Path) ->
 fn chromium_args(screen: Screen, profile: &Path) -> Vec<String> {
     let fixed = [
         "--headless",
-        "--no-sandbox",
         "--disable-gpu",
         "--disable-dev-shm-usage",
         "--disable-quic",
@@ -120,6 +119,8 @@ fn chromium_args(screen: Screen, profile: &Path) -> Vec<String> {
         "--hide-scrollbars",
     ];
     let mut args = fixed.map(str::to_owned).to_vec();
+    // Chromium's sandbox does not start as root. Everyone else keeps its protection.
+    args.extend(xtask::tools::is_root().then(|| "--no-sandbox".to_owned()));
     args.push(format!("--user-data-dir={}", profile.display()));
     args.push(format!("--window-size={},{}", screen.width.max(500), screen.height));
     args
@@ -167,7 +168,7 @@ pub(super) fn webkit_settings(driver: &mut Command, setting: &Setting, config: &
         .env("NO_AT_BRIDGE", "1")
         .env("JSC_useWasm", setting.wasm.to_string())
         .env("JSC_useConcurrentJIT", "0")
-        .env("WEBKIT_DISABLE_SANDBOX_THIS_IS_DANGEROUS", "1")
+        .envs(xtask::tools::is_root().then_some(("WEBKIT_DISABLE_SANDBOX_THIS_IS_DANGEROUS", "1")))
         .env("WEBKIT_DISABLE_COMPOSITING_MODE", "1");
 }
 

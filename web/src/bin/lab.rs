@@ -1,5 +1,6 @@
-//! The module that workers load: what is done with whole runs, of any diagram. No figure is live in it.
+//! The module that workers load, to work on whole runs of any diagram. In a draft site it is the only
+//! module, and runs the live figures too.
 
 fn main() {
-    bivalent_web::run(vec![]);
+    bivalent_web::run(diagrams::ENTRIES.to_vec());
 }
