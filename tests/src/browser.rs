@@ -199,6 +199,15 @@ impl Browser {
         self.ask(self.client.execute(script, args.to_vec()), script)
     }
 
+    /// Runs the body of a function that returns a number.
+    ///
+    /// # Panics
+    /// If it returns anything else, such as `null`.
+    pub fn number(&self, script: &str) -> f64 {
+        let value = self.run(script, &[]);
+        value.as_f64().unwrap_or_else(|| panic!("{value} is not a number: {script}"))
+    }
+
     /// Runs the body of an async function in the page and waits for what it returns. It may get the
     /// site's modules by `imported(base, name)`.
     pub fn run_async(&self, script: &str, args: &[Value]) -> Value {

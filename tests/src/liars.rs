@@ -11,7 +11,7 @@ pub const LIES: [Lie; 5] =
 
 /// 10,000 seeds for each of these kinds.
 pub fn trials(lies: &[Lie]) -> impl Iterator<Item = (Lie, u64)> {
-    lies.iter().flat_map(|lie| (0..10_000).map(|seed| (*lie, seed)))
+    lies.iter().flat_map(|lie| crate::seeds::seeds(10_000).map(|seed| (*lie, seed)))
 }
 
 /// So many of `n` processes, at random.

@@ -26,3 +26,11 @@ pub fn open(link: &str) -> Box<dyn Figure> {
 pub fn native_hash(link: &str) -> String {
     format!("{:016x}", open(link).hash())
 }
+
+/// The value of `fp` that a shared link to this run carries, computed natively.
+pub fn fp(link: &str) -> String {
+    let mut figure = open(link);
+    while figure.work(10_000) {}
+    let shared = figure.permalink(false).to_string();
+    shared.rsplit_once("&fp=").expect("a fingerprint").1.to_owned()
+}

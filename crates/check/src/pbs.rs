@@ -260,6 +260,7 @@ mod tests {
     }
 
     #[test]
+    #[ignore = "slow: cargo xtask test"]
     fn reads_are_as_fresh_as_published() {
         use Fit::{LnkdDisk, LnkdSsd, Wan, Ymmr};
         for (fit, n, r, w, percent) in [
@@ -286,6 +287,7 @@ mod tests {
     }
 
     #[test]
+    #[ignore = "slow: cargo xtask test"]
     fn latencies_and_visibility_are_as_published() {
         use Fit::{LnkdDisk, LnkdSsd, Wan, Ymmr};
         let near =

@@ -5,6 +5,7 @@ use machine::{NodeId, NodeSet, Time};
 use protocols::ben_or::{BenOr, Coin};
 use protocols::consensus::{Bit, Broken, Note, broken};
 use sim::{Crashes, Delay, Happening, Input, Intervention, Network, Observer, Rng, Setup, World};
+use suite::seeds::{all_seeds, seeds};
 
 const COINS: [Coin; 7] =
     [Coin::Zero, Coin::Parity, Coin::Own, Coin::Pid, Coin::Local, Coin::Common, Coin::CommonEarly];
@@ -55,7 +56,7 @@ fn run(seed: u64, coin: Coin) -> (Watch, NodeSet) {
 #[test]
 fn nobody_disagrees_in_a_hundred_thousand_runs() {
     let (mut ended, mut longest) = (0, 0);
-    for seed in 0..100_000u64 {
+    for seed in seeds(100_000) {
         let coin = COINS[(seed % 7) as usize];
         let (watch, up) = run(seed, coin);
         assert_eq!(watch.broken, None, "seed {seed}, {coin:?}: {:?}", watch.decided);
@@ -66,8 +67,10 @@ fn nobody_disagrees_in_a_hundred_thousand_runs() {
         }
         ended += u32::from(all);
     }
-    assert!(ended > 70_000, "only {ended} runs ended");
-    assert!((3..60).contains(&longest), "the longest took {longest} rounds");
+    if all_seeds() {
+        assert!(ended > 70_000, "only {ended} runs ended");
+        assert!((3..60).contains(&longest), "the longest took {longest} rounds");
+    }
 }
 
 /// Equal inputs are decided in the first round, whatever the coin.

@@ -15,6 +15,7 @@ use protocols::rabin::Rabin;
 use protocols::reliable_broadcast::ReliableBroadcast;
 use sim::{Delay, Happening, Network, Observer, Rng, Setup, Unstable, World};
 use suite::liars::{self, LIES, trials};
+use suite::seeds::all_seeds;
 
 /// A message takes at most a second, from this moment on; before it as long as it likes.
 const GST: Time = Time::s(20);
@@ -243,7 +244,9 @@ fn a_reliable_broadcast_reaches_all_or_nobody() {
         assert!(outcome.ends() || nobody, "seed {seed}: {:?}", outcome.decided);
         silent += usize::from(nobody);
     }
-    assert!((1..10_000).contains(&silent), "only a liar leaves all without a value: {silent}");
+    if all_seeds() {
+        assert!((1..10_000).contains(&silent), "only a liar leaves all without a value: {silent}");
+    }
     assert!(breaks(4, 2, broadcast), "f + 1 liars");
 }
 

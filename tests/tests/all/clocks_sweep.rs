@@ -3,6 +3,7 @@
 use check::clocks::{Ordered, Sent, Told, compare};
 use machine::{NodeId, Time};
 use sim::Rng;
+use suite::seeds::seeds;
 
 /// How far events are apart.
 const APART: Time = Time::ms(10);
@@ -73,7 +74,7 @@ fn connected(sent: &[Sent]) -> u64 {
 /// `compare` asserts the clock condition of every pair: an effect has the higher timestamp.
 #[test]
 fn the_converse_of_the_clock_condition_holds_of_vector_clocks_alone() {
-    for seed in 0..500 {
+    for seed in seeds(500) {
         let (caused, ordered) = (connected(&messages(&mut Rng::new(seed))), run(seed, APART * 20));
         assert_eq!(ordered.vector, Told { rightly: caused, wrongly: 0 }, "seed {seed}");
         assert!(ordered.lamport.rightly > caused && ordered.hybrid.rightly > caused, "seed {seed}");

@@ -55,6 +55,7 @@ fn hold(world: &World<LocalCoin>, setup: &Setup<LocalCoin>) -> Vec<Intervention>
 }
 
 #[test]
+#[ignore = "slow: cargo xtask test"]
 fn an_adversary_keeps_local_coins_apart_for_longer_the_more_there_are() {
     let mut before = 0.0;
     for n in [4, 7, 10] {

@@ -16,6 +16,7 @@ use protocols::two_phase_commit::TwoPhaseCommit;
 use sim::{
     Crashes, Delay, Happening, Input, Intervention, Network, Observer, Planned, Rng, Setup, World,
 };
+use suite::seeds::{all_seeds, seeds};
 
 /// Until here messages are slow, lost and doubled, and processes crash; then the network keeps its
 /// bounds, and who is up stays up.
@@ -99,18 +100,21 @@ fn paxos(rng: &mut Rng, seed: u64) -> Setup<Paxos> {
 #[test]
 fn paxos_is_safe_with_any_proposers() {
     let mut decided = 0;
-    for seed in 0..3_000 {
+    for seed in seeds(3_000) {
         let mut setup = paxos(&mut Rng::new(seed), seed);
         setup.machine.retry = Time::ms(5)..=Time::ms(100);
         let (watch, up) = Watch::run(&setup);
         assert_eq!(watch.broken, None, "seed {seed}: {:?}", watch.decided);
         decided += u32::from(watch.all_decided(up));
     }
-    assert!(decided > 2_900, "only {decided} of 3000 runs ended, though retries are drawn");
+    if all_seeds() {
+        assert!(decided > 2_900, "only {decided} of 3000 runs ended, though retries are drawn");
+    }
 }
 
 /// Quorums of phase 1 must meet those of phase 2; majorities are one way among many.
 #[test]
+#[ignore = "slow: cargo xtask test"]
 fn flexible_paxos_is_safe_while_its_quorums_meet() {
     let fallen = |missing: u8| {
         let run = |seed| {
@@ -134,7 +138,7 @@ fn flexible_paxos_is_safe_while_its_quorums_meet() {
 #[test]
 fn paxos_with_a_leader_decides_after_gst() {
     let (mut late, mut slowest) = (0, Time::ZERO);
-    for seed in 0..3_000 {
+    for seed in seeds(3_000) {
         let mut rng = Rng::new(!seed);
         let mut setup = paxos(&mut rng, seed);
         setup.machine.nacks = true;
@@ -148,7 +152,9 @@ fn paxos_with_a_leader_decides_after_gst() {
             slowest = slowest.max(watch.last);
         }
     }
-    assert!(late > 100, "GST made no difference: {late}");
+    if all_seeds() {
+        assert!(late > 100, "GST made no difference: {late}");
+    }
     assert!(slowest < GST + Time::s(2), "the slowest decided at {slowest} s");
 }
 
@@ -226,7 +232,7 @@ fn naive(rule: Rule, seed: u64) -> (Watch, NodeSet) {
 
 #[test]
 fn wait_for_all_blocks_and_never_differs() {
-    for seed in 0..2_000 {
+    for seed in seeds(2_000) {
         let (watch, up) = naive(Rule::WaitAll, seed);
         assert_eq!(watch.broken, None, "seed {seed}");
         let silent = seed.is_multiple_of(4);
@@ -284,7 +290,7 @@ fn chandra_toueg(seed: u64, crash_at_most: usize) -> Setup<ChandraToueg> {
 #[test]
 fn chandra_toueg_is_safe_and_decides_after_gst() {
     let (mut late, mut slowest) = (0, Time::ZERO);
-    for seed in 0..2_000 {
+    for seed in seeds(2_000) {
         let nodes = chandra_toueg(seed, 0).nodes;
         let (watch, up) = Watch::run(&chandra_toueg(seed, (nodes - 1) / 2));
         assert_eq!(watch.broken, None, "seed {seed}: {:?}", watch.decided);
@@ -292,7 +298,9 @@ fn chandra_toueg_is_safe_and_decides_after_gst() {
         late += u32::from(watch.last > Time::s(1));
         slowest = slowest.max(watch.last);
     }
-    assert!(late > 20, "the adversary made no difference: {late}");
+    if all_seeds() {
+        assert!(late > 20, "the adversary made no difference: {late}");
+    }
     assert!(slowest < GST + Time::s(2), "the slowest decided at {slowest} s");
 }
 
@@ -335,7 +343,7 @@ fn heartbeats_are_eventually_perfect() {
 /// With half of the processes gone it still does nothing wrong, and nothing at all.
 #[test]
 fn chandra_toueg_blocks_without_a_majority() {
-    for seed in 0..300 {
+    for seed in seeds(300) {
         let mut setup = chandra_toueg(seed, 0);
         let gone = NodeSet::first(setup.nodes.div_ceil(2));
         let crash = |node| Input { at: Time::us(1), what: Intervention::Crash(node) };
@@ -417,6 +425,7 @@ fn dolev_strong_under_drawn_lies() {
 }
 
 #[test]
+#[ignore = "slow: cargo xtask test"]
 fn phase_king_under_drawn_lies() {
     let runs = |n, phases| {
         wrong(2_000, |rng, seed| {
@@ -447,7 +456,7 @@ fn flood_set_falls_where_messages_are_late() {
 #[test]
 fn two_phase_commit_is_atomic() {
     let (mut commits, mut aborts) = (0, 0);
-    for seed in 0..3_000 {
+    for seed in seeds(3_000) {
         let mut rng = Rng::new(seed);
         let votes = (0..2 + rng.below(4)).map(|_| Bit::from(rng.below(8) > 0)).collect::<Vec<_>>();
         let all_can = !votes.contains(&0);
@@ -466,5 +475,7 @@ fn two_phase_commit_is_atomic() {
         }
         if one == Some(1) { commits += 1 } else { aborts += 1 }
     }
-    assert!(commits > 300 && aborts > 300, "{commits} commits, {aborts} aborts");
+    if all_seeds() {
+        assert!(commits > 300 && aborts > 300, "{commits} commits, {aborts} aborts");
+    }
 }

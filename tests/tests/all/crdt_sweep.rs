@@ -8,6 +8,7 @@ use protocols::crdt::{Counts, Data, Join, Message, Replicated};
 use protocols::escrow::{Bank, Rule};
 use protocols::invariant::Invariants;
 use sim::{Crashes, Delay, Life, Network, Rng, Setup, World};
+use suite::seeds::seeds;
 
 fn types() -> [Data; 6] {
     [
@@ -203,7 +204,7 @@ fn bank(rule: Rule, seed: u64) -> (i64, u32) {
 
 #[test]
 fn escrow_keeps_the_balance_with_less_waiting_and_merging_does_not_keep_it() {
-    for seed in 0..1_000 {
+    for seed in seeds(1_000) {
         let (escrow, central) = (bank(Rule::Escrow, seed), bank(Rule::Central, seed));
         assert_eq!((escrow.0, central.0), (0, 0), "seed {seed}: all is paid out, and no more");
         assert!(0 < escrow.1 && escrow.1 < central.1, "seed {seed}");

@@ -5,6 +5,7 @@ use machine::Time;
 use suite::runs::{links, native_hash, open};
 
 #[test]
+#[ignore = "slow: cargo xtask test"]
 fn a_link_gives_the_same_run_twice() {
     for link in links() {
         assert_eq!(native_hash(&link), native_hash(&link), "{link}");
@@ -22,6 +23,7 @@ fn another_seed_is_another_run() {
 }
 
 #[test]
+#[ignore = "slow: cargo xtask test"]
 fn a_figures_own_link_gives_its_run() {
     for link in links() {
         let again = open(&link).link(true).to_string();
@@ -30,6 +32,7 @@ fn a_figures_own_link_gives_its_run() {
 }
 
 #[test]
+#[ignore = "slow: cargo xtask test"]
 fn slices_and_seeks_do_not_change_the_run() {
     for link in links() {
         let mut figure = open(&link);

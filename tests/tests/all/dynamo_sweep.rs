@@ -6,6 +6,7 @@ use machine::{NodeId, NodeSet, Ratio, Time};
 use protocols::client::{ClientNote, Key, Note, Op, Outcome, Process, System, Value, Workload};
 use protocols::dynamo::{self, Conflict, Dot, Dynamo, State};
 use sim::{Delay, Happening, Input, Intervention, Network, Observer, Rng, Setup, World};
+use suite::seeds::{all_seeds, seeds};
 
 const CLIENTS: u8 = 3;
 const KEYS: u8 = 3;
@@ -207,7 +208,7 @@ fn keeps(store: &Dynamo, states: &[Option<&State>], key: Key, dot: Dot) -> bool 
 #[test]
 fn after_the_faults_all_copies_agree_and_keep_what_was_acknowledged() {
     let (mut kept, mut refused) = (0, 0);
-    for seed in 0..4_000 {
+    for seed in seeds(4_000) {
         let store = any_store(seed);
         let setup = setup(&store, seed);
         let (world, watch) = run(&setup);
@@ -227,7 +228,9 @@ fn after_the_faults_all_copies_agree_and_keep_what_was_acknowledged() {
         }
         assert!(watch.counter_lost.is_empty(), "seed {seed}: no disk was lost");
     }
-    assert!(kept > 40_000 && refused > 400, "{kept} kept, {refused} refused: a dull sweep");
+    if all_seeds() {
+        assert!(kept > 40_000 && refused > 400, "{kept} kept, {refused} refused: a dull sweep");
+    }
 }
 
 /// Strict quorums on three owners of five servers.
@@ -256,6 +259,7 @@ fn quorums_that_do_not_meet_read_stale_even_on_a_calm_network() {
 }
 
 #[test]
+#[ignore = "slow: cargo xtask test"]
 fn quorums_that_meet_never_read_older_than_what_was_acknowledged() {
     let stale = |r, w| {
         (0..500).map(|seed| run(&setup(&strict(r, w), seed)).1).find_map(|watch| {
@@ -284,6 +288,7 @@ fn wipe(setup: &mut Setup<System<Dynamo>>, which: impl Fn(NodeId) -> bool) {
 }
 
 #[test]
+#[ignore = "slow: cargo xtask test"]
 fn only_who_lost_its_disk_finds_that_it_lost_its_counter() {
     let b = NodeId(1);
     let mut found = 0;

@@ -7,6 +7,7 @@ use protocols::epaxos::{self, EPaxos, State, invariants};
 use sim::{Crashes, Delay, Happening, Input, Intervention, Network, Observer, Rng, Setup, World};
 use std::sync::Mutex;
 use suite::clients::Clients;
+use suite::seeds::{all_seeds, seeds};
 use suite::{faults, regions};
 use xtask::tools::side_by_side;
 
@@ -90,7 +91,7 @@ fn run(setup: &Setup<System<EPaxos>>) -> (Watch, Option<String>) {
 #[test]
 fn conflicting_commands_are_ordered_alike_whatever_the_faults() {
     let met = Mutex::new((0, 0, 0, 0));
-    let seeds: Vec<u64> = (0..1_000).collect();
+    let seeds: Vec<u64> = seeds(1_000).collect();
     let swept = side_by_side(&seeds, |&seed| {
         let servers = [3, 5, 5, 7][seed as usize % 4];
         let (watch, fallen) = run(&setup(servers, seed));
@@ -111,7 +112,9 @@ fn conflicting_commands_are_ordered_alike_whatever_the_faults() {
     swept.expect("all runs are made");
     let (fast, slow, anew, late) = met.into_inner().expect("no panic");
     let told = format!("{fast} fast, {slow} slow, {anew} proposed anew, {late} late");
-    assert!(fast > slow && slow > 5_000 && anew > 500 && late < 20, "{told}");
+    if all_seeds() {
+        assert!(fast > slow && slow > 5_000 && anew > 500 && late < 20, "{told}");
+    }
 }
 
 /// All of it rests on disks that keep what was told: without, names are given twice.

@@ -78,6 +78,7 @@ fn assert_all_but_one_read(n: u8, (read, late): (u32, u32), phases: u32) {
 
 /// Three and four processes: the whole graph is known, so valencies are exact both ways.
 #[test]
+#[ignore = "slow: cargo xtask test"]
 fn every_configuration_of_the_adversarys_run_is_bivalent() {
     for n in [3, 4] {
         let system = ben_or::system(n, 1, Coin::Zero).until_decided();
@@ -97,6 +98,7 @@ fn every_configuration_of_the_adversarys_run_is_bivalent() {
 /// bivalent needs no graph, only two runs from it, so drawn ones are tried until they decide both; and
 /// whatever leads to a bivalent configuration is bivalent. Only the last round of the run stays open.
 #[test]
+#[ignore = "slow: cargo xtask test"]
 fn of_more_processes_the_run_leads_to_where_either_decision_can_be_drawn() {
     for n in [5, 6, 7] {
         let system = ben_or::system(n, 1, Coin::Zero).until_decided();

@@ -36,6 +36,7 @@ fn rounds(n: usize, exchange: Exchange) -> f64 {
 
 /// Pittel (1987): log2 n + ln n rounds, and no more than a few besides.
 #[test]
+#[ignore = "slow: cargo xtask test"]
 fn pushing_takes_log2_n_and_ln_n_rounds() {
     for (n, expected) in [(16, 6.77), (64, 10.16), (128, 11.85)] {
         let took = rounds(n, Exchange::Push);
@@ -45,6 +46,7 @@ fn pushing_takes_log2_n_and_ln_n_rounds() {
 
 /// Once most know it, asking finds it at once: the last are not left to luck (Demers et al. 1987).
 #[test]
+#[ignore = "slow: cargo xtask test"]
 fn who_asks_as_well_is_faster() {
     let both = rounds(128, Exchange::PushPull);
     assert!(both < rounds(128, Exchange::Push) - 3.0, "{both}");

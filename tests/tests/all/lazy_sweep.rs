@@ -8,6 +8,7 @@ use sim::{
     Clock, Crashes, Delay, Happening, Input, Intervention, Network, Observer, Rng, Setup, World,
 };
 use std::collections::BTreeMap;
+use suite::seeds::seeds;
 
 /// Watches the promises.
 struct Watch {
@@ -63,7 +64,7 @@ fn fallen(without: Option<Mechanism>, seed: u64) -> Vec<(&'static str, String)> 
 
 #[test]
 fn with_every_mechanism_nothing_falls() {
-    for seed in 0..2_000 {
+    for seed in seeds(2_000) {
         assert_eq!(fallen(None, seed), [], "seed {seed}");
     }
 }

@@ -11,6 +11,7 @@ use sim::{
 };
 use suite::clients::Clients;
 use suite::faults;
+use suite::seeds::{all_seeds, seeds};
 
 const SERVERS: u8 = 5;
 const CLIENTS: u8 = 4;
@@ -153,13 +154,15 @@ fn level(level: Level) -> Levels {
 /// Runs a level under a thousand seeds and holds it to what it promises.
 fn sweep(of: Level, promised: impl Fn(&Watch) -> bool) {
     let mut answered = 0;
-    for seed in 0..1_000 {
+    for seed in seeds(1_000) {
         let (_, watch) = run(&setup(&level(of), seed));
         assert!(promised(&watch), "seed {seed}: {of:?} breaks its promise");
         assert_eq!(watch.lost(), 0, "seed {seed}: an acknowledged write is lost");
         answered += watch.clients.answered();
     }
-    assert!(answered > 100_000, "{answered} operations: a dull sweep");
+    if all_seeds() {
+        assert!(answered > 100_000, "{answered} operations: a dull sweep");
+    }
 }
 
 /// Whether a run breaks something, among the first hundred.
@@ -200,7 +203,7 @@ promises! {
 fn small_write_quorums_lose_nothing_and_hold_leases() {
     let mut levels = level(Level::Lease);
     levels.raft.fewer = 1;
-    for seed in 0..500 {
+    for seed in seeds(500) {
         let (_, watch) = run(&setup(&levels, seed));
         assert!(!watch.broken && watch.is_linearizable(), "seed {seed}: two lead at once");
         assert_eq!(watch.lost(), 0, "seed {seed}: an acknowledged write is lost");
@@ -209,7 +212,7 @@ fn small_write_quorums_lose_nothing_and_hold_leases() {
 
 #[test]
 fn eventual_replicas_agree_once_writes_end() {
-    for seed in 0..1_000 {
+    for seed in seeds(1_000) {
         let (world, _) = run(&setup(&level(Level::Eventual), seed));
         let ends = (0..SERVERS).map(|at| match world.state(NodeId(at)) {
             Some(Process::Server(state)) => {
@@ -268,6 +271,7 @@ fn drifting(levels: &Levels, seed: u64) -> Setup<System<Levels>> {
 }
 
 #[test]
+#[ignore = "slow: cargo xtask test"]
 fn a_lease_rests_on_the_bound_on_drift() {
     let stale =
         |levels: &Levels| (0..300).any(|seed| !run(&drifting(levels, seed)).1.is_linearizable());

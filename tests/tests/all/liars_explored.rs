@@ -211,11 +211,13 @@ fn covers_plain_runs<R: Rules>(
 }
 
 #[test]
+#[ignore = "slow: cargo xtask test"]
 fn pbft_agrees_in_every_schedule_of_two_views() {
     assert_eq!((in_full(&pbft(4)), safe("pbft")), ((2_002_241, 1_002_054), 1_002_054));
 }
 
 #[test]
+#[ignore = "slow: cargo xtask test"]
 fn hotstuff_agrees_in_every_schedule_of_two_views() {
     assert_eq!((in_full(&hotstuff(4)), safe("hotstuff")), ((1_634_319, 820_500), 820_500));
 }
@@ -241,6 +243,7 @@ fn disagrees(rules: &impl Rules, n: usize, spec: &str) {
 }
 
 #[test]
+#[ignore = "slow: cargo xtask test"]
 fn one_liar_too_many_breaks_agreement() {
     disagrees(&pbft(4), 4, "pbft f=2");
     disagrees(&hotstuff(4), 4, "hotstuff f=2");
@@ -311,6 +314,7 @@ fn joins_converge_in_every_order_and_naive_merges_do_not() {
 }
 
 #[test]
+#[ignore = "slow: cargo xtask test"]
 fn any_number_of_threads_finds_the_same() {
     let large = [
         "ben-or n=5 f=2 coin=local crash=yes",

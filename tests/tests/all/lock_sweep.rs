@@ -9,6 +9,7 @@ use sim::{
 };
 use suite::clients::Clients;
 use suite::faults;
+use suite::seeds::{all_seeds, seeds};
 
 const REPLICAS: u8 = 3;
 const MILLION: u64 = 1_000_000;
@@ -149,12 +150,14 @@ fn is_linearizable(fencing: bool, seed: u64) -> (bool, usize) {
 #[test]
 fn fencing_tokens_make_any_pause_and_any_clock_harmless() {
     let mut answered = 0;
-    for seed in 0..2_000 {
+    for seed in seeds(2_000) {
         let (holds, count) = is_linearizable(true, seed);
         assert!(holds, "seed {seed}: an old holder was believed");
         answered += count;
     }
-    assert!(answered > 100_000, "{answered} operations: a dull sweep");
+    if all_seeds() {
+        assert!(answered > 100_000, "{answered} operations: a dull sweep");
+    }
 }
 
 #[test]
@@ -166,7 +169,7 @@ fn without_them_pauses_do_harm() {
 #[test]
 fn a_lock_that_is_given_back_is_free_at_once_and_never_held_twice() {
     let mut grants = 0;
-    for seed in 0..2_000 {
+    for seed in seeds(2_000) {
         let mut rng = Rng::new(seed);
         let workload = workload(Pace::Manual);
         let slowest = Time::ms(u64::from(2 + rng.below(60)));
@@ -182,5 +185,7 @@ fn a_lock_that_is_given_back_is_free_at_once_and_never_held_twice() {
         assert!(watch.most <= 1, "seed {seed}: two holders at once");
         grants += watch.grants;
     }
-    assert!(grants > 10_000, "{grants} grants: a recall frees nothing");
+    if all_seeds() {
+        assert!(grants > 10_000, "{grants} grants: a recall frees nothing");
+    }
 }

@@ -50,6 +50,7 @@ fn undone(attackers: usize, depth: u32, delay: Time) -> f64 {
 }
 
 #[test]
+#[ignore = "slow: cargo xtask test"]
 fn decisions_are_undone_as_often_as_is_known() {
     for (attackers, depth) in [(0, 3), (1, 1), (2, 2), (3, 3), (3, 6)] {
         let known = mining::rosenfeld(attackers as f64 / 10.0, depth);

@@ -7,6 +7,7 @@ use protocols::pbft::Pbft;
 use protocols::pbft::log::{Change, Checkpoint, Entry, Log, Message, Phase, State, WINDOW};
 use sim::{Delay, Happening, Network, Observer, Rng, Setup, Unstable, World};
 use suite::liars::{self, LIES, trials};
+use suite::seeds::all_seeds;
 
 const REQUESTS: u32 = 7;
 
@@ -78,8 +79,10 @@ fn is_right(lie: Lie) {
         assert_eq!(seen.done, NodeSet::first(n).minus(seen.liars), "{lie:?}, seed {seed}");
         (carried, held) = (carried + u32::from(seen.carried), held.max(seen.held));
     }
-    assert_eq!(held, WINDOW, "the high water mark is reached and never passed");
-    assert!(carried > 100, "only {carried} view changes began from a checkpoint");
+    if all_seeds() {
+        assert_eq!(held, WINDOW, "the high water mark is reached and never passed");
+        assert!(carried > 100, "only {carried} view changes began from a checkpoint");
+    }
 }
 
 #[test]

@@ -9,6 +9,7 @@ use protocols::raft::{Raft, Role, State};
 use sim::{
     Crashes, Delay, Happening, Input, Intervention, Network, Observer, Planned, Rng, Setup, World,
 };
+use suite::seeds::seeds;
 
 /// Faults come in the first eight seconds; what is cut then is mended, and the rest is quiet.
 const FAULTS_END: Time = Time::s(8);
@@ -16,7 +17,7 @@ const END: Time = Time::s(12);
 
 #[test]
 fn no_invariant_falls_and_every_history_is_linearizable() {
-    for seed in 0..2_000 {
+    for seed in seeds(2_000) {
         let run = sweep(&setup(seed));
         if let Some(violation) = run.fallen.first() {
             panic!("seed {seed}: {} falls: {}", violation.invariant.name, violation.why);
@@ -29,6 +30,7 @@ fn no_invariant_falls_and_every_history_is_linearizable() {
 
 /// Raft rests on disks that keep what was written. The sweep sees it fall without, and knows why.
 #[test]
+#[ignore = "slow: cargo xtask test"]
 fn lost_disks_make_invariants_fall() {
     let mut fallen = std::collections::BTreeMap::<&str, u32>::new();
     for seed in 0..400 {

@@ -8,6 +8,7 @@ use protocols::register::invariants::{self, Invariant};
 use protocols::register::{Abd, State, WriteBack};
 use sim::{Crashes, Delay, Happening, Network, Observer, Rng, Setup, World};
 use suite::clients::Clients;
+use suite::seeds::{all_seeds, seeds};
 use suite::{faults, regions};
 
 /// Faults end here.
@@ -107,7 +108,7 @@ fn quorums(servers: u8, reads: u8, writes: u8) -> Abd {
 #[test]
 fn the_register_is_atomic_whatever_the_faults() {
     let (mut successes, mut late) = (0, 0);
-    for seed in 0..1_000 {
+    for seed in seeds(1_000) {
         let mut rng = Rng::new(seed);
         let servers = [3, 4, 5, 7][rng.below(4) as usize];
         let writes = 1 + rng.below(servers.into()) as u8;
@@ -123,11 +124,14 @@ fn the_register_is_atomic_whatever_the_faults() {
         successes += watch.clients.answered();
         late += usize::from(watch.clients.answered() == 0);
     }
-    assert!(successes > 100_000 && late < 10, "{successes} successes, {late} runs without one");
+    if all_seeds() {
+        assert!(successes > 100_000 && late < 10, "{successes} successes, {late} runs without one");
+    }
 }
 
 /// A read that answers before its copy is stored promises what nobody keeps.
 #[test]
+#[ignore = "slow: cargo xtask test"]
 fn without_write_back_a_later_read_may_be_older() {
     let regular = Abd { write_back: WriteBack::Never, ..Abd::new(3) };
     let (violated, fallen) = broken(&regular, 400);
@@ -139,6 +143,7 @@ fn without_write_back_a_later_read_may_be_older() {
 
 /// Its only writer has every copy first, so whoever asks it sees all that any read has seen before.
 #[test]
+#[ignore = "slow: cargo xtask test"]
 fn who_asks_the_only_writer_needs_no_write_back() {
     let [reads, writes] = [(); 2].map(|()| Quorums::at_least(1, 1));
     let many = Abd { reads, writes, write_back: WriteBack::Never, ..Abd::new(3) };
@@ -154,6 +159,7 @@ fn who_reads_all_servers_needs_no_write_back() {
 }
 
 #[test]
+#[ignore = "slow: cargo xtask test"]
 fn quorums_that_do_not_meet_break_it() {
     assert!(broken(&quorums(3, 1, 2), 200).0 > 20);
     assert!(broken(&quorums(5, 2, 3), 200).0 > 5);
@@ -161,6 +167,7 @@ fn quorums_that_do_not_meet_break_it() {
 
 /// Five servers and quorums of four outvote one liar, and no more; majorities not even that one.
 #[test]
+#[ignore = "slow: cargo xtask test"]
 fn masking_quorums_outvote_as_many_liars_as_they_say() {
     let liars = |count: usize| NodeSet::first(5).minus(NodeSet::first(5 - count));
     let masking = |count| Abd { liars: liars(count), tolerates: 1, ..quorums(5, 4, 4) };

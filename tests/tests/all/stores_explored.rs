@@ -19,6 +19,7 @@ fn holds(spec: &str, states: u32) {
 }
 
 #[test]
+#[ignore = "slow: cargo xtask test"]
 fn a_record_never_has_two_masters_nor_two_timelines() {
     holds("timeline writes=2", 20_359);
     holds("timeline trouble=crash", 403_095);
@@ -27,6 +28,7 @@ fn a_record_never_has_two_masters_nor_two_timelines() {
 
 /// Whatever a sender says, and in whatever order.
 #[test]
+#[ignore = "slow: cargo xtask test"]
 fn a_broadcast_by_a_liar_is_delivered_by_all_or_nobody() {
     holds("broadcast f=0", 40_315);
     holds("broadcast", 109_490);
@@ -37,6 +39,7 @@ fn a_broadcast_by_a_liar_is_delivered_by_all_or_nobody() {
 }
 
 #[test]
+#[ignore = "slow: cargo xtask test"]
 fn each_level_keeps_its_promise_and_breaks_the_next() {
     let falls = |level: &str, promise: &str| {
         explore(&format!("levels level={level} asks={promise}")).1 == promise.replace('-', " ")

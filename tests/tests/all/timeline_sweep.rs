@@ -12,6 +12,7 @@ use sim::{
 use std::collections::BTreeMap;
 use suite::clients::Clients;
 use suite::faults;
+use suite::seeds::{all_seeds, seeds};
 
 const SERVERS: u8 = 5;
 const KEYS: u8 = 3;
@@ -128,7 +129,7 @@ fn run(setup: &Setup<System<Timeline>>) -> (World<System<Timeline>>, Watch) {
 /// Runs under many seeds, and holds each to what is promised.
 fn sweep(read: Read, promised: impl Fn(&Watch) -> bool) {
     let (mut answered, mut moved) = (0, 0);
-    for seed in 0..1_000 {
+    for seed in seeds(1_000) {
         let (world, watch) = run(&faulty(read, seed));
         assert!(promised(&watch), "seed {seed}: {read:?} breaks its promise");
         let disks = disks(&world);
@@ -139,7 +140,9 @@ fn sweep(read: Read, promised: impl Fn(&Watch) -> bool) {
         answered += watch.clients.answered();
         moved += watch.moved;
     }
-    assert!(answered > 100_000 && moved > 1_000, "{answered}, {moved}: a dull sweep");
+    if all_seeds() {
+        assert!(answered > 100_000 && moved > 1_000, "{answered}, {moved}: a dull sweep");
+    }
 }
 
 fn breaks(read: Read, kept: impl Fn(&Watch) -> bool) -> bool {

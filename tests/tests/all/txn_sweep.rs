@@ -9,6 +9,7 @@ use protocols::txn::latency::{self, Shard};
 use protocols::txn::{Clocks, Outcome, Transactions};
 use sim::{Clock, Crashes, Delay, Input, Intervention, Network, Rng, Setup, World};
 use std::sync::Mutex;
+use suite::seeds::{all_seeds, seeds};
 use suite::txn::{Watch, between_regions, run, servers};
 use xtask::tools::side_by_side;
 
@@ -22,7 +23,7 @@ const TRUE_TIME: Clocks = Clocks::TrueTime { commit_wait: true };
 fn no_invariant_falls_and_timestamps_explain_every_history() {
     let met = Mutex::new([0; 5]);
     // The longest of all tests: on all cores.
-    let seeds: Vec<u64> = (0..1_000).collect();
+    let seeds: Vec<u64> = seeds(1_000).collect();
     let swept = side_by_side(&seeds, |&seed| {
         let clocks = if seed % 3 == 0 { Clocks::Hybrid } else { TRUE_TIME };
         let (world, watch) = sweep(&faulty(seed, clocks));
@@ -54,7 +55,9 @@ fn no_invariant_falls_and_timestamps_explain_every_history() {
     swept.expect("all runs are made");
     let met = met.into_inner().expect("no panic");
     println!("{met:?}");
-    assert!(!met.contains(&0), "committed, aborted, unknown, wounded, restarted: {met:?}");
+    if all_seeds() {
+        assert!(!met.contains(&0), "committed, aborted, unknown, wounded, restarted: {met:?}");
+    }
 }
 
 /// A random system under random faults, with clocks that are wrong by at most 10 ms.
@@ -215,6 +218,7 @@ fn wrong(clocks: Clocks, uncertainty: u64) -> (usize, usize) {
 }
 
 #[test]
+#[ignore = "slow: cargo xtask test"]
 fn strict_serializability_needs_an_uncertainty_that_is_true() {
     assert_eq!(wrong(TRUE_TIME, 90), (0, 0));
     let (misordered, violated) = wrong(TRUE_TIME, 5);

@@ -1,34 +1,6 @@
 //! What is pressed stays under the pointer until it is let go.
 
-use crate::reader::{Reader, strings};
-use suite::site;
-
-#[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
-fn no_control_moves_when_another_has_the_focus() {
-    for page in site::pages() {
-        let reader = Reader::at_a_desk(&page);
-        reader.pauses();
-        reader.wait_for("the helps", "return document.querySelector('[id$=-help]')?.textContent");
-        let script = "for (const el of document.querySelectorAll('.controls .more')) el.open = true; \
-             const rows = [...document.querySelectorAll('.row')].filter(el => el.checkVisibility()); \
-             const controls = rows.flatMap(row => [...row.querySelectorAll('input,select')]); \
-             const places = () => controls.map(el => el.getBoundingClientRect().top + scrollY).join(); \
-             document.activeElement.blur(); \
-             const before = places(); \
-             const moved = []; \
-             for (const el of controls) { \
-               el.focus({ focusVisible: true, preventScroll: true }); \
-               if (places() !== before) moved.push(el.id || el.ariaLabel); \
-               const help = document.querySelector('.controls .help'); \
-               const about = el.getAttribute('aria-describedby')?.split(' ')[0]; \
-               if (about && help.textContent !== document.getElementById(about).textContent) moved.push(`no help: ${about}`); \
-               el.blur(); \
-             } \
-             return moved";
-        assert_eq!(strings(&reader.run(script, &[])), [""; 0], "{page}");
-    }
-}
+use crate::reader::Reader;
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]

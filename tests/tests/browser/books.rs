@@ -1,11 +1,15 @@
 //! The sample book, built by mdBook itself: its live figures, its stills, and builds that fail.
 
+use flate2::{Compression, read::GzEncoder};
 use serde_json::json;
-use std::fs;
 use std::sync::OnceLock;
+use std::{fs, io};
 use suite::book::{Made, VISIT, folder};
 use suite::browser::{Browser, Screen, Setting, Theme};
 use xtask::server::Server;
+
+/// The most bytes, after gzip, that the sample chapter may load from the site.
+const CHAPTER_BUDGET: u64 = 1_200_000;
 
 /// The sample chapter, built once, and the server that only its figures ask.
 fn sample() -> &'static (Made, Server) {
@@ -29,7 +33,8 @@ fn a_book_has_live_figures_in_html_and_stills_elsewhere() {
     assert!(!plain.contains("<bivalent-figure") && !plain.contains("```"), "{plain}");
     let caption = "Raft: the smaller side does not answer, and the history is linearizable";
     assert!(plain.contains(&format!("![{caption}](data:image/svg+xml;base64,")), "{plain}");
-    let link = format!("[*{caption}*](<{base}cap/?mode=cp>)");
+    let link =
+        format!("[*{caption}*](<{base}cap/?v=1&mode=cp&fp={}>)", suite::runs::fp("cap?mode=cp"));
     assert!(plain.contains(&link), "{plain}");
 }
 
@@ -116,7 +121,7 @@ fn a_book_is_read_with_its_figures_running() {
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
-fn a_whole_chapter_runs_from_one_module() {
+fn a_whole_chapter_runs_from_one_module_within_its_budget() {
     let (made, server) = sample();
     let browser = Browser::start(Screen::DESKTOP, Theme::Light);
     browser.open(&made.whole());
@@ -126,4 +131,15 @@ fn a_whole_chapter_runs_from_one_module() {
     assert_eq!(browser.run(overflowing, &[]), 0, "stills cover the text after them");
     let fetched = |name| server.served().iter().any(|file| file.ends_with(name));
     assert_eq!(["all_bg.wasm", "lab_bg.wasm"].map(fetched), [true, false]);
+
+    let files =
+        "return [...new Set(performance.getEntriesByType('resource').map(({ name }) => name))]";
+    let files = crate::reader::strings(&browser.run(files, &[]));
+    let base = server.url();
+    let size = |file: &str| {
+        let file = fs::File::open(xtask::site::dist().join(file)).expect(file);
+        io::copy(&mut GzEncoder::new(file, Compression::best()), &mut io::sink()).expect("a size")
+    };
+    let bytes: u64 = files.iter().filter_map(|url| url.strip_prefix(&base)).map(size).sum();
+    assert!((size("all_bg.wasm")..=CHAPTER_BUDGET).contains(&bytes), "it loads {bytes} bytes");
 }

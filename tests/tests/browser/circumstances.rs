@@ -121,8 +121,8 @@ fn a_figure_fits_whatever_it_is_given() {
             &[],
         );
         assert_eq!(painted, json!(true), "empty at {width}");
-        let excess = reader.run("return document.documentElement.scrollWidth - innerWidth", &[]);
-        assert!(excess.as_i64() <= Some(0), "{excess} too wide at {width}");
+        let excess = reader.number("return document.documentElement.scrollWidth - innerWidth");
+        assert!(excess <= 0.0, "{excess} too wide at {width}");
     }
 }
 

@@ -228,7 +228,7 @@ fn on_a_phone_in_the_dark_the_views_take_turns() {
         reader.press_named(view);
         reader.sees_another_picture(&before);
         let excess = "return document.documentElement.scrollWidth - innerWidth";
-        assert!(reader.run(excess, &[]).as_i64() <= Some(0), "the page scrolls sideways");
+        assert!(reader.number(excess) <= 0.0, "the page scrolls sideways");
         reader.finds_nothing_wrong(view);
     }
     reader.does_to("C, up", "Crash C");

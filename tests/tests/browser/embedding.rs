@@ -121,7 +121,8 @@ fn an_embedded_figure_shares_links_and_lines_of_code() {
     let browser = reads("<bivalent-figure src='cap?mode=cp&t=2'></bivalent-figure>");
     shares(&browser);
     let link = of_figure(&browser, "inside('.copy input').value");
-    assert_eq!(link, json!(format!("{}cap/?v=1&mode=cp", site::url())));
+    let fp = suite::runs::fp("cap?mode=cp");
+    assert_eq!(link, json!(format!("{}cap/?v=1&mode=cp&t=2&fp={fp}", site::url())));
     let page = of_figure(&browser, "inside('dialog a').href");
     assert_eq!(page, json!(format!("{}cap/?v=1&mode=cp&t=2", site::url())));
     // Its styles are there under the strict policy of the page.

@@ -46,12 +46,12 @@ fn regions_are_picked_on_the_map_and_the_copied_link_has_them() {
 
     drop(sender.clipboard());
     sender.press_named("Share");
-    sender.sees("dialog", "Link to this moment");
-    sender.press_named("Copy: Link to this moment");
+    sender.sees("dialog", "Link to the start");
+    sender.press_named("Copy: Link");
     sender.sees("dialog", "Copied");
     let link = sender.clipboard();
     let path = link.strip_prefix(site::url()).expect("a link to this site");
-    assert_eq!(path, "latency/?v=1&level=abd&in=dub.sin.tyo&t=3");
+    assert!(path.starts_with("latency/?v=1&level=abd&in=dub.sin.tyo&t=3&fp="), "{path}");
     let receiver = Reader::with(Screen::PHONE, Theme::Dark, path);
     assert_eq!(receiver.run_hash(), sender.run_hash());
     receiver.finds_nothing_wrong("on a phone");

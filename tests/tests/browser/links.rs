@@ -2,6 +2,7 @@
 
 use crate::reader::{Reader, strings};
 use suite::browser::{Screen, Theme};
+use suite::runs::fp;
 use suite::site;
 
 #[test]
@@ -17,12 +18,12 @@ fn whoever_opens_a_copied_link_sees_the_same_run_to_its_last_message() {
     // The clipboard is there for the asking.
     drop(sender.clipboard());
     sender.press_named("Share");
-    sender.sees("dialog", "Link to this moment");
-    sender.press_named("Copy: Link to this moment");
+    sender.sees("dialog", "Link to the start");
+    sender.press_named("Copy: Link");
     sender.sees("dialog", "Copied");
     let link = sender.clipboard();
     sender.press_named("Close");
-    assert!(link.ends_with("cap/?v=1&part=none&seed=11&ev=xD@0.8,pDE@1.2&t=1.2"), "{link}");
+    assert!(link.contains("cap/?v=1&part=none&seed=11&ev=xD@0.8,pDE@1.2&t=1.2&fp="), "{link}");
 
     // Somebody else, with a phone, in the dark.
     let path = link.strip_prefix(site::url()).expect("a link to this site");
@@ -48,7 +49,7 @@ fn a_link_can_be_copied_by_hand_where_the_clipboard_is_refused() {
     reader.press_named("Copy: Link");
     reader.sees("dialog", "Selected");
     let field = reader.run("return getSelection().toString()", &[]);
-    assert_eq!(field, format!("{}cap/", site::url()));
+    assert_eq!(field, format!("{}cap/?v=1&t=1&fp={}", site::url(), fp("cap")));
     reader.finds_nothing_wrong("with the link to copy");
 }
 

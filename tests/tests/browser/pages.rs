@@ -1,5 +1,6 @@
 //! Every page: what it says, on which screens it stands, and what it does without its means.
 
+use crate::reader::strings;
 use suite::browser::{Browser, Screen, Setting, Theme};
 use suite::site;
 
@@ -23,43 +24,86 @@ fn live(browser: &Browser) {
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
-fn every_page_opens_with_a_title_and_a_figure() {
+fn every_page_is_sound_on_a_light_desktop() {
     on_each_page(Screen::DESKTOP, Theme::Light, |browser, page| {
-        assert!(!browser.text("h1").is_empty(), "{page} has no heading");
-        let title = browser.run("return document.title", &[]);
-        assert!(title.as_str().is_some_and(|title| title.contains("Bivalent")), "{page}: {title}");
+        has_a_title(browser, page);
+        did_not_jump(browser, page);
+        is_accessible(browser, page);
+        controls_stay_in_place(browser, page);
+        fits_on(browser, page, Screen { width: 3840, height: 2160, ..Screen::DESKTOP });
+        browser.show_on(Screen::DESKTOP);
     });
 }
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
-fn axe_finds_nothing_on_a_desktop() {
-    for theme in Theme::ALL {
-        on_each_page(Screen::DESKTOP, theme, |browser, page| {
-            fits(browser, page);
-            assert_eq!(browser.accessibility_violations(), [""; 0], "{page}, {theme:?}");
-        });
-    }
+fn every_page_is_sound_on_a_dark_desktop() {
+    on_each_page(Screen::DESKTOP, Theme::Dark, is_accessible);
 }
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
-fn axe_finds_nothing_on_a_phone() {
-    for theme in Theme::ALL {
-        on_each_page(Screen::PHONE, theme, |browser, page| {
-            fits(browser, page);
-            assert_eq!(browser.accessibility_violations(), [""; 0], "{page}, {theme:?}");
-        });
-    }
+fn every_page_is_sound_on_a_light_phone() {
+    on_each_page(Screen::PHONE, Theme::Light, |browser, page| {
+        is_accessible(browser, page);
+        fits_on(browser, page, Screen::NARROW);
+        browser.show_on(Screen::PHONE);
+    });
 }
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
-fn nothing_scrolls_sideways() {
-    let wide = Screen { width: 3840, height: 2160, ..Screen::DESKTOP };
-    for screen in [Screen::NARROW, wide] {
-        on_each_page(screen, Theme::Light, fits);
-    }
+fn every_page_is_sound_on_a_dark_phone() {
+    on_each_page(Screen::PHONE, Theme::Dark, is_accessible);
+}
+
+fn has_a_title(browser: &Browser, page: &str) {
+    assert!(!browser.text("h1").is_empty(), "{page} has no heading");
+    let title = browser.run("return document.title", &[]);
+    assert!(title.as_str().is_some_and(|title| title.contains("Bivalent")), "{page}: {title}");
+}
+
+/// The layout did not shift while the page loaded. Only Chromium reports shifts.
+fn did_not_jump(browser: &Browser, page: &str) {
+    let shift = browser.number(
+        "const seen = new PerformanceObserver(() => {}); seen.observe({ type: 'layout-shift', buffered: true }); \
+         return seen.takeRecords().reduce((sum, { value }) => sum + value, 0)",
+    );
+    assert!(shift < 0.03, "{page}: {shift}");
+}
+
+fn is_accessible(browser: &Browser, page: &str) {
+    fits(browser, page);
+    assert_eq!(browser.accessibility_violations(), [""; 0], "{page}");
+}
+
+/// No control moves when another has the focus, and each shows its own help.
+fn controls_stay_in_place(browser: &Browser, page: &str) {
+    browser.wait_for("the helps", "return document.querySelector('[id$=-help]')?.textContent");
+    let script = "for (const el of document.querySelectorAll('.controls .more')) el.open = true; \
+             const rows = [...document.querySelectorAll('.row')].filter(el => el.checkVisibility()); \
+             const controls = rows.flatMap(row => [...row.querySelectorAll('input,select')]); \
+             const places = () => controls.map(el => el.getBoundingClientRect().top + scrollY).join(); \
+             document.activeElement.blur(); \
+             const before = places(); \
+             const moved = []; \
+             for (const el of controls) { \
+               el.focus({ focusVisible: true, preventScroll: true }); \
+               if (places() !== before) moved.push(el.id || el.ariaLabel); \
+               const help = document.querySelector('.controls .help'); \
+               const about = el.getAttribute('aria-describedby')?.split(' ')[0]; \
+               if (about && help.textContent !== document.getElementById(about).textContent) moved.push(`no help: ${about}`); \
+               el.blur(); \
+             } \
+             return moved";
+    assert_eq!(strings(&browser.run(script, &[])), [""; 0], "{page}");
+}
+
+/// The page also fits after a change to another screen.
+fn fits_on(browser: &Browser, page: &str, screen: Screen) {
+    browser.show_on(screen);
+    browser.run_async("for (const frame of [1, 2]) await new Promise(requestAnimationFrame)", &[]);
+    fits(browser, page);
 }
 
 /// Nothing on a page, nor in its notes, is wider than the window.
@@ -67,14 +111,13 @@ fn fits(browser: &Browser, page: &str) {
     // The picture in words is a wide table, which scrolls by itself.
     browser.run("document.querySelector('.alternative').setAttribute('open', '')", &[]);
     browser.wait_for("words", "return document.querySelector('.alternative td')");
-    let excess = browser.run(
+    let excess = browser.number(
         "const root = document.documentElement; \
          const notes = document.querySelector('.notes') ?? root; \
          const excess = notes.scrollWidth - notes.clientWidth; \
          return Math.max(root.scrollWidth - innerWidth, document.body.scrollWidth - innerWidth, excess)",
-        &[],
     );
-    assert!(excess.as_i64() <= Some(0), "{page} is {excess} too wide");
+    assert!(excess <= 0.0, "{page} is {excess} too wide");
 }
 
 #[test]
@@ -118,16 +161,4 @@ fn a_page_without_scripts_says_so() {
         let promise = format!("return !{}", shown("is being loaded"));
         browser.wait_for(&format!("no promise of what never comes, {page}"), &promise);
     }
-}
-
-#[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
-fn no_page_jumps_while_it_loads() {
-    // Only Chromium tells of shifts.
-    let shifted = "const seen = new PerformanceObserver(() => {}); seen.observe({ type: 'layout-shift', buffered: true }); \
-                   return seen.takeRecords().reduce((sum, { value }) => sum + value, 0)";
-    on_each_page(Screen::DESKTOP, Theme::Light, |browser, page| {
-        let shift = browser.run(shifted, &[]);
-        assert!(shift.as_f64() < Some(0.03), "{page}: {shift}");
-    });
 }

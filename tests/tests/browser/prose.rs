@@ -26,8 +26,8 @@ fn a_small_figure_shows_what_its_page_asks_for_and_no_more() {
     let acts = "[...figure.shadowRoot.querySelectorAll('.deeds button')].filter(el => el.checkVisibility())\
                 .every(el => /^part/i.test(el.textContent))";
     assert_eq!(of_figure(&browser, acts), json!(true));
-    let high = of_figure(&browser, "figure.offsetHeight").as_u64();
-    assert!(high <= Some(480), "{high:?} pixels are no small figure");
+    let high = of_figure(&browser, "figure.offsetHeight").as_u64().expect("a height");
+    assert!(high <= 480, "{high} pixels are no small figure");
 }
 
 #[test]

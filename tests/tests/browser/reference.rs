@@ -18,7 +18,7 @@ fn it_reads_well_on_every_screen() {
             let browser = open(screen, theme);
             assert_eq!(browser.accessibility_violations(), [""; 0], "{screen:?}, {theme:?}");
             let excess = "return document.documentElement.scrollWidth - innerWidth";
-            assert!(browser.run(excess, &[]).as_i64() <= Some(0), "{screen:?} scrolls sideways");
+            assert!(browser.number(excess) <= 0.0, "{screen:?} scrolls sideways");
             assert_eq!(browser.console_errors(), [""; 0]);
         }
     }

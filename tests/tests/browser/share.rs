@@ -21,11 +21,11 @@ pub(crate) const KEEPS_FILES: &str = "
 impl Reader {
     fn opens_the_dialog(&self) {
         self.press_named("Share");
-        self.sees("dialog", "Link to this moment");
+        self.sees("dialog", "Link to the start");
     }
 
     /// The text of a file that was made, once it is there.
-    fn has_file(&self, name: &str) -> String {
+    pub(crate) fn has_file(&self, name: &str) -> String {
         self.wait_for(name, &format!("return Boolean(window.files[{name:?}])"));
         let text = self.run_async("return files[arguments[0]].text()", &[json!(name)]);
         text.as_str().expect("a text").to_owned()
@@ -64,21 +64,21 @@ fn a_run_is_taken_away_as_links_and_as_lines_of_code() {
     reader.opens_the_dialog();
     reader.finds_nothing_wrong("with the dialog open");
     let fields = "return [...document.querySelectorAll('.copy')].map(row => row.querySelector('input,textarea').value)";
-    let base = site::url();
+    let (base, fp) = (site::url(), suite::runs::fp("cap?mode=cp&seed=11"));
     assert_eq!(
         strings(&reader.run(fields, &[])),
         [
-            format!("{base}cap/?v=1&mode=cp&seed=11"),
-            format!("{base}cap/?v=1&mode=cp&seed=11&t=1.5"),
+            format!("{base}cap/?v=1&mode=cp&seed=11&t=1.5&fp={fp}"),
+            format!("{base}cap/?v=1&mode=cp&seed=11&fp={fp}"),
             format!(
                 "<script type=\"module\" src=\"{base}bivalent.js\"></script>\n\
-                 <bivalent-figure src=\"cap?v=1&amp;mode=cp&amp;seed=11\"></bivalent-figure>"
+                 <bivalent-figure src=\"cap?v=1&amp;mode=cp&amp;seed=11&amp;fp={fp}\"></bivalent-figure>"
             ),
             format!(
-                "<iframe src=\"{base}cap/?embed&amp;v=1&amp;mode=cp&amp;seed=11\" sandbox=\"allow-scripts\" \
+                "<iframe src=\"{base}cap/?embed&amp;v=1&amp;mode=cp&amp;seed=11&amp;fp={fp}\" sandbox=\"allow-scripts\" \
                  width=\"700\" height=\"800\" title=\"CAP, corrected\"></iframe>"
             ),
-            "```bivalent\ncap?v=1&mode=cp&seed=11\n```".to_owned(),
+            format!("```bivalent\ncap?v=1&mode=cp&seed=11&fp={fp}\n```"),
         ]
     );
     drop(reader.clipboard());

@@ -151,7 +151,7 @@ fn a_sweep_over_two_parameters_is_a_map_by_touch_and_in_the_dark() {
         assert_eq!(reader.run(small, &[]), json!(0), "targets a finger can miss");
     }
     let excess = "return document.documentElement.scrollWidth - innerWidth";
-    assert!(reader.run(excess, &[]).as_i64() <= Some(0), "the page scrolls sideways");
+    assert!(reader.number(excess) <= 0.0, "the page scrolls sideways");
     reader.finds_nothing_wrong("with a map");
 }
 

@@ -179,6 +179,6 @@ fn on_a_phone_the_charts_are_a_view_of_their_own() {
     reader.sees(".tip", "TCP: ");
     reader.sees_another_picture(&charts);
     let excess = "return document.documentElement.scrollWidth - innerWidth";
-    assert!(reader.run(excess, &[]).as_i64() <= Some(0), "the page scrolls sideways");
+    assert!(reader.number(excess) <= 0.0, "the page scrolls sideways");
     reader.finds_nothing_wrong("with the charts");
 }

@@ -396,6 +396,7 @@ fn a_hard_key_hides_none_that_is_refuted_soon() {
 
 /// Keys that take turns share their memory, and give it up one after another.
 #[test]
+#[ignore = "slow: cargo xtask test"]
 fn hard_keys_take_no_more_memory_together_than_one_may() {
     let mut history = History::default();
     (0..20).for_each(|key| hard(&mut history, key));

@@ -288,12 +288,14 @@ fn compare(rounds: u64, versioned: bool) -> [u32; 9] {
 }
 
 #[test]
+#[ignore = "slow: cargo xtask test"]
 fn guarantees_agree_with_their_definitions() {
     let broken = compare(20_000, false);
     assert!(broken.iter().all(|&count| count > 200 && count < 19_000), "{broken:?}");
 }
 
 #[test]
+#[ignore = "slow: cargo xtask test"]
 fn guarantees_agree_with_their_definitions_where_versions_are_known() {
     let broken = compare(20_000, true);
     assert!(broken.iter().all(|&count| count > 200 && count < 19_000), "{broken:?}");

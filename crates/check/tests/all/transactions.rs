@@ -306,11 +306,13 @@ fn compare(rounds: u64, lists: bool) {
 }
 
 #[test]
+#[ignore = "slow: cargo xtask test"]
 fn lists_agree_with_the_definitions() {
     compare(8_000, true);
 }
 
 #[test]
+#[ignore = "slow: cargo xtask test"]
 fn registers_agree_with_the_definitions() {
     compare(8_000, false);
 }

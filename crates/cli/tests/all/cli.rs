@@ -1,61 +1,15 @@
 //! The command as its users call it: what it prints, and what its exit status says.
 
+use crate::call::{bivalent, call, folder, root};
 use diagrams::figure::Frame;
 use diagrams::still;
 use expect_test::{Expect, expect, expect_file};
 use serde_json::Value;
 use std::collections::BTreeSet;
 use std::fs;
-use std::io::Write;
 use std::ops::Range;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 use std::process::{Command, Stdio};
-
-/// What a call of the command came to.
-struct Called {
-    status: i32,
-    out: String,
-    err: String,
-}
-
-impl Called {
-    fn json(&self) -> Value {
-        serde_json::from_str(&self.out).expect("one object")
-    }
-}
-
-fn root() -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join("../..")
-}
-
-/// Calls the command in the project's folder.
-fn call(words: &[&str], input: &[u8]) -> Called {
-    let mut command = Command::new(env!("CARGO_BIN_EXE_bivalent"));
-    command.args(words).current_dir(root());
-    command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
-    let mut child = command.spawn().expect("the command starts");
-    // A command that needs no input closes it unread.
-    let _ = child.stdin.take().expect("piped").write_all(input);
-    let output = child.wait_with_output().expect("the command ends");
-    Called {
-        status: output.status.code().expect("an exit status"),
-        out: String::from_utf8(output.stdout).expect("text"),
-        err: String::from_utf8(output.stderr).expect("text"),
-    }
-}
-
-/// Calls the command with words as in a shell without quotes.
-fn bivalent(line: &str) -> Called {
-    call(&line.split_whitespace().collect::<Vec<_>>(), b"")
-}
-
-/// A folder of this test's own, empty.
-fn folder(name: &str) -> PathBuf {
-    let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join(name);
-    let _ = fs::remove_dir_all(&folder);
-    fs::create_dir_all(&folder).expect("a folder");
-    folder
-}
 
 const PROOF_AP: &str = "cap?mode=ap&pace=manual&clients=2&part=none&sync=0&len=2s\
                         &ev=ic1-1@0.05,pCD@0.4,ic1-1@0.6,ic2-0@1,h@1.6";
@@ -86,7 +40,18 @@ fn a_run_has_stable_fields() {
     };
     assert_eq!(
         fields(&run),
-        ["events", "hash", "issues", "link", "readout", "table", "until", "verdicts"]
+        [
+            "events",
+            "fingerprint",
+            "hash",
+            "issues",
+            "link",
+            "permalink",
+            "readout",
+            "table",
+            "until",
+            "verdicts"
+        ]
     );
     assert_eq!(fields(&run["readout"][0]), ["id", "label", "note", "text", "unit", "value"]);
     let verdict = &run["verdicts"][0];
@@ -349,6 +314,7 @@ fn control_characters_are_not_passed_on() {
 /// Hours of a sweep are not lost when the machine wants its cores back.
 #[cfg(unix)]
 #[test]
+#[ignore = "slow: cargo xtask test"]
 fn a_sweep_that_is_interrupted_tells_what_is_done() {
     let mut sweep = Command::new(env!("CARGO_BIN_EXE_bivalent"));
     let sweep = sweep.args(["sweep", "cap?len=2s", "--seeds", "0..100000", "--csv"]);
@@ -407,17 +373,22 @@ fn a_moment_is_drawn_in_either_theme() {
 #[test]
 fn a_picture_says_which_link_replays_it() {
     let draw = |link: &str| bivalent(&format!("render {link} --view cluster")).out;
+    let permalink = bivalent("run cap --json").json()["permalink"].clone();
+    let fp = permalink.as_str().and_then(|link| link.strip_prefix("cap?v=1&fp=")).expect("fp");
     let own = draw("cap?n=5&t=1");
-    assert!(own.contains(">cap?v=1&amp;t=1</text>") && !own.contains("<a "), "{own}");
+    assert!(
+        own.contains(&format!(">cap?v=1&amp;t=1&amp;fp={fp}</text>")) && !own.contains("<a "),
+        "{own}"
+    );
     let site = draw("https://example.org/atlas/cap/index.html?t=1#part");
-    let address = "https://example.org/atlas/cap/?v=1&amp;t=1";
+    let address = format!("https://example.org/atlas/cap/?v=1&amp;t=1&amp;fp={fp}");
     for place in [format!("<a href=\"{address}\">"), format!(">{address}</text>")] {
         assert!(site.contains(&place), "{place} is not in {site}");
     }
     // Of one that is too long three lines are printed, and the file has all of it.
     let crashes = (0..200).map(|at| format!("xA@0.{at:03},rA@0.{at:03}5"));
     let long = draw(&format!("cap?t=1&ev={}", crashes.collect::<Vec<_>>().join(",")));
-    assert!(long.contains("…</text>") && long.contains("rA@0.1995&amp;t=1</desc>"), "{long}");
+    assert!(long.contains("…</text>") && long.contains("rA@0.1995&amp;t=1&amp;fp="), "{long}");
 
     let file = folder("signed").join("x.png");
     assert_eq!(bivalent(&format!("render cap?t=1 -o {}", file.display())).status, 0);
@@ -487,6 +458,7 @@ fn template() -> String {
 }
 
 #[test]
+#[ignore = "slow: cargo xtask test"]
 fn a_site_has_a_page_and_a_poster_for_every_diagram() {
     let dir = folder("site");
     fs::write(dir.join("index.html"), template()).expect("written");
@@ -626,6 +598,7 @@ fn speaks_to_machines(dir: &Path, base: Option<&str>) {
 }
 
 #[test]
+#[ignore = "slow: cargo xtask test"]
 fn a_site_that_knows_its_address_tells_it_to_machines() {
     let dir = folder("machines");
     fs::write(dir.join("index.html"), template()).expect("written");
@@ -717,7 +690,7 @@ fn a_garbled_link_gives_the_nearest_run_and_says_so() {
 }
 
 /// Calls that cannot be carried out; what is said to each stands in bad_input.txt.
-const BAD_LINES: [&str; 43] = [
+const BAD_LINES: [&str; 42] = [
     "",
     "rnu cap",
     "run",
@@ -728,7 +701,6 @@ const BAD_LINES: [&str; 43] = [
     "run cap --until",
     "run cap --until -5s",
     "run cap --until soon",
-    "run cap --until 20",
     "run cap --utnil 20s",
     "run cap --until 2000min",
     "run cap --json --trace",

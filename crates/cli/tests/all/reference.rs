@@ -43,12 +43,14 @@ fn found(report: &Report, shows: Shows) -> Option<Shows> {
 }
 
 #[test]
+#[ignore = "slow: cargo xtask test"]
 fn every_run_shows_what_is_said_of_it() {
     let is_wrong = |run: &Run| found(&judged(run.link), run.shows) != Some(run.shows);
     assert_eq!(runs().into_iter().filter(is_wrong).collect::<Vec<_>>(), []);
 }
 
 #[test]
+#[ignore = "slow: cargo xtask test"]
 fn a_slider_leads_from_one_pole_of_each_duality_to_the_other() {
     for duality in DUALITIES {
         let pair = lab::compare::Compare::new(duality.poles.map(|pole| pole.run.link));

@@ -71,6 +71,7 @@ fn long_runs_are_expected_to_do_what_the_closed_forms_say() {
 }
 
 #[test]
+#[ignore = "slow: cargo xtask test"]
 fn runs_agree_with_the_closed_forms_within_their_confidence_interval() {
     for (streams, frame, later, percent) in [
         (4, BYTES, 12, 2),

@@ -30,6 +30,7 @@ fn measured(query: &str) -> Vec<Cost> {
 }
 
 #[test]
+#[ignore = "slow: cargo xtask test"]
 fn half_of_all_operations_take_what_the_round_trips_say_and_promises_are_kept() {
     for query in [
         "",

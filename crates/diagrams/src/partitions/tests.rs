@@ -88,6 +88,7 @@ fn rest(figure: &mut dyn Figure, detector: &str, from: machine::Time) -> Rest {
 /// All detectors are complete. With room for the latencies that are left all are accurate as well;
 /// that additive back-off needs no such room is shown below.
 #[test]
+#[ignore = "slow: cargo xtask test"]
 fn after_the_trouble_every_detector_is_complete_and_right_about_all() {
     for seed in 1..25 {
         let trouble = "on=all&way=both&loss=40%&slow=200ms&jit=300ms&at=0&for=8s&p99=8ms";
@@ -119,6 +120,7 @@ fn with_a_known_bound_a_fixed_timeout_is_perfect() {
 /// Only additive back-off is eventually accurate whatever the latencies are: each of the others is
 /// wrong for ever in some network where messages come, if late.
 #[test]
+#[ignore = "slow: cargo xtask test"]
 fn all_but_additive_back_off_are_wrong_for_ever_somewhere() {
     let somewhere = [
         // A timeout below the gap between two heartbeats.
@@ -273,6 +275,7 @@ fn a_run_that_is_too_large_stops_and_says_where() {
 }
 
 #[test]
+#[ignore = "slow: cargo xtask test"]
 fn a_step_leads_to_what_can_be_seen_and_back() {
     let mut figure = run("raft=on");
     figure.seek(machine::Time::ms(5_000));

@@ -55,6 +55,7 @@ fn pending(figure: &mut dyn Figure) -> Vec<(String, String)> {
 }
 
 #[test]
+#[ignore = "slow: cargo xtask test"]
 fn the_adversary_goes_on_for_thousands_of_deliveries_and_is_fair() {
     for inputs in ["110", "101", "011"] {
         let report = ended(&format!("bivalence?inputs={inputs}&len=2000"));
@@ -91,6 +92,7 @@ fn a_reader_who_keeps_both_futures_twelve_times_has_done_the_task() {
 }
 
 #[test]
+#[ignore = "slow: cargo xtask test"]
 fn the_adversary_loses_to_coins_and_to_chance() {
     let undecided = |query: &str| {
         let lost = |seed: &u32| {
@@ -192,6 +194,7 @@ fn a_link_to_a_choice_that_cannot_be_made_runs_up_to_there() {
 }
 
 #[test]
+#[ignore = "slow: cargo xtask test"]
 fn every_rule_draws_in_every_view_at_every_moment() {
     let rules = [
         "",
@@ -242,6 +245,7 @@ fn a_common_coin_helps_only_if_it_is_revealed_late() {
 
 /// What is worked out from the graph and what the machines do when chance picks are one.
 #[test]
+#[ignore = "slow: cargo xtask test"]
 fn as_many_runs_are_undecided_as_should_be() {
     for coin in ["zero", "parity", "own", "pid", "local", "common", "early"] {
         let report = ended(&format!("bivalence?coin={coin}"));
@@ -255,6 +259,7 @@ fn as_many_runs_are_undecided_as_should_be() {
 }
 
 #[test]
+#[ignore = "slow: cargo xtask test"]
 fn with_something_to_trust_all_decide_in_so_many_deliveries() {
     for (link, most) in [("clocks=on", 20), ("protocol=chandra-toueg&inputs=101", 16)] {
         for gst in [3, 12, 40] {
@@ -270,6 +275,7 @@ fn with_something_to_trust_all_decide_in_so_many_deliveries() {
 }
 
 #[test]
+#[ignore = "slow: cargo xtask test"]
 fn the_adversary_loses_to_clocks_within_two_rounds_after_they_can_be_trusted() {
     for (inputs, gst) in [("110", 12), ("011", 7), ("101", 40)] {
         let link = format!("bivalence?clocks=on&inputs={inputs}&gst={gst}&len=200");
@@ -288,6 +294,7 @@ fn the_adversary_loses_to_clocks_within_two_rounds_after_they_can_be_trusted() {
 
 /// A sweep names the scheduler by `player`, and asks for this.
 #[test]
+#[ignore = "slow: cargo xtask test"]
 fn the_round_of_the_first_decision_is_told() {
     // With equal inputs everybody decides in round 1, whoever schedules (validity).
     for player in ["chance", "adversary"] {
@@ -307,6 +314,7 @@ fn the_round_of_the_first_decision_is_told() {
 }
 
 #[test]
+#[ignore = "slow: cargo xtask test"]
 fn the_adversary_loses_to_a_failure_detector_that_is_right_about_one_process() {
     for (inputs, accurate) in [("100", 12), ("011", 7), ("101", 40), ("010", 100)] {
         let link =

@@ -405,6 +405,7 @@ proptest! {
 
     /// Whatever a link says, the figure opens, can be drawn and told, and its own link is the same run.
     #[test]
+    #[ignore = "slow: cargo xtask test"]
     fn any_link_opens(
         n in 0u32..130, clients in 0u32..30, mode in 0usize..2, part in 0usize..6,
         shape in 0usize..4, loss in 0u32..110, ev in "[xrwzapokmhdleic@.,0-9A-E]{0,40}", seed in 0u32..99,

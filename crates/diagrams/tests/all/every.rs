@@ -128,6 +128,7 @@ fn a_run_that_is_too_large_stops_where_it_is_said_to() {
 }
 
 #[test]
+#[ignore = "slow: cargo xtask test"]
 fn a_verdict_that_turns_is_told_once_and_marked() {
     for entry in ENTRIES {
         for query in queries(entry) {
@@ -184,6 +185,7 @@ fn who_takes_no_commands_is_not_asked() {
 }
 
 #[test]
+#[ignore = "slow: cargo xtask test"]
 fn an_intervention_is_called_the_same_everywhere_and_can_be_taken_back() {
     for entry in ENTRIES {
         let mut figure = running(entry, "");
@@ -233,6 +235,7 @@ fn nothing_is_offered_for_what_is_not_there() {
 }
 
 #[test]
+#[ignore = "slow: cargo xtask test"]
 fn everything_that_is_offered_can_be_done() {
     for entry in ENTRIES {
         for query in queries(entry) {
@@ -256,6 +259,7 @@ fn everything_that_is_offered_can_be_done() {
 }
 
 #[test]
+#[ignore = "slow: cargo xtask test"]
 fn a_link_is_the_run_that_it_was_made_of() {
     for entry in ENTRIES {
         for query in queries(entry) {
@@ -310,6 +314,7 @@ fn combinations(entry: &Entry) -> Vec<String> {
 }
 
 #[test]
+#[ignore = "slow: cargo xtask test"]
 fn every_combination_of_choices_opens_and_runs() {
     for entry in ENTRIES {
         for query in combinations(entry) {
@@ -378,6 +383,7 @@ fn measured(figure: &mut dyn Figure) -> Vec<String> {
 
 /// What a diagram keeps of its measurements when a control moves must not depend on that control.
 #[test]
+#[ignore = "slow: cargo xtask test"]
 fn after_any_control_a_figure_reports_what_its_link_does() {
     for entry in ENTRIES {
         let query = match entry.id {

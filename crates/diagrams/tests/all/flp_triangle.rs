@@ -44,6 +44,7 @@ fn query(on: u32) -> String {
 }
 
 #[test]
+#[ignore = "slow: cargo xtask test"]
 fn all_thirty_two_sets_of_assumptions_have_a_run_that_shows_what_is_true_of_them() {
     use Standing::{Holds, Violated};
     for (on, n, seed) in

@@ -59,17 +59,18 @@ fn it_does_not_matter_who_runs_a_unit() {
 
 /// What workers could not know from the link, the page measures alone.
 #[test]
-fn regions_that_no_link_holds_are_not_shared() {
+fn workers_can_help_with_pasted_regions() {
     let mut figure = opened("frontier");
     assert!(figure.units().is_some());
     let names: Vec<String> = (0..9).map(|at| format!("R{at}")).collect();
     let row = |name: &String| format!("{name}\t{}", ["10"; 9].join("\t"));
     let rows: Vec<String> = names.iter().map(row).collect();
     figure.paste(&format!("\t{}\n{}", names.join("\t"), rows.join("\n"))).expect("a matrix");
-    assert!(figure.units().is_none());
+    assert!(figure.units().is_some());
 }
 
 #[test]
+#[ignore = "slow: cargo xtask test"]
 fn each_task_can_be_done() {
     let mut figure = opened("frontier");
     let report = finish(figure.as_mut());

@@ -162,6 +162,7 @@ fn random_chain(rng: &mut Rng) -> String {
 /// The composed vector is never above the ceiling, and no run is staler, less available or less ordered than
 /// it says. The ceiling itself does not survive this test.
 #[test]
+#[ignore = "slow: cargo xtask test"]
 fn ten_thousand_random_chains_keep_their_composed_vector() {
     let mut below = [0; 7];
     for seed in 0..10_000 {

@@ -28,6 +28,7 @@ fn open_smallest(figure: &mut dyn Figure) {
 }
 
 #[test]
+#[ignore = "slow: cargo xtask test"]
 fn a_run_that_was_found_goes_wrong_whatever_was_open_before() {
     for preset in ENTRY.presets {
         let mut figure = measured(&example(preset.id));
@@ -37,6 +38,7 @@ fn a_run_that_was_found_goes_wrong_whatever_was_open_before() {
 }
 
 #[test]
+#[ignore = "slow: cargo xtask test"]
 fn each_mechanism_is_needed_and_holds_in_thousands_of_seeds() {
     for guard in guards() {
         let figure = measured(&format!("guardian?guard={guard}&seeds=2000"));
@@ -47,6 +49,7 @@ fn each_mechanism_is_needed_and_holds_in_thousands_of_seeds() {
 }
 
 #[test]
+#[ignore = "slow: cargo xtask test"]
 fn the_smallest_violation_replays_by_link_and_needs_each_intervention() {
     for guard in guards() {
         let mut figure = measured(&format!("guardian?guard={guard}"));

@@ -25,6 +25,7 @@ fn done(query: &str) -> Vec<&'static str> {
 }
 
 #[test]
+#[ignore = "slow: cargo xtask test"]
 fn each_task_but_the_impossible_one_can_be_done() {
     assert_eq!(done(""), [""; 0], "nothing is done at first");
     assert_eq!(done("level=lease&from=iad"), ["near"]);

@@ -53,6 +53,7 @@ const DESK: (f32, f32) = (915.0, 460.0);
 const PHONE: (f32, f32) = (296.0, 330.0);
 
 #[test]
+#[ignore = "slow: cargo xtask test"]
 fn messages_per_decision_equal_the_closed_forms_from_4_to_100_processes() {
     for n in (4..=100).map(f64::from) {
         let linear = 7.0 * (n - 1.0);

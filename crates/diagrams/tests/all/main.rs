@@ -11,6 +11,7 @@ mod guarantees;
 mod guardian;
 mod latency;
 mod layers;
+mod permalinks;
 mod quorums;
 mod reader;
 mod stores;

@@ -21,6 +21,7 @@ fn found(spec: &str) -> (bool, u32) {
 
 /// Write-back, or readers that ask all, make the register atomic; quorums must meet.
 #[test]
+#[ignore = "slow: cargo xtask test"]
 fn what_a_register_over_quorums_needs() {
     assert_eq!(found("register"), (true, 58_538));
     assert_eq!(found("register write-back=always"), (true, 106_934));
@@ -49,6 +50,7 @@ fn the_shortest_inversion_takes_ten_steps() {
 
 /// Quorums of phase 1 must meet those of phase 2, and those of phase 2 not each other.
 #[test]
+#[ignore = "slow: cargo xtask test"]
 fn flexible_paxos_needs_its_phases_to_meet() {
     for safe in ["paxos q1=3 q2=1", "paxos q1=1 q2=3"] {
         assert!(found(safe).0, "{safe}");
@@ -60,6 +62,7 @@ fn flexible_paxos_needs_its_phases_to_meet() {
 
 /// Every order of two conflicting commands, one of them or both taken over at any moment.
 #[test]
+#[ignore = "slow: cargo xtask test"]
 fn egalitarian_paxos_agrees_whenever_commands_are_taken_over() {
     assert_eq!(found("epaxos recoverers=0"), (true, 2_312));
     assert_eq!(found("epaxos"), (true, 430_635));

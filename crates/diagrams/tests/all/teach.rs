@@ -162,10 +162,11 @@ fn words(id: &str) {
 }
 
 macro_rules! teaches {
-    ($($name:ident: $id:literal => $($what:ident)*;)*) => { $(
+    ($($name:ident: $id:literal => $($(#[$attribute:meta])* $what:ident)*;)*) => { $(
         mod $name {
             $(
                 #[test]
+                $(#[$attribute])*
                 fn $what() {
                     super::$what($id);
                 }
@@ -189,7 +190,11 @@ teaches! {
     partitions: "partitions" => narrations questions legend words;
     evidence_cost: "evidence-cost" => narrations questions legend words;
     layers: "layers" => narrations questions legend words;
-    frontier: "frontier" => narrations questions legend words;
+    frontier: "frontier" =>
+        #[ignore = "slow: cargo xtask test"] narrations
+        #[ignore = "slow: cargo xtask test"] questions
+        #[ignore = "slow: cargo xtask test"] legend
+        #[ignore = "slow: cargo xtask test"] words;
     quorums: "quorums" => narrations questions legend words;
 }
 

@@ -60,6 +60,7 @@ const COUNTS: [(&str, [u64; 7]); 28] = [
 ];
 
 #[test]
+#[ignore = "slow: cargo xtask test"]
 fn counts_are_exact() {
     let mut found = Vec::new();
     for (spec, _) in COUNTS {
@@ -76,6 +77,7 @@ fn counts_are_exact() {
 
 /// What each protocol gives up, and that no other property is violated.
 #[test]
+#[ignore = "slow: cargo xtask test"]
 fn a_state_takes_less_than_a_hundred_bytes() {
     for spec in ["ben-or n=5 f=2", "ben-or n=5 f=2 coin=local crash=yes", "ben-or n=7 f=3", "paxos"]
     {
@@ -89,6 +91,7 @@ fn a_state_takes_less_than_a_hundred_bytes() {
 }
 
 #[test]
+#[ignore = "slow: cargo xtask test"]
 fn every_protocol_gives_up_something() {
     let fair = "every fair run decides";
     let possible = "a decision stays possible";
@@ -199,6 +202,7 @@ fn futures(graph: &NaiveGraph, from: &(Naive, Decision)) -> BTreeSet<u8> {
 /// The same numbers by a second method: the protocol written anew from its description, states in a
 /// tree map, and for each a search forward for what can be decided.
 #[test]
+#[ignore = "slow: cargo xtask test"]
 fn a_naive_search_finds_the_same_valencies() {
     let coins: [(Coin, Flip, u32); 2] =
         [(Coin::Zero, |_| 0, 1), (Coin::Parity, |round| (round % 2) as u8, 2)];
@@ -447,6 +451,7 @@ fn a_common_coin_halves_what_is_undecided_every_other_round() {
 /// Violations exactly where the rounds or the processes are too few (Lynch 1996, chapter 6; Lamport,
 /// Shostak and Pease 1982; Dolev and Strong 1983).
 #[test]
+#[ignore = "slow: cargo xtask test"]
 fn counts_of_executions() {
     let table = [
         ("flood-set n=3 f=1 rounds=1", true),

@@ -51,6 +51,7 @@ fn flood_set_needs_one_round_more_than_crashes() {
 
 /// With one value to agree on it is FloodSet; who decides early leaves fewer ways to crash.
 #[test]
+#[ignore = "slow: cargo xtask test"]
 fn flood_min_needs_a_round_for_every_k_crashes_and_one_more() {
     assert_eq!(counts(&flood_min(4, (2, 1), 2, false)), [19_728, 48, 0]);
     assert_eq!(counts(&flood_min(4, (2, 1), 3, false)), [43_696, 0, 0]);
@@ -95,6 +96,7 @@ fn flood_min_decides_the_earlier_the_fewer_crash() {
 
 /// The bounds themselves, over all that is small enough to count.
 #[test]
+#[ignore = "slow: cargo xtask test"]
 fn nothing_is_wrong_just_within_the_bounds() {
     for (n, f) in [(3, 0), (3, 1), (4, 0), (4, 1), (4, 2), (5, 1)] {
         for rounds in 1..=f + 1 {
@@ -137,6 +139,7 @@ fn every_pattern_of_crashes_is_counted_once() {
 }
 
 #[test]
+#[ignore = "slow: cargo xtask test"]
 fn oral_messages_need_more_than_three_times_the_liars_and_one_round_more() {
     assert_eq!(counts(&oral_messages(3, 1, 2)), [16, 2, 2]);
     assert_eq!(counts(&oral_messages(3, 1, 3)), [16, 2, 2]);
@@ -158,6 +161,7 @@ fn dolev_strong_needs_one_round_more_than_liars_and_no_majority() {
 }
 
 #[test]
+#[ignore = "slow: cargo xtask test"]
 fn phase_king_needs_more_than_four_times_the_liars_and_one_king_more() {
     assert_eq!(counts(&phase_king(4, 1, 2)), [18_432, 4_608, 1_648]);
     assert_eq!(counts(&phase_king(5, 1, 1)), [10_240, 5_472, 0]);

@@ -281,6 +281,7 @@ proptest! {
     #![proptest_config(ProptestConfig::with_cases(24))]
     /// Whatever is done in whatever order, the run at hand is the run of its link.
     #[test]
+    #[ignore = "slow: cargo xtask test"]
     fn travel_never_changes_a_run(seed in 0u64..50, moves in prop::collection::vec((0u64..20_000, 0usize..8), 1..8)) {
         let codes = ["pAB", "h", "xC", "rC", "wC", "zD", "aD", "oAB"];
         let mut timeline = Timeline::new(setup(seed, ""), Time::s(20), Time::ms(200), ());

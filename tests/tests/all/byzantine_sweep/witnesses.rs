@@ -126,6 +126,7 @@ fn log(inputs: Vec<Bit>, _: &mut Rng) -> Log {
 }
 
 #[test]
+#[ignore = "slow: cargo xtask test"]
 fn one_liar_too_many() {
     disagrees("chained_f_2", (4, 2), chained);
     disagrees("pbft_log_f_2", (4, 2), log);

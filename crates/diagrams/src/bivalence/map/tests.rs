@@ -239,6 +239,7 @@ fn farthest(map: &Map) -> u32 {
 /// The coin that is shown early is left out: a dealer hears the earliest of a process's questions first,
 /// so that not every state of that graph is met in a game.
 #[test]
+#[ignore = "slow: cargo xtask test"]
 fn a_naive_search_of_the_machines_finds_the_same_valencies() {
     let rules =
         [Protocol::WaitAll, Protocol::WaitOne, Protocol::AlwaysZero, Protocol::ChandraToueg];

@@ -1,0 +1,88 @@
+//! Scripts and files from earlier versions still work.
+
+use crate::call::{bivalent, call, folder, root};
+use std::fs;
+
+fn part(version: &str, index: u8) -> String {
+    format!("tests/compatibility/sweeps/part-{version}-{index}.json")
+}
+
+#[test]
+fn bare_numbers_are_seconds() {
+    for (line, bare, unit) in [
+        ("run cap --json --until", "2", "2s"),
+        ("run cap --json --until", "1.5", "1500ms"),
+        ("sweep cap --seeds 0..2 --json --until", "2", "2s"),
+        ("render cap --at", "2", "2s"),
+        ("judge static/histories/register-raft.edn --budget", "5", "5s"),
+    ] {
+        let [bare, unit] = [bare, unit].map(|time| bivalent(&format!("{line} {time}")));
+        assert!(bare.status < 2, "{line}: {}", bare.err);
+        assert!(bare.out == unit.out, "{line}");
+    }
+    assert_eq!(bivalent("run bivalence --json --until 12").json()["events"], 12);
+}
+
+#[test]
+fn a_history_without_operations_is_unknown() {
+    let histories = [
+        "",
+        "[]",
+        "time_us,process,type,f,key,value\n",
+        "{:process :nemesis :type :info :f :start}",
+    ];
+    for history in histories {
+        for model in ["auto", "register", "list-append"] {
+            let called = call(&["judge", "-", "--model", model], history.as_bytes());
+            assert_eq!(called.status, 2, "{history:?}, {model}");
+            assert!(called.out.contains("there was nothing to check"), "{}", called.out);
+            assert!(!called.out.contains('✓'), "{}", called.out);
+        }
+        let json = call(&["judge", "-", "--json"], history.as_bytes()).json();
+        assert_eq!([&json["verdict"], &json["limit"]], ["unknown", "empty"]);
+    }
+}
+
+#[test]
+fn sweep_parts_of_the_first_form_merge() {
+    let merged = bivalent(&format!("merge {} {} --json", part("5b3ff4b", 0), part("5b3ff4b", 1)));
+    assert_eq!(merged.status, 0, "{}", merged.err);
+    assert!(merged.err.contains("bivalent 0.1.0 (first form)"), "{}", merged.err);
+    let row = &merged.json()["rows"][0];
+    let find = |list: &str, id: &str| {
+        row[list].as_array().expect(list).iter().find(|it| it["id"] == id).expect(id).clone()
+    };
+    // The parts hold 71, 68, 63 and 67 reads, and oldest answers of 0.28, 0.98, 0.73 and 0.8 s.
+    assert_eq!(find("readout", "reads")["mean"], 67.25);
+    assert_eq!(find("readout", "oldest")["p99"], 0.98);
+    assert_eq!(find("verdicts", "linearizable")["violated"], 4);
+    assert_eq!(find("verdicts", "available")["holds"], 4);
+}
+
+#[test]
+fn sweep_parts_of_the_second_form_merge_as_they_did() {
+    let merged = bivalent(&format!("merge {} {} --csv", part("1d4fb72", 0), part("1d4fb72", 1)));
+    let before = include_str!("../../../../tests/compatibility/sweeps/merged-1d4fb72.csv");
+    assert_eq!((merged.status, merged.out.replace("%25", "%")), (0, before.to_owned()));
+}
+
+#[test]
+fn sweep_parts_of_mixed_or_later_versions_are_refused() {
+    let folder = folder("versions");
+    let written = |name: &str, text: String| {
+        fs::write(folder.join(name), text).expect("a file");
+        folder.join(name).display().to_string()
+    };
+    let second = fs::read_to_string(root().join(part("1d4fb72", 1))).expect("a part");
+    let unsigned = format!("{}}}", second.split(",\"sum\"").next().expect("a start"));
+    let current = bivalent("sweep cap --seeds 0..4 --shard 1/2").out;
+    for (other, reason) in [
+        (part("1d4fb72", 1), "mixed versions"),
+        (written("current.json", current), "mixed versions"),
+        (written("later.json", second.replace("0.1.0", "99.0.0")), "that release or a later one"),
+        (written("unsigned.json", unsigned), "not as it was written"),
+    ] {
+        let refused = call(&["merge", &part("5b3ff4b", 0), &other], b"");
+        assert!(refused.status == 3 && refused.err.contains(reason), "{other}: {}", refused.err);
+    }
+}

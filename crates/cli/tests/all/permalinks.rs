@@ -1,0 +1,48 @@
+//! The command reports a link that replays differently, and no other link.
+
+use crate::call::bivalent;
+
+const WARNING: &str = "This link replays differently.";
+
+fn permalink() -> String {
+    bivalent("run cap?loss=2% --json").json()["permalink"].as_str().expect("a link").to_owned()
+}
+
+/// The link as a release with another run would have written it.
+fn of_another_run() -> String {
+    let link = permalink();
+    format!("{}0000", &link[..link.len() - 4])
+}
+
+#[test]
+fn every_command_that_replays_a_link_compares_its_fingerprint() {
+    for command in ["run LINK", "render LINK", "shrink LINK", "compare cap LINK"] {
+        let [same, other] =
+            [permalink(), of_another_run()].map(|link| bivalent(&command.replace("LINK", &link)));
+        assert!(!same.err.contains(WARNING), "{command}: {}", same.err);
+        assert_eq!(other.err.matches(WARNING).count(), 1, "{command}: {}", other.err);
+        assert_eq!(same.status, other.status, "{command}");
+    }
+    assert_eq!(
+        bivalent(&format!("run {} --json", of_another_run())).json()["issues"][0]["key"],
+        "fp"
+    );
+}
+
+#[test]
+fn a_changed_run_raises_no_alarm() {
+    let link = of_another_run();
+    for line in
+        [format!("run {}", link.replace("loss=2", "loss=3")), format!("run {link} --until 2")]
+    {
+        assert_eq!(bivalent(&line).err, "", "{line}");
+    }
+}
+
+#[test]
+fn a_picture_shows_the_links_view_and_prints_its_fingerprint() {
+    let picture = bivalent("render cap?loss=2%&view=lanes").out;
+    assert!(picture == bivalent("render cap?loss=2% --view lanes").out);
+    assert!(picture.contains(permalink().rsplit('&').next().expect("fp")));
+    assert!(bivalent("render cap?view=nothing").err.contains("The views are: cluster, lanes"));
+}

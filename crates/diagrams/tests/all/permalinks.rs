@@ -1,0 +1,85 @@
+//! A shared link holds the whole figure, and its fingerprint follows the run.
+
+use diagrams::figure::Action;
+use diagrams::{ENTRIES, Figure};
+use machine::Time;
+use params::Link;
+
+fn finished(mut figure: Box<dyn Figure>) -> Box<dyn Figure> {
+    while figure.work(10_000) {}
+    figure
+}
+
+fn opened(link: &str) -> Box<dyn Figure> {
+    let (link, issues) = Link::parse(link);
+    assert_eq!(issues, []);
+    finished(ENTRIES.iter().find(|entry| entry.id == link.diagram).expect("a diagram").open(&link))
+}
+
+fn assert_link_holds(figure: &dyn Figure) {
+    let link = figure.permalink(true).to_string();
+    assert!(link.contains("&fp=") && figure.fits_in_link(), "{link}");
+    let again = opened(&link);
+    assert_eq!(
+        (again.fingerprint(), again.replay_warning()),
+        (figure.fingerprint(), None),
+        "{link}"
+    );
+}
+
+#[test]
+fn the_link_of_every_example_holds_its_figure() {
+    for entry in ENTRIES {
+        for preset in entry.presets {
+            assert_link_holds(opened(&format!("{}?{}", entry.id, preset.query)).as_ref());
+        }
+    }
+}
+
+#[test]
+fn a_link_holds_fifteen_pasted_regions() {
+    let name = |at: u32| format!("Zone {at} & Ü");
+    let row = |from: u32| {
+        let cells = (0..15).map(|to| format!("\t{}.125", 10 + from * 17 + to * 3));
+        format!("{}{}\n", name(from), cells.collect::<String>())
+    };
+    let head: String = (0..15).map(|at| format!("\t{}", name(at))).collect();
+    let table = format!("{head}\n{}", (0..15).map(row).collect::<String>());
+    for id in ["latency", "pacelc", "frontier"] {
+        let mut figure = opened(id);
+        let planet = figure.fingerprint();
+        assert_eq!(figure.paste(&table).as_deref(), Ok("Regions taken: 15."), "{id}");
+        figure.set("from", "zone-14-Ü").expect("the last region");
+        let figure = finished(figure);
+        assert_ne!(figure.fingerprint(), planet, "{id}");
+        assert_link_holds(figure.as_ref());
+    }
+}
+
+#[test]
+fn an_intervention_changes_the_fingerprint_and_taking_it_back_restores_it() {
+    let mut figure = opened("cap?len=20s");
+    let before = figure.fingerprint();
+    figure.seek(Time::s(15));
+    figure.act(&Action::Intervene("xA".to_owned())).expect("a crash");
+    let mut figure = finished(figure);
+    assert_ne!(figure.fingerprint(), before);
+    assert_link_holds(figure.as_ref());
+    figure.forget(0);
+    assert_eq!(finished(figure).fingerprint(), before);
+}
+
+#[test]
+fn changing_a_shared_run_raises_no_alarm() {
+    let link = opened("cap").permalink(false);
+    let mut figure = diagrams::cap::ENTRY.open(&link);
+    figure.set("seed", "8").expect("a seed");
+    assert_eq!(finished(figure).replay_warning(), None);
+}
+
+#[test]
+fn settings_that_exceed_a_link_are_noticed() {
+    let mut figure = opened("layers");
+    let _ = figure.set("find", &"x".repeat(70_000));
+    assert!(!figure.fits_in_link());
+}

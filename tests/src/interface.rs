@@ -1,0 +1,42 @@
+//! The recorded public interface of release 0.1.0, and the shapes of JSON values.
+
+use serde_json::Value;
+use std::collections::BTreeSet;
+
+/// The contents of tests/compatibility/interface-0.1.0.json.
+pub fn recorded() -> Value {
+    serde_json::from_str(include_str!("../compatibility/interface-0.1.0.json")).expect("JSON")
+}
+
+/// The strings of a JSON array.
+pub fn strings(array: &Value) -> Vec<&str> {
+    let items = array.as_array().expect("an array").iter();
+    items.map(|item| item.as_str().expect("a string")).collect()
+}
+
+/// The recorded fields, such as `$.rows[].id: string`, that no JSON value in `text` has.
+pub fn missing_fields<'a>(recorded: &'a Value, text: &str) -> Vec<&'a str> {
+    let mut found = BTreeSet::new();
+    for value in serde_json::Deserializer::from_str(text).into_iter() {
+        add_fields(&value.expect("JSON"), "$", &mut found);
+    }
+    strings(recorded).into_iter().filter(|field| !found.contains(*field)).collect()
+}
+
+fn add_fields(value: &Value, path: &str, found: &mut BTreeSet<String>) {
+    let kind = match value {
+        Value::Null => return,
+        Value::Bool(_) => "boolean",
+        Value::Number(_) => "number",
+        Value::String(_) => "string",
+        Value::Array(items) => {
+            items.iter().for_each(|item| add_fields(item, &format!("{path}[]"), found));
+            "array"
+        }
+        Value::Object(fields) => {
+            fields.iter().for_each(|(key, it)| add_fields(it, &format!("{path}.{key}"), found));
+            "object"
+        }
+    };
+    found.insert(format!("{path}: {kind}"));
+}

@@ -1,0 +1,97 @@
+//! Replays the link corpus. tests/compatibility/README.md says what to do when it fails.
+
+use diagrams::figure::Standing;
+use diagrams::still;
+use sha2::{Digest, Sha256};
+use std::sync::Mutex;
+
+const CORPUS: &str = include_str!("../../compatibility/links-0.1.0.tsv");
+const CORRECTIONS: &str = include_str!("../../compatibility/corrections.tsv");
+
+fn link_of(line: &str) -> &str {
+    line.split('\t').next().unwrap_or_default()
+}
+
+/// The corpus line that the current code gives for a link.
+fn replayed(link: &str) -> String {
+    let (mut figure, _) = lab::open::link(link).expect(link);
+    // Only the verdicts of these two diagrams depend on auxiliary runs, which are slow.
+    if ["frontier", "pacelc"].contains(&figure.entry().id) {
+        still::complete(figure.as_mut());
+    }
+    while figure.work(still::SLICE) {}
+    figure.seek(figure.end());
+    let verdicts = figure.report().verdicts.into_iter().map(|verdict| {
+        let standing = match verdict.standing {
+            Standing::Holds => "holds",
+            Standing::Violated => "violated",
+            Standing::Unknown => "unknown",
+        };
+        format!("{}={standing}", verdict.id)
+    });
+    let fingerprint = figure.fingerprint().expect("a complete run");
+    format!("{link}\t{fingerprint}\t{}", verdicts.collect::<Vec<_>>().join(" "))
+}
+
+/// A line matches if it has the recorded fingerprint and verdicts. It may have more verdicts.
+fn matches(recorded: &str, replayed: &str) -> bool {
+    let fields: Vec<&str> = replayed.split(['\t', ' ']).collect();
+    recorded.split(['\t', ' ']).all(|field| fields.contains(&field))
+}
+
+fn replay(wanted: impl Fn(&str) -> bool) {
+    let lines = CORPUS.lines().filter(|line| wanted(line));
+    let corrected = |line| CORRECTIONS.lines().find(|it| link_of(it) == link_of(line));
+    let lines: Vec<&str> = lines.map(|line| corrected(line).unwrap_or(line)).collect();
+    assert!(lines.len() >= 20, "the corpus has too few of these links");
+    let changed = Mutex::new(Vec::new());
+    rayon_core::scope(|scope| {
+        for recorded in &lines {
+            scope.spawn(|_| {
+                let now = replayed(link_of(recorded));
+                if !matches(recorded, &now) {
+                    let report = format!("recorded: {}\nnow:      {now}", *recorded);
+                    changed.lock().expect("the list").push(report);
+                }
+            });
+        }
+    });
+    let changed = changed.into_inner().expect("the list");
+    assert!(
+        changed.is_empty(),
+        "{} links replay differently:\n{}",
+        changed.len(),
+        changed.join("\n")
+    );
+}
+
+#[test]
+fn links_replay_as_recorded() {
+    replay(|line| !line.starts_with("frontier"));
+}
+
+#[test]
+#[ignore = "slow: cargo xtask test"]
+fn links_of_frontier_replay_as_recorded() {
+    replay(|line| line.starts_with("frontier"));
+}
+
+#[test]
+fn the_corpus_is_not_edited() {
+    assert_eq!(
+        format!("{:x}", Sha256::digest(CORPUS)),
+        "7939d014ed4c7fdeacf55a6d4e62434fcb5ebfa23188b4d7870f0c9e8758e705",
+        "corrections belong in tests/compatibility/corrections.tsv"
+    );
+}
+
+#[test]
+fn every_correction_is_documented() {
+    let doc = include_str!("../../../docs/compatibility.md");
+    let section = doc.split("\n## ").find(|section| section.starts_with("Corrected results"));
+    let section = section.expect("a section on corrected results");
+    for link in CORRECTIONS.lines().map(link_of) {
+        assert!(CORPUS.lines().any(|line| link_of(line) == link), "{link} is not in the corpus");
+        assert!(section.contains(&format!("`{link}`")), "docs/compatibility.md must list {link}");
+    }
+}

@@ -1,0 +1,30 @@
+//! Every link key of release 0.1.0 keeps its default and its values.
+
+use suite::interface::recorded;
+
+#[test]
+fn link_keys_keep_their_defaults_and_values() {
+    for (id, keys) in recorded()["link keys"].as_object().expect("diagrams") {
+        let entry = lab::open::entry(id).expect(id);
+        let words = |list: &str| keys[list].as_str().expect(list).split_whitespace();
+        let read = |pair: &str| {
+            let (key, text) = pair.split_once('=').expect(pair);
+            let spec = entry.specs.iter().find(|spec| spec.id == key);
+            let spec = spec.unwrap_or_else(|| panic!("{id} has lost the key {key}"));
+            let (value, warning) = spec.parse(text, spec.default);
+            assert_eq!(warning, None, "{id}?{pair}");
+            (value, spec.default)
+        };
+        for pair in words("defaults") {
+            let (recorded, default) = read(pair);
+            assert_eq!(default, recorded, "{id} has another default than {pair}");
+        }
+        words("values").for_each(|pair| _ = read(pair));
+        for key in words("texts") {
+            assert!(entry.texts.iter().any(|text| text.id == key), "{id} has lost the key {key}");
+        }
+        for view in words("views") {
+            assert!(entry.views.iter().any(|it| it.id == view), "{id} has lost the view {view}");
+        }
+    }
+}

@@ -1,0 +1,150 @@
+//! The site and the element keep the interface of release 0.1.0. Additions pass; removals and changes
+//! fail.
+
+use crate::embedding::{of_figure, reads, sees_live};
+use serde_json::json;
+use std::fs;
+use suite::browser::Browser;
+use suite::interface::{missing_fields, recorded, strings};
+use suite::site;
+
+#[test]
+#[ignore = "needs the built site: cargo xtask test"]
+fn the_site_keeps_its_addresses() {
+    let (recorded, dist) = (recorded(), xtask::site::dist());
+    for address in strings(&recorded["addresses"]) {
+        let path = dist.join(address);
+        assert!(path.is_file() || path.join("index.html").is_file(), "{address} is gone");
+    }
+    for (page, anchors) in recorded["anchors"].as_object().expect("pages") {
+        let html = fs::read_to_string(dist.join(page).join("index.html")).expect(page);
+        for anchor in anchors.as_str().expect("anchors").split(' ') {
+            assert!(html.contains(&format!(" id=\"{anchor}\"")), "{page}#{anchor} is gone");
+        }
+    }
+    for (file, fields) in recorded["site json"].as_object().expect("files") {
+        let text = fs::read_to_string(dist.join(file)).expect(file);
+        assert_eq!(missing_fields(fields, &text), [""; 0], "{file}");
+    }
+}
+
+/// Waits until an expression about the first element holds.
+fn holds(browser: &Browser, expression: &str) {
+    let script = format!(
+        "const figure = document.querySelector('bivalent-figure'); \
+         const shown = css => [...figure.shadowRoot.querySelectorAll(css)].filter(el => el.checkVisibility()); \
+         const event = type => told.find(one => one.type === type); \
+         const seconds = el => Number(new URLSearchParams(el.link(true)).get('t')); \
+         return Boolean({expression})"
+    );
+    browser.wait_for(expression, &script);
+}
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test"]
+fn the_element_keeps_its_methods_events_parts_and_styles() {
+    let browser = reads(
+        "<bivalent-figure src='cap?seed=3' reveal=interaction><b slot=caption>Caption</b></bivalent-figure>\
+         <bivalent-figure src=nowhere reveal=interaction><i slot=poster>Poster</i></bivalent-figure>",
+    );
+    holds(&browser, "shown('[part~=start]').length && shown('[part~=poster]').length");
+    holds(&browser, "[...document.querySelectorAll('[slot]')].every(el => el.assignedSlot)");
+    of_figure(&browser, "figure.seek(2)");
+    sees_live(&browser, 1);
+    for part in ["figure", "plate", "stage", "verdicts", "transport", "foot", "caption"] {
+        holds(&browser, &format!("shown('[part~={part}]').length"));
+    }
+    holds(
+        &browser,
+        "figure.link(true) === 'cap?v=1&seed=3&t=2' && figure.link() === 'cap?v=1&seed=3'",
+    );
+    holds(
+        &browser,
+        "['id', 'label', 'standing', 'since'].every(key => key in event('verdict').detail)",
+    );
+    of_figure(&browser, "figure.step(true)");
+    holds(&browser, "seconds(figure) > 2");
+    of_figure(&browser, "figure.play()");
+    holds(&browser, "seconds(figure) > 2.05");
+    of_figure(&browser, "figure.pause()");
+    holds(&browser, "shown('[aria-label=Play]').length && shown('.acts button').length");
+    of_figure(&browser, "inside('.acts button').click()");
+    holds(&browser, "event('change').detail.link.includes('&ev=')");
+    browser.run("document.querySelector('[src=nowhere]').play()", &[]);
+    holds(&browser, "event('error').detail.message.includes('nowhere')");
+    for property in ["font", "accent", "ground"] {
+        let rules = "figure.shadowRoot.adoptedStyleSheets.flatMap(sheet => [...sheet.cssRules])";
+        holds(
+            &browser,
+            &format!("{rules}.some(rule => rule.cssText.includes('var(--bivalent-{property}'))"),
+        );
+    }
+}
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test"]
+fn the_element_keeps_its_attributes() {
+    let cases = [
+        ("autoplay", "seconds(figure) > 0"),
+        ("controls theme=dark", "shown('.controls').length && shown('[data-theme=dark]').length"),
+        (
+            "view=lanes verdicts=available params=lat transport=none actions=none",
+            "shown('.alone').length && shown('.chip').length === 1 && shown('[data-see=\"control:lat\"]').length \
+             && !shown('.bar button').length && !shown('.acts button').length",
+        ),
+        ("against='cap?mode=cp'", "shown('bivalent-figure').length === 2"),
+        (
+            "steps=p",
+            "(document.querySelector('p').scrollIntoView({ block: 'center' }), seconds(figure) === 1.5)",
+        ),
+        (
+            "clock=one",
+            "(document.querySelector('#other').seek(2), figure.start(), seconds(figure) === 2)",
+        ),
+    ];
+    for (attributes, expression) in cases {
+        let browser = reads(&format!(
+            "<bivalent-figure src='cap?seed=3' {attributes}></bivalent-figure><p data-t=1.5>A step</p>\
+             <bivalent-figure id=other src='cap?seed=4' clock=one reveal=interaction></bivalent-figure>"
+        ));
+        sees_live(&browser, 1);
+        holds(&browser, expression);
+    }
+}
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test"]
+fn a_frame_keeps_its_messages() {
+    let frame = format!("{}cap/?embed&theme=dark&seed=3&t=1", site::url());
+    let browser = reads(&format!("<iframe src='{frame}' title=CAP width=700 height=800></iframe>"));
+    browser.wait_for(
+        "a height",
+        "return told.some(({ type, data }) => type === 'bivalent:height' && data.height > 0)",
+    );
+    let messages = [
+        (json!({ "type": "bivalent:seek", "seconds": 2 }), "figure.link(true).endsWith('&t=2')"),
+        (
+            json!({ "type": "bivalent:theme", "theme": "light" }),
+            "figure.getAttribute('theme') === 'light'",
+        ),
+        (
+            json!({ "type": "bivalent:play" }),
+            "figure.shadowRoot.querySelector('[aria-label=Pause]')",
+        ),
+        (
+            json!({ "type": "bivalent:pause" }),
+            "figure.shadowRoot.querySelector('[aria-label=Play]')",
+        ),
+    ];
+    for (message, expression) in messages {
+        browser.run(
+            "document.querySelector('iframe').contentWindow.postMessage(arguments[0], '*')",
+            &[message],
+        );
+        let wait = format!(
+            "const figure = document.querySelector('bivalent-figure'); \
+             return new Promise(done => setInterval(() => {expression} && done(true), 20))"
+        );
+        assert_eq!(browser.in_frame("iframe", &wait), true, "{expression}");
+    }
+}

@@ -1,0 +1,180 @@
+//! A shared link opens the sender's run, at the sender's moment and in the sender's view.
+
+use crate::embedding::{of_figure, reads, sees_live};
+use crate::reader::Reader;
+use crate::share::KEEPS_FILES;
+use serde_json::json;
+use suite::browser::{Screen, Theme};
+use suite::runs::{fp, open};
+use suite::site;
+use xtask::server::Server;
+
+const WARNING: &str = "This link replays differently.";
+
+impl Reader {
+    /// The text of a field in the open Share dialog.
+    fn shared(&self, label: &str) -> String {
+        let field = format!("document.querySelector('.copy [aria-label=\"{label}\"]')");
+        let script = format!("const text = {field}?.value; return text?.includes('fp=') && text");
+        self.wait_for(label, &script).as_str().expect("text").to_owned()
+    }
+
+    /// The default link of Share, without the site's address.
+    fn shares(&self) -> String {
+        self.press_named("Share");
+        let link = self.shared("Link");
+        self.press_named("Close");
+        link.strip_prefix(site::url()).expect("a link to this site").to_owned()
+    }
+
+    fn pastes_regions(&self, table: &str) {
+        let script = "const box = document.querySelector('.samples'); box.open = true; \
+                      box.querySelector('textarea').value = arguments[0]; box.querySelector('button').click()";
+        self.wait_for("the paste box", "return document.querySelector('.samples')");
+        self.run(script, &[json!(table)]);
+    }
+}
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test"]
+fn a_link_from_each_page_opens_the_same_run_in_a_new_context() {
+    for entry in diagrams::ENTRIES {
+        let run = if entry.id == "layers" { "show=pbft&" } else { "" };
+        let sender = Reader::at_a_desk(&format!("{}/?{run}seed=12&t=1", entry.id));
+        let link = sender.shares();
+        let (hash, moment) = (sender.run_hash(), sender.text(".time"));
+        drop(sender);
+        // The browser and the native build agree on the fingerprint.
+        assert!(link.ends_with(&format!("&fp={}", fp(&link))), "{link}");
+        let receiver = Reader::at_a_desk(&link);
+        receiver.sees(".time", &moment);
+        assert_eq!((receiver.shares(), receiver.run_hash()), (link.clone(), hash));
+        assert!(!receiver.is_shown(".notice"), "{link}");
+    }
+}
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test"]
+fn a_different_replay_is_reported_and_an_edit_is_not() {
+    let other = format!("cap/?v=1&n=7&t=1&fp={}0000", &fp("cap?n=7")[..4]);
+    let reader = Reader::at_a_desk(&other);
+    reader.sees(".notice", WARNING);
+    reader.finds_nothing_wrong("with the warning");
+    reader.follows(&other.replace("n=7", "n=5"));
+    // Share waits until the run is computed.
+    reader.shares();
+    assert!(!reader.is_shown(".notice"));
+}
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test"]
+fn a_link_opens_in_the_senders_view() {
+    let sender = Reader::with(Screen::PHONE, Theme::Light, "cap/?t=2&zoom=2");
+    sender.press_named("Space-time");
+    let link = sender.shares();
+    assert!(link.ends_with("&view=lanes&zoom=2"), "{link}");
+    for screen in [Screen::PHONE, Screen::DESKTOP] {
+        let receiver = Reader::with(screen, Theme::Light, &link);
+        receiver.sees("[role=tab][aria-selected=true]", "Space-time");
+        assert_eq!(receiver.shares(), link);
+        if screen == Screen::DESKTOP {
+            receiver.finds_nothing_wrong("with one view");
+            receiver.press_named("Show all views");
+            assert!(!receiver.is_shown(".tabs") && !receiver.shares().contains("view="));
+        }
+    }
+}
+
+fn fifteen_regions() -> String {
+    let row = |from: u32| {
+        let cells = (0..15).map(|to| format!(",{}", if from == to { 1 } else { 400 + from + to }));
+        format!("Site{from}{}\n", cells.collect::<String>())
+    };
+    let head: String = (0..15).map(|at| format!(",Site{at}")).collect();
+    format!("{head}\n{}", (0..15).map(row).collect::<String>())
+}
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test"]
+fn pasted_regions_survive_undo_reload_back_exports_and_sharing() {
+    let reader = Reader::at_a_desk("latency/?len=3s&seed=2&t=1");
+    reader.pastes_regions(&fifteen_regions());
+    reader.wait_for("the table in the fragment", "return location.hash.startsWith('#z=')");
+    let hash = reader.run_hash();
+    let link = reader.shares();
+    assert!(link.contains("&z#z=") && !link.contains("Site"), "{link}");
+    let mut native = open(&link);
+    assert_eq!(format!("{:016x}", native.hash()), hash, "the command reads the fragment");
+
+    reader.press_named("Part D E from the others");
+    reader.press_named("Undo");
+    assert_eq!(reader.run_hash(), hash, "after Undo");
+    reader.wait_for("the address after Undo", "return !location.search.includes('ev=')");
+    reader.reload();
+    reader.sees_a_figure();
+    assert_eq!(reader.run_hash(), hash, "after a reload");
+    reader.press_named(diagrams::latency::ENTRY.presets[0].label);
+    reader.wait_for("the example", "return !location.hash");
+    reader.run("history.back()", &[]);
+    reader.wait_for("the table again", "return location.hash.startsWith('#z=')");
+    assert_eq!(reader.run_hash(), hash, "after Back");
+
+    reader.run(KEEPS_FILES, &[]);
+    reader.press_named("Share");
+    reader.press_named("CSV");
+    diagrams::still::complete(native.as_mut());
+    let csv =
+        lab::text(|line| lab::history::write(&native.history(), lab::history::Form::Csv, line));
+    assert!(reader.has_file("latency-history.csv") == csv, "the export is of another run");
+    reader.press_named("Close");
+    reader.press_named("Sweep over many runs");
+    reader.wait_for("the panel and the table", "return /^#sweep&z=/.test(location.hash)");
+
+    assert_eq!(Reader::at_a_desk(&link).run_hash(), hash, "from the link");
+    let embedded =
+        reads(&format!("<bivalent-figure src='{}{link}'></bivalent-figure>", site::url()));
+    sees_live(&embedded, 1);
+    assert_eq!(of_figure(&embedded, "figure.link()"), json!(native.link(false).to_string()));
+    reader.visits(link.split('#').next().expect("a query"));
+    reader.sees(".notice", "Check that the whole link was copied.");
+}
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test"]
+fn share_warns_when_the_settings_do_not_fit() {
+    let reader = Reader::at_a_desk("layers/");
+    let script = "const field = document.querySelector('[role=searchbox]'); if (!field) return null; \
+                  field.value = 'x'.repeat(70000); field.dispatchEvent(new Event('input')); return true";
+    reader.wait_for("the search field", script);
+    reader.press_named("Share");
+    reader.sees("dialog [role=alert]", "do not fit in a link");
+}
+
+#[test]
+#[ignore = "needs the packed release and a browser: cargo xtask test"]
+fn share_can_name_a_version_that_never_changes() {
+    let version = env!("CARGO_PKG_VERSION");
+    let release = xtask::root().join(format!("target/dist/bivalent-{version}"));
+    let server = Server::start(&release, 0).expect("a free port");
+    let pinned = format!("{}v/{version}/", server.url());
+    let reader = Reader::at_a_desk("cap/");
+    reader.open(&format!("{}cap/?t=1", server.url()));
+    reader.sees_a_figure();
+    reader.press_named("Share");
+    assert!(!reader.shared("HTML element").contains(&pinned));
+    reader.press_named(&format!("Use version {version}"));
+    reader.wait_for(
+        "new links",
+        "return document.querySelector('.copy input').value.includes('/v/')",
+    );
+    assert!(reader.shared("HTML element").contains(&format!("src=\"{pinned}bivalent.js\"")));
+    assert!(reader.shared("iframe").contains(&format!("src=\"{pinned}cap/?embed&")));
+    reader.finds_nothing_wrong("with a version chosen");
+
+    let link = reader.shared("Link");
+    reader.open(&link);
+    reader.sees_a_figure();
+    reader.press_named("Share");
+    reader.sees("dialog", &format!("These links use version {version}"));
+    assert_eq!(reader.shared("Link"), link);
+}
