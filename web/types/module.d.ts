@@ -143,6 +143,10 @@ export class Player {
      */
     events(): number;
     /**
+     * Returns true if a link can hold all of the figure's settings.
+     */
+    fits_in_link(): boolean;
+    /**
      * Takes an intervention back.
      */
     forget(index: number): void;
@@ -151,6 +155,10 @@ export class Player {
      * for a negative one.
      */
     frame(width: number, height: number, ratio: number, view: number): void;
+    /**
+     * Returns true once the run is computed, so that it has a fingerprint.
+     */
+    has_fingerprint(): boolean;
     /**
      * Whether its link names a moment.
      */
@@ -208,6 +216,10 @@ export class Player {
      * Takes a pasted list of samples, and says what of it was taken or left out.
      */
     paste(text: string): wire.Pasted;
+    /**
+     * The link to share. It carries the run's fingerprint once the run is computed.
+     */
+    permalink(with_moment: boolean): string;
     /**
      * Whether its link wants it to play at once.
      */
