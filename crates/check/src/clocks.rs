@@ -79,7 +79,7 @@ pub fn compare(nodes: usize, sent: &[Sent], read: &dyn Fn(NodeId, Time) -> Time)
         steps.push((message.2, true, at));
         steps.extend(message.3.map(|arrived| (arrived, false, at)));
     }
-    steps.sort_unstable();
+    machine::sort(&mut steps);
     let mut now = vec![Clocks { vector: vec![0; nodes], ..Clocks::default() }; nodes];
     let mut carried = vec![Clocks::default(); sent.len()];
     let mut events: Vec<Event> = Vec::new();

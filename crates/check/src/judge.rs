@@ -278,7 +278,7 @@ impl<M: Model> Judge<M> {
     #[must_use]
     pub fn violations(&self) -> Vec<Violation> {
         let mut found: Vec<Violation> = self.parts.iter().filter_map(Part::violation).collect();
-        found.sort_by_key(|violation| violation.witness.turned_at);
+        machine::sort_by_key(&mut found, |violation| violation.witness.turned_at);
         found
     }
 
@@ -314,7 +314,7 @@ impl<M: Model> Judge<M> {
             Standing::Holds => {
                 // Those of one moment stay in their order.
                 let mut points: Vec<_> = self.points().into_iter().enumerate().collect();
-                points.sort_by_key(|(place, point)| (point.at, *place));
+                machine::sort_by_key(&mut points, |(place, point)| (point.at, *place));
                 Verdict::Linearizable {
                     points: points.into_iter().map(|(_, point)| point).collect(),
                 }

@@ -126,7 +126,7 @@ impl<'a> Sessions<'a> {
     #[must_use]
     pub fn with_sessions(mut self, session: &dyn Fn(u32) -> u32) -> Self {
         let mut names: Vec<u32> = self.ops.iter().map(|op| session(op.process)).collect();
-        names.sort_unstable();
+        machine::sort(&mut names);
         names.dedup();
         let place =
             |op: &&Op<RegisterOp>| names.partition_point(|&name| name < session(op.process)) as u32;
@@ -197,7 +197,7 @@ impl<'a> Sessions<'a> {
             Some(ended) if is_read(op) => ended,
             _ => op.invoked,
         });
-        ops.sort_unstable();
+        machine::sort(&mut ops);
         ops.dedup();
         debug_assert!(!ops.is_empty(), "something contradicts");
         Verdict::Violated(Witness { ops, turned_at, minimal: true })
@@ -282,7 +282,7 @@ impl<'a> Sessions<'a> {
                 events.push((op.ret, index, true));
             }
         }
-        events.sort_by_key(|&(place, ..)| place);
+        machine::sort_by_key(&mut events, |&(place, ..)| place);
         events
     }
 
@@ -414,7 +414,7 @@ impl<'a> Sessions<'a> {
             op.key == of.key && !is_read(op) && op.precedes(of) && is_newer(op)
         });
         let mut newer: Vec<u32> = newer.collect();
-        newer.sort_by_key(|&op| self.ops[op as usize].ret);
+        machine::sort_by_key(&mut newer, |&op| self.ops[op as usize].ret);
         if let Guarantee::StaleBy(bound) = guarantee {
             newer.truncate(bound as usize + 1);
         } else {

@@ -237,7 +237,7 @@ impl<M: Model> Shrink<M> {
     fn things(&self, ops: &[u32]) -> Vec<u32> {
         let about = ops.iter().filter_map(|&op| self.model.about(&self.ops[op as usize].what));
         let mut things: Vec<u32> = about.collect();
-        things.sort_unstable();
+        machine::sort(&mut things);
         things.dedup();
         things
     }
@@ -331,7 +331,7 @@ fn useful<M: Model>(model: &M, ops: &[Op<M::Op>], kept: &[u32]) -> Vec<u32> {
     };
     let all = || 0..ops.len() as u32;
     let sorted = |mut values: Vec<u32>| {
-        values.sort_unstable();
+        machine::sort(&mut values);
         values
     };
     let bound = all().filter(|&index| is_kept(index) || is_free(index));
@@ -372,7 +372,7 @@ fn replay<'a, I: Clone + 'a>(ops: impl Iterator<Item = &'a Op<I>>, into: &mut Hi
             events.push((op.ret, op));
         }
     }
-    events.sort_by_key(|&(rank, _)| rank);
+    machine::sort_by_key(&mut events, |&(rank, _)| rank);
     let mut begun: Vec<(u32, u32)> = Vec::new();
     for (rank, op) in events {
         if rank == op.call {
@@ -398,7 +398,7 @@ pub fn explain<I>(witness: &[&Op<I>], describe: &dyn Fn(&Op<I>) -> String) -> St
         _ => {}
     }
     let mut order: Vec<&Op<I>> = witness.to_vec();
-    order.sort_by_key(|op| std::cmp::Reverse(op.call));
+    machine::sort_by_key(&mut order, |op| std::cmp::Reverse(op.call));
     let mut parts = Vec::new();
     for later in &order {
         for earlier in order.iter().filter(|op| op.precedes(later)) {

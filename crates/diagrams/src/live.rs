@@ -102,7 +102,7 @@ impl<D: Diagram> Live<D> {
             }
         }
         marks.extend(self.diagram.marks_of_inputs(whole));
-        marks.sort_by_key(|mark| mark.at);
+        machine::sort_by_key(&mut marks, |mark| mark.at);
         marks
     }
 
@@ -472,7 +472,7 @@ impl<D: Diagram> Figure for Live<D> {
                 }
             }
         }
-        lines.sort_by_key(|line| line.at);
+        machine::sort_by_key(&mut lines, |line| line.at);
         lines.dedup();
         lines
     }

@@ -6,11 +6,13 @@
 mod contract;
 mod hash;
 mod node;
+mod sort;
 mod stamp;
 mod time;
 
 pub use contract::{Effect, Effects, Event, Machine};
 pub use hash::{StableHasher, hash_words, stable_hash};
 pub use node::{NODES_MAX, NodeId, NodeSet};
+pub use sort::{sort, sort_by_key};
 pub use stamp::Stamp;
 pub use time::{Ratio, Reading, Time};

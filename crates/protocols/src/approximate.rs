@@ -82,7 +82,7 @@ impl Approximate {
     /// so manieth.
     fn next(&self, mut told: Vec<u32>) -> u32 {
         let liars = self.tolerated();
-        told.sort_unstable();
+        machine::sort(&mut told);
         let kept = &told[liars..told.len() - liars];
         let chosen = kept.iter().step_by((2 * liars).max(1));
         chosen.clone().sum::<u32>() / chosen.count().max(1) as u32

@@ -31,7 +31,7 @@ pub fn wait(round_trips: &[Time], enough: impl Fn(NodeSet) -> bool) -> Option<Ti
 /// As [`wait`], with those who have answered: of equally far ones, no more than are needed.
 pub fn answers(round_trips: &[Time], enough: impl Fn(NodeSet) -> bool) -> Option<(Time, NodeSet)> {
     let mut servers: Vec<_> = round_trips.iter().copied().zip((0..).map(NodeId)).collect();
-    servers.sort_unstable();
+    machine::sort(&mut servers);
     let mut answered = NodeSet::default();
     let (time, _) = servers.into_iter().find(|(_, server)| {
         answered.insert(*server);

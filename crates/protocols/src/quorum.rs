@@ -197,13 +197,13 @@ impl Gate {
             inside.push((*votes, gate.minimal()?));
         }
         // The strongest first: then whoever completes a coalition is its weakest, and is needed.
-        inside.sort_by_key(|(votes, _)| u32::MAX - votes);
+        machine::sort_by_key(&mut inside, |(votes, _)| u32::MAX - votes);
         let mut found = Vec::new();
         coalitions(&inside, *least, NodeSet::default(), &mut found);
         if found.len() > LISTED_MAX {
             return None;
         }
-        found.sort_by_key(|set| (set.len(), *set));
+        machine::sort_by_key(&mut found, |set| (set.len(), *set));
         let apart = of.iter().map(|(_, gate)| gate.nodes().len()).sum::<usize>();
         Some(if apart == self.nodes().len() { found } else { without_supersets(&found) })
     }

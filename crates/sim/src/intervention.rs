@@ -245,7 +245,7 @@ impl Names {
         if rest > 0 {
             bad.push(BadCode::TooMany(rest));
         }
-        inputs.sort_by_key(|input: &Input| input.at);
+        machine::sort_by_key(&mut inputs, |input: &Input| input.at);
         (inputs, bad)
     }
 

@@ -33,7 +33,7 @@ impl Summary {
     pub fn of(values: &[Option<f64>]) -> Self {
         let mut known: Vec<f64> = values.iter().copied().flatten().collect();
         debug_assert!(known.iter().all(|value| value.is_finite()), "values are finite");
-        known.sort_by_key(|value| order(*value));
+        machine::sort_by_key(&mut known, |value| order(*value));
         let of = mean(&known).map(|mean| Values {
             mean,
             ci95: half_interval(&known, mean),

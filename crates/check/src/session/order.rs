@@ -34,7 +34,7 @@ pub(super) fn sources(ops: &[&Op<RegisterOp>]) -> Vec<Source> {
             writes.push((op.key, value, index as u32));
         }
     }
-    writes.sort_unstable();
+    machine::sort(&mut writes);
     let read = |op: &Op<RegisterOp>, value: u32| {
         let at = writes.partition_point(|&(key, written, _)| (key, written) < (op.key, value));
         let mut same =
@@ -93,7 +93,7 @@ pub(super) struct Steps {
 
 impl Steps {
     pub(super) fn of(mut steps: Vec<Step>) -> Self {
-        steps.sort_by_key(|step| (step.session, step.key, step.ret));
+        machine::sort_by_key(&mut steps, |step| (step.session, step.key, step.ret));
         let mut newest: Vec<u32> = Vec::with_capacity(steps.len());
         for (at, step) in steps.iter().enumerate() {
             let before = newest.last().copied().filter(|&before| {
@@ -137,7 +137,7 @@ impl ByBegin {
             (sessions.ops[op].key, begin, end, op as u32)
         };
         let mut writes: Vec<_> = (0..sessions.ops.len()).filter(is_write).map(write).collect();
-        writes.sort_by_key(|&(key, begin, ..)| (key, begin));
+        machine::sort_by_key(&mut writes, |&(key, begin, ..)| (key, begin));
         for at in (1..writes.len()).rev() {
             let (next, (key, _, end, _)) = (writes[at], writes[at - 1]);
             if next.0 == key && next.2 < end {

@@ -198,7 +198,7 @@ impl Live {
         // In which order they stand here, no process could tell.
         let mut letters: Vec<_> =
             self.letters.iter().map(|it| (it.0, it.1, &it.2, it.3.0)).collect();
-        letters.sort_unstable();
+        machine::sort(&mut letters);
         letters.hash(&mut hasher);
         hasher.finish()
     }

@@ -137,7 +137,7 @@ impl Map {
             let what = self.search.model_mut().delivery(&words, edge.action);
             moves.push(Move { what, edges: vec![edge] });
         }
-        moves.sort_by_key(|one| (one.what.to, one.what.from));
+        machine::sort_by_key(&mut moves, |one| (one.what.to, one.what.from));
         // Of several messages to the dealer of the common coin, the earliest goes first.
         moves.dedup_by_key(|one| (one.what.to, one.what.from));
         moves

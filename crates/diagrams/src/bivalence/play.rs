@@ -249,7 +249,7 @@ impl Table<'_> {
         }
         let waits = self.run.waits(self.run.len());
         let mut order: Vec<u8> = (0..PROCESSES).collect();
-        order.sort_by_key(|process| u32::MAX - waits[usize::from(*process)]);
+        machine::sort_by_key(&mut order, |process| u32::MAX - waits[usize::from(*process)]);
         let way = order.into_iter().find_map(|process| self.map.moving(state, process));
         let steps = way.into_iter().flat_map(|way| way.steps);
         self.plan = steps.map(|step| (step, By::Adversary)).collect();
@@ -343,7 +343,7 @@ pub fn read_all(text: &str) -> (Vec<Act>, Vec<String>) {
             _ => bad.push(item.to_owned()),
         }
     }
-    acts.sort_by_key(|act| act.at);
+    machine::sort_by_key(&mut acts, |act| act.at);
     (acts, bad)
 }
 

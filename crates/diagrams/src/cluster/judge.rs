@@ -180,7 +180,7 @@ impl Judgement {
         let ends = asked.clone().filter_map(|(op, asked)| Some((asked.ended?, false, op)));
         let begins = asked.map(|(op, asked)| (asked.invoked, true, op));
         let mut events: Vec<(Time, bool, usize)> = ends.chain(begins).collect();
-        events.sort_unstable();
+        machine::sort(&mut events);
         let mut history = History::default();
         for (at, begins, index) in events {
             let (asked, op) = (&self.asked[index], index as u32);

@@ -233,7 +233,7 @@ impl<S: Watched> Writer<S> {
 
     fn rewired(&mut self, at: Time, cuts: &sim::Cuts) {
         let mut components = cuts.components(self.servers);
-        components.sort_by_key(|component| std::cmp::Reverse(component.len()));
+        machine::sort_by_key(&mut components, |component| std::cmp::Reverse(component.len()));
         let was_cut = self.record.wirings.last().is_some_and(|wiring| wiring.cut);
         let cut = cuts.any();
         self.pending.healed = (was_cut && !cut).then_some(at);

@@ -106,7 +106,7 @@ impl Known<'_> {
         let id = "available";
         let is_fault = |it: &&Moment| matches!(it.what, What::Crashed | What::Restarted(_));
         let mut faults: Vec<&Moment> = self.record.moments.iter().filter(is_fault).collect();
-        faults.sort_by_key(|fault| fault.node);
+        machine::sort_by_key(&mut faults, |fault| fault.node);
         let failed = |asked: &&Asked| {
             let outcome = asked.ended_by(self.now);
             matches!(outcome, Some(Outcome::Refused | Outcome::Unknown))

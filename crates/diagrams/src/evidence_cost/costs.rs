@@ -120,7 +120,7 @@ impl Costs {
     /// What was measured of a kind, by lifetime.
     pub fn of(&self, kind: Kind) -> Vec<&Cost> {
         let mut costs: Vec<&Cost> = self.all.iter().filter(|cost| cost.kind == kind).collect();
-        costs.sort_by_key(|cost| cost.life);
+        machine::sort_by_key(&mut costs, |cost| cost.life);
         costs.dedup_by_key(|cost| cost.life);
         costs
     }

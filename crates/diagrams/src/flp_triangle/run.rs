@@ -112,7 +112,7 @@ fn plan(witness: Witness, params: &Params) -> Vec<Planned<Protocol>> {
     let crashes = params.crash && !matches!(witness, Witness::Undecided | Witness::Middle);
     if let Some(what) = crash(witness, params).filter(|_| crashes) {
         plan.push(Planned { at: params.crash_at, what });
-        plan.sort_by_key(|planned| planned.at);
+        machine::sort_by_key(&mut plan, |planned| planned.at);
     }
     plan
 }

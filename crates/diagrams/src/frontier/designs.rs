@@ -112,7 +112,7 @@ impl Designs {
                 unbeaten.push(one);
             }
         }
-        unbeaten.sort_by_key(|one| one.value(axes[0]).to_bits());
+        machine::sort_by_key(&mut unbeaten, |one| one.value(axes[0]).to_bits());
         unbeaten
     }
 

@@ -34,7 +34,7 @@ impl Plan {
     /// A store with replicas there, the first of which leads if any does.
     fn new(store: Store, mut regions: Vec<usize>) -> Self {
         let led = usize::from(store.leads());
-        regions[led..].sort_unstable();
+        machine::sort(&mut regions[led..]);
         Self { store, regions }
     }
 

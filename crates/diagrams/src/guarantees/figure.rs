@@ -223,7 +223,7 @@ impl Clustered for Guarantees {
         let mut readout = known.readout();
         readout.push(Reading::share("served", "requests answered", answered(known)).decimals(2));
         let first = ["oldest", "stale", "p50", "served"];
-        readout.sort_by_key(|one| !first.contains(&one.id));
+        machine::sort_by_key(&mut readout, |one| !first.contains(&one.id));
         readout
     }
 

@@ -41,7 +41,7 @@ pub fn bars(
 /// The times covered by at least one of these, in order.
 fn union(mut bars: Vec<Bar>) -> Vec<Bar> {
     bars.retain(|bar| bar.from < bar.to);
-    bars.sort_unstable();
+    machine::sort(&mut bars);
     let mut out: Vec<Bar> = Vec::new();
     for bar in bars {
         match out.last_mut() {

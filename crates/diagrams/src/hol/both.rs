@@ -59,7 +59,7 @@ impl Both {
         let packets = self.lanes.iter().flat_map(|lane| lane.sendings.iter());
         let mut moments: Vec<Time> =
             packets.flat_map(|sending| [sending.sent, sending.ended]).collect();
-        moments.sort_unstable();
+        machine::sort(&mut moments);
         moments
     }
 }

@@ -86,7 +86,7 @@ pub fn measure(load: &Transport, lane: &Lane, now: Time) -> Measured {
             out.first_held.get_or_insert_with(held);
         }
     }
-    out.late.sort_unstable();
+    machine::sort(&mut out.late);
     out
 }
 

@@ -31,7 +31,7 @@ pub fn loss(loss: Loss) -> &'static str {
 /// does not count is named by what it repeats.
 pub fn packet(load: &Transport, sending: &Sending) -> String {
     let mut streams: Vec<u32> = sending.frames(load).map(|frame| load.stream(frame) + 1).collect();
-    streams.sort_unstable();
+    machine::sort(&mut streams);
     streams.dedup();
     let again = if sending.again { ", sent again" } else { "" };
     format!("packet {} ({}{again})", number(sending), of_streams(&streams))
@@ -95,7 +95,7 @@ fn released(load: &Transport, lane: &Lane, name: &str, sending: &Sending) -> Str
         return format!("{name} receives {}", packet(load, sending));
     }
     let mut streams: Vec<u32> = frames.iter().map(|frame| load.stream(*frame) + 1).collect();
-    streams.sort_unstable();
+    machine::sort(&mut streams);
     streams.dedup();
     let word = if frames.len() == 1 { "frame goes" } else { "frames go" };
     format!(

@@ -64,7 +64,7 @@ pub fn trial<K>(
             at += pause + if writes { write } else { read };
         }
     }
-    setup.inputs.sort_by_key(|input| input.at);
+    machine::sort_by_key(&mut setup.inputs, |input| input.at);
     let end = setup.inputs.last().map_or(begin, |last| last.at);
     Beside { key, setup, end, record: Pairs { servers: servers as u8, ..Pairs::default() } }
 }

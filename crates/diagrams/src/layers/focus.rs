@@ -40,7 +40,7 @@ impl Focus {
     /// The places that it finds, those by name first.
     pub fn found(&self) -> Vec<&'static Place> {
         let mut found: Vec<_> = PLACES.iter().filter(|place| self.finds(place)).collect();
-        found.sort_by_key(|place| !self.is_in(place.name));
+        machine::sort_by_key(&mut found, |place| !self.is_in(place.name));
         found
     }
 

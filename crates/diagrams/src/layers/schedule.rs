@@ -44,7 +44,7 @@ pub fn plan(params: &Params) -> Vec<Planned<Protocol>> {
         _ => {}
     }
     add(params.down, STEP * params.crash_step - STEP / 2, none, crash_next);
-    plan.sort_by_key(|planned| planned.at);
+    machine::sort_by_key(&mut plan, |planned| planned.at);
     plan
 }
 

@@ -50,7 +50,7 @@ pub fn spans(known: &Known<'_>) -> Vec<Span> {
             known.modes().filter(|one| one.1 == server).map(|one| (one.0, one.2)).collect();
         let mut times: Vec<Time> = known.turns().chain(changes.iter().map(|one| one.0)).collect();
         times.extend([Time::ZERO, known.now]);
-        times.sort_unstable();
+        machine::sort(&mut times);
         times.dedup();
         for two in times.windows(2) {
             let mode =

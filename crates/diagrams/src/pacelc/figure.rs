@@ -86,7 +86,7 @@ impl Clustered for Pacelc {
     fn readout(&self, params: &Params, known: &Known<'_>) -> Vec<Reading> {
         let mut readout = known.readout();
         let first = ["p50", "availability-smaller", "stale"];
-        readout.sort_by_key(|one| !first.contains(&one.id));
+        machine::sort_by_key(&mut readout, |one| !first.contains(&one.id));
         let cost = self.leaves.of(params.set.store).map(|found| found.cost(&params.set) / 1e6);
         readout.insert(
             0,

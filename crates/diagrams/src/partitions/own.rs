@@ -48,7 +48,7 @@ pub fn fit(text: &str) -> Fit {
     if more > 0 {
         issues.push(format!("{more} more lines have something that was left out."));
     }
-    samples.sort_unstable();
+    machine::sort(&mut samples);
     let rank = |percent: usize| {
         samples.get((samples.len() * percent).div_ceil(100).max(1) - 1).map(|us| Time::us(*us))
     };

@@ -125,7 +125,7 @@ pub fn count(known: &Known<'_>) -> u64 {
         Op::Read(_) => None,
     };
     let mut writes: Vec<_> = known.asked().iter().filter_map(write).collect();
-    writes.sort_by_key(|(value, ..)| *value);
+    machine::sort_by_key(&mut writes, |(value, ..)| *value);
     let written = |value: Value| {
         let at = writes.binary_search_by_key(&value, |(value, ..)| *value);
         at.map_or((Time::ZERO, Time::ZERO), |at| (writes[at].1, writes[at].2))

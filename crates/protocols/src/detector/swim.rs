@@ -168,7 +168,7 @@ impl State {
         let mut out: Vec<Rumour> =
             Some(rumour).filter(|rumour| rumour.status > Status::Alive).into_iter().collect();
         let limit = LAMBDA * (usize::BITS - self.members.len().leading_zeros()) as u8;
-        self.news.sort_by_key(|(_, times)| *times);
+        machine::sort_by_key(&mut self.news, |(_, times)| *times);
         for (rumour, times) in self.news.iter_mut().take(RUMOURS_MAX - out.len()) {
             out.push(*rumour);
             *times += 1;

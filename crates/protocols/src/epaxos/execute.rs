@@ -15,7 +15,7 @@ impl Turn<'_> {
             (instance.proposal.map_or(0, |proposal| proposal.deps.len()), id)
         };
         let mut waiting: Vec<(u32, CommandId)> = waiting.map(size).collect();
-        waiting.sort_unstable();
+        machine::sort(&mut waiting);
         let mut progress = false;
         let mut failed = Vec::new();
         for (_, id) in waiting {
@@ -82,7 +82,7 @@ impl Disk {
         {
             least = smaller;
         }
-        least.sort_unstable();
+        machine::sort(&mut least);
         Some(least)
     }
 

@@ -43,7 +43,7 @@ fn committed<'a>(
 /// [`AGREEMENT`]: have two servers committed different things under one name?
 pub fn agreement(servers: &[Option<&State>]) -> Option<String> {
     let mut all: Vec<_> = committed(servers).map(|(at, id, proposal)| (id, proposal, at)).collect();
-    all.sort_unstable();
+    machine::sort(&mut all);
     all.windows(2).find_map(|pair| {
         let [(id, one, a), (other_id, other, b)] = pair else { return None };
         let differ = id == other_id && one != other;
@@ -55,7 +55,7 @@ pub fn agreement(servers: &[Option<&State>]) -> Option<String> {
 pub fn visibility(servers: &[Option<&State>]) -> Option<String> {
     let mut all: Vec<(CommandId, Proposal)> =
         committed(servers).map(|(_, id, proposal)| (id, proposal)).collect();
-    all.sort_unstable();
+    machine::sort(&mut all);
     all.dedup();
     all.iter().enumerate().find_map(|(at, (id, one))| {
         let apart = |(other_id, other): &&(CommandId, Proposal)| {

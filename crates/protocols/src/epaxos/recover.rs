@@ -197,7 +197,7 @@ impl Turn<'_> {
             return;
         }
         it.doubts.extend(doubts);
-        it.doubts.sort_unstable();
+        machine::sort(&mut it.doubts);
         it.doubts.dedup();
         it.refuted |= refuted;
         if it.answered != it.quorum {

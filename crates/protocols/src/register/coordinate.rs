@@ -193,7 +193,7 @@ impl Abd {
     /// highest but f.
     fn counter(&self, answers: &[(NodeId, Copy)]) -> u32 {
         let mut counters: Vec<u32> = answers.iter().map(|(_, copy)| copy.version.counter).collect();
-        counters.sort_by_key(|counter| std::cmp::Reverse(*counter));
+        machine::sort_by_key(&mut counters, |counter| std::cmp::Reverse(*counter));
         counters.get(usize::from(self.tolerates)).copied().unwrap_or(0)
     }
 

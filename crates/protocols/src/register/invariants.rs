@@ -42,7 +42,7 @@ pub fn one_value(_: &Abd, servers: &[Option<&State>]) -> Option<String> {
     let copies =
         all.flat_map(|(at, state)| state.keys().map(move |key| (at, key, state.copy(key))));
     let mut copies: Vec<_> = copies.collect();
-    copies.sort_by_key(|(at, key, copy)| (*key, *copy, *at));
+    machine::sort_by_key(&mut copies, |(at, key, copy)| (*key, *copy, *at));
     copies.windows(2).find_map(|pair| {
         let [(a, key, one), (b, other_key, other)] = pair else { return None };
         let differ = key == other_key && one.version == other.version && one.value != other.value;

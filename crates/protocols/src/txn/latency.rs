@@ -23,7 +23,7 @@ impl Shard {
 #[must_use]
 pub fn quorum(to_others: &[Time]) -> Time {
     let mut others = to_others.to_vec();
-    others.sort_unstable();
+    machine::sort(&mut others);
     others.len().div_ceil(2).checked_sub(1).map_or(Time::ZERO, |nearest| others[nearest])
 }
 

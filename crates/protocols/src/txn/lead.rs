@@ -337,7 +337,7 @@ impl Transactions {
         let silent = told.map(|claim| claim.part.coordinator);
         let mut silent: Vec<u8> =
             silent.chain(coordinated.iter().flat_map(Coordination::missing)).collect();
-        silent.sort_unstable();
+        machine::sort(&mut silent);
         silent.dedup();
         for shard in silent.into_iter().filter(|shard| *shard != server.shard) {
             let leader = &mut server.leaders[usize::from(shard)];

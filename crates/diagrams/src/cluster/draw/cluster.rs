@@ -439,7 +439,7 @@ impl Board<'_> {
             .iter()
             .map(|zone| (self.middle_of(zone.side) as i32, zone))
             .collect();
-        columns.sort_by_key(|(x, _)| *x);
+        machine::sort_by_key(&mut columns, |(x, _)| *x);
         let count = columns.len();
         for (index, (_, zone)) in columns.into_iter().enumerate() {
             self.draw_caption(scene, field, (index, count), zone);

@@ -86,7 +86,7 @@ impl Plot<'_> {
             }
             self.parts(sending, place, &mut parts);
         }
-        parts.sort_by_key(|part| (part.0, part.1));
+        machine::sort_by_key(&mut parts, |part| (part.0, part.1));
         for (_, stream, rect) in parts {
             hue::fill(rect, stream, plain, scene);
         }

@@ -87,7 +87,7 @@ impl Bench<'_> {
         }
         let record = self.story().record();
         let mut values: Vec<_> = record.decisions(self.now).map(|one| one.2).collect();
-        values.sort_unstable();
+        machine::sort(&mut values);
         values.dedup();
         let most = if self.params.show == Show::Flood { self.params.values as usize } else { 1 };
         if most == 1 {
