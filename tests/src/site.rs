@@ -13,6 +13,10 @@ const HANDS_OVER: (&str, Option<&str>) = (
     ),
 );
 
+/// A service worker that caches nothing. The real one would download the whole site in every test.
+/// The offline tests serve it from servers of their own.
+const IDLE_WORKER: (&str, Option<&str>) = ("/sw.js", Some(""));
+
 /// Defines `imported(base, name)`, which gives a module of the site as the page itself has it.
 pub(crate) const IMPORTED: &str = "\
     const imported = (base, name) => new Promise((done, failed) => { \
@@ -35,7 +39,7 @@ pub fn url() -> &'static str {
     URL.get_or_init(|| {
         let dist = xtask::site::dist();
         assert!(dist.join("index.html").is_file(), "no site in dist/: run `cargo xtask build`");
-        Server::start_with(&dist, 0, &[HANDS_OVER]).expect("a free port").url()
+        Server::start_with(&dist, 0, &[HANDS_OVER, IDLE_WORKER]).expect("a free port").url()
     })
 }
 

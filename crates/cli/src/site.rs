@@ -32,6 +32,9 @@ pub struct Asked {
     /// others get a page and a rough poster
     #[arg(long, value_name = "ID", verbatim_doc_comment)]
     only: Option<String>,
+    /// Update only the catalogue and the service worker's lists
+    #[arg(long, hide = true)]
+    lists_only: bool,
 }
 
 const NOTES: &str = "\
@@ -68,7 +71,11 @@ pub const RELEASES: &str = "v";
 
 /// Writes the site's pages.
 pub fn run(asked: &Asked, out: &mut dyn Write) -> Result<Status> {
-    let Asked { dir, base, only } = asked;
+    let Asked { dir, base, only, lists_only } = asked;
+    if *lists_only {
+        write(&dir.join("catalogue.json"), catalogue(dir)?)?;
+        return offline::list(dir).map(|()| Status::Holds);
+    }
     if let Some(id) = only {
         lab::open::entry(id).map_err(|error| open::explained(&error, Some(&error)))?;
     }

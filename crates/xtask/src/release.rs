@@ -5,7 +5,6 @@ use serde_json::json;
 use sha2::{Digest, Sha256};
 use std::fs;
 use std::path::{Path, PathBuf};
-use std::process::Stdio;
 use std::slice;
 use xtask::fresh::{Stamp, digest};
 use xtask::tools::{command, run};
@@ -77,9 +76,9 @@ fn pack_into(out: &Path) -> Result<()> {
     copy(&site, &pinned)?;
     fs::create_dir(site.join("v"))?;
     fs::rename(&pinned, site.join("v").join(VERSION))?;
-    // The top-level pages are written again, so that Share offers the copy in `v/`.
-    let pages = ["run", "--quiet", "--bin", "bivalent", "--", "site"];
-    run(command("cargo").args(pages).arg(&site).stdout(Stdio::null()))?;
+    // Share offers the copy in `v/` once the top-level catalogue names it.
+    let lists = ["run", "--quiet", "--bin", "bivalent", "--", "site", "--lists-only"];
+    run(command("cargo").args(lists).arg(&site))?;
     run(command("tar").current_dir(out).args(["-czf", &archive, &name()]))?;
     let sum =
         |file: String| Ok(format!("{:x}  {file}\n", Sha256::digest(fs::read(out.join(&file))?)));

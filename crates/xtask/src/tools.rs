@@ -29,9 +29,9 @@ const CARGO: [Tool; 3] = [
     Tool {
         package: "cargo-deny",
         program: "cargo-deny",
-        version: "0.20.2",
+        version: "0.19.0",
         whole: true,
-        built: false,
+        built: true,
     },
     Tool {
         package: "geckodriver",

@@ -60,7 +60,7 @@ fn the_element_keeps_its_methods_events_parts_and_styles() {
     );
     holds(
         &browser,
-        "['id', 'label', 'standing', 'since'].every(key => key in event('verdict').detail)",
+        "told.some(({ type, detail }) => type === 'verdict' && detail.id && detail.label && detail.standing && detail.since)",
     );
     of_figure(&browser, "figure.step(true)");
     holds(&browser, "seconds(figure) > 2");
