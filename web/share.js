@@ -8,11 +8,13 @@ import { button, dark, h, packed, permalink, save, SIDE_BY_SIDE, text, trusted }
 /** Opens it for the run at hand; in a frame of no origin, which may keep none, without files. */
 export async function share(figure) {
   const host = figure.page ? document.body : figure.root;
+  const isOpen = () => host.querySelector("dialog");
+  if (isOpen()) return;
   const closed = new AbortController();
   const resume = figure.hold();
   const [links] = await Promise.all([linkSection(figure, closed.signal), styles(figure.root.getRootNode())]);
   // Asked for twice, or of a figure that has stopped meanwhile.
-  if (!figure.player || host.querySelector("dialog")) return closed.abort();
+  if (!figure.player || isOpen()) return closed.abort();
   const files = origin === "null" ? null : new Files(figure);
   /** @type {(() => void) | null} */
   let next = null;
