@@ -138,7 +138,7 @@ fn a_run_is_kept_as_pictures_history_and_trace() {
     reader.press_named("SVG");
     let svg = reader.has_file("cap.svg");
     assert!(svg.starts_with("<svg xmlns") && svg.contains("CLIENT HISTORY"), "{svg}");
-    let address = format!("{}cap/?v=1&t=1.5", site::url());
+    let address = format!("{}cap/?v=1&t=1.5&fp={}", site::url(), suite::runs::fp("cap"));
     let escaped = address.replace('&', "&amp;");
     assert!(svg.contains(&format!("<a href=\"{escaped}\">")), "{svg}");
     assert!(svg.contains(&format!(">{escaped}</text>")), "{svg}");
