@@ -28,7 +28,7 @@ fn main() {
     for (link, length) in RUNS {
         let [short, long] = [1, 4].map(|times| link.replace('#', &(times * length).to_string()));
         // The fastest of several alternating runs is the one that other processes disturbed least.
-        let (short, long) = (0..7).fold((f64::MAX, f64::MAX), |fastest, _| {
+        let (short, long) = (0..5).fold((f64::MAX, f64::MAX), |fastest, _| {
             (fastest.0.min(seconds(&short)), fastest.1.min(seconds(&long)))
         });
         println!("{:>5.1} times the time ({:.0} ms at first)  {link}", long / short, short * 1e3);

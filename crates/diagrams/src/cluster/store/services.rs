@@ -89,11 +89,11 @@ impl Watched for Services {
     }
 
     fn holds(_: &Self::Ghost, kept: Kept<'_, Self>, (id, ..): Write) -> bool {
-        let holds = |disk: &raft::Disk| (0..KEYS).any(|key| disk.holds(keyed(id, key)));
-        match kept {
-            Kept::Up(state) => state.stores().any(|store| holds(store.raft().disk())),
-            Kept::Down(disks) => disks.iter().any(|(disk, _)| holds(disk.raft())),
-        }
+        // Most writes have the first idempotency key, so every store is searched for that key first.
+        (0..KEYS).map(|key| keyed(id, key)).any(|id| match kept {
+            Kept::Up(state) => state.stores().any(|store| store.raft().disk().holds(id)),
+            Kept::Down(disks) => disks.iter().any(|(disk, _)| disk.raft().holds(id)),
+        })
     }
 
     fn has_leaders(&self) -> bool {
