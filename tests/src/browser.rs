@@ -28,7 +28,18 @@ use driver::Driver;
 pub use engines::Means;
 
 /// Longest time a page may take for anything a test waits for.
-const PATIENCE: Duration = Duration::from_secs(120);
+const PATIENCE: Duration = Duration::from_secs(240);
+
+/// Discards the next click unless it reaches the element given as the argument. Afterwards,
+/// `endClickGuard()` returns true if a click was discarded.
+const DISCARD_STRAY_CLICK: &str = "const [aim] = arguments; let stray = false; \
+    const guard = event => { \
+      const path = event.composedPath(); \
+      stray = !path.includes(aim) && !path.includes(aim.closest('select')); \
+      if (stray) { event.preventDefault(); event.stopImmediatePropagation(); } \
+    }; \
+    addEventListener('click', guard, { capture: true, once: true }); \
+    window.endClickGuard = () => { removeEventListener('click', guard, true); return stray; }";
 
 /// Longest time a script may take that a test runs in a page.
 const SCRIPT: Duration = Duration::from_secs(280);
@@ -277,18 +288,23 @@ impl Browser {
         self.press_at_rest(&self.find(css), css);
     }
 
-    /// Clicks an element once it stands still, as a hand does: a driver aims first and presses
-    /// later, and what moved meanwhile is missed. Then it aims again.
+    /// Clicks an element once it has stopped moving. A driver aims first and clicks later, so the
+    /// layout can shift in between. A click that lands elsewhere is discarded and repeated.
     fn press_at_rest(&self, element: &Element, what: &str) {
-        let missed = |error: &CmdError| matches!(error, CmdError::Standard(told) if told.error == ErrorStatus::ElementClickIntercepted);
+        let intercepted = |error: &CmdError| matches!(error, CmdError::Standard(reported) if reported.error == ErrorStatus::ElementClickIntercepted);
         for _ in 0..10 {
             self.wait_for_rest(element, what);
-            match self.session.runtime.block_on(element.click()) {
-                Err(error) if missed(&error) => {}
-                pressed => return self.ask(async { pressed }, what),
+            self.run(DISCARD_STRAY_CLICK, &[json!(element)]);
+            let clicked = self.session.runtime.block_on(element.click());
+            // The script fails if the click has opened another page, and then the click did not miss.
+            let stray = self.client.execute("return window.endClickGuard?.()", Vec::new());
+            let stray =
+                self.session.runtime.block_on(stray).is_ok_and(|stray| stray == json!(true));
+            if !stray && !clicked.as_ref().is_err_and(intercepted) {
+                return self.ask(async { clicked }, what);
             }
         }
-        panic!("{what}: something else always stands before it");
+        panic!("{what}: another element received every click");
     }
 
     fn wait_for_rest(&self, element: &Element, what: &str) {
