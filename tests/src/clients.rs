@@ -2,7 +2,8 @@
 
 use check::session::{Guarantee, Sessions, Verdict};
 use check::transactions::{Model, Step, Transactions};
-use check::{Budget, End, History, Progress, Register, RegisterOp, Standing};
+use check::{Budget, End, History, Register, RegisterOp, Standing};
+use machine::Progress;
 use machine::Time;
 use protocols::client::{ClientNote, Op, OpId, Outcome};
 use std::collections::BTreeMap;

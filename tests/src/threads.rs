@@ -1,8 +1,8 @@
 //! Threads for the explorer, as the command supplies them.
 
-use check::Progress;
 use check::explore::Job;
 use diagrams::models::Exploration;
+use machine::Progress;
 
 /// Searches to the end on so many threads.
 ///

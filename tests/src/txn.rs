@@ -1,7 +1,8 @@
 //! Runs of transactions over shards, and all that can be said against them.
 
 use check::transactions::{Model, Step, Transactions as Judge};
-use check::{History, Progress, Standing};
+use check::{History, Standing};
+use machine::Progress;
 use machine::{NodeId, Time};
 use protocols::client::{Op, OpId};
 use protocols::txn::invariants::{self, ExternalConsistency};

@@ -2,7 +2,8 @@
 //! `cargo xtask bench` holds against goals are JSON objects, a line each.
 
 use check::model::{Answers, KeyValue, KeyValueOp};
-use check::{History, Judge, LiveCheck, Progress, Register, RegisterOp, Standing};
+use check::{History, Judge, LiveCheck, Register, RegisterOp, Standing};
+use machine::Progress;
 use machine::Time;
 use std::rc::Rc;
 use std::time::Instant;

@@ -3,9 +3,10 @@
 use crate::history::{End, History, Op};
 use crate::linear::Search;
 use crate::model::{Model, Register};
-use crate::verdict::{Budget, Limit, Point, Progress, Verdict, Witness};
+use crate::verdict::{Budget, Point, Verdict, Witness};
 use crate::witness::Shrink;
 use machine::Time;
+use machine::{Limit, Progress};
 
 /// Judges the registers of a live run.
 pub type LiveCheck = Judge<Register>;
@@ -15,7 +16,9 @@ pub type LiveCheck = Judge<Register>;
 /// Nothing is judged when an event is pushed: that is for [`Judge::advance`], a slice at a time.
 ///
 /// ```
-/// use check::{LiveCheck, Progress, RegisterOp::{Read, Write}, Standing};
+/// use check::{LiveCheck, Standing};
+/// use machine::Progress;
+/// use check::RegisterOp::{Read, Write};
 /// use machine::Time;
 /// let mut check = LiveCheck::default();
 /// let (x, y) = (0, 1);

@@ -39,4 +39,4 @@ pub use history::{End, History, Op};
 pub use judge::{Judge, LiveCheck, Standing, Violation, judge};
 pub use linear::Search;
 pub use model::{Model, Register, RegisterOp};
-pub use verdict::{Budget, Limit, Point, Progress, Verdict, Witness};
+pub use verdict::{Budget, Point, Verdict, Witness};

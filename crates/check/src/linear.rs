@@ -13,8 +13,9 @@ mod room;
 use crate::history::{End, History, NEVER};
 use crate::model::Model;
 use crate::seen::{Seen, of_config, of_op};
-use crate::verdict::{Budget, Limit, Progress, Verdict, Witness};
+use crate::verdict::{Budget, Verdict, Witness};
 use machine::Time;
+use machine::{Limit, Progress};
 
 /// Where an operation that is not in the linearization waits.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -65,7 +66,9 @@ enum Stop {
 /// search begins is free of this: results are known from the start.)
 ///
 /// ```
-/// use check::{History, Progress, Register, RegisterOp::{Read, Write}, Search};
+/// use check::{History, Register, Search};
+/// use machine::Progress;
+/// use check::RegisterOp::{Read, Write};
 /// use machine::Time;
 /// let mut search = Search::new(Register::default(), History::default());
 /// let write = search.invoke(Time(1), 0, 0, Write(7));

@@ -32,8 +32,9 @@ mod order;
 use crate::history::{End, NEVER, Op};
 use crate::measure::{Stale, staleness};
 use crate::model::RegisterOp;
-use crate::verdict::{Limit, Witness};
+use crate::verdict::Witness;
 pub use cycle::Serial;
+use machine::Limit;
 use machine::Time;
 use order::{ByBegin, Source, Span, Step, Steps, sources, spans};
 

@@ -10,7 +10,8 @@
 //!
 //! ```
 //! use check::transactions::{Model, Step::{Append, List}, Transactions};
-//! use check::{History, Progress, Standing};
+//! use check::{History, Standing};
+//! use machine::Progress;
 //! use machine::Time;
 //! let (x, y) = (0, 1);
 //! let mut history = History::default();
@@ -34,11 +35,11 @@ mod schedule;
 
 use crate::history::History;
 use crate::judge::Standing;
-use crate::verdict::{Limit, Progress};
 use decide::{Found, Order, Search};
 use facts::Facts;
 pub use graph::Kind;
 use graph::{Cycle, Edge, Overwritten, Rule};
+use machine::{Limit, Progress};
 use std::collections::VecDeque;
 
 /// One step of a transaction: of a key, and with its result once the transaction has returned.

@@ -1,6 +1,6 @@
 //! What a judgement says, and what it may cost.
 
-use machine::Time;
+use machine::{Limit, Time};
 
 /// What a judgement found.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -42,17 +42,6 @@ pub struct Witness {
     pub minimal: bool,
 }
 
-/// What stopped a search.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Limit {
-    /// It has been given too few steps so far.
-    Slice,
-    /// [`Budget::steps`].
-    Steps,
-    /// [`Budget::bytes`].
-    Memory,
-}
-
 /// How much a judgement may cost.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Budget {
@@ -68,13 +57,4 @@ impl Default for Budget {
     fn default() -> Self {
         Self { steps: 50_000_000, bytes: 250_000_000 }
     }
-}
-
-/// Whether to go on.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Progress {
-    /// There is more to do.
-    Working,
-    /// All that was pushed is judged, or a limit is reached.
-    Done,
 }

@@ -3,7 +3,8 @@
 use crate::history::{End, History, NEVER, Op};
 use crate::linear::Search;
 use crate::model::Model;
-use crate::verdict::{Budget, Progress};
+use crate::verdict::Budget;
+use machine::Progress;
 use machine::Time;
 
 /// Steps that one trial may take before the operations in question are kept.

@@ -4,9 +4,9 @@ use crate::Status;
 use crate::stop::Stop;
 use crate::text::{self, Align, say, table, wrapped};
 use anyhow::{Result, anyhow};
-use check::Progress;
 use check::explore::Job;
 use diagrams::models::{self, BadSpec, Exploration, MODELS, Report, Violation};
+use machine::Progress;
 use params::Spec;
 use std::io::{self, IsTerminal, Write};
 use std::time::{Duration, Instant};
@@ -65,7 +65,7 @@ pub fn run(asked: &Asked, out: &mut dyn Write) -> Result<Status> {
         rayon_core::ThreadPoolBuilder::new().num_threads(asked.threads.map_or(0, usize::from));
     let stop = Stop::watch()?;
     threads.build()?.install(|| search(&mut exploration, start, &stop));
-    let report = exploration.report();
+    let report = exploration.report().with_links(diagrams::counterexample_link);
     let seconds = start.elapsed().as_secs_f64();
     if asked.json {
         writeln!(out, "{}", serde_json::to_string(&report.explored(seconds))?)?;

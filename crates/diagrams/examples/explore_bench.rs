@@ -1,10 +1,10 @@
 //! Prints what exploring costs: `cargo run --release -p diagrams --example explore_bench`, of all
 //! models below or of those that are named: `-- "ben-or n=5 f=2" paxos`.
 
-use check::Progress;
 use check::explore::{Limits, Search};
 use check::valency::Valencies;
 use diagrams::models::{self, ben_or};
+use machine::Progress;
 use protocols::ben_or::Coin;
 use std::time::Instant;
 

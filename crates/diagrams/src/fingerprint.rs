@@ -6,7 +6,6 @@
 
 use machine::{Machine, NodeId, Time, hash_words};
 use params::{Issue, ShortHash};
-use protocols::client::{ClientNote, Op, Outcome};
 use sim::Happening;
 use std::fmt;
 
@@ -26,8 +25,18 @@ pub(crate) enum Observed {
     Delivered { from: NodeId, to: NodeId, sent: Time },
     /// A message is lost, for any reason.
     Lost { from: NodeId, to: NodeId, sent: Time },
-    /// A client invokes an operation or receives its result.
-    Client(ClientNote),
+    /// A client invokes a read.
+    ReadInvoked { client: NodeId, key: u8 },
+    /// A client invokes a write.
+    WriteInvoked { client: NodeId, key: u8, value: u64 },
+    /// A client's write succeeds.
+    Written { client: NodeId },
+    /// A client's read returns a value.
+    Read { client: NodeId, value: u64 },
+    /// A client's operation is refused.
+    Refused { client: NodeId },
+    /// A client's operation ends with an unknown result.
+    Unknown { client: NodeId },
     /// A consensus process decides.
     Decided { node: NodeId, value: u8 },
     /// A transport hands a frame to the application.
@@ -43,16 +52,12 @@ impl Observed {
             Self::Sent { from, to } => (1, [from.0, to.0], 0),
             Self::Delivered { from, to, sent } => (2, [from.0, to.0], sent.as_us()),
             Self::Lost { from, to, sent } => (3, [from.0, to.0], sent.as_us()),
-            Self::Client(ClientNote::Invoked(id, op)) => match op {
-                Op::Read(key) => (4, [id.client.0, key], 0),
-                Op::Write(key, value) => (5, [id.client.0, key], value.into()),
-            },
-            Self::Client(ClientNote::Returned(id, outcome)) => match outcome {
-                Outcome::Written => (6, [id.client.0, 0], 0),
-                Outcome::Read(value, _) => (7, [id.client.0, 0], value.into()),
-                Outcome::Refused => (8, [id.client.0, 0], 0),
-                Outcome::Unknown => (9, [id.client.0, 0], 0),
-            },
+            Self::ReadInvoked { client, key } => (4, [client.0, key], 0),
+            Self::WriteInvoked { client, key, value } => (5, [client.0, key], value),
+            Self::Written { client } => (6, [client.0, 0], 0),
+            Self::Read { client, value } => (7, [client.0, 0], value),
+            Self::Refused { client } => (8, [client.0, 0], 0),
+            Self::Unknown { client } => (9, [client.0, 0], 0),
             Self::Decided { node, value } => (10, [node.0, value], 0),
             Self::FrameDelivered { frame } => (11, [0, 0], frame.into()),
             Self::Suspicion { by, of, suspected } => (12, [by.0, of.0], suspected.into()),
@@ -125,25 +130,21 @@ impl fmt::Display for Fingerprint {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use protocols::client::OpId;
     use std::collections::BTreeSet;
 
     #[test]
     fn times_endpoints_fates_and_results_all_count() {
         let (a, b, sent) = (NodeId(0), NodeId(1), Time::ms(1));
-        let returned = |outcome| {
-            Observed::Client(ClientNote::Returned(OpId { client: a, number: 0 }, outcome))
-        };
         let events = [
             (Time::ms(5), Observed::Delivered { from: a, to: b, sent }),
             (Time::ms(6), Observed::Delivered { from: a, to: b, sent }),
             (Time::ms(5), Observed::Delivered { from: a, to: b, sent: Time::ms(2) }),
             (Time::ms(5), Observed::Delivered { from: b, to: a, sent }),
             (Time::ms(5), Observed::Lost { from: a, to: b, sent }),
-            (Time::ms(5), returned(Outcome::Read(1, 0))),
-            (Time::ms(5), returned(Outcome::Read(2, 0))),
-            (Time::ms(5), returned(Outcome::Refused)),
-            (Time::ms(5), returned(Outcome::Unknown)),
+            (Time::ms(5), Observed::Read { client: a, value: 1 }),
+            (Time::ms(5), Observed::Read { client: a, value: 2 }),
+            (Time::ms(5), Observed::Refused { client: a }),
+            (Time::ms(5), Observed::Unknown { client: a }),
         ];
         let each = events.map(|event| Fingerprint::default().with([event]).bits());
         assert_eq!(BTreeSet::from(each).len(), events.len());

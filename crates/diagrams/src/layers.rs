@@ -23,9 +23,7 @@ mod way;
 
 use crate::agreement;
 use crate::figure::{Clock, Entry, Sign, Task, View, signs, told, words};
-pub(crate) use params::Type;
 use presets::PRESETS;
-pub(crate) use setup::empty;
 
 /// The diagram's entry.
 pub static ENTRY: Entry = Entry {

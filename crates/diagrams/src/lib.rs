@@ -45,6 +45,7 @@ pub mod wire;
 #[cfg(feature = "files")]
 pub mod written;
 
+pub use bivalence::replay as counterexample_link;
 pub use figure::{Entry, Figure};
 
 /// Every diagram, in the chapter's order.
@@ -65,3 +66,13 @@ pub static ENTRIES: &[&Entry] = &[
     &layers::ENTRY,
     &frontier::ENTRY,
 ];
+
+#[cfg(test)]
+mod tests {
+    #[test]
+    fn every_model_that_a_page_offers_exists() {
+        for name in crate::ENTRIES.iter().flat_map(|entry| entry.models) {
+            assert!(crate::models::start(name, 1).is_ok(), "{name}");
+        }
+    }
+}

@@ -5,7 +5,8 @@
 //! touches no clock and no file: a command, a page and a Web Worker run the same one.
 //!
 //! ```
-//! use check::{Progress, valency::Valency};
+//! use machine::Progress;
+//! use check::valency::Valency;
 //! let mut exploration = diagrams::models::start("ben-or coin=zero", 1_000_000).unwrap();
 //! while exploration.work(10_000) == Progress::Working {}
 //! let report = exploration.report();
@@ -26,6 +27,7 @@ mod byzantine;
 pub mod chandra_toueg;
 pub mod consensus;
 mod count;
+mod data_type;
 mod joins;
 pub mod liars;
 pub mod served;
@@ -35,6 +37,7 @@ mod transactions;
 pub mod two_phase_commit;
 
 pub use catalogue::{BadSpec, Entry, ListedKey, ListedModel, MODELS, catalogue, start, values};
+pub use data_type::Type;
 pub use explore::{Counted, Exploration, Far, Inputs, Model, Worked, word};
 pub use report::{Explored, Report, Violation};
 pub use witness::{Name, Witness};
@@ -46,14 +49,4 @@ use protocols::consensus::Bit;
 pub fn inputs(n: u8) -> Vec<Vec<Bit>> {
     let digits = |at: u32| (0..n).rev().map(move |digit| (at >> digit & 1) as Bit).collect();
     (0..1 << n).map(digits).collect()
-}
-
-#[cfg(test)]
-mod tests {
-    #[test]
-    fn pages_offer_models_that_there_are() {
-        for name in crate::ENTRIES.iter().flat_map(|entry| entry.models) {
-            assert!(super::start(name, 1).is_ok(), "{name}");
-        }
-    }
 }

@@ -218,8 +218,8 @@ impl Drawing<'_> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use check::Progress;
     use diagrams::models;
+    use machine::Progress;
     use scene::Item;
 
     /// What is written in the picture of the first violation of a model.

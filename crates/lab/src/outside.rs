@@ -7,11 +7,12 @@ mod told;
 pub use draw::Drawing;
 pub use told::{Judged, Told, ToldKey, standing};
 
+use check::Standing;
 use check::outside::{
     self, Format, Judgement, Judging, Kind, ModelName, Named, ParseError, Question, RawEvent,
 };
 use check::transactions::Model as Isolation;
-use check::{Limit, Progress, Standing};
+use machine::{Limit, Progress};
 use std::collections::BTreeMap;
 
 /// Whether the initial value of a question is one of its model's; of [`ModelName::Auto`] only the

@@ -6,6 +6,7 @@
 mod contract;
 mod hash;
 mod node;
+mod search;
 mod sort;
 mod stamp;
 mod time;
@@ -13,6 +14,7 @@ mod time;
 pub use contract::{Effect, Effects, Event, Machine};
 pub use hash::{StableHasher, hash_words, stable_hash};
 pub use node::{NODES_MAX, NodeId, NodeSet};
+pub use search::{Limit, Progress};
 pub use sort::{sort, sort_by_key};
 pub use stamp::Stamp;
 pub use time::{Ratio, Reading, Time};

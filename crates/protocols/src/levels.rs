@@ -13,8 +13,6 @@ mod lease;
 mod noted;
 mod read;
 
-pub use noted::LeaseNote;
-
 use crate::client::{self, Key, Op, OpId, Outcome, Server, ServerEvent, Session};
 use crate::raft::{self, Index, Message, Raft};
 use machine::{NodeId, Ratio, Time};

@@ -18,12 +18,14 @@ mod display;
 mod elect;
 mod follow;
 mod lead;
+mod lease;
 mod log;
 mod message;
 mod part;
 mod serve;
 mod store;
 
+pub use lease::LeaseNote;
 pub use log::{Command, Entries, Entry, Log, Logged};
 pub use message::{Append, Ballot, Index, Message, Snapshot, Term};
 pub use store::{Replicated, Store};
@@ -215,7 +217,7 @@ pub enum Note {
     /// A home replica that knows no leader turned an operation away.
     Refused(OpId),
     /// A store over Raft reads by leader leases, and notes this of one.
-    Lease(crate::levels::LeaseNote),
+    Lease(LeaseNote),
 }
 
 /// What survives a crash (thesis figure 3.1, "persistent state", and figure 5.3).

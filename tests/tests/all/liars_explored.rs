@@ -3,10 +3,10 @@
 //!
 //! Shortest witnesses stand in `scripts/witnesses/`, and are replayed on the machines alone. `UPDATE=1` rewrites them.
 
-use check::Progress;
 use check::explore::{Limits, Pool, Rules, Search, Shared, Symmetric};
 use diagrams::models::liars::{Bounded, Bracha};
 use diagrams::models::{self, MODELS, Report};
+use machine::Progress;
 use machine::{Effect, Effects, Event, Machine, NodeId, NodeSet, Time};
 use protocols::hotstuff::HotStuff;
 use protocols::pbft::Pbft;

@@ -1,7 +1,8 @@
 //! Raft under thousands of seeds: loss, duplication, reordering, crashes and partitions, with quorums of
 //! every size. Its five invariants are judged at every step, and every history must be linearizable.
 
-use check::{LiveCheck, Progress, RegisterOp, Standing};
+use check::{LiveCheck, RegisterOp, Standing};
+use machine::Progress;
 use machine::{NodeId, NodeSet, Ratio, Time};
 use protocols::client::{ClientNote, Note, Op, OpId, Outcome, Pace, Process, System, Workload};
 use protocols::raft::invariants::{Ghost, Servers, Violation};

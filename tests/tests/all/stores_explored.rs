@@ -1,7 +1,7 @@
 //! Replicated stores and a broadcast, in every order in which messages can arrive: all of a few requests.
 
-use check::Progress;
 use diagrams::models;
+use machine::Progress;
 
 /// How many configurations there are, and which properties fall in one of them.
 fn explore(spec: &str) -> (u32, String) {

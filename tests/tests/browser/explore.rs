@@ -1,8 +1,8 @@
 //! The panel that explores: every schedule, searched in a worker as the command line searches.
 
 use crate::reader::{Reader, strings};
-use check::Progress;
 use diagrams::models;
+use machine::Progress;
 use serde_json::{Value, json};
 use suite::browser::{Screen, Theme};
 use suite::site;
@@ -27,7 +27,7 @@ fn opens_the_panel(reader: &Reader, offered: &[&str]) {
 fn natively(spec: &str, budget: u32) -> Value {
     let mut exploration = models::start(spec, budget).expect("a model");
     while exploration.work(10_000) == Progress::Working {}
-    let report = exploration.report();
+    let report = exploration.report().with_links(diagrams::counterexample_link);
     let mut report = serde_json::to_value(report.explored(0.0)).expect("JSON");
     report["seconds"] = json!(0);
     report

@@ -1,8 +1,8 @@
 //! Every schedule of a model.
 
 use crate::js::given;
-use check::Progress;
 use diagrams::models::{self, BadSpec, Exploration, Violation, Worked};
+use machine::Progress;
 use wasm_bindgen::prelude::*;
 
 /// More states a page does not offer to keep, of about 100 bytes each: it has less room than a
@@ -68,7 +68,7 @@ impl Exploring {
     /// Nothing was begun.
     #[wasm_bindgen(unchecked_return_type = "wire.Explored")]
     pub fn report(&mut self, seconds: f64) -> Result<JsValue, JsError> {
-        let report = self.under_way()?.report();
+        let report = self.under_way()?.report().with_links(diagrams::counterexample_link);
         let explored = given(&report.explored(seconds));
         self.violations = report.violations;
         Ok(explored)

@@ -1,8 +1,9 @@
 //! A history from elsewhere, judged and drawn.
 
 use crate::js::given;
+use check::Budget;
 use check::outside::{Format, ModelName, Question};
-use check::{Budget, Progress};
+use machine::Progress;
 use svg::Coloring;
 use wasm_bindgen::prelude::*;
 

@@ -4,7 +4,7 @@ use super::graph::Graph;
 use super::model::{Kind, Model, Property};
 use super::path::{Bits, Schedule};
 use super::search::Search;
-use crate::verdict::Limit;
+use machine::Limit;
 
 /// What was found about a property.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -41,7 +41,7 @@
 //! }
 //!
 //! let mut search = Search::new(Counters, Limits::default());
-//! while search.work(1_000) == check::Progress::Working {}
+//! while search.work(1_000) == machine::Progress::Working {}
 //! assert_eq!((search.graph().states(), search.graph().edges()), (9, 12));
 //! assert_eq!((search.graph().depth(), search.deadlocks()), (4, 0));
 //! ```

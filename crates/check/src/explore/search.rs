@@ -5,9 +5,9 @@ pub(super) mod parallel;
 
 use super::graph::Graph;
 use super::model::{Kind, Model, Successors};
-use crate::verdict::{Limit, Progress};
 use found::{Candidates, Found};
 use machine::hash_words;
+use machine::{Limit, Progress};
 
 /// How far a search may go, and what it keeps.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -4,7 +4,8 @@ use super::{Frame, Search, Stop};
 use crate::history::NEVER;
 use crate::model::Model;
 use crate::seen::Seen;
-use crate::verdict::{Limit, Point};
+use crate::verdict::Point;
+use machine::Limit;
 use machine::Time;
 
 impl<M: Model> Search<M> {

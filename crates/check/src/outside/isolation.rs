@@ -9,7 +9,7 @@ use super::{
 };
 use crate::judge::Standing;
 use crate::transactions::{Anomaly, Kind, Link, Model, Step, Transactions, Versioned, Why};
-use crate::verdict::Progress;
+use machine::Progress;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Numbers below this are values as they are, but for 0; others are names, in order of appearance.

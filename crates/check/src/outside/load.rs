@@ -7,9 +7,10 @@ use super::{Datum, Kind, ParseError, RawEvent, Said, isolation};
 use crate::history::{End, NEVER};
 use crate::model::{KeyValue, Model, MultiRegister, Mutex, Queue, Set};
 use crate::transactions::Model as Isolation;
-use crate::verdict::{Budget, Progress};
+use crate::verdict::Budget;
 use crate::witness::explain;
 use crate::{History, Judge, Register, Standing};
+use machine::Progress;
 use machine::Time;
 use std::collections::BTreeMap;
 

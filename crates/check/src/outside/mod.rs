@@ -33,7 +33,7 @@
 //! use check::outside::{judge, parse, Format, ModelName, Question};
 //! let events = parse("0 :invoke :write 3\n0 :ok :write 3\n1 :invoke :read nil\n1 :ok :read nil", Format::Auto)?;
 //! let mut judged = judge(&events, &Question::of(ModelName::Register))?;
-//! while judged.advance(10_000) == check::Progress::Working {}
+//! while judged.advance(10_000) == machine::Progress::Working {}
 //! assert_eq!(judged.report().why, "process 1: read nil (line 3) began after process 0: write 3 (line 1) had returned");
 //! # Ok::<(), check::outside::ParseError>(())
 //! ```

@@ -4,7 +4,7 @@ use super::Model;
 use super::facts::{Facts, NOBODY};
 use super::graph::{Cycle, Edge, Edges, Graph, Kind, Overwritten, Rule};
 use super::schedule::schedule;
-use crate::verdict::Limit;
+use machine::Limit;
 
 /// Steps that one search for a cycle may take.
 const CYCLE_STEPS_MAX: u64 = 200_000_000;

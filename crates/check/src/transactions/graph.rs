@@ -1,6 +1,6 @@
 //! The graph of what had to come before what, and the cycles in it.
 
-use crate::verdict::Limit;
+use machine::Limit;
 
 /// Why one transaction comes before another (Adya 1999, section 4.2).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

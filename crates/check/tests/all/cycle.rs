@@ -2,7 +2,8 @@
 
 use check::session::{Serial, Sessions};
 use check::transactions::{Model, Step, Transactions};
-use check::{History, Progress, RegisterOp, Standing};
+use check::{History, RegisterOp, Standing};
+use machine::Progress;
 use machine::{Time, stable_hash};
 
 /// Three clients take turns at two operations each: writes of keys not yet written, or reads of any version.

@@ -3,10 +3,9 @@
 use check::history::NEVER;
 use check::model::{Answers, KeyValue, KeyValueOp, Micro, MultiRegister, Mutex, MutexOp};
 use check::model::{Queue, QueueOp, Set, SetOp};
-use check::{
-    End, History, Judge, Limit, Model, Op, Progress, Register, RegisterOp, Standing, Verdict,
-};
+use check::{End, History, Judge, Model, Op, Register, RegisterOp, Standing, Verdict};
 use machine::Time;
+use machine::{Limit, Progress};
 use std::rc::Rc;
 
 /// splitmix64 (Steele, Lea and Flood 2014).

@@ -1,8 +1,9 @@
 //! Histories from files, with what is known of them.
 
+use check::Standing;
 use check::outside::{Format, Judgement, ModelName, Question, judge, parse};
 use check::transactions::Model as Isolation;
-use check::{Progress, Standing};
+use machine::Progress;
 use proptest::prelude::*;
 
 fn judged(text: &str, model: &str, init: Option<&str>) -> Result<Judgement, String> {

@@ -3,7 +3,8 @@
 
 use check::transactions::Step::{Append, List, Read, Write};
 use check::transactions::{Model, Step, Transactions};
-use check::{End, History, Op, Progress, Standing};
+use check::{End, History, Op, Standing};
+use machine::Progress;
 use machine::Time;
 
 /// splitmix64 (Steele, Lea and Flood 2014).

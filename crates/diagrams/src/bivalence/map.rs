@@ -1,9 +1,9 @@
 //! Where a run can go: the whole graph of a game, and what can be decided from each of its states.
 
 use super::game::{Delivery, Game};
-use check::Progress;
 use check::explore::{Edge, Graph, Limits, Schedule, Search, Step};
 use check::valency::{Scheduler, Valencies, Valency, Waits};
+use machine::Progress;
 
 /// No graph of the games is larger.
 const STATES_MAX: u32 = 400_000;

@@ -4,7 +4,8 @@ use super::record::{Record, Wiring};
 use super::words;
 use check::measure::{Stale, staleness};
 use check::session::{Guarantee, Sessions, Verdict};
-use check::{History, LiveCheck, Op as Checked, Progress, RegisterOp};
+use check::{History, LiveCheck, Op as Checked, RegisterOp};
+use machine::Progress;
 use machine::{NodeId, NodeSet, Time};
 use protocols::client::{ClientNote, Key, Op, OpId, Outcome, Value};
 use scene::{Token, number};
@@ -146,7 +147,7 @@ impl Judgement {
     }
 
     /// What stopped the search of some key for good, if its budget did.
-    pub fn limit(&self) -> Option<check::Limit> {
+    pub fn limit(&self) -> Option<machine::Limit> {
         self.check.limit().filter(|_| self.settled)
     }
 

@@ -15,6 +15,7 @@ use crate::units::Units;
 use machine::{NodeSet, Time};
 use params::{Declared, Issue};
 use protocols::client::Server;
+use protocols::client::{ClientNote, Op, Outcome};
 use scene::{Point, Scene};
 use sim::{Input, Intervention, Names};
 
@@ -199,7 +200,7 @@ impl<C: Clustered> Diagram for Over<C> {
 
     fn fingerprint(_params: &C::Params, run: &Run<C::Store>) -> Fingerprint {
         let history = run.record().record.history.iter();
-        run.messages().with(history.map(|&(at, note)| (at, Observed::Client(note))))
+        run.messages().with(history.map(|&(at, note)| (at, observed(note))))
     }
 
     fn settle(params: &mut C::Params) -> Vec<Issue> {
@@ -332,5 +333,24 @@ impl<C: Clustered> Diagram for Over<C> {
     #[cfg(feature = "files")]
     fn history(&self, at: At<'_, Self>) -> Vec<crate::figure::Happened> {
         self.watch.history(at.run)
+    }
+}
+
+/// Converts a client's note to the event that a fingerprint covers.
+fn observed(note: ClientNote) -> Observed {
+    match note {
+        ClientNote::Invoked(id, Op::Read(key)) => Observed::ReadInvoked { client: id.client, key },
+        ClientNote::Invoked(id, Op::Write(key, value)) => {
+            Observed::WriteInvoked { client: id.client, key, value: value.into() }
+        }
+        ClientNote::Returned(id, outcome) => {
+            let client = id.client;
+            match outcome {
+                Outcome::Written => Observed::Written { client },
+                Outcome::Read(value, _) => Observed::Read { client, value: value.into() },
+                Outcome::Refused => Observed::Refused { client },
+                Outcome::Unknown => Observed::Unknown { client },
+            }
+        }
     }
 }

@@ -3,7 +3,8 @@
 
 use super::store::{Cluster, Watched};
 use crate::batch::Beside;
-use check::{End, History, Judge, Op as Asked, Progress, Register, RegisterOp};
+use check::{End, History, Judge, Op as Asked, Register, RegisterOp};
+use machine::Progress;
 use machine::Time;
 use protocols::client::{ClientNote, Note, Op, OpId, Outcome};
 use sim::{Happening, Observer};

@@ -1,5 +1,6 @@
 //! What a reader can set: what the map assumes, and the run on the workbench.
 
+use crate::models::Type;
 use chapter::layers::Assumption;
 use machine::Ratio;
 use params::{Declared, Link, choice, params, percent};
@@ -33,24 +34,6 @@ choice! {
         Data "data" => "replicated data",
         /// A balance that must not fall below zero. [O'Neil 1986]
         Bank "bank" => "a bank balance",
-    }
-}
-
-choice! {
-    /// What is replicated.
-    pub enum Type {
-        /// A number that is added to, and taken from (PN-counter).
-        Counter "counter" => "counter",
-        /// A number that only grows (G-counter).
-        Tally "grow" => "grow-only counter",
-        /// A value that the last one to write wins.
-        Register "register" => "register",
-        /// A register that keeps all concurrent writes, until a later one replaces them.
-        Siblings "values" => "multi-value register",
-        /// Elements that are added and removed, as in a shopping cart (OR-set).
-        Set "set" => "set (a cart)",
-        /// Letters in an order, each put after another one. [Roh 2011]
-        List "list" => "list",
     }
 }
 

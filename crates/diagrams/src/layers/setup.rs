@@ -1,6 +1,6 @@
 //! The runs of the workbench, as parameters ask for them.
 
-use super::params::{How, Meet, Mining, Params, Pays, Quorum, Sends, Show, Type, Views};
+use super::params::{How, Meet, Mining, Params, Pays, Quorum, Sends, Show, Views};
 use super::protocol::Protocol;
 use super::schedule::{network, plan};
 use crate::agreement::{Ran, Writer};
@@ -9,9 +9,8 @@ use protocols::approximate::{Approximate, MOST};
 use protocols::byzantine::{Among, Byzantine, Lie, quorum};
 use protocols::common_coin::CommonCoin;
 use protocols::consensus::Bit;
-use protocols::crdt::list::List;
+use protocols::crdt::Replicated;
 use protocols::crdt::operations::ByOperations;
-use protocols::crdt::{Counts, Data, Replicated};
 use protocols::escrow::{Bank, Rule};
 use protocols::flood_min::FloodMin;
 use protocols::gossip::{Exchange, Gossip};
@@ -163,24 +162,12 @@ fn bank(params: &Params, inputs: Vec<Bit>) -> Bank {
 fn replicated(params: &Params, inputs: Vec<Bit>) -> Replicated {
     Replicated {
         inputs,
-        data: match params.data {
-            Type::Counter => Data::Counter(Counts::default(), Counts::default()),
-            Type::Register => Data::Register(0, NodeId(0), 0),
-            Type::Tally => Data::Tally(Counts::default()),
-            Type::Siblings => Data::Siblings(Vec::new(), Vec::new()),
-            Type::Set => Data::Set(Vec::new(), Vec::new()),
-            Type::List => Data::List(List::default()),
-        },
+        data: params.data.empty(),
         updates: UPDATES,
         joins: params.joins,
         round: STEP,
         rounds: params.length as u32,
     }
-}
-
-/// A data type before any update.
-pub fn empty(data: Type) -> Data {
-    replicated(&Params { data, ..Params::default() }, Vec::new()).data
 }
 
 /// Physical clocks: the first is right, and the last so much ahead. No protocol here reads them; hybrid clocks do.

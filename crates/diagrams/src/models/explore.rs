@@ -3,10 +3,10 @@
 use super::keys::Symmetry;
 use super::report::Report;
 use super::witness::{Name, Witness};
-use check::Progress;
 use check::explore::{Limits, Reduced, Search, Shared, Symmetric, Threads};
 use check::valency::Valency;
 use machine::NodeId;
+use machine::Progress;
 use protocols::consensus::{Bit, Broken};
 use serde::Serialize;
 

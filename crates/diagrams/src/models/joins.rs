@@ -53,7 +53,7 @@ pub fn model(given: &Gossiped) -> Model {
     let nodes = given.replicas as usize;
     let machine = Replicated {
         inputs: vec![0; nodes],
-        data: crate::layers::empty(given.data),
+        data: given.data.empty(),
         updates: given.updates as u32,
         joins: given.merge == Merge::Join,
         round: Time::s(1),

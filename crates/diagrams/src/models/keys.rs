@@ -1,7 +1,7 @@
 //! What can be set of each model.
 
+use super::Type;
 use super::two_phase_commit;
-use crate::layers::Type;
 use params::{choice, params};
 
 choice! {

@@ -2,7 +2,6 @@
 
 use super::explore::{Count, Exploration, Inputs, What};
 use super::witness::{Name, Witness};
-use crate::bivalence;
 use check::explore::{self, Outcome, Search};
 use check::valency::{Counts, Valencies, Valency};
 use protocols::consensus::Broken;
@@ -72,6 +71,16 @@ impl Violation {
 type Searched = Search<Box<dyn explore::Shared>>;
 
 impl Report {
+    /// Adds a link to each violation for which `replay` returns one. `replay` receives the model's
+    /// name and keys, and the counterexample.
+    #[must_use]
+    pub fn with_links(mut self, replay: impl Fn(&str, &Witness) -> Option<String>) -> Self {
+        for violation in &mut self.violations {
+            violation.link = replay(&self.model, &violation.run);
+        }
+        self
+    }
+
     pub(super) fn of(exploration: &mut Exploration) -> Self {
         let (budget, name) = (exploration.budget, exploration.name);
         let mut report = match &mut exploration.what {
@@ -81,9 +90,6 @@ impl Report {
             What::Count { count, is_done } => Self::counted(&**count, *is_done, name),
         };
         report.model.clone_from(&exploration.spec);
-        for violation in &mut report.violations {
-            violation.link = bivalence::replay(&report.model, &violation.run);
-        }
         report.conclude(budget);
         if let What::Search { leaves_out, .. } = &exploration.what
             && !leaves_out.is_empty()

@@ -1,15 +1,15 @@
 //! What the explorer finds, replayed in a diagram and judged there.
 
-use check::Progress;
 use diagrams::figure::Standing::{Unknown, Violated};
 use diagrams::models::{self, Violation};
+use machine::Progress;
 use params::Link;
 
 /// What is violated of a model.
 fn violation(spec: &str, property: &str) -> Violation {
     let mut exploration = models::start(spec, 100_000).expect("a model");
     while exploration.work(10_000) == Progress::Working {}
-    let found = exploration.report().violations;
+    let found = exploration.report().with_links(diagrams::counterexample_link).violations;
     found.into_iter().find(|violation| violation.property == property).expect(property)
 }
 

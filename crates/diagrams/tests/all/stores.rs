@@ -4,7 +4,7 @@ use diagrams::models::{self, Report};
 
 fn report(spec: &str, budget: u32) -> Report {
     let mut exploration = models::start(spec, budget).unwrap_or_else(|error| panic!("{error}"));
-    while exploration.work(10_000) == check::Progress::Working {}
+    while exploration.work(10_000) == machine::Progress::Working {}
     exploration.report()
 }
 

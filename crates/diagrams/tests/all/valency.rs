@@ -19,7 +19,7 @@ fn explored(coin: Coin) -> (Search<BenOrSystem>, Valencies) {
 
 fn report(spec: &str) -> Report {
     let mut exploration = models::start(spec, 2_000_000).unwrap_or_else(|error| panic!("{error}"));
-    while exploration.work(10_000) == check::Progress::Working {}
+    while exploration.work(10_000) == machine::Progress::Working {}
     exploration.report()
 }
 
@@ -83,7 +83,7 @@ fn a_state_takes_less_than_a_hundred_bytes() {
     {
         let mut exploration =
             models::start(spec, 300_000).unwrap_or_else(|error| panic!("{error}"));
-        while exploration.work(10_000) == check::Progress::Working {}
+        while exploration.work(10_000) == machine::Progress::Working {}
         let far = exploration.far();
         let bytes = far.bytes / far.states as usize;
         assert!(bytes < 100, "{spec}: {bytes} bytes a state");
@@ -384,7 +384,7 @@ fn a_truncated_graph_never_says_univalent() {
 #[test]
 fn a_report_of_a_cut_search_says_what_is_not_known() {
     let mut exploration = models::start("paxos ballots=2", 20_000).expect("a model");
-    while exploration.work(1_000) == check::Progress::Working {}
+    while exploration.work(1_000) == machine::Progress::Working {}
     let far = exploration.far();
     let report = exploration.report();
     assert!(report.is_cut && far.frontier > 0 && report.states >= 20_000);

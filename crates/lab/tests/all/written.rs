@@ -1,11 +1,11 @@
 //! What leaves a run comes back as it was: histories are judged as in the run, clocks agree with
 //! the messages.
 
-use check::Progress;
 use check::outside::{Format, ModelName, Question};
 use diagrams::{Figure, figure, still};
 use lab::outside::Outside;
 use lab::{history, open, trace};
+use machine::Progress;
 use std::collections::BTreeMap;
 
 /// Both sides of a cut answer, and one of them is behind.

@@ -1,6 +1,6 @@
 //! Messages in words, for traces and narrators.
 
-use super::{LeaseNote, Peer, Seen};
+use super::{Peer, Seen};
 use crate::client::Wire;
 use std::fmt::{Display, Formatter, Result};
 
@@ -13,20 +13,6 @@ impl Display for Peer {
             Self::HowFar(question) => write!(f, "HowFar #{question}"),
             Self::SoFar(question, index) => write!(f, "SoFar #{question}, committed {index}"),
         }
-    }
-}
-
-impl Display for LeaseNote {
-    fn fmt(&self, f: &mut Formatter<'_>) -> Result {
-        f.write_str(match self {
-            Self::Asked(..) => "asks for a lease",
-            Self::Promised(_) => "promises not to vote",
-            Self::Released => "is free to vote",
-            Self::Relies(_) => "relies on its lease",
-            Self::Renewed(_) => "has renewed its lease",
-            Self::Stops(_) => "no longer relies on its lease",
-            Self::Read(..) => "reads by its lease",
-        })
     }
 }
 

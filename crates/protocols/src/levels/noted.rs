@@ -1,27 +1,7 @@
 //! What servers note of leader leases, so that a judge can compare promise and belief in true time.
 
 use super::{Level, Levels, Out, State};
-use crate::client::OpId;
-use crate::raft::{Note, Term};
-
-/// An event in the life of the lease of a term.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum LeaseNote {
-    /// A new leader asks for a lease, which takes the promises of so many followers.
-    Asked(Term, u8),
-    /// A follower promises not to vote for another server.
-    Promised(Term),
-    /// Its promise is over.
-    Released,
-    /// The leader relies on its lease from now on.
-    Relies(Term),
-    /// A quorum has answered another round of heartbeats.
-    Renewed(Term),
-    /// The leader no longer relies on it.
-    Stops(Term),
-    /// The leader answers a read without asking anybody.
-    Read(Term, OpId),
-}
+use crate::raft::{LeaseNote, Note, Term};
 
 /// A server's part in the lease of its term.
 #[derive(Clone, Copy)]

@@ -1,7 +1,8 @@
 //! Reads, and what they wait for.
 
-use super::{LeaseNote, Level, Levels, Out, Part, Peer, Seen, State};
+use super::{Level, Levels, Out, Part, Peer, Seen, State};
 use crate::client::{Key, OpId, Outcome};
+use crate::raft::LeaseNote;
 use crate::raft::{Index, Note};
 use machine::NodeId;
 

@@ -9,7 +9,7 @@ use super::Search;
 use super::found::{Candidates, Found};
 use crate::explore::model::{By, Shared, Successors};
 use crate::explore::queue::Queue;
-use crate::verdict::Progress;
+use machine::Progress;
 use std::ops::Range;
 
 /// Work for one thread.

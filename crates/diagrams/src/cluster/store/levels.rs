@@ -5,7 +5,8 @@ use crate::cluster::words;
 use check::evidence::{self, Act, Event};
 use machine::NodeId;
 use protocols::client::{OpId, Outcome};
-use protocols::levels::{LeaseNote, Levels, Peer, State};
+use protocols::levels::{Levels, Peer, State};
+use protocols::raft::LeaseNote;
 use protocols::raft::{self, Note, Raft};
 
 /// Raft's part of the servers.
