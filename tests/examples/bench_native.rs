@@ -1,13 +1,13 @@
 //! The native half of `cargo xtask bench`: a JSON object a figure.
 
-use check::outside::{Format, ModelName, Question};
-use check::pbs::{Delays, Fit, Sizes, Trials};
-use check::quorum::{Capacity, load};
-use check::session::{Guarantee, Sessions};
+use check::analysis::pbs::{Delays, Fit, Sizes, Trials};
+use check::analysis::quorum::{Capacity, load};
+use check::history::session::{Guarantee, Sessions};
+use check::import::{Format, ModelName, Question};
 use check::{Budget, History, Judge, Register, RegisterOp};
 use diagrams::bench::{Bare, Rewindable};
-use diagrams::figure::Frame;
-use diagrams::models;
+use figure::Frame;
+
 use lab::sweep::{Asked, Plan, run};
 use machine::Progress;
 use machine::Time;

@@ -1,11 +1,11 @@
 //! What clients of a store saw, as a history to be judged.
 
-use check::session::{Guarantee, Sessions, Verdict};
-use check::transactions::{Model, Step, Transactions};
+use check::history::session::{Guarantee, Sessions, Verdict};
+use check::history::transactions::{Model, Step, Transactions};
 use check::{Budget, End, History, Register, RegisterOp, Standing};
 use machine::Progress;
 use machine::Time;
-use protocols::client::{ClientNote, Op, OpId, Outcome};
+use protocols::store::client::{ClientNote, Op, OpId, Outcome};
 use std::collections::BTreeMap;
 
 /// A history that grows with the notes of clients.

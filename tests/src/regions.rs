@@ -1,7 +1,7 @@
 //! Stores over the planet, without jitter: what runs take there has a closed form.
 
 use machine::{NodeId, Time};
-use protocols::client::{ClientNote, Note, Op, Outcome, Server, System, Workload};
+use protocols::store::client::{ClientNote, Note, Op, Outcome, Server, System, Workload};
 use sim::{Delay, Happening, Input, Intervention, Network, Observer, Setup, World};
 
 /// Round trips between Virginia, Dublin, Singapore, Tokyo and São Paulo, about as measured, in ms.

@@ -1,11 +1,12 @@
 //! The runs that the determinism tests compare.
 
-use diagrams::{ENTRIES, Figure};
+use diagrams::ENTRIES;
+use figure::Figure;
 use params::Link;
 
 /// Every diagram as it opens, with three seeds, and every run that it presents.
 pub fn links() -> Vec<String> {
-    let of_entry = |entry: &'static diagrams::Entry| {
+    let of_entry = |entry: &'static figure::Entry| {
         let seeds = (1..=3).map(|seed| format!("seed={seed}"));
         let presets = entry.presets.iter().map(|preset| preset.query.to_owned());
         let queries = [String::new()].into_iter().chain(seeds).chain(presets);

@@ -1,8 +1,8 @@
 //! Threads for the explorer, as the command supplies them.
 
-use check::explore::Job;
-use diagrams::models::Exploration;
+use explore::Job;
 use machine::Progress;
+use models::Exploration;
 
 /// Searches to the end on so many threads.
 ///

@@ -1,12 +1,14 @@
 //! Runs of transactions over shards, and all that can be said against them.
 
-use check::transactions::{Model, Step, Transactions as Judge};
+use check::history::transactions::{Model, Step, Transactions as Judge};
 use check::{History, Standing};
 use machine::Progress;
 use machine::{NodeId, Time};
-use protocols::client::{Op, OpId};
-use protocols::txn::invariants::{self, ExternalConsistency};
-use protocols::txn::{Decision, Note, Ops, Outcome, Reads, Server, Stamp, State, Transactions};
+use protocols::store::client::{Op, OpId};
+use protocols::store::txn::invariants::{self, ExternalConsistency};
+use protocols::store::txn::{
+    Decision, Note, Ops, Outcome, Reads, Server, Stamp, State, Transactions,
+};
 use sim::{Delay, Happening, Network, Observer, Setup, World};
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -1,7 +1,7 @@
 //! The edge to the browser: the [`Player`] class that the page drives, and the canvas painter.
 //!
 //! The only crate that knows a browser. It holds no protocol, no layout and no text of its own:
-//! it hands calls on to a [`diagrams::Figure`] and what that says back as values of the page's scripts.
+//! it hands calls on to a [`figure::Figure`] and what that says back as values of the page's scripts.
 
 #[cfg(feature = "bench")]
 mod bench;

@@ -1,8 +1,8 @@
 //! One live figure, as the page sees it: times are microseconds, answers are the types of [`wire`].
 
 use crate::js::{given, given_if};
-use diagrams::figure::{Action, Entry, Figure, Frame, Report, SAMPLE};
-use diagrams::wire;
+use figure::wire;
+use figure::{Action, Entry, Figure, Frame, Report, SAMPLE};
 use machine::Time;
 use params::{Issue, Link};
 use scene::tokens::Theme;

@@ -1,7 +1,7 @@
 //! Prints what judging costs: `cargo run --release -p check --example bench`. The figures that
 //! `cargo xtask bench` holds against goals are JSON objects, a line each.
 
-use check::model::{Answers, KeyValue, KeyValueOp};
+use check::history::model::{Answers, KeyValue, KeyValueOp};
 use check::{History, Judge, LiveCheck, Register, RegisterOp, Standing};
 use machine::Progress;
 use machine::Time;

@@ -1,5 +1,16 @@
 //! Operations of processes, each with its invocation and its end, if it had one.
 
+pub mod judge;
+pub mod linear;
+pub mod model;
+pub mod session;
+pub mod transactions;
+pub mod verdict;
+pub mod witness;
+
+mod seen;
+mod text;
+
 use machine::Time;
 
 /// How an operation ended. The words and their meaning are Jepsen's.

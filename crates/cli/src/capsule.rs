@@ -71,7 +71,7 @@ fn unsupported(capsule: &Value) -> Option<String> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use diagrams::figure::{Figure, Frame};
+    use figure::{Figure, Frame};
     use scene::Scene;
 
     fn checked(text: &str) -> (Status, String) {

@@ -2,8 +2,8 @@
 
 use crate::raster;
 use anyhow::Result;
-use diagrams::Figure;
-use diagrams::figure::{Frame, Standing};
+use figure::Figure;
+use figure::{Frame, Standing};
 use scene::metrics::wrap;
 use scene::{Lettering, Point, Rect, Scene, Style, Token};
 use svg::{Coloring, Options};

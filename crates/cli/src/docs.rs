@@ -3,8 +3,9 @@
 use crate::{STATUSES, Status, helps};
 use anyhow::{Context, Result};
 use chapter::glossary::{TERMS, Term};
-use diagrams::models::{self, MODELS};
-use diagrams::{ENTRIES, Entry};
+use diagrams::ENTRIES;
+use figure::Entry;
+use models::MODELS;
 use params::{Kind, Opt};
 use std::fmt::Write as _;
 use std::fs;

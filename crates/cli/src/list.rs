@@ -4,7 +4,7 @@ use crate::Status;
 use crate::text;
 use anyhow::Result;
 use diagrams::ENTRIES;
-use diagrams::wire::Listed;
+use figure::wire::Listed;
 use std::io::Write;
 
 /// List the diagrams

@@ -5,8 +5,9 @@
 use crate::card;
 use crate::reference;
 use crate::site::escaped;
-use diagrams::figure::TextAlternative;
-use diagrams::{ENTRIES, Entry};
+use diagrams::ENTRIES;
+use figure::Entry;
+use figure::TextAlternative;
 use serde_json::json;
 
 /// What the site is called.

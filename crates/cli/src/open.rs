@@ -2,7 +2,8 @@
 
 use crate::text;
 use anyhow::{Result, anyhow};
-use diagrams::{ENTRIES, Figure, still};
+use diagrams::ENTRIES;
+use figure::{Figure, still};
 use lab::NoDiagram;
 use params::Issue;
 

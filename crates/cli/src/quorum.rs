@@ -3,7 +3,7 @@
 use crate::Status;
 use crate::text::{Align, counted, say, table, text_of};
 use anyhow::{Result, anyhow, bail};
-use check::quorum::{Capacity, Load, NODES_MAX, Survival, fastest, load};
+use check::analysis::quorum::{Capacity, Load, NODES_MAX, Survival, fastest, load};
 use geo::{Matrix, Topology};
 use machine::{NodeId, NodeSet};
 use protocols::quorum::Quorums;

@@ -10,7 +10,8 @@ use chapter::reference::{
     Table,
 };
 use chapter::{Erratum, errata, glossary};
-use diagrams::{ENTRIES, Entry};
+use diagrams::ENTRIES;
+use figure::Entry;
 
 /// The page's folder in the site.
 pub const FOLDER: &str = "chapter";

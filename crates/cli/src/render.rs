@@ -2,9 +2,9 @@
 
 use crate::{Status, files, open, raster, text};
 use anyhow::{Result, anyhow, bail};
-use diagrams::Entry;
-use diagrams::figure::Frame;
-use diagrams::still;
+use figure::Entry;
+use figure::Frame;
+use figure::still;
 use machine::Time;
 use std::io::Write;
 use std::path::Path;

@@ -3,8 +3,8 @@
 use crate::text::{self, Align, Until, table, wrapped};
 use crate::{Status, open};
 use anyhow::{Result, anyhow, bail};
-use diagrams::Figure;
-use diagrams::figure::{Clock, Reading, Report, Standing, TextAlternative, Verdict};
+use figure::Figure;
+use figure::{Clock, Reading, Report, Standing, TextAlternative, Verdict};
 use lab::{history, trace};
 use machine::Time;
 use params::Issue;

@@ -3,8 +3,8 @@
 //! Natively and in the page the same; whoever calls it holds the clock.
 
 use machine::{NodeSet, Time};
-use protocols::client::{Pace, System, Workload};
-use protocols::raft::Raft;
+use protocols::store::client::{Pace, System, Workload};
+use protocols::store::raft::Raft;
 use sim::{Delay, Happening, Network, Observer, Setup, Timeline, World};
 
 type Cluster = System<Raft>;

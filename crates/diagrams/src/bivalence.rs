@@ -26,8 +26,8 @@ mod tasks;
 #[cfg(feature = "files")]
 mod trace;
 
+mod diagram;
 mod draw;
-mod figure;
 mod legend;
 mod menu;
 mod presets;
@@ -37,7 +37,7 @@ mod words;
 
 pub use replay::replay;
 
-use crate::figure::{Clock, Entry, Gesture, Task, View, told, words};
+use figure::{Clock, Entry, Gesture, Task, View, told, words};
 
 /// The diagram's entry.
 pub static ENTRY: Entry = Entry {
@@ -106,5 +106,5 @@ pub static ENTRY: Entry = Entry {
     claims: &[("decided", "somebody has decided"), ("validity", "validity")],
     gesture: Gesture::Pan,
     causal: &["m", "p", "turn"],
-    ..Entry::of::<figure::Bivalence>("bivalence", 2)
+    ..Entry::of::<diagram::Bivalence>("bivalence", 2)
 };

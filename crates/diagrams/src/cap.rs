@@ -1,13 +1,13 @@
 //! Diagram 3, CAP: replicas and clients through a partition, consistent or available.
 //!
 //! The run, its record, its judge and its pictures are those of every diagram over a replicated
-//! store (`crate::cluster`); what is set here is which store, and how.
+//! store (`crate::kit::cluster`); what is set here is which store, and how.
 
-mod figure;
+mod diagram;
 mod params;
 
-use crate::cluster;
-use crate::figure::{Entry, Preset, Step, Task, step, told, words};
+use crate::kit::cluster;
+use figure::{Entry, Preset, Step, Task, step, told, words};
 use machine::Time;
 
 /// The diagram's entry.
@@ -56,7 +56,7 @@ pub static ENTRY: Entry = Entry {
         },
     ]),
     presets: PRESETS,
-    ..cluster::entry::<figure::Cap>("cap", 3)
+    ..cluster::entry::<diagram::Cap>("cap", 3)
 };
 
 static PRESETS: &[Preset] = &[

@@ -1,18 +1,16 @@
 //! Diagram 5, evidence: what lets a server act, how long it lasts, and what is done after its end.
 //!
-//! Replicas serve clients under a lock with leases (`protocols::lock`), or by the votes of a majority
-//! (`protocols::levels`). The lanes show what was promised, what the holder believed, and what it did on that;
-//! `check::evidence` judges it by true time.
+//! Replicas serve clients under a lock with leases (`protocols::store::lock`), or by the votes of a majority
+//! (`protocols::store::levels`). The lanes show what was promised, what the holder believed, and what it did on that;
+//! `check::analysis::evidence` judges it by true time.
 
+mod diagram;
 mod draw;
-mod figure;
 mod params;
 mod words;
 
-use crate::cluster::{self, LEGEND};
-use crate::figure::{
-    Chart, Curve, Entry, Preset, Sign, Step, Task, View, signs, step, told, words,
-};
+use crate::kit::cluster::{self, LEGEND};
+use figure::{Chart, Curve, Entry, Preset, Sign, Step, Task, View, signs, step, told, words};
 use machine::Time;
 
 /// The diagram's entry.
@@ -60,10 +58,10 @@ pub static ENTRY: Entry = Entry {
     ]),
     presets: PRESETS,
     charts: CHARTS,
-    claims: &[figure::IN_TIME],
+    claims: &[diagram::IN_TIME],
     views: VIEWS,
     legend: &SIGNS,
-    ..cluster::entry::<figure::Evidence>("evidence", 5)
+    ..cluster::entry::<diagram::Evidence>("evidence", 5)
 };
 
 const CHARTS: &[Chart] = &[Chart {

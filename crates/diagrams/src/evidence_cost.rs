@@ -4,12 +4,12 @@
 //! of its own (`costs`): what it costs while its subject lives, and how long it is believed after it has crashed.
 
 mod costs;
+mod diagram;
 mod draw;
-mod figure;
 mod params;
 
-use crate::cluster::{self, LEGEND};
-use crate::figure::{Entry, Preset, Sign, Step, Task, View, signs, step, told, words};
+use crate::kit::cluster::{self, LEGEND};
+use figure::{Entry, Preset, Sign, Step, Task, View, signs, step, told, words};
 use machine::Time;
 
 /// The diagram's entry.
@@ -52,7 +52,7 @@ pub static ENTRY: Entry = Entry {
     presets: PRESETS,
     views: VIEWS,
     legend: &SIGNS,
-    ..cluster::entry::<figure::EvidenceCost>("evidence-cost", 13)
+    ..cluster::entry::<diagram::EvidenceCost>("evidence-cost", 13)
 };
 
 const VIEWS: &[View] = &[

@@ -13,15 +13,15 @@ mod protocol;
 mod report;
 mod run;
 
+mod diagram;
 mod draw;
-mod figure;
 mod legend;
 mod target;
 mod text_alternative;
 mod words;
 
-use crate::agreement::{DECIDED, VALID};
-use crate::figure::{Entry, Gesture, Task, View, told, words};
+use crate::kit::agreement::{DECIDED, VALID};
+use figure::{Entry, Gesture, Task, View, told, words};
 
 /// The diagram's entry.
 pub static ENTRY: Entry = Entry {
@@ -106,5 +106,5 @@ pub static ENTRY: Entry = Entry {
     ],
     claims: &[VALID, DECIDED],
     gesture: Gesture::Drag,
-    ..Entry::of::<figure::Triangle>("flp-triangle", 1)
+    ..Entry::of::<diagram::Triangle>("flp-triangle", 1)
 };

@@ -12,14 +12,14 @@ mod plans;
 mod trials;
 
 mod bounds;
+mod diagram;
 mod draw;
-mod figure;
 mod params;
 mod text_alternative;
 
-use crate::cluster::{self, LEGEND};
-use crate::figure::{Entry, Preset, Sign, Step, Task, View, signs, step, told, words};
-use crate::geography;
+use crate::kit::cluster::{self, LEGEND};
+use crate::kit::geography;
+use figure::{Entry, Preset, Sign, Step, Task, View, signs, step, told, words};
 use machine::Time;
 
 /// The diagram's entry.
@@ -61,8 +61,8 @@ pub static ENTRY: Entry = Entry {
     presets: PRESETS,
     views: VIEWS,
     legend: &SIGNS,
-    claims: &[figure::FOUND],
-    ..cluster::entry::<figure::Frontier>("frontier", 15)
+    claims: &[diagram::FOUND],
+    ..cluster::entry::<diagram::Frontier>("frontier", 15)
 };
 
 const VIEWS: &[View] = &[

@@ -1,6 +1,6 @@
 //! Diagram 6, guarantees composed: what is left of the stores' promises behind other services.
 //!
-//! A reader connects services (`chain`, `edit`), which run as `protocols::services`. Their vectors ([`lattice`])
+//! A reader connects services (`chain`, `edit`), which run as `protocols::store::services`. Their vectors ([`lattice`])
 //! give a ceiling and a composed vector (`compose`), and checkers test both against the run (`judge`).
 
 pub mod lattice;
@@ -11,17 +11,17 @@ mod judge;
 mod params;
 
 mod canvas;
+mod diagram;
 mod draw;
 mod edit;
-mod figure;
 mod presets;
 mod words;
 
 pub use self::params::Params;
 pub use compose::{Composed, Graph};
 
-use crate::cluster::{self, LEGEND};
-use crate::figure::{Entry, Sign, Task, View, signs, told, words};
+use crate::kit::cluster::{self, LEGEND};
+use figure::{Entry, Sign, Task, View, signs, told, words};
 
 /// The diagram's entry.
 pub static ENTRY: Entry = Entry {
@@ -77,10 +77,10 @@ pub static ENTRY: Entry = Entry {
         },
     ]),
     presets: presets::PRESETS,
-    claims: &[figure::CEILING, figure::COMPOSED, figure::OWN_WRITES],
+    claims: &[diagram::CEILING, diagram::COMPOSED, diagram::OWN_WRITES],
     views: VIEWS,
     legend: &SIGNS,
-    ..cluster::entry::<figure::Guarantees>("guarantees", 6)
+    ..cluster::entry::<diagram::Guarantees>("guarantees", 6)
 };
 
 const VIEWS: &[View] = &[

@@ -6,16 +6,16 @@
 
 mod blame;
 mod chain;
+mod diagram;
 mod draw;
-mod figure;
 mod hunt;
 mod nemesis;
 mod params;
 mod probe;
 mod twin;
 
-use crate::cluster::{self, LEGEND};
-use crate::figure::{Entry, Preset, Sign, Step, Task, View, signs, step, told, words};
+use crate::kit::cluster::{self, LEGEND};
+use figure::{Entry, Preset, Sign, Step, Task, View, signs, step, told, words};
 use machine::Time;
 
 /// The diagram's entry.
@@ -72,7 +72,7 @@ pub static ENTRY: Entry = Entry {
     models: &["paxos", "register", "levels", "pbft"],
     views: VIEWS,
     legend: &SIGNS,
-    ..cluster::entry::<figure::Guardian>("guardian", 9)
+    ..cluster::entry::<diagram::Guardian>("guardian", 9)
 };
 
 const VIEWS: &[View] = &[

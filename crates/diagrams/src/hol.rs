@@ -14,8 +14,8 @@ mod report;
 mod trace;
 
 mod bars;
+mod diagram;
 mod draw;
-mod figure;
 mod legend;
 mod presets;
 mod target;
@@ -24,7 +24,7 @@ mod words;
 #[cfg(test)]
 mod tests;
 
-use crate::figure::{Chart, Curve, Entry, Task, View, told, words};
+use figure::{Chart, Curve, Entry, Task, View, told, words};
 
 /// The diagram's entry.
 pub static ENTRY: Entry = Entry {
@@ -72,7 +72,7 @@ pub static ENTRY: Entry = Entry {
     ],
     charts: CHARTS,
     causal: &["p", "s", "m", "w", "d"],
-    ..Entry::of::<figure::Hol>("hol", 11)
+    ..Entry::of::<diagram::Hol>("hol", 11)
 };
 
 const fn curve(of: &'static str, name: &'static str) -> Curve {

@@ -1,21 +1,21 @@
 //! Diagram 8, latency against consistency: what each guarantee costs between real regions.
 //!
-//! One store runs at the level that the reader picks (`protocols::levels`), on a network made of measured
-//! round trips (`crate::geography`). Beside it every level is measured in a run of its own (`costs`), and so are
+//! One store runs at the level that the reader picks (`protocols::store::levels`), on a network made of measured
+//! round trips (`crate::kit::geography`). Beside it every level is measured in a run of its own (`costs`), and so are
 //! transactions over two shards (`transactions`); each stands beside its closed form.
 
 mod costs;
+mod diagram;
 mod draw;
-mod figure;
 mod params;
 #[cfg(test)]
 mod tests;
 mod text_alternative;
 mod transactions;
 
-use crate::cluster::{self, LEGEND};
-use crate::figure::{Entry, Preset, Sign, Step, Task, View, signs, step, told, words};
-use crate::geography;
+use crate::kit::cluster::{self, LEGEND};
+use crate::kit::geography;
+use figure::{Entry, Preset, Sign, Step, Task, View, signs, step, told, words};
 use machine::Time;
 
 /// The diagram's entry.
@@ -68,7 +68,7 @@ pub static ENTRY: Entry = Entry {
     views: VIEWS,
     legend: &SIGNS,
     claims: &[("promise", "what the level promises")],
-    ..cluster::entry::<figure::Latency>("latency", 8)
+    ..cluster::entry::<diagram::Latency>("latency", 8)
 };
 
 const VIEWS: &[View] = &[

@@ -7,8 +7,8 @@
 
 mod attacks;
 mod bench;
+mod diagram;
 mod draw;
-mod figure;
 mod focus;
 mod log;
 mod params;
@@ -21,8 +21,8 @@ mod setup;
 mod visit;
 mod way;
 
-use crate::agreement;
-use crate::figure::{Clock, Entry, Sign, Task, View, signs, told, words};
+use crate::kit::agreement;
+use figure::{Clock, Entry, Sign, Task, View, signs, told, words};
 use presets::PRESETS;
 
 /// The diagram's entry.
@@ -104,18 +104,18 @@ pub static ENTRY: Entry = Entry {
         },
     ]),
     presets: PRESETS,
-    claims: figure::CLAIMS,
+    claims: diagram::CLAIMS,
     models: &["pbft", "hotstuff", "bracha", "broadcast", "flood-min", "epaxos", "crdt"],
     views: &[View { id: "map", label: "Map" }],
     legend: &SIGNS,
-    ..Entry::of::<figure::Layers>("layers", 14)
+    ..Entry::of::<diagram::Layers>("layers", 14)
 };
 
 static SIGNS: [Sign; draw::SIGNS.len() + agreement::SIGNS.len()] = {
     let mut all: [Sign; _] = signs(draw::SIGNS, agreement::SIGNS);
     // Messages are lost here in more ways than by a crash.
     let mut at = 0;
-    while !all[at].id.eq_ignore_ascii_case(crate::lanes::LOST) {
+    while !all[at].id.eq_ignore_ascii_case(crate::kit::lanes::LOST) {
         at += 1;
     }
     all[at].name = words("lost, or not sent as its sender crashed");

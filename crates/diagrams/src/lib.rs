@@ -3,50 +3,27 @@
 //! A diagram is one module and one line in [`ENTRIES`]; gallery, pages, links, controls, element,
 //! command line and smoke tests follow from it. Nothing here touches a browser, a file or a clock.
 
-pub mod action;
-mod agreement;
-mod batch;
+pub mod kit;
+
 pub mod bench;
 pub mod bivalence;
 pub mod cap;
-mod cluster;
-pub mod diagram;
-pub mod entry;
 pub mod evidence;
 pub mod evidence_cost;
-pub mod figure;
-pub mod fingerprint;
 pub mod flp_triangle;
 pub mod frontier;
-mod geography;
 pub mod guarantees;
 pub mod guardian;
-pub mod history;
 pub mod hol;
-mod lanes;
 pub mod latency;
 pub mod layers;
-pub mod live;
-pub mod models;
 pub mod modes;
-mod one_of;
 pub mod pacelc;
 pub mod partitions;
-mod parts;
 pub mod quorums;
-pub mod reading;
-pub mod report;
-pub mod run;
-mod setups;
-#[cfg(feature = "files")]
-pub mod still;
-pub mod units;
-pub mod wire;
-#[cfg(feature = "files")]
-pub mod written;
 
 pub use bivalence::replay as counterexample_link;
-pub use figure::{Entry, Figure};
+use figure::Entry;
 
 /// Every diagram, in the chapter's order.
 pub static ENTRIES: &[&Entry] = &[
@@ -72,7 +49,7 @@ mod tests {
     #[test]
     fn every_model_that_a_page_offers_exists() {
         for name in crate::ENTRIES.iter().flat_map(|entry| entry.models) {
-            assert!(crate::models::start(name, 1).is_ok(), "{name}");
+            assert!(models::start(name, 1).is_ok(), "{name}");
         }
     }
 }

@@ -1,17 +1,15 @@
 //! Diagram 7, modes of operation: what replicas believe of a cut, when, and what they promise meanwhile.
 //!
-//! Around Raft, or around a leaderless store, each replica counts whom it hears (`protocols::modes`). Its lane has
+//! Around Raft, or around a leaderless store, each replica counts whom it hears (`protocols::store::modes`). Its lane has
 //! what it believed beside what was true; a table has what each mode promised and did.
 
 mod believed;
+mod diagram;
 mod draw;
-mod figure;
 mod params;
 
-use crate::cluster::{self, LEGEND};
-use crate::figure::{
-    Chart, Curve, Entry, Preset, Sign, Step, Task, View, signs, step, told, words,
-};
+use crate::kit::cluster::{self, LEGEND};
+use figure::{Chart, Curve, Entry, Preset, Sign, Step, Task, View, signs, step, told, words};
 use machine::Time;
 
 /// The diagram's entry.
@@ -59,10 +57,10 @@ pub static ENTRY: Entry = Entry {
     ]),
     presets: PRESETS,
     charts: CHARTS,
-    claims: &[figure::KEPT],
+    claims: &[diagram::KEPT],
     views: VIEWS,
     legend: &SIGNS,
-    ..cluster::entry::<figure::Operation>("modes", 7)
+    ..cluster::entry::<diagram::Operation>("modes", 7)
 };
 
 const CHARTS: &[Chart] = &[Chart {

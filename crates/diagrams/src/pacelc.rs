@@ -1,17 +1,17 @@
 //! Diagram 4, PACELC: cut off, refuse or answer; otherwise, wait or not. Eight ways to set up a store run
 //! under the same clients and the same cut, and what they did decides where they stand.
 //!
-//! The stores are real protocols (`figure::store`); each is measured in a run of its own (`leaves`).
+//! The stores are real protocols (`diagram::store`); each is measured in a run of its own (`leaves`).
 
+mod diagram;
 mod draw;
-mod figure;
 mod leaves;
 mod params;
 mod text_alternative;
 
-use crate::cluster::{self, LEGEND};
-use crate::figure::{Entry, Preset, Sign, Step, Task, View, signs, step, told, words};
-use crate::geography;
+use crate::kit::cluster::{self, LEGEND};
+use crate::kit::geography;
+use figure::{Entry, Preset, Sign, Step, Task, View, signs, step, told, words};
 use machine::Time;
 
 /// The diagram's entry.
@@ -70,7 +70,7 @@ pub static ENTRY: Entry = Entry {
     views: VIEWS,
     legend: &SIGNS,
     claims: &[("class", "class measured"), cluster::CONVERGED],
-    ..cluster::entry::<figure::Pacelc>("pacelc", 4)
+    ..cluster::entry::<diagram::Pacelc>("pacelc", 4)
 };
 
 const VIEWS: &[View] = &[

@@ -3,7 +3,7 @@
 //! In each process all detectors run side by side, over the same heartbeats
 //! (`protocols::detector::watch`), so that they differ only in how long they wait. Trouble is a fault
 //! window on some directions of links (`sim::FaultWindow`). `record` writes down what the detectors say, `truth`
-//! is what no process can see, `report` compares the two (`check::quality`), `table` runs every kind of
+//! is what no process can see, `report` compares the two (`check::analysis::quality`), `table` runs every kind of
 //! trouble for every detector, and `belief` is what a silence proves.
 
 mod belief;
@@ -20,8 +20,8 @@ mod table;
 mod trace;
 mod truth;
 
+mod diagram;
 mod draw;
-mod figure;
 mod legend;
 mod target;
 mod text_alternative;
@@ -30,7 +30,7 @@ mod words;
 #[cfg(test)]
 mod tests;
 
-use crate::figure::{Chart, Curve, Entry, Task, View, told, words};
+use figure::{Chart, Curve, Entry, Task, View, told, words};
 
 /// The diagram's entry.
 pub static ENTRY: Entry = Entry {
@@ -80,7 +80,7 @@ pub static ENTRY: Entry = Entry {
     charts: CHARTS,
     says: Some(says::says),
     samples: Some(("Your own latencies", "one a line, in ms")),
-    ..Entry::of::<figure::Partitions>("partitions", 12)
+    ..Entry::of::<diagram::Partitions>("partitions", 12)
 };
 
 /// A run without a crash has no time to detect, and one without mistakes no recurrence.

@@ -5,17 +5,15 @@
 //! stand other runs of the same quorums without write-back (`inversions`), and how soon a read sees a
 //! write where quorums need not meet (`staleness`).
 
+mod diagram;
 mod draw;
-mod figure;
 mod inversions;
 mod params;
 mod staleness;
 mod system;
 
-use crate::cluster::{self, LEGEND};
-use crate::figure::{
-    Chart, Curve, Entry, Preset, Sign, Step, Task, View, signs, step, told, words,
-};
+use crate::kit::cluster::{self, LEGEND};
+use figure::{Chart, Curve, Entry, Preset, Sign, Step, Task, View, signs, step, told, words};
 use machine::Time;
 
 /// The diagram's entry.
@@ -67,10 +65,10 @@ pub static ENTRY: Entry = Entry {
     presets: PRESETS,
     charts: CHARTS,
     models: &["register"],
-    claims: &[figure::MEET],
+    claims: &[diagram::MEET],
     views: VIEWS,
     legend: &SIGNS,
-    ..cluster::entry::<figure::Register>("quorums", 10)
+    ..cluster::entry::<diagram::Register>("quorums", 10)
 };
 
 const CHARTS: &[Chart] = &[Chart {

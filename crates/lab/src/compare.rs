@@ -2,8 +2,8 @@
 
 use crate::open::{self, NoDiagram};
 use crate::why;
-use diagrams::figure::{Clock, Reading, TextAlternative, Verdict};
-use diagrams::{Figure, still};
+use figure::{Clock, Reading, TextAlternative, Verdict};
+use figure::{Figure, still};
 use machine::{Time, stable_hash};
 use params::{Issue, Scale, Spec};
 use serde::Serialize;

@@ -1,8 +1,8 @@
 //! A run that an explorer found, drawn: a lane for each process, and what happens in its order.
 
-use check::explore::{Happening, Letter};
-use diagrams::models::Witness;
+use explore::{Happening, Letter};
 use machine::NodeId;
+use models::Witness;
 use scene::layout::Lanes;
 use scene::{Hit, Lettering, Point, Rect, Scene, Shape, Style, Token, metrics};
 use svg::Coloring;
@@ -218,7 +218,7 @@ impl Drawing<'_> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use diagrams::models;
+
     use machine::Progress;
     use scene::Item;
 

@@ -1,7 +1,7 @@
 //! A run's history in the forms that checkers read: Jepsen's EDN, the JSON form, CSV.
 
 use crate::{csv, json};
-use diagrams::figure::{Access, Happened, Told};
+use figure::{Access, Happened, Told};
 use machine::Time;
 use serde::Serialize;
 

@@ -19,7 +19,7 @@ pub mod outside;
 pub use open::NoDiagram;
 pub use outside::Outside;
 
-use diagrams::figure::Standing;
+use figure::Standing;
 use serde::Serialize;
 
 /// As on the page's chips.

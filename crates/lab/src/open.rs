@@ -1,6 +1,7 @@
 //! From a link to the run it means.
 
-use diagrams::{ENTRIES, Entry, Figure};
+use diagrams::ENTRIES;
+use figure::{Entry, Figure};
 use params::{Issue, Link};
 
 /// A link that names no diagram there is.

@@ -8,10 +8,10 @@ pub use draw::Drawing;
 pub use told::{Judged, Told, ToldKey, standing};
 
 use check::Standing;
-use check::outside::{
+use check::history::transactions::Model as Isolation;
+use check::import::{
     self, Format, Judgement, Judging, Kind, ModelName, Named, ParseError, Question, RawEvent,
 };
-use check::transactions::Model as Isolation;
 use machine::{Limit, Progress};
 use std::collections::BTreeMap;
 
@@ -24,7 +24,7 @@ pub fn check(question: &Question<'_>) -> Result<(), Unjudged> {
     if question.model == ModelName::Auto {
         return Ok(());
     }
-    outside::judge(&[], question).map(drop).map_err(|error| Unjudged::Init(error.message))
+    import::judge(&[], question).map(drop).map_err(|error| Unjudged::Init(error.message))
 }
 
 /// Why a history is not judged.
@@ -58,13 +58,13 @@ impl Outside {
     /// It is none, or none of the model: what is wrong, and in which line.
     pub fn read(text: &str, format: Format, question: &Question<'_>) -> Result<Self, Unjudged> {
         check(question)?;
-        let events = outside::parse(text, format)?;
+        let events = import::parse(text, format)?;
         let ends = ends(&events);
         let model = match question.model {
             ModelName::Auto => ModelName::of(&events),
             model => model,
         };
-        let (isolation, judging) = (question.isolation, outside::judge(&events, question)?);
+        let (isolation, judging) = (question.isolation, import::judge(&events, question)?);
         let init = question.init.map(str::to_owned);
         Ok(Self { model, isolation, init, judging, events, ends })
     }
@@ -95,7 +95,7 @@ impl Outside {
             judged.standing = Standing::Unknown(Limit::Slice);
             judged.models.iter_mut().for_each(|(_, standing)| *standing = judged.standing);
         }
-        let mut states = outside::states(&self.events, self.init.as_deref(), &order);
+        let mut states = import::states(&self.events, self.init.as_deref(), &order);
         if judged.standing == Standing::Violated {
             // The last one fits nowhere.
             states.pop();

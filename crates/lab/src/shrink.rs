@@ -4,8 +4,8 @@
 //! is left is needed. [Zeller & Hildebrandt 2002, "Simplifying and isolating failure-inducing input", sec. 3]
 
 use crate::open::{self, NoDiagram};
-use diagrams::figure::{Clock, Standing, TraceKind, Verdict};
-use diagrams::{Figure, still};
+use figure::{Clock, Standing, TraceKind, Verdict};
+use figure::{Figure, still};
 use machine::Time;
 use params::{Issue, Kind, Link, Spec};
 use std::collections::BTreeMap;

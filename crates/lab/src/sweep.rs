@@ -12,7 +12,7 @@ mod shown;
 mod summary;
 
 pub use chart::{Plot, plot};
-pub use check::measure::Summary;
+pub use check::analysis::measure::Summary;
 pub use offer::{Offer, offered};
 pub use plan::{Asked, Column, Plan, Planned, PlannedChart, Setting};
 pub use run::{Outcome, Outcomes, run};

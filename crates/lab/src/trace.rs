@@ -8,8 +8,8 @@
 //! although it is handled only later.
 
 use crate::json;
-use diagrams::Figure;
-use diagrams::figure::{TraceEvent, TraceKind};
+use figure::Figure;
+use figure::{TraceEvent, TraceKind};
 use machine::Time;
 use serde::Serialize;
 use std::collections::BTreeMap;

@@ -3,8 +3,8 @@
 //! It is read from a run's trace, so it knows no diagram. As in [`crate::trace`], a message that
 //! arrives at a paused process counts from its arrival.
 
-use diagrams::figure::{Told, TraceEvent, TraceKind, Verdict};
-use diagrams::{Figure, still};
+use figure::{Figure, still};
+use figure::{Told, TraceEvent, TraceKind, Verdict};
 use machine::Time;
 use serde::Serialize;
 use std::collections::{BTreeMap, BTreeSet};

@@ -1,7 +1,8 @@
 //! One block: its link and options, the run they mean, and whether it keeps its promise.
 
-use diagrams::figure::Standing;
-use diagrams::{ENTRIES, Figure, still};
+use diagrams::ENTRIES;
+use figure::Standing;
+use figure::{Figure, still};
 use params::Link;
 
 /// What stands in a block.

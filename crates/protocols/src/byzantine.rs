@@ -3,6 +3,18 @@
 //! A liar follows the protocol, but what it sends is not what it should send ([`Among`]). It cannot forge what
 //! others have signed: that much is assumed of cryptography.
 
+pub mod approximate;
+pub mod common_coin;
+pub mod dolev_strong;
+pub mod hotstuff;
+pub mod local_coin;
+pub mod longest_chain;
+pub mod oral_messages;
+pub mod pbft;
+pub mod phase_king;
+pub mod rabin;
+pub mod reliable_broadcast;
+
 use crate::consensus::{Bit, Consensus, Note};
 use machine::{Effect, Effects, Event, Machine, NodeId, NodeSet};
 

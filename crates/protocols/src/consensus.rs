@@ -1,5 +1,15 @@
 //! What consensus protocols share: values of one bit, how a decision is told, what must hold of it.
 
+pub mod ben_or;
+pub mod chandra_toueg;
+pub mod flood_min;
+pub mod flood_set;
+pub mod gossip;
+pub mod naive;
+pub mod paxos;
+pub mod rounds;
+pub mod two_phase_commit;
+
 use machine::{Machine, NodeId};
 use std::collections::BTreeSet;
 use std::fmt::{Display, Formatter, Result};

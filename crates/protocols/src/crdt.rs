@@ -10,6 +10,8 @@
 //! Each process makes some updates, one a round, and tells its whole state to another one, picked at random.
 //! [`operations`] replicates the same types by their operations.
 
+pub mod escrow;
+
 pub mod list;
 pub mod operations;
 

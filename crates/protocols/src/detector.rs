@@ -10,6 +10,8 @@
 //! waits for the next is in [`estimate`]. The one that probes at random and asks others to probe is
 //! in [`swim`].
 
+pub mod attest;
+
 pub mod estimate;
 pub mod swim;
 pub mod watch;

@@ -3,11 +3,14 @@
 //! The sender's application has `streams` streams, cut into frames that take turns: HTTP's DATA frames
 //! (RFC 9113, sec. 6.1; RFC 9114, sec. 7.2.1). Laid end to end they are the load's bytes, which both
 //! transports send packet by packet; a frame may begin in one packet and end in another. How bytes
-//! reach the receiver is the transports' business ([`crate::tcp`], [`crate::quic`]); in which order its
+//! reach the receiver is the transports' business ([`crate::transport::tcp`], [`crate::transport::quic`]); in which order its
 //! application may have them is all that head-of-line blocking is about ([`Inbox`]).
 //!
 //! A machine has no clock. A sender counts the ticks of a timer of its own, which is the clock
 //! granularity G of RFC 6298 and `kGranularity` of RFC 9002.
+
+pub mod quic;
+pub mod tcp;
 
 use machine::{NodeId, Time};
 use std::ops::Range;

@@ -1,7 +1,7 @@
 //! Approximate agreement among liars: close, and within what the honest began with; with one liar too many it need not be.
 
 use machine::{NodeId, NodeSet, Time};
-use protocols::approximate::{Approximate, CLOSE, MOST};
+use protocols::byzantine::approximate::{Approximate, CLOSE, MOST};
 use protocols::byzantine::{Among, Lie};
 use sim::{Delay, Network, Rng, Setup, World};
 

@@ -2,7 +2,7 @@
 //! do, nobody disagrees and nobody decides what was not proposed.
 
 use machine::{NodeId, NodeSet, Time};
-use protocols::ben_or::{BenOr, Coin};
+use protocols::consensus::ben_or::{BenOr, Coin};
 use protocols::consensus::{Bit, Broken, Note, broken};
 use sim::{Crashes, Delay, Happening, Input, Intervention, Network, Observer, Rng, Setup, World};
 use suite::seeds::{all_seeds, seeds};

@@ -4,15 +4,15 @@
 mod witnesses;
 
 use machine::{NodeId, NodeSet, Time};
+use protocols::byzantine::common_coin::CommonCoin;
+use protocols::byzantine::hotstuff::HotStuff;
+use protocols::byzantine::local_coin::LocalCoin;
+use protocols::byzantine::pbft::Pbft;
+use protocols::byzantine::rabin::Rabin;
+use protocols::byzantine::reliable_broadcast::ReliableBroadcast;
 use protocols::byzantine::{Among, Byzantine, Lie, tolerated};
-use protocols::common_coin::CommonCoin;
 use protocols::consensus::{Bit, Note};
-use protocols::hotstuff::HotStuff;
 use protocols::invariant::Invariants;
-use protocols::local_coin::LocalCoin;
-use protocols::pbft::Pbft;
-use protocols::rabin::Rabin;
-use protocols::reliable_broadcast::ReliableBroadcast;
 use sim::{Delay, Happening, Network, Observer, Rng, Setup, Unstable, World};
 use suite::liars::{self, LIES, trials};
 use suite::seeds::all_seeds;

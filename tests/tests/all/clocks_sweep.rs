@@ -1,6 +1,6 @@
 //! What clocks tell of the order of events, under hundreds of seeds.
 
-use check::clocks::{Ordered, Sent, Told, compare};
+use check::analysis::clocks::{Ordered, Sent, Told, compare};
 use machine::{NodeId, Time};
 use sim::Rng;
 use suite::seeds::seeds;

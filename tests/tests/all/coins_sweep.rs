@@ -2,11 +2,11 @@
 //! common one.
 
 use machine::{NodeId, NodeSet, Time};
+use protocols::byzantine::common_coin::CommonCoin;
+use protocols::byzantine::local_coin::LocalCoin;
+use protocols::byzantine::rabin::Rabin;
 use protocols::byzantine::{Among, Lie};
-use protocols::common_coin::CommonCoin;
 use protocols::consensus::{Bit, Consensus, Note};
-use protocols::local_coin::LocalCoin;
-use protocols::rabin::Rabin;
 use sim::{Delay, Happening, Intervention, Network, Observer, Planned, Setup, World};
 
 const STEP: Time = Time::ms(10);

@@ -4,18 +4,18 @@
 mod workbench;
 
 use machine::{NodeId, NodeSet};
-use protocols::ben_or::{BenOr, Coin};
-use protocols::chandra_toueg::{self, ChandraToueg};
+use protocols::byzantine::dolev_strong::DolevStrong;
+use protocols::byzantine::oral_messages::OralMessages;
+use protocols::byzantine::phase_king::PhaseKing;
+use protocols::consensus::ben_or::{BenOr, Coin};
+use protocols::consensus::chandra_toueg::{self, ChandraToueg};
+use protocols::consensus::flood_set::FloodSet;
+use protocols::consensus::naive::{Naive, Rule};
+use protocols::consensus::paxos::{self, Paxos, Proposers};
+use protocols::consensus::rounds::{Faults, Rounds, Synchronous};
+use protocols::consensus::two_phase_commit::{self, TwoPhaseCommit};
 use protocols::consensus::{self, Bit, Broken, Consensus, Note};
 use protocols::detector::{self, Detector};
-use protocols::dolev_strong::DolevStrong;
-use protocols::flood_set::FloodSet;
-use protocols::naive::{Naive, Rule};
-use protocols::oral_messages::OralMessages;
-use protocols::paxos::{self, Paxos, Proposers};
-use protocols::phase_king::PhaseKing;
-use protocols::rounds::{Faults, Rounds, Synchronous};
-use protocols::two_phase_commit::{self, TwoPhaseCommit};
 use std::fmt::Display;
 use suite::script::Voice;
 

@@ -2,17 +2,17 @@
 //! decision; what it promises under conditions, where the conditions hold.
 
 use machine::{NodeId, NodeSet, Ratio, Time};
-use protocols::chandra_toueg::{self, ChandraToueg};
+use protocols::byzantine::dolev_strong::DolevStrong;
+use protocols::byzantine::oral_messages::OralMessages;
+use protocols::byzantine::phase_king::PhaseKing;
+use protocols::consensus::chandra_toueg::{self, ChandraToueg};
+use protocols::consensus::flood_set::FloodSet;
+use protocols::consensus::naive::{Naive, Rule};
+use protocols::consensus::paxos::{Paxos, Proposers};
+use protocols::consensus::rounds::{Faults, Rounds, Synchronous};
+use protocols::consensus::two_phase_commit::TwoPhaseCommit;
 use protocols::consensus::{Bit, Broken, Consensus, Note, broken};
 use protocols::detector::{self, Detector};
-use protocols::dolev_strong::DolevStrong;
-use protocols::flood_set::FloodSet;
-use protocols::naive::{Naive, Rule};
-use protocols::oral_messages::OralMessages;
-use protocols::paxos::{Paxos, Proposers};
-use protocols::phase_king::PhaseKing;
-use protocols::rounds::{Faults, Rounds, Synchronous};
-use protocols::two_phase_commit::TwoPhaseCommit;
 use sim::{
     Crashes, Delay, Happening, Input, Intervention, Network, Observer, Planned, Rng, Setup, World,
 };

@@ -1,7 +1,7 @@
 //! Replays the link corpus. tests/compatibility/README.md says what to do when it fails.
 
-use diagrams::figure::Standing;
-use diagrams::still;
+use figure::Standing;
+use figure::still;
 use sha2::{Digest, Sha256};
 use std::sync::Mutex;
 

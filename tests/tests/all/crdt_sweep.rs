@@ -1,11 +1,11 @@
 //! Replicated data types: the laws of joins, and that replicas converge whatever becomes of messages.
 
-use check::convergence::diverged;
+use check::analysis::convergence::diverged;
 use machine::{Effect, Effects, Event, Machine, NodeId, NodeSet, Ratio, Time};
+use protocols::crdt::escrow::{Bank, Rule};
 use protocols::crdt::list::List;
 use protocols::crdt::operations::ByOperations;
 use protocols::crdt::{Counts, Data, Join, Message, Replicated};
-use protocols::escrow::{Bank, Rule};
 use protocols::invariant::Invariants;
 use sim::{Crashes, Delay, Life, Network, Rng, Setup, World};
 use suite::seeds::seeds;

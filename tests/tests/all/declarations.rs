@@ -3,7 +3,7 @@
 use std::fs;
 use ts_rs::{Config, TS};
 
-use diagrams::{figure, models, reading, report, wire};
+use figure::{reading, report, wire};
 use lab::{compare, outside, sweep, why};
 
 /// Where they stand, beside those of the classes, which wasm-bindgen makes.
@@ -62,8 +62,8 @@ fn declarations() -> String {
         declared::<models::Far>(),
         declared::<models::Explored<'_>>(),
         declared::<models::Violation>(),
-        declared::<check::valency::Counts>(),
-        declared::<check::valency::Valency>(),
+        declared::<explore::valency::Counts>(),
+        declared::<explore::valency::Valency>(),
         declared::<sweep::Offer>(),
         declared::<sweep::Planned<'_>>(),
         declared::<sweep::PlannedChart<'_>>(),

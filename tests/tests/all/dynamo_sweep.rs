@@ -3,8 +3,10 @@
 
 use check::{Budget, History, Register, RegisterOp, Verdict};
 use machine::{NodeId, NodeSet, Ratio, Time};
-use protocols::client::{ClientNote, Key, Note, Op, Outcome, Process, System, Value, Workload};
-use protocols::dynamo::{self, Conflict, Dot, Dynamo, State};
+use protocols::store::client::{
+    ClientNote, Key, Note, Op, Outcome, Process, System, Value, Workload,
+};
+use protocols::store::dynamo::{self, Conflict, Dot, Dynamo, State};
 use sim::{Delay, Happening, Input, Intervention, Network, Observer, Rng, Setup, World};
 use suite::seeds::{all_seeds, seeds};
 

@@ -1,10 +1,10 @@
-//! A store runs as a part of `protocols::store` as it does alone: the same events, the same states.
+//! A store runs as a part of `protocols::store::any` as it does alone: the same events, the same states.
 
 use machine::{NodeId, NodeSet, Ratio, Time};
-use protocols::client::{Pace, Server, System, Workload};
-use protocols::dynamo::Dynamo;
-use protocols::raft::Raft;
-use protocols::store::Store;
+use protocols::store::any::Store;
+use protocols::store::client::{Pace, Server, System, Workload};
+use protocols::store::dynamo::Dynamo;
+use protocols::store::raft::Raft;
 use sim::{Crashes, Delay, Input, Intervention, Network, Setup, World};
 
 /// The hash of six seconds with faults of every kind: crashes, a lost disk, losses, a cut.

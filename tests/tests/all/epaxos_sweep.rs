@@ -2,8 +2,8 @@
 //! Its invariants must hold, and every history must be linearizable.
 
 use machine::{NodeId, NodeSet, Ratio, Time};
-use protocols::client::{ClientNote, Note, Outcome, Pace, Process, System, Workload};
-use protocols::epaxos::{self, EPaxos, State, invariants};
+use protocols::store::client::{ClientNote, Note, Outcome, Pace, Process, System, Workload};
+use protocols::store::epaxos::{self, EPaxos, State, invariants};
 use sim::{Crashes, Delay, Happening, Input, Intervention, Network, Observer, Rng, Setup, World};
 use std::sync::Mutex;
 use suite::clients::Clients;

@@ -1,12 +1,12 @@
 //! The adversary of the FLP triangle against the graph of all schedules.
 
-use check::explore::{Action, Limits, Model, Search, Successors};
-use check::valency::Valencies;
 use diagrams::ENTRIES;
-use diagrams::figure::{TraceEvent, TraceKind};
-use diagrams::models::ben_or::{self, BenOrSystem};
+use explore::valency::Valencies;
+use explore::{Action, Limits, Model, Search, Successors};
+use figure::{TraceEvent, TraceKind};
+use models::ben_or::{self, BenOrSystem};
 use params::Link;
-use protocols::ben_or::Coin;
+use protocols::consensus::ben_or::Coin;
 
 /// What arrived in a run, in order.
 fn arrivals(link: &str) -> Vec<TraceEvent> {

@@ -1,6 +1,6 @@
 //! Pictures of known runs, as text. `UPDATE=1` rewrites them; look at what changed.
 
-use diagrams::figure::Frame;
+use figure::Frame;
 use machine::Time;
 use params::Link;
 use scene::Scene;

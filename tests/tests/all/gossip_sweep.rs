@@ -2,7 +2,7 @@
 
 use machine::{NodeId, Time};
 use protocols::consensus::Note;
-use protocols::gossip::{Exchange, Gossip};
+use protocols::consensus::gossip::{Exchange, Gossip};
 use sim::{Delay, Happening, Network, Observer, Setup, World};
 
 const ROUND: Time = Time::s(1);

@@ -1,9 +1,9 @@
 //! Lazy replication under thousands of seeds: with every mechanism its promises hold, and each falls without its own.
 
 use machine::{NodeId, NodeSet, Ratio, Time};
-use protocols::client::{Pace, Process, System, Workload};
-use protocols::lazy::invariants::Ghost;
-use protocols::lazy::{Lazy, Mechanism};
+use protocols::store::client::{Pace, Process, System, Workload};
+use protocols::store::lazy::invariants::Ghost;
+use protocols::store::lazy::{Lazy, Mechanism};
 use sim::{
     Clock, Crashes, Delay, Happening, Input, Intervention, Network, Observer, Rng, Setup, World,
 };

@@ -1,9 +1,9 @@
 //! What operations of each consistency level take, measured against the closed forms of
-//! `protocols::levels`: without jitter they are equal to the microsecond.
+//! `protocols::store::levels`: without jitter they are equal to the microsecond.
 
 use machine::{NodeId, Time};
-use protocols::client::{ClientNote, Note, Outcome, Pace, System, Workload};
-use protocols::levels::{Acknowledged, Level, Levels};
+use protocols::store::client::{ClientNote, Note, Outcome, Pace, System, Workload};
+use protocols::store::levels::{Acknowledged, Level, Levels};
 use sim::{Delay, Happening, Network, Observer, Setup, World};
 
 /// Round trips in ms between Virginia, Oregon, Dublin, Singapore and Tokyo; within a region 1 ms.

@@ -2,10 +2,10 @@
 //! clients that move: each keeps what it promises, and is seen to break what only others promise.
 
 use check::Standing;
-use check::session::Guarantee;
+use check::history::session::Guarantee;
 use machine::{NodeId, NodeSet, Ratio, Time};
-use protocols::client::{Note, OpId, Pace, Process, System, Workload};
-use protocols::levels::{Acknowledged, Level, Levels};
+use protocols::store::client::{Note, OpId, Pace, Process, System, Workload};
+use protocols::store::levels::{Acknowledged, Level, Levels};
 use sim::{
     Clock, Crashes, Delay, Happening, Intervention, Network, Observer, Planned, Rng, Setup, World,
 };

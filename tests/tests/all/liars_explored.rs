@@ -3,14 +3,14 @@
 //!
 //! Shortest witnesses stand in `scripts/witnesses/`, and are replayed on the machines alone. `UPDATE=1` rewrites them.
 
-use check::explore::{Limits, Pool, Rules, Search, Shared, Symmetric};
-use diagrams::models::liars::{Bounded, Bracha};
-use diagrams::models::{self, MODELS, Report};
+use explore::{Limits, Pool, Rules, Search, Shared, Symmetric};
 use machine::Progress;
 use machine::{Effect, Effects, Event, Machine, NodeId, NodeSet, Time};
-use protocols::hotstuff::HotStuff;
-use protocols::pbft::Pbft;
-use protocols::reliable_broadcast::ReliableBroadcast;
+use models::liars::{Bounded, Bracha};
+use models::{MODELS, Report};
+use protocols::byzantine::hotstuff::HotStuff;
+use protocols::byzantine::pbft::Pbft;
+use protocols::byzantine::reliable_broadcast::ReliableBroadcast;
 use sim::Rng;
 use std::collections::BTreeSet;
 

@@ -2,8 +2,8 @@
 //! and without fencing tokens.
 
 use machine::{NodeId, NodeSet, Ratio, Time};
-use protocols::client::{Note, Pace, System, Workload};
-use protocols::lock::{self, Lock};
+use protocols::store::client::{Note, Pace, System, Workload};
+use protocols::store::lock::{self, Lock};
 use sim::{
     Clock, Crashes, Delay, Happening, Input, Intervention, Network, Observer, Rng, Setup, World,
 };

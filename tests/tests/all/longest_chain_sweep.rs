@@ -1,9 +1,9 @@
 //! Proof of work: how often a decision is undone, beside the closed form.
 
-use check::mining;
+use check::analysis::mining;
 use machine::{NodeId, NodeSet, Time};
+use protocols::byzantine::longest_chain::{Attack, LongestChain};
 use protocols::consensus::Note;
-use protocols::longest_chain::{Attack, LongestChain};
 use sim::{Delay, Happening, Network, Observer, Setup, World};
 
 /// Whether anybody has decided two values.

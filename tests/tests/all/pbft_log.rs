@@ -1,10 +1,12 @@
 //! PBFT over a log: checkpoints, water marks, and both in view changes.
 
-use diagrams::figure::Standing;
+use figure::Standing;
 use machine::{Effect, Effects, Event, Machine, NodeId, NodeSet, Time};
+use protocols::byzantine::pbft::Pbft;
+use protocols::byzantine::pbft::log::{
+    Change, Checkpoint, Entry, Log, Message, Phase, State, WINDOW,
+};
 use protocols::byzantine::{Among, Lie, tolerated};
-use protocols::pbft::Pbft;
-use protocols::pbft::log::{Change, Checkpoint, Entry, Log, Message, Phase, State, WINDOW};
 use sim::{Delay, Happening, Network, Observer, Rng, Setup, Unstable, World};
 use suite::liars::{self, LIES, trials};
 use suite::seeds::all_seeds;
@@ -176,7 +178,7 @@ fn the_workbench_counts_and_judges_a_log() {
     };
     let report = at_end("f=0&n=7&requests=5");
     let read = |id: &str| report.readout.iter().find(|it| it.id == id).expect(id).amount;
-    let expected = [546.0, 546.0, 5.0, 0.0].map(diagrams::reading::Amount::new);
+    let expected = [546.0, 546.0, 5.0, 0.0].map(figure::reading::Amount::new);
     assert_eq!(["messages", "usual", "checkpoint", "logged"].map(read), expected);
     assert!(at_end("requests=6").verdicts.iter().all(|it| it.standing == Standing::Holds));
     let split = &at_end("requests=6&quorum=small").verdicts[0];

@@ -1,7 +1,7 @@
 //! The load of random quorum systems, against the textbook's program in somebody else's solver.
 //! [Naor & Wool 1998, definition 3.2, with shares of reads and capacities]
 
-use check::quorum::{Capacity, load};
+use check::analysis::quorum::{Capacity, load};
 use machine::{NodeId, NodeSet};
 use microlp::{ComparisonOp, OptimizationDirection, Problem};
 use sim::Rng;

@@ -4,9 +4,11 @@
 use check::{LiveCheck, RegisterOp, Standing};
 use machine::Progress;
 use machine::{NodeId, NodeSet, Ratio, Time};
-use protocols::client::{ClientNote, Note, Op, OpId, Outcome, Pace, Process, System, Workload};
-use protocols::raft::invariants::{Ghost, Servers, Violation};
-use protocols::raft::{Raft, Role, State};
+use protocols::store::client::{
+    ClientNote, Note, Op, OpId, Outcome, Pace, Process, System, Workload,
+};
+use protocols::store::raft::invariants::{Ghost, Servers, Violation};
+use protocols::store::raft::{Raft, Role, State};
 use sim::{
     Crashes, Delay, Happening, Input, Intervention, Network, Observer, Planned, Rng, Setup, World,
 };

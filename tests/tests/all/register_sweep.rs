@@ -2,10 +2,10 @@
 //! what each missing mechanism costs. Latencies are compared with their closed forms.
 
 use machine::{NodeId, NodeSet, Ratio, Time};
-use protocols::client::{Note, Op, Outcome, Pace, Process, System, Workload};
 use protocols::quorum::Quorums;
-use protocols::register::invariants::{self, Invariant};
-use protocols::register::{Abd, State, WriteBack};
+use protocols::store::client::{Note, Op, Outcome, Pace, Process, System, Workload};
+use protocols::store::register::invariants::{self, Invariant};
+use protocols::store::register::{Abd, State, WriteBack};
 use sim::{Crashes, Delay, Happening, Network, Observer, Rng, Setup, World};
 use suite::clients::Clients;
 use suite::seeds::{all_seeds, seeds};

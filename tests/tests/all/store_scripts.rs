@@ -1,17 +1,17 @@
 //! Replicated stores, event by event: the scripts named after each of them.
 
 use machine::{NodeId, NodeSet, Time};
-use protocols::client::{
+use protocols::quorum::Quorums;
+use protocols::store::client::{
     ClientState, ClientTimer, Note, Process, Server, System, Timer, Wire, Workload,
 };
-use protocols::dynamo::{self, Conflict, Dynamo};
-use protocols::epaxos::{self, EPaxos};
-use protocols::levels::{self, Acknowledged, Level, Levels, Seen};
-use protocols::lock::{self, Lock};
-use protocols::quorum::Quorums;
-use protocols::raft::{self, Raft, Role};
-use protocols::register::{self, Abd, WriteBack};
-use protocols::timeline::{self, Read, Timeline, Versions};
+use protocols::store::dynamo::{self, Conflict, Dynamo};
+use protocols::store::epaxos::{self, EPaxos};
+use protocols::store::levels::{self, Acknowledged, Level, Levels, Seen};
+use protocols::store::lock::{self, Lock};
+use protocols::store::pnuts::{self, Read, Timeline, Versions};
+use protocols::store::raft::{self, Raft, Role};
+use protocols::store::register::{self, Abd, WriteBack};
 use std::convert::Infallible;
 use std::fmt::Display;
 use suite::script::Voice;
@@ -325,11 +325,11 @@ impl Spoken for Timeline {
         Ok((Self { moves_after: 2, ..Self::new(3, Time::ms(100), read) }, [3; 2]))
     }
 
-    fn timer(name: &str) -> Option<timeline::Timer> {
-        (name == "sync").then_some(timeline::Timer::Sync)
+    fn timer(name: &str) -> Option<pnuts::Timer> {
+        (name == "sync").then_some(pnuts::Timer::Sync)
     }
 
-    fn server(state: &timeline::State) -> String {
+    fn server(state: &pnuts::State) -> String {
         state.disk().record(0).map_or("has nothing".into(), |record| format!("k0={record}"))
     }
 
@@ -337,12 +337,7 @@ impl Spoken for Timeline {
         format!("has seen {}", client.seen())
     }
 
-    fn judge(
-        &self,
-        (): &mut (),
-        _: NodeId,
-        servers: &[Option<&timeline::State>],
-    ) -> Option<String> {
+    fn judge(&self, (): &mut (), _: NodeId, servers: &[Option<&pnuts::State>]) -> Option<String> {
         let up = (0..).map(NodeId).zip(servers);
         let disks = up.filter_map(|(at, state)| Some((at, (*state)?.disk())));
         let masters = Self::masters(3, 0, disks);

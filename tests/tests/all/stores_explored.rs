@@ -1,6 +1,5 @@
 //! Replicated stores and a broadcast, in every order in which messages can arrive: all of a few requests.
 
-use diagrams::models;
 use machine::Progress;
 
 /// How many configurations there are, and which properties fall in one of them.

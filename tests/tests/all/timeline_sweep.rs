@@ -1,11 +1,11 @@
 //! Records with a master each: what they promise under faults, what they cost, and where they move.
 
-use check::session::Guarantee;
+use check::history::session::Guarantee;
 use machine::{NodeId, NodeSet, Ratio, Time};
-use protocols::client::{
+use protocols::store::client::{
     ClientNote, Key, Note, Op, Outcome, Pace, Process, ProcessDisk, System, Value, Workload,
 };
-use protocols::timeline::{self, Read, Timeline, Version};
+use protocols::store::pnuts::{self, Read, Timeline, Version};
 use sim::{
     Crashes, Delay, Happening, Input, Intervention, Life, Network, Observer, Rng, Setup, World,
 };
@@ -48,7 +48,7 @@ impl Observer<System<Timeline>> for Watch {
                     self.outcomes.push((at, *client, *outcome));
                 }
             }
-            Happening::Noted(_, Note::Server(timeline::Note::HandedOver { .. })) => self.moved += 1,
+            Happening::Noted(_, Note::Server(pnuts::Note::HandedOver { .. })) => self.moved += 1,
             _ => {}
         }
     }
@@ -70,7 +70,7 @@ impl Observer<System<Timeline>> for Watch {
 }
 
 /// The disks of all servers that have started.
-fn disks(world: &World<System<Timeline>>) -> Vec<(NodeId, &timeline::Disk)> {
+fn disks(world: &World<System<Timeline>>) -> Vec<(NodeId, &pnuts::Disk)> {
     let disk = |at| match world.life(at) {
         Life::Up(Process::Server(state)) => Some((at, state.disk())),
         Life::Down(ProcessDisk::Server(disk)) => Some((at, disk)),

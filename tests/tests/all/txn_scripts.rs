@@ -2,8 +2,10 @@
 //! that a trace shows the transactions alone.
 
 use machine::{NodeId, Time};
-use protocols::client::Pace;
-use protocols::txn::{Clocks, Message, Note, Server, State, Timer, Transactions, invariants};
+use protocols::store::client::Pace;
+use protocols::store::txn::{
+    Clocks, Message, Note, Server, State, Timer, Transactions, invariants,
+};
 use suite::script::Voice;
 
 struct TxnVoice;
@@ -34,7 +36,7 @@ impl Voice for TxnVoice {
 
     fn timer(&self, _: NodeId, name: &str) -> Option<Timer> {
         Some(match name {
-            "election" => Timer::Raft(protocols::raft::Timer::Election),
+            "election" => Timer::Raft(protocols::store::raft::Timer::Election),
             "retry" => Timer::Retry,
             "past" => Timer::Past,
             "close" => Timer::Close,

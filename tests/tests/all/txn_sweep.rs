@@ -2,11 +2,11 @@
 //! clocks that are worse.
 
 use check::Standing;
-use check::transactions::Model;
+use check::history::transactions::Model;
 use machine::{NodeId, NodeSet, Ratio, Time};
-use protocols::client::{OpId, Pace};
-use protocols::txn::latency::{self, Shard};
-use protocols::txn::{Clocks, Outcome, Transactions};
+use protocols::store::client::{OpId, Pace};
+use protocols::store::txn::latency::{self, Shard};
+use protocols::store::txn::{Clocks, Outcome, Transactions};
 use sim::{Clock, Crashes, Delay, Input, Intervention, Network, Rng, Setup, World};
 use std::sync::Mutex;
 use suite::seeds::{all_seeds, seeds};

@@ -1,7 +1,7 @@
 //! The panel that explores: every schedule, searched in a worker as the command line searches.
 
 use crate::reader::{Reader, strings};
-use diagrams::models;
+
 use machine::Progress;
 use serde_json::{Value, json};
 use suite::browser::{Screen, Theme};

@@ -122,7 +122,7 @@ fn pasted_regions_survive_undo_reload_back_exports_and_sharing() {
     reader.run(KEEPS_FILES, &[]);
     reader.press_named("Share");
     reader.press_named("CSV");
-    diagrams::still::complete(native.as_mut());
+    figure::still::complete(native.as_mut());
     let csv =
         lab::text(|line| lab::history::write(&native.history(), lab::history::Form::Csv, line));
     assert!(reader.has_file("latency-history.csv") == csv, "the export is of another run");

@@ -1,8 +1,8 @@
 //! Every schedule of a model.
 
 use crate::js::given;
-use diagrams::models::{self, BadSpec, Exploration, Violation, Worked};
 use machine::Progress;
+use models::{BadSpec, Exploration, Violation, Worked};
 use wasm_bindgen::prelude::*;
 
 /// More states a page does not offer to keep, of about 100 bytes each: it has less room than a

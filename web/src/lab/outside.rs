@@ -2,7 +2,7 @@
 
 use crate::js::given;
 use check::Budget;
-use check::outside::{Format, ModelName, Question};
+use check::import::{Format, ModelName, Question};
 use machine::Progress;
 use svg::Coloring;
 use wasm_bindgen::prelude::*;

@@ -1,7 +1,7 @@
 //! A sweep in a page's workers: one object plans and sums up, others make runs in turn.
 
 use crate::js::given;
-use diagrams::reading::Amount;
+use figure::reading::Amount;
 use lab::sweep::{self, Asked, Offer, Outcome, Outcomes, Plan, Plot, Row, Shown, Worst};
 use params::Spec;
 use svg::Coloring;

@@ -1,9 +1,9 @@
 //! A link's whole run, written out.
 
 use crate::js::given;
-use diagrams::Figure;
-use diagrams::figure::Frame;
-use diagrams::still;
+use figure::Figure;
+use figure::Frame;
+use figure::still;
 use js_sys::Array;
 use lab::{history, trace};
 use machine::Time;

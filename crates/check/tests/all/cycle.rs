@@ -1,7 +1,7 @@
 //! The small search for cycles against the complete checker of transactions.
 
-use check::session::{Serial, Sessions};
-use check::transactions::{Model, Step, Transactions};
+use check::history::session::{Serial, Sessions};
+use check::history::transactions::{Model, Step, Transactions};
 use check::{History, RegisterOp, Standing};
 use machine::Progress;
 use machine::{Time, stable_hash};

@@ -4,6 +4,5 @@ mod cycle;
 mod oracle;
 mod outside;
 mod session;
-mod system;
 mod transactions;
 mod witness;

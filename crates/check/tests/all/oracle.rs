@@ -1,8 +1,8 @@
 //! The checker against brute force: all orders that respect real time, on small random histories.
 
 use check::history::NEVER;
-use check::model::{Answers, KeyValue, KeyValueOp, Micro, MultiRegister, Mutex, MutexOp};
-use check::model::{Queue, QueueOp, Set, SetOp};
+use check::history::model::{Answers, KeyValue, KeyValueOp, Micro, MultiRegister, Mutex, MutexOp};
+use check::history::model::{Queue, QueueOp, Set, SetOp};
 use check::{End, History, Judge, Model, Op, Register, RegisterOp, Standing, Verdict};
 use machine::Time;
 use machine::{Limit, Progress};

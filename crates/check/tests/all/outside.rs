@@ -1,8 +1,8 @@
 //! Histories from files, with what is known of them.
 
 use check::Standing;
-use check::outside::{Format, Judgement, ModelName, Question, judge, parse};
-use check::transactions::Model as Isolation;
+use check::history::transactions::Model as Isolation;
+use check::import::{Format, Judgement, ModelName, Question, judge, parse};
 use machine::Progress;
 use proptest::prelude::*;
 

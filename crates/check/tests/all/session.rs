@@ -1,7 +1,7 @@
 //! Session guarantees against their definitions, on small random histories.
 
 use check::RegisterOp::{Read, Write};
-use check::session::{Guarantee, Sessions, Verdict};
+use check::history::session::{Guarantee, Sessions, Verdict};
 use check::{End, History, Op, RegisterOp};
 use machine::Time;
 

@@ -1,8 +1,8 @@
 //! Isolation against its definitions by visibility and arbitration, on small random histories, and
 //! each anomaly by an example.
 
-use check::transactions::Step::{Append, List, Read, Write};
-use check::transactions::{Model, Step, Transactions};
+use check::history::transactions::Step::{Append, List, Read, Write};
+use check::history::transactions::{Model, Step, Transactions};
 use check::{End, History, Op, Standing};
 use machine::Progress;
 use machine::Time;

@@ -1,7 +1,8 @@
 //! Witnesses of long histories: only the operations that matter are left of thousands.
 
-use check::model::{Mutex, MutexOp, Queue, QueueOp};
-use check::{Budget, End, History, Model, Verdict, Witness, judge};
+use check::history::model::{Mutex, MutexOp, Queue, QueueOp};
+use check::judge;
+use check::{Budget, End, History, Model, Verdict, Witness};
 use machine::Time;
 
 /// A step of one process: an operation that returns before the next step of the others, or that

@@ -1,9 +1,9 @@
 //! The command as its users call it: what it prints, and what its exit status says.
 
 use crate::call::{bivalent, call, folder, root};
-use diagrams::figure::Frame;
-use diagrams::still;
 use expect_test::{Expect, expect, expect_file};
+use figure::Frame;
+use figure::still;
 use serde_json::Value;
 use std::collections::BTreeSet;
 use std::fs;

@@ -2,8 +2,8 @@
 //! it is said to show.
 
 use chapter::reference::{BOARD, DEBUGGING, DUALITIES, INSIGHTS, Run, Shows, TABLES, tours};
-use diagrams::figure::{Report, Standing};
-use diagrams::still;
+use figure::still;
+use figure::{Report, Standing};
 use std::collections::BTreeSet;
 
 /// Each run that the page leads to, once.

@@ -16,7 +16,7 @@ pub use ground::{Ground, Sight};
 pub use processes::letter;
 pub use tree::{PENDING, taken};
 
-use crate::figure::Frame;
+use figure::Frame;
 use scene::{Font, Lettering, Point, Rect, Scene, Style, Token, metrics};
 
 /// All that the views draw.

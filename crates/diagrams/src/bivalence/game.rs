@@ -5,11 +5,11 @@ use super::params::{self, Crashed, Params, Toss};
 use super::protocol::{Protocol, ProtocolView};
 use super::rotating::Rotating;
 use super::silent::{Silent, SilentView};
-use crate::models::{self, ben_or};
-use check::explore::{Action, By, Model, Process, Successors, System, View};
+use explore::{Action, By, Model, Process, Successors, System, View};
 use machine::NodeId;
-use protocols::ben_or::{BenOr, Coin};
-use protocols::naive::{Naive, Rule};
+use models::ben_or;
+use protocols::consensus::ben_or::{BenOr, Coin};
+use protocols::consensus::naive::{Naive, Rule};
 
 /// How many processes there are to decide.
 pub const PROCESSES: u8 = 3;
@@ -252,7 +252,7 @@ impl Model for Played {
         }
     }
 
-    fn look(&mut self, state: &[u32]) -> check::explore::Look {
+    fn look(&mut self, state: &[u32]) -> explore::Look {
         self.system.look(state)
     }
 
@@ -264,9 +264,9 @@ impl Model for Played {
         self.system.describe(state, action)
     }
 
-    fn after(&mut self, state: &[u32], taken: u32, event: u32) -> check::explore::After {
+    fn after(&mut self, state: &[u32], taken: u32, event: u32) -> explore::After {
         if self.ahead.is_some() {
-            return check::explore::After::Unknown;
+            return explore::After::Unknown;
         }
         self.system.after(state, taken, event)
     }

@@ -1,7 +1,7 @@
 //! The graph that a run is in, laid out: a layer for each distance from its beginning.
 
 use super::map::Map;
-use check::valency::Valency;
+use explore::valency::Valency;
 
 /// The states that can be reached from one, by distance.
 pub struct Layers {

@@ -3,9 +3,9 @@
 use super::draw::{self, glyph};
 use super::play::By;
 use super::snapshot::Stand;
-use crate::figure::{SAMPLE, Sign, words};
-use crate::parts::signs::MIDDLE;
-use check::valency::Valency;
+use crate::kit::parts::signs::MIDDLE;
+use explore::valency::Valency;
+use figure::{SAMPLE, Sign, words};
 use scene::{Point, Scene, Style, Token};
 
 /// All of them, in the order of the legend.

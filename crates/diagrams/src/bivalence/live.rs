@@ -3,7 +3,7 @@
 use super::game::{Delivery, PROCESSES, suspected};
 use super::protocol::{Disk, Msg, Protocol, ProtocolView};
 use super::silent::{Life, Silent, SilentView};
-use check::explore::{Fate, View};
+use explore::{Fate, View};
 use machine::{Effect, Effects, Event, Machine, NodeId};
 use protocols::consensus::{Consensus, Note, letter};
 use std::hash::{Hash, Hasher};

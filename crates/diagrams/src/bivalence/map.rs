@@ -1,8 +1,8 @@
 //! Where a run can go: the whole graph of a game, and what can be decided from each of its states.
 
 use super::game::{Delivery, Game};
-use check::explore::{Edge, Graph, Limits, Schedule, Search, Step};
-use check::valency::{Scheduler, Valencies, Valency, Waits};
+use explore::valency::{Scheduler, Valencies, Valency, Waits};
+use explore::{Edge, Graph, Limits, Schedule, Search, Step};
 use machine::Progress;
 
 /// No graph of the games is larger.

@@ -3,9 +3,9 @@
 use super::play;
 use super::snapshot::Snapshot;
 use super::words;
-use crate::action::{Action, Choice};
-use crate::parts::words::capital;
-use check::valency::Valency;
+use crate::kit::parts::words::capital;
+use explore::valency::Valency;
+use figure::action::{Action, Choice};
 
 /// The choices of a target; `levels` and `siblings` are how the path is shown.
 pub fn choices(snapshot: &Snapshot, (levels, siblings): (u32, bool), target: &str) -> Vec<Choice> {

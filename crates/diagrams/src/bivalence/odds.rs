@@ -5,7 +5,7 @@ use super::map::Map;
 use super::params::{Params, Player};
 use super::play;
 use super::words;
-use check::valency::Scheduler;
+use explore::valency::Scheduler;
 use machine::stable_hash;
 
 /// Over so many runs it is measured.

@@ -4,8 +4,8 @@ use super::game::{Delivery, PROCESSES, event};
 use super::live::Live;
 use super::map::{Map, Move};
 use super::params::{Params, Player};
-use check::explore::{Schedule, Step};
-use check::valency::Valency;
+use explore::valency::Valency;
+use explore::{Schedule, Step};
 use machine::{NodeId, stable_hash};
 use std::collections::VecDeque;
 

@@ -1,6 +1,6 @@
 //! Examples: the adversary first, then a turn of one's own, the ways out, and what others give up.
 
-use crate::figure::{Preset, Step, step};
+use figure::{Preset, Step, step};
 use machine::Time;
 
 /// All of them.

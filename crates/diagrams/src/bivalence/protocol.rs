@@ -1,15 +1,15 @@
 //! The protocols that are played as one machine, and what the explorer is told about them.
 
 use super::game::name;
-use crate::models::ben_or::BenOrView;
-use crate::one_of::one_of;
-use check::explore::{Fate, View};
+use crate::kit::one_of::one_of;
+use explore::{Fate, View};
 use machine::NodeId;
-use protocols::ben_or::{BenOr, Phase};
-use protocols::chandra_toueg::{self, ChandraToueg};
+use models::ben_or::BenOrView;
 use protocols::consensus::Consensus;
+use protocols::consensus::ben_or::{BenOr, Phase};
+use protocols::consensus::chandra_toueg::{self, ChandraToueg};
+use protocols::consensus::naive::Naive;
 use protocols::detector;
-use protocols::naive::Naive;
 use std::cmp::Ordering;
 
 one_of!(Naive(Naive), BenOr(BenOr), ChandraToueg(ChandraToueg));

@@ -1,10 +1,10 @@
-//! Runs that the explorer found (`crate::models`), as links to this diagram.
+//! Runs that the explorer found (`models`), as links to this diagram.
 
 use super::ENTRY;
 use super::game::PROCESSES;
 use super::play::{Act, Choice, write_all};
-use crate::models::Witness;
-use check::explore::Happening;
+use explore::Happening;
+use models::Witness;
 use params::Link;
 
 /// The link that replays a run of `model`, a name and its keys; none if it cannot happen here. This

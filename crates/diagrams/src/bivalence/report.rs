@@ -7,8 +7,8 @@ use super::params::{Crashed, Params, Protocol};
 use super::play::{By, Run, words as valency_words};
 use super::snapshot::Snapshot;
 use super::words;
-use crate::figure::{Mark, MarkKind, Reading, Standing, Verdict};
-use check::valency::Valency;
+use explore::valency::Valency;
+use figure::{Mark, MarkKind, Reading, Standing, Verdict};
 use machine::{NodeId, Time};
 use protocols::consensus::Note;
 

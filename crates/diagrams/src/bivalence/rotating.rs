@@ -12,11 +12,11 @@ use super::game::{Delivery, Game, PROCESSES, detector, name};
 use super::live::Live;
 use super::protocol::{Protocol, ProtocolView, fate, suspicion};
 use super::silent::{Life, Silent, SilentView};
-use crate::models;
-use check::explore::{After, By, Fate, Look, Model, Successors};
+
+use explore::{After, By, Fate, Look, Model, Successors};
 use machine::{Effect, Effects, Event, Machine, NodeId};
-use protocols::chandra_toueg::{ChandraToueg, Message, State};
 use protocols::consensus::Consensus;
+use protocols::consensus::chandra_toueg::{ChandraToueg, Message, State};
 use protocols::detector::Detector;
 use std::collections::BTreeMap;
 

@@ -1,6 +1,6 @@
 //! A machine of which one process may have crashed before its first step, and all may have clocks.
 
-use check::explore::{Fate, View};
+use explore::{Fate, View};
 use machine::{Effect, Effects, Event, Machine, NodeId, Time};
 
 /// Any machine; the `dead` process never takes a step.

@@ -4,7 +4,7 @@ use super::game::{Delivery, PROCESSES};
 use super::live::{Face, Letter};
 use super::map::{Map, Move};
 use super::play::{By, Run};
-use check::valency::Valency;
+use explore::valency::Valency;
 use machine::NodeId;
 
 /// A delivery by receiver and sender.

@@ -10,7 +10,7 @@ use super::map::Map;
 use super::play::{self, Choice, Run};
 use super::snapshot::{Pair, Snapshot};
 use super::words;
-use crate::parts::words::capital;
+use crate::kit::parts::words::capital;
 use machine::NodeId;
 
 /// What targets are looked up in.

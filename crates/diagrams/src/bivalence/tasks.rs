@@ -4,7 +4,7 @@ use super::game::PROCESSES;
 use super::map::Map;
 use super::params::{Params, Protocol};
 use super::play::{By, Run};
-use check::valency::Valency;
+use explore::valency::Valency;
 
 /// So many deliveries of the reader's own without a decision.
 const OWN: usize = 12;

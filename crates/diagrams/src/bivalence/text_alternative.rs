@@ -4,7 +4,7 @@ use super::game::{event, name};
 use super::odds::Odds;
 use super::snapshot::Snapshot;
 use super::words;
-use crate::figure::TextAlternative;
+use figure::TextAlternative;
 use machine::NodeId;
 
 /// A row for each delivery that is possible, one for each process, and the odds.

@@ -5,7 +5,7 @@ use super::live::Letter;
 use super::map::Map;
 use super::play::Run;
 use super::words;
-use crate::figure::{Carried, TraceEvent, TraceKind};
+use figure::{Carried, TraceEvent, TraceKind};
 use machine::Time;
 
 /// Hands out every delivery in order, each followed by what it made its receiver send.

@@ -6,7 +6,7 @@ use super::odds::{After, Odds};
 use super::params::Player;
 use super::play::{By, Choice, Run};
 use super::snapshot::{Branch, Pair, Stand, Why};
-use check::valency::Valency;
+use explore::valency::Valency;
 use protocols::consensus::Note;
 use scene::number;
 

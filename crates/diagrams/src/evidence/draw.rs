@@ -3,14 +3,14 @@
 mod life;
 mod trust;
 
-use super::figure::{Evidence, Store};
+use super::diagram::{Evidence, Store};
 use super::params::Checks;
 use super::words as say;
-use crate::cluster::{Run, Stage, zoom_to};
-use crate::figure::{Frame, SAMPLE, Sign, words};
-use crate::lanes::{self, SpaceTime};
-use crate::parts::signs::{self, MIDDLE};
-use check::evidence::{Acted, Basis, Kind, Ledger, State, Stretch};
+use crate::kit::cluster::{Run, Stage, zoom_to};
+use crate::kit::lanes::{self, SpaceTime};
+use crate::kit::parts::signs::{self, MIDDLE};
+use check::analysis::evidence::{Acted, Basis, Kind, Ledger, State, Stretch};
+use figure::{Frame, SAMPLE, Sign, words};
 use machine::{NodeId, Time};
 use scene::layout::Lanes;
 use scene::metrics::text_width;

@@ -1,7 +1,7 @@
 //! What a reader can set.
 
-use crate::cluster::Travel;
-use crate::cluster::groups::{Clients, Faults, Network};
+use crate::kit::cluster::Travel;
+use crate::kit::cluster::groups::{Clients, Faults, Network};
 use machine::{NodeId, Ratio, Time};
 use params::{Issue, choice, ms, params, percent, secs};
 

@@ -1,7 +1,7 @@
 //! Leases, and what was done on them, in words.
 
-use crate::figure::TextAlternative;
-use check::evidence::{Acted, Basis, Evidence, Kind, Ledger, State};
+use check::analysis::evidence::{Acted, Basis, Evidence, Kind, Ledger, State};
+use figure::TextAlternative;
 use machine::Time;
 use scene::number;
 

@@ -1,17 +1,17 @@
 //! What each kind of evidence costs while its subject lives, and how long it is believed after the subject
 //! has crashed: measured in runs of their own.
 
-use super::figure::design;
+use super::diagram::design;
 use super::params::{Kind, Params};
-use crate::batch::{Batch, Beside};
-use crate::cluster::{Cluster, Travel};
+use crate::kit::batch::{Batch, Beside};
+use crate::kit::cluster::{Cluster, Travel};
 use machine::{Machine, NodeId, Time};
-use protocols::attest::Attest;
-use protocols::client::{Note, Wire};
+use protocols::detector::attest::Attest;
 use protocols::detector::estimate::{Method, Tuning};
 use protocols::detector::swim::Swim;
 use protocols::detector::watch::{Msg, Spread, Watch};
-use protocols::lock::{self, Lock, Peer};
+use protocols::store::client::{Note, Wire};
+use protocols::store::lock::{self, Lock, Peer};
 use scene::{Shape, Token};
 use sim::{Happening, Input, Intervention, Observer, Setup};
 

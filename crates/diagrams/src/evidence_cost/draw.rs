@@ -1,11 +1,11 @@
 //! Two charts over how long evidence lasts: what it costs, and how long it is believed after its subject is gone.
 
 use super::costs::{self, Costs};
-use super::figure::EvidenceCost;
+use super::diagram::EvidenceCost;
 use super::params::Kind;
-use crate::cluster::Stage;
-use crate::figure::{Frame, Sign, words};
-use crate::parts::signs::MIDDLE;
+use crate::kit::cluster::Stage;
+use crate::kit::parts::signs::MIDDLE;
+use figure::{Frame, Sign, words};
 use machine::Time;
 use scene::chart::{Axis, Lines, Rule, Sample, Series, Trace, short};
 use scene::layout::{Wish, place_labels};

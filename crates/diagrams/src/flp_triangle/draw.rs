@@ -8,9 +8,9 @@ use super::params::{Params, Timing};
 use super::protocol::{Msg, Protocol};
 use super::run::Run;
 use super::words;
-use crate::agreement::{Lanes, Shown as _};
-use crate::figure::Frame;
-use crate::lanes::Look;
+use crate::kit::agreement::{Lanes, Shown as _};
+use crate::kit::lanes::Look;
+use figure::Frame;
 use machine::Time;
 use scene::{Point, Rect, Scene, Shape, Style, Token};
 

@@ -1,9 +1,9 @@
 //! The signs of the plate and of the run.
 
 use super::draw::{self, glyph};
-use crate::agreement;
-use crate::figure::{Sign, signs, words};
-use crate::parts::signs::MIDDLE;
+use crate::kit::agreement;
+use crate::kit::parts::signs::MIDDLE;
+use figure::{Sign, signs, words};
 use scene::{Scene, Token};
 
 /// All of them, in the order of the legend.

@@ -1,6 +1,6 @@
 //! Examples: the middle, and one for each way out.
 
-use crate::figure::{Preset, Step, step};
+use figure::{Preset, Step, step};
 use machine::Time;
 
 /// All of them.

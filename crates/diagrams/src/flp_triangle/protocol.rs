@@ -1,13 +1,13 @@
 //! The protocols that run here as one machine.
 
-use crate::agreement::Shown;
-use crate::one_of::one_of;
+use crate::kit::agreement::Shown;
+use crate::kit::one_of::one_of;
 use machine::NodeSet;
-use protocols::ben_or::{BenOr, Phase, Says};
-use protocols::flood_set::FloodSet;
-use protocols::naive::{Input, Naive};
-use protocols::paxos::{Message, Paxos};
-use protocols::rounds::Rounds;
+use protocols::consensus::ben_or::{BenOr, Phase, Says};
+use protocols::consensus::flood_set::FloodSet;
+use protocols::consensus::naive::{Input, Naive};
+use protocols::consensus::paxos::{Message, Paxos};
+use protocols::consensus::rounds::Rounds;
 use sim::World;
 use std::hash::{Hash, Hasher};
 

@@ -4,10 +4,10 @@ use super::claim::{Assumption, Witness};
 use super::params::Params;
 use super::run::Run;
 use super::words;
-use crate::agreement::{DECIDED, Record, What};
-use crate::figure::{Mark, MarkKind, Reading, Standing, Verdict};
-use crate::reading::us;
-use crate::run::Run as _;
+use crate::kit::agreement::{DECIDED, Record, What};
+use figure::reading::us;
+use figure::run::Run as _;
+use figure::{Mark, MarkKind, Reading, Standing, Verdict};
 use machine::Time;
 
 /// All that a report is made from.

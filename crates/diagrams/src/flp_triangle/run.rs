@@ -3,16 +3,16 @@
 use super::claim::Witness;
 use super::params::{Params, Victim};
 use super::protocol::{Msg, Protocol};
-use crate::agreement::{Ran, Writer};
-use crate::run::{Run as _, Timed};
+use crate::kit::agreement::{Ran, Writer};
+use figure::run::{Run as _, Timed};
 use machine::{NodeId, NodeSet, Time};
-use protocols::ben_or::{BenOr, Coin, Says};
 use protocols::consensus::Bit;
+use protocols::consensus::ben_or::{BenOr, Coin, Says};
+use protocols::consensus::flood_set::FloodSet;
+use protocols::consensus::naive::{Input as Proposal, Naive, Rule};
+use protocols::consensus::paxos::{Paxos, Proposers};
+use protocols::consensus::rounds::Rounds;
 use protocols::detector::Detector;
-use protocols::flood_set::FloodSet;
-use protocols::naive::{Input as Proposal, Naive, Rule};
-use protocols::paxos::{Paxos, Proposers};
-use protocols::rounds::Rounds;
 use sim::{Delay, Flight, Input, Intervention, Network, Planned, Setup, Unstable, World};
 
 /// A run with its playhead.

@@ -3,7 +3,7 @@
 use super::claim::{Assumption, Witness};
 use super::params::Params;
 use super::run::Run;
-use crate::figure::TextAlternative;
+use figure::TextAlternative;
 use machine::{NodeId, NodeSet};
 
 /// The statement as the caption, then a row for each assumption and each process.

@@ -4,7 +4,7 @@ use super::claim::Witness;
 use super::params::Params;
 use super::protocol::Protocol;
 use super::run::Run;
-use crate::agreement::{DECIDES, Story};
+use crate::kit::agreement::{DECIDES, Story};
 use machine::Time;
 use scene::number;
 

@@ -1,6 +1,6 @@
 //! What is proved impossible for a linearizable store, shaded behind the designs.
 
-use super::figure::least;
+use super::diagram::least;
 use super::params::{Axis, Params};
 use scene::{Hit, Lettering, Point, Rect, Scene, Style, Token};
 use std::ops::Range;

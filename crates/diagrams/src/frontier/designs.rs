@@ -4,7 +4,7 @@ use super::params::{Axis, Params, Settings};
 use super::plans::{self, NAMED, Plan};
 use super::store::Store;
 use super::trials::{Measured, Trials};
-use crate::units::Units;
+use figure::units::Units;
 use machine::Time;
 
 /// All designs, as far as they are measured.

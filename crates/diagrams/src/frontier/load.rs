@@ -1,8 +1,8 @@
 //! How much a request costs the busiest replica.
 
-use crate::cluster::{Cluster, Watched};
+use crate::kit::cluster::{Cluster, Watched};
 use machine::{NodeId, Time};
-use protocols::client::Wire;
+use protocols::store::client::Wire;
 use sim::{Happening, MsgId, Observer};
 
 /// Counts the messages that each replica receives and sends because clients ask: requests, answers, and all

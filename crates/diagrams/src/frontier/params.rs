@@ -1,8 +1,8 @@
 //! What a reader can set.
 
 use super::store::Store;
-use crate::cluster::groups::{Clients, Faults};
-use crate::geography::{Regions, Spread};
+use crate::kit::cluster::groups::{Clients, Faults};
+use crate::kit::geography::{Regions, Spread};
 use machine::{Ratio, Time};
 use params::{With, choice, params, percent, rate, secs};
 

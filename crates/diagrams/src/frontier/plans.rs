@@ -2,7 +2,7 @@
 
 use super::params::Params;
 use super::store::Store;
-use crate::geography::Sites;
+use crate::kit::geography::Sites;
 use geo::Matrix;
 
 /// A way to set up and place a store.

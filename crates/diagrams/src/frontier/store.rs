@@ -1,14 +1,14 @@
 //! The ways to set up a store that designs differ in.
 
-use crate::geography::Sites;
-use crate::setups::{dynamo, levels};
+use crate::kit::geography::Sites;
+use crate::kit::setups::{dynamo, levels};
 use machine::{NodeId, NodeSet, Time};
 use params::choice;
-use protocols::dynamo::Dynamo;
-use protocols::levels::{Acknowledged, Level, Levels};
 use protocols::quorum::Quorums;
-use protocols::register::Abd;
-use protocols::store::OneOfThree::{self, First, Second, Third};
+use protocols::store::any::OneOfThree::{self, First, Second, Third};
+use protocols::store::dynamo::Dynamo;
+use protocols::store::levels::{Acknowledged, Level, Levels};
+use protocols::store::register::Abd;
 
 choice! {
     /// How a store is set up.

@@ -4,7 +4,7 @@
 use super::designs::Designs;
 use super::params::{Axis, Params};
 use super::trials::Measured;
-use crate::figure::TextAlternative;
+use figure::TextAlternative;
 use scene::number;
 
 /// A row for the reader's own design, for each after a known product, and for each on the frontier.

@@ -5,11 +5,11 @@ use super::compose::{Composed, Graph};
 use super::draw::glyph;
 use super::edit::TOOLS;
 use super::lattice::Axis;
-use crate::cluster::Run;
-use crate::parts::words;
+use crate::kit::cluster::Run;
+use crate::kit::parts::words;
 use machine::NodeId;
-use protocols::client::Process;
-use protocols::services::{Capsule, Flag, Role, SERVICES_MAX, Services, State};
+use protocols::store::client::Process;
+use protocols::store::services::{Capsule, Flag, Role, SERVICES_MAX, Services, State};
 use scene::metrics::ellipsize;
 use scene::{Hit, Lettering, Point, Rect, Scene, Style, Token};
 

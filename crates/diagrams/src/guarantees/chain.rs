@@ -2,7 +2,7 @@
 
 use machine::{Ratio, Time};
 use params::{Spec, Text, Texts, help, percent, secs};
-use protocols::services::{Flag, SERVICES_MAX, STORES_MAX};
+use protocols::store::services::{Flag, SERVICES_MAX, STORES_MAX};
 
 /// The kind of a service.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd)]

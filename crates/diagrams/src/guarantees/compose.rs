@@ -11,9 +11,9 @@ use super::lattice::{
 };
 use super::params::{Params, Promise, Writes};
 use machine::{NodeId, Ratio, Time};
-use protocols::client::Key;
-use protocols::levels::{Level, Levels};
-use protocols::services::{Flag, KEYS, Role, Service, Services};
+use protocols::store::client::Key;
+use protocols::store::levels::{Level, Levels};
+use protocols::store::services::{Flag, KEYS, Role, Service, Services};
 
 /// The reads among so many operations of a client are one read-only transaction.
 pub const TRANSACTION_OPS: u32 = 2;

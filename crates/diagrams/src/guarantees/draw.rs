@@ -2,11 +2,11 @@
 
 use super::canvas::{self, Canvas};
 use super::compose::Composed;
-use super::figure::{Guarantees, answered};
+use super::diagram::{Guarantees, answered};
 use super::lattice::{Axis, within};
-use crate::cluster::{Known, Stage};
-use crate::figure::{Frame, SAMPLE, Sign, words};
-use crate::parts::signs::{MIDDLE, kept};
+use crate::kit::cluster::{Known, Stage};
+use crate::kit::parts::signs::{MIDDLE, kept};
+use figure::{Frame, SAMPLE, Sign, words};
 use machine::Time;
 use scene::{Hit, Lettering, Point, Rect, Scene, Shape, Style, Token};
 

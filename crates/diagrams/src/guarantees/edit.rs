@@ -2,7 +2,7 @@
 
 use super::chain::{Chain, FLAGS, KINDS, Kind, Part, UP};
 use super::compose::Graph;
-use crate::figure::{Action, Choice};
+use figure::{Action, Choice};
 use machine::Ratio;
 
 /// What is applied to a service.

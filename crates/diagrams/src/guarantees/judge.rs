@@ -2,8 +2,8 @@
 
 use super::compose::{Composed, TRANSACTION_OPS};
 use super::lattice::{Axis, CAUSAL, FRESH, LINEARIZABLE, Vector};
-use crate::cluster::{Contradiction, Known};
-use check::session::{Guarantee, Serial, Sessions, Verdict};
+use crate::kit::cluster::{Contradiction, Known};
+use check::history::session::{Guarantee, Serial, Sessions, Verdict};
 use machine::{Ratio, Time};
 use scene::number;
 

@@ -1,7 +1,7 @@
 //! What a reader can set.
 
 use super::chain::{Chain, Kind, Part};
-use crate::cluster::groups::{Clients, Faults, Network};
+use crate::kit::cluster::groups::{Clients, Faults, Network};
 use machine::Time;
 use params::{With, choice, ms, params, percent, secs};
 

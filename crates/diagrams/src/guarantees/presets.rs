@@ -1,6 +1,6 @@
 //! The examples: counterexamples to composition, and what repairs them.
 
-use crate::figure::{Preset, Step, step};
+use figure::{Preset, Step, step};
 use machine::Time;
 
 pub static PRESETS: &[Preset] = &[

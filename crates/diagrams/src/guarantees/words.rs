@@ -2,8 +2,8 @@
 
 use super::chain::Kind;
 use super::compose::{Composed, Graph};
-use crate::cluster::words;
-use protocols::services::{Capsule, Flag, KEYS, unkeyed};
+use crate::kit::cluster::words;
+use protocols::store::services::{Capsule, Flag, KEYS, unkeyed};
 use sim::Names;
 
 impl Graph {

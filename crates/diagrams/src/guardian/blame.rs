@@ -3,10 +3,10 @@
 //! The run is made again and again, and the mechanism is switched on after some of its events. Bisection finds an
 //! event such that the run is correct if the mechanism comes just before it, and wrong if it comes just after.
 
-use super::figure::{Store, design};
+use super::diagram::{Store, design};
 use super::params::Params;
 use super::probe::{EVENTS_MAX, Event, Probe};
-use crate::cluster;
+use crate::kit::cluster;
 use machine::Time;
 use sim::{Happening, Input, Names};
 

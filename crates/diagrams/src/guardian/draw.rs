@@ -1,12 +1,12 @@
 //! The chain from threat to action, the cluster, and what clients saw with the mechanism and without.
 
 use super::chain::{self, Chain};
-use super::figure::{Guardian, at_stake};
+use super::diagram::{Guardian, at_stake};
 use super::params::Guard;
 use super::twin::Twin;
-use crate::cluster::Stage;
-use crate::figure::{Frame, SAMPLE, Sign, Standing, Verdict, words};
-use crate::parts::signs::{MIDDLE, arrow, kept};
+use crate::kit::cluster::Stage;
+use crate::kit::parts::signs::{MIDDLE, arrow, kept};
+use figure::{Frame, SAMPLE, Sign, Standing, Verdict, words};
 use machine::Time;
 use scene::metrics::{text_width, wrap};
 use scene::{Hit, Lettering, Point, Rect, Scene, Shape, Style, Token, number};

@@ -4,13 +4,13 @@
 //! each part can be left out.
 
 use super::chain;
-use super::figure::{Store, design};
+use super::diagram::{Store, design};
 use super::params::Params;
 use super::probe::{Event, Probe};
 use machine::{NodeId, NodeSet, Time};
-use protocols::client::{ClientNote, Note, Server};
-use protocols::raft::Note::{BecameLeader, Committed, Voted};
-use protocols::store::OneOfFive::First;
+use protocols::store::any::OneOfFive::First;
+use protocols::store::client::{ClientNote, Note, Server};
+use protocols::store::raft::Note::{BecameLeader, Committed, Voted};
 use sim::{Happening, Input, Intervention, Rng};
 
 /// When it strikes, and whom.

@@ -1,9 +1,9 @@
 //! What a reader can set.
 
-use crate::cluster::groups::{Clients, Faults, Network};
+use crate::kit::cluster::groups::{Clients, Faults, Network};
 use machine::Time;
 use params::{choice, ms, params, secs};
-use protocols::lazy::invariants::{CAUSES_FIRST, LATER_WINS, NEVER_BACK};
+use protocols::store::lazy::invariants::{CAUSES_FIRST, LATER_WINS, NEVER_BACK};
 
 choice! {
     /// What keeps a promise.

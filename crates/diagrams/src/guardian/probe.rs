@@ -1,8 +1,8 @@
 //! One run beside the one shown, made event by event until an invariant falls.
 
-use super::figure::{Store, design};
+use super::diagram::{Store, design};
 use super::params::Params;
-use crate::cluster::{self, Cluster, Heard, Watched};
+use crate::kit::cluster::{self, Cluster, Heard, Watched};
 use machine::{NodeId, Time};
 use sim::{Happening, Input, Observer, Setup, World};
 

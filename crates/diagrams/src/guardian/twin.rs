@@ -1,10 +1,10 @@
 //! The same run the other way: with the mechanism if the one shown is without, and without if it is with.
 
 use super::blame::Blame;
-use super::figure::{Store, at_stake, design};
+use super::diagram::{Store, at_stake, design};
 use super::params::Params;
-use crate::cluster::{Run, Watch};
-use crate::run::Run as _;
+use crate::kit::cluster::{Run, Watch};
+use figure::run::Run as _;
 use machine::Time;
 use scene::{Rect, Scene};
 use sim::Input;
@@ -51,7 +51,7 @@ impl Twin {
     }
 
     /// What came of its promise by now.
-    pub fn verdict(&self, now: Time) -> crate::figure::Verdict {
+    pub fn verdict(&self, now: Time) -> figure::Verdict {
         at_stake(self.of.0.guard, &self.watch.known(&self.run, now))
     }
 

@@ -2,7 +2,7 @@
 
 use super::params::Params;
 use super::run::{END, Lane, Lossy, run};
-use crate::run::Run;
+use figure::run::Run;
 use machine::Time;
 use params::Issue;
 use protocols::transport::Transport;

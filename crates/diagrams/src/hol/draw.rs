@@ -2,7 +2,7 @@
 
 use super::measure::Measured;
 use super::run::Lane;
-use crate::figure::Frame;
+use figure::Frame;
 use machine::Time;
 use protocols::transport::Transport;
 use scene::layout::Lanes;

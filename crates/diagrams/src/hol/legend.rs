@@ -1,8 +1,8 @@
 //! The signs of the pictures.
 
 use super::draw::{AGAIN, MISSING, PLAYHEAD, WAITING, WAY, fill_of_stream};
-use crate::figure::{Sign, words};
-use crate::parts::signs::{self, MIDDLE};
+use crate::kit::parts::signs::{self, MIDDLE};
+use figure::{Sign, words};
 use scene::{Point, Rect, Scene, Style};
 
 /// All of them, in the order of the legend.

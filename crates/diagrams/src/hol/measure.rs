@@ -2,8 +2,8 @@
 
 use super::run::{Lane, Sending};
 use super::words;
-use crate::reading::us;
-use check::measure;
+use check::analysis::measure;
+use figure::reading::us;
 use machine::{Ratio, Time};
 use protocols::transport::Transport;
 

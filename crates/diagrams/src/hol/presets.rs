@@ -1,6 +1,6 @@
 //! Examples: one loss, then what makes losses better or worse for either transport.
 
-use crate::figure::{Preset, Step, step};
+use figure::{Preset, Step, step};
 use machine::Time;
 
 /// All of them.

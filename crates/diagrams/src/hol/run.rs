@@ -1,9 +1,9 @@
 //! One load over both transports, on equal links, and what became of each packet and frame.
 
-use crate::fingerprint::{Fingerprint, Observed};
+use figure::fingerprint::{Fingerprint, Observed};
 use machine::{Machine, Ratio, Time};
-use protocols::quic::{self, Quic};
-use protocols::tcp::{self, Tcp};
+use protocols::transport::quic::{self, Quic};
+use protocols::transport::tcp::{self, Tcp};
 use protocols::transport::{Note, RECEIVER, SENDER, Spans, Transport};
 use sim::{
     Bottleneck, Delay, Flight, Happening, Loss, Losses, MsgId, Network, Observer, Parcel, Setup,

@@ -479,7 +479,7 @@ fn every_preset_draws_in_every_view_at_every_moment() {
         {
             figure.seek(Time::us(end * tenth / 10));
             let mut scene = scene::Scene::default();
-            let frame = crate::figure::Frame {
+            let frame = figure::Frame {
                 width: 390.0 + 60.0 * tenth as f32,
                 height: 472.0,
                 view,

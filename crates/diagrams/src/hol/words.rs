@@ -4,7 +4,7 @@ use super::bars::bars;
 use super::measure::{Measured, awaited};
 use super::report::TRANSPORTS;
 use super::run::{BYTES, Lane, Sending};
-use crate::figure::{FeedLine, TextAlternative};
+use figure::{FeedLine, TextAlternative};
 use machine::Time;
 use protocols::transport::Transport;
 use scene::number::duration;

@@ -1,22 +1,22 @@
 //! What each level of consistency costs: every one measured in a run of its own, beside its closed
 //! form, and judged by what it promises.
 
-use super::figure::{self, Store};
+use super::diagram::{self, Store};
 use super::params::{Acknowledge, Params, Promise, Settings};
 use super::transactions::{self, Pairs};
-use crate::batch::Batch;
-use crate::cluster::groups::{Clients, Faults, Pace, Partition};
-use crate::cluster::{Design, Heard, Trial};
-use crate::figure::{Reading, Standing};
-use crate::geography::Sites;
-use crate::reading::us;
-use crate::setups;
-use check::measure::percentile;
-use check::session::{Guarantee, Sessions, Verdict};
+use crate::kit::batch::Batch;
+use crate::kit::cluster::groups::{Clients, Faults, Pace, Partition};
+use crate::kit::cluster::{Design, Heard, Trial};
+use crate::kit::geography::Sites;
+use crate::kit::setups;
+use check::analysis::measure::percentile;
+use check::history::session::{Guarantee, Sessions, Verdict};
 use check::{Budget, End, Op, Register, RegisterOp};
+use figure::reading::us;
+use figure::{Reading, Standing};
 use machine::{Ratio, Time};
-use protocols::client::System;
-use protocols::txn::Transactions;
+use protocols::store::client::System;
+use protocols::store::txn::Transactions;
 
 /// A way of reading or writing.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -121,7 +121,7 @@ impl Way {
     pub fn expected(self, set: &Settings, sites: &Sites, client: usize) -> Time {
         let waits = match self {
             Self::Transaction { .. } => transactions::expected(sites, set.uncertainty, client),
-            _ => figure::expected(&self.run().settings(set), sites, client),
+            _ => diagram::expected(&self.run().settings(set), sites, client),
         };
         if self.writes() { waits.write } else { waits.read }
     }
@@ -214,7 +214,7 @@ fn trial(way: Way, params: &Params) -> Option<Trial<Way, Store>> {
     let sites = params.told.sites();
     let count = sites.clients.len() as u64;
     let waits = (0..sites.clients.len()).map(|client| {
-        let waits = figure::expected(&settings, sites, client);
+        let waits = diagram::expected(&settings, sites, client);
         (waits.read + waits.write) / 2 + PAUSE
     });
     let each = waits.fold(Time::ZERO, |sum, wait| sum + wait) / count;
@@ -232,7 +232,7 @@ fn trial(way: Way, params: &Params) -> Option<Trial<Way, Store>> {
     };
     let faults = Faults { partition: Partition::None, ..settings.faults };
     let design = Design {
-        server: figure::store(&settings, sites),
+        server: diagram::store(&settings, sites),
         servers: sites.servers.len() as u64,
         network: sites,
         faults: &faults,
@@ -276,7 +276,7 @@ pub fn guarantee(settings: &Settings) -> Option<Guarantee> {
         Promise::ReadYourWrites => Guarantee::ReadYourWrites,
         Promise::Prefix => Guarantee::ConsistentPrefix,
         Promise::Causal => Guarantee::Causal,
-        Promise::Snapshot => Guarantee::Snapshot(figure::TRANSACTION.into()),
+        Promise::Snapshot => Guarantee::Snapshot(diagram::TRANSACTION.into()),
         Promise::Bounded => Guarantee::StaleFor(settings.age),
         Promise::Eventual
         | Promise::Primary

@@ -2,9 +2,9 @@
 
 use super::costs::{Cost, Costs, Way};
 use super::params::Params;
-use crate::figure::{SAMPLE, Sign, Standing, words};
-use crate::parts::signs::MIDDLE;
-use crate::reading::us;
+use crate::kit::parts::signs::MIDDLE;
+use figure::reading::us;
+use figure::{SAMPLE, Sign, Standing, words};
 use machine::Time;
 use scene::chart::{Axis, Row, Rows, Span, Spot};
 use scene::{Point, Rect, Scene, Shape, Style, Token, number};

@@ -1,7 +1,7 @@
 //! What a reader can set.
 
-use crate::cluster::groups::{Clients, Faults};
-use crate::geography::{Regions, Spread};
+use crate::kit::cluster::groups::{Clients, Faults};
+use crate::kit::geography::{Regions, Spread};
 use machine::{Ratio, Time};
 use params::{With, choice, ms, params, percent, rate, secs};
 

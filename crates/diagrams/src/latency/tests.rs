@@ -1,18 +1,18 @@
 //! What each way costs, beside its closed form, and transactions judged once more by another checker.
 
 use super::costs::{self, Cost, Costs, Way};
-use super::figure::Latency;
+use super::diagram::Latency;
 use super::params::{Params, Promise};
 use super::transactions::{self, Pairs};
-use crate::cluster::Clustered;
-use crate::figure::Standing;
+use crate::kit::cluster::Clustered;
 use check::History;
-use check::transactions::{Model, Step, Transactions as Judge};
+use check::history::transactions::{Model, Step, Transactions as Judge};
+use figure::Standing;
 use machine::Progress;
 use machine::Time;
 use params::{Declared, Link};
-use protocols::client::{Op, OpId};
-use protocols::txn::{Note, Ops, Outcome, Reads, Transactions};
+use protocols::store::client::{Op, OpId};
+use protocols::store::txn::{Note, Ops, Outcome, Reads, Transactions};
 use sim::{Happening, Observer, World};
 use std::collections::BTreeMap;
 

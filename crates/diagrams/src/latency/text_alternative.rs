@@ -2,7 +2,7 @@
 
 use super::costs::{Cost, Costs, Way};
 use super::params::Params;
-use crate::figure::TextAlternative;
+use figure::TextAlternative;
 use machine::Time;
 use scene::number;
 

@@ -5,14 +5,14 @@
 //! are judged as that (Herlihy and Wing 1990, theorem 1: objects can be judged one by one).
 
 use super::params::Params;
-use crate::batch::Beside;
-use crate::cluster::{Heard, Travel};
-use crate::geography::Sites;
+use crate::kit::batch::Beside;
+use crate::kit::cluster::{Heard, Travel};
+use crate::kit::geography::Sites;
 use machine::{NodeId, Time};
-use protocols::client::{ClientNote, OpId, Outcome, Pace, Value};
 use protocols::latency::Latency as Waits;
-use protocols::txn::latency::{self, Shard};
-use protocols::txn::{self, Note, Reads, Transactions, Workload};
+use protocols::store::client::{ClientNote, OpId, Outcome, Pace, Value};
+use protocols::store::txn::latency::{self, Shard};
+use protocols::store::txn::{self, Note, Reads, Transactions, Workload};
 use sim::{Clock, Happening, Input, Intervention, Network, Observer, Setup};
 
 /// What clients saw of the pairs.
@@ -50,7 +50,7 @@ pub fn trial<K>(
         attempts: u8::MAX,
         ..Workload::new()
     };
-    let (nodes, begin) = (machine.processes(), crate::setups::begin(sites));
+    let (nodes, begin) = (machine.processes(), crate::kit::setups::begin(sites));
     let mut setup = Setup::new(machine, nodes, params.set.seed, network(params));
     setup.clocks = vec![Clock { uncertainty: params.set.uncertainty, ..Clock::default() }; nodes];
     for client in 0..clients {

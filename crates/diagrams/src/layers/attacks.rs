@@ -5,10 +5,10 @@
 use super::params::{Mining, Params, Show};
 use super::protocol::{Protocol, State};
 use super::setup::miners;
-use crate::figure::Reading;
-use crate::units::Units;
+use figure::Reading;
+use figure::units::Units;
 use machine::{NodeId, NodeSet, Time};
-use protocols::longest_chain::{self, LongestChain};
+use protocols::byzantine::longest_chain::{self, LongestChain};
 use sim::{Delay, Network, Setup, World};
 
 /// The number of units, and of attempts at a double spend in each.

@@ -6,13 +6,13 @@ mod readout;
 use super::params::{Params, Show};
 use super::protocol::{Disk, Msg, Protocol, State};
 use super::setup::STEP;
-use crate::agreement::{DECIDES, Lanes, Ran, Shown as _, Story};
-use crate::figure::{Action, Choice, TextAlternative};
-use crate::lanes::Look;
-use crate::parts::menu;
+use crate::kit::agreement::{DECIDES, Lanes, Ran, Shown as _, Story};
+use crate::kit::lanes::Look;
+use crate::kit::parts::menu;
+use figure::{Action, Choice, TextAlternative};
 use machine::{NodeId, NodeSet, Time};
 use protocols::byzantine::Word;
-use protocols::escrow;
+use protocols::crdt::escrow;
 use scene::{Rect, Scene, Shape, Style, Token, number};
 use sim::{Intervention, Life, MsgId, Names};
 
@@ -112,7 +112,7 @@ impl<'a> Bench<'a> {
             Word::None => OTHER,
         };
         let gst = (self.params.gst > 0).then(|| STEP * self.params.gst);
-        let whole = crate::run::Run::known_end(self.run).unwrap_or(STEP * 14);
+        let whole = figure::run::Run::known_end(self.run).unwrap_or(STEP * 14);
         // Lanes have a tenth of their time ahead of the playhead.
         let window = (whole * 10 / 9).min(STEP * 24);
         let title = self.params.show.title();

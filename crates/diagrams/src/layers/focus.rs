@@ -1,8 +1,8 @@
 //! What a reader looks for on the map: the selected place, and a search.
 
 use super::params::{Params, Truth};
-use crate::figure::words;
 use chapter::layers::{PLACES, Place};
+use figure::words;
 use params::{Text, Texts, With};
 
 /// All that a link sets.
@@ -54,7 +54,7 @@ impl Focus {
 impl Texts for Focus {
     const ALL: &'static [Text] = &[
         Text { id: "at", help: words("the selected place of the map: `hotstuff`.") },
-        Text { id: crate::wire::SEARCH, help: words("words to search the map for: `Bracha`.") },
+        Text { id: figure::wire::SEARCH, help: words("words to search the map for: `Bracha`.") },
     ];
 
     fn text(&self, index: usize) -> Option<String> {

@@ -3,11 +3,11 @@
 use super::bench::Bench;
 use super::params::{Params, Show};
 use super::protocol::State;
-use crate::agreement::What;
-use crate::figure::{Preset, Reading, Standing, Step, Verdict, step};
+use crate::kit::agreement::What;
+use figure::{Preset, Reading, Standing, Step, Verdict, step};
 use machine::{NodeSet, Time};
+use protocols::byzantine::pbft::log::PERIOD;
 use protocols::consensus::Note;
-use protocols::pbft::log::PERIOD;
 
 /// The most requests that a run orders.
 pub const REQUESTS_MAX: u64 = 12;

@@ -1,8 +1,8 @@
 //! What a reader can set: what the map assumes, and the run on the workbench.
 
-use crate::models::Type;
 use chapter::layers::Assumption;
 use machine::Ratio;
+use models::Type;
 use params::{Declared, Link, choice, params, percent};
 
 choice! {

@@ -2,7 +2,7 @@
 
 mod steps;
 
-use crate::figure::Preset;
+use figure::Preset;
 
 /// In the order in which they are offered.
 pub static PRESETS: &[Preset] = &[

@@ -1,25 +1,25 @@
 //! The protocols that run among liars here, as one machine.
 
-use crate::agreement::Shown;
-use crate::one_of::one_of;
+use crate::kit::agreement::Shown;
+use crate::kit::one_of::one_of;
 use machine::NodeSet;
-use protocols::approximate::Approximate;
+use protocols::byzantine::approximate::Approximate;
+use protocols::byzantine::common_coin::{self, CommonCoin};
+use protocols::byzantine::hotstuff::{self, Certificate, HotStuff, Phase};
+use protocols::byzantine::local_coin::LocalCoin;
+use protocols::byzantine::longest_chain::{Chain, LongestChain};
+use protocols::byzantine::pbft::log::Log;
+use protocols::byzantine::pbft::{self, Pbft};
+use protocols::byzantine::rabin::Rabin;
+use protocols::byzantine::reliable_broadcast::{self, ReliableBroadcast};
 use protocols::byzantine::{Among, Byzantine, Word};
-use protocols::common_coin::{self, CommonCoin};
+use protocols::consensus::flood_min::FloodMin;
+use protocols::consensus::gossip::{self, Gossip};
 use protocols::consensus::letter;
+use protocols::consensus::rounds::Rounds;
 use protocols::crdt::Replicated;
+use protocols::crdt::escrow::{self, Bank};
 use protocols::crdt::operations::ByOperations;
-use protocols::escrow::{self, Bank};
-use protocols::flood_min::FloodMin;
-use protocols::gossip::{self, Gossip};
-use protocols::hotstuff::{self, Certificate, HotStuff, Phase};
-use protocols::local_coin::LocalCoin;
-use protocols::longest_chain::{Chain, LongestChain};
-use protocols::pbft::log::Log;
-use protocols::pbft::{self, Pbft};
-use protocols::rabin::Rabin;
-use protocols::reliable_broadcast::{self, ReliableBroadcast};
-use protocols::rounds::Rounds;
 
 one_of!(
     Pbft(Among<Pbft>),

@@ -3,8 +3,8 @@
 use super::focus::Settings;
 use super::params::{Show, Truth};
 use super::way::{applies, is_weaker};
-use crate::figure::{Action, Choice};
 use chapter::layers::{Layer, Place, place};
+use figure::{Action, Choice};
 use params::Declared;
 
 /// The most results of a search that are offered.

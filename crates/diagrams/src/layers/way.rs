@@ -2,9 +2,9 @@
 
 use super::focus::Settings;
 use super::params::in_words;
-use crate::figure::FeedLine;
-use crate::run::Run;
 use chapter::layers::{Edge, Place, place};
+use figure::FeedLine;
+use figure::run::Run;
 use machine::Time;
 use params::Issue;
 use sim::{Input, Names};

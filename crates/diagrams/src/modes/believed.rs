@@ -1,9 +1,9 @@
 //! What each replica believed, beside what was true, and what its clients were told meanwhile.
 
-use crate::cluster::Known;
+use crate::kit::cluster::Known;
 use machine::{NodeId, Time};
-use protocols::client::Outcome;
-use protocols::modes::Mode;
+use protocols::store::client::Outcome;
+use protocols::store::modes::Mode;
 
 /// For some time a replica believed one thing, and one thing was true.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

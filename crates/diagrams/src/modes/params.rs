@@ -1,6 +1,6 @@
 //! What a reader can set.
 
-use crate::cluster::groups::{Clients, Faults, Network, Shape};
+use crate::kit::cluster::groups::{Clients, Faults, Network, Shape};
 use machine::{Ratio, Time};
 use params::{choice, ms, params, percent, secs};
 

@@ -3,9 +3,9 @@
 use super::leaves::{self, Found, LEAVES, Leaf, Leaves};
 use super::params::Settings;
 use super::text_alternative::percent;
-use crate::figure::{SAMPLE, Sign, Standing, words};
-use crate::parts::signs::MIDDLE;
-use crate::setups::Setup;
+use crate::kit::parts::signs::MIDDLE;
+use crate::kit::setups::Setup;
+use figure::{SAMPLE, Sign, Standing, words};
 use scene::metrics::{ellipsize, text_width};
 use scene::{Anchor, Font, Hit, Lettering, Point, Rect, Scene, Shape, Style, Token, number};
 

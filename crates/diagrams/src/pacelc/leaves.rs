@@ -1,17 +1,17 @@
 //! Every store under the same clients and the same cut: what it did decides the leaf that it hangs on.
 
-use super::figure;
+use super::diagram;
 use super::params::{Params, Settings};
-use crate::batch::Batch;
-use crate::cluster::Heard;
-use crate::cluster::groups::Pace;
-use crate::figure::Standing;
-use crate::geography::Sites;
-use crate::setups::{Any, Setup};
-use check::measure::{percentile, staleness};
+use crate::kit::batch::Batch;
+use crate::kit::cluster::Heard;
+use crate::kit::cluster::groups::Pace;
+use crate::kit::geography::Sites;
+use crate::kit::setups::{Any, Setup};
+use check::analysis::measure::{percentile, staleness};
 use check::{Budget, End, Op, Register, RegisterOp};
+use figure::Standing;
 use machine::{NodeId, Ratio, Time};
-use protocols::client::System;
+use protocols::store::client::System;
 
 /// What a store did, measured in a run of its own.
 #[derive(Clone, Debug, PartialEq)]
@@ -115,7 +115,7 @@ impl Leaves {
         let trial = |store: &Setup| {
             let mut set = Settings { store: *store, ..params.set.clone() };
             set.clients.pace = Pace::Closed;
-            figure::design(&set, params.told.sites()).trial(*store, set.length)
+            diagram::design(&set, params.told.sites()).trial(*store, set.length)
         };
         let batch = self.batch.get_or_insert_with(|| Batch::new(Setup::ALL.iter().map(trial)));
         if let Some(ended) = batch.work(events) {

@@ -1,8 +1,8 @@
 //! What a reader can set.
 
-use crate::cluster::groups::{Clients, Faults};
-use crate::geography::{Regions, Spread};
-use crate::setups::Setup;
+use crate::kit::cluster::groups::{Clients, Faults};
+use crate::kit::geography::{Regions, Spread};
+use crate::kit::setups::Setup;
 use machine::{Ratio, Time};
 use params::{With, params, percent, rate, secs};
 

@@ -1,9 +1,9 @@
 //! The detectors and Raft as one machine, so that both meet the same links.
 
 use machine::{Effects, Event, Machine, NodeId};
-use protocols::client::{self, ProcessDisk, System};
 use protocols::detector::watch::{self, Watch};
-use protocols::raft::{self, Raft};
+use protocols::store::client::{self, ProcessDisk, System};
+use protocols::store::raft::{self, Raft};
 use std::fmt::{Display, Formatter, Result};
 
 type Servers = System<Raft>;

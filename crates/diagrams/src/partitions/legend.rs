@@ -2,9 +2,9 @@
 
 use super::draw::{self, Disc};
 use super::truth::Line;
-use crate::figure::{SAMPLE, Sign, words};
-use crate::parts::signs::MIDDLE;
-use protocols::raft::Role;
+use crate::kit::parts::signs::MIDDLE;
+use figure::{SAMPLE, Sign, words};
+use protocols::store::raft::Role;
 use scene::{Point, Rect, Scene, Style, Token};
 
 /// All of them, in the order of the legend.

@@ -5,7 +5,7 @@ use params::{choice, ms, params, percent, rate, secs};
 use protocols::detector::estimate::{Method, Tuning};
 use protocols::detector::swim::Swim;
 use protocols::detector::watch::{Spread, Watch};
-use protocols::raft::Raft;
+use protocols::store::raft::Raft;
 use sim::{Delay, FaultWindow, Network};
 
 choice! {

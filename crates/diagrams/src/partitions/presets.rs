@@ -1,6 +1,6 @@
 //! Examples: a one-way cut first, then the other kinds of trouble, Raft, and what is known.
 
-use crate::figure::{Preset, Step, step};
+use figure::{Preset, Step, step};
 use machine::Time;
 
 /// All of them.

@@ -2,11 +2,11 @@
 
 use super::cluster::{Cluster, Msg, Note, Timer};
 use super::truth::{Line, Truth};
-use check::quality::{Quality, Watched};
+use check::analysis::quality::{Quality, Watched};
 use machine::{NodeId, NodeSet, Time};
 use protocols::detector::estimate::Method;
 use protocols::detector::watch::{self, Watch};
-use protocols::raft;
+use protocols::store::raft;
 use sim::{Cuts, Happening, Network, Observer, Recorder, World};
 
 /// All that judges and pictures need to know of a run, in order of time.

@@ -3,10 +3,10 @@
 use super::params::Params;
 use super::record::{Record, What};
 use super::truth::{Kind, Line, Truth, Worth};
-use crate::figure::{Claim, Mark, MarkKind, Reading, Standing, Verdict};
-use crate::reading::us;
-use check::measure::mean;
-use check::quality::{Quality, Watched};
+use check::analysis::measure::mean;
+use check::analysis::quality::{Quality, Watched};
+use figure::reading::us;
+use figure::{Claim, Mark, MarkKind, Reading, Standing, Verdict};
 use machine::{NodeId, NodeSet, Ratio, Time};
 use protocols::detector::estimate::Method;
 

@@ -3,9 +3,9 @@
 use super::cluster::Cluster;
 use super::params::Params;
 use super::record::{Writer, shown};
-use crate::run::Timed;
+use figure::run::Timed;
 use machine::{NodeId, Time};
-use protocols::client::{System, Workload};
+use protocols::store::client::{System, Workload};
 use sim::{Input, Intervention, Limits, Planned, Setup};
 
 /// A run with its playhead.

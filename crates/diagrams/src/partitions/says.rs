@@ -1,6 +1,6 @@
 //! What many runs came to, in a sentence.
 
-use check::measure::Summary;
+use check::analysis::measure::Summary;
 use scene::number;
 
 /// How often a detector is wrong, and how soon it is right, where both were measured: the rate of

@@ -60,7 +60,7 @@ pub fn related(picture: &Picture<'_>, target: &str) -> Vec<String> {
 }
 
 fn named(params: &Params, name: &str) -> Option<NodeId> {
-    crate::parts::menu::process_named(params.names(), name)
+    crate::kit::parts::menu::process_named(params.names(), name)
 }
 
 /// Two different processes, given by their names.
@@ -149,7 +149,7 @@ fn detector(picture: &Picture<'_>, place: &str) -> Option<String> {
         let milli = state.watch.level_milli(&picture.params.watch(), method, of);
         format!(" {by} about {of}: {} % of its threshold.", milli / 10)
     });
-    Some(format!("{} {rule}.{level}", crate::parts::words::capital(words::method(method))))
+    Some(format!("{} {rule}.{level}", crate::kit::parts::words::capital(words::method(method))))
 }
 
 /// A cell of the table of kinds, or a row's head.

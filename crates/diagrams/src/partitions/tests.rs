@@ -1,8 +1,8 @@
 //! What the chapter says of each kind of trouble, in runs.
 
 use super::ENTRY;
-use crate::figure::{Figure, Report, Standing};
-use crate::reading::Amount;
+use figure::reading::Amount;
+use figure::{Figure, Report, Standing};
 use params::Link;
 
 fn run(query: &str) -> Box<dyn Figure> {
@@ -298,10 +298,8 @@ fn a_step_leads_to_what_can_be_seen_and_back() {
 
 fn picture(figure: &mut dyn Figure) -> Vec<scene::Item> {
     let mut scene = scene::Scene::default();
-    figure.scene(
-        crate::figure::Frame { width: 1_000.0, height: 640.0, view: None, zoom: 1.0 },
-        &mut scene,
-    );
+    figure
+        .scene(figure::Frame { width: 1_000.0, height: 640.0, view: None, zoom: 1.0 }, &mut scene);
     scene.items
 }
 

@@ -6,7 +6,7 @@ use super::params::{Below, Params};
 use super::table::Table;
 use super::truth::{Kind, Worth};
 use super::words;
-use crate::figure::TextAlternative;
+use figure::TextAlternative;
 use machine::{NodeId, NodeSet};
 use protocols::detector::estimate::Method;
 use scene::chart::short;

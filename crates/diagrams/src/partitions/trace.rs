@@ -3,11 +3,11 @@
 use super::cluster::{Cluster, Msg, Note};
 use super::record::{Flip, What};
 use super::words;
-use crate::figure::{TraceEvent, TraceKind};
-use crate::parts::words as common;
+use crate::kit::parts::words as common;
+use figure::{TraceEvent, TraceKind};
 use machine::{NodeId, Time};
 use protocols::detector::estimate::Method;
-use protocols::raft;
+use protocols::store::raft;
 use sim::{Flight, Happening, Names, Observer};
 
 /// Tells every event.

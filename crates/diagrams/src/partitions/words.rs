@@ -5,7 +5,7 @@ use super::record::{Flip, What};
 use machine::NodeId;
 use protocols::detector::estimate::Method;
 use protocols::detector::{swim, watch};
-use protocols::raft::Role;
+use protocols::store::raft::Role;
 
 /// A method's name.
 pub fn method(method: Method) -> &'static str {

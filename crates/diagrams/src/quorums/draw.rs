@@ -1,16 +1,16 @@
 //! The cluster with two quorums round its replicas: those that have the fewest in common.
 
-use super::figure::Register;
+use super::diagram::Register;
 use super::params::System;
 use super::staleness::Staleness;
-use crate::cluster::{Asked, Stage, process_name};
-use crate::figure::{Frame, Sign, words};
-use crate::parts::signs::MIDDLE;
-use crate::parts::words::register;
+use crate::kit::cluster::{Asked, Stage, process_name};
+use crate::kit::parts::signs::MIDDLE;
+use crate::kit::parts::words::register;
+use figure::{Frame, Sign, words};
 use machine::NodeSet;
-use protocols::client::{Op, Outcome, Wire};
 use protocols::quorum::Meeting;
-use protocols::register::Peer;
+use protocols::store::client::{Op, Outcome, Wire};
+use protocols::store::register::Peer;
 use scene::{Hit, Lettering, Point, Rect, Scene, Shape, Style, Token, metrics};
 
 const READ: Style = Style::stroke(Token::Cyan, 2.0).dashed();

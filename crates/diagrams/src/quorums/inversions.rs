@@ -1,13 +1,13 @@
 //! Reads that go back in time: counted in the run shown, and searched for in others.
 
-use super::figure::design;
+use super::diagram::design;
 use super::params::{Params, System};
-use crate::cluster::{Asked, Known, Search};
-use crate::figure::{Action, Choice, Reading};
+use crate::kit::cluster::{Asked, Known, Search};
+use figure::{Action, Choice, Reading};
 use machine::{NodeId, NodeSet, Time};
 use params::Declared;
-use protocols::client::{Op, Outcome, Value};
-use protocols::register::Abd;
+use protocols::store::client::{Op, Outcome, Value};
+use protocols::store::register::Abd;
 
 /// What makes new-then-old likely: many operations at once, messages that overtake each other, and
 /// no write-back.

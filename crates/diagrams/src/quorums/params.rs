@@ -1,7 +1,7 @@
 //! What a reader can set.
 
 use super::system::Typed;
-use crate::cluster::groups::{Clients, Faults, Network};
+use crate::kit::cluster::groups::{Clients, Faults, Network};
 use machine::{Ratio, Time};
 use params::{With, choice, params, percent, secs};
 

@@ -2,9 +2,9 @@
 //! delays of stores in use.
 
 use super::params::{Fitted, Settings, System};
-use crate::figure::Reading;
-use check::measure::wilson;
-use check::pbs::{Delays, Fit, Sizes, Trials};
+use check::analysis::measure::wilson;
+use check::analysis::pbs::{Delays, Fit, Sizes, Trials};
+use figure::Reading;
 use scene::chart::{Axis, Lines, Sample, Series, Trace, short};
 use scene::{Rect, Scene, Shape, Token};
 use sim::Rng;

@@ -1,8 +1,8 @@
 //! The quorums of some settings, and what they give.
 
 use super::params::{Drawn, Params, Settings, Spread, System};
-use crate::geography::Sites;
-use check::quorum::{Capacity, Survival, load};
+use crate::kit::geography::Sites;
+use check::analysis::quorum::{Capacity, Survival, load};
 use geo::Topology;
 use machine::{NodeId, NodeSet};
 use params::{Issue, Text, Texts};

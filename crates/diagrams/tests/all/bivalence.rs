@@ -1,7 +1,7 @@
 //! The undecided run, as a reader plays it.
 
-use diagrams::Figure;
-use diagrams::figure::{Action, Entry, Frame, Report, Standing};
+use figure::Figure;
+use figure::{Action, Entry, Frame, Report, Standing};
 use machine::Time;
 use params::Link;
 use scene::Scene;
@@ -364,7 +364,7 @@ fn a_detector_that_is_right_in_the_end_beats_the_adversary() {
         entry().presets.iter().find(|preset| preset.id == "detector").expect("it is there");
     let mut figure = opened(&format!("bivalence?{}", preset.query));
     let (mut before, mut suspected) = (Time::ZERO, 0);
-    for diagrams::figure::Step { at, words: text, .. } in preset.steps {
+    for figure::Step { at, words: text, .. } in preset.steps {
         figure.seek(*at);
         let said = deliveries(figure.as_mut());
         assert_eq!(said.len() as u64, (at.as_us() - before.as_us()) / 1_000_000);

@@ -1,7 +1,8 @@
 //! What a reader of the CAP diagram sees, as runs of links.
 
-use diagrams::figure::{Action, Figure, Frame, MarkKind, Report, Standing};
-use diagrams::{ENTRIES, Entry};
+use diagrams::ENTRIES;
+use figure::Entry;
+use figure::{Action, Figure, Frame, MarkKind, Report, Standing};
 use machine::Time;
 use params::Link;
 use proptest::prelude::*;

@@ -1,8 +1,9 @@
 //! What every diagram answers alike, tried on all of them.
 
-use diagrams::figure::Standing::Holds;
-use diagrams::figure::{Action, Clock, Frame};
-use diagrams::{ENTRIES, Entry, Figure};
+use diagrams::ENTRIES;
+use figure::Standing::Holds;
+use figure::{Action, Clock, Frame};
+use figure::{Entry, Figure};
 use machine::Time;
 use params::{Kind, Link};
 use scene::Scene;
@@ -144,10 +145,8 @@ fn a_verdict_that_turns_is_told_once_and_marked() {
                 assert_eq!(told, 1, "{}?{query}: {line}", entry.id);
             }
             assert_eq!(figure.say(), [], "{}?{query}: nothing is told twice", entry.id);
-            let turned = report
-                .verdicts
-                .iter()
-                .filter(|one| one.standing == diagrams::figure::Standing::Violated);
+            let turned =
+                report.verdicts.iter().filter(|one| one.standing == figure::Standing::Violated);
             for verdict in turned.filter(|one| one.since.is_some()) {
                 let marked = report.marks.iter().any(|mark| Some(mark.at) == verdict.since);
                 assert!(marked, "{}?{query}: {}", entry.id, verdict.label);
@@ -366,7 +365,7 @@ fn evidence_is_dragged_along_its_lifetime() {
 
 /// All that a figure has measured, a line each.
 fn measured(figure: &mut dyn Figure) -> Vec<String> {
-    diagrams::still::complete(figure);
+    figure::still::complete(figure);
     figure.seek(figure.end());
     let report = figure.report();
     // Ways out are counted over a reader's visit, not in a run.

@@ -1,8 +1,8 @@
 //! What the explorer finds, replayed in a diagram and judged there.
 
-use diagrams::figure::Standing::{Unknown, Violated};
-use diagrams::models::{self, Violation};
+use figure::Standing::{Unknown, Violated};
 use machine::Progress;
+use models::Violation;
 use params::Link;
 
 /// What is violated of a model.

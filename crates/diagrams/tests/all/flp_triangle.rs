@@ -1,7 +1,8 @@
 //! What a reader of the FLP triangle sees, as runs of links.
 
-use diagrams::figure::{Action, Figure, Frame, Report, Standing};
-use diagrams::{ENTRIES, Entry};
+use diagrams::ENTRIES;
+use figure::Entry;
+use figure::{Action, Figure, Frame, Report, Standing};
 use machine::Time;
 use params::Link;
 use scene::{Point, Scene};
@@ -257,7 +258,7 @@ fn a_link_that_asks_for_more_than_a_crash_is_told_so() {
 fn every_view_is_drawn_at_every_moment_and_width() {
     for preset in entry().presets {
         let mut figure = opened(&format!("flp-triangle?{}", preset.query));
-        for diagrams::figure::Step { at, .. } in preset.steps {
+        for figure::Step { at, .. } in preset.steps {
             figure.seek(*at);
             for (width, height, view) in
                 [(320.0, 400.0, Some(0)), (320.0, 400.0, Some(1)), (915.0, 472.0, None)]

@@ -1,7 +1,8 @@
 //! What a reader of the frontier sees, and who measures it.
 
-use diagrams::figure::{Action, Figure, Report, Standing};
-use diagrams::{ENTRIES, Entry};
+use diagrams::ENTRIES;
+use figure::Entry;
+use figure::{Action, Figure, Report, Standing};
 use params::Link;
 
 fn entry() -> &'static Entry {

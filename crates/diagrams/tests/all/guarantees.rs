@@ -1,9 +1,9 @@
 //! Guarantees composed: the lattice, the counterexamples, random chains, and editing.
 
-use diagrams::Figure;
-use diagrams::figure::{Action, Frame, Standing, Verdict};
 use diagrams::guarantees::lattice::{Axis, FRESH, RANGE, TRANSACTION, Vector, within};
 use diagrams::guarantees::{Composed, ENTRY, Graph, Params};
+use figure::Figure;
+use figure::{Action, Frame, Standing, Verdict};
 use machine::Time;
 use params::{Declared, Link};
 use proptest::prelude::*;

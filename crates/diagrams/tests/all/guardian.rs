@@ -1,8 +1,8 @@
 //! What a reader of the guardians sees, as runs of links.
 
 use crate::reader::{achieved, amount, finish, labels, measured, run, violated};
-use diagrams::figure::Figure;
 use diagrams::guardian::ENTRY;
+use figure::Figure;
 use params::Kind;
 
 fn guards() -> impl Iterator<Item = &'static str> {

@@ -1,7 +1,8 @@
 //! What a reader of the latency diagram sees and does, as runs of links.
 
-use diagrams::figure::{Figure, Report};
-use diagrams::{ENTRIES, Entry};
+use diagrams::ENTRIES;
+use figure::Entry;
+use figure::{Figure, Report};
 use params::Link;
 
 fn entry() -> &'static Entry {

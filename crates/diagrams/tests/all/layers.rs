@@ -1,9 +1,9 @@
 //! The map and its workbench, as a reader uses them.
 
 use chapter::layers::PLACES;
-use diagrams::Figure;
-use diagrams::figure::Standing::{self, Holds, Unknown, Violated};
-use diagrams::figure::{Action, Frame};
+use figure::Figure;
+use figure::Standing::{self, Holds, Unknown, Violated};
+use figure::{Action, Frame};
 use machine::Time;
 use params::Link;
 use scene::Scene;

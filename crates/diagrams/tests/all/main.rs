@@ -14,6 +14,4 @@ mod layers;
 mod permalinks;
 mod quorums;
 mod reader;
-mod stores;
 mod teach;
-mod valency;

@@ -1,7 +1,8 @@
 //! A shared link holds the whole figure, and its fingerprint follows the run.
 
-use diagrams::figure::Action;
-use diagrams::{ENTRIES, Figure};
+use diagrams::ENTRIES;
+use figure::Action;
+use figure::Figure;
 use machine::Time;
 use params::Link;
 

@@ -1,7 +1,8 @@
 //! What a reader of the quorums diagram sees, as runs of links.
 
-use diagrams::figure::{Action, Figure, Frame, Report, Standing};
-use diagrams::{ENTRIES, Entry};
+use diagrams::ENTRIES;
+use figure::Entry;
+use figure::{Action, Figure, Frame, Report, Standing};
 use params::Link;
 use scene::{Point, Scene};
 

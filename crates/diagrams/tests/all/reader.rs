@@ -1,7 +1,7 @@
 //! Runs of links, and what a reader finds at their end.
 
 use diagrams::ENTRIES;
-use diagrams::figure::{Figure, Frame, Standing};
+use figure::{Figure, Frame, Standing};
 use params::Link;
 use scene::Scene;
 

@@ -1,7 +1,8 @@
 //! What each diagram teaches: every mark has a name, every narration is true of its run.
 
-use diagrams::figure::{Frame, Preset};
-use diagrams::{ENTRIES, Entry, Figure};
+use diagrams::ENTRIES;
+use figure::{Entry, Figure};
+use figure::{Frame, Preset};
 use machine::Time;
 use params::Link;
 use scene::{Item, Point, Rect, Scene, Shape};
@@ -135,7 +136,7 @@ fn legend(id: &str) {
     assert_eq!(drawn.difference(&known).collect::<Vec<_>>(), [&""; 0], "not in the legend");
     for sign in entry.legend {
         let mut scene = Scene::default();
-        scene.clear(diagrams::figure::SAMPLE.0, diagrams::figure::SAMPLE.1);
+        scene.clear(figure::SAMPLE.0, figure::SAMPLE.1);
         (sign.draw)(&mut scene);
         assert_eq!(scene.validate(), Ok(()), "{}", sign.id);
         assert!(!scene.items.is_empty() && !sign.name.is_empty(), "{}", sign.id);

@@ -1,8 +1,8 @@
 //! A cycle of transactions: one below the other, with why each comes before the next.
 
 use super::Found;
-use check::outside::{Named, NamedAnomaly};
-use diagrams::figure::Standing;
+use check::import::{Named, NamedAnomaly};
+use figure::Standing;
 use scene::{Font, Lettering, Point, Rect, Scene, Style, Token, metrics};
 use svg::Coloring;
 

@@ -4,9 +4,9 @@
 //! bursts and pauses alike. When they happened is written over them.
 
 use super::Found;
-use check::outside::{Kind, Named};
-use diagrams::figure::{Standing, TextAlternative};
-use diagrams::history::{self, Bar, Fate};
+use check::import::{Kind, Named};
+use diagrams::kit::history::{self, Bar, Fate};
+use figure::{Standing, TextAlternative};
 use machine::Time;
 use scene::layout::Lanes;
 use scene::{Font, Hit, Lettering, Point, Rect, Scene, Style, Token, metrics};

@@ -1,9 +1,9 @@
 //! What was found of a history, in words and as typed values.
 
 use super::{Found, kind, verdict};
-use check::outside::{Judgement, Kind, Named, NamedAnomaly, RawEvent};
-use check::transactions::Model as Isolation;
-use diagrams::figure::{Standing, TextAlternative};
+use check::history::transactions::Model as Isolation;
+use check::import::{Judgement, Kind, Named, NamedAnomaly, RawEvent};
+use figure::{Standing, TextAlternative};
 use machine::Time;
 use serde::Serialize;
 use std::collections::BTreeMap;
@@ -147,7 +147,7 @@ impl Found<'_> {
         let fits = format!("{} (line {}) fits nowhere", last.text, last.line);
         match steps.len() {
             0 => None,
-            many if many > check::witness::EXPLAINED_MAX => None,
+            many if many > check::history::witness::EXPLAINED_MAX => None,
             _ => Some(format!("Step by step: {}; {fits} in that order.", steps.join(", "))),
         }
     }
@@ -169,7 +169,7 @@ impl Found<'_> {
     #[must_use]
     pub fn why(&self) -> Option<&str> {
         let Judgement { witness, why, .. } = &self.judged;
-        let short = witness.len() <= check::witness::EXPLAINED_MAX;
+        let short = witness.len() <= check::history::witness::EXPLAINED_MAX;
         Some(why.as_str()).filter(|why| short && !why.is_empty())
     }
 

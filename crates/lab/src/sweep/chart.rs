@@ -2,8 +2,8 @@
 
 use super::{Column, Error, Plan, Row};
 use crate::open;
-use check::measure::{Values, wilson};
-use diagrams::figure::Chart;
+use check::analysis::measure::{Values, wilson};
+use figure::Chart;
 use params::{Kind, Link, Scale, Spec};
 use scene::chart::{Axis, Cell, Heat, Lines, Sample, Series, Trace, short};
 use scene::{Scene, Shape, Token};
@@ -366,7 +366,7 @@ fn heat(scene: &mut Scene, drawn: &Drawn<'_>, across: &Swept<'_>, width: f32) {
 mod tests {
     use super::*;
     use crate::sweep::{Asked, Outcomes, Shown, Worst, run};
-    use diagrams::figure::Standing;
+    use figure::Standing;
     use scene::Hit;
 
     fn swept(link: &str, vary: &[&str]) -> (Plan, Outcomes) {

@@ -2,8 +2,8 @@
 
 use super::{Error, Shard};
 use crate::open;
-use diagrams::Figure;
-use diagrams::figure::{Chart, Verdict};
+use figure::Figure;
+use figure::{Chart, Verdict};
 use params::{Issue, Kind, Link, Spec};
 use serde::Serialize;
 use std::ops::Range;

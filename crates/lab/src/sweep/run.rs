@@ -1,9 +1,9 @@
 //! One run, and what it came to.
 
 use super::{Error, Plan};
-use diagrams::figure::{Report, Standing};
-use diagrams::reading::Amount;
-use diagrams::still;
+use figure::reading::Amount;
+use figure::still;
+use figure::{Report, Standing};
 
 /// What one run came to.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -4,8 +4,8 @@ mod first_form;
 
 use super::{Asked, Column, Error, Outcome, Outcomes, Plan, STANDINGS, Setting};
 use crate::json;
-use diagrams::figure::Standing;
-use diagrams::reading::Amount;
+use figure::Standing;
+use figure::reading::Amount;
 use serde::Serialize;
 use serde_json::Value;
 

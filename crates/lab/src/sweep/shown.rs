@@ -2,9 +2,9 @@
 
 use super::{Column, Error, Found, Outcomes, Plan, Worst, exact};
 use crate::{csv, open};
-use check::measure::{Summary, Values};
-use diagrams::figure::Standing;
-use diagrams::reading::Amount;
+use check::analysis::measure::{Summary, Values};
+use figure::Standing;
+use figure::reading::Amount;
 use params::Link;
 use serde::{Serialize, Serializer};
 

@@ -1,9 +1,9 @@
 //! The worst run of a setting, and numbers as they are written.
 
 use super::{Error, Outcome, Plan};
-use check::measure::Values;
-use diagrams::figure::Standing;
-use diagrams::reading::Amount;
+use check::analysis::measure::Values;
+use figure::Standing;
+use figure::reading::Amount;
 use serde::Serialize;
 
 /// What makes a run the worst of its setting.
@@ -117,7 +117,7 @@ fn thousandths(number: f64) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use check::measure::Summary;
+    use check::analysis::measure::Summary;
 
     #[test]
     fn programs_get_numbers_to_the_last_bit_and_people_thousandths() {

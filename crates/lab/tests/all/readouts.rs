@@ -1,15 +1,15 @@
 //! A readout is a number wherever programs read it, and not what people are shown of it.
 
 use diagrams::ENTRIES;
-use diagrams::figure::{Reading, Report};
-use diagrams::reading::Amount;
+use figure::reading::Amount;
+use figure::{Reading, Report};
 use lab::open;
 use lab::sweep::{self, Asked, Merge, Outcomes, Plan, Shard, Shown};
 use serde_json::Value;
 
 /// Every diagram as it opens, and as two of its examples do.
 fn links() -> Vec<String> {
-    let of = |entry: &&diagrams::Entry| {
+    let of = |entry: &&figure::Entry| {
         let queries = entry.presets.iter().map(|preset| preset.query).take(2);
         queries.chain([""]).map(|query| format!("{}?{query}", entry.id)).collect::<Vec<_>>()
     };

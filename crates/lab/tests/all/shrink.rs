@@ -1,6 +1,6 @@
 //! The smallest run has less of everything, and still the same verdict.
 
-use diagrams::figure::Standing;
+use figure::Standing;
 use lab::open;
 use lab::shrink::{Error, Shrink};
 use params::Link;

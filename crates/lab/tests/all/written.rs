@@ -1,8 +1,8 @@
 //! What leaves a run comes back as it was: histories are judged as in the run, clocks agree with
 //! the messages.
 
-use check::outside::{Format, ModelName, Question};
-use diagrams::{Figure, figure, still};
+use check::import::{Format, ModelName, Question};
+use figure::{Figure, still};
 use lab::outside::Outside;
 use lab::{history, open, trace};
 use machine::Progress;

@@ -5,11 +5,12 @@
 
 use super::{PATIENCE, chained, common_coin, dealt};
 use machine::{Effect, Effects, Event, Machine, NodeId, NodeSet};
+use protocols::byzantine::common_coin::CommonCoin;
+use protocols::byzantine::local_coin::LocalCoin;
+use protocols::byzantine::pbft::Pbft;
+use protocols::byzantine::pbft::log::Log;
 use protocols::byzantine::{Among, Byzantine, Lie};
-use protocols::common_coin::CommonCoin;
 use protocols::consensus::Bit;
-use protocols::local_coin::LocalCoin;
-use protocols::pbft::{Pbft, log::Log};
 use sim::Rng;
 use std::fmt::Display;
 use suite::liars::{keep_witness, pick};

@@ -2,15 +2,15 @@
 
 use super::{Speaker, Spoken, bits};
 use machine::{NodeSet, Time};
-use protocols::approximate::Approximate;
-use protocols::common_coin::CommonCoin;
+use protocols::byzantine::approximate::Approximate;
+use protocols::byzantine::common_coin::CommonCoin;
+use protocols::byzantine::local_coin::LocalCoin;
+use protocols::byzantine::longest_chain::{Attack, LongestChain};
+use protocols::byzantine::rabin::Rabin;
+use protocols::consensus::gossip::{Exchange, Gossip};
+use protocols::crdt::escrow::{Bank, Rule};
 use protocols::crdt::operations::ByOperations;
 use protocols::crdt::{Data, Replicated};
-use protocols::escrow::{Bank, Rule};
-use protocols::gossip::{Exchange, Gossip};
-use protocols::local_coin::LocalCoin;
-use protocols::longest_chain::{Attack, LongestChain};
-use protocols::rabin::Rabin;
 
 const ROUND: Time = Time::s(1);
 

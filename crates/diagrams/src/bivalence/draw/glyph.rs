@@ -2,7 +2,7 @@
 
 use crate::bivalence::snapshot::Stand;
 use crate::bivalence::words;
-use check::valency::Valency;
+use explore::valency::Valency;
 use scene::{Hit, Lettering, Point, Rect, Scene, Shape, Style, Token, tokens};
 
 /// The shape, colour and sign of a valency.

@@ -4,7 +4,7 @@ use super::ground::View;
 use super::{Picture, glyph, heading};
 use crate::bivalence::snapshot::Stand;
 use crate::bivalence::words;
-use check::valency::Valency;
+use explore::valency::Valency;
 use scene::{Hit, Lettering, Point, Rect, Scene, Style, Token, metrics, number};
 
 /// Where more edges would be drawn, only those between bivalent states are.

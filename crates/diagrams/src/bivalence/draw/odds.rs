@@ -4,7 +4,7 @@ use super::why::draw_words;
 use super::{Picture, heading};
 use crate::bivalence::odds::{After, Odds};
 use crate::bivalence::words;
-use check::measure::wilson;
+use check::analysis::measure::wilson;
 use scene::chart::{Axis, Lines, Sample, Series, Trace};
 use scene::{Rect, Scene, Shape, Token};
 

@@ -5,7 +5,7 @@ use crate::bivalence::game::event;
 use crate::bivalence::play::{self, By, Choice};
 use crate::bivalence::snapshot::{Branch, Level};
 use crate::bivalence::words;
-use check::valency::Valency;
+use explore::valency::Valency;
 use scene::{Hit, Lettering, Point, Rect, Scene, Style, Token, metrics};
 
 /// How the name of what happened is written.

@@ -4,7 +4,7 @@ use super::{Lens, Picture, glyph, heading};
 use crate::bivalence::game::event;
 use crate::bivalence::snapshot::{Diamond, Stand, Why};
 use crate::bivalence::words;
-use check::valency::Valency;
+use explore::valency::Valency;
 use scene::{Font, Hit, Lettering, Point, Rect, Scene, Style, Token, metrics};
 
 /// Draws the chosen reason into `area`.

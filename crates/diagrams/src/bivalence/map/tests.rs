@@ -5,10 +5,10 @@ use crate::bivalence::game::{self, PROCESSES, detector};
 use crate::bivalence::live::{Face, Live};
 use crate::bivalence::params::{Crashed, Params, Protocol, Toss};
 use crate::bivalence::snapshot::Pair;
-use crate::models::ben_or;
-use check::explore::{Action, View};
+use explore::{Action, View};
 use machine::NodeId;
-use protocols::ben_or::Coin;
+use models::ben_or;
+use protocols::consensus::ben_or::Coin;
 use std::collections::{BTreeMap, BTreeSet};
 
 fn searched(params: &Params) -> Map {

@@ -1,8 +1,8 @@
 //! What a key leaves out, and what the bound on rounds leaves out, never counts.
 
 use super::*;
-use check::explore::{Limits, Search};
-use check::valency::{Valencies, Valency};
+use explore::valency::{Valencies, Valency};
+use explore::{Limits, Search};
 use std::collections::BTreeSet;
 
 /// Whether only `value` can be decided, in any schedule, because it is locked from round `lock`

@@ -2,7 +2,7 @@
 //! evidence is now.
 
 use super::{Picture, State, bar, say};
-use crate::parts::signs::arrow;
+use crate::kit::parts::signs::arrow;
 use machine::Time;
 use scene::{Hit, Lettering, Point, Rect, Scene, Style, Token, number};
 

@@ -1,11 +1,11 @@
 //! Heartbeats as evidence: how long each follower trusts who leads, and how long it does so in vain.
 
 use super::{Picture, Plot, State, bar, say};
-use crate::cluster::{Kind, Watched};
-use crate::evidence::figure::Store;
-use check::evidence::Evidence;
+use crate::evidence::diagram::Store;
+use crate::kit::cluster::{Kind, Watched};
+use check::analysis::evidence::Evidence;
 use machine::{NodeId, Time};
-use protocols::client::Wire;
+use protocols::store::client::Wire;
 use scene::{Hit, Rect, Scene, Token};
 
 /// A stretch of time in which a follower trusts one that leads, since it hears from it.

@@ -5,7 +5,7 @@ use super::{PACKETS_PLAIN, hue, some};
 use crate::hol::run::Sending;
 use crate::hol::target::code;
 use crate::hol::words;
-use crate::parts::signs;
+use crate::kit::parts::signs;
 use scene::{Hit, Point, Rect, Scene, Style, Token};
 
 /// A packet's way.

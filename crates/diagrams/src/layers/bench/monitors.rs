@@ -1,14 +1,14 @@
 //! What is checked of a run on the workbench.
 
 use super::Bench;
-use crate::agreement::{DECIDED, VALID};
-use crate::figure::{Claim, Standing, Verdict};
+use crate::kit::agreement::{DECIDED, VALID};
 use crate::layers::params::Show;
 use crate::layers::protocol::{Protocol, State};
 use crate::layers::setup::{liars, values};
-use check::convergence::diverged;
+use check::analysis::convergence::diverged;
+use figure::{Claim, Standing, Verdict};
 use machine::{NodeId, NodeSet};
-use protocols::approximate::CLOSE;
+use protocols::byzantine::approximate::CLOSE;
 use scene::number;
 
 /// That replicas of data agree.

@@ -1,15 +1,15 @@
 //! What is measured of a run on the workbench, beside bounds and the figures of the papers.
 
 use super::Bench;
-use crate::figure::Reading;
 use crate::layers::params::{Mining, Show};
 use crate::layers::protocol::State;
 use crate::layers::setup::STEP;
-use check::{clocks, mining};
+use check::analysis::{clocks, mining};
+use figure::Reading;
 use machine::{NodeId, Time};
+use protocols::byzantine::local_coin::LocalCoin;
 use protocols::byzantine::tolerated;
-use protocols::escrow;
-use protocols::local_coin::LocalCoin;
+use protocols::crdt::escrow;
 
 /// Of more messages the order is not looked at.
 const PAIRED: usize = 200;

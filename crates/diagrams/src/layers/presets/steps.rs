@@ -1,6 +1,6 @@
 //! The narrations of the examples.
 
-use crate::figure::{Step, step};
+use figure::{Step, step};
 use machine::Time;
 
 pub static CHAIN: &[Step] = &[

@@ -2,11 +2,11 @@
 //! quorum, and its mode. It shows only what the replicas know themselves.
 
 use super::bar;
-use crate::cluster::{Stage, server};
-use crate::modes::figure::{Operation, long};
-use crate::parts::signs::kept;
+use crate::kit::cluster::{Stage, server};
+use crate::kit::parts::signs::kept;
+use crate::modes::diagram::{Operation, long};
 use machine::{NodeId, Time};
-use protocols::{client, modes};
+use protocols::store::{client, modes};
 use scene::{Hit, Lettering, Point, Rect, Scene, Style, Token};
 
 /// The width of the columns of quorum and mode together.

@@ -1,7 +1,7 @@
 //! The modes as a state diagram, with the replicas that are in each.
 
 use super::{NAMES, Span, bar};
-use crate::parts::signs::arrow;
+use crate::kit::parts::signs::arrow;
 use machine::{NodeSet, Time};
 use scene::metrics::ellipsize;
 use scene::{Hit, Lettering, Point, Rect, Scene, Style, Token};

@@ -5,7 +5,7 @@ use crate::partitions::cluster::Msg;
 use crate::partitions::truth::{self, Line};
 use machine::NodeId;
 use protocols::detector::watch;
-use protocols::raft::Role;
+use protocols::store::raft::Role;
 use scene::layout::{Ring, ring};
 use scene::metrics::text_width;
 use scene::{Hit, Lettering, Point, Rect, Scene, Shape, Style, Token};
@@ -96,7 +96,7 @@ impl Board<'_> {
             let world = self.picture.run.playhead();
             let (crashed, paused) = (down.contains(node), world.paused(node));
             let server = world.state(node).and_then(|state| state.server());
-            let role = server.map(protocols::raft::State::role);
+            let role = server.map(protocols::store::raft::State::role);
             let disc = Disc { crashed, paused, role };
             disc.draw(scene, place.at, radius);
             let lettering = Lettering::new(14.0).bold().middle();
@@ -196,7 +196,7 @@ pub fn badge(scene: &mut Scene, at: Point, count: usize) {
 /// One direction of a link.
 pub fn link(scene: &mut Scene, (from, to): (Point, Point), line: Line) {
     let (token, style) = match line {
-        Line::Good => (Token::Line, crate::lanes::HAIR),
+        Line::Good => (Token::Line, crate::kit::lanes::HAIR),
         Line::Poor => (Token::Yellow, Style::stroke(Token::Muted, 1.25).dashed()),
         Line::Resting => (Token::Orange, Style::stroke(Token::Orange, 1.25).dashed()),
         Line::Dead => (Token::Red, Style::stroke(Token::Red, 1.5).dotted()),

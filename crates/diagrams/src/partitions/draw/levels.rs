@@ -6,7 +6,7 @@ use crate::partitions::record::Levels;
 use crate::partitions::run;
 use crate::partitions::truth::Line;
 use crate::partitions::words;
-use check::quality;
+use check::analysis::quality;
 use machine::Time;
 use protocols::detector::estimate::Method;
 use scene::chart::{Axis, Lines, Rule, Sample, Series, Trace};

@@ -1,0 +1,452 @@
+//! What sessions may rely on: the four session guarantees, causal consistency, consistent prefix and
+//! bounded staleness, judged from what clients of registers saw.
+//!
+//! Every guarantee says which writes an operation comes after. It is broken where the operation is
+//! older than one of them: a read that returned an older value, or a write that the store put before
+//! one it had to follow. Terry et al. 1994 have four of them, for reads and writes, after what the same
+//! session wrote and after what it read; causal consistency has all four at once, through any number
+//! of sessions (Bouajjani et al. 2017, section 3, with the order of writes known).
+//!
+//! Which of two writes is older is what the store says ([`Sessions::with_versions`]); without that, one
+//! that had returned, or had been read, before the other began. A store that orders writes by clocks
+//! which disagree with real time has to say.
+//!
+//! ```
+//! use check::history::session::{Guarantee, Sessions, Verdict};
+//! use check::{History, RegisterOp::{Read, Write}};
+//! use machine::Time;
+//! let mut history = History::default();
+//! for (at, process, what) in [(0, 0, Write(1)), (2, 0, Write(2)), (4, 1, Read(2)), (6, 1, Read(1))] {
+//!     let op = history.invoke(Time(at), process, 0, what);
+//!     history.ok(op, Time(at + 1), what);
+//! }
+//! let sessions = Sessions::new(history.ops());
+//! assert_eq!(sessions.judge(Guarantee::ReadYourWrites), Verdict::Holds);
+//! let Verdict::Violated(witness) = sessions.judge(Guarantee::MonotonicReads) else { panic!() };
+//! assert_eq!(witness.ops, [0, 1, 2, 3]); // 2 was read, and then 1, which is older
+//! ```
+
+mod cycle;
+mod order;
+
+use crate::analysis::measure::{Stale, staleness};
+use crate::history::model::RegisterOp;
+use crate::history::verdict::Witness;
+use crate::history::{End, NEVER, Op};
+pub use cycle::Serial;
+use machine::Limit;
+use machine::Time;
+use order::{ByBegin, Source, Span, Step, Steps, sources, spans};
+
+/// What a session may rely on.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Guarantee {
+    /// A read returns nothing older than what its session had written. [Terry et al. 1994]
+    ReadYourWrites,
+    /// A read returns nothing older than what its session had read. [Terry et al. 1994]
+    MonotonicReads,
+    /// A session's writes are ordered as it made them, and who has read one reads nothing older than
+    /// those before it. [Terry et al. 1994]
+    MonotonicWrites,
+    /// A write comes after what its session had read, and who has read it reads nothing older than
+    /// that. [Terry et al. 1994]
+    WritesFollowReads,
+    /// No operation is older than anything that happened before it: all four above, through any
+    /// number of sessions. [Ahamad et al. 1995; Bouajjani et al. 2017]
+    Causal,
+    /// What a session reads, of all keys, are ever longer prefixes of one order of all writes. Versions
+    /// have to be comparable between keys. [Terry 2013]
+    ConsistentPrefix,
+    /// Of so many operations in a row of a session, all reads, of all keys, are from one state: they are a
+    /// reading transaction under snapshot isolation. [Berenson et al. 1995]
+    Snapshot(u32),
+    /// No read returns a value for which a newer one had been acknowledged longer than this before the
+    /// read began.
+    StaleFor(Time),
+    /// No read returns a value for which more newer ones than this had been acknowledged before the
+    /// read began.
+    StaleBy(u32),
+}
+
+/// Whether a guarantee was kept.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Verdict {
+    /// No operation contradicts it.
+    Holds,
+    /// These do; the last of them is the first that does in the history.
+    Violated(Witness),
+    /// The history is too large to be judged.
+    Unknown(Limit),
+}
+
+/// A history of registers, each of whose values was written once, ready to be judged.
+///
+/// Initially every register has the value 0. A compare-and-set counts as the write it is. What was
+/// read of a value that was written twice is not judged, except for its staleness.
+pub struct Sessions<'a> {
+    ops: Vec<&'a Op<RegisterOp>>,
+    /// Of each operation whose session it is, counted from 0; and how many there are.
+    session: Vec<u32>,
+    sessions: usize,
+    /// Of each operation the value it stands for.
+    source: Vec<Source>,
+    /// Of each write its place in the order of writes.
+    span: Vec<Span>,
+    wrote: Steps,
+    read: Steps,
+    /// As `read`, of all keys together.
+    read_any: Steps,
+}
+
+/// Larger tables of who had seen what are not made, in entries of four bytes.
+const VIEWS_MAX: usize = 1 << 26;
+
+impl<'a> Sessions<'a> {
+    /// Of operations in order of invocation; each process is a session.
+    pub fn new(ops: impl IntoIterator<Item = &'a Op<RegisterOp>>) -> Self {
+        let ops: Vec<&Op<RegisterOp>> = ops.into_iter().collect();
+        debug_assert!(ops.is_sorted_by_key(|op| op.call), "in order of invocation");
+        let source = sources(&ops);
+        let span = spans(&ops, &source);
+        let none = Steps::default;
+        let (session, sessions) = (Vec::new(), 0);
+        let new = Self {
+            ops,
+            session,
+            sessions,
+            source,
+            span,
+            wrote: none(),
+            read: none(),
+            read_any: none(),
+        };
+        new.with_sessions(&|process| process)
+    }
+
+    /// With the session that each process belongs to.
+    #[must_use]
+    pub fn with_sessions(mut self, session: &dyn Fn(u32) -> u32) -> Self {
+        let mut names: Vec<u32> = self.ops.iter().map(|op| session(op.process)).collect();
+        machine::sort(&mut names);
+        names.dedup();
+        let place =
+            |op: &&Op<RegisterOp>| names.partition_point(|&name| name < session(op.process)) as u32;
+        self.session = self.ops.iter().map(place).collect();
+        self.sessions = names.len();
+        self.index();
+        self
+    }
+
+    /// With the place that the store gave each write, by its number among the operations; none if it
+    /// never got one. Places have to be comparable between the writes of one key.
+    #[must_use]
+    pub fn with_versions(mut self, version: &dyn Fn(usize) -> Option<u64>) -> Self {
+        for (op, span) in self.span.iter_mut().enumerate() {
+            let (begin, end) = version(op).map_or((0, u64::MAX), |version| (version, version));
+            *span = Span { begin, end, shown: op as u32 };
+        }
+        self.index();
+        self
+    }
+
+    fn index(&mut self) {
+        let steps = |reads: bool, all_keys: bool| {
+            let ops = self.ops.iter().enumerate();
+            let done = ops.filter(|(_, op)| op.end == End::Ok && is_read(op) == reads);
+            let steps = done.filter_map(|(op, of)| {
+                let Source::Write(write) = self.source[op] else { return None };
+                let (session, begin) = (self.session[op], self.span[write as usize].begin);
+                let key = if all_keys { 0 } else { of.key };
+                Some(Step { session, key, ret: of.ret, op: op as u32, begin })
+            });
+            Steps::of(steps.collect())
+        };
+        (self.wrote, self.read, self.read_any) =
+            (steps(false, false), steps(true, false), steps(true, true));
+    }
+
+    /// Whether this guarantee was kept.
+    #[must_use]
+    pub fn judge(&self, guarantee: Guarantee) -> Verdict {
+        let found = match guarantee {
+            Guarantee::StaleFor(_) | Guarantee::StaleBy(_) => self.stale(guarantee),
+            Guarantee::ConsistentPrefix => self.out_of_prefix(),
+            Guarantee::Snapshot(operations) => self.torn(operations.max(1)),
+            _ => match self.out_of_order(guarantee) {
+                Ok(found) => found,
+                Err(limit) => return Verdict::Unknown(limit),
+            },
+        };
+        let all = 0..self.ops.len() as u32;
+        let unwritten = all.filter(|&op| self.source[op as usize] == Source::Nobody);
+        let first = found.into_iter().chain(unwritten.map(|op| vec![op]));
+        let first = first.min_by_key(|ops| ops.last().map(|&op| self.turn(op)));
+        first.map_or(Verdict::Holds, |ops| self.violated(ops))
+    }
+
+    /// The event with which an operation can contradict others: a read its return, a write its
+    /// invocation.
+    fn turn(&self, op: u32) -> u32 {
+        let op = self.ops[op as usize];
+        if is_read(op) { op.ret } else { op.call }
+    }
+
+    /// The verdict that `ops` contradict each other, of which the last is the first to do so.
+    fn violated(&self, mut ops: Vec<u32>) -> Verdict {
+        let last = ops.last().map(|&op| self.ops[op as usize]);
+        let turned_at = last.map_or(Time::ZERO, |op| match op.ended {
+            Some(ended) if is_read(op) => ended,
+            _ => op.invoked,
+        });
+        machine::sort(&mut ops);
+        ops.dedup();
+        debug_assert!(!ops.is_empty(), "something contradicts");
+        Verdict::Violated(Witness { ops, turned_at, minimal: true })
+    }
+
+    /// Whether the value of `op` is older than what `than` wrote or read.
+    fn is_older(&self, op: u32, than: &Step) -> bool {
+        match self.source[op as usize] {
+            Source::Initial => true,
+            Source::Write(write) => self.span[write as usize].end < than.begin,
+            Source::Nobody | Source::Unclear => false,
+        }
+    }
+
+    /// The first operation that is older than one it comes after, at the end of those that show it.
+    fn out_of_order(&self, guarantee: Guarantee) -> Result<Option<Vec<u32>>, Limit> {
+        let is_local = matches!(guarantee, Guarantee::ReadYourWrites | Guarantee::MonotonicReads);
+        let views = if is_local { Vec::new() } else { self.views(guarantee)? };
+        let newer = |op: u32| {
+            let (own, width) = (self.session[op as usize], self.sessions);
+            let views = views.get(op as usize * width..).unwrap_or_default();
+            let newest = (0..width).flat_map(move |session| {
+                let heard = views.get(session).copied().unwrap_or(0);
+                let until = if session as u32 == own { self.ops[op as usize].call } else { heard };
+                self.newest(guarantee, op, (session as u32, until))
+            });
+            newest.flatten().filter(move |newest| self.is_older(op, newest))
+        };
+        let broken = (0..self.ops.len() as u32).filter(|&op| newer(op).next().is_some());
+        let Some(first) = broken.min_by_key(|&op| self.turn(op)) else { return Ok(None) };
+        let shown = newer(first)
+            .map(|newer| self.with_writes(self.chain(newer.op, first), first, newer.begin));
+        Ok(shown.min_by_key(Vec::len))
+    }
+
+    /// The newest that a session wrote and read of the key of `op` before an event, as far as `op` has
+    /// to follow it.
+    fn newest(&self, guarantee: Guarantee, op: u32, before: (u32, u32)) -> [Option<&Step>; 2] {
+        let (of, (session, until)) = (self.ops[op as usize], before);
+        let follows = guarantee.follows(is_read(of), session == self.session[op as usize]);
+        let [writes, reads] = follows.map(|follows| follows && until > 0);
+        [
+            writes.then(|| self.wrote.newest(session, of.key, until)).flatten(),
+            reads.then(|| self.read.newest(session, of.key, until)).flatten(),
+        ]
+    }
+
+    /// For each operation and session, before which event of that session things come before the
+    /// operation, because its own session had read a write that follows them; 0 if it read none.
+    fn views(&self, guarantee: Guarantee) -> Result<Vec<u32>, Limit> {
+        let width = self.sessions;
+        if self.ops.len().max(width).saturating_mul(width) > VIEWS_MAX {
+            return Err(Limit::Memory);
+        }
+        let mut views = vec![0; self.ops.len() * width];
+        let mut now = vec![0; width * width];
+        for (_, op, is_return) in self.events() {
+            let now = &mut now[self.session[op] as usize * width..][..width];
+            if !is_return {
+                views[op * width..][..width].copy_from_slice(now);
+            } else if let Source::Write(write) = self.source[op]
+                && is_read(self.ops[op])
+            {
+                let write = write as usize;
+                if guarantee != Guarantee::MonotonicWrites {
+                    let seen = &views[write * width..][..width];
+                    now.iter_mut().zip(seen).for_each(|(now, &seen)| *now = seen.max(*now));
+                }
+                let writer = &mut now[self.session[write] as usize];
+                *writer = self.ops[write].call.max(*writer);
+            }
+        }
+        Ok(views)
+    }
+
+    /// All invocations and returns in order: the place, the operation, and whether it is a return.
+    fn events(&self) -> Vec<(u32, usize, bool)> {
+        let mut events = Vec::with_capacity(2 * self.ops.len());
+        for (index, op) in self.ops.iter().enumerate() {
+            events.push((op.call, index, false));
+            if op.ret != NEVER {
+                events.push((op.ret, index, true));
+            }
+        }
+        machine::sort_by_key(&mut events, |&(place, ..)| place);
+        events
+    }
+
+    /// `from`, and the reads that show that it comes before `to`, through as few sessions as can be.
+    fn chain(&self, from: u32, to: u32) -> Vec<u32> {
+        let (first, last) = (self.ops[from as usize], self.ops[to as usize]);
+        let mut scanned = vec![0; self.sessions];
+        // Sessions, each up to an event, and how it was reached: by which read of which step.
+        let mut steps = vec![(self.session[to as usize], last.call, None)];
+        let mut at = 0;
+        while let Some(&(session, until, _)) = steps.get(at)
+            && !(session == self.session[from as usize] && first.ret < until)
+        {
+            let done = scanned[session as usize];
+            for step in self.read_any.between(session, done, until) {
+                let Source::Write(write) = self.source[step.op as usize] else { continue };
+                let (session, call) = (self.session[write as usize], self.ops[write as usize].call);
+                if call > scanned[session as usize] {
+                    steps.push((session, call, Some((step.op, at))));
+                }
+            }
+            scanned[session as usize] = until.max(done);
+            at += 1;
+        }
+        let mut ops = vec![from];
+        while let Some(&(_, _, Some((read, before)))) = steps.get(at) {
+            ops.push(read);
+            at = before;
+        }
+        ops
+    }
+
+    /// `ops`, the writes of what they read, what shows that the value of `last` is older than a write
+    /// that began at `newer`, and `last`.
+    fn with_writes(&self, mut ops: Vec<u32>, last: u32, newer: u64) -> Vec<u32> {
+        for at in 0..ops.len() {
+            if let Source::Write(write) = self.source[ops[at] as usize] {
+                ops.push(write);
+            }
+        }
+        if let Source::Write(write) = self.source[last as usize] {
+            let had_read = u64::from(self.ops[last as usize].ret) < newer;
+            ops.extend([write, if had_read { last } else { self.ended(write, newer) }]);
+        }
+        ops.push(last);
+        ops
+    }
+
+    /// What shows that a write is older than one that began at `newer`: itself, if it had returned.
+    fn ended(&self, write: u32, newer: u64) -> u32 {
+        let had_returned = u64::from(self.ops[write as usize].ret) < newer;
+        if had_returned { write } else { self.span[write as usize].shown }
+    }
+
+    /// The first read that misses a write which was older than one that its session had read.
+    fn out_of_prefix(&self) -> Option<Vec<u32>> {
+        let writes = ByBegin::of(self);
+        let broken = |op: u32| {
+            let (of, session) = (self.ops[op as usize], self.session[op as usize]);
+            let newest = self.read_any.newest(session, 0, of.call).filter(|_| is_read(of))?;
+            self.missed(&writes, op, (newest.op, newest.begin))
+        };
+        let reads = (0..self.ops.len() as u32).filter_map(|op| Some((op, broken(op)?)));
+        Some(reads.min_by_key(|&(op, _)| self.turn(op))?.1)
+    }
+
+    /// The first read that is of another state than one before it, among so many operations in a row of
+    /// their session.
+    fn torn(&self, operations: u32) -> Option<Vec<u32>> {
+        let writes = ByBegin::of(self);
+        let mut begun = vec![0; self.sessions];
+        let mut reads = vec![Vec::new(); self.sessions];
+        let mut first: Option<Vec<u32>> = None;
+        for (op, of) in (0..).zip(&self.ops) {
+            let session = self.session[op as usize] as usize;
+            let (begun, reads) = (&mut begun[session], &mut reads[session]);
+            if *begun % operations == 0 {
+                reads.clear();
+            }
+            *begun += 1;
+            let is_first = |other: &Vec<u32>| other.last().map(|&op| self.turn(op)) > Some(of.ret);
+            if !is_read(of) || !first.as_ref().is_none_or(is_first) {
+                continue;
+            }
+            let pairs = reads.iter().flat_map(|&before| [(op, before), (before, op)]);
+            let torn = pairs.filter_map(|(read, newer)| {
+                let Source::Write(write) = self.source[newer as usize] else { return None };
+                self.missed(&writes, read, (newer, self.span[write as usize].begin))
+            });
+            if let Some(mut torn) = torn.min_by_key(Vec::len) {
+                torn.push(op);
+                first = Some(torn);
+            }
+            reads.push(op);
+        }
+        first
+    }
+
+    /// What shows that a read misses a write which was older than one that began at `than.1` and was read by
+    /// `than.0`; the read is the last of it.
+    fn missed(&self, writes: &ByBegin, read: u32, than: (u32, u64)) -> Option<Vec<u32>> {
+        let after = match self.source[read as usize] {
+            Source::Initial => None,
+            Source::Write(write) => Some(self.span[write as usize].end),
+            Source::Nobody | Source::Unclear => return None,
+        };
+        let missed = writes.first_to_end(self.ops[read as usize].key, after)?;
+        let Span { begin, end, .. } = self.span[missed as usize];
+        let ops = vec![missed, self.ended(missed, than.1), than.0];
+        (end < than.1).then(|| self.with_writes(ops, read, begin))
+    }
+
+    /// The first read that is more stale than it may be, with the newer writes that show it.
+    fn stale(&self, guarantee: Guarantee) -> Option<Vec<u32>> {
+        let is_broken = |stale: &Stale| match guarantee {
+            Guarantee::StaleFor(bound) => stale.behind > bound,
+            Guarantee::StaleBy(bound) => stale.versions > bound,
+            _ => false,
+        };
+        let broken = staleness(self.ops.iter().copied()).into_iter().filter(is_broken);
+        let read = broken.min_by_key(|stale| self.ops[stale.read].ret)?.read;
+        let (of, source) = (self.ops[read], self.source[read]);
+        let is_newer = |op: &Op<RegisterOp>| match source {
+            Source::Write(write) => self.ops[write as usize].precedes(op),
+            _ => true,
+        };
+        let newer = (0..self.ops.len() as u32).filter(|&op| {
+            let op = self.ops[op as usize];
+            op.key == of.key && !is_read(op) && op.precedes(of) && is_newer(op)
+        });
+        let mut newer: Vec<u32> = newer.collect();
+        machine::sort_by_key(&mut newer, |&op| self.ops[op as usize].ret);
+        if let Guarantee::StaleBy(bound) = guarantee {
+            newer.truncate(bound as usize + 1);
+        } else {
+            newer.truncate(1);
+        }
+        if let Source::Write(write) = source {
+            newer.push(write);
+        }
+        newer.push(read as u32);
+        Some(newer)
+    }
+}
+
+impl Guarantee {
+    /// Whether an operation has to follow what a session, its own or another that it heard of, wrote,
+    /// and what that session read.
+    fn follows(self, is_read: bool, is_own: bool) -> [bool; 2] {
+        match self {
+            Self::ReadYourWrites => [is_read && is_own, false],
+            Self::MonotonicReads => [false, is_read && is_own],
+            // A write follows its own session; the reads of others show whether it does.
+            Self::MonotonicWrites => [is_read != is_own, false],
+            Self::WritesFollowReads => [false, is_read != is_own],
+            Self::Causal => [true, true],
+            Self::ConsistentPrefix | Self::Snapshot(_) | Self::StaleFor(_) | Self::StaleBy(_) => {
+                [false, false]
+            }
+        }
+    }
+}
+
+fn is_read(op: &Op<RegisterOp>) -> bool {
+    matches!(op.what, RegisterOp::Read(_))
+}

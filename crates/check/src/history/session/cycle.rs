@@ -1,0 +1,90 @@
+//! Cycles of dependencies, which refute that all operations have one order (Adya 1999).
+//!
+//! This is a small refuter for live figures. A cycle that it finds is real; it misses those that span more than
+//! [`WINDOW`] operations or depend on the order of concurrent writes. [`crate::history::transactions`] decides.
+
+use super::order::Source;
+use super::{Sessions, is_read};
+use crate::history::verdict::Witness;
+
+/// How many operations before and after a read are searched for a cycle through it.
+const WINDOW: usize = 64;
+
+/// What one order of all operations has to respect, besides the values read.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Serial {
+    /// The order of each session: sequential consistency. [Lamport 1979]
+    Sessions,
+    /// Read-only transactions, which are the reads among each so many operations of a session:
+    /// serializability. [Papadimitriou 1979]
+    Transactions(u32),
+}
+
+impl Sessions<'_> {
+    /// Returns a cycle through the first read that closes one.
+    #[must_use]
+    pub fn cycle(&self, serial: Serial) -> Option<Witness> {
+        let (mut counts, mut numbers) = (vec![0; self.sessions], Vec::new());
+        for session in &self.session {
+            numbers.push(counts[*session as usize]);
+            counts[*session as usize] += 1;
+        }
+        let tied = |a: usize, b: usize| {
+            let (first, second) = (self.ops[a], self.ops[b]);
+            self.session[a] == self.session[b]
+                && match serial {
+                    Serial::Sessions => first.precedes(second),
+                    Serial::Transactions(size) => {
+                        is_read(first) && is_read(second) && numbers[a] / size == numbers[b] / size
+                    }
+                }
+        };
+        let mut reads = (0..self.ops.len()).filter(|op| is_read(self.ops[*op]));
+        reads.find_map(|read| self.cycle_through(read, &tied))
+    }
+
+    /// Whether `b` read what `a` wrote, or overwrote what `a` wrote or read.
+    fn depends(&self, a: usize, b: usize) -> bool {
+        if is_read(self.ops[b]) {
+            return self.source[b] == Source::Write(a as u32);
+        }
+        self.ops[a].key == self.ops[b].key
+            && match self.source[a] {
+                Source::Write(write) => self.span[write as usize].end < self.span[b].begin,
+                source => source == Source::Initial,
+            }
+    }
+
+    /// Searches breadth first, among what was known when the read returned.
+    fn cycle_through(&self, read: usize, tied: &dyn Fn(usize, usize) -> bool) -> Option<Witness> {
+        let turned_at = self.ops[read].ended.filter(|_| self.source[read] != Source::Unclear)?;
+        let near = read.saturating_sub(WINDOW)..self.ops.len().min(read + WINDOW);
+        let known = |op: &usize| {
+            self.source[*op] != Source::Unclear && self.turn(*op as u32) <= self.ops[read].ret
+        };
+        // Each has the place of its predecessor, and whether a dependency led to it: ties alone are no cycle.
+        let (mut queue, mut next) = (vec![(read, 0, false)], 0);
+        let mut seen = [[false; 2]; 2 * WINDOW];
+        while let Some(&(from, _, strict)) = queue.get(next) {
+            if from == read && strict {
+                let mut ops = Vec::new();
+                while next > 0 {
+                    ops.insert(0, queue[next].0 as u32);
+                    next = queue[next].1;
+                }
+                debug_assert!(ops.len() > 1, "no operation depends on itself");
+                return Some(Witness { ops, turned_at, minimal: false });
+            }
+            for to in near.clone().filter(known) {
+                let depends = self.depends(from, to);
+                let seen = &mut seen[to - near.start][usize::from(strict || depends)];
+                if !*seen && (depends || tied(from, to)) {
+                    *seen = true;
+                    queue.push((to, next, strict || depends));
+                }
+            }
+            next += 1;
+        }
+        None
+    }
+}

@@ -1,0 +1,155 @@
+//! Where values come from, which write is older, and what is looked up in that order.
+
+use super::Sessions;
+use crate::history::model::RegisterOp;
+use crate::history::{End, Op};
+
+/// Where the value of an operation comes from.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Source {
+    /// It was there at first.
+    Initial,
+    /// From this write.
+    Write(u32),
+    /// Nobody had begun to write it.
+    Nobody,
+    /// It is not known, or the operation did not happen.
+    Unclear,
+}
+
+/// A write's place in the order of writes: it is older than those that begin after its end.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Span {
+    pub(super) begin: u64,
+    pub(super) end: u64,
+    /// The operation that shows the end: the write itself, or a read of it.
+    pub(super) shown: u32,
+}
+
+/// Finds where the value of each operation comes from.
+pub(super) fn sources(ops: &[&Op<RegisterOp>]) -> Vec<Source> {
+    let mut writes: Vec<(u32, u32, u32)> = Vec::new();
+    for (index, op) in ops.iter().enumerate().filter(|(_, op)| op.end != End::Failed) {
+        if let RegisterOp::Write(value) | RegisterOp::Cas(_, value) = op.what {
+            writes.push((op.key, value, index as u32));
+        }
+    }
+    machine::sort(&mut writes);
+    let read = |op: &Op<RegisterOp>, value: u32| {
+        let at = writes.partition_point(|&(key, written, _)| (key, written) < (op.key, value));
+        let mut same =
+            writes[at..].iter().take_while(|write| (write.0, write.1) == (op.key, value));
+        match (same.next(), same.next()) {
+            (None, _) if value == 0 => Source::Initial,
+            (Some(_), Some(_)) => Source::Unclear,
+            (Some(&(.., write)), None) if ops[write as usize].call < op.ret => Source::Write(write),
+            (None | Some(_), None) | (None, Some(_)) => Source::Nobody,
+        }
+    };
+    let source = |(index, op): (usize, &&Op<RegisterOp>)| match (op.end, op.what) {
+        (End::Ok, RegisterOp::Read(value)) => read(op, value),
+        (End::Failed, _) | (_, RegisterOp::Read(_)) => Source::Unclear,
+        (_, RegisterOp::Write(_) | RegisterOp::Cas(..)) => Source::Write(index as u32),
+    };
+    ops.iter().enumerate().map(source).collect()
+}
+
+/// When each write was: what was read had taken effect, whether its writer knew or not.
+pub(super) fn spans(ops: &[&Op<RegisterOp>], source: &[Source]) -> Vec<Span> {
+    let span = |(op, of): (usize, &&Op<RegisterOp>)| Span {
+        begin: of.call.into(),
+        end: of.ret.into(),
+        shown: op as u32,
+    };
+    let mut spans: Vec<Span> = ops.iter().enumerate().map(span).collect();
+    for (op, source) in source.iter().enumerate() {
+        if let Source::Write(write) = *source
+            && let span = &mut spans[write as usize]
+            && u64::from(ops[op].ret) < span.end
+        {
+            (span.end, span.shown) = (ops[op].ret.into(), op as u32);
+        }
+    }
+    spans
+}
+
+/// What a session did to a key that is about a known write.
+#[derive(Clone, Copy)]
+pub(super) struct Step {
+    pub(super) session: u32,
+    pub(super) key: u32,
+    pub(super) ret: u32,
+    pub(super) op: u32,
+    /// Where its write begins in the order of writes.
+    pub(super) begin: u64,
+}
+
+/// Steps by session, key and return, and for each the newest up to it.
+#[derive(Default)]
+pub(super) struct Steps {
+    steps: Vec<Step>,
+    newest: Vec<u32>,
+}
+
+impl Steps {
+    pub(super) fn of(mut steps: Vec<Step>) -> Self {
+        machine::sort_by_key(&mut steps, |step| (step.session, step.key, step.ret));
+        let mut newest: Vec<u32> = Vec::with_capacity(steps.len());
+        for (at, step) in steps.iter().enumerate() {
+            let before = newest.last().copied().filter(|&before| {
+                let before = &steps[before as usize];
+                (before.session, before.key) == (step.session, step.key)
+                    && before.begin >= step.begin
+            });
+            newest.push(before.unwrap_or(at as u32));
+        }
+        Self { steps, newest }
+    }
+
+    /// The step about the newest write of those that returned before event `until`.
+    pub(super) fn newest(&self, session: u32, key: u32, until: u32) -> Option<&Step> {
+        let end = self
+            .steps
+            .partition_point(|step| (step.session, step.key, step.ret) < (session, key, until));
+        let newest = &self.steps[self.newest[end.checked_sub(1)?] as usize];
+        ((newest.session, newest.key) == (session, key)).then_some(newest)
+    }
+
+    /// Those of a session that returned from one event on and before another, if there is one key.
+    pub(super) fn between(&self, session: u32, from: u32, until: u32) -> &[Step] {
+        let at =
+            |event| self.steps.partition_point(|step| (step.session, step.ret) < (session, event));
+        &self.steps[at(from)..at(until.max(from))]
+    }
+}
+
+/// The writes of each key by where they begin, and for each the first to end from there on.
+pub(super) struct ByBegin {
+    /// Key, begin, end, operation.
+    writes: Vec<(u32, u64, u64, u32)>,
+}
+
+impl ByBegin {
+    pub(super) fn of(sessions: &Sessions<'_>) -> Self {
+        let is_write = |op: &usize| sessions.source[*op] == Source::Write(*op as u32);
+        let write = |op: usize| {
+            let Span { begin, end, .. } = sessions.span[op];
+            (sessions.ops[op].key, begin, end, op as u32)
+        };
+        let mut writes: Vec<_> = (0..sessions.ops.len()).filter(is_write).map(write).collect();
+        machine::sort_by_key(&mut writes, |&(key, begin, ..)| (key, begin));
+        for at in (1..writes.len()).rev() {
+            let (next, (key, _, end, _)) = (writes[at], writes[at - 1]);
+            if next.0 == key && next.2 < end {
+                (writes[at - 1].2, writes[at - 1].3) = (next.2, next.3);
+            }
+        }
+        Self { writes }
+    }
+
+    /// Of the writes of a key that begin after this place, the first to end.
+    pub(super) fn first_to_end(&self, key: u32, after: Option<u64>) -> Option<u32> {
+        let at = self.writes.partition_point(|&(of, begin, ..)| (of, Some(begin)) <= (key, after));
+        self.writes.get(at).filter(|write| write.0 == key).map(|write| write.3)
+    }
+}

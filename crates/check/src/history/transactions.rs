@@ -1,0 +1,428 @@
+//! Judges histories of transactions: which isolation they had, and which anomalies show that they had
+//! no more.
+//!
+//! Transactions append to lists and read them whole, or write and read registers; every value is
+//! written once. Who read what, and lists by their very content, tell much of the order in which the
+//! versions of each key came to be (Kingsbury and Alvaro 2020, Elle). From that follows which
+//! transaction depends on which, and a cycle of dependencies is an anomaly (Adya 1999). What the
+//! history leaves open is searched: a model is violated only if no order of versions explains the
+//! history, and holds only if one does.
+//!
+//! ```
+//! use check::history::transactions::{Model, Transactions};
+//! use check::history::transactions::Step::{Append, List};
+//! use check::{History, Standing};
+//! use machine::Progress;
+//! use machine::Time;
+//! let (x, y) = (0, 1);
+//! let mut history = History::default();
+//! // Both look at the other's key before either writes: write skew.
+//! let one = history.invoke(Time(0), 0, 0, vec![Append(x, 1)]);
+//! let two = history.invoke(Time(1), 1, 0, vec![Append(y, 2)]);
+//! history.ok(one, Time(2), vec![List(y, vec![]), Append(x, 1)]);
+//! history.ok(two, Time(3), vec![List(x, vec![]), Append(y, 2)]);
+//! let mut judge = Transactions::new(history)?;
+//! while judge.advance(1_000) == Progress::Working {}
+//! assert_eq!(judge.standing(Model::SnapshotIsolation), Standing::Holds);
+//! assert_eq!(judge.standing(Model::Serializable), Standing::Violated);
+//! assert_eq!(judge.anomalies()[0].name, "G2-item");
+//! # Ok::<(), crate::history::transactions::Twice>(())
+//! ```
+
+mod decide;
+mod facts;
+mod graph;
+mod schedule;
+
+use crate::history::History;
+use crate::history::judge::Standing;
+use decide::{Found, Order, Search};
+use facts::Facts;
+pub use graph::Kind;
+use graph::{Cycle, Edge, Overwritten, Rule};
+use machine::{Limit, Progress};
+use std::collections::VecDeque;
+
+/// One step of a transaction: of a key, and with its result once the transaction has returned.
+///
+/// Values are numbers from 1; 0 is what a register holds at first.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Step {
+    /// Added this element to the end of a list.
+    Append(u32, u32),
+    /// Read a whole list.
+    List(u32, Vec<u32>),
+    /// Wrote this value into a register.
+    Write(u32, u32),
+    /// Read this value from a register.
+    Read(u32, u32),
+}
+
+impl Step {
+    /// What it is about.
+    #[must_use]
+    pub fn key(&self) -> u32 {
+        match *self {
+            Self::Append(key, _)
+            | Self::List(key, _)
+            | Self::Write(key, _)
+            | Self::Read(key, _) => key,
+        }
+    }
+
+    fn register_write(&self, of: u32) -> Option<u32> {
+        matches!(*self, Self::Write(key, _) if key == of).then(|| self.value())
+    }
+
+    fn appended(&self, to: u32) -> Option<u32> {
+        matches!(*self, Self::Append(key, _) if key == to).then(|| self.value())
+    }
+
+    fn value(&self) -> u32 {
+        match *self {
+            Self::Append(_, value) | Self::Write(_, value) | Self::Read(_, value) => value,
+            Self::List(_, ref list) => list.last().copied().unwrap_or(0),
+        }
+    }
+}
+
+/// How isolated transactions are, from weak to strong; each model has all that the one before it has,
+/// except that [`Model::StrongSessionSnapshotIsolation`] and [`Model::Serializable`] do not compare.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Model {
+    /// No cycle of writes and reads of what was written, and none of what was not committed.
+    /// [Adya 1999, PL-2]
+    ReadCommitted,
+    /// Who sees one write of a transaction sees all. [Cerone et al. 2015]
+    ReadAtomic,
+    /// Who sees a transaction sees what that had seen. [Cerone et al. 2015]
+    Causal,
+    /// Nobody misses an update of what he then writes himself. [Sovran et al. 2011]
+    ParallelSnapshotIsolation,
+    /// All reads are from one moment, and of two at once who write a key one gives up. Snapshots may
+    /// be old. [Berenson et al. 1995; Cerone and Gotsman 2016]
+    SnapshotIsolation,
+    /// Besides, a snapshot has all that its session did. [Daudjee and Salem 2006]
+    StrongSessionSnapshotIsolation,
+    /// As if one after another. [Papadimitriou 1979]
+    Serializable,
+    /// Besides, those of a session in their order. [Daudjee and Salem 2004]
+    StrongSessionSerializable,
+    /// Besides, in the order of real time. [Papadimitriou 1979; Herlihy and Wing 1990]
+    StrictSerializable,
+}
+
+impl Model {
+    /// All of them, from weak to strong.
+    pub const ALL: [Self; 9] = [
+        Self::ReadCommitted,
+        Self::ReadAtomic,
+        Self::Causal,
+        Self::ParallelSnapshotIsolation,
+        Self::SnapshotIsolation,
+        Self::StrongSessionSnapshotIsolation,
+        Self::Serializable,
+        Self::StrongSessionSerializable,
+        Self::StrictSerializable,
+    ];
+
+    /// Its name in Elle and on the command line.
+    #[must_use]
+    pub const fn name(self) -> &'static str {
+        match self {
+            Self::ReadCommitted => "read-committed",
+            Self::ReadAtomic => "read-atomic",
+            Self::Causal => "causal",
+            Self::ParallelSnapshotIsolation => "parallel-snapshot-isolation",
+            Self::SnapshotIsolation => "snapshot-isolation",
+            Self::StrongSessionSnapshotIsolation => "strong-session-snapshot-isolation",
+            Self::Serializable => "serializable",
+            Self::StrongSessionSerializable => "strong-session-serializable",
+            Self::StrictSerializable => "strict-serializable",
+        }
+    }
+
+    /// Whether it is about the order of transactions in a process, 1, in real time, 2, or none, 0.
+    fn in_time(self) -> usize {
+        match self {
+            Self::StrictSerializable => 2,
+            Self::StrongSessionSnapshotIsolation | Self::StrongSessionSerializable => 1,
+            _ => 0,
+        }
+    }
+
+    /// Whether what satisfies this model satisfies `other`.
+    #[must_use]
+    pub fn implies(self, other: Self) -> bool {
+        let is_apart = self == Self::Serializable && other == Self::StrongSessionSnapshotIsolation;
+        other <= self && !is_apart
+    }
+}
+
+/// Transactions that show that a history is not as isolated as it could be.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Anomaly {
+    /// As Adya and Elle name it, with `-process` or `-realtime` if the order of a process or of real
+    /// time is needed for it.
+    pub name: &'static str,
+    /// They, each with why it comes before the next, the last before the first; those of an anomaly
+    /// that is no cycle without.
+    pub cycle: Vec<Link>,
+    /// Whether it is there whatever the order of versions was. Otherwise each order has one like it, and
+    /// this is of the likeliest.
+    pub is_certain: bool,
+}
+
+/// A transaction of an anomaly.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Link {
+    /// Its number in the history.
+    pub op: u32,
+    /// Why it comes before the next.
+    pub why: Option<Why>,
+}
+
+/// Why a transaction comes before another.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Why {
+    /// What it is.
+    pub kind: Kind,
+    /// Of a dependency the key.
+    pub key: u32,
+    /// And the value that the second wrote or read.
+    pub value: u32,
+}
+
+impl Anomaly {
+    /// The weakest model that has none like it.
+    #[must_use]
+    pub fn rules_out(&self) -> Model {
+        let has = |part: &str| self.name.contains(part);
+        match self.name {
+            _ if has("-realtime") => Model::StrictSerializable,
+            "G2-item-process" => Model::StrongSessionSerializable,
+            _ if has("-process") => Model::StrongSessionSnapshotIsolation,
+            "internal" => Model::ReadAtomic,
+            "lost-update" | "G-single" => Model::ParallelSnapshotIsolation,
+            "G-nonadjacent" => Model::SnapshotIsolation,
+            "G2-item" => Model::Serializable,
+            _ => Model::ReadCommitted,
+        }
+    }
+}
+
+/// The version that a store gave a value of a register: of two versions of a key the greater is newer.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub struct Versioned {
+    /// The key.
+    pub key: u32,
+    /// The value.
+    pub value: u32,
+    /// Its version.
+    pub version: u64,
+}
+
+/// A value that two steps wrote, so that nobody can tell whose it is where it is read.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
+#[error("value {value} was written to key {key} twice")]
+pub struct Twice {
+    /// To which key.
+    pub key: u32,
+    /// The value.
+    pub value: u32,
+    /// By which operations.
+    pub ops: [u32; 2],
+}
+
+/// Judges a whole history by all models.
+pub struct Transactions {
+    history: History<Vec<Step>>,
+    facts: Facts,
+    time: Vec<Edge>,
+    standings: [Standing; Model::ALL.len()],
+    anomalies: Vec<Anomaly>,
+    /// Whose turn it is first.
+    searches: VecDeque<Search>,
+    steps: u64,
+}
+
+impl Transactions {
+    /// Of a history to which nothing will be added.
+    ///
+    /// # Errors
+    /// A value was written to a key twice.
+    pub fn new(history: History<Vec<Step>>) -> Result<Self, Twice> {
+        Self::with_versions(history, &[])
+    }
+
+    /// Of a history that tells the versions of some values of registers.
+    ///
+    /// # Errors
+    /// A value was written to a key twice.
+    pub fn with_versions(
+        mut history: History<Vec<Step>>,
+        versions: &[Versioned],
+    ) -> Result<Self, Twice> {
+        history.close();
+        let facts = Facts::of(&history, versions)?;
+        let time = facts::in_time(&history, &facts.txns);
+        let standings = [Standing::Unknown(Limit::Slice); Model::ALL.len()];
+        let searches = Model::ALL.into_iter().rev().map(Search::new).collect();
+        let mut new =
+            Self { history, facts, time, standings, anomalies: Vec::new(), searches, steps: 0 };
+        for flaw in std::mem::take(&mut new.facts.flaws) {
+            let model =
+                if flaw.name == "internal" { Model::ReadAtomic } else { Model::ReadCommitted };
+            new.conclude(model, Standing::Violated);
+            new.add(flaw);
+        }
+        Ok(new)
+    }
+
+    /// How the history stands by a model.
+    #[must_use]
+    pub fn standing(&self, model: Model) -> Standing {
+        self.standings[model as usize]
+    }
+
+    /// Of each kind of anomaly the shortest that was found.
+    #[must_use]
+    pub fn anomalies(&self) -> &[Anomaly] {
+        &self.anomalies
+    }
+
+    /// What was judged.
+    #[must_use]
+    pub fn history(&self) -> &History<Vec<Step>> {
+        &self.history
+    }
+
+    /// How many steps were taken.
+    #[must_use]
+    pub fn steps(&self) -> u64 {
+        self.steps
+    }
+
+    /// Judges on, for about so many steps; one order of versions may take more.
+    pub fn advance(&mut self, steps: u64) -> Progress {
+        let until = self.steps.saturating_add(steps);
+        if self.steps == 0 {
+            self.look();
+        }
+        while self.steps < until {
+            // The strongest goes first: what has it has the others. One that is hard holds up none.
+            let is_open = |search: &Search| {
+                self.standings[search.model as usize] == Standing::Unknown(Limit::Slice)
+            };
+            let Some(mut search) = self.searches.pop_front().filter(is_open) else {
+                if self.searches.is_empty() {
+                    return Progress::Done;
+                }
+                continue;
+            };
+            match search.step(&self.facts, &self.time, &mut self.steps) {
+                Found::Nothing => self.searches.push_back(search),
+                Found::Order => self.conclude(search.model, Standing::Holds),
+                Found::Limit(limit) => self.conclude(search.model, Standing::Unknown(limit)),
+                Found::Cycle(cycle) => {
+                    self.conclude(search.model, Standing::Violated);
+                    self.add(self.anomaly(&cycle));
+                }
+                Found::Cycles(cycle) => {
+                    self.conclude(search.model, Standing::Violated);
+                    let mut anomaly = self.anomaly(&cycle);
+                    (anomaly.name, anomaly.is_certain) =
+                        (name(&anomaly.cycle, search.model.in_time()), false);
+                    self.add(anomaly);
+                }
+            }
+        }
+        Progress::Working
+    }
+
+    /// Looks for cycles in what is known of the order of versions.
+    fn look(&mut self) {
+        use Overwritten::{Apart, Freely, Never, Once};
+        let known = decide::graph(&self.facts, &self.time, Order { total: None, older: &[] });
+        self.steps = 1 + known.size();
+        let time = [&[][..], &[Kind::Process], &[Kind::Process, Kind::Realtime]];
+        for time in time.into_iter().rev() {
+            let all = [&[Kind::Ww, Kind::Wr], time].concat();
+            self.steps += 2 * known.size();
+            if known.components(Rule::new(&all, Freely)).is_acyclic() {
+                return;
+            }
+            let writes = [&[Kind::Ww], time].concat();
+            let rules =
+                [(&writes, Never), (&all, Never), (&all, Once), (&all, Apart), (&all, Freely)];
+            for (kinds, rw) in rules {
+                let mut budget = SHORTEST_STEPS_MAX;
+                let found = known.cycle(Rule::new(kinds, rw), &mut budget);
+                self.steps += SHORTEST_STEPS_MAX - budget;
+                if let Ok(Some(cycle)) = found {
+                    self.add(self.anomaly(&cycle));
+                }
+            }
+        }
+    }
+
+    fn conclude(&mut self, model: Model, standing: Standing) {
+        for other in Model::ALL {
+            let follows = match standing {
+                Standing::Holds => model.implies(other),
+                Standing::Violated => other.implies(model),
+                Standing::Unknown(_) => other == model,
+            };
+            if follows {
+                debug_assert!(
+                    matches!(self.standing(other), Standing::Unknown(_))
+                        || self.standing(other) == standing,
+                    "{other:?} is decided twice"
+                );
+                self.standings[other as usize] = standing;
+            }
+        }
+    }
+
+    /// Keeps an anomaly, unless there is a shorter one of its name.
+    fn add(&mut self, anomaly: Anomaly) {
+        match self.anomalies.iter_mut().find(|other| other.name == anomaly.name) {
+            Some(other) if other.cycle.len() <= anomaly.cycle.len() => {}
+            Some(other) => *other = anomaly,
+            None => self.anomalies.push(anomaly),
+        }
+    }
+
+    fn anomaly(&self, cycle: &Cycle) -> Anomaly {
+        let next = cycle.iter().skip(1).chain(cycle.first());
+        let link = |(&(txn, kind), &(next, _)): (&(u32, Kind), &(u32, Kind))| {
+            let (key, value) = self.facts.shared(txn, next, kind);
+            Link { op: self.facts.txns[txn as usize], why: Some(Why { kind, key, value }) }
+        };
+        let links: Vec<Link> = cycle.iter().zip(next).map(link).collect();
+        Anomaly { name: name(&links, 0), cycle: links, is_certain: true }
+    }
+}
+
+/// Steps that a search for the shortest cycle of a kind may take.
+const SHORTEST_STEPS_MAX: u64 = 10_000_000;
+
+/// What a cycle is called (Adya 1999; Berenson et al. 1995 for the lost update).
+///
+/// `in_time` is 1 if the order of processes was needed besides, and 2 if that of real time was.
+fn name(cycle: &[Link], in_time: usize) -> &'static str {
+    let whys: Vec<Why> = cycle.iter().filter_map(|link| link.why).collect();
+    let has = |kind: Kind| whys.iter().any(|why| why.kind == kind);
+    let is_rw = |at: usize| whys[at % whys.len()].kind == Kind::Rw;
+    let class = match whys.iter().filter(|why| why.kind == Kind::Rw).count() {
+        0 if !has(Kind::Wr) => ["G0", "G0-process", "G0-realtime"],
+        0 => ["G1c", "G1c-process", "G1c-realtime"],
+        1 if whys.len() == 2 && has(Kind::Ww) && whys[0].key == whys[1].key => ["lost-update"; 3],
+        1 => ["G-single", "G-single-process", "G-single-realtime"],
+        _ if (0..whys.len()).any(|at| is_rw(at) && is_rw(at + 1)) => {
+            ["G2-item", "G2-item-process", "G2-item-realtime"]
+        }
+        _ => ["G-nonadjacent", "G-nonadjacent-process", "G-nonadjacent-realtime"],
+    };
+    class[in_time.max(if has(Kind::Realtime) { 2 } else { usize::from(has(Kind::Process)) })]
+}

@@ -1,0 +1,303 @@
+//! Histories of transactions over lists and registers, judged by their isolation.
+
+use super::load::{Ends, Loaded, Pair, Told, at, backwards, tell};
+use super::names::spell;
+use super::ops::unknown;
+use super::{
+    Datum, Judgement, Judging, Kind as EventKind, ModelName, Named, NamedAnomaly, ParseError,
+    RawEvent,
+};
+use crate::history::judge::Standing;
+use crate::history::transactions::{
+    Anomaly, Kind, Link, Model, Step, Transactions, Versioned, Why,
+};
+use machine::Progress;
+use std::collections::{BTreeMap, BTreeSet};
+
+/// Numbers below this are values as they are, but for 0; others are names, in order of appearance.
+const NUMBERS: u32 = 1 << 31;
+
+/// Numbers for keys and values; nil is the value 0.
+#[derive(Default)]
+struct Names {
+    keys: BTreeMap<String, u32>,
+    values: BTreeMap<String, u32>,
+    /// Versions of registers that the history tells.
+    versions: Vec<Versioned>,
+}
+
+impl Names {
+    fn key(&mut self, name: &Datum) -> u32 {
+        let next = self.keys.len() as u32;
+        *self.keys.entry(spell(name)).or_insert(next)
+    }
+
+    fn value(&mut self, value: &Datum) -> Result<u32, String> {
+        match value {
+            Datum::Nil => Ok(0),
+            Datum::Seq(_) | Datum::Map(_) => {
+                Err(format!("expected a number, a string, a keyword or nil, found {value}"))
+            }
+            Datum::Symbol(digits) if let Some(number) = number(digits) => Ok(number + 1),
+            Datum::Text(_) | Datum::Keyword(_) | Datum::Symbol(_) => {
+                let next = NUMBERS + self.values.len() as u32;
+                Ok(*self.values.entry(value.meaning()).or_insert(next))
+            }
+        }
+    }
+
+    /// A step of a transaction; of one that did not return nothing is known of what it read.
+    fn step(&mut self, step: &Datum, model: ModelName, has_returned: bool) -> Result<Step, String> {
+        let is_list = model == ModelName::ListAppend;
+        let known = if is_list {
+            "[:append key element] or [:r key list]"
+        } else {
+            "[:w key value] or [:r key value]"
+        };
+        let expected = || format!("expected {known}, found {step}");
+        let Datum::Seq(parts) = step else { return Err(expected()) };
+        let [f, key, value, version @ ..] = parts.as_slice() else { return Err(expected()) };
+        let key = self.key(key);
+        let step = match (f.word(), is_list) {
+            (Some("append"), true) => Step::Append(key, self.written(value)?),
+            (Some("w" | "write"), false) => Step::Write(key, self.written(value)?),
+            (Some("r" | "read"), true) => match value {
+                Datum::Seq(items) if has_returned => Step::List(
+                    key,
+                    items.iter().map(|item| self.written(item)).collect::<Result<_, _>>()?,
+                ),
+                Datum::Nil => Step::List(key, Vec::new()),
+                _ if !has_returned => Step::List(key, Vec::new()),
+                _ => return Err(expected()),
+            },
+            (Some("r" | "read"), false) => {
+                Step::Read(key, if has_returned { self.value(value)? } else { 0 })
+            }
+            _ => return Err(expected()),
+        };
+        match (version, &step) {
+            ([], _) => {}
+            ([Datum::Symbol(version)], &(Step::Write(key, value) | Step::Read(key, value))) => {
+                let version =
+                    version.parse().map_err(|_| format!("version {version} is no whole number"))?;
+                self.versions.push(Versioned { key, value, version });
+            }
+            _ => return Err(expected()),
+        }
+        Ok(step)
+    }
+
+    fn written(&mut self, value: &Datum) -> Result<u32, String> {
+        match self.value(value)? {
+            0 => Err("nil is never written".to_owned()),
+            value => Ok(value),
+        }
+    }
+}
+
+fn number(digits: &str) -> Option<u32> {
+    let number = digits.parse().ok().filter(|&number| number < NUMBERS - 1)?;
+    // What is written otherwise is another value.
+    (digits.len() == 1 || !digits.starts_with(['0', '+'])).then_some(number)
+}
+
+fn txn(pair: &Pair, model: ModelName, names: &mut Names) -> Loaded<Vec<Step>> {
+    if !matches!(pair.invoke.f.as_str(), "txn" | "read" | "write") {
+        return Err(unknown(pair, "txn"));
+    }
+    let value = &pair.ok().unwrap_or(&pair.invoke).value;
+    let Datum::Seq(steps) = value else {
+        return Err(format!("expected the list of a transaction's steps, found {value}"));
+    };
+    let has_returned = pair.ok().is_some();
+    let text: Vec<String> = steps.iter().map(|step| said(step, has_returned)).collect();
+    let steps = steps.iter().map(|step| names.step(step, model, has_returned));
+    Ok((0, steps.collect::<Result<_, _>>()?, text.join(", ")))
+}
+
+/// More elements of a list are not written out.
+const SHOWN_MAX: usize = 5;
+
+/// A step in words: `r x [1 2]`.
+fn said(step: &Datum, has_returned: bool) -> String {
+    let Datum::Seq(parts) = step else { return step.to_string() };
+    let words = parts.iter().take(3).map(|part| match part {
+        Datum::Nil if !has_returned => "?".to_owned(),
+        Datum::Seq(items) if items.len() > SHOWN_MAX => {
+            let last: Vec<String> =
+                items[items.len() - SHOWN_MAX..].iter().map(ToString::to_string).collect();
+            format!("[\u{2026} {}]", last.join(" "))
+        }
+        part => part.word().map_or_else(|| part.to_string(), String::from),
+    });
+    words.collect::<Vec<_>>().join(" ")
+}
+
+/// A history of transactions under judgement.
+pub(super) struct Case {
+    judge: Transactions,
+    isolation: Model,
+    named: Vec<Named>,
+    /// The names of keys and of values that are no numbers, by their numbers.
+    keys: Vec<String>,
+    values: Vec<String>,
+    notes: Vec<String>,
+}
+
+pub(super) fn load(
+    events: &[RawEvent],
+    pairs: &[Ends<'_>],
+    (model, isolation): (ModelName, Model),
+) -> Result<Case, ParseError> {
+    let mut names = Names::default();
+    let Told { history, named, .. } =
+        tell(events, pairs, &mut |pair| txn(pair, model, &mut names))?;
+    let (keys, values) = (by_number(names.keys), by_number(names.values));
+    let judge = Transactions::with_versions(history, &names.versions).map_err(|twice| {
+        let [first, second] = twice.ops.map(|op| &named[op as usize]);
+        let (value, key) = (value(&values, twice.value), &keys[twice.key as usize]);
+        let line = first.line;
+        let message = format!(
+            "{value} is written to {key} again after line {line}: every value has to be new"
+        );
+        at(&events[second.event], message)
+    })?;
+    Ok(Case {
+        judge,
+        isolation,
+        named,
+        keys,
+        values,
+        notes: backwards(events).into_iter().collect(),
+    })
+}
+
+/// What transactions are about: lists if one is appended to or read; registers, of which isolation can
+/// be told if no value is written twice.
+pub(super) fn model_of(events: &[RawEvent]) -> ModelName {
+    let mut written = BTreeSet::new();
+    for event in events.iter().filter(|event| event.kind != EventKind::Fail) {
+        let Datum::Seq(steps) = event.said().value else { continue };
+        for step in &steps {
+            let Datum::Seq(parts) = step else { continue };
+            match (parts.first().and_then(Datum::word), &parts[..]) {
+                (Some("append"), _) | (Some("r" | "read"), [_, _, Datum::Seq(_)]) => {
+                    return ModelName::ListAppend;
+                }
+                (Some("w" | "write"), [_, key, value, ..])
+                    if event.kind == EventKind::Invoke
+                        && !written.insert((spell(key), value.to_string())) =>
+                {
+                    return ModelName::MultiRegister;
+                }
+                _ => {}
+            }
+        }
+    }
+    ModelName::RwRegister
+}
+
+fn by_number(names: BTreeMap<String, u32>) -> Vec<String> {
+    let mut names: Vec<(u32, String)> =
+        names.into_iter().map(|(name, number)| (number, name)).collect();
+    names.sort_unstable();
+    names.into_iter().map(|(_, name)| name).collect()
+}
+
+fn value(names: &[String], value: u32) -> String {
+    match value.checked_sub(NUMBERS) {
+        Some(name) => names[name as usize].clone(),
+        None => value.checked_sub(1).map_or("nil".to_owned(), |number| number.to_string()),
+    }
+}
+
+impl Judging for Case {
+    fn advance(&mut self, steps: u64) -> Progress {
+        self.judge.advance(steps)
+    }
+
+    fn steps(&self) -> u64 {
+        self.judge.steps()
+    }
+
+    fn report(&self) -> Judgement {
+        let standing = self.judge.standing(self.isolation);
+        let mut anomalies: Vec<&Anomaly> = self.judge.anomalies().iter().collect();
+        let decides = |anomaly: &Anomaly| self.isolation.implies(anomaly.rules_out());
+        anomalies
+            .sort_by_key(|anomaly| (!decides(anomaly), anomaly.rules_out(), anomaly.cycle.len()));
+        let anomalies: Vec<NamedAnomaly> =
+            anomalies.into_iter().map(|anomaly| self.name(anomaly)).collect();
+        let shown = anomalies.first().filter(|_| standing == Standing::Violated);
+        let (witness, why) = shown.map_or_else(Default::default, |shown| {
+            let mut ops = shown.ops.clone();
+            ops.sort_by_key(|op| op.event);
+            (ops, format!("{}: {}", shown.name, shown.whys.join("; ")))
+        });
+        Judgement {
+            standing,
+            operations: self.named.len(),
+            steps: self.judge.steps(),
+            minimal: !witness.is_empty(),
+            witness,
+            turned_line: None,
+            why,
+            notes: self.notes.clone(),
+            keys: Vec::new(),
+            models: Model::ALL.map(|model| (model, self.judge.standing(model))).to_vec(),
+            anomalies,
+        }
+    }
+
+    fn named(&self) -> &[Named] {
+        &self.named
+    }
+
+    fn order(&self) -> Vec<Named> {
+        Vec::new()
+    }
+}
+
+impl Case {
+    fn name(&self, anomaly: &Anomaly) -> NamedAnomaly {
+        let op = |link: &Link| self.named[link.op as usize].clone();
+        let next = anomaly.cycle.iter().skip(1).chain(anomaly.cycle.first());
+        let pairs = anomaly.cycle.iter().zip(next);
+        let whys = pairs.filter_map(|(link, next)| Some(self.why(link.why?, &op(link), &op(next))));
+        let mut whys: Vec<String> = whys.collect();
+        if whys.is_empty() {
+            let lines = anomaly.cycle.iter().map(|link| format!("line {}", op(link).line));
+            whys.push(flaw(anomaly.name, &lines.collect::<Vec<_>>()));
+        }
+        NamedAnomaly { name: anomaly.name, ops: anomaly.cycle.iter().map(op).collect(), whys }
+    }
+
+    fn why(&self, why: Why, from: &Named, to: &Named) -> String {
+        let (from, to, process) = (from.line, to.line, from.process);
+        let (key, value) = (&self.keys[why.key as usize], value(&self.values, why.value));
+        match why.kind {
+            Kind::Ww => format!("line {from} wrote {key} before line {to} wrote {value} to it"),
+            Kind::Wr => format!("line {to} read {value} of {key}, which line {from} wrote"),
+            Kind::Rw => format!("line {from} read {key} before line {to} wrote {value} to it"),
+            Kind::Process => format!("process {process} did line {from} before line {to}"),
+            Kind::Realtime => format!("line {from} had returned before line {to} began"),
+        }
+    }
+}
+
+/// What an anomaly is that is no cycle.
+fn flaw(name: &str, lines: &[String]) -> String {
+    let (first, last) =
+        (lines.first().map_or("", String::as_str), lines.last().map_or("", String::as_str));
+    match name {
+        "G1a" => format!("{last} read what {first} wrote, which failed"),
+        "G1b" => format!("{last} read what {first} wrote and then overwrote itself"),
+        "internal" => format!("{first} read something else than it had read or written itself"),
+        "incompatible-order" => {
+            format!("{first} and {last} read lists of which neither begins with the other")
+        }
+        "duplicate-elements" => format!("{last} read twice what {first} appended once"),
+        "future-read" => format!("{first} read what it wrote only afterwards"),
+        _ => format!("{first} read what nobody had written"),
+    }
+}

@@ -1,0 +1,482 @@
+//! From events to the history of a model, and its judgement.
+
+use super::datum::Reader;
+use super::names::{Names, keyed};
+use super::ops::{self, answers, held, text};
+use super::{Datum, Kind, ParseError, RawEvent, Said, isolation};
+use crate::history::model::{KeyValue, Model, MultiRegister, Mutex, Queue, Set};
+use crate::history::transactions::Model as Isolation;
+use crate::history::verdict::Budget;
+use crate::history::witness::explain;
+use crate::history::{End, NEVER};
+use crate::{History, Judge, Register, Standing};
+use machine::Progress;
+use machine::Time;
+use std::collections::BTreeMap;
+
+/// What a history is a history of.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum ModelName {
+    /// The model that has the history's operations.
+    Auto,
+    /// Registers with `read` and `write`.
+    Register,
+    /// Registers with `read`, `write` and `cas`.
+    CasRegister,
+    /// Transactions (`txn`) over several registers.
+    MultiRegister,
+    /// A key-value store with `get`, `put` and `append`.
+    Kv,
+    /// Locks with `acquire` and `release`.
+    Mutex,
+    /// First-in-first-out queues with `enqueue` and `dequeue`.
+    FifoQueue,
+    /// Sets with `add` and `read`.
+    Set,
+    /// Transactions (`txn`) that append to lists and read them, judged by their isolation.
+    ListAppend,
+    /// Transactions (`txn`) that write and read registers, judged by their isolation.
+    RwRegister,
+}
+
+impl ModelName {
+    /// All of them, by their names on the command line.
+    pub const ALL: [(&str, Self); 10] = [
+        ("auto", Self::Auto),
+        ("register", Self::Register),
+        ("cas-register", Self::CasRegister),
+        ("multi-register", Self::MultiRegister),
+        ("kv", Self::Kv),
+        ("mutex", Self::Mutex),
+        ("fifo-queue", Self::FifoQueue),
+        ("set", Self::Set),
+        ("list-append", Self::ListAppend),
+        ("rw-register", Self::RwRegister),
+    ];
+
+    /// The model that has the operations of `events`.
+    #[must_use]
+    pub fn of(events: &[RawEvent]) -> Self {
+        let of = |event: &RawEvent| match event.f() {
+            "cas" => Some(Self::CasRegister),
+            "txn" => Some(isolation::model_of(events)),
+            "get" | "put" | "append" => Some(Self::Kv),
+            "acquire" | "release" => Some(Self::Mutex),
+            "enqueue" | "dequeue" => Some(Self::FifoQueue),
+            "add" => Some(Self::Set),
+            _ => None,
+        };
+        events.iter().find_map(of).unwrap_or(Self::Register)
+    }
+}
+
+impl std::str::FromStr for ModelName {
+    type Err = String;
+
+    fn from_str(name: &str) -> Result<Self, String> {
+        let known = Self::ALL.iter().find(|(known, _)| *known == name);
+        known.map(|&(_, model)| model).ok_or_else(|| {
+            let known = Self::ALL.map(|(known, _)| known).join(", ");
+            format!("unknown model {name:?}: expected one of {known}")
+        })
+    }
+}
+
+/// A judgement under way.
+pub trait Judging {
+    /// As [`Judge::refute`].
+    fn advance(&mut self, steps: u64) -> Progress;
+    /// How many steps were taken.
+    fn steps(&self) -> u64;
+    /// What is known so far.
+    fn report(&self) -> Judgement;
+    /// All operations, in order of invocation.
+    fn named(&self) -> &[Named];
+    /// If the history holds: its operations in an order that explains them. If it does not: as far as an
+    /// order of those that contradict each other goes, and the one that fits nowhere in it at the end.
+    fn order(&self) -> Vec<Named>;
+}
+
+/// What is asked of a history.
+#[derive(Clone, Copy, Debug)]
+pub struct Question<'a> {
+    /// What it is a history of.
+    pub model: ModelName,
+    /// What was there at first, in EDN or JSON: a value for registers, a map from names to values for
+    /// several, a string for kv, `free` or `held` for a mutex; nothing for the others.
+    pub init: Option<&'a str>,
+    /// How isolated transactions are to be.
+    pub isolation: Isolation,
+    /// What the search of one key may cost.
+    pub budget: Budget,
+}
+
+impl Question<'_> {
+    /// Whether a history is one of a model, without more.
+    #[must_use]
+    pub fn of(model: ModelName) -> Self {
+        let isolation = Isolation::StrictSerializable;
+        Self { model, init: None, isolation, budget: Budget::default() }
+    }
+}
+
+/// What was found.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Judgement {
+    /// The verdict.
+    pub standing: Standing,
+    /// How many operations were judged.
+    pub operations: usize,
+    /// How many steps it took.
+    pub steps: u64,
+    /// On a violation: operations that contradict each other.
+    pub witness: Vec<Named>,
+    /// Whether each of them is needed.
+    pub minimal: bool,
+    /// The line of the return with which the history stopped being linearizable.
+    pub turned_line: Option<usize>,
+    /// In words, empty unless there is a violation.
+    pub why: String,
+    /// What a reader should know of the history besides, in sentences.
+    pub notes: Vec<String>,
+    /// How each key stands, by its name, in order of appearance; what is not named is one key.
+    pub keys: Vec<(String, Standing)>,
+    /// Of transactions how the history stands by each model, from weak to strong.
+    pub models: Vec<(Isolation, Standing)>,
+    /// And the anomalies; first the gravest of those that rule out what is asked for.
+    pub anomalies: Vec<NamedAnomaly>,
+}
+
+/// An anomaly in words.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct NamedAnomaly {
+    /// What it is called.
+    pub name: &'static str,
+    /// Its transactions, of a cycle each before the next, and the last before the first.
+    pub ops: Vec<Named>,
+    /// Of each why it comes before the next; of an anomaly that is no cycle the first says what it is.
+    pub whys: Vec<String>,
+}
+
+/// An operation in words.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Named {
+    /// Whose.
+    pub process: u32,
+    /// What, with its result: `read x 3`.
+    pub text: String,
+    /// The index of its invocation among the events.
+    pub event: usize,
+    /// The line of its invocation.
+    pub line: usize,
+    /// The line of its end, if it has one.
+    pub end_line: Option<usize>,
+}
+
+impl std::fmt::Display for Named {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        write!(f, "process {}: {} (line {})", self.process, self.text, self.line)
+    }
+}
+
+/// Begins to judge events.
+///
+/// # Errors
+/// Events that make no history (a return without invocation, a process that does two things at
+/// once), and operations or values that the model does not have.
+pub fn judge(events: &[RawEvent], question: &Question<'_>) -> Result<Box<dyn Judging>, ParseError> {
+    let init = question.init.map_or(Ok(Datum::Nil), initial)?;
+    let has_value = init != Datum::Nil;
+    let is_blank =
+        |end: &RawEvent| has_value && end.f() == "read" && *keyed(&end.said()).1 == Datum::Nil;
+    let pairs = pair(events, &is_blank)?;
+    let mut names = Names::default();
+    let budget = question.budget;
+    let model = match question.model {
+        ModelName::Auto => ModelName::of(events),
+        model => model,
+    };
+    match model {
+        ModelName::Auto | ModelName::Register | ModelName::CasRegister => {
+            let cas = model == ModelName::CasRegister;
+            let model = Register { init: names.value(&init).map_err(|message| in_init(&message))? };
+            load(events, &pairs, model, budget, &mut |pair| ops::register_op(pair, cas, &mut names))
+        }
+        ModelName::MultiRegister => {
+            let model =
+                MultiRegister { init: names.values(&init).map_err(|message| in_init(&message))? };
+            load(events, &pairs, model, budget, &mut |pair| ops::txn(pair, &mut names))
+        }
+        ModelName::Kv => {
+            let init = text(&init).map_err(|message| in_init(&message))?;
+            let model = KeyValue { init, answers: answers(&pairs) };
+            load(events, &pairs, model, budget, &mut |pair| ops::kv_op(pair, &mut names))
+        }
+        ModelName::Mutex => {
+            let model = Mutex { held: held(&init).map_err(|message| in_init(&message))? };
+            load(events, &pairs, model, budget, &mut |pair| ops::mutex_op(pair, &mut names))
+        }
+        _ if init != Datum::Nil => Err(in_init("this model begins with nothing")),
+        ModelName::FifoQueue => {
+            load(events, &pairs, Queue, budget, &mut |pair| ops::queue_op(pair, &mut names))
+        }
+        ModelName::Set => {
+            load(events, &pairs, Set, budget, &mut |pair| ops::set_op(pair, &mut names))
+        }
+        ModelName::ListAppend | ModelName::RwRegister => {
+            isolation::load(events, &pairs, (model, question.isolation))
+                .map(|case| Box::new(case) as Box<dyn Judging>)
+        }
+    }
+}
+
+pub(super) fn initial(text: &str) -> Result<Datum, ParseError> {
+    let json = text.trim_start().starts_with("{\"");
+    let mut reader = Reader::new(text, json, 1);
+    let read = reader.read().and_then(|datum| {
+        reader.skip()?;
+        if reader.peek().is_none() { Ok(datum) } else { Err(reader.error("expected one value")) }
+    });
+    read.map_err(|error| in_init(&error.message))
+}
+
+fn in_init(message: &str) -> ParseError {
+    ParseError { line: 1, column: 1, message: format!("the initial value: {message}") }
+}
+
+/// An operation's events.
+pub(super) struct Ends<'a> {
+    invoke: &'a RawEvent,
+    end: Option<&'a RawEvent>,
+    /// Whether its end says nothing of its result: a read of nil where there is a value from the start.
+    /// (Knossos takes every such read so.)
+    is_blank: bool,
+}
+
+impl<'a> Ends<'a> {
+    /// The return, if it says what came of the operation.
+    pub(super) fn ok(&self) -> Option<&'a RawEvent> {
+        self.end.filter(|end| end.kind == Kind::Ok && !self.is_blank)
+    }
+
+    pub(super) fn said(&self) -> Pair {
+        Pair { invoke: self.invoke.said(), ok: self.ok().map(RawEvent::said) }
+    }
+}
+
+/// What an operation's events say.
+pub(super) struct Pair {
+    pub(super) invoke: Said,
+    ok: Option<Said>,
+}
+
+impl Pair {
+    /// What came of the operation, if that is known.
+    pub(super) fn ok(&self) -> Option<&Said> {
+        self.ok.as_ref()
+    }
+}
+
+pub(super) fn at(event: &RawEvent, message: String) -> ParseError {
+    ParseError { line: event.line, column: 1, message }
+}
+
+/// Finds the end of each invocation, in order of invocation.
+fn pair<'a>(
+    events: &'a [RawEvent],
+    is_blank: &dyn Fn(&RawEvent) -> bool,
+) -> Result<Vec<Ends<'a>>, ParseError> {
+    let mut pairs: Vec<Ends<'_>> = Vec::new();
+    let mut open: BTreeMap<u32, usize> = BTreeMap::new();
+    for event in events {
+        let process = event.process;
+        if event.kind == Kind::Invoke {
+            if let Some(other) = open.insert(process, pairs.len()) {
+                let (f, line) = (pairs[other].invoke.f(), pairs[other].invoke.line);
+                let message = format!(
+                    "process {process} invokes {} while its {f} of line {line} has not ended",
+                    event.f()
+                );
+                return Err(at(event, message));
+            }
+            pairs.push(Ends { invoke: event, end: None, is_blank: false });
+            continue;
+        }
+        let Some(pair) = open.remove(&process).map(|index| &mut pairs[index]) else {
+            let message = format!("process {process} ends {} that it has not invoked", event.f());
+            return Err(at(event, message));
+        };
+        if pair.invoke.f() != event.f() {
+            let (f, line) = (pair.invoke.f(), pair.invoke.line);
+            let message =
+                format!("process {process} ends {}, but invoked {f} in line {line}", event.f());
+            return Err(at(event, message));
+        }
+        (pair.end, pair.is_blank) = (Some(event), is_blank(event));
+    }
+    Ok(pairs)
+}
+
+/// An operation's key, itself and its text, or what is wrong with it.
+pub(super) type Loaded<I> = Result<(u32, I, String), String>;
+
+fn load<M: Model + 'static>(
+    events: &[RawEvent],
+    pairs: &[Ends<'_>],
+    model: M,
+    budget: Budget,
+    op: &mut dyn FnMut(&Pair) -> Loaded<M::Op>,
+) -> Result<Box<dyn Judging>, ParseError> {
+    let Told { history, named, keys } = tell(events, pairs, op)?;
+    let notes = backwards(events).into_iter().collect();
+    let judge = Judge::of(model.clone(), history).with_budget(budget);
+    Ok(Box::new(Case { model, judge, named, keys, notes }))
+}
+
+/// A history, its operations in words, and the names of its keys.
+pub(super) struct Told<I> {
+    pub(super) history: History<I>,
+    pub(super) named: Vec<Named>,
+    keys: BTreeMap<u32, String>,
+}
+
+/// The history that events make, each operation as `op` reads it.
+pub(super) fn tell<I: Clone>(
+    events: &[RawEvent],
+    pairs: &[Ends<'_>],
+    op: &mut dyn FnMut(&Pair) -> Loaded<I>,
+) -> Result<Told<I>, ParseError> {
+    let mut history = History::default();
+    let mut named: Vec<Named> = Vec::new();
+    let mut keys: BTreeMap<u32, String> = BTreeMap::new();
+    let mut open: BTreeMap<u32, u32> = BTreeMap::new();
+    for (index, event) in events.iter().enumerate() {
+        let time = Time(event.time_us.unwrap_or(index as u64));
+        if event.kind == Kind::Invoke {
+            let pair = &pairs[named.len()];
+            let said = pair.said();
+            let (key, what, text) =
+                op(&said).map_err(|message| at(pair.ok().unwrap_or(event), message))?;
+            let id = history.invoke(time, event.process, key, what);
+            open.insert(event.process, id);
+            keys.entry(key).or_insert_with(|| {
+                keyed(&said.invoke).0.and_then(Datum::word).unwrap_or_default().to_owned()
+            });
+            let end_line = pair.end.map(|end| end.line);
+            let (process, line) = (event.process, event.line);
+            named.push(Named { process, text, event: index, line, end_line });
+        } else if let Some(id) = open.remove(&event.process) {
+            match event.kind {
+                Kind::Ok if !pairs[id as usize].is_blank => {
+                    history.ok(id, time, history.op(id).what.clone());
+                }
+                Kind::Fail => history.fail(id, time),
+                Kind::Ok | Kind::Info | Kind::Invoke => history.info(id, time),
+            }
+        }
+    }
+    Ok(Told { history, named, keys })
+}
+
+/// Says how often and how far times go back: the order of the lines is judged, and may be wrong.
+pub(super) fn backwards(events: &[RawEvent]) -> Option<String> {
+    let (mut last, mut count, mut most) = (0, 0, 0);
+    for at in events.iter().filter_map(|event| event.time_us) {
+        if at < last {
+            (count, most) = (count + 1, most.max(last - at));
+        }
+        last = last.max(at);
+    }
+    let lines = if count == 1 { "1 line is".to_owned() } else { format!("{count} lines are") };
+    (count > 0).then(|| {
+        let most = Time(most);
+        format!(
+            "{lines} earlier than one before, by up to {most} s; the order of the lines was judged"
+        )
+    })
+}
+
+struct Case<M: Model> {
+    model: M,
+    judge: Judge<M>,
+    named: Vec<Named>,
+    /// The names of keys.
+    keys: BTreeMap<u32, String>,
+    notes: Vec<String>,
+}
+
+impl<M: Model> Case<M> {
+    /// Says which operation of the witness found what another one left that ended in `:fail`.
+    fn aborted(&self, witness: &[u32]) -> Option<String> {
+        let start = self.model.init();
+        let failed = |op: &&crate::Op<M::Op>| op.end == End::Failed;
+        let found = witness.iter().find_map(|&id| {
+            let read = self.judge.op(id);
+            let explains = |of: &crate::Op<M::Op>| {
+                let left = self.model.step(&start, &of.what).filter(|_| of.key == read.key);
+                left.is_some_and(|left| self.model.step(&left, &read.what).is_some())
+            };
+            let is_read = read.ret != NEVER && self.model.is_read(&read.what);
+            let is_odd = is_read && self.model.step(&start, &read.what).is_none();
+            let mut ops = (0..).zip(self.judge.ops()).filter(|(_, op)| failed(op));
+            let write = is_odd.then(|| ops.find(|(_, op)| explains(op)))??;
+            Some((id, write.0))
+        });
+        let (read, write) = found?;
+        let [read, write] = [read, write].map(|id: u32| &self.named[id as usize]);
+        Some(format!(
+            "{read} found what {write} wrote, which ended in :fail and so did not happen; a request \
+             that timed out has to end in :info"
+        ))
+    }
+}
+
+impl<M: Model> Judging for Case<M> {
+    fn advance(&mut self, steps: u64) -> Progress {
+        self.judge.refute(steps)
+    }
+
+    fn steps(&self) -> u64 {
+        self.judge.steps()
+    }
+
+    fn report(&self) -> Judgement {
+        let standing = self.judge.standing();
+        let found = self.judge.violations().into_iter().next().map(|violation| violation.witness);
+        let ids = found.as_ref().map_or(&[][..], |witness| &witness.ops);
+        let name = |id: &u32| self.named[*id as usize].clone();
+        let ops: Vec<_> = ids.iter().map(|id| (self.judge.op(*id), name(id))).collect();
+        let describe = |op: &crate::Op<M::Op>| {
+            let named = ops.iter().find(|(other, _)| other.call == op.call);
+            named.map_or_else(String::new, |(_, named)| named.to_string())
+        };
+        let refs: Vec<_> = ops.iter().map(|(op, _)| *op).collect();
+        let last = ops.iter().filter(|(op, _)| op.ret != NEVER).max_by_key(|(op, _)| op.ret);
+        Judgement {
+            standing,
+            operations: self.judge.len(),
+            steps: self.judge.steps(),
+            minimal: found.as_ref().is_some_and(|witness| witness.minimal),
+            turned_line: last.and_then(|(_, named)| named.end_line),
+            why: explain(&refs, &describe),
+            notes: self.aborted(ids).into_iter().chain(self.notes.iter().cloned()).collect(),
+            witness: ops.iter().map(|(_, named)| named.clone()).collect(),
+            keys: self.judge.standings().map(|(key, how)| (self.keys[&key].clone(), how)).collect(),
+            models: Vec::new(),
+            anomalies: Vec::new(),
+        }
+    }
+
+    fn named(&self) -> &[Named] {
+        &self.named
+    }
+
+    fn order(&self) -> Vec<Named> {
+        let order: Vec<u32> = match self.judge.verdict() {
+            crate::Verdict::Linearizable { points } => points.iter().map(|it| it.op).collect(),
+            crate::Verdict::NotLinearizable { .. } => self.judge.attempt(),
+            crate::Verdict::Unknown { .. } => Vec::new(),
+        };
+        order.into_iter().map(|op| self.named[op as usize].clone()).collect()
+    }
+}

@@ -1,0 +1,302 @@
+//! Leases over a replicated service: what is run, what a reader changes, and what it came to.
+
+use super::draw::Picture;
+use super::params::{Checks, Params};
+use super::{ENTRY, words};
+use crate::kit::cluster::{Clustered, Design, Known, Run, Stage};
+use crate::kit::parts::menu::{offer, process_named};
+use check::analysis::evidence::{Kind, Ledger};
+use check::analysis::measure::percentile;
+use figure::diagram::Moment;
+use figure::reading::us;
+use figure::{Choice, Claim, Entry, Frame, Reading, Standing, TextAlternative, Verdict};
+use machine::{NodeId, Ratio, Time};
+use params::Issue;
+use protocols::store::any::Either;
+use protocols::store::client::Op;
+use protocols::store::levels::{Level, Levels};
+use protocols::store::lock::Lock;
+use scene::Scene;
+use sim::{Clock, Intervention};
+
+/// That nothing was done on a lease that was over.
+pub const IN_TIME: Claim = ("in-time", "nothing done on expired evidence");
+
+/// Replicas under a lock, or a majority of them that elects a leader.
+pub type Store = Either<Lock, Levels>;
+
+/// The diagram.
+#[derive(Default)]
+pub struct Evidence {
+    /// What was noted by the moment that is looked at.
+    ledger: Ledger,
+    now: Time,
+}
+
+/// By how much true drift may exceed what is assumed, where that is to be enough: a message takes its time.
+const EDGE_PPM: u32 = 1_000;
+
+fn store(params: &Params) -> Store {
+    let replicas = params.replicas as u8;
+    let lock = Lock {
+        replicas,
+        lease: params.lease,
+        renewal: params.renewal,
+        drift: params.assumed,
+        fencing: params.checks == Checks::Storage,
+    };
+    if !params.is_raft() {
+        return Either::Left(lock);
+    }
+    let mut levels = Levels::new(replicas, params.network.latency * 2, Level::ReadIndex);
+    let Params { lease, detector, .. } = *params;
+    levels.raft.heartbeat = params.renewal;
+    levels.raft.election = if params.checks == Checks::Leader {
+        (levels.level, levels.drift) = (Level::Lease, params.assumed);
+        // A leader counts its lease in heartbeats, as the holder of a lock does.
+        levels.raft.heartbeat = lock.beat();
+        lease..=detector.max(lease * 5 / 4)
+    } else {
+        let longest = if detector == Time::ZERO { lease } else { detector.max(params.renewal) };
+        longest / 2..=longest
+    };
+    Either::Right(levels)
+}
+
+/// What is run.
+fn design(params: &Params) -> Design<'_, Store> {
+    let drift = params.drift.as_ppm().cast_signed();
+    let holders = if params.checks == Checks::Leader { 1 } else { params.replicas };
+    let clock =
+        |at| Clock { rate_ppm: if at < holders { -drift } else { drift }, ..Clock::default() };
+    let clocks = (0..=params.replicas).map(clock).collect();
+    Design {
+        server: store(params),
+        servers: params.servers(),
+        network: params,
+        faults: &params.faults,
+        clients: &params.clients,
+        clocks,
+        begin: params.network.latency * 8,
+        length: params.length,
+        seed: params.seed,
+    }
+}
+
+impl Clustered for Evidence {
+    const ENTRY: &'static Entry = &ENTRY;
+    type Params = Params;
+    type Store = Store;
+
+    fn design(params: &Params) -> Design<'_, Store> {
+        design(params)
+    }
+
+    fn settle(params: &mut Params) -> Vec<Issue> {
+        params.settle()
+    }
+
+    fn look(&mut self, run: &Run<Store>) {
+        self.now = run.playhead().now();
+        self.ledger = run.record().record.evidence_at(self.now);
+    }
+
+    fn draw(&mut self, stage: Stage<'_, Self>, frame: Frame, into: &mut Scene) {
+        Picture { stage, ledger: &self.ledger, now: self.now }.draw(frame, into);
+    }
+
+    fn describe(&self, _params: &Params, _run: &Run<Self::Store>, target: &str) -> Option<String> {
+        let (kind, id) = target.split_once(':')?;
+        let id: usize = id.parse().ok()?;
+        match kind {
+            "lease" => (id < self.ledger.evidence.len())
+                .then(|| words::evidence(&self.ledger, id, self.now)),
+            "act" => self.ledger.acts.get(id).map(|acted| words::judged(&self.ledger, acted)),
+            _ => None,
+        }
+    }
+
+    fn moments(&self, target: &str) -> Vec<Moment> {
+        let Some((kind, Ok(id))) =
+            target.split_once(':').map(|(kind, id)| (kind, id.parse::<u32>()))
+        else {
+            return Vec::new();
+        };
+        match kind {
+            "act" => {
+                let act = self.ledger.acts.get(id as usize);
+                act.map(|acted| (acted.at, "Go there")).into_iter().collect()
+            }
+            "lease" => self.ledger.evidence.get(id as usize).map_or_else(Vec::new, |lease| {
+                let ended = lease.ended().map(|ended| (ended, "Go to its end"));
+                [(lease.made, "Go to its grant")].into_iter().chain(ended).collect()
+            }),
+            _ => Vec::new(),
+        }
+    }
+
+    fn menu(&self, params: &Params, target: &str) -> Vec<Choice> {
+        let (names, service) = (design(params).names(), NodeId(params.replicas as u8));
+        let Some(node) = target.strip_prefix("n:").and_then(|name| process_named(names, name))
+        else {
+            return Vec::new();
+        };
+        let pace = |percent| Intervention::Pace { node, percent };
+        let clock = [50, 200, 100].into_iter().filter(|_| node <= service).map(pace);
+        let recall = Intervention::Command { node, code: 0 };
+        let recalls = node == service && !params.is_raft();
+        let all = clock.chain(recalls.then_some(recall));
+        all.map(|what| offer(names, &what)).collect()
+    }
+
+    fn related(&self, known: &Known<'_>, target: &str) -> Vec<String> {
+        let asked = |of| known.asked().iter().position(|one| (one.id.client, one.id.number) == of);
+        let acts = self.ledger.acts.iter().enumerate();
+        match target.split_once(':').map(|(kind, id)| (kind, id.parse::<usize>())) {
+            Some(("act", Ok(id))) => {
+                let Some(acted) = self.ledger.acts.get(id) else { return Vec::new() };
+                let of = acted.act.of.and_then(asked).map(|index| format!("o:{index}"));
+                of.into_iter().chain([format!("lease:{}", acted.on)]).collect()
+            }
+            Some(("lease", Ok(id))) => acts
+                .filter(|(_, acted)| acted.on == id)
+                .map(|(at, _)| format!("act:{at}"))
+                .collect(),
+            Some(("o", Ok(id))) => acts
+                .filter(|(_, acted)| acted.act.of.and_then(asked) == Some(id))
+                .map(|(at, _)| format!("act:{at}"))
+                .collect(),
+            _ => Vec::new(),
+        }
+    }
+
+    fn verdicts(&self, params: &Params, known: &Known<'_>) -> Vec<Verdict> {
+        let ledger = known.evidence();
+        let mut verdicts = vec![in_time(&ledger), known.linearizable()];
+        if params.checks == Checks::Majority {
+            verdicts.extend(known.invariants().find(|one| one.id == "election-safety"));
+        } else {
+            verdicts.push(one_holder(&ledger));
+            verdicts.extend((!params.is_raft()).then(|| ascending(&ledger)));
+        }
+        verdicts.push(known.answered());
+        verdicts
+    }
+
+    fn readout(&self, params: &Params, known: &Known<'_>) -> Vec<Reading> {
+        let ledger = known.evidence();
+        if params.checks == Checks::Majority {
+            return under_majority(&ledger, known);
+        }
+        let mut readout = of_leases(&ledger, known);
+        readout.extend(waits(known));
+        readout
+    }
+
+    fn tasks(&self, params: &Params, known: &Known<'_>) -> Vec<(&'static str, bool)> {
+        let ledger = known.evidence();
+        let excess = params.drift.as_ppm().saturating_sub(params.assumed.as_ppm());
+        let close = (1..=EDGE_PPM).contains(&excess);
+        let written = ledger.acts.iter().find(|acted| acted.act.kind == Kind::Write);
+        // It went on leading in a term that was over, until somebody told it.
+        let late = ledger.relied_by(None, known.now).1 > Time::ZERO;
+        let deposed = known.has_stopped() && late && params.checks == Checks::Majority;
+        let mut reads = ledger.acts.iter().filter(|acted| acted.act.kind == Kind::Read);
+        vec![
+            ("two", ledger.both.is_some()),
+            ("harmless", (!ledger.refused.is_empty() || deposed) && !known.is_contradicted()),
+            ("drift", close && ledger.both.is_some() && !known.has_stopped()),
+            ("lasting", written.is_some_and(|first| reads.any(|read| read.on > first.on))),
+        ]
+    }
+
+    fn text_alternative(&self, _params: &Params) -> Option<TextAlternative> {
+        Some(words::text_alternative(&self.ledger, self.now))
+    }
+}
+
+/// How long clients waited.
+fn waits(known: &Known<'_>) -> [Reading; 2] {
+    [("read", "reads, p50", true), ("write", "writes, p50", false)].map(|(id, label, reads)| {
+        let waits = known.waits(|_, op| matches!(op, Op::Read(_)) == reads);
+        Reading::ms(id, label, percentile(&waits, Ratio::percent(50)).map(us)).decimals(1)
+    })
+}
+
+/// What was measured where a majority votes.
+fn under_majority(ledger: &Ledger, known: &Known<'_>) -> Vec<Reading> {
+    let count = |id, label, count: usize| Reading::count(id, label, count as u64);
+    let trusted = known.trusted(&ledger.doubts);
+    let (_, late) = ledger.relied_by(None, known.now);
+    let first = [
+        Reading::ms("trusted", "heartbeat trusted too long", trusted.map(us)),
+        Reading::ms("nobody", "longest without a leader", Some(us(ledger.nobody))),
+        Reading::ms("deposed", "led after the next election", Some(us(late))),
+        count("terms", "leaders elected", ledger.evidence.len()),
+        count("certified", "stored by a majority, for good", ledger.count(Kind::Write)),
+    ];
+    first.into_iter().chain(waits(known)).collect()
+}
+
+/// What was measured of leases.
+fn of_leases(ledger: &Ledger, known: &Known<'_>) -> Vec<Reading> {
+    let count = |id, label, count: usize| Reading::count(id, label, count as u64);
+    let (good, dead) = ledger.relied_by(None, known.now);
+    let rate = ledger.renewals.len() as f64 / known.now.as_s_f64();
+    vec![
+        count("late", "acts on an expired lease", ledger.late().count())
+            .note(format!("of {}", ledger.acts.len())),
+        Reading::ms("dead", "relied on after its end", Some(us(dead))),
+        Reading::s("good", "relied on while good", Some(good)).decimals(2),
+        Reading::ms("nobody", "longest without a holder", Some(us(ledger.nobody))),
+        count("leases", "leases granted", ledger.evidence.len()),
+        Reading::new("renewals", "renewals", Some(rate)).decimals(1).unit("/s"),
+        count("fenced", "refused by token", ledger.refused.len()),
+        count("served", "reads on a lease", ledger.count(Kind::Read)),
+        count("decided", "writes stored, for good", ledger.count(Kind::Write)),
+    ]
+}
+
+/// A verdict that holds until something is found.
+fn unless(
+    (id, holds, fallen): (&'static str, &str, &str),
+    good: &str,
+    found: Option<(Time, String)>,
+) -> Verdict {
+    let (label, standing, why, since) = match found {
+        Some((at, why)) => (fallen, Standing::Violated, why, Some(at)),
+        None => (holds, Standing::Holds, good.to_owned(), None),
+    };
+    Verdict::new(id, label, standing, why).since(since)
+}
+
+fn in_time(ledger: &Ledger) -> Verdict {
+    let found = ledger.late().next().map(|acted| (acted.at, words::judged(ledger, acted)));
+    let good = "By true time, which no process has, all evidence was still good when something was done on it. Leases expire; the votes and answers of a majority do not.";
+    unless((IN_TIME.0, IN_TIME.1, "done on an expired lease"), good, found)
+}
+
+fn one_holder(ledger: &Ledger) -> Verdict {
+    let found = ledger.both.map(|(at, [old, new])| {
+        (
+            at,
+            format!(
+                "{} and {} both relied on a lease, with {} and {}.",
+                old.about,
+                new.about,
+                words::epoch(&old),
+                words::epoch(&new)
+            ),
+        )
+    });
+    let good = "At no moment of true time did two replicas rely on a lease.";
+    unless(("one-holder", "one holder at a time", "two holders at once"), good, found)
+}
+
+fn ascending(ledger: &Ledger) -> Verdict {
+    let found = ledger.backwards.map(|(at, [high, low])| {
+        (at, format!("The storage served token {low} after it had served token {high}."))
+    });
+    let good = "The storage never served a lower token after a higher one.";
+    unless(("ascending", "tokens only rise", "an old token was served"), good, found)
+}

@@ -1,0 +1,148 @@
+//! What is run, and what the reader's lease costs her.
+
+use super::ENTRY;
+use super::costs::{self, Cost, Costs};
+use super::draw::{Charts, Scale};
+use super::params::{Kind, Params};
+use crate::kit::cluster::{Clustered, Design, Known, Stage};
+use figure::diagram::Keeps;
+use figure::reading::us;
+use figure::{Action, Choice, Entry, Frame, Reading, TextAlternative, Verdict};
+use machine::{Ratio, Time};
+use protocols::store::lock::Lock;
+use scene::{Point, Scene, number};
+
+/// The diagram.
+#[derive(Default)]
+pub struct EvidenceCost {
+    costs: Costs,
+    /// Where the reader's own point stands, to be dragged.
+    scale: Option<Scale>,
+}
+
+/// How wrong clocks may be, as holders think.
+const DRIFT: Ratio = Ratio::percent(1);
+
+/// What is run.
+pub fn design(params: &Params) -> Design<'_, Lock> {
+    let server = Lock {
+        replicas: params.replicas as u8,
+        lease: params.life,
+        renewal: params.life / 3,
+        drift: DRIFT,
+        fencing: false,
+    };
+    Design {
+        server,
+        servers: params.replicas + 2,
+        network: params,
+        faults: &params.faults,
+        clients: &params.clients,
+        clocks: Vec::new(),
+        begin: params.network.latency * 8,
+        length: params.end(),
+        seed: params.seed,
+    }
+}
+
+impl Clustered for EvidenceCost {
+    const ENTRY: &'static Entry = &ENTRY;
+    type Params = Params;
+    type Store = Lock;
+
+    fn design(params: &Params) -> Design<'_, Lock> {
+        design(params)
+    }
+
+    /// The kind of evidence and the prices change what is shown, and not the run.
+    fn keeps(before: &Params, after: &Params) -> Keeps {
+        let Params { kind, price, harm, crashes, .. } = *before;
+        let same = Params { kind, price, harm, crashes, ..after.clone() } == *before;
+        if same { Keeps::Run } else { Keeps::Inputs }
+    }
+
+    /// Costs know by themselves what they are of.
+    fn reset(&mut self) {}
+
+    fn refine(&mut self, params: &Params, events: u32) -> bool {
+        self.costs.work(params, events)
+    }
+
+    fn draw(&mut self, stage: Stage<'_, Self>, frame: Frame, into: &mut Scene) {
+        self.scale = Charts { costs: &self.costs, stage }.draw(frame, into);
+    }
+
+    /// The reader's own point is moved along its lifetime.
+    fn dragged(&self, _params: &Params, trail: &[Point]) -> Option<Action> {
+        let life = self.scale.as_ref()?.dragged(trail)?;
+        Some(Action::Set(format!("life={}ms", life.as_us() / 1_000)))
+    }
+
+    fn verdicts(&self, _params: &Params, known: &Known<'_>) -> Vec<Verdict> {
+        vec![known.linearizable()]
+    }
+
+    fn readout(&self, params: &Params, known: &Known<'_>) -> Vec<Reading> {
+        let own = self.costs.own(params);
+        let dollars = |id, label, value: Option<f64>| {
+            Reading::new(id, label, value).unit("$").decimals(0).beside()
+        };
+        let of =
+            |cost: &Cost| costs::a_year(params, cost.rate, cost.dead.map_or(0.0, Time::as_s_f64));
+        let best = own.and_then(|own| costs::best(params, own));
+        let mut readout = vec![
+            dollars("cost", "yours costs a year", own.map(of)),
+            Reading::new("best", "cheapest lifetime", best).unit("s").decimals(2).beside(),
+            Reading::new("rate", "messages", own.map(|own| own.rate))
+                .decimals(1)
+                .unit("/s")
+                .beside(),
+            Reading::ms("dead", "believed after a crash", own.and_then(|own| own.dead).map(us))
+                .beside(),
+        ];
+        readout.extend(
+            known
+                .readout()
+                .into_iter()
+                .filter(|one| ["reads", "writes", "refused"].contains(&one.id)),
+        );
+        readout
+    }
+
+    fn tasks(&self, params: &Params, _known: &Known<'_>) -> Vec<(&'static str, bool)> {
+        let own = self.costs.own(params);
+        let best = own.and_then(|own| costs::best(params, own));
+        let near = best.is_some_and(|best| (best / params.life.as_s_f64() - 1.0).abs() < 0.2);
+        let quick = own.is_some_and(|own| own.dead.is_some_and(|dead| dead < Time::ms(500)));
+        vec![("least", near), ("quick", quick), ("long", best.is_some_and(|best| best > 30.0))]
+    }
+
+    fn menu(&self, _params: &Params, target: &str) -> Vec<Choice> {
+        let point = target.strip_prefix("cost:").and_then(|point| point.split_once(':'));
+        let query = point.map(|(kind, life)| format!("kind={kind}&life={life}ms"));
+        let take = |query| Choice::direct(Action::Set(query), "Make this your evidence");
+        query.map(take).into_iter().collect()
+    }
+
+    fn text_alternative(&self, params: &Params) -> Option<TextAlternative> {
+        let row = |cost: &Cost| {
+            let dead = cost
+                .dead
+                .map_or_else(|| "\u{2013}".to_owned(), |dead| number::duration(dead.as_us()));
+            vec![
+                cost.kind.label().to_owned(),
+                number::duration(cost.life.as_us()),
+                number::decimal(cost.rate, 2),
+                dead,
+            ]
+        };
+        let costs = Kind::ALL.iter().flat_map(|kind| self.costs.of(*kind));
+        Some(TextAlternative {
+            caption: format!("What evidence costs among {} processes", params.replicas),
+            head: ["evidence", "lasts", "messages a second", "believed after a crash"]
+                .map(str::to_owned)
+                .into(),
+            rows: costs.map(row).collect(),
+        })
+    }
+}

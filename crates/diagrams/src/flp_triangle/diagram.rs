@@ -1,0 +1,205 @@
+//! The triangle in its shell: what a reader does to the five assumptions and to a run of the witness.
+
+use super::claim::Assumption;
+use super::draw::{Picture, Plate, Spot};
+use super::params::Params;
+use super::protocol::Protocol;
+use super::report::Known;
+use super::run::{self, Run};
+use super::{ENTRY, target, text_alternative, words};
+use crate::kit::agreement::Story;
+use crate::kit::parts::{menu, words as common};
+use figure::diagram::{At, Diagram, Moment, Plan};
+use figure::fingerprint::Fingerprint;
+use figure::{Action, Choice, Entry, FeedLine, Frame, Mark, Reading, TextAlternative, Verdict};
+use machine::{NodeId, Time};
+use params::Declared;
+use scene::{Point, Scene};
+use sim::{Input, Intervention, Names};
+
+/// How far from the handle's middle it can be taken hold of.
+const GRIP: f32 = 28.0;
+
+/// What is kept beside the run.
+#[derive(Default)]
+pub struct Triangle {
+    plate: Plate,
+    /// Where the knob is held, while it is dragged.
+    held: Option<Point>,
+}
+
+fn known(at: At<'_, Triangle>) -> Known<'_> {
+    Known { params: at.params, run: at.run, now: at.now }
+}
+
+fn story(at: At<'_, Triangle>) -> Story<'_, Protocol> {
+    words::story(at.params, at.run)
+}
+
+impl Diagram for Triangle {
+    const ENTRY: &'static Entry = &ENTRY;
+    type Params = Params;
+    type Run = Run;
+
+    fn notation(params: &Params) -> Names {
+        Names { servers: params.processes as u8, nodes: params.processes as u8 }
+    }
+
+    fn run(plan: Plan<'_, Self>) -> Run {
+        run::open(plan.params, plan.inputs, plan.events)
+    }
+
+    fn fingerprint(_params: &Params, run: &Run) -> Fingerprint {
+        run.record().record.fingerprint(run.messages())
+    }
+
+    fn new(_params: &Params) -> Self {
+        Self::default()
+    }
+
+    /// Channels are reliable here, so processes are all that can be touched.
+    fn allows(params: &Params, input: &Input) -> Result<(), String> {
+        match input.what {
+            Intervention::Crash(_) if !params.crash => {
+                Err("Nobody crashes: that assumption is dropped.".to_owned())
+            }
+            Intervention::Crash(_) | Intervention::Restart { wiped: false, .. } => Ok(()),
+            _ => Err("Processes can be crashed and restarted here, and nothing else.".to_owned()),
+        }
+    }
+
+    /// `hold:120,85` draws the knob where it is dragged, `hold` where it is.
+    fn turn(&mut self, _run: &mut Run, code: &str) -> Result<(), String> {
+        let (what, place) = code.split_once(':').unwrap_or((code, ""));
+        if what != "hold" {
+            return Err(format!("There is no {code}."));
+        }
+        let place =
+            place.split_once(',').and_then(|(x, y)| Some((x.parse().ok()?, y.parse().ok()?)));
+        self.held = place.map(|(x, y)| Point::new(x, y));
+        Ok(())
+    }
+
+    fn label(params: &Params, input: &Input) -> String {
+        common::intervention(Self::notation(params), &input.what)
+    }
+
+    fn tell(&self, at: At<'_, Self>, between: (Time, Time)) -> Vec<FeedLine> {
+        story(at).tell(between)
+    }
+
+    fn tell_all(&self, at: At<'_, Self>, between: (Time, Time)) -> Vec<FeedLine> {
+        story(at).tell_all(between)
+    }
+
+    fn describe(&self, at: At<'_, Self>, what: &str) -> Option<String> {
+        target::describe(at.params, at.run, what)
+    }
+
+    fn related(&self, at: At<'_, Self>, what: &str) -> Vec<String> {
+        story(at).related(what)
+    }
+
+    fn moments(&self, at: At<'_, Self>, what: &str) -> Vec<Moment> {
+        story(at).moments(what)
+    }
+
+    fn menu(&self, at: At<'_, Self>, target: &str) -> Vec<Choice> {
+        let found = match target.split_once(':') {
+            Some(("a", id)) => Assumption::ALL
+                .into_iter()
+                .find(|one| one.id() == id)
+                .map(|one| flip(at.params, one)),
+            Some(("s", spot)) => spot
+                .parse()
+                .ok()
+                .map(|spot| Choice::direct(to(at.params, spot), Spot(spot).label())),
+            Some(("n", name)) => menu::process_named(Self::notation(at.params), name)
+                .and_then(|node| of_process(at, node)),
+            _ => all_five(at.params),
+        };
+        found.into_iter().collect()
+    }
+
+    /// Where the handle was dragged to, if the trail begins at it.
+    fn gesture(&self, at: At<'_, Self>, trail: &[Point]) -> Option<Action> {
+        let (from, last) = (trail.first()?, trail.last()?);
+        let held = from.distance(self.plate.handle) < GRIP;
+        let spot = self.plate.nearest(*last).filter(|_| held)?;
+        Some(to(at.params, spot.0))
+    }
+
+    fn draw(&mut self, at: At<'_, Self>, frame: Frame, into: &mut Scene) {
+        let window = run::shown(at.params, (at.run, frame.zoom));
+        let picture = Picture { params: at.params, run: at.run, window, held: self.held };
+        if let Some(plate) = picture.draw(frame, into) {
+            self.plate = plate;
+        }
+    }
+
+    fn verdicts(&self, at: At<'_, Self>) -> Vec<Verdict> {
+        known(at).verdicts()
+    }
+
+    fn readout(&self, at: At<'_, Self>) -> Vec<Reading> {
+        known(at).readout()
+    }
+
+    fn tasks(&self, at: At<'_, Self>) -> Vec<(&'static str, bool)> {
+        known(at).tasks()
+    }
+
+    fn marks(&self, at: At<'_, Self>) -> Vec<Mark> {
+        known(at).marks()
+    }
+
+    fn text_alternative(&self, at: At<'_, Self>) -> TextAlternative {
+        text_alternative::text_alternative(at.params, at.run)
+    }
+
+    #[cfg(feature = "files")]
+    fn trace(&self, at: At<'_, Self>, each: &mut dyn FnMut(&figure::TraceEvent)) {
+        let names = Self::notation(at.params);
+        at.run.replay(&mut crate::kit::agreement::Tracer { story: story(at), names, each });
+    }
+}
+
+/// What makes these parameters what `change` makes of them.
+fn set(params: &Params, change: impl FnOnce(&mut Params)) -> Action {
+    let mut changed = params.clone();
+    change(&mut changed);
+    Action::Set(changed.change_from(params))
+}
+
+/// What puts the knob at a spot.
+fn to(params: &Params, spot: u8) -> Action {
+    set(params, |params| *params = Spot(spot).of(params))
+}
+
+fn flip(params: &Params, one: Assumption) -> Choice {
+    let holds = one.holds(params);
+    let verb = if holds { "Drop" } else { "Assume" };
+    let action = set(params, |params| one.put(params, !holds));
+    Choice::direct(action, format!("{verb} {}", one.label().to_lowercase()))
+}
+
+fn all_five(params: &Params) -> Option<Choice> {
+    let missing = Assumption::ALL.into_iter().any(|one| !one.holds(params));
+    let action = set(params, |params| {
+        Assumption::ALL.into_iter().for_each(|one| one.put(params, true));
+    });
+    missing.then(|| Choice::direct(action, "Switch all five on"))
+}
+
+/// What can be done to a process: one crash, and its end.
+fn of_process(at: At<'_, Triangle>, node: NodeId) -> Option<Choice> {
+    let (record, now) = (&at.run.record().record, at.now);
+    let what = if record.down(now).contains(node) {
+        Intervention::Restart { node, wiped: false }
+    } else if at.params.crash && record.crashes(now) == 0 {
+        Intervention::Crash(node)
+    } else {
+        return None;
+    };
+    Some(menu::offer(Triangle::notation(at.params), &what))
+}

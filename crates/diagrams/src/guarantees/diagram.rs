@@ -1,0 +1,270 @@
+//! The diagram: what runs, what is reported, and what a reader can do.
+
+use super::canvas::Canvas;
+use super::chain::Kind;
+use super::compose::{Composed, Graph};
+use super::edit::{TOOLS, Tool};
+use super::judge::{Findings, Refuted};
+use super::lattice::{Axis, CAUSAL};
+use super::params::{Params, chain};
+use super::{ENTRY, draw};
+use crate::kit::cluster::{Asked, CONVERGED, Clustered, Contradiction, Design, Known, Run, Stage};
+use figure::{Action, Choice, Claim, Entry, Frame, Reading, Standing, TextAlternative, Verdict};
+use machine::{Ratio, Time};
+use params::Issue;
+use protocols::store::client::Op;
+use protocols::store::services::{Flag, Role, Services};
+use scene::{Point, Rect, Scene};
+use std::cell::OnceCell;
+
+/// That the run kept the meet of the services' vectors.
+pub const CEILING: Claim = ("ceiling", "as good as its parts");
+/// That it kept what the rules of composition leave.
+pub const COMPOSED: Claim = ("composed", "composed vector kept");
+/// That no client missed a write of its own.
+pub const OWN_WRITES: Claim = ("own-writes", "read your writes");
+
+/// The diagram.
+#[derive(Default)]
+pub struct Guarantees {
+    /// The graph, and each service composed with all that it calls.
+    computed: OnceCell<(Graph, Vec<Composed>)>,
+    /// None while the run is being computed or judged.
+    pub findings: Option<Findings>,
+    /// Where the tools, and after them the services, were last drawn.
+    places: Vec<Rect>,
+}
+
+/// A contradiction, if it had happened by a moment.
+pub fn by(found: &Option<Contradiction>, now: Time) -> Option<&Contradiction> {
+    found.as_ref().filter(|found| found.turned_at <= now)
+}
+
+/// How many requests were answered, and how many have ended.
+pub fn answered(known: &Known<'_>) -> (u64, u64) {
+    let ended = known.asked().iter().filter(|asked| asked.ended_by(known.now).is_some());
+    ended.fold((0, 0), |(part, all), asked| {
+        (part + u64::from(asked.answered_by(known.now)), all + 1)
+    })
+}
+
+/// The kind and the number of a target.
+fn parsed(target: &str) -> Option<(&str, u8)> {
+    let (kind, number) = target.split_once(':')?;
+    Some((kind, number.parse::<u32>().ok()?.try_into().ok()?))
+}
+
+/// Whether a client has read a register after writing it.
+fn has_read_back(known: &Known<'_>) -> bool {
+    let answered = known.asked().iter().filter(|asked| asked.answered_by(known.now));
+    answered.clone().filter(|write| matches!(write.op, Op::Write(..))).any(|write| {
+        let follows = |read: &&Asked| read.id.client == write.id.client && read.id > write.id;
+        answered.clone().filter(follows).any(|read| read.op == Op::Read(write.op.key()))
+    })
+}
+
+/// The axis that was contradicted first, by a moment. The scope only repeats another.
+fn first(refuted: &Refuted, now: Time) -> Option<(&'static str, &Contradiction)> {
+    let found = |axis: &Axis| Some((axis.name(), by(&refuted[*axis as usize], now)?));
+    Axis::ALL[1..].iter().filter_map(found).min_by_key(|(_, found)| found.turned_at)
+}
+
+impl Guarantees {
+    pub fn computed(&self, params: &Params) -> &(Graph, Vec<Composed>) {
+        self.computed.get_or_init(|| {
+            let graph = Graph::of(params);
+            let composed = (0..graph.own.len() as u8).map(|at| graph.compose(at)).collect();
+            (graph, composed)
+        })
+    }
+
+    /// What had contradicted the ceiling on an axis by a moment.
+    pub fn below(&self, axis: Axis, now: Time) -> Option<&Contradiction> {
+        by(&self.findings.as_ref()?.ceiling[axis as usize], now)
+    }
+
+    fn missed(&self, now: Time) -> Option<&Contradiction> {
+        by(&self.findings.as_ref()?.own_writes, now)
+    }
+
+    fn verdict(
+        &self,
+        claim: Claim,
+        broken: &str,
+        found: Option<(&str, &Contradiction)>,
+    ) -> Verdict {
+        let (label, standing, why) = match found {
+            Some((what, it)) => {
+                (broken, Standing::Violated, format!("Against {what}: {}.", it.why))
+            }
+            None if self.findings.is_none() => {
+                (claim.1, Standing::Unknown, "The history is still being searched.".to_owned())
+            }
+            None => (claim.1, Standing::Holds, "The checkers found nothing against it.".to_owned()),
+        };
+        Verdict::new(claim.0, label, standing, why).since(found.map(|found| found.1.turned_at))
+    }
+
+    fn counterexample(&self, params: &Params, axis: u8) -> Option<Vec<Choice>> {
+        let id = (*self.computed(params).1[0].examples.get(usize::from(axis))?)?;
+        let preset = ENTRY.presets.iter().find(|preset| preset.id == id)?;
+        let open = Action::Open(format!("guarantees?{}", preset.query));
+        Some(vec![Choice::direct(open, "Open the counterexample")])
+    }
+}
+
+impl Clustered for Guarantees {
+    const ENTRY: &'static Entry = &ENTRY;
+    type Params = Params;
+    type Store = Services;
+
+    fn design(params: &Params) -> Design<'_, Services> {
+        let (server, set) = (Graph::of(params).services, &params.set);
+        Design {
+            begin: server.stores[0].raft.heartbeat * crate::kit::setups::BEGIN_BEATS,
+            server,
+            servers: set.replicas,
+            network: &set.network,
+            faults: &set.faults,
+            clients: &set.clients,
+            clocks: Vec::new(),
+            length: set.length,
+            seed: set.seed,
+        }
+    }
+
+    /// Gives each branch of a router a key.
+    fn settle(params: &mut Params) -> Vec<Issue> {
+        for part in chain(params).0.iter().filter(|part| part.kind == Kind::Router) {
+            params.set.clients.keys = params.set.clients.keys.max(part.calls.len() as u64);
+        }
+        Vec::new()
+    }
+
+    fn judged(&mut self, params: &Params, known: Option<&Known<'_>>) {
+        let (whole, network) = (&self.computed(params).1[0], &params.set.network);
+        self.findings = known.map(|known| {
+            // The availability of services says nothing of the network and the servers under them.
+            let faults = known.has_stopped() || known.was_cut() || network.loss > Ratio::ppm(0);
+            Findings::of(known, whole, !faults)
+        });
+    }
+
+    fn draw(&mut self, stage: Stage<'_, Self>, frame: Frame, into: &mut Scene) {
+        self.places = draw::draw(self, stage, frame, into);
+    }
+
+    fn describe(&self, params: &Params, run: &Run<Services>, target: &str) -> Option<String> {
+        let ((graph, composed), (kind, number)) = (self.computed(params), parsed(target)?);
+        // A capsule has its caller, counted from 1, in the upper four bits.
+        let (caller, at) = (number >> 4, number & 15);
+        let back = composed.get(usize::from(at)).filter(|_| caller <= at)?;
+        match kind {
+            "part" => Some(graph.service_words(at)),
+            "capsule" => {
+                let caller = caller.checked_sub(1);
+                let now = Canvas { graph, composed, run }.carried(caller, at);
+                let now =
+                    now.map(|capsule| graph.carried_words(Self::design(params).names(), capsule));
+                Some(now.unwrap_or_default() + &graph.capsule_words(caller, at, back))
+            }
+            _ => None,
+        }
+    }
+
+    fn related(&self, known: &Known<'_>, target: &str) -> Vec<String> {
+        let Some(("row", axis @ 0..7)) = parsed(target) else { return Vec::new() };
+        let found = self.below(Axis::ALL[usize::from(axis)], known.now);
+        found.map_or_else(Vec::new, |found| found.ops.iter().map(|op| format!("o:{op}")).collect())
+    }
+
+    fn menu(&self, params: &Params, target: &str) -> Vec<Choice> {
+        let graph = &self.computed(params).0;
+        let choices = match parsed(target) {
+            Some(("part", at)) => graph.service_menu(at),
+            Some(("tool", tool)) => graph.tool_menu(tool),
+            Some(("badge", axis)) => self.counterexample(params, axis),
+            _ => None,
+        };
+        choices.unwrap_or_default()
+    }
+
+    fn dragged(&self, params: &Params, trail: &[Point]) -> Option<Action> {
+        let under = |point: &Point| self.places.iter().position(|place| place.contains(*point));
+        let service = |place: usize| place.checked_sub(TOOLS.len()).map(|at| at as u8);
+        let (from, chain) = (under(trail.first()?)?, &self.computed(params).0.chain);
+        let edit = under(trail.last()?).and_then(|to| match (service(from), service(to)) {
+            (None, Some(at)) => chain.apply(TOOLS[from].0, at),
+            (Some(at), None) if TOOLS[to].0 == Tool::Remove => chain.apply(Tool::Remove, at),
+            (from, to) => chain.connect(from?, to?),
+        });
+        // Dropped elsewhere, it changes nothing.
+        edit.or_else(|| Some(Action::Look("clear".to_owned())))
+    }
+
+    fn verdicts(&self, _params: &Params, known: &Known<'_>) -> Vec<Verdict> {
+        let (findings, now) = (self.findings.as_ref(), known.now);
+        let ceiling = findings.and_then(|found| first(&found.ceiling, now));
+        let composed = findings.and_then(|found| first(&found.composed, now));
+        let missed = self.missed(now).map(|found| (OWN_WRITES.1, found));
+        let mut verdicts = vec![
+            self.verdict(CEILING, "less than its parts", ceiling),
+            self.verdict(COMPOSED, "composed vector broken", composed),
+            self.verdict(OWN_WRITES, "own write missed", missed),
+        ];
+        verdicts.extend(known.verdicts());
+        verdicts.retain(|verdict| verdict.id != CONVERGED.0);
+        verdicts
+    }
+
+    fn readout(&self, _params: &Params, known: &Known<'_>) -> Vec<Reading> {
+        let mut readout = known.readout();
+        readout.push(Reading::share("served", "requests answered", answered(known)).decimals(2));
+        let first = ["oldest", "stale", "p50", "served"];
+        machine::sort_by_key(&mut readout, |one| !first.contains(&one.id));
+        readout
+    }
+
+    fn tasks(&self, params: &Params, known: &Known<'_>) -> Vec<(&'static str, bool)> {
+        let (graph, composed) = self.computed(params);
+        let (services, whole) = (&graph.services.graph, &composed[0]);
+        let mut caches =
+            services.iter().filter(|it| matches!(it.role, Role::Cache(life) if life > Time::ZERO));
+        let (cached, missed) = (caches.clone().next().is_some(), self.missed(known.now).is_some());
+        let token =
+            caches.any(|cache| cache.has(Flag::Token)) && whole.vector[Axis::Order] >= CAUSAL;
+        let shown = |axis: Axis, example| {
+            whole.examples[axis as usize] == Some(example) && self.below(axis, known.now).is_some()
+        };
+        // A first gateway stands for the client's own library.
+        let parts = &services[usize::from(services[0].role == Role::Gateway)..];
+        let nines = parts.iter().all(|part| part.up <= Ratio::ppm(999_000))
+            && whole.vector[Axis::Availability] >= 999_990;
+        vec![
+            ("lose", cached && missed && whole.offered[Axis::Order] >= CAUSAL),
+            ("regain", token && !missed && has_read_back(known)),
+            ("sum", shown(Axis::Recency, "ages")),
+            ("serializable", shown(Axis::Visibility, "serializable")),
+            ("nines", nines && answered(known).0 > 0),
+        ]
+    }
+
+    fn text_alternative(&self, params: &Params) -> Option<TextAlternative> {
+        let ((graph, composed), mut rows) = (self.computed(params), Vec::new());
+        for (at, whole) in (0..).zip(composed) {
+            let calls: Vec<_> = graph.service(at).calls.iter().map(|to| graph.name(*to)).collect();
+            rows.push(vec![
+                graph.name(at),
+                calls.join(", "),
+                whole.ceiling.text(),
+                whole.vector.text(),
+            ]);
+        }
+        let head = ["service", "calls", "ceiling", "composed"].map(str::to_owned).to_vec();
+        Some(TextAlternative {
+            caption: "The services. Clients call the first.".to_owned(),
+            head,
+            rows,
+        })
+    }
+}

@@ -1,0 +1,348 @@
+//! A store with a mechanism or without it: what is run, beside what, and what it came to.
+
+use super::ENTRY;
+use super::chain;
+use super::draw::Picture;
+use super::hunt::{self, Hunt};
+use super::params::{Guard, Params};
+use super::twin::Twin;
+use crate::kit::cluster::groups::{Clients, Pace, Partition};
+use crate::kit::cluster::{CONVERGED, Clustered, Design, Known, Run, Stage, Travel};
+use figure::diagram::Moment;
+use figure::run::Run as _;
+use figure::{Action, Choice, Entry, Frame, Reading, Standing, Verdict};
+use machine::{NodeId, Ratio, Time};
+use params::{Declared, Issue};
+use protocols::byzantine::pbft::Pbft;
+use protocols::byzantine::{Among, Lie};
+use protocols::quorum::Quorums;
+use protocols::store::any::OneOfFive::{self, Fifth, First, Fourth, Second, Third};
+use protocols::store::decider::Decider;
+use protocols::store::lazy::{self, Lazy};
+use protocols::store::lock::Lock;
+use protocols::store::raft::{Mechanism, Raft};
+use protocols::store::register::{Abd, WriteBack};
+use scene::Scene;
+use sim::{Clock, Input};
+
+/// What the mechanisms belong to.
+pub type Store = OneOfFive<Raft, Lock, Abd, Lazy, Decider<Among<Pbft>>>;
+
+/// By how much clocks are wrong where leases are at stake, and by how much their holders think.
+const DRIFT: Ratio = Ratio::percent(20);
+const ASSUMED: Ratio = Ratio::percent(1);
+
+/// By how much the clocks of replicas differ from true time where timestamps are at stake, as they are told.
+const ERROR: Time = Time::ms(40);
+/// For how long values live where deletions are.
+const LIFE: Time = Time::ms(500);
+
+/// The replicas of PBFT have their inputs from the start.
+static NO_CLIENTS: Clients = Clients {
+    rate: 1,
+    reads: Ratio::ONE,
+    count: 0,
+    keys: 1,
+    pace: Pace::Rate,
+    timeout: Time::s(1),
+    tries: 1,
+};
+
+/// Seeds of the longer search that a page offers.
+const MANY_SEEDS: u64 = 2_000;
+
+/// The diagram.
+#[derive(Default)]
+pub struct Guardian {
+    /// The interventions in the run shown, and its playhead.
+    inputs: Vec<Input>,
+    now: Time,
+    twin: Option<Twin>,
+    hunt: Option<Hunt>,
+}
+
+/// What is run.
+pub fn design(params: &Params) -> Design<'_, Store> {
+    let (server, begin, clocks) = server(params);
+    let more = if params.guard == Guard::Fencing { 2 } else { 0 };
+    Design {
+        server,
+        servers: params.replicas + more,
+        network: params,
+        faults: &params.faults,
+        clients: if params.guard == Guard::Pbft { &NO_CLIENTS } else { &params.clients },
+        clocks,
+        begin,
+        length: params.length,
+        seed: params.seed,
+    }
+}
+
+/// Clients are at home at replicas, of which a lock service and a storage are none.
+impl Travel for Params {
+    fn latency(&self) -> Time {
+        self.network.latency
+    }
+
+    fn homes(&self) -> Vec<NodeId> {
+        let count = self.clients.count;
+        (0..count).map(|client| NodeId((client * self.replicas / count) as u8)).collect()
+    }
+
+    fn network(&self, servers: usize, clients: usize) -> sim::Network {
+        self.network.network(servers, clients)
+    }
+}
+
+/// The store, when its clients begin, and the clocks of its servers.
+fn server(params: &Params) -> (Store, Time, Vec<Clock>) {
+    let (n, on) = (params.replicas as u8, params.on);
+    let raft = |mechanism| {
+        let election = params.election;
+        let mut raft = Raft {
+            election: election..=election * 2,
+            heartbeat: election / 3,
+            // So that an old entry is on a majority before the new leader's first.
+            batch: 1,
+            without: (!on).then_some(mechanism),
+            ..Raft::new(n)
+        };
+        if mechanism == Mechanism::StoredSession {
+            // So that a short run has snapshots.
+            raft.log_kept = 2;
+        }
+        (First(raft), election * 3, Vec::new())
+    };
+    let register = |abd| (Third(abd), Time::ZERO, Vec::new());
+    let lazy = |mechanism, life| {
+        let lazy = Lazy { life, without: (!on).then_some(mechanism), ..Lazy::new(n) };
+        let clock = |offset_us| Clock { offset_us, uncertainty: ERROR, ..Clock::default() };
+        let error = ERROR.as_us().cast_signed();
+        // The first one is fast, the others are slow.
+        let clocks = (0..n).map(|at| clock(if at == 0 { error } else { -error }));
+        (Fourth(lazy), Time::ZERO, clocks.collect())
+    };
+    match params.guard {
+        Guard::Majority => raft(Mechanism::Majority),
+        Guard::Vote => raft(Mechanism::StoredVote),
+        Guard::Flush => raft(Mechanism::StoredEntry),
+        Guard::OwnTerm => raft(Mechanism::OwnTerm),
+        Guard::ReadIndex => raft(Mechanism::ReadIndex),
+        Guard::Session => raft(Mechanism::Session),
+        Guard::StoredSession => raft(Mechanism::StoredSession),
+        Guard::Pbft => (Fifth(Decider(pbft(params))), Time::ZERO, Vec::new()),
+        Guard::Fencing => {
+            let (lease, renewal) = (Time::s(1), Time::ms(200));
+            let lock = Lock { replicas: n, lease, renewal, drift: ASSUMED, fencing: on };
+            let drift = DRIFT.as_ppm().cast_signed();
+            let clock = |rate_ppm| Clock { rate_ppm, ..Clock::default() };
+            let mut clocks = vec![clock(-drift); n.into()];
+            clocks.push(clock(drift));
+            (Second(lock), params.network.latency * 8, clocks)
+        }
+        Guard::Dependencies => lazy(lazy::Mechanism::Dependencies, None),
+        Guard::CommitWait => lazy(lazy::Mechanism::CommitWait, None),
+        Guard::Tombstones => lazy(lazy::Mechanism::Tombstones, Some(LIFE)),
+        Guard::WriteBack => {
+            let write_back = if on { WriteBack::Unstored } else { WriteBack::Never };
+            register(Abd { write_back, ..Abd::new(n) })
+        }
+        Guard::Masking => {
+            let quorums = if on { Quorums::masking(n, 1) } else { Quorums::majority(n) };
+            register(Abd {
+                reads: quorums.clone(),
+                writes: quorums,
+                liars: [NodeId(n - 1)].into_iter().collect(),
+                tolerates: on.into(),
+                ..Abd::new(n)
+            })
+        }
+    }
+}
+
+/// PBFT among liars: the first leader, then the last replicas, so that honest ones hear both proposals.
+fn pbft(params: &Params) -> Among<Pbft> {
+    let mut machine = Pbft::new(vec![1; params.replicas as usize], params.election);
+    if !params.on {
+        machine.quorum = params.quorum as usize;
+    }
+    let n = params.replicas;
+    let liars = (0..params.liars).map(|at| NodeId(((n - at) % n) as u8)).collect();
+    Among { machine, liars, lie: Lie::TwoFaces }
+}
+
+/// What shows whether the mechanism was needed: its own invariant, else what clients saw, else any that fell.
+pub fn at_stake(guard: Guard, known: &Known<'_>) -> Verdict {
+    let its = known.invariants().find(|verdict| match guard.rule() {
+        Some(id) => verdict.id == id,
+        None => verdict.standing == Standing::Violated && !known.is_contradicted(),
+    });
+    its.unwrap_or_else(|| known.linearizable())
+}
+
+impl Guardian {
+    /// The search for these parameters, if it has begun.
+    fn hunt(&self, params: &Params) -> Option<&Hunt> {
+        self.hunt
+            .as_ref()
+            .filter(|hunt| hunt.harsh.guard == params.guard && hunt.tried <= params.seeds)
+    }
+
+    /// The size of the smallest violating run that it found.
+    fn smallest(&self, params: &Params) -> Option<hunt::Size> {
+        Some(hunt::size(&self.hunt(params)?.smallest(params.seeds)?.inputs))
+    }
+
+    /// Whether the reader makes all faults and requests by hand, and fewer than the search needed.
+    fn is_smaller(&self, params: &Params) -> bool {
+        let Params { faults, network, clients, .. } = params;
+        clients.pace == Pace::Manual
+            && (faults.partition, faults.crashes) == (Partition::None, 0)
+            && network.loss.as_ppm() + network.duplication.as_ppm() == 0
+            && Some(hunt::size(&self.inputs)) < self.smallest(params)
+    }
+
+    /// Opens the smallest violating run.
+    fn open_smallest(&self, params: &Params) -> Option<Choice> {
+        let hunt = self.hunt(params)?;
+        let witness = hunt.smallest(params.seeds)?;
+        let found = Params { seed: witness.seed, seeds: params.seeds, ..hunt.harsh.clone() };
+        let ev = design(&found).names().write_inputs(&witness.inputs);
+        let query = found.change_from(params) + "&ev=" + &ev;
+        Some(Choice::offered(Action::Set(query), "Open the smallest violation"))
+    }
+}
+
+impl Clustered for Guardian {
+    const ENTRY: &'static Entry = &ENTRY;
+    type Params = Params;
+    type Store = Store;
+
+    fn design(params: &Params) -> Design<'_, Store> {
+        design(params)
+    }
+
+    fn settle(params: &mut Params) -> Vec<Issue> {
+        const LEAST: u64 = 5;
+        if params.guard != Guard::Masking || params.replicas >= LEAST {
+            return Vec::new();
+        }
+        let message = format!(
+            "{} replicas are too few to outvote a liar: {LEAST} are shown.",
+            params.replicas
+        );
+        params.replicas = LEAST;
+        vec![Issue { key: "n".to_owned(), message }]
+    }
+
+    /// What stands beside the run knows by itself what it is of.
+    fn reset(&mut self) {}
+
+    fn look(&mut self, run: &Run<Store>) {
+        self.now = run.playhead().now();
+        self.inputs = run.inputs().to_vec();
+        if let Some(twin) = &mut self.twin {
+            twin.seek(self.now);
+        }
+    }
+
+    fn refine(&mut self, params: &Params, events: u32) -> bool {
+        let is_its = |twin: &Twin| twin.is_of(params, &self.inputs);
+        if !self.twin.as_ref().is_some_and(is_its) {
+            self.twin = Some(Twin::new(params, &self.inputs));
+        }
+        if let Some(twin) = &mut self.twin
+            && twin.work(events)
+        {
+            return true;
+        }
+        if let Some(twin) = &mut self.twin {
+            twin.seek(self.now);
+        }
+        if self.hunt(params).is_none() {
+            self.hunt = Some(Hunt::new(params.guard));
+        }
+        self.hunt.as_mut().is_some_and(|hunt| hunt.work(params.seeds))
+    }
+
+    fn draw(&mut self, stage: Stage<'_, Self>, frame: Frame, into: &mut Scene) {
+        let twin = self.twin.as_mut().filter(|twin| twin.is_of(stage.params, &self.inputs));
+        Picture { stage, twin, now: self.now }.draw(frame, into);
+    }
+
+    fn describe(&self, _params: &Params, _run: &Run<Self::Store>, target: &str) -> Option<String> {
+        self.twin.as_ref()?.describe(target)
+    }
+
+    fn moments(&self, target: &str) -> Vec<Moment> {
+        let step = self.twin.as_ref().and_then(|twin| twin.blame.step());
+        step.filter(|_| target == "stopped")
+            .map_or_else(Vec::new, |step| vec![(step.0, "Go to this step")])
+    }
+
+    fn verdicts(&self, params: &Params, known: &Known<'_>) -> Vec<Verdict> {
+        if params.guard.rule().is_some() {
+            let answered = (params.guard != Guard::Pbft).then(|| known.answered());
+            return known.invariants().chain(answered).collect();
+        }
+        let mut verdicts = known.verdicts();
+        verdicts.retain(|verdict| verdict.id != CONVERGED.0);
+        verdicts
+    }
+
+    fn readout(&self, params: &Params, known: &Known<'_>) -> Vec<Reading> {
+        let (wrong, tried) = self.hunt(params).map_or(([0; 2], 0), |hunt| (hunt.wrong, hunt.tried));
+        let share = |id, label, wrong| {
+            Reading::share(id, label, (wrong, tried))
+                .decimals(1)
+                .note(format!("of {tried} runs"))
+                .beside()
+        };
+        let size = self.smallest(params);
+        let count = |id, label, count: Option<usize>| {
+            Reading::new(id, label, count.map(|count| count as f64)).beside()
+        };
+        let is_least = size == Some(chain::of(params.guard).least);
+        let mut readout = vec![
+            share("without", "goes wrong without it", wrong[0]),
+            share("with", "goes wrong with it", wrong[1]),
+            count("faults", "smallest violation: faults", size.map(|size| size.0)),
+            count("requests", "smallest violation: requests", size.map(|size| size.1))
+                .note(if is_least { "none is smaller" } else { "" }),
+        ];
+        if params.guard != Guard::Pbft {
+            readout.extend(known.readout());
+        }
+        readout
+    }
+
+    fn tasks(&self, params: &Params, known: &Known<'_>) -> Vec<(&'static str, bool)> {
+        let broken = |id: &str| {
+            known.invariants().any(|it| it.id == id && it.standing == Standing::Violated)
+        };
+        let wrong = known.is_contradicted();
+        let since = at_stake(params.guard, known).since;
+        vec![
+            ("leaders", broken("election-safety")),
+            ("lost", known.kept().standing == Standing::Violated),
+            ("stale", params.guard == Guard::ReadIndex && wrong),
+            ("forged", params.guard == Guard::Masking && wrong),
+            ("shorter", since.is_some() && !params.on && self.is_smaller(params)),
+        ]
+    }
+
+    fn menu(&self, params: &Params, target: &str) -> Vec<Choice> {
+        if !target.is_empty() {
+            return Vec::new();
+        }
+        let (to, label) =
+            if params.on { ("off", "Leave it out") } else { ("on", "Put it in place") };
+        let mut choices = vec![Choice::offered(Action::Set(format!("on={to}")), label)];
+        choices.extend(self.open_smallest(params));
+        if params.seeds < MANY_SEEDS {
+            let more = Action::Set(format!("seeds={MANY_SEEDS}"));
+            choices.push(Choice::offered(more, format!("Search {MANY_SEEDS} seeds")));
+        }
+        choices
+    }
+}

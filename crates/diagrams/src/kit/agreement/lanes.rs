@@ -1,0 +1,331 @@
+//! A run in space and time: a lane for each process, its proposal, its messages, its decision.
+
+use super::record::{Moment, What};
+use super::{Shown, Story, glyph};
+use crate::kit::lanes::{self, HAIR, Look, SpaceTime, Way};
+use machine::{NodeId, NodeSet, Time};
+use protocols::consensus::Note;
+use scene::{Hit, Lettering, Point, Rect, Scene, Shape, Style, Token, layout, metrics};
+
+/// The time without a bound.
+pub const UNBOUNDED: Style = Style::fill(Token::Red).alpha(16);
+/// The moment at which it ends: the global stabilization time.
+pub const GST: Style = Style::stroke(Token::Red, 1.5);
+
+/// The words of a message take up about so many square pixels.
+const WORDS: f32 = 650.0;
+/// Where words would take up more than this share of the lanes, there are fewer of them.
+const CROWDED: f32 = 0.14;
+
+/// What is drawn.
+pub struct Lanes<'a, P: Shown> {
+    /// The run, in words.
+    pub story: Story<'a, P>,
+    /// How much time is shown.
+    pub window: Time,
+    /// Whether time is counted in steps, each a second long.
+    pub steps: bool,
+    /// The number of the first round, if rounds are drawn as bands.
+    pub bands: Option<u32>,
+    /// The heading.
+    pub title: &'a str,
+    /// How a message is drawn that takes so long.
+    pub look: &'a dyn Fn(&P::Msg, Time) -> Look,
+    /// From when on messages are on time, if they were not before.
+    pub gst: Option<Time>,
+    /// What a process has, where that is no bit.
+    pub holds: &'a dyn Fn(NodeId) -> Option<String>,
+}
+
+impl<P: Shown> Lanes<'_, P> {
+    /// Draws the lanes into `area`.
+    pub fn draw(&self, area: Rect, scene: &mut Scene) {
+        let rect = Rect::new(area.x + 64.0, area.y + 38.0, area.w - 80.0, area.h - 62.0);
+        let mut view = View::new(self, rect);
+        view.plot.steps = self.steps;
+        match view.plot.every {
+            1 => scene.heading(area, self.title),
+            every => scene.heading(area, &format!("RUN, 1 MESSAGE IN {every}")),
+        }
+        view.plot.draw_axis(scene, area);
+        view.draw_bands(scene);
+        view.draw_gst(scene);
+        lanes::playhead(scene, &view.plot.lanes, view.plot.now);
+        view.draw_names(scene);
+        scene.clip(Rect { x: rect.x - 3.0, w: rect.w + 6.0, ..rect }, |scene| {
+            view.plot.draw_messages(scene, &view.ended, &view.flying);
+            view.draw_words(scene);
+            view.draw_moments(scene);
+        });
+    }
+}
+
+struct View<'a, P: Shown> {
+    of: &'a Lanes<'a, P>,
+    plot: SpaceTime,
+    ended: Vec<Way>,
+    flying: Vec<Way>,
+    /// What each message says, with its way; heartbeats say nothing.
+    words: Vec<(Way, &'a P::Msg)>,
+    from: Time,
+}
+
+impl<'a, P: Shown> View<'a, P> {
+    fn new(of: &'a Lanes<'a, P>, rect: Rect) -> Self {
+        let run = of.story.run;
+        let world = run.playhead();
+        let (from, to) = lanes::span(world.now(), of.window);
+        let count = world.size();
+        let (from_us, to_us) = (from.as_us(), to.as_us());
+        let lanes = layout::Lanes { rect, count, from_us, to_us };
+        let (mut ended, mut flying, mut words) = (Vec::new(), Vec::new(), Vec::new());
+        let crossings = || run.trail().crossings().filter(|crossing| crossing.ended >= from);
+        let messages = crossings().count() + world.in_flight();
+        let plot = SpaceTime::new(lanes, (0..count).map(Some).collect(), world.now(), messages);
+        let mut say = |way: Way, msg: &'a P::Msg| {
+            if !P::is_heartbeat(msg) && way.sent >= from {
+                words.push((way, msg));
+            }
+        };
+        for crossing in crossings().filter(|it| it.id.0.is_multiple_of(plot.every)) {
+            let (id, ends) = (crossing.id.0, (crossing.from, crossing.to));
+            let lost = crossing.lost.is_some_and(|loss| loss != sim::Loss::Down);
+            let (sent, until) = (crossing.sent, crossing.ended);
+            let look = (of.look)(&crossing.msg, until - sent);
+            let way = Way { id, ends, sent, until, lost, look };
+            say(way, &crossing.msg);
+            ended.push(way);
+        }
+        for flight in world.flights().filter(|it| it.id.0.is_multiple_of(plot.every)) {
+            let (id, ends, lost) = (flight.id.0, (flight.from, flight.to), flight.doomed.is_some());
+            let look = (of.look)(&flight.msg, flight.due - flight.sent);
+            let way = Way { id, ends, sent: flight.sent, until: flight.due, lost, look };
+            say(way, &flight.msg);
+            flying.push(way);
+        }
+        Self { of, plot, ended, flying, words, from }
+    }
+
+    fn draw_names(&self, scene: &mut Scene) {
+        let (rect, record) = (self.plot.lanes.rect, self.of.story.record());
+        for (lane, &proposal) in record.proposals.iter().enumerate() {
+            let (y, node) = (self.plot.lanes.y(lane), NodeId(lane as u8));
+            let (from, to) = (Point::new(rect.x, y), Point::new(rect.right(), y));
+            scene.line(from, to, HAIR);
+            let name = node.to_string();
+            let target = format!("n:{name}");
+            let words = self.of.story.process(node);
+            let along = Hit::pointer(target.clone(), words.clone(), Rect::around(from, 3.0, 3.0));
+            scene.add_hit(along.along(from, to).sign("process"));
+            let height = self.plot.lanes.height().min(44.0);
+            let place = Rect::new(rect.x - 56.0, y - height / 2.0, 50.0, height);
+            scene.add_hit(Hit::new(target.clone(), words.clone(), place).sign("process"));
+            let size = self.plot.lanes.height().clamp(11.0, 13.0);
+            let lettering = Lettering::new(size).bold().middle();
+            if lane.is_multiple_of((size / self.plot.lanes.height()).ceil() as usize) {
+                scene.text_middle(Point::new(rect.x - 44.0, y), name, lettering);
+            }
+            let at = Point::new(rect.x - 18.0, y);
+            if let Some(has) = (self.of.holds)(node).filter(|_| height > 26.0) {
+                let under = Point::new(rect.x - 32.0, y + size + 1.0);
+                scene.text_middle(under, has, Lettering::new(11.0).middle());
+            }
+            let sign = if record.liars.contains(node) {
+                glyph::liar(scene, at, (height / 2.0).min(5.0));
+                "liar"
+            } else if let Some(value) = proposal {
+                glyph::value(scene, at, (value, (height / 2.0).min(8.0)));
+                glyph::sign(value)
+            } else {
+                continue;
+            };
+            scene.add_hit(Hit::pointer(target, words, Rect::around(at, 9.0, 9.0)).sign(sign));
+        }
+    }
+
+    /// A band for each round, from when the first honest process begins it.
+    fn draw_bands(&self, scene: &mut Scene) {
+        let Some(first) = self.of.bands else { return };
+        let (record, mut open) = (self.of.story.record(), (first, Time::ZERO));
+        for moment in record.until(self.plot.now) {
+            if let What::Noted(Note::Began(round)) = moment.what
+                && round > open.0
+                && !record.liars.contains(moment.node)
+            {
+                self.draw_band(scene, open, moment.at);
+                open = (round, moment.at);
+            }
+        }
+        self.draw_band(scene, open, self.plot.now);
+    }
+
+    fn draw_band(&self, scene: &mut Scene, (round, start): (u32, Time), end: Time) {
+        let lanes = &self.plot.lanes;
+        let (left, right) =
+            (lanes.x(start.max(self.from).as_us()), lanes.x(end.max(self.from).as_us()));
+        let band = Rect::new(left, lanes.rect.y, right - left, lanes.rect.h);
+        if band.w < 1.0 {
+            return;
+        }
+        if round % 2 == 1 {
+            scene.rect(band, 0.0, glyph::BAND);
+        }
+        let name = format!("{} {round}", self.of.story.step);
+        if band.w > 16.0 && lanes.height() > 30.0 {
+            let label = if band.w > 52.0 { name.clone() } else { round.to_string() };
+            scene.text(Point::new(left + 4.0, band.y + 11.0), label, Lettering::new(11.0).muted());
+        }
+        scene.add_hit(
+            Hit::pointer(format!("band:{round}"), name, Rect { h: 14.0, ..band }).sign("band"),
+        );
+    }
+
+    /// The moment from which on messages are on time.
+    fn draw_gst(&self, scene: &mut Scene) {
+        let Some(gst) = self.of.gst else { return };
+        let (rect, x) = (self.plot.lanes.rect, self.plot.lanes.x(gst.as_us()));
+        let x = x.min(rect.right());
+        if x > rect.x {
+            let before = Rect::new(rect.x, rect.y, x - rect.x, rect.h);
+            scene.rect(before, 0.0, UNBOUNDED);
+            scene.add_hit(Hit::pointer("gst", "before GST", before).sign("gst"));
+        }
+        if x > rect.x && x < rect.right() - 30.0 {
+            let top = Point::new(x, rect.y);
+            scene.line(top, Point::new(x, rect.bottom()), GST);
+            scene.text(top.offset(4.0, -3.0), "GST", Lettering::new(11.0).bold());
+        }
+    }
+
+    /// What messages say, on their ways where there is room off the lanes: all, or where that is too
+    /// many those under way, or none.
+    fn draw_words(&self, scene: &mut Scene) {
+        let rect = self.plot.lanes.rect;
+        let flies = |way: &Way| way.until > self.plot.now;
+        let fit = |count: usize| count as f32 * WORDS < rect.w * rect.h * CROWDED;
+        let under_way = self.words.iter().filter(|(way, _)| flies(way)).count();
+        let (all, some) = (fit(self.words.len()), fit(under_way));
+        let mut taken: Vec<Rect> = Vec::new();
+        for (way, words) in &self.words {
+            if (all || some && flies(way)) && self.plot.share(way) > 0.3 {
+                self.draw_word(scene, &mut taken, (way, &words.to_string()));
+            }
+        }
+    }
+
+    fn draw_word(&self, scene: &mut Scene, taken: &mut Vec<Rect>, (way, words): (&Way, &str)) {
+        let (Some((start, end)), lanes) = (self.plot.way(way), self.plot.lanes) else { return };
+        let lettering = Lettering::new(11.0).middle();
+        let width = metrics::text_width(words, lettering.font);
+        let is_off = |share: &f32| {
+            let y = start.lerp(end, *share).y;
+            (0..lanes.count).all(|lane| (lanes.y(lane) - y).abs() > 9.0)
+        };
+        let Some(share) = [0.5, 0.32, 0.68].into_iter().find(is_off) else { return };
+        let at = start.lerp(end, share);
+        let at = Point::new(at.x.max(lanes.rect.x + width / 2.0), at.y);
+        let place = Rect::around(at, width / 2.0 + 2.0, 7.0);
+        let seen = self.plot.share(way) >= share && end.x - start.x > 12.0;
+        if seen && !taken.iter().any(|other| other.overlaps(place)) {
+            scene.rect(place, 2.0, Style::fill(Token::Surface).alpha(225));
+            scene.text_middle(at, words, lettering.muted());
+            taken.push(place);
+        }
+    }
+
+    /// Crashes and decisions on their lanes.
+    fn draw_moments(&self, scene: &mut Scene) {
+        let record = self.of.story.record();
+        let mut down: Vec<Option<Time>> = vec![None; record.proposals.len()];
+        for moment in record.until(self.plot.now) {
+            match moment.what {
+                What::Crashed => down[moment.node.index()] = Some(moment.at),
+                What::Restarted => {
+                    if let Some(start) = down[moment.node.index()].take() {
+                        self.draw_absence(scene, moment.node, (start, moment.at));
+                    }
+                }
+                What::Noted(_) => {}
+            }
+        }
+        for (node, start) in NodeSet::first(down.len()).iter().zip(down) {
+            if let Some(start) = start {
+                self.draw_absence(scene, node, (start, self.plot.now));
+            }
+        }
+        let until = record.until(self.plot.now);
+        let first = until.partition_point(|moment| moment.at < self.from);
+        let seen = || until.iter().enumerate().skip(first);
+        seen().for_each(|(_, moment)| self.draw_beginning(scene, moment));
+        seen().for_each(|(_, moment)| self.draw_moment(scene, moment));
+        seen().for_each(|(index, moment)| self.add_hit(scene, (index, moment)));
+        self.draw_decisions(scene);
+    }
+
+    fn draw_absence(&self, scene: &mut Scene, node: NodeId, (start, end): (Time, Time)) {
+        let span = (start.max(self.from), end);
+        self.plot.draw_absence(scene, node, span);
+        let places = (self.plot.place(node, span.0), self.plot.place(node, span.1));
+        if let (Some(from), Some(to)) = places {
+            let hit =
+                Hit::pointer(format!("n:{node}"), "has crashed", Rect::around(from, 3.0, 3.0));
+            scene.add_hit(hit.along(from, to).sign("crashed"));
+        }
+    }
+
+    /// The beginning of a round, with its number over the first lane.
+    fn draw_beginning(&self, scene: &mut Scene, moment: &Moment) {
+        let Some(at) = self.plot.place(moment.node, moment.at) else { return };
+        if let What::Noted(Note::Began(round)) = moment.what {
+            glyph::round(scene, at);
+            if moment.node == NodeId(0) && self.of.bands.is_none() {
+                let label = Lettering::new(11.0).middle().muted();
+                scene.text(at.offset(0.0, -12.0), round.to_string(), label);
+            }
+        }
+    }
+
+    /// A crash, or a value that a process holds from then on.
+    fn draw_moment(&self, scene: &mut Scene, moment: &Moment) {
+        let Some(at) = self.plot.place(moment.node, moment.at) else { return };
+        match moment.what {
+            What::Crashed => scene.mark(at, Shape::Cross, 5.0, glyph::CRASHED),
+            What::Noted(Note::Adopted(held)) => {
+                glyph::value(scene, at, (held, (self.plot.lanes.height() / 2.0).min(5.0)));
+            }
+            What::Noted(Note::Stable(number)) => glyph::checkpoint(scene, at, number),
+            _ => {}
+        }
+    }
+
+    /// What happened, as something to point at: `x:` and its place in the record.
+    fn add_hit(&self, scene: &mut Scene, (index, moment): (usize, &Moment)) {
+        let Some(at) = self.plot.place(moment.node, moment.at) else { return };
+        let sign = match moment.what {
+            What::Noted(Note::Began(_)) => "round",
+            What::Noted(Note::Adopted(held)) => glyph::sign(held),
+            What::Noted(Note::Stable(_)) => "checkpoint",
+            What::Crashed => "crashed",
+            _ => return,
+        };
+        let label = self.of.story.what(moment.node, &moment.what);
+        let hit = Hit::pointer(format!("x:{index}"), label, Rect::around(at, 6.0, 8.0));
+        scene.add_hit(hit.sign(sign));
+    }
+
+    /// Decisions; a process that has decided carries its decision to the playhead.
+    fn draw_decisions(&self, scene: &mut Scene) {
+        for (index, moment) in self.of.story.record().until(self.plot.now).iter().enumerate() {
+            let What::Noted(Note::Decided(value)) = moment.what else { continue };
+            let aside = if moment.at < self.from { 13.0 } else { 0.0 };
+            let Some(at) = self.plot.place(moment.node, moment.at.max(self.from)) else { continue };
+            let at = at.offset(aside, 0.0);
+            let size = (self.plot.lanes.height() * 0.35).min(9.0);
+            let value = self.of.story.valued.then_some(value);
+            glyph::decided(scene, at, (value, size));
+            let label = self.of.story.what(moment.node, &moment.what);
+            let hit = Hit::pointer(format!("x:{index}"), label, Rect::around(at, 12.0, 12.0));
+            scene.add_hit(hit.sign("decided"));
+        }
+    }
+}

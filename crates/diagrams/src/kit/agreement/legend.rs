@@ -1,0 +1,65 @@
+//! The signs of lanes, for the legends of all diagrams that draw them.
+
+use super::glyph;
+use super::lanes::{GST, UNBOUNDED};
+use crate::kit::lanes::HAIR;
+use crate::kit::lanes::{ABSENCE, PLAYHEAD};
+use crate::kit::parts::signs::{self, MIDDLE};
+use figure::{SAMPLE, Sign, words};
+use scene::{Point, Rect, Scene, Shape, Style};
+
+/// All but those of messages, in the order of a legend.
+pub const SIGNS: &[Sign] = &[
+    Sign {
+        id: "process",
+        name: words("process, time to the right"),
+        draw: |scene| across(scene, HAIR),
+    },
+    Sign {
+        id: "zero",
+        name: words("holds 0; at the left: began with it"),
+        draw: |scene| glyph::held(scene, MIDDLE, 0),
+    },
+    Sign {
+        id: "one",
+        name: words("holds 1; at the left: began with it"),
+        draw: |scene| glyph::held(scene, MIDDLE, 1),
+    },
+    Sign {
+        id: "decided",
+        name: words("decides"),
+        draw: |scene| glyph::decided(scene, MIDDLE, (Some(1), 5.5)),
+    },
+    Sign { id: "lost", name: words("not sent: its sender crashed"), draw: signs::lost },
+    Sign {
+        id: "round",
+        name: words("begins a round, ballot or view"),
+        draw: |scene| glyph::round(scene, MIDDLE),
+    },
+    Sign { id: "crashed", name: words("crashed"), draw: crashed },
+    Sign { id: "gst", name: words("before GST: no bound on time"), draw: gst },
+    Sign {
+        id: "playhead",
+        name: words("the moment shown"),
+        draw: |scene| upright(scene, PLAYHEAD),
+    },
+];
+
+/// A line across a sample.
+pub fn across(scene: &mut Scene, style: Style) {
+    scene.line(Point::new(3.0, MIDDLE.y), Point::new(SAMPLE.0 - 3.0, MIDDLE.y), style);
+}
+
+fn upright(scene: &mut Scene, style: Style) {
+    scene.line(Point::new(MIDDLE.x, 1.0), Point::new(MIDDLE.x, SAMPLE.1 - 1.0), style);
+}
+
+fn crashed(scene: &mut Scene) {
+    across(scene, ABSENCE);
+    scene.mark(MIDDLE.offset(-8.0, 0.0), Shape::Cross, 5.0, glyph::CRASHED);
+}
+
+fn gst(scene: &mut Scene) {
+    scene.rect(Rect::new(3.0, 1.0, MIDDLE.x - 3.0, SAMPLE.1 - 2.0), 0.0, UNBOUNDED);
+    upright(scene, GST);
+}

@@ -1,0 +1,214 @@
+//! A run in words: what happened, what can be pointed at, and what belongs to it.
+
+use super::record::{Moment, What};
+use super::{Ran, Record, Shown};
+use figure::FeedLine;
+use figure::diagram::{self, went};
+use machine::{NodeId, NodeSet, Time};
+use protocols::consensus::{Bit, Note};
+
+/// That a process decides, for [`Story::decides`].
+pub const DECIDES: [&str; 2] = ["decides", "decided"];
+
+/// A run as it is told.
+pub struct Story<'a, P: Shown> {
+    /// The run, at its playhead.
+    pub run: &'a Ran<P>,
+    /// What its rounds are called.
+    pub step: &'static str,
+    /// What it is to decide, and to have decided.
+    pub decides: [&'static str; 2],
+    /// Whether it matters which value.
+    pub valued: bool,
+    /// A length of time in words: `20 ms`.
+    pub says: fn(Time) -> String,
+}
+
+impl<P: Shown> Clone for Story<'_, P> {
+    fn clone(&self) -> Self {
+        *self
+    }
+}
+
+impl<P: Shown> Copy for Story<'_, P> {}
+
+/// A message that is under way or has ended.
+pub struct Found<'a, P: Shown> {
+    /// Its number.
+    pub id: u32,
+    /// From and to.
+    pub ends: (NodeId, NodeId),
+    /// When it left.
+    pub sent: Time,
+    /// When its way ended, or will.
+    pub until: Time,
+    fate: &'static str,
+    /// What it says.
+    pub msg: &'a P::Msg,
+}
+
+impl<'a, P: Shown> Story<'a, P> {
+    /// What was written down of it.
+    pub fn record(self) -> &'a Record {
+        &self.run.record().record
+    }
+
+    /// What happened to `node`.
+    pub fn what(self, node: NodeId, what: &What) -> String {
+        match what {
+            What::Noted(Note::Began(number)) => format!("{node} begins {} {number}", self.step),
+            What::Noted(Note::Flipped(value)) => format!("{node} {} {value}", P::COIN),
+            What::Noted(Note::Decided(value)) => {
+                format!("{node} {}{}", self.decides[0], self.value(*value))
+            }
+            What::Noted(note) => format!("{node} {note}"),
+            What::Crashed => format!("{node} crashes"),
+            What::Restarted => format!("{node} restarts"),
+        }
+    }
+
+    fn value(self, value: Bit) -> String {
+        if self.valued { format!(" {value}") } else { String::new() }
+    }
+
+    /// A process at the playhead: what it proposed, what it knows, what it decided.
+    pub fn process(self, node: NodeId) -> String {
+        let (world, record) = (self.run.playhead(), self.record());
+        let proposal = record.proposals[node.index()];
+        let begun =
+            proposal.map_or_else(|| node.to_string(), |value| format!("{node} proposed {value}"));
+        let and = if proposal.is_some() { " and" } else { "" };
+        if record.liars.contains(node) {
+            return format!("{node} lies");
+        }
+        let decided = record.decisions(world.now()).find(|(_, who, _)| *who == node);
+        match (world.state(node), decided) {
+            (None, _) => format!("{begun}{and} has crashed"),
+            (_, Some((at, _, value))) => {
+                let (decided, value) = (self.decides[1], self.value(value));
+                format!("{begun}{and} {decided}{value} at {}", (self.says)(at))
+            }
+            (Some(state), None) => format!("{begun}, undecided: {}", P::state(state)),
+        }
+    }
+
+    /// The messages under way and those that have ended.
+    pub fn messages(self) -> impl Iterator<Item = Found<'a, P>> {
+        let flying = self.run.playhead().flights().map(|flight| Found {
+            id: flight.id.0,
+            ends: (flight.from, flight.to),
+            sent: flight.sent,
+            until: flight.due,
+            fate: "due",
+            msg: &flight.msg,
+        });
+        let ended = self.run.trail().crossings().map(|crossing| Found {
+            id: crossing.id.0,
+            ends: (crossing.from, crossing.to),
+            sent: crossing.sent,
+            until: crossing.ended,
+            fate: match crossing.lost {
+                None => "arrived",
+                Some(sim::Loss::Dropped) => P::DROPPED,
+                Some(sim::Loss::Down) => "not received, as its receiver had crashed,",
+                Some(_) => "lost",
+            },
+            msg: &crossing.msg,
+        });
+        flying.chain(ended)
+    }
+
+    /// The message of a number.
+    pub fn message(self, id: &str) -> Option<Found<'a, P>> {
+        let id: u32 = id.parse().ok()?;
+        self.messages().find(|found| found.id == id)
+    }
+
+    fn moment(self, index: &str) -> Option<&'a Moment> {
+        self.record().moments.get(index.parse::<usize>().ok()?)
+    }
+
+    /// The process of a name.
+    fn node(self, name: &str) -> Option<NodeId> {
+        let all = NodeSet::first(self.record().proposals.len());
+        all.iter().find(|node| node.to_string() == name)
+    }
+
+    /// Decisions, crashes and coins; besides them, as minor, rounds and what processes take up.
+    pub fn tell(self, (from, to): (Time, Time)) -> Vec<FeedLine> {
+        let new = self.record().until(to).iter().filter(|moment| moment.at > from);
+        let line = |moment: &Moment| {
+            let words = self.what(moment.node, &moment.what);
+            match moment.what {
+                What::Noted(Note::Began(_) | Note::Adopted(_)) => FeedLine::minor(moment.at, words),
+                _ => FeedLine::new(moment.at, words),
+            }
+        };
+        new.map(line).collect()
+    }
+
+    /// Which messages arrived, or were never sent.
+    pub fn tell_all(self, (from, to): (Time, Time)) -> Vec<FeedLine> {
+        let new = self.run.trail().crossings().filter(|one| one.ended > from && one.ended <= to);
+        let line = |one: &sim::Crossing<P::Msg>| {
+            let (what, took) = (P::message(&one.msg), (self.says)(one.ended - one.sent));
+            let words = match one.lost {
+                None => format!("{} receives from {}, after {took}: {what}", one.to, one.from),
+                Some(_) => format!("{} does not receive from {}: {what}", one.to, one.from),
+            };
+            FeedLine::minor(one.ended, words)
+        };
+        new.map(line).collect()
+    }
+
+    /// A message, an event or a process in full.
+    pub fn describe(self, target: &str) -> Option<String> {
+        let (kind, id) = target.split_once(':')?;
+        match kind {
+            "m" => self.message(id).map(|Found { id, ends, sent, until, fate, msg }| {
+                let (what, [sent, until]) = (P::message(msg), [sent, until].map(self.says));
+                let (from, to) = ends;
+                format!("{from} to {to}, #{id}: {what}. Sent at {sent}, {fate} at {until}.")
+            }),
+            "x" => self.moment(id).map(|moment| {
+                format!("{}, at {}", self.what(moment.node, &moment.what), (self.says)(moment.at))
+            }),
+            "n" => self.node(id).map(|node| self.process(node)),
+            _ => None,
+        }
+    }
+
+    /// When it happened.
+    pub fn moments(self, target: &str) -> Vec<diagram::Moment> {
+        match target.split_once(':') {
+            Some(("m", id)) => {
+                self.message(id).map_or_else(Vec::new, |found| went((found.sent, found.until)))
+            }
+            Some(("x", id)) => {
+                self.moment(id).map(|moment| (moment.at, "Go there")).into_iter().collect()
+            }
+            _ => Vec::new(),
+        }
+    }
+
+    /// What belongs to a target: what a message set off, the message that set off an event.
+    pub fn related(self, target: &str) -> Vec<String> {
+        let Some((kind, id)) = target.split_once(':') else { return Vec::new() };
+        match kind {
+            "m" => self.message(id).map_or_else(Vec::new, |found| {
+                let moments = self.record().moments.iter().enumerate();
+                let set_off = moments
+                    .filter(|(_, moment)| moment.at == found.until && moment.node == found.ends.1)
+                    .map(|(index, _)| format!("x:{index}"));
+                set_off.collect()
+            }),
+            "x" => self.moment(id).map_or_else(Vec::new, |moment| {
+                let its = self
+                    .messages()
+                    .filter(|found| found.until == moment.at && found.ends.1 == moment.node);
+                its.map(|found| format!("m:{}", found.id)).collect()
+            }),
+            _ => Vec::new(),
+        }
+    }
+}

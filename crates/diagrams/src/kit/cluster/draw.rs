@@ -1,0 +1,203 @@
+//! The three views of one moment: the cluster, the space-time lanes, the clients' history.
+
+mod border;
+mod cluster;
+mod history;
+mod lanes;
+mod server;
+
+use super::judge::{Judgement, Zone};
+use super::record::Record;
+use super::snapshot::{Node, Snapshot, Up};
+use super::store::{Kind, Role};
+use crate::kit::lanes::Look;
+use figure::Frame;
+use machine::{NodeId, NodeSet, Time};
+use scene::{Lettering, Point, Rect, Scene, Shape, Style, Token};
+use sim::Names;
+
+pub use cluster::Layout;
+pub use server::draw_server;
+
+/// All that the views draw.
+pub struct Picture<'a> {
+    /// The moment.
+    pub snapshot: &'a Snapshot,
+    /// The whole run.
+    pub record: &'a Record,
+    /// What is known of it.
+    pub judgement: &'a Judgement,
+    /// The sides of the cut, if there is one.
+    pub zones: &'a [Zone],
+    /// How processes are called.
+    pub names: Names,
+    /// Replicas the reader has picked.
+    pub picked: NodeSet,
+    /// How much time lanes and history show.
+    pub window: Time,
+}
+
+impl Picture<'_> {
+    /// Draws one view into a part of the scene: the cluster, the lanes, or the history.
+    pub fn draw_view(&self, view: usize, area: Rect, scene: &mut Scene) -> Option<Layout> {
+        match view {
+            1 => lanes::draw(self, area, scene),
+            2 => history::draw(self, area, scene),
+            _ => return Some(cluster::draw(self, area, scene)),
+        }
+        None
+    }
+
+    /// Draws the views that `frame` asks for; where the replicas stand, if the cluster is drawn.
+    pub fn draw(&self, frame: Frame, scene: &mut Scene) -> Option<Layout> {
+        let all = Rect::new(0.0, 0.0, frame.width, frame.height);
+        scene.rect(all, 0.0, Style::fill(Token::Surface));
+        match frame.view {
+            Some(view) => self.draw_view(view, all, scene),
+            None => Some(self.draw_side_by_side(all, scene)),
+        }
+    }
+
+    fn draw_side_by_side(&self, all: Rect, scene: &mut Scene) -> Layout {
+        let (left, right) = all.split_left((all.w * 0.435).round());
+        let rows = self.snapshot.nodes.len() - self.snapshot.servers;
+        let history_height = (62.0 + 44.0 * rows as f32).max(all.h * 0.3).min(all.h * 0.5);
+        let (top, bottom) = right.split_top((all.h - history_height).round());
+        let layout = cluster::draw(self, left, scene);
+        lanes::draw(self, top, scene);
+        history::draw(self, bottom, scene);
+        let hairline = Style::stroke(Token::Line, 1.25);
+        scene.line(Point::new(left.right(), 0.0), Point::new(left.right(), all.h), hairline);
+        scene.line(Point::new(left.right(), bottom.y), Point::new(all.w, bottom.y), hairline);
+        layout
+    }
+
+    /// The window of time that lanes and history share: mostly past, a little future.
+    fn span(&self) -> (Time, Time) {
+        crate::kit::lanes::span(self.snapshot.at, self.window)
+    }
+}
+
+/// The mark of a kind of message: shape, size and style.
+fn glyph(kind: Kind) -> (Shape, f32, Style) {
+    let hollow = |token| Style::stroke(token, 1.5).filled(Token::Surface);
+    match kind {
+        Kind::Read => (Shape::Diamond, 5.0, hollow(Token::Cyan)),
+        Kind::Write => (Shape::Square, 4.5, Style::fill(Token::Cyan)),
+        Kind::Answer => (Shape::Circle, 4.0, hollow(Token::Cyan)),
+        Kind::Ask => (Shape::Triangle, 5.0, hollow(Token::Ink)),
+        Kind::Vote => (Shape::TriangleDown, 5.0, Style::fill(Token::Ink)),
+        Kind::Append => (Shape::Circle, 4.5, Style::fill(Token::Ink)),
+        Kind::Ack => (Shape::Circle, 4.0, hollow(Token::Ink)),
+        Kind::Heartbeat => (Shape::Circle, 2.5, Style::fill(Token::Muted)),
+        Kind::Gossip => (Shape::Diamond, 4.0, Style::fill(Token::Muted)),
+    }
+}
+
+/// How messages of a kind are drawn in the lanes: clients' in cyan, heartbeats and gossip pale, what
+/// asks as an unbroken line, what answers dashed; the head is the mark in the cluster.
+pub fn look(kind: Kind) -> Look {
+    let (shape, size, style) = glyph(kind);
+    let line = match kind {
+        Kind::Read | Kind::Write => Style::stroke(Token::Cyan, 1.5),
+        Kind::Answer => Style::stroke(Token::Cyan, 1.25).dashed(),
+        Kind::Ask | Kind::Append => Style::stroke(Token::Ink, 1.0).alpha(190),
+        Kind::Vote | Kind::Ack => Style::stroke(Token::Ink, 1.0).alpha(190).dashed(),
+        Kind::Heartbeat | Kind::Gossip => Style::stroke(Token::Muted, 1.0).alpha(110).dotted(),
+    };
+    Look { sign: sign(kind), line, head: (shape, size * 0.6, style) }
+}
+
+/// The sign of a kind of message in the legend.
+fn sign(kind: Kind) -> &'static str {
+    match kind {
+        Kind::Read => "read",
+        Kind::Write => "write",
+        Kind::Answer => "answer",
+        Kind::Ask => "ask",
+        Kind::Vote => "vote",
+        Kind::Append => "append",
+        Kind::Ack => "ack",
+        Kind::Heartbeat => "heartbeat",
+        Kind::Gossip => "gossip",
+    }
+}
+
+/// How wide and high the end of a log is.
+const LOG: (f32, f32) = (47.0, 7.0);
+/// How many entries of it there are.
+const ENTRIES: u32 = 6;
+
+/// The latest entries of a log: those committed are filled, with a line after the last of them.
+pub fn log(scene: &mut Scene, rect: Rect, (last, commit): (u32, u32)) {
+    let step = rect.w / ENTRIES as f32;
+    let first = last.saturating_sub(ENTRIES);
+    for (place, index) in (first + 1..=last).enumerate() {
+        let x = rect.x + place as f32 * step;
+        let entry = Rect::new(x, rect.y, step - 2.0, rect.h);
+        let style = Style::stroke(Token::Blue, 1.0);
+        scene.rect(entry, 0.0, if index <= commit { style.filled(Token::Blue) } else { style });
+        if index == commit {
+            let x = x + step - 1.0;
+            let ends = (Point::new(x, rect.y - 2.0), Point::new(x, rect.bottom() + 2.0));
+            scene.line(ends.0, ends.1, Style::stroke(Token::Ink, 1.25));
+        }
+    }
+}
+
+/// A piece of the boundary between the sides of a cut.
+pub fn cut(scene: &mut Scene, at: Point) {
+    let red = |width| Style::stroke(Token::Red, width);
+    scene.line(at.offset(0.0, -7.0), at.offset(0.0, 7.0), red(2.0));
+    for down in [-4.0, 0.0, 4.0] {
+        scene.line(at.offset(-4.0, down + 3.0), at.offset(4.0, down - 3.0), red(1.0));
+    }
+}
+
+/// A ring that runs out clockwise, with so much of it left.
+pub fn countdown(scene: &mut Scene, at: Point, radius: f32, left: f32) {
+    let steps = (24.0 * left) as u32 + 1;
+    let point = |step: u32| {
+        let (sin, cos) = scene::sin_cos(-std::f32::consts::TAU * left * step as f32 / steps as f32);
+        at.offset(sin * radius, -cos * radius)
+    };
+    scene.path().polyline((0..=steps).map(point)).draw(Style::stroke(Token::Green, 2.0));
+}
+
+/// What a replica is drawn as.
+fn state_sign(node: &Node) -> &'static str {
+    match (node.up, node.face.role) {
+        (Up::Crashed, _) => "crashed",
+        (Up::Paused, _) => "paused",
+        (Up::Running, Role::Leader) => "leader",
+        (Up::Running, Role::Candidate) => "candidate",
+        (Up::Running, _) => "replica",
+    }
+}
+
+/// Shades the times when something was cut.
+fn cut_shade(picture: &Picture<'_>, scene: &mut Scene, rect: Rect, x: impl Fn(Time) -> f32) {
+    let wirings = &picture.record.wirings;
+    for (index, wiring) in wirings.iter().enumerate().filter(|(_, wiring)| wiring.cut) {
+        let end = wirings.get(index + 1).map_or(Time::MAX, |next| next.at).min(picture.snapshot.at);
+        let (from, to) = (x(wiring.at).max(rect.x), x(end).min(rect.right()));
+        if wiring.at >= picture.snapshot.at || to <= from {
+            continue;
+        }
+        let shade = Style::fill(Token::Red).alpha(16);
+        scene.rect(Rect::new(from, rect.y, to - from, rect.h), 0.0, shade);
+        let new = index == 0 || !wirings[index - 1].cut;
+        if new && from > rect.x {
+            let (top, bottom) = (Point::new(from, rect.y), Point::new(from, rect.bottom()));
+            scene.line(top, bottom, Style::stroke(Token::Red, 1.5));
+            if to - from > 26.0 {
+                scene.text(top.offset(4.0, -3.0), "cut", Lettering::new(11.0).bold());
+            }
+        }
+    }
+}
+
+/// A process as a target of clicks: `n:A`.
+fn target(names: Names, node: NodeId) -> String {
+    format!("n:{}", names.name(node))
+}

@@ -1,0 +1,172 @@
+//! The clients' history: a bar for each operation, and why no order fits them if none does.
+
+use super::{Picture, cut_shade};
+use crate::kit::cluster::judge::Asked;
+use crate::kit::cluster::words;
+use crate::kit::history::{self, Bar, Fate};
+use machine::{NodeId, Time};
+use protocols::store::client::{Op, Outcome};
+use scene::layout::Lanes;
+use scene::{Hit, Lettering, Point, Rect, Scene, Shape, Style, Token, metrics};
+
+/// Draws the history into `area`.
+pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
+    scene.heading(area, "CLIENT HISTORY");
+    let (from, to) = picture.span();
+    let witness = picture.judgement.contradiction_at(picture.snapshot.at);
+    let why = witness.map_or_else(Vec::new, |witness| reason(&witness.why, area.w - 52.0));
+    let foot = 14.0 + 15.0 * why.len() as f32;
+    let rect = Rect::new(area.x + 44.0, area.y + 38.0, area.w - 60.0, area.h - 38.0 - foot);
+    let count = picture.snapshot.nodes.len() - picture.snapshot.servers;
+    let lanes = Lanes { rect, count, from_us: from.as_us(), to_us: to.as_us() };
+    cut_shade(picture, scene, rect, |at| lanes.x(at.as_us()));
+    history::draw_lanes(scene, &lanes, &|lane| {
+        picture.names.name(NodeId((picture.snapshot.servers + lane) as u8))
+    });
+    let ops = witness.map_or(&[][..], |witness| &witness.ops);
+    scene.clip(Rect { x: rect.x - 2.0, w: rect.w + 4.0, ..rect }, |scene| {
+        let all = picture.judgement.asked();
+        let of_witness = ops.iter().filter_map(|&op| all.get(op as usize));
+        let rects = of_witness.map(|op| place(picture, &lanes, op)).collect::<Vec<_>>();
+        history::draw_thread(scene, &rects);
+        draw_bars(picture, scene, &lanes, ops);
+    });
+    crate::kit::lanes::playhead(scene, &lanes, picture.snapshot.at);
+    if let Some(witness) = witness {
+        draw_reason(scene, area, (&witness.why, &why));
+    }
+}
+
+/// Where an operation's bar is, at the moment of the picture.
+fn place(picture: &Picture<'_>, lanes: &Lanes, asked: &Asked) -> Rect {
+    let now = picture.snapshot.at;
+    let end = asked.ended.map_or(now, |ended| ended.min(now));
+    let lane = asked.id.client.index() - picture.snapshot.servers;
+    history::bar_rect(lanes, lane, (asked.invoked.as_us(), end.as_us()))
+}
+
+fn draw_bars(picture: &Picture<'_>, scene: &mut Scene, lanes: &Lanes, witness: &[u32]) {
+    let (now, (from, _)) = (picture.snapshot.at, picture.span());
+    let points = picture.judgement.points();
+    let all = picture.judgement.asked();
+    let first = all.partition_point(|asked| asked.invoked + LONGEST < from);
+    let shown = all.iter().enumerate().skip(first);
+    for (index, asked) in shown.take_while(|(_, asked)| asked.invoked <= now) {
+        let rect = place(picture, lanes, asked);
+        if rect.right() < lanes.rect.x {
+            continue;
+        }
+        let outcome = asked.ended_by(now);
+        let text = label(asked, outcome);
+        let is_witness = witness.contains(&(index as u32));
+        add_hit(scene, lanes, (index, &text), rect, bar_sign(asked.op, outcome, is_witness));
+        let next = all[index + 1..].iter().find(|next| next.id.client == asked.id.client);
+        let end = next.map_or(lanes.rect.right(), |next| lanes.x(next.invoked.as_us()));
+        let (start, end, playhead) =
+            (rect.right(), end.min(lanes.rect.right()), lanes.x(now.as_us()));
+        history::draw_bar(
+            scene,
+            lanes.rect,
+            Bar {
+                rect,
+                brief: brief(&text),
+                text,
+                beside: [(start, end.min(playhead)), (start.max(playhead - 3.0), end)],
+                write: matches!(asked.op, Op::Write(..)),
+                fate: fate(outcome),
+                witness: is_witness,
+            },
+        );
+        if let Some(at) = points.get(index).copied().flatten().filter(|at| *at <= now) {
+            let at = lanes.x(at.as_us());
+            history::draw_point(scene, at, rect);
+            let place = Rect::new(at - 3.0, rect.bottom(), 6.0, 7.0);
+            let label = "It can have taken effect at this moment.";
+            if lanes.rect.x <= place.x && place.bottom() <= scene.height {
+                scene.add_hit(Hit::pointer("point", label, place).sign("point"));
+            }
+        }
+    }
+}
+
+/// An operation as something to point at, as far as it is in sight.
+fn add_hit(
+    scene: &mut Scene,
+    lanes: &Lanes,
+    (index, text): (usize, &str),
+    rect: Rect,
+    sign: &'static str,
+) {
+    let (left, right) = (rect.x.max(lanes.rect.x), rect.right().min(lanes.rect.right()));
+    let place = Rect { x: left, w: (right - left).max(1.0), ..rect };
+    scene.add_hit(Hit::pointer(format!("o:{index}"), text, place).sign(sign));
+}
+
+/// What the bar of an operation is drawn as.
+fn bar_sign(op: Op, outcome: Option<Outcome>, witness: bool) -> &'static str {
+    match (op, outcome) {
+        _ if witness => "witness",
+        (_, None) => "open",
+        (_, Some(Outcome::Unknown)) => "unknown",
+        (_, Some(Outcome::Refused)) => "refused",
+        (Op::Write(..), _) => "wrote",
+        (Op::Read(_), _) => "got",
+    }
+}
+
+/// No bar is drawn that began longer ago: a client's patience ends sooner.
+const LONGEST: Time = Time::s(120);
+
+fn fate(outcome: Option<Outcome>) -> Fate {
+    match outcome {
+        None => Fate::Open,
+        Some(Outcome::Unknown) => Fate::Unknown,
+        Some(Outcome::Refused) => Fate::Refused,
+        Some(_) => Fate::Done,
+    }
+}
+
+/// What the bar says: `w x=7`, `r x=4`, `r x: refused`.
+fn label(asked: &Asked, outcome: Option<Outcome>) -> String {
+    match (asked.op, outcome) {
+        (Op::Read(key), Some(Outcome::Read(value, siblings))) => {
+            let more = match siblings {
+                0 | 1 => String::new(),
+                many => format!(" +{}", many - 1),
+            };
+            format!("r {}{more}", words::register(key, value))
+        }
+        (op, Some(Outcome::Refused)) => format!("{}: refused", words::op(op)),
+        (op, Some(Outcome::Unknown)) => format!("{} ?", words::op(op)),
+        (op, _) => words::op(op),
+    }
+}
+
+/// The same where there is little room: `w7` for `w x=7`, `r` for a read without a value.
+fn brief(label: &str) -> String {
+    let value = label.split_once('=').map_or("", |(_, value)| value);
+    label.chars().next().map_or_else(String::new, String::from) + value
+}
+
+const REASON: Lettering = Lettering::new(11.5).bold();
+
+/// The lines of a reason: each clause begins one.
+fn reason(why: &str, width: f32) -> Vec<String> {
+    let mut lines = Vec::new();
+    for clause in why.split(';') {
+        lines.append(&mut metrics::wrap(clause.trim_start(), REASON.font, width));
+    }
+    lines.truncate(4);
+    lines
+}
+
+fn draw_reason(scene: &mut Scene, area: Rect, (why, lines): (&str, &[String])) {
+    let height = 15.0 * lines.len() as f32;
+    let at = Point::new(area.x + 22.0, area.bottom() + 1.0 - height);
+    scene.mark(at, Shape::Cross, 4.0, Style::stroke(Token::Red, 2.0));
+    let place = Rect::new(at.x - 7.0, at.y - 9.0, area.w - 30.0, height + 2.0);
+    scene.add_hit(Hit::pointer("why", why, place).sign("witness"));
+    for (line, text) in lines.iter().enumerate() {
+        scene.text_middle(at.offset(12.0, 15.0 * line as f32), text.as_str(), REASON);
+    }
+}

@@ -1,0 +1,81 @@
+//! A replica, wherever it stands.
+
+use super::{Picture, state_sign, target};
+use crate::kit::cluster::snapshot::{Node, Up};
+use crate::kit::cluster::store::Role;
+use crate::kit::cluster::words;
+use machine::NodeId;
+use scene::{Hit, Lettering, Point, Rect, Scene, Shape, Style, Token};
+
+/// Draws a replica with its letter, somewhere.
+pub fn draw_server(
+    picture: &Picture<'_>,
+    scene: &mut Scene,
+    (at, radius): (Point, f32),
+    id: NodeId,
+) {
+    let node = &picture.snapshot.nodes[id.index()];
+    let ink =
+        Style::stroke(Token::Ink, if radius > 12.0 { 1.75 } else { 1.25 }).filled(Token::Surface);
+    let body = if node.up == Up::Crashed {
+        Style::stroke(Token::Gray, 1.5).dashed().filled(Token::Surface)
+    } else {
+        ink
+    };
+    scene.circle(at, radius, body);
+    match node.face.role {
+        Role::Leader => scene.circle(at, radius + 4.0, Style::stroke(Token::Ink, 1.75)),
+        Role::Candidate => {
+            scene.circle(at, radius + 4.0, Style::stroke(Token::Ink, 1.5).dashed());
+        }
+        Role::Peer | Role::Follower => {}
+    }
+    if picture.picked.contains(id) {
+        scene.circle(at, radius + 8.0, Style::stroke(Token::Cyan, 2.0).dashed());
+    }
+    let name = picture.names.name(id);
+    match node.up {
+        Up::Crashed => {
+            scene.mark(at, Shape::Cross, radius * 0.62, Style::stroke(Token::Gray, 2.0));
+        }
+        Up::Paused => scene.mark(
+            at.offset(0.0, -radius * 0.5),
+            Shape::Bars,
+            radius * 0.26,
+            Style::stroke(Token::Ink, 2.0),
+        ),
+        Up::Running => {}
+    }
+    if radius >= 9.0 {
+        let size = (radius * 0.7).clamp(11.0, 16.0);
+        let dy = if node.up == Up::Paused { radius * 0.25 } else { 0.0 };
+        let lettering = Lettering::new(size).bold().middle();
+        let lettering =
+            if node.up == Up::Crashed { lettering.token(Token::Gray) } else { lettering };
+        scene.text_middle(at.offset(0.0, dy), name.clone(), lettering);
+    }
+    let label = match node.face.apart {
+        "" => format!("Replica {name}, {}", state_words(node)),
+        what => format!("{name}, the {what}"),
+    };
+    let place = Rect::around(at, radius.max(9.0), radius.max(9.0));
+    let hit = Hit::new(target(picture.names, id), label, place);
+    scene.add_hit(hit.sign(state_sign(node)));
+}
+
+/// What a replica is, aloud.
+fn state_words(node: &Node) -> String {
+    match (node.up, node.face.role) {
+        (Up::Crashed, _) => "crashed".to_owned(),
+        (Up::Paused, _) => "paused".to_owned(),
+        (Up::Running, role) => {
+            let role = match role {
+                Role::Peer => "running",
+                Role::Follower => "follower",
+                Role::Candidate => "candidate",
+                Role::Leader => "leader",
+            };
+            format!("{role}, {} {}", words::register(0, node.face.value), node.face.version)
+        }
+    }
+}

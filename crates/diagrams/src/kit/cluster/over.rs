@@ -1,0 +1,356 @@
+//! A diagram of one replicated store: what is particular to it, and what all have in common.
+
+use super::design::{Design, Run};
+use super::legend::LEGEND;
+use super::report::{CONVERGED, Known};
+use super::store::Watched;
+use super::watch::{VIEWS, Watch};
+use crate::kit::parts::words;
+use figure::diagram::{At, Diagram, Keeps, Moment, Plan};
+use figure::fingerprint::{Fingerprint, Observed};
+use figure::units::Units;
+use figure::{
+    Action, Choice, Entry, FeedLine, Frame, Gesture, Mark, Reading, TextAlternative, Verdict,
+};
+use machine::{NodeSet, Time};
+use params::{Declared, Issue};
+use protocols::store::client::Server;
+use protocols::store::client::{ClientNote, Op, Outcome};
+use scene::{Point, Scene};
+use sim::{Input, Intervention, Names};
+
+/// What is particular to a diagram of one replicated store. The value itself holds what is measured
+/// beside the run shown.
+pub trait Clustered: Default + 'static {
+    /// Its line in the catalogue.
+    const ENTRY: &'static Entry;
+    /// Its parameters.
+    type Params: Declared;
+    /// The store that it runs.
+    type Store: Watched;
+
+    /// What is run.
+    fn design(params: &Self::Params) -> Design<'_, Self::Store>;
+
+    /// Makes parameters that depend on each other fit, and says what was done.
+    fn settle(params: &mut Self::Params) -> Vec<Issue> {
+        let _ = params;
+        Vec::new()
+    }
+
+    /// What was checked, and what was found.
+    fn verdicts(&self, params: &Self::Params, known: &Known<'_>) -> Vec<Verdict> {
+        let _ = params;
+        known.verdicts()
+    }
+
+    /// What was measured.
+    fn readout(&self, params: &Self::Params, known: &Known<'_>) -> Vec<Reading> {
+        let _ = params;
+        known.readout()
+    }
+
+    /// Which of [`Entry::tasks`] the run has achieved.
+    fn tasks(&self, params: &Self::Params, known: &Known<'_>) -> Vec<(&'static str, bool)> {
+        let _ = (params, known);
+        Vec::new()
+    }
+
+    /// What a change of parameters leaves of the run: see [`Diagram::keeps`].
+    fn keeps(before: &Self::Params, after: &Self::Params) -> Keeps {
+        let _ = (before, after);
+        Keeps::Inputs
+    }
+
+    /// Another run has begun.
+    fn reset(&mut self) {
+        *self = Self::default();
+    }
+
+    /// The playhead has moved, or what is before it has changed.
+    fn look(&mut self, run: &Run<Self::Store>) {
+        let _ = run;
+    }
+
+    /// Takes what is known of the whole run once it is judged, and none until then.
+    fn judged(&mut self, params: &Self::Params, known: Option<&Known<'_>>) {
+        let _ = (params, known);
+    }
+
+    /// Measures in other runs; true while there is more to do. See [`Diagram::refine`].
+    fn refine(&mut self, params: &Self::Params, events: u32) -> bool {
+        let _ = (params, events);
+        false
+    }
+
+    /// What of that can be done elsewhere: see [`Diagram::units`].
+    fn units(&mut self, params: &Self::Params) -> Option<&mut dyn Units> {
+        let _ = params;
+        None
+    }
+
+    /// Takes what a reader pastes: see [`Diagram::paste`].
+    ///
+    /// # Errors
+    /// What was left out, or why nothing was taken.
+    fn paste(params: &mut Self::Params, text: &str) -> Result<String, String> {
+        let _ = (params, text);
+        Err("Nothing can be pasted here.".to_owned())
+    }
+
+    /// Draws the views that `frame` asks for.
+    fn draw(&mut self, stage: Stage<'_, Self>, frame: Frame, into: &mut Scene) {
+        stage.watch.draw(stage.run, frame, into);
+    }
+
+    /// What a target of its own is, in full.
+    fn describe(
+        &self,
+        params: &Self::Params,
+        run: &Run<Self::Store>,
+        target: &str,
+    ) -> Option<String> {
+        let _ = (params, run, target);
+        None
+    }
+
+    /// What lights up together with a target of its own.
+    fn related(&self, known: &Known<'_>, target: &str) -> Vec<String> {
+        let _ = (known, target);
+        Vec::new()
+    }
+
+    /// When what a target of its own shows happened: see [`Diagram::moments`].
+    fn moments(&self, target: &str) -> Vec<Moment> {
+        let _ = target;
+        Vec::new()
+    }
+
+    /// What can be done with a target of its own.
+    fn menu(&self, params: &Self::Params, target: &str) -> Vec<Choice> {
+        let _ = (params, target);
+        Vec::new()
+    }
+
+    /// What a loop drawn round these replicas means, where it is not a partition.
+    fn circled(&self, params: &Self::Params, inside: NodeSet) -> Option<Action> {
+        let _ = (params, inside);
+        None
+    }
+
+    /// What the way of something of its own that was dragged means; of a way of one point, whether something is
+    /// there that can be.
+    fn dragged(&self, params: &Self::Params, trail: &[Point]) -> Option<Action> {
+        let _ = (params, trail);
+        None
+    }
+
+    /// The picture in words, where it shows more than the cluster.
+    fn text_alternative(&self, params: &Self::Params) -> Option<TextAlternative> {
+        let _ = params;
+        None
+    }
+}
+
+/// What a picture is made from.
+pub struct Stage<'a, C: Clustered> {
+    /// What was set.
+    pub params: &'a C::Params,
+    /// The run.
+    pub run: &'a Run<C::Store>,
+    /// The moment of it, and the pictures of every cluster.
+    pub watch: &'a mut Watch,
+}
+
+/// An entry with what all diagrams of one store have; see [`Entry::of`].
+pub const fn entry<C: Clustered>(id: &'static str, number: u8) -> Entry {
+    let plain = Entry::of::<Over<C>>(id, number);
+    let plain = Entry { history: true, gesture: Gesture::Loop, claims: &[CONVERGED], ..plain };
+    Entry { views: VIEWS, legend: LEGEND, ..plain }
+}
+
+/// The diagram that it makes: the views, menus, gestures and words of every cluster.
+pub struct Over<C> {
+    watch: Watch,
+    own: C,
+}
+
+impl<C: Clustered> Over<C> {
+    fn known<'a>(&'a self, at: At<'a, Self>) -> Known<'a> {
+        self.watch.known(at.run, at.now)
+    }
+}
+
+impl<C: Clustered> Diagram for Over<C> {
+    const ENTRY: &'static Entry = C::ENTRY;
+    type Params = C::Params;
+    type Run = Run<C::Store>;
+
+    fn notation(params: &C::Params) -> Names {
+        C::design(params).names()
+    }
+
+    fn run(plan: Plan<'_, Self>) -> Run<C::Store> {
+        C::design(plan.params).run(plan.inputs, plan.events)
+    }
+
+    fn new(params: &C::Params) -> Self {
+        Self { watch: Watch::new(C::design(params).servers), own: C::default() }
+    }
+
+    fn fingerprint(_params: &C::Params, run: &Run<C::Store>) -> Fingerprint {
+        let history = run.record().record.history.iter();
+        run.messages().with(history.map(|&(at, note)| (at, observed(note))))
+    }
+
+    fn settle(params: &mut C::Params) -> Vec<Issue> {
+        C::settle(params)
+    }
+
+    fn allows(params: &C::Params, input: &Input) -> Result<(), String> {
+        let Intervention::Command { node, code } = input.what else { return Ok(()) };
+        let design = C::design(params);
+        let takes = u64::from(node.0) >= design.servers || design.server.takes(node, code);
+        takes.then_some(()).ok_or_else(|| format!("{node} is no client, and is asked for nothing."))
+    }
+
+    fn keeps(before: &C::Params, after: &C::Params) -> Keeps {
+        C::keeps(before, after)
+    }
+
+    fn refine(&mut self, params: &C::Params, _run: &mut Run<C::Store>, events: u32) -> bool {
+        self.own.refine(params, events)
+    }
+
+    fn units(&mut self, params: &C::Params) -> Option<&mut dyn Units> {
+        self.own.units(params)
+    }
+
+    fn paste(params: &mut C::Params, text: &str) -> Result<String, String> {
+        C::paste(params, text)
+    }
+
+    fn reset(&mut self, params: &C::Params) {
+        self.watch = Watch::new(C::design(params).servers);
+        self.own.reset();
+    }
+
+    fn look(&mut self, _params: &C::Params, run: &mut Run<C::Store>) {
+        self.watch.look(run);
+        self.own.look(run);
+    }
+
+    fn follow(&mut self, at: At<'_, Self>, complete: bool) -> bool {
+        let more = self.watch.follow(at.run, complete);
+        let known = (complete && !more).then(|| self.watch.known(at.run, Time::MAX));
+        self.own.judged(at.params, known.as_ref());
+        more
+    }
+
+    fn turn(&mut self, run: &mut Run<C::Store>, code: &str) -> Result<(), String> {
+        self.watch.pick(run, code)
+    }
+
+    fn acted(&mut self) {
+        self.watch.let_go();
+    }
+
+    fn label(params: &C::Params, input: &Input) -> String {
+        words::intervention(Self::notation(params), &input.what)
+    }
+
+    fn tell(&self, at: At<'_, Self>, between: (Time, Time)) -> Vec<FeedLine> {
+        self.watch.tell(at.run, between)
+    }
+
+    fn tell_all(&self, at: At<'_, Self>, between: (Time, Time)) -> Vec<FeedLine> {
+        self.watch.tell_all(at.run, between)
+    }
+
+    fn describe(&self, at: At<'_, Self>, target: &str) -> Option<String> {
+        let own = self.own.describe(at.params, at.run, target);
+        own.or_else(|| self.watch.describe(at.run, target))
+    }
+
+    fn related(&self, at: At<'_, Self>, target: &str) -> Vec<String> {
+        let mut related = self.own.related(&self.known(at), target);
+        related.extend(self.watch.related(at.run, target));
+        related
+    }
+
+    fn moments(&self, at: At<'_, Self>, target: &str) -> Vec<Moment> {
+        let mut moments = self.own.moments(target);
+        moments.extend(self.watch.moments(at.run, target));
+        moments
+    }
+
+    fn menu(&self, at: At<'_, Self>, target: &str) -> Vec<Choice> {
+        let mut choices = self.own.menu(at.params, target);
+        choices.extend(self.watch.menu(at.run, target));
+        choices
+    }
+
+    fn gesture(&self, at: At<'_, Self>, trail: &[Point]) -> Option<Action> {
+        if let Some(dragged) = self.own.dragged(at.params, trail) {
+            return Some(dragged);
+        }
+        let inside = self.watch.inside(trail);
+        let own = self.own.circled(at.params, inside).filter(|_| !inside.is_empty());
+        own.or_else(|| self.watch.gesture(at.run, trail))
+    }
+
+    fn draw(&mut self, at: At<'_, Self>, frame: Frame, into: &mut Scene) {
+        let stage = Stage { params: at.params, run: at.run, watch: &mut self.watch };
+        self.own.draw(stage, frame, into);
+    }
+
+    fn verdicts(&self, at: At<'_, Self>) -> Vec<Verdict> {
+        self.own.verdicts(at.params, &self.known(at))
+    }
+
+    fn readout(&self, at: At<'_, Self>) -> Vec<Reading> {
+        self.own.readout(at.params, &self.known(at))
+    }
+
+    fn tasks(&self, at: At<'_, Self>) -> Vec<(&'static str, bool)> {
+        self.own.tasks(at.params, &self.known(at))
+    }
+
+    fn marks(&self, at: At<'_, Self>) -> Vec<Mark> {
+        self.known(at).marks()
+    }
+
+    fn text_alternative(&self, at: At<'_, Self>) -> TextAlternative {
+        let own = self.own.text_alternative(at.params);
+        own.unwrap_or_else(|| self.watch.text_alternative(at.run))
+    }
+
+    #[cfg(feature = "files")]
+    fn trace(&self, at: At<'_, Self>, each: &mut dyn FnMut(&figure::TraceEvent)) {
+        super::watch::trace(at.run, each);
+    }
+
+    #[cfg(feature = "files")]
+    fn history(&self, at: At<'_, Self>) -> Vec<figure::Happened> {
+        self.watch.history(at.run)
+    }
+}
+
+/// Converts a client's note to the event that a fingerprint covers.
+fn observed(note: ClientNote) -> Observed {
+    match note {
+        ClientNote::Invoked(id, Op::Read(key)) => Observed::ReadInvoked { client: id.client, key },
+        ClientNote::Invoked(id, Op::Write(key, value)) => {
+            Observed::WriteInvoked { client: id.client, key, value: value.into() }
+        }
+        ClientNote::Returned(id, outcome) => {
+            let client = id.client;
+            match outcome {
+                Outcome::Written => Observed::Written { client },
+                Outcome::Read(value, _) => Observed::Read { client, value: value.into() },
+                Outcome::Refused => Observed::Refused { client },
+                Outcome::Unknown => Observed::Unknown { client },
+            }
+        }
+    }
+}

@@ -1,0 +1,479 @@
+//! Readout, verdicts, tasks and marks: what is known at the playhead.
+
+use super::elections::Elections;
+use super::judge::{Asked, Contradiction, Judgement, Tally, wiring_at};
+use super::record::{Moment, Record, What};
+use super::store::Rule;
+use super::words;
+use check::analysis::evidence::Ledger;
+use check::analysis::measure::percentile;
+use check::history::session::Guarantee;
+use figure::reading::us;
+use figure::{Claim, Mark, MarkKind, Reading, Standing, Verdict};
+use machine::{NodeId, Ratio, Time};
+use protocols::store::client::{Op, OpId, Outcome, Value};
+use scene::number;
+use sim::Names;
+use std::collections::BinaryHeap;
+
+/// That replicas agree again after a cut.
+pub const CONVERGED: Claim = ("converged", "replicas equal again");
+
+/// All that a report is made from.
+#[derive(Clone, Copy)]
+pub struct Known<'a> {
+    /// How processes are called.
+    pub(super) names: Names,
+    /// For each process the server that it is at home at.
+    pub(super) homes: &'a [NodeId],
+    /// The store's invariants.
+    pub(super) rules: &'static [Rule],
+    /// Whether the store has leaders, who are elected.
+    pub(super) has_leaders: bool,
+    /// Whether it discards one of two concurrent writes by design.
+    pub(super) discards: bool,
+    /// What it did.
+    pub(super) record: &'a Record,
+    /// What was found.
+    pub(super) judgement: &'a Judgement,
+    /// The moment that is asked about.
+    pub now: Time,
+}
+
+impl Known<'_> {
+    /// Where a client is at home.
+    pub fn home(&self, client: NodeId) -> NodeId {
+        self.homes[client.index()]
+    }
+
+    /// All that was asked, as it had ended by the playhead.
+    fn total(&self) -> Tally {
+        let mut total = Tally::default();
+        self.judgement.asked().iter().for_each(|asked| total.count(asked, self.now));
+        total
+    }
+
+    /// What was checked.
+    pub fn verdicts(&self) -> Vec<Verdict> {
+        let mut verdicts = vec![self.linearizable(), self.answered()];
+        verdicts.extend(self.invariants());
+        // Of Raft's, election safety is the one that readers know; the others are told together.
+        if self.rules.first().is_some_and(|rule| rule.id == "election-safety") {
+            let others = verdicts.split_off(3);
+            verdicts.push(together(others));
+        }
+        verdicts.push(self.kept());
+        verdicts.push(self.converged());
+        verdicts
+    }
+
+    /// Whether one order explains all that clients saw.
+    pub fn linearizable(&self) -> Verdict {
+        let id = "linearizable";
+        if let Some(found) = self.judgement.contradiction_at(self.now) {
+            let these = match found.ops.len() {
+                1 => "this operation".to_owned(),
+                many => format!("these {many} operations"),
+            };
+            let why = format!(
+                "No one order of {these} respects real time, whatever the others did: {}.",
+                found.why
+            );
+            let label = "not linearizable".to_owned();
+            return Verdict::new(id, label, Standing::Violated, why).since(Some(found.turned_at));
+        }
+        let total = self.total();
+        let ended = total.ended() + total.astray;
+        let (standing, why) = if self.judgement.judged() <= self.now {
+            (Standing::Unknown, "The history is still being searched.".to_owned())
+        } else if self.judgement.limit().is_some() {
+            (
+                Standing::Unknown,
+                "The search gave up: its budget of steps or memory is spent.".to_owned(),
+            )
+        } else {
+            let why = format!(
+                "An order was found that explains every operation that has ended, {ended} in all, and their real-time order."
+            );
+            (Standing::Holds, why)
+        };
+        Verdict::new(id, "linearizable", standing, why)
+    }
+
+    /// CAP's availability: every request that a replica receives which does not fail gets an answer.
+    /// (Gilbert & Lynch 2002, sec. 2)
+    pub fn answered(&self) -> Verdict {
+        let id = "available";
+        let is_fault = |it: &&Moment| matches!(it.what, What::Crashed | What::Restarted(_));
+        let mut faults: Vec<&Moment> = self.record.moments.iter().filter(is_fault).collect();
+        machine::sort_by_key(&mut faults, |fault| fault.node);
+        let failed = |asked: &&Asked| {
+            let outcome = asked.ended_by(self.now);
+            matches!(outcome, Some(Outcome::Refused | Outcome::Unknown))
+                && !asked.astray
+                && !self.home_was_down(asked, &faults)
+        };
+        let failed: Vec<&Asked> = self.judgement.asked().iter().filter(failed).collect();
+        let total = self.total();
+        let lost = match total.astray {
+            0 => String::new(),
+            many => format!(
+                " {many} more were lost on the way there or back, which says nothing of the store."
+            ),
+        };
+        let Some(first) = failed.iter().min_by_key(|asked| asked.ended) else {
+            let label = "every request answered".to_owned();
+            let why = format!(
+                "Every request that has ended and reached a live replica was answered in time: {}.{lost}",
+                total.answered
+            );
+            return Verdict::new(id, label, Standing::Holds, why);
+        };
+        let refused = first.outcome == Some(Outcome::Refused);
+        let why = format!(
+            "Requests that reached live replicas and got no value: {}. The first: {} of {}, {}.{lost}",
+            failed.len(),
+            words::op(first.op),
+            self.names.name(first.id.client),
+            if refused { "refused" } else { "not answered in time" },
+        );
+        let label = "not every request answered".to_owned();
+        Verdict::new(id, label, Standing::Violated, why).since(first.ended)
+    }
+
+    /// Whether the replica that a request was made at was down at some time until it ended. One that stands
+    /// still has not failed: in an asynchronous system it is slow. (Gilbert & Lynch 2002, sec. 2)
+    ///
+    /// `faults` has every crash and restart, sorted by node and then by time.
+    fn home_was_down(&self, asked: &Asked, faults: &[&Moment]) -> bool {
+        let home = self.home(asked.id.client);
+        let after = |at: Time| faults.partition_point(|fault| (fault.node, fault.at) <= (home, at));
+        // The last fault before the request, and all faults during it.
+        let first = after(asked.invoked).saturating_sub(1);
+        let last = after(asked.ended.unwrap_or(self.now));
+        let mut relevant = faults[first..last].iter().filter(|fault| fault.node == home);
+        relevant.any(|fault| matches!(fault.what, What::Crashed))
+    }
+
+    /// Whether each of the store's invariants has held.
+    pub fn invariants(&self) -> impl Iterator<Item = Verdict> {
+        self.rules.iter().map(|rule| self.rule(rule))
+    }
+
+    fn rule(&self, rule: &Rule) -> Verdict {
+        let id = rule.id;
+        let found =
+            self.record.broken.iter().find(|(at, broken)| broken.id == id && *at <= self.now);
+        let plain = if id == "election-safety" {
+            "one leader per term".to_owned()
+        } else {
+            rule.name.to_owned()
+        };
+        match found {
+            Some((at, broken)) => {
+                let label = if id == "election-safety" {
+                    "two leaders in a term".to_owned()
+                } else {
+                    format!("broken: {plain}")
+                };
+                let why = format!("{} {}.", rule.sentence, broken.why);
+                Verdict::new(id, label, Standing::Violated, why).since(Some(*at))
+            }
+            None => {
+                let why = format!("{} Checked after every step.", rule.sentence);
+                Verdict::new(id, plain, Standing::Holds, why)
+            }
+        }
+    }
+
+    /// Whether a process was paused or crashed by the moment.
+    pub fn has_stopped(&self) -> bool {
+        let stopped = |what: &What| matches!(what, What::Paused | What::Crashed);
+        self.record.moments.iter().any(|one| one.at <= self.now && stopped(&one.what))
+    }
+
+    /// All that was noted of leases by the moment.
+    pub fn evidence(&self) -> Ledger {
+        self.record.evidence_at(self.now)
+    }
+
+    /// The acknowledged writes that are gone, in order of time.
+    fn lost(&self) -> &[(Time, OpId, Value)] {
+        &self.record.lost[..self.record.lost.partition_point(|(at, ..)| *at <= self.now)]
+    }
+
+    /// Whether acknowledged writes are still there.
+    pub fn kept(&self) -> Verdict {
+        let id = "no-lost-write";
+        let lost = self.lost();
+        let Some((at, write, value)) = lost.first() else {
+            let label = "no acknowledged write lost".to_owned();
+            let why = "Every acknowledged write is still stored, or was replaced by a write made by someone who had seen it.".to_owned();
+            return Verdict::new(id, label, Standing::Holds, why);
+        };
+        let writes = if lost.len() == 1 { "write" } else { "writes" };
+        let fate = if self.discards { "discarded" } else { "lost" };
+        let rule = if self.discards {
+            " Last writer wins: the larger timestamp stayed, although its writer had not seen the other value."
+        } else {
+            ""
+        };
+        let why = format!(
+            "The value {value} that {} was told is written is on no replica, and none holds a value written by one who knew it.{rule}",
+            self.names.name(write.client),
+        );
+        let label = format!("{} acknowledged {writes} {fate}", lost.len());
+        Verdict::new(id, label, Standing::Violated, why).since(Some(*at))
+    }
+
+    fn converged(&self) -> Verdict {
+        let verdict = |label: &str, standing, why: String, since| {
+            Verdict::new(CONVERGED.0, label, standing, why).since(since)
+        };
+        if wiring_at(self.record, self.now).cut {
+            return verdict(
+                "replicas equal: not yet, still cut",
+                Standing::Unknown,
+                "The network is cut.".to_owned(),
+                None,
+            );
+        }
+        match self.record.healings.iter().rfind(|(healed, _)| *healed <= self.now) {
+            None => verdict(
+                "replicas equal: no cut yet",
+                Standing::Unknown,
+                "The network has not been cut yet.".to_owned(),
+                None,
+            ),
+            Some((healed, Some(done))) if *done <= self.now => {
+                let took = number::duration((*done - *healed).as_us());
+                let why = format!(
+                    "Every replica that is up has all that was written before the network was healed, after {took}."
+                );
+                verdict(CONVERGED.1, Standing::Holds, why, Some(*done))
+            }
+            Some(_) => verdict(
+                "converging",
+                Standing::Unknown,
+                "Some replica lacks what was written before the network was healed.".to_owned(),
+                None,
+            ),
+        }
+    }
+
+    /// What was measured.
+    pub fn readout(&self) -> Vec<Reading> {
+        let total = self.total();
+        let sides = self.sides();
+        let larger = sides.iter().fold(Tally::default(), |sum, (larger, _)| sum.plus(larger));
+        let smaller = sides.iter().fold(Tally::default(), |sum, (_, others)| sum.plus(others));
+        let stale = self
+            .judgement
+            .asked()
+            .iter()
+            .filter(|asked| asked.answered_by(self.now))
+            .filter_map(|asked| asked.stale);
+        let oldest = stale.clone().map(|stale| stale.behind).max();
+        let versions = stale.map(|stale| f64::from(stale.versions)).reduce(f64::max);
+        let count = |id, label, count: u32| Reading::count(id, label, count.into());
+        let mut readout = vec![
+            share("availability-larger", "answered, larger side", larger),
+            share("availability-smaller", "answered, smaller side", smaller),
+            count("reads", "reads answered", total.reads),
+            count("writes", "writes answered", total.writes),
+            count("refused", "refused or unanswered", total.refused + total.unanswered),
+            count("stale", "stale reads", total.stale).note(format!("of {}", total.reads)),
+            count("lost", "acknowledged writes lost", self.lost().len() as u32)
+                .note(format!("of {}", total.writes)),
+            count("astray", "lost on the way to a replica or back", total.astray),
+            Reading::s("oldest", "staleness, at most", oldest).decimals(2),
+            Reading::new("versions", "versions behind, at most", versions),
+        ];
+        self.read_latency(&mut readout);
+        if self.has_leaders {
+            self.read_elections(&mut readout);
+        }
+        self.read_convergence(&mut readout);
+        readout
+    }
+
+    fn read_latency(&self, readout: &mut Vec<Reading>) {
+        let latencies = self.waits(|_, _| true);
+        let at = |percent| percentile(&latencies, Ratio::percent(percent)).map(us);
+        readout.push(Reading::ms("p50", "latency p50", at(50)).decimals(1));
+        readout.push(Reading::ms("p99", "latency p99", at(99)).decimals(1));
+    }
+
+    fn read_elections(&self, readout: &mut Vec<Reading>) {
+        let found = Elections::of(self.record, self.now);
+        let mean = |sum: u64, count: u64| (count > 0).then(|| sum as f64 / count as f64);
+        readout.push(Reading::count("elections", "elections", found.stood));
+        readout.push(Reading::count("leaders", "leaders elected", found.won));
+        let terms = mean(found.terms, found.won);
+        readout.push(Reading::new("terms", "terms per leader elected", terms).decimals(2));
+        readout.push(Reading::count("split-votes", "terms without a leader", found.fruitless));
+        let without = mean(found.leaderless.as_us(), found.crashes);
+        readout.push(Reading::ms("leaderless", "leaderless after its crash", without));
+    }
+
+    fn read_convergence(&self, readout: &mut Vec<Reading>) {
+        let healed = self
+            .record
+            .healings
+            .iter()
+            .rfind(|(_, done)| done.is_some_and(|done| done <= self.now));
+        let took = healed.and_then(|(healed, done)| done.map(|done| us(done - *healed)));
+        readout.push(Reading::ms("converge", "time to converge", took));
+    }
+
+    /// How long the answered operations that are chosen took, ascending.
+    pub fn waits(&self, chosen: impl Fn(NodeId, Op) -> bool) -> Vec<Time> {
+        self.times(chosen, |asked| asked.ended.map(|ended| ended - asked.invoked))
+    }
+
+    /// A time of each answered operation that is chosen, ascending.
+    pub fn times(
+        &self,
+        chosen: impl Fn(NodeId, Op) -> bool,
+        time: impl Fn(&Asked) -> Option<Time>,
+    ) -> Vec<Time> {
+        let answered = self.judgement.asked().iter().filter(|asked| asked.answered_by(self.now));
+        let chosen = answered.filter(|asked| chosen(asked.id.client, asked.op));
+        // A heap's sort is a tenth of the code of std's others.
+        chosen.filter_map(time).collect::<BinaryHeap<Time>>().into_sorted_vec()
+    }
+
+    /// What contradicts a guarantee, if that is known and had happened by the moment.
+    pub fn contradicts(&self, guarantee: Guarantee) -> Option<Contradiction> {
+        self.judgement.contradicts(guarantee).filter(|found| found.turned_at <= self.now)
+    }
+
+    /// All operations of the run, for further checkers.
+    pub fn history(&self) -> check::History<check::RegisterOp> {
+        self.judgement.history()
+    }
+
+    /// A witness that one of them found, in words.
+    pub fn explain(&self, witness: check::Witness) -> Contradiction {
+        self.judgement.explain(witness)
+    }
+
+    /// What contradicts linearizability by the moment.
+    pub fn contradiction(&self) -> Option<&Contradiction> {
+        self.judgement.contradiction_at(self.now)
+    }
+
+    /// The first violation of an invariant in the run.
+    pub fn broken(&self, id: &str) -> Option<Contradiction> {
+        let (at, broken) = self.record.broken.iter().find(|(_, broken)| broken.id == id)?;
+        Some(Contradiction { turned_at: *at, ops: Vec::new(), why: broken.why.clone() })
+    }
+
+    /// Whether the network is cut at any time of the run.
+    pub fn was_cut(&self) -> bool {
+        self.record.wirings.iter().any(|wiring| wiring.cut)
+    }
+
+    /// What was asked during each cut, on the side with most replicas and on the others.
+    fn sides(&self) -> Vec<(Tally, Tally)> {
+        let wirings = &self.record.wirings;
+        let mut tallies = vec![<(Tally, Tally)>::default(); wirings.len()];
+        for asked in self.judgement.asked() {
+            let index = wirings.partition_point(|wiring| wiring.at <= asked.invoked).max(1) - 1;
+            if wirings[index].cut {
+                let home = self.home(asked.id.client);
+                let larger =
+                    wirings[index].components.first().is_some_and(|side| side.contains(home));
+                let (in_larger, in_others) = &mut tallies[index];
+                if larger { in_larger } else { in_others }.count(asked, self.now);
+            }
+        }
+        tallies
+    }
+
+    /// Whether a read was answered with a value older than one that had been acknowledged.
+    pub fn has_stale_read(&self) -> bool {
+        let mut asked = self.judgement.asked().iter();
+        asked.any(|asked| asked.answered_by(self.now) && asked.stale.is_some())
+    }
+
+    /// What clients asked.
+    pub fn asked(&self) -> &[Asked] {
+        self.judgement.asked()
+    }
+
+    /// Whether the history is not linearizable.
+    pub fn is_contradicted(&self) -> bool {
+        self.judgement.contradiction_at(self.now).is_some()
+    }
+
+    /// During one cut the smaller side refused and the larger one answered.
+    pub fn refused_while_others_went_on(&self) -> bool {
+        let refused = |tally: &Tally| tally.refused + tally.unanswered > 0;
+        self.sides().iter().any(|(larger, others)| larger.answered > 0 && refused(others))
+    }
+
+    /// A leader crashed after a write was acknowledged, another was elected, and nothing was lost.
+    pub fn survived_a_leader(&self) -> bool {
+        let (mut leader, mut crashed) = (None, None);
+        let written = |by: Time| {
+            let asked = self.judgement.asked();
+            asked.iter().any(|asked| asked.ended_by(by.min(self.now)) == Some(Outcome::Written))
+        };
+        let mut survived = false;
+        for moment in self.record.moments.iter().filter(|moment| moment.at <= self.now) {
+            match moment.what {
+                What::Led(_) if crashed.is_some_and(|at| at < moment.at) => survived = true,
+                What::Led(_) => leader = Some(moment.node),
+                What::Crashed if leader == Some(moment.node) && written(moment.at) => {
+                    crashed = Some(moment.at);
+                }
+                _ => {}
+            }
+        }
+        survived && self.lost().is_empty()
+    }
+
+    /// Cuts, crashes and elections of the run.
+    pub fn marks(&self) -> Vec<Mark> {
+        let mut marks = Vec::new();
+        for pair in self.record.wirings.windows(2) {
+            let (kind, label) = match (pair[0].cut, pair[1].cut) {
+                (false, true) => (MarkKind::Cut, "network cut"),
+                (true, true) if pair[0].components != pair[1].components => {
+                    (MarkKind::Cut, "network cut anew")
+                }
+                (true, false) => (MarkKind::Heal, "network healed"),
+                _ => continue,
+            };
+            marks.push(Mark { at: pair[1].at, kind, label: label.to_owned() });
+        }
+        for moment in &self.record.moments {
+            let kind = match moment.what {
+                What::Crashed => MarkKind::Crash,
+                What::Restarted(_) => MarkKind::Restart,
+                What::Led(_) => MarkKind::Election,
+                _ => continue,
+            };
+            let label = words::what(self.names, moment.node, &moment.what);
+            marks.push(Mark { at: moment.at, kind, label });
+        }
+        marks
+    }
+}
+
+/// Several invariants in one chip.
+fn together(verdicts: Vec<Verdict>) -> Verdict {
+    if let Some(fallen) = verdicts.iter().find(|verdict| verdict.standing == Standing::Violated) {
+        return fallen.clone();
+    }
+    let names: Vec<String> = verdicts.into_iter().map(|verdict| verdict.label).collect();
+    let why =
+        format!("{}: each checked after every step. (Ongaro 2014, figure 3.2)", names.join(", "));
+    Verdict::new("log-safety", "logs agree", Standing::Holds, why)
+}
+
+/// The share of requests that were answered.
+fn share(id: &'static str, label: &'static str, tally: Tally) -> Reading {
+    Reading::share(id, label, (tally.answered.into(), tally.ended().into()))
+}

@@ -1,0 +1,270 @@
+//! Dynamo, as a store that can be watched.
+
+use super::{Broken, Face, Kept, Kind, Role, Servers, Watched, What, Write};
+use crate::kit::cluster::words;
+use machine::{NodeId, NodeSet};
+use protocols::store::client::{Key, OpId, Value};
+use protocols::store::dynamo::{
+    Conflict, Disk, Dot, Dynamo, Note, Peer, State, VersionVector, Versions,
+};
+
+/// Which write got which dot, and which value it replaced where it was made.
+#[derive(Clone, Default)]
+pub struct Lineage {
+    born: Vec<Born>,
+    /// Their values in order, and all their dots: so a new write is known as new without a search.
+    values: Vec<Value>,
+    dots: VersionVector,
+    /// Dots that name two writes, since a server lost its disk and counted anew.
+    twins: Vec<(Key, Dot)>,
+    /// The value that each server held last.
+    last: Vec<(NodeId, Key, Value)>,
+}
+
+#[derive(Clone, Copy)]
+struct Born {
+    value: Value,
+    key: Key,
+    dot: Dot,
+    replaced: Value,
+}
+
+/// Writes remembered; what is older is not called lost.
+const BORN_MAX: usize = 1024;
+
+impl Lineage {
+    /// Looks at what a server has met after a step: a value seen for the first time was made there.
+    fn look(&mut self, at: NodeId, key: Key, versions: &Versions) {
+        let (value, _) = versions.read();
+        let entry = self.last.iter().position(|(node, of, _)| (*node, *of) == (at, key));
+        let replaced = entry.map_or(0, |index| self.last[index].2);
+        if replaced == value {
+            return;
+        }
+        for sibling in versions.siblings() {
+            self.add(Born { value: sibling.value, key, dot: sibling.dot, replaced });
+        }
+        match entry {
+            Some(index) => self.last[index].2 = value,
+            None => self.last.push((at, key, value)),
+        }
+    }
+
+    fn add(&mut self, new: Born) {
+        let Err(place) = self.values.binary_search(&new.value) else { return };
+        self.values.insert(place, new.value);
+        if self.born.len() >= BORN_MAX
+            && let Ok(oldest) = self.values.binary_search(&self.born.remove(0).value)
+        {
+            self.values.remove(oldest);
+        }
+        let name = (new.key, new.dot);
+        if self.dots.covers(new.dot) && self.born.iter().any(|born| (born.key, born.dot) == name) {
+            self.twins.push(name);
+        }
+        self.dots.add(new.dot);
+        self.born.push(new);
+    }
+
+    fn born(&self, value: Value) -> Option<Born> {
+        self.born.iter().rev().find(|born| born.value == value).copied()
+    }
+
+    /// Whether the disk still holds the write, or one that has replaced it knowingly.
+    pub fn held(&self, disk: &Disk, (_, key, value): Write) -> bool {
+        let Some(write) = self.born(value) else { return true };
+        disk.kept(key).any(|versions| self.kept(versions, write))
+    }
+
+    /// Whether `versions` hold the write, or one that was made knowing it.
+    fn kept(&self, versions: &Versions, write: Born) -> bool {
+        let live = || versions.siblings().iter().map(|sibling| sibling.value);
+        if live().any(|value| value == write.value) {
+            return true;
+        }
+        // Where a dot names two writes, a context proves nothing.
+        let is_twin = || self.twins.contains(&(write.key, write.dot));
+        versions.context().covers(write.dot) && !is_twin()
+            || versions.context().dots().is_empty()
+                && live().any(|value| self.descends(value, write.value))
+    }
+
+    /// Whether `value` was written over `ancestor`, or over one that was, and so on.
+    fn descends(&self, mut value: Value, ancestor: Value) -> bool {
+        let Some(oldest) = self.born.iter().rposition(|born| born.value == ancestor) else {
+            return true;
+        };
+        // Whatever is written over was born before.
+        let mut later = &self.born[oldest + 1..];
+        while let Some(at) = later.iter().rposition(|born| born.value == value) {
+            value = later[at].replaced;
+            if value == ancestor {
+                return true;
+            }
+            later = &later[..at];
+        }
+        false
+    }
+}
+
+/// For each key what was met anywhere when the network was whole again, and the live values.
+#[derive(Clone)]
+pub struct Goal(Vec<(Key, Versions)>);
+
+impl Watched for Dynamo {
+    type Ghost = Lineage;
+    type Goal = Goal;
+
+    fn ghost(&self) -> Lineage {
+        Lineage::default()
+    }
+
+    fn holds(ghost: &Lineage, kept: Kept<'_, Self>, write: Write) -> bool {
+        match kept {
+            Kept::Up(state) => ghost.held(state.disk(), write),
+            Kept::Down(disk) => ghost.held(disk, write),
+        }
+    }
+
+    fn discards(&self) -> bool {
+        self.conflict == Conflict::LastWriterWins
+    }
+
+    fn observe(
+        &self,
+        ghost: &mut Lineage,
+        servers: &Servers<'_, Self>,
+        node: NodeId,
+    ) -> Vec<Broken> {
+        let Some(state) = servers(node) else { return Vec::new() };
+        // After a lost disk it no longer knows what it held.
+        ghost.last.retain(|(of, key, _)| *of != node || state.met(*key).is_some());
+        for (key, versions) in state.all_met() {
+            let mut same = state.all_met().filter(|(other, _)| *other == key).skip(1).peekable();
+            if same.peek().is_none() {
+                ghost.look(node, key, versions);
+                continue;
+            }
+            let mut joined = versions.clone();
+            same.for_each(|(_, more)| _ = joined.join(more, self.conflict));
+            ghost.look(node, key, &joined);
+        }
+        Vec::new()
+    }
+
+    fn face(state: &State) -> Face {
+        let hint = state.hints().iter().find(|hint| hint.key == 0);
+        let kept = state.versions(0).or(hint.map(|hint| &hint.versions));
+        let Some(versions) = kept else { return Face::default() };
+        let (value, siblings) = versions.read();
+        let mut version = match versions.siblings() {
+            [last] if versions.context().dots().is_empty() => last.dot.to_string(),
+            _ => versions.context().to_string(),
+        };
+        if !version.is_empty() {
+            version = format!("\u{27e8}{version}\u{27e9}");
+        }
+        let mut about = "the replica that took this write in, and its count of writes";
+        if let (None, Some(hint)) = (state.versions(0), hint) {
+            version = format!("hint for {}", hint.owner);
+            about = "this value is kept until that replica can be reached";
+        }
+        Face { role: Role::Peer, holds: true, value, siblings, version, about, apart: "" }
+    }
+
+    fn kind(peer: &Peer) -> Kind {
+        match peer {
+            Peer::Get { .. } => Kind::Read,
+            Peer::Put { .. } => Kind::Write,
+            Peer::Got { .. } | Peer::PutAck { .. } => Kind::Answer,
+            Peer::Repair { .. } | Peer::Handoff { .. } => Kind::Append,
+            Peer::HandoffAck { .. } => Kind::Ack,
+            Peer::Compare(_) | Peer::Exchange { .. } => Kind::Gossip,
+        }
+    }
+
+    fn operation(peer: &Peer) -> Option<OpId> {
+        match peer {
+            Peer::Put { op, .. }
+            | Peer::PutAck { op, .. }
+            | Peer::Get { op, .. }
+            | Peer::Got { op, .. } => Some(*op),
+            _ => None,
+        }
+    }
+
+    fn describe(peer: &Peer) -> String {
+        let value = |key: &Key, versions: &Versions| words::register(*key, versions.read().0);
+        match peer {
+            Peer::Put { key, versions, owner: None, .. } => format!("put {}", value(key, versions)),
+            Peer::Put { key, versions, owner: Some(owner), .. } => {
+                format!("put {} as a hint for {owner}", value(key, versions))
+            }
+            Peer::PutAck { key, .. } => format!("stored {}", words::key(*key)),
+            Peer::Get { key, .. } => format!("get {}", words::key(*key)),
+            Peer::Got { versions, .. } => format!("has {}", versions.read().0),
+            Peer::Repair { key, versions } => format!("repair {}", value(key, versions)),
+            Peer::Handoff { key, versions } => format!("hand over {}", value(key, versions)),
+            Peer::HandoffAck { key, .. } => format!("taken {}", words::key(*key)),
+            Peer::Compare(hashes) => format!("compare {} hashes", hashes.len()),
+            Peer::Exchange { copies, .. } => format!("exchange {} keys", copies.len()),
+        }
+    }
+
+    fn tell(note: &Note) -> Option<What> {
+        Some(What::Tended(match note {
+            Note::Suspected { server } => {
+                return Some(What::Said(format!("suspects {server}")));
+            }
+            Note::SiblingsFound { key, siblings } => {
+                format!("holds {siblings} values of {} at once", words::key(*key))
+            }
+            Note::Merged { key, siblings } => {
+                format!("replaces {siblings} values of {}", words::key(*key))
+            }
+            Note::ReadRepaired { key, replica } => {
+                format!("repairs {} at {replica}", words::key(*key))
+            }
+            Note::HintStored { owner, key } => format!("keeps {} for {owner}", words::key(*key)),
+            Note::HintRefused { owner, .. } => format!("has no room for a hint for {owner}"),
+            Note::HandedOff { owner, key } => format!("hands {} over to {owner}", words::key(*key)),
+            Note::AntiEntropySynced { partner, keys } => {
+                let s = if *keys == 1 { "" } else { "s" };
+                format!("brings {keys} key{s} up to date with {partner}, found by Merkle trees")
+            }
+            Note::CounterLost { key, .. } => {
+                format!("has lost its disk and re-used version numbers of {}", words::key(*key))
+            }
+            Note::SiblingsRead { op, values } => return Some(What::Siblings(*op, *values)),
+            Note::Unsuspected { .. } | Note::Refused { .. } => return None,
+        }))
+    }
+
+    fn goal(&self, servers: &Servers<'_, Self>) -> Goal {
+        let mut goals: Vec<(Key, Versions)> = Vec::new();
+        for at in NodeSet::first(self.servers.into()).iter() {
+            let Some(state) = servers(at) else { continue };
+            for (key, versions) in state.disk().all_kept() {
+                match goals.iter_mut().find(|(of, _)| *of == key) {
+                    Some((_, joined)) => _ = joined.join(versions, self.conflict),
+                    None => goals.push((key, versions.clone())),
+                }
+            }
+        }
+        Goal(goals)
+    }
+
+    fn reached(&self, goal: &Goal, servers: &Servers<'_, Self>) -> bool {
+        let newest =
+            |versions: &Versions| versions.siblings().iter().map(|last| last.dot.stamp()).max();
+        goal.0.iter().all(|(key, wanted)| {
+            self.owners(*key).filter_map(servers).all(|state| {
+                let Some(versions) = state.versions(*key) else { return false };
+                match self.conflict {
+                    Conflict::Siblings => versions.context().descends(wanted.context()),
+                    Conflict::LastWriterWins => newest(versions) >= newest(wanted),
+                }
+            })
+        })
+    }
+}

@@ -1,0 +1,144 @@
+//! What happens, in words: the narrator, the trace and the lists speak the same.
+
+use super::judge::Asked;
+use super::record::{What, Wiring};
+use super::store::{Msg, Watched};
+use machine::{NodeId, Time};
+use protocols::store::client::{Op, OpId, Outcome, Wire};
+use protocols::store::modes::Mode;
+use scene::number;
+use sim::{Loss, Names};
+
+use crate::kit::parts::words::nodes;
+pub use crate::kit::parts::words::{key, register};
+
+/// What a client asks: `r x` or `w x=7`.
+pub fn op(op: Op) -> String {
+    match op {
+        Op::Read(name) => format!("r {}", key(name)),
+        Op::Write(name, value) => format!("w {}", register(name, value)),
+    }
+}
+
+/// What a client was told, aloud: `c1 reads 7`.
+pub fn told(client: &str, outcome: Outcome) -> String {
+    match outcome {
+        Outcome::Written => format!("{client}'s write is acknowledged"),
+        Outcome::Read(0, _) => format!("{client} reads nothing"),
+        Outcome::Read(value, 0 | 1) => format!("{client} reads {value}"),
+        Outcome::Read(value, siblings) => format!(
+            "{client} gets {siblings} conflicting values; it is judged by {value}, written last"
+        ),
+        Outcome::Refused => format!("{client} is refused"),
+        Outcome::Unknown => format!("{client} gives up without an answer"),
+    }
+}
+
+/// What happened to `node`.
+pub fn what(names: Names, node: NodeId, what: &What) -> String {
+    let name = names.name(node);
+    match what {
+        What::Crashed => format!("{name} crashes"),
+        What::Restarted(false) => format!("{name} restarts from its disk"),
+        What::Restarted(true) => format!("{name} restarts without its disk"),
+        What::Paused => format!("{name} stands still"),
+        What::Resumed => format!("{name} goes on"),
+        What::Stood(term) => format!("{name} stands for election in term {term}"),
+        What::Led(term) => format!("{name} leads term {term}"),
+        What::SteppedDown => format!("{name} steps down"),
+        What::Siblings(..) => format!("{name} answers with several values"),
+        What::Entered(mode, heard) => {
+            let heard = nodes(names, *heard);
+            let does = match mode {
+                Mode::Target => "works as usual",
+                Mode::Minority => "takes itself for a minority",
+                Mode::Recovery => "recovers",
+            };
+            format!("{name} {does}: it hears {heard}")
+        }
+        What::Called(at, mode) => {
+            let does = match mode {
+                Mode::Target => "calls it again",
+                Mode::Minority => "calls it no more",
+                Mode::Recovery => "makes trial calls",
+            };
+            format!("service {} in front of {name} {does}", at + 1)
+        }
+        What::Rewired => "the network is cut or mended".to_owned(),
+        What::Said(text) | What::Tended(text) => format!("{name} {text}"),
+    }
+}
+
+/// A message in a few words.
+pub fn message<S: Watched>(msg: &Msg<S>) -> String {
+    match msg {
+        Wire::Request(_, what, _) => op(*what),
+        Wire::Response(_, what, _) => outcome(*what),
+        Wire::Peer(peer) => S::describe(peer),
+    }
+}
+
+/// The operation of a client that a message asks for or answers.
+pub fn operation<S: Watched>(msg: &Msg<S>) -> Option<OpId> {
+    match msg {
+        Wire::Request(id, ..) | Wire::Response(id, ..) => Some(*id),
+        Wire::Peer(peer) => S::operation(peer),
+    }
+}
+
+/// Why a message died.
+pub fn loss(loss: Loss) -> &'static str {
+    match loss {
+        Loss::Chance => "by chance",
+        Loss::Cut => "link cut",
+        Loss::Down => "receiver down",
+        Loss::Dropped => "dropped by hand",
+        Loss::Full => "too many messages",
+        Loss::Queue => "queue full",
+    }
+}
+
+/// What a client is told.
+pub fn outcome(outcome: Outcome) -> String {
+    match outcome {
+        Outcome::Written => "written".to_owned(),
+        Outcome::Read(0, _) => "read nothing".to_owned(),
+        Outcome::Read(value, 0 | 1) => format!("read {value}"),
+        Outcome::Read(value, siblings) => format!("read {value} and {} more", siblings - 1),
+        Outcome::Refused => "refused".to_owned(),
+        Outcome::Unknown => "unknown".to_owned(),
+    }
+}
+
+/// The network from now on: `the network is cut: D E from A B C`.
+pub fn wiring(names: Names, wiring: &Wiring) -> String {
+    if !wiring.cut {
+        return "the network is whole".to_owned();
+    }
+    if wiring.components.len() < 2 {
+        return "some links are cut".to_owned();
+    }
+    let sides = wiring.components.iter().rev().map(|side| nodes(names, *side));
+    let sides: Vec<String> = sides.collect();
+    format!("the network is cut: {}", sides.join(" from "))
+}
+
+/// An operation and what came of it by now.
+pub fn asked(client: &str, asked: &Asked, now: Time) -> String {
+    let at = |time: Time| number::seconds(time.as_us(), 3);
+    let verb = match asked.op {
+        Op::Read(name) => format!("reads {}", key(name)),
+        Op::Write(name, value) => format!("writes {}", register(name, value)),
+    };
+    let begun = at(asked.invoked);
+    let Some((ended, came)) = asked.ended.zip(asked.ended_by(now)) else {
+        return format!("{client} {verb}: waiting since {begun} s.");
+    };
+    let took = number::duration((ended - asked.invoked).as_us());
+    let old = if asked.stale.is_some() { " A newer value had been acknowledged." } else { "" };
+    let came = match came {
+        Outcome::Written => "acknowledged".to_owned(),
+        other => outcome(other),
+    };
+    format!("{client} {verb}: {came}, from {begun} s to {} s ({took}).{old}", at(ended))
+}

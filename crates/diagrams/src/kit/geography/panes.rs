@@ -1,0 +1,78 @@
+//! A diagram's own chart, beside the map and the cluster that it is about.
+
+use super::{Map, Regions, Spread, World};
+use crate::kit::cluster::{Clustered, Stage};
+use figure::Frame;
+use params::With;
+use scene::{Point, Rect, Scene, Style, Token};
+
+/// Where the chart stands when all views are shown.
+#[derive(Clone, Copy)]
+pub enum Side {
+    /// On the left, with this share of the width; the map stands over the lanes.
+    Left(f32),
+    /// Above, with this share of the height; the map stands beside the history.
+    Above(f32),
+}
+
+/// Draws the views that `frame` asks for: first the chart, then the map, then those of every cluster.
+pub fn draw_views<S, C: Clustered<Params = With<S, Regions>>>(
+    stage: Stage<'_, C>,
+    map: &Map,
+    (frame, side): (Frame, Side),
+    scene: &mut Scene,
+    chart: &dyn Fn(Rect, &mut Scene),
+) {
+    let all = Rect::new(0.0, 0.0, frame.width, frame.height);
+    scene.rect(all, 0.0, Style::fill(Token::Surface));
+    let Stage { params, run, watch } = stage;
+    let mut draw = |view: usize, area: Rect, scene: &mut Scene| {
+        let world = |watch| World { sites: params.told.sites(), run, watch, map };
+        match view {
+            0 => chart(area, scene),
+            1 if world(&*watch).draw(area, scene) => {}
+            // Where regions have no coordinates, the cluster's first view stands for the map.
+            view => watch.draw_view(run, (view - 1, area, frame.zoom), scene),
+        }
+    };
+    if let Some(view) = frame.view {
+        return draw(view, all, scene);
+    }
+    let down = |area: Rect| Point::new(area.x, all.h);
+    let across = |area: Rect| Point::new(all.w, area.y);
+    let (own, land, cluster, view, hairlines) = match side {
+        Side::Left(share) => {
+            let (own, rest) = all.split_left((all.w * share).round());
+            let (land, cluster) = rest.split_top((all.h * 0.54).round());
+            (own, land, cluster, 2, [(rest, down(rest)), (cluster, across(cluster))])
+        }
+        Side::Above(share) => {
+            let (own, rest) = all.split_top((all.h * share).round());
+            let (land, cluster) = rest.split_left((all.w * 0.45).round());
+            (own, land, cluster, 3, [(rest, across(rest)), (cluster, down(cluster))])
+        }
+    };
+    draw(0, own, scene);
+    draw(1, land, scene);
+    draw(view, cluster, scene);
+    for (area, to) in hairlines {
+        scene.line(Point::new(area.x, area.y), to, Style::stroke(Token::Line, 1.25));
+    }
+}
+
+/// Takes pasted round trips, and has the diagram run between their regions.
+///
+/// # Errors
+/// What was left out, or why nothing was taken.
+pub fn paste<S, C: Clustered<Params = With<S, Regions>>>(
+    params: &mut With<S, Regions>,
+    text: &str,
+    spread: impl Fn(&mut S) -> &mut Spread,
+) -> Result<String, String> {
+    let taken = params.told.paste(text);
+    if params.told.has_own() {
+        *spread(&mut params.set) = Spread::Own;
+        C::settle(params);
+    }
+    taken
+}

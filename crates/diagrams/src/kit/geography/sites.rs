@@ -1,0 +1,472 @@
+//! The regions that a reader picks, and the network between them.
+
+use crate::kit::cluster::Travel;
+use figure::{Action, Choice};
+use geo::{Matrix, Medium, Region, Topology};
+use machine::{NodeId, Ratio, Time};
+use params::{Issue, Text, Texts, choice};
+use protocols::latency::Latency;
+use scene::number;
+use sim::{Delay, Network};
+
+choice! {
+    /// The regions that there are.
+    pub enum Spread {
+        /// Five racks of one zone, 0.3 ms apart (illustrative).
+        Zone "zone" => "one zone",
+        /// Three zones of one region, 1 ms apart (illustrative).
+        Region "region" => "one region",
+        /// Dublin, London and Frankfurt (measured).
+        Continent "continent" => "one continent",
+        /// Three places in Europe and two in North America (measured).
+        Continents "continents" => "two continents",
+        /// Eleven regions on six continents (measured).
+        Planet "planet" => "the planet",
+        /// Round-trip times of your own, pasted under "Your own round-trip times".
+        Own "own" => "yours",
+    }
+}
+
+/// Most replicas that a reader can place.
+const SERVERS_MAX: usize = 7;
+
+/// Where the replicas stand at first on the planet.
+const USUAL: [&str; 3] = ["iad", "dub", "sin"];
+
+/// Regions as a link names them, and what they came to.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Regions {
+    own: Option<Matrix>,
+    /// Where replicas stand, who leads, from where the reader asks, and from where all users do; empty
+    /// where nothing was said.
+    named: [String; 4],
+    sites: Sites,
+}
+
+impl Default for Regions {
+    fn default() -> Self {
+        let sites = Sites::usual(Topology::Planet.matrix());
+        Self { own: None, named: Default::default(), sites }
+    }
+}
+
+impl Texts for Regions {
+    const ALL: &'static [Text] = &[
+        Text {
+            id: "rtt",
+            help: "round-trip times of your own, for `net=own`: each region's name and, in milliseconds, its round trips to those before it, `Oslo,Rome,41,Delhi,140,120`.",
+        },
+        Text { id: "in", help: "the regions with a replica, by their ids: `iad.dub.sin`." },
+        Text { id: "lead", help: "the region whose replica leads first: `iad`." },
+        Text { id: "from", help: "the region that you ask from: `sin`." },
+        Text {
+            id: "users",
+            help: "the regions that users ask from, where that is not beside the replicas: `iad.tyo`.",
+        },
+    ];
+
+    fn text(&self, index: usize) -> Option<String> {
+        match index {
+            0 => self.own.as_ref().map(Matrix::to_link),
+            _ => Some(self.named[index - 1].clone()).filter(|named| !named.is_empty()),
+        }
+    }
+
+    fn take(&mut self, index: usize, text: &str) -> Result<(), String> {
+        if index > 0 {
+            self.named[index - 1] = text.trim().to_owned();
+            return Ok(());
+        }
+        let (own, issues) = Matrix::from_link(text);
+        self.own = own;
+        if issues.is_empty() { Ok(()) } else { Err(issues.join(" ")) }
+    }
+}
+
+impl Regions {
+    /// What they came to.
+    pub fn sites(&self) -> &Sites {
+        &self.sites
+    }
+
+    /// Whether there are round-trip times of the reader's own.
+    pub fn has_own(&self) -> bool {
+        self.own.is_some()
+    }
+
+    /// Takes round-trip times that a reader pastes, and says what of them was taken.
+    ///
+    /// # Errors
+    /// What was left out, or why nothing was taken.
+    pub fn paste(&mut self, text: &str) -> Result<String, String> {
+        let (own, issues) = Matrix::paste(text);
+        let Some(own) = own else { return Err(issues.join(" ")) };
+        let count = own.regions().len();
+        self.own = Some(own);
+        self.named = Default::default();
+        let taken = format!("Regions taken: {count}.");
+        if issues.is_empty() { Ok(taken) } else { Err(format!("{} {taken}", issues.join(" "))) }
+    }
+
+    /// Finds what is named among the regions that there are, and says what is not there.
+    pub fn settle(&mut self, spread: Spread, jitter: Ratio, users: Users) -> Vec<Issue> {
+        let mut issues = Vec::new();
+        let mut issue = |at: usize, message| {
+            issues.push(Issue { key: Self::ALL[at].id.to_owned(), message });
+        };
+        let matrix = self.matrix(spread).unwrap_or_else(|| {
+            issue(0, "There are no round-trip times of yours yet: the planet is shown.".to_owned());
+            Topology::Planet.matrix()
+        });
+        let mut sites = Sites::usual(matrix);
+        let mut find = |at: usize| {
+            let mut found = Vec::new();
+            for name in self.named[at - 1].split('.').filter(|name| !name.is_empty()) {
+                match sites.matrix.find(name) {
+                    Some(region) if found.contains(&region) => {}
+                    Some(region) if found.len() < SERVERS_MAX => found.push(region),
+                    Some(_) => issue(at, format!("{name} is left out: at most {SERVERS_MAX}.")),
+                    None => issue(at, format!("{name} is none of these regions, and is left out.")),
+                }
+            }
+            found
+        };
+        let (replicas, named_users) = (find(1), find(4));
+        let usual = sites.servers.clone();
+        if !replicas.is_empty() {
+            sites.place(replicas);
+        }
+        if !named_users.is_empty() {
+            sites.clients = named_users;
+        } else if users == Users::Usual {
+            sites.clients = usual;
+        }
+        sites.from = sites.clients.len() - 1;
+        let region = |name: &String| sites.matrix.find(name).filter(|_| !name.is_empty());
+        let [leader, from] = [1, 2].map(|at| region(&self.named[at]));
+        match leader.map(|region| sites.servers.iter().position(|server| *server == region)) {
+            Some(Some(server)) => sites.leader = server,
+            None if self.named[1].is_empty() => {}
+            _ => issue(2, format!("There is no replica in {}.", self.named[1])),
+        }
+        match from {
+            Some(region) => sites.ask_from(region),
+            None if self.named[2].is_empty() => {}
+            None => issue(3, format!("{} is none of these regions.", self.named[2])),
+        }
+        sites.jitter = jitter;
+        self.named = sites.named(users);
+        self.sites = sites;
+        issues
+    }
+
+    fn matrix(&self, spread: Spread) -> Option<Matrix> {
+        let topology = match spread {
+            Spread::Zone => Topology::Zone,
+            Spread::Region => Topology::Region,
+            Spread::Continent => Topology::Continent,
+            Spread::Continents => Topology::Continents,
+            Spread::Planet => Topology::Planet,
+            Spread::Own => return self.own.clone(),
+        };
+        Some(topology.matrix())
+    }
+}
+
+/// Where users are if nothing is said of them.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Users {
+    /// Beside the replicas.
+    Beside,
+    /// In the usual regions, wherever the replicas are.
+    Usual,
+}
+
+/// Replicas in regions, one each, a client beside every one, and one wherever else the reader asks from.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Sites {
+    /// All regions that there are.
+    pub matrix: Matrix,
+    /// The region of each replica.
+    pub servers: Vec<usize>,
+    /// The replica that leads first.
+    pub leader: usize,
+    /// The region of each client.
+    pub clients: Vec<usize>,
+    /// The client that is the reader's.
+    pub from: usize,
+    /// How far delays spread, as a share of each.
+    jitter: Ratio,
+}
+
+impl Sites {
+    /// The replicas that stand there where nothing was said.
+    fn usual(matrix: Matrix) -> Self {
+        let known: Vec<usize> = USUAL.iter().filter_map(|id| matrix.find(id)).collect();
+        let all = (0..matrix.regions().len().min(5)).collect();
+        let servers = if known.len() == USUAL.len() { known } else { all };
+        let (clients, jitter) = (Vec::new(), Ratio::ZERO);
+        let mut sites = Self { matrix, servers: Vec::new(), leader: 0, clients, from: 0, jitter };
+        sites.place(servers);
+        sites
+    }
+
+    /// So many replicas in the regions of a matrix, one in each, and then one more in each; and so many
+    /// clients, spread over them.
+    pub fn filled(matrix: Matrix, (servers, clients): (usize, usize), jitter: Ratio) -> Self {
+        let regions = matrix.regions().len();
+        let clients = (0..clients).map(|client| client * servers / clients % regions).collect();
+        let servers = (0..servers).map(|server| server % regions).collect();
+        Self { matrix, servers, leader: 0, clients, from: 0, jitter }
+    }
+
+    /// Puts the replicas there; the first leads, and the reader asks at the last.
+    fn place(&mut self, servers: Vec<usize>) {
+        (self.leader, self.from) = (0, servers.len() - 1);
+        self.clients.clone_from(&servers);
+        self.servers = servers;
+    }
+
+    /// Puts the replicas into other regions, the first of which leads; users stay where they are.
+    pub fn stand_in(&mut self, regions: &[usize]) {
+        self.leader = 0;
+        self.servers = regions.to_vec();
+    }
+
+    /// Puts the reader's client into a region.
+    fn ask_from(&mut self, region: usize) {
+        let known = self.clients.iter().position(|client| *client == region);
+        self.from = known.unwrap_or(self.clients.len());
+        if known.is_none() {
+            self.clients.push(region);
+        }
+    }
+
+    /// The replica that a client is at home at: the nearest.
+    pub fn home(&self, client: usize) -> NodeId {
+        let nearest = self.matrix.nearest(self.clients[client], &self.servers)[0];
+        let server = self.servers.iter().position(|server| *server == nearest);
+        NodeId(server.unwrap_or_default() as u8)
+    }
+
+    /// How long a client's operations take by a closed form for clients beside their home replica.
+    pub fn latency(&self, client: usize, of: impl Fn(NodeId) -> Latency) -> Latency {
+        let home = self.home(client);
+        let beside = self.round_trip(home, home);
+        let (way, Latency { read, write }) = (self.way(client, home), of(home));
+        Latency { read: read - beside + way, write: write - beside + way }
+    }
+
+    /// How long a client's request to a replica and the answer take.
+    pub fn way(&self, client: usize, server: NodeId) -> Time {
+        let regions = (self.clients[client], self.servers[server.index()]);
+        Time::us(self.matrix.round_trip(regions.0, regions.1).as_us())
+    }
+
+    /// The process that is the reader's client.
+    pub fn own_client(&self) -> NodeId {
+        NodeId((self.servers.len() + self.from) as u8)
+    }
+
+    /// What a link has to name: replicas, leader and client where they are not the usual ones.
+    fn named(&self, users: Users) -> [String; 4] {
+        let usual = Self::usual(self.matrix.clone());
+        let id = |region: usize| self.matrix.regions()[region].id.clone();
+        let ids = |regions: &[usize]| {
+            regions.iter().map(|region| id(*region)).collect::<Vec<_>>().join(".")
+        };
+        let all = ids(&self.servers);
+        // Whether the users are where they would be if only the reader's own region was named.
+        let together = if users == Users::Usual { &usual.servers } else { &self.servers };
+        let mut plain = Self { clients: together.clone(), ..usual.clone() };
+        plain.ask_from(self.clients[self.from]);
+        let beside = plain.clients == self.clients;
+        let last = if beside { together.len() } else { self.clients.len() } - 1;
+        let unless = |usual: bool, text: String| if usual { String::new() } else { text };
+        [
+            unless(usual.servers == self.servers, all),
+            unless(self.leader == 0, id(self.servers[self.leader])),
+            unless(self.from == last, id(self.clients[self.from])),
+            unless(beside, ids(&self.clients)),
+        ]
+    }
+
+    /// The name of a replica's region.
+    pub fn name(&self, server: usize) -> &str {
+        &self.matrix.regions()[self.servers[server]].name
+    }
+
+    /// The name of the region that the reader asks from.
+    pub fn own_name(&self) -> &str {
+        &self.matrix.regions()[self.clients[self.from]].name
+    }
+
+    /// How long a request and its answer take between two replicas, or between one and its client.
+    pub fn round_trip(&self, a: NodeId, b: NodeId) -> Time {
+        let [a, b] = [a, b].map(|node| self.servers[node.index()]);
+        Time::us(self.matrix.round_trip(a, b).as_us())
+    }
+
+    /// The longest of them.
+    pub fn diameter(&self) -> Time {
+        let all = || (0..self.servers.len() as u8).map(NodeId);
+        all().flat_map(|a| all().map(move |b| self.round_trip(a, b))).max().unwrap_or(Time::ZERO)
+    }
+
+    /// How long a message takes between the two users who are farthest apart.
+    pub fn users_apart(&self) -> Time {
+        let ways = self.clients.iter().flat_map(|a| self.clients.iter().map(move |b| (*a, *b)));
+        let delays = ways.map(|(a, b)| Time::us(self.matrix.one_way(a, b).as_us()));
+        delays.max().unwrap_or(Time::ZERO)
+    }
+
+    /// The same where messages travel as light in fibre, if all places are known.
+    pub fn at_light(&self) -> Option<Self> {
+        Some(Self { matrix: self.matrix.floors(Medium::Fibre)?, ..self.clone() })
+    }
+
+    /// How long light in fibre takes from the reader's client to the leader and back, where both cities are
+    /// known.
+    pub fn light(&self) -> Option<Time> {
+        let (from, leader) = (self.clients[self.from], self.servers[self.leader]);
+        let one_way = self.matrix.floor(from, leader, Medium::Fibre)?;
+        Some(Time::us(one_way.rtt().as_us()))
+    }
+
+    /// The region that a target stands for: one by itself (`r:4`), or that of a replica (`n:B`).
+    fn region(&self, target: &str) -> Option<usize> {
+        match target.split_once(':')? {
+            ("r", region) => region.parse().ok().filter(|at| *at < self.matrix.regions().len()),
+            ("n", name) => {
+                let letter = name.bytes().next()?.checked_sub(b'A')?;
+                self.servers.get(usize::from(letter)).copied().filter(|_| name.len() == 1)
+            }
+            _ => None,
+        }
+    }
+
+    /// What a region is, in full.
+    pub fn describe(&self, target: &str) -> Option<String> {
+        let region = self.region(target)?;
+        let far = self.matrix.round_trip(self.clients[self.from], region).as_us();
+        let (far, from) = (number::duration(far), self.own_name());
+        Some(format!("{}: {far} from {from} and back", self.matrix.regions()[region].name))
+    }
+
+    /// What can be done with a region.
+    pub fn menu(&self, target: &str) -> Vec<Choice> {
+        let Some(region) = self.region(target) else { return Vec::new() };
+        let Region { id, name, .. } = &self.matrix.regions()[region];
+        let offer = |query, label| Choice::offered(Action::Set(query), label);
+        let mut choices = Vec::new();
+        let server = self.servers.iter().position(|server| *server == region);
+        if server.is_some_and(|server| server != self.leader) {
+            choices.push(offer(format!("lead={id}"), format!("Lead from {name}")));
+        }
+        if self.clients[self.from] != region {
+            choices.push(offer(format!("from={id}"), format!("Ask from {name}")));
+        }
+        if let Some(query) = self.toggled(region) {
+            let verb =
+                if server.is_some() { "Take the replica out of" } else { "Put a replica into" };
+            choices.push(offer(query, format!("{verb} {name}")));
+        }
+        choices
+    }
+
+    /// The query that puts a replica into a region, or takes it away.
+    fn toggled(&self, region: usize) -> Option<String> {
+        let mut servers = self.servers.clone();
+        match servers.iter().position(|server| *server == region) {
+            Some(at) if servers.len() > 2 => _ = servers.remove(at),
+            None if servers.len() < SERVERS_MAX => servers.push(region),
+            _ => return None,
+        }
+        let ids = servers.iter().map(|server| self.matrix.regions()[*server].id.as_str());
+        Some(format!("in={}", ids.collect::<Vec<_>>().join(".")))
+    }
+}
+
+impl Travel for Sites {
+    fn latency(&self) -> Time {
+        self.diameter() / 2
+    }
+
+    fn homes(&self) -> Vec<NodeId> {
+        (0..self.clients.len()).map(|client| self.home(client)).collect()
+    }
+
+    fn network(&self, servers: usize, clients: usize) -> Network {
+        let mut places = self.servers.clone();
+        let mut place_of = |region: usize| {
+            places.iter().position(|place| *place == region).unwrap_or_else(|| {
+                places.push(region);
+                places.len() - 1
+            })
+        };
+        let of_clients: Vec<usize> = self.clients.iter().map(|region| place_of(*region)).collect();
+        let count = places.len();
+        let one_way = |link: usize| {
+            let (from, to) = (places[link / count], places[link % count]);
+            let delay = Time::us(self.matrix.one_way(from, to).as_us());
+            match self.jitter.of(delay) {
+                Time::ZERO => Delay::Fixed(delay),
+                spread => Delay::Uniform(delay - spread, delay + spread),
+            }
+        };
+        let place = |node: usize| if node < servers { node } else { of_clients[node - servers] };
+        let all = servers + clients;
+        let kind = |link: usize| (place(link / all) * count + place(link % all)) as u8;
+        Network {
+            delays: (0..count * count).map(one_way).collect(),
+            kinds: (0..all * all).map(kind).collect(),
+            ..Network::uniform(Delay::Fixed(Time::ZERO))
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn taken(texts: &[(usize, &str)], spread: Spread) -> (Regions, Vec<String>) {
+        let mut regions = Regions::default();
+        for (index, text) in texts {
+            regions.take(*index, text).expect("it can be read");
+        }
+        let issues = regions.settle(spread, Ratio::ZERO, Users::Beside);
+        (regions, issues.into_iter().map(|issue| issue.message).collect())
+    }
+
+    #[test]
+    fn regions_are_named_in_a_link_only_where_they_are_not_the_usual_ones() {
+        let (regions, issues) = taken(&[], Spread::Planet);
+        assert_eq!((regions.text(1), issues.len()), (None, 0));
+        assert_eq!((regions.sites.name(0), regions.sites.name(2)), ("Virginia", "Singapore"));
+        let (regions, _) = taken(&[(1, "tyo.syd.fra"), (2, "syd"), (3, "fra")], Spread::Planet);
+        let texts = [1, 2, 3].map(|index| regions.text(index).unwrap_or_default());
+        assert_eq!(texts, ["tyo.syd.fra", "syd", ""]);
+        assert_eq!((regions.sites.leader, regions.sites.from), (1, 2));
+    }
+
+    #[test]
+    fn what_is_not_there_is_said_and_the_rest_is_kept() {
+        let (regions, issues) = taken(&[(1, "dub.atlantis.lon"), (2, "iad")], Spread::Continent);
+        assert_eq!(regions.sites.servers.len(), 2);
+        assert_eq!(issues.len(), 2, "{issues:?}");
+        let (regions, issues) = taken(&[], Spread::Own);
+        assert_eq!((regions.sites.matrix.regions().len(), issues.len()), (11, 1));
+    }
+
+    #[test]
+    fn a_pasted_matrix_goes_into_the_link() {
+        let mut regions = Regions::default();
+        let said = regions.paste("\tOslo\tRome\nOslo\t1\t41\nRome\t41\t1").expect("a matrix");
+        assert_eq!(said, "Regions taken: 2.");
+        regions.settle(Spread::Own, Ratio::ZERO, Users::Beside);
+        assert_eq!(regions.sites.diameter(), Time::ms(41));
+        let text = regions.text(0).expect("it fits into a link");
+        let (again, _) = taken(&[(0, &text)], Spread::Own);
+        assert_eq!(again.sites.diameter(), Time::ms(41));
+    }
+}

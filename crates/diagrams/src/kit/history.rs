@@ -1,0 +1,121 @@
+//! How the history of clients is drawn, whoever wrote it down: a lane for each client, a bar for
+//! each operation, and a thread through those that contradict each other.
+
+use crate::kit::lanes::HAIR;
+use scene::layout::Lanes;
+use scene::{Font, Hit, Lettering, Point, Rect, Scene, Shape, Style, Token, metrics};
+
+/// What became of an operation.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Fate {
+    /// It has not ended yet.
+    Open,
+    /// It happened.
+    Done,
+    /// It certainly did not happen.
+    Refused,
+    /// Nobody knows.
+    Unknown,
+}
+
+/// An operation to draw.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Bar {
+    /// Where: [`bar_rect`].
+    pub rect: Rect,
+    /// What it says: `w x=7`.
+    pub text: String,
+    /// What it says where that is too wide: `w7`; of this the first letter where it is too wide as well.
+    pub brief: String,
+    /// From where to where its lane is free beside it, for what is too wide; before the playhead and after it.
+    pub beside: [(f32, f32); 2],
+    /// Whether it changes something.
+    pub write: bool,
+    /// What became of it.
+    pub fate: Fate,
+    /// Whether it is one of those that contradict each other.
+    pub witness: bool,
+}
+
+/// The lanes' lines, and their names where there is room.
+pub fn draw_lanes(scene: &mut Scene, lanes: &Lanes, name: &dyn Fn(usize) -> String) {
+    let every = (14.0 / lanes.height()).ceil().max(1.0) as usize;
+    for lane in 0..lanes.count {
+        let y = lanes.y(lane);
+        scene.line(Point::new(lanes.rect.x, y), Point::new(lanes.rect.right(), y), HAIR);
+        if lane % every == 0 {
+            let at = Point::new(lanes.rect.x - 16.0, y);
+            scene.text_middle(at, name(lane), Lettering::new(13.0).bold().middle());
+        }
+    }
+}
+
+/// The place of an operation in `lane` between two times in microseconds.
+#[must_use]
+pub fn bar_rect(lanes: &Lanes, lane: usize, (from_us, to_us): (u64, u64)) -> Rect {
+    let (left, right) = (lanes.x(from_us), lanes.x(to_us));
+    let height = (lanes.height() * 0.62).min(26.0);
+    Rect::new(left, lanes.y(lane) - height / 2.0, (right - left).max(3.0), height)
+}
+
+/// Draws an operation in lanes of which `seen` is in sight.
+pub fn draw_bar(scene: &mut Scene, seen: Rect, bar: Bar) {
+    let Bar { rect, text, brief, beside, write, fate, witness } = bar;
+    let style = Style::stroke(Token::Ink, 1.25).filled(Token::Surface);
+    let style = match fate {
+        _ if witness => Style::stroke(Token::Red, 2.25).filled(Token::Surface),
+        Fate::Open => style.dotted(),
+        Fate::Unknown => style.dashed(),
+        Fate::Refused => Style::stroke(Token::Gray, 1.25).filled(Token::Surface),
+        Fate::Done => style,
+    };
+    scene.rect(rect, 3.0, style);
+    let font = Font { size: 11.5, bold: write };
+    let lettering = Lettering { font, ..Lettering::new(font.size) };
+    let width = |text: &str| metrics::text_width(text, font);
+    // What is written on a bar that began before is written where it can be read.
+    let (left, right) = (rect.x.max(seen.x), rect.right().min(seen.right()));
+    let rect = Rect { x: left, w: (right - left).max(0.0), ..rect };
+    let first = brief.chars().next().map(String::from).unwrap_or_default();
+    if width(&text) + 6.0 <= rect.w {
+        scene.text_middle(rect.center(), text, lettering.middle());
+    } else if let Some((from, _)) =
+        beside.iter().find(|free| width(&text) + 10.0 <= free.1 - free.0)
+    {
+        // Above the lane's line, where the lane is high enough.
+        let lift = if rect.h >= 18.0 { 9.0 } else { 0.0 };
+        scene.text_middle(Point::new(from + 5.0, rect.center().y - lift), text, lettering);
+    } else if let Some(short) = [brief, first].into_iter().find(|text| width(text) + 4.0 <= rect.w)
+    {
+        scene.text_middle(rect.center(), short, lettering.middle());
+    } else if fate == Fate::Refused {
+        scene.mark(rect.center(), Shape::Cross, 3.5, Style::stroke(Token::Gray, 1.75));
+    }
+}
+
+/// Marks when an operation can have taken effect, under its bar.
+pub fn draw_point(scene: &mut Scene, x: f32, bar: Rect) {
+    let at = Point::new(x, bar.bottom() + 3.0);
+    scene.mark(at, Shape::Tick, 3.5, Style::stroke(Token::Blue, 2.0));
+}
+
+/// Joins the operations that contradict each other.
+pub fn draw_thread(scene: &mut Scene, rects: &[Rect]) {
+    for pair in rects.windows(2) {
+        let from = Point::new(pair[0].right(), pair[0].center().y);
+        let to = Point::new(pair[1].x, pair[1].center().y);
+        let reach = ((to.x - from.x) * 0.5).abs().clamp(8.0, 60.0);
+        let curve = scene.path().move_to(from).cubic_to(
+            from.offset(reach, 0.0),
+            to.offset(-reach, 0.0),
+            to,
+        );
+        curve.draw(Style::stroke(Token::Red, 1.75));
+        let middle = from.lerp(to, 0.5);
+        if from.x.min(to.x) >= 0.0 && from.x.max(to.x) <= scene.width {
+            let label = "In every order one comes after the other, and together they contradict.";
+            let hit = Hit::pointer("why", label, Rect::around(middle, 4.0, 4.0));
+            scene.add_hit(hit.along(from, to).sign("thread"));
+        }
+    }
+}

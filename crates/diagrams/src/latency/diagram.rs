@@ -1,0 +1,280 @@
+//! Latency over a replicated store: what is run, what a reader places where, and what it came to.
+
+use super::ENTRY;
+use super::costs::{self, Costs, Way};
+use super::draw::Chart;
+use super::params::{Acknowledge, Params, Promise, Settings};
+use super::text_alternative;
+use crate::kit::cluster::{Clustered, Design, Known, Run, Stage};
+use crate::kit::geography::{self, Map, Side, Sites, Spread, Users, draw_views};
+use crate::kit::setups;
+use check::analysis::measure::percentile;
+use figure::diagram::Keeps;
+use figure::reading::us;
+use figure::{Action, Choice, Entry, Frame, Reading, Standing, TextAlternative, Verdict};
+use machine::{NodeId, Ratio, Time};
+use params::Issue;
+use protocols::latency::Latency as Waits;
+use protocols::store::any::Either::{self, Left, Right};
+use protocols::store::client::Op;
+use protocols::store::levels::{Acknowledged, Level, Levels};
+use protocols::store::register::Abd;
+use scene::Scene;
+
+/// The diagram.
+#[derive(Default)]
+pub struct Latency {
+    costs: Costs,
+    map: Map,
+}
+
+/// What it runs: one store at the level that is asked for, or a register without leaders.
+pub type Store = Either<Levels, Abd>;
+
+/// How many operations read one state with [`Promise::Snapshot`].
+pub const TRANSACTION: u8 = 4;
+
+/// The store of some settings.
+pub fn store(settings: &Settings, sites: &Sites) -> Store {
+    let servers = sites.servers.len() as u8;
+    let level = match settings.level {
+        Promise::Eventual => Level::Eventual,
+        Promise::MonotonicReads => Level::MonotonicReads,
+        Promise::ReadYourWrites => Level::ReadYourWrites,
+        Promise::Prefix => Level::ConsistentPrefix,
+        Promise::Causal => Level::Causal,
+        Promise::Snapshot => Level::Snapshot(TRANSACTION),
+        Promise::Bounded => Level::Bounded { age: settings.age, refuses: settings.refuses },
+        Promise::Primary => Level::Primary,
+        Promise::Lease => Level::Lease,
+        Promise::ReadIndex => Level::ReadIndex,
+        Promise::Log => Level::Log,
+        Promise::Register => return Right(Abd::new(servers)),
+    };
+    let acknowledged = match settings.acknowledge {
+        Acknowledge::Majority => Acknowledged::ByMajority,
+        Acknowledge::Leader => Acknowledged::ByLeader,
+    };
+    Left(Levels {
+        acknowledged,
+        leader: NodeId(sites.leader as u8),
+        clients_move: settings.clients_move,
+        ..Levels::new(servers, sites.diameter(), level)
+    })
+}
+
+/// How long a client waits by the closed form; for a register, where all replicas have the same copy.
+pub fn expected(settings: &Settings, sites: &Sites, client: usize) -> Waits {
+    let store = store(settings, sites);
+    sites.latency(client, |home| match &store {
+        Left(levels) => levels.latency(home, &|a, b| sites.round_trip(a, b)),
+        Right(abd) => {
+            let near = sites.round_trip(home, home);
+            let far =
+                |server| if server == home { Time::ZERO } else { sites.round_trip(home, server) };
+            let far: Vec<Time> = (0..abd.servers).map(NodeId).map(far).collect();
+            let [read, write] = [abd.read_latency(&far, true), abd.write_latency(&far)]
+                .map(|wait| near + wait.unwrap_or_default());
+            Waits { read, write }
+        }
+    })
+}
+
+/// What the closed form says of the reader's own client.
+fn form(params: &Params) -> Waits {
+    let sites = params.told.sites();
+    expected(&params.set, sites, sites.from)
+}
+
+impl Clustered for Latency {
+    const ENTRY: &'static Entry = &ENTRY;
+    type Params = Params;
+    type Store = Store;
+
+    fn design(params: &Params) -> Design<'_, Store> {
+        let (set, sites) = (&params.set, params.told.sites());
+        let server = store(set, sites);
+        Design {
+            server,
+            servers: sites.servers.len() as u64,
+            network: sites,
+            faults: &set.faults,
+            clients: &set.clients,
+            clocks: Vec::new(),
+            begin: setups::begin(sites),
+            length: set.length,
+            seed: set.seed,
+        }
+    }
+
+    fn settle(params: &mut Params) -> Vec<Issue> {
+        let issues = params.told.settle(params.set.spread, params.set.jitter, Users::Beside);
+        params.set.clients.count = params.told.sites().clients.len() as u64;
+        issues
+    }
+
+    fn keeps(before: &Params, after: &Params) -> Keeps {
+        let placed = |params: &Params| {
+            let sites = params.told.sites();
+            (params.set.spread, sites.servers.clone(), sites.clients.clone())
+        };
+        // Transactions alone, which run beside, are told how far clocks may be wrong.
+        let mut same = after.clone();
+        same.set.uncertainty = before.set.uncertainty;
+        match (same == *before, placed(before) == placed(after)) {
+            (true, _) => Keeps::Run,
+            (false, true) => Keeps::Inputs,
+            _ => Keeps::Nothing,
+        }
+    }
+
+    /// Costs know by themselves what they are of.
+    fn reset(&mut self) {}
+
+    fn refine(&mut self, params: &Params, events: u32) -> bool {
+        self.costs.work(params, events)
+    }
+
+    fn paste(params: &mut Params, text: &str) -> Result<String, String> {
+        geography::paste::<_, Self>(params, text, |set| &mut set.spread)
+    }
+
+    fn draw(&mut self, stage: Stage<'_, Self>, frame: Frame, into: &mut Scene) {
+        let chart = Chart { params: stage.params, costs: &self.costs };
+        let draw = |area, into: &mut Scene| chart.draw(area, into);
+        draw_views(stage, &self.map, (frame, Side::Left(0.47)), into, &draw);
+    }
+
+    fn verdicts(&self, params: &Params, known: &Known<'_>) -> Vec<Verdict> {
+        let mut verdicts = Vec::new();
+        verdicts.extend(promised(&params.set, known));
+        let mut linearizable = known.linearizable();
+        if !params.set.level.is_linearizable() && linearizable.standing == Standing::Violated {
+            linearizable.label = "not linearizable, nor promised to be".to_owned();
+        }
+        verdicts.extend([linearizable, known.answered(), known.kept()]);
+        verdicts
+    }
+
+    fn readout(&self, params: &Params, known: &Known<'_>) -> Vec<Reading> {
+        let sites = params.told.sites();
+        let client = sites.own_client();
+        let form = form(params);
+        let mut readout = Vec::new();
+        let names = [
+            (
+                false,
+                ["read", "read-form", "read-p99"],
+                ["your reads, p50", "expected", "your reads, p99"],
+            ),
+            (
+                true,
+                ["write", "write-form", "write-p99"],
+                ["your writes, p50", "expected for writes", "your writes, p99"],
+            ),
+        ];
+        let mut tails = Vec::new();
+        for (writes, ids, labels) in names {
+            let waits =
+                known.waits(|who, op| who == client && matches!(op, Op::Write(..)) == writes);
+            let at = |percent| percentile(&waits, Ratio::percent(percent)).map(us);
+            let expected = if writes { form.write } else { form.read };
+            readout.push(Reading::ms(ids[0], labels[0], at(50)).decimals(1));
+            readout.push(Reading::ms(ids[1], labels[1], Some(us(expected))).decimals(1));
+            tails.push(Reading::ms(ids[2], labels[2], at(99)).decimals(1));
+        }
+        let leader = sites.light().map(us);
+        readout.push(Reading::ms("light", "light to the leader and back", leader).decimals(1));
+        readout.extend(tails);
+        let known = known.readout().into_iter();
+        readout
+            .extend(known.filter(|one| ["reads", "writes", "refused", "stale"].contains(&one.id)));
+        readout.extend(self.costs.readout());
+        readout
+    }
+
+    fn tasks(&self, params: &Params, known: &Known<'_>) -> Vec<(&'static str, bool)> {
+        let (set, sites) = (&params.set, params.told.sites());
+        let client = sites.own_client();
+        let linearizable = set.level.is_linearizable();
+        let reads = known.waits(|who, op| who == client && matches!(op, Op::Read(_)));
+        let quick = percentile(&reads, Ratio::percent(50)).is_some_and(|wait| wait < Time::ms(2));
+        let own = matches!(set.level, Promise::ReadYourWrites | Promise::Causal);
+        let kept = promised(set, known).is_some_and(|it| it.standing == Standing::Holds);
+        let still = !set.clients_move && set.jitter == Ratio::ZERO;
+        let beaten = reads.first().is_some_and(|wait| *wait < shortest(params));
+        vec![
+            ("near", linearizable && quick && sites.diameter() > Time::ms(50)),
+            ("moving", set.clients_move && own && reads.len() > 5 && kept),
+            ("halve", self.has_halved(params)),
+            ("beat", linearizable && still && beaten),
+        ]
+    }
+
+    fn describe(&self, params: &Params, _run: &Run<Self::Store>, target: &str) -> Option<String> {
+        params.told.sites().describe(target)
+    }
+
+    fn menu(&self, params: &Params, target: &str) -> Vec<Choice> {
+        if let Some(id) = target.strip_prefix("way:") {
+            let run = |query| Choice::direct(Action::Set(query), "Run the store like this");
+            let way = Way::all().find(|way| way.id() == id);
+            return way.and_then(|way| way.query(&params.set)).map(run).into_iter().collect();
+        }
+        params.told.sites().menu(target)
+    }
+
+    fn text_alternative(&self, params: &Params) -> Option<TextAlternative> {
+        Some(text_alternative::text_alternative(params, &self.costs))
+    }
+}
+
+impl Latency {
+    /// Whether one replica was moved, and transactions that write take half as long for the same client.
+    fn has_halved(&self, params: &Params) -> bool {
+        let mut usual = Params::default();
+        Self::settle(&mut usual);
+        let [before, now] = [&usual, params].map(|params| params.told.sites());
+        let moved = now.servers.iter().filter(|server| !before.servers.contains(server)).count();
+        let same = (now.servers.len(), now.own_name()) == (before.servers.len(), before.own_name());
+        let way = Way::Transaction { writes: true };
+        let took = self.costs.of(way).and_then(|cost| cost.own);
+        let expected = way.expected(&usual.set, before, before.from);
+        params.set.spread == Spread::Planet
+            && (same && moved == 1)
+            && took.is_some_and(|(half, _)| half * 2 <= expected)
+    }
+}
+
+/// The shortest wait of the reader's own reads by the closed form, whoever leads.
+fn shortest(params: &Params) -> Time {
+    let mut sites = params.told.sites().clone();
+    let leaders = 0..sites.servers.len();
+    let waits = leaders.map(|leader| {
+        sites.leader = leader;
+        expected(&params.set, &sites, sites.from).read
+    });
+    waits.min().unwrap_or(Time::ZERO)
+}
+
+/// Whether what the level promises of sessions was kept; none where it promises nothing of them.
+fn promised(set: &Settings, known: &Known<'_>) -> Option<Verdict> {
+    let guarantee = costs::guarantee(set)?;
+    let label = set.level.label();
+    let verdict = match known.contradicts(guarantee) {
+        None => Verdict::new(
+            "promise",
+            label,
+            Standing::Holds,
+            "No operation so far contradicts what the level promises.",
+        ),
+        Some(broken) => Verdict::new(
+            "promise",
+            format!("{label}: broken"),
+            Standing::Violated,
+            format!("These contradict what the level promises: {}.", broken.why),
+        )
+        .since(Some(broken.turned_at)),
+    };
+    Some(verdict)
+}

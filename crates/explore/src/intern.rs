@@ -1,0 +1,78 @@
+//! Small numbers for values, equal ones for equal values; and answers kept by their questions.
+
+use crate::table::Table;
+use machine::stable_hash;
+use std::hash::Hash;
+
+/// Values in the order in which they were first seen.
+#[derive(Clone)]
+pub struct Interner<T> {
+    values: Vec<T>,
+    table: Table,
+}
+
+impl<T> Default for Interner<T> {
+    fn default() -> Self {
+        Self { values: Vec::new(), table: Table::default() }
+    }
+}
+
+impl<T: Eq + Hash> Interner<T> {
+    /// The number of a value, which is kept if it is new; and whether it is.
+    pub fn number(&mut self, value: T) -> (u32, bool) {
+        let hash = stable_hash(&value);
+        match self.table.find(hash, |at| self.values[at as usize] == value) {
+            Ok(number) => (number, false),
+            Err(slot) => {
+                debug_assert_eq!(self.values.len(), self.table.len() as usize, "a number a value");
+                self.values.push(value);
+                (self.table.insert(slot, hash), true)
+            }
+        }
+    }
+
+    /// The number of a value, if it has one.
+    pub fn get(&self, value: &T) -> Option<u32> {
+        self.table.find(stable_hash(value), |at| self.values[at as usize] == *value).ok()
+    }
+
+    /// The value of a number.
+    pub fn value(&self, number: u32) -> &T {
+        &self.values[number as usize]
+    }
+}
+
+/// Answers by the key of the question.
+#[derive(Clone)]
+pub struct Memo<T> {
+    table: Table,
+    answers: Vec<T>,
+}
+
+impl<T> Default for Memo<T> {
+    fn default() -> Self {
+        Self { table: Table::default(), answers: Vec::new() }
+    }
+}
+
+impl<T: Copy> Memo<T> {
+    pub fn get(&self, key: u64) -> Option<T> {
+        let found = self.table.find(mixed(key), |_| true);
+        found.ok().map(|at| self.answers[at as usize])
+    }
+
+    pub fn insert(&mut self, key: u64, answer: T) {
+        if let Err(slot) = self.table.find(mixed(key), |_| true) {
+            debug_assert_eq!(self.answers.len(), self.table.len() as usize, "an answer a key");
+            self.answers.push(answer);
+            self.table.insert(slot, mixed(key));
+        }
+    }
+}
+
+/// Spreads the bits of a key, one to one (the end of splitmix64, Steele, Lea and Flood 2014).
+fn mixed(key: u64) -> u64 {
+    let key = (key ^ key >> 30).wrapping_mul(0xbf58_476d_1ce4_e5b9);
+    let key = (key ^ key >> 27).wrapping_mul(0x94d0_49bb_1331_11eb);
+    key ^ key >> 31
+}

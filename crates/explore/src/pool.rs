@@ -1,0 +1,316 @@
+//! Honest processes among Byzantine ones, over a pool of messages that only grows.
+//!
+//! A message that was sent may arrive at any time, repeatedly or never. Liars run no machine: they read every message,
+//! and send anybody whatever they can sign, as in L. Lamport, "Byzantizing Paxos by refinement" (DISC 2011).
+//!
+//! A configuration is one word for each process, which stands for its state and all that it has sent.
+//!
+//! A step that neither sends nor decides is invisible to others, and its message stays in the pool. It can therefore be
+//! put off until just before the next visible step of its process (R. J. Lipton, "Reduction", CACM 18(12), 1975). So
+//! after an invisible step only the same process moves. The same decisions are reached, in as few steps.
+
+mod mail;
+mod orbits;
+mod steps;
+
+use crate::event::{Event, Happening, Letter};
+use crate::intern::{Interner, Memo};
+use crate::model::{By, Kind, Look, Model, Property, Shared, Successors};
+use crate::symmetry::Symmetric;
+use machine::{Machine, NodeId, NodeSet};
+use mail::Mail;
+use orbits::Orbits;
+use steps::{Facts, Local};
+
+/// The most processes: a word is kept under every permutation.
+const NODES_MAX: usize = 5;
+
+/// In the order of their bits.
+static PROPERTIES: [Property; 2] = [
+    Property { name: "agreement", kind: Kind::Always },
+    Property { name: "all deliver, or nobody", kind: Kind::Always },
+];
+
+/// What a [`Pool`] has to know about a machine, which has one timer and makes no random choices.
+pub trait Rules: Send + Sync {
+    /// What honest processes run.
+    type Machine: Machine<State = Self::State, Msg = Self::Msg, Timer = ()>;
+    /// Its state.
+    type State: Clone + Eq + std::hash::Hash + Send + Sync;
+    /// Its messages.
+    type Msg: Clone + Ord + std::hash::Hash + Send + Sync;
+
+    /// Whether totality is checked besides agreement: once all honest messages have arrived, all honest processes
+    /// have decided or none has. That depends on invisible steps, so none is put off.
+    const TOTALITY: bool = false;
+
+    /// The configuration of honest processes.
+    fn machine(&self) -> &Self::Machine;
+
+    /// How many of the first processes have a role. The others are interchangeable.
+    fn roles(&self) -> usize;
+
+    /// Whether a message carries a signature that liars can use.
+    fn is_evidence(&self, from: NodeId, msg: &Self::Msg) -> bool;
+
+    /// Whether a message only repeats what its receiver can get from others anyway.
+    fn is_redundant(&self, _from: NodeId, _msg: &Self::Msg) -> bool {
+        false
+    }
+
+    /// All that these liars can send, once honest processes have signed this.
+    fn lies(&self, liars: NodeSet, signed: &[(NodeId, Self::Msg)]) -> Vec<Self::Msg>;
+
+    /// False if the message may as well arrive later or never. `lying` is the number of liars if one of them sent it.
+    fn heeds(&self, state: &Self::State, msg: &Self::Msg, lying: Option<usize>) -> bool;
+
+    /// Whether a running timer may run out: this bounds the search.
+    fn may_time_out(&self, state: &Self::State) -> bool;
+
+    /// Removes from a state what no later step reads.
+    fn forget(&self, state: &mut Self::State);
+
+    /// Calls process `i` by `names[i]` in a state.
+    fn rename(state: &mut Self::State, names: &[NodeId]);
+
+    /// The same in a message.
+    fn rename_in(_msg: &mut Self::Msg, _names: &[NodeId]) {}
+
+    /// The value below eight that a process has decided.
+    fn decided(state: &Self::State) -> Option<u8>;
+
+    /// A message in words, different ones for different messages.
+    fn say(msg: &Self::Msg) -> String;
+}
+
+/// The model of a machine among liars, from every choice of who lies.
+pub struct Pool<R: Rules> {
+    rules: R,
+    nodes: usize,
+    faulty: usize,
+    orbits: Orbits,
+    locals: Interner<Local<R::State, R::Msg>>,
+    facts: Vec<Facts>,
+    /// Messages with their senders.
+    letters: Interner<(NodeId, R::Msg)>,
+    /// Sets of letters.
+    mails: Interner<Mail>,
+    /// The liars' mail, by a fingerprint of who lies and what the others have signed.
+    lies: Memo<u32>,
+}
+
+/// What has to be worked out before a configuration can be expanded.
+#[derive(Clone, Copy)]
+enum Missing {
+    Lies,
+    Timeout { word: u32 },
+    Moves { node: usize, lies: u32 },
+}
+
+impl<R: Rules> Pool<R> {
+    /// `nodes` processes, of which any `faulty` lie.
+    ///
+    /// # Panics
+    /// If there are more than five processes, or no honest one.
+    pub fn new(rules: R, nodes: usize, faulty: usize) -> Self {
+        assert!(faulty < nodes && nodes <= NODES_MAX, "at most five processes, one of them honest");
+        Self {
+            orbits: Orbits::new(rules.roles(), nodes),
+            rules,
+            nodes,
+            faulty,
+            locals: Interner::default(),
+            facts: Vec::new(),
+            letters: Interner::default(),
+            mails: Interner::default(),
+            lies: Memo::default(),
+        }
+    }
+
+    /// What the process of a word has decided, and the evidence that it has signed, in order.
+    #[must_use]
+    pub fn visible(&self, word: u32) -> (Option<u8>, &[R::Msg]) {
+        let local = self.locals.value(word);
+        (local.state.as_ref().and_then(R::decided), &local.signed)
+    }
+
+    fn facts(&self, word: u32) -> &Facts {
+        &self.facts[word as usize]
+    }
+
+    fn lies_key(&self, words: &[u32]) -> u64 {
+        words.iter().fold(0, |all, word| all ^ self.facts(*word).signed)
+    }
+
+    /// All that a process can receive.
+    #[inline]
+    fn inbox(&self, words: &[u32], node: usize, lies: u32) -> Mail {
+        let honest = words.iter().map(|word| self.facts(*word).mails[node]);
+        Mail::union(honest.chain(std::iter::once(lies)).map(|mail| self.mails.value(mail)))
+    }
+
+    /// Visits the actions of a configuration in order: the process, the letter that it reads (none for its timer), and
+    /// its next word. Of letters with the same effect only the first counts.
+    fn visit(
+        &self,
+        words: &[u32],
+        mut each: impl FnMut(usize, Option<u32>, u32),
+    ) -> Result<(), Missing> {
+        let (mut is_open, mut busy) = (false, None);
+        for (node, word) in words.iter().enumerate() {
+            let facts = self.facts(*word);
+            is_open |= !facts.lies & (facts.decided == 0);
+            busy = if facts.is_busy { Some(node) } else { busy };
+        }
+        // Decisions are final.
+        if !is_open {
+            return Ok(());
+        }
+        let lies = self.lies.get(self.lies_key(words)).ok_or(Missing::Lies)?;
+        for node in busy.map_or(0..words.len(), |node| node..node + 1) {
+            let (word, facts) = (words[node], self.facts(words[node]));
+            if facts.lies {
+                continue;
+            }
+            let inbox = self.inbox(words, node, lies);
+            if !facts.tried.covers(&inbox) {
+                return Err(Missing::Moves { node, lies });
+            }
+            let mut last = word;
+            for step in &facts.moves {
+                if step.to != last && inbox.contains(step.letter) {
+                    each(node, Some(step.letter), step.to);
+                    last = step.to;
+                }
+            }
+            if facts.may_time_out {
+                each(node, None, facts.timed_out.ok_or(Missing::Timeout { word })?);
+            }
+        }
+        Ok(())
+    }
+
+    /// Works out all steps that a configuration can take.
+    fn prepare(&mut self, words: &[u32]) {
+        debug_assert_eq!(words.len(), self.nodes, "a word a process");
+        while let Err(missing) = self.visit(words, |_, _, _| ()) {
+            match missing {
+                Missing::Lies => self.work_out_lies(words),
+                Missing::Timeout { word } => self.work_out_timeout(word),
+                Missing::Moves { node, lies } => {
+                    self.work_out_moves(words[node], &self.inbox(words, node, lies));
+                }
+            }
+        }
+    }
+
+    fn actions(&mut self, words: &[u32]) -> Vec<(usize, Option<u32>, u32)> {
+        self.prepare(words);
+        let mut all = Vec::new();
+        let visited = self.visit(words, |node, letter, to| all.push((node, letter, to)));
+        debug_assert!(visited.is_ok(), "all steps were worked out");
+        all
+    }
+
+    /// Whether all honest processes have decided, or one of them can still read another's message.
+    fn may_be_total(&self, words: &[u32]) -> bool {
+        let local = |word: &u32| self.locals.value(*word);
+        let is_unread = |from: NodeId, (to, msg): &(NodeId, R::Msg)| {
+            self.step(local(&words[to.index()]), Some(&(from, msg.clone()))).is_some()
+        };
+        let all = || words.iter().map(|word| self.facts(*word));
+        all().all(|facts| facts.lies || facts.decided != 0)
+            || all().any(|facts| facts.may_time_out)
+            || words.iter().map(local).any(|by| by.sent.iter().any(|sent| is_unread(by.node, sent)))
+    }
+
+    /// The event of an action, and the configuration after it. `past` has the configuration after each earlier event.
+    fn event(&mut self, past: &[Vec<u32>], action: u32) -> (Event, Vec<u32>) {
+        let mut words = past[past.len() - 1].clone();
+        let (at, letter, to) = self.actions(&words)[action as usize];
+        let node = NodeId(at as u8);
+        let what = if let Some(letter) = letter {
+            let (from, msg) = self.letters.value(letter);
+            let sent = |words: &Vec<u32>| &self.locals.value(words[from.index()]).sent;
+            let sent = past.iter().position(|words| sent(words).contains(&(node, msg.clone())));
+            debug_assert_eq!(sent.is_none(), self.liars(&words).contains(*from), "nobody forges");
+            let sent = sent.unwrap_or(past.len() - 1);
+            Happening::Arrival(Letter { from: *from, sent, says: R::say(msg) }, None)
+        } else {
+            Happening::Timeout("the timer of", "runs out".to_owned())
+        };
+        let [was, is] = [words[at], to].map(|word| self.visible(word).0);
+        let result = is.filter(|_| was.is_none()).map(|value| format!("decides {value}"));
+        words[at] = to;
+        (Event { node, what, result }, words)
+    }
+}
+
+impl<R: Rules> Model for Pool<R> {
+    fn initial(&mut self, out: &mut Successors) {
+        let (all, faulty) = (NodeSet::first(self.nodes), self.faulty as u32);
+        for bits in (0..1_u32 << self.nodes).filter(|bits| bits.count_ones() == faulty) {
+            let liars = all.iter().filter(|node| bits >> node.0 & 1 == 1).collect();
+            let words: Vec<u32> = all.iter().map(|node| self.boot(node, liars)).collect();
+            out.push(&words, By::ENVIRONMENT);
+        }
+    }
+
+    fn expand(&mut self, words: &[u32], out: &mut Successors) {
+        let before = out.len();
+        while self.recall(words, out).is_none() {
+            out.truncate(before);
+            self.prepare(words);
+        }
+    }
+
+    fn look(&mut self, words: &[u32]) -> Look {
+        let decided = words.iter().fold(0, |all, word| all | self.facts(*word).decided);
+        let is_total = R::TOTALITY && (decided == 0 || self.may_be_total(words));
+        let holds = u8::from(decided.count_ones() < 2) | u8::from(is_total) << 1;
+        Look { decided, holds, end: true }
+    }
+
+    fn processes(&self) -> u8 {
+        self.nodes as u8
+    }
+
+    fn properties(&self) -> &[Property] {
+        &PROPERTIES[..=usize::from(R::TOTALITY)]
+    }
+
+    fn describe(&mut self, words: &[u32], action: u32) -> String {
+        self.event(&[words.to_vec()], action).0.words(|node| node.to_string())
+    }
+
+    fn tell(&mut self, start: &[u32], actions: &[u32]) -> Vec<Event> {
+        let mut past = vec![start.to_vec()];
+        let event = |action: &u32| {
+            let (event, next) = self.event(&past, *action);
+            past.push(next);
+            event
+        };
+        actions.iter().map(event).collect()
+    }
+}
+
+impl<R: Rules> Shared for Pool<R> {
+    fn recall(&self, words: &[u32], out: &mut Successors) -> Option<()> {
+        let push = |node: usize, _, to| {
+            out.push(words, By::process(node as u8));
+            out.state_mut(out.len() - 1)[node] = to;
+        };
+        self.visit(words, push).ok()
+    }
+
+    fn liars(&self, words: &[u32]) -> NodeSet {
+        self.locals.value(words[0]).liars
+    }
+}
+
+impl<R: Rules> Symmetric for Pool<R> {
+    fn canonical(&self, words: &mut [u32]) {
+        debug_assert_eq!(words.len(), self.nodes, "a word a process");
+        self.orbits.canonical(words);
+    }
+}

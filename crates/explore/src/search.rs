@@ -1,0 +1,237 @@
+//! The search.
+
+mod found;
+pub(super) mod parallel;
+
+use crate::graph::Graph;
+use crate::model::{Kind, Model, Successors};
+use found::{Candidates, Found};
+use machine::hash_words;
+use machine::{Limit, Progress};
+
+/// How far a search may go, and what it keeps.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Limits {
+    /// How many states it may find: of less than 100 bytes each while about ten things
+    /// can happen in each.
+    pub states: u32,
+    /// Whether it keeps every configuration. Then it tells them apart by themselves, and
+    /// [`Search::state`] is immediate; otherwise by fingerprints of 64 bits, of which two among a
+    /// million states are equal with a chance of 3 in 10^8, and [`Search::state`] replays the way.
+    pub keep: bool,
+}
+
+impl Default for Limits {
+    fn default() -> Self {
+        Self { states: 2_000_000, keep: false }
+    }
+}
+
+impl Limits {
+    /// Keeping every configuration, for a small graph that somebody walks about in.
+    #[must_use]
+    pub fn keeping(states: u32) -> Self {
+        Self { states, keep: true }
+    }
+}
+
+/// A breadth-first search, worked on in slices.
+#[derive(Clone)]
+pub struct Search<M> {
+    model: M,
+    found: Found,
+    starts: Vec<u32>,
+    /// The configuration that is being expanded, and what can happen in it.
+    words: Vec<u32>,
+    next: Candidates,
+    /// For each property that must always hold: where it does not first, and how often.
+    pub(super) broken: [(Option<u32>, u32); 8],
+}
+
+impl<M: Model> Search<M> {
+    /// Of a model, from its initial configurations; they are found at once.
+    pub fn new(mut model: M, limits: Limits) -> Self {
+        let (mut found, mut next) = (Found { limits, ..Found::default() }, Candidates::default());
+        model.initial(&mut next.out);
+        next.hash();
+        found.graph.level();
+        let starts = (0..next.out.len()).map(|at| found.enter(&mut next, at)).collect();
+        found.graph.level();
+        let mut search = Self {
+            model,
+            found,
+            starts,
+            words: Vec::new(),
+            next: Candidates::default(),
+            broken: [(None, 0); 8],
+        };
+        search.look(&next);
+        search
+    }
+
+    /// Keeps only the edge by which each state was found, if all properties are invariants ([`Kind::Always`]).
+    /// Their shortest witnesses need no more. Valencies cannot be computed from such a graph.
+    #[must_use]
+    pub fn lean(mut self) -> Self {
+        debug_assert_eq!(self.found.graph.expanded(), 0, "no edge was kept yet");
+        self.found.is_tree =
+            self.model.properties().iter().all(|property| property.kind == Kind::Always);
+        self
+    }
+
+    /// Expands so many states more; done when all are, or when the budget is spent.
+    pub fn work(&mut self, states: u32) -> Progress {
+        for _ in 0..states {
+            let state = self.found.graph.expanded();
+            if self.found.graph.is_complete() || self.found.is_cut() {
+                return Progress::Done;
+            }
+            self.expand(state);
+            debug_assert_eq!(self.found.graph.expanded(), state + 1, "one is expanded at a time");
+        }
+        if self.found.graph.is_complete() || self.found.is_cut() {
+            Progress::Done
+        } else {
+            Progress::Working
+        }
+    }
+
+    /// Works to the end, or the end of the budget.
+    #[must_use]
+    pub fn finished(mut self) -> Self {
+        while self.work(1 << 16) == Progress::Working {}
+        self
+    }
+
+    /// What was found.
+    #[must_use]
+    pub fn graph(&self) -> &Graph {
+        &self.found.graph
+    }
+
+    /// The number of each initial configuration, in the order in which the model pushed them; two
+    /// may have the same.
+    #[must_use]
+    pub fn starts(&self) -> &[u32] {
+        &self.starts
+    }
+
+    /// The model.
+    #[must_use]
+    pub fn model(&self) -> &M {
+        &self.model
+    }
+
+    /// The model, to ask it something.
+    pub fn model_mut(&mut self) -> &mut M {
+        &mut self.model
+    }
+
+    /// Why the graph is not complete, if it is not.
+    #[must_use]
+    pub fn limit(&self) -> Option<Limit> {
+        match () {
+            () if self.found.graph.is_complete() => None,
+            () if self.found.is_cut() => Some(Limit::Memory),
+            () => Some(Limit::Slice),
+        }
+    }
+
+    /// How many states were found and not yet expanded.
+    #[must_use]
+    pub fn frontier(&self) -> u32 {
+        self.found.graph.states() - self.found.graph.expanded()
+    }
+
+    /// How many expanded states are stuck: nothing can happen, and it is not the end.
+    #[must_use]
+    pub fn deadlocks(&self) -> u32 {
+        self.found.deadlocks
+    }
+
+    /// The nearest of them.
+    #[must_use]
+    pub fn first_deadlock(&self) -> Option<u32> {
+        self.found.first_deadlock
+    }
+
+    /// The most memory that was taken so far.
+    #[must_use]
+    pub fn bytes(&self) -> usize {
+        self.found.bytes_max.max(self.found.bytes())
+    }
+
+    /// A configuration, in the model's words.
+    pub fn state(&mut self, state: u32) -> Vec<u32> {
+        if self.found.limits.keep {
+            return self.found.kept.state(state as usize).to_vec();
+        }
+        let mut way = vec![state];
+        while let Some(parent) = self.found.graph.parent(way[way.len() - 1]) {
+            way.push(parent);
+        }
+        let start = way.pop().expect("the state itself, or an ancestor");
+        let mut out = Successors::default();
+        self.model.initial(&mut out);
+        let first = self.starts.iter().position(|state| *state == start);
+        let mut words = out.state(first.expect("an initial state")).to_vec();
+        let mut from = start;
+        while let Some(to) = way.pop() {
+            let edge =
+                self.found.graph.actions(from).find(|edge| edge.to == to).expect("its parent");
+            out.clear();
+            self.model.expand(&words, &mut out);
+            words = out.state(edge.action as usize).to_vec();
+            debug_assert_eq!(self.number(&words), Some(to), "the way is the one that was found");
+            from = to;
+        }
+        words
+    }
+
+    /// The action of a state in words.
+    pub fn describe(&mut self, state: u32, action: u32) -> String {
+        let words = self.state(state);
+        self.model.describe(&words, action)
+    }
+
+    /// The number of a configuration, if it was found.
+    #[must_use]
+    pub fn number(&self, words: &[u32]) -> Option<u32> {
+        self.found.find(words, hash_words(words)).ok()
+    }
+
+    fn expand(&mut self, state: u32) {
+        let mut next = std::mem::take(&mut self.next);
+        next.clear();
+        if self.found.limits.keep {
+            self.model.expand(self.found.kept.state(state as usize), &mut next.out);
+        } else {
+            let is_there = self.found.waiting.pop(&mut self.words);
+            debug_assert!(is_there, "what is not expanded waits");
+            self.model.expand(&self.words, &mut next.out);
+        }
+        next.hash();
+        let all = 0..next.out.len();
+        self.found.record(&mut next, all);
+        self.look(&next);
+        self.next = next;
+    }
+
+    /// Asks the model what holds in the candidates that were new.
+    fn look(&mut self, all: &Candidates) {
+        let kinds = self.model.properties().iter().map(|property| property.kind);
+        let always = kinds.rfold(0, |bits, kind| bits << 1 | u8::from(kind == Kind::Always));
+        for &at in &all.fresh {
+            let look = self.model.look(all.out.state(at));
+            let number = self.found.graph.note(look);
+            debug_assert_eq!(self.found.graph.decided(number), look.decided);
+            let mut fallen = always & !look.holds;
+            while fallen != 0 {
+                let (first, count) = &mut self.broken[fallen.trailing_zeros() as usize];
+                first.get_or_insert(number);
+                *count += 1;
+                fallen &= fallen - 1;
+            }
+        }
+    }
+}

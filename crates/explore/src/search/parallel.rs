@@ -1,0 +1,126 @@
+//! The same search on several threads, which the caller supplies.
+//!
+//! The frontier goes through a pipeline. While one job numbers the successors of a batch in the order of the sequential
+//! search, another works out the steps that the model lacked for the next batch, and then has all free threads expand
+//! the one after it. Counts, witnesses and the point at which a budget ends the search are the same for any
+//! number of threads.
+
+use super::Search;
+use super::found::{Candidates, Found};
+use crate::model::{By, Shared, Successors};
+use crate::queue::Queue;
+use machine::Progress;
+use std::ops::Range;
+
+/// Work for one thread.
+pub type Job<'a> = Box<dyn FnOnce() + Send + 'a>;
+
+/// Runs jobs on the caller's threads, and returns when all have ended. A job may run jobs itself.
+pub type Threads<'a> = &'a (dyn Fn(Vec<Job<'_>>) + Sync);
+
+/// How many states a job expands, and how many such jobs a batch has: fewer do not pay for waking threads, more leave
+/// their caches.
+const PART: u32 = 256;
+const PARTS: usize = 12;
+
+type Batch = Box<[Part; PARTS]>;
+
+/// One job's states, and what it found. Aligned so that no two threads write to one cache line.
+#[derive(Default)]
+#[repr(align(128))]
+struct Part {
+    states: Successors,
+    /// For each state, where its successors are; none while the model has to work out a step first.
+    ranges: Vec<Option<Range<usize>>>,
+    next: Candidates,
+}
+
+impl<M: Shared> Search<M> {
+    /// Does what [`Search::work`] does, on several threads.
+    pub fn work_on(&mut self, mut states: u32, threads: Threads<'_>) -> Progress {
+        if self.found.limits.keep {
+            return self.work(states);
+        }
+        let mut batches: [Batch; 3] = Default::default();
+        while !self.found.is_cut() {
+            self.advance(&mut batches, &mut states, threads);
+            batches.rotate_left(1);
+            if batches.iter().flat_map(|batch| batch.iter()).all(|part| part.states.is_empty()) {
+                break;
+            }
+        }
+        let buffers: usize = batches.iter().flat_map(|batch| batch.iter()).map(Part::bytes).sum();
+        self.found.bytes_max = self.found.bytes_max.max(self.found.bytes() + buffers);
+        self.work(0)
+    }
+
+    /// Takes each batch one stage on. The one that is entered is filled anew, with at most so many states.
+    fn advance(&mut self, batches: &mut [Batch; 3], states: &mut u32, threads: Threads<'_>) {
+        let ([expanded, recalled, filled], model, found) =
+            (batches, &mut self.model, &mut self.found);
+        let enter = || {
+            expanded.iter_mut().for_each(|part| part.record(found));
+            for part in expanded.iter_mut() {
+                *states -= part.fill(&mut found.waiting, PART.min(*states));
+            }
+        };
+        let expand = || {
+            recalled.iter_mut().for_each(|part| part.complete(model));
+            let model = &*model;
+            threads(
+                filled.iter_mut().map(|part| Box::new(|| part.recall(model)) as Job<'_>).collect(),
+            );
+        };
+        threads(vec![Box::new(enter), Box::new(expand)]);
+        expanded.iter().for_each(|part| self.look(&part.next));
+    }
+}
+
+impl Part {
+    /// Takes at most so many states; returns how many.
+    fn fill(&mut self, waiting: &mut Queue, most: u32) -> u32 {
+        let mut words = Vec::new();
+        self.states.clear();
+        while self.states.len() < most as usize && waiting.pop(&mut words) {
+            self.states.push(&words, By::ENVIRONMENT);
+        }
+        self.states.len() as u32
+    }
+
+    fn recall(&mut self, model: &impl Shared) {
+        self.ranges.clear();
+        self.next.clear();
+        for at in 0..self.states.len() {
+            let first = self.next.out.len();
+            let known = model.recall(self.states.state(at), &mut self.next.out);
+            self.ranges.push(known.map(|()| first..self.next.out.len()));
+        }
+        self.next.hash();
+    }
+
+    /// Expands the states that could not be recalled.
+    fn complete(&mut self, model: &mut impl Shared) {
+        assert_eq!(self.ranges.len(), self.states.len(), "every job was run");
+        for (at, range) in self.ranges.iter_mut().enumerate().filter(|(_, it)| it.is_none()) {
+            let first = self.next.out.len();
+            model.expand(self.states.state(at), &mut self.next.out);
+            *range = Some(first..self.next.out.len());
+        }
+        self.next.hash();
+    }
+
+    fn record(&mut self, found: &mut Found) {
+        debug_assert!(self.ranges.iter().all(Option::is_some), "every state was expanded");
+        for range in self.ranges.iter().flatten() {
+            if !found.is_cut() {
+                found.record(&mut self.next, range.clone());
+            }
+        }
+    }
+
+    fn bytes(&self) -> usize {
+        let words =
+            self.next.hashes.capacity() + self.next.fresh.capacity() + self.ranges.capacity() * 3;
+        self.states.bytes() + self.next.out.bytes() + words * 8
+    }
+}

@@ -1,0 +1,92 @@
+//! Symmetry reduction: one configuration stands for all that differ from it in process names alone.
+//!
+//! After C. N. Ip and D. L. Dill, "Better verification through symmetry" (FMSD 9, 1996). It preserves what can be
+//! reached, and in how few steps. It does not preserve fairness, which tells processes apart.
+
+use crate::event::Event;
+use crate::model::{Kind, Look, Model, Property, Shared, Successors};
+use machine::NodeSet;
+
+/// A model whose initial configurations, actions and properties stay the same when some processes swap names.
+pub trait Symmetric: Shared {
+    /// Renames the processes so that all renamings of one configuration give the same words.
+    fn canonical(&self, state: &mut [u32]);
+}
+
+/// A model with canonical configurations only.
+pub struct Reduced<M>(pub M);
+
+impl<M: Symmetric> Reduced<M> {
+    fn reduce(&self, out: &mut Successors, first: usize) {
+        (first..out.len()).for_each(|at| self.0.canonical(out.state_mut(at)));
+    }
+
+    fn successors(&mut self, state: &[u32]) -> Successors {
+        let mut out = Successors::default();
+        self.0.expand(state, &mut out);
+        out
+    }
+}
+
+impl<M: Symmetric> Model for Reduced<M> {
+    fn initial(&mut self, out: &mut Successors) {
+        let is_fair = |property: &Property| property.kind == Kind::Eventually;
+        debug_assert!(!self.properties().iter().any(is_fair), "fairness needs the names");
+        let first = out.len();
+        self.0.initial(out);
+        self.reduce(out, first);
+    }
+
+    fn expand(&mut self, state: &[u32], out: &mut Successors) {
+        let first = out.len();
+        self.0.expand(state, out);
+        self.reduce(out, first);
+    }
+
+    fn look(&mut self, state: &[u32]) -> Look {
+        self.0.look(state)
+    }
+
+    fn processes(&self) -> u8 {
+        self.0.processes()
+    }
+
+    fn properties(&self) -> &[Property] {
+        self.0.properties()
+    }
+
+    fn describe(&mut self, state: &[u32], action: u32) -> String {
+        self.0.describe(state, action)
+    }
+
+    /// Tells a run of the full model, in which every process keeps its name.
+    fn tell(&mut self, start: &[u32], actions: &[u32]) -> Vec<Event> {
+        let (mut canonical, mut real, mut taken) = (start.to_vec(), start.to_vec(), Vec::new());
+        for &action in actions {
+            canonical = self.successors(&canonical).state(action as usize).to_vec();
+            self.0.canonical(&mut canonical);
+            let next = self.successors(&real);
+            let mut reduced = next.clone();
+            self.reduce(&mut reduced, 0);
+            let same = (0..next.len()).find(|at| reduced.state(*at) == canonical);
+            let same = same.expect("a renamed configuration has the renamed actions");
+            real = next.state(same).to_vec();
+            debug_assert_eq!(self.look(&real), self.look(&canonical), "no property reads names");
+            taken.push(same as u32);
+        }
+        self.0.tell(start, &taken)
+    }
+}
+
+impl<M: Symmetric> Shared for Reduced<M> {
+    fn recall(&self, state: &[u32], out: &mut Successors) -> Option<()> {
+        let first = out.len();
+        self.0.recall(state, out)?;
+        self.reduce(out, first);
+        Some(())
+    }
+
+    fn liars(&self, state: &[u32]) -> NodeSet {
+        self.0.liars(state)
+    }
+}

@@ -1,0 +1,3 @@
+//! The tests of the model checker, in one program.
+
+mod system;

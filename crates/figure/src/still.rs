@@ -1,0 +1,105 @@
+//! Stills: a run computed to its end, and its picture as a file. Not for the page, which has a
+//! painter of its own and computes a slice a frame.
+
+use crate::Figure;
+use crate::Frame;
+use machine::Time;
+use params::Issue;
+use scene::metrics::{ellipsize, text_width};
+use scene::{Hit, Lettering, Point, Scene};
+use svg::Coloring;
+
+/// Events computed at a time.
+pub const SLICE: u32 = 65_536;
+
+/// Computes and judges the whole run; what is handed back is said if its limits end it early.
+pub fn complete(figure: &mut dyn Figure) -> Option<Issue> {
+    while figure.work(SLICE) || figure.refine(SLICE) {}
+    let (computed, end, events) = (figure.computed(), figure.end(), figure.events());
+    (computed < end).then(|| Issue {
+        key: "len".to_owned(),
+        message: format!("The run stops at {computed} s: more than {events} events are not made."),
+    })
+}
+
+/// A moment worth a picture: past the middle of a run something has gone wrong, and not
+/// everything is right again.
+#[must_use]
+pub fn telling(figure: &dyn Figure) -> Time {
+    Time::us(figure.end().as_us() / 100 * 55)
+}
+
+/// The run at the playhead as a file of its own.
+pub fn picture(figure: &mut dyn Figure, frame: Frame, theme: Coloring) -> String {
+    let mut scene = Scene::default();
+    figure.scene(frame, &mut scene);
+    written(figure, &scene, theme, "")
+}
+
+/// The same, as large, with the `address` that replays it in small letters under the picture.
+pub fn signed(figure: &mut dyn Figure, frame: Frame, theme: Coloring, address: &str) -> String {
+    let lines = lines(address, frame.width - 2.0 * MARGIN);
+    let foot = LINE * lines.len() as f32;
+    let mut scene = Scene::default();
+    figure.scene(Frame { height: frame.height - foot, ..frame }, &mut scene);
+    scene.height = frame.height;
+    let foot = scene.bounds().split_top(frame.height - foot).1;
+    for (line, text) in (0_u8..).zip(lines) {
+        let middle = foot.y + LINE * (f32::from(line) + 0.5);
+        scene.text_middle(Point::new(MARGIN, middle), text, SMALL.muted());
+    }
+    if svg::is_address(address) {
+        scene.add_hit(Hit::new(address, "Open this run", foot));
+    }
+    written(figure, &scene, theme, address)
+}
+
+/// Where the run at the playhead is replayed: on the site that the link `opened` is an address of, or
+/// by its bare link.
+#[must_use]
+pub fn address(figure: &dyn Figure, opened: &str) -> String {
+    let link = figure.permalink(true).to_string();
+    let page = opened.trim().split(['?', '#']).next().unwrap_or_default();
+    let page = page.trim_end_matches("index.html").trim_end_matches('/');
+    match page.rfind('/') {
+        Some(end) if svg::is_address(page) => {
+            let (id, query) = link.split_once('?').unwrap_or((&link, ""));
+            let mark = if query.is_empty() { "" } else { "?" };
+            format!("{}/{id}/{mark}{query}", &page[..end])
+        }
+        _ => link,
+    }
+}
+
+/// How an address stands under its picture: its letters, the height of a line, and its distance from the sides.
+const SMALL: Lettering = Lettering::new(10.0);
+const LINE: f32 = 14.0;
+const MARGIN: f32 = 8.0;
+/// More lines of it are not printed: the file itself has all of it.
+const LINES: usize = 3;
+
+/// An address in lines, broken wherever it must be.
+fn lines(address: &str, width: f32) -> Vec<String> {
+    let mut lines = vec![String::new()];
+    for letter in address.chars() {
+        let last = lines.len() - 1;
+        lines[last].push(letter);
+        if text_width(&lines[last], SMALL.font) <= width {
+            continue;
+        }
+        if lines.len() == LINES {
+            lines[last] = ellipsize(&lines[last], SMALL.font, width);
+            break;
+        }
+        lines[last].pop();
+        lines.push(letter.into());
+    }
+    lines
+}
+
+fn written(figure: &dyn Figure, scene: &Scene, theme: Coloring, address: &str) -> String {
+    let entry = figure.entry();
+    let description = format!("{} {}. {address}", entry.purpose, figure.text_alternative().caption);
+    let (title, description) = (entry.title, description.trim_end());
+    svg::to_svg(scene, &svg::Options { theme, title, description, standalone: true })
+}

@@ -1,0 +1,82 @@
+//! Reliable broadcast by a liar, as a model: every order of all that it says and of what others make of it.
+
+use crate::exploration::{Inputs, Model};
+use crate::keys::{Broadcast, Votes};
+use explore::{Fate, Kind, Process, Property, System, View};
+use machine::{NodeId, NodeSet};
+use protocols::byzantine::reliable_broadcast::{Message, ReliableBroadcast, State};
+use protocols::byzantine::{Among, Lie};
+use protocols::consensus::{Bit, Consensus};
+
+/// In the order of their bits.
+static PROPERTIES: [Property; 2] = [
+    Property { name: "agreement", kind: Kind::Always },
+    // Possible wherever a run stands, and so true where it ends.
+    Property { name: "all deliver, or nobody", kind: Kind::Possible },
+];
+
+/// What is looked at: honest processes.
+#[derive(Clone)]
+struct Honest {
+    liars: NodeSet,
+}
+
+impl View<Among<ReliableBroadcast>> for Honest {
+    fn fate(&self, _: NodeId, state: &State, _: NodeId, msg: &Message) -> Fate {
+        if state.heeds(*msg) { Fate::Now } else { Fate::Never }
+    }
+
+    fn canonical(&self, state: &mut State, _: u32) {
+        state.forget();
+    }
+
+    fn decided(&self, me: NodeId, state: &State) -> Option<u8> {
+        ReliableBroadcast::decision(state).filter(|_| !self.liars.contains(me))
+    }
+
+    /// A liar may leave all without a value.
+    fn may_end(&self, _: NodeId, _: &State) -> bool {
+        true
+    }
+
+    fn properties(&self) -> &[Property] {
+        &PROPERTIES
+    }
+
+    fn holds(&self, decided: u8, _: bool, all: &[&Process<Among<ReliableBroadcast>>]) -> u8 {
+        let honest = NodeSet::first(all.len()).minus(self.liars);
+        let delivered = |node: &NodeId| {
+            let state = all[node.index()].state();
+            state.is_some_and(|state| ReliableBroadcast::decision(state).is_some())
+        };
+        let count = honest.iter().filter(delivered).count();
+        let alike = count == 0 || count == honest.len();
+        u8::from(decided != 3) | u8::from(alike) << 1
+    }
+
+    fn say(&self, msg: &Message) -> String {
+        msg.to_string()
+    }
+}
+
+/// The first process sends, and lies; with a second liar it is the last.
+pub fn model(given: &Broadcast) -> Model {
+    let nodes = given.processes as usize;
+    // Only the sender has a value. If it lies, either may be delivered.
+    let mut inputs = vec![1; nodes];
+    inputs[1] = Bit::from(given.liars == 0);
+    let honest = ReliableBroadcast::new(inputs.clone());
+    let quorum = honest.quorum - usize::from(given.votes == Votes::Small);
+    let last = NodeId(nodes as u8 - 1);
+    let liars = [NodeId(0), last].into_iter().take(given.liars as usize).collect();
+    let machine = ReliableBroadcast { quorum, ..honest };
+    let among = Among { machine, liars, lie: Lie::TwoFaces };
+    Model {
+        search: Box::new(System::new(vec![among], nodes, Honest { liars })),
+        inputs: Inputs::of(&[inputs]),
+        valency: true,
+        leaves_out: "The liars say 1 to the first half of all and 0 to the others, and vote for both; other \
+                     lies are not searched."
+            .to_owned(),
+    }
+}

@@ -1,0 +1,64 @@
+//! The models of `liars`, as their keys ask for them.
+
+use crate::exploration::{Inputs, Model, reduced};
+use crate::keys::{Echoed, Symmetry, Viewed, Votes};
+use crate::liars::{Bounded, Bracha};
+use explore::{Pool, Rules};
+use machine::Time;
+use protocols::byzantine;
+use protocols::byzantine::hotstuff::HotStuff;
+use protocols::byzantine::pbft::Pbft;
+use protocols::byzantine::reliable_broadcast::ReliableBroadcast;
+use protocols::consensus::Bit;
+
+/// Timers run out at any time in a search.
+const PATIENCE: Time = Time::s(1);
+
+const VIEWS: &str = "Any f processes lie: they send whatever they can sign. Messages may be lost or repeated. An \
+                     honest A proposes 1, an honest B 0. No process skips a timeout or a round of votes, \
+                     which would gain the liars nothing. Later views and termination are not searched.";
+
+const SENDER: &str = "Any f processes lie: they send any message to anybody. Messages may be repeated. An honest A \
+                      broadcasts 1.";
+
+/// PBFT, set up for one liar.
+pub fn pbft(given: &Viewed) -> Model {
+    let quorum = quorum(given.processes, given.votes);
+    let machine = Pbft { quorum, tolerated: 1, ..Pbft::new(inputs(given.processes), PATIENCE) };
+    let rules = Bounded { machine, last: given.views as u32 - 1 };
+    model(rules, [given.processes, given.liars], given.symmetry, VIEWS)
+}
+
+/// Basic HotStuff, set up for one liar.
+pub fn hotstuff(given: &Viewed) -> Model {
+    let quorum = quorum(given.processes, given.votes);
+    let machine = HotStuff { quorum, ..HotStuff::new(inputs(given.processes), PATIENCE) };
+    let rules = Bounded { machine, last: given.views as u32 - 1 };
+    model(rules, [given.processes, given.liars], given.symmetry, VIEWS)
+}
+
+/// Bracha's broadcast, set up for one liar.
+pub fn bracha(given: &Echoed) -> Model {
+    let (inputs, quorum) = (inputs(given.processes), quorum(given.processes, given.votes));
+    let rules = Bracha(ReliableBroadcast { inputs, quorum, tolerated: 1 });
+    model(rules, [given.processes, given.liars], given.symmetry, SENDER)
+}
+
+fn inputs(processes: u64) -> Vec<Bit> {
+    (0..processes).map(|node| Bit::from(node == 0)).collect()
+}
+
+/// Of three to five processes all but one: as many as can be waited for if one is silent.
+fn quorum(processes: u64, votes: Votes) -> usize {
+    byzantine::quorum(processes as usize) - usize::from(votes == Votes::Small)
+}
+
+fn model(
+    rules: impl Rules + 'static,
+    [n, f]: [u64; 2],
+    symmetry: Symmetry,
+    leaves_out: &str,
+) -> Model {
+    let search = reduced(Pool::new(rules, n as usize, f as usize), symmetry);
+    Model { search, inputs: Inputs::default(), valency: false, leaves_out: leaves_out.to_owned() }
+}

@@ -1,0 +1,66 @@
+//! Replicated data types as a model: every order of updates and joins, and every choice of whom to tell.
+
+use crate::exploration::{Inputs, Model};
+use crate::keys::{Gossiped, Merge};
+use check::analysis::convergence::diverged;
+use explore::{Kind, Process, Property, System, View};
+use machine::{NodeId, Time};
+use protocols::crdt::{Message, Replicated, State};
+
+/// Of what a read returns, and of the whole state with its tags and tombstones.
+static PROPERTIES: [Property; 2] = [
+    Property { name: "convergence", kind: Kind::Always },
+    Property { name: "same metadata", kind: Kind::Always },
+];
+
+/// Checks that replicas with the same updates have the same data.
+struct Converging;
+
+impl View<Replicated> for Converging {
+    fn may_end(&self, _: NodeId, _: &State) -> bool {
+        true
+    }
+
+    fn properties(&self) -> &[Property] {
+        &PROPERTIES
+    }
+
+    fn holds(&self, _: u8, _: bool, all: &[&Process<Replicated>]) -> u8 {
+        let states = all.iter().filter_map(|process| process.state());
+        let held: Vec<_> = states.map(|state| (&state.has.seen, &state.has.data)).collect();
+        if diverged(&held).is_none() {
+            return 0b11;
+        }
+        let read: Vec<_> = held.iter().map(|(seen, data)| (seen, data.to_string())).collect();
+        u8::from(diverged(&read).is_none())
+    }
+
+    fn say(&self, msg: &Message) -> String {
+        format!("the state “{msg}”")
+    }
+
+    fn say_timeout(&self, _: NodeId, (): &()) -> (&'static str, String) {
+        ("replica", "begins a round".to_owned())
+    }
+
+    fn result(&self, _: NodeId, state: &State) -> Option<String> {
+        (state.has.seen.sum() > 0).then(|| format!("has “{}”", state.has))
+    }
+}
+
+/// In each round a replica makes an update, while it has some left, and sends its state to any other one.
+pub fn model(given: &Gossiped) -> Model {
+    let nodes = given.replicas as usize;
+    let machine = Replicated {
+        inputs: vec![0; nodes],
+        data: given.data.empty(),
+        updates: given.updates as u32,
+        joins: given.merge == Merge::Join,
+        round: Time::s(1),
+        rounds: given.rounds as u32,
+    };
+    let leaves_out = "Each replica has a fixed list of updates. A lost message is one that has not arrived yet; \
+                      rounds after the last update send the same updates again.";
+    let search = Box::new(System::new(vec![machine], nodes, Converging));
+    Model { search, inputs: Inputs::default(), valency: false, leaves_out: leaves_out.to_owned() }
+}

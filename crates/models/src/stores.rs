@@ -1,0 +1,147 @@
+//! Replicated stores as models, as the catalogue's keys say.
+
+use crate::catalogue::faults;
+use crate::exploration::Model;
+use crate::keys::{Acknowledges, Answers, Back, Egalitarian, Levelled, Promise, Register};
+use crate::served::{Served, Timer, Told};
+use explore::Faults;
+use machine::{NodeId, NodeSet, Time};
+use protocols::quorum::Quorums;
+use protocols::store::epaxos::{self, EPaxos};
+use protocols::store::levels::{self, Acknowledged, Level, Levels};
+use protocols::store::raft;
+use protocols::store::raft::invariants::{
+    ELECTION_SAFETY, Ghost, LOG_MATCHING, STATE_MACHINE_SAFETY, Servers,
+};
+use protocols::store::register::{Abd, WriteBack};
+
+/// Attiya, Bar-Noy and Dolev's register.
+pub fn register(given: &Register) -> Result<Model, &'static str> {
+    let n = given.servers;
+    if given.reads.max(given.writes) > n {
+        return Err("a quorum has at most n servers");
+    }
+    if given.readers >= n {
+        return Err("there are at most n - 1 readers, one beside each server but the writer's");
+    }
+    let abd = Abd {
+        reads: Quorums::at_least(given.reads as u8, n as u8),
+        writes: Quorums::at_least(given.writes as u8, n as u8),
+        write_back: match given.write_back {
+            Back::Unstored => WriteBack::Unstored,
+            Back::Always => WriteBack::Always,
+            Back::Never => WriteBack::Never,
+        },
+        ..Abd::new(n as u8)
+    };
+    let promise = Promise::Linearizable;
+    let told = Told::new(promise, protocols::store::register::State::ignores);
+    let faults = faults(n, n - given.reads.max(given.writes), given.crash);
+    let (servers, readers) = (n as u8, given.readers as u8);
+    let store = Served {
+        store: abd,
+        servers,
+        readers,
+        timed: NodeSet::default(),
+        promise,
+        clients_from: 0,
+    };
+    Ok(store.model(told, faults, ""))
+}
+
+/// Egalitarian Paxos.
+pub fn epaxos(given: &Egalitarian) -> Result<Model, &'static str> {
+    let n = given.servers;
+    if given.readers >= n {
+        return Err("there are at most n - 1 readers, one beside each server but the writer's");
+    }
+    if given.recoverers > n {
+        return Err("there are only n servers to recover commands");
+    }
+    let promise = Promise::Linearizable;
+    // In the order of their list.
+    let invariants = ["agreement", "visibility"];
+    let told = Told::new(promise, epaxos::State::ignores).with(&invariants, |servers| {
+        let holds = epaxos::invariants::ALL.map(|rule| (rule.falls)(servers).is_none());
+        u8::from(holds[0]) | u8::from(holds[1]) << 1
+    });
+    let recoveries_max = given.recoveries as u32;
+    let store = EPaxos { recoveries_max, retries: false, ..EPaxos::new(n as u8) };
+    // The last ones: they coordinate the fewest commands.
+    let timed = NodeSet::first(n as usize).minus(NodeSet::first((n - given.recoverers) as usize));
+    let faults = faults(n, (n - 1) / 2, given.crash);
+    let store = Served {
+        store,
+        servers: n as u8,
+        readers: given.readers as u8,
+        timed,
+        promise,
+        clients_from: 0,
+    };
+    let leaves_out = " What can happen if servers take over commands more often is not.";
+    Ok(store.model(told, faults, leaves_out))
+}
+
+/// A replicated log with a leader that answers at a level.
+pub fn levels(given: &Levelled) -> Result<Model, &'static str> {
+    if given.promise == Promise::MonotonicReads && given.readers < 2 {
+        return Err("it takes two reads to be monotonic; add readers=2");
+    }
+    let (level, asks_leader) = match given.level {
+        Answers::Eventual => (Level::Eventual, false),
+        Answers::MonotonicReads => (Level::MonotonicReads, false),
+        Answers::OwnWrites => (Level::ReadYourWrites, false),
+        Answers::Causal => (Level::Causal, false),
+        Answers::Primary => (Level::Primary, true),
+        Answers::ReadIndex => (Level::ReadIndex, true),
+        Answers::Log => (Level::Log, true),
+    };
+    let mut store = Levels::new(3, Time::ms(100), level);
+    store.raft.pre_vote = false;
+    store.acknowledged = match given.acknowledges {
+        Acknowledges::Majority => Acknowledged::ByMajority,
+        Acknowledges::Leader => Acknowledged::ByLeader,
+    };
+    let names = ["election safety", "log matching", "state machine safety"];
+    let mut told = Told::new(given.promise, levels::State::ignores).with(&names, raft_holds);
+    told.until_read = given.readers as u8;
+    told.may_happen = if asks_leader {
+        |me, server, timer| may_happen(me, server, timer, server.raft().leads())
+    } else {
+        |me, server, timer| may_happen(me, server, timer, server.raft().leader().is_some())
+    };
+    let (readers, timed) = (given.readers as u8, NodeSet::first(2));
+    let store =
+        Served { store, servers: 3, readers, timed, promise: given.promise, clients_from: 3 };
+    let leaves_out = " B leads first, and A perhaps after it. Nobody sends heartbeats, a run ends with the last \
+                      read, and who needs the leader asks a server that takes itself for it. Levels that rest on \
+                      clocks are not searched.";
+    Ok(store.model(told, Faults::default(), leaves_out))
+}
+
+/// Two leaders, one after the other, are what it takes to be wrong about who leads.
+fn may_happen(
+    me: NodeId,
+    server: &levels::State,
+    timer: Timer<levels::Timer>,
+    may_ask: bool,
+) -> bool {
+    match timer {
+        Timer::Ask => may_ask,
+        Timer::Server(levels::Timer::Raft(raft::Timer::Election)) => {
+            server.raft().term() + u32::from(me.0) == 1
+        }
+        Timer::Server(_) => false,
+    }
+}
+
+/// Which of Raft's properties hold that show at one moment.
+fn raft_holds(servers: &[Option<&levels::State>]) -> u8 {
+    let rafts: Vec<_> = servers.iter().map(|server| Some(server.as_ref()?.raft())).collect();
+    let (all, mut ghost) = (rafts.as_slice(), Ghost::default());
+    let nodes = (0..all.count()).map(NodeId);
+    let fallen: Vec<_> = nodes.flat_map(|at| ghost.observe_at(at, &all)).collect();
+    let properties = (0..).zip([ELECTION_SAFETY, LOG_MATCHING, STATE_MACHINE_SAFETY]);
+    let holds = |id: &str| fallen.iter().all(|fallen| fallen.invariant.id != id);
+    properties.map(|(bit, property)| u8::from(holds(property.id)) << bit).sum()
+}

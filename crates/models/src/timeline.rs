@@ -1,0 +1,91 @@
+//! Records that move between masters as a model: all orders in which messages of a few writes can arrive.
+
+use crate::exploration::{Inputs, Model};
+use crate::keys::{Moving, Trouble};
+use explore::{Faults, Kind, Process, Property, System as Explored, View};
+use machine::{NodeId, NodeSet, Ratio, Time};
+use protocols::store::client::Process::{Client, Server};
+use protocols::store::client::{self, Pace, System, Workload};
+use protocols::store::pnuts::{Disk, Read, Timeline};
+
+const SERVERS: u8 = 3;
+
+static PROPERTIES: [Property; 2] = [
+    Property { name: "one master", kind: Kind::Always },
+    Property { name: "one timeline", kind: Kind::Always },
+];
+
+/// Each client begins so many writes, and asks again if it waits as long as it may. Servers exchange no
+/// versions: that would never end.
+#[derive(Clone)]
+struct Writes {
+    each: u32,
+    retries: bool,
+}
+
+type Machine = System<Timeline>;
+
+impl View<Machine> for Writes {
+    fn may_time_out(
+        &self,
+        _: NodeId,
+        state: &<Machine as machine::Machine>::State,
+        _: <Machine as machine::Machine>::Timer,
+        _: &[&Process<Machine>],
+    ) -> bool {
+        match state {
+            Server(_) => false,
+            Client(client) if client.pending().is_some() => self.retries,
+            Client(client) => client.begun() < self.each,
+        }
+    }
+
+    fn may_end(&self, _: NodeId, _: &<Machine as machine::Machine>::State) -> bool {
+        true
+    }
+
+    fn properties(&self) -> &[Property] {
+        &PROPERTIES
+    }
+
+    fn holds(&self, _: u8, _: bool, processes: &[&Process<Machine>]) -> u8 {
+        let disks = (0..).map(NodeId).zip(processes).filter_map(|(at, process)| match process {
+            Process::Up(Server(state), _) => Some((at, state.disk())),
+            Process::Down(client::ProcessDisk::Server(disk)) => Some((at, disk)),
+            _ => None,
+        });
+        let disks = disks.collect::<Vec<_>>();
+        let one_master = Timeline::masters(SERVERS, 0, disks.iter().copied()).len() <= 1;
+        let copies = || disks.iter().filter_map(|(_, disk): &(NodeId, &Disk)| disk.record(0));
+        let one_timeline = copies()
+            .all(|copy| copies().all(|other| copy.version != other.version || copy == other));
+        u8::from(one_master) | u8::from(one_timeline) << 1
+    }
+}
+
+/// Writes through two servers of a record that begins at the third and moves with every write.
+pub fn model(given: &Moving) -> Model {
+    let server = Timeline { moves_after: 1, ..Timeline::new(SERVERS, Time::ms(100), Read::Any) };
+    let workload = Workload {
+        servers: SERVERS,
+        clients: 2,
+        keys: 1,
+        read_share: Ratio::ZERO,
+        pace: Pace::Closed { think: Time::ZERO..=Time::ZERO },
+        begin: Time::ZERO,
+        timeout: Time::s(1),
+        attempts: 2,
+        homes: vec![NodeId(1), NodeId(2)],
+    };
+    let nodes = workload.processes();
+    let among = NodeSet::first(SERVERS.into());
+    let faults = match given.trouble {
+        Trouble::None => Faults::default(),
+        Trouble::Crash => Faults { among, crashes: 1, recover: true, losses: 0 },
+        Trouble::Loss => Faults { losses: 1, ..Faults::default() },
+    };
+    let view = Writes { each: given.writes as u32, retries: given.trouble != Trouble::None };
+    let system = Explored::new(vec![System { server, workload }], nodes, view).with_faults(faults);
+    let leaves_out = "Servers compare no notes behind the clients' backs.".to_owned();
+    Model { search: Box::new(system), inputs: Inputs::default(), valency: false, leaves_out }
+}

@@ -1,0 +1,259 @@
+//! Transactions over two shards as a model: all orders in which messages about two of them can arrive.
+//!
+//! All clocks stand still. So timestamps only count, as Lamport's do, and what rests on how wrong clocks are
+//! is not searched.
+
+use crate::exploration::{Inputs, Model};
+use crate::keys::{Meeting, Sharded};
+use check::history::transactions::{Model as Isolation, Step, Transactions as Judge};
+use check::{History, Standing};
+use explore::{Faults, Kind, Process, Property, System, View};
+use machine::Progress;
+use machine::{Effects, Event, Machine, NodeId, NodeSet, Time};
+use protocols::store::client::{Op, Pace};
+use protocols::store::raft;
+use protocols::store::txn::invariants;
+use protocols::store::txn::{
+    self, Clocks, Disk, Message, Note, Ops, Outcome, Server, Timer, Transactions,
+};
+
+/// How many shards there are, each a Raft group of one server, and how many clients.
+const SHARDS: u8 = 2;
+
+/// How often a process says again what was not answered, after a crash.
+const AGAIN: u8 = 2;
+
+static PROPERTIES: [Property; 4] = [
+    Property { name: "serializable", kind: Kind::Always },
+    Property { name: "atomic commit", kind: Kind::Always },
+    Property { name: "two-phase locking", kind: Kind::Always },
+    Property { name: "an end stays possible", kind: Kind::Possible },
+];
+
+/// The protocol, with clients that each have one transaction to do.
+#[derive(Clone)]
+struct Once {
+    all: Transactions,
+    /// By client, as [`Transactions`] takes it.
+    codes: [u32; 2],
+}
+
+/// A process, and what its client has come to.
+#[derive(Clone, PartialEq, Eq, Hash)]
+struct State {
+    process: txn::State,
+    last: Last,
+    /// How often it has said again what was not answered.
+    again: u8,
+}
+
+/// A client's last transaction, and how it ended.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+struct Last(Option<(Ops, Option<Outcome>)>);
+
+impl Last {
+    fn hear(&mut self, note: Note) {
+        match note {
+            Note::Invoked { ops, .. } => self.0 = Some((ops, None)),
+            Note::Returned(_, outcome) => {
+                self.0.iter_mut().for_each(|(_, ended)| *ended = Some(outcome.clone()));
+            }
+            _ => {}
+        }
+    }
+}
+
+impl Once {
+    fn code(&self, client: NodeId) -> u32 {
+        self.codes[usize::from(client.0 - SHARDS)]
+    }
+
+    fn pass_on(last: &mut Last, mut inner: Effects<Transactions>, out: &mut Effects<Self>) {
+        let note = |note| {
+            last.hear(note);
+            None
+        };
+        inner.pass_on(out, |msg| msg, |timer| timer, note);
+    }
+}
+
+impl Machine for Once {
+    type State = State;
+    type Disk = (Disk, Last);
+    type Msg = Message;
+    type Timer = Timer;
+    type Note = ();
+
+    /// A server leads its group of one from the start.
+    fn boot(&self, me: NodeId, (disk, mut last): Self::Disk, out: &mut Effects<Self>) -> State {
+        let mut inner = Effects::default();
+        let mut process = self.all.boot(me, disk, &mut inner);
+        if self.all.shard(me).is_some() {
+            let election = Event::Timeout(Timer::Raft(raft::Timer::Election));
+            self.all.step(me, &mut process, election, &mut inner);
+        } else if last.0.is_none() && self.code(me) > 0 {
+            out.set_timer(Timer::Next, Time::ZERO..=Time::ZERO);
+        }
+        Self::pass_on(&mut last, inner, out);
+        State { process, last, again: 0 }
+    }
+
+    fn step(&self, me: NodeId, state: &mut State, event: Event<Self>, out: &mut Effects<Self>) {
+        let event = match event {
+            Event::Message { from, msg } => Event::Message { from, msg },
+            Event::Timeout(Timer::Next) => Event::Command(self.code(me)),
+            Event::Timeout(timer) => {
+                state.again += 1;
+                Event::Timeout(timer)
+            }
+            Event::Command(code) => Event::Command(code),
+            Event::Chosen(pick) => Event::Chosen(pick),
+        };
+        let mut inner = Effects::default();
+        self.all.step(me, &mut state.process, event, &mut inner);
+        Self::pass_on(&mut state.last, inner, out);
+    }
+
+    fn crash(&self, state: State) -> Self::Disk {
+        (self.all.crash(state.process), state.last)
+    }
+}
+
+/// What the explorer is told.
+struct Told;
+
+impl Told {
+    /// Whether a server has crashed and is back: it leads a later term than its first.
+    fn is_back(process: &&Process<Once>) -> bool {
+        let server = process.state().map(|state| &state.process);
+        matches!(server, Some(txn::State::Server(server)) if server.raft().term() > 1)
+    }
+}
+
+impl View<Once> for Told {
+    fn may_time_out(&self, _: NodeId, state: &State, timer: Timer, all: &[&Process<Once>]) -> bool {
+        match timer {
+            Timer::Next => true,
+            Timer::Patience | Timer::Retry => state.again < AGAIN && all.iter().any(Self::is_back),
+            Timer::Raft(_) | Timer::Close | Timer::Past => false,
+        }
+    }
+
+    fn may_end(&self, _: NodeId, state: &State) -> bool {
+        match &state.process {
+            txn::State::Server(_) => true,
+            txn::State::Client(client) => client.pending().is_none(),
+        }
+    }
+
+    fn properties(&self) -> &[Property] {
+        &PROPERTIES
+    }
+
+    fn holds(&self, _: u8, end: bool, processes: &[&Process<Once>]) -> u8 {
+        let clients = processes.iter().map(|process| match process {
+            Process::Up(state, _) => &state.last,
+            Process::Down((_, last)) => last,
+        });
+        let servers = processes.iter().filter_map(|process| match &process.state()?.process {
+            txn::State::Server(server) => Some(&**server),
+            txn::State::Client(_) => None,
+        });
+        let servers: Vec<&Server> = servers.collect();
+        let stands = |rule: &invariants::Invariant| {
+            servers.iter().all(|server| (rule.falls)(server, &servers).is_none())
+        };
+        u8::from(is_serializable(clients))
+            | u8::from(stands(&invariants::ATOMIC_COMMIT)) << 1
+            | u8::from(stands(&invariants::EXCLUSION)) << 2
+            | u8::from(end) << 3
+    }
+
+    fn say(&self, msg: &Message) -> String {
+        msg.to_string()
+    }
+
+    fn say_timeout(&self, _: NodeId, timer: &Timer) -> (&'static str, String) {
+        match timer {
+            Timer::Next => ("client", "begins".to_owned()),
+            Timer::Patience => ("client", "asks again".to_owned()),
+            _ => ("server", "says again what was not answered".to_owned()),
+        }
+    }
+
+    fn result(&self, _: NodeId, state: &State) -> Option<String> {
+        match state.last.0.as_ref()?.1.as_ref()? {
+            Outcome::Committed(_, reads) if reads.is_empty() => Some("has committed".to_owned()),
+            Outcome::Committed(_, reads) => Some(format!("has committed, and read {reads:?}")),
+            Outcome::Aborted => Some("was aborted".to_owned()),
+            Outcome::Unknown => Some("does not know how it ended".to_owned()),
+        }
+    }
+}
+
+/// Whether one order explains what these clients did and read.
+fn is_serializable<'a>(clients: impl Iterator<Item = &'a Last>) -> bool {
+    let mut history = History::default();
+    for (process, (ops, outcome)) in (0..).zip(clients.filter_map(|last| last.0.as_ref())) {
+        let op = history.invoke(Time::ZERO, process, 0, steps(ops, &[]));
+        match outcome {
+            Some(Outcome::Committed(_, reads)) => history.ok(op, Time::ZERO, steps(ops, reads)),
+            Some(Outcome::Aborted) => history.fail(op, Time::ZERO),
+            Some(Outcome::Unknown) | None => {}
+        }
+    }
+    let Ok(mut judge) = Judge::new(history) else { return false };
+    while judge.advance(1_000) == Progress::Working {}
+    judge.standing(Isolation::Serializable) == Standing::Holds
+}
+
+/// A transaction as the checker takes it, with what it has read.
+fn steps(ops: &Ops, reads: &[Vec<u32>]) -> Vec<Step> {
+    let mut reads = reads.iter().cloned();
+    let step = |op: &Op| match *op {
+        Op::Write(key, value) => Step::Append(key.into(), value),
+        Op::Read(key) => Step::List(key.into(), reads.next().unwrap_or_default()),
+    };
+    ops.iter().map(step).collect()
+}
+
+/// Two transactions over a key of either shard.
+pub fn model(given: &Sharded) -> Model {
+    let mut all = Transactions::new(SHARDS, 1, Time::ms(100));
+    all.clocks = Clocks::Hybrid;
+    (all.workload.clients, all.workload.pace, all.workload.attempts) = (2, Pace::Manual, 3);
+    // A byte an operation: the key, and 64 for a read, 128 for a write or 192 for a read of a snapshot.
+    let codes = match given.meeting {
+        Meeting::Writes => [0x8180, 0x8081],
+        Meeting::Reads => [0x8180, 0x4041],
+        Meeting::Snapshot => [0x8180, 0xc0c1],
+        Meeting::Skew => [0x8140, 0x8041],
+        Meeting::Crash => [0x8180, 0],
+    };
+    let crashes = u8::from(given.meeting == Meeting::Crash);
+    let faults = Faults { among: NodeSet::first(1), crashes, recover: true, losses: 0 };
+    let nodes = all.processes();
+    let system = System::new(vec![Once { all, codes }], nodes, Told).with_faults(faults);
+    let leaves_out = "Clocks stand still, and each shard has one server: what rests on how wrong clocks are is \
+                      not searched, nor is the replication of a shard.";
+    let (inputs, leaves_out) = (Inputs::default(), leaves_out.to_owned());
+    Model { search: Box::new(system), inputs, valency: false, leaves_out }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use protocols::store::txn::Stamp;
+
+    #[test]
+    fn who_sees_one_half_of_a_transaction_is_told_from_who_sees_all() {
+        let ended = |ops: [Op; 2], reads: Vec<Vec<u32>>| {
+            Last(Some((ops.into_iter().collect(), Some(Outcome::Committed(Stamp::ZERO, reads)))))
+        };
+        let writer = ended([Op::Write(0, 1), Op::Write(1, 2)], vec![]);
+        let reader = |reads| ended([Op::Read(0), Op::Read(1)], reads);
+        let (all, half) = (reader(vec![vec![1], vec![2]]), reader(vec![vec![1], vec![]]));
+        assert!(is_serializable([&writer, &all].into_iter()));
+        assert!(!is_serializable([&writer, &half].into_iter()));
+    }
+}

@@ -1,0 +1,124 @@
+//! Two-phase commit as Gray and Lamport specify it: messages are a set that only grows.
+
+use crate::exploration::{Inputs, Model, reduced};
+use crate::keys::Symmetry;
+use explore::{By, Kind, Look, Property, Shared, Successors, Symmetric};
+use protocols::consensus::two_phase_commit::Phase;
+use protocols::consensus::two_phase_commit::spec::{Action, State};
+
+/// The most resource managers.
+pub const MANAGERS_MAX: u32 = 9;
+
+/// The property `TCConsistent`.
+static PROPERTIES: [Property; 1] = [Property { name: "agreement", kind: Kind::Always }];
+
+/// The specification with `N` resource managers.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct Spec<const N: usize>;
+
+/// The model with so many resource managers, 1 to [`MANAGERS_MAX`].
+#[must_use]
+pub(super) fn model(managers: u32, symmetry: Symmetry) -> Model {
+    let search = match managers {
+        1 => reduced(Spec::<1>, symmetry),
+        2 => reduced(Spec::<2>, symmetry),
+        3 => reduced(Spec::<3>, symmetry),
+        4 => reduced(Spec::<4>, symmetry),
+        5 => reduced(Spec::<5>, symmetry),
+        6 => reduced(Spec::<6>, symmetry),
+        7 => reduced(Spec::<7>, symmetry),
+        8 => reduced(Spec::<8>, symmetry),
+        _ => reduced(Spec::<9>, symmetry),
+    };
+    let inputs = Inputs { labels: vec!["working".to_owned()], allowed: vec![3] };
+    Model { search, inputs, valency: true, leaves_out: String::new() }
+}
+
+/// In one word two bits for each resource manager, then two for the manager; in the other who is
+/// known to be prepared, who said so, and which word of the manager's is out.
+fn encode<const N: usize>(state: &State<N>) -> [u32; 2] {
+    let bits = |list: &[bool; N]| (0..N).fold(0, |all, at| all | u32::from(list[at]) << at);
+    let phases = state.resources.iter().chain([&state.manager]).zip(0..);
+    let phases = phases.fold(0, |all, (phase, at)| all | (*phase as u32) << (2 * at));
+    let messages = u32::from(state.commit) | u32::from(state.abort) << 1;
+    [phases, bits(&state.known) | bits(&state.prepared) << N | messages << (2 * N)]
+}
+
+fn decode<const N: usize>(words: &[u32]) -> State<N> {
+    let phase = |at: usize| match words[0] >> (2 * at) & 3 {
+        0 => Phase::Working,
+        1 => Phase::Prepared,
+        2 => Phase::Committed,
+        _ => Phase::Aborted,
+    };
+    let bit = |at: usize| words[1] >> at & 1 == 1;
+    State {
+        resources: std::array::from_fn(phase),
+        manager: phase(N),
+        known: std::array::from_fn(bit),
+        prepared: std::array::from_fn(|at| bit(N + at)),
+        commit: bit(2 * N),
+        abort: bit(2 * N + 1),
+    }
+}
+
+impl<const N: usize> explore::Model for Spec<N> {
+    fn initial(&mut self, out: &mut Successors) {
+        out.push(&encode(&State::<N>::initial()), By::ENVIRONMENT);
+    }
+
+    fn expand(&mut self, words: &[u32], out: &mut Successors) {
+        self.recall(words, out);
+    }
+
+    fn look(&mut self, words: &[u32]) -> Look {
+        let state = decode::<N>(words);
+        let has = |phase| state.resources.contains(&phase);
+        let decided = u8::from(has(Phase::Aborted)) | u8::from(has(Phase::Committed)) << 1;
+        Look { decided, holds: u8::from(state.consistent()), end: true }
+    }
+
+    fn processes(&self) -> u8 {
+        N as u8 + 1
+    }
+
+    fn properties(&self) -> &[Property] {
+        &PROPERTIES
+    }
+
+    fn describe(&mut self, words: &[u32], action: u32) -> String {
+        let action = decode::<N>(words).actions().nth(action as usize);
+        action.map_or_else(String::new, |action| action.to_string())
+    }
+}
+
+/// Resource managers are interchangeable: the canonical form has them sorted.
+impl<const N: usize> Symmetric for Spec<N> {
+    fn canonical(&self, words: &mut [u32]) {
+        let mut state = decode::<N>(words);
+        let mut all: [_; N] =
+            std::array::from_fn(|at| (state.resources[at], state.known[at], state.prepared[at]));
+        all.sort_by_key(|&(phase, known, said)| (phase as u8, known, said));
+        for (at, one) in all.into_iter().enumerate() {
+            (state.resources[at], state.known[at], state.prepared[at]) = one;
+        }
+        words.copy_from_slice(&encode(&state));
+    }
+}
+
+impl<const N: usize> Shared for Spec<N> {
+    fn recall(&self, words: &[u32], out: &mut Successors) -> Option<()> {
+        let state = decode::<N>(words);
+        for action in state.actions() {
+            let process = match action {
+                Action::TmCommit | Action::TmAbort | Action::TmRcvPrepared(_) => 0,
+                Action::RmPrepare(at)
+                | Action::RmChooseToAbort(at)
+                | Action::RmRcvCommitMsg(at)
+                | Action::RmRcvAbortMsg(at) => at as u8 + 1,
+            };
+            out.push(&encode(&state.after(action)), By::process(process));
+        }
+        Some(())
+    }
+}

@@ -1,0 +1,152 @@
+//! Runs that violate something, in words and so that they can be drawn.
+
+use crate::exploration::Inputs;
+use explore::{Event, Happening, Letter, Schedule, Search, Shared};
+use machine::{NodeId, NodeSet};
+use protocols::consensus::Consensus;
+use protocols::consensus::rounds::census::{Census, Execution};
+use protocols::consensus::rounds::{Faults, Rounds, Synchronous};
+use std::fmt::Display;
+
+/// What processes are called.
+pub type Name = fn(NodeId) -> String;
+
+/// A run that violates something.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Witness {
+    /// What each process is called.
+    pub names: Vec<String>,
+    /// What each of them begins with; empty where that is not told.
+    pub inputs: String,
+    /// Who lies, or crashes in synchronous rounds.
+    pub faulty: NodeSet,
+    /// What happens, each event with its moment: its number, or the round; 0 is the start.
+    pub events: Vec<(usize, Event)>,
+    /// The start in words, and each moment.
+    pub lines: Vec<String>,
+    /// The moment that begins what goes on for ever, if the run is endless.
+    pub cycle: Option<usize>,
+}
+
+impl Witness {
+    /// A way through the graph of a search.
+    pub(super) fn of_schedule<M: Shared>(
+        search: &mut Search<M>,
+        way: &Schedule,
+        (inputs, name): (&Inputs, Name),
+    ) -> Self {
+        let start = search.starts().iter().position(|state| *state == way.start);
+        let inputs = start.and_then(|at| inputs.labels.get(at)).cloned().unwrap_or_default();
+        let state = search.state(way.start);
+        let faulty = search.model().liars(&state);
+        let liars: Vec<String> = faulty.iter().map(name).collect();
+        let first = match &*inputs {
+            "" if liars.len() > 1 => format!("{} lie.", liars.join(", ")),
+            "" if liars.len() == 1 => format!("{} lies.", liars[0]),
+            "" => "The start.".to_owned(),
+            inputs => format!("The inputs are {inputs}."),
+        };
+        let actions: Vec<u32> = way.steps.iter().map(|step| step.action).collect();
+        let events = search.model_mut().tell(&state, &actions);
+        let before = events.len() - actions.len();
+        let lines = events.iter().map(|event| event.words(name));
+        Self {
+            names: (0..search.model().processes()).map(|node| name(NodeId(node))).collect(),
+            lines: [first].into_iter().chain(lines).collect(),
+            cycle: way.cycle.map(|at| at + before + 1),
+            events: (1..).zip(events).collect(),
+            faulty,
+            inputs,
+        }
+    }
+
+    /// An execution in synchronous rounds.
+    pub(super) fn of_execution<P: Synchronous, With: Fn(Vec<u8>) -> P>(
+        census: &Census<P, With>,
+        execution: &Execution,
+        name: Name,
+    ) -> Self
+    where
+        P::Msg: Display,
+    {
+        let (mut events, faulty) = (Vec::new(), execution.faults.who());
+        let states = census.replay(execution, &mut |(from, to, msg)| {
+            let round = msg.round() as usize;
+            let letter = Letter { from: *from, sent: round - 1, says: msg.to_string() };
+            let what = Happening::Arrival(letter, None);
+            events.push((round, Event { node: *to, what, result: None }));
+        });
+        // Who has not crashed is one round beyond the last.
+        let last = states.iter().map(|state| state.round() as usize - 1).max().unwrap_or_default();
+        for (node, state) in (0..).map(NodeId).zip(&states) {
+            if state.crashed() {
+                let what = Happening::Crash;
+                events.push((state.round() as usize - 1, Event { node, what, result: None }));
+            } else if let Some(value) = Rounds::<P>::decision(state) {
+                let result = Some(format!("decides {value}"));
+                let round = state.round() as usize - 1;
+                events.push((round, Event { node, what: Happening::Result, result }));
+            }
+        }
+        let inputs: String = execution.inputs.iter().map(|bit| char::from(b'0' + bit)).collect();
+        let mut witness = Self {
+            names: (0..states.len() as u8).map(|node| name(NodeId(node))).collect(),
+            inputs,
+            faulty,
+            events,
+            ..Self::default()
+        };
+        witness.lines = witness.rounds(last, matches!(execution.faults, Faults::Crash(_)));
+        witness
+    }
+
+    /// The rounds in words: what the faulty send, and in the end who decides what.
+    fn rounds(&self, last: usize, crash: bool) -> Vec<String> {
+        let name = |node: NodeId| &*self.names[node.index()];
+        let who: Vec<&str> = self.faulty.iter().map(name).collect();
+        let how = match (who.len(), crash) {
+            (0, _) => "Nobody is faulty.".to_owned(),
+            (1, true) => format!("{} crashes.", who[0]),
+            (_, true) => format!("{} crash.", who.join(", ")),
+            (1, false) => format!("{} lies.", who[0]),
+            (_, false) => format!("{} lie.", who.join(", ")),
+        };
+        let mut lines = vec![format!("The inputs are {}. {how}", self.inputs)];
+        for round in 1..=last {
+            let sends = self.faulty.iter().map(|from| self.sends(round, from));
+            let sends: Vec<String> = sends.collect();
+            let all = if sends.is_empty() {
+                "every message arrives".to_owned()
+            } else {
+                sends.join("; ")
+            };
+            lines.push(format!("Round {round}: {all}."));
+        }
+        let results = self.events.iter().filter_map(|(_, event)| {
+            Some(format!("{} {}", name(event.node), event.result.as_ref()?))
+        });
+        let results: Vec<String> = results.collect();
+        if let Some(line) = lines.last_mut() {
+            line.push_str(&format!(" In the end {}.", results.join(", ")));
+        }
+        lines
+    }
+
+    /// `D sends 0 to A, 1 to B, nothing to C`.
+    fn sends(&self, round: usize, from: NodeId) -> String {
+        let to = |to: NodeId| {
+            let says = self.events.iter().find_map(|(at, event)| match &event.what {
+                Happening::Arrival(letter, _)
+                    if (*at, event.node, letter.from) == (round, to, from) =>
+                {
+                    Some(&*letter.says)
+                }
+                _ => None,
+            });
+            format!("{} to {}", says.unwrap_or("nothing"), self.names[to.index()])
+        };
+        let others = NodeSet::first(self.names.len()).iter().filter(|to| *to != from);
+        let sent: Vec<String> = others.map(to).collect();
+        format!("{} sends {}", self.names[from.index()], sent.join(", "))
+    }
+}

@@ -1,0 +1,4 @@
+//! The tests of the models, in one program.
+
+mod stores;
+mod valency;

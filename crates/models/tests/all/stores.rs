@@ -1,0 +1,69 @@
+//! Replicated stores on whole graphs: every order in which messages can arrive.
+
+use models::Report;
+
+fn report(spec: &str, budget: u32) -> Report {
+    let mut exploration = models::start(spec, budget).unwrap_or_else(|error| panic!("{error}"));
+    while exploration.work(10_000) == machine::Progress::Working {}
+    exploration.report()
+}
+
+fn violated(report: &Report) -> Vec<&str> {
+    report.violations.iter().map(|violation| violation.property.as_str()).collect()
+}
+
+/// What is violated of a finite model, and how many states it has.
+fn found(spec: &str) -> (bool, u32) {
+    let report = report(spec, 3_000_000);
+    assert!(!report.is_cut, "{spec} is finite");
+    (violated(&report).is_empty(), report.states)
+}
+
+/// Write-back, or readers that ask all, make the register atomic; quorums must meet.
+#[test]
+#[ignore = "slow: cargo xtask test"]
+fn what_a_register_over_quorums_needs() {
+    assert_eq!(found("register"), (true, 58_538));
+    assert_eq!(found("register write-back=always"), (true, 106_934));
+    assert_eq!(found("register crash=yes"), (true, 123_742));
+    assert_eq!(found("register write-back=never"), (false, 12_200));
+    assert_eq!(found("register r=3 w=1 write-back=never"), (true, 8_977));
+    assert_eq!(found("register r=1"), (false, 145_353));
+}
+
+#[test]
+fn the_shortest_inversion_takes_ten_steps() {
+    let witness = &report("register write-back=never", 100_000).violations[0].witness;
+    let expected = "The start.\n\
+        the client of A writes 1\n\
+        B receives Query A#1 k0 from A\n\
+        A receives Answer A#1 0@0 from B\n\
+        the client of B reads\n\
+        A receives Query B#1 k0 from B\n\
+        B receives Answer B#1 1@1A from A, and answers 1\n\
+        C receives word that the register held 1 from B\n\
+        the client of C reads\n\
+        B receives Query C#1 k0 from C\n\
+        C receives Answer C#1 0@0 from B, and answers 0";
+    assert_eq!(witness.join("\n"), expected);
+}
+
+/// Quorums of phase 1 must meet those of phase 2, and those of phase 2 not each other.
+#[test]
+#[ignore = "slow: cargo xtask test"]
+fn flexible_paxos_needs_its_phases_to_meet() {
+    for safe in ["paxos q1=3 q2=1", "paxos q1=1 q2=3"] {
+        assert!(found(safe).0, "{safe}");
+    }
+    for broken in ["paxos q1=2 q2=1", "paxos q1=1 q2=2"] {
+        assert_eq!(violated(&report(broken, 200_000)), ["agreement"], "{broken}");
+    }
+}
+
+/// Every order of two conflicting commands, one of them or both taken over at any moment.
+#[test]
+#[ignore = "slow: cargo xtask test"]
+fn egalitarian_paxos_agrees_whenever_commands_are_taken_over() {
+    assert_eq!(found("epaxos recoverers=0"), (true, 2_312));
+    assert_eq!(found("epaxos"), (true, 430_635));
+}

@@ -1,0 +1,179 @@
+//! Agreement among liars without timing, by coins that a trusted dealer has shared out beforehand.
+//!
+//! After M. O. Rabin, "Randomized Byzantine generals" (FOCS 1983), called *the paper* here; fewer than a tenth of n
+//! processes lie, t at most. In each round a process polls n - t values and counts the most frequent one. Then a
+//! lottery opens the round's coin, which picks the threshold for keeping that value: n/2 or n - 2t. Liars can split the
+//! honest at one threshold, but not at both. A process that meets the high threshold when the coin picks the low one
+//! knows that all keep its value, and decides.
+//!
+//! Deviations: values are bits, and 0 stands for the paper's default, "system faulty". In place of passing on signed
+//! announcements, a process that has decided takes part until the coin picks the low threshold again: by then all
+//! have decided.
+
+use crate::byzantine::common_coin::{CommonCoin, Message, Says};
+use crate::byzantine::{Byzantine, Votes, Word, tell_all};
+use crate::consensus::{Bit, Consensus, Note};
+use crate::invariant::{Invariant, Invariants, OfStates, conflict};
+use machine::{Effects, Event, Machine, NodeId, NodeSet};
+use std::fmt::{Display, Formatter, Result};
+
+/// The most liars that `n` processes tolerate: fewer than a tenth.
+#[must_use]
+pub const fn tolerated(n: usize) -> usize {
+    n.saturating_sub(1) / 10
+}
+
+/// The configuration, the same at every process.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Rabin {
+    /// What each process starts with.
+    pub inputs: Vec<Bit>,
+    /// The dealt coins of 64 rounds, which then come again.
+    pub coins: u64,
+}
+
+/// What one process knows.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+pub struct State {
+    me: NodeId,
+    round: u32,
+    value: Bit,
+    /// How many told the most frequent value of this round, once the poll is complete.
+    count: Option<u8>,
+    decided: Option<Bit>,
+    stopped: bool,
+    votes: Votes<Message>,
+}
+
+impl State {
+    fn voters(&self, round: u32) -> [NodeSet; 2] {
+        [0, 1].map(|value| self.votes.of(Message { round, says: Says::Estimate(value) }))
+    }
+}
+
+impl Rabin {
+    fn begin(&self, state: &mut State, out: &mut Effects<Self>) {
+        debug_assert!(!state.stopped);
+        (state.round, state.count) = (state.round + 1, None);
+        out.note(Note::Began(state.round));
+        self.say(state, Says::Estimate(state.value), out);
+    }
+
+    fn say(&self, state: &mut State, says: Says, out: &mut Effects<Self>) {
+        let msg = Message { round: state.round, says };
+        let new = state.votes.add(msg, state.me);
+        debug_assert!(new, "a process votes once");
+        tell_all(self, state.me, &msg, out);
+    }
+
+    /// Completes the poll if enough values are in; returns whether it did.
+    fn poll(&self, state: &mut State, out: &mut Effects<Self>) -> bool {
+        let n = self.inputs.len();
+        let [zeros, ones] = state.voters(state.round).map(NodeSet::len);
+        debug_assert!(zeros + ones <= n, "one value of each process counts");
+        let complete = state.count.is_none() && zeros + ones >= n - tolerated(n);
+        if complete {
+            (state.value, state.count) = (Bit::from(ones > zeros), Some(ones.max(zeros) as u8));
+            self.say(state, Says::Share, out);
+        }
+        complete
+    }
+
+    /// Opens the coin and ends the round if enough shares are in; returns whether it did.
+    fn lottery(&self, state: &mut State, out: &mut Effects<Self>) -> bool {
+        let n = self.inputs.len();
+        let shares = state.votes.of(Message { round: state.round, says: Says::Share }).len();
+        let Some(count) = state.count.filter(|_| shares > tolerated(n)) else { return false };
+        let (count, coin) = (usize::from(count), (self.coins >> (state.round % 64) & 1) as Bit);
+        let (low, high) = (2 * count >= n, count >= n - 2 * tolerated(n));
+        debug_assert!(low || !high);
+        if ![low, high][usize::from(coin)] {
+            state.value = 0;
+        }
+        out.note(Note::Flipped(coin));
+        out.note(Note::Adopted(state.value));
+        state.stopped = coin == 0 && state.decided.is_some();
+        if !state.stopped {
+            if coin == 0 && high {
+                state.decided = Some(state.value);
+                out.note(Note::Decided(state.value));
+            }
+            self.begin(state, out);
+        }
+        true
+    }
+}
+
+impl Invariants for Rabin {
+    const INVARIANTS: &[OfStates<Self>] = &[Invariant {
+        id: "kept",
+        name: "Persistence",
+        sentence: "Once a value is decided, all hold it in every later round.",
+        falls: |_, all| {
+            conflict(all, |a, b| b.round >= a.round && a.decided.is_some_and(|it| it != b.value))
+        },
+    }];
+}
+
+impl Machine for Rabin {
+    type State = State;
+    type Disk = Option<State>;
+    type Msg = Message;
+    type Timer = ();
+    type Note = Note;
+
+    fn boot(&self, me: NodeId, disk: Option<State>, out: &mut Effects<Self>) -> State {
+        disk.unwrap_or_else(|| {
+            let mut state = State { me, value: self.inputs[me.index()], ..State::default() };
+            self.begin(&mut state, out);
+            state
+        })
+    }
+
+    fn step(&self, _: NodeId, state: &mut State, event: Event<Self>, out: &mut Effects<Self>) {
+        let Event::Message { from, msg } = event else { return };
+        let [zeros, ones] = state.voters(msg.round);
+        if msg.says == Says::Share || !zeros.union(ones).contains(from) {
+            state.votes.add(msg, from);
+        }
+        while !state.stopped && (self.poll(state, out) || self.lottery(state, out)) {}
+    }
+
+    /// All is on disk.
+    fn crash(&self, state: State) -> Option<State> {
+        Some(state)
+    }
+}
+
+impl Consensus for Rabin {
+    fn inputs(&self) -> &[Bit] {
+        &self.inputs
+    }
+
+    fn decision(state: &State) -> Option<Bit> {
+        state.decided
+    }
+}
+
+impl Byzantine for Rabin {
+    fn word(msg: &Message) -> Word {
+        CommonCoin::word(msg)
+    }
+
+    fn saying(msg: &Message, value: Bit) -> Message {
+        CommonCoin::saying(msg, value)
+    }
+
+    /// The sender's, and on a share the dealer's.
+    fn signatures(&self, msg: &Message) -> u32 {
+        1 + u32::from(msg.says == Says::Share)
+    }
+}
+
+/// `round 2, estimate 1`, then `, decided 1`.
+impl Display for State {
+    fn fmt(&self, f: &mut Formatter<'_>) -> Result {
+        write!(f, "round {}, estimate {}", self.round, self.value)?;
+        self.decided.map_or(Ok(()), |value| write!(f, ", decided {value}"))
+    }
+}

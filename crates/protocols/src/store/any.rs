@@ -1,0 +1,193 @@
+//! Several stores as one server, so that whoever runs any of them carries one simulator.
+
+use crate::store::client::{OpId, Out, Outcome, Server, ServerEvent, Session};
+use crate::store::dynamo::Dynamo;
+use crate::store::raft::Raft;
+use machine::{NodeId, Reading, Time};
+use std::hash::{Hash, Hasher};
+use std::ops::RangeInclusive;
+
+/// Raft or Dynamo.
+pub type Store = Either<Raft, Dynamo>;
+
+/// An enum of stores, named with all its type parameters and what it is by default, and then each side with its
+/// parameter, its place in what clients carry, and the name of what takes in its effects.
+macro_rules! one_of {
+    ($(#[$doc:meta])* $name:ident $all:tt, $zero:ident; $($rest:tt)+) => {
+        one_of!(@ $(#[$doc])* $name $all $all, $zero; $($rest)+);
+    };
+    (
+        @ $(#[$doc:meta])* $name:ident ($first:ident $($of:ident)+) $all:tt, $zero:ident;
+        $($side:ident $mine:ident $seen:tt $part:ident),+
+    ) => {
+        $(#[$doc])*
+        #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+        pub enum $name<$first, $($of),+> {
+            $(
+                /// One of them.
+                $side($mine),
+            )+
+        }
+
+        /// As what it is: a run's hash is that of the store alone.
+        impl<$first: Hash, $($of: Hash),+> Hash for $name<$first, $($of),+> {
+            fn hash<H: Hasher>(&self, hasher: &mut H) {
+                match self {
+                    $(Self::$side(it) => it.hash(hasher),)+
+                }
+            }
+        }
+
+        /// Of an empty disk nobody can tell whose it is.
+        impl<$first: Default, $($of),+> Default for $name<$first, $($of),+> {
+            fn default() -> Self {
+                Self::$zero($first::default())
+            }
+        }
+
+        /// Of either store a client carries nothing of the others.
+        impl<$first: Session, $($of: Session),+> Session for ($first, $($of),+) {
+            fn learn(&mut self, news: Self) {
+                $(self.$seen.learn(news.$seen);)+
+            }
+        }
+
+        impl<$first: Server, $($of: Server),+> Server for $name<$first, $($of),+> {
+            type State = $name<$first::State, $($of::State),+>;
+            type Disk = $name<$first::Disk, $($of::Disk),+>;
+            type Peer = $name<$first::Peer, $($of::Peer),+>;
+            type Timer = $name<$first::Timer, $($of::Timer),+>;
+            type Note = $name<$first::Note, $($of::Note),+>;
+            type Session = ($first::Session, $($of::Session),+);
+
+            const READS_CLOCK: bool = $first::READS_CLOCK $(|| $of::READS_CLOCK)+;
+
+            fn route(&self, home: NodeId, id: OpId) -> NodeId {
+                match self {
+                    $(Self::$side(store) => store.route(home, id),)+
+                }
+            }
+
+            fn boot(&self, me: NodeId, disk: Self::Disk, out: &mut dyn Out<Self>) -> Self::State {
+                match self {
+                    $(Self::$side(store) => {
+                        let disk = if let $name::$side(disk) = disk { disk } else { Default::default() };
+                        $name::$side(store.boot(me, disk, &mut $part(out)))
+                    })+
+                }
+            }
+
+            fn step(
+                &self,
+                me: NodeId,
+                state: &mut Self::State,
+                event: ServerEvent<Self>,
+                out: &mut dyn Out<Self>,
+            ) {
+                match (self, state) {
+                    $((Self::$side(store), $name::$side(state)) => {
+                        let event = match event {
+                            ServerEvent::Request(id, op, seen) => {
+                                ServerEvent::Request(id, op, seen.$seen)
+                            }
+                            ServerEvent::Peer(from, $name::$side(peer)) => {
+                                ServerEvent::Peer(from, peer)
+                            }
+                            ServerEvent::Timeout($name::$side(timer)) => {
+                                ServerEvent::Timeout(timer)
+                            }
+                            ServerEvent::Chosen(pick) => ServerEvent::Chosen(pick),
+                            // No server of another is in the system.
+                            _ => return,
+                        };
+                        store.step(me, state, event, &mut $part(out));
+                    })+
+                    _ => {}
+                }
+            }
+
+            fn takes(&self, node: NodeId, code: u32) -> bool {
+                match self {
+                    $(Self::$side(store) => store.takes(node, code),)+
+                }
+            }
+
+            fn command(&self, state: &mut Self::State, out: &mut dyn Out<Self>) {
+                match (self, state) {
+                    $((Self::$side(store), $name::$side(state)) => {
+                        store.command(state, &mut $part(out));
+                    })+
+                    _ => debug_assert!(false, "all servers are of one store"),
+                }
+            }
+
+            fn crash(&self, state: Self::State) -> Self::Disk {
+                match (self, state) {
+                    $((Self::$side(store), $name::$side(state)) => {
+                        $name::$side(store.crash(state))
+                    })+
+                    _ => $name::default(),
+                }
+            }
+        }
+
+        $(part!($name $all $side $mine $seen $part);)+
+    };
+}
+
+/// What one store of several writes its effects into.
+macro_rules! part {
+    ($name:ident ($($of:ident)+) $side:ident $mine:ident $seen:tt $part:ident) => {
+        struct $part<'a, $($of: Server),+>(&'a mut dyn Out<$name<$($of),+>>);
+
+        impl<$($of: Server),+> Out<$mine> for $part<'_, $($of),+> {
+            fn clock(&self) -> Reading {
+                self.0.clock()
+            }
+
+            fn send(&mut self, to: NodeId, peer: $mine::Peer) {
+                self.0.send(to, $name::$side(peer));
+            }
+
+            fn answer(&mut self, id: OpId, outcome: Outcome, seen: $mine::Session) {
+                let mut all = <$name<$($of),+> as Server>::Session::default();
+                all.$seen = seen;
+                self.0.answer(id, outcome, all);
+            }
+
+            fn set_timer(&mut self, timer: $mine::Timer, after: RangeInclusive<Time>) {
+                self.0.set_timer($name::$side(timer), after);
+            }
+
+            fn cancel_timer(&mut self, timer: $mine::Timer) {
+                self.0.cancel_timer($name::$side(timer));
+            }
+
+            fn choose(&mut self, of: u32) {
+                self.0.choose(of);
+            }
+
+            fn note(&mut self, note: $mine::Note) {
+                self.0.note($name::$side(note));
+            }
+        }
+    };
+}
+
+one_of!(
+    /// One thing or another; a store, its states, its messages. Every server of a system is of the same store.
+    Either (L R), Left;
+    Left L 0 LeftPart, Right R 1 RightPart
+);
+
+one_of!(
+    /// One of three, like [`Either`].
+    OneOfThree (A B C), First;
+    First A 0 First3, Second B 1 Second3, Third C 2 Third3
+);
+
+one_of!(
+    /// One of five, like [`Either`].
+    OneOfFive (A B C D E), First;
+    First A 0 First5, Second B 1 Second5, Third C 2 Third5, Fourth D 3 Fourth5, Fifth E 4 Fifth5
+);

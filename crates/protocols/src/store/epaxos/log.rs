@@ -1,0 +1,290 @@
+//! What a server knows of all commands.
+
+use super::Ballot;
+use crate::store::client::{Key, OpId, Outcome, Value};
+use machine::NodeId;
+
+/// The most servers: dependencies lie in place.
+pub const SERVERS_MAX: usize = 9;
+
+/// The name of a command: the `number`-th of its key that `server` coordinates, from 1.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub struct CommandId {
+    /// Its key.
+    pub key: Key,
+    /// Its number.
+    pub number: u32,
+    /// Its coordinator.
+    pub server: NodeId,
+}
+
+/// What a client asked for.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub struct Command {
+    /// The client's operation.
+    pub op: OpId,
+    /// What it writes; nothing if it reads.
+    pub write: Option<Value>,
+}
+
+impl Command {
+    /// Whether the order of two commands of one key matters.
+    #[must_use]
+    pub fn conflicts(&self, other: &Self) -> bool {
+        self.write.is_some() || other.write.is_some()
+    }
+}
+
+/// Dependencies: of each server all commands of the key up to a number.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub struct Deps([u32; SERVERS_MAX]);
+
+impl Deps {
+    /// Whether a command is among them.
+    #[must_use]
+    pub fn contains(&self, id: CommandId) -> bool {
+        id.number <= self.up_to(id.server)
+    }
+
+    /// The highest number of a server's.
+    #[must_use]
+    pub fn up_to(&self, server: NodeId) -> u32 {
+        self.0[server.index()]
+    }
+
+    /// Adds a command, and all that its server coordinated before it.
+    pub fn add(&mut self, id: CommandId) {
+        let up_to = &mut self.0[id.server.index()];
+        *up_to = (*up_to).max(id.number);
+        debug_assert!(self.contains(id));
+    }
+
+    /// Adds all of `other`.
+    pub fn join(&mut self, other: &Self) {
+        self.0.iter_mut().zip(&other.0).for_each(|(mine, theirs)| *mine = (*mine).max(*theirs));
+        debug_assert!(self.0.iter().zip(&other.0).all(|(mine, theirs)| mine >= theirs));
+    }
+
+    /// How many there are.
+    pub(super) fn len(&self) -> u32 {
+        self.0.iter().sum()
+    }
+}
+
+/// What may be committed under a command's name.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub struct Proposal {
+    /// The command, or nothing: a no-op.
+    pub command: Option<Command>,
+    /// What must be executed before it.
+    pub deps: Deps,
+}
+
+impl Proposal {
+    /// Nothing, depending on nothing.
+    pub(super) const NO_OP: Self = Self { command: None, deps: Deps([0; SERVERS_MAX]) };
+}
+
+/// How far a command is at a server.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum Phase {
+    /// Only its name is known, or what a recovery said of it.
+    #[default]
+    Initial,
+    /// The server has told its coordinator of conflicts.
+    PreAccepted,
+    /// The server has voted for a proposal.
+    Accepted,
+    /// What stands under its name is decided.
+    Committed,
+    /// That has been executed here.
+    Executed,
+}
+
+/// A command as a server knows it; the paper's variables in brackets.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
+pub struct Instance {
+    /// Below this ballot nothing is accepted (bal).
+    pub(super) ballot: Ballot,
+    /// The ballot of its last vote (abal).
+    pub(super) voted: Ballot,
+    /// How far it is (phase).
+    pub phase: Phase,
+    /// The command and its dependencies as its coordinator first proposed them (initCmd, initDep).
+    pub(super) first: Option<(Command, Deps)>,
+    /// What the server answered, voted for, or knows to be committed (cmd, dep).
+    pub proposal: Option<Proposal>,
+    /// The highest number that a [`super::Peer::Waiting`] told.
+    pub(super) waits: u8,
+}
+
+const _: () = assert!(size_of::<Instance>() == 116, "what the module says of its memory");
+
+impl Instance {
+    /// The command, if it is known and is not known to be a no-op.
+    fn command(&self) -> Option<Command> {
+        let proposed = self.proposal.and_then(|proposal| proposal.command);
+        if self.is_committed() { proposed } else { self.first.map(|it| it.0).or(proposed) }
+    }
+
+    /// What is committed under its name.
+    #[must_use]
+    pub fn committed(&self) -> Option<Proposal> {
+        self.proposal.filter(|_| self.is_committed())
+    }
+
+    pub(super) fn is_committed(&self) -> bool {
+        self.phase >= Phase::Committed
+    }
+}
+
+/// The last operation of a client.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub(super) struct Session {
+    pub(super) op: OpId,
+    /// The command that it is, or last was.
+    pub(super) id: CommandId,
+    pub(super) outcome: Option<Outcome>,
+}
+
+/// The commands of one key.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub(super) struct Space {
+    key: Key,
+    /// By server and number.
+    instances: [Vec<Instance>; SERVERS_MAX],
+    /// Of each server all up to this number are executed.
+    pub(super) executed: Deps,
+    /// What the register holds.
+    pub(super) value: Value,
+}
+
+impl Space {
+    /// Counts on the executed commands without a gap.
+    pub(super) fn advance(&mut self) {
+        for (server, list) in (0..).map(NodeId).zip(&self.instances) {
+            let from = self.executed.up_to(server);
+            let more = list[from as usize..].iter();
+            let more = more.take_while(|instance| instance.phase == Phase::Executed).count() as u32;
+            self.executed.add(CommandId { key: self.key, number: from + more, server });
+        }
+    }
+}
+
+/// What survives a crash: everything that was told to others.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+pub struct Disk {
+    /// By key.
+    spaces: Vec<Space>,
+    /// By client.
+    pub(super) sessions: Vec<Session>,
+}
+
+impl Disk {
+    /// The keys of which it knows a command.
+    pub fn keys(&self) -> impl Iterator<Item = Key> {
+        self.spaces.iter().map(|space| space.key)
+    }
+
+    /// What the register holds.
+    #[must_use]
+    pub fn value(&self, key: Key) -> Value {
+        self.space(key).map_or(0, |space| space.value)
+    }
+
+    /// The commands of a key in order of server and number.
+    pub fn commands(&self, key: Key) -> impl Iterator<Item = (CommandId, &Instance)> {
+        self.beyond(key, Deps::default())
+    }
+
+    /// Those that have not been executed, and some that have.
+    pub(super) fn recent(&self, key: Key) -> impl Iterator<Item = (CommandId, &Instance)> {
+        self.beyond(key, self.space(key).map_or_else(Deps::default, |space| space.executed))
+    }
+
+    fn beyond(&self, key: Key, deps: Deps) -> impl Iterator<Item = (CommandId, &Instance)> {
+        let spaces = self.space(key).into_iter();
+        spaces.flat_map(move |space| {
+            let servers = (0..).map(NodeId).zip(&space.instances);
+            servers.flat_map(move |(server, instances)| {
+                let known = deps.up_to(server);
+                let numbered = (known + 1..).zip(&instances[known as usize..]);
+                numbered.map(move |(number, it)| (CommandId { key, number, server }, it))
+            })
+        })
+    }
+
+    /// What is known of a command.
+    #[must_use]
+    pub fn instance(&self, id: CommandId) -> Instance {
+        let instances = self.space(id.key).map(|space| &space.instances[id.server.index()]);
+        let found = instances.and_then(|list| list.get(id.number as usize - 1));
+        found.copied().unwrap_or_default()
+    }
+
+    /// The same, to be changed; who knows a command's name knows of all before it.
+    pub(super) fn instance_mut(&mut self, id: CommandId) -> &mut Instance {
+        debug_assert!(id.number > 0, "commands count from 1");
+        let list = &mut self.space_mut(id.key).instances[id.server.index()];
+        let at = id.number as usize - 1;
+        if list.len() <= at {
+            list.resize(at + 1, Instance::default());
+        }
+        &mut list[at]
+    }
+
+    /// Learns the names of all commands that something depends on.
+    pub(super) fn name(&mut self, key: Key, deps: &Deps) {
+        for server in (0..SERVERS_MAX as u8).map(NodeId) {
+            let number = deps.up_to(server);
+            if number > 0 {
+                self.instance_mut(CommandId { key, number, server });
+            }
+        }
+    }
+
+    /// The name of the next command of a server.
+    pub(super) fn next(&mut self, key: Key, server: NodeId) -> CommandId {
+        let number = self.space_mut(key).instances[server.index()].len() as u32 + 1;
+        CommandId { key, number, server }
+    }
+
+    /// The commands known here that conflict with `command`. Those that its coordinator proposed
+    /// later are left out: they depend on it anyway.
+    pub(super) fn conflicts(&self, id: CommandId, command: &Command) -> Deps {
+        let mut deps = Deps::default();
+        let Some(space) = self.space(id.key) else { return deps };
+        for (server, instances) in (0..).map(NodeId).zip(&space.instances) {
+            let is = |it: &Instance| it.command().is_some_and(|other| command.conflicts(&other));
+            let later = if server == id.server { id.number as usize - 1 } else { usize::MAX };
+            if let Some(at) = instances[..later.min(instances.len())].iter().rposition(is) {
+                deps.add(CommandId { key: id.key, number: at as u32 + 1, server });
+            }
+        }
+        deps
+    }
+
+    /// Whether there are commands of a key that have not been executed.
+    pub(super) fn is_open(&self, key: Key) -> bool {
+        let open = |space: &Space| {
+            let servers = (0..).map(NodeId).zip(&space.instances);
+            servers.into_iter().any(|(at, list)| space.executed.up_to(at) < list.len() as u32)
+        };
+        self.space(key).is_some_and(open)
+    }
+
+    pub(super) fn space(&self, key: Key) -> Option<&Space> {
+        let at = self.spaces.binary_search_by_key(&key, |space| space.key).ok()?;
+        Some(&self.spaces[at])
+    }
+
+    pub(super) fn space_mut(&mut self, key: Key) -> &mut Space {
+        let at = self.spaces.binary_search_by_key(&key, |space| space.key).unwrap_or_else(|at| {
+            let (instances, executed) = (Default::default(), Deps::default());
+            self.spaces.insert(at, Space { key, instances, executed, value: 0 });
+            at
+        });
+        debug_assert!(self.spaces.is_sorted_by(|a, b| a.key < b.key));
+        &mut self.spaces[at]
+    }
+}

@@ -1,0 +1,111 @@
+//! What lazy replication promises, judged at every step: with every mechanism in place none of it falls.
+
+use super::{Lazy, Stamp, State};
+use crate::store::client::{Key, OpId};
+use machine::NodeId;
+
+/// A promise; it tells why server `at` breaks it.
+pub type Invariant =
+    crate::invariant::Invariant<fn(&Ghost, &Lazy, (NodeId, &State)) -> Option<String>>;
+
+/// Causes come first.
+pub const CAUSES_FIRST: Invariant = Invariant {
+    id: "causes-first",
+    name: "causal order",
+    sentence: "A server that shows a value has all that its writer had seen.",
+    falls: causes_first,
+};
+
+/// The later write wins.
+pub const LATER_WINS: Invariant = Invariant {
+    id: "later-wins",
+    name: "order of timestamps",
+    sentence: "A write that begins after another was acknowledged has a later timestamp.",
+    falls: later_wins,
+};
+
+/// Nothing comes back.
+pub const NEVER_BACK: Invariant = Invariant {
+    id: "never-back",
+    name: "lasting deletions",
+    sentence: "A server never goes back to a value that it has replaced or deleted.",
+    falls: never_back,
+};
+
+/// All of them.
+pub const ALL: [&Invariant; 3] = [&CAUSES_FIRST, &LATER_WINS, &NEVER_BACK];
+
+/// What is remembered of a run.
+#[derive(Clone, Debug, Default)]
+pub struct Ghost {
+    /// The last write of each client.
+    begun: Vec<OpId>,
+    /// The latest timestamp that was acknowledged, by key.
+    acknowledged: Vec<(Key, Stamp)>,
+    /// What each server has shown last of each key, and whether it has deleted it since.
+    shown: Vec<(NodeId, Key, Stamp, bool)>,
+}
+
+impl Ghost {
+    /// Shows it a server after a step; what falls.
+    pub fn observe(
+        &mut self,
+        lazy: &Lazy,
+        server: (NodeId, &State),
+    ) -> Vec<(&'static str, String)> {
+        let falls = |it: &Invariant| Some((it.id, (it.falls)(self, lazy, server)?));
+        let fallen = ALL.into_iter().filter_map(falls).collect();
+        self.remember(server);
+        fallen
+    }
+
+    fn remember(&mut self, (at, state): (NodeId, &State)) {
+        for write in &state.writes {
+            self.begun.retain(|op| op.client != write.op.client);
+            self.begun.push(write.op);
+            if write.acknowledged && self.latest(write.key).is_none_or(|last| last < write.stamp) {
+                self.acknowledged.retain(|(key, _)| *key != write.key);
+                self.acknowledged.push((write.key, write.stamp));
+            }
+        }
+        for (_, key, _, deleted) in self.shown.iter_mut().filter(|shown| shown.0 == at) {
+            *deleted = state.entry(*key).is_none();
+        }
+        for entry in &state.entries {
+            self.shown.retain(|shown| (shown.0, shown.1) != (at, entry.key));
+            self.shown.push((at, entry.key, entry.stamp, false));
+        }
+    }
+
+    fn latest(&self, key: Key) -> Option<Stamp> {
+        self.acknowledged.iter().find(|one| one.0 == key).map(|one| one.1)
+    }
+}
+
+/// [`CAUSES_FIRST`]: does it lack something that it shows the effect of?
+pub fn causes_first(_: &Ghost, lazy: &Lazy, (at, state): (NodeId, &State)) -> Option<String> {
+    let early = state.entries.iter().find(|entry| !lazy.has_causes(state, entry))?;
+    Some(format!("{at} shows {} without its cause", early.value))
+}
+
+/// [`LATER_WINS`]: has a new write an earlier timestamp than an acknowledged one?
+pub fn later_wins(ghost: &Ghost, _: &Lazy, (at, state): (NodeId, &State)) -> Option<String> {
+    let new = state.writes.iter().filter(|write| !ghost.begun.contains(&write.op));
+    let beaten =
+        |write: &&super::Write| ghost.latest(write.key).is_some_and(|last| write.stamp < last);
+    let write = new.into_iter().find(beaten)?;
+    Some(format!(
+        "{at} writes at {}, and something later was acknowledged before",
+        write.stamp.time
+    ))
+}
+
+/// [`NEVER_BACK`]: does it show something that it had deleted or replaced?
+pub fn never_back(ghost: &Ghost, _: &Lazy, (at, state): (NodeId, &State)) -> Option<String> {
+    let back = |key, stamp| {
+        let mut shown = ghost.shown.iter().filter(|shown| (shown.0, shown.1) == (at, key));
+        shown.any(|(.., last, deleted)| stamp < *last || *deleted && stamp == *last)
+    };
+    let entry = state.entries.iter().find(|entry| back(entry.key, entry.stamp))?;
+    Some(format!("{at} shows {} again", entry.value))
+}

@@ -1,0 +1,35 @@
+//! Messages in words, for traces and narrators.
+
+use super::{Peer, Seen};
+use crate::store::client::Wire;
+use std::fmt::{Display, Formatter, Result};
+
+impl Display for Peer {
+    fn fmt(&self, f: &mut Formatter<'_>) -> Result {
+        match self {
+            Self::Raft(msg) => msg.fmt(f),
+            Self::Read(id, key) => write!(f, "Read {id} k{key}"),
+            Self::Outcome(id, outcome, at) => write!(f, "Outcome {id} {outcome}, at {at}"),
+            Self::HowFar(question) => write!(f, "HowFar #{question}"),
+            Self::SoFar(question, index) => write!(f, "SoFar #{question}, committed {index}"),
+        }
+    }
+}
+
+/// `7`, or `7 in snapshot 3`.
+impl Display for Seen {
+    fn fmt(&self, f: &mut Formatter<'_>) -> Result {
+        write!(f, "{}", self.at)?;
+        if self.snapshot > 0 { write!(f, " in snapshot {}", self.snapshot) } else { Ok(()) }
+    }
+}
+
+impl Display for Wire<Peer, Seen> {
+    fn fmt(&self, f: &mut Formatter<'_>) -> Result {
+        match self {
+            Self::Request(id, op, seen) => write!(f, "Request {id} {op}, seen {seen}"),
+            Self::Response(id, outcome, seen) => write!(f, "Response {id} {outcome}, seen {seen}"),
+            Self::Peer(msg) => msg.fmt(f),
+        }
+    }
+}

@@ -1,0 +1,224 @@
+//! A replica: it wants the lock, and serves clients while it takes it for its own.
+
+use super::{Act, Copy, Disk, Epoch, Lock, Note, Out, Peer, Timer};
+use crate::store::client::{Key, Op, OpId, Outcome, ServerEvent};
+use machine::NodeId;
+use std::collections::BTreeMap;
+
+/// A replica.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct Replica {
+    beat: u32,
+    /// The last token that it gave back: no grant under it counts any more, however late it comes.
+    returned: Epoch,
+    /// Who has the lock, as far as it has heard.
+    holder: Option<NodeId>,
+    lease: Option<Lease>,
+    memory: BTreeMap<u8, Copy>,
+    /// What the storage has not answered yet, at most one operation a client, and who asked.
+    waiting: Vec<(NodeId, OpId, Op)>,
+}
+
+/// What a replica takes for its right.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub struct Lease {
+    /// Its token.
+    pub epoch: Epoch,
+    /// The beat at which it ends.
+    until: u32,
+    /// Whether the holder knows what is stored.
+    loaded: bool,
+}
+
+impl Replica {
+    /// The lease that it relies on.
+    #[must_use]
+    pub fn lease(&self) -> Option<Lease> {
+        self.lease
+    }
+
+    /// What it remembers of a key, if it relies on that.
+    #[must_use]
+    pub fn copy(&self, key: Key) -> Option<Copy> {
+        self.lease.filter(|lease| lease.loaded)?;
+        Some(self.cached(key))
+    }
+
+    pub(super) fn disk(&self) -> Disk {
+        Disk::Replica(self.beat, self.returned)
+    }
+
+    fn learn(&mut self, key: Key, copy: Copy) {
+        self.memory.insert(key, copy.max(self.cached(key)));
+    }
+
+    /// The value of a key in this replica's memory.
+    fn cached(&self, key: u8) -> Copy {
+        self.memory.get(&key).copied().unwrap_or_default()
+    }
+
+    fn stop(&mut self, out: &mut Out) {
+        if let Some(lease) = self.lease.take() {
+            out.note(Note::Stops(lease.epoch));
+        }
+    }
+}
+
+impl Lock {
+    /// The first replica asks for the lock at once, the others at their first beat.
+    pub(super) fn boot_replica(
+        &self,
+        me: NodeId,
+        (last, returned): (u32, Epoch),
+        out: &mut Out,
+    ) -> Replica {
+        let beat = last + self.beats();
+        if me == NodeId(0) {
+            out.send(self.service(), Peer::Ask(beat));
+        }
+        out.set_timer(Timer::Beat, self.beat()..=self.beat());
+        let (memory, waiting) = (BTreeMap::new(), Vec::new());
+        Replica { beat, returned, holder: None, lease: None, memory, waiting }
+    }
+
+    pub(super) fn step_replica(
+        &self,
+        me: NodeId,
+        it: &mut Replica,
+        event: ServerEvent<Self>,
+        out: &mut Out,
+    ) {
+        match event {
+            ServerEvent::Timeout(_) => self.count(it, out),
+            ServerEvent::Request(id, op, ()) => {
+                let holder = it.holder.filter(|holder| *holder != me && it.lease.is_none());
+                match holder {
+                    Some(holder) => out.send(holder, Peer::Forward(id, op)),
+                    None => self.serve(it, (id.client, id, op), out),
+                }
+            }
+            ServerEvent::Peer(from, peer) => self.hear(me, it, (from, peer), out),
+            ServerEvent::Chosen(_) => {}
+        }
+    }
+
+    fn count(&self, it: &mut Replica, out: &mut Out) {
+        it.beat += 1;
+        if it.lease.is_some_and(|lease| lease.until <= it.beat) {
+            it.stop(out);
+        }
+        if let Some(lease) = it.lease.filter(|lease| !lease.loaded) {
+            out.send(self.storage(), Peer::Load(lease.epoch));
+        }
+        out.send(self.service(), Peer::Ask(it.beat));
+        out.set_timer(Timer::Beat, self.beat()..=self.beat());
+    }
+
+    fn hear(&self, me: NodeId, it: &mut Replica, (from, peer): (NodeId, Peer), out: &mut Out) {
+        match peer {
+            Peer::Grant(epoch, asked) => {
+                it.holder = Some(me);
+                self.granted(it, epoch, asked + self.beats(), out);
+            }
+            Peer::Deny(holder, asked) => {
+                let old = it.lease.is_some_and(|lease| asked + self.beats() <= lease.until);
+                if !old {
+                    it.holder = Some(holder);
+                    it.stop(out);
+                }
+            }
+            Peer::Recall(epoch) => {
+                it.returned = it.returned.max(epoch);
+                if it.lease.is_some_and(|lease| lease.epoch <= epoch) {
+                    it.stop(out);
+                }
+                out.send(from, Peer::Return(epoch));
+            }
+            Peer::Loaded(epoch, copies) => {
+                if let Some(lease) = it.lease.as_mut().filter(|lease| lease.epoch == epoch) {
+                    lease.loaded = true;
+                    copies.into_iter().for_each(|(key, copy)| it.learn(key, copy));
+                }
+            }
+            Peer::Done(id, version) => self.done(it, id, version, out),
+            Peer::Fenced(id, highest) => {
+                if it.lease.is_some_and(|lease| lease.epoch < highest) {
+                    it.stop(out);
+                }
+                if let Some((via, ..)) = take(&mut it.waiting, id) {
+                    reply(via, id, Outcome::Refused, out);
+                }
+            }
+            Peer::Forward(id, op) => self.serve(it, (from, id, op), out),
+            Peer::Outcome(id, outcome) => out.answer(id, outcome, ()),
+            Peer::Ask(_) | Peer::Return(_) | Peer::Load(_) | Peer::Act(..) => {}
+        }
+    }
+
+    /// The lock service says that it has the lock, until a beat that may be past.
+    fn granted(&self, it: &mut Replica, epoch: Epoch, until: u32, out: &mut Out) {
+        if epoch <= it.returned
+            || until <= it.beat
+            || it.lease.is_some_and(|lease| lease.epoch > epoch)
+        {
+            return;
+        }
+        match &mut it.lease {
+            Some(lease) if lease.epoch == epoch => lease.until = until.max(lease.until),
+            lease => {
+                *lease = Some(Lease { epoch, until, loaded: false });
+                out.note(Note::Relies(epoch));
+                out.send(self.storage(), Peer::Load(epoch));
+            }
+        }
+    }
+
+    /// Does what a client asks, if it takes the lock for its own.
+    fn serve(&self, it: &mut Replica, (via, id, op): (NodeId, OpId, Op), out: &mut Out) {
+        let Some(lease) = it.lease.filter(|lease| lease.loaded) else {
+            return reply(via, id, Outcome::Refused, out);
+        };
+        let write = match op {
+            Op::Read(key) if !self.fencing => {
+                out.note(Note::Acted { epoch: lease.epoch, act: Act::Read(id), alone: true });
+                return reply(via, id, read(it, key), out);
+            }
+            Op::Read(_) => None,
+            Op::Write(key, value) => Some((key, value)),
+        };
+        it.waiting.retain(|(_, other, _)| other.client != id.client);
+        it.waiting.push((via, id, op));
+        out.send(self.storage(), Peer::Act(lease.epoch, id, write));
+    }
+
+    /// The storage has written, or says that no token was higher.
+    fn done(&self, it: &mut Replica, id: OpId, version: u32, out: &mut Out) {
+        let Some((via, _, op)) = take(&mut it.waiting, id) else { return };
+        let outcome = match op {
+            Op::Write(key, value) => {
+                it.learn(key, Copy { version, value });
+                Outcome::Written
+            }
+            Op::Read(key) => read(it, key),
+        };
+        reply(via, id, outcome, out);
+    }
+}
+
+fn take(waiting: &mut Vec<(NodeId, OpId, Op)>, id: OpId) -> Option<(NodeId, OpId, Op)> {
+    let at = waiting.iter().position(|(_, other, _)| *other == id)?;
+    Some(waiting.remove(at))
+}
+
+fn read(it: &Replica, key: Key) -> Outcome {
+    Outcome::Read(it.cached(key).value, 1)
+}
+
+/// Answers a client, or the replica that passed its request on.
+fn reply(via: NodeId, id: OpId, outcome: Outcome, out: &mut Out) {
+    if via == id.client {
+        out.answer(id, outcome, ());
+    } else {
+        out.send(via, Peer::Outcome(id, outcome));
+    }
+}

@@ -1,0 +1,352 @@
+//! Modes of operation: what a server believes of its side of the network, and what it does on that belief.
+//!
+//! Around any store. Each server says at every beat that it is there, and takes whom it heard within its
+//! patience for reachable: an eventually perfect failure detector where messages are one day on time (Chandra
+//! and Toueg 1996, section 9.1). With a majority it works as usual; without one it knows that it may be on the
+//! smaller side of a cut, or that messages are late. It cannot tell which.
+//!
+//! A server that is to stay consistent then refuses at once what it would otherwise keep clients waiting for. That
+//! is safe whether the suspicion is right or wrong. One that is to stay available goes on.
+//!
+//! Clients may reach it through services with circuit breakers ([`breaker`]).
+
+pub mod breaker;
+
+use breaker::{Callers, Chain, Fate};
+
+use crate::store::client::gate::{Admission, Gate, admit};
+use crate::store::client::{Op, OpId, Out, Outcome, Server, ServerEvent};
+use machine::{NodeId, NodeSet, Time};
+use std::hash::Hash;
+use std::ops::RangeInclusive;
+
+/// What a server believes.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum Mode {
+    /// It can reach a majority.
+    Target,
+    /// It has not heard from one for as long as its patience.
+    Minority,
+    /// It hears a majority again, and waits whether that lasts.
+    Recovery,
+}
+
+impl Mode {
+    /// All of them.
+    pub const ALL: [Self; 3] = [Self::Target, Self::Minority, Self::Recovery];
+
+    /// What it is called.
+    #[must_use]
+    pub fn name(self) -> &'static str {
+        ["target", "minority", "recovery"][self as usize]
+    }
+}
+
+/// The configuration, the same at every server.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Modes<S> {
+    /// The store.
+    pub store: S,
+    /// How many servers there are.
+    pub servers: u8,
+    /// How long a server waits for a sign of life: four beats.
+    pub patience: Time,
+    /// For how long it must hear a majority again before it works as usual; nothing without hysteresis.
+    pub hold: Time,
+    /// Whether it refuses requests in any mode but [`Mode::Target`].
+    pub refuses: bool,
+    /// The services through which clients reach it.
+    pub callers: Callers,
+}
+
+/// What servers say to each other.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum Peer<P> {
+    /// I am here.
+    Here,
+    /// Of the store.
+    Store(P),
+}
+
+/// The timers of a server.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum Timer<T> {
+    /// Say that you are here.
+    Beat,
+    /// The patience with another one is at its end.
+    Silence(NodeId),
+    /// A majority was heard for long enough.
+    Hold,
+    /// The service of this place has made no calls for long enough.
+    Rest(u8),
+    /// The window of the circuit breakers moves on.
+    Second,
+    /// Of the store.
+    Store(T),
+}
+
+/// What a server notes.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Note<N> {
+    /// It has changed its mode, on the evidence of whom it has heard lately.
+    Entered(Mode, NodeSet),
+    /// The service of this place has, on the evidence of how its calls ended.
+    Called(u8, Mode),
+    /// A call was a retry, or did not reach the server.
+    Gated(Fate),
+    /// Of the store.
+    Store(N),
+}
+
+/// What survives a crash.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+pub struct Disk<D> {
+    store: D,
+    gates: Vec<Gate>,
+    /// Whether it was ever up.
+    begun: bool,
+}
+
+impl<D> Disk<D> {
+    /// The store's.
+    pub fn store(&self) -> &D {
+        &self.store
+    }
+}
+
+/// A server while it is up.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct State<T> {
+    store: T,
+    gates: Vec<Gate>,
+    heard: NodeSet,
+    mode: Mode,
+    chain: Chain,
+}
+
+impl<T> State<T> {
+    /// The store's.
+    pub fn store(&self) -> &T {
+        &self.store
+    }
+
+    /// What it believes.
+    pub fn mode(&self) -> Mode {
+        self.mode
+    }
+
+    /// Itself, and whom it has heard within its patience.
+    pub fn heard(&self) -> NodeSet {
+        self.heard
+    }
+}
+
+/// Beats to a patience.
+const BEATS: u64 = 4;
+
+impl<S: Server> Server for Modes<S> {
+    type State = State<S::State>;
+    type Disk = Disk<S::Disk>;
+    type Peer = Peer<S::Peer>;
+    type Timer = Timer<S::Timer>;
+    type Note = Note<S::Note>;
+    type Session = S::Session;
+
+    fn route(&self, home: NodeId, id: OpId) -> NodeId {
+        self.store.route(home, id)
+    }
+
+    fn boot(&self, me: NodeId, disk: Self::Disk, out: &mut dyn Out<Self>) -> Self::State {
+        let store = self.store.boot(me, disk.store, &mut Part { out, answered: Vec::new() });
+        // At first all are there. Whoever comes back knows nothing of the others.
+        let all = NodeSet::first(self.servers.into());
+        let (heard, mode) = match disk.begun {
+            false => (all, Mode::Target),
+            true => ([me].into_iter().collect(), Mode::Minority),
+        };
+        for other in heard.without(me).iter() {
+            out.set_timer(Timer::Silence(other), self.patience..=self.patience);
+        }
+        if disk.begun {
+            out.note(Note::Entered(mode, heard));
+            (0..self.callers.count).for_each(|at| out.note(Note::Called(at, Mode::Target)));
+        }
+        self.tick(out);
+        // Beats of several servers are not in step.
+        out.set_timer(Timer::Beat, Time::ZERO..=self.patience / BEATS);
+        State { store, gates: disk.gates, heard, mode, chain: Chain::new(self.callers) }
+    }
+
+    fn step(
+        &self,
+        me: NodeId,
+        state: &mut Self::State,
+        event: ServerEvent<Self>,
+        out: &mut dyn Out<Self>,
+    ) {
+        let event = match event {
+            ServerEvent::Request(id, op, seen) => match self.request(state, id, op, out) {
+                Ok(()) => ServerEvent::Request(id, op, seen),
+                Err(Some(outcome)) => return out.answer(id, outcome, seen),
+                Err(None) => return,
+            },
+            ServerEvent::Peer(from, peer) => {
+                self.hear(state, from, out);
+                match peer {
+                    Peer::Here => return,
+                    Peer::Store(peer) => ServerEvent::Peer(from, peer),
+                }
+            }
+            ServerEvent::Timeout(Timer::Store(timer)) => ServerEvent::Timeout(timer),
+            ServerEvent::Timeout(Timer::Beat) => return self.beat(me, out),
+            ServerEvent::Timeout(Timer::Silence(other)) => {
+                debug_assert!(other != me, "nobody waits for itself");
+                state.heard.remove(other);
+                return self.look(state, out);
+            }
+            ServerEvent::Timeout(Timer::Hold) => return self.enter(state, Mode::Target, out),
+            ServerEvent::Timeout(Timer::Rest(at)) => {
+                return state.chain.rested(at, &mut self.changes(out));
+            }
+            ServerEvent::Timeout(Timer::Second) => {
+                state.chain.second += 1;
+                return self.tick(out);
+            }
+            ServerEvent::Chosen(pick) => ServerEvent::Chosen(pick),
+        };
+        let mut part = Part { out, answered: Vec::new() };
+        self.store.step(me, &mut state.store, event, &mut part);
+        for (id, good) in std::mem::take(&mut part.answered) {
+            state.chain.end(id, good, self.callers, &mut self.changes(part.out));
+        }
+    }
+
+    fn crash(&self, state: Self::State) -> Self::Disk {
+        Disk { store: self.store.crash(state.store), gates: state.gates, begun: true }
+    }
+}
+
+impl<S: Server> Modes<S> {
+    /// Lets a request through to the store, or says what its client is told. A write that was refused stays so;
+    /// one that was passed on before cannot be refused.
+    fn request(
+        &self,
+        state: &mut State<S::State>,
+        id: OpId,
+        op: Op,
+        out: &mut dyn Out<Self>,
+    ) -> Result<(), Option<Outcome>> {
+        let fate = state.chain.call(id, self.callers, &mut self.changes(out));
+        if fate != Fate::Passed {
+            out.note(Note::Gated(fate));
+        }
+        let arrives = matches!(fate, Fate::Passed | Fate::Retried);
+        let passes = arrives && (!self.refuses || state.mode == Mode::Target);
+        let admission = match op {
+            Op::Write(..) => admit(&mut state.gates, id, passes),
+            Op::Read(_) if passes => Admission::Pass,
+            Op::Read(_) => Admission::Refuse,
+        };
+        match admission {
+            Admission::Pass => Ok(()),
+            Admission::Refuse => {
+                state.chain.end(id, false, self.callers, &mut self.changes(out));
+                Err(Some(Outcome::Refused))
+            }
+            Admission::Ignore => Err((!arrives).then_some(Outcome::Unknown)),
+        }
+    }
+
+    /// Counts seconds for breakers that go by time.
+    fn tick(&self, out: &mut dyn Out<Self>) {
+        if self.callers.policy.seconds.is_some() {
+            out.set_timer(Timer::Second, Time::s(1)..=Time::s(1));
+        }
+    }
+
+    /// Notes how services change, and has those that make no calls rest.
+    fn changes<'a>(&self, out: &'a mut dyn Out<Self>) -> impl FnMut(u8, Mode) + 'a {
+        let rest = self.callers.policy.rest;
+        move |at, mode| {
+            out.note(Note::Called(at, mode));
+            if mode == Mode::Minority {
+                out.set_timer(Timer::Rest(at), rest..=rest);
+            }
+        }
+    }
+
+    fn beat(&self, me: NodeId, out: &mut dyn Out<Self>) {
+        let beat = self.patience / BEATS;
+        out.set_timer(Timer::Beat, beat..=beat);
+        for other in NodeSet::first(self.servers.into()).without(me).iter() {
+            out.send(other, Peer::Here);
+        }
+    }
+
+    /// A sign of life.
+    fn hear(&self, state: &mut State<S::State>, from: NodeId, out: &mut dyn Out<Self>) {
+        out.set_timer(Timer::Silence(from), self.patience..=self.patience);
+        if state.heard.insert(from) {
+            self.look(state, out);
+        }
+    }
+
+    /// Whom it hears has changed.
+    fn look(&self, state: &mut State<S::State>, out: &mut dyn Out<Self>) {
+        let majority = 2 * state.heard.len() > usize::from(self.servers);
+        match (majority, state.mode) {
+            (false, Mode::Target | Mode::Recovery) => {
+                out.cancel_timer(Timer::Hold);
+                self.enter(state, Mode::Minority, out);
+            }
+            (true, Mode::Minority) if self.hold == Time::ZERO => {
+                self.enter(state, Mode::Target, out);
+            }
+            (true, Mode::Minority) => {
+                out.set_timer(Timer::Hold, self.hold..=self.hold);
+                self.enter(state, Mode::Recovery, out);
+            }
+            _ => {}
+        }
+    }
+
+    fn enter(&self, state: &mut State<S::State>, mode: Mode, out: &mut dyn Out<Self>) {
+        debug_assert!(state.mode != mode, "a change changes something");
+        state.mode = mode;
+        out.note(Note::Entered(mode, state.heard));
+    }
+}
+
+/// What the store writes its effects into; its answers are looked at on the way.
+struct Part<'a, 'b, S: Server> {
+    out: &'a mut (dyn Out<Modes<S>> + 'b),
+    answered: Vec<(OpId, bool)>,
+}
+
+impl<S: Server> Out<S> for Part<'_, '_, S> {
+    fn send(&mut self, to: NodeId, peer: S::Peer) {
+        self.out.send(to, Peer::Store(peer));
+    }
+
+    fn answer(&mut self, id: OpId, outcome: Outcome, seen: S::Session) {
+        let good = matches!(outcome, Outcome::Written | Outcome::Read(..));
+        self.answered.push((id, good));
+        self.out.answer(id, outcome, seen);
+    }
+
+    fn set_timer(&mut self, timer: S::Timer, after: RangeInclusive<Time>) {
+        self.out.set_timer(Timer::Store(timer), after);
+    }
+
+    fn cancel_timer(&mut self, timer: S::Timer) {
+        self.out.cancel_timer(Timer::Store(timer));
+    }
+
+    fn choose(&mut self, of: u32) {
+        self.out.choose(of);
+    }
+
+    fn note(&mut self, note: S::Note) {
+        self.out.note(Note::Store(note));
+    }
+}

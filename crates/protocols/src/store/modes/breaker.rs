@@ -1,0 +1,262 @@
+//! Services between clients and a server, one behind the other, each with a circuit breaker around its calls.
+//!
+//! After Nygard, "Release It!" (2007, section 5.2). A service whose calls fail too often makes none for a while, and
+//! refuses at once; then it lets one through, and goes by how that ends. It has no evidence but its own calls: what it
+//! believes of the server is later than what the server believes of itself, and later still with each service between.
+//!
+//! The outermost service also limits the calls in flight and the share of retries (Beyer et al. 2016, "Site
+//! Reliability Engineering", chapter 21).
+
+use super::Mode;
+use crate::store::client::OpId;
+use machine::{Ratio, Time};
+
+/// When a circuit breaker opens and closes.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Policy {
+    /// How many calls it must have seen to open.
+    pub least: u8,
+    /// It judges the calls of so many seconds; without any, the last `least` calls.
+    pub seconds: Option<u8>,
+    /// The percentage of failed calls at which it opens.
+    pub percent: u8,
+    /// How long it stays open.
+    pub rest: Time,
+    /// How many trial calls it makes then; their failures decide by the same percentage.
+    pub trials: u8,
+    /// How many more calls each service must have seen than the one behind it.
+    pub stagger: u8,
+}
+
+impl Policy {
+    /// The defaults of Hystrix 1.5 (`HystrixCommandProperties`).
+    pub const HYSTRIX: Self =
+        Self { least: 20, seconds: Some(10), percent: 50, rest: Time::s(5), trials: 1, stagger: 0 };
+    /// The defaults of resilience4j 2 (`CircuitBreakerConfig`).
+    pub const RESILIENCE4J: Self =
+        Self { least: 100, seconds: None, percent: 50, rest: Time::s(60), trials: 10, stagger: 0 };
+
+    /// Opens after so many failures in a row.
+    #[must_use]
+    pub fn in_a_row(least: u8, rest: Time) -> Self {
+        Self { least, seconds: None, percent: 100, rest, trials: 1, stagger: 1 }
+    }
+}
+
+/// The services of each server, the same at all.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Callers {
+    /// How many there are, one behind the other.
+    pub count: u8,
+    /// Their circuit breakers.
+    pub policy: Policy,
+    /// The most calls in flight; 0 for no limit.
+    pub admits: u8,
+    /// The most retries, as a share of first attempts; none for no limit.
+    pub budget: Option<Ratio>,
+}
+
+/// What becomes of a call.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Fate {
+    /// A first attempt reaches the server.
+    Passed,
+    /// A retry does.
+    Retried,
+    /// A circuit breaker stops it.
+    Stopped,
+    /// Too many calls are in flight.
+    Shed,
+    /// It is a retry, and their budget is spent.
+    OverBudget,
+}
+
+impl Fate {
+    /// What the server's side does, for readers.
+    #[must_use]
+    pub fn words(self) -> &'static str {
+        match self {
+            Self::Passed => "takes a call",
+            Self::Retried => "takes a retry",
+            Self::Stopped => "gets no call: a breaker is open",
+            Self::Shed => "sheds a call: too many are in flight",
+            Self::OverBudget => "rejects a retry: the budget is spent",
+        }
+    }
+}
+
+/// Retries that can be saved up, so that a long good time pays for no storm.
+const SAVED_MAX: u32 = 10;
+
+/// A circuit breaker.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+struct Breaker {
+    /// Closed, open or half-open, in the words for servers: target, minority, recovery.
+    mode: Mode,
+    /// The calls that it judges: the second in which each ended, and whether it succeeded.
+    window: Vec<(u32, bool)>,
+    /// Trial calls that it has let through.
+    trials: u8,
+}
+
+impl Breaker {
+    fn new(mode: Mode) -> Self {
+        Self { mode, window: Vec::new(), trials: 0 }
+    }
+
+    /// Whether it lets a call through.
+    fn lets(&mut self, policy: Policy) -> bool {
+        debug_assert!(self.trials <= policy.trials);
+        let tries = self.mode == Mode::Recovery && self.trials < policy.trials;
+        self.trials += u8::from(tries);
+        tries || self.mode == Mode::Target
+    }
+
+    /// Takes in how a call ended; returns the mode that follows.
+    fn ended(&mut self, (now, good): (u32, bool), policy: Policy) -> Mode {
+        let least = usize::from(match self.mode {
+            Mode::Target => policy.least,
+            Mode::Recovery if self.trials > 0 => policy.trials,
+            // The call was made before it opened.
+            _ => return self.mode,
+        });
+        self.window.push((now, good));
+        while policy
+            .seconds
+            .map_or(self.window.len() > least, |span| now - self.window[0].0 >= span.into())
+        {
+            self.window.remove(0);
+        }
+        debug_assert!(!self.window.is_empty(), "the last call counts");
+        let (all, failed) = (self.window.len(), self.window.iter().filter(|call| !call.1).count());
+        match failed * 100 >= all * usize::from(policy.percent) {
+            _ if all < least => self.mode,
+            true => Mode::Minority,
+            false => Mode::Target,
+        }
+    }
+}
+
+/// The services in front of one server, and the calls that have come as far as that.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+pub(super) struct Chain {
+    /// The one next to the server first.
+    breakers: Vec<Breaker>,
+    calls: Vec<OpId>,
+    /// The last request of each client.
+    last: Vec<OpId>,
+    /// Retries that first attempts have earned, in millionths.
+    saved: u32,
+    /// Seconds since it started, where its breakers go by time.
+    pub second: u32,
+}
+
+/// Takes in which services have changed, each by its place.
+pub(super) type Changed<'a> = dyn FnMut(u8, Mode) + 'a;
+
+impl Chain {
+    pub fn new(callers: Callers) -> Self {
+        let breakers = (0..callers.count).map(|_| Breaker::new(Mode::Target)).collect();
+        Self { breakers, ..Self::default() }
+    }
+
+    /// A client calls the outermost service.
+    pub fn call(&mut self, id: OpId, callers: Callers, changed: &mut Changed) -> Fate {
+        // What this client asked before came to nothing.
+        if let Some(late) = self.calls.iter().copied().find(|call| call.client == id.client) {
+            self.end(late, false, callers, changed);
+        }
+        debug_assert!(self.calls.iter().all(|call| call.client != id.client), "one call a client");
+        let fate = self.admit(id, callers);
+        if matches!(fate, Fate::Shed | Fate::OverBudget) {
+            return fate;
+        }
+        if let Some(at) =
+            self.breakers.iter_mut().rposition(|breaker| !breaker.lets(callers.policy))
+        {
+            self.count(at + 1, false, callers, changed);
+            return Fate::Stopped;
+        }
+        self.calls.push(id);
+        fate
+    }
+
+    /// Holds a call against the limit on calls in flight and the budget of retries.
+    fn admit(&mut self, id: OpId, callers: Callers) -> Fate {
+        let (is_retry, one) = (self.last.contains(&id), Ratio::ONE.as_ppm());
+        debug_assert!(self.saved <= SAVED_MAX * one);
+        self.last.retain(|last| last.client != id.client);
+        self.last.push(id);
+        if callers.admits > 0 && self.calls.len() >= callers.admits.into() {
+            return Fate::Shed;
+        }
+        match callers.budget {
+            Some(_) if is_retry && self.saved < one => return Fate::OverBudget,
+            Some(_) if is_retry => self.saved -= one,
+            Some(share) => self.saved = (self.saved + share.as_ppm()).min(SAVED_MAX * one),
+            None => {}
+        }
+        if is_retry { Fate::Retried } else { Fate::Passed }
+    }
+
+    /// A call has ended at the server.
+    pub fn end(&mut self, id: OpId, good: bool, callers: Callers, changed: &mut Changed) {
+        let Some(at) = self.calls.iter().position(|call| *call == id) else { return };
+        self.calls.swap_remove(at);
+        self.count(0, good, callers, changed);
+    }
+
+    /// Who is open for long enough tries again.
+    pub fn rested(&mut self, at: u8, changed: &mut Changed) {
+        let breaker = &mut self.breakers[usize::from(at)];
+        debug_assert_eq!(breaker.mode, Mode::Minority, "only time ends the open state");
+        breaker.mode = Mode::Recovery;
+        changed(at, Mode::Recovery);
+    }
+
+    /// Has all from this one on know how a call ended.
+    fn count(&mut self, from: usize, good: bool, callers: Callers, changed: &mut Changed) {
+        for (at, breaker) in (0..).zip(&mut self.breakers).skip(from) {
+            let least = callers.policy.least + at * callers.policy.stagger;
+            let mode = breaker.ended((self.second, good), Policy { least, ..callers.policy });
+            if mode != breaker.mode {
+                *breaker = Breaker::new(mode);
+                changed(at, mode);
+            }
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// The mode after so many calls that end alike in one second.
+    fn after(breaker: &mut Breaker, count: usize, call: (u32, bool), policy: Policy) -> Mode {
+        (0..count).fold(breaker.mode, |_, _| breaker.ended(call, policy))
+    }
+
+    #[test]
+    fn hystrix_opens_at_half_of_twenty_calls_within_ten_seconds() {
+        for (second, mode) in [(9, Mode::Minority), (10, Mode::Target)] {
+            let mut breaker = Breaker::new(Mode::Target);
+            assert_eq!(after(&mut breaker, 10, (0, false), Policy::HYSTRIX), Mode::Target);
+            assert_eq!(after(&mut breaker, 9, (0, true), Policy::HYSTRIX), Mode::Target);
+            assert_eq!(after(&mut breaker, 1, (second, true), Policy::HYSTRIX), mode);
+        }
+    }
+
+    #[test]
+    fn resilience4j_judges_the_last_hundred_calls_and_then_ten_trials() {
+        let (mut breaker, policy) = (Breaker::new(Mode::Target), Policy::RESILIENCE4J);
+        after(&mut breaker, 500, (0, true), policy);
+        assert_eq!(after(&mut breaker, 49, (0, false), policy), Mode::Target);
+        assert_eq!(after(&mut breaker, 1, (0, false), policy), Mode::Minority);
+        for (failed, mode) in [(4, Mode::Target), (5, Mode::Minority)] {
+            let mut breaker = Breaker::new(Mode::Recovery);
+            assert_eq!((0..20).filter(|_| breaker.lets(policy)).count(), 10);
+            assert_eq!(after(&mut breaker, failed, (0, false), policy), Mode::Recovery);
+            assert_eq!(after(&mut breaker, 10 - failed, (0, true), policy), mode);
+        }
+    }
+}

@@ -1,0 +1,351 @@
+//! One timeline a record: PNUTS (Cooper et al. 2008, PVLDB 1(2)).
+//!
+//! Every record has one master, which orders its writes and acknowledges them by itself; the other replicas
+//! get them afterwards. A replica answers what it has, or asks the master. Who is cut off from a record's
+//! master can read the record and not write it: nobody else can take it over, since only its master hands
+//! it over, to the replica through which it is written.
+//!
+//! Deviations from the paper:
+//! - Its message broker, which keeps updates until all have them, is here an exchange of versions between
+//!   two servers at a time. When a write is acknowledged, it is on the master's disk alone.
+//! - The paper moves a record when most of its last writes came from elsewhere; here the last ones in a row
+//!   must have come through one replica.
+//! - A request that is passed on carries a copy of the record: so it ends at the master, however late the
+//!   news is that a record has moved.
+
+mod display;
+mod record;
+
+pub use record::{Record, Version};
+
+use crate::latency::Latency;
+use crate::store::client::gate::{Admission, Gate, admit};
+use crate::store::client::{self, Key, Op, OpId, Outcome, Server, ServerEvent, Session};
+use machine::{NodeId, Time};
+
+type Out<'a> = dyn client::Out<Timeline> + 'a;
+
+/// The configuration, the same at every server.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Timeline {
+    /// How many servers there are. Record k begins with server k modulo that as its master.
+    pub servers: u8,
+    /// The call that clients read by.
+    pub read: Read,
+    /// After how many writes in a row through one other replica a record moves there; 0: never.
+    pub moves_after: u8,
+    /// The time after which a server exchanges versions with the next. Each hears from each once in a turn
+    /// round the ring; one that is silent for three turns is taken to be cut off.
+    pub sync: Time,
+    /// Whether clients go on to the next replica after each operation.
+    pub clients_move: bool,
+}
+
+/// The calls to read by (section 2.2).
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum Read {
+    /// `read-any`: any version that the record had. Waits for nothing.
+    Any,
+    /// `read-critical`: no version before the last that the client has seen of the record. Waits for the
+    /// master if the replica's copy is older.
+    Critical,
+    /// `read-latest`: the last version; with that, a record is linearizable. Waits for the master.
+    Latest,
+}
+
+/// What servers say to each other.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum Peer {
+    /// A record as it is now.
+    Update(Key, Record),
+    /// What this server has.
+    Versions(Versions),
+    /// An operation for the master.
+    Forward {
+        /// Whose.
+        id: OpId,
+        /// What.
+        op: Op,
+        /// The replica that the client asked.
+        home: NodeId,
+        /// The sender's copy of the record.
+        record: Record,
+    },
+    /// Its outcome, for the replica that the client asked.
+    Outcome(OpId, Outcome, Versions),
+}
+
+/// Versions by key: what a server has, or what a client has seen.
+#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub struct Versions(Vec<Version>);
+
+impl Versions {
+    fn of(key: Key, version: Version) -> Self {
+        let mut versions = vec![0; usize::from(key) + 1];
+        versions[usize::from(key)] = version;
+        Self(versions)
+    }
+
+    fn get(&self, key: Key) -> Version {
+        self.0.get(usize::from(key)).copied().unwrap_or(0)
+    }
+}
+
+impl Session for Versions {
+    fn learn(&mut self, news: Self) {
+        self.0.resize(self.0.len().max(news.0.len()), 0);
+        self.0.iter_mut().zip(news.0).for_each(|(seen, news)| *seen = news.max(*seen));
+    }
+}
+
+/// The timers of a server.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum Timer {
+    /// It is time to exchange versions.
+    Sync,
+}
+
+/// What a server says about itself.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Note {
+    /// It hands a record over.
+    HandedOver {
+        /// Which.
+        key: Key,
+        /// To whom.
+        to: NodeId,
+    },
+    /// A replica that does not hear a record's master turned an operation away.
+    Refused(OpId),
+}
+
+/// What survives a crash.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+pub struct Disk {
+    /// By key.
+    records: Vec<Record>,
+    gates: Vec<Gate>,
+}
+
+impl Disk {
+    /// The copy of a record on it, if it was ever written.
+    #[must_use]
+    pub fn record(&self, key: Key) -> Option<&Record> {
+        self.records.get(usize::from(key)).filter(|record| record.version > 0)
+    }
+}
+
+/// A server while it is up.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct State {
+    me: NodeId,
+    disk: Disk,
+    /// How many exchanges ago each server was heard.
+    silent: Vec<u8>,
+    /// With whom the last one was.
+    turn: NodeId,
+}
+
+impl State {
+    /// What would survive a crash.
+    #[must_use]
+    pub fn disk(&self) -> &Disk {
+        &self.disk
+    }
+}
+
+impl Timeline {
+    /// Servers up to `round_trip` apart.
+    #[must_use]
+    pub fn new(servers: u8, round_trip: Time, read: Read) -> Self {
+        let sync = Time::ms(50).max(round_trip / 2);
+        Self { servers, read, moves_after: 3, sync, clients_move: false }
+    }
+
+    /// How long a client waits that stays at home at `home`, while `master` has the record. `round_trip` is that
+    /// between two servers; between a server and itself it is that of a client and its home replica.
+    #[must_use]
+    pub fn latency(
+        &self,
+        home: NodeId,
+        master: NodeId,
+        round_trip: &dyn Fn(NodeId, NodeId) -> Time,
+    ) -> Latency {
+        let near = round_trip(home, home);
+        let at_master = if home == master { near } else { near + round_trip(home, master) };
+        let read = if self.read == Read::Latest { at_master } else { near };
+        Latency { read, write: at_master }
+    }
+
+    /// Those of so many servers that take themselves for the master of a record: never two, unless a disk was
+    /// lost.
+    pub fn masters<'a>(
+        servers: u8,
+        key: Key,
+        disks: impl IntoIterator<Item = (NodeId, &'a Disk)>,
+    ) -> Vec<NodeId> {
+        let first = Record::new(key, servers);
+        let master = |disk: &Disk| disk.record(key).unwrap_or(&first).master;
+        disks.into_iter().filter(|(at, disk)| master(disk) == *at).map(|(at, _)| at).collect()
+    }
+}
+
+impl Server for Timeline {
+    type State = State;
+    type Disk = Disk;
+    type Peer = Peer;
+    type Timer = Timer;
+    type Note = Note;
+    type Session = Versions;
+
+    fn route(&self, home: NodeId, id: OpId) -> NodeId {
+        if self.clients_move { client::next_home(home, id, self.servers) } else { home }
+    }
+
+    fn boot(&self, me: NodeId, disk: Disk, out: &mut Out) -> State {
+        out.set_timer(Timer::Sync, self.sync..=self.sync);
+        State { me, disk, silent: vec![0; self.servers.into()], turn: me }
+    }
+
+    fn step(&self, _me: NodeId, state: &mut State, event: ServerEvent<Self>, out: &mut Out) {
+        match event {
+            ServerEvent::Request(id, op, seen) => self.request(state, (id, op, &seen), out),
+            ServerEvent::Peer(from, peer) => {
+                state.silent[from.index()] = 0;
+                self.hear(state, from, peer, out);
+            }
+            ServerEvent::Timeout(Timer::Sync) => self.sync(state, out),
+            ServerEvent::Chosen(_) => {}
+        }
+    }
+
+    fn crash(&self, state: State) -> Disk {
+        state.disk
+    }
+}
+
+impl Timeline {
+    fn hear(&self, state: &mut State, from: NodeId, peer: Peer, out: &mut Out) {
+        match peer {
+            Peer::Update(key, record) => self.record(state, key).learn(record),
+            Peer::Versions(theirs) => {
+                for (key, record) in (0..).zip(&state.disk.records) {
+                    if record.version > theirs.get(key) {
+                        out.send(from, Peer::Update(key, record.clone()));
+                    }
+                }
+            }
+            Peer::Forward { id, op, home, record } => {
+                let (me, known) = (state.me, record.version);
+                let mine = self.record(state, op.key());
+                mine.learn(record);
+                // Whoever passes it on knows more than the last, so that it goes round in no circle.
+                if mine.master == me || mine.version > known {
+                    self.execute(state, (id, op, home), out);
+                }
+            }
+            Peer::Outcome(id, outcome, seen) => out.answer(id, outcome, seen),
+        }
+    }
+
+    /// The copy of a record here.
+    fn record<'a>(&self, state: &'a mut State, key: Key) -> &'a mut Record {
+        let records = &mut state.disk.records;
+        while records.len() <= usize::from(key) {
+            records.push(Record::new(records.len() as Key, self.servers));
+        }
+        &mut records[usize::from(key)]
+    }
+
+    /// A client that has seen this much asks its home replica.
+    fn request(&self, state: &mut State, (id, op, seen): (OpId, Op, &Versions), out: &mut Out) {
+        let key = op.key();
+        let (master, version) = (self.record(state, key).master, self.record(state, key).version);
+        let enough = match (op, self.read) {
+            (Op::Read(_), Read::Any) => true,
+            (Op::Read(_), Read::Critical) => version >= seen.get(key),
+            _ => false,
+        };
+        let me = state.me;
+        if enough {
+            let outcome = Outcome::Read(self.record(state, key).value, 1);
+            return self.reply(state, (id, op, me), outcome, out);
+        }
+        let passes = master == me || !self.is_silent(state, master);
+        let admission = match op {
+            Op::Read(_) if passes => Admission::Pass,
+            Op::Read(_) => Admission::Refuse,
+            Op::Write(..) => admit(&mut state.disk.gates, id, passes),
+        };
+        match admission {
+            Admission::Pass => self.execute(state, (id, op, me), out),
+            Admission::Refuse => {
+                out.note(Note::Refused(id));
+                out.answer(id, Outcome::Refused, Versions::default());
+            }
+            Admission::Ignore => {}
+        }
+    }
+
+    /// The master executes an operation; others pass it on to whom they take for that.
+    fn execute(&self, state: &mut State, (id, op, home): (OpId, Op, NodeId), out: &mut Out) {
+        let (me, key) = (state.me, op.key());
+        let record = self.record(state, key);
+        if record.master != me {
+            let (master, record) = (record.master, record.clone());
+            debug_assert!(master.0 < self.servers, "a server is the master");
+            return out.send(master, Peer::Forward { id, op, home, record });
+        }
+        let outcome = match op {
+            Op::Read(_) => Outcome::Read(record.value, 1),
+            Op::Write(_, value) => {
+                if record.write(id, value, home) {
+                    if let Some(to) = record.next_master(self.moves_after) {
+                        record.master = to;
+                        out.note(Note::HandedOver { key, to });
+                    }
+                    for to in (0..self.servers).map(NodeId).filter(|&to| to != me) {
+                        out.send(to, Peer::Update(key, record.clone()));
+                    }
+                }
+                Outcome::Written
+            }
+        };
+        self.reply(state, (id, op, home), outcome, out);
+    }
+
+    /// Answers the client here, or lets its home replica do so.
+    fn reply(
+        &self,
+        state: &mut State,
+        (id, op, home): (OpId, Op, NodeId),
+        outcome: Outcome,
+        out: &mut Out,
+    ) {
+        let seen = Versions::of(op.key(), self.record(state, op.key()).version);
+        if home == state.me {
+            out.answer(id, outcome, seen);
+        } else {
+            out.send(home, Peer::Outcome(id, outcome, seen));
+        }
+    }
+
+    /// Shows the next server round the ring what there is here; it sends what is newer.
+    fn sync(&self, state: &mut State, out: &mut Out) {
+        out.set_timer(Timer::Sync, self.sync..=self.sync);
+        state.silent.iter_mut().for_each(|silent| *silent = silent.saturating_add(1));
+        state.turn = NodeId((state.turn.0 + 1) % self.servers);
+        if state.turn == state.me {
+            state.turn = NodeId((state.turn.0 + 1) % self.servers);
+        }
+        if state.turn != state.me {
+            let versions = state.disk.records.iter().map(|record| record.version).collect();
+            out.send(state.turn, Peer::Versions(Versions(versions)));
+        }
+    }
+
+    /// Whether a server was not heard for three turns round the ring.
+    fn is_silent(&self, state: &State, server: NodeId) -> bool {
+        u16::from(state.silent[server.index()]) > 3 * u16::from(self.servers - 1)
+    }
+}

@@ -1,0 +1,63 @@
+//! A record, and its timeline.
+
+use crate::store::client::{Key, OpId, Value};
+use machine::NodeId;
+
+/// A place in a record's timeline; 0 before the first write.
+pub type Version = u32;
+
+/// A copy of a record.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub struct Record {
+    /// Where in the timeline it is.
+    pub version: Version,
+    /// What was written there.
+    pub value: Value,
+    /// Who orders the next writes.
+    pub master: NodeId,
+    /// The home replica of the last writes in a row, and how many they are.
+    origin: (NodeId, u8),
+    /// The last write of each client, so that a retry is no second one.
+    executed: Vec<OpId>,
+}
+
+impl Record {
+    /// A record that was never written.
+    pub(super) fn new(key: Key, servers: u8) -> Self {
+        let master = NodeId(key % servers.max(1));
+        Self { version: 0, value: 0, master, origin: (master, 0), executed: Vec::new() }
+    }
+
+    /// Whether a client's write, or a later one of it, is in the timeline up to here.
+    #[must_use]
+    pub fn has_executed(&self, id: OpId) -> bool {
+        self.executed.iter().any(|done| done.client == id.client && done.number >= id.number)
+    }
+
+    /// Takes a newer copy in.
+    pub(super) fn learn(&mut self, copy: Self) {
+        if copy.version > self.version {
+            *self = copy;
+        }
+    }
+
+    /// The master writes, unless it did so before or the client has moved on.
+    pub(super) fn write(&mut self, id: OpId, value: Value, home: NodeId) -> bool {
+        match self.executed.binary_search_by_key(&id.client, |done| done.client) {
+            Ok(at) if id.number <= self.executed[at].number => return false,
+            Ok(at) => self.executed[at] = id,
+            Err(at) => self.executed.insert(at, id),
+        }
+        debug_assert!(self.executed.is_sorted_by(|a, b| a.client < b.client), "one a client");
+        (self.version, self.value) = (self.version + 1, value);
+        let (origin, writes) = self.origin;
+        self.origin = (home, if origin == home { writes.saturating_add(1) } else { 1 });
+        true
+    }
+
+    /// Whom the record moves to, if its last writes came through another replica than the master.
+    pub(super) fn next_master(&self, moves_after: u8) -> Option<NodeId> {
+        let (origin, writes) = self.origin;
+        (moves_after > 0 && writes >= moves_after && origin != self.master).then_some(origin)
+    }
+}

@@ -1,0 +1,38 @@
+//! The notes that a store emits when it reads through leader leases.
+
+use super::Term;
+use crate::store::client::OpId;
+use std::fmt::{Display, Formatter, Result};
+
+/// An event in the life of the lease of a term.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum LeaseNote {
+    /// A new leader asks for a lease, which takes the promises of so many followers.
+    Asked(Term, u8),
+    /// A follower promises not to vote for another server.
+    Promised(Term),
+    /// Its promise is over.
+    Released,
+    /// The leader relies on its lease from now on.
+    Relies(Term),
+    /// A quorum has answered another round of heartbeats.
+    Renewed(Term),
+    /// The leader no longer relies on it.
+    Stops(Term),
+    /// The leader answers a read without asking anybody.
+    Read(Term, OpId),
+}
+
+impl Display for LeaseNote {
+    fn fmt(&self, f: &mut Formatter<'_>) -> Result {
+        f.write_str(match self {
+            Self::Asked(..) => "asks for a lease",
+            Self::Promised(_) => "promises not to vote",
+            Self::Released => "is free to vote",
+            Self::Relies(_) => "relies on its lease",
+            Self::Renewed(_) => "has renewed its lease",
+            Self::Stops(_) => "no longer relies on its lease",
+            Self::Read(..) => "reads by its lease",
+        })
+    }
+}

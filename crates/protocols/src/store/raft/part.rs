@@ -1,0 +1,123 @@
+//! Raft as a part of another store: what that store sees of a server, and asks of it.
+
+use super::{Index, Message, Out, Raft, Replicated, Role, State, Timer};
+use crate::store::client::{Key, Value};
+use machine::{NodeId, Time};
+
+impl<S: Replicated> Raft<S> {
+    /// Timing for servers that are up to `round_trip` apart, with pre-vote. An answer comes well before
+    /// the shortest election timeout, so that a leader can hold a lease.
+    #[must_use]
+    pub fn wide_area(servers: u8, round_trip: Time) -> Self {
+        let heartbeat = Time::ms(50).max(round_trip / 2);
+        let election = heartbeat * 6..=heartbeat * 12;
+        Self { election, heartbeat, pre_vote: true, ..Self::new(servers) }
+    }
+
+    /// After [`crate::store::client::Server::boot`]: a new server stands for election at once, so that it leads
+    /// first if it alone does so. Elections afterwards are as ever.
+    pub fn stand_at_once(&self, state: &State<S>, out: &mut Out<S>) {
+        if state.disk.term == 0 {
+            out.set_timer(Timer::Election, Time::ZERO..=Time::ZERO);
+        }
+    }
+
+    /// After [`crate::store::client::Server::boot`]: a server that restarts may have heard a leader just before.
+    pub(crate) fn remember_leader(&self, state: &mut State<S>, out: &mut Out<S>) {
+        if state.disk.term > 0 {
+            self.hold_vote(state, out);
+        }
+    }
+
+    /// A leader begins a round at once, by which followers confirm it.
+    pub(crate) fn confirm(&self, state: &mut State<S>, out: &mut Out<S>) {
+        state.next_round();
+        self.send_heartbeats(state, out);
+    }
+
+    /// A leader adds a command, which shows in [`State::store`] once it is committed.
+    pub fn replicate(&self, state: &mut State<S>, command: S::Command, out: &mut Out<S>) {
+        self.propose(state, Some(command), out);
+    }
+
+    /// A leader adds an entry that does nothing; returns its index.
+    pub(crate) fn mark(&self, state: &mut State<S>, out: &mut Out<S>) -> Index {
+        self.propose(state, None, out);
+        state.last_index()
+    }
+}
+
+impl<S: Replicated> State<S> {
+    /// Which server it is.
+    pub(crate) fn me(&self) -> NodeId {
+        self.me
+    }
+
+    /// Whether a message changes nothing here, now or ever, and is not answered: votes for an election that is
+    /// over, and word to a leader that no longer leads.
+    #[must_use]
+    pub(crate) fn ignores(&self, msg: &Message<S>) -> bool {
+        let (term, role) = match *msg {
+            Message::Vote { term, granted: false } => return term <= self.disk.term,
+            Message::Vote { term, granted: true } => (term, Role::Candidate),
+            Message::Appended { term, .. } | Message::Rejected { term, .. } => (term, Role::Leader),
+            _ => return false,
+        };
+        term < self.disk.term || term == self.disk.term && self.role != role
+    }
+
+    /// Whom it takes for the leader of its term.
+    #[must_use]
+    pub fn leader(&self) -> Option<NodeId> {
+        self.leader
+    }
+
+    /// Whether it leads its term, as far as it knows.
+    #[must_use]
+    pub fn leads(&self) -> bool {
+        self.role == Role::Leader
+    }
+
+    /// Whether it leads, or has heard a leader within the shortest election timeout; with pre-vote only.
+    pub(crate) fn is_led(&self) -> bool {
+        self.leads() || self.lease
+    }
+
+    /// Where a leader's term begins in its log: what is committed up to there, and no more, it learns by
+    /// committing that entry.
+    pub(crate) fn term_start(&self) -> Index {
+        self.term_start
+    }
+
+    /// A leader's count of rounds in its term.
+    pub(crate) fn round(&self) -> u32 {
+        self.round
+    }
+
+    /// Begins a round: what is sent from now on carries the next number. A store that counts answers itself
+    /// leaves Raft no reads, which wait for rounds of their own.
+    pub(crate) fn next_round(&mut self) {
+        debug_assert!(self.leads() && self.reads.is_empty());
+        self.round += 1;
+    }
+
+    /// Its value of a register as of an index in its log, committed or not; none if what was there is
+    /// compacted away.
+    pub(crate) fn value_at(&self, key: Key, at: Index) -> Option<Value> {
+        debug_assert!(at <= self.last_index(), "it has not come so far");
+        let snapshot = &self.disk.snapshot;
+        let (from, store) = match at {
+            at if at == self.commit => return Some(self.store.get(key)),
+            at if at > self.commit => (self.commit, &self.store),
+            at if at >= snapshot.index => (snapshot.index, &snapshot.store),
+            _ => return None,
+        };
+        let mut store = store.clone();
+        for index in from + 1..=at {
+            if let Some(command) = self.log().entry(index).and_then(|entry| entry.command) {
+                store.apply(&command);
+            }
+        }
+        Some(store.get(key))
+    }
+}

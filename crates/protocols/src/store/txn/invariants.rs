@@ -1,0 +1,208 @@
+//! What must hold at all times, by name, as functions over what each server has of its shard.
+
+use super::{Server, Stamp};
+use crate::store::client::OpId;
+
+/// A property of a server, beside all that are up.
+pub type Invariant = crate::invariant::Invariant<fn(&Server, &[&Server]) -> Option<String>>;
+
+/// All or nothing.
+pub const ATOMIC_COMMIT: Invariant = Invariant {
+    id: "atomic-commit",
+    name: "Atomic commit",
+    sentence: "No transaction commits at one shard and aborts at another, and it commits at one timestamp.",
+    falls: atomic_commit,
+};
+
+/// Locks exclude.
+pub const EXCLUSION: Invariant = Invariant {
+    id: "exclusion",
+    name: "Two-phase locking",
+    sentence: "No two transactions that conflict are prepared at a shard at the same time.",
+    falls: exclusion,
+};
+
+/// A snapshot stays what it was.
+pub const CLOSED_TIMESTAMP: Invariant = Invariant {
+    id: "closed-timestamp",
+    name: "Closed timestamp",
+    sentence: "Servers of a shard that have closed a timestamp have the same versions up to it, but for those \
+               that are prepared.",
+    falls: closed_timestamp,
+};
+
+/// All of them.
+pub const ALL: [&Invariant; 3] = [&ATOMIC_COMMIT, &EXCLUSION, &CLOSED_TIMESTAMP];
+
+/// [`ATOMIC_COMMIT`]: has another server another decision?
+#[must_use]
+pub fn atomic_commit(at: &Server, others: &[&Server]) -> Option<String> {
+    // What was decided long ago has been compared when it was new.
+    let recent = at.store().decisions().iter().rev().take(RECENT);
+    for (id, mine) in recent {
+        for other in others {
+            let theirs = other.store().decision(*id).filter(|theirs| theirs != mine);
+            if let Some(theirs) = theirs {
+                return Some(format!("{id} is {mine} at {} and {theirs} at {}", at.me, other.me));
+            }
+        }
+    }
+    None
+}
+
+/// How many decisions of the youngest clients are looked at again after each step.
+const RECENT: usize = 64;
+
+/// [`EXCLUSION`]: do two prepared parts conflict?
+#[must_use]
+pub fn exclusion(at: &Server, _: &[&Server]) -> Option<String> {
+    let prepared = at.store().prepared();
+    for (place, (a, _)) in prepared.iter().enumerate() {
+        let b = prepared[..place].iter().find(|(b, _)| a.ops.conflict(&b.ops));
+        if let Some((b, _)) = b {
+            return Some(format!("{} holds {a} and {b} prepared", at.me));
+        }
+    }
+    None
+}
+
+/// [`CLOSED_TIMESTAMP`]: has a server of the same shard, that has closed as much, other versions?
+#[must_use]
+pub fn closed_timestamp(at: &Server, others: &[&Server]) -> Option<String> {
+    for other in others.iter().filter(|other| other.shard == at.shard && other.me != at.me) {
+        let open = at.store().prepared().iter().chain(other.store().prepared());
+        let open = open.map(|(_, stamp)| *stamp).min().unwrap_or(Stamp::MAX);
+        let closed = at.store().closed().min(other.store().closed());
+        for key in 0..at.store().keys().max(other.store().keys()) {
+            let past = |server: &Server| {
+                let versions = server.store().versions(key);
+                versions.partition_point(|(stamp, _)| *stamp <= closed && *stamp < open)
+            };
+            if past(at) != past(other) {
+                return Some(format!("{} and {} differ in k{key} up to {closed}", at.me, other.me));
+            }
+        }
+    }
+    None
+}
+
+/// External consistency, judged from what clients note, in the order of true time: a transaction that begins
+/// after another has committed has the later timestamp (Corbett et al. 2012, section 4.1.2). Only those that
+/// write can be the earlier one: a snapshot's timestamp may still be to come when it ends.
+#[derive(Clone, Debug, Default)]
+pub struct ExternalConsistency {
+    /// The latest timestamp of those that have committed.
+    last: Option<(Stamp, OpId)>,
+    open: Vec<Open>,
+}
+
+/// A transaction under way.
+#[derive(Clone, Copy, Debug)]
+struct Open {
+    id: OpId,
+    snapshot: bool,
+    /// What had committed last when it began.
+    before: Option<(Stamp, OpId)>,
+}
+
+impl ExternalConsistency {
+    /// A transaction begins; what its client had under way will not end any more.
+    pub fn begin(&mut self, id: OpId, snapshot: bool) {
+        self.open.retain(|open| open.id.client != id.client);
+        self.open.push(Open { id, snapshot, before: self.last });
+        debug_assert!(self.open.len() <= usize::from(u8::MAX), "a client has one at a time");
+    }
+
+    /// It ends, at this timestamp if it has committed. What is wrong, if that contradicts the order of time.
+    pub fn end(&mut self, id: OpId, committed: Option<Stamp>) -> Option<String> {
+        let place = self.open.iter().position(|open| open.id == id)?;
+        let Open { snapshot, before, .. } = self.open.swap_remove(place);
+        let at = committed?;
+        if !snapshot {
+            self.last = self.last.max(Some((at, id)));
+        }
+        // A snapshot sees what has its own timestamp.
+        let (last, first) = before.filter(|(last, _)| *last > at || !snapshot && *last == at)?;
+        Some(format!("{id} began after {first} had committed at {last}, and committed at {at}"))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::super::{Record, State, Timer, Transaction, Transactions};
+    use super::*;
+    use crate::store::client::Op;
+    use crate::store::raft;
+    use machine::{Effects, Event, Machine, NodeId, Time};
+
+    /// The only server of a shard, after it has logged this.
+    fn server(me: u8, log: &[Record]) -> Server {
+        let machine = Transactions::new(2, 1, Time::ZERO);
+        let mut out = Effects::default();
+        let mut state = machine.boot(NodeId(me), super::super::Disk::default(), &mut out);
+        let election = Event::Timeout(Timer::Raft(raft::Timer::Election));
+        machine.step(NodeId(me), &mut state, election, &mut out);
+        let State::Server(mut server) = state else { panic!("{me} is a client") };
+        log.iter().for_each(|record| machine.log(&mut server, *record, &mut out));
+        *server
+    }
+
+    fn part(number: u32, op: Op) -> Transaction {
+        let id = OpId { client: NodeId(2), number };
+        Transaction { age: Time::ZERO, id, coordinator: 0, ops: [op].into_iter().collect() }
+    }
+
+    fn at(ms: u64) -> Stamp {
+        Stamp::at(Time::ms(ms))
+    }
+
+    #[test]
+    fn a_transaction_ends_everywhere_alike() {
+        let (write, other) = (part(1, Op::Write(0, 1)), part(1, Op::Write(1, 2)));
+        let falls = |log: Record| {
+            let (a, b) = (server(0, &[Record::Commit(write, at(5))]), server(1, &[log]));
+            atomic_commit(&b, &[&a, &b])
+        };
+        assert_eq!(falls(Record::Commit(other, at(5))), None);
+        assert_eq!(falls(Record::Prepare(other, at(4))), None);
+        let told = falls(Record::Abort(other.id)).expect("aborted at one, committed at the other");
+        assert_eq!(told, "C#1 is aborted at B and committed at 5 at A");
+        assert!(falls(Record::Commit(other, at(6))).is_some(), "two timestamps");
+    }
+
+    #[test]
+    fn locks_have_one_writer() {
+        let falls = |op: Op| {
+            let log =
+                [Record::Prepare(part(1, Op::Read(0)), at(4)), Record::Prepare(part(2, op), at(5))];
+            exclusion(&server(0, &log), &[])
+        };
+        assert_eq!(falls(Op::Read(0)), None);
+        assert!(falls(Op::Write(0, 1)).is_some());
+    }
+
+    #[test]
+    fn nothing_happens_before_what_is_closed() {
+        let close = Record::Close { by: part(9, Op::Read(0)).id, at: at(10) };
+        let write = |ms| Record::Commit(part(1, Op::Write(0, 1)), at(ms));
+        let falls = |late: Record| {
+            let (ahead, mut behind) = (server(0, &[close, late]), server(0, &[close]));
+            behind.me = NodeId(9);
+            closed_timestamp(&ahead, &[&ahead, &behind])
+        };
+        assert_eq!(falls(write(11)), None);
+        assert!(falls(write(10)).is_some());
+    }
+
+    #[test]
+    fn who_begins_later_is_later() {
+        let ids = [1, 2, 3].map(|client| OpId { client: NodeId(client), number: 1 });
+        let mut order = ExternalConsistency::default();
+        order.begin(ids[0], false);
+        order.begin(ids[1], false);
+        assert_eq!(order.end(ids[0], Some(at(9))), None);
+        assert_eq!(order.end(ids[1], Some(at(5))), None, "they overlap");
+        order.begin(ids[2], true);
+        assert!(order.end(ids[2], Some(at(8))).is_some());
+    }
+}

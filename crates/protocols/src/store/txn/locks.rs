@@ -1,0 +1,136 @@
+//! The lock table of a shard's leader: two-phase locking with wound-wait.
+//!
+//! A part gets all its locks at once or waits. It waits for those that are older and for those that hold
+//! what it needs; a younger one that holds it is wounded: its coordinator is asked to abort it, which it
+//! does if it can. So nobody waits for ever for one who waits: of those in a circle the oldest would have
+//! wounded the next (Rosenkrantz, Stearns and Lewis, TODS 3(2), 1978).
+
+use super::message::Transaction;
+use crate::store::client::OpId;
+
+/// A part that holds its locks or waits for them.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub struct Claim {
+    /// The part.
+    pub part: Transaction,
+    /// Whether it has its locks.
+    pub holds: bool,
+    /// Whether its coordinator was told that it is prepared; that is said again from time to time.
+    pub told: bool,
+    /// Whether an older one needs what it holds.
+    pub wounded: bool,
+    /// Whether its coordinator was told of that.
+    pub warned: bool,
+}
+
+/// All claims of a shard, the oldest first. It is not logged: a new leader makes it anew from what is
+/// prepared, and transactions that were not have lost nothing but time.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+pub struct Locks {
+    claims: Vec<Claim>,
+}
+
+impl Locks {
+    /// The claims, the oldest first.
+    #[must_use]
+    pub fn claims(&self) -> &[Claim] {
+        &self.claims
+    }
+
+    pub(super) fn claims_mut(&mut self) -> &mut [Claim] {
+        &mut self.claims
+    }
+
+    /// Whether a transaction has a claim here.
+    #[must_use]
+    pub fn contains(&self, id: OpId) -> bool {
+        self.claims.iter().any(|claim| claim.part.id == id)
+    }
+
+    /// Lets a part wait for its locks, or gives it those that it has by the log.
+    pub(super) fn claim(&mut self, part: Transaction, holds: bool) {
+        debug_assert!(!self.contains(part.id), "{} claims its locks once", part.id);
+        let place = self.claims.partition_point(|claim| claim.part < part);
+        let claim = Claim { part, holds, told: false, wounded: false, warned: false };
+        self.claims.insert(place, claim);
+    }
+
+    /// Takes the claims back of those that have ended; true if there were any.
+    pub(super) fn release(&mut self, ended: impl Fn(&Claim) -> bool) -> bool {
+        let before = self.claims.len();
+        self.claims.retain(|claim| !ended(claim));
+        self.claims.len() < before
+    }
+
+    /// Gives locks to the oldest part that can have them, if one can, and wounds the younger ones that
+    /// stand in the way of others.
+    pub(super) fn grant(&mut self) -> Option<Transaction> {
+        for at in 0..self.claims.len() {
+            let Claim { part, holds, .. } = self.claims[at];
+            if holds {
+                continue;
+            }
+            let mut free = true;
+            for (other, claim) in self.claims.iter_mut().enumerate() {
+                let older = other < at;
+                if other == at || !(older || claim.holds) || !claim.part.ops.conflict(&part.ops) {
+                    continue;
+                }
+                free = false;
+                claim.wounded |= !older;
+            }
+            if free {
+                self.claims[at].holds = true;
+                debug_assert!(self.exclusive(), "locks that conflict have one holder");
+                return Some(part);
+            }
+        }
+        None
+    }
+
+    /// Whether no two holders conflict.
+    #[must_use]
+    pub fn exclusive(&self) -> bool {
+        let held = || self.claims.iter().filter(|claim| claim.holds).map(|claim| claim.part);
+        held().all(|a| held().all(|b| a.id == b.id || !a.ops.conflict(&b.ops)))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::store::client::Op::{self, Read, Write};
+    use machine::{NodeId, Time};
+
+    fn part(age: u64, ops: &[Op]) -> Transaction {
+        let id = OpId { client: NodeId(9), number: age as u32 };
+        Transaction { age: Time(age), id, coordinator: 0, ops: ops.iter().copied().collect() }
+    }
+
+    fn granted(locks: &mut Locks) -> Vec<u64> {
+        std::iter::from_fn(|| locks.grant()).map(|part| part.age.as_us()).collect()
+    }
+
+    fn wounded(locks: &Locks) -> Vec<u64> {
+        let wounded = locks.claims().iter().filter(|claim| claim.wounded);
+        wounded.map(|claim| claim.part.age.as_us()).collect()
+    }
+
+    #[test]
+    fn readers_share_and_the_older_wounds_the_younger() {
+        let mut locks = Locks::default();
+        locks.claim(part(5, &[Read(0), Write(1, 1)]), false);
+        locks.claim(part(7, &[Read(0)]), false);
+        assert_eq!(granted(&mut locks), [5, 7]);
+        locks.claim(part(6, &[Write(0, 2)]), false);
+        assert_eq!((granted(&mut locks), wounded(&locks)), (vec![], vec![7]));
+        // A younger reader does not overtake the writer that waits.
+        locks.claim(part(8, &[Read(0)]), false);
+        assert_eq!(granted(&mut locks), []);
+        assert!(locks.release(|claim| claim.part.age < Time(6)));
+        assert!(locks.release(|claim| claim.part.age == Time(7)));
+        assert_eq!(granted(&mut locks), [6]);
+        assert!(locks.release(|claim| claim.holds));
+        assert_eq!(granted(&mut locks), [8]);
+    }
+}

@@ -1,0 +1,199 @@
+//! What the servers of a shard replicate: versions of its keys, and the transactions it takes part in.
+
+use super::Stamp;
+use super::message::{Decision, Ops, Reads, Transaction, key};
+use crate::consensus::two_phase_commit::Phase;
+use crate::store::client::{Key, Op, OpId, Value};
+use crate::store::raft::{Logged, Replicated};
+
+/// A record in the log of a shard. Of those about one transaction the first decision counts.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum Record {
+    /// The shard has locked what its part needs, and waits for the coordinator.
+    Prepare(Transaction, Stamp),
+    /// The part took effect.
+    Commit(Transaction, Stamp),
+    /// It never will.
+    Abort(OpId),
+    /// No transaction that prepares or commits here later gets a timestamp up to this one.
+    Close {
+        /// For whose snapshot; the leader's own name if it is for nobody's.
+        by: OpId,
+        /// The timestamp.
+        at: Stamp,
+    },
+}
+
+impl Logged for Record {
+    fn id(&self) -> OpId {
+        match self {
+            Self::Prepare(part, _) | Self::Commit(part, _) => part.id,
+            Self::Abort(id) | Self::Close { by: id, .. } => *id,
+        }
+    }
+
+    fn words(&self) -> [u64; 2] {
+        [machine::stable_hash(self), 0]
+    }
+}
+
+/// The replicated state of a shard. It keeps every version and every decision: any moment of the past can
+/// be read, and whoever asks again is answered again.
+#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub struct Shard {
+    /// For each key, in order of their timestamps, the elements of a list or the values of a register.
+    versions: Vec<Vec<(Stamp, Value)>>,
+    prepared: Vec<(Transaction, Stamp)>,
+    decisions: Vec<(OpId, Decision)>,
+    closed: Stamp,
+    newest: Stamp,
+}
+
+const _: () = assert!(
+    size_of::<(OpId, Decision)>() == 32 && size_of::<(Stamp, Value)>() == 24,
+    "what the module says of its memory"
+);
+
+impl Shard {
+    /// The parts that are prepared and wait for their coordinator, with their timestamps.
+    #[must_use]
+    pub fn prepared(&self) -> &[(Transaction, Stamp)] {
+        &self.prepared
+    }
+
+    /// The transactions that ended here, in order of their ids.
+    #[must_use]
+    pub fn decisions(&self) -> &[(OpId, Decision)] {
+        &self.decisions
+    }
+
+    /// How a transaction ended, if it did.
+    #[must_use]
+    pub fn decision(&self, id: OpId) -> Option<Decision> {
+        let found = self.decisions.binary_search_by_key(&id, |(id, _)| *id).ok()?;
+        Some(self.decisions[found].1)
+    }
+
+    /// What the shard is to a transaction.
+    #[must_use]
+    pub fn phase(&self, id: OpId) -> Phase {
+        match self.decision(id) {
+            Some(Decision::Committed(_)) => Phase::Committed,
+            Some(Decision::Aborted) => Phase::Aborted,
+            None if self.prepared.iter().any(|(part, _)| part.id == id) => Phase::Prepared,
+            None => Phase::Working,
+        }
+    }
+
+    /// The timestamp up to which nothing new can happen, but for what is prepared.
+    #[must_use]
+    pub fn closed(&self) -> Stamp {
+        self.closed
+    }
+
+    /// The latest timestamp of any record.
+    #[must_use]
+    pub fn newest(&self) -> Stamp {
+        self.newest
+    }
+
+    /// The keys that may have versions: all below this one.
+    #[must_use]
+    pub fn keys(&self) -> Key {
+        self.versions.len() as Key
+    }
+
+    /// All versions of a key, in order of their timestamps.
+    #[must_use]
+    pub fn versions(&self, key: Key) -> &[(Stamp, Value)] {
+        self.versions.get(usize::from(key)).map_or(&[], Vec::as_slice)
+    }
+
+    /// What the reads of `ops` see of the versions up to `at` and of the writes among them: whole lists, or
+    /// only the last value of each.
+    #[must_use]
+    pub fn read(&self, ops: &Ops, at: Stamp, lists: bool) -> Reads {
+        let read = |(place, op): (usize, &Op)| {
+            let Op::Read(of) = *op else { return None };
+            let past = self.versions(of).iter().take_while(|(stamp, _)| *stamp <= at);
+            let own = ops[..place].iter().filter_map(|op| match *op {
+                Op::Write(key, value) if key == of => Some(value),
+                _ => None,
+            });
+            let mut values: Vec<Value> = past.map(|(_, value)| *value).chain(own).collect();
+            if !lists {
+                values.drain(..values.len().saturating_sub(1));
+            }
+            Some(values)
+        };
+        ops.iter().enumerate().filter_map(read).collect()
+    }
+
+    /// The latest timestamp, at most `limit`, of a version of the keys of `ops`.
+    #[must_use]
+    pub fn latest(&self, ops: &Ops, limit: Stamp) -> Stamp {
+        let of_key = |op: &Op| {
+            let versions = self.versions(key(*op)).iter().rev();
+            versions.map(|(stamp, _)| *stamp).find(|stamp| *stamp <= limit)
+        };
+        ops.iter().filter_map(of_key).max().unwrap_or_default()
+    }
+
+    fn decide(&mut self, id: OpId, decision: Decision) {
+        if let Err(place) = self.decisions.binary_search_by_key(&id, |(id, _)| *id) {
+            self.decisions.insert(place, (id, decision));
+        }
+        self.prepared.retain(|(part, _)| part.id != id);
+        debug_assert!(self.decision(id).is_some());
+    }
+
+    fn install(&mut self, ops: &Ops, at: Stamp) {
+        for op in ops.iter() {
+            let Op::Write(key, value) = *op else { continue };
+            let key = usize::from(key);
+            if key >= self.versions.len() {
+                self.versions.resize(key + 1, Vec::new());
+            }
+            let versions = &mut self.versions[key];
+            debug_assert!(
+                versions.last().is_none_or(|(last, _)| *last <= at),
+                "timestamps follow the order of locks"
+            );
+            versions.push((at, value));
+        }
+    }
+}
+
+impl Replicated for Shard {
+    type Command = Record;
+
+    fn apply(&mut self, record: &Record) {
+        let undecided = self.decision(record.id()).is_none();
+        match *record {
+            Record::Close { at, .. } => self.closed = self.closed.max(at),
+            Record::Prepare(part, at) if undecided => {
+                if self.phase(part.id) == Phase::Working {
+                    self.prepared.push((part, at));
+                }
+            }
+            Record::Commit(part, at) if undecided => {
+                self.install(&part.ops, at);
+                self.decide(part.id, Decision::Committed(at));
+            }
+            Record::Abort(id) if undecided => self.decide(id, Decision::Aborted),
+            Record::Prepare(..) | Record::Commit(..) | Record::Abort(_) => {}
+        }
+        if let Record::Prepare(_, at) | Record::Commit(_, at) | Record::Close { at, .. } = *record {
+            self.newest = self.newest.max(at);
+        }
+    }
+
+    /// None: every write belongs to a transaction.
+    fn write(_: OpId, _: Key, _: Value) -> Option<Record> {
+        None
+    }
+
+    fn get(&self, key: Key) -> Value {
+        self.versions(key).last().map_or(0, |(_, value)| *value)
+    }
+}

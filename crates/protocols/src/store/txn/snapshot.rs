@@ -1,0 +1,85 @@
+//! Read-only transactions: each shard is read as of one timestamp, without locks.
+
+use super::lead::Server;
+use super::message::{Call, Snapshot};
+use super::{Out, Record, Stamp, Timer, Transactions};
+use crate::store::client::OpId;
+use crate::store::raft::Index;
+use machine::Time;
+
+/// A snapshot that a server is to read as soon as it can.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub struct Waiting {
+    pub(super) snapshot: Snapshot,
+    /// The record that closes its timestamp, at a leader.
+    closes: Index,
+}
+
+impl Transactions {
+    /// Takes a snapshot in. A leader closes its timestamp for writers, and answers when that is committed:
+    /// it still led then, and had all that was committed before it was asked.
+    pub(super) fn read(&self, server: &mut Server, snapshot: Snapshot, out: &mut Out) {
+        let is_later = |it: &Waiting| it.snapshot.id == snapshot.id && it.snapshot.at > snapshot.at;
+        if server.snapshots.iter().any(is_later) {
+            return; // It has started again since this was sent.
+        }
+        server.snapshots.retain(|waiting| waiting.snapshot.id != snapshot.id);
+        let mut closes = 0;
+        if snapshot.fresh {
+            self.close_up_to(server, (snapshot.id, snapshot.at), out);
+            closes = server.raft.last_index();
+        }
+        server.snapshots.push(Waiting { snapshot, closes });
+    }
+
+    fn close_up_to(&self, server: &mut Server, (by, at): (OpId, Stamp), out: &mut Out) {
+        server.lead.last = server.lead.last.max(at);
+        self.log(server, Record::Close { by, at }, out);
+        debug_assert!(server.lead.last >= at, "later timestamps are later");
+    }
+
+    /// Lets other replicas answer snapshots of up to now.
+    pub(super) fn close_present(&self, server: &mut Server, out: &mut Out) {
+        out.set_timer(Timer::Close, self.close..=self.close);
+        let at = Stamp::at(out.clock().earliest());
+        if at > server.store().closed() {
+            self.close_up_to(server, (OpId { client: server.me, number: 0 }, at), out);
+        }
+    }
+
+    /// Answers the snapshots that can be read now.
+    pub(super) fn serve_snapshots(&self, server: &mut Server, wait: &mut Time, out: &mut Out) {
+        let mut at = 0;
+        while let Some(waiting) = server.snapshots.get(at).copied() {
+            match self.answer(server, waiting, wait, out) {
+                Some(call) => {
+                    server.snapshots.remove(at);
+                    self.say(server, (server.me, waiting.snapshot.id.client), call, out);
+                }
+                None => at += 1,
+            }
+        }
+    }
+
+    /// The answer, if there is one yet: when nothing up to the timestamp can change any more, and what is
+    /// read is past by every clock.
+    fn answer(&self, server: &Server, of: Waiting, wait: &mut Time, out: &Out) -> Option<Call> {
+        let (store, Snapshot { id, ops, at, uncertain, .. }) = (server.store(), of.snapshot);
+        let open = store.prepared().iter();
+        let mut open = open.filter(|(part, stamp)| *stamp <= uncertain && part.ops.conflict(&ops));
+        let closed = server.raft.commit_index() >= of.closes && store.closed() >= at;
+        if !closed || open.next().is_some() {
+            return None;
+        }
+        let latest = store.latest(&ops, uncertain);
+        if latest > at {
+            return Some(Call::Restart(id, latest));
+        }
+        let rest = self.clocks.wait(latest, out.clock());
+        if rest > Time::ZERO {
+            *wait = rest.min(*wait);
+            return None;
+        }
+        Some(Call::Values(id, at, store.read(&ops, at, self.lists)))
+    }
+}
