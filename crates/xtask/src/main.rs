@@ -67,6 +67,8 @@ enum Task {
     Modules { out: PathBuf },
     #[command(hide = true)]
     Optimise { out: PathBuf },
+    #[command(hide = true)]
+    Flatten { out: PathBuf },
 }
 
 fn main() -> ExitCode {
@@ -81,6 +83,7 @@ fn main() -> ExitCode {
         Task::Shots { pages } => shots(&pages),
         Task::Dist { into } => built().and_then(|()| release::dist(into.as_deref())),
         Task::Build => built(),
+        Task::Flatten { out } => site::flatten(&out),
         Task::Modules { out } => site::modules(&out),
         Task::Optimise { out } => site::optimise(&out).and_then(|()| licences::write(&out)),
     };

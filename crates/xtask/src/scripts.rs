@@ -20,10 +20,10 @@ const STARTED: &str = "\n\nexport default function init(): Promise<unknown>;\n";
 pub(crate) fn check() -> Result<()> {
     tools::run(command("prettier").args(["--ignore-path", "web/.prettierignore"]).args([
         "--check",
-        "web/*.js",
+        "web/js",
         "web/types",
     ]))?;
-    tools::run(command("eslint").args(["--config", "web/eslint.config.mjs", "web/*.js"]))?;
+    tools::run(command("eslint").args(["--config", "web/eslint.config.mjs", "web/js"]))?;
     // A service worker has another global scope.
     for project in ["web/tsconfig.json", "web/tsconfig.sw.json"] {
         tools::run(command("tsc").args(["--project", project]))?;

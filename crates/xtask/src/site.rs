@@ -164,6 +164,24 @@ pub fn optimise(out: &Path) -> Result<()> {
     side_by_side(&modules, |(name, file)| optimised(name, file, &cache))
 }
 
+/// Rewrites the imports of the scripts in `out` for the site, which keeps all scripts in one folder.
+/// The sources in `web/js/` import each other across folders.
+///
+/// # Errors
+/// A file cannot be read or written.
+pub fn flatten(out: &Path) -> Result<()> {
+    let folders = fs::read_dir(crate::root().join("web/js"))?.flatten();
+    let prefixes = folders.map(|folder| format!("\"../{}/", folder.file_name().display()));
+    let prefixes = prefixes.collect::<Vec<_>>();
+    let files = fs::read_dir(out)?.flatten().map(|entry| entry.path());
+    for script in files.filter(|file| file.extension().is_some_and(|ending| ending == "js")) {
+        let text = fs::read_to_string(&script).with_context(|| script.display().to_string())?;
+        let flat = prefixes.iter().fold(text, |text, prefix| text.replace(prefix, "\"./"));
+        fs::write(&script, flat).with_context(|| script.display().to_string())?;
+    }
+    Ok(())
+}
+
 /// The module that a file is the compiled part of.
 fn module_of(file: &Path) -> Option<&str> {
     file.file_name()?.to_str()?.strip_suffix(WASM)

@@ -2,7 +2,7 @@
 //!
 //! The page moves long values into the fragment, which browsers do not send to the server, and
 //! leaves a bare `z` in the query: `latency?v=1&net=own&z#z=eJwrKimx…`. The bare key shows when a
-//! fragment was lost on the way. `web/fragment.js` writes this form.
+//! fragment was lost on the way. `web/js/figure/fragment.js` writes this form.
 
 use super::{LENGTH, issue};
 use crate::Issue;

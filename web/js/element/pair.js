@@ -1,0 +1,166 @@
+// Two runs of one diagram on one clock: what differs is marked in both, a worker finds the first event
+// that differs, and a slider leads from one link to the other.
+
+import "./bivalent.js";
+import { Job } from "../workers/job.js";
+import { fillTable } from "../figure/notes.js";
+import { button, h, slide, text } from "../figure/shell.js";
+
+/** @import { Between, Parting } from "../../types/page.d.ts" */
+/** @import { Figure } from "../figure/figure.js" */
+
+const base = new URL(".", import.meta.url);
+const NAMES = ["First run", "Second run"];
+let pairs = 0;
+
+export class Pair {
+  /** @type {Job<"Compare"> | null} */
+  job = null;
+  waiting = 0;
+  /** Whether the slider is changing a run just now, and whether anything else has since it was offered. */
+  sliding = false;
+  outdated = true;
+
+  /**
+   * @param {string[]} links
+   * @param {Record<string, string>} [attributes] of both elements
+   * @param {string[]} [names] what the runs are called
+   */
+  constructor(links, attributes = {}, names = NAMES) {
+    const clock = `pair ${++pairs}`;
+    this.names = names;
+    this.elements = links.map((src, at) => {
+      const el = h("bivalent-figure", { src, clock }, h("b", { slot: "caption" }, names[at]));
+      for (const [name, value] of Object.entries(attributes)) el.setAttribute(name, value);
+      el.addEventListener("ready", () => this.watch(el.figure));
+      el.addEventListener("change", () => this.changed());
+      return el;
+    });
+    this.between = h("div.between");
+    this.says = h("div.parting", { role: "status" });
+    this.table = h("table.differs");
+    this.scroll = h("div.scroll", { tabIndex: 0, role: "group", "aria-label": "What differs", hidden: true }, this.table);
+    this.el = h("div.pair", {}, this.between, h("div.runs", {}, ...this.elements), this.says, this.scroll);
+    this.compare();
+  }
+
+  close() {
+    clearTimeout(this.waiting);
+    this.job?.end();
+  }
+
+  /** @param {Figure} figure */
+  watch(figure) {
+    // A narration is of one run.
+    figure.guide.narrate(null);
+    figure.onTold = () => this.mark(figure);
+    // Only the same view of both can be compared.
+    figure.stage.onLook = (view) => {
+      for (const { figure: one } of this.elements) if (one?.player && one.stage.view !== view) one.stage.look(view);
+      figure.told = 0;
+    };
+  }
+
+  /** Lights up in both figures the processes, verdicts and readings that differ at the moment shown. */
+  mark(told) {
+    const figures = this.elements.map((el) => el.figure);
+    if (!figures.every((figure) => figure?.player)) return;
+    const fellow = figures.find((figure) => figure !== told);
+    if (fellow.playing) return;
+    // The one that follows is a frame behind.
+    if (told.playing) fellow.loop.catchUp();
+    const comparable = figures.every((figure) => figure.want == null);
+    const [one, other] = figures.map((figure) => (comparable ? shown(figure) : new Map()));
+    const differing = [...new Set([...one.keys(), ...other.keys()])].filter((target) => one.get(target) !== other.get(target));
+    for (const figure of figures) if (String(figure.lights.pair) !== String(differing)) figure.light("pair", differing);
+  }
+
+  /** Compares again, once the reader's hand rests. */
+  changed() {
+    this.outdated ||= !this.sliding;
+    this.close();
+    this.waiting = setTimeout(() => this.compare(), 300);
+  }
+
+  async compare() {
+    const [one, other] = this.elements.map((el) => el.link());
+    const job = (this.job = new Job(base, "Compare", one, other));
+    text(this.says, "Both runs are being computed.");
+    try {
+      if (this.outdated) this.offer(await job.ask("between"));
+      while (await job.ask("work"));
+      const differences = await job.ask("differences");
+      this.tell(await job.ask("parting"));
+      fillTable(this.table, { ...differences, head: [differences.head[0], ...this.names] });
+      this.scroll.hidden = !differences.rows.length;
+    } catch (error) {
+      if (job.why !== "it was cancelled") this.refuse(error);
+    }
+    job.end();
+  }
+
+  /** Says why they cannot be compared, and offers the nearest pair that can. */
+  async refuse(error) {
+    text(this.says, `${error.message}. `);
+    this.el.prepend(this.says);
+    const figures = await Promise.all(this.elements.map((el) => el.start()));
+    const at = figures.findIndex((figure) => figure?.player);
+    if (at < 0 || figures[0]?.entry?.id === figures[1]?.entry?.id) return;
+    const link = this.elements[at].link();
+    const href = new URL(`compare/?${new URLSearchParams({ a: link, b: link })}`, base).href;
+    this.says.append(h("a", { href }, `Open the ${NAMES[at].toLowerCase()} twice, and change one`));
+  }
+
+  /** @param {Parting | undefined} parting */
+  tell(parting) {
+    if (!parting) return text(this.says, "Both runs have the same events.");
+    const go = button("Go there", () => {
+      this.elements.forEach((el) => (el.pause(), el.seek(parting.at / 1e6)));
+      this.elements[0].scrollIntoView({ block: "start" });
+    });
+    const events = parting.events.map((event, at) => h("li", {}, `${this.names[at]}: ${event || "it has ended."}`));
+    const marks = h("small", {}, "Yellow frames mark what differs at the moment shown.");
+    this.says.replaceChildren(h("p", {}, "The first event that differs: ", go), h("ul", {}, ...events), marks);
+  }
+
+  /**
+   * Offers the slider, which takes the second run towards the first.
+   * @param {Between | undefined} between
+   */
+  offer(between) {
+    this.outdated = false;
+    this.between.replaceChildren();
+    if (!between) return;
+    const { id, label, values } = between;
+    const last = values.length - 1;
+    const range = h("input", { type: "range", min: 0, max: last, step: 1 });
+    const output = h("b");
+    const put = (at) => {
+      slide(range, at);
+      text(output, values[at][1]);
+      range.setAttribute("aria-valuetext", values[at][1]);
+    };
+    range.addEventListener("input", async () => {
+      put(Number(range.value));
+      const figure = await this.elements[1].start();
+      this.sliding = true;
+      figure?.set(id, values[range.value][0]);
+      this.sliding = false;
+    });
+    put(last);
+    this.between.append(h("label", {}, `${label}: ${values[0][1]} in the first run; in the second`, range), output);
+  }
+}
+
+/**
+ * What a figure shows, in words, by target.
+ * @param {Figure} figure
+ */
+function shown(figure) {
+  const { verdicts, readout } = figure.report;
+  const words = new Map();
+  for (const [target, el] of figure.stage.hits.kept ?? []) words.set(target, el.ariaLabel);
+  for (const { id, label } of verdicts) words.set(`verdict:${id}`, label);
+  for (const reading of readout) words.set(`readout:${reading.id}`, reading.text);
+  return words;
+}

@@ -1,0 +1,495 @@
+// The picture: a canvas the figure paints, real buttons over what can be pointed at, and a loop
+// drawn round replicas. It never takes the page's scroll: a finger draws only in "part" mode, and drags
+// or moves only what it is put on.
+
+import { button, clamp, h, list, s, show, text, wheeled, zoomButtons } from "./dom.js";
+
+/** Narrower than this, the views take turns. */
+export const SIDE_BY_SIDE = 620;
+
+/** What a finger hits for sure, in CSS pixels. (WCAG 2.2, 2.5.8) */
+const FINGER = 24;
+
+/** Of more things of one kind one alone is a stop of the keyboard. */
+const STOPS = 12;
+
+/** @import { Choice, Hit } from "../../types/page.d.ts" */
+/** @import { Figure } from "./figure.js" */
+
+export class Stage {
+  /** @type {CanvasRenderingContext2D | null} */
+  context = null;
+  /** @type {number[]} */
+  trail = [];
+  /** @type {string | undefined} the target that is pointed at */
+  pointed;
+  /** @type {((view: number) => void) | null} called when another view has its turn */
+  onLook = null;
+  /** @type {number | null} the link's moment if the link chose a view; tabs then show on a wide screen too */
+  linkedAt = null;
+
+  /** @param {Figure} figure */
+  constructor(figure) {
+    this.figure = figure;
+    this.view = 0;
+    /** @type {number | null} the view that is shown alone */
+    this.single = null;
+    /** @type {string[] | null} the actions that are offered, by the first word of their labels; null for all */
+    this.only = null;
+    /** How much more time the picture shows than by itself. */
+    this.zoom = 1;
+    this.width = 0;
+    this.height = 0;
+    /** Its CSS zoom; asking for that lays out the page. */
+    this.enlarged = 1;
+    this.canvas = h("canvas", { role: "img", "aria-label": `${figure.entry.title}: the run` });
+    this.hits = h("div.hits", { role: "group", "aria-label": "In the picture" });
+    this.tip = h("div.tip", { hidden: true });
+    this.loop = s("polyline", {});
+    this.overlay = s("svg", { class: "loop", "aria-hidden": "true" }, this.loop);
+    this.area = h("div.area", {}, this.canvas, this.overlay, this.hits, this.tip);
+    this.tabs = this.makeTabs();
+    this.part = button("Draw a boundary", () => this.setDrawing(!this.drawing));
+    this.part.setAttribute("aria-pressed", "false");
+    this.part.hidden = true;
+    this.part.title = "Draw a loop round some of them to cut them off";
+    this.acts = h("div.acts");
+    this.showAll = button("Show all views", () => this.leaveLinkedView());
+    this.showAll.hidden = true;
+    const { gesture } = figure.entry;
+    this.gesture = gesture;
+    this.pin = h(
+      "div.pin",
+      {},
+      this.tabs,
+      this.area,
+      h("div.deeds", {}, this.showAll, this.part, this.acts, this.makeZoom(), h("small", {}, figure.entry.hint)),
+    );
+    this.el = h("div.stage", {}, this.pin);
+    this.listen();
+  }
+
+  /** Where time has an axis, it can be shown closer, farther, or whole. */
+  makeZoom() {
+    const zoom = zoomButtons(
+      (factor) => this.zoomBy(factor),
+      () => this.zoomTo(this.zoom === Infinity ? 1 : Infinity),
+    );
+    show(zoom, !this.figure.entry.clock);
+    return zoom;
+  }
+
+  zoomBy(factor) {
+    this.zoomTo(clamp((this.zoom === Infinity ? 64 : this.zoom) * factor, 1 / 64, 64));
+  }
+
+  zoomTo(zoom) {
+    this.zoom = zoom;
+    this.frame();
+  }
+
+  makeTabs() {
+    const tabs = this.figure.entry.views.map((view, at) =>
+      h("button", { type: "button", role: "tab", onclick: () => this.look(at) }, view.label),
+    );
+    const el = h("div.tabs", { role: "tablist", "aria-label": "Views", hidden: true }, ...tabs);
+    el.addEventListener("keydown", (event) => {
+      const step = { ArrowRight: 1, ArrowLeft: -1 }[event.key];
+      if (!step) return;
+      event.preventDefault();
+      event.stopPropagation();
+      this.look((this.view + step + tabs.length) % tabs.length);
+      tabs[this.view].focus();
+    });
+    return el;
+  }
+
+  /** Shows the view of an id, and no other. */
+  show(id) {
+    const at = this.figure.entry.views.findIndex((view) => view.id === id);
+    if (at < 0) return;
+    this.single = at;
+    this.frame();
+  }
+
+  /** @param {URLSearchParams} query a link's query, whose view and zoom are to be shown */
+  restore(query) {
+    const at = this.figure.entry.views.findIndex(({ id }) => id === query.get("view"));
+    this.zoom = query.get("zoom") === "all" ? Infinity : clamp(Number(query.get("zoom")) || 1, 1 / 64, 64);
+    this.linkedAt = at < 0 ? null : Math.round(Number(query.get("t")) * 1e6);
+    if (at >= 0) this.look(at);
+  }
+
+  leaveLinkedView() {
+    this.linkedAt = null;
+    this.frame();
+    this.hits.tabIndex = -1;
+    this.hits.focus({ preventScroll: true });
+  }
+
+  /**
+   * The link keys for the current view and zoom, each with its `&`.
+   * @param {boolean} always also name a view that is shown alone only because the screen is narrow
+   */
+  viewKeys(always) {
+    const at = this.single ?? (!this.tabs.hidden && (always || this.linkedAt != null) ? this.view : null);
+    const zoom = this.zoom === Infinity ? "all" : Number(this.zoom.toPrecision(4));
+    return (at == null ? "" : `&view=${this.figure.entry.views[at].id}`) + (zoom === 1 ? "" : `&zoom=${zoom}`);
+  }
+
+  /** Where views take turns, shows one in which something of these targets is drawn. */
+  turnTo(targets) {
+    // At a link's own moment, the sender's view takes precedence.
+    const linked = this.linkedAt != null && (this.figure.arriving || this.figure.moment === this.linkedAt);
+    if (this.tabs.hidden || !targets.length || linked) return;
+    const view = this.figure.call("view_of", targets, this.view);
+    if (view != null && view !== this.view) this.look(view);
+  }
+
+  /** Shows one view, where they take turns. */
+  look(at) {
+    this.point(null);
+    this.view = at;
+    [...this.tabs.children].forEach((tab, index) => {
+      tab.setAttribute("aria-selected", index === at);
+      tab.tabIndex = index === at ? 0 : -1;
+    });
+    this.frame();
+    this.onLook?.(at);
+  }
+
+  /** Follows the size of its place, until `signal` says to stop. */
+  watch(signal) {
+    const size = new ResizeObserver(() => this.resize());
+    size.observe(this.area);
+    signal.addEventListener("abort", () => size.disconnect());
+  }
+
+  listen() {
+    this.canvas.addEventListener("contextrestored", () => this.frame());
+    this.area.addEventListener("pointerdown", (event) => this.press(event));
+    this.area.addEventListener("pointermove", (event) => this.move(event));
+    this.area.addEventListener("pointerup", (event) => this.release(event));
+    this.area.addEventListener("pointercancel", () => this.drop());
+    this.area.addEventListener("pointerleave", () => this.point(null));
+    this.area.addEventListener("wheel", (event) => this.wheel(event), { passive: false });
+    // A finger on what can be dragged does not move the page.
+    const start = (event) => event.target === this.canvas && this.grips(this.place(event.touches[0])) && event.preventDefault();
+    this.area.addEventListener("touchstart", start, { passive: false });
+  }
+
+  /** Zooms time; without the modifier the page scrolls. */
+  wheel(event) {
+    const factor = wheeled(event);
+    if (!factor || this.figure.entry.clock) return;
+    event.preventDefault();
+    this.zoomBy(factor);
+  }
+
+  resize() {
+    const { width, height } = this.canvas;
+    // A canvas of a new size is empty, and this comes after the frame's own painting.
+    if (this.measure() && (width !== this.canvas.width || height !== this.canvas.height)) this.figure.paint();
+  }
+
+  /** Takes the size of its place; whether there is something to paint. */
+  measure() {
+    const { clientWidth, clientHeight } = this.area;
+    if (!clientWidth || !clientHeight) return false;
+    this.width = clientWidth;
+    this.height = clientHeight;
+    this.enlarged = this.area.currentCSSZoom ?? 1;
+    if (this.figure.seen) this.frame();
+    return this.figure.seen;
+  }
+
+  /** Pixels of the screen to one of the picture, which the page may show larger than it is laid out. */
+  get fineness() {
+    return (devicePixelRatio || 1) * this.enlarged;
+  }
+
+  /** Tells the figure how large it is drawn, and how finely, and has it drawn. */
+  frame(ratio = this.fineness) {
+    if (!this.width) return;
+    const narrow = this.width < SIDE_BY_SIDE;
+    const turns = this.single == null && (narrow || this.linkedAt != null) && this.figure.entry.views.length > 1;
+    show(this.showAll, turns && !narrow);
+    if (this.tabs.hidden === turns) {
+      show(this.tabs, turns);
+      if (turns) {
+        this.look(this.view);
+        return this.turnTo(this.figure.lights.guide ?? []);
+      }
+    }
+    this.ratio = ratio;
+    const [width, height] = [Math.round(this.width * this.ratio), Math.round(this.height * this.ratio)];
+    if (this.canvas.width !== width) this.canvas.width = width;
+    if (this.canvas.height !== height) this.canvas.height = height;
+    this.figure.call("frame", this.width, this.height, this.ratio, turns ? this.view : (this.single ?? -1));
+    this.figure.call("zoom", this.zoom);
+    this.figure.changed();
+  }
+
+  /** Gives most of a fine picture's pixels back, megabytes of them; a coarse one stays for whoever keeps the whole page. */
+  rest(dark) {
+    if (!this.width || this.ratio === 1) return;
+    this.frame(1);
+    this.draw(dark);
+  }
+
+  paint(dark) {
+    if (!this.width) return;
+    if (!this.canvas.width || this.ratio !== this.fineness) this.frame();
+    this.draw(dark);
+  }
+
+  draw(dark) {
+    this.context ??= this.canvas.getContext("2d");
+    if (!this.context) return this.figure.fail(new Error("the browser gives no canvas to draw on"));
+    if (!this.context.isContextLost?.()) this.figure.call("paint", this.context, dark);
+  }
+
+  /** Lays a button over everything that takes part in keyboard order. */
+  /** @param {Hit[]} hits */
+  showHits(hits) {
+    list(this.hits, hits, {
+      key: (hit) => hit.target,
+      make: (hit) => this.hitButton(hit.target),
+      update: (el, { label, x, y, w, h: height }) => {
+        if (el.getAttribute("aria-label") !== label) el.setAttribute("aria-label", label);
+        const place = `${x},${y},${w},${height}`;
+        if (el.place === place) return;
+        el.place = place;
+        el.small = Math.min(w, height) < FINGER;
+        el.style.setProperty("left", `${x}px`);
+        el.style.setProperty("top", `${y}px`);
+        el.style.setProperty("width", `${w}px`);
+        el.style.setProperty("height", `${height}px`);
+      },
+    });
+    if (matchMedia("(pointer:coarse)").matches) this.spaceStops(hits);
+    else this.joinStops(hits);
+  }
+
+  /**
+   * Of many or small things of one kind the last that had the focus is a stop of the keyboard; arrows lead to the others: see keys.js.
+   * @param {Hit[]} hits
+   */
+  joinStops(hits) {
+    /** @type {Record<string, any[]>} */
+    const kinds = {};
+    for (const { target } of hits) (kinds[target.split(":")[0]] ??= []).push(this.hits.kept.get(target));
+    for (const all of Object.values(kinds)) {
+      const many = all.length > (all.some((el) => el.small) ? 1 : STOPS);
+      const stop = all.find((el) => el.others && !el.tabIndex) ?? all[0];
+      for (const el of all) {
+        el.others = many ? all : null;
+        el.tabIndex = many && el !== stop ? -1 : 0;
+      }
+    }
+  }
+
+  /**
+   * Of small things that a finger cannot tell apart, the largest alone takes part in keyboard order; a tap goes
+   * to the nearest all the same, and a screen reader finds each.
+   * @param {Hit[]} hits
+   */
+  spaceStops(hits) {
+    /** @type {Hit[]} */
+    const stops = [];
+    for (const hit of [...hits].sort((a, b) => b.w * b.h - a.w * a.h)) {
+      const [x, y] = [hit.x + hit.w / 2, hit.y + hit.h / 2];
+      const near = (stop) =>
+        Math.abs(stop.x + stop.w / 2 - x) < FINGER + stop.w / 2 && Math.abs(stop.y + stop.h / 2 - y) < FINGER + stop.h / 2;
+      const crowded = Math.min(hit.w, hit.h) < FINGER && stops.some(near);
+      if (!crowded) stops.push(hit);
+      this.hits.kept.get(hit.target).tabIndex = crowded ? -1 : 0;
+    }
+  }
+
+  hitButton(target) {
+    const label = () => el.getAttribute("aria-label");
+    const el = h("button", { type: "button", "aria-haspopup": "menu" });
+    const tell = () => this.point({ target, label: label(), rect: el.getBoundingClientRect() });
+    el.addEventListener("click", (event) => {
+      if (event.shiftKey && this.pick(target)) return;
+      this.open({ target, label: label(), rect: el.getBoundingClientRect() });
+    });
+    // What comes under a mouse that rests was not pointed at.
+    el.addEventListener("pointermove", ({ pointerType }) => pointerType === "mouse" && this.pointed !== target && tell());
+    el.addEventListener("focus", () => el.matches(":focus-visible") && tell());
+    el.addEventListener("blur", () => this.point(null));
+    return el;
+  }
+
+  /** The `index`-th thing in the picture: selected if it can be, or else given the focus. */
+  choose(index) {
+    const el = this.hits.children[index];
+    if (!el) return;
+    const [target] = [...this.hits.kept].find(([, kept]) => kept === el);
+    if (!this.pick(target)) el.focus();
+  }
+
+  /** Takes the target's own choice, done by pointing alone or at least about the picture, if it has one. */
+  pick(target) {
+    return this.take(target, ({ action, direct }) => direct || ["look", "seek"].includes(action.kind));
+  }
+
+  take(target, own) {
+    const choice = this.figure.call("menu", target)?.find(own);
+    if (choice) this.figure.act(choice.action);
+    return Boolean(choice);
+  }
+
+  open({ target, label, rect }) {
+    if (this.take(target, ({ direct }) => direct)) return;
+    const choices = (this.figure.call("menu", target) ?? []).map((one) => ({ label: one.label, pick: () => this.figure.act(one.action) }));
+    choices.push(...(this.figure.notes?.why(target) ?? []));
+    this.point(choices.length ? null : { target, label, rect });
+    if (!choices.length) return this.figure.status(this.figure.call("describe", target) ?? label);
+    const resume = this.figure.hold();
+    this.figure.later("menu", {
+      rect,
+      title: label,
+      choices,
+      closed: resume,
+    });
+  }
+
+  /** What can be done to the figure as a whole, in a row under the picture. */
+  showActs(choices) {
+    const first = ({ label }) => label.split(" ")[0].toLowerCase();
+    const { only } = this;
+    show(this.part, this.gesture === "loop" && (!only || only.includes("draw")));
+    list(this.acts, only ? choices.filter((choice) => only.includes(first(choice))) : choices, {
+      key: ({ action }) => `${action.kind} ${action.code}`,
+      make: ({ action }) => button("", () => this.figure.act(action)),
+      update: (el, { label }) => text(el, label),
+    });
+  }
+
+  setDrawing(on) {
+    this.drawing = on;
+    this.area.classList.toggle("drawing", on);
+    this.part.setAttribute("aria-pressed", on);
+    if (on) this.figure.status("Draw a loop round some of them with a finger or the mouse.");
+  }
+
+  /** Where an event is in the scene, in CSS pixels. */
+  place(event) {
+    const { left, top, width } = this.area.getBoundingClientRect();
+    // The page may show it larger or smaller than it is laid out.
+    const scale = width / this.width || 1;
+    return [(event.clientX - left) / scale, (event.clientY - top) / scale];
+  }
+
+  /** Whether something at a place of the scene can be dragged from there. */
+  grips(place) {
+    return this.means([...place, ...place]);
+  }
+
+  /** The action that a trail means. */
+  means(trail) {
+    return this.figure.call("drawn", Float32Array.from(trail));
+  }
+
+  press(event) {
+    const place = this.place(event);
+    // What can be dragged may be a button as well.
+    const held = this.gesture === "loop" && this.grips(place);
+    if (event.button || (event.target !== this.canvas && !this.drawing && !held)) return;
+    this.trail = place;
+    this.down = event.pointerId;
+    this.resume = null;
+    const free = event.pointerType === "mouse" && this.gesture !== "drag";
+    this.draws = this.drawing || free || this.grips(this.trail);
+    if (this.draws) this.area.setPointerCapture(event.pointerId);
+  }
+
+  move(event) {
+    if (this.down === event.pointerId) {
+      if (!this.draws) return;
+      if (this.gesture === "pan") return this.pan(this.place(event));
+      // A quick hand goes farther between two frames than from one replica to the next.
+      const between = event.getCoalescedEvents?.() ?? [];
+      for (const each of between.length ? between : [event]) this.trail.push(...this.place(each));
+      if (this.gesture === "drag") this.carry();
+      else this.loop.setAttribute("points", this.trail.join(" "));
+    } else if (event.pointerType === "mouse" && event.target === this.canvas) {
+      this.point(this.under(...this.place(event), false));
+    }
+  }
+
+  release(event) {
+    if (this.down !== event.pointerId) return;
+    const trail = this.trail;
+    const [x, y] = this.place(event);
+    this.drop();
+    if (Math.hypot(x - trail[0], y - trail[1]) < 6 && trail.length < 40) {
+      const hit = this.under(x, y, event.pointerType !== "mouse");
+      if (!hit) return this.point(null);
+      if (event.shiftKey && this.pick(hit.target)) return;
+      // The release itself closes every open menu, this one included if it came first.
+      setTimeout(() => this.open(hit));
+    } else if (this.draws && this.gesture !== "pan") {
+      this.enclose(trail);
+    }
+  }
+
+  /** Moves what is shown along with the hand; a run that is played waits meanwhile. */
+  pan(to) {
+    const action = this.means([...this.trail, ...to]);
+    this.trail.splice(2, 2, ...to);
+    if (!action) return;
+    this.resume ??= this.figure.hold();
+    this.figure.act(action);
+  }
+
+  /** Shows what is dragged where the hand is. */
+  carry() {
+    this.trail.splice(2, this.trail.length - 4);
+    this.figure.act({ kind: "look", code: `hold:${this.trail.slice(2)}` });
+  }
+
+  drop() {
+    if (this.gesture === "drag" && this.trail?.length > 2) this.figure.act({ kind: "look", code: "hold" });
+    this.down = null;
+    this.resume?.();
+    this.loop.removeAttribute("points");
+  }
+
+  /** Does what the trail means: parts what a loop encloses, puts what was dragged. */
+  enclose(trail) {
+    if (this.drawing) this.setDrawing(false);
+    const action = this.means(trail);
+    if (action) this.figure.act(action);
+    else if (this.gesture === "loop") this.figure.status("The loop goes round none or all of them, so there is nothing to part.");
+  }
+
+  /** What is at a place of the scene, with its rectangle in the window. */
+  under(x, y, touch) {
+    const hit = this.figure.call("hit", x, y, touch);
+    if (!hit) return null;
+    const { left, top, width } = this.area.getBoundingClientRect();
+    const scale = width / this.width || 1;
+    const [x0, y0, w, h] = [hit.x, hit.y, hit.w, hit.h].map((length) => length * scale);
+    return { ...hit, rect: new DOMRect(left + x0, top + y0, w, h) };
+  }
+
+  /** Says beside the pointer what it points at; a series of a chart stands out meanwhile. */
+  point(hit) {
+    this.pointed = hit?.target;
+    this.figure.light("point", hit ? [hit.target] : []);
+    show(this.tip, Boolean(hit));
+    this.canvas.classList.toggle("points", Boolean(hit));
+    if (!hit) return;
+    text(this.tip, this.figure.call("describe", hit.target) ?? hit.label);
+    const area = this.area.getBoundingClientRect();
+    const scale = area.width / this.width || 1;
+    const x = (hit.rect.left + hit.rect.width / 2 - area.left) / scale - this.tip.offsetWidth / 2;
+    const above = (hit.rect.top - area.top) / scale - this.tip.offsetHeight - 6;
+    const y = above < 0 ? (hit.rect.bottom - area.top) / scale + 6 : above;
+    this.tip.style.setProperty("left", `${Math.max(0, Math.min(x, this.width - this.tip.offsetWidth))}px`);
+    this.tip.style.setProperty("top", `${y}px`);
+  }
+}

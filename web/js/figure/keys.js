@@ -1,0 +1,79 @@
+// What keys do to a figure; help.js tells of them.
+
+/** @import { Choice } from "../../types/page.d.ts" */
+/** @import { Figure } from "./figure.js" */
+
+/**
+ * What can be done to the figure as a whole, by the first letter that is free.
+ * @param {Figure} figure
+ * @returns {Record<string, Choice>}
+ */
+export function acts(figure) {
+  /** @type {Record<string, Choice>} */
+  const found = {};
+  for (const choice of figure.call("menu", "") ?? []) {
+    const key = [...choice.label.toLowerCase()].find((letter) => /[a-z]/.test(letter) && !found[letter]);
+    if (key) found[key] = choice;
+  }
+  return found;
+}
+
+/** Does what a key stands for, unless it is meant for something else. */
+export function pressed(figure, event) {
+  const { target, key } = event;
+  const elsewhere = target !== document.body && !figure.root.contains(target);
+  if (figure.quiet && key.length === 1 && key !== " ") return;
+  if (!figure.player || elsewhere || event.altKey || event.defaultPrevented) return;
+  if (target.closest("[popover],dialog,select,textarea,input:not([type=range],[type=checkbox])")) return;
+  if (event.ctrlKey || event.metaKey) return void (key === "z" && figure.notes.edits.undo());
+  if (key === " " && target.closest("button,summary,a,input")) return;
+  if (/^(Arrow|Home|End)/.test(key) && target.closest("input,[role=tablist],.scroll")) return;
+  const does = towards(target, key) ?? deed(figure, key, event.shiftKey);
+  if (!does) return;
+  event.preventDefault();
+  does();
+}
+
+/** Where arrows lead through many things of one kind, moves the focus to the nearest that way, if there is one. */
+function towards(from, key) {
+  const way = { ArrowRight: [1, 0], ArrowLeft: [-1, 0], ArrowDown: [0, 1], ArrowUp: [0, -1] }[key];
+  if (!way || !from.others) return null;
+  const place = (el) => [el.offsetLeft + el.offsetWidth / 2, el.offsetTop + el.offsetHeight / 2];
+  const [x, y] = place(from);
+  /** @param {any} el how far it is, or infinitely far if it is not that way */
+  const far = (el) => {
+    const [right, down] = [place(el)[0] - x, place(el)[1] - y];
+    const ahead = right * way[0] + down * way[1];
+    return ahead > 1 ? ahead + 4 * Math.abs(right * way[1] + down * way[0]) : Infinity;
+  };
+  const next = from.others.reduce((best, el) => (far(el) < far(best) ? el : best));
+  return () => {
+    if (far(next) === Infinity) return;
+    from.tabIndex = -1;
+    next.tabIndex = 0;
+    next.focus();
+  };
+}
+
+function deed(figure, key, shift) {
+  const by = (way) => () => (shift ? figure.scrub(way) : figure.step(way > 0));
+  const fixed = {
+    " ": () => figure.playOrNext(),
+    ArrowLeft: by(-1),
+    ArrowRight: by(1),
+    Home: () => figure.seek(0),
+    End: () => figure.seek(figure.call("end")),
+    "[": () => figure.transport.faster(-1),
+    "]": () => figure.transport.faster(1),
+    "+": () => figure.stage.zoomBy(1 / 2),
+    "-": () => figure.stage.zoomBy(2),
+    0: () => figure.stage.zoomTo(1),
+    ",": () => figure.transport.jump(-1),
+    ".": () => figure.transport.jump(1),
+  };
+  if (key === "Escape") return figure.stage.drawing && (() => figure.stage.setDrawing(false));
+  if (key === "W") return figure.notes.why(figure.stage.pointed ?? figure.panel.chips.firstChild?.dataset.see)[0]?.pick;
+  if (/^[1-9]$/.test(key)) return () => figure.stage.choose(Number(key) - 1);
+  const choice = acts(figure)[key];
+  return fixed[key] ?? (choice && (() => figure.act(choice.action)));
+}

@@ -1,0 +1,283 @@
+// What stands under a figure: tasks, examples, the reader's interventions, question, and the picture in
+// words; once they are loaded, what is often said and what is simplified.
+
+import { Edits } from "./edits.js";
+import { pressed } from "./keys.js";
+import { asks } from "./question.js";
+import { button, h, show, stored, text } from "./shell.js";
+
+/** @import { Intervened, Preset, Task, TextAlternative, Texts } from "../../types/page.d.ts" */
+/** @import { Figure } from "./figure.js" */
+
+/** How long notes wait for their styles, in milliseconds. Without, they are plain. */
+const PATIENCE = 3000;
+
+// In pages of others the element brings them with its own.
+if (!customElements.get("bivalent-figure"))
+  await new Promise((done) => {
+    const href = new URL("below.css", import.meta.url).href;
+    document.head.append(h("link", { rel: "stylesheet", href, onload: done, onerror: done }));
+    setTimeout(done, PATIENCE);
+  });
+
+export class Notes {
+  /**
+   * @param {Figure} figure
+   * @param {Texts} texts
+   */
+  constructor(figure, { tasks, prompt, search, causal }) {
+    this.causal = [...causal, "verdict"];
+    this.figure = figure;
+    this.edits = new Edits(figure);
+    this.kept = `bivalent-done-${figure.entry.id}`;
+    const done = new Set((stored.get(this.kept) ?? "").split(" "));
+    this.tasks = tasks.map((task) => this.task(task, done.has(task.id)));
+    this.deeds = h("ol.deeds");
+    this.beside = h("a", {}, "Compare with the run without them");
+    this.mine = section("Your interventions", this.deeds, h("p", {}, this.beside));
+    this.mine.hidden = true;
+    this.table = h("table");
+    this.alternative = h(
+      "details.alternative",
+      {},
+      h("summary", {}, "The picture in words"),
+      h("div.scroll", { tabIndex: 0, role: "region", "aria-label": "The picture in words" }, this.table),
+    );
+    this.alternative.addEventListener("toggle", () => this.showAlternative());
+    this.first = h("div", {}, ...[this.makeTasks(), this.makePresets(), this.mine].filter(Boolean));
+    this.second = h("div", {}, section("Question", h("p.serif.question", {}, prompt)));
+    this.el = h("div.notes", {}, this.first, this.second, this.alternative);
+    this.count();
+    asks(figure.guide);
+    if (figure.entry.samples) figure.later("samples");
+    if (search && figure.page) this.makeSearch(search);
+    /** @type {any} */
+    const keyed = figure.page ? document : figure.root;
+    keyed.addEventListener("keydown", (event) => pressed(figure, event));
+    figure.panel.chips.addEventListener("toggle", ({ target }) => this.offerWhy(target), true);
+  }
+
+  /** The choice that shows a target's causal past, if it has one: messages, operations, processes and verdicts do. */
+  why(target) {
+    const { figure } = this;
+    const pick = () => figure.later("why", `${target}@${Math.round(figure.moment) / 1e6}`);
+    return this.causal.includes(target?.split(":")[0]) ? [{ label: "Why? Show what led to it", pick }] : [];
+  }
+
+  /** Puts that choice into a verdict's reason, when it is first opened. */
+  offerWhy(chip) {
+    chip.causes ??= this.why(chip.dataset.see).map(({ label, pick }) => button(label, pick));
+    chip.see.after(...chip.causes);
+  }
+
+  /** A field under the picture that sets `key`. The figure offers what it finds beside it; Enter takes the first. */
+  makeSearch(key) {
+    const { figure } = this;
+    const value = this.figure.call("value", key) ?? "";
+    const field = h("input", { type: "text", role: "searchbox", "aria-label": "Search", placeholder: "Search", size: 12, value });
+    const search = () => {
+      const issue = figure.set(key, field.value);
+      figure.status(issue?.message ?? "");
+      return !issue && field.value.trim();
+    };
+    field.addEventListener("input", search);
+    field.addEventListener("focus", () => field.select());
+    field.addEventListener("keydown", (event) => event.key === "Enter" && search() && figure.stage.take("", Boolean));
+    figure.stage.acts.before(field);
+  }
+
+  makeTasks() {
+    this.far = h("p.far", { role: "status" });
+    const again = button("Start again", () => this.forget());
+    this.again = h("span", {}, " ", again);
+    const list = h("ul.tasks", {}, ...this.tasks.map(({ el }) => el));
+    const el = section("Now you", list, h("p", {}, this.far, this.again));
+    el.classList.add("you");
+    el.tabIndex = -1;
+    show(el, this.tasks.length > 0);
+    return el;
+  }
+
+  /** @param {Task} task */
+  task({ id, words, hints }, done) {
+    const help = h("p.hint", { hidden: true });
+    let shown = 0;
+    const hint = button("Hint", () => {
+      text(help, hints.slice(0, ++shown).join(" "));
+      show(help, true);
+      show(hint, shown < hints.length);
+    });
+    hint.setAttribute("aria-label", `Hint: ${words}`);
+    const el = h("li", {}, h("i", { "aria-hidden": "true" }), h("div", {}, h("span", {}, words), h("span.hide"), " ", hint, help));
+    show(hint, hints.some(Boolean));
+    const task = { id, words, hints, done: false, el };
+    this.mark(task, done);
+    return task;
+  }
+
+  mark(task, done) {
+    task.done = done;
+    task.el.classList.toggle("done", done);
+    text(task.el.firstChild, done ? "✓" : "");
+    text(task.el.querySelector(".hide"), done ? " (done)" : "");
+  }
+
+  /** How many tasks are done; what is done stays so, on this page and on the next visit. */
+  count() {
+    const done = this.tasks.filter((task) => task.done);
+    const all = this.tasks.length;
+    text(this.far, done.length === all ? `All ${all} done.` : `${done.length} of ${all} done.`);
+    // It keeps its place: what stands below must not move under a hand.
+    this.again.style.visibility = done.length ? "" : "hidden";
+    stored.set(this.kept, done.map(({ id }) => id).join(" ") || null);
+  }
+
+  forget() {
+    for (const task of this.tasks) this.mark(task, false);
+    this.count();
+  }
+
+  /** Proposes the next task where the captions stood, so that the picture stays in sight. */
+  propose() {
+    const { guide } = this.figure;
+    const before = guide.task;
+    guide.task = this.tasks.find(({ done }) => !done) ?? null;
+    if (!guide.task) {
+      guide.narrate(null);
+      // Who has just done the last one is not led away from the picture.
+      if (!before) this.invite();
+      return;
+    }
+    text(guide.words, `Now you: ${guide.task.words}`);
+    text(guide.outcome, before ? `✓ Done: ${before.words}` : "");
+    guide.outcome.classList.add("good");
+    text(guide.count, "");
+    text(guide.on, "Hint");
+    text(guide.skip, "All tasks");
+    guide.el.classList.add("brief");
+    for (const el of [guide.answers, guide.back, guide.asked]) show(el, false);
+    for (const el of [guide.el, guide.on, guide.skip]) show(el, true);
+    show(guide.outcome, Boolean(before));
+    guide.onWords?.(guide.el);
+  }
+
+  /** Shows the next hint for that task. */
+  hint() {
+    const { asked, on, task } = this.figure.guide;
+    /** @type {string[]} */
+    const hints = task?.hints ?? [];
+    const shown = hints.indexOf(asked.textContent) + 1;
+    text(asked, hints[shown] ?? "");
+    show(asked, true);
+    show(on, shown + 1 < hints.length);
+  }
+
+  /** Brings the tasks into sight. */
+  invite() {
+    const el = this.el.querySelector(".you");
+    // As much of the picture stays in sight as can.
+    el?.scrollIntoView({ block: "nearest", behavior: this.figure.still ? "auto" : "smooth" });
+    el?.focus({ preventScroll: true });
+  }
+
+  makePresets() {
+    const { presets } = this.figure.entry;
+    const open = (preset) => {
+      const steps = preset.steps.length > 1 ? h("small", {}, ` guided, ${preset.steps.length} steps`) : null;
+      return h("button", { type: "button", onclick: () => this.figure.openPreset(preset) }, preset.label, steps);
+    };
+    this.presets = presets.map((preset) => ({ preset, el: open(preset) }));
+    return presets.length ? section("Examples", h("div.presets", {}, ...this.presets.map(({ el }) => el))) : null;
+  }
+
+  /**
+   * Marks the example that is open.
+   * @param {Preset | null | undefined} open
+   */
+  showOpen(open) {
+    for (const { preset, el } of this.presets ?? []) el.setAttribute("aria-current", String(preset.id === open?.id));
+  }
+
+  /**
+   * Adds what is told of the diagram once its figure is live.
+   * @param {Texts} texts
+   */
+  addTexts({ errata, simplified }) {
+    const erratum = ({ said, right, source }) =>
+      h(
+        "li.serif",
+        {},
+        h("p", {}, h("small", {}, "You may read: "), said),
+        h("p", {}, h("small", {}, "In fact: "), right),
+        h("p.source", {}, source),
+      );
+    const list = (title, items) => {
+      if (!items.length) return;
+      const el = section(title, h("ul", {}, ...items));
+      el.className = "errata";
+      this.alternative.before(el);
+    };
+    list("Often said, and not so", errata.map(erratum));
+    list(
+      "What is simplified",
+      simplified.map((words) => h("li.serif", {}, h("p", {}, words))),
+    );
+  }
+
+  /**
+   * Ticks off what the run has achieved, and says how.
+   * @param {Array<[string, boolean]>} tasks
+   */
+  showTasks(tasks, how = "Done") {
+    const found = tasks.map(([id, done]) => done && this.tasks.find((task) => task.id === id && !task.done));
+    for (const task of found) {
+      if (!task) continue;
+      this.mark(task, true);
+      this.figure.status(`✓ ${how}: ${task.words}`);
+      this.figure.emit("task", { id: task.id });
+    }
+    if (!found.some(Boolean)) return;
+    this.count();
+    if (this.figure.guide.task?.done) this.propose();
+  }
+
+  /** @param {Intervened[]} deeds */
+  showDeeds(deeds) {
+    this.edits.show();
+    show(this.mine, deeds.length > 0);
+    const link = this.figure.call("link", false) ?? "";
+    const runs = { a: link.replace(/([?&])ev=[^&]*&?/, "$1"), b: link };
+    this.beside.href = new URL(`compare/?${new URLSearchParams(runs)}`, this.figure.base).href;
+    this.deeds.replaceChildren(
+      ...deeds.map(({ at, label }, index) => {
+        const jump = button(this.figure.says(at), () => this.figure.seek(at));
+        jump.title = "Go there";
+        const undo = button(`Undo: ${label}`, () => this.figure.forget(index), "M4 4l8 8m0-8l-8 8", "button.line");
+        return h("li", {}, jump, h("span", {}, label), undo);
+      }),
+    );
+  }
+
+  /** Fills the table, where it is open. */
+  showAlternative() {
+    const alternative = this.alternative.open && this.figure.call("text_alternative");
+    if (!alternative) return;
+    fillTable(this.table, alternative);
+  }
+}
+
+/**
+ * Fills a table; the first cell of a row is its head.
+ * @param {HTMLTableElement} table
+ * @param {TextAlternative} alternative
+ */
+export function fillTable(table, { caption, head, rows }) {
+  const row = (cells) => h("tr", {}, ...cells.map((cell, at) => (at ? h("td", {}, cell) : h("th", { scope: "row" }, cell))));
+  table.replaceChildren(
+    h("caption", {}, caption),
+    h("thead", {}, h("tr", {}, ...head.map((cell) => h("th", { scope: "col" }, cell)))),
+    h("tbody", {}, ...rows.map(row)),
+  );
+}
+
+const section = (title, ...content) => h("section", {}, h("h2", {}, title), ...content);

@@ -1,0 +1,35 @@
+// The notice above a figure: what was asked for and is not done.
+
+import { button, h } from "./dom.js";
+
+/** @import { Issue } from "../../types/page.d.ts" */
+
+export class Notice {
+  el = h("div.notice", { role: "status", hidden: true });
+  count = 0;
+
+  /**
+   * Shows the issues of a run if it is `fresh` or has more: it may meet its limits long after it was opened.
+   * @param {Issue[] | null} issues
+   */
+  showIssues(issues, fresh = false) {
+    if (!issues || (!fresh && issues.length === this.count)) return;
+    this.count = issues.length;
+    const replay = issues.find(({ key }) => key === "fp");
+    const adjusted = issues.filter((issue) => issue !== replay);
+    this.show("Some settings in the link were adjusted:", adjusted, replay?.message);
+  }
+
+  /**
+   * @param {string} head
+   * @param {Issue[]} issues
+   * @param {string} [warning] a sentence to show above the list
+   */
+  show(head, issues, warning) {
+    const close = button("Dismiss", () => (this.el.hidden = true));
+    const items = issues.map(({ key, message }) => h("li", {}, h("b", {}, key), ` ${message}`));
+    const list = issues.length ? [h("p", {}, head), h("ul", {}, ...items)] : [];
+    this.el.replaceChildren(...(warning ? [h("p.warning", {}, warning)] : []), ...list, close);
+    this.el.hidden = !issues.length && !warning;
+  }
+}

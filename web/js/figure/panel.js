@@ -1,0 +1,132 @@
+// What is known at the playhead: verdict chips and the readout.
+
+import { button, h, list, show, text } from "./dom.js";
+
+export const SIGNS = { holds: "✓", violated: "✕", unknown: "?" };
+/** A verdict is shown this much after it turned, in microseconds, so that what turned it is in sight. */
+const AFTER = 10_000;
+/** Measurements that are shown at first sight. */
+const FIRST = 5;
+export const WORDS = { holds: "holds", violated: "violated", unknown: "unknown" };
+
+/** @import { Report, Verdict } from "../../types/page.d.ts" */
+/** @import { Figure } from "./figure.js" */
+
+export class Panel {
+  /** @type {string[] | null} the verdicts that are shown, by their ids; null for all */
+  only = null;
+
+  /** @param {Figure} figure */
+  constructor(figure) {
+    this.figure = figure;
+    this.chips = h("div.chips", { role: "group", "aria-label": "Verdicts" });
+    this.first = h("tbody");
+    this.others = h("tbody");
+    const table = (caption, body) => h("table", {}, h("caption.hide", {}, caption), body);
+    this.more = h("details.more", { hidden: true }, h("summary", {}, "More measured"), table("More measured", this.others));
+    this.el = h("div", {}, table("Measured so far", this.first), this.more);
+  }
+
+  /**
+   * Has each name open what it means.
+   * @param {Record<string, string>} measures
+   * @param {(opener: HTMLElement, words: string) => void} open
+   */
+  explain(measures, open) {
+    this.measures = measures;
+    this.open = open;
+    for (const row of this.el.querySelectorAll("tr")) this.define(row);
+    for (const chip of /** @type {NodeListOf<any>} */ (this.chips.querySelectorAll(".chip"))) this.fill(chip, chip.verdict);
+  }
+
+  /** Has the name of a row open what it means, where that is known. */
+  define(row) {
+    const words = this.measures?.[row.dataset.id];
+    const name = row.firstChild;
+    if (!words || name.querySelector("button")) return;
+    const opener = button(name.textContent, () => this.open?.(opener, words));
+    opener.className = "term";
+    opener.setAttribute("aria-haspopup", "dialog");
+    name.replaceChildren(opener);
+  }
+
+  /** @param {Report} report */
+  show({ verdicts, readout }) {
+    const { only } = this;
+    list(this.chips, only ? verdicts.filter(({ id }) => only.includes(id)) : verdicts, {
+      key: ({ id }) => id,
+      make: () => this.chip(),
+      update: (el, verdict) => this.fill(el, verdict),
+    });
+    // What has not been measured yet takes no room from the controls.
+    const measured = readout.filter(({ text }) => /\d/.test(text));
+    this.showRows(this.first, measured.slice(0, FIRST));
+    this.showRows(this.others, measured.slice(FIRST));
+    show(this.more, measured.length > FIRST);
+  }
+
+  showRows(body, readings) {
+    list(body, readings, {
+      key: ({ id }) => id,
+      make: (reading) => this.row(reading),
+      update: (el, { text: amount, unit, note }) => {
+        const [number, small] = el.lastChild.children;
+        text(number, amount);
+        text(small, [unit, note].filter(Boolean).join(" "));
+      },
+    });
+  }
+
+  row({ id, label }) {
+    const row = h("tr", {}, h("th", { scope: "row" }, label), h("td", {}, h("span"), " ", h("small")));
+    row.dataset.id = id;
+    row.dataset.see = `readout:${id}`;
+    this.define(row);
+    return row;
+  }
+
+  chip() {
+    const sign = h("i", { "aria-hidden": "true" });
+    const words = h("span");
+    const standing = h("span.hide");
+    const why = h("p");
+    const what = h("p");
+    const see = button("", () => {
+      this.figure.pause();
+      this.figure.seek(el.since + AFTER);
+    });
+    const el = h(
+      "details.chip",
+      { name: `${this.figure.uid}-why` },
+      h("summary", {}, sign, words, standing, h("span.why", {}, "why")),
+      h("div", {}, why, what, see),
+    );
+    Object.assign(el, { sign, words, standing, why, what, see });
+    return el;
+  }
+
+  /**
+   * @param {any} el
+   * @param {Verdict} verdict
+   */
+  fill(el, verdict) {
+    el.since = verdict.since;
+    el.verdict = verdict;
+    el.dataset.see = `verdict:${verdict.id}`;
+    text(el.what, this.measures?.[verdict.id] ?? "");
+    if (el.dataset.standing !== verdict.standing) {
+      el.dataset.standing = verdict.standing;
+      this.figure.emit("verdict", verdict);
+    }
+    // What was not asked for is no fault.
+    const given = !verdict.asked && verdict.standing !== "holds";
+    text(el.sign, given ? "–" : SIGNS[verdict.standing]);
+    el.sign.title = given ? "So it is, and no fault: nobody asked for more" : "";
+    el.classList.toggle("given", given);
+    text(el.words, verdict.label);
+    text(el.standing, ` (${WORDS[verdict.standing]})`);
+    text(el.why, verdict.why);
+    show(el.see, verdict.since != null);
+    text(el.see, `Show it, at ${this.figure.says(verdict.since)}`);
+  }
+}

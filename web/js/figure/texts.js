@@ -1,0 +1,27 @@
+// Loads a diagram's texts and the notes under its figure. The run does not wait for them.
+
+import { later } from "./modules.js";
+
+/** @import { Figure } from "./figure.js" */
+/** @import { Texts } from "../../types/page.d.ts" */
+
+/**
+ * @param {Figure} figure
+ * @returns {Promise<Texts>}
+ */
+export async function loadTexts(figure) {
+  const file = fetch(new URL(`${figure.entry.id}/texts.json`, figure.base));
+  const { Notes } = await later("notes");
+  const answer = await file;
+  if (!answer.ok) throw new Error(`texts.json: ${answer.status}`);
+  /** @type {Texts} */
+  const texts = await answer.json();
+  figure.entry.presets = texts.presets;
+  figure.guide.learn(texts.presets);
+  const notes = (figure.notes = new Notes(figure, texts));
+  figure.root.append(notes.el);
+  notes.showOpen(figure.preset);
+  notes.showDeeds(figure.call("interventions") ?? []);
+  figure.anew();
+  return texts;
+}

@@ -1,0 +1,130 @@
+// A page of the atlas: the gallery, or one figure. What is the same on all pages starts here.
+
+import { button, currentPanel, Figure, h, later, module, same, stored, themeButton, trusted, withData } from "../figure/shell.js";
+
+const { page, base, live: id } = document.body.dataset;
+const root = new URL(base ?? "", location.href);
+/** @param {string} id @returns {any} what every page has */
+const part = (id) => document.getElementById(id);
+/** @type {any} */
+const main = document.querySelector("main");
+const live = part("figure");
+
+if (page && new URLSearchParams(location.search).has("embed")) later("embed");
+else {
+  themeButton(part("theme"));
+  opened().then(start, missing);
+}
+
+/** The page's figure. */
+async function opened() {
+  const { Player } = await module(id ?? "");
+  // Without a link of its own, a page opens on its narrated run.
+  const { first, told } = document.body.dataset;
+  const linked = page && withData(location.search, location.hash);
+  const query = linked || (first ? `?${first}` : "");
+  // What the first screen has besides the picture: the page's head, and the foot of the figure.
+  if (page) live.style.setProperty("--above", `${live.offsetTop + 57}px`);
+  return new Figure(live, id + query, { Player, base: root, page: Boolean(page), caption: linked ? "" : told });
+}
+
+/** Puts round the figure what its page has besides. */
+function start(figure) {
+  // Whoever follows a link has chosen its run; whoever loads a page anew has not.
+  /** @type {any[]} */
+  const [visit] = performance.getEntriesByType("navigation");
+  const chosen = page && visit?.type === "navigate";
+  figure.touched = Boolean(chosen) && !same(figure.entry, new URLSearchParams(location.search), new URLSearchParams());
+  live.addEventListener("task", () => leadOn(figure));
+  controls(figure);
+  figure.texts?.then(() => below(figure)).catch(() => {});
+  // The figure comes first, but who reads it waits for the legend.
+  setTimeout(async () => {
+    await figure.later("about");
+    const { mark } = await later("glossary");
+    await mark(main, root);
+    figure.guide.onWords = (el) => mark(el, root);
+  }, 60);
+  keep().catch(() => {});
+}
+
+/** Offers the panels that stand below a figure, and leads on from there. */
+function below(figure) {
+  leadOn(figure);
+  if (page && figure.entry?.specs.some(({ kind }) => kind === "seed")) {
+    offers(figure, "Sweep over many runs", "sweep");
+    offers(figure, "Find the smallest run with a verdict", "shrink");
+  }
+  if (page && figure.entry?.models.length) offers(figure, "Explore every schedule", "explore");
+}
+
+/** Once all tasks are done, leads to the next figure. */
+function leadOn({ notes }) {
+  const next = document.querySelector(".way .next");
+  if (next && notes?.tasks.every(({ done }) => done)) notes.far.append(" ", next.cloneNode(true));
+}
+
+const idle = globalThis.requestIdleCallback ?? setTimeout;
+
+/** Has the site kept, this page's module first; where the browser keeps nothing, the network has it. */
+async function keep() {
+  const { serviceWorker } = navigator;
+  if (!serviceWorker) return;
+  const registration = await serviceWorker.register(trusted.createScriptURL(new URL("sw.js", root)));
+  // A newer version waits until no page of the older one is open but one, which is loaded again with it.
+  if (serviceWorker.controller) {
+    serviceWorker.addEventListener("controllerchange", () => location.reload());
+    // The page that was just left is counted for a moment.
+    setTimeout(() => registration.waiting?.postMessage("skip"), 1000);
+  }
+  const { active } = await serviceWorker.ready;
+  idle(() => active?.postMessage({ open: id }));
+}
+
+/** Says that nothing can run here, and shows what a page without scripts shows. */
+function missing(error) {
+  // Has the service worker check what it keeps: see unready.js.
+  reportError(error);
+  const why =
+    typeof WebAssembly === "object" ? `It could not be loaded (${error.message}).` : "This browser has none, or it is switched off.";
+  const still = new DOMParser().parseFromString(trusted.createHTML(document.querySelector("noscript")?.textContent ?? ""), "text/html");
+  still.querySelector(".failed")?.remove();
+  live.replaceChildren(h("p.failed", { role: "alert" }, `The figures run in WebAssembly. ${why}`), ...still.body.childNodes);
+}
+
+/** Offers a panel below the figure: that of the module `name`. */
+function offers(figure, label, name) {
+  const open = button(label, () => figure.later(name, open));
+  figure.notes.second.append(h("section", {}, open));
+  // A link may lead to a panel, and say what it is to do.
+  if (currentPanel().split("?")[0] === name) open.click();
+}
+
+function controls(figure) {
+  const share = part("share");
+  share.hidden = !figure.player;
+  share.addEventListener("click", () => figure.share());
+  const help = () => figure.later("help");
+  part("help").addEventListener("click", help);
+  for (const judge of document.querySelectorAll(".judge")) judge.addEventListener("click", () => figure.later("judge"));
+  if (location.hash.startsWith("#judge")) figure.later("judge");
+  part("glossary").addEventListener("click", () => figure.later("glossary"));
+  dropped((file) => figure.later("judge", file));
+  figure.quiet = stored.get("bivalent-keys") === "off";
+  document.addEventListener("keydown", (event) => {
+    if (event.key === "?" && !figure.quiet && !(event.target instanceof Element && event.target.closest("input,select,textarea,dialog")))
+      help();
+  });
+}
+
+/** Takes a file that is dropped anywhere on the page. */
+function dropped(take) {
+  const on = (type, does) =>
+    addEventListener(type, (event) => {
+      if (!event.dataTransfer.types.includes("Files")) return;
+      event.preventDefault();
+      does?.(event.dataTransfer.files[0]);
+    });
+  on("dragover");
+  on("drop", take);
+}

@@ -1,0 +1,50 @@
+// The page of the tours. Its style sheet shows the stop that the address names; this keeps the progress.
+
+import { h } from "../figure/dom.js";
+import { later } from "../figure/modules.js";
+import { predictions, stops } from "./stop.js";
+import { themeButton } from "../figure/theme.js";
+
+/** @param {string} id @returns {any} */
+const part = (id) => document.getElementById(id);
+/** @type {any[]} */
+const links = [...document.querySelectorAll(".overview ol a")];
+
+themeButton(part("theme"));
+takeProgress();
+stops();
+later("glossary")
+  .then(({ offer }) => offer())
+  .catch(() => {});
+arrive();
+addEventListener("hashchange", arrive);
+part("again").addEventListener("click", arrive);
+
+/** Adds the predictions that a link brings to those made here. */
+function takeProgress() {
+  if (!location.search) return;
+  const all = predictions.read();
+  for (const [id, choice] of new URLSearchParams(location.search)) if (part(id)?.dataset.link && !all.has(id)) all.set(id, choice);
+  predictions.write(all);
+  history.replaceState(null, "", location.pathname + location.hash);
+}
+
+function arrive() {
+  const all = predictions.read();
+  part("progress").href = `?${all}`;
+  for (const link of links) {
+    const { id, dataset } = part(link.hash.slice(1));
+    const mark = all.get(id) === dataset.right ? " ✓ predicted" : " ✕ surprised";
+    link.nextSibling?.remove();
+    if (all.has(id)) link.after(h("small", {}, mark));
+  }
+  const id = location.hash.slice(1);
+  part("gone").replaceChildren(...(id && !part(id) ? [`There is no stop "${id.slice(0, 40)}". The nearest is `, nearest(id), "."] : []));
+}
+
+/** A link to the stop whose id and title have the most triples of letters in common with an id. */
+function nearest(id) {
+  const triples = [...id.slice(2, 40)].map((_, at) => id.slice(at, at + 3));
+  const shared = (link) => triples.filter((triple) => `${link.hash} ${link.text}`.toLowerCase().includes(triple)).length;
+  return links.reduce((best, link) => (shared(link) > shared(best) ? link : best)).cloneNode(true);
+}

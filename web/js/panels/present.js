@@ -1,0 +1,30 @@
+// A figure for a room: nothing else is on the screen, and its type is large.
+
+import { styles } from "./share.js";
+import { button, mark } from "../figure/shell.js";
+
+/** Shows it so, on the whole screen where the browser lets it, until the reader leaves. */
+export async function present(figure) {
+  const { body, documentElement: screen } = document;
+  if (body.classList.contains("presented")) return;
+  await styles(document);
+  const until = new AbortController();
+  const leave = () => {
+    until.abort();
+    body.classList.remove("presented");
+    back.remove();
+    mark("present", false);
+    if (document.fullscreenElement) document.exitFullscreen();
+    figure.changed();
+  };
+  const back = button("Leave", leave);
+  back.className = "leave";
+  body.classList.add("presented");
+  figure.root.append(back);
+  mark("present", true);
+  // Who follows a link has pressed nothing, and no browser gives the screen away for that.
+  await screen.requestFullscreen?.().catch(() => {});
+  document.addEventListener("fullscreenchange", () => document.fullscreenElement || leave(), until);
+  document.addEventListener("keydown", ({ key }) => key === "Escape" && leave(), until);
+  figure.changed();
+}

@@ -1,0 +1,86 @@
+// The panel that shrinks: the smallest run in which a verdict is still violated, found in a worker.
+
+import { Below, toggle } from "./below.js";
+import { Job } from "../workers/job.js";
+import { button, h, show, text } from "../figure/shell.js";
+
+/** How long the worker works between two answers, in milliseconds. */
+const SLICE = 100;
+
+/** Opens the panel of a figure, or closes it. */
+export const shrink = (figure, opener) => toggle(figure, opener, Panel);
+
+class Panel extends Below {
+  constructor(figure) {
+    super(figure, "shrink", "Smallest run with a verdict");
+    this.verdict = this.field("Verdict", h("select"));
+    this.verdict.input.addEventListener("focus", () => this.offer());
+    this.go = button("Start", () => this.start());
+    this.says = h("p");
+    this.open = h("a", {}, "Open the smallest run");
+    this.result.append(this.says, h("p", {}, this.open), h("p.buttons", {}, this.copyCommand()), this.note, this.makeCommand());
+    this.el.append(
+      this.heading,
+      h("p", {}, "Takes faults and interventions away, and time at the end, as long as the verdict stays violated. What is left is why."),
+      h("div.line", {}, this.verdict.el, this.go),
+      this.count,
+      this.wrong,
+      this.makeProgress("Runs are tried"),
+      this.result,
+    );
+    this.offer();
+  }
+
+  /** Offers the verdicts there are, at first one that is violated where the playhead is. */
+  offer() {
+    const { input } = this.verdict;
+    const verdicts = Array.from(this.figure.panel.chips.children, (/** @type {any} */ chip) => chip.verdict);
+    const chosen = verdicts.find(({ id }) => id === input.value) ?? verdicts.find(({ standing }) => standing === "violated");
+    input.replaceChildren(...verdicts.map(({ id, label }) => h("option", { value: id }, label)));
+    if (chosen) input.value = chosen.id;
+  }
+
+  async start() {
+    if (this.job) return;
+    const [link, verdict] = [this.figure.call("link", false), this.verdict.input.value];
+    /** @type {Job<"Shrink">} */
+    const job = (this.job = new Job(this.figure.base, "Shrink", link, verdict));
+    text(this.command, `bivalent shrink '${link}' --verdict ${verdict}`);
+    show(this.wrong, false);
+    show(this.result, false);
+    text(this.count, "");
+    show(this.progress, true);
+    this.progress.lastChild.focus();
+    try {
+      for (let more = true; more;) {
+        more = await job.ask("work", SLICE);
+        this.found(await job.ask("link"), await job.ask("says"));
+      }
+      text(this.count, "Nothing more can be taken away.");
+    } catch (error) {
+      if (!this.job) text(this.count, "Cancelled: this is the smallest run so far.");
+      else {
+        text(this.wrong, `${error.message}.`);
+        show(this.wrong, true);
+      }
+    }
+    this.cancel();
+  }
+
+  /** Shows the smallest run so far. */
+  found(link, says) {
+    text(this.far, says);
+    text(this.says, says);
+    this.open.href = this.figure.address(link);
+    this.open.dataset.link = link;
+    show(this.result, true);
+  }
+
+  cancel() {
+    const had = this.progress.contains(document.activeElement);
+    this.job?.end();
+    this.job = null;
+    show(this.progress, false);
+    if (had) this.go.focus();
+  }
+}

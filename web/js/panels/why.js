@@ -1,0 +1,85 @@
+// "Why?": the causal past of something in ink and all else pale, and the path back to its first cause.
+
+import { Job } from "../workers/job.js";
+import { button, h, text } from "../figure/shell.js";
+
+/** @import { Past } from "../../types/page.d.ts" */
+/** @import { Figure } from "../figure/figure.js" */
+
+/** A picture draws no more messages than this, so no more are inked. */
+const IN_SIGHT = 1000;
+
+/**
+ * Answers a question such as `o:3@1.5` under the picture, until it is closed or the run changes.
+ * @param {Figure} figure
+ * @param {string} question
+ */
+export async function why(figure, question) {
+  figure.asked?.close();
+  figure.guide.task = null;
+  figure.guide.narrate(null);
+  figure.pause();
+  const answer = (figure.asked = new Answer(figure, question));
+  await answer.find();
+}
+
+export class Answer {
+  /** @type {Past} */
+  past;
+  step = 0;
+
+  /** @param {Figure} figure @param {string} question */
+  constructor(figure, question) {
+    this.figure = figure;
+    this.question = question;
+    this.job = new Job(figure.base, "Whole", figure.call("link", false));
+    this.words = h("p.serif", { role: "status" }, "Looking for its causes.");
+    this.count = h("small");
+    this.effect = button("Its effect", () => this.show(this.step - 1));
+    this.cause = button("Its cause", () => this.show(this.step + 1), null, "button.go");
+    this.effect.disabled = this.cause.disabled = true;
+    const close = button("Close", () => this.close());
+    const onkeydown = ({ key }) => key === "Escape" && this.close();
+    const steps = h("div.steps", {}, this.count, this.effect, this.cause, close);
+    this.el = h("div.caption.brief.causes", { role: "group", "aria-label": "Why?", tabIndex: -1, onkeydown }, this.words, steps);
+    figure.stage.pin.append(this.el);
+    this.el.focus({ preventScroll: true });
+  }
+
+  async find() {
+    try {
+      this.past = await this.job.ask("why", this.question);
+      this.show(0);
+    } catch (error) {
+      text(this.words, `There is no answer: ${error.message}.`);
+    }
+    this.job.end();
+  }
+
+  /** Shows a step of the path: 0 is the event itself, the last its first cause. */
+  show(step) {
+    const { figure } = this;
+    const { events, targets, path } = this.past;
+    const { at, words, target } = path[(this.step = step)];
+    const first = step === path.length - 1;
+    text(this.words, `${first ? "First cause, at" : "At"} ${figure.says(at)}: ${words}`);
+    text(this.count, `${step + 1} of ${path.length}. In ink: ${events} earlier events that can have influenced it. What is pale cannot.`);
+    // A button that is switched off would take the focus with it.
+    if (first || !step) this.el.focus({ preventScroll: true });
+    this.effect.disabled = !step;
+    this.cause.disabled = first;
+    const begun = targets.filter(([since]) => since <= at).map(([, one]) => one);
+    const inked = begun.filter((one, index) => one.startsWith("n:") || index >= begun.length - IN_SIGHT);
+    figure.light("why", [target, ...inked.map((one) => `past:${one}`)]);
+    figure.seek(at);
+  }
+
+  close() {
+    const { figure } = this;
+    this.job.end();
+    if (this.el.matches(":focus-within")) figure.transport.el.querySelector(".play")?.focus({ preventScroll: true });
+    this.el.remove();
+    figure.asked = null;
+    figure.light("why", []);
+  }
+}

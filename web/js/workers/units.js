@@ -1,0 +1,40 @@
+// What a figure measures beside its run, made in workers unit by unit. Whoever runs a unit, its result is the same: the
+// page's own thread goes on meanwhile, and alone where no worker can start. Workers load the figure's module, which the browser has.
+
+import { Job } from "./job.js";
+import { clamp } from "../figure/shell.js";
+
+/** Workers at most, and how long a batch of units is to take, in milliseconds. */
+const WORKERS = 4;
+const BATCH = 100;
+
+const NOTHING = new Float32Array();
+
+/** Has workers run what is left of a figure's units. */
+export async function units(figure) {
+  if (figure.loop.helpers != null) return;
+  figure.loop.helpers = clamp(navigator.hardwareConcurrency ?? 1, 1, WORKERS);
+  const link = figure.link(false);
+  const jobs = Array.from({ length: figure.loop.helpers }, () => new Job(figure.base, ["Player", figure.module], link));
+  const ended = await Promise.allSettled(jobs.map((job) => help(figure, job, link)));
+  for (const job of jobs) job.end();
+  const helped = ended.some(({ status }) => status === "fulfilled");
+  figure.loop.helpers = helped ? null : 0;
+  // There may be more to do since they ended.
+  if (helped) figure.anew();
+}
+
+/** One worker's part; its player has opened `link`. */
+async function help(figure, job, link) {
+  let results = NOTHING;
+  for (let count = 1; ;) {
+    const units = figure.call("share", results, count);
+    if (!units?.length) return;
+    if (figure.link(false) !== link) job.open((link = figure.link(false)));
+    const began = performance.now();
+    results = await job.ask("run_units", units);
+    // The reader may have changed the figure meanwhile: those units have their turn again.
+    if (figure.link(false) !== link) results = NOTHING;
+    count = clamp(Math.round((count * BATCH) / (performance.now() - began || 1)), 1, 2 * count);
+  }
+}

@@ -1,0 +1,22 @@
+// A worker: one object of a module, whose methods are called by message, in order.
+
+import { module } from "../figure/modules.js";
+
+/** @type {any} */
+let job;
+
+function missing(error) {
+  throw new Error(`what computes this needs the network at its first use, and could not be loaded (${error.message})`);
+}
+
+addEventListener("message", async ({ data: { number, from, kind, method, args } }) => {
+  try {
+    /** @type {any} */
+    const classes = await module(from).catch(missing);
+    if (kind) job?.free();
+    const answer = kind ? void (job = new classes[kind](...args)) : job[method](...args);
+    postMessage({ number, answer });
+  } catch (error) {
+    postMessage({ number, error: String(error.message ?? error) });
+  }
+});
