@@ -1,4 +1,26 @@
 //! Replicated stores, their clients, and the services in front of them.
+//!
+//! A store implements [`client::Server`]. [`client::System`] combines its servers with clients that
+//! read and write registers, and the result is a state machine that any driver can run. The
+//! exception is [`txn`], which is a state machine with clients of its own. No store performs I/O,
+//! or reads a clock or a random number that its driver did not provide.
+//!
+//! The stores:
+//! - [`raft`]: a replicated log with an elected leader.
+//! - [`levels`]: reads at a configurable consistency level, on top of Raft.
+//! - [`epaxos`]: leaderless consensus that orders only conflicting commands.
+//! - [`register`]: the ABD atomic register over read and write quorums.
+//! - [`dynamo`]: leaderless replication with sloppy quorums and version vectors.
+//! - [`pnuts`]: asynchronous replication with one master per record.
+//! - [`lazy`]: lazy replication with causal dependencies and last-writer-wins timestamps.
+//! - [`lock`]: a store guarded by a lease, with optional fencing tokens.
+//! - [`txn`]: Spanner-style transactions over shards.
+//!
+//! The adapters:
+//! - [`modes`] adds a failure detector and circuit breakers to any store.
+//! - [`services`] puts caches, gateways and routers in front of stores.
+//! - [`any`] selects one of several stores at run time.
+//! - [`consensus_server`] runs a consensus protocol through the server interface.
 
 pub mod any;
 pub mod client;

@@ -1,4 +1,5 @@
-//! Several stores as one server, so that whoever runs any of them carries one simulator.
+//! Enums that select one of several stores at run time, so that a program needs only one
+//! instantiation of the simulator for all of them.
 
 use crate::store::client::{OpId, Out, Outcome, Server, ServerEvent, Session};
 use crate::store::dynamo::Dynamo;
@@ -10,8 +11,9 @@ use std::ops::RangeInclusive;
 /// Raft or Dynamo.
 pub type Store = Either<Raft, Dynamo>;
 
-/// An enum of stores, named with all its type parameters and what it is by default, and then each side with its
-/// parameter, its place in what clients carry, and the name of what takes in its effects.
+/// Declares an enum of stores. The arguments are its name, its type parameters and its default
+/// variant. Each variant follows with its type parameter, its index in the session tuple and the
+/// name of its effects adapter.
 macro_rules! one_of {
     ($(#[$doc:meta])* $name:ident $all:tt, $zero:ident; $($rest:tt)+) => {
         one_of!(@ $(#[$doc])* $name $all $all, $zero; $($rest)+);
@@ -24,12 +26,12 @@ macro_rules! one_of {
         #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
         pub enum $name<$first, $($of),+> {
             $(
-                /// One of them.
+                /// The value for one of the stores.
                 $side($mine),
             )+
         }
 
-        /// As what it is: a run's hash is that of the store alone.
+        /// Hashes only the inner value, so that wrapping a store does not change the hash of a run.
         impl<$first: Hash, $($of: Hash),+> Hash for $name<$first, $($of),+> {
             fn hash<H: Hasher>(&self, hasher: &mut H) {
                 match self {
@@ -38,14 +40,14 @@ macro_rules! one_of {
             }
         }
 
-        /// Of an empty disk nobody can tell whose it is.
+        /// Uses the first variant, because an empty disk does not identify its store.
         impl<$first: Default, $($of),+> Default for $name<$first, $($of),+> {
             fn default() -> Self {
                 Self::$zero($first::default())
             }
         }
 
-        /// Of either store a client carries nothing of the others.
+        /// Keeps a separate session for each store.
         impl<$first: Session, $($of: Session),+> Session for ($first, $($of),+) {
             fn learn(&mut self, news: Self) {
                 $(self.$seen.learn(news.$seen);)+
@@ -135,7 +137,7 @@ macro_rules! one_of {
     };
 }
 
-/// What one store of several writes its effects into.
+/// Declares the adapter that converts the effects of one store into those of the enum.
 macro_rules! part {
     ($name:ident ($($of:ident)+) $side:ident $mine:ident $seen:tt $part:ident) => {
         struct $part<'a, $($of: Server),+>(&'a mut dyn Out<$name<$($of),+>>);
@@ -175,7 +177,8 @@ macro_rules! part {
 }
 
 one_of!(
-    /// One thing or another; a store, its states, its messages. Every server of a system is of the same store.
+    /// One of two stores, or one of their states, messages or other associated types. All servers
+    /// of a system run the same store.
     Either (L R), Left;
     Left L 0 LeftPart, Right R 1 RightPart
 );

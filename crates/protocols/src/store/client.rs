@@ -1,4 +1,4 @@
-//! Clients of a replicated store, and the words in which they speak to any of its servers.
+//! Clients of a replicated store, and the interface between clients and servers.
 
 mod ask;
 mod display;
@@ -13,16 +13,16 @@ pub type Key = u8;
 /// The value of a register. Writers never write the same value twice; 0 means "never written".
 pub type Value = u32;
 
-/// One operation of one client; a retry keeps it, so that a server can tell it from a new one.
+/// The identifier of a client operation. A retry reuses it, so that a server can detect duplicates.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct OpId {
-    /// Whose.
+    /// The client that issued the operation.
     pub client: NodeId,
-    /// The client's own count, from 1.
+    /// The client's sequence number, starting at 1.
     pub number: u32,
 }
 
-/// What a client asks of a store.
+/// An operation that a client requests from a store.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Op {
     /// Read a register.
@@ -32,7 +32,7 @@ pub enum Op {
 }
 
 impl Op {
-    /// The register.
+    /// Returns the key that the operation reads or writes.
     #[must_use]
     pub const fn key(self) -> Key {
         match self {
@@ -41,82 +41,88 @@ impl Op {
     }
 }
 
-/// How an attempt ended, as its server says.
+/// The outcome of one attempt at an operation, as reported by the server.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Outcome {
     /// The write is acknowledged.
     Written,
-    /// The value read, 0 if never written, and how many siblings it was chosen from (1: none).
+    /// The value read (0 if never written) and the number of siblings that it was chosen from (1 if
+    /// there was no conflict).
     Read(Value, u8),
-    /// Certainly not executed: the server has no leader or no quorum and says so.
+    /// The operation was definitely not executed, for example because the server has no leader or
+    /// no quorum.
     Refused,
-    /// May or may not have been executed: the server gave up waiting for its quorum.
+    /// The operation may or may not have been executed, for example because the server timed out
+    /// waiting for a quorum.
     Unknown,
 }
 
-/// What a client has seen of a store. It carries that from each answer to its next requests, so that a
-/// server that lags behind can tell (Terry et al. 1994, "Session guarantees", PDIS).
+/// A session token: a summary of the state that a client has observed. The client sends it with
+/// each request, so that a server can detect that it lags behind the client (Terry et al. 1994,
+/// "Session guarantees", PDIS).
 pub trait Session: Clone + Default + Eq + Hash + Ord {
-    /// Adds what an answer told.
+    /// Merges the token from a response into this token.
     fn learn(&mut self, news: Self);
 }
 
-/// Of a store whose clients carry nothing.
+/// The empty token, for stores without session guarantees.
 impl Session for () {
     fn learn(&mut self, (): ()) {}
 }
 
-/// A message of a system of servers and clients; `P` is what servers say to each other, `C` what
-/// clients have seen.
+/// A message in a system of servers and clients. `P` is the type of messages between servers, and
+/// `C` is the session token.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Wire<P, C = ()> {
-    /// From a client to a server.
+    /// A request from a client to a server.
     Request(OpId, Op, C),
-    /// And back.
+    /// A response from a server to a client.
     Response(OpId, Outcome, C),
-    /// Between servers.
+    /// A message between servers.
     Peer(P),
 }
 
-/// What a client tells whoever watches: its history.
+/// An event in a client's history, reported to observers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ClientNote {
     /// The client began an operation.
     Invoked(OpId, Op),
-    /// It ended; `Unknown` also when every attempt went unanswered.
+    /// The operation ended. The outcome is also `Unknown` if every attempt timed out.
     Returned(OpId, Outcome),
 }
 
-/// A replicated store's server: a [`Machine`] but for the clients, which [`System`] adds.
+/// A server of a replicated store. It is like a [`Machine`] without the clients, which [`System`]
+/// adds.
 ///
-/// It writes its effects straight into the system's list ([`Out`]), so that no step copies one.
+/// A server writes its effects directly to the system's list through [`ServerEffects`], so that a
+/// step never copies an effect.
 pub trait Server: Clone {
-    /// As [`Machine::State`].
+    /// The state of a running server. See [`Machine::State`].
     type State: Clone + Eq + Hash;
-    /// As [`Machine::Disk`].
+    /// The state that survives a crash. See [`Machine::Disk`].
     type Disk: Clone + Eq + Hash + Default;
-    /// What servers say to each other.
+    /// A message between servers.
     type Peer: Clone + Eq + Hash + Ord;
-    /// As [`Machine::Timer`].
+    /// The identifier of a timer. See [`Machine::Timer`].
     type Timer: Copy + Eq + Hash + Ord;
-    /// As [`Machine::Note`].
+    /// An event reported to observers. See [`Machine::Note`].
     type Note: Clone;
-    /// What a client has seen.
+    /// The session token that clients carry.
     type Session: Session;
 
-    /// As [`Machine::READS_CLOCK`].
+    /// True if the server reads a clock. See [`Machine::READS_CLOCK`].
     const READS_CLOCK: bool = false;
 
-    /// The server that a client asks for an operation: the one it is at home at, unless clients of
-    /// this store move.
+    /// Returns the server to which a client sends an operation. The default is the client's home
+    /// replica.
     fn route(&self, home: NodeId, _id: OpId) -> NodeId {
         home
     }
 
-    /// As [`Machine::boot`].
+    /// Starts a server from its disk. See [`Machine::boot`].
     fn boot(&self, me: NodeId, disk: Self::Disk, out: &mut dyn Out<Self>) -> Self::State;
 
-    /// As [`Machine::step`].
+    /// Handles one event. See [`Machine::step`].
     fn step(
         &self,
         me: NodeId,
@@ -125,18 +131,20 @@ pub trait Server: Clone {
         out: &mut dyn Out<Self>,
     );
 
-    /// What a server can be asked for from outside, by its code; nothing of most.
+    /// Returns true if `node` accepts the external command with this code. By default a server
+    /// accepts no commands.
     fn takes(&self, _node: NodeId, _code: u32) -> bool {
         false
     }
-    /// A server is asked for what it [takes](Self::takes).
+    /// Handles an external command that the server [accepts](Self::accepts_command).
     fn command(&self, _state: &mut Self::State, _out: &mut dyn Out<Self>) {}
 
-    /// As [`Machine::crash`].
+    /// Returns the state that survives a crash. See [`Machine::crash`].
     fn crash(&self, state: Self::State) -> Self::Disk;
 }
 
-/// One step of a server: the steps of a protocol are its methods.
+/// The context of one step of a server. A protocol implements its event handlers as methods of this
+/// type.
 pub(crate) struct Turn<'a, S: Server> {
     pub server: &'a S,
     pub me: NodeId,
@@ -144,43 +152,44 @@ pub(crate) struct Turn<'a, S: Server> {
     pub out: &'a mut dyn Out<S>,
 }
 
-/// The server that a client asks which goes on to the next one round the ring after each operation.
+/// Returns the server for a client that moves to the next server in the ring after each operation.
 pub(crate) fn next_home(home: NodeId, id: OpId, servers: u8) -> NodeId {
     NodeId(((u32::from(home.0) + id.number - 1) % u32::from(servers)) as u8)
 }
 
-/// What happens to a server.
+/// An input event of a server.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ServerEvent<S: Server> {
-    /// A client that has seen this much asks for an operation; the answer is a [`Wire::Response`] to
-    /// [`OpId::client`].
+    /// A client request with the client's session token. The server replies with a
+    /// [`WireMessage::Response`] to [`OpId::client`].
     Request(OpId, Op, S::Session),
-    /// Another server says something.
+    /// A message from another server.
     Peer(NodeId, S::Peer),
-    /// A timer has run out.
+    /// A timer expired.
     Timeout(S::Timer),
-    /// The answer to a choice.
+    /// The result of a nondeterministic choice.
     Chosen(u32),
 }
 
-/// What takes in the effects of a server `S`: those of its system, or of one that it is a part of.
+/// The destination of the effects of a server `S`: either its system, or another server that wraps
+/// it.
 pub trait Out<S: Server> {
-    /// As [`Effects::clock`].
+    /// Returns the reading of the local clock. See [`Effects::clock`].
     fn clock(&self) -> Reading {
         debug_assert!(!S::READS_CLOCK, "whoever drives this server shows it no clock");
         Reading::default()
     }
-    /// Says something to another server.
+    /// Sends a message to another server.
     fn send(&mut self, to: NodeId, peer: S::Peer);
-    /// Answers a client, and tells it what it has seen by that.
+    /// Sends a response and a session token to a client.
     fn answer(&mut self, id: OpId, outcome: Outcome, seen: S::Session);
-    /// As [`Effects::set_timer`].
+    /// Sets a timer. See [`Effects::set_timer`].
     fn set_timer(&mut self, timer: S::Timer, after: RangeInclusive<Time>);
-    /// As [`Effects::cancel_timer`].
+    /// Cancels a timer. See [`Effects::cancel_timer`].
     fn cancel_timer(&mut self, timer: S::Timer);
-    /// As [`Effects::choose`].
+    /// Requests a nondeterministic choice. See [`Effects::choose`].
     fn choose(&mut self, of: u32);
-    /// As [`Effects::note`].
+    /// Reports an event to observers. See [`Effects::note`].
     fn note(&mut self, note: S::Note);
 }
 
@@ -214,13 +223,13 @@ impl<S: Server> Out<S> for Effects<System<S>> {
     }
 }
 
-/// Servers `0..workload.servers`, then the clients, as one [`Machine`]: whoever drives it needs no
-/// notion of a client.
+/// Servers and clients combined into one [`Machine`], so that a driver needs no notion of a client.
+/// The servers are the processes `0..workload.servers`, and the clients follow.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct System<S> {
     /// The servers' configuration.
     pub server: S,
-    /// What the clients do.
+    /// The clients' configuration.
     pub workload: Workload,
 }
 
@@ -236,84 +245,88 @@ pub enum Process<S, C = ()> {
 /// The disk of a process of a [`System`].
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub enum ProcessDisk<D, C = ()> {
-    /// Of a process that never ran, or that lost its disk.
+    /// The disk of a process that never ran, or that lost its disk.
     #[default]
     Empty,
-    /// A server's.
+    /// A server's disk.
     Server(D),
-    /// A client's: its count of operations, so that no operation and no value comes twice, and what it
-    /// has seen.
+    /// A client's operation count and session token. The count prevents the reuse of operation ids
+    /// and values after a crash.
     Client(u32, C),
 }
 
 /// A timer of a [`System`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Timer<T> {
-    /// A server's.
+    /// A server's timer.
     Server(T),
-    /// A client's.
+    /// A client's timer.
     Client(ClientTimer),
 }
 
 /// A note of a [`System`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Note<N> {
-    /// A server's.
+    /// A server's note.
     Server(N),
-    /// A client's.
+    /// A client's note.
     Client(ClientNote),
 }
 
 /// The timers of a client.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum ClientTimer {
-    /// It is time for the next operation.
+    /// The next operation is due.
     Next,
-    /// The pending attempt has waited long enough.
+    /// The pending attempt timed out.
     Patience,
 }
 
-/// What the clients do.
+/// The number and the behavior of the clients.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Workload {
-    /// How many servers there are; they come first among the processes.
+    /// The number of servers. They come first among the processes.
     pub servers: u8,
-    /// How many clients there are.
+    /// The number of clients.
     pub clients: u8,
-    /// How many registers they use: keys `0..keys`.
+    /// The number of registers. Clients use the keys `0..keys`.
     pub keys: u8,
-    /// How many of the operations are reads.
+    /// The fraction of operations that are reads.
     pub read_share: Ratio,
-    /// When the next operation comes.
+    /// The rule for starting the next operation.
     pub pace: Pace,
-    /// How long a client waits at its start, so that the servers can make ready.
+    /// The initial delay of a client, which gives the servers time to start.
     pub begin: Time,
-    /// How long an attempt waits for its answer.
+    /// The timeout of one attempt.
     pub timeout: Time,
-    /// How often an operation is tried before the client gives up.
+    /// The number of attempts before a client gives up an operation.
     pub attempts: u8,
-    /// The home replica of each client; of those beyond, spread evenly round the ring of servers.
+    /// The home replica of each client. Clients beyond the end of the list are spread evenly over
+    /// the servers.
     pub homes: Vec<NodeId>,
 }
 
-/// When a client begins its next operation. It never has two at a time.
+/// The rule for when a client starts its next operation. A client never has two operations in
+/// progress.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Pace {
-    /// So long after the last one ended.
+    /// A closed loop: the next operation starts a think time after the previous one ends.
     Closed {
-        /// The time between.
+        /// The range of the think time.
         think: RangeInclusive<Time>,
     },
-    /// At a rate of its own, whatever the servers do; a tick that finds it busy is skipped.
+    /// Operations start at a rate that is independent of the servers. A tick is skipped if the
+    /// client is busy.
     Rate {
-        /// The mean time between two ticks, drawn uniformly from half to one and a half of it.
+        /// The mean time between ticks. Each interval is uniform between 0.5 and 1.5 times the
+        /// mean.
         interval: Time,
     },
-    /// Only when told to by a command.
+    /// Operations start only on an external command.
     Manual,
 }
 
-/// A client. It asks one server at a time for one operation.
+/// The state of a client. A client sends one operation at a time to one server.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct ClientState<C = ()> {
     number: u32,
@@ -322,30 +335,30 @@ pub struct ClientState<C = ()> {
     seen: C,
 }
 
-/// The operation a client waits for.
+/// The operation for which a client awaits a response.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 struct Pending {
     op: Op,
     attempt: u8,
 }
 
-/// How many commands a busy client keeps for later; more are dropped.
+/// The maximum number of commands that a busy client queues. Further commands are dropped.
 pub const QUEUE_MAX: usize = 8;
 
 impl<C> ClientState<C> {
-    /// The operation it waits for, and how often it was sent again.
+    /// Returns the pending operation and its number of retries.
     #[must_use]
     pub fn pending(&self) -> Option<(Op, u8)> {
         self.pending.map(|pending| (pending.op, pending.attempt))
     }
 
-    /// How many operations it has begun.
+    /// Returns the number of operations that the client has started.
     #[must_use]
     pub fn begun(&self) -> u32 {
         self.number
     }
 
-    /// What it has seen of the store.
+    /// Returns the client's session token.
     #[must_use]
     pub fn seen(&self) -> &C {
         &self.seen
@@ -353,7 +366,7 @@ impl<C> ClientState<C> {
 }
 
 impl Workload {
-    /// So many clients that ask for one register, and only when told to.
+    /// Creates a workload whose clients use one register and act only on external commands.
     #[must_use]
     pub fn new(servers: u8, clients: u8) -> Self {
         Self {
@@ -369,7 +382,7 @@ impl Workload {
         }
     }
 
-    /// The home replica of the client `me`.
+    /// Returns the home replica of the client `me`.
     #[must_use]
     pub fn home(&self, me: NodeId) -> NodeId {
         let client = u16::from(me.0.saturating_sub(self.servers));
@@ -379,7 +392,7 @@ impl Workload {
         NodeId((client * u16::from(self.servers) / u16::from(self.clients.max(1))) as u8)
     }
 
-    /// How many processes there are, servers and clients.
+    /// Returns the total number of servers and clients.
     #[must_use]
     pub fn processes(&self) -> usize {
         usize::from(self.servers) + usize::from(self.clients)

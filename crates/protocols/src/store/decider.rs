@@ -1,11 +1,11 @@
-//! A consensus protocol as the servers of a cluster, so that it runs where stores do.
+//! An adapter that runs a consensus protocol through the server interface of a store.
 //!
-//! Its processes have their inputs from the start, so clients have nothing to ask and are refused.
+//! The processes have their inputs from the start, so every client request is refused.
 
 use crate::store::client::{Out, Outcome, Server, ServerEvent};
 use machine::{Effect, Effects, Event, Machine, NodeId};
 
-/// Servers that run the machine `M`.
+/// A server that runs the machine `M`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Decider<M>(pub M);
 

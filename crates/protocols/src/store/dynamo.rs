@@ -1,33 +1,36 @@
 //! Dynamo: a leaderless replicated store (DeCandia et al. 2007, SOSP).
 //!
-//! Every key has N owners, the next servers round a ring. Whichever server a client is at home at
-//! coordinates its requests: it asks all owners and answers after R of them (a read) or W (a
-//! write). Copies that differ are mended by read repair, by hints handed off and by anti-entropy.
-//! Without stand-ins, R + W > N makes a read meet the latest write that completed, but no
-//! linearizable register: of two reads during one write the first may return the new value and the
-//! second the old one.
+//! Every key has N owners, which are consecutive servers on a ring. A client's home replica
+//! coordinates its requests. The coordinator contacts all owners, and responds after R replies for
+//! a read or W replies for a write. Read repair, hinted handoff and anti-entropy reconcile replicas
+//! that differ.
+//!
+//! Without sloppy quorums, R + W > N ensures that a read sees the latest completed write. The
+//! register is still not linearizable: of two reads during one write, the first may return the new
+//! value and the second the old one.
 //!
 //! Deviations from the paper:
-//! - A client carries no context. A write replaces what its *coordinator* has met of the key: its
-//!   own copy and the reads it answered. Concurrent writes through different coordinators are
-//!   siblings; through one coordinator, the later replaces the earlier.
-//! - Any server coordinates, owner or not, as in Cassandra; the paper forwards to an owner.
-//! - A coordinator that knows that too few servers answer refuses at once and stores nothing, as
-//!   Cassandra does. A write that was sent and gathered fewer than W may live on: its outcome is
-//!   unknown.
-//! - Suspicion is local, as in the paper (sec. 4.8.3); a suspected owner is asked along with its
-//!   stand-in, where the paper tries it again from time to time.
-//! - An owner that missed a write for which nobody stood in gets a hint at the coordinator; such a
-//!   hint does not count for W.
-//! - A client's retry of a write keeps its dot, and is no second write.
-//! - Where the paper's last writer is that of the latest wall clock (sec. 6.1),
-//!   [`Conflict::LastWriterWins`] uses Lamport timestamps, as machines have no clock. A write whose
-//!   coordinator has heard of few others may lose to an earlier one.
+//! - A client carries no context. A write replaces the versions that its *coordinator* has seen, in
+//!   its own replica and in the reads that it answered. Concurrent writes through different
+//!   coordinators become siblings. Through one coordinator, the later write replaces the earlier.
+//! - Any server can coordinate, as in Cassandra. The paper forwards requests to an owner.
+//! - A coordinator that suspects too many servers refuses a request at once and stores nothing, as
+//!   Cassandra does. A write that was sent but got fewer than W acknowledgements may survive, so
+//!   its outcome is unknown.
+//! - Failure detection is local, as in the paper (sec. 4.8.3). A request goes to both a suspected
+//!   owner and its fallback replica, whereas the paper retries the owner periodically.
+//! - If an owner misses a write and no fallback replica stores it, the coordinator keeps a hint.
+//!   Such a hint does not count towards W.
+//! - A retried write keeps its dot, so it is not a second write.
+//! - The paper picks the last writer by wall clock (sec. 6.1).
+//!   [`ConflictResolution::LastWriterWins`] uses Lamport timestamps, because these servers read no
+//!   clock. A write may lose to an earlier one if its coordinator has seen few other writes.
 //!
-//! A server that loses its disk counts its writes from 1 again, as nothing in the paper prevents:
-//! others take the new write for one they have met, and it vanishes though acknowledged. It is
-//! noted when found ([`Note::CounterLost`]) and the counter is raised, for later writes only. The
-//! paper's successors give such a server a new name (Riak's actor epochs).
+//! A server that loses its disk numbers its writes from 1 again, and nothing in the paper prevents
+//! this. Other servers mistake the new write for one that they have seen, so an acknowledged write
+//! is lost. When the server detects this, it reports [`Note::CounterLost`] and raises its counter,
+//! which protects only later writes. Later systems give such a server a new identity (Riak's actor
+//! epochs).
 
 pub mod merkle;
 
@@ -52,30 +55,33 @@ use std::ops::RangeInclusive;
 /// The configuration, the same at every server.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Dynamo {
-    /// How many servers stand round the ring; at least 1.
+    /// The number of servers on the ring, at least 1.
     pub servers: u8,
-    /// N: how many of them own a key; more than there are means all.
+    /// N, the number of owners of a key. A value above `servers` means all servers.
     pub n: u8,
-    /// R: how many must answer a read. A quorum that cannot be had refuses all reads.
+    /// R, the number of replies that a read needs. If it is unattainable, all reads are refused.
     pub r: u8,
-    /// W: how many must have stored a write.
+    /// W, the number of acknowledgements that a write needs.
     pub w: u8,
-    /// What to do with concurrent writes.
+    /// The policy for concurrent writes.
     pub conflict: Conflict,
-    /// Whether a read mends the stale copies it meets.
+    /// True if a read repairs the stale replicas that it finds.
     pub read_repair: bool,
-    /// Whether stand-ins for suspected owners count for R and W; needs `handoff`.
+    /// True if fallback replicas for suspected owners count towards R and W. Requires `handoff`.
     pub sloppy: bool,
-    /// How often hints are tried again; `None` keeps no hints.
+    /// The retry interval of hinted handoff. `None` disables hints.
     pub handoff: Option<Time>,
-    /// The most hints a server keeps; one more is refused, and does not count for W.
+    /// The maximum number of hints on a server. A further hint is refused and does not count
+    /// towards W.
     pub hints_max: u16,
-    /// The mean time between two comparisons that a server begins; `None` for no anti-entropy.
+    /// The mean time between the anti-entropy rounds that a server starts. `None` disables
+    /// anti-entropy.
     pub anti_entropy: Option<Time>,
-    /// How long a server may leave a request unanswered before its coordinator suspects it: well
-    /// above a round trip.
+    /// The timeout after which a coordinator suspects a server that has not replied. It should be
+    /// well above a round trip.
     pub suspect_after: Time,
-    /// How long a coordinator tries before it gives a request up: less than a client's patience.
+    /// The timeout after which a coordinator abandons a request. It should be shorter than the
+    /// client's timeout.
     pub request_timeout: Time,
 }
 
@@ -100,20 +106,20 @@ impl Default for Dynamo {
 }
 
 impl Dynamo {
-    /// All servers in the order in which they are asked to hold `key`: the paper's preference
-    /// list, its owners first (sec. 4.3). Key k begins at server k.
+    /// Returns the preference list of `key`: all servers in ring order, with the owners first (sec.
+    /// 4.3). The list of key k starts at server k modulo the number of servers.
     pub fn ring(&self, key: Key) -> impl Iterator<Item = NodeId> {
         let servers = u16::from(self.servers.max(1));
         let first = u16::from(key) % servers;
         (0..servers).map(move |step| NodeId(((first + step) % servers) as u8))
     }
 
-    /// The owners of `key`: the first N of its ring.
+    /// Returns the owners of `key`: the first N servers of its preference list.
     pub fn owners(&self, key: Key) -> impl Iterator<Item = NodeId> {
         self.ring(key).take(self.copies())
     }
 
-    /// Whether `server` is one of them.
+    /// Returns true if `server` is an owner of `key`.
     #[must_use]
     pub fn owns(&self, server: NodeId, key: Key) -> bool {
         let servers = self.servers.max(1);
@@ -122,8 +128,8 @@ impl Dynamo {
         usize::from(distance) < self.copies()
     }
 
-    /// Whether all servers that are up agree and owe each other nothing: all owners of every key
-    /// hold the same live versions, and no hint is left. `None` is a server that is down.
+    /// Returns true if the running owners of every key hold the same live versions and no running
+    /// server has a hint left. `None` represents a server that is down.
     #[must_use]
     pub fn converged(&self, states: &[Option<&State>]) -> bool {
         let up = |owner: NodeId| states.get(owner.index()).copied().flatten();
@@ -161,71 +167,71 @@ impl Dynamo {
     }
 }
 
-/// What servers say to each other.
+/// A message between servers.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Peer {
-    /// Store this.
+    /// A request to store a write.
     Put {
-        /// The request it belongs to.
+        /// The client operation.
         op: OpId,
-        /// Of which key.
+        /// The key to write.
         key: Key,
-        /// The write, and what it replaces.
+        /// The write and the context that it replaces.
         versions: Versions,
-        /// Keep it as a hint for this owner, who is suspected.
+        /// The suspected owner, if the receiver should keep the write as a hint.
         owner: Option<NodeId>,
     },
-    /// Stored.
+    /// The acknowledgement of a `Put`.
     PutAck {
-        /// The request it belongs to.
+        /// The client operation.
         op: OpId,
-        /// Of which key.
+        /// The key that was written.
         key: Key,
         /// The counter that the coordinator's next dot must exceed.
         floor: u32,
     },
-    /// What do you know of this key?
+    /// A request for the receiver's versions of a key.
     Get {
-        /// The request it belongs to.
+        /// The client operation.
         op: OpId,
-        /// Which.
+        /// The key to read.
         key: Key,
     },
-    /// This.
+    /// The reply to a `Get`.
     Got {
-        /// The request it belongs to.
+        /// The client operation.
         op: OpId,
-        /// All it knows.
+        /// All versions that the sender holds, including hints.
         versions: Versions,
     },
-    /// A read met newer versions than yours.
+    /// Read repair: a read found newer versions than the receiver's.
     Repair {
-        /// Of which key.
+        /// The key to repair.
         key: Key,
-        /// All that replied, joined.
+        /// The join of all replies to the read.
         versions: Versions,
     },
-    /// A write that was kept for you.
+    /// Hinted handoff: a write that the sender kept for the receiver.
     Handoff {
-        /// Of which key.
+        /// The key of the hint.
         key: Key,
-        /// What was kept.
+        /// The versions in the hint.
         versions: Versions,
     },
-    /// Taken.
+    /// The acknowledgement of a `Handoff`.
     HandoffAck {
-        /// Of which key.
+        /// The key of the hint.
         key: Key,
-        /// The hash of what was handed over.
+        /// The hash of the versions that were received.
         digest: u64,
     },
-    /// Anti-entropy: hashes of the keys that both own.
+    /// Anti-entropy: Merkle tree hashes over the keys that both servers own.
     Compare(Box<[(Branch, u64)]>),
-    /// Anti-entropy: copies of the keys on which they differ.
+    /// Anti-entropy: the versions of the keys on which the servers differ.
     Exchange {
-        /// By key.
+        /// The versions, sorted by key.
         copies: Box<[(Key, Versions)]>,
-        /// Whether the other's copies are wanted in return.
+        /// True if the sender wants the receiver's versions in return.
         answer: bool,
     },
 }
@@ -233,97 +239,97 @@ pub enum Peer {
 /// The timers of a server.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Timer {
-    /// The servers asked for a request had their time. Requests in progress have the numbers 0, 1,
-    /// ..., each the lowest free one: a driver keeps no more timers than there are at a time.
+    /// The wait for replies to a request timed out. Each request in progress takes the lowest free
+    /// number, so that a driver tracks only as many timers as there are concurrent requests.
     Request(u16),
-    /// Hints are tried again.
+    /// The next retry of hinted handoff is due.
     Handoff,
-    /// Copies are compared with another server's.
+    /// The next anti-entropy round is due.
     AntiEntropy,
 }
 
-/// What a server tells whoever watches. Nothing is told of a plain read or write.
+/// An event that a server reports to observers. Ordinary reads and writes are not reported.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Note {
-    /// Too few servers answer for a quorum: nothing was sent.
+    /// The coordinator refused a request because it suspects too many servers to form a quorum.
     Refused {
-        /// What.
+        /// The refused operation.
         op: OpId,
     },
-    /// It left a request unanswered.
+    /// A server is suspected because it did not reply to a request.
     Suspected {
-        /// Who.
+        /// The suspected server.
         server: NodeId,
     },
-    /// It was heard from again.
+    /// A message arrived from a suspected server.
     Unsuspected {
-        /// Who.
+        /// The server that is no longer suspected.
         server: NodeId,
     },
-    /// A read was answered with several concurrent values: these, or the first four of them.
+    /// A read found several concurrent values.
     SiblingsRead {
-        /// Whose.
+        /// The read operation.
         op: OpId,
-        /// In the order of their dots; 0 where there are fewer.
+        /// The first four values in the order of their dots, padded with 0.
         values: [Value; 4],
     },
-    /// A copy here came to hold several concurrent values.
+    /// The local replica of a key gained a concurrent value.
     SiblingsFound {
-        /// Of which key.
+        /// The affected key.
         key: Key,
-        /// How many.
+        /// The new number of siblings.
         siblings: u8,
     },
-    /// A write here replaced several siblings by one value.
+    /// A write through this server replaced several siblings with one value.
     Merged {
-        /// Of which key.
+        /// The key that was written.
         key: Key,
-        /// How many there were.
+        /// The number of siblings that were replaced.
         siblings: u8,
     },
-    /// A read met a stale copy and sent it what it lacked.
+    /// A read found a stale replica and sent it the newer versions.
     ReadRepaired {
-        /// Of which key.
+        /// The repaired key.
         key: Key,
-        /// Whose copy was stale.
+        /// The stale replica.
         replica: NodeId,
     },
-    /// A write is kept here for an owner that could not be reached.
+    /// The server stored a hint for an unreachable owner.
     HintStored {
-        /// Whose.
+        /// The unreachable owner.
         owner: NodeId,
-        /// Of which key.
+        /// The key of the hint.
         key: Key,
     },
-    /// There was no room for it.
+    /// The server refused a hint because it has reached its limit.
     HintRefused {
-        /// Whose.
+        /// The unreachable owner.
         owner: NodeId,
-        /// Of which key.
+        /// The key of the hint.
         key: Key,
     },
-    /// The owner has taken what was kept for it.
+    /// An owner acknowledged a hint.
     HandedOff {
-        /// Who.
+        /// The owner that received the hint.
         owner: NodeId,
-        /// Of which key.
+        /// The key of the hint.
         key: Key,
     },
-    /// Anti-entropy found keys that differed, and levelled them.
+    /// Anti-entropy found keys that differed and synchronized them.
     AntiEntropySynced {
-        /// With whom.
+        /// The other server.
         partner: NodeId,
-        /// How many keys.
+        /// The number of keys that differed.
         keys: u8,
     },
-    /// Others know more writes of this server than it does: it lost its disk, and writes that it
-    /// named anew may be lost.
+    /// Other servers know more of this server's writes than it does. The server has lost its disk,
+    /// and writes that reused a dot may be lost.
     CounterLost {
-        /// Of which key.
+        /// The affected key.
         key: Key,
-        /// How many it knew.
+        /// This server's counter before the correction.
         known: u32,
-        /// How many others know.
+        /// The counter that other servers know.
         counter: u32,
     },
 }

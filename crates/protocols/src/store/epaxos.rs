@@ -1,27 +1,28 @@
-//! Egalitarian Paxos: a replicated store without a leader (Moraru, Andersen and Kaminsky, SOSP 2013).
+//! Egalitarian Paxos: a leaderless replicated store (Moraru, Andersen and Kaminsky, SOSP 2013).
 //!
-//! Whichever server a client is at home at coordinates its command. It asks the others which
-//! conflicting commands they know: if a fast quorum knows of the same ones, the command is committed
-//! after one round trip; if not, a majority accepts the union, which takes another. Every server
-//! executes what is committed after all that it depends on; commands that depend on each other go by
-//! their names.
+//! A client's home replica coordinates its command, and asks the other servers which conflicting
+//! commands they know. If a fast quorum reports the same dependencies, the command commits after
+//! one round trip. Otherwise a majority accepts the union of the dependencies, which takes a second
+//! round trip. Every server executes a committed command after its dependencies. Commands that
+//! depend on each other execute in the order of their ids.
 //!
-//! Recovery is that of EPaxos* (Ryabinin, Gotsman and Sutra, "Making Democracy Work: Fixing and
-//! Simplifying Egalitarian Paxos", OPODIS 2025), called *the paper* here and proved there: the published
-//! one could decide differently from a fast path that it had not seen. As in the paper there are no
-//! sequence numbers, and a command that may be recovered either way ends as a no-op; its coordinator
-//! then proposes it anew.
+//! Recovery follows EPaxos* (Ryabinin, Gotsman and Sutra, "Making Democracy Work: Fixing and
+//! Simplifying Egalitarian Paxos", OPODIS 2025), which this module calls *the paper* and which
+//! proves it correct. The original recovery could contradict a fast-path decision that it had not
+//! seen. As in the paper, there are no sequence numbers, and a command that could be recovered
+//! either way becomes a no-op. Its coordinator then proposes it again.
 //!
-//! What differs from the paper:
-//! - A client is answered once its command is executed, not once it is committed. ("EPaxos Revisited",
-//!   Tollman, Park and Ousterhout, NSDI 2021, is about that difference.)
-//! - Commands are numbered by key and coordinator, and dependencies are all up to a number of each
-//!   coordinator: a superset of the paper's, which is as good.
-//! - What a server knows is on its disk, so a crash is no more than a pause. A coordinator that comes
-//!   back finishes its commands by recovery.
-//! - Nothing is forgotten: a command takes 116 bytes at every server for good. A model has a handful of
-//!   them, and a minute of five clients at ten a second 3,000: 350 KB. A store that runs for hours would
-//!   have to drop what all servers have executed.
+//! Deviations from the paper:
+//! - A client gets its response when the command is executed, not when it is committed. "EPaxos
+//!   Revisited" (Tollman, Park and Ousterhout, NSDI 2021) discusses this difference.
+//! - Commands are numbered per key and coordinator. A dependency on a command includes all earlier
+//!   commands of its coordinator. This is a safe superset of the paper's dependencies.
+//! - A server stores its log on disk, so a crash is equivalent to a pause. A restarted coordinator
+//!   completes its commands through recovery.
+//! - There is no garbage collection: a command permanently takes 116 bytes on every server. A model
+//!   has only a few commands. One minute of five clients at ten operations per second produces
+//!   3,000 commands, or 350 KB. A store that runs for hours would have to discard the commands that
+//!   all servers have executed.
 
 pub mod invariants;
 
@@ -41,26 +42,27 @@ use machine::{NodeId, NodeSet, Time};
 use recover::{Report, Validation};
 use std::ops::RangeInclusive;
 
-/// The number of a ballot for one command. Its coordinator has ballot 0; ballot `b` above belongs to
-/// server `b - 1` modulo their number.
+/// A ballot number for one command. Ballot 0 belongs to the coordinator. A higher ballot `b`
+/// belongs to server `b - 1` modulo the number of servers.
 pub type Ballot = u32;
 
 /// The configuration, the same at every server.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct EPaxos {
-    /// How many servers there are, at most [`SERVERS_MAX`].
+    /// The number of servers, at most [`SERVERS_MAX`].
     pub servers: u8,
-    /// How long no command of a key is executed, though there are some, before a server recovers
-    /// those: well above the longest round trip.
+    /// The recovery timeout. A server recovers the unfinished commands of a key if it executes none
+    /// of them for this long. It should be well above the longest round trip.
     pub patience: RangeInclusive<Time>,
-    /// How often each server may do that while it is up. (For an explorer, which needs an end.)
+    /// The maximum number of recovery timeouts on a server between restarts. The model checker
+    /// needs this bound to terminate.
     pub recoveries_max: u32,
-    /// Whether a command that came to nothing is proposed anew; otherwise it is refused.
+    /// True if a command that became a no-op is proposed again. Otherwise it is refused.
     pub retries: bool,
 }
 
 impl EPaxos {
-    /// So many servers, anywhere on the planet.
+    /// Creates a configuration whose timeouts suit servers anywhere on Earth.
     #[must_use]
     pub fn new(servers: u8) -> Self {
         debug_assert!((1..=SERVERS_MAX).contains(&servers.into()), "1 to 9 servers");
@@ -68,13 +70,14 @@ impl EPaxos {
         Self { servers, patience, recoveries_max: u32::MAX, retries: true }
     }
 
-    /// How many servers accept a command on the slow path.
+    /// Returns the size of a slow-path quorum.
     #[must_use]
     pub fn majority(&self) -> usize {
         usize::from(self.servers) / 2 + 1
     }
 
-    /// How many commit one on the fast path, the coordinator among them: F + ⌊(F + 1) / 2⌋ of 2F + 1.
+    /// Returns the size of a fast-path quorum, including the coordinator: F + ⌊(F + 1) / 2⌋ of
+    /// 2F + 1 servers.
     #[must_use]
     pub fn fast_quorum(&self) -> usize {
         usize::from(self.servers) - self.absent()
@@ -86,9 +89,9 @@ impl EPaxos {
         f.min((n - f).div_ceil(2))
     }
 
-    /// How long a coordinator with these round trips to the servers takes to commit a command; with
-    /// a conflict that some of the fast quorum know and others do not, a majority longer. Execution
-    /// may wait longer still, for what the command depends on.
+    /// Returns the commit latency of a coordinator with the given round trips to the servers. With
+    /// a `conflict` that only part of the fast quorum knows, the slow path adds a round trip to a
+    /// majority. Execution may wait longer for dependencies.
     #[must_use]
     pub fn commit_latency(&self, round_trips: &[Time], conflict: bool) -> Option<Time> {
         let fast = latency::wait(round_trips, |answered| answered.len() >= self.fast_quorum())?;
@@ -100,33 +103,36 @@ impl EPaxos {
     }
 }
 
-/// What servers say to each other. Each message but [`Peer::Waiting`] is named as in the paper.
+/// A message between servers. All names except [`PeerMessage::Waiting`] are those of the paper.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Peer {
-    /// Here is a command; I know of these conflicts.
+    /// A new command with the conflicts that its coordinator knows.
     PreAccept(CommandId, Command, Deps),
-    /// I know of these.
+    /// The reply to `PreAccept`, which adds the conflicts that the sender knows.
     PreAcceptOk(CommandId, Deps),
-    /// Vote for this in this ballot.
+    /// A request to vote for a proposal in a ballot.
     Accept(CommandId, Ballot, Proposal),
-    /// I have.
+    /// A vote in reply to `Accept`.
     AcceptOk(CommandId, Ballot),
-    /// This is committed.
+    /// The announcement of a committed proposal.
     Commit(CommandId, Proposal),
-    /// I take this command over: promise to ignore lower ballots.
+    /// The start of a recovery: a request for a promise to ignore lower ballots.
     Recover(CommandId, Ballot),
-    /// It is promised; this is what I know.
+    /// The promise in reply to `Recover`, with the sender's state of the command.
     RecoverOk(CommandId, Ballot, Report),
-    /// Could this command have been committed on the fast path with these dependencies?
+    /// A request to check whether the command could have committed on the fast path with these
+    /// dependencies.
     Validate(CommandId, Ballot, Command, Deps),
-    /// These conflicting commands may speak against it; and whether a committed one does.
+    /// The reply to `Validate`. It lists the conflicting commands that may rule out the fast path.
+    /// The flag is true if one of them is committed.
     ValidateOk(CommandId, Ballot, Vec<CommandId>, bool),
-    /// The recovery of this command waits for others. So many servers know it as it was proposed.
+    /// A notice that the command's recovery waits for other commands. The count is the number of
+    /// servers that pre-accepted the command with its initial dependencies.
     Waiting(CommandId, u8),
 }
 
 impl Peer {
-    /// The command it is about.
+    /// Returns the id of the command that the message concerns.
     #[must_use]
     pub fn id(&self) -> CommandId {
         match self {
@@ -147,38 +153,38 @@ impl Peer {
 /// The timers of a server.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Timer {
-    /// No command of the key was executed for long, though there are some.
+    /// The key has unfinished commands, and none was executed within the recovery timeout.
     Stuck(Key),
 }
 
-/// What a server tells whoever watches.
+/// An event that a server reports to observers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Note {
-    /// It committed a command that it coordinates, on the fast path or not.
+    /// The server committed a command that it coordinates.
     Committed {
-        /// Which.
+        /// The committed command.
         id: CommandId,
-        /// Whether one round trip was enough.
+        /// True if the command took the fast path.
         fast: bool,
     },
-    /// It takes over a command.
+    /// The server started to recover a command.
     Recovers(CommandId),
-    /// A command of its own came to nothing; it proposes it anew.
+    /// One of the server's commands became a no-op, and the server proposed it again under this id.
     ProposesAnew(CommandId),
 }
 
-/// A server while it is up.
+/// The state of a running server.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct State {
     disk: Disk,
-    /// The commands it is about to get committed, in order.
+    /// The commands that the server is trying to commit, sorted by id.
     leads: Vec<Lead>,
-    /// The keys whose timer runs, in order.
+    /// The keys whose recovery timer is running, in ascending order.
     watched: Vec<Key>,
     recoveries: u32,
 }
 
-/// A command that a server is about to get committed.
+/// A server's attempt to commit a command in one ballot.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 struct Lead {
     id: CommandId,
@@ -188,25 +194,26 @@ struct Lead {
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 enum Step {
-    /// Others are asked for conflicts: who has answered, and all that they know of.
+    /// Collecting conflicts: the servers that replied, and the union of their dependencies.
     PreAccept(NodeSet, Deps),
-    /// They are asked for votes: who has voted.
+    /// Collecting votes: the servers that voted.
     Accept(NodeSet),
-    /// They are asked what they know: who has answered what.
+    /// Collecting promises: the report of each server that replied.
     Recover(Vec<(NodeId, Report)>),
-    /// They are asked whether the fast path can have been taken.
+    /// Checking whether the command could have taken the fast path.
     Validate(Validation),
 }
 
 impl State {
-    /// What it knows of all commands.
+    /// Returns the server's command log.
     #[must_use]
     pub fn log(&self) -> &Disk {
         &self.disk
     }
 
-    /// Whether a message may as well be lost: it answers what is no longer asked, or it is about a
-    /// command that this server knows to be committed, as its sender will.
+    /// Returns true if a message can safely be dropped. This is the case if the message is
+    /// obsolete, or if this server has already committed the command, which the sender will also
+    /// learn.
     #[must_use]
     pub fn ignores(&self, peer: &Peer) -> bool {
         let id = peer.id();
@@ -236,7 +243,7 @@ impl State {
             }
     }
 
-    /// How many commands it is about to get committed.
+    /// Returns the number of commands that the server is trying to commit.
     #[must_use]
     pub fn in_progress(&self) -> usize {
         self.leads.len()

@@ -1,17 +1,21 @@
-//! Lazy replication: a replica answers at once, and tells the others later.
+//! Lazy replication: a replica responds without a quorum and propagates writes asynchronously.
 //!
-//! After Ladin, Liskov, Shrira and Ghemawat, "Providing high availability using lazy replication" (TOCS 10(4), 1992).
-//! A write gets a timestamp from its replica's clock; of two writes of a key the later one wins, everywhere. Whoever
-//! missed one is told when two replicas compare what they have, in turns (Demers et al., PODC 1987).
+//! The design follows Ladin, Liskov, Shrira and Ghemawat, "Providing high availability using lazy
+//! replication" (TOCS 10(4), 1992). A write gets a timestamp from its replica's clock, and the
+//! later of two writes to a key wins on every replica. Periodic anti-entropy delivers the writes
+//! that a replica missed (Demers et al., PODC 1987).
 //!
-//! Nobody waits for a quorum, so that reads may be old. Three things are promised all the same, each by a mechanism
-//! that can be left out ([`Mechanism`]):
-//! - an update counts only once all is there that its writer had seen; until then it comes again and again (Lloyd et
-//!   al., "Don't settle for eventual", SOSP 2011);
-//! - a write is acknowledged once its timestamp has passed by every clock (Corbett et al., OSDI 2012, section 4.1.2);
-//! - a deletion is kept as a value is (Demers et al., on death certificates).
+//! Reads may be stale. The store still gives three guarantees, and each relies on a [`Mechanism`]
+//! that can be disabled:
+//! - A replica applies an update only when it has everything that the writer had seen. Until then,
+//!   anti-entropy keeps resending the update (Lloyd et al., "Don't settle for eventual", SOSP
+//!   2011).
+//! - A write is acknowledged only when its timestamp has passed on every clock (Corbett et al.,
+//!   OSDI 2012, section 4.1.2).
+//! - A deletion is stored as a tombstone (the death certificates of Demers et al.).
 //!
-//! Deviation: values may live for a limited time, after which their replica deletes them; clients only read and write.
+//! Deviation: clients only read and write. Deletions occur because values can have a time to live,
+//! after which the replica that wrote a value deletes it.
 
 pub mod invariants;
 
@@ -21,68 +25,68 @@ use machine::{NodeId, NodeSet, Reading, Time};
 /// The configuration, the same at every server.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Lazy {
-    /// How many servers there are.
+    /// The number of servers.
     pub servers: u8,
-    /// How often a server compares what it has with the next one.
+    /// The interval between a server's anti-entropy exchanges with the next server.
     pub exchange: Time,
-    /// For how long a value lives; for ever, if nothing is said.
+    /// The time to live of a value. With `None`, values never expire.
     pub life: Option<Time>,
-    /// What is left out, if anything is.
+    /// The mechanism that is disabled, if any.
     pub without: Option<Mechanism>,
 }
 
-/// What keeps a promise.
+/// A mechanism that enforces one of the guarantees.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Mechanism {
-    /// An update is not taken before what its writer had seen.
+    /// Causal dependencies: an update is applied only after the updates that its writer had seen.
     Dependencies,
-    /// A write is acknowledged once its timestamp has surely passed.
+    /// Commit wait: a write is acknowledged only when its timestamp has definitely passed.
     CommitWait,
-    /// A deletion stays, with its timestamp.
+    /// Tombstones: a deletion is stored with its timestamp.
     Tombstones,
 }
 
-/// When something was written, by the clock of its replica.
+/// The timestamp of a write, taken from the clock of its replica.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Stamp {
-    /// The latest time that it can have been.
+    /// An upper bound on the true time of the write.
     pub time: Time,
-    /// The replica.
+    /// The replica that accepted the write.
     pub writer: NodeId,
 }
 
-/// What is known of a key.
+/// The latest known write to a key.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Entry {
-    /// Which.
+    /// The key that was written.
     pub key: Key,
-    /// When it was written.
+    /// The timestamp of the write.
     pub stamp: Stamp,
     /// The value; 0 if it was deleted.
     pub value: Value,
-    /// What the replica had of other keys then.
+    /// The causal dependencies: the writer's timestamps of all other keys at the time of the write.
     pub after: Vec<(Key, Stamp)>,
 }
 
-/// What servers say to each other: what they have.
+/// A message that carries entries from one server to another.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Peer {
-    /// All of it, or what is new.
+    /// All of the sender's entries, or only the new ones.
     pub entries: Vec<Entry>,
-    /// Whether the other one is to say what is missing.
+    /// True if the receiver should reply with the entries that the sender lacks.
     pub compares: bool,
 }
 
 /// The timers of a server.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Timer {
-    /// It is time to compare.
+    /// The next anti-entropy exchange is due.
     Exchange,
     /// The timestamp of this write has passed.
     Sure(OpId),
 }
 
-/// What a server notes: it deletes this key, whose value has lived for its time.
+/// The only event that a server reports: it deleted this key because the value expired.
 pub type Note = Key;
 
 /// The last write of a client.
@@ -94,7 +98,7 @@ struct Write {
     acknowledged: bool,
 }
 
-/// What survives a crash: all.
+/// The state of a server. All of it survives a crash.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct State {
     entries: Vec<Entry>,
@@ -102,13 +106,13 @@ pub struct State {
 }
 
 impl State {
-    /// What it has of a key.
+    /// Returns the entry for a key.
     #[must_use]
     pub fn entry(&self, key: Key) -> Option<&Entry> {
         self.entries.iter().find(|entry| entry.key == key)
     }
 
-    /// What it has.
+    /// Returns all entries.
     #[must_use]
     pub fn entries(&self) -> &[Entry] {
         &self.entries
@@ -116,7 +120,7 @@ impl State {
 }
 
 impl Lazy {
-    /// So many servers, with every mechanism, that compare five times a second.
+    /// Creates a configuration with every mechanism enabled and an anti-entropy interval of 200 ms.
     #[must_use]
     pub fn new(servers: u8) -> Self {
         Self { servers, exchange: Time::ms(200), life: None, without: None }

@@ -1,11 +1,12 @@
-//! One replicated store that answers reads at the level of consistency it is asked for.
+//! A replicated store that serves reads at a configurable consistency level.
 //!
-//! [`Raft`] replicates; this server around it answers. So all levels run over the same log, under the same
-//! faults, and differ in what a read waits for alone ([`Level`]). Writes go through the leader at every
-//! level.
+//! [`Raft`] replicates the log, and this server wraps it to serve reads. All levels therefore use
+//! the same log under the same faults, and differ only in what a read waits for (see [`Level`]).
+//! Writes go through the leader at every level.
 //!
-//! A client carries a position in the log with its requests: what it has seen, as far as the level counts
-//! it. A home replica that is not yet there waits until it is.
+//! A client sends a session token with each request. The token is the log position that the client
+//! has observed, as far as the level tracks it. A home replica that is behind this position waits
+//! until it has caught up.
 
 mod display;
 mod latency;
@@ -20,131 +21,135 @@ use std::ops::RangeInclusive;
 
 type Out<'a> = dyn client::Out<Levels> + 'a;
 
-/// How long the log gets before it is compacted, where clients read older states: with that these go.
+/// The log length before compaction under snapshot reads. Compaction discards older states.
 const SNAPSHOTS_KEPT: u32 = 1_024;
 
 /// The configuration, the same at every server.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Levels {
-    /// What replicates. Leases need its pre-vote.
+    /// The configuration of the underlying Raft cluster. Leases require pre-vote.
     pub raft: Raft,
-    /// What reads promise.
+    /// The consistency level of reads.
     pub level: Level,
-    /// When a write is acknowledged.
+    /// The condition for acknowledging a write.
     pub acknowledged: Acknowledged,
-    /// Who leads first.
+    /// The initial leader.
     pub leader: NodeId,
-    /// Whether clients go on to the next replica after each operation.
+    /// True if clients move to the next replica after each operation.
     pub clients_move: bool,
-    /// By how much a clock's rate may be wrong, at most. Leases and bounded staleness rest on it.
+    /// The assumed bound on clock drift. Leases and bounded staleness depend on it.
     pub drift: Ratio,
 }
 
-/// What a read promises, from weak to strong; some are not comparable.
+/// The consistency level of reads, roughly from weakest to strongest. Some levels are incomparable.
 ///
-/// A home replica answers by itself where nothing else is said.
+/// The home replica serves a read locally unless the level states otherwise.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Level {
-    /// If writes end, all replicas return the same at last (Terry et al. 1995, SOSP). Waits for nothing,
-    /// and returns the end of the replica's log, even if no majority has it yet: such a write may vanish.
-    /// MongoDB calls it `local`.
+    /// Eventual consistency: if writes stop, all replicas eventually return the same value (Terry
+    /// et al. 1995, SOSP). A read never waits. It sees the end of the replica's log, including
+    /// uncommitted writes that may be lost. MongoDB calls this `local`.
     Eventual,
-    /// No read of a client is older than one before (Terry et al. 1994, PDIS). Waits until the replica is
-    /// where the client's reads were.
+    /// Monotonic reads: a client never reads an older state than it read before (Terry et al. 1994,
+    /// PDIS). A read waits until the replica reaches the position of the client's earlier reads.
     MonotonicReads,
-    /// All that a client reads, of all keys, are ever longer prefixes of one order of writes (Terry 2013,
-    /// CACM 56(12)). Waits as [`Level::MonotonicReads`] does: where one log orders all writes, the same
-    /// position gives both.
+    /// Consistent prefix: a client's reads of all keys see growing prefixes of one order of writes
+    /// (Terry 2013, CACM 56(12)). A read waits as for [`Level::MonotonicReads`]. One log orders all
+    /// writes, so the same position gives both guarantees.
     ConsistentPrefix,
-    /// A client's reads show its own writes (Terry et al. 1994, PDIS). Waits until the replica is where the
-    /// client's writes are.
+    /// Read your writes: a client's reads reflect its own writes (Terry et al. 1994, PDIS). A read
+    /// waits until the replica reaches the position of the client's writes.
     ReadYourWrites,
-    /// Whoever sees an effect sees its causes (Ahamad et al. 1995, Distributed Computing 9). Waits until
-    /// the replica is where the client was, reading or writing: one log orders all writes, so that this
-    /// position holds all causes.
+    /// Causal consistency: a client that sees an effect also sees its causes (Ahamad et al. 1995,
+    /// Distributed Computing 9). A read waits until the replica reaches the position of the
+    /// client's reads and writes. One log orders all writes, so that position includes all causes.
     Causal,
-    /// So many operations of a client in a row read one state, whatever is written meanwhile: what reading
-    /// transactions do under snapshot isolation (Berenson et al. 1995, SIGMOD). Waits as
-    /// [`Level::ConsistentPrefix`] does; a replica that has compacted that state away refuses.
+    /// Snapshot reads: each group of this many consecutive operations of a client reads one state,
+    /// as a read-only transaction does under snapshot isolation (Berenson et al. 1995, SIGMOD). A
+    /// read waits as for [`Level::ConsistentPrefix`]. A replica that has compacted the state
+    /// refuses the read.
     Snapshot(u8),
-    /// A read misses no write that was acknowledged longer ago than this (Azure Cosmos DB; CockroachDB).
-    /// Waits until the replica has heard from the leader that it was up to date so lately, and refuses
-    /// instead if it is told to.
+    /// Bounded staleness: a read sees every write that was acknowledged more than `age` ago (Azure
+    /// Cosmos DB; CockroachDB). A read waits until the leader has confirmed that the replica was up
+    /// to date within that bound.
     Bounded {
-        /// The longest age.
+        /// The staleness bound.
         age: Time,
-        /// Whether a read that would have to wait is refused.
+        /// True if a read is refused instead of waiting.
         refuses: bool,
     },
-    /// What the server says that takes itself for the leader. Waits for an answer from there, and promises
-    /// nothing but that a majority had what is read: it may have been deposed. MongoDB's `primary`.
+    /// A read is served by the server that believes it is the leader. That server may have been
+    /// deposed, so the only guarantee is that a majority stored the value. MongoDB calls this
+    /// `primary`.
     Primary,
-    /// Linearizable, as long as no clock drifts more than assumed and nobody is paused (thesis 6.4.1; Gray
-    /// and Cheriton 1989, SOSP). Waits for an answer from the leader, which holds a lease.
+    /// A read is served by the leader while it holds a lease. Reads are linearizable if clock drift
+    /// stays within its bound and no process is paused (thesis 6.4.1; Gray and Cheriton 1989,
+    /// SOSP).
     Lease,
-    /// Linearizable (Herlihy and Wing 1990; thesis 6.4, `ReadIndex`). Waits for the leader, and for a
-    /// majority that confirms it.
+    /// A read is served by the leader after a majority confirms its leadership. Reads are
+    /// linearizable (Herlihy and Wing 1990; thesis 6.4, `ReadIndex`).
     ReadIndex,
-    /// Linearizable. Waits for the leader, and until an entry for the read is committed. MongoDB calls it
-    /// `linearizable`.
+    /// A read is served by the leader after it commits a log entry for the read. Reads are
+    /// linearizable. MongoDB calls this `linearizable`.
     Log,
 }
 
-/// When a write is acknowledged.
+/// The condition for acknowledging a write.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Acknowledged {
-    /// As soon as a majority has it: it is never lost.
+    /// A majority has stored the write, so a change of leader cannot lose it.
     ByMajority,
-    /// As soon as the leader has it, as with MongoDB's `w: 1`. If another server leads before a majority
-    /// has it, it is lost. Reads show what is in a log, committed or not, but for [`Level::Log`].
+    /// The leader has stored the write, as with MongoDB's `w: 1`. The write can be lost if the
+    /// leader changes before a majority stores it. Reads see uncommitted entries at every level
+    /// except [`Level::Log`].
     ByLeader,
 }
 
-/// What servers say to each other.
+/// A message between servers.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Peer {
-    /// What Raft says.
+    /// A Raft message.
     Raft(Message),
-    /// A home replica passes a read on to the leader.
+    /// A read that a home replica forwards to the leader.
     Read(OpId, Key),
-    /// And gets the outcome back, with the position in the log that it is from.
+    /// The outcome of a forwarded operation, with the log position that it reflects.
     Outcome(OpId, Outcome, Index),
-    /// A replica asks the leader how far the log is; its questions are numbered from 1.
+    /// A replica's poll for the leader's commit index. Polls have increasing numbers.
     HowFar(u32),
-    /// The leader, which holds a lease, answers that question: committed up to here.
+    /// The reply of a leader that holds a lease: the number of the poll and the commit index.
     SoFar(u32, Index),
 }
 
 /// The timers of a server.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Timer {
-    /// Raft's.
+    /// A Raft timer.
     Raft(raft::Timer),
-    /// It is time to ask the leader how far the log is.
+    /// The next poll for the leader's commit index is due.
     HowFar,
 }
 
-/// What survives a crash.
+/// The state that survives a crash.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Disk {
     raft: raft::Disk,
-    /// How many questions it has asked, so that an answer to an old one counts for no new one.
+    /// The number of the last poll, so that a reply to an old poll is not mistaken for a new one.
     asked: u32,
 }
 
-/// A server while it is up.
+/// The state of a running server.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct State {
     raft: raft::State,
-    /// Reads that wait, at most one a client.
+    /// The waiting reads, at most one per client.
     reads: Vec<read::Read>,
-    /// A leader: the last round that each server answered in its term, counted from 1.
+    /// On a leader, the last round that each server acknowledged in this term, counted from 1.
     answered: Vec<u32>,
     freshness: lease::Freshness,
 }
 
 impl Disk {
-    /// That of what replicates.
+    /// Returns the disk of the underlying Raft server.
     #[must_use]
     pub fn raft(&self) -> &raft::Disk {
         &self.raft
@@ -152,25 +157,25 @@ impl Disk {
 }
 
 impl State {
-    /// What replicates.
+    /// Returns the state of the underlying Raft server.
     #[must_use]
     pub fn raft(&self) -> &raft::State {
         &self.raft
     }
 
-    /// Whether a message changes nothing here, now or ever.
+    /// Returns true if a message can have no effect on this server, now or later.
     #[must_use]
     pub fn ignores(&self, msg: &Peer) -> bool {
         matches!(msg, Peer::Raft(msg) if self.raft.ignores(msg))
     }
 }
 
-/// What a client has seen.
+/// A client's session token.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Seen {
-    /// The number of the client's last snapshot; 0 but for [`Level::Snapshot`].
+    /// The number of the client's last snapshot. It is 0 except under [`Level::Snapshot`].
     snapshot: u32,
-    /// A position in the log.
+    /// The log position that the client has observed.
     at: Index,
 }
 
@@ -192,7 +197,8 @@ impl Session for Seen {
 }
 
 impl Levels {
-    /// Servers up to `round_trip` apart, the first of which leads first.
+    /// Creates a configuration for servers whose round trips are at most `round_trip`. The first
+    /// server is the initial leader.
     #[must_use]
     pub fn new(servers: u8, round_trip: Time, level: Level) -> Self {
         let mut raft = Raft::wide_area(servers, round_trip);
@@ -369,8 +375,8 @@ impl Levels {
     }
 }
 
-/// What Raft writes its effects into. What it says to clients and home replicas is kept for later, when
-/// its position in the log is known.
+/// The adapter for Raft's effects. It holds back replies to clients and home replicas until their
+/// log position is known.
 struct Part<'a, 'b> {
     out: &'a mut Out<'b>,
     replies: Vec<(NodeId, OpId, Outcome)>,

@@ -1,19 +1,22 @@
-//! A lock that is held for a limited time, and what its holder does with it.
+//! A store guarded by a distributed lock that is held under a lease.
 //!
-//! Leases after Gray and Cheriton (1989, SOSP), the lock service after Chubby (Burrows 2006, OSDI), fencing
-//! tokens after Kleppmann ("How to do distributed locking", 2016); Chubby calls them sequencers (section 2.4).
+//! Leases follow Gray and Cheriton (1989, SOSP), and the lock service follows Chubby (Burrows 2006,
+//! OSDI). Fencing tokens follow Kleppmann ("How to do distributed locking", 2016); Chubby calls
+//! them sequencers (section 2.4).
 //!
-//! Replicas serve clients. Who holds the lock answers reads from its memory and writes to a storage that all
-//! share; the others pass requests on to it. The lock service promises the lock to nobody else for
-//! [`Lock::lease`] by its clock, from when it *received* a request. The holder counts from when it *sent* the
-//! request, and less: so it stops first, as long as no clock drifts more than [`Lock::drift`].
+//! Replicas serve clients. The lock holder answers reads from its memory and writes to a shared
+//! storage server. The other replicas forward requests to the holder. The lock service reserves the
+//! lock for [`Lock::lease`] on its own clock, from the time that it *received* the request. The
+//! holder counts a shorter duration from the time that it *sent* the request. The holder therefore
+//! stops first, provided that no clock drifts by more than [`Lock::drift`].
 //!
-//! The lock service can ask for the lock back, as a file server recalls a delegation (RFC 7530, section 10.4): who
-//! returns it relies on nothing any more, and the next one need not wait for the lease to end.
+//! The lock service can recall the lock, as a file server recalls a delegation (RFC 7530, section
+//! 10.4). A holder that returns the lock stops using it, so the next holder need not wait for the
+//! lease to expire.
 //!
-//! It counts beats of a timer, as etcd's Raft library counts ticks. A process that is paused counts nothing, and
-//! goes on in the belief that the lock is still its own. Against that helps only [`Lock::fencing`]: the storage
-//! checks the token of everything that a holder does.
+//! The holder measures time in timer ticks, as etcd's Raft library does. A paused process counts no
+//! ticks, so it resumes in the belief that it still holds the lock. The only protection is
+//! [`Lock::fencing`], which makes the storage check the token of every action of a holder.
 
 mod display;
 mod replica;
@@ -29,116 +32,118 @@ use machine::{NodeId, Ratio, Time};
 
 type Out<'a> = dyn client::Out<Lock> + 'a;
 
-/// The number of a grant: the fencing token. Each is higher than all before it.
+/// The number of a grant, which serves as the fencing token. Each is higher than all earlier ones.
 pub type Epoch = u32;
 
-/// The configuration, the same at every server: replicas first, then the lock service, then the storage.
+/// The configuration, the same at every server. The replicas come first among the servers, then the
+/// lock service, then the storage.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Lock {
-    /// How many replicas there are.
+    /// The number of replicas.
     pub replicas: u8,
-    /// How long the lock service keeps a promise, by its clock.
+    /// The lease duration, measured on the lock service's clock.
     pub lease: Time,
-    /// How often the holder renews its lease, about; at least twice in its life.
+    /// The approximate interval between renewals. A holder ticks at least twice per lease.
     pub renewal: Time,
-    /// By how much the rate of a clock may be wrong, as the holder assumes.
+    /// The bound on clock drift that the holder assumes.
     pub drift: Ratio,
-    /// Whether the storage checks tokens. If so, reads ask it too whether the reader's token is the highest.
+    /// True if the storage checks fencing tokens. A read then also asks the storage whether the
+    /// reader's token is the highest.
     pub fencing: bool,
 }
 
-/// What servers say to each other.
+/// A message between servers.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Peer {
-    /// A replica asks for the lock or for more time with it, at this beat of its own.
+    /// A request to acquire or renew the lock, with the replica's current tick.
     Ask(u32),
-    /// It has it, under this token; the answer to what it asked at that beat.
+    /// A grant of the lock, with its token and the tick of the request.
     Grant(Epoch, u32),
-    /// Another replica has it.
+    /// A denial, with the current holder and the tick of the request.
     Deny(NodeId, u32),
-    /// The lock service asks for the lock back.
+    /// A request from the lock service to return the lock.
     Recall(Epoch),
-    /// And gets it: its holder relies on nothing any more.
+    /// The reply to `Recall`. The holder has stopped using the lock.
     Return(Epoch),
-    /// A new holder reads all that is stored.
+    /// A new holder's request for all stored data.
     Load(Epoch),
-    /// And gets it.
+    /// The reply to `Load`.
     Loaded(Epoch, Vec<(Key, Copy)>),
-    /// The holder writes, or asks before it answers a read whether its token is still the highest.
+    /// A write by the holder. Without a key and value, it is a check before a read that the
+    /// holder's token is still the highest.
     Act(Epoch, OpId, Option<(Key, Value)>),
-    /// That is done; of a write the version.
+    /// The acknowledgement of an `Act`, with the new version if it was a write.
     Done(OpId, u32),
-    /// It is not, since the storage has seen this higher token.
+    /// The rejection of an `Act`, with the higher token that the storage has seen.
     Fenced(OpId, Epoch),
-    /// A replica passes a client's request on to the holder.
+    /// A client request that a replica forwards to the holder.
     Forward(OpId, client::Op),
-    /// And gets the outcome back.
+    /// The outcome of a forwarded request.
     Outcome(OpId, Outcome),
 }
 
 /// The timers of a server.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Timer {
-    /// A replica's beat.
+    /// A replica's periodic tick.
     Beat,
-    /// The lock service's promise ends.
+    /// The lease expires at the lock service.
     End,
 }
 
-/// What is noted of the lock, of what relies on it, and of what was done by it. The token says which grant is
-/// meant.
+/// An event concerning the lock or its use. The token identifies the grant.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Note {
-    /// The lock service promises it to a replica, or prolongs its promise.
+    /// The lock service granted or renewed a lease.
     Granted(Epoch, NodeId),
-    /// The promise is over.
+    /// The lease expired at the lock service.
     Ended(Epoch),
-    /// The promise is over before its time: its holder gave the lock back.
+    /// The lease ended early because its holder returned the lock.
     Returned(Epoch),
-    /// A replica relies on it from now on.
+    /// A replica started to rely on the lease.
     Relies(Epoch),
-    /// And does so no more.
+    /// A replica stopped relying on the lease.
     Stops(Epoch),
-    /// Something took effect that only the holder may do.
+    /// An action that requires the lock took effect.
     Acted {
-        /// Its token.
+        /// The token of the acting replica.
         epoch: Epoch,
-        /// What.
+        /// The action that took effect.
         act: Act,
-        /// Whether the holder asked nobody; the storage did it otherwise.
+        /// True if the holder acted locally, and false if the storage performed the action.
         alone: bool,
     },
-    /// The storage has turned the holder of an older token away.
+    /// The storage rejected an operation with an outdated token.
     Fenced(Epoch, OpId),
 }
 
-/// What only the holder may do.
+/// An action that only the lock holder may perform.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Act {
-    /// Load what is stored.
+    /// Load the stored data.
     Load,
     /// Answer a read.
     Read(OpId),
-    /// Write.
+    /// Write a value.
     Write(OpId),
 }
 
-/// What survives a crash.
+/// The state that survives a crash.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub enum Disk {
-    /// Nothing yet.
+    /// The disk of a server that has stored nothing.
     #[default]
     Empty,
-    /// A replica's last beat, so that an answer to what it asked before gives it no time; and the last token
-    /// that it gave back.
+    /// A replica's last tick and the last token that it returned. The tick prevents a reply to a
+    /// request from before the crash from granting any lease time.
     Replica(u32, Epoch),
     /// The lock service's last grant.
     Grant(Epoch, Option<NodeId>),
-    /// All that is stored.
+    /// The entire state of the storage.
     Storage(Storage),
 }
 
-/// A server while it is up.
+/// The state of a running server.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum State {
     /// A replica.
@@ -150,40 +155,41 @@ pub enum State {
 }
 
 impl Lock {
-    /// So many replicas, with leases of a second.
+    /// Creates a configuration with one-second leases and no fencing.
     #[must_use]
     pub fn new(replicas: u8) -> Self {
         let (lease, renewal) = (Time::s(1), Time::ms(200));
         Self { replicas, lease, renewal, drift: Ratio::percent(1), fencing: false }
     }
 
-    /// The lock service.
+    /// Returns the node id of the lock service.
     #[must_use]
     pub fn service(&self) -> NodeId {
         NodeId(self.replicas)
     }
 
-    /// The storage.
+    /// Returns the node id of the storage.
     #[must_use]
     pub fn storage(&self) -> NodeId {
         NodeId(self.replicas + 1)
     }
 
-    /// How long a holder relies on a lease, by its own clock, from when it asked: a slow clock of its own
-    /// must not outlast a fast one of the lock service (Ongaro 2014, section 6.4.1).
+    /// Returns how long a holder relies on a lease, measured on its own clock from the request. The
+    /// duration is shortened so that a slow holder clock cannot outlast a fast clock at the lock
+    /// service (Ongaro 2014, section 6.4.1).
     #[must_use]
     pub fn reliance(&self) -> Time {
         let (right, drift) = (u64::from(Ratio::ONE.as_ppm()), u64::from(self.drift.as_ppm()));
         self.lease * (right - drift) / (right + drift)
     }
 
-    /// How many beats that is.
+    /// Returns the number of ticks for which a holder relies on a lease, at least 2.
     #[must_use]
     pub fn beats(&self) -> u32 {
         (self.reliance().as_us() / self.renewal.as_us().max(1)).max(2) as u32
     }
 
-    /// The time between two beats.
+    /// Returns the time between two ticks.
     #[must_use]
     pub fn beat(&self) -> Time {
         (self.reliance() / u64::from(self.beats())).max(Time::us(1))

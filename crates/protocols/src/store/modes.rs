@@ -1,14 +1,17 @@
-//! Modes of operation: what a server believes of its side of the network, and what it does on that belief.
+//! Operating modes: a wrapper that lets the servers of any store detect a partition and react to
+//! it.
 //!
-//! Around any store. Each server says at every beat that it is there, and takes whom it heard within its
-//! patience for reachable: an eventually perfect failure detector where messages are one day on time (Chandra
-//! and Toueg 1996, section 9.1). With a majority it works as usual; without one it knows that it may be on the
-//! smaller side of a cut, or that messages are late. It cannot tell which.
+//! Each server sends heartbeats, and considers a peer reachable if it has received a message from
+//! that peer within a timeout. This is an eventually perfect failure detector if messages
+//! eventually arrive on time (Chandra and Toueg 1996, section 9.1). A server that reaches a
+//! majority works normally. Otherwise it may be on the minority side of a partition, or messages
+//! may be delayed. It cannot distinguish the two cases.
 //!
-//! A server that is to stay consistent then refuses at once what it would otherwise keep clients waiting for. That
-//! is safe whether the suspicion is right or wrong. One that is to stay available goes on.
+//! A server that favors consistency then refuses requests immediately instead of keeping clients
+//! waiting. This is safe even if the suspicion is wrong. A server that favors availability
+//! continues to serve requests.
 //!
-//! Clients may reach it through services with circuit breakers ([`breaker`]).
+//! Clients can reach a server through services with circuit breakers (see [`breaker`]).
 
 pub mod breaker;
 
@@ -20,22 +23,22 @@ use machine::{NodeId, NodeSet, Time};
 use std::hash::Hash;
 use std::ops::RangeInclusive;
 
-/// What a server believes.
+/// The operating mode of a server, based on which peers it believes to be reachable.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Mode {
-    /// It can reach a majority.
+    /// The server can reach a majority.
     Target,
-    /// It has not heard from one for as long as its patience.
+    /// The server has not heard from a majority within the timeout.
     Minority,
-    /// It hears a majority again, and waits whether that lasts.
+    /// The server reaches a majority again, and waits to see whether the connection is stable.
     Recovery,
 }
 
 impl Mode {
-    /// All of them.
+    /// All modes.
     pub const ALL: [Self; 3] = [Self::Target, Self::Minority, Self::Recovery];
 
-    /// What it is called.
+    /// Returns the name of the mode in lower case.
     #[must_use]
     pub fn name(self) -> &'static str {
         ["target", "minority", "recovery"][self as usize]
@@ -45,76 +48,77 @@ impl Mode {
 /// The configuration, the same at every server.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Modes<S> {
-    /// The store.
+    /// The wrapped store.
     pub store: S,
-    /// How many servers there are.
+    /// The number of servers.
     pub servers: u8,
-    /// How long a server waits for a sign of life: four beats.
+    /// The timeout of the failure detector. It is four heartbeat intervals long.
     pub patience: Time,
-    /// For how long it must hear a majority again before it works as usual; nothing without hysteresis.
+    /// The time for which a majority must be reachable again before normal operation resumes. Zero
+    /// disables this hysteresis.
     pub hold: Time,
-    /// Whether it refuses requests in any mode but [`Mode::Target`].
+    /// True if a server refuses requests in every mode except [`Mode::Target`].
     pub refuses: bool,
-    /// The services through which clients reach it.
+    /// The services through which clients reach a server.
     pub callers: Callers,
 }
 
-/// What servers say to each other.
+/// A message between servers.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Peer<P> {
-    /// I am here.
+    /// A heartbeat.
     Here,
-    /// Of the store.
+    /// A message of the wrapped store.
     Store(P),
 }
 
 /// The timers of a server.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Timer<T> {
-    /// Say that you are here.
+    /// The next heartbeat is due.
     Beat,
-    /// The patience with another one is at its end.
+    /// The failure detector's timeout for this peer expired.
     Silence(NodeId),
-    /// A majority was heard for long enough.
+    /// A majority has been reachable for the hold time.
     Hold,
-    /// The service of this place has made no calls for long enough.
+    /// The circuit breaker of the service with this index has been open for its full duration.
     Rest(u8),
-    /// The window of the circuit breakers moves on.
+    /// The time window of the circuit breakers advances by one second.
     Second,
-    /// Of the store.
+    /// A timer of the wrapped store.
     Store(T),
 }
 
-/// What a server notes.
+/// An event that a server reports to observers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Note<N> {
-    /// It has changed its mode, on the evidence of whom it has heard lately.
+    /// The server entered a mode, based on this set of reachable servers.
     Entered(Mode, NodeSet),
-    /// The service of this place has, on the evidence of how its calls ended.
+    /// The service with this index entered a mode, based on the results of its calls.
     Called(u8, Mode),
     /// A call was a retry, or did not reach the server.
     Gated(Fate),
-    /// Of the store.
+    /// A note of the wrapped store.
     Store(N),
 }
 
-/// What survives a crash.
+/// The state that survives a crash.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Disk<D> {
     store: D,
     gates: Vec<Gate>,
-    /// Whether it was ever up.
+    /// True if the server has run before.
     begun: bool,
 }
 
 impl<D> Disk<D> {
-    /// The store's.
+    /// Returns the disk of the wrapped store.
     pub fn store(&self) -> &D {
         &self.store
     }
 }
 
-/// A server while it is up.
+/// The state of a running server.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct State<T> {
     store: T,
@@ -125,17 +129,17 @@ pub struct State<T> {
 }
 
 impl<T> State<T> {
-    /// The store's.
+    /// Returns the state of the wrapped store.
     pub fn store(&self) -> &T {
         &self.store
     }
 
-    /// What it believes.
+    /// Returns the current mode.
     pub fn mode(&self) -> Mode {
         self.mode
     }
 
-    /// Itself, and whom it has heard within its patience.
+    /// Returns this server and the peers that it has heard from within the timeout.
     pub fn heard(&self) -> NodeSet {
         self.heard
     }
@@ -317,7 +321,7 @@ impl<S: Server> Modes<S> {
     }
 }
 
-/// What the store writes its effects into; its answers are looked at on the way.
+/// The adapter for the wrapped store's effects. It records whether each response is a success.
 struct Part<'a, 'b, S: Server> {
     out: &'a mut (dyn Out<Modes<S>> + 'b),
     answered: Vec<(OpId, bool)>,

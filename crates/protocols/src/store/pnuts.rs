@@ -1,17 +1,18 @@
-//! One timeline a record: PNUTS (Cooper et al. 2008, PVLDB 1(2)).
+//! PNUTS: a store with per-record timeline consistency (Cooper et al. 2008, PVLDB 1(2)).
 //!
-//! Every record has one master, which orders its writes and acknowledges them by itself; the other replicas
-//! get them afterwards. A replica answers what it has, or asks the master. Who is cut off from a record's
-//! master can read the record and not write it: nobody else can take it over, since only its master hands
-//! it over, to the replica through which it is written.
+//! Every record has one master, which orders its writes and acknowledges them without a quorum. The
+//! other replicas receive the writes asynchronously. A replica serves a read locally or forwards it
+//! to the master. A replica that is partitioned from the master can read the record but cannot
+//! write it. There is no failover: only the master can transfer mastership, and it does so to the
+//! replica through which the record is being written.
 //!
 //! Deviations from the paper:
-//! - Its message broker, which keeps updates until all have them, is here an exchange of versions between
-//!   two servers at a time. When a write is acknowledged, it is on the master's disk alone.
-//! - The paper moves a record when most of its last writes came from elsewhere; here the last ones in a row
-//!   must have come through one replica.
-//! - A request that is passed on carries a copy of the record: so it ends at the master, however late the
-//!   news is that a record has moved.
+//! - Pairwise exchanges of versions replace the message broker, which keeps updates until all
+//!   replicas have them. A write is only on the master's disk when it is acknowledged.
+//! - The paper moves a record when most of its recent writes came from elsewhere. Here, several
+//!   consecutive writes must have come through the same replica.
+//! - A forwarded request carries the sender's copy of the record. The request therefore reaches the
+//!   master even if the update that announces a new master is delayed.
 
 mod display;
 mod record;
@@ -28,54 +29,55 @@ type Out<'a> = dyn client::Out<Timeline> + 'a;
 /// The configuration, the same at every server.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Timeline {
-    /// How many servers there are. Record k begins with server k modulo that as its master.
+    /// The number of servers. The initial master of record k is server k modulo this number.
     pub servers: u8,
-    /// The call that clients read by.
+    /// The read operation that clients use.
     pub read: Read,
-    /// After how many writes in a row through one other replica a record moves there; 0: never.
+    /// The number of consecutive writes through another replica after which that replica becomes
+    /// the master. With 0, the master never changes.
     pub moves_after: u8,
-    /// The time after which a server exchanges versions with the next. Each hears from each once in a turn
-    /// round the ring; one that is silent for three turns is taken to be cut off.
+    /// The interval between a server's version exchanges. A server contacts its peers in rotation,
+    /// and considers a peer unreachable after three rotations without a message from it.
     pub sync: Time,
-    /// Whether clients go on to the next replica after each operation.
+    /// True if clients move to the next replica after each operation.
     pub clients_move: bool,
 }
 
-/// The calls to read by (section 2.2).
+/// The read operations of PNUTS (section 2.2).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Read {
-    /// `read-any`: any version that the record had. Waits for nothing.
+    /// `read-any` returns any past version of the record and never waits.
     Any,
-    /// `read-critical`: no version before the last that the client has seen of the record. Waits for the
-    /// master if the replica's copy is older.
+    /// `read-critical` returns a version at least as new as the last one that the client has seen.
+    /// It goes to the master if the local version is older.
     Critical,
-    /// `read-latest`: the last version; with that, a record is linearizable. Waits for the master.
+    /// `read-latest` returns the latest version from the master, which makes a record linearizable.
     Latest,
 }
 
-/// What servers say to each other.
+/// A message between servers.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Peer {
-    /// A record as it is now.
+    /// The sender's current copy of a record.
     Update(Key, Record),
-    /// What this server has.
+    /// The sender's version of each record.
     Versions(Versions),
-    /// An operation for the master.
+    /// An operation that is forwarded to the master.
     Forward {
-        /// Whose.
+        /// The id of the operation.
         id: OpId,
-        /// What.
+        /// The read or write to execute.
         op: Op,
-        /// The replica that the client asked.
+        /// The replica that received the client's request.
         home: NodeId,
         /// The sender's copy of the record.
         record: Record,
     },
-    /// Its outcome, for the replica that the client asked.
+    /// The outcome of a forwarded operation, sent to the replica that received the request.
     Outcome(OpId, Outcome, Versions),
 }
 
-/// Versions by key: what a server has, or what a client has seen.
+/// A version for each key. It summarizes a server's records, and is also the session token.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Versions(Vec<Version>);
 
@@ -101,53 +103,53 @@ impl Session for Versions {
 /// The timers of a server.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Timer {
-    /// It is time to exchange versions.
+    /// The next version exchange is due.
     Sync,
 }
 
-/// What a server says about itself.
+/// An event that a server reports to observers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Note {
-    /// It hands a record over.
+    /// The server transferred the mastership of a record.
     HandedOver {
-        /// Which.
+        /// The key of the record.
         key: Key,
-        /// To whom.
+        /// The new master.
         to: NodeId,
     },
-    /// A replica that does not hear a record's master turned an operation away.
+    /// The server refused an operation because the record's master is unreachable.
     Refused(OpId),
 }
 
-/// What survives a crash.
+/// The state that survives a crash.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Disk {
-    /// By key.
+    /// The records, indexed by key.
     records: Vec<Record>,
     gates: Vec<Gate>,
 }
 
 impl Disk {
-    /// The copy of a record on it, if it was ever written.
+    /// Returns the stored copy of a record, if the record was ever written.
     #[must_use]
     pub fn record(&self, key: Key) -> Option<&Record> {
         self.records.get(usize::from(key)).filter(|record| record.version > 0)
     }
 }
 
-/// A server while it is up.
+/// The state of a running server.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct State {
     me: NodeId,
     disk: Disk,
-    /// How many exchanges ago each server was heard.
+    /// For each server, the number of exchanges since its last message.
     silent: Vec<u8>,
-    /// With whom the last one was.
+    /// The peer of the last exchange.
     turn: NodeId,
 }
 
 impl State {
-    /// What would survive a crash.
+    /// Returns the state that would survive a crash.
     #[must_use]
     pub fn disk(&self) -> &Disk {
         &self.disk
@@ -155,15 +157,16 @@ impl State {
 }
 
 impl Timeline {
-    /// Servers up to `round_trip` apart.
+    /// Creates a configuration for servers whose round trips are at most `round_trip`.
     #[must_use]
     pub fn new(servers: u8, round_trip: Time, read: Read) -> Self {
         let sync = Time::ms(50).max(round_trip / 2);
         Self { servers, read, moves_after: 3, sync, clients_move: false }
     }
 
-    /// How long a client waits that stays at home at `home`, while `master` has the record. `round_trip` is that
-    /// between two servers; between a server and itself it is that of a client and its home replica.
+    /// Returns the latencies of a client whose home replica is `home`, while `master` is the master
+    /// of the record. `round_trip` gives the round trip between two servers. For a server and
+    /// itself, it gives the round trip between a client and its home replica.
     #[must_use]
     pub fn latency(
         &self,
@@ -177,8 +180,8 @@ impl Timeline {
         Latency { read, write: at_master }
     }
 
-    /// Those of so many servers that take themselves for the master of a record: never two, unless a disk was
-    /// lost.
+    /// Returns the servers that consider themselves the master of a record. There is at most one,
+    /// unless a disk was lost.
     pub fn masters<'a>(
         servers: u8,
         key: Key,

@@ -1,16 +1,17 @@
-//! Raft: a replicated log under one leader a term.
+//! Raft: a replicated log with at most one leader per term.
 //!
-//! After D. Ongaro, "Consensus: Bridging Theory and Practice" (2014), called *the thesis* here:
-//! elections (3.4), replication (3.5), the commit rule (3.6.2; 5.4.2 of the paper), compaction and
-//! InstallSnapshot (5), sessions (6.3), ReadIndex (6.4), a leader that steps down when it hears no
-//! majority (6.2), and pre-vote (9.6) as an option. It replicates registers, or what else is
-//! [`Replicated`]. Membership is fixed. Entries may be committed by fewer than a majority, if
-//! elections then need more (Howard, Malkhi and Spiegelman, "Flexible Paxos", OPODIS 2016).
+//! The implementation follows D. Ongaro, "Consensus: Bridging Theory and Practice" (2014), called
+//! *the thesis* here. It covers elections (3.4), replication (3.5), the commit rule (3.6.2; 5.4.2
+//! of the paper), compaction and InstallSnapshot (5), sessions (6.3), ReadIndex (6.4), a leader
+//! that steps down when it cannot reach a majority (6.2), and optional pre-vote (9.6). It
+//! replicates registers or any other [`StateMachine`]. Membership is fixed. The commit quorum can
+//! be smaller than a majority, in which case the election quorum grows (Howard, Malkhi and
+//! Spiegelman, "Flexible Paxos", OPODIS 2016).
 //!
-//! Two things differ from the thesis, both because clients here talk to one home replica each:
-//! a server that does not lead passes a request on to the leader it knows and relays the outcome,
-//! and a home replica remembers on its disk which write it has refused, so that a copy which the
-//! network made of the request cannot be executed after all (a TCP connection would see to that).
+//! There are two deviations from the thesis, both because each client talks to one home replica:
+//! - A follower forwards a request to the leader that it knows, and relays the outcome.
+//! - A home replica records a refused write on disk, so that a duplicate of the request cannot be
+//!   executed later. In practice a TCP connection would prevent such duplicates.
 
 pub mod invariants;
 
@@ -38,54 +39,60 @@ use std::hash::{Hash, Hasher};
 use std::marker::PhantomData;
 use std::ops::RangeInclusive;
 
-/// What Raft servers write their effects into.
+/// The destination of a Raft server's effects.
 pub(crate) type Out<'a, S> = dyn client::Out<Raft<S>> + 'a;
 
-/// The configuration, the same at every server of those that replicate an `S`.
+/// The configuration, the same at every server. `S` is the replicated state machine.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Raft<S = Store> {
-    /// How many servers there are.
+    /// The number of servers.
     pub servers: u8,
-    /// By how many servers fewer than a majority an entry is committed; none in the thesis.
+    /// The number of servers by which the commit quorum is smaller than a majority. It is 0 in the
+    /// thesis.
     pub fewer: u8,
-    /// The election timeout, drawn anew each time it is set (thesis 3.4: 150 to 300 ms).
+    /// The range of the election timeout, which is drawn each time the timer is set (thesis 3.4:
+    /// 150 to 300 ms).
     pub election: RangeInclusive<Time>,
     /// The time between a leader's heartbeats, well below the election timeout.
     pub heartbeat: Time,
-    /// Whether a server asks if it could win before it raises its term (thesis 9.6).
+    /// True if a server checks that it could win an election before it increments its term (thesis
+    /// 9.6).
     pub pre_vote: bool,
-    /// The most applied entries that a log keeps (thesis 5); at least 2.
+    /// The maximum number of applied entries that a log keeps (thesis 5), at least 2.
     pub log_kept: u32,
-    /// The most entries in one message.
+    /// The maximum number of entries in one message.
     pub batch: u32,
-    /// What is left out, to see what it is for.
+    /// A mechanism to disable, in order to show why it is needed.
     pub without: Option<Mechanism>,
-    /// What is replicated; an empty one is the same everywhere.
+    /// A marker for the state machine type. Every server starts from its default value.
     pub replicates: PhantomData<S>,
 }
 
-/// What a promise of Raft's stands on.
+/// A mechanism on which one of Raft's guarantees depends.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Mechanism {
-    /// It takes a majority to elect a leader, and to commit (thesis 3.4, 3.5). Without it one server fewer does.
+    /// Elections and commits need a majority (thesis 3.4, 3.5). If this is disabled, one server
+    /// fewer is enough.
     Majority,
-    /// A vote is on disk before it is given (thesis 3.8).
+    /// A vote is stored on disk before it is sent (thesis 3.8).
     StoredVote,
-    /// An entry is on disk before it is acknowledged (thesis 3.8). Without it, only once it is applied.
+    /// An entry is stored on disk before it is acknowledged (thesis 3.8). If this is disabled, an
+    /// entry is stored only when it is applied.
     StoredEntry,
-    /// Entries of earlier terms are committed by one of the leader's own (thesis 3.6.2).
+    /// A leader commits entries of earlier terms only by committing an entry of its own term
+    /// (thesis 3.6.2).
     OwnTerm,
-    /// A leader hears a majority before it answers a read (thesis 6.4).
+    /// A leader confirms its leadership with a majority before it answers a read (thesis 6.4).
     ReadIndex,
-    /// What was done for a client is not done again (thesis 6.3).
+    /// Client sessions prevent a command from being executed twice (thesis 6.3).
     Session,
-    /// The record of that is stored with its effect, in snapshots too (thesis 6.3). Without it a crash leaves
-    /// the data of a snapshot, and not its sessions.
+    /// Sessions are stored together with the data, including in snapshots (thesis 6.3). If this is
+    /// disabled, a crash keeps the data of a snapshot but loses its sessions.
     StoredSession,
 }
 
 impl<S> Raft<S> {
-    /// The thesis' timing for so many servers.
+    /// Creates a configuration with the timing of the thesis.
     #[must_use]
     pub fn new(servers: u8) -> Self {
         Self {
@@ -101,14 +108,15 @@ impl<S> Raft<S> {
         }
     }
 
-    /// How many servers, itself among them, a leader needs to commit, or to know that it still leads.
+    /// Returns the number of servers, including the leader, that are needed to commit an entry or
+    /// to confirm leadership.
     #[must_use]
     pub fn quorum(&self) -> usize {
         usize::from(self.servers / 2 + 1 - self.fewer - u8::from(self.lacks(Mechanism::Majority)))
     }
 
-    /// How many votes elect a leader: a majority, so that a term has one at most, and so many that
-    /// they meet every [`quorum`](Self::quorum).
+    /// Returns the number of votes that elect a leader. It is at least a majority, so that a term
+    /// has at most one leader, and it is large enough to intersect every [`quorum`](Self::quorum).
     #[must_use]
     pub fn votes(&self) -> usize {
         let servers = usize::from(self.servers);
@@ -128,99 +136,102 @@ impl<S> Raft<S> {
     }
 }
 
-/// What a server is in its term.
+/// The role of a server in its current term.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Role {
-    /// Answers leaders and candidates.
+    /// The server responds to leaders and candidates.
     Follower,
-    /// Asks whether it could win an election (thesis 9.6).
+    /// The server is checking whether it could win an election (thesis 9.6).
     PreCandidate,
-    /// Asks for votes.
+    /// The server is requesting votes.
     Candidate,
-    /// Replicates its log.
+    /// The server replicates its log to the others.
     Leader,
 }
 
 /// The timers of a server.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Timer {
-    /// A follower or candidate: begin an election. A leader: have I heard a majority?
+    /// The election timeout. A follower or candidate starts an election, and a leader checks that
+    /// it has heard from a quorum.
     Election,
-    /// A leader: assert yourself.
+    /// The leader's next heartbeat is due.
     Heartbeat,
-    /// With pre-vote: the leader was heard from within the shortest election timeout until now.
+    /// The minimum election timeout has passed since the last message from the leader. This timer
+    /// is used only with pre-vote.
     Lease,
 }
 
-/// What a server says about itself; nothing about plain heartbeats.
+/// An event that a server reports to observers. Ordinary heartbeats are not reported.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Note {
-    /// It came back with its disk.
+    /// The server restarted from its disk.
     Restarted {
         /// The term on the disk.
         term: Term,
     },
-    /// It asks whether it could win an election.
+    /// The server started a pre-vote.
     StartedPreVote {
-        /// The term it would start.
+        /// The term that the election would start.
         term: Term,
     },
-    /// It stands for election.
+    /// The server started an election.
     StartedElection {
-        /// The term it started.
+        /// The new term.
         term: Term,
     },
-    /// It gave its vote away.
+    /// The server voted for another server.
     Voted {
         /// The term.
         term: Term,
-        /// To whom.
+        /// The candidate that received the vote.
         candidate: NodeId,
     },
-    /// It won an election.
+    /// The server won an election.
     BecameLeader {
         /// The term.
         term: Term,
     },
-    /// It follows in a newer term, or lost an election.
+    /// The server became a follower, for example because it saw a newer term or lost an election.
     BecameFollower {
         /// The term.
         term: Term,
     },
-    /// It led, and heard no majority for an election timeout (thesis 6.2).
+    /// The leader stepped down because it did not hear from a quorum within an election timeout
+    /// (thesis 6.2).
     SteppedDown {
         /// The term.
         term: Term,
     },
-    /// A leader found one more entry on a majority.
+    /// The leader advanced its commit index.
     Committed {
         /// The highest committed index.
         index: Index,
     },
-    /// A follower threw away entries that conflict with the leader's.
+    /// A follower deleted entries that conflict with the leader's log.
     Truncated {
-        /// The first index thrown away.
+        /// The first deleted index.
         from: Index,
     },
-    /// A leader no longer has the entries a follower lacks and sends its state instead.
+    /// The leader sent a snapshot because it has compacted the entries that a follower lacks.
     SentSnapshot {
-        /// To whom.
+        /// The receiving follower.
         to: NodeId,
-        /// The last index it covers.
+        /// The last index that the snapshot covers.
         index: Index,
     },
-    /// A follower replaced its state by the leader's.
+    /// A follower replaced its state with the leader's snapshot.
     InstalledSnapshot {
-        /// The last index it covers.
+        /// The last index that the snapshot covers.
         index: Index,
     },
-    /// A home replica that knows no leader turned an operation away.
+    /// A home replica refused an operation because it knows no leader.
     Refused(OpId),
-    /// A store over Raft reads by leader leases, and notes this of one.
+    /// A lease event, reported by a store that wraps Raft and reads under leader leases.
     Lease(LeaseNote),
 }
 
-/// What survives a crash (thesis figure 3.1, "persistent state", and figure 5.3).
+/// The state that survives a crash (thesis figure 3.1, "persistent state", and figure 5.3).
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Disk<S: Replicated = Store> {
     term: Term,
@@ -231,7 +242,7 @@ pub struct Disk<S: Replicated = Store> {
     version: Version,
 }
 
-/// An empty one.
+/// Creates an empty disk.
 impl<S: Replicated> Default for Disk<S> {
     fn default() -> Self {
         Self {
@@ -245,18 +256,20 @@ impl<S: Replicated> Default for Disk<S> {
     }
 }
 
-/// A server while it is up.
+/// The state of a running server.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct State<S: Replicated = Store> {
     me: NodeId,
     disk: Disk<S>,
     role: Role,
     leader: Option<NodeId>,
-    /// Whether the leader was heard from within the shortest election timeout; with pre-vote only.
+    /// True if the leader was heard from within the minimum election timeout. Used only with
+    /// pre-vote.
     lease: bool,
     commit: Index,
     store: S,
-    /// Candidates: who granted. Leaders: who was heard from since the last look.
+    /// On a candidate, the servers that granted their vote. On a leader, the followers that have
+    /// replied since the last quorum check.
     heard: NodeSet,
     progress: Vec<Progress>,
     waiting: Vec<Waiting>,
@@ -267,8 +280,8 @@ pub struct State<S: Replicated = Store> {
 }
 
 impl Disk {
-    /// Whether a client's command, or a later one of it, is in the log or executed: without all
-    /// disks that hold it, it is gone.
+    /// Returns true if the log holds the command, or if the snapshot includes it or a later command
+    /// of the same client. A command is lost when all disks that contain it are lost.
     #[must_use]
     pub fn holds(&self, id: OpId) -> bool {
         self.snapshot.store.executed(id) || self.log.holds(id)
@@ -276,69 +289,69 @@ impl Disk {
 }
 
 impl<S: Replicated> State<S> {
-    /// What would survive a crash.
+    /// Returns the state that would survive a crash.
     #[must_use]
     pub fn disk(&self) -> &Disk<S> {
         &self.disk
     }
 
-    /// What a leader knows of the others: up to which index each holds its log (matchIndex), and which
-    /// it sends next (nextIndex).
+    /// Returns each follower with its matchIndex and nextIndex. The iterator is empty unless this
+    /// server is the leader.
     pub fn progress(&self) -> impl Iterator<Item = (NodeId, Index, Index)> {
         let all = (0..).map(NodeId).zip(&self.progress);
         let known = all.filter(|(node, _)| self.role == Role::Leader && *node != self.me);
         known.map(|(node, progress)| (node, progress.matched, progress.next))
     }
 
-    /// What it is in its term.
+    /// Returns the server's role.
     #[must_use]
     pub fn role(&self) -> Role {
         self.role
     }
 
-    /// Its current term.
+    /// Returns the current term.
     #[must_use]
     pub fn term(&self) -> Term {
         self.disk.term
     }
 
-    /// Whom it voted for in its term.
+    /// Returns the candidate that the server voted for in the current term.
     #[must_use]
     pub fn voted_for(&self) -> Option<NodeId> {
         self.disk.voted_for
     }
 
-    /// The highest index it knows to be committed; all up to it is applied.
+    /// Returns the highest index known to be committed. All entries up to it are applied.
     #[must_use]
     pub fn commit_index(&self) -> Index {
         self.commit
     }
 
-    /// The highest index in its log, 0 in an empty one.
+    /// Returns the index of the last log entry, or 0 if the log is empty.
     #[must_use]
     pub fn last_index(&self) -> Index {
         self.disk.log.last_index()
     }
 
-    /// The entries it still holds; older ones are in its snapshot.
+    /// Returns the log. Compacted entries are in the snapshot instead.
     #[must_use]
     pub fn log(&self) -> &Log<S::Command> {
         &self.disk.log
     }
 
-    /// What it replicates, as of [`State::commit_index`].
+    /// Returns the state machine as of [`State::commit_index`].
     #[must_use]
     pub fn store(&self) -> &S {
         &self.store
     }
 
-    /// Its value of a register as of [`State::commit_index`], 0 if never written.
+    /// Returns the value of a register as of [`State::commit_index`], or 0 if it was never written.
     #[must_use]
     pub fn value(&self, key: Key) -> Value {
         self.store.get(key)
     }
 
-    /// Changes whenever term, vote, role, log or commit index do.
+    /// Returns a counter that changes whenever the term, vote, role, log or commit index changes.
     #[must_use]
     pub fn version(&self) -> u32 {
         self.disk.version.0
@@ -349,7 +362,7 @@ impl<S: Replicated> State<S> {
     }
 }
 
-/// A count of changes. It is no part of what a state is: states that differ in it alone are equal.
+/// A change counter. Equality and hashing ignore it, so states that differ only in it are equal.
 #[derive(Clone, Copy, Debug, Default)]
 struct Version(u32);
 

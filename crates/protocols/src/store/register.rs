@@ -1,23 +1,25 @@
-//! An atomic register over quorums: Attiya, Bar-Noy and Dolev (JACM 42(1), 1995), for each key.
+//! The ABD atomic register, one for each key (Attiya, Bar-Noy and Dolev, JACM 42(1), 1995).
 //!
-//! No leader, no consensus, no clock, no timer. Whichever server a client is at home at coordinates
-//! its operations. A read asks all servers for their copies and, once a read quorum has answered,
-//! takes the newest; before it answers, it stores that copy at a write quorum, so that no later
-//! read can miss it. A write is given a version above all that a read quorum holds, and stored at a
-//! write quorum. A register with a single writer needs no question first.
+//! The protocol needs no leader, consensus, clock or timer. A client's home replica coordinates its
+//! operations. A read queries all servers and picks the newest value from a read quorum. Before it
+//! responds, it writes that value back to a write quorum, so that no later read can miss it. A
+//! write picks a version above all those in a read quorum, and stores its value at a write quorum.
+//! A register with a single writer skips the query before a write.
 //!
-//! Any read quorum must meet any write quorum. Who hears none waits: the client gives up, or asks
-//! again, and then those who were silent are asked again.
+//! Every read quorum must intersect every write quorum. An operation that reaches no quorum blocks.
+//! The client then gives up or retries, and a retry resends the request to the servers that have
+//! not replied.
 //!
 //! Deviations from the paper:
-//! - Its processes read and write for themselves; here they do so for clients. What a client was
-//!   promised is kept on disk, so that asking twice does not write twice.
-//! - Several writers, after Lynch and Shvartsman (FTCS 1997): versions are ordered by a counter,
-//!   then by the coordinator's name.
-//! - Servers may lie about their copies. Where [`Abd::tolerates`] is f, a copy counts only if more
-//!   than f servers gave it alike and no more than f gave a newer one: masking quorums (Malkhi and
-//!   Reiter, Distributed Computing 11, 1998), which meet in 2f + 1 servers. During a write there may
-//!   be no such copy; then the read waits until its client asks again.
+//! - The paper's processes read and write for themselves. Here they serve clients, and store each
+//!   client's last operation on disk so that a retry does not write twice.
+//! - There can be several writers, as in Lynch and Shvartsman (FTCS 1997). Versions are ordered by
+//!   a counter, then by the coordinator's id.
+//! - Byzantine servers may report false values. If [`Abd::tolerates`] is f, a read accepts a value
+//!   only if more than f servers reported it and at most f reported a newer one. This uses masking
+//!   quorums, which intersect in 2f + 1 servers (Malkhi and Reiter, Distributed Computing 11,
+//!   1998). During a write there may be no such value. The read then waits until its client
+//!   retries.
 
 pub mod invariants;
 
@@ -33,41 +35,43 @@ use std::convert::Infallible;
 /// The configuration, the same at every server.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Abd {
-    /// How many servers there are.
+    /// The number of servers.
     pub servers: u8,
-    /// Whose copies are enough to know the newest.
+    /// The read quorums.
     pub reads: Quorums,
-    /// Where a copy must be so that nobody misses it.
+    /// The write quorums.
     pub writes: Quorums,
-    /// The only server through which clients may write, if there is one: it knows the last version
-    /// without asking.
+    /// The only server through which clients may write, if there is a single writer. It knows the
+    /// latest version without a query.
     pub writer: Option<NodeId>,
-    /// When a read stores what it has read.
+    /// The write-back policy of reads.
     pub write_back: WriteBack,
-    /// Who lies about its copy to others. They all tell the same lie.
+    /// The Byzantine servers. They all report the same false value to other servers.
     pub liars: NodeSet,
-    /// How many liars reads and writes put up with.
+    /// The number of Byzantine servers that reads and writes tolerate.
     pub tolerates: u8,
-    /// Whether writers sign their copies: liars can then hide a copy, and not forge one.
+    /// True if writers sign their values. A Byzantine server can then hide a value but not forge
+    /// one.
     pub signed: bool,
 }
 
-/// When a read stores what it has read, before it answers.
+/// The policy for when a read writes its value back before it responds.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum WriteBack {
-    /// Never. The register is only regular: of two reads during one write, the first may return the
-    /// new value and the second the old one.
+    /// Never write back. The register is then only regular: of two reads during one write, the
+    /// first may return the new value and the second the old one.
     Never,
-    /// Unless a whole write quorum has answered with that copy: a read is then one round trip. With
-    /// majorities that is a read quorum that is unanimous; where read quorums are smaller than write
-    /// quorums, being unanimous is not enough.
+    /// Write back unless a whole write quorum replied with the value, in which case the read takes
+    /// one round trip. With majorities, a unanimous read quorum is enough. It is not enough if read
+    /// quorums are smaller than write quorums.
     Unstored,
-    /// Always, as in the paper.
+    /// Always write back, as in the paper.
     Always,
 }
 
 impl Abd {
-    /// Majorities; several writers; reads of one round trip where that is safe.
+    /// Creates a multi-writer register with majority quorums, whose reads skip the write-back when
+    /// that is safe.
     #[must_use]
     pub fn new(servers: u8) -> Self {
         Self {
@@ -82,9 +86,9 @@ impl Abd {
         }
     }
 
-    /// How long a coordinator takes for a read, by its round trips to the servers: one quorum, and
-    /// another where the copy must be stored first. `agree` says that all servers hold the same copy;
-    /// where they do not, this is the longest that it takes.
+    /// Returns the read latency of a coordinator with the given round trips to the servers. A read
+    /// waits for one quorum, and for a second if it writes back. `agree` means that all servers
+    /// hold the same version. Otherwise the result is an upper bound.
     #[must_use]
     pub fn read_latency(&self, round_trips: &[Time], agree: bool) -> Option<Time> {
         let is_quorum = |answered| self.reads.is_quorum(answered);
@@ -96,7 +100,8 @@ impl Abd {
         self.store_latency(round_trips).map(|stored| asked + stored)
     }
 
-    /// How long a coordinator takes for a write: two quorums, or one for a single writer.
+    /// Returns the write latency of a coordinator. A write waits for two quorums, or for one if
+    /// there is a single writer.
     #[must_use]
     pub fn write_latency(&self, round_trips: &[Time]) -> Option<Time> {
         let stored = self.store_latency(round_trips)?;
@@ -112,10 +117,10 @@ impl Abd {
     }
 }
 
-/// The name of a write of a key. Later writes have higher ones.
+/// The version of a write to a key. Later writes have higher versions.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Version {
-    /// Above all that the writer has met; 0 before the first write.
+    /// A counter above all those that the writer has seen. It is 0 before the first write.
     pub counter: u32,
     /// The coordinator, so that no two writes have the same version.
     pub writer: NodeId,
@@ -124,109 +129,111 @@ pub struct Version {
 /// A value and its version.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Copy {
-    /// Which write it is of.
+    /// The version of the write.
     pub version: Version,
-    /// What was written.
+    /// The value that was written.
     pub value: Value,
 }
 
-/// The copy that liars say they hold: newer than any, of a value that nobody wrote.
+/// The value that Byzantine servers report. No client wrote it, and its version is newer than any
+/// real one.
 pub const FORGED: Copy =
     Copy { version: Version { counter: 999_999, writer: NodeId(0) }, value: 999_999 };
 
-/// What servers say to each other.
+/// A message between servers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Peer {
-    /// Which copy do you hold?
+    /// A request for the receiver's value of a key.
     Query {
-        /// The operation it is for.
+        /// The client operation.
         op: OpId,
-        /// Of which key.
+        /// The key to read.
         key: Key,
     },
-    /// This one.
+    /// The reply to a `Query`.
     Answer {
-        /// The operation it is for.
+        /// The client operation.
         op: OpId,
-        /// It.
+        /// The sender's value and version.
         copy: Copy,
     },
-    /// Hold this copy, unless yours is newer.
+    /// A request to store a value, unless the receiver has a newer one.
     Store {
-        /// The operation it is for.
+        /// The client operation.
         op: OpId,
-        /// Of which key.
+        /// The key to write.
         key: Key,
-        /// It.
+        /// The value and version to store.
         copy: Copy,
     },
-    /// I hold that, or a newer one.
+    /// The acknowledgement of a `Store`. The sender holds that version or a newer one.
     Stored {
-        /// The operation it is for.
+        /// The client operation.
         op: OpId,
-        /// Which copy.
+        /// The acknowledged version.
         version: Version,
     },
 }
 
-/// What a server tells whoever watches. Nothing is told of a plain read or write.
+/// An event that a server reports to observers. Ordinary reads and writes are not reported.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Note {
-    /// Only another server may write.
+    /// The server refused a write because another server is the single writer.
     Refused(OpId),
-    /// A read stores what it has read before it answers.
+    /// A read writes its value back before it responds.
     WritesBack {
-        /// Which.
+        /// The read operation.
         op: OpId,
-        /// What.
+        /// The value and version that are written back.
         copy: Copy,
     },
-    /// No copy can be believed, though all servers have answered.
+    /// All servers have replied to a read, but no value has enough support to be accepted.
     Doubts(OpId),
 }
 
-/// What survives a crash.
+/// The state that survives a crash.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Disk {
-    /// By key.
+    /// The stored values, sorted by key.
     copies: Vec<(Key, Copy)>,
-    /// The last operation of each client, by client.
+    /// The last operation of each client, sorted by client.
     sessions: Vec<Session>,
 }
 
-/// What a client was promised.
+/// A client's last operation, kept so that a retry has the same result.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 struct Session {
     op: OpId,
     key: Key,
-    /// What it writes or has read, once that is known.
+    /// The value that the operation writes or has read, once it is known.
     copy: Option<Copy>,
     outcome: Option<Outcome>,
 }
 
-/// A server while it is up.
+/// The state of a running server.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct State {
     disk: Disk,
-    /// What it coordinates, by client: at most one operation of each.
+    /// The operations that this server coordinates, sorted by client. There is at most one per
+    /// client.
     pending: Vec<Pending>,
 }
 
-/// An operation under way.
+/// An operation in progress.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 struct Pending {
     op: OpId,
     key: Key,
-    /// What is to be written, if it is a write.
+    /// The value to write, or `None` for a read.
     write: Option<Value>,
     phase: Phase,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 enum Phase {
-    /// Servers are asked for their copies; who has answered, in order.
+    /// The query phase, with the replies so far, sorted by server.
     Query(Vec<(NodeId, Copy)>),
-    /// They are told to hold this one; these do.
+    /// The store phase, with the value to store and the servers that have acknowledged it.
     Store(Copy, NodeSet),
 }
 
@@ -241,7 +248,7 @@ impl Phase {
 }
 
 impl Disk {
-    /// What it holds of `key`; version 0 if nothing was ever written.
+    /// Returns the value and version of `key`. The version is 0 if the key was never written.
     #[must_use]
     pub fn copy(&self, key: Key) -> Copy {
         let found = self.copies.binary_search_by_key(&key, |(key, _)| *key);
@@ -259,19 +266,19 @@ impl Disk {
 }
 
 impl State {
-    /// What this server holds of `key`; version 0 if nothing was ever written.
+    /// Returns the value and version of `key`. The version is 0 if the key was never written.
     #[must_use]
     pub fn copy(&self, key: Key) -> Copy {
         self.disk.copy(key)
     }
 
-    /// The keys it holds something of.
+    /// Returns the keys for which this server stores a value.
     pub fn keys(&self) -> impl Iterator<Item = Key> {
         self.disk.copies.iter().map(|(key, _)| *key)
     }
 
-    /// Whether a message changes nothing here, now or later: an answer to an operation that needs
-    /// none.
+    /// Returns true if a message can have no effect, now or later, because it is a reply that its
+    /// operation no longer needs.
     #[must_use]
     pub fn ignores(&self, peer: &Peer) -> bool {
         let asks = |op: &OpId, is: fn(&Phase) -> bool| {
@@ -284,7 +291,7 @@ impl State {
         }
     }
 
-    /// How many operations it coordinates.
+    /// Returns the number of operations that this server is coordinating.
     #[must_use]
     pub fn in_progress(&self) -> usize {
         self.pending.len()

@@ -1,9 +1,11 @@
 //! An acyclic graph of services: caches, gateways and routers in front of replicated stores.
 //!
-//! Every server runs one instance of every service, and a request enters at the first. Calls between services
-//! stay within the server. Each store is a [`Levels`] with a log of its own, replicated over all servers.
+//! Every server runs one instance of every service, and a request enters at the first. Calls
+//! between services stay within the server. Each store is a [`Levels`] with a log of its own,
+//! replicated over all servers.
 //!
-//! A call carries an idempotency key, the client's identity and a session token (Terry et al. 1994, PDIS).
+//! A call carries an idempotency key, the client's identity and a session token (Terry et al. 1994,
+//! PDIS).
 
 mod call;
 
@@ -13,57 +15,61 @@ use crate::store::raft;
 use call::{Answer, Call, Part};
 use machine::{NodeId, Ratio, Time};
 
-/// The most services in a graph.
+/// The maximum number of services in a graph.
 pub const SERVICES_MAX: usize = 12;
-/// The most stores among them.
+/// The maximum number of stores in a graph.
 pub const STORES_MAX: usize = 3;
-/// Idempotency keys of one operation: the client's own, and those that gateways make up.
+/// The number of idempotency keys per operation: the client's own key and those that gateways
+/// generate.
 pub const KEYS: u32 = 8;
-/// How long a cache with a fallback waits for the service that it calls.
+/// The timeout after which a cache with a fallback stops waiting for the service that it calls.
 pub const PATIENCE: Time = Time::ms(200);
 
 /// The configuration, the same at every server.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Services {
-    /// The graph. A service calls only later ones.
+    /// The services of the graph. A service calls only services with a higher index.
     pub graph: Vec<Service>,
     /// The stores that [`Role::Store`] refers to; at least one.
     pub stores: Vec<Levels>,
-    /// Whether an acknowledged write replaces the entries of the caches that it passed.
+    /// True if caches are write-through: an acknowledged write updates the caches on its path.
     pub writes_through: bool,
 }
 
 /// A node of the graph.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Service {
-    /// What it does with a call.
+    /// The role of the service.
     pub role: Role,
-    /// The services that it calls. All but a router call them in parallel and take the first success.
+    /// The services that this one calls. Every role except a router calls them in parallel and
+    /// takes the first success.
     pub calls: Vec<u8>,
-    /// The chance that it works for a request, independent of other services and requests.
+    /// The probability that the service is up for a request, independent of other services and
+    /// requests.
     pub up: Ratio,
     /// The [`Flag`]s that are set, as bits.
     pub flags: u8,
 }
 
-/// What a service does with a call.
+/// The way in which a service handles a call.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Role {
-    /// Passes it on.
+    /// Forwards the call.
     Gateway,
-    /// Passes it on to one service, chosen by its register.
+    /// Forwards the call to one service, chosen by key.
     Router,
-    /// Repeats the answer to a read for this long.
+    /// Caches the results of reads for this time to live.
     Cache(Time),
-    /// Executes it in the store with this index.
+    /// Executes the call in the store with this index.
     Store(u8),
 }
 
-/// How a service treats the context of a call.
+/// An option that changes how a service treats a call and its context.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Flag {
-    /// A cache skips entries older than the session token. A store replicates its writers' tokens and hands
-    /// them to its readers, so that causes in other stores are waited for (Ferreira Loff et al. 2023, Antipode).
+    /// A cache skips entries older than the session token. A store replicates the tokens of its
+    /// writers and passes them to its readers, so that readers wait for causal dependencies in
+    /// other stores (Ferreira Loff et al. 2023, Antipode).
     Token = 1,
     /// A cache answers with an expired entry when its call fails or takes longer than [`PATIENCE`].
     Fallback = 2,
@@ -74,13 +80,13 @@ pub enum Flag {
 }
 
 impl Service {
-    /// Whether a flag is set.
+    /// Returns true if the flag is set.
     #[must_use]
     pub fn has(&self, flag: Flag) -> bool {
         self.flags & flag as u8 != 0
     }
 
-    /// The services that it calls for a register.
+    /// Returns the services that this one calls for a key.
     #[must_use]
     pub fn callees(&self, key: Key) -> &[u8] {
         if self.role != Role::Router {
@@ -111,27 +117,28 @@ impl Session for Token {
     }
 }
 
-/// What crosses the boundary between two services.
+/// The context that a call carries from one service to the next.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Capsule {
-    /// What is asked for.
+    /// The requested operation.
     pub op: Op,
-    /// The idempotency key: see [`keyed`].
+    /// The idempotency key. See [`idempotency_key`].
     pub key: OpId,
-    /// The session token: how far the client has seen the log of each store.
+    /// The session token: the log position that the client has observed in each store.
     pub seen: [raft::Index; STORES_MAX],
-    /// Whether the client's identity was dropped on the way.
+    /// True if an earlier service dropped the client's identity.
     pub anonymous: bool,
 }
 
-/// The idempotency key under which stores know an operation; 0 is the client's own.
+/// Returns the idempotency key with index `key` for an operation. Index 0 is the client's own key.
+/// Stores use the result as the operation's id.
 #[must_use]
 pub fn keyed(id: OpId, key: u32) -> OpId {
     debug_assert!(id.number > 0 && key < KEYS, "operations share no key");
     OpId { number: (id.number - 1) * KEYS + key + 1, ..id }
 }
 
-/// The operation that an idempotency key belongs to.
+/// Returns the id of the operation that an idempotency key belongs to.
 #[must_use]
 pub fn unkeyed(key: OpId) -> OpId {
     OpId { number: key.number.div_ceil(KEYS), ..key }
@@ -142,7 +149,7 @@ pub fn unkeyed(key: OpId) -> OpId {
 pub struct Peer {
     /// The store's index.
     pub store: u8,
-    /// Its message.
+    /// The store's message.
     pub msg: levels::Peer,
     causes: Token,
 }
@@ -154,34 +161,34 @@ pub enum Timer {
     Expire(u8, Key),
     /// Caches with a fallback stop waiting for this client's read.
     Patience(NodeId),
-    /// A store's.
+    /// A timer of the store with this index.
     Store(u8, levels::Timer),
 }
 
-/// What a server notes.
+/// An event that a server reports to observers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Note {
     /// This cache answered a read.
     Hit(u8),
-    /// This cache answered with an entry that it cannot vouch for.
+    /// This cache answered with a fallback entry that may be stale.
     Degraded(u8),
     /// This service failed a call.
     Failed(u8),
-    /// A store's.
+    /// A note of the store with this index.
     Store(u8, raft::Note),
 }
 
-/// A server while it is up.
+/// The state of a running server.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct State {
-    /// Its replica of each store, with the tokens of that store's writers.
+    /// The local replica of each store, with the merged tokens of that store's writers.
     stores: Vec<(levels::State, Token)>,
     entries: Vec<Entry>,
-    /// Unanswered calls, of one request a client.
+    /// The unanswered calls. They belong to at most one request per client.
     calls: Vec<Call>,
-    /// A request, and the service for which it is being drawn whether it works.
+    /// A request that awaits a random choice, and the service whose availability is being chosen.
     drawing: Option<(Call, u8)>,
-    /// The last key that was made up, by client.
+    /// The last generated idempotency key, indexed by client.
     minted: Vec<u32>,
     anonymous: Option<OpId>,
 }
@@ -195,24 +202,25 @@ struct Entry {
 }
 
 impl State {
-    /// Its replica of a store.
+    /// Returns the local replica of a store.
     #[must_use]
     pub fn store(&self, store: usize) -> &levels::State {
         &self.stores[store].0
     }
 
-    /// Its replicas of all stores.
+    /// Returns the local replicas of all stores.
     pub fn stores(&self) -> impl Iterator<Item = &levels::State> {
         self.stores.iter().map(|store| &store.0)
     }
 
-    /// The unexpired value of a register in a cache.
+    /// Returns the value of a key in a cache, unless it is missing or expired.
     #[must_use]
     pub fn cached(&self, service: u8, key: Key) -> Option<Value> {
         self.entry((service, key)).filter(|entry| !entry.expired)?.answer.value()
     }
 
-    /// The context of a call for which one service, or a client, waits at another.
+    /// Returns the context of an unanswered call from `caller` to `callee`. A caller of `None`
+    /// means a client.
     #[must_use]
     pub fn capsule(&self, caller: Option<u8>, callee: u8) -> Option<Capsule> {
         let mut calls =
@@ -220,7 +228,7 @@ impl State {
         calls.find_map(|call| call.capsule(&self.calls))
     }
 
-    /// The first operation that reached a store without its client's identity.
+    /// Returns the first operation that reached a store without its client's identity.
     #[must_use]
     pub fn anonymous(&self) -> Option<OpId> {
         self.anonymous

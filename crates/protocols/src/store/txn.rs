@@ -1,23 +1,26 @@
-//! Transactions over shards: two-phase locking at the leaders, two-phase commit over Raft groups, and
-//! timestamps by clocks.
+//! Sharded transactions with two-phase locking, two-phase commit over Raft groups, and clock-based
+//! timestamps.
 //!
-//! After J. Corbett et al., "Spanner" (OSDI 2012), sections 3 and 4, and for hybrid logical clocks after
-//! R. Taft et al., "CockroachDB" (SIGMOD 2020), section 3. A key belongs to one shard, a shard to one
-//! [`crate::store::raft`] group with a server in each region. A client sends a whole transaction to the leader
-//! of one of its shards, the coordinator; that has the others prepare their parts, chooses a timestamp later
-//! than all of theirs, logs the decision, and answers when the timestamp is past by every clock. A
-//! read-only transaction takes no locks: it reads all shards as of one timestamp.
+//! The design follows J. Corbett et al., "Spanner" (OSDI 2012), sections 3 and 4. Hybrid logical
+//! clocks follow R. Taft et al., "CockroachDB" (SIGMOD 2020), section 3. Each key belongs to one
+//! shard, and each shard is a [`crate::store::raft`] group with one server per region.
 //!
-//! What differs from Spanner: its leaders hold leases and know by them that no later leader will choose an
-//! earlier timestamp. Here the log says so: a leader closes a timestamp ([`Record::Close`]) before it
-//! answers a snapshot at it, which costs the round trip that a leader without a lease owes to any read.
-//! Transactions come whole, not statement by statement.
+//! A client sends a whole transaction to the leader of one of its shards, which becomes the
+//! coordinator. The coordinator asks the other shards to prepare, chooses a timestamp later than
+//! all of theirs, and logs the decision. It responds when the timestamp has passed on every clock
+//! (commit wait). A read-only transaction takes no locks and reads all shards at one timestamp.
 //!
-//! Nothing is forgotten, so that any moment of the past can be read: for good a transaction takes
-//! 32 bytes at every server of its shards, and each of its writes 24 more; with the log's snapshot twice that.
-//! A minute of six clients at ten a second is 3,600 transactions: less than a megabyte. A store that runs for
-//! hours would have to drop versions that no snapshot can ask for any more, and decisions that all shards of a
-//! transaction have logged.
+//! Deviations from Spanner:
+//! - Spanner uses leader leases to ensure that no later leader chooses an earlier timestamp. Here a
+//!   leader logs a closed timestamp ([`Record::Close`]) before it serves a snapshot at that
+//!   timestamp. This costs the round trip that any read needs at a leader without a lease.
+//! - Transactions arrive whole, not statement by statement.
+//!
+//! There is no garbage collection, so any past timestamp can be read. A transaction permanently
+//! takes 32 bytes on every server of its shards, and each write takes 24 more. The Raft snapshot
+//! doubles these figures. One minute of six clients at ten transactions per second produces 3,600
+//! transactions, or less than a megabyte. A store that runs for hours would have to discard the
+//! versions that no snapshot can request, and the decisions that all participants have logged.
 
 pub mod invariants;
 pub mod latency;
@@ -47,34 +50,34 @@ use crate::store::raft::{self, Raft};
 use lead::Group;
 use machine::{Effects, Event, Machine, NodeId, Time};
 
-/// Where effects go.
+/// The destination of a process's effects.
 type Out = Effects<Transactions>;
 
-/// The configuration, the same at every process: the servers of the first shard come first, one in each
-/// region, then those of the others, then the clients.
+/// The configuration, the same at every process. The servers come first among the processes,
+/// ordered by shard and then by region. The clients follow.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Transactions {
-    /// A shard's servers, one in each region.
+    /// The Raft configuration of each shard, with one server per region.
     pub raft: Raft<Shard>,
-    /// How many shards there are: key k belongs to shard k mod so many.
+    /// The number of shards. Key k belongs to shard k modulo this number.
     pub shards: u8,
-    /// For each shard the region whose server leads first.
+    /// The region of each shard's initial leader.
     pub leaders: Vec<u8>,
-    /// Where timestamps come from.
+    /// The source of timestamps.
     pub clocks: Clocks,
-    /// Whether keys hold lists, which writes append to, or registers.
+    /// True if keys hold lists that writes append to, and false if they hold registers.
     pub lists: bool,
-    /// How long a leader waits for another before it says the same again.
+    /// The interval at which a leader resends unanswered messages to other leaders.
     pub retry: Time,
-    /// How often it says so to those that have not prepared before it aborts.
+    /// The number of times that a coordinator resends a prepare request before it aborts.
     pub retries: u8,
-    /// How often a leader closes the present for snapshots at other replicas.
+    /// The interval at which a leader closes a timestamp, so that followers can serve snapshots.
     pub close: Time,
-    /// What the clients do.
+    /// The clients' configuration.
     pub workload: Workload,
 }
 
-/// A process while it is up.
+/// The state of a running process.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum State {
     /// A server of a shard.
@@ -83,69 +86,69 @@ pub enum State {
     Client(Client),
 }
 
-/// What survives a crash: a server's log, a client's count of transactions.
+/// The state that survives a crash: a server's Raft disk or a client's transaction count.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Disk {
     raft: raft::Disk<Shard>,
     number: u32,
 }
 
-/// A timer.
+/// The timers of a process.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Timer {
-    /// Of a server of a Raft group.
+    /// A server's Raft timer.
     Raft(raft::Timer),
-    /// A leader: say again what was not answered.
+    /// A leader resends its unanswered messages.
     Retry,
-    /// A leader: a timestamp is past now.
+    /// A server's commit wait has ended.
     Past,
-    /// A leader: close the present.
+    /// A leader closes the current timestamp.
     Close,
-    /// A client: begin the next transaction.
+    /// A client starts its next transaction.
     Next,
-    /// A client: no answer has come.
+    /// A client's request timed out.
     Patience,
 }
 
-/// What a process says about itself.
+/// An event that a process reports to observers.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Note {
-    /// Of a server of a Raft group.
+    /// A server's Raft note.
     Raft(raft::Note),
-    /// A client begins a transaction; a read-only one reads a snapshot, without locks.
+    /// A client started a transaction.
     Invoked {
-        /// Which.
+        /// The id of the transaction.
         id: OpId,
-        /// What it does.
+        /// The operations of the transaction.
         ops: Ops,
-        /// Whether it reads a snapshot.
+        /// True if the transaction reads a snapshot without taking locks.
         snapshot: bool,
     },
-    /// A client knows how it ended.
+    /// A transaction ended for its client.
     Returned(OpId, Outcome),
-    /// A client's snapshot met a value that may be older than itself, and starts again at this timestamp.
+    /// A snapshot read found a value in its uncertainty interval, and restarted at this timestamp.
     Restarted(OpId, Stamp),
     /// A leader has prepared its part.
     Prepared(OpId, Stamp),
-    /// A coordinator has decided, and nobody knows yet.
+    /// A coordinator has logged its decision but has not announced it yet.
     Decided(OpId, Decision),
-    /// An older transaction needs locks of this one.
+    /// The transaction was wounded because an older transaction needs its locks.
     Wounded(OpId),
 }
 
-/// How a transaction ended for its client.
+/// The outcome of a transaction as its client sees it.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Outcome {
-    /// It took effect at this timestamp and read this.
+    /// The transaction committed at this timestamp with these read results.
     Committed(Stamp, Reads),
-    /// It certainly did not.
+    /// The transaction definitely had no effect.
     Aborted,
-    /// It may take effect at any time, may have, or never will.
+    /// The transaction may have committed, may commit later, or may never commit.
     Unknown,
 }
 
 impl Transactions {
-    /// So many shards over so many regions, up to `round_trip` apart.
+    /// Creates a configuration for regions whose round trips are at most `round_trip`.
     #[must_use]
     pub fn new(shards: u8, regions: u8, round_trip: Time) -> Self {
         Self {
@@ -161,45 +164,46 @@ impl Transactions {
         }
     }
 
-    /// How many servers there are.
+    /// Returns the number of servers in all shards.
     #[must_use]
     pub fn servers(&self) -> u8 {
         self.shards * self.raft.servers
     }
 
-    /// How many processes there are, servers and clients.
+    /// Returns the total number of servers and clients.
     #[must_use]
     pub fn processes(&self) -> usize {
         usize::from(self.servers()) + usize::from(self.workload.clients)
     }
 
-    /// The region that a process is in: clients are spread over all.
+    /// Returns the region of a process. Clients are assigned to regions in rotation.
     #[must_use]
     pub fn region(&self, node: NodeId) -> u8 {
         let place = node.0.checked_sub(self.servers()).unwrap_or(node.0);
         place % self.raft.servers
     }
 
-    /// For each process one that is in its region: a partition parts regions.
+    /// Returns, for each process, the first shard's server in the same region. This lets a
+    /// partition separate whole regions.
     #[must_use]
     pub fn places(&self) -> Vec<NodeId> {
         let nodes = (0..self.processes()).map(|node| NodeId(node as u8));
         nodes.map(|node| self.server(0, self.region(node))).collect()
     }
 
-    /// The server of a shard in a region.
+    /// Returns the server of a shard in a region.
     #[must_use]
     pub fn server(&self, shard: u8, region: u8) -> NodeId {
         NodeId(shard * self.raft.servers + region)
     }
 
-    /// The shard of a server; none for a client.
+    /// Returns the shard of a server, or `None` for a client.
     #[must_use]
     pub fn shard(&self, node: NodeId) -> Option<u8> {
         Some(node.0 / self.raft.servers).filter(|shard| *shard < self.shards)
     }
 
-    /// The shard of a key.
+    /// Returns the shard that holds the operation's key.
     #[must_use]
     pub fn shard_of(&self, op: crate::store::client::Op) -> u8 {
         key(op) % self.shards

@@ -1,4 +1,4 @@
-//! What a client does: one operation after the other.
+//! The client's event handlers, which issue operations one at a time and retry them.
 
 use super::{
     ClientNote, ClientState, ClientTimer, Key, Note, Op, OpId, Outcome, Pace, Pending, QUEUE_MAX,

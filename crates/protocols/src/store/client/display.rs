@@ -1,4 +1,4 @@
-//! Operations, outcomes and messages in words.
+//! Text formatting of operations, outcomes and messages.
 
 use super::{ClientNote, Note, Op, OpId, Outcome, Wire};
 use std::fmt::{self, Display, Formatter};

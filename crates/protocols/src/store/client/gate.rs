@@ -1,12 +1,12 @@
-//! What a home replica remembers of writes, so that a refusal stays one.
+//! Admission of writes at a home replica, which ensures that a refused write is never executed.
 
 use super::OpId;
 use machine::NodeId;
 use std::cmp::Ordering;
 
-/// The last write of a client that its home replica took in, on disk. A write that was refused
-/// must not be executed when the network delivers a copy of its request later, and one that was
-/// passed on cannot be refused any more.
+/// The last write that a home replica received from a client, stored on disk. A refused write must
+/// not be executed if the network later delivers a duplicate of the request. A write that was
+/// already forwarded can no longer be refused.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(crate) struct Gate {
     client: NodeId,
@@ -14,18 +14,19 @@ pub(crate) struct Gate {
     refused: bool,
 }
 
-/// What a home replica does with a write.
+/// A home replica's decision about a write.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Admission {
-    /// Passes it on.
+    /// Forward the write.
     Pass,
-    /// Refuses it.
+    /// Refuse the write.
     Refuse,
-    /// Says nothing: it cannot pass it on, and a copy of it may be under way.
+    /// Do not respond. The write cannot be forwarded now, but a duplicate may be in progress.
     Ignore,
 }
 
-/// Looks a write up that the home replica can pass on or not, and remembers a new one.
+/// Decides whether to admit a write, and records the write if it is new. `passes` is true if the
+/// home replica can forward writes at present.
 pub(crate) fn admit(gates: &mut Vec<Gate>, id: OpId, passes: bool) -> Admission {
     let new = Gate { client: id.client, number: id.number, refused: !passes };
     let at = match gates.binary_search_by_key(&id.client, |gate| gate.client) {

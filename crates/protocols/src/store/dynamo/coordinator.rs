@@ -1,5 +1,5 @@
-//! The coordinator's side: a request goes to the owners of its key and is answered after R or W of
-//! them (DeCandia et al. 2007, sec. 4.5 and 5).
+//! The coordinator, which sends a request to the owners of its key and responds after R or W
+//! replies (DeCandia et al. 2007, sec. 4.5 and 5).
 
 use super::Turn;
 use super::few::Few;

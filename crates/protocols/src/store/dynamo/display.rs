@@ -1,10 +1,10 @@
-//! Versions, messages and notes in words, for traces and narrators.
+//! Text formatting of versions, messages and notes, for traces and event logs.
 
 use super::merkle::{Branch, LEAVES};
 use super::{Note, Peer, State, Versions};
 use std::fmt::{Display, Formatter, Result};
 
-/// The live values with the names of their writes, then all writes met: `7@B2 8@C1 [A1 B2 C1]`.
+/// Formats the live values with their dots, then the context: `7@B2 8@C1 [A1 B2 C1]`.
 impl Display for Versions {
     fn fmt(&self, f: &mut Formatter<'_>) -> Result {
         if self.is_empty() {

@@ -1,17 +1,17 @@
-//! A short list that lies in place while it is short.
+//! A list that stores a small number of items inline.
 
 use std::cmp::Ordering;
 use std::fmt;
 use std::hash::{Hash, Hasher};
 use std::ops::Deref;
 
-/// A list of at most `N` items in place, of more on the heap: messages carry it without an
-/// allocation in the common case. Equal lists are equal wherever they lie.
+/// A list that stores up to `N` items inline and moves to the heap beyond that, so that a message
+/// rarely needs an allocation. Comparison and hashing depend only on the items.
 #[derive(Clone)]
 pub(super) enum Few<T, const N: usize> {
-    /// The first `u8` items of the array.
+    /// The length and an array whose first items are in use.
     Inline(u8, [T; N]),
-    /// More than `N` items, or what was once more.
+    /// A list that has grown beyond `N` items.
     Heap(Vec<T>),
 }
 

@@ -1,5 +1,5 @@
-//! Hash trees over keys: two servers find the keys on which they differ without sending the rest
-//! (Merkle 1987; DeCandia et al. 2007, sec. 4.7).
+//! Merkle trees over keys. Two servers use them to find the keys on which they differ without
+//! sending the other keys (Merkle 1987; DeCandia et al. 2007, sec. 4.7).
 
 use crate::store::client::Key;
 use machine::stable_hash;
@@ -9,7 +9,8 @@ pub const LEAVES: u8 = 2;
 /// Half a key: each level looks at four more of a key's eight bits.
 const BITS: u32 = 4;
 
-/// The name of a node: the keys whose leading bits are `index`, four for each level.
+/// The identifier of a tree node. It covers the keys whose leading bits equal `index`, with four
+/// bits per level.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Branch {
     /// 0 at the root, [`LEAVES`] at the leaves.
@@ -19,10 +20,10 @@ pub struct Branch {
 }
 
 impl Branch {
-    /// The whole tree.
+    /// The root, which covers all keys.
     pub const ROOT: Self = Self { level: 0, index: 0 };
 
-    /// The 16 nodes under a node that is no leaf.
+    /// Returns the 16 children of an inner node.
     pub fn children(self) -> impl Iterator<Item = Self> {
         (0..1 << BITS)
             .map(move |low| Self { level: self.level + 1, index: self.index << BITS | low })
@@ -34,15 +35,16 @@ impl Branch {
     }
 }
 
-/// A tree over some keys, given by the hashes of its leaves; inner nodes are computed when asked
-/// for, as a tree of at most 256 keys is compared far more rarely than its keys are written.
+/// A Merkle tree, stored as the hashes of its leaves. Inner nodes are computed on demand, because a
+/// tree has at most 256 keys and writes are far more frequent than comparisons.
 #[derive(Clone, Debug, Default)]
 pub struct Tree {
     leaves: Vec<(Key, u64)>,
 }
 
 impl Tree {
-    /// The hash of a node: 0 for one without keys, else of its children's hashes.
+    /// Returns the hash of a node, or 0 if the node has no keys. An inner node hashes the hashes of
+    /// its children.
     #[must_use]
     pub fn hash(&self, branch: Branch) -> u64 {
         if branch.level == LEAVES {
@@ -59,20 +61,20 @@ impl Tree {
         stable_hash(&below)
     }
 
-    /// One step of a comparison: given some nodes of another tree with their hashes, those that
-    /// differ here.
+    /// Returns the nodes in `theirs` whose hashes differ in this tree.
     pub fn differing(&self, theirs: &[(Branch, u64)]) -> impl Iterator<Item = Branch> {
         theirs.iter().filter(|(branch, hash)| self.hash(*branch) != *hash).map(|it| it.0)
     }
 
-    /// The children of nodes that differed, with their hashes here: the next step.
+    /// Returns the children of the differing nodes with their hashes, for the next step of a
+    /// comparison.
     pub fn expand(&self, differing: impl Iterator<Item = Branch>) -> Box<[(Branch, u64)]> {
         let children = differing.flat_map(Branch::children);
         children.map(|child| (child, self.hash(child))).collect()
     }
 }
 
-/// From keys in ascending order, each with the hash of what is known of it.
+/// Builds a tree from keys in ascending order, each with the hash of its versions.
 impl FromIterator<(Key, u64)> for Tree {
     fn from_iter<I: IntoIterator<Item = (Key, u64)>>(leaves: I) -> Self {
         let leaves: Vec<_> = leaves.into_iter().collect();

@@ -1,4 +1,4 @@
-//! The replica's side: copies, hints for others, and handing them off.
+//! The replica, which stores versions, keeps hints for other servers and hands them off.
 
 use super::Turn;
 use super::state::{Hint, Slot};

@@ -1,120 +1,121 @@
-//! What a server of the store keeps: its copies, its hints, and the requests it coordinates.
+//! The state of a Dynamo server: its replicas, its hints and the requests that it coordinates.
 
 use super::few::Few;
 use super::version::{Sibling, VersionVector, Versions};
 use crate::store::client::{Key, OpId, Outcome};
 use machine::{NodeId, NodeSet, Time};
 
-/// A server that is up.
+/// The state of a running server.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct State {
     pub(super) disk: Disk,
     pub(super) suspected: NodeSet,
-    /// By operation.
+    /// The requests in progress, sorted by operation.
     pub(super) pending: Vec<Pending>,
 }
 
 impl State {
-    /// What this server holds of `key` as one of its owners.
+    /// Returns the versions of `key` that this server holds as an owner.
     #[must_use]
     pub fn versions(&self, key: Key) -> Option<&Versions> {
         self.disk.copies.get(key).map(|slot| &slot.versions)
     }
 
-    /// The live values of `key` here, sorted by dot: none if never written, several if siblings.
+    /// Returns the live values of `key`, sorted by dot. The slice is empty if the key was never
+    /// written.
     #[must_use]
     pub fn siblings(&self, key: Key) -> &[Sibling] {
         self.versions(key).map_or(&[], Versions::siblings)
     }
 
-    /// The version vector of `key` here, `B9 C2`; none under last-writer-wins, whose stamp is the
-    /// sibling's dot.
+    /// Returns the version vector of `key`, such as `B9 C2`. It is empty under last-writer-wins,
+    /// where the sibling's dot is the timestamp.
     #[must_use]
     pub fn version_vector(&self, key: Key) -> Option<&VersionVector> {
         self.versions(key).map(Versions::context)
     }
 
-    /// The keys this server holds a copy of, in ascending order.
+    /// Returns the written keys that this server holds as an owner, in ascending order.
     pub fn keys(&self) -> impl Iterator<Item = Key> {
         let written = self.disk.copies.0.iter().filter(|slot| !slot.versions.is_empty());
         written.map(|slot| slot.key)
     }
 
-    /// All this server has met of `key`: as one of its owners, or as a coordinator.
+    /// Returns the versions of `key` that this server has seen as an owner or as a coordinator.
     #[must_use]
     pub fn met(&self, key: Key) -> Option<&Versions> {
         self.all_met().find(|(of, _)| *of == key).map(|(_, versions)| versions)
     }
 
-    /// All it has met of each key.
+    /// Returns the versions of every key that this server has seen as an owner or as a coordinator.
     pub fn all_met(&self) -> impl Iterator<Item = (Key, &Versions)> {
         let slots = self.disk.copies.0.iter().chain(&self.disk.seen.0);
         slots.map(|slot| (slot.key, &slot.versions))
     }
 
-    /// What would survive a crash.
+    /// Returns the state that would survive a crash.
     #[must_use]
     pub fn disk(&self) -> &Disk {
         &self.disk
     }
 
-    /// The writes it keeps for others, by owner and key.
+    /// Returns the hints, sorted by owner and key.
     #[must_use]
     pub fn hints(&self) -> &[Hint] {
         &self.disk.hints
     }
 
-    /// The servers that left a request of its unanswered and were not heard from since.
+    /// Returns the servers that failed to reply to a request and have sent nothing since.
     #[must_use]
     pub fn suspected(&self) -> NodeSet {
         self.suspected
     }
 
-    /// How many requests it coordinates at the moment, or gathers late answers for.
+    /// Returns the number of requests in progress, including those that only await late replies.
     #[must_use]
     pub fn in_progress(&self) -> usize {
         self.pending.len()
     }
 }
 
-/// What survives a crash: copies, hints, and what became of each client's latest request.
+/// The state that survives a crash: replicas, hints and each client's latest request.
 ///
-/// Suspicions and requests in progress do not.
+/// Suspicions and requests in progress are lost in a crash.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Disk {
-    /// The keys it owns.
+    /// The replicas of the keys that this server owns.
     pub(super) copies: Store,
-    /// What it met of other keys as their coordinator: the context of its next write.
+    /// The versions that this server saw as a coordinator. They are the context of its next write.
     pub(super) seen: Store,
-    /// By owner and key.
+    /// The hints, sorted by owner and key.
     pub(super) hints: Vec<Hint>,
-    /// By client.
+    /// The client sessions, sorted by client.
     pub(super) sessions: Vec<Session>,
 }
 
 impl Disk {
-    /// All versions kept here, as an owner's copy or for an owner.
+    /// Returns all versions that are stored here as a replica or as a hint.
     pub fn all_kept(&self) -> impl Iterator<Item = (Key, &Versions)> {
         let copies = self.copies.0.iter().map(|slot| (slot.key, &slot.versions));
         copies.chain(self.hints.iter().map(|hint| (hint.key, &hint.versions)))
     }
 
-    /// Those of `key`.
+    /// Returns the versions of `key` that are stored here as a replica or as a hint.
     pub fn kept(&self, key: Key) -> impl Iterator<Item = &Versions> {
         self.all_kept().filter(move |(of, _)| *of == key).map(|(_, versions)| versions)
     }
 }
 
-/// Keys and what is known of them, sorted by key.
+/// A map from keys to their versions, sorted by key.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub(super) struct Store(pub(super) Vec<Slot>);
 
-/// One key.
+/// The stored state of one key.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Slot {
     pub(super) key: Key,
-    /// The next dot's counter must exceed it: what others acknowledged with, though this copy may
-    /// not have it (under last-writer-wins, this key's Lamport clock).
+    /// A counter that the next dot must exceed. It comes from other servers, so it can be ahead of
+    /// the local versions. Under last-writer-wins it is the key's Lamport clock.
     pub(super) floor: u32,
     pub(super) versions: Versions,
 }
@@ -149,21 +150,21 @@ impl Store {
 /// A write kept for an owner that could not be reached (DeCandia et al. 2007, sec. 4.6).
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Hint {
-    /// Whom it is for.
+    /// The owner that should receive the write.
     pub owner: NodeId,
-    /// Of which key.
+    /// The key that was written.
     pub key: Key,
-    /// What to hand over.
+    /// The versions to hand off.
     pub versions: Versions,
 }
 
-/// The latest request of a client that is at home here, so that a retry is no second write.
+/// The latest request of a client of this coordinator, kept so that a retry does not write twice.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Session {
     pub(super) op: OpId,
-    /// The write under way: a retry after a crash sends it again under the same dot.
+    /// The write in progress. A retry after a crash resends it with the same dot.
     pub(super) write: Option<Versions>,
-    /// How it ended.
+    /// The outcome, once the request has ended.
     pub(super) outcome: Option<Outcome>,
 }
 
@@ -177,21 +178,22 @@ pub(super) struct Pending {
     pub(super) work: Work,
     pub(super) asked: NodeSet,
     pub(super) heard: NodeSet,
-    /// Each suspected owner and the server that stands in for it.
+    /// Pairs of a suspected owner and its fallback replica.
     pub(super) stand_ins: Few<(NodeId, NodeId), 2>,
-    /// Whether the client has its answer; late replies then still serve read repair and handoff.
+    /// True if the client has its response. Late replies are still used for read repair and
+    /// handoff.
     pub(super) answered: bool,
-    /// The time to wait after the timer that runs.
+    /// The part of the request timeout that remains after the current timer.
     pub(super) left: Time,
 }
 
-/// What is asked of the replicas.
+/// The kind of a request, with the data that is specific to that kind.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) enum Work {
     Read {
-        /// All replies joined.
+        /// The join of all replies.
         merged: Versions,
-        /// Who replied with just that: the others are stale.
+        /// The servers whose reply equals `merged`. The others that replied are stale.
         current: NodeSet,
     },
     Write(Versions),

@@ -1,7 +1,7 @@
-//! Anti-entropy: from time to time two servers compare the keys they both own, level by level of a
-//! hash tree, and exchange the versions of those that differ (DeCandia et al. 2007, sec. 4.7).
+//! Anti-entropy. Two servers periodically compare the keys that they both own, one level of a
+//! Merkle tree at a time, and exchange the versions that differ (DeCandia et al. 2007, sec. 4.7).
 //!
-//! No step needs the one before: each answers a message from what the server holds by then.
+//! The exchange is stateless: a server answers each message from its current data.
 
 use super::Turn;
 use super::merkle::{Branch, LEAVES, Tree};

@@ -1,4 +1,4 @@
-//! Each mechanism as an example, with messages delivered in a chosen order.
+//! An example of each Dynamo mechanism, with messages delivered in a scripted order.
 
 use super::*;
 use crate::store::client::{self, Op, System, Value, Wire};

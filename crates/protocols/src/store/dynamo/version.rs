@@ -1,24 +1,25 @@
-//! Versions of a key: dots, version vectors, siblings, and how two copies are joined.
+//! Versions of a key: dots, version vectors, siblings, and the join of two replicas.
 
 use super::few::Few;
 use crate::store::client::Value;
 use machine::NodeId;
 use std::fmt;
 
-/// The name of one write: the `counter`-th that `node` coordinated for its key.
+/// The identifier of a write: the `counter`-th write of its key that `node` coordinated.
 ///
-/// Under [`Conflict::LastWriterWins`] it is a Lamport timestamp instead (Lamport 1978): `counter`
-/// is greater than every one its coordinator has met, and `node` breaks ties. No clock is read.
+/// Under [`ConflictResolution::LastWriterWins`] it is a Lamport timestamp instead (Lamport 1978).
+/// Then `counter` exceeds every counter that the coordinator has seen, and `node` breaks ties. No
+/// clock is read.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Dot {
     /// The coordinator.
     pub node: NodeId,
-    /// Its count, from 1.
+    /// The coordinator's counter, starting at 1.
     pub counter: u32,
 }
 
 impl Dot {
-    /// The order of Lamport timestamps.
+    /// Returns a sort key that orders dots as Lamport timestamps.
     #[must_use]
     pub fn stamp(self) -> (u32, NodeId) {
         (self.counter, self.node)
@@ -32,7 +33,7 @@ impl fmt::Display for Dot {
     }
 }
 
-/// What to do with concurrent writes.
+/// The policy for concurrent writes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Conflict {
     /// Keep all of them until a write that has seen them replaces them (DeCandia et al. 2007,
@@ -42,31 +43,31 @@ pub enum Conflict {
     LastWriterWins,
 }
 
-/// How many writes of each coordinator are known: all up to the counter. Sorted by coordinator,
-/// each at most once, none with counter 0 (Parker et al. 1983).
+/// A version vector (Parker et al. 1983). It has one counter per coordinator and covers all of that
+/// coordinator's writes up to the counter. Entries are sorted by coordinator, and no counter is 0.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct VersionVector(Few<Dot, 4>);
 
 impl VersionVector {
-    /// The counter of `node`; 0 when none of its writes is known.
+    /// Returns the counter of `node`, or 0 if none of its writes is known.
     #[must_use]
     pub fn get(&self, node: NodeId) -> u32 {
         self.0.iter().find(|dot| dot.node == node).map_or(0, |dot| dot.counter)
     }
 
-    /// Whether the write `dot` is known.
+    /// Returns true if the vector includes the write `dot`.
     #[must_use]
     pub fn covers(&self, dot: Dot) -> bool {
         dot.counter <= self.get(dot.node)
     }
 
-    /// Whether every write that `other` knows is known.
+    /// Returns true if the vector includes every write that `other` includes.
     #[must_use]
     pub fn descends(&self, other: &Self) -> bool {
         other.0.iter().all(|&dot| self.covers(dot))
     }
 
-    /// Adds what `other` knows: the least upper bound of the two.
+    /// Replaces the vector with the least upper bound of itself and `other`.
     pub fn join(&mut self, other: &Self) {
         for &dot in other.0.iter() {
             self.add(dot);
@@ -88,7 +89,7 @@ impl VersionVector {
         debug_assert!(self.covers(dot) && self.0.is_sorted_by(|a, b| a.node < b.node));
     }
 
-    /// One dot a coordinator, sorted.
+    /// Returns the latest dot of each coordinator, sorted by coordinator.
     #[must_use]
     pub fn dots(&self) -> &[Dot] {
         &self.0
@@ -108,20 +109,21 @@ impl fmt::Display for VersionVector {
 /// One value that no known write has replaced.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Sibling {
-    /// The write that brought it.
+    /// The identifier of the write.
     pub dot: Dot,
-    /// What it wrote.
+    /// The value that was written.
     pub value: Value,
 }
 
-/// All a server knows of one key: its live values, and which writes it has met.
+/// A server's knowledge of one key: the live values and the writes that it has seen.
 ///
-/// A dotted version vector in the form of a set (Preguica et al. 2010, "Dotted Version Vectors";
-/// Almeida et al. 2014, DAIS): one context for all siblings, and the dot of each. Next to a plain
-/// version vector for each sibling it is smaller, and it would stay right if clients carried
-/// contexts of their own: then two writes through one coordinator can be concurrent, and plain
-/// vectors order them. Under [`Conflict::LastWriterWins`] there is at most one sibling and no
-/// context.
+/// This is a dotted version vector set (Preguica et al. 2010, "Dotted Version Vectors"; Almeida et
+/// al. 2014, DAIS). It has one context for all siblings and one dot for each, so it is smaller than
+/// a version vector per sibling. It would also remain correct if clients carried their own
+/// contexts. Two writes through one coordinator could then be concurrent, and plain version vectors
+/// would wrongly order them.
+///
+/// Under [`ConflictResolution::LastWriterWins`] there is at most one sibling and no context.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Versions {
     context: VersionVector,
@@ -129,33 +131,34 @@ pub struct Versions {
 }
 
 impl Versions {
-    /// The live values, sorted by dot.
+    /// Returns the live values, sorted by dot.
     #[must_use]
     pub fn siblings(&self) -> &[Sibling] {
         &self.siblings
     }
 
-    /// The writes met, live or replaced; empty under [`Conflict::LastWriterWins`].
+    /// Returns the writes seen, whether live or replaced. The context is empty under
+    /// [`ConflictResolution::LastWriterWins`].
     #[must_use]
     pub fn context(&self) -> &VersionVector {
         &self.context
     }
 
-    /// What a read returns: the greatest live value, 0 if there is none, and how many there are
-    /// (at least 1, as a register never written holds 0).
+    /// Returns the result of a read: the greatest live value and the number of live values. A
+    /// register that was never written holds the single value 0.
     #[must_use]
     pub fn read(&self) -> (Value, u8) {
         let value = self.siblings.iter().map(|sibling| sibling.value).max().unwrap_or(0);
         (value, self.siblings.len().clamp(1, 255) as u8)
     }
 
-    /// Whether nothing was ever written, as far as is known.
+    /// Returns true if no write is known.
     #[must_use]
     pub fn is_empty(&self) -> bool {
         self.siblings.is_empty()
     }
 
-    /// The counter that the next write of `node` must exceed.
+    /// Returns the counter that the next write of `node` must exceed.
     #[must_use]
     pub fn counter(&self, node: NodeId) -> u32 {
         // Under last-writer-wins there is no context and every counter met counts.
@@ -166,7 +169,7 @@ impl Versions {
         self.siblings.iter().map(stamp).max().unwrap_or(0).max(self.context.get(node))
     }
 
-    /// A write of `value` named `dot` that has met all of `self` replaces it.
+    /// Replaces all siblings with a write of `value` that is identified by `dot`.
     pub fn write(&mut self, dot: Dot, value: Value, conflict: Conflict) {
         if conflict == Conflict::Siblings {
             self.context.add(dot);
@@ -175,10 +178,10 @@ impl Versions {
         debug_assert!(conflict == Conflict::LastWriterWins || self.context.covers(dot));
     }
 
-    /// Takes in what another copy knows; true if that changed this one.
+    /// Merges the versions of another replica, and returns true if `self` changed.
     ///
-    /// Associative, commutative and idempotent, so that copies agree in whatever order and however
-    /// often they hear of each other.
+    /// The join is associative, commutative and idempotent, so replicas converge even if messages
+    /// are reordered or duplicated.
     pub fn join(&mut self, other: &Self, conflict: Conflict) -> bool {
         if self == other {
             return false;

@@ -1,4 +1,4 @@
-//! Commands, messages and states in words, for traces and narrators.
+//! Text formatting of commands, messages and states, for traces and event logs.
 
 use super::{Command, CommandId, Deps, Note, Peer, Phase, Proposal, State};
 use machine::NodeId;
@@ -78,7 +78,7 @@ impl Display for Note {
     }
 }
 
-/// Each command and how far it is, then the registers.
+/// Formats each command with its phase, then the value of the register.
 impl Display for State {
     fn fmt(&self, f: &mut Formatter<'_>) -> Result {
         for key in self.disk.keys() {

@@ -1,5 +1,5 @@
-//! Execution: the strongly connected components of the graph of dependencies, each after those that it
-//! depends on (section 4.3.2 of Moraru et al.; figure 1 of the paper).
+//! Command execution. The strongly connected components of the dependency graph execute in
+//! dependency order (section 4.3.2 of Moraru et al.; figure 1 of the paper).
 
 use super::{Command, CommandId, Disk, Note, Phase, Turn};
 use crate::store::client::{Key, Outcome};

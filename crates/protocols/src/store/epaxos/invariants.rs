@@ -1,14 +1,14 @@
-//! The two invariants of the paper, as functions that judge all servers at once.
+//! The two invariants of the paper, as functions that check all servers together.
 //!
-//! From them it follows that conflicting commands are executed in the same order everywhere.
+//! They imply that all servers execute conflicting commands in the same order.
 
 use super::{CommandId, Proposal, State};
 use machine::NodeId;
 
-/// A property of all servers together; `None` is one that is down.
+/// An invariant over the states of all servers. `None` represents a server that is down.
 pub type Invariant = crate::invariant::Invariant<fn(&[Option<&State>]) -> Option<String>>;
 
-/// All commit the same.
+/// Agreement: all servers commit the same proposal for a command id.
 pub const AGREEMENT: Invariant = Invariant {
     id: "agreement",
     name: "Agreement",
@@ -17,7 +17,7 @@ pub const AGREEMENT: Invariant = Invariant {
     falls: agreement,
 };
 
-/// Conflicts are seen.
+/// Visibility: of two conflicting committed commands, at least one depends on the other.
 pub const VISIBILITY: Invariant = Invariant {
     id: "visibility",
     name: "Visibility",
@@ -25,7 +25,7 @@ pub const VISIBILITY: Invariant = Invariant {
     falls: visibility,
 };
 
-/// Both.
+/// Both invariants.
 pub const ALL: [&Invariant; 2] = [&AGREEMENT, &VISIBILITY];
 
 /// What each server has committed.
@@ -40,7 +40,8 @@ fn committed<'a>(
     })
 }
 
-/// [`AGREEMENT`]: have two servers committed different things under one name?
+/// Checks [`AGREEMENT`]. Returns an explanation if two servers committed different proposals for
+/// one id.
 pub fn agreement(servers: &[Option<&State>]) -> Option<String> {
     let mut all: Vec<_> = committed(servers).map(|(at, id, proposal)| (id, proposal, at)).collect();
     machine::sort(&mut all);
@@ -51,7 +52,8 @@ pub fn agreement(servers: &[Option<&State>]) -> Option<String> {
     })
 }
 
-/// [`VISIBILITY`]: are there conflicting commands without a dependency either way?
+/// Checks [`VISIBILITY`]. Returns an explanation if neither of two conflicting commands depends on
+/// the other.
 pub fn visibility(servers: &[Option<&State>]) -> Option<String> {
     let mut all: Vec<(CommandId, Proposal)> =
         committed(servers).map(|(_, id, proposal)| (id, proposal)).collect();

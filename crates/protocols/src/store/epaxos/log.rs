@@ -1,58 +1,58 @@
-//! What a server knows of all commands.
+//! The command log of an EPaxos server.
 
 use super::Ballot;
 use crate::store::client::{Key, OpId, Outcome, Value};
 use machine::NodeId;
 
-/// The most servers: dependencies lie in place.
+/// The maximum number of servers. Dependencies are stored in an array of this size.
 pub const SERVERS_MAX: usize = 9;
 
-/// The name of a command: the `number`-th of its key that `server` coordinates, from 1.
+/// The identifier of a command: the `number`-th command on `key` that `server` coordinates.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct CommandId {
-    /// Its key.
+    /// The key that the command accesses.
     pub key: Key,
-    /// Its number.
+    /// The sequence number, starting at 1.
     pub number: u32,
-    /// Its coordinator.
+    /// The coordinator.
     pub server: NodeId,
 }
 
-/// What a client asked for.
+/// A read or write that a client requested.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Command {
     /// The client's operation.
     pub op: OpId,
-    /// What it writes; nothing if it reads.
+    /// The value to write, or `None` for a read.
     pub write: Option<Value>,
 }
 
 impl Command {
-    /// Whether the order of two commands of one key matters.
+    /// Returns true if the order of two commands on one key matters, that is, if either is a write.
     #[must_use]
     pub fn conflicts(&self, other: &Self) -> bool {
         self.write.is_some() || other.write.is_some()
     }
 }
 
-/// Dependencies: of each server all commands of the key up to a number.
+/// A set of dependencies. For each server, it contains all commands on the key up to some number.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Deps([u32; SERVERS_MAX]);
 
 impl Deps {
-    /// Whether a command is among them.
+    /// Returns true if the set contains the command.
     #[must_use]
     pub fn contains(&self, id: CommandId) -> bool {
         id.number <= self.up_to(id.server)
     }
 
-    /// The highest number of a server's.
+    /// Returns the highest number among the commands of `server` in the set.
     #[must_use]
     pub fn up_to(&self, server: NodeId) -> u32 {
         self.0[server.index()]
     }
 
-    /// Adds a command, and all that its server coordinated before it.
+    /// Adds a command and all earlier commands of its coordinator.
     pub fn add(&mut self, id: CommandId) {
         let up_to = &mut self.0[id.server.index()];
         *up_to = (*up_to).max(id.number);
@@ -71,12 +71,12 @@ impl Deps {
     }
 }
 
-/// What may be committed under a command's name.
+/// A value that can be committed for a command id.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Proposal {
-    /// The command, or nothing: a no-op.
+    /// The command, or `None` for a no-op.
     pub command: Option<Command>,
-    /// What must be executed before it.
+    /// The dependencies of the command.
     pub deps: Deps,
 }
 
@@ -85,36 +85,36 @@ impl Proposal {
     pub(super) const NO_OP: Self = Self { command: None, deps: Deps([0; SERVERS_MAX]) };
 }
 
-/// How far a command is at a server.
+/// The progress of a command at one server.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Phase {
-    /// Only its name is known, or what a recovery said of it.
+    /// The server knows only the id, or what it learned from a recovery.
     #[default]
     Initial,
-    /// The server has told its coordinator of conflicts.
+    /// The server has reported its conflicts to the coordinator.
     PreAccepted,
     /// The server has voted for a proposal.
     Accepted,
-    /// What stands under its name is decided.
+    /// The proposal for this id is decided.
     Committed,
-    /// That has been executed here.
+    /// The server has executed the committed proposal.
     Executed,
 }
 
-/// A command as a server knows it; the paper's variables in brackets.
+/// A server's state for one command. The paper's variable names are in parentheses.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Instance {
-    /// Below this ballot nothing is accepted (bal).
+    /// The lowest ballot that the server still accepts (bal).
     pub(super) ballot: Ballot,
-    /// The ballot of its last vote (abal).
+    /// The ballot of the last vote (abal).
     pub(super) voted: Ballot,
-    /// How far it is (phase).
+    /// The progress of the command (phase).
     pub phase: Phase,
     /// The command and its dependencies as its coordinator first proposed them (initCmd, initDep).
     pub(super) first: Option<(Command, Deps)>,
-    /// What the server answered, voted for, or knows to be committed (cmd, dep).
+    /// The proposal that the server pre-accepted, voted for or committed (cmd, dep).
     pub proposal: Option<Proposal>,
-    /// The highest number that a [`super::Peer::Waiting`] told.
+    /// The highest count received in a [`super::PeerMessage::Waiting`].
     pub(super) waits: u8,
 }
 
@@ -127,7 +127,7 @@ impl Instance {
         if self.is_committed() { proposed } else { self.first.map(|it| it.0).or(proposed) }
     }
 
-    /// What is committed under its name.
+    /// Returns the proposal if it is committed.
     #[must_use]
     pub fn committed(&self) -> Option<Proposal> {
         self.proposal.filter(|_| self.is_committed())
@@ -142,7 +142,7 @@ impl Instance {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Session {
     pub(super) op: OpId,
-    /// The command that it is, or last was.
+    /// The id under which the operation was last proposed.
     pub(super) id: CommandId,
     pub(super) outcome: Option<Outcome>,
 }
@@ -151,11 +151,11 @@ pub(super) struct Session {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Space {
     key: Key,
-    /// By server and number.
+    /// The instances, indexed by server and number.
     instances: [Vec<Instance>; SERVERS_MAX],
-    /// Of each server all up to this number are executed.
+    /// For each server, the number up to which all of its commands are executed.
     pub(super) executed: Deps,
-    /// What the register holds.
+    /// The value of the register.
     pub(super) value: Value,
 }
 
@@ -171,28 +171,28 @@ impl Space {
     }
 }
 
-/// What survives a crash: everything that was told to others.
+/// The state that survives a crash. It includes everything that the server has sent to others.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Disk {
-    /// By key.
+    /// The log of each key, sorted by key.
     spaces: Vec<Space>,
-    /// By client.
+    /// The client sessions, sorted by client.
     pub(super) sessions: Vec<Session>,
 }
 
 impl Disk {
-    /// The keys of which it knows a command.
+    /// Returns the keys for which a command is known.
     pub fn keys(&self) -> impl Iterator<Item = Key> {
         self.spaces.iter().map(|space| space.key)
     }
 
-    /// What the register holds.
+    /// Returns the value of a register, or 0 if it was never written.
     #[must_use]
     pub fn value(&self, key: Key) -> Value {
         self.space(key).map_or(0, |space| space.value)
     }
 
-    /// The commands of a key in order of server and number.
+    /// Returns the commands on a key, ordered by server and number.
     pub fn commands(&self, key: Key) -> impl Iterator<Item = (CommandId, &Instance)> {
         self.beyond(key, Deps::default())
     }
@@ -214,7 +214,7 @@ impl Disk {
         })
     }
 
-    /// What is known of a command.
+    /// Returns the state of a command, or the initial state if the command is unknown.
     #[must_use]
     pub fn instance(&self, id: CommandId) -> Instance {
         let instances = self.space(id.key).map(|space| &space.instances[id.server.index()]);

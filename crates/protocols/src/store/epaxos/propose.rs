@@ -1,4 +1,4 @@
-//! The commit protocol: the fast path, and the slow one (figure 3 of the paper).
+//! The commit protocol, with its fast path and its slow path (figure 3 of the paper).
 
 use super::log::{Instance, Session};
 use super::{Ballot, Command, CommandId, Deps, Lead, Note, Peer, Phase, Proposal, Step, Turn};

@@ -1,15 +1,16 @@
-//! Recovery: what was decided, or could have been, when a coordinator falls silent (figure 5 of the
-//! paper).
+//! Recovery, which determines what was or could have been decided when a coordinator stops
+//! responding (figure 5 of the paper).
 //!
-//! The hard question is whether the fast path was taken unseen. It can have been only if, of a
-//! majority, all but e servers know the command as it was first proposed, and its coordinator is not
-//! among the majority. Even then a conflicting command that neither depends on it nor the other way
-//! round may prove that it was not.
+//! The hard case is a fast-path commit that the recovering server has not seen. Such a commit is
+//! possible only if all but e servers of the recovery quorum pre-accepted the command with its
+//! initial dependencies, and the coordinator is not in that quorum. Here e is the number of servers
+//! that a fast quorum may omit. Even then, a conflicting command with no dependency in either
+//! direction may prove that the fast path was not taken.
 
 use super::{Ballot, Command, CommandId, Deps, Note, Peer, Phase, Proposal, Step, Turn};
 use machine::{NodeId, NodeSet};
 
-/// What a server knows of a command, as it promises a ballot for it.
+/// A server's state of a command at the time that it promises a ballot.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Report {
     voted: Ballot,
@@ -31,20 +32,20 @@ impl Report {
     }
 }
 
-/// A command that may have been committed on the fast path, and what speaks against that.
+/// A command that may have committed on the fast path, and the evidence against that.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Validation {
     command: Command,
     deps: Deps,
-    /// Who answered [`Peer::Recover`].
+    /// The servers that replied to [`PeerMessage::Recover`].
     quorum: NodeSet,
-    /// How many of them know it as it was first proposed.
+    /// The number of those servers that pre-accepted the command with its initial dependencies.
     alike: u8,
-    /// Who has answered [`Peer::Validate`].
+    /// The servers that replied to [`PeerMessage::Validate`].
     answered: NodeSet,
-    /// Conflicting commands without a dependency either way, in order.
+    /// The conflicting commands with no dependency in either direction, sorted by id.
     doubts: Vec<CommandId>,
-    /// Whether one of them is committed.
+    /// True if one of those commands is committed.
     refuted: bool,
 }
 

@@ -1,14 +1,15 @@
-//! What lazy replication promises, judged at every step: with every mechanism in place none of it falls.
+//! The guarantees of lazy replication, checked after every step. They all hold if every mechanism
+//! is enabled.
 
 use super::{Lazy, Stamp, State};
 use crate::store::client::{Key, OpId};
 use machine::NodeId;
 
-/// A promise; it tells why server `at` breaks it.
+/// An invariant whose function explains why the given server violates it.
 pub type Invariant =
     crate::invariant::Invariant<fn(&Ghost, &Lazy, (NodeId, &State)) -> Option<String>>;
 
-/// Causes come first.
+/// Causal order: a server that exposes a value also has its dependencies.
 pub const CAUSES_FIRST: Invariant = Invariant {
     id: "causes-first",
     name: "causal order",
@@ -16,7 +17,7 @@ pub const CAUSES_FIRST: Invariant = Invariant {
     falls: causes_first,
 };
 
-/// The later write wins.
+/// Timestamp order: a write that starts after another was acknowledged has a later timestamp.
 pub const LATER_WINS: Invariant = Invariant {
     id: "later-wins",
     name: "order of timestamps",
@@ -24,7 +25,7 @@ pub const LATER_WINS: Invariant = Invariant {
     falls: later_wins,
 };
 
-/// Nothing comes back.
+/// Lasting deletions: a replaced or deleted value never reappears on a server.
 pub const NEVER_BACK: Invariant = Invariant {
     id: "never-back",
     name: "lasting deletions",
@@ -32,22 +33,23 @@ pub const NEVER_BACK: Invariant = Invariant {
     falls: never_back,
 };
 
-/// All of them.
+/// All three invariants.
 pub const ALL: [&Invariant; 3] = [&CAUSES_FIRST, &LATER_WINS, &NEVER_BACK];
 
-/// What is remembered of a run.
+/// Ghost state: the history of a run that the invariants need.
 #[derive(Clone, Debug, Default)]
 pub struct Ghost {
     /// The last write of each client.
     begun: Vec<OpId>,
     /// The latest timestamp that was acknowledged, by key.
     acknowledged: Vec<(Key, Stamp)>,
-    /// What each server has shown last of each key, and whether it has deleted it since.
+    /// The timestamp that each server last exposed for each key, and a flag for a later deletion.
     shown: Vec<(NodeId, Key, Stamp, bool)>,
 }
 
 impl Ghost {
-    /// Shows it a server after a step; what falls.
+    /// Checks a server's state after a step, and records it. Returns the id of each violated
+    /// invariant with an explanation.
     pub fn observe(
         &mut self,
         lazy: &Lazy,
@@ -82,13 +84,15 @@ impl Ghost {
     }
 }
 
-/// [`CAUSES_FIRST`]: does it lack something that it shows the effect of?
+/// Checks [`CAUSES_FIRST`]. Returns an explanation if the server exposes a value without its
+/// dependencies.
 pub fn causes_first(_: &Ghost, lazy: &Lazy, (at, state): (NodeId, &State)) -> Option<String> {
     let early = state.entries.iter().find(|entry| !lazy.has_causes(state, entry))?;
     Some(format!("{at} shows {} without its cause", early.value))
 }
 
-/// [`LATER_WINS`]: has a new write an earlier timestamp than an acknowledged one?
+/// Checks [`LATER_WINS`]. Returns an explanation if a new write has an earlier timestamp than an
+/// acknowledged write to the same key.
 pub fn later_wins(ghost: &Ghost, _: &Lazy, (at, state): (NodeId, &State)) -> Option<String> {
     let new = state.writes.iter().filter(|write| !ghost.begun.contains(&write.op));
     let beaten =
@@ -100,7 +104,8 @@ pub fn later_wins(ghost: &Ghost, _: &Lazy, (at, state): (NodeId, &State)) -> Opt
     ))
 }
 
-/// [`NEVER_BACK`]: does it show something that it had deleted or replaced?
+/// Checks [`NEVER_BACK`]. Returns an explanation if the server exposes a value that it had deleted
+/// or replaced.
 pub fn never_back(ghost: &Ghost, _: &Lazy, (at, state): (NodeId, &State)) -> Option<String> {
     let back = |key, stamp| {
         let mut shown = ghost.shown.iter().filter(|shown| (shown.0, shown.1) == (at, key));

@@ -1,4 +1,4 @@
-//! Messages in words, for traces and narrators.
+//! Text formatting of messages, for traces and event logs.
 
 use super::{Peer, Seen};
 use crate::store::client::Wire;

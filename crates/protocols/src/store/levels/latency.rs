@@ -1,14 +1,16 @@
-//! Closed forms: how long an operation takes without faults, jitter and queues.
+//! Closed-form latencies of operations, without faults, jitter or queueing.
 
 use super::{Acknowledged, Level, Levels};
 use crate::latency::{Latency, wait};
 use machine::{NodeId, Time};
 
 impl Levels {
-    /// How long a client waits that stays at home at `home`, while [`Self::leader`] leads. `round_trip` is that
-    /// between two servers; between a server and itself it is that of a client and its home replica.
+    /// Returns the latencies of a client whose home replica is `home`, while [`Self::leader`] is
+    /// the leader. `round_trip` gives the round trip between two servers. For a server and itself,
+    /// it gives the round trip between a client and its home replica.
     ///
-    /// With bounded staleness it is the longest time: some reads find an answer under way.
+    /// For bounded staleness the read latency is an upper bound, because a reply from the leader
+    /// may already be in flight.
     #[must_use]
     pub fn latency(&self, home: NodeId, round_trip: &dyn Fn(NodeId, NodeId) -> Time) -> Latency {
         let near = round_trip(home, home);

@@ -1,24 +1,25 @@
-//! Time without a clock: leases, and the age of a replica's state.
+//! Leader leases and bounded staleness, measured with timers instead of a clock.
 //!
-//! Both count the beats of a timer since a message was *sent* whose answer tells what was true no earlier.
-//! So they end too early and never too late, however long the messages took; only a process that is paused
-//! between the look and the deed is deceived.
+//! Both count timer ticks from the time that a request was *sent*. The reply describes a state no
+//! older than that time. A lease or a staleness bound therefore expires early rather than late,
+//! whatever the message delay. It can be wrong only if a process is paused between the check and
+//! the action.
 
 use super::{Level, Levels, Out, Peer, State, Timer};
 use crate::store::raft::{Index, Message};
 use machine::{NodeId, Ratio, Time};
 
-/// How many questions a replica asks within the age that its reads may have.
+/// The minimum number of polls that a replica sends within the staleness bound.
 const QUESTIONS: u64 = 8;
 
-/// What a replica knows of the age of its state.
+/// A replica's knowledge of how stale its state is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Freshness {
-    /// The last question that it has asked.
+    /// The number of the last poll that the replica sent.
     pub(super) asked: u32,
-    /// The last one that was answered by an index which it has reached.
+    /// The last poll whose reported commit index the replica has reached.
     reached: u32,
-    /// An answer, perhaps by an index that it has not reached yet.
+    /// A poll and its reported commit index, which the replica may not have reached yet.
     answer: (u32, Index),
 }
 
@@ -54,8 +55,9 @@ impl Levels {
         matches!(self.level, Level::Lease | Level::Bounded { .. })
     }
 
-    /// Whether the server leads, and nobody else can have been elected yet: a quorum, itself included, has
-    /// promised so lately not to vote (thesis 6.4.1). Only for levels that need leases.
+    /// Returns true if the server is the leader and holds a lease. A quorum that includes the
+    /// leader has then promised not to vote, recently enough that no other leader can have been
+    /// elected (thesis 6.4.1). The result is meaningful only at levels that use leases.
     #[must_use]
     pub fn holds_lease(&self, state: &State) -> bool {
         let oldest = (state.raft.round() + 2).saturating_sub(self.lease_beats());
@@ -64,8 +66,8 @@ impl Levels {
             && self.is_answered(state, oldest.max(1))
     }
 
-    /// Whether a server holds a lease while another leads a later term: never, as long as clocks drift no more
-    /// than assumed and nobody is paused.
+    /// Returns true if one server holds a lease while another leads a later term. This cannot
+    /// happen if clock drift stays within its bound and no process is paused.
     #[must_use]
     pub fn is_lease_broken(&self, servers: &[&State]) -> bool {
         let leads_later = |term| servers.iter().any(|it| it.raft.leads() && it.raft.term() > term);

@@ -1,9 +1,10 @@
-//! What servers note of leader leases, so that a judge can compare promise and belief in true time.
+//! Notes about leader leases. A checker uses them to compare the followers' promises with the
+//! leader's belief in true time.
 
 use super::{Level, Levels, Out, State};
 use crate::store::raft::{LeaseNote, Note, Term};
 
-/// A server's part in the lease of its term.
+/// A server's status with respect to the lease of its term.
 #[derive(Clone, Copy)]
 pub(super) struct Status {
     term: Term,
@@ -11,7 +12,7 @@ pub(super) struct Status {
     promises: bool,
     knows_leader: bool,
     holds: bool,
-    /// Whether a quorum has answered the current round.
+    /// True if a quorum has acknowledged the current round.
     confirmed: bool,
 }
 

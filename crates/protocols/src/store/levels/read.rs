@@ -1,4 +1,4 @@
-//! Reads, and what they wait for.
+//! Read handling, including the condition that a read waits for at each level.
 
 use super::{Level, Levels, Out, Part, Peer, Seen, State};
 use crate::store::client::{Key, OpId, Outcome};
@@ -6,19 +6,19 @@ use crate::store::raft::LeaseNote;
 use crate::store::raft::{Index, Note};
 use machine::NodeId;
 
-/// A read that waits.
+/// A read that is waiting to be served.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Read {
     id: OpId,
     key: Key,
-    /// Whom the outcome goes to: the client or its home replica.
+    /// The recipient of the outcome: the client or its home replica.
     via: NodeId,
-    /// How far in the log the server must be.
+    /// The log position that the server must reach.
     after: Index,
-    /// Which state it reads, if not the last.
+    /// The log position to read at, or `None` for the latest state.
     at: Option<Index>,
-    /// Which question must be answered, or a later one: with bounded staleness one to the leader; with
-    /// `ReadIndex` the leader's round, by a majority.
+    /// The earliest confirmation that allows the read. For bounded staleness it is a poll that the
+    /// leader must answer. For `ReadIndex` it is a round that a majority must acknowledge.
     question: u32,
 }
 

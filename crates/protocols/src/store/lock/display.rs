@@ -1,4 +1,4 @@
-//! Messages and notes in words, for traces and narrators.
+//! Text formatting of messages and notes, for traces and event logs.
 
 use super::{Act, Note, Peer};
 use std::fmt::{Display, Formatter, Result};

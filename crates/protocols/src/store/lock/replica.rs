@@ -1,43 +1,44 @@
-//! A replica: it wants the lock, and serves clients while it takes it for its own.
+//! A replica, which requests the lock and serves clients while it believes that it is the holder.
 
 use super::{Act, Copy, Disk, Epoch, Lock, Note, Out, Peer, Timer};
 use crate::store::client::{Key, Op, OpId, Outcome, ServerEvent};
 use machine::NodeId;
 use std::collections::BTreeMap;
 
-/// A replica.
+/// The state of a replica.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Replica {
     beat: u32,
-    /// The last token that it gave back: no grant under it counts any more, however late it comes.
+    /// The last token that the replica returned. Delayed grants up to this token are ignored.
     returned: Epoch,
-    /// Who has the lock, as far as it has heard.
+    /// The lock holder, as far as this replica knows.
     holder: Option<NodeId>,
     lease: Option<Lease>,
     memory: BTreeMap<u8, Copy>,
-    /// What the storage has not answered yet, at most one operation a client, and who asked.
+    /// The operations that await the storage, each with the node that sent it. There is at most one
+    /// per client.
     waiting: Vec<(NodeId, OpId, Op)>,
 }
 
-/// What a replica takes for its right.
+/// A lease that a replica believes it holds.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Lease {
-    /// Its token.
+    /// The fencing token.
     pub epoch: Epoch,
-    /// The beat at which it ends.
+    /// The tick at which the lease expires.
     until: u32,
-    /// Whether the holder knows what is stored.
+    /// True if the holder has loaded the stored data.
     loaded: bool,
 }
 
 impl Replica {
-    /// The lease that it relies on.
+    /// Returns the lease that the replica relies on.
     #[must_use]
     pub fn lease(&self) -> Option<Lease> {
         self.lease
     }
 
-    /// What it remembers of a key, if it relies on that.
+    /// Returns the cached value of a key, if the replica relies on a lease and has loaded the data.
     #[must_use]
     pub fn copy(&self, key: Key) -> Option<Copy> {
         self.lease.filter(|lease| lease.loaded)?;

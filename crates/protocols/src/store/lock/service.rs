@@ -1,25 +1,25 @@
-//! The lock service: who has the lock, and until when nobody else gets it.
+//! The lock service, which grants, renews and expires leases.
 
 use super::{Disk, Epoch, Lock, Note, Out, Peer, Timer};
 use machine::NodeId;
 
-/// The lock service.
+/// The state of the lock service.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Service {
     epoch: Epoch,
     holder: Option<NodeId>,
-    /// Who was denied the lock last, and the beat at which it had asked.
+    /// The replica that was denied most recently, and the tick of its request.
     next: Option<(NodeId, u32)>,
 }
 
 impl Service {
-    /// The last token.
+    /// Returns the last token that was issued.
     #[must_use]
     pub fn epoch(&self) -> Epoch {
         self.epoch
     }
 
-    /// To whom the lock is promised.
+    /// Returns the replica to which the lock is currently granted.
     #[must_use]
     pub fn holder(&self) -> Option<NodeId> {
         self.holder

@@ -1,45 +1,47 @@
-//! The storage, which knows nothing of time: it checks tokens, or takes what comes.
+//! The shared storage server. It has no notion of time, and accepts every request unless fencing is
+//! enabled.
 
 use super::{Act, Epoch, Lock, Note, Out, Peer};
 use crate::store::client::{Key, OpId, Value};
 use machine::NodeId;
 use std::collections::BTreeMap;
 
-/// What is stored under a key.
+/// A stored value and its version.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Copy {
-    /// Numbers all writes of the storage, from 1; 0: never written.
+    /// The number of the write among all writes to the storage, from 1. It is 0 if the key was
+    /// never written.
     pub version: u32,
     /// The value.
     pub value: Value,
 }
 
-/// The storage; all of it is on disk.
+/// The state of the storage. All of it survives a crash.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Storage {
-    /// The highest token it has seen.
+    /// The highest token seen.
     highest: Epoch,
     version: u32,
     copies: BTreeMap<u8, Copy>,
-    /// The last write of each client, and its version: it is written with the value, so that no write that is
-    /// sent again happens twice.
+    /// The number and version of each client's last write. They are stored atomically with the
+    /// value, so that a retried write is not executed twice.
     done: BTreeMap<u8, (u32, u32)>,
 }
 
 impl Storage {
-    /// The highest token it has seen.
+    /// Returns the highest token seen.
     #[must_use]
     pub fn highest(&self) -> Epoch {
         self.highest
     }
 
-    /// What is stored under a key.
+    /// Returns the value and version of a key.
     #[must_use]
     pub fn copy(&self, key: Key) -> Copy {
         self.copies.get(&key).copied().unwrap_or_default()
     }
 
-    /// Whether a write was carried out.
+    /// Returns true if this write, or a later write of the same client, was executed.
     #[must_use]
     pub fn has_done(&self, id: OpId) -> bool {
         self.last_write(id).0 >= id.number

@@ -1,30 +1,33 @@
-//! Services between clients and a server, one behind the other, each with a circuit breaker around its calls.
+//! A chain of services between the clients and a server, each with a circuit breaker.
 //!
-//! After Nygard, "Release It!" (2007, section 5.2). A service whose calls fail too often makes none for a while, and
-//! refuses at once; then it lets one through, and goes by how that ends. It has no evidence but its own calls: what it
-//! believes of the server is later than what the server believes of itself, and later still with each service between.
+//! The design follows Nygard, "Release It!" (2007, section 5.2). When too many calls fail, a
+//! breaker opens, and the service refuses requests immediately. After a delay the breaker allows
+//! trial calls, and closes if they succeed. A breaker sees only its own calls. It therefore detects
+//! a failure later than the server does, and each further service adds to the delay.
 //!
-//! The outermost service also limits the calls in flight and the share of retries (Beyer et al. 2016, "Site
-//! Reliability Engineering", chapter 21).
+//! The outermost service also limits the number of calls in flight and the fraction of retries
+//! (Beyer et al. 2016, "Site Reliability Engineering", chapter 21).
 
 use super::Mode;
 use crate::store::client::OpId;
 use machine::{Ratio, Time};
 
-/// When a circuit breaker opens and closes.
+/// The conditions under which a circuit breaker opens and closes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Policy {
-    /// How many calls it must have seen to open.
+    /// The minimum number of recorded calls before the breaker can open.
     pub least: u8,
-    /// It judges the calls of so many seconds; without any, the last `least` calls.
+    /// The length of the sliding window in seconds. With `None`, the window is the last `least`
+    /// calls.
     pub seconds: Option<u8>,
-    /// The percentage of failed calls at which it opens.
+    /// The percentage of failed calls at which the breaker opens.
     pub percent: u8,
-    /// How long it stays open.
+    /// The time for which the breaker stays open.
     pub rest: Time,
-    /// How many trial calls it makes then; their failures decide by the same percentage.
+    /// The number of trial calls in the half-open state. The same failure percentage applies to
+    /// them.
     pub trials: u8,
-    /// How many more calls each service must have seen than the one behind it.
+    /// The amount by which `least` grows with each service further from the server.
     pub stagger: u8,
 }
 
@@ -36,43 +39,43 @@ impl Policy {
     pub const RESILIENCE4J: Self =
         Self { least: 100, seconds: None, percent: 50, rest: Time::s(60), trials: 10, stagger: 0 };
 
-    /// Opens after so many failures in a row.
+    /// Creates a policy that opens after `least` consecutive failures and stays open for `rest`.
     #[must_use]
     pub fn in_a_row(least: u8, rest: Time) -> Self {
         Self { least, seconds: None, percent: 100, rest, trials: 1, stagger: 1 }
     }
 }
 
-/// The services of each server, the same at all.
+/// The configuration of the services in front of each server.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Callers {
-    /// How many there are, one behind the other.
+    /// The number of services in the chain.
     pub count: u8,
-    /// Their circuit breakers.
+    /// The policy of their circuit breakers.
     pub policy: Policy,
-    /// The most calls in flight; 0 for no limit.
+    /// The maximum number of calls in flight, or 0 for no limit.
     pub admits: u8,
-    /// The most retries, as a share of first attempts; none for no limit.
+    /// The retry budget as a fraction of first attempts, or `None` for no limit.
     pub budget: Option<Ratio>,
 }
 
-/// What becomes of a call.
+/// The result of passing a call through the chain of services.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Fate {
     /// A first attempt reaches the server.
     Passed,
-    /// A retry does.
+    /// A retry reaches the server.
     Retried,
-    /// A circuit breaker stops it.
+    /// An open circuit breaker stops the call.
     Stopped,
-    /// Too many calls are in flight.
+    /// The call is shed because too many calls are in flight.
     Shed,
-    /// It is a retry, and their budget is spent.
+    /// The call is a retry, and the retry budget is exhausted.
     OverBudget,
 }
 
 impl Fate {
-    /// What the server's side does, for readers.
+    /// Returns a description for readers, as a verb phrase whose subject is the server.
     #[must_use]
     pub fn words(self) -> &'static str {
         match self {
@@ -91,11 +94,11 @@ const SAVED_MAX: u32 = 10;
 /// A circuit breaker.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 struct Breaker {
-    /// Closed, open or half-open, in the words for servers: target, minority, recovery.
+    /// The state of the breaker. `Target` means closed, `Minority` open and `Recovery` half-open.
     mode: Mode,
-    /// The calls that it judges: the second in which each ended, and whether it succeeded.
+    /// The calls in the sliding window, each with the second in which it ended and its success.
     window: Vec<(u32, bool)>,
-    /// Trial calls that it has let through.
+    /// The number of trial calls allowed so far.
     trials: u8,
 }
 
@@ -137,21 +140,21 @@ impl Breaker {
     }
 }
 
-/// The services in front of one server, and the calls that have come as far as that.
+/// The state of the services in front of one server, and the calls that have reached the server.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub(super) struct Chain {
-    /// The one next to the server first.
+    /// The breakers, starting with the one next to the server.
     breakers: Vec<Breaker>,
     calls: Vec<OpId>,
     /// The last request of each client.
     last: Vec<OpId>,
-    /// Retries that first attempts have earned, in millionths.
+    /// The retry budget that first attempts have earned, in millionths of a retry.
     saved: u32,
-    /// Seconds since it started, where its breakers go by time.
+    /// The seconds since the server started. They are counted only for time-based windows.
     pub second: u32,
 }
 
-/// Takes in which services have changed, each by its place.
+/// A callback that receives the index and the new mode of each service that changes its mode.
 pub(super) type Changed<'a> = dyn FnMut(u8, Mode) + 'a;
 
 impl Chain {

@@ -1,4 +1,4 @@
-//! Messages and notes in words, for traces and narrators.
+//! Text formatting of messages and notes, for traces and event logs.
 
 use super::{Note, Peer, Record, Versions};
 use crate::store::client::Wire;

@@ -1,23 +1,23 @@
-//! A record, and its timeline.
+//! A record and its timeline of versions.
 
 use crate::store::client::{Key, OpId, Value};
 use machine::NodeId;
 
-/// A place in a record's timeline; 0 before the first write.
+/// A position in a record's timeline. It is 0 before the first write.
 pub type Version = u32;
 
-/// A copy of a record.
+/// One replica's copy of a record.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Record {
-    /// Where in the timeline it is.
+    /// The position in the timeline.
     pub version: Version,
-    /// What was written there.
+    /// The value at this version.
     pub value: Value,
-    /// Who orders the next writes.
+    /// The server that orders the next writes.
     pub master: NodeId,
-    /// The home replica of the last writes in a row, and how many they are.
+    /// The home replica of the last write, and the number of consecutive writes through it.
     origin: (NodeId, u8),
-    /// The last write of each client, so that a retry is no second one.
+    /// The last write of each client, kept so that a retry does not write twice.
     executed: Vec<OpId>,
 }
 
@@ -28,7 +28,7 @@ impl Record {
         Self { version: 0, value: 0, master, origin: (master, 0), executed: Vec::new() }
     }
 
-    /// Whether a client's write, or a later one of it, is in the timeline up to here.
+    /// Returns true if this version includes the write or a later write of the same client.
     #[must_use]
     pub fn has_executed(&self, id: OpId) -> bool {
         self.executed.iter().any(|done| done.client == id.client && done.number >= id.number)

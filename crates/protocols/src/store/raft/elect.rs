@@ -1,4 +1,4 @@
-//! Elections (thesis 3.4, 9.6) and the end of a leadership (6.2).
+//! Leader election (thesis 3.4, 9.6) and stepping down (6.2).
 
 use super::{Ballot, Mechanism, Message, Note, Out, Raft, Replicated, Role, State, Term, Timer};
 use crate::store::client::Outcome;

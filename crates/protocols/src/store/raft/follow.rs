@@ -1,4 +1,4 @@
-//! What a follower does with a leader's entries and snapshots (thesis 3.5, 5).
+//! The follower's handling of entries and snapshots from the leader (thesis 3.5, 5).
 
 use super::log::Mark;
 use super::message::{Append, Snapshot};

@@ -1,9 +1,10 @@
-//! The five properties that Raft guarantees at all times (thesis figure 3.2), as functions that
-//! judge a run while it goes on.
+//! The five safety properties of Raft (thesis figure 3.2), as functions that check a run in
+//! progress.
 //!
-//! A [`Ghost`] remembers of the past what they need (which server led a term, what was committed)
-//! and is shown each server after each of its steps. The properties rest on disks that keep what
-//! was written; where a server lost its disk, the ghost knows what was on it, and says so.
+//! A [`Ghost`] observes each server after each of its steps. It records the history that the
+//! properties need, such as the leader of each term and the committed entries. The properties
+//! assume durable disks. If a server loses its disk, the ghost remembers the contents and mentions
+//! the loss when it explains a violation.
 
 mod ghost;
 
@@ -12,11 +13,11 @@ pub use ghost::{Ghost, Servers};
 use super::{Index, Role, State, Term};
 use machine::NodeId;
 
-/// One of the five properties; it tells why server `at` breaks it.
+/// One of the five properties. Its function explains why the given server violates it.
 pub type Invariant =
     crate::invariant::Invariant<fn(&Ghost, &dyn Servers, NodeId) -> Option<String>>;
 
-/// At most one leader a term.
+/// Election Safety: a term has at most one leader.
 pub const ELECTION_SAFETY: Invariant = Invariant {
     id: "election-safety",
     name: "Election Safety",
@@ -24,7 +25,7 @@ pub const ELECTION_SAFETY: Invariant = Invariant {
     falls: election_safety,
 };
 
-/// Leaders only append.
+/// Leader Append-Only: a leader never overwrites or deletes its entries.
 pub const LEADER_APPEND_ONLY: Invariant = Invariant {
     id: "leader-append-only",
     name: "Leader Append-Only",
@@ -32,7 +33,7 @@ pub const LEADER_APPEND_ONLY: Invariant = Invariant {
     falls: leader_append_only,
 };
 
-/// Equal index and term mean equal logs up to there.
+/// Log Matching: logs with the same term at an index are identical up to that index.
 pub const LOG_MATCHING: Invariant = Invariant {
     id: "log-matching",
     name: "Log Matching",
@@ -41,7 +42,7 @@ pub const LOG_MATCHING: Invariant = Invariant {
     falls: log_matching,
 };
 
-/// What is committed stays.
+/// Leader Completeness: the leader of every later term has every committed entry.
 pub const LEADER_COMPLETENESS: Invariant = Invariant {
     id: "leader-completeness",
     name: "Leader Completeness",
@@ -49,7 +50,7 @@ pub const LEADER_COMPLETENESS: Invariant = Invariant {
     falls: leader_completeness,
 };
 
-/// All apply the same.
+/// State Machine Safety: all servers apply the same entry at each index.
 pub const STATE_MACHINE_SAFETY: Invariant = Invariant {
     id: "state-machine-safety",
     name: "State Machine Safety",
@@ -58,7 +59,7 @@ pub const STATE_MACHINE_SAFETY: Invariant = Invariant {
     falls: state_machine_safety,
 };
 
-/// All five, in the thesis' order.
+/// All five properties, in the order of the thesis.
 pub const ALL: [&Invariant; 5] = [
     &ELECTION_SAFETY,
     &LEADER_APPEND_ONLY,
@@ -67,16 +68,17 @@ pub const ALL: [&Invariant; 5] = [
     &STATE_MACHINE_SAFETY,
 ];
 
-/// A property that has fallen.
+/// A violation of one of the properties.
 #[derive(Clone, Debug)]
 pub struct Violation {
-    /// Which.
+    /// The violated property.
     pub invariant: &'static Invariant,
-    /// What happened, in words.
+    /// An explanation for readers.
     pub why: String,
 }
 
-/// [`ELECTION_SAFETY`]: has another server led the term that `at` leads?
+/// Checks [`ELECTION_SAFETY`]. Returns an explanation if another server has led the term that `at`
+/// leads.
 pub fn election_safety(ghost: &Ghost, servers: &dyn Servers, at: NodeId) -> Option<String> {
     let state = leading(servers, at)?;
     let term = state.term();
@@ -93,7 +95,8 @@ pub fn election_safety(ghost: &Ghost, servers: &dyn Servers, at: NodeId) -> Opti
     Some(why)
 }
 
-/// [`LEADER_APPEND_ONLY`]: does the leader `at` still hold what it held a step ago?
+/// Checks [`LEADER_APPEND_ONLY`]. Returns an explanation if the leader `at` has changed or deleted
+/// an entry since its previous step.
 pub fn leader_append_only(ghost: &Ghost, servers: &dyn Servers, at: NodeId) -> Option<String> {
     let state = leading(servers, at)?;
     let (last, digest) = ghost.leaders_log(at, state.term())?;
@@ -105,7 +108,8 @@ pub fn leader_append_only(ghost: &Ghost, servers: &dyn Servers, at: NodeId) -> O
     })
 }
 
-/// [`LOG_MATCHING`]: does the log of `at`, if it has changed, match those of all others?
+/// Checks [`LOG_MATCHING`]. Returns an explanation if the log of `at` has changed and does not
+/// match another server's log.
 pub fn log_matching(ghost: &Ghost, servers: &dyn Servers, at: NodeId) -> Option<String> {
     let mine = servers.get(at).filter(|state| !ghost.knows_log(at, state))?;
     for other in (0..servers.count()).map(NodeId).filter(|&other| other != at) {
@@ -125,7 +129,8 @@ pub fn log_matching(ghost: &Ghost, servers: &dyn Servers, at: NodeId) -> Option<
     None
 }
 
-/// [`LEADER_COMPLETENESS`]: does the leader `at` hold all that was committed before its term?
+/// Checks [`LEADER_COMPLETENESS`]. Returns an explanation if the leader `at` lacks an entry that
+/// was committed in an earlier term.
 pub fn leader_completeness(ghost: &Ghost, servers: &dyn Servers, at: NodeId) -> Option<String> {
     let state = leading(servers, at)?;
     let term = state.term();
@@ -153,7 +158,8 @@ pub fn leader_completeness(ghost: &Ghost, servers: &dyn Servers, at: NodeId) -> 
     Some(why)
 }
 
-/// [`STATE_MACHINE_SAFETY`]: has `at` applied what others have applied?
+/// Checks [`STATE_MACHINE_SAFETY`]. Returns an explanation if `at` has applied a different entry
+/// than the one applied earlier at the same index.
 pub fn state_machine_safety(ghost: &Ghost, servers: &dyn Servers, at: NodeId) -> Option<String> {
     let state = servers.get(at)?;
     let agrees = |index: Index| match (ghost.committed(index), state.log().digest_at(index)) {

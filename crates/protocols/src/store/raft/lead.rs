@@ -1,4 +1,4 @@
-//! What a leader does: replication (thesis 3.5, 3.6.2, 10.2.2) and reads (6.4).
+//! The leader's log replication (thesis 3.5, 3.6.2, 10.2.2) and reads (6.4).
 
 use super::message::Append;
 use super::{
@@ -8,26 +8,27 @@ use super::{
 use crate::store::client::{Key, OpId, Outcome};
 use machine::{NodeId, NodeSet};
 
-/// What a leader knows of a follower.
+/// The leader's replication state for one follower.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Progress {
-    /// The highest index known to be in its log.
+    /// The highest index known to be in the follower's log.
     pub(super) matched: Index,
-    /// The next index to send, if all goes well (pipelining, thesis 10.2.2).
+    /// The next index to send, advanced optimistically (pipelining, thesis 10.2.2).
     pub(super) next: Index,
-    /// Whether it refused, and nothing more is sent until it agrees.
+    /// True while the leader searches for a matching index. Pipelining is suspended until the
+    /// follower accepts an append.
     probing: bool,
 }
 
-/// A write that is in the log, and whom its outcome goes to: the client or its home replica.
+/// An uncommitted write and the recipient of its outcome: the client or its home replica.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Waiting {
     index: Index,
     via: NodeId,
 }
 
-/// A read that waits for a round of heartbeats begun after it came, and for the commit index
-/// of then to be applied.
+/// A read that waits for two conditions. A quorum must acknowledge a heartbeat round that started
+/// after the read arrived, and the commit index at its arrival must be applied.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(super) struct PendingRead {
     round: u32,

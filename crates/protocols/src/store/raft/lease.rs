@@ -7,19 +7,19 @@ use std::fmt::{Display, Formatter, Result};
 /// An event in the life of the lease of a term.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum LeaseNote {
-    /// A new leader asks for a lease, which takes the promises of so many followers.
+    /// A new leader requests a lease, which needs promises from this number of followers.
     Asked(Term, u8),
     /// A follower promises not to vote for another server.
     Promised(Term),
-    /// Its promise is over.
+    /// A follower's promise has ended.
     Released,
     /// The leader relies on its lease from now on.
     Relies(Term),
     /// A quorum has answered another round of heartbeats.
     Renewed(Term),
-    /// The leader no longer relies on it.
+    /// The leader no longer relies on its lease.
     Stops(Term),
-    /// The leader answers a read without asking anybody.
+    /// The leader answers a read locally under its lease.
     Read(Term, OpId),
 }
 

@@ -1,4 +1,4 @@
-//! The log: the entries after a base, each with a checksum of all up to it.
+//! The Raft log. It holds the entries after a base index, each with a cumulative checksum.
 
 use super::{Index, Term};
 use crate::store::client::{Key, OpId, Value};
@@ -8,28 +8,28 @@ use std::hash::Hash;
 /// One entry of the log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Entry<C = Command> {
-    /// The term of the leader that made it.
+    /// The term of the leader that created the entry.
     pub term: Term,
-    /// What it does; nothing in the entry with which a leader begins its term (thesis 6.4).
+    /// The command, or `None` for a no-op such as the first entry of a leader's term (thesis 6.4).
     pub command: Option<C>,
 }
 
 /// A write by a client; reads do not go through the log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Command {
-    /// Whose, and which.
+    /// The client operation.
     pub id: OpId,
     /// The register.
     pub key: Key,
-    /// What to write.
+    /// The value to write.
     pub value: Value,
 }
 
-/// What an entry can do.
+/// A command that can be stored in a log entry.
 pub trait Logged: Copy + Eq + Ord + Hash + Debug {
-    /// Whose it is, and which of theirs.
+    /// Returns the id of the client operation.
     fn id(&self) -> OpId;
-    /// All that it does, for the checksum of a log.
+    /// Returns two words that represent the whole command in the log's checksum.
     fn words(&self) -> [u64; 2];
 }
 
@@ -45,19 +45,19 @@ impl Logged for Command {
     }
 }
 
-/// The entries of a message. One is the common case and takes no memory of its own.
+/// The entries of a message. The common case of a single entry needs no allocation.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Entries<C = Command> {
-    /// A heartbeat.
+    /// No entries, as in a heartbeat.
     None,
-    /// One.
+    /// One entry.
     One(Entry<C>),
-    /// At least two.
+    /// At least two entries.
     Many(Box<[Entry<C>]>),
 }
 
 impl<C> Entries<C> {
-    /// The entries in order.
+    /// Returns the entries in order.
     #[must_use]
     pub fn as_slice(&self) -> &[Entry<C>] {
         match self {
@@ -75,14 +75,14 @@ pub struct Log<C = Command> {
     slots: Vec<Slot<C>>,
 }
 
-/// An empty one.
+/// Creates an empty log.
 impl<C> Default for Log<C> {
     fn default() -> Self {
         Self { base: Mark::default(), slots: Vec::new() }
     }
 }
 
-/// A point in a log: all that later entries need to know of what came before.
+/// A position in a log, with the term and checksum that later entries build on.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub(super) struct Mark {
     pub(super) index: Index,
@@ -97,25 +97,25 @@ struct Slot<C> {
 }
 
 impl<C: Logged> Log<C> {
-    /// The index just before the first entry still held.
+    /// Returns the index just before the first retained entry.
     #[must_use]
     pub fn base(&self) -> Index {
         self.base.index
     }
 
-    /// The index of the last entry.
+    /// Returns the index of the last entry.
     #[must_use]
     pub fn last_index(&self) -> Index {
         self.base.index + self.slots.len() as Index
     }
 
-    /// The term of the last entry, 0 in an empty log.
+    /// Returns the term of the last entry, or 0 if the log is empty.
     #[must_use]
     pub fn last_term(&self) -> Term {
         self.slots.last().map_or(self.base.term, |slot| slot.entry.term)
     }
 
-    /// The term of the entry at `index`, if that is known.
+    /// Returns the term of the entry at `index`, if it is known.
     #[must_use]
     pub fn term_at(&self, index: Index) -> Option<Term> {
         if index == self.base.index {
@@ -124,8 +124,8 @@ impl<C: Logged> Log<C> {
         self.slot(index).map(|slot| slot.entry.term)
     }
 
-    /// A checksum of all entries up to `index`, if that is known. The protocol never reads it:
-    /// it lets two logs be compared at one place.
+    /// Returns a checksum of all entries up to `index`, if it is known. The protocol does not
+    /// depend on the checksum. It lets a checker compare two log prefixes in one step.
     #[must_use]
     pub fn digest_at(&self, index: Index) -> Option<u64> {
         if index == self.base.index {
@@ -134,13 +134,13 @@ impl<C: Logged> Log<C> {
         self.slot(index).map(|slot| slot.digest)
     }
 
-    /// The entry at `index`, if it is still held.
+    /// Returns the entry at `index`, if the log still holds it.
     #[must_use]
     pub fn entry(&self, index: Index) -> Option<Entry<C>> {
         self.slot(index).map(|slot| slot.entry)
     }
 
-    /// Index and term of each entry still held.
+    /// Returns the index and term of each retained entry.
     pub fn terms(&self) -> impl Iterator<Item = (Index, Term)> + '_ {
         (self.base.index + 1..).zip(&self.slots).map(|(index, slot)| (index, slot.entry.term))
     }

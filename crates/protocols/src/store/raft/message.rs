@@ -1,11 +1,11 @@
-//! What Raft servers say to each other.
+//! The messages between Raft servers.
 
 use super::{Command, Entries, Replicated, Store};
 use crate::store::client::{Op, OpId, Outcome};
 
-/// A term: terms count up, and each has at most one leader (thesis 3.3).
+/// A term number. Terms increase, and each has at most one leader (thesis 3.3).
 pub type Term = u32;
-/// A place in the log, from 1.
+/// A position in the log, starting at 1.
 pub type Index = u32;
 
 /// A message between servers.
@@ -13,20 +13,20 @@ pub type Index = u32;
 pub enum Message<S: Replicated = Store> {
     /// A candidate asks for a vote (thesis figure 3.1, RequestVote).
     RequestVote(Ballot),
-    /// The answer to it.
+    /// The reply to `RequestVote`.
     Vote {
         /// The voter's term.
         term: Term,
-        /// Whether it votes for the candidate.
+        /// True if the vote is granted.
         granted: bool,
     },
-    /// Would you vote for me if I raised my term (thesis 9.6)?
+    /// A server asks whether it would get a vote if it incremented its term (thesis 9.6).
     RequestPreVote(Ballot),
-    /// The answer to it.
+    /// The reply to `RequestPreVote`.
     PreVote {
         /// The ballot's term if granted, else the answering server's own.
         term: Term,
-        /// Whether it would.
+        /// True if the sender would grant its vote.
         granted: bool,
     },
     /// Entries or a heartbeat (thesis figure 3.1, AppendEntries).
@@ -35,46 +35,46 @@ pub enum Message<S: Replicated = Store> {
     Appended {
         /// The follower's term.
         term: Term,
-        /// The round it answers.
+        /// The round of the message that is acknowledged.
         round: u32,
-        /// The last index of what was sent.
+        /// The last index of the entries or snapshot received.
         matched: Index,
     },
-    /// The follower's log has another entry, or none, just before those sent; or, if `prev` is 0,
-    /// where all logs agree, the leader's term is over and there is no more to say.
+    /// The follower's log does not match the leader's at `prev`. All logs match at index 0, so a
+    /// `prev` of 0 means instead that the leader's term is outdated.
     Rejected {
         /// The follower's term.
         term: Term,
-        /// The round it answers.
+        /// The round of the message that is rejected.
         round: u32,
-        /// The index at which it has another entry, or none.
+        /// The index at which the follower has a different entry or no entry.
         prev: Index,
         /// The highest index, below `prev`, where the logs may agree (thesis 3.5, last paragraph).
         hint: Index,
     },
-    /// The state in place of entries that are no longer kept (thesis figure 5.3, in one message).
+    /// A snapshot that replaces compacted entries (thesis figure 5.3, sent as one message).
     InstallSnapshot {
         /// The leader's term.
         term: Term,
         /// As in [`Append::round`].
         round: u32,
-        /// The state.
+        /// The leader's snapshot.
         snapshot: Box<Snapshot<S>>,
     },
-    /// A client's request, passed on to the leader.
+    /// A client request that is forwarded to the leader.
     Forward(OpId, Op),
-    /// Its outcome, passed back.
+    /// The outcome of a forwarded request.
     Relay(OpId, Outcome),
 }
 
-/// A candidate's claim.
+/// The arguments of a request for a vote or a pre-vote.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Ballot {
-    /// The term it stands in, or would stand in.
+    /// The term of the election.
     pub term: Term,
-    /// The index of its last entry.
+    /// The index of the candidate's last entry.
     pub last_index: Index,
-    /// The term of its last entry.
+    /// The term of the candidate's last entry.
     pub last_term: Term,
 }
 
@@ -85,32 +85,32 @@ pub struct Append<C = Command> {
     pub term: Term,
     /// The index just before the entries.
     pub prev: Index,
-    /// The term of the entry there.
+    /// The term of the entry at `prev`.
     pub prev_term: Term,
     /// The leader's commit index.
     pub commit: Index,
-    /// The leader's count of rounds by which it confirms its leadership for reads (thesis 6.4).
+    /// The number of the heartbeat round. Rounds confirm the leadership for reads (thesis 6.4).
     pub round: u32,
     /// The entries.
     pub entries: Entries<C>,
 }
 
-/// The state as of an index (thesis 5.1).
+/// The state machine as of a log index (thesis 5.1).
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Snapshot<S = Store> {
-    /// The last index it covers.
+    /// The last index that the snapshot covers.
     pub index: Index,
-    /// The term of the entry there.
+    /// The term of the entry at `index`.
     pub term: Term,
-    /// The checksum of the log up to there ([`super::Log::digest_at`]).
+    /// The checksum of the log up to `index` (see [`super::Log::digest_at`]).
     pub digest: u64,
-    /// Registers and sessions.
+    /// The state machine, including its client sessions.
     pub store: S,
 }
 
 impl<S: Replicated> Message<S> {
-    /// The term that obliges a receiver in an older one to follow; none in a pre-vote, which only
-    /// asks, and none in what is relayed for clients.
+    /// Returns the term that a receiver in an older term must adopt. Pre-vote requests, granted
+    /// pre-votes and messages relayed for clients have no such term.
     #[must_use]
     pub fn term(&self) -> Option<Term> {
         match self {

@@ -1,12 +1,13 @@
-//! Raft as a part of another store: what that store sees of a server, and asks of it.
+//! The interface for stores that embed Raft and need to inspect or control a server.
 
 use super::{Index, Message, Out, Raft, Replicated, Role, State, Timer};
 use crate::store::client::{Key, Value};
 use machine::{NodeId, Time};
 
 impl<S: Replicated> Raft<S> {
-    /// Timing for servers that are up to `round_trip` apart, with pre-vote. An answer comes well before
-    /// the shortest election timeout, so that a leader can hold a lease.
+    /// Creates a configuration with pre-vote for servers whose round trips are at most
+    /// `round_trip`. Replies arrive well within the minimum election timeout, so that a leader can
+    /// hold a lease.
     #[must_use]
     pub fn wide_area(servers: u8, round_trip: Time) -> Self {
         let heartbeat = Time::ms(50).max(round_trip / 2);
@@ -14,8 +15,9 @@ impl<S: Replicated> Raft<S> {
         Self { election, heartbeat, pre_vote: true, ..Self::new(servers) }
     }
 
-    /// After [`crate::store::client::Server::boot`]: a new server stands for election at once, so that it leads
-    /// first if it alone does so. Elections afterwards are as ever.
+    /// Makes a new server start an election immediately. Call this after
+    /// [`crate::store::client::Server::boot`] on one server to make it the initial leader. Later
+    /// elections are unaffected.
     pub fn stand_at_once(&self, state: &State<S>, out: &mut Out<S>) {
         if state.disk.term == 0 {
             out.set_timer(Timer::Election, Time::ZERO..=Time::ZERO);
@@ -35,7 +37,7 @@ impl<S: Replicated> Raft<S> {
         self.send_heartbeats(state, out);
     }
 
-    /// A leader adds a command, which shows in [`State::store`] once it is committed.
+    /// Appends a command to the leader's log. [`State::store`] reflects it once it is committed.
     pub fn replicate(&self, state: &mut State<S>, command: S::Command, out: &mut Out<S>) {
         self.propose(state, Some(command), out);
     }
@@ -66,13 +68,13 @@ impl<S: Replicated> State<S> {
         term < self.disk.term || term == self.disk.term && self.role != role
     }
 
-    /// Whom it takes for the leader of its term.
+    /// Returns the leader of the current term, if this server knows it.
     #[must_use]
     pub fn leader(&self) -> Option<NodeId> {
         self.leader
     }
 
-    /// Whether it leads its term, as far as it knows.
+    /// Returns true if this server believes that it is the leader.
     #[must_use]
     pub fn leads(&self) -> bool {
         self.role == Role::Leader

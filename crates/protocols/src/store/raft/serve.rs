@@ -1,4 +1,4 @@
-//! What a home replica does with its clients' requests.
+//! The handling of client requests at a home replica.
 
 use super::{Message, Note, Out, Raft, Replicated, Role, State, lead};
 use crate::store::client::gate::{Admission, admit};

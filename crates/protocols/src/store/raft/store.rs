@@ -1,40 +1,43 @@
-//! What is replicated: registers, and the sessions of clients.
+//! The replicated state machine interface, and its implementation for registers with client
+//! sessions.
 
 use super::{Command, Logged};
 use crate::store::client::{Key, OpId, Value};
 use machine::NodeId;
 use std::hash::Hash;
 
-/// A state that all servers change by the same commands in the same order, from an empty one.
+/// A deterministic state machine. All servers start from its default value and apply the same
+/// commands in the same order.
 pub trait Replicated: Clone + Default + Eq + Ord + Hash {
-    /// What changes it.
+    /// A command that changes the state.
     type Command: Logged;
 
-    /// Changes it.
+    /// Applies a command.
     fn apply(&mut self, command: &Self::Command);
 
-    /// Forgets what was executed for the client of a command, or for all clients, where that is kept.
+    /// Discards the session of the command's client, or all sessions for `None`. The default does
+    /// nothing, which suits a state machine without sessions.
     fn forget(&mut self, command: Option<&Self::Command>) {
         let _ = command;
     }
 
-    /// The command that a client's write is; none if it takes no single writes.
+    /// Returns the command for a client's write, or `None` if single writes are not supported.
     fn write(id: OpId, key: Key, value: Value) -> Option<Self::Command>;
 
-    /// The value of a register, 0 if never written.
+    /// Returns the value of a register, or 0 if it was never written.
     fn get(&self, key: Key) -> Value;
 }
 
-/// Registers, and what was executed for whom.
+/// A state machine of registers, with client sessions to detect duplicate commands.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Store {
     registers: Vec<Value>,
     sessions: Vec<Session>,
 }
 
-/// A client's session (thesis 6.3). A client has one operation at a time, so its highest number
-/// tells an old command from a new one; all logged commands are writes, so the outcome to repeat
-/// is always the same and need not be kept.
+/// A client's session (thesis 6.3). A client has one operation at a time, so its highest operation
+/// number distinguishes duplicates from new commands. All logged commands are writes and have the
+/// same outcome, so the outcome is not stored.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 struct Session {
     client: NodeId,
@@ -62,13 +65,13 @@ impl Replicated for Store {
 }
 
 impl Store {
-    /// The value of a register, 0 if never written.
+    /// Returns the value of a register, or 0 if it was never written.
     #[must_use]
     pub fn get(&self, key: Key) -> Value {
         self.registers.get(usize::from(key)).copied().unwrap_or(0)
     }
 
-    /// Whether a client's command, or a later one of it, was executed.
+    /// Returns true if this command, or a later command of the same client, was executed.
     #[must_use]
     pub fn executed(&self, id: OpId) -> bool {
         self.sessions
@@ -76,7 +79,7 @@ impl Store {
             .any(|session| session.client == id.client && id.number <= session.number)
     }
 
-    /// Executes a command once, however often it is applied. False if it was executed before.
+    /// Executes a command at most once. Returns false if it is a duplicate.
     pub fn apply(&mut self, command: &Command) -> bool {
         let Command { id, key, value } = *command;
         match self.sessions.binary_search_by_key(&id.client, |session| session.client) {

@@ -1,4 +1,4 @@
-//! The coordinator: an operation asks a read quorum, then tells a write quorum.
+//! The coordinator, which queries a read quorum and then stores a value at a write quorum.
 
 use super::{Abd, Copy, Note, Peer, Pending, Phase, Session, Turn, Version, WriteBack};
 use crate::store::client::{Key, Op, OpId, Outcome};

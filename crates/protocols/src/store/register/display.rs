@@ -1,4 +1,4 @@
-//! Copies, messages and states in words, for traces and narrators.
+//! Text formatting of values, messages and states, for traces and event logs.
 
 use super::{Copy, Note, Peer, State, Version};
 use std::fmt::{Display, Formatter, Result};
@@ -41,7 +41,7 @@ impl Display for Note {
     }
 }
 
-/// What it holds, and how much it coordinates.
+/// Formats the stored values and the number of operations in progress.
 impl Display for State {
     fn fmt(&self, f: &mut Formatter<'_>) -> Result {
         self.keys().try_for_each(|key| write!(f, "k{key} {}; ", self.copy(key)))?;

@@ -1,14 +1,14 @@
-//! What holds of an atomic register at every moment, as functions that judge all servers at once.
+//! The invariants of an atomic register, as functions that check all servers together.
 //!
-//! A server that is down is given the benefit of the doubt: nobody sees its disk.
+//! The disk of a server that is down is not visible, so such a server is assumed to satisfy them.
 
 use super::{Abd, FORGED, State};
 use machine::{NodeId, NodeSet};
 
-/// A property of all servers together; `None` is one that is down.
+/// An invariant over the states of all servers. `None` represents a server that is down.
 pub type Invariant = crate::invariant::Invariant<fn(&Abd, &[Option<&State>]) -> Option<String>>;
 
-/// A version is of one write.
+/// Each version has exactly one value.
 pub const ONE_VALUE: Invariant = Invariant {
     id: "one-value",
     name: "One value a version",
@@ -16,7 +16,8 @@ pub const ONE_VALUE: Invariant = Invariant {
     falls: one_value,
 };
 
-/// No later read can miss what was answered.
+/// The value of every completed operation, or a newer one, is stored at a write quorum. No later
+/// read can miss it.
 pub const ANSWERS_ARE_STORED: Invariant = Invariant {
     id: "answers-are-stored",
     name: "Answers are stored",
@@ -25,7 +26,7 @@ pub const ANSWERS_ARE_STORED: Invariant = Invariant {
     falls: answers_are_stored,
 };
 
-/// Nobody believes liars.
+/// No server stores or returns a value that a Byzantine server forged.
 pub const NOTHING_FORGED: Invariant = Invariant {
     id: "nothing-forged",
     name: "Nothing forged",
@@ -33,10 +34,11 @@ pub const NOTHING_FORGED: Invariant = Invariant {
     falls: nothing_forged,
 };
 
-/// All of them.
+/// All three invariants.
 pub const ALL: [&Invariant; 3] = [&ONE_VALUE, &ANSWERS_ARE_STORED, &NOTHING_FORGED];
 
-/// [`ONE_VALUE`]: do two servers hold different values of one version?
+/// Checks [`ONE_VALUE`]. Returns an explanation if two servers hold different values for one
+/// version.
 pub fn one_value(_: &Abd, servers: &[Option<&State>]) -> Option<String> {
     let all = (0..).map(NodeId).zip(servers).filter_map(|(at, state)| Some((at, (*state)?)));
     let copies =
@@ -50,7 +52,8 @@ pub fn one_value(_: &Abd, servers: &[Option<&State>]) -> Option<String> {
     })
 }
 
-/// [`ANSWERS_ARE_STORED`]: is there an operation whose copy too few servers hold?
+/// Checks [`ANSWERS_ARE_STORED`]. Returns an explanation if no write quorum holds the version of a
+/// completed operation or a newer one.
 pub fn answers_are_stored(abd: &Abd, servers: &[Option<&State>]) -> Option<String> {
     let sessions = servers.iter().flatten().flat_map(|state| &state.disk.sessions);
     let answered = sessions.filter(|session| session.outcome.is_some());
@@ -70,7 +73,7 @@ pub fn answers_are_stored(abd: &Abd, servers: &[Option<&State>]) -> Option<Strin
     })
 }
 
-/// [`NOTHING_FORGED`]: was a lie returned or stored?
+/// Checks [`NOTHING_FORGED`]. Returns an explanation if the forged value was returned or stored.
 pub fn nothing_forged(_: &Abd, servers: &[Option<&State>]) -> Option<String> {
     let mut all = (0..).map(NodeId).zip(servers).filter_map(|(at, state)| Some((at, (*state)?)));
     all.find_map(|(at, state)| {

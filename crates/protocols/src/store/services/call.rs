@@ -1,4 +1,4 @@
-//! The way of a request down the graph, and of its answer back up.
+//! The path of a request down the service graph, and of its response back up.
 
 use super::{
     Capsule, Entry, Flag, KEYS, Note, PATIENCE, Peer, Role, Service, Services, Timer, Token,
@@ -13,7 +13,8 @@ use std::ops::RangeInclusive;
 /// A request at one service.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Call {
-    /// The services passed, counted from 1, in four bits each; the lowest is this one.
+    /// The services on the call's path, numbered from 1, in four bits each. The lowest four bits
+    /// are the current service.
     path: u64,
     op: Op,
     key: OpId,
@@ -21,7 +22,7 @@ pub(super) struct Call {
     anonymous: bool,
     /// The services that fail for this request, as bits.
     down: u16,
-    /// How many of its own calls have failed.
+    /// The number of this service's downstream calls that have failed.
     failed: u8,
 }
 
@@ -55,7 +56,7 @@ impl Call {
     }
 }
 
-/// An outcome, with the store that it is from and the position there.
+/// An outcome, with the store that produced it and the session token.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Answer {
     outcome: Outcome,
@@ -262,7 +263,8 @@ impl<'a> Turn<'a, Services> {
     }
 }
 
-/// Takes a store's effects, and keeps its answers for the services that called it.
+/// The adapter for a store's effects. It collects the responses for the services that called the
+/// store.
 pub(super) struct Part<'a, 'b> {
     pub out: &'a mut (dyn Out<Services> + 'b),
     pub store: u8,

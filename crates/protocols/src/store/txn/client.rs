@@ -1,36 +1,36 @@
-//! Clients: they send whole transactions, and read snapshots.
+//! Clients, which submit whole transactions and read snapshots.
 
 use super::message::{Call, Decision, Message, OPS_MAX, Ops, Reads, Snapshot, Transaction, writes};
 use super::{Clocks, Note, Out, Outcome, Stamp, Timer, Transactions};
 use crate::store::client::{Key, Op, OpId, Pace, QUEUE_MAX, Value};
 use machine::{Event, NodeId, Ratio, Time};
 
-/// What the clients do.
+/// The number and the behavior of the clients.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Workload {
-    /// How many clients there are.
+    /// The number of clients.
     pub clients: u8,
-    /// How many keys they use, at most 64.
+    /// The number of keys, at most 64.
     pub keys: u8,
-    /// The most operations of one transaction, at most [`OPS_MAX`].
+    /// The maximum number of operations in a transaction, at most [`OPS_MAX`].
     pub ops: u8,
-    /// How many transactions only read, and read a snapshot.
+    /// The fraction of transactions that are read-only snapshots.
     pub snapshots: Ratio,
-    /// How old snapshots are that replicas of the client's own region answer; none if they are fresh, and
-    /// leaders answer.
+    /// The staleness of snapshots, which replicas in the client's region then serve. With `None`,
+    /// snapshots are fresh and leaders serve them.
     pub stale: Option<Time>,
-    /// When the next transaction comes.
+    /// The rule for starting the next transaction.
     pub pace: Pace,
-    /// How long a client waits at its start, so that the servers can make ready.
+    /// The initial delay of a client, which gives the servers time to start.
     pub begin: Time,
-    /// How long it waits for an answer before it asks the next server.
+    /// The timeout after which a client tries the next server.
     pub timeout: Time,
-    /// How often a transaction is tried, whether nobody answers or it is aborted.
+    /// The maximum number of attempts at a transaction, counting both timeouts and aborts.
     pub attempts: u8,
 }
 
 impl Workload {
-    /// Four clients that do one transaction after another.
+    /// Creates a workload of four clients that run transactions in a closed loop.
     #[must_use]
     pub fn new() -> Self {
         Self {
@@ -53,7 +53,7 @@ impl Default for Workload {
     }
 }
 
-/// A client. It has one transaction at a time.
+/// The state of a client. A client runs one transaction at a time.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Client {
     number: u32,
@@ -69,20 +69,20 @@ struct Pending {
     all: Transaction,
     code: u32,
     tries: u8,
-    /// Of a snapshot: its timestamp, and up to where others may be older.
+    /// For a snapshot, its timestamp and the end of its uncertainty interval.
     at: Option<(Stamp, Stamp)>,
-    /// What the shards of a snapshot have answered.
+    /// The results that the shards of a snapshot have returned.
     parts: Vec<(u8, Reads)>,
 }
 
 impl Client {
-    /// The transaction it waits for.
+    /// Returns the transaction in progress.
     #[must_use]
     pub fn pending(&self) -> Option<&Transaction> {
         Some(&self.pending.as_ref()?.all)
     }
 
-    /// How many transactions it has begun.
+    /// Returns the number of transactions that the client has started.
     #[must_use]
     pub fn begun(&self) -> u32 {
         self.number

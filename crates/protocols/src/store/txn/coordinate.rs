@@ -1,7 +1,8 @@
-//! What the coordinator of a transaction does: two-phase commit, with its decision in its group's log.
+//! The coordinator's side of two-phase commit, with the decision stored in its shard's Raft log.
 //!
-//! A decision, to abort as well as to commit, is logged before anybody hears of it. So whoever asks later
-//! is told the same, and a coordinator that does not know a transaction decides to abort it.
+//! The coordinator logs every decision, whether commit or abort, before it announces it. Later
+//! inquiries therefore get the same answer. A coordinator that is asked about an unknown
+//! transaction decides to abort it.
 
 use super::lead::{Lead, Server};
 use super::message::{Call, Decision, Reads, Transaction};
@@ -9,50 +10,50 @@ use super::{Note, Out, Record, Stamp, Transactions};
 use crate::store::client::OpId;
 use machine::{NodeId, Time};
 
-/// A transaction as its coordinator sees it.
+/// The coordinator's state for one transaction.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Coordination {
     all: Transaction,
     votes: Vec<Vote>,
     stage: Stage,
-    /// How often it has asked again.
+    /// The number of retries so far.
     again: u8,
 }
 
-/// A shard's answer: its timestamp and its reads.
+/// A shard's vote: its prepare timestamp and its read results.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 struct Vote {
     shard: u8,
     cast: Option<(Stamp, Reads)>,
 }
 
-/// How far a coordinator is.
+/// The coordinator's progress with a transaction.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Stage {
-    /// It waits until all parts are prepared.
+    /// The coordinator waits for all shards to prepare.
     Gathers,
-    /// The decision is on its way into the log.
+    /// The decision is being replicated in the log.
     Logs,
-    /// It is there, and its timestamp is not past yet.
+    /// The decision is logged, and the commit wait is in progress.
     Waits,
-    /// All have been told.
+    /// The decision has been sent to the client and all participants.
     Told,
 }
 
 impl Coordination {
-    /// The transaction.
+    /// Returns the transaction.
     #[must_use]
     pub fn transaction(&self) -> &Transaction {
         &self.all
     }
 
-    /// How far it is.
+    /// Returns the coordinator's progress.
     #[must_use]
     pub fn stage(&self) -> Stage {
         self.stage
     }
 
-    /// The shards that it still waits for.
+    /// Returns the shards whose votes the coordinator still awaits.
     pub fn missing(&self) -> impl Iterator<Item = u8> + '_ {
         let votes = self.votes.iter().filter(|vote| vote.cast.is_none());
         votes.map(|vote| vote.shard).filter(|_| self.stage == Stage::Gathers)

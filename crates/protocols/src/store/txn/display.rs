@@ -1,4 +1,4 @@
-//! Messages and notes in words, for traces and narrators.
+//! Text formatting of messages and notes, for traces and event logs.
 
 use super::message::{Call, Decision, Message, Ops, Reads, Snapshot, Transaction};
 use super::{Note, Outcome, Record};
@@ -29,7 +29,7 @@ impl Display for Decision {
     }
 }
 
-/// `[1 2] []`, behind a space for each.
+/// A formatter for read results, such as `[1 2] []`, with a space before each list.
 struct Values<'a>(&'a Reads);
 
 impl Display for Values<'_> {

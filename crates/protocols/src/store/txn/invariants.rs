@@ -1,12 +1,12 @@
-//! What must hold at all times, by name, as functions over what each server has of its shard.
+//! The invariants of the transaction protocol, as functions over the servers' shard states.
 
 use super::{Server, Stamp};
 use crate::store::client::OpId;
 
-/// A property of a server, beside all that are up.
+/// An invariant that compares one server with all running servers.
 pub type Invariant = crate::invariant::Invariant<fn(&Server, &[&Server]) -> Option<String>>;
 
-/// All or nothing.
+/// Atomic commit: all shards reach the same decision for a transaction.
 pub const ATOMIC_COMMIT: Invariant = Invariant {
     id: "atomic-commit",
     name: "Atomic commit",
@@ -14,7 +14,7 @@ pub const ATOMIC_COMMIT: Invariant = Invariant {
     falls: atomic_commit,
 };
 
-/// Locks exclude.
+/// Mutual exclusion: conflicting transactions are never prepared at one shard at the same time.
 pub const EXCLUSION: Invariant = Invariant {
     id: "exclusion",
     name: "Two-phase locking",
@@ -22,7 +22,8 @@ pub const EXCLUSION: Invariant = Invariant {
     falls: exclusion,
 };
 
-/// A snapshot stays what it was.
+/// Closed timestamps: the versions up to a closed timestamp do not change, except through
+/// transactions that are already prepared.
 pub const CLOSED_TIMESTAMP: Invariant = Invariant {
     id: "closed-timestamp",
     name: "Closed timestamp",
@@ -31,10 +32,11 @@ pub const CLOSED_TIMESTAMP: Invariant = Invariant {
     falls: closed_timestamp,
 };
 
-/// All of them.
+/// All three invariants.
 pub const ALL: [&Invariant; 3] = [&ATOMIC_COMMIT, &EXCLUSION, &CLOSED_TIMESTAMP];
 
-/// [`ATOMIC_COMMIT`]: has another server another decision?
+/// Checks [`ATOMIC_COMMIT`]. Returns an explanation if another server has a different decision for
+/// a transaction.
 #[must_use]
 pub fn atomic_commit(at: &Server, others: &[&Server]) -> Option<String> {
     // What was decided long ago has been compared when it was new.
@@ -50,10 +52,10 @@ pub fn atomic_commit(at: &Server, others: &[&Server]) -> Option<String> {
     None
 }
 
-/// How many decisions of the youngest clients are looked at again after each step.
+/// The number of decisions, those with the highest ids, that are checked again after each step.
 const RECENT: usize = 64;
 
-/// [`EXCLUSION`]: do two prepared parts conflict?
+/// Checks [`EXCLUSION`]. Returns an explanation if two prepared transactions conflict.
 #[must_use]
 pub fn exclusion(at: &Server, _: &[&Server]) -> Option<String> {
     let prepared = at.store().prepared();
@@ -66,7 +68,8 @@ pub fn exclusion(at: &Server, _: &[&Server]) -> Option<String> {
     None
 }
 
-/// [`CLOSED_TIMESTAMP`]: has a server of the same shard, that has closed as much, other versions?
+/// Checks [`CLOSED_TIMESTAMP`]. Returns an explanation if another server of the shard has different
+/// versions up to a timestamp that both have closed.
 #[must_use]
 pub fn closed_timestamp(at: &Server, others: &[&Server]) -> Option<String> {
     for other in others.iter().filter(|other| other.shard == at.shard && other.me != at.me) {
@@ -86,34 +89,37 @@ pub fn closed_timestamp(at: &Server, others: &[&Server]) -> Option<String> {
     None
 }
 
-/// External consistency, judged from what clients note, in the order of true time: a transaction that begins
-/// after another has committed has the later timestamp (Corbett et al. 2012, section 4.1.2). Only those that
-/// write can be the earlier one: a snapshot's timestamp may still be to come when it ends.
+/// A checker for external consistency, which is given client events in true-time order. A
+/// transaction that starts after another has committed must have the later timestamp (Corbett et
+/// al. 2012, section 4.1.2). A snapshot never counts as the earlier transaction, because its
+/// timestamp may still be in the future when it ends.
 #[derive(Clone, Debug, Default)]
 pub struct ExternalConsistency {
-    /// The latest timestamp of those that have committed.
+    /// The committed transaction with the latest timestamp, excluding snapshots.
     last: Option<(Stamp, OpId)>,
     open: Vec<Open>,
 }
 
-/// A transaction under way.
+/// A transaction in progress.
 #[derive(Clone, Copy, Debug)]
 struct Open {
     id: OpId,
     snapshot: bool,
-    /// What had committed last when it began.
+    /// The latest committed transaction at the time that this one started.
     before: Option<(Stamp, OpId)>,
 }
 
 impl ExternalConsistency {
-    /// A transaction begins; what its client had under way will not end any more.
+    /// Records the start of a transaction, and discards the client's previous unfinished
+    /// transaction.
     pub fn begin(&mut self, id: OpId, snapshot: bool) {
         self.open.retain(|open| open.id.client != id.client);
         self.open.push(Open { id, snapshot, before: self.last });
         debug_assert!(self.open.len() <= usize::from(u8::MAX), "a client has one at a time");
     }
 
-    /// It ends, at this timestamp if it has committed. What is wrong, if that contradicts the order of time.
+    /// Records the end of a transaction, with its timestamp if it committed. Returns an explanation
+    /// if the timestamp violates external consistency.
     pub fn end(&mut self, id: OpId, committed: Option<Stamp>) -> Option<String> {
         let place = self.open.iter().position(|open| open.id == id)?;
         let Open { snapshot, before, .. } = self.open.swap_remove(place);

@@ -1,25 +1,26 @@
-//! How long transactions take, as functions of round trips: without faults, and when nobody waits for locks.
+//! Closed-form latencies of transactions, without faults or lock contention.
 
 use machine::Time;
 
-/// A shard as seen from where it is asked.
+/// The round trips that determine a shard's latency for one caller.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Shard {
-    /// The round trip to its leader.
+    /// The round trip from the caller to the shard's leader.
     pub to: Time,
     /// The leader's round trip to its quorum ([`quorum`]).
     pub quorum: Time,
 }
 
 impl Shard {
-    /// How long its leader takes to log something and answer.
+    /// Returns the time for a request that the leader must log before it responds.
     #[must_use]
     pub fn logged(self) -> Time {
         self.to + self.quorum
     }
 }
 
-/// The round trip of a leader to the nearest majority: the ⌊n/2⌋-th smallest of those to the n - 1 others.
+/// Returns a leader's round trip to its nearest majority: the ⌊n/2⌋-th smallest of its round trips
+/// to the other n - 1 servers.
 #[must_use]
 pub fn quorum(to_others: &[Time]) -> Time {
     let mut others = to_others.to_vec();
@@ -27,16 +28,17 @@ pub fn quorum(to_others: &[Time]) -> Time {
     others.len().div_ceil(2).checked_sub(1).map_or(Time::ZERO, |nearest| others[nearest])
 }
 
-/// A transaction with locks, from a client that sees the coordinator as `from_client`; the participants are as
-/// the coordinator sees them. While the decision is logged, its timestamp passes: with clocks that are wrong
-/// by at most `uncertainty`, that takes twice as long as that. None is waited for with hybrid clocks.
+/// Returns the latency of a transaction that takes locks. `from_client` is the coordinator as seen
+/// from the client, and `participants` are the other shards as seen from the coordinator. The
+/// commit wait takes twice the clock `uncertainty` and overlaps with logging the decision. Hybrid
+/// logical clocks have no commit wait, so pass zero for them.
 #[must_use]
 pub fn update(from_client: Shard, participants: &[Shard], uncertainty: Time) -> Time {
     let prepared = participants.iter().map(|shard| shard.logged()).max().unwrap_or_default();
     from_client.to + prepared + from_client.quorum.max(uncertainty * 2)
 }
 
-/// A fresh snapshot of some shards, as the client sees them.
+/// Returns the latency of a fresh snapshot of the given shards, as seen from the client.
 #[must_use]
 pub fn snapshot(shards: &[Shard]) -> Time {
     shards.iter().map(|shard| shard.logged()).max().unwrap_or_default()

@@ -1,4 +1,4 @@
-//! A server of a shard: it replicates the log, and what more it does while it leads.
+//! A server of a shard, which replicates the log and has additional duties while it is the leader.
 
 use super::coordinate::Coordination;
 use super::locks::Locks;
@@ -10,39 +10,40 @@ use crate::store::raft::{self, Raft, Term};
 use machine::{NodeId, Time};
 use std::ops::RangeInclusive;
 
-/// A server while it is up.
+/// The state of a running server.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Server {
     pub(super) me: NodeId,
     pub(super) shard: u8,
     pub(super) raft: raft::State<Shard>,
-    /// For each shard whom it takes for the leader.
+    /// The presumed leader of each shard.
     pub(super) leaders: Vec<NodeId>,
     pub(super) lead: Lead,
     pub(super) snapshots: Vec<Waiting>,
-    /// The latest timestamp that a message brought; with hybrid logical clocks only.
+    /// The latest timestamp received in a message. Used only with hybrid logical clocks.
     pub(super) heard: Stamp,
 }
 
-/// What a leader knows that is in no log. It is gone with the leadership.
+/// A leader's volatile state. It is not logged, and is discarded when the leadership ends.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Lead {
-    /// The term in which it leads; 0 if it does not.
+    /// The term of the leadership, or 0 if the server is not the leader.
     pub(super) term: Term,
-    /// The latest timestamp it has given away.
+    /// The latest timestamp that the leader has assigned.
     pub(super) last: Stamp,
     pub(super) locks: Locks,
     pub(super) coordinated: Vec<Coordination>,
 }
 
 impl Lead {
-    /// Who holds locks and who waits for them.
+    /// Returns the lock table.
     #[must_use]
     pub fn locks(&self) -> &Locks {
         &self.locks
     }
 
-    /// The transactions that it decides, and the last one of each client that it has decided.
+    /// Returns the transactions that this leader is coordinating, and the last decided transaction
+    /// of each client.
     #[must_use]
     pub fn coordinated(&self) -> &[Coordination] {
         &self.coordinated
@@ -60,13 +61,13 @@ impl Server {
         Self { me, shard, raft, leaders, lead, snapshots, heard }
     }
 
-    /// Its name.
+    /// Returns the server's node id.
     #[must_use]
     pub fn me(&self) -> NodeId {
         self.me
     }
 
-    /// It as a server of its Raft group.
+    /// Returns the server's Raft state.
     #[must_use]
     pub fn raft(&self) -> &raft::State<Shard> {
         &self.raft
@@ -76,13 +77,13 @@ impl Server {
         self.raft
     }
 
-    /// What it has of its shard.
+    /// Returns the server's replica of its shard.
     #[must_use]
     pub fn store(&self) -> &Shard {
         self.raft.store()
     }
 
-    /// What it does as a leader, if it leads.
+    /// Returns the leader state, if this server is the leader.
     #[must_use]
     pub fn lead(&self) -> Option<&Lead> {
         Some(&self.lead).filter(|lead| lead.term > 0)
@@ -98,7 +99,8 @@ impl Server {
     }
 }
 
-/// What a Raft group takes in of the effects of all: it knows its servers as A, B, C, ...
+/// The adapter for a Raft group's effects. It translates the group's local node ids, which start at
+/// 0, into those of the whole system.
 pub(super) struct Group<'a> {
     out: &'a mut Out,
     first: u8,

@@ -1,37 +1,39 @@
 //! The lock table of a shard's leader: two-phase locking with wound-wait.
 //!
-//! A part gets all its locks at once or waits. It waits for those that are older and for those that hold
-//! what it needs; a younger one that holds it is wounded: its coordinator is asked to abort it, which it
-//! does if it can. So nobody waits for ever for one who waits: of those in a circle the oldest would have
-//! wounded the next (Rosenkrantz, Stearns and Lewis, TODS 3(2), 1978).
+//! A transaction acquires all of its locks on a shard at once, or waits. It waits for conflicting
+//! transactions that are older or that hold their locks. A younger holder is wounded: its
+//! coordinator is asked to abort it, and does so unless it has already decided. This prevents
+//! deadlock, because the oldest transaction in a cycle would have wounded the next one
+//! (Rosenkrantz, Stearns and Lewis, TODS 3(2), 1978).
 
 use super::message::Transaction;
 use crate::store::client::OpId;
 
-/// A part that holds its locks or waits for them.
+/// A transaction's granted or waiting request for its locks on one shard.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Claim {
-    /// The part.
+    /// The shard's part of the transaction.
     pub part: Transaction,
-    /// Whether it has its locks.
+    /// True if the locks are granted.
     pub holds: bool,
-    /// Whether its coordinator was told that it is prepared; that is said again from time to time.
+    /// True if the coordinator was notified that the part is prepared. The flag is cleared
+    /// periodically so that the message is resent.
     pub told: bool,
-    /// Whether an older one needs what it holds.
+    /// True if an older transaction needs these locks.
     pub wounded: bool,
-    /// Whether its coordinator was told of that.
+    /// True if the coordinator was notified of the wound.
     pub warned: bool,
 }
 
-/// All claims of a shard, the oldest first. It is not logged: a new leader makes it anew from what is
-/// prepared, and transactions that were not have lost nothing but time.
+/// The lock requests of a shard, oldest first. The table is not logged. A new leader rebuilds it
+/// from the prepared transactions, and unprepared transactions lose only time.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Locks {
     claims: Vec<Claim>,
 }
 
 impl Locks {
-    /// The claims, the oldest first.
+    /// Returns the lock requests, oldest first.
     #[must_use]
     pub fn claims(&self) -> &[Claim] {
         &self.claims
@@ -41,7 +43,7 @@ impl Locks {
         &mut self.claims
     }
 
-    /// Whether a transaction has a claim here.
+    /// Returns true if the transaction holds or awaits locks here.
     #[must_use]
     pub fn contains(&self, id: OpId) -> bool {
         self.claims.iter().any(|claim| claim.part.id == id)
@@ -88,7 +90,7 @@ impl Locks {
         None
     }
 
-    /// Whether no two holders conflict.
+    /// Returns true if no two lock holders conflict.
     #[must_use]
     pub fn exclusive(&self) -> bool {
         let held = || self.claims.iter().filter(|claim| claim.holds).map(|claim| claim.part);

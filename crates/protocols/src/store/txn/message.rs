@@ -1,4 +1,4 @@
-//! Transactions, and what is said about them.
+//! Transactions and the messages of the transaction protocol.
 
 use super::{Shard, Stamp};
 use crate::store::client::{Key, Op, OpId, Value};
@@ -6,7 +6,7 @@ use crate::store::raft;
 use machine::{NodeId, Time};
 use std::ops::Deref;
 
-/// The most operations of a transaction, as in Jepsen's workloads.
+/// The maximum number of operations in a transaction, as in Jepsen's workloads.
 pub const OPS_MAX: usize = 4;
 
 /// The operations of a transaction, in order.
@@ -17,7 +17,7 @@ pub struct Ops {
 }
 
 impl FromIterator<Op> for Ops {
-    /// At most [`OPS_MAX`] of them.
+    /// Collects at most [`OPS_MAX`] operations and drops the rest.
     fn from_iter<I: IntoIterator<Item = Op>>(ops: I) -> Self {
         let mut all = Self { len: 0, list: [Op::Read(0); OPS_MAX] };
         for (place, op) in all.list.iter_mut().zip(ops) {
@@ -37,7 +37,7 @@ impl Deref for Ops {
 }
 
 impl Ops {
-    /// Whether one cannot run beside the other: they share a key, and one writes it.
+    /// Returns true if the two lists share a key that at least one of them writes.
     #[must_use]
     pub fn conflict(&self, other: &Self) -> bool {
         let conflict = |a: &Op, b: &Op| key(*a) == key(*b) && (writes(*a) || writes(*b));
@@ -45,103 +45,106 @@ impl Ops {
     }
 }
 
-/// What an operation is about.
+/// Returns the key of an operation.
 #[must_use]
 pub fn key(op: Op) -> Key {
     let (Op::Read(key) | Op::Write(key, _)) = op;
     key
 }
 
-/// Whether an operation changes its key.
+/// Returns true if the operation is a write.
 #[must_use]
 pub fn writes(op: Op) -> bool {
     matches!(op, Op::Write(..))
 }
 
-/// A transaction, or the part of it that one shard has.
+/// A transaction, or the part of it that belongs to one shard.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Transaction {
-    /// When its client first tried it, by the client's clock: who is older has precedence.
+    /// The time of the first attempt, on the client's clock. Older transactions have priority.
     pub age: Time,
-    /// Whose it is, and which of theirs.
+    /// The id of the transaction.
     pub id: OpId,
-    /// The shard that decides.
+    /// The shard that coordinates the transaction.
     pub coordinator: u8,
-    /// What it does.
+    /// The operations, in order.
     pub ops: Ops,
 }
 
-/// For each read of a transaction, in order, what it read: a whole list, or the value of a register,
-/// if it has one.
+/// The results of a transaction's reads, in order. Each result is a whole list, or at most one
+/// value for a register.
 pub type Reads = Vec<Vec<Value>>;
 
-/// How a transaction ended.
+/// The coordinator's decision on a transaction.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Decision {
-    /// It took effect at this timestamp.
+    /// The transaction committed at this timestamp.
     Committed(Stamp),
-    /// It did not, and never will.
+    /// The transaction aborted and will never take effect.
     Aborted,
 }
 
-/// A message.
+/// A message between processes.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Message {
-    /// Between the servers of one shard.
+    /// A Raft message between the servers of one shard.
     Raft(raft::Message<Shard>),
-    /// About transactions.
+    /// A message of the transaction protocol.
     Call {
-        /// Who said it first: a server that does not lead its shard passes it on, once.
+        /// The original sender. A follower forwards the call to its leader, at most once.
         by: NodeId,
-        /// Its hybrid logical clock, if it has one.
+        /// The sender's hybrid logical clock, or zero if such clocks are not in use.
         now: Stamp,
-        /// What it says.
+        /// The payload.
         call: Call,
     },
 }
 
-/// What clients and leaders of shards say to each other.
+/// The payload of a message between clients and shards, or between shard leaders.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Call {
-    /// From a client to the coordinator: run this.
+    /// A client asks the coordinator to run a transaction.
     Begin(Transaction),
-    /// From the coordinator to a participant: prepare your part.
+    /// The coordinator asks a participant to prepare its part.
     Prepare(Transaction),
-    /// Back: it is prepared, and read this. Said again until the participant hears the decision.
+    /// A participant's vote to commit. It is resent until the participant learns the decision.
     Prepared {
-        /// Which.
+        /// The id of the transaction.
         id: OpId,
-        /// The participant's timestamp: the transaction's must be later.
+        /// The prepare timestamp. The commit timestamp must be later.
         at: Stamp,
-        /// What its part read.
+        /// The results of the participant's reads.
         reads: Reads,
     },
-    /// From a participant to the coordinator: an older transaction needs its locks, or it cannot be
-    /// prepared any more.
+    /// A participant asks the coordinator to abort. Either an older transaction needs the locks, or
+    /// the part can no longer be prepared.
     Wound(OpId),
-    /// From the coordinator to a participant.
+    /// The coordinator sends its decision to a participant.
     Decided(OpId, Decision),
-    /// From the coordinator to the client, with what was read, if that is still known.
+    /// The coordinator sends its decision to the client, with the read results if it still has
+    /// them.
     Ended(OpId, Decision, Option<Reads>),
-    /// From a client: read this as of a timestamp.
+    /// A client requests a snapshot read.
     Read(Snapshot),
-    /// Back: what the shard read as of that timestamp.
+    /// A shard returns the results of a snapshot read at this timestamp.
     Values(OpId, Stamp, Reads),
-    /// Back: there is a value of this timestamp, and it may have been there when the client began.
+    /// A shard asks the client to restart at this timestamp. It has a value with that timestamp,
+    /// which may have been written before the snapshot began.
     Restart(OpId, Stamp),
 }
 
-/// The part that one shard has in a read-only transaction.
+/// The part of a read-only transaction that belongs to one shard.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Snapshot {
-    /// Whose it is, and which of theirs.
+    /// The id of the transaction.
     pub id: OpId,
-    /// Its reads.
+    /// The reads on this shard.
     pub ops: Ops,
-    /// The timestamp as of which they read.
+    /// The timestamp to read at.
     pub at: Stamp,
-    /// Up to where values may be older than the transaction, whatever their timestamps say.
+    /// The end of the uncertainty interval. A value with a timestamp up to this one may have been
+    /// written before the transaction began.
     pub uncertain: Stamp,
-    /// Whether only the leader may answer; else any replica that has all up to the timestamp.
+    /// True if only the leader may answer. Otherwise any replica that has closed the timestamp may.
     pub fresh: bool,
 }

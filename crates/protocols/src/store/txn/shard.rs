@@ -1,4 +1,4 @@
-//! What the servers of a shard replicate: versions of its keys, and the transactions it takes part in.
+//! The replicated state of a shard: the versions of its keys and the status of its transactions.
 
 use super::Stamp;
 use super::message::{Decision, Ops, Reads, Transaction, key};
@@ -6,18 +6,19 @@ use crate::consensus::two_phase_commit::Phase;
 use crate::store::client::{Key, Op, OpId, Value};
 use crate::store::raft::{Logged, Replicated};
 
-/// A record in the log of a shard. Of those about one transaction the first decision counts.
+/// A record in the log of a shard. Only the first decision for a transaction takes effect.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Record {
-    /// The shard has locked what its part needs, and waits for the coordinator.
+    /// The shard has acquired the locks for its part, and awaits the coordinator's decision.
     Prepare(Transaction, Stamp),
-    /// The part took effect.
+    /// The part committed at this timestamp.
     Commit(Transaction, Stamp),
-    /// It never will.
+    /// The transaction aborted.
     Abort(OpId),
-    /// No transaction that prepares or commits here later gets a timestamp up to this one.
+    /// A closed timestamp. Every timestamp that the shard assigns later is higher.
     Close {
-        /// For whose snapshot; the leader's own name if it is for nobody's.
+        /// The snapshot that caused the record, or an id with the leader as client for a periodic
+        /// close.
         by: OpId,
         /// The timestamp.
         at: Stamp,
@@ -37,8 +38,8 @@ impl Logged for Record {
     }
 }
 
-/// The replicated state of a shard. It keeps every version and every decision: any moment of the past can
-/// be read, and whoever asks again is answered again.
+/// The replicated state of a shard. It keeps every version and every decision, so that any past
+/// timestamp can be read and every retry gets the same answer.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Shard {
     /// For each key, in order of their timestamps, the elements of a list or the values of a register.
@@ -55,26 +56,26 @@ const _: () = assert!(
 );
 
 impl Shard {
-    /// The parts that are prepared and wait for their coordinator, with their timestamps.
+    /// Returns the prepared parts that await a decision, with their prepare timestamps.
     #[must_use]
     pub fn prepared(&self) -> &[(Transaction, Stamp)] {
         &self.prepared
     }
 
-    /// The transactions that ended here, in order of their ids.
+    /// Returns the decided transactions, sorted by id.
     #[must_use]
     pub fn decisions(&self) -> &[(OpId, Decision)] {
         &self.decisions
     }
 
-    /// How a transaction ended, if it did.
+    /// Returns the decision for a transaction, if the shard has logged one.
     #[must_use]
     pub fn decision(&self, id: OpId) -> Option<Decision> {
         let found = self.decisions.binary_search_by_key(&id, |(id, _)| *id).ok()?;
         Some(self.decisions[found].1)
     }
 
-    /// What the shard is to a transaction.
+    /// Returns the shard's two-phase commit phase for a transaction.
     #[must_use]
     pub fn phase(&self, id: OpId) -> Phase {
         match self.decision(id) {
@@ -85,32 +86,34 @@ impl Shard {
         }
     }
 
-    /// The timestamp up to which nothing new can happen, but for what is prepared.
+    /// Returns the closed timestamp. Only transactions that are already prepared can still commit
+    /// at or below it.
     #[must_use]
     pub fn closed(&self) -> Stamp {
         self.closed
     }
 
-    /// The latest timestamp of any record.
+    /// Returns the latest timestamp of any record.
     #[must_use]
     pub fn newest(&self) -> Stamp {
         self.newest
     }
 
-    /// The keys that may have versions: all below this one.
+    /// Returns an exclusive upper bound on the keys that have versions.
     #[must_use]
     pub fn keys(&self) -> Key {
         self.versions.len() as Key
     }
 
-    /// All versions of a key, in order of their timestamps.
+    /// Returns all versions of a key in timestamp order.
     #[must_use]
     pub fn versions(&self, key: Key) -> &[(Stamp, Value)] {
         self.versions.get(usize::from(key)).map_or(&[], Vec::as_slice)
     }
 
-    /// What the reads of `ops` see of the versions up to `at` and of the writes among them: whole lists, or
-    /// only the last value of each.
+    /// Returns the results of the reads in `ops`. Each read sees the versions up to `at` and the
+    /// earlier writes in `ops`. It returns the whole list if `lists` is true, and otherwise only
+    /// the last value.
     #[must_use]
     pub fn read(&self, ops: &Ops, at: Stamp, lists: bool) -> Reads {
         let read = |(place, op): (usize, &Op)| {
@@ -129,7 +132,7 @@ impl Shard {
         ops.iter().enumerate().filter_map(read).collect()
     }
 
-    /// The latest timestamp, at most `limit`, of a version of the keys of `ops`.
+    /// Returns the latest timestamp up to `limit` among the versions of the keys in `ops`.
     #[must_use]
     pub fn latest(&self, ops: &Ops, limit: Stamp) -> Stamp {
         let of_key = |op: &Op| {
@@ -188,7 +191,7 @@ impl Replicated for Shard {
         }
     }
 
-    /// None: every write belongs to a transaction.
+    /// Returns `None`, because every write must belong to a transaction.
     fn write(_: OpId, _: Key, _: Value) -> Option<Record> {
         None
     }

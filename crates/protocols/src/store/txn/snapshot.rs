@@ -7,11 +7,11 @@ use crate::store::client::OpId;
 use crate::store::raft::Index;
 use machine::Time;
 
-/// A snapshot that a server is to read as soon as it can.
+/// A snapshot read that a server will answer as soon as it can.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Waiting {
     pub(super) snapshot: Snapshot,
-    /// The record that closes its timestamp, at a leader.
+    /// On a leader, the index of the record that closes the snapshot's timestamp.
     closes: Index,
 }
 

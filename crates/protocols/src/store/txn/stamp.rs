@@ -3,22 +3,22 @@
 pub use machine::Stamp;
 use machine::{Reading, Time};
 
-/// Where timestamps come from.
+/// The source of timestamps.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Clocks {
-    /// From clocks whose error is bounded: a timestamp is no earlier than true time, and nobody is told
-    /// of it before it is past (Corbett et al., OSDI 2012, section 4.1.2).
+    /// Clocks with bounded error. A timestamp is no earlier than true time, and is not revealed
+    /// until it has passed (Corbett et al., OSDI 2012, section 4.1.2).
     TrueTime {
-        /// Whether that wait is kept; without it, timestamps may contradict the order of time.
+        /// True if commit wait is enabled. Without it, timestamps may contradict real-time order.
         commit_wait: bool,
     },
-    /// From hybrid logical clocks: nobody waits, and a snapshot that meets a value which may be older than
-    /// itself starts again at the value's timestamp (Taft et al., SIGMOD 2020, section 3.3).
+    /// Hybrid logical clocks, without commit wait. A snapshot that finds a value in its uncertainty
+    /// interval restarts at that value's timestamp (Taft et al., SIGMOD 2020, section 3.3).
     Hybrid,
 }
 
 impl Clocks {
-    /// The time that a new timestamp is taken from.
+    /// Returns the physical time on which a new timestamp is based.
     #[must_use]
     pub fn time(self, clock: Reading) -> Time {
         match self {
@@ -27,7 +27,7 @@ impl Clocks {
         }
     }
 
-    /// How long the clock must run until all may know of a timestamp; zero if they may.
+    /// Returns the remaining commit wait for a timestamp, or zero if the timestamp may be revealed.
     #[must_use]
     pub fn wait(self, stamp: Stamp, clock: Reading) -> Time {
         if self != (Self::TrueTime { commit_wait: true }) || clock.earliest() > stamp.time {
@@ -36,8 +36,9 @@ impl Clocks {
         stamp.time - clock.earliest() + Time::us(1)
     }
 
-    /// Up to where a value may have been there when a snapshot at `at` began, though its timestamp is
-    /// later: two clocks differ by the errors of both.
+    /// Returns the end of the uncertainty interval of a snapshot at `at`. A value with a timestamp
+    /// in that interval may have been written before the snapshot began, because two clocks can
+    /// differ by the sum of their errors.
     #[must_use]
     pub fn uncertain(self, at: Stamp, clock: Reading) -> Stamp {
         match self {

@@ -1,4 +1,4 @@
-//! What is remembered of a run, to judge it by.
+//! Ghost state: the history of a run that Raft's invariants need.
 
 use super::{ALL, Invariant, Violation};
 use crate::store::raft::{Index, Role, State, Term};
@@ -13,11 +13,11 @@ const ENTRIES_MAX: usize = 1024;
 const VOTES_MAX: usize = 256;
 const ENTRIES_TIDY: usize = 128;
 
-/// The servers of a system at one moment.
+/// A view of all servers of a system at one point in time.
 pub trait Servers {
-    /// How many there are.
+    /// Returns the number of servers.
     fn count(&self) -> u8;
-    /// One server's state, while it is up.
+    /// Returns the state of a server, or `None` if it is down.
     fn get(&self, at: NodeId) -> Option<&State>;
 }
 
@@ -37,15 +37,15 @@ pub struct Ghost {
     seen: Vec<Seen>,
     leaders: VecDeque<(Term, NodeId)>,
     votes: VecDeque<Vote>,
-    /// Checksums of the log up to each committed index from `start` on; none where the entry was
-    /// compacted away in the step that committed it (a later one covers it).
+    /// The checksum of the log up to each committed index, from `start` on. It is `None` if the
+    /// entry was compacted in the step that committed it. A later checksum covers that entry.
     digests: VecDeque<Option<NonZeroU64>>,
     start: Index,
     /// Each term in which something was committed, and the first index committed in it.
     eras: VecDeque<(Term, Index)>,
 }
 
-/// A server as last seen.
+/// The state of a server when it was last observed.
 #[derive(Clone, Copy, Debug, Default)]
 struct Seen {
     version: Option<u32>,
@@ -58,14 +58,14 @@ struct Seen {
     lost: Option<Lost>,
 }
 
-/// What was on a disk that was lost.
+/// The term and the last log index on a disk that was lost.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Lost {
     pub(super) term: Term,
     pub(super) last: Index,
 }
 
-/// A vote, as it was given.
+/// A vote that was cast.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 struct Vote {
     term: Term,
@@ -74,8 +74,9 @@ struct Vote {
 }
 
 impl Ghost {
-    /// Shows it server `at` after a step, a crash or a restart of it alone. All properties that
-    /// fall, in the thesis' order. Takes no time if nothing that matters has changed.
+    /// Observes server `at` after it alone has taken a step, crashed or restarted. Returns all
+    /// violated properties in the order of the thesis. The call returns immediately if no relevant
+    /// state has changed.
     pub fn observe_at(&mut self, at: NodeId, servers: &dyn Servers) -> Vec<Violation> {
         if self.seen.len() <= at.index() {
             self.seen.resize(at.index() + 1, Seen::default());

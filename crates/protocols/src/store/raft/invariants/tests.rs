@@ -1,5 +1,5 @@
-//! States that no run of Raft reaches, so that each invariant is seen to fall. (The scripts under
-//! `tests/` show those that a lost disk brings down.)
+//! Tests that each invariant detects a violation, using states that no run of Raft can reach. The
+//! scripts under `tests/` cover the violations that a lost disk causes.
 
 use super::*;
 use crate::store::client::{OpId, Server};
