@@ -47,7 +47,7 @@ impl Source {
                  cities, not data centres."
             }
             Self::Illustrative => "Illustrative round-trip times, not measured.",
-            Self::Pasted => "Round-trip times that you gave.",
+            Self::Pasted => "Round-trip times that you provided.",
         }
     }
 }

@@ -42,7 +42,8 @@ impl Matrix {
     /// Reads the same, and believes what it says.
     pub(crate) fn read(text: &str) -> (Option<Self>, Vec<String>) {
         let Some(table) = Table::read(text) else {
-            let what = "This is no table of round-trip times: the first row and the first column must name the same regions.";
+            let what = "This is not a table of round-trip times: the first row and the first \
+                        column must name the same regions.";
             return (None, vec![what.to_owned()]);
         };
         let mut issues = Vec::new();
@@ -62,7 +63,8 @@ impl Matrix {
         let (rtt, floor) = (self.rtt(from, to), floor(from, to)?.as_us() / 1_000);
         let [from, to] = [from, to].map(|at| &self.regions()[at].name);
         Some(format!(
-            "{from} to {to}: light takes {floor} ms there and back, and {rtt} ms is less. Are these one-way delays?"
+            "{from} to {to}: {rtt} ms is less than the {floor} ms that light needs for the round \
+             trip. Are these one-way delays?"
         ))
     }
 }
@@ -84,7 +86,8 @@ fn pairs(table: &Table, issues: &mut Vec<String>) -> Pairs {
     }
     if names.len() > REGIONS_MAX {
         let count = names.len();
-        issues.push(format!("Of {count} regions the first {REGIONS_MAX} are kept."));
+        issues
+            .push(format!("The table has {count} regions; only the first {REGIONS_MAX} are used."));
         names.truncate(REGIONS_MAX);
     }
     let mut rtts = vec![vec![None; names.len()]; names.len()];
@@ -95,8 +98,9 @@ fn pairs(table: &Table, issues: &mut Vec<String>) -> Pairs {
             };
             match milliseconds(cell) {
                 Ok(rtt) if rtts[from][to].is_none() => rtts[from][to] = rtt,
-                Ok(_) => issues
-                    .push(format!("Row {row}, column {column} is there twice: the first counts.")),
+                Ok(_) => issues.push(format!(
+                    "Row {row}, column {column} appears twice; the first value is used."
+                )),
                 Err(why) => issues.push(format!("Row {row}, column {column}: \"{cell}\" {why}.")),
             }
         }
@@ -110,7 +114,9 @@ impl Pairs {
     pub fn complete(mut self, issues: &mut Vec<String>) -> Option<Matrix> {
         while let Some((at, other)) = self.least_known() {
             let [out, other] = [at, other].map(|at| self.names[at].clone());
-            issues.push(format!("Nothing is known between {other} and {out}: {out} is left out."));
+            issues.push(format!(
+                "There is no round-trip time between {other} and {out}, so {out} is left out."
+            ));
             self.names.remove(at);
             self.rtts.remove(at);
             for row in &mut self.rtts {
@@ -150,7 +156,7 @@ pub(crate) fn milliseconds(cell: &str) -> Result<Option<Rtt>, &'static str> {
     let (whole, part) = number.split_once(['.', ',']).unwrap_or((number, ""));
     let digits = |text: &str| text.bytes().all(|byte| byte.is_ascii_digit());
     if whole.is_empty() && part.is_empty() || !digits(whole) || !digits(part) {
-        return Err("is no number of milliseconds");
+        return Err("is not a number of milliseconds");
     }
     let whole: u32 = if whole.is_empty() { Ok(0) } else { whole.parse() }.unwrap_or(u32::MAX);
     if whole >= RTT_MAX_MS {

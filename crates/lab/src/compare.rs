@@ -16,7 +16,7 @@ pub enum Error {
     #[error(transparent)]
     NoDiagram(#[from] NoDiagram),
     /// They are of two diagrams.
-    #[error("{0} and {1} are two diagrams, and only runs of one can be compared")]
+    #[error("{0} and {1} are different diagrams; both runs must use the same diagram")]
     Apart(&'static str, &'static str),
 }
 
@@ -137,8 +137,8 @@ impl Compare {
         rows.extend(differing(&verdicts.map(Iterator::collect)));
         let readings = reports.each_ref().map(|report| report.readout.iter().map(reading));
         rows.extend(differing(&readings.map(Iterator::collect)));
-        let head = ["differs", "first run", "second run"].map(str::to_owned).into();
-        TextAlternative { caption: "What differs".to_owned(), head, rows }
+        let head = ["difference", "first run", "second run"].map(str::to_owned).into();
+        TextAlternative { caption: "Differences".to_owned(), head, rows }
     }
 
     fn parameters(&self) -> Vec<Vec<String>> {

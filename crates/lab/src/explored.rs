@@ -83,7 +83,7 @@ impl Drawing<'_> {
             let top = TOP - 16.0;
             let again = Rect::new(left, top, rect.right() - left, rect.bottom() - top);
             scene.rect(again, 4.0, Style::fill(Token::Line).alpha(110));
-            let words = metrics::ellipsize("again and again, for ever", SMALL.font, again.w - 8.0);
+            let words = metrics::ellipsize("repeats forever", SMALL.font, again.w - 8.0);
             scene.text(Point::new(again.x + 6.0, TOP - 4.0), words, Lettering::new(11.0));
         }
         for moment in 1..self.run.lines.len() {
@@ -248,7 +248,7 @@ mod tests {
         };
         has(&texts("wait-one"), &["A", ": 0", "x=1", "decides 0", "decides 1"]);
         has(&texts("always-zero"), &["decides 0"]);
-        has(&texts("ben-or"), &["again and again, for ever", "R(1, 0)"]);
+        has(&texts("ben-or"), &["repeats forever", "R(1, 0)"]);
         has(&texts("register write-back=never"), &["writes 1", "reads", "answers 0", "answers 1"]);
         has(&texts("flood-set n=3 f=1 rounds=1"), &["round 1", "decides 0", "decides 1"]);
     }

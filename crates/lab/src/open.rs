@@ -8,10 +8,10 @@ use params::{Issue, Link};
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum NoDiagram {
     /// It names none.
-    #[error("the link names no diagram: write {0}?seed=7, for instance")]
+    #[error("the link names no diagram; expected a link such as {0}?seed=7")]
     Empty(&'static str),
     /// It names one that there is not.
-    #[error("there is no diagram {0:?}")]
+    #[error("unknown diagram {0:?}")]
     Unknown(String),
 }
 

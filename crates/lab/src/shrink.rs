@@ -29,7 +29,7 @@ pub enum Error {
     #[error("no verdict is violated in this run")]
     Sound,
     /// The one that was asked for is not violated, others are.
-    #[error("the verdict {0:?} is not violated in this run; violated: {1}")]
+    #[error("the verdict {0:?} is not violated in this run; violated verdicts: {1}")]
     Other(String, String),
 }
 
@@ -143,14 +143,14 @@ impl Shrink {
         let [was, is] = self.sizes();
         let mut words = String::new();
         let counts = [
-            ("Kinds of fault", is.faults, was.faults),
+            ("Fault types", is.faults, was.faults),
             ("Interventions", is.interventions, was.interventions),
         ];
         for (what, is, was) in counts.into_iter().filter(|(_, is, was)| is + was > 0) {
-            words.push_str(&format!("{what}: {is}, before {was}. "));
+            words.push_str(&format!("{what}: {is} (was {was}). "));
         }
         if self.best.figure.entry().clock == Clock::Time {
-            words.push_str(&format!("Length: {} s, before {} s. ", is.length, was.length));
+            words.push_str(&format!("Length: {} s (was {} s). ", is.length, was.length));
         }
         words + &format!("Runs tried: {}.", self.tried)
     }

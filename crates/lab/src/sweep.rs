@@ -29,7 +29,7 @@ pub enum Error {
     #[error(transparent)]
     NoDiagram(#[from] NoDiagram),
     /// All runs of the diagram are one.
-    #[error("this diagram leaves nothing to chance: it has no seed")]
+    #[error("this diagram has no randomness, so there are no seeds to sweep")]
     NoSeed,
     /// A parameter that there is not.
     #[error("{diagram} has no parameter {key:?}")]
@@ -40,7 +40,7 @@ pub enum Error {
         key: String,
     },
     /// The seed is varied by itself.
-    #[error("seeds are not varied as a parameter is: every setting has the same")]
+    #[error("the seed cannot be varied like a parameter: every setting uses the same seeds")]
     VariesSeed,
     /// A value that cannot be taken.
     #[error("{key}: {wrong}")]
@@ -54,7 +54,7 @@ pub enum Error {
     #[error("{0} is given twice")]
     Twice(&'static str),
     /// None, or more than can be kept.
-    #[error("this sweep has {runs} runs; it can have 1 to {most}")]
+    #[error("this sweep has {runs} runs; the allowed range is 1 to {most}")]
     Runs {
         /// So many it has.
         runs: u64,
@@ -62,10 +62,10 @@ pub enum Error {
         most: u64,
     },
     /// There is nothing to sum up.
-    #[error("{0} has no readout to measure")]
+    #[error("{0} has no metrics to measure")]
     NothingToMeasure(String),
     /// A readout that there is not.
-    #[error("these runs have no readout {id:?}")]
+    #[error("these runs have no metric {id:?}")]
     NoReadout {
         /// What was asked for.
         id: String,
@@ -73,7 +73,7 @@ pub enum Error {
         there: Vec<String>,
     },
     /// Nothing that can be the worst.
-    #[error("these runs have no verdict or readout {id:?}")]
+    #[error("these runs have no verdict or metric {id:?}")]
     NoWorst {
         /// What was asked for.
         id: String,
@@ -81,7 +81,7 @@ pub enum Error {
         there: Vec<String>,
     },
     /// A verdict is no number.
-    #[error("only a readout has a smallest value, {first} say")]
+    #[error("a verdict has no minimum; expected a metric such as {first}")]
     LeastVerdict {
         /// The verdict.
         id: String,
@@ -89,6 +89,6 @@ pub enum Error {
         first: String,
     },
     /// More parameters than a picture has directions, or none.
-    #[error("a plot is over one parameter or two; this sweep varies {0}")]
+    #[error("a plot needs one or two varied parameters; this sweep varies {0}")]
     Directions(usize),
 }

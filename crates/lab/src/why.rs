@@ -13,13 +13,13 @@ use std::collections::{BTreeMap, BTreeSet};
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum Error {
     /// The question cannot be read.
-    #[error("{0:?} is not a target with a moment in seconds, like o:3@1.5")]
+    #[error("invalid target {0:?}; expected a target and a time in seconds, such as o:3@1.5")]
     Unreadable(String),
     /// The run has no such event by that moment.
-    #[error("this run has no event of {0} by {1} s")]
+    #[error("this run has no event for {0} up to {1} s")]
     NoEvent(String, Time),
     /// The verdict of this label rests on no event yet.
-    #[error("no event has led to {0:?} so far: it follows from the settings")]
+    #[error("no event has caused {0:?} so far; it follows from the settings")]
     NoCause(String),
 }
 
@@ -66,7 +66,7 @@ pub fn past(figure: &mut dyn Figure, question: &str) -> Result<Past, Error> {
     let path = std::iter::successors(Some(event), |at| order.trigger(*at)).collect();
     let mut path = order.tell(figure, &path);
     if verdict(figure, target).is_some_and(|verdict| verdict.since.is_none()) {
-        path[0].words += ". No single event decided this verdict: this is only the latest";
+        path[0].words += ". No single event decided this verdict; this is only the latest event";
     }
     Ok(Past { events: past.len() - 1, targets: order.targets(&past), path })
 }

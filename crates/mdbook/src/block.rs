@@ -48,7 +48,7 @@ impl Block {
         let mut block = Self::default();
         let lines = body.lines().enumerate().map(|(at, line)| (first + at, line.trim()));
         let mut lines = lines.filter(|(_, line)| !line.is_empty());
-        let wrong = "a bivalent block begins with a link, like cap?n=5&seed=7";
+        let wrong = "a bivalent block must begin with a link, such as cap?n=5&seed=7";
         let (_, link) =
             lines.next().ok_or_else(|| Wrong { line: first, message: wrong.to_owned() })?;
         block.link = bare(link);
@@ -82,13 +82,15 @@ impl Block {
                 let Some((name, values)) = known else {
                     let names = "caption, expect, autoplay, controls, reveal, theme";
                     let named = NAMED.join(", ");
-                    return Err(format!("there is no option {key:?}: there are {names}, {named}"));
+                    return Err(format!(
+                        "unknown option {key:?}; expected one of {names}, {named}"
+                    ));
                 };
                 let value = value.unwrap_or_default();
                 if !(values.is_empty() && value.is_empty() || values.contains(&value)) {
                     let takes =
                         if values.is_empty() { "no value".to_owned() } else { values.join(", ") };
-                    return Err(format!("{key} takes {takes}, not {value:?}"));
+                    return Err(format!("invalid value {value:?} for {key}; expected {takes}"));
                 }
                 self.attributes.push((name, value.to_owned()));
             }
@@ -108,7 +110,7 @@ impl Block {
         let Some(entry) = entry else {
             let ids = ENTRIES.iter().map(|entry| entry.id).collect::<Vec<_>>().join(", ");
             return Err(at_link(format!(
-                "there is no diagram {:?}: there are {ids}",
+                "unknown diagram {:?}; expected one of {ids}",
                 link.diagram
             )));
         };
@@ -140,16 +142,22 @@ impl Block {
             let (id, expected) = (id.trim(), expected.trim());
             let Some(verdict) = verdicts.iter().find(|verdict| verdict.id == id) else {
                 let ids = verdicts.iter().map(|verdict| verdict.id).collect::<Vec<_>>().join(", ");
-                return wrong(format!("expect: this run has no verdict {id:?}: it has {ids}"));
+                return wrong(format!(
+                    "expect: this run has no verdict {id:?}; expected one of {ids}"
+                ));
             };
             if !["holds", "violated", "unknown"].contains(&expected) {
                 return wrong(format!(
-                    "expect: {id} can be holds, violated or unknown, not {expected:?}"
+                    "expect: invalid status {expected:?} for {id}; expected holds, violated or \
+                     unknown"
                 ));
             }
             let found = word(verdict.standing);
             if found != expected {
-                return wrong(format!("expect: {id}: {found}, not {expected}: {}", verdict.why));
+                return wrong(format!(
+                    "expect: {id}: expected {expected}, found {found}: {}",
+                    verdict.why
+                ));
             }
         }
         Ok(())
@@ -178,10 +186,10 @@ fn unquoted(value: &str) -> Result<String, String> {
     loop {
         match chars.next() {
             Some('"') if chars.as_str().is_empty() => return Ok(text),
-            Some('"') => return Err(format!("{value} goes on after its closing \"")),
+            Some('"') => return Err(format!("{value} has text after its closing quote")),
             Some('\\') => text.extend(chars.next()),
             Some(char) => text.push(char),
-            None => return Err(format!("{value} has no closing \"")),
+            None => return Err(format!("{value} has no closing quote")),
         }
     }
 }

@@ -146,8 +146,10 @@ fn replaced(body: &str, line: usize, book: Book<'_>, script: bool) -> Result<Str
         let mut other = against.run(line)?;
         let ids = [&figure, &other].map(|run| run.entry().id);
         if ids[0] != ids[1] {
-            let message =
-                format!("against: {} are two diagrams; compare runs of one", ids.join(" and "));
+            let message = format!(
+                "against: {} are different diagrams; both runs must use the same diagram",
+                ids.join(" and ")
+            );
             return Err(Wrong { line, message });
         }
         stills.push((printed(other.as_ref(), against), still(other.as_mut(), &block)));
@@ -160,13 +162,13 @@ fn replaced(body: &str, line: usize, book: Book<'_>, script: bool) -> Result<Str
         return Ok(plates.collect::<Vec<_>>().join("\n\n"));
     }
     let Some(base) = book.base else {
-        let message = "book.toml does not say where the atlas is: add base = \"https://...\" under \
-                       [preprocessor.bivalent]";
+        let message = "book.toml does not set the URL of the Bivalent site; add base = \
+                       \"https://...\" under [preprocessor.bivalent]";
         return Err(Wrong { line, message: message.to_owned() });
     };
     let alt = escaped(caption);
     let poster = |(_, src): &(_, String)| {
-        format!("<img slot=\"poster\" src=\"{src}\" alt=\"A still: {alt}\">")
+        format!("<img slot=\"poster\" src=\"{src}\" alt=\"Static image: {alt}\">")
     };
     Ok(element(&block, caption, &stills.iter().map(poster).collect::<String>(), base, script))
 }
@@ -398,7 +400,7 @@ caption = "say \"x\" *now* <script>alert(1)</script> [a](b)"
             "{text}"
         );
         let (line, message) = error("```bivalent\ntable chairs\n```\n");
-        assert!(line == 2 && message.contains("there are results, evidence"), "{message}");
+        assert!(line == 2 && message.contains("expected one of results, evidence"), "{message}");
     }
 
     #[test]
@@ -406,7 +408,7 @@ caption = "say \"x\" *now* <script>alert(1)</script> [a](b)"
         let paper = expand("```bivalent\nduality availability\n```\n", PAPER).expect("it is right");
         assert_eq!(paper.matches("data:image").count(), 2);
         let (_, message) = error("```bivalent\ncap?len=1s\nagainst = hol\n```\n");
-        assert!(message.contains("cap and hol are two diagrams"), "{message}");
+        assert!(message.contains("cap and hol are different diagrams"), "{message}");
     }
 
     #[test]
@@ -433,7 +435,10 @@ caption = "say \"x\" *now* <script>alert(1)</script> [a](b)"
         assert!(expand(&claim("ap"), HTML).is_ok());
         let (line, message) = error(&claim("cp"));
         assert_eq!(line, 5);
-        assert!(message.starts_with("expect: linearizable: holds, not violated: "), "{message}");
+        assert!(
+            message.starts_with("expect: linearizable: expected violated, found holds: "),
+            "{message}"
+        );
     }
 
     #[test]
@@ -441,12 +446,12 @@ caption = "say \"x\" *now* <script>alert(1)</script> [a](b)"
         let says = |body: &str| error(&format!("one\n\n```bivalent\n{body}\n```\n"));
         let (line, message) = says("nowhere?n=3");
         assert_eq!(line, 4);
-        assert!(message.starts_with("there is no diagram \"nowhere\": there are "), "{message}");
+        assert!(message.starts_with("unknown diagram \"nowhere\"; expected one of "), "{message}");
         assert!(message.ends_with(ENTRIES[ENTRIES.len() - 1].id), "{message}");
         assert_eq!(says("cap?n=3\ncolour = red").0, 5);
         assert_eq!(
             says("cap\ntheme = pink"),
-            (5, "theme takes auto, light, dark, not \"pink\"".into())
+            (5, "invalid value \"pink\" for theme; expected auto, light, dark".into())
         );
         assert_eq!(says("cap\ncaption = \"open").0, 5);
         assert_eq!(says("cap\ntheme = dark\ntheme = light"), (6, "theme is given twice".into()));

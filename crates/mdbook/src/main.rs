@@ -8,7 +8,7 @@
 //! ```
 //! ````
 //!
-//! becomes a live figure in HTML, and a still with its caption and link in every other renderer.
+//! becomes a live figure in HTML, and a static image with a caption and a link elsewhere.
 
 mod block;
 mod expand;
@@ -21,27 +21,27 @@ use mdbook_preprocessor::parse_input;
 use std::io::{self, Write};
 use std::process::ExitCode;
 
-/// A preprocessor for mdBook: blocks named bivalent become live figures, or stills.
+/// An mdBook preprocessor that turns bivalent code blocks into live figures or static images.
 ///
-/// mdBook calls it: a book on standard input is handed back on standard output.
+/// mdBook runs this program. It reads a book on standard input and writes it to standard output.
 #[derive(Parser)]
 #[command(name = "mdbook-bivalent", version)]
-struct Asked {
+struct Args {
     #[command(subcommand)]
     command: Option<Command>,
 }
 
 #[derive(Subcommand)]
 enum Command {
-    /// Say by the exit status whether a renderer's books can be preprocessed; all can
+    /// Exit with status 0 if the renderer is supported; every renderer is supported
     Supports {
-        /// As in book.toml: html, epub and so on
+        /// The renderer's name in book.toml, such as html or epub
         renderer: String,
     },
 }
 
 fn main() -> ExitCode {
-    if let Some(Command::Supports { .. }) = Asked::parse().command {
+    if let Some(Command::Supports { .. }) = Args::parse().command {
         // Every renderer gets something.
         return ExitCode::SUCCESS;
     }
@@ -63,10 +63,14 @@ fn say(words: &str) {
 
 fn run() -> Result<()> {
     let input = parse_input(io::stdin());
-    let (context, mut book) = input.context("this is a preprocessor for mdBook 0.5")?;
+    let (context, mut book) =
+        input.context("invalid input: expected a book from mdBook 0.5 on standard input")?;
     let base = context.config.get::<String>("preprocessor.bivalent.base")?;
     if let Some(base) = base.as_ref().filter(|base| !is_address(base)) {
-        bail!("book.toml: base is not an address like https://example.org/bivalent: {base}");
+        bail!(
+            "book.toml: invalid base {base:?}; expected a URL such as \
+             https://example.org/bivalent, or a relative path"
+        );
     }
     let base = base.map(|base| format!("{}/", base.trim_end_matches('/')));
     let to = Book { html: context.renderer == "html", base: base.as_deref() };
@@ -75,8 +79,9 @@ fn run() -> Result<()> {
         Ok(content) => {
             if chapter.content.replace("\\{{#include", "").contains("{{#include") {
                 say(&format!(
-                    "{}: {{{{#include}}}} comes later, and blocks in it stay code: add \
-                     after = [\"links\"] under [preprocessor.bivalent]",
+                    "{}: {{{{#include}}}} is expanded after this preprocessor, so bivalent blocks \
+                     in included files remain code blocks; add after = [\"links\"] under \
+                     [preprocessor.bivalent]",
                     chapter.name
                 ));
             }
@@ -95,7 +100,7 @@ fn run() -> Result<()> {
     if !wrong.is_empty() {
         bail!("{}", wrong.join("\n"));
     }
-    serde_json::to_writer(io::stdout(), &book).context("the book could not be handed back")
+    serde_json::to_writer(io::stdout(), &book).context("cannot write the book to standard output")
 }
 
 /// Whether a link may lead there: to a page of the web, or to one beside the book.

@@ -160,5 +160,5 @@ fn find<T>(
 ) -> Result<T, String> {
     let (ids, mut all): (Vec<_>, Vec<_>) = all.map(|(id, it)| (id.to_string(), it)).unzip();
     let found = ids.iter().position(|known| known == id).map(|at| all.swap_remove(at));
-    found.ok_or_else(|| format!("there is no {kind} {id:?}: there are {}", ids.join(", ")))
+    found.ok_or_else(|| format!("unknown {kind} {id:?}; expected one of {}", ids.join(", ")))
 }

@@ -75,8 +75,9 @@ pub fn model(given: &Broadcast) -> Model {
         search: Box::new(System::new(vec![among], nodes, Honest { liars })),
         inputs: Inputs::of(&[inputs]),
         valency: true,
-        leaves_out: "The liars say 1 to the first half of all and 0 to the others, and vote for both; other \
-                     lies are not searched."
+        leaves_out: "Byzantine processes send 1 to the first half of the processes and 0 to the \
+                     others, and vote for both values. The search covers no other Byzantine \
+                     behaviour."
             .to_owned(),
     }
 }

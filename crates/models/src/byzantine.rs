@@ -14,12 +14,14 @@ use protocols::consensus::Bit;
 /// Timers run out at any time in a search.
 const PATIENCE: Time = Time::s(1);
 
-const VIEWS: &str = "Any f processes lie: they send whatever they can sign. Messages may be lost or repeated. An \
-                     honest A proposes 1, an honest B 0. No process skips a timeout or a round of votes, \
-                     which would gain the liars nothing. Later views and termination are not searched.";
+const VIEWS: &str = "Any f processes are Byzantine and may send any message that they can sign. \
+                     Messages may be lost or duplicated. If honest, A proposes 1 and B proposes \
+                     0. No process skips a timeout or a round of votes, because that would not \
+                     help the Byzantine processes. The search covers neither later views nor \
+                     termination.";
 
-const SENDER: &str = "Any f processes lie: they send any message to anybody. Messages may be repeated. An honest A \
-                      broadcasts 1.";
+const SENDER: &str = "Any f processes are Byzantine and may send any message to any process. \
+                      Messages may be duplicated. If honest, A broadcasts 1.";
 
 /// PBFT, set up for one liar.
 pub fn pbft(given: &Viewed) -> Model {

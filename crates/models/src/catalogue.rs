@@ -74,16 +74,16 @@ impl fmt::Display for BadSpec {
         match self {
             Self::Model(name) => {
                 let all = MODELS.iter().map(|entry| entry.name).collect();
-                write!(f, "there is no model {name:?}; there is {}", names(all))
+                write!(f, "unknown model {name:?}; expected one of {}", names(all))
             }
             Self::Key(model, name) => {
                 let entry = MODELS.iter().find(|entry| entry.name == *model);
                 let keys = entry.map_or(&[][..], |entry| entry.specs).iter().map(|spec| spec.id);
-                write!(f, "{model} has no key {name:?}; it has {}", names(keys.collect()))
+                write!(f, "{model} has no key {name:?}; expected one of {}", names(keys.collect()))
             }
             Self::Value(model, spec, value) => {
                 let (name, values) = (spec.id, values(spec));
-                write!(f, "{model}: {name} cannot be {value:?}; it may be {values}")
+                write!(f, "{model}: invalid value {value:?} for {name}; expected {values}")
             }
             Self::Twice(model, name) => write!(f, "{model}: {name} is given twice"),
             Self::Together(model, why) => write!(f, "{model}: {why}"),
@@ -186,115 +186,121 @@ fn given<P: Declared>(values: &[u64]) -> P {
 pub static MODELS: &[Entry] = &[
     Entry {
         name: "ben-or",
-        about: "Ben-Or's consensus (PODC 1983), with the coin as a parameter; every schedule, from \
-                all inputs",
+        about: "Ben-Or's consensus (PODC 1983), with a choice of coin. The search covers every \
+                schedule and every input vector.",
         specs: BenOr::SPECS,
         make: |values| ben_or_model(&given(values)),
     },
     Entry {
         name: "wait-all",
-        about: "wait for all inputs, decide the least: one crash blocks it",
+        about: "A flawed protocol: each process waits for all inputs and decides the smallest. \
+                One crash blocks it.",
         specs: Simple::SPECS,
         make: |values| naive(Rule::WaitAll, &given(values)),
     },
     Entry {
         name: "wait-one",
-        about: "wait for one other input, decide the lesser: two may differ",
+        about: "A flawed protocol: each process waits for one other input and decides the smaller \
+                of the two. Two processes may disagree.",
         specs: Simple::SPECS,
         make: |values| naive(Rule::WaitOne, &given(values)),
     },
     Entry {
         name: "always-zero",
-        about: "decide 0: nobody need have proposed it",
+        about: "A flawed protocol: each process decides 0, even if no process proposed 0.",
         specs: Simple::SPECS,
         make: |values| naive(Rule::AlwaysZero, &given(values)),
     },
     Entry {
         name: "paxos",
-        about: "single-decree Paxos (Lamport 1998, 2001) with duelling proposers; safe if q1 + q2 is \
-                more than n (Howard, Malkhi and Spiegelman 2016)",
+        about: "Single-decree Paxos (Lamport 1998, 2001) with duelling proposers. It is safe if \
+                q1 + q2 > n (Howard, Malkhi and Spiegelman 2016).",
         specs: Duel::SPECS,
         make: |values| paxos(&given(values)),
     },
     Entry {
         name: "chandra-toueg",
-        about: "consensus with a rotating coordinator and a failure detector of class ◇S (Chandra and \
-                Toueg 1996): in the first rounds it says what an adversary likes",
+        about: "Consensus with a rotating coordinator and a failure detector of class ◇S (Chandra \
+                and Toueg 1996). An adversary controls the detector in the first rounds.",
         specs: Rotating::SPECS,
         make: |values| coordinated(&given(values)),
     },
     Entry {
         name: "register",
-        about: "a register over quorums (Attiya, Bar-Noy and Dolev 1995), written once while others \
-                read: without write-back a later read may return the older value",
+        about: "A quorum register (Attiya, Bar-Noy and Dolev 1995). One client writes once while \
+                others read. Without write-back, a later read may return the older value.",
         specs: Register::SPECS,
         make: |values| stores::register(&given(values)).map(What::Search),
     },
     Entry {
         name: "epaxos",
-        about: "Egalitarian Paxos (Moraru, Andersen and Kaminsky 2013), with the recovery that \
-                Ryabinin, Gotsman and Sutra proved right (2025): conflicting commands, and servers \
-                that take them over",
+        about: "Egalitarian Paxos (Moraru, Andersen and Kaminsky 2013), with the recovery \
+                protocol that Ryabinin, Gotsman and Sutra proved correct (2025). Commands \
+                conflict, and servers may recover each other's commands.",
         specs: Egalitarian::SPECS,
         make: |values| stores::epaxos(&given(values)).map(What::Search),
     },
     Entry {
         name: "levels",
-        about: "one replicated log that answers reads at the level asked for (Ongaro 2014; Terry et al. \
-                1994), written once while others read: each level keeps its own promise and breaks the next",
+        about: "A replicated log that serves reads at a chosen consistency level (Ongaro 2014; \
+                Terry et al. 1994). One client writes once while others read. Each level provides \
+                its own guarantee and violates the next stronger one.",
         specs: Levelled::SPECS,
         make: |values| stores::levels(&given(values)).map(What::Search),
     },
     Entry {
         name: "timeline",
-        about: "records with a master each, after PNUTS (Cooper et al. 2008), whose master moves to \
-                where a record is written",
+        about: "Per-record masters, as in PNUTS (Cooper et al. 2008). A record's master moves to \
+                the server where the record is written.",
         specs: Moving::SPECS,
         make: |values| Ok(What::Search(timeline::model(&given(values)))),
     },
     Entry {
         name: "txn",
-        about: "transactions over two shards, after Spanner (Corbett et al. 2012): two-phase locking with \
-                wound-wait, two-phase commit, and timestamps",
+        about: "Transactions over two shards, as in Spanner (Corbett et al. 2012). They use \
+                two-phase locking with wound-wait, two-phase commit and timestamps.",
         specs: Sharded::SPECS,
         make: |values| Ok(What::Search(transactions::model(&given(values)))),
     },
     Entry {
         name: "broadcast",
-        about: "reliable broadcast by a liar (Bracha 1987): what one honest process delivers, all do",
+        about: "Reliable broadcast with a Byzantine sender (Bracha 1987). If one honest process \
+                delivers a value, all honest processes deliver it.",
         specs: Broadcast::SPECS,
         make: |values| Ok(What::Search(broadcast::model(&given(values)))),
     },
     Entry {
         name: "bracha",
-        about: "reliable broadcast (Bracha 1987) where any process may be a liar that sends anything",
+        about: "Reliable broadcast (Bracha 1987). Any process may be Byzantine and send any \
+                message.",
         specs: Echoed::SPECS,
         make: |values| Ok(What::Search(byzantine::bracha(&given(values)))),
     },
     Entry {
         name: "pbft",
-        about: "PBFT (Castro and Liskov 1999) with a view change, among liars that send whatever they \
-                can sign; safe if n > 3f",
+        about: "PBFT (Castro and Liskov 1999) with a view change. Byzantine processes may send \
+                any message that they can sign. It is safe if n > 3f.",
         specs: Viewed::SPECS,
         make: |values| Ok(What::Search(byzantine::pbft(&given(values)))),
     },
     Entry {
         name: "hotstuff",
-        about: "basic HotStuff (Yin et al. 2019) with a view change, among liars that send whatever they \
-                can sign; safe if n > 3f",
+        about: "Basic HotStuff (Yin et al. 2019) with a view change. Byzantine processes may send \
+                any message that they can sign. It is safe if n > 3f.",
         specs: Viewed::SPECS,
         make: |values| Ok(What::Search(byzantine::hotstuff(&given(values)))),
     },
     Entry {
         name: "crdt",
-        about: "state-based replicated data types (Shapiro et al. 2011): replicas that have had the same \
-                updates have the same data, in every order of joins",
+        about: "State-based replicated data types (Shapiro et al. 2011). Replicas that have \
+                received the same updates hold the same data, in any merge order.",
         specs: Gossiped::SPECS,
         make: |values| Ok(What::Search(joins::model(&given(values)))),
     },
     Entry {
         name: "two-phase-commit",
-        about: "Gray and Lamport's specification TwoPhase (2006): messages are a set",
+        about: "Two-phase commit, as in Gray and Lamport's specification TwoPhase (2006). The \
+                sent messages are modelled as a set.",
         specs: Commit::SPECS,
         make: |values| {
             let Commit { managers, symmetry } = given(values);
@@ -303,38 +309,40 @@ pub static MODELS: &[Entry] = &[
     },
     Entry {
         name: "flood-set",
-        about: "FloodSet (Lynch 1996, section 6.2): every pattern of at most f crashes, all inputs. \
-                Right with f + 1 rounds; where n is at least f + 2, no deterministic protocol is with fewer \
-                (Aguilera and Toueg 1999)",
+        about: "FloodSet (Lynch 1996, section 6.2), for all inputs and every pattern of at most f \
+                crashes. It is correct with f + 1 rounds. If n is at least f + 2, no \
+                deterministic protocol is correct with fewer rounds (Aguilera and Toueg 1999).",
         specs: Rounds::SPECS,
         make: |values| rounds(&given(values), count::flood_set),
     },
     Entry {
         name: "flood-min",
-        about: "FloodMin (Chaudhuri, Herlihy, Lynch and Tuttle 2000): at most k values are decided, \
-                whatever at most f crashes do. Right with f/k + 1 rounds, rounded down; where n is more \
-                than f + k, no deterministic protocol is with fewer",
+        about: "FloodMin (Chaudhuri, Herlihy, Lynch and Tuttle 2000) decides at most k values \
+                despite up to f crashes. It is correct with floor(f/k) + 1 rounds. If n > f + k, \
+                no deterministic protocol is correct with fewer rounds.",
         specs: Sets::SPECS,
         make: |values| sets(&given(values)),
     },
     Entry {
         name: "oral-messages",
-        about: "oral messages (Lamport, Shostak and Pease 1982): all that f liars can say. OM(f), of \
-                f + 1 rounds, is right if n > 3f; no deterministic protocol is with fewer rounds or \
-                processes. OM(m) with m > f is also right if n > 2f + m (their Lemma 1)",
+        about: "Oral messages (Lamport, Shostak and Pease 1982), for every behaviour of f \
+                Byzantine processes. OM(f) takes f + 1 rounds and is correct if n > 3f. No \
+                deterministic protocol is correct with fewer rounds or processes. OM(m) with m > \
+                f is also correct if n > 2f + m (their Lemma 1).",
         specs: Rounds::SPECS,
         make: |values| oral_messages(&given(values)),
     },
     Entry {
         name: "dolev-strong",
-        about: "broadcast with signatures (Dolev and Strong 1983): all that f liars can sign. Right with \
-                f + 1 rounds for any f < n",
+        about: "Broadcast with signatures (Dolev and Strong 1983), for every message that f \
+                Byzantine processes can sign. It is correct with f + 1 rounds for any f < n.",
         specs: Rounds::SPECS,
         make: |values| rounds(&given(values), count::dolev_strong),
     },
     Entry {
         name: "phase-king",
-        about: "phase king (Berman, Garay and Perry 1989): all that f liars can say, from all inputs",
+        about: "Phase king (Berman, Garay and Perry 1989), for all inputs and every behaviour of \
+                f Byzantine processes.",
         specs: Kings::SPECS,
         make: |values| kings(&given(values)),
     },
@@ -347,7 +355,7 @@ fn oral_messages(given: &Rounds) -> Result<What, &'static str> {
     // In each round everybody tells on what came on a way without him.
     let ways = (1..=given.rounds).map(|round| given.processes.saturating_sub(round).max(1));
     if ways.product::<u64>() > PATHS_MAX {
-        return Err("a single execution has too many messages; take fewer processes or rounds");
+        return Err("a single execution has too many messages; use fewer processes or rounds");
     }
     rounds(given, count::oral_messages)
 }
@@ -376,7 +384,7 @@ fn kings(given: &Kings) -> Result<What, &'static str> {
         return Err("f must be less than n");
     }
     if phases > n {
-        return Err("there cannot be more kings than processes");
+        return Err("phases must be at most n, because each phase has a different king");
     }
     Ok(What::Count(count::phase_king(n, f, phases)))
 }
@@ -419,10 +427,10 @@ fn naive(rule: Rule, given: &Simple) -> Result<What, &'static str> {
 
 fn paxos(given: &Duel) -> Result<What, &'static str> {
     if given.proposers > given.processes {
-        return Err("there cannot be more proposers than processes");
+        return Err("proposers must be at most n");
     }
     if given.promises.max(given.votes) > given.processes {
-        return Err("a quorum has at most n acceptors");
+        return Err("q1 and q2 must be at most n");
     }
     let quorum = |asked: u64| if asked == 0 { given.processes / 2 + 1 } else { asked } as u8;
     let quorums = [given.promises, given.votes].map(quorum);
@@ -439,7 +447,7 @@ fn paxos(given: &Duel) -> Result<What, &'static str> {
     let view = Plain { is_deaf: |_| false, reads_input: true, asked: 1 };
     let faults = faults(given.processes, (given.processes - 1) / 2, given.crash);
     let leaves_out = format!(
-        "What can happen if a proposer begins more ballots than {} is not searched.",
+        "The search does not cover runs in which a proposer exceeds ballots={}.",
         given.ballots
     );
     Ok(What::Search(Model { leaves_out, ..model(starts.collect(), view, faults, false) }))
@@ -452,8 +460,8 @@ fn coordinated(given: &Rotating) -> Result<What, &'static str> {
     let system = chandra_toueg::system(starts.collect(), unrest);
     let search = Box::new(system.with_faults(faults(n, (n - 1) / 2, given.crash)));
     let leaves_out = format!(
-        "From round {} on only those are suspected who have crashed. A detector of this class may err \
-         for longer, but not for ever; what can happen if it does is not searched.",
+        "From round {} on, only crashed processes are suspected. A detector of this class may \
+         make mistakes for any finite time, but the search does not cover later mistakes.",
         unrest + 1
     );
     let inputs = crate::exploration::Inputs::of(&vectors);

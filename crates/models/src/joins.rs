@@ -59,8 +59,9 @@ pub fn model(given: &Gossiped) -> Model {
         round: Time::s(1),
         rounds: given.rounds as u32,
     };
-    let leaves_out = "Each replica has a fixed list of updates. A lost message is one that has not arrived yet; \
-                      rounds after the last update send the same updates again.";
+    let leaves_out = "Each replica has a fixed list of updates. A lost message is modelled as a \
+                      message that has not arrived yet. Rounds after the last update resend the \
+                      same updates.";
     let search = Box::new(System::new(vec![machine], nodes, Converging));
     Model { search, inputs: Inputs::default(), valency: false, leaves_out: leaves_out.to_owned() }
 }

@@ -47,15 +47,15 @@ choice! {
 params! {
     /// Ben-Or's consensus.
     pub struct BenOr {
-        /// processes
+        /// number of processes
         "n" processes: Count("") = 3, in 3..=7;
-        /// how many may crash
+        /// number of crashes that the protocol tolerates
         "f" faulty: Count("") = 1, in 1..=3;
-        /// what a process takes that saw no proposal
+        /// value that a process adopts if it saw no proposal
         "coin" coin: Choice(Toss) = Toss::Zero;
-        /// whether `f` processes may crash
+        /// allow up to f processes to crash
         "crash" crash: Choice(Crash) = Crash::No;
-        /// whether a run ends with the first decision or when all have decided
+        /// end a run at the first decision, or when all processes have decided
         "until" until: Choice(Until) = Until::First;
     }
 }
@@ -63,9 +63,9 @@ params! {
 params! {
     /// A protocol that must fail.
     pub struct Simple {
-        /// processes
+        /// number of processes
         "n" processes: Count("") = 3, in 2..=7;
-        /// whether a process may crash
+        /// allow one process to crash
         "crash" crash: Choice(Crash) = Crash::No;
     }
 }
@@ -73,17 +73,17 @@ params! {
 params! {
     /// Single-decree Paxos.
     pub struct Duel {
-        /// processes, all of them acceptors
+        /// number of processes; every process is an acceptor
         "n" processes: Count("") = 3, in 2..=5;
-        /// how many of them propose
+        /// number of proposers
         "proposers" proposers: Count("") = 2, in 1..=5;
-        /// how many ballots each may begin
+        /// maximum number of ballots per proposer
         "ballots" ballots: Count("") = 1, in 1..=4;
-        /// acceptors in a quorum of phase 1; 0 is a majority
+        /// quorum size in phase 1; 0 means a majority
         "q1" promises: Count("") = 0, in 0..=5;
-        /// acceptors in a quorum of phase 2; 0 is a majority
+        /// quorum size in phase 2; 0 means a majority
         "q2" votes: Count("") = 0, in 0..=5;
-        /// whether processes may crash, fewer than half
+        /// allow a minority of the processes to crash
         "crash" crash: Choice(Crash) = Crash::No;
     }
 }
@@ -91,11 +91,11 @@ params! {
 params! {
     /// Consensus with a rotating coordinator.
     pub struct Rotating {
-        /// processes
+        /// number of processes
         "n" processes: Count("") = 3, in 2..=5;
-        /// in how many rounds anybody may be suspected
+        /// number of initial rounds in which any process may be suspected
         "unrest" unrest: Count("") = 1, in 0..=6;
-        /// whether processes may crash, fewer than half
+        /// allow a minority of the processes to crash
         "crash" crash: Choice(Crash) = Crash::No;
     }
 }
@@ -103,9 +103,9 @@ params! {
 params! {
     /// Two-phase commit.
     pub struct Commit {
-        /// resource managers
+        /// number of resource managers
         "rms" managers: Count("") = 3, in 1..=two_phase_commit::MANAGERS_MAX as u64;
-        /// whether states that differ only in names count as one
+        /// merge states that differ only in the names of processes
         "symmetry" symmetry: Choice(Symmetry) = Symmetry::Off;
     }
 }
@@ -125,17 +125,17 @@ choice! {
 params! {
     /// A register over quorums.
     pub struct Register {
-        /// servers
+        /// number of servers
         "n" servers: Count("") = 3, in 2..=5;
-        /// how many answer a read
+        /// read quorum size
         "r" reads: Count("") = 2, in 1..=5;
-        /// how many must hold a write
+        /// write quorum size
         "w" writes: Count("") = 2, in 1..=5;
-        /// how many clients read, each once
+        /// number of clients that each read once
         "readers" readers: Count("") = 2, in 1..=4;
-        /// when a read stores what it has read before it answers
+        /// rule for writing a value back before a read returns it
         "write-back" write_back: Choice(Back) = Back::Unstored;
-        /// whether as many servers may crash as no quorum needs
+        /// allow up to n - max(r, w) servers to crash
         "crash" crash: Choice(Crash) = Crash::No;
     }
 }
@@ -199,13 +199,13 @@ choice! {
 params! {
     /// One replicated store at one of its levels.
     pub struct Levelled {
-        /// how the store answers reads
+        /// consistency level at which the store serves reads
         "level" level: Choice(Answers) = Answers::ReadIndex;
-        /// when a write is acknowledged
+        /// servers that must store a write before it is acknowledged
         "ack" acknowledges: Choice(Acknowledges) = Acknowledges::Majority;
-        /// what is asked of its reads; but for the first, of a client that moves from server to server
+        /// guarantee to check; all but linearizable apply to a client that changes servers
         "asks" promise: Choice(Promise) = Promise::Linearizable;
-        /// how many clients read while the first one writes, each once
+        /// number of clients that each read once while the first client writes
         "readers" readers: Count("") = 1, in 1..=2;
     }
 }
@@ -213,15 +213,15 @@ params! {
 params! {
     /// Egalitarian Paxos.
     pub struct Egalitarian {
-        /// servers
+        /// number of servers
         "n" servers: Count("") = 3, in 2..=5;
-        /// how many clients read while the first one writes, each once
+        /// number of clients that each read once while the first client writes
         "readers" readers: Count("") = 1, in 0..=4;
-        /// how many servers may take over commands
+        /// number of servers that may recover commands
         "recoverers" recoverers: Count("") = 1, in 0..=5;
-        /// how often each of them may
+        /// maximum number of recoveries per server
         "recoveries" recoveries: Count("") = 1, in 1..=3;
-        /// whether servers may crash, fewer than half
+        /// allow a minority of the servers to crash
         "crash" crash: Choice(Crash) = Crash::No;
     }
 }
@@ -241,9 +241,9 @@ choice! {
 params! {
     /// Records with a master each, which move.
     pub struct Moving {
-        /// how many writes each of two clients begins
+        /// number of writes by each of the two clients
         "writes" writes: Count("") = 1, in 1..=2;
-        /// what may go wrong, once; clients then ask again
+        /// fault that may occur once; clients then retry
         "trouble" trouble: Choice(Trouble) = Trouble::None;
     }
 }
@@ -267,7 +267,7 @@ choice! {
 params! {
     /// Transactions over two shards.
     pub struct Sharded {
-        /// what the two transactions do, each over a key of either shard
+        /// workload of the two transactions, which use one key on each shard
         "do" meeting: Choice(Meeting) = Meeting::Skew;
     }
 }
@@ -275,11 +275,11 @@ params! {
 params! {
     /// A protocol of synchronous rounds.
     pub struct Rounds {
-        /// processes
+        /// number of processes
         "n" processes: Count("") = 4, in 2..=16;
-        /// how many of them are faulty
+        /// number of faulty processes
         "f" faulty: Count("") = 1, in 0..=8;
-        /// after how many rounds they decide
+        /// number of rounds before the processes decide
         "rounds" rounds: Count("") = 2, in 1..=8;
     }
 }
@@ -297,15 +297,15 @@ choice! {
 params! {
     /// Agreement on a few values.
     pub struct Sets {
-        /// processes
+        /// number of processes
         "n" processes: Count("") = 5, in 2..=9;
-        /// how many of them may crash
+        /// maximum number of crashes
         "f" faulty: Count("") = 2, in 0..=6;
-        /// how many different values may be decided; one more are proposed
+        /// maximum number of distinct decisions; k + 1 values are proposed
         "k" values: Count("") = 2, in 1..=4;
-        /// after how many rounds they decide
+        /// number of rounds before the processes decide
         "rounds" rounds: Count("") = 2, in 1..=8;
-        /// whether a process decides as soon as it can
+        /// let each process decide as early as it can
         "early" early: Choice(Early) = Early::No;
     }
 }
@@ -313,11 +313,11 @@ params! {
 params! {
     /// Phase king.
     pub struct Kings {
-        /// processes
+        /// number of processes
         "n" processes: Count("") = 5, in 2..=9;
-        /// how many of them are faulty
+        /// number of faulty processes
         "f" faulty: Count("") = 1, in 0..=4;
-        /// how many kings they hear, one after the other
+        /// number of phases, each with a different king
         "phases" phases: Count("") = 2, in 1..=5;
     }
 }
@@ -335,11 +335,11 @@ choice! {
 params! {
     /// Reliable broadcast.
     pub struct Broadcast {
-        /// processes; the first one sends
+        /// number of processes; the first is the sender
         "n" processes: Count("") = 4, in 4..=5;
-        /// how many of them lie, the sender first
+        /// number of Byzantine processes, starting with the sender
         "f" liars: Count("") = 1, in 0..=2;
-        /// how many echoes make a process ready
+        /// echoes that make a process ready: a full quorum, or one fewer
         "votes" votes: Choice(Votes) = Votes::Enough;
     }
 }
@@ -357,15 +357,15 @@ choice! {
 params! {
     /// Agreement among liars, in views with a leader each.
     pub struct Viewed {
-        /// processes; the protocol is set up for one liar
+        /// number of processes; the protocol is configured for one Byzantine process
         "n" processes: Count("") = 4, in 3..=5;
-        /// how many of them lie
+        /// number of Byzantine processes
         "f" liars: Count("") = 1, in 0..=2;
-        /// how many views are searched
+        /// number of views to search
         "views" views: Count("") = 2, in 1..=2;
-        /// how many votes decide: n - 1, or one fewer
+        /// votes needed to decide: n - 1, or one fewer
         "votes" votes: Choice(Votes) = Votes::Enough;
-        /// whether states that differ only in names count as one
+        /// merge states that differ only in the names of processes
         "symmetry" symmetry: Choice(Symmetry) = Symmetry::On;
     }
 }
@@ -373,13 +373,13 @@ params! {
 params! {
     /// Reliable broadcast among liars that send anything.
     pub struct Echoed {
-        /// processes; the protocol is set up for one liar
+        /// number of processes; the protocol is configured for one Byzantine process
         "n" processes: Count("") = 4, in 3..=5;
-        /// how many of them lie
+        /// number of Byzantine processes
         "f" liars: Count("") = 1, in 0..=2;
-        /// how many echoes make a process ready: n - 1, or one fewer
+        /// echoes that make a process ready: n - 1, or one fewer
         "votes" votes: Choice(Votes) = Votes::Enough;
-        /// whether states that differ only in names count as one
+        /// merge states that differ only in the names of processes
         "symmetry" symmetry: Choice(Symmetry) = Symmetry::On;
     }
 }
@@ -397,15 +397,15 @@ choice! {
 params! {
     /// A replicated data type.
     pub struct Gossiped {
-        /// what is replicated
+        /// replicated data type
         "type" data: Choice(Type) = Type::Set;
-        /// replicas
+        /// number of replicas
         "n" replicas: Count("") = 2, in 2..=4;
-        /// how many updates each makes, one a round
+        /// number of updates per replica, one in each round
         "updates" updates: Count("") = 3, in 1..=4;
-        /// how often each sends its state
+        /// number of rounds in which each replica sends its state
         "rounds" rounds: Count("") = 4, in 1..=6;
-        /// how a replica merges a state that it receives
+        /// rule for merging a received state
         "merge" merge: Choice(Merge) = Merge::Join;
     }
 }

@@ -125,9 +125,9 @@ impl Report {
             cycle.is_some_and(|lines| lines.iter().any(|line| line.contains(" and draws ")))
         };
         if self.violations.iter().any(draws) {
-            let line = "The endless run needs these very draws for ever, so by itself it has probability 0. \
-                        A scheduler that sees a coin early may still have such a run for half of all \
-                        draws: see the odds.";
+            let line = "The infinite run needs exactly these coin flips forever, so by itself it \
+                        has probability 0. A scheduler that sees a coin early may still force \
+                        such a run for half of all coin flips: see the odds.";
             self.conclusions.push(line.to_owned());
         }
         if !self.is_cut {
@@ -143,16 +143,18 @@ impl Report {
             format!("ended at its budget of {budget} {what}")
         };
         self.conclusions.push(format!(
-            "The search {ended}. Violations and bivalent \
-             states found so far are certain; what was not reached is not known."
+            "The search {ended}. The violations and bivalent states found so far are certain. \
+             Nothing is known about the part that was not searched."
         ));
         if !others.is_empty() {
-            self.conclusions
-                .push(format!("Not known, since what was left out could violate it: {others}."));
+            self.conclusions.push(format!(
+                "These properties are unknown, because the part that was not searched could \
+                 violate them: {others}."
+            ));
         }
         if let Some(counts) = self.valency {
             self.conclusions.push(format!(
-                "Of {} states the valency is not known: a value that was not reached may be reached \
+                "The valency of {} states is unknown, because further decisions may be reachable \
                  beyond the budget.",
                 counts.unknown
             ));

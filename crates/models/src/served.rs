@@ -76,7 +76,8 @@ where
     pub fn model(self, told: Told<S>, faults: Faults, leaves_out: &str) -> Model {
         let nodes = usize::from(self.servers);
         let system = System::new(vec![self], nodes, told).with_faults(faults);
-        let leaves_out = format!("One write and a read of each reader are searched.{leaves_out}");
+        let leaves_out =
+            format!("The search covers one write and one read per reader.{leaves_out}");
         Model { search: Box::new(system), inputs: Inputs::default(), valency: false, leaves_out }
     }
 }
@@ -301,7 +302,7 @@ where
     fn say(&self, msg: &Message<S::Peer, S::Session>) -> String {
         match msg {
             Message::Peer(peer) => peer.to_string(),
-            Message::Told(value, _) => format!("word that the register held {value}"),
+            Message::Told(value, _) => format!("a notice that the register held {value}"),
         }
     }
 

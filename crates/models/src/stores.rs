@@ -19,10 +19,12 @@ use protocols::store::register::{Abd, WriteBack};
 pub fn register(given: &Register) -> Result<Model, &'static str> {
     let n = given.servers;
     if given.reads.max(given.writes) > n {
-        return Err("a quorum has at most n servers");
+        return Err("r and w must be at most n");
     }
     if given.readers >= n {
-        return Err("there are at most n - 1 readers, one beside each server but the writer's");
+        return Err(
+            "readers must be less than n: the writer and each reader use different servers",
+        );
     }
     let abd = Abd {
         reads: Quorums::at_least(given.reads as u8, n as u8),
@@ -53,10 +55,12 @@ pub fn register(given: &Register) -> Result<Model, &'static str> {
 pub fn epaxos(given: &Egalitarian) -> Result<Model, &'static str> {
     let n = given.servers;
     if given.readers >= n {
-        return Err("there are at most n - 1 readers, one beside each server but the writer's");
+        return Err(
+            "readers must be less than n: the writer and each reader use different servers",
+        );
     }
     if given.recoverers > n {
-        return Err("there are only n servers to recover commands");
+        return Err("recoverers must be at most n");
     }
     let promise = Promise::Linearizable;
     // In the order of their list.
@@ -78,14 +82,14 @@ pub fn epaxos(given: &Egalitarian) -> Result<Model, &'static str> {
         promise,
         clients_from: 0,
     };
-    let leaves_out = " What can happen if servers take over commands more often is not.";
+    let leaves_out = " It does not cover runs with more recoveries.";
     Ok(store.model(told, faults, leaves_out))
 }
 
 /// A replicated log with a leader that answers at a level.
 pub fn levels(given: &Levelled) -> Result<Model, &'static str> {
     if given.promise == Promise::MonotonicReads && given.readers < 2 {
-        return Err("it takes two reads to be monotonic; add readers=2");
+        return Err("monotonic reads need two readers; add readers=2");
     }
     let (level, asks_leader) = match given.level {
         Answers::Eventual => (Level::Eventual, false),

@@ -86,6 +86,7 @@ pub fn model(given: &Moving) -> Model {
     };
     let view = Writes { each: given.writes as u32, retries: given.trouble != Trouble::None };
     let system = Explored::new(vec![System { server, workload }], nodes, view).with_faults(faults);
-    let leaves_out = "Servers compare no notes behind the clients' backs.".to_owned();
+    let leaves_out =
+        "The search does not cover background synchronization between servers.".to_owned();
     Model { search: Box::new(system), inputs: Inputs::default(), valency: false, leaves_out }
 }

@@ -176,8 +176,8 @@ impl View<Once> for Told {
     fn say_timeout(&self, _: NodeId, timer: &Timer) -> (&'static str, String) {
         match timer {
             Timer::Next => ("client", "begins".to_owned()),
-            Timer::Patience => ("client", "asks again".to_owned()),
-            _ => ("server", "says again what was not answered".to_owned()),
+            Timer::Patience => ("client", "retries".to_owned()),
+            _ => ("server", "resends its unanswered messages".to_owned()),
         }
     }
 
@@ -186,7 +186,7 @@ impl View<Once> for Told {
             Outcome::Committed(_, reads) if reads.is_empty() => Some("has committed".to_owned()),
             Outcome::Committed(_, reads) => Some(format!("has committed, and read {reads:?}")),
             Outcome::Aborted => Some("was aborted".to_owned()),
-            Outcome::Unknown => Some("does not know how it ended".to_owned()),
+            Outcome::Unknown => Some("does not know the outcome".to_owned()),
         }
     }
 }
@@ -234,8 +234,8 @@ pub fn model(given: &Sharded) -> Model {
     let faults = Faults { among: NodeSet::first(1), crashes, recover: true, losses: 0 };
     let nodes = all.processes();
     let system = System::new(vec![Once { all, codes }], nodes, Told).with_faults(faults);
-    let leaves_out = "Clocks stand still, and each shard has one server: what rests on how wrong clocks are is \
-                      not searched, nor is the replication of a shard.";
+    let leaves_out = "Clocks do not advance, and each shard has one server. The search therefore \
+                      covers neither clock error nor the replication of a shard.";
     let (inputs, leaves_out) = (Inputs::default(), leaves_out.to_owned());
     Model { search: Box::new(system), inputs, valency: false, leaves_out }
 }

@@ -41,9 +41,9 @@ impl Witness {
         let faulty = search.model().liars(&state);
         let liars: Vec<String> = faulty.iter().map(name).collect();
         let first = match &*inputs {
-            "" if liars.len() > 1 => format!("{} lie.", liars.join(", ")),
-            "" if liars.len() == 1 => format!("{} lies.", liars[0]),
-            "" => "The start.".to_owned(),
+            "" if liars.len() > 1 => format!("{} are Byzantine.", liars.join(", ")),
+            "" if liars.len() == 1 => format!("{} is Byzantine.", liars[0]),
+            "" => "Initial state.".to_owned(),
             inputs => format!("The inputs are {inputs}."),
         };
         let actions: Vec<u32> = way.steps.iter().map(|step| step.action).collect();
@@ -105,11 +105,11 @@ impl Witness {
         let name = |node: NodeId| &*self.names[node.index()];
         let who: Vec<&str> = self.faulty.iter().map(name).collect();
         let how = match (who.len(), crash) {
-            (0, _) => "Nobody is faulty.".to_owned(),
+            (0, _) => "No process is faulty.".to_owned(),
             (1, true) => format!("{} crashes.", who[0]),
             (_, true) => format!("{} crash.", who.join(", ")),
-            (1, false) => format!("{} lies.", who[0]),
-            (_, false) => format!("{} lie.", who.join(", ")),
+            (1, false) => format!("{} is Byzantine.", who[0]),
+            (_, false) => format!("{} are Byzantine.", who.join(", ")),
         };
         let mut lines = vec![format!("The inputs are {}. {how}", self.inputs)];
         for round in 1..=last {

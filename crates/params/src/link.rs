@@ -151,7 +151,8 @@ impl Link {
         match key {
             "v" => {
                 let text = quote(&value);
-                let message = format!("The link is of version {text}; it was read as version 1.");
+                let message =
+                    format!("The link has the unknown version {text}; it was read as version 1.");
                 (value.trim() != "1").then(|| issue(key, message))
             }
             "ev" => {
@@ -183,8 +184,9 @@ impl Link {
         self.moment = Some(moment);
         let taken = number.exact && !number.negative && number.value == moment;
         let became = decimal(moment, 6);
-        (!taken)
-            .then(|| issue("t", format!("t: {text} is no moment of a run; it became {became} s.")))
+        (!taken).then(|| {
+            issue("t", format!("t: {text} is not a valid time in a run; it was set to {became} s."))
+        })
     }
 }
 
@@ -236,7 +238,7 @@ fn within_length<'a>(path: &'a str, query: &'a str, issues: &mut Vec<Issue>) -> 
         return (path, query);
     }
     let kib = LENGTH / 1024;
-    let message = format!("The link is longer than {kib} KiB; what is beyond was ignored.");
+    let message = format!("The link is longer than {kib} KiB; the rest was ignored.");
     issues.push(issue("link", message));
     if path.len() > LENGTH {
         return ("", "");

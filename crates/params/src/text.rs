@@ -15,11 +15,11 @@ impl Spec {
         };
         let value = self.clamp(number.value);
         let done = if number.negative || number.value < self.min {
-            " is below the smallest value; it became "
+            " is below the minimum; it was set to "
         } else if number.value > self.link_max {
-            " is above the largest value; it became "
+            " is above the maximum; it was set to "
         } else if !number.exact {
-            " is finer than can be set; it became "
+            " is too precise; it was rounded to "
         } else {
             return (value, None);
         };
@@ -96,7 +96,7 @@ impl Spec {
         let what = match self.kind {
             Kind::Count { .. } | Kind::Seed => "a whole number",
             Kind::Duration => "a duration like 250us, 20ms or 1.5s",
-            Kind::Share => "a share like 2%",
+            Kind::Share => "a percentage like 2%",
             Kind::Rate { .. } => "a number like 0.5",
             Kind::Switch => "on or off",
             Kind::Choice(options) => {
@@ -122,7 +122,7 @@ pub fn duration_in_seconds(text: &str) -> Result<u64, String> {
     duration(&plain(text), 6)
         .filter(|number| !number.negative && number.value <= LARGEST)
         .map(|number| number.value)
-        .ok_or_else(|| "not a duration like 20s, 1.5s, 200ms or 2min".to_owned())
+        .ok_or_else(|| "expected a duration such as 20s, 1.5s, 200ms or 2min".to_owned())
 }
 
 /// A decimal number as it was read.

@@ -64,7 +64,7 @@ pub fn find(specs: &[Spec], key: &str) -> Result<usize, Issue> {
 
 impl Issue {
     pub(crate) fn twice(key: &str) -> Self {
-        let message = format!("The link gives {key} more than once; the last one counts.");
+        let message = format!("The link sets {key} more than once; the last value is used.");
         Self { key: key.to_string(), message }
     }
 }

@@ -26,7 +26,7 @@ fn a_run_stands_beside_the_one_before_an_intervention() {
 fn runs_of_two_figures_are_not_compared() {
     let reader = Reader::at_a_desk("cap/");
     reader.open(&format!("{}compare/?a=cap&b=hol", site::url()));
-    reader.sees(".parting", "cap and hol are two diagrams");
+    reader.sees(".parting", "cap and hol are different diagrams");
     reader.open(&format!("{}compare/?a=cpa&b=cap", site::url()));
     reader.press_named("Open the second run twice");
     reader.sees(".parting", "Both runs have the same events");

@@ -14,7 +14,7 @@ fn what_is_typed_is_taken_or_refused_with_the_reason() {
 
     // Out of range becomes the nearest there is, and says so.
     assert_eq!(reader.types("replicas", "999"), "101");
-    reader.sees(".error", "it became 101");
+    reader.sees(".error", "it was set to 101");
     assert_eq!(reader.types("replicas", "5"), "5");
 
     // A good one is taken, with its unit or without, and the message goes.

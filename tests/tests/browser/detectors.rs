@@ -137,7 +137,7 @@ fn numbers_of_ones_own_are_taken_and_what_is_none_is_named_by_its_line() {
     reader.sees(".error", "it stays 100 ms");
     assert_eq!(reader.types("heartbeat interval", "1s"), "1 s");
     assert_eq!(reader.types("timeout", "1"), "20 ms");
-    reader.sees(".error", "it became 20 ms");
+    reader.sees(".error", "it was set to 20 ms");
     assert_eq!(reader.types("background loss", "-3%"), "0 %");
     assert_eq!(reader.types("latency p99", "3 ms"), "3 ms");
     reader.sees("main", "p99 is taken to be p50");
@@ -158,7 +158,7 @@ fn numbers_of_ones_own_are_taken_and_what_is_none_is_named_by_its_line() {
     reader.wait_for("the link", "return /p50=20ms&p99=30ms/.test(location.search)");
 
     reader.follows("partitions/?n=40&len=9000s&hb=90s");
-    for said in ["it became 9", "it became 600 s", "it became 60 s"] {
+    for said in ["it was set to 9", "it was set to 600 s", "it was set to 60 s"] {
         reader.sees("main", said);
     }
 }

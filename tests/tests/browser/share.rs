@@ -255,7 +255,7 @@ fn a_dropped_file_is_judged_and_a_malformed_one_names_its_line() {
     reader.sees(".judge .result", "There is an order of all operations");
     reader.run("document.querySelector('.judge select').value = 'register'", &[]);
     reader.judges(lock);
-    reader.sees(".judge .failed", "this model has read, write");
+    reader.sees(".judge .failed", "this model supports read, write");
 }
 
 #[test]

@@ -16,7 +16,7 @@ fn a_proof_is_reduced_to_a_cut_a_write_and_a_read() {
     reader.sets("Verdict", "linearizable");
     reader.press_named("Start");
     reader.sees(".shrink .count", "Nothing more can be taken away.");
-    reader.sees(".shrink .result", "Interventions: 3, before 5.");
+    reader.sees(".shrink .result", "Interventions: 3 (was 5).");
     reader.press_named("Open the smallest run");
     reader.wait_for("the run", "return location.search.includes('ev=pCD@0.4,ic1-1@0.6,ic2-0@1')");
     assert_eq!(reader.deeds().len(), 3);

@@ -200,7 +200,7 @@ fn what_cannot_be_swept_is_said_beside_its_field() {
     reader.sets("Seeds for each", "4o");
     reader.sees(".sweep .field.small .error", "\"4o\" is not a number of seeds, like 40");
     reader.sets("Seeds for each", "90000");
-    reader.sees(".sweep > .error", "this sweep has 180000 runs; it can have 1 to 100000");
+    reader.sees(".sweep > .error", "this sweep has 180000 runs; the allowed range is 1 to 100000");
     reader.sets("Seeds for each", "3");
     reader.sees(".sweep .count", "6 runs");
     reader.sets("and", "n");

@@ -26,7 +26,7 @@ fn a_verdict_is_followed_to_its_cause_and_the_link_asks_again() {
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn a_bad_question_is_said_and_a_replica_is_asked_from_its_menu() {
     let reader = Reader::at_a_desk(&format!("{PROOF}&why=o:99@2"));
-    reader.sees(".causes", "no event of o:99");
+    reader.sees(".causes", "no event for o:99");
     reader.does_to("Replica A", "Why?");
     reader.sees(".causes", "earlier events");
 }

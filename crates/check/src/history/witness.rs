@@ -416,7 +416,7 @@ pub fn explain<I>(witness: &[&Op<I>], describe: &dyn Fn(&Op<I>) -> String) -> St
     order.reverse();
     let names: Vec<String> = order.into_iter().map(describe).collect();
     match names.as_slice() {
-        [only] => "nothing that had begun explains ".to_string() + only,
-        all => "no order explains ".to_string() + &all.join(", "),
+        [only] => "no earlier or concurrent operation explains ".to_string() + only,
+        all => "no valid order exists for ".to_string() + &all.join(", "),
     }
 }

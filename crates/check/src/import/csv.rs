@@ -24,11 +24,14 @@ pub(super) fn parse(text: &str) -> Result<Vec<RawEvent>, ParseError> {
     let head: Vec<&str> = head.iter().map(str::trim).collect();
     if let Some(missing) = COLUMNS[..3].iter().find(|column| !head.contains(column)) {
         let known = COLUMNS.join(",");
-        return Err(error(*line, format!("the head has no column {missing:?}: expected {known}")));
+        return Err(error(
+            *line,
+            format!("the header has no column {missing:?}: expected {known}"),
+        ));
     }
     if let Some(name) = COLUMNS.iter().find(|name| head.iter().filter(|of| of == name).count() > 1)
     {
-        return Err(error(*line, format!("the head names the column {name:?} twice")));
+        return Err(error(*line, format!("the header names the column {name:?} twice")));
     }
     let mut events = Vec::new();
     for (line, row) in rows {
@@ -53,7 +56,7 @@ fn rows(text: &str) -> Result<Vec<(usize, StringRecord)>, (usize, String)> {
         let row = row.map_err(|error| (1, error.to_string()))?;
         let line = line_of(&text, &row);
         if row.iter().any(|cell| cell.contains('\n')) {
-            return Err((line, "a cell's quotes are not closed on its line".to_owned()));
+            return Err((line, "a quoted cell has no closing quote on its line".to_owned()));
         }
         if row.len() > 1 || row.iter().any(|cell| !cell.trim().is_empty()) {
             rows.push((line, row));
@@ -96,7 +99,9 @@ fn time(cell: &str) -> Result<Option<u64>, String> {
     if cell.is_empty() {
         return Ok(None);
     }
-    cell.parse().map(Some).map_err(|_| format!("\"time_us\" is not a whole time: {cell}"))
+    cell.parse()
+        .map(Some)
+        .map_err(|_| format!("\"time_us\" is not a whole number of microseconds: {cell}"))
 }
 
 /// What a cell says: nothing, one EDN value, or else its text.
@@ -147,7 +152,7 @@ mod tests {
     fn open_quotes_are_told_in_their_line() {
         for text in ["a,b\nc,\"d\ne,f\n", "a,b\nc,\"d\n", "a,b\nc,\"d"] {
             let said = rows(text).expect_err("open quotes");
-            assert_eq!(said, (2, "a cell's quotes are not closed on its line".to_owned()));
+            assert_eq!(said, (2, "a quoted cell has no closing quote on its line".to_owned()));
         }
     }
 
@@ -155,7 +160,7 @@ mod tests {
     fn a_head_must_name_what_it_needs() {
         let said = |text| parse(text, Format::Csv).expect_err("no table").to_string();
         assert!(said("process,f\n").ends_with(
-            "the head has no column \"type\": expected process,type,f,key,value,time_us"
+            "the header has no column \"type\": expected process,type,f,key,value,time_us"
         ));
         assert!(said("process,type,f,value,value\n").contains("\"value\" twice"));
     }

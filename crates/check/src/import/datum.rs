@@ -198,7 +198,7 @@ impl<'a> Reader<'a> {
 
     fn read_any(&mut self) -> Result<Datum, ParseError> {
         match self.peek() {
-            None => Err(self.error("expected a value, found the end")),
+            None => Err(self.error("expected a value, found the end of the input")),
             Some('{') => self.map(),
             Some('[') => self.seq(']'),
             Some('(') => self.seq(')'),
@@ -207,9 +207,10 @@ impl<'a> Reader<'a> {
             Some(':') if !self.json => {
                 self.next();
                 match self.word()? {
-                    word if word.starts_with(':') => {
-                        Err(self.error(format!("a keyword has one colon: ::{}", &word[1..])))
-                    }
+                    word if word.starts_with(':') => Err(self.error(format!(
+                        "a keyword must start with exactly one colon, found ::{}",
+                        &word[1..]
+                    ))),
                     word => Ok(Datum::Keyword(word)),
                 }
             }
@@ -220,7 +221,7 @@ impl<'a> Reader<'a> {
                 if is_character(&name) {
                     return Ok(Datum::Symbol(format!("\\{name}")));
                 }
-                Err(self.error(format!("there is no character \\{name}")))
+                Err(self.error(format!("unknown character literal \\{name}")))
             }
             Some(_) => {
                 let word = self.word()?;
@@ -247,9 +248,9 @@ impl<'a> Reader<'a> {
         let is_known = if self.json { is_json } else { is_edn };
         match self.peek() {
             _ if is_known(&word) => Ok(word),
-            _ if !word.is_empty() => Err(self.error(format!("{word} is no value"))),
+            _ if !word.is_empty() => Err(self.error(format!("{word} is not a valid value"))),
             Some(char) => Err(self.error(format!("expected a value, found {char:?}"))),
-            None => Err(self.error("expected a value, found the end")),
+            None => Err(self.error("expected a value, found the end of the input")),
         }
     }
 
@@ -276,7 +277,11 @@ impl<'a> Reader<'a> {
                     self.next();
                     return Ok(Datum::Seq(items));
                 }
-                None => return Err(self.error(format!("expected {close:?}, found the end"))),
+                None => {
+                    return Err(
+                        self.error(format!("expected {close:?}, found the end of the input"))
+                    );
+                }
                 Some(_) => items.push(self.read()?),
             }
         }
@@ -292,7 +297,7 @@ impl<'a> Reader<'a> {
                     self.next();
                     return Ok(Datum::Map(pairs));
                 }
-                None => return Err(self.error("expected '}', found the end")),
+                None => return Err(self.error("expected '}', found the end of the input")),
                 Some(_) => {
                     let key = self.read()?;
                     self.skip()?;
@@ -313,7 +318,7 @@ impl<'a> Reader<'a> {
         let mut text = String::new();
         loop {
             match self.next() {
-                None => return Err(self.error("expected '\"', found the end")),
+                None => return Err(self.error("expected '\"', found the end of the input")),
                 Some('"') => return Ok(Datum::Text(text)),
                 Some('\\') => text.push(self.escape()?),
                 Some(char) => text.push(char),

@@ -149,7 +149,7 @@ fn parse_maps(text: &str, json: bool) -> Result<Vec<RawEvent>, ParseError> {
     loop {
         reader.skip()?;
         match reader.peek() {
-            None if in_list => return Err(reader.error("expected ']', found the end")),
+            None if in_list => return Err(reader.error("expected ']', found the end of the input")),
             None => return Ok(events),
             Some('[' | '(') if !in_list => {
                 in_list = true;
@@ -172,12 +172,13 @@ fn parse_maps(text: &str, json: bool) -> Result<Vec<RawEvent>, ParseError> {
 /// The event that a map says; none if it is not a process's.
 fn of_map(map: &Datum, json: bool, line: usize) -> Result<Option<RawEvent>, String> {
     if !matches!(map, Datum::Map(_)) {
-        return Err(format!("expected the map of an operation, found {map}"));
+        return Err(format!("expected an operation map, found {map}"));
     }
     let time_us = match map.get("time").unwrap_or(&Datum::Nil) {
         Datum::Nil => None,
         Datum::Symbol(digits) => {
-            let time: i64 = digits.parse().map_err(|_| format!("{digits} is not a whole time"))?;
+            let time: i64 =
+                digits.parse().map_err(|_| format!("the time {digits} is not a whole number"))?;
             Some(time.max(0) as u64 / if json { 1 } else { 1_000 })
         }
         other => return Err(format!("\"time\" is not a number: {other}")),
@@ -218,7 +219,7 @@ pub(super) fn of_fields(fields: Fields, line: usize) -> Result<Option<RawEvent>,
     let known = || format!("\"type\" is not one of invoke, ok, fail, info: {kind}");
     let kind = kind.word().and_then(Kind::of).ok_or_else(known)?;
     let f = given(fields.f, "f")?;
-    let f = f.word().ok_or_else(|| format!("\"f\" is not a word: {f}"))?.to_owned();
+    let f = f.word().ok_or_else(|| format!("\"f\" is not an operation name: {f}"))?.to_owned();
     let key = fields.key.filter(|key| *key != Datum::Nil);
     let said = Said { f, key, value: fields.value };
     Ok(Some(RawEvent::new((process, kind), &said, fields.time_us, line)))
@@ -243,8 +244,8 @@ fn parse_log(text: &str) -> Result<Vec<RawEvent>, ParseError> {
         events.extend(of_line(line, index + 1)?);
     }
     if events.is_empty() && !text.trim().is_empty() {
-        let message = "expected operation maps, JSON, a CSV table with the head process,type,f,key,value, \
-                       or lines such as \"0 :invoke :read nil\"";
+        let message = "expected operation maps, JSON, CSV with the header \
+                       process,type,f,key,value, or lines such as \"0 :invoke :read nil\"";
         return Err(ParseError { line: 1, column: 1, message: message.into() });
     }
     Ok(events)

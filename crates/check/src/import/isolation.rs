@@ -78,8 +78,9 @@ impl Names {
         match (version, &step) {
             ([], _) => {}
             ([Datum::Symbol(version)], &(Step::Write(key, value) | Step::Read(key, value))) => {
-                let version =
-                    version.parse().map_err(|_| format!("version {version} is no whole number"))?;
+                let version = version
+                    .parse()
+                    .map_err(|_| format!("version {version} is not a whole number"))?;
                 self.versions.push(Versioned { key, value, version });
             }
             _ => return Err(expected()),
@@ -89,7 +90,7 @@ impl Names {
 
     fn written(&mut self, value: &Datum) -> Result<u32, String> {
         match self.value(value)? {
-            0 => Err("nil is never written".to_owned()),
+            0 => Err("a transaction cannot write nil".to_owned()),
             value => Ok(value),
         }
     }
@@ -107,7 +108,7 @@ fn txn(pair: &Pair, model: ModelName, names: &mut Names) -> Loaded<Vec<Step>> {
     }
     let value = &pair.ok().unwrap_or(&pair.invoke).value;
     let Datum::Seq(steps) = value else {
-        return Err(format!("expected the list of a transaction's steps, found {value}"));
+        return Err(format!("expected a list of transaction steps, found {value}"));
     };
     let has_returned = pair.ok().is_some();
     let text: Vec<String> = steps.iter().map(|step| said(step, has_returned)).collect();
@@ -158,7 +159,8 @@ pub(super) fn load(
         let (value, key) = (value(&values, twice.value), &keys[twice.key as usize]);
         let line = first.line;
         let message = format!(
-            "{value} is written to {key} again after line {line}: every value has to be new"
+            "{value} was already written to {key} on line {line}; each write to a key must use a \
+             unique value"
         );
         at(&events[second.event], message)
     })?;
@@ -279,7 +281,7 @@ impl Case {
             Kind::Ww => format!("line {from} wrote {key} before line {to} wrote {value} to it"),
             Kind::Wr => format!("line {to} read {value} of {key}, which line {from} wrote"),
             Kind::Rw => format!("line {from} read {key} before line {to} wrote {value} to it"),
-            Kind::Process => format!("process {process} did line {from} before line {to}"),
+            Kind::Process => format!("process {process} ran line {from} before line {to}"),
             Kind::Realtime => format!("line {from} had returned before line {to} began"),
         }
     }
@@ -290,14 +292,20 @@ fn flaw(name: &str, lines: &[String]) -> String {
     let (first, last) =
         (lines.first().map_or("", String::as_str), lines.last().map_or("", String::as_str));
     match name {
-        "G1a" => format!("{last} read what {first} wrote, which failed"),
-        "G1b" => format!("{last} read what {first} wrote and then overwrote itself"),
-        "internal" => format!("{first} read something else than it had read or written itself"),
-        "incompatible-order" => {
-            format!("{first} and {last} read lists of which neither begins with the other")
+        "G1a" => format!("{last} read a value written by {first}, which aborted"),
+        "G1b" => {
+            format!("{last} read an intermediate value that {first} wrote and later overwrote")
         }
-        "duplicate-elements" => format!("{last} read twice what {first} appended once"),
-        "future-read" => format!("{first} read what it wrote only afterwards"),
-        _ => format!("{first} read what nobody had written"),
+        "internal" => {
+            format!("{first} read a value that contradicts its own earlier read or write")
+        }
+        "incompatible-order" => {
+            format!("{first} and {last} read two lists, and neither is a prefix of the other")
+        }
+        "duplicate-elements" => {
+            format!("{last} read a duplicate of an element that {first} appended only once")
+        }
+        "future-read" => format!("{first} read a value before writing that value itself"),
+        _ => format!("{first} read a value that no transaction wrote"),
     }
 }

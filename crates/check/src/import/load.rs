@@ -216,7 +216,7 @@ pub fn judge(events: &[RawEvent], question: &Question<'_>) -> Result<Box<dyn Jud
             let model = Mutex { held: held(&init).map_err(|message| in_init(&message))? };
             load(events, &pairs, model, budget, &mut |pair| ops::mutex_op(pair, &mut names))
         }
-        _ if init != Datum::Nil => Err(in_init("this model begins with nothing")),
+        _ if init != Datum::Nil => Err(in_init("this model always starts empty")),
         ModelName::FifoQueue => {
             load(events, &pairs, Queue, budget, &mut |pair| ops::queue_op(pair, &mut names))
         }
@@ -241,7 +241,7 @@ pub(super) fn initial(text: &str) -> Result<Datum, ParseError> {
 }
 
 fn in_init(message: &str) -> ParseError {
-    ParseError { line: 1, column: 1, message: format!("the initial value: {message}") }
+    ParseError { line: 1, column: 1, message: format!("invalid initial value: {message}") }
 }
 
 /// An operation's events.
@@ -294,7 +294,7 @@ fn pair<'a>(
             if let Some(other) = open.insert(process, pairs.len()) {
                 let (f, line) = (pairs[other].invoke.f(), pairs[other].invoke.line);
                 let message = format!(
-                    "process {process} invokes {} while its {f} of line {line} has not ended",
+                    "process {process} invokes {} while its {f} from line {line} is still pending",
                     event.f()
                 );
                 return Err(at(event, message));
@@ -303,13 +303,16 @@ fn pair<'a>(
             continue;
         }
         let Some(pair) = open.remove(&process).map(|index| &mut pairs[index]) else {
-            let message = format!("process {process} ends {} that it has not invoked", event.f());
+            let message =
+                format!("process {process} completes {} without having invoked it", event.f());
             return Err(at(event, message));
         };
         if pair.invoke.f() != event.f() {
             let (f, line) = (pair.invoke.f(), pair.invoke.line);
-            let message =
-                format!("process {process} ends {}, but invoked {f} in line {line}", event.f());
+            let message = format!(
+                "process {process} completes {}, but it invoked {f} on line {line}",
+                event.f()
+            );
             return Err(at(event, message));
         }
         (pair.end, pair.is_blank) = (Some(event), is_blank(event));
@@ -387,11 +390,12 @@ pub(super) fn backwards(events: &[RawEvent]) -> Option<String> {
         }
         last = last.max(at);
     }
-    let lines = if count == 1 { "1 line is".to_owned() } else { format!("{count} lines are") };
+    let lines = if count == 1 { "1 line has".to_owned() } else { format!("{count} lines have") };
     (count > 0).then(|| {
         let most = Time(most);
         format!(
-            "{lines} earlier than one before, by up to {most} s; the order of the lines was judged"
+            "{lines} an earlier time than a preceding line, by up to {most} s; the check used the \
+             order of the lines"
         )
     })
 }
@@ -425,8 +429,8 @@ impl<M: Model> Case<M> {
         let (read, write) = found?;
         let [read, write] = [read, write].map(|id: u32| &self.named[id as usize]);
         Some(format!(
-            "{read} found what {write} wrote, which ended in :fail and so did not happen; a request \
-             that timed out has to end in :info"
+            "{read} returned the value of {write}, which ended in :fail and so did not happen; a \
+             request that timed out must end in :info"
         ))
     }
 }

@@ -8,7 +8,7 @@ use crate::history::model::{Answers, KeyValueOp, Micro, MutexOp, QueueOp, SetOp,
 use std::rc::Rc;
 
 pub(super) fn unknown(pair: &Pair, known: &str) -> String {
-    format!("unknown operation {:?}: this model has {known}", pair.invoke.f)
+    format!("unknown operation {:?}; this model supports {known}", pair.invoke.f)
 }
 
 pub(super) fn words(f: &str, key: Option<&Datum>, value: &str) -> String {
@@ -154,7 +154,7 @@ pub(super) fn set_op(pair: &Pair, names: &mut Names) -> Loaded<SetOp> {
         ("read", None) => Ok((names.key(key), SetOp::Read(Vec::new()), words(f, key, "?"))),
         ("read", Some(found)) => {
             let Datum::Seq(items) = found else {
-                return Err(format!("a read needs the elements it found, found {found}"));
+                return Err(format!("expected the elements that the read returned, found {found}"));
             };
             let mut elements =
                 items.iter().map(|item| names.value(item)).collect::<Result<Vec<_>, _>>()?;

@@ -52,13 +52,14 @@ fn a_write_that_timed_out_may_have_happened() {
 #[test]
 fn a_refused_write_was_read() {
     let found = file("register-refused-then-read.log", "register");
-    assert_eq!(found.why, "nothing that had begun explains process 1: read 1 (line 2)");
+    assert_eq!(found.why, "no earlier or concurrent operation explains process 1: read 1 (line 2)");
 }
 
 #[test]
 fn two_cas_from_one_value() {
     let found = file("cas-twice.log", "cas-register");
-    let why = "no order explains process 1: cas [1 2] (line 3), process 2: cas [1 3] (line 4)";
+    let why =
+        "no valid order exists for process 1: cas [1 2] (line 3), process 2: cas [1 3] (line 4)";
     assert_eq!((found.why.as_str(), found.turned_line), (why, Some(7)));
 }
 
@@ -138,7 +139,9 @@ fn a_queue_keeps_the_order_and_a_set_what_was_added() {
         judged(&text, "set", None).map(|found| found.standing)
     };
     assert_eq!([set("#{1}"), set("#{}")], [Ok(Standing::Holds), Ok(Standing::Violated)]);
-    assert!(set("3").unwrap_err().ends_with("a read needs the elements it found, found 3"));
+    assert!(
+        set("3").unwrap_err().ends_with("expected the elements that the read returned, found 3")
+    );
 }
 
 /// Three transactions of lists: what the third read of x, and what it appended.
@@ -172,7 +175,8 @@ fn transactions_are_judged_by_every_model() {
         ),
         (
             lists("[1]", 1).replace("y 1", "x 1"),
-            "line 5, column 1: 1 is written to x again after line 1: every value has to be new",
+            "line 5, column 1: 1 was already written to x on line 1; each write to a key must use \
+             a unique value",
         ),
     ];
     for (text, error) in errors {
@@ -242,7 +246,10 @@ fn a_read_of_a_write_that_failed_is_explained() {
         None,
     );
     let notes = found.unwrap().notes;
-    assert!(notes[0].starts_with("process 0: read 638 (line 5) found what process 1: write 638"));
+    assert!(
+        notes[0]
+            .starts_with("process 0: read 638 (line 5) returned the value of process 1: write 638")
+    );
 }
 
 #[test]
@@ -255,8 +262,8 @@ fn times_that_go_back_are_told() {
         judged(&text, "register", None).unwrap().notes
     };
     assert_eq!(notes([3, 5]), [""; 0]);
-    let said =
-        "1 line is earlier than one before, by up to 0.002 s; the order of the lines was judged";
+    let said = "1 line has an earlier time than a preceding line, by up to 0.002 s; the check \
+                used the order of the lines";
     assert_eq!(notes([5_000, 3_000]), [said]);
 }
 
@@ -265,19 +272,19 @@ fn errors_name_the_line_and_what_was_expected() {
     let error = |text: &str, model: &str| judged(text, model, None).unwrap_err();
     assert_eq!(
         error("0 :ok :read 1", "register"),
-        "line 1, column 1: process 0 ends read that it has not invoked"
+        "line 1, column 1: process 0 completes read without having invoked it"
     );
     assert_eq!(
         error("0 :invoke :write 1\n0 :invoke :read nil", "register"),
-        "line 2, column 1: process 0 invokes read while its write of line 1 has not ended"
+        "line 2, column 1: process 0 invokes read while its write from line 1 is still pending"
     );
     assert_eq!(
         error("0 :invoke :write 1\n0 :ok :read nil", "register"),
-        "line 2, column 1: process 0 ends read, but invoked write in line 1"
+        "line 2, column 1: process 0 completes read, but it invoked write on line 1"
     );
     assert_eq!(
         error("\n0 :invoke :cas [1 2]", "register"),
-        "line 2, column 1: unknown operation \"cas\": this model has read, write"
+        "line 2, column 1: unknown operation \"cas\"; this model supports read, write"
     );
     assert_eq!(
         error("0 :invoke :cas 3", "cas-register"),
@@ -289,7 +296,7 @@ fn errors_name_the_line_and_what_was_expected() {
     );
     assert_eq!(
         error("{:process 0, :type :invoke\n :f :read", "register"),
-        "line 2, column 10: expected '}', found the end"
+        "line 2, column 10: expected '}', found the end of the input"
     );
     assert_eq!(
         error("{\"process\": 0,\n \"type\" \"ok\"}", "register"),
@@ -301,11 +308,12 @@ fn errors_name_the_line_and_what_was_expected() {
     );
     assert_eq!(
         error("dear diary", "register"),
-        "line 1, column 1: expected operation maps, JSON, a CSV table with the head process,type,f,key,value, or lines such as \"0 :invoke :read nil\""
+        "line 1, column 1: expected operation maps, JSON, CSV with the header \
+         process,type,f,key,value, or lines such as \"0 :invoke :read nil\""
     );
     assert_eq!(
         error("0 :invoke :write \"a", "register"),
-        "line 1, column 20: expected '\"', found the end"
+        "line 1, column 20: expected '\"', found the end of the input"
     );
     assert_eq!(
         error("4294967296 :invoke :read nil", "register"),

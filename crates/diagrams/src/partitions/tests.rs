@@ -308,7 +308,7 @@ fn samples_out_of_range_are_clamped_and_that_is_said() {
     let mut figure = run("loss=0%");
     let said = figure.paste("0.02\n30s\n").expect_err("both ends are out of range");
     assert!(
-        said.message.contains("p50: ") && said.message.contains("it became 100 \u{b5}s"),
+        said.message.contains("p50: ") && said.message.contains("it was set to 100 \u{b5}s"),
         "{}",
         said.message
     );

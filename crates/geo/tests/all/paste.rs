@@ -88,8 +88,8 @@ fn a_bad_cell_is_named_and_the_rest_kept() {
     assert_eq!(
         issues,
         [
-            "Row A, column C: \"fast\" is no number of milliseconds.",
-            "Row C, column B: \"-5\" is no number of milliseconds.",
+            "Row A, column C: \"fast\" is not a number of milliseconds.",
+            "Row C, column B: \"-5\" is not a number of milliseconds.",
         ]
     );
 }
@@ -98,7 +98,7 @@ fn a_bad_cell_is_named_and_the_rest_kept() {
 fn what_is_not_known_in_either_direction_is_left_out() {
     let (matrix, issues) = Matrix::paste(",A,B,C\nA,,10,20\nB,10,,\nC,20,,\n");
     assert_eq!(matrix.map(|matrix| matrix.regions().len()), Some(2));
-    assert_eq!(issues, ["Nothing is known between B and C: C is left out."]);
+    assert_eq!(issues, ["There is no round-trip time between B and C, so C is left out."]);
 }
 
 #[test]
@@ -108,7 +108,7 @@ fn too_many_regions_and_too_few() {
     let (matrix, issues) =
         Matrix::paste(&format!(",{}{}", names.join(","), rows.collect::<String>()));
     assert_eq!(matrix.map(|matrix| matrix.regions().len()), Some(15));
-    assert_eq!(issues, ["Of 17 regions the first 15 are kept."]);
+    assert_eq!(issues, ["The table has 17 regions; only the first 15 are used."]);
     for text in ["", "hello", ",A\nA,1", "1,2\n3,4", "\"", ",,,\n,,,"] {
         let (matrix, issues) = Matrix::paste(text);
         assert!(matrix.is_none() && issues.len() == 1, "{text}: {issues:?}");
@@ -120,5 +120,8 @@ fn one_way_delays_are_not_taken_for_round_trips_unsaid() {
     let (matrix, issues) = Matrix::paste(",us-east-1,Dublin\nus-east-1,,35\nDublin,35,\n");
     assert!(matrix.is_some());
     assert_eq!(issues.len(), 1);
-    assert!(issues[0].starts_with("us-east-1 to Dublin: light takes 36 ms"), "{issues:?}");
+    assert!(
+        issues[0].starts_with("us-east-1 to Dublin: 35 ms is less than the 36 ms"),
+        "{issues:?}"
+    );
 }

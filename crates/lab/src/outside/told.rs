@@ -128,10 +128,10 @@ impl Found<'_> {
         let Judgement { turned_line, keys, notes, .. } = &self.judged;
         let tried = self.tried();
         let bad = keys.iter().find(|(_, standing)| *standing == check::Standing::Violated);
-        let of = bad.filter(|_| keys.len() > 1).map(|(key, _)| format!(" of {key}"));
+        let of = bad.filter(|_| keys.len() > 1).map(|(key, _)| format!(" of key {key}"));
         let turned = turned_line.map(|line| {
             let of = of.unwrap_or_default();
-            format!("Before line {line} the history{of} has an order that explains it.")
+            format!("Before line {line}, the history{of} has a valid order.")
         });
         let notes = notes.iter().map(|note| sentence(note));
         tried.into_iter().chain(turned).chain(notes).collect()
@@ -142,9 +142,9 @@ impl Found<'_> {
         let last = self.order.last().filter(|_| self.standing() == Standing::Violated)?;
         let steps = self.order.iter().zip(&self.states);
         let steps: Vec<String> = steps
-            .map(|(op, state)| format!("{} (line {}) leaves {state}", op.text, op.line))
+            .map(|(op, state)| format!("{} (line {}) gives the state {state}", op.text, op.line))
             .collect();
-        let fits = format!("{} (line {}) fits nowhere", last.text, last.line);
+        let fits = format!("{} (line {}) cannot be placed anywhere", last.text, last.line);
         match steps.len() {
             0 => None,
             many if many > check::history::witness::EXPLAINED_MAX => None,
@@ -158,7 +158,7 @@ impl Found<'_> {
         let Judgement { witness, minimal, .. } = &self.judged;
         Some(match (witness.len(), minimal) {
             (0, _) => return None,
-            (1, true) => "No order explains this operation".to_owned(),
+            (1, true) => "No valid order includes this operation".to_owned(),
             (count, true) => format!("These {count} operations contradict each other"),
             (count, false) => format!("The contradiction is among these {count} operations"),
         })
@@ -180,7 +180,7 @@ impl Found<'_> {
         let lines = match op.end_line {
             Some(end) if end == op.line => format!("line {}", op.line),
             Some(end) => format!("lines {} to {end}", op.line),
-            None => format!("line {}, no end", op.line),
+            None => format!("line {}, never completed", op.line),
         };
         let ended = |end: &RawEvent| end.time_us.map(|at| format!(" to {} s", Time::us(at)));
         let times = invoke.time_us.map(|at| {
@@ -303,7 +303,7 @@ impl Found<'_> {
         let row = |op: &&Named| {
             let (_, end) = self.events_of(op);
             let end = match end.map(|end| end.kind) {
-                None => "never ended",
+                None => "never completed",
                 Some(Kind::Ok) => "answered",
                 Some(Kind::Fail) => "did not happen",
                 Some(Kind::Info | Kind::Invoke) => "unknown",
@@ -317,9 +317,9 @@ impl Found<'_> {
         };
         let found = match self.standing() {
             Standing::Violated => "In the contradiction",
-            _ => "Place in an order that explains all",
+            _ => "Position in a valid order",
         };
-        let head = ["Process", "Operation", "End", "Lines", "Time", found, "State after it"];
+        let head = ["Process", "Operation", "End", "Lines", "Time", found, "Resulting state"];
         TextAlternative {
             caption,
             head: head.map(str::to_owned).to_vec(),

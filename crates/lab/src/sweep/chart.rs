@@ -219,8 +219,8 @@ impl<'a> Quantity<'a> {
         };
         let Column { label, unit, .. } = self.column;
         let unit = if unit.is_empty() { "" } else { &format!(" {unit}") };
-        let band = band.map(|(low, high)| format!(", 95 % from {} to {}", short(low), short(high)));
-        let found = row.worst.as_ref().map(|worst| format!("; opens the worst, {}", worst.what));
+        let band = band.map(|(low, high)| format!(", 95 % confidence interval {} to {}", short(low), short(high)));
+        let found = row.worst.as_ref().map(|worst| format!("; opens the worst run, {}", worst.what));
         format!(
             "{place}: {label} {}{unit}{}, {n} runs{}",
             short(middle),
@@ -416,7 +416,7 @@ mod tests {
             hit.label
         );
         assert!(
-            hit.label.ends_with(&format!("; opens the worst, {}", worst.what)),
+            hit.label.ends_with(&format!("; opens the worst run, {}", worst.what)),
             "{}",
             hit.label
         );
@@ -475,7 +475,7 @@ mod tests {
         let (plan, outcomes) = swept("cap?len=500ms", &["n=3,5"]);
         let rows = Shown::default().rows(&plan, &outcomes).expect("rows");
         let said = plot(&plan, &rows, Plot { of: "speed", width: 600.0 }).expect_err("no readout");
-        assert_eq!(said.to_string(), "these runs have no verdict or readout \"speed\"");
+        assert_eq!(said.to_string(), "these runs have no verdict or metric \"speed\"");
         let (plan, outcomes) = swept("cap?len=500ms", &[]);
         let rows = Shown::default().rows(&plan, &outcomes).expect("rows");
         let said = plot(&plan, &rows, Plot { of: "p99", width: 600.0 }).expect_err("no direction");

@@ -132,10 +132,10 @@ pub fn standing_of(code: i64) -> Option<Standing> {
 #[derive(Debug, thiserror::Error)]
 pub enum MergeError {
     /// A file is not JSON.
-    #[error("{0}: not a part of a sweep: {1}")]
+    #[error("{0}: not a sweep shard: {1}")]
     NoPart(String, serde_json::Error),
     /// It is JSON of something else.
-    #[error("{0}: not what `sweep --shard` writes")]
+    #[error("{0}: not a shard file; expected the output of `bivalent sweep --shard`")]
     Unsigned(String),
     /// A later release wrote it, perhaps in a form that this release cannot read.
     #[error(
@@ -149,8 +149,8 @@ pub enum MergeError {
     },
     /// Two versions wrote the parts, so their metrics may not be comparable.
     #[error(
-        "{name} was written by {writer}, but {first} by {first_writer}: parts of mixed versions \
-         cannot be merged, so run all parts with one version"
+        "{name} was written by {writer}, but {first} by {first_writer}: shards of mixed versions \
+         cannot be merged, so run all shards with one version"
     )]
     MixedVersions {
         /// The file.
@@ -163,7 +163,7 @@ pub enum MergeError {
         first_writer: String,
     },
     /// It is of another sweep.
-    #[error("{name} is of another sweep than {first}")]
+    #[error("{name} and {first} belong to different sweeps")]
     OtherSweep {
         /// The file.
         name: String,
@@ -174,7 +174,7 @@ pub enum MergeError {
     #[error("{0}: {1}")]
     Wrong(String, Fault),
     /// Two files have the same run.
-    #[error("{name}: seed {seed} of {link} is in another file already")]
+    #[error("{name}: seed {seed} of {link} also appears in another shard")]
     Twice {
         /// The second of them.
         name: String,
@@ -184,10 +184,12 @@ pub enum MergeError {
         link: String,
     },
     /// Nothing is given.
-    #[error("no part is given")]
+    #[error("no shard files were given")]
     Nothing,
     /// Not all runs are there.
-    #[error("{missing} of {of} runs are in no file; the first is seed {seed} of {link}")]
+    #[error(
+        "{missing} of {of} runs are missing from the shards; the first is seed {seed} of {link}"
+    )]
     Missing {
         /// So many are not.
         missing: usize,
@@ -204,10 +206,10 @@ pub enum MergeError {
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum Fault {
     /// Something does not stand in a part that this program wrote, and does in this.
-    #[error("this part is garbled")]
+    #[error("this shard is corrupt")]
     Garbled,
     /// Its fingerprint is of another text.
-    #[error("this part is not as it was written")]
+    #[error("this shard was modified after it was written: its checksum is missing or wrong")]
     Changed,
     /// Its sweep cannot be.
     #[error(transparent)]

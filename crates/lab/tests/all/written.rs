@@ -196,7 +196,7 @@ fn what_is_wrong_is_said_with_its_line() {
     );
     assert_eq!(
         said(&format!("{head}1,0,invoke,write,x,1\nsoon,0,ok,write,x,1\n")),
-        "line 3, column 1: \"time_us\" is not a whole time: soon"
+        "line 3, column 1: \"time_us\" is not a whole number of microseconds: soon"
     );
     assert_eq!(
         said(&format!("{head}1,0,began,write,x,1\n")),
@@ -204,10 +204,10 @@ fn what_is_wrong_is_said_with_its_line() {
     );
     assert_eq!(
         said("{:process 0, :type :invoke, :f :write, :value 1}\n{:process 0, :type :ok, :f :write"),
-        "line 2, column 34: expected '}', found the end"
+        "line 2, column 34: expected '}', found the end of the input"
     );
     assert_eq!(
         said("{\"process\": 0, \"type\": \"invoke\", \"f\": \"cas\", \"value\": 1}"),
-        "line 1, column 1: unknown operation \"cas\": this model has read, write"
+        "line 1, column 1: unknown operation \"cas\"; this model supports read, write"
     );
 }

@@ -34,14 +34,14 @@ fn what_a_register_over_quorums_needs() {
 #[test]
 fn the_shortest_inversion_takes_ten_steps() {
     let witness = &report("register write-back=never", 100_000).violations[0].witness;
-    let expected = "The start.\n\
+    let expected = "Initial state.\n\
         the client of A writes 1\n\
         B receives Query A#1 k0 from A\n\
         A receives Answer A#1 0@0 from B\n\
         the client of B reads\n\
         A receives Query B#1 k0 from B\n\
         B receives Answer B#1 1@1A from A, and answers 1\n\
-        C receives word that the register held 1 from B\n\
+        C receives a notice that the register held 1 from B\n\
         the client of C reads\n\
         B receives Query C#1 k0 from C\n\
         C receives Answer C#1 0@0 from B, and answers 0";

@@ -389,7 +389,9 @@ fn a_report_of_a_cut_search_says_what_is_not_known() {
     let report = exploration.report();
     assert!(report.is_cut && far.frontier > 0 && report.states >= 20_000);
     assert!(report.conclusions[0].contains("ended at its budget of 20000 states"));
-    assert!(report.conclusions[1].contains("Not known") && report.conclusions[1].contains("agree"));
+    assert!(
+        report.conclusions[1].contains("are unknown") && report.conclusions[1].contains("agree")
+    );
     assert_eq!(report.initial[0].1, Valency::Unknown);
 }
 
@@ -483,8 +485,11 @@ fn counts_of_executions() {
 #[test]
 fn a_report_says_what_its_model_leaves_out() {
     let said = |spec| report(spec).conclusions.concat();
-    assert!(said("chandra-toueg unrest=2").starts_with("From round 3 on only those are suspected"));
-    assert!(said("paxos n=2").contains("more ballots than 1 is not searched"));
+    assert!(
+        said("chandra-toueg unrest=2")
+            .starts_with("From round 3 on, only crashed processes are suspected")
+    );
+    assert!(said("paxos n=2").contains("a proposer exceeds ballots=1"));
     assert_eq!(said("wait-all"), "");
 }
 
@@ -492,15 +497,21 @@ fn a_report_says_what_its_model_leaves_out() {
 fn a_model_that_is_not_there_is_explained() {
     let wrong = |spec: &str| models::start(spec, 10).err().map(|error| error.to_string());
     let told = wrong("ben-xor").expect("an error");
-    assert!(told.starts_with("there is no model \"ben-xor\"; there is ben-or, wait-all"), "{told}");
+    assert!(
+        told.starts_with("unknown model \"ben-xor\"; expected one of ben-or, wait-all"),
+        "{told}"
+    );
     let told = wrong("ben-or size=3").expect("an error");
-    assert_eq!(told, "ben-or has no key \"size\"; it has n, f, coin, crash, until");
+    assert_eq!(told, "ben-or has no key \"size\"; expected one of n, f, coin, crash, until");
     let told = wrong("ben-or coin=zeros").expect("an error");
-    assert!(told.starts_with("ben-or: coin cannot be \"zeros\"; it may be zero|parity"), "{told}");
+    assert!(
+        told.starts_with("ben-or: invalid value \"zeros\" for coin; expected zero|parity"),
+        "{told}"
+    );
     assert_eq!(wrong("ben-or f=2").expect("an error"), "ben-or: f must be less than half of n");
     assert_eq!(wrong("ben-or n=3 n=5").expect("an error"), "ben-or: n is given twice");
     let told = wrong("oral-messages n=16 f=8 rounds=8").expect("an error");
     assert!(told.contains("too many messages"), "one execution would take minutes: {told}");
     let told = wrong("two-phase-commit rms=99").expect("an error");
-    assert_eq!(told, "two-phase-commit: rms cannot be \"99\"; it may be 1..9");
+    assert_eq!(told, "two-phase-commit: invalid value \"99\" for rms; expected 1..9");
 }

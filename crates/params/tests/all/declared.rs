@@ -75,9 +75,9 @@ fn what_could_not_be_taken_is_said() {
     assert_eq!(
         far,
         [
-            r#"replicas: "200" is above the largest value; it became 101 servers."#,
-            r#"latency: "1us" is below the smallest value; it became 250 µs."#,
-            r#"read quorum: "-1" is below the smallest value; it became 1 replica."#,
+            r#"replicas: "200" is above the maximum; it was set to 101 servers."#,
+            r#"latency: "1us" is below the minimum; it was set to 250 µs."#,
+            r#"read quorum: "-1" is below the minimum; it was set to 1 replica."#,
         ]
     );
     let garbage = messages(&[("mode", "cq"), ("n", "many"), ("hints", "maybe"), ("lat", "1h")]);
@@ -92,7 +92,7 @@ fn what_could_not_be_taken_is_said() {
     );
     assert_eq!(
         messages(&[("n", "4.5")]),
-        [r#"replicas: "4.5" is finer than can be set; it became 5 servers."#]
+        [r#"replicas: "4.5" is too precise; it was rounded to 5 servers."#]
     );
 }
 
@@ -117,7 +117,7 @@ fn an_unknown_key_is_named_with_what_may_have_been_meant() {
 fn of_a_key_given_twice_the_last_counts() {
     let (store, issues) = Store::from_pairs(&pairs(&[("n", "3"), (" N", "7")]));
     assert_eq!(store.replicas, 7);
-    assert_eq!(issues[0].message, "The link gives n more than once; the last one counts.");
+    assert_eq!(issues[0].message, "The link sets n more than once; the last value is used.");
     assert_eq!(issues.len(), 1);
 
     let (store, issues) = Store::from_pairs(&pairs(&[("n", "3"), ("n", "bad")]));

@@ -107,7 +107,10 @@ fn moments_are_seconds() {
     assert_eq!(Link::parse("?t=soon").0.moment, None);
     assert_eq!(Link::parse("?t=1&t=soon").0.moment, None, "the last one counts");
     let short = said("?t=1.0000005");
-    assert_eq!(short[0].1, "t: \"1.0000005\" is no moment of a run; it became 1.000001 s.");
+    assert_eq!(
+        short[0].1,
+        "t: \"1.0000005\" is not a valid time in a run; it was set to 1.000001 s."
+    );
     for bad in ["99999999999999999999", "-1", "soon", ""] {
         assert_eq!(said(&format!("?t={bad}")).len(), 1, "{bad}");
     }
@@ -126,10 +129,10 @@ fn play_is_a_switch() {
 fn what_is_wrong_with_a_link_is_said() {
     let (link, _) = Link::parse("?v=2&n=5");
     assert_eq!(link.pairs.len(), 1, "it goes on");
-    let version = "The link is of version \"2\"; it was read as version 1.";
+    let version = "The link has the unknown version \"2\"; it was read as version 1.";
     assert_eq!(said("?v=2&n=5"), [("v".to_string(), version.to_string())]);
 
-    let twice = "The link gives ev more than once; the last one counts.";
+    let twice = "The link sets ev more than once; the last value is used.";
     assert_eq!(said("?ev=a&ev=b"), [("ev".to_string(), twice.to_string())]);
     assert_eq!(Link::parse("?ev=a&ev=b").0.ev, "b");
 }
@@ -145,7 +148,7 @@ fn no_more_than_the_limits_is_read() {
     let long = format!("cap?n=5&ev={}", "é".repeat(40_000));
     let (link, issues) = Link::parse(&long);
     assert_eq!((link.pairs.len(), link.ev.as_str(), issues.len()), (1, "", 1), "no half pair");
-    assert_eq!(issues[0].message, "The link is longer than 64 KiB; what is beyond was ignored.");
+    assert_eq!(issues[0].message, "The link is longer than 64 KiB; the rest was ignored.");
     assert_eq!(Link::parse(&"x".repeat(70_000)).0, Link::default());
     assert_eq!(Link::parse(&format!("{}?n=5", "x".repeat(70_000))).0, Link::default());
     assert_eq!(Link::parse(&format!("cap?n=5#{}", "x".repeat(70_000))).1, []);

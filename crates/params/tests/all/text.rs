@@ -194,6 +194,9 @@ fn a_duration_of_the_command_line_has_a_unit_or_is_seconds() {
     assert_eq!(read, us.map(Ok));
     assert_eq!(["20", "1.5"].map(duration_in_seconds), [Ok(20_000_000), Ok(1_500_000)]);
     for typed in ["", "s", "-1s", "inf", "1.2.3s", "99999999999min"] {
-        assert!(duration_in_seconds(typed).unwrap_err().starts_with("not a duration"), "{typed}");
+        assert!(
+            duration_in_seconds(typed).unwrap_err().starts_with("expected a duration"),
+            "{typed}"
+        );
     }
 }

@@ -49,8 +49,8 @@ impl Quorums {
         let sum = parser.sum()?;
         match parser.peek() {
             "" => Ok(Self(sum)),
-            ")" => Err(parser.wrong("this parenthesis was never opened")),
-            other => Err(parser.wrong(format!("+ or * is missing before \"{other}\""))),
+            ")" => Err(parser.wrong("this closing parenthesis has no opening parenthesis")),
+            other => Err(parser.wrong(format!("expected + or * before \"{other}\""))),
         }
     }
 }
@@ -87,12 +87,12 @@ impl<'a> Parser<'a, '_> {
             return Ok(());
         }
         let found = self.found();
-        Err(self.wrong(format!("{expected} is expected, not {found}")))
+        Err(self.wrong(format!("expected {expected}, found {found}")))
     }
 
     fn found(&mut self) -> String {
         match self.peek() {
-            "" => "the end".to_owned(),
+            "" => "the end of the expression".to_owned(),
             other => other.to_owned(),
         }
     }
@@ -135,7 +135,10 @@ impl<'a> Parser<'a, '_> {
             let of = self.votes()?;
             if least > total(&of) {
                 self.at = column;
-                return Err(self.wrong(format!("there are only {} votes, not {least}", total(&of))));
+                return Err(self.wrong(format!(
+                    "the threshold {least} exceeds the total number of votes, {}",
+                    total(&of)
+                )));
             }
             return Ok(gate(least, of));
         }
@@ -147,7 +150,7 @@ impl<'a> Parser<'a, '_> {
         let word = self.peek();
         if !word.starts_with(is_letter) {
             let found = self.found();
-            return Err(self.wrong(format!("a node or ( is expected, not {found}")));
+            return Err(self.wrong(format!("expected a node or (, found {found}")));
         }
         let start = self.at;
         self.at += word.len();
@@ -172,8 +175,9 @@ impl<'a> Parser<'a, '_> {
                 self.at += word.len();
                 Ok(Some(number))
             }
-            Ok(_) => Err(self.wrong(format!("votes are from 1 to {VOTES_MAX}"))),
-            Err(_) => Err(self.wrong(format!("\"{word}\" is no node: names begin with a letter"))),
+            Ok(_) => Err(self.wrong(format!("a number of votes must be from 1 to {VOTES_MAX}"))),
+            Err(_) => Err(self
+                .wrong(format!("\"{word}\" is not a node name: a name must begin with a letter"))),
         }
     }
 
@@ -198,7 +202,7 @@ impl<'a> Parser<'a, '_> {
         read: fn(&mut Self) -> Result<Gate, BadExpression>,
     ) -> Result<Gate, BadExpression> {
         if self.depth == DEPTH_MAX {
-            return Err(self.wrong("there are too many parentheses within each other"));
+            return Err(self.wrong(format!("parentheses are nested more than {DEPTH_MAX} deep")));
         }
         self.depth += 1;
         let inside = read(self);

@@ -49,16 +49,16 @@ fn expressions_are_read_as_people_write_them() {
 #[test]
 fn mistakes_are_named_with_their_place() {
     for (text, column, message) in [
-        ("", 1, "a node or ( is expected, not the end"),
-        ("a*b + ", 7, "a node or ( is expected, not the end"),
-        ("a b", 3, "+ or * is missing before \"b\""),
+        ("", 1, "expected a node or (, found the end of the expression"),
+        ("a*b + ", 7, "expected a node or (, found the end of the expression"),
+        ("a b", 3, "expected + or * before \"b\""),
         ("a + z9", 5, "there is no node z9"),
-        ("(a + b", 7, ") is expected, not the end"),
-        ("a)", 2, "this parenthesis was never opened"),
-        ("4 of (a, b, c)", 3, "there are only 3 votes, not 4"),
-        ("0 of (a)", 1, "votes are from 1 to 1000"),
-        ("2 (a, b)", 3, "of is expected, not ("),
-        ("1a", 1, "\"1a\" is no node: names begin with a letter"),
+        ("(a + b", 7, "expected ), found the end of the expression"),
+        ("a)", 2, "this closing parenthesis has no opening parenthesis"),
+        ("4 of (a, b, c)", 3, "the threshold 4 exceeds the total number of votes, 3"),
+        ("0 of (a)", 1, "a number of votes must be from 1 to 1000"),
+        ("2 (a, b)", 3, "expected of, found ("),
+        ("1a", 1, "\"1a\" is not a node name: a name must begin with a letter"),
         ("é + ü*", 1, "there is no node é"),
     ] {
         let expected = BadExpression { column, message: message.to_owned() };
