@@ -1,41 +1,44 @@
-//! `bivalent capsule`: what a service tells its caller of its own mode, checked as the caller would.
+//! `bivalent capsule`: validates context capsules, in which a service reports its mode to a caller.
 
 mod schema;
 
 use crate::Status;
-use crate::text::text_of;
+use crate::text::read_input;
 use anyhow::{Context, Result};
 use serde_json::Value;
 use std::io::Write;
 
-/// Check context capsules: is all there, and does the evidence support the mode?
+/// Validate context capsules and check that their evidence supports their mode
 #[derive(clap::Args)]
 #[command(after_help = NOTES)]
-pub struct Asked {
-    /// A capsule, or several, each as one JSON object; - is standard input
+pub struct Args {
+    /// A file with one or more capsules, each a JSON object; - reads standard input
     file: String,
 }
 
 const NOTES: &str = "\
-What a capsule has to hold is in static/context-capsule.schema.json, which the site publishes too. A
-replica that says it works as usual has to have heard more than half of all members.
+A context capsule is a JSON object in which a service or replica reports its current mode. It must
+match the schema in static/context-capsule.schema.json, which the site also publishes. A replica
+that claims target mode (normal operation) must have heard from a majority of the members.
+
+The exit status is 1 if any capsule fails these checks.
 
 Examples:
   bivalent capsule answer.json
   echo '{\"replica\": \"D\", \"mode\": \"target\", \"since\": 2, \"heard\": [\"D\", \"E\"], \"members\": 5}' |
     bivalent capsule -";
 
-/// Checks the capsules of a file.
-pub fn run(asked: &Asked, out: &mut dyn Write) -> Result<Status> {
-    let text = text_of(&asked.file, &asked.file)?;
-    check(&text, out).with_context(|| asked.file.clone())
+/// Checks every capsule in the input file.
+pub fn run(args: &Args, out: &mut dyn Write) -> Result<Status> {
+    let text = read_input(&args.file, &args.file)?;
+    check(&text, out).with_context(|| args.file.clone())
 }
 
 fn check(text: &str, out: &mut dyn Write) -> Result<Status> {
     let (mut count, mut status) = (0, Status::Holds);
     for capsule in serde_json::Deserializer::from_str(text).into_iter::<Value>() {
         count += 1;
-        let capsule = capsule.with_context(|| format!("capsule {count} is no JSON"))?;
+        let capsule = capsule.with_context(|| format!("capsule {count} is not valid JSON"))?;
         let mut wrong = schema::violations(&capsule, "");
         if wrong.is_empty() {
             wrong.extend(unsupported(&capsule));
@@ -48,11 +51,14 @@ fn check(text: &str, out: &mut dyn Write) -> Result<Status> {
             writeln!(out, "✓ capsule {count}")?;
         }
     }
-    anyhow::ensure!(count > 0, "there is no capsule in it");
+    anyhow::ensure!(
+        count > 0,
+        "the input is empty; expected at least one capsule as a JSON object"
+    );
     Ok(status)
 }
 
-/// What a replica claims without having heard a majority.
+/// A message if a replica claims target mode without having heard from a majority.
 fn unsupported(capsule: &Value) -> Option<String> {
     if let Some(calls) = capsule.get("calls") {
         return unsupported(calls);
@@ -62,7 +68,8 @@ fn unsupported(capsule: &Value) -> Option<String> {
     let claims = capsule["mode"] == "target" && 2 * heard <= members;
     claims.then(|| {
         format!(
-            "{} works as usual, and has heard {heard} of {members}: no majority",
+            "replica {} claims target mode without a majority: it has heard from {heard} of \
+             {members} members",
             capsule["replica"]
         )
     })
@@ -109,7 +116,7 @@ mod tests {
         );
         let (status, said) = checked(&format!("{replica},\"members\":5}}"));
         assert_eq!(
-            (status, said.contains("heard 2 of 5: no majority")),
+            (status, said.contains("it has heard from 2 of 5 members")),
             (Status::Violated, true),
             "{said}"
         );

@@ -1,4 +1,4 @@
-//! `bivalent compare`: two runs of one diagram, and what differs.
+//! `bivalent compare`: prints the differences between two runs of one diagram.
 
 use crate::text::{Align, table, wrapped};
 use crate::{Status, open};
@@ -6,27 +6,27 @@ use anyhow::Result;
 use lab::compare::{Compare, Error};
 use std::io::Write;
 
-/// Compare two runs of one diagram
+/// Compare two runs of the same diagram
 #[derive(clap::Args)]
 #[command(after_help = NOTES)]
-pub struct Asked {
-    /// What a page's address ends in, or the whole address: cap?mode=cp
+pub struct Args {
+    /// The first run: a link such as cap?mode=cp, or the full URL of a diagram's page
     one: String,
-    /// The other run
+    /// The second run
     other: String,
 }
 
 const NOTES: &str = "\
-It prints the first event in which the two runs differ, and then every parameter, verdict and
-measurement that is not the same in both. The status is 1 if anything differs.
+Prints the first event at which the two runs diverge, and then every parameter, verdict and metric
+that differs. The exit status is 1 if there is any difference.
 
 Examples:
   bivalent compare 'cap?mode=cp' 'cap?mode=ap'
   bivalent compare 'cap?part=none' 'cap?part=none&ev=xA@0.5'";
 
-/// Compares.
-pub fn run(asked: &Asked, out: &mut dyn Write) -> Result<Status> {
-    let begun = Compare::new([&asked.one, &asked.other]).map_err(|error| {
+/// Computes both runs and prints their differences.
+pub fn run(args: &Args, out: &mut dyn Write) -> Result<Status> {
+    let begun = Compare::new([&args.one, &args.other]).map_err(|error| {
         let none = if let Error::NoDiagram(none) = &error { Some(none) } else { None };
         open::explained(&error, none)
     });
@@ -41,8 +41,9 @@ pub fn run(asked: &Asked, out: &mut dyn Write) -> Result<Status> {
         return Ok(Status::Holds);
     }
     if let Some(parting) = parting {
-        let ended =
-            |event: &str| if event.is_empty() { "it has ended".into() } else { event.to_owned() };
+        let ended = |event: &str| {
+            if event.is_empty() { "(this run has ended)".into() } else { event.to_owned() }
+        };
         writeln!(out, "The first event that differs:")?;
         for event in &parting.events {
             write!(out, "{}", wrapped(&ended(event), 2))?;

@@ -1,7 +1,7 @@
-//! `bivalent explore`: every schedule of a model.
+//! `bivalent explore`: the model checker.
 
 use crate::Status;
-use crate::stop::Stop;
+use crate::interrupt::Interrupt;
 use crate::text::{self, Align, say, table, wrapped};
 use anyhow::{Result, anyhow};
 use explore::Job;
@@ -11,36 +11,36 @@ use params::Spec;
 use std::io::{self, IsTerminal, Write};
 use std::time::{Duration, Instant};
 
-/// Search every schedule of a model
+/// Model-check a protocol by searching all of its schedules
 #[derive(clap::Args)]
 #[command(after_help = NOTES)]
-pub struct Asked {
-    /// The model, and what of it is set
+pub struct Args {
+    /// The name of a model, followed by its settings; see --list
     #[arg(value_names = ["MODEL", "KEY=VALUE"], num_args = 1.., required_unless_present = "list")]
     model: Vec<String>,
-    /// How many states (or executions) at most; a search that ends there says
-    /// what it can conclude and what it cannot
+    /// Maximum number of states (or executions) to search. A search that reaches
+    /// this limit reports a partial result
     #[arg(long, value_name = "N", verbatim_doc_comment, default_value_t = 5_000_000,
           value_parser = clap::value_parser!(u32).range(1..))]
     budget: u32,
-    /// How many threads search; the result is the same [default: one a core]
+    /// Number of threads; it does not affect the result [default: one per core]
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u16).range(1..=256))]
     threads: Option<u16>,
-    /// Print one object, with the fields that docs/reference.md lists
+    /// Print the result as one JSON object
     #[arg(long)]
     json: bool,
-    /// List the models, with their keys
+    /// List the models with their keys, default values and allowed values
     #[arg(long, conflicts_with_all = ["model", "budget"])]
     list: bool,
 }
 
 const NOTES: &str = "\
-Searches all that can happen, breadth first, and says what of the model's properties is violated, by
-which shortest run, and which decisions are possible for each vector of inputs. Models of
-synchronous rounds count the executions of all adversaries instead.
+Searches every reachable state, breadth first. Prints a shortest counterexample for each violated
+property, and the decisions that are possible for each input vector. For a model with synchronous
+rounds, it counts the executions under every adversary instead.
 
-The status is 1 if anything is violated, and 2 if nothing is, but the search was cut by its budget
-or by a signal.
+The exit status is 1 if a property is violated. It is 2 if no violation was found but the search
+reached its budget or was interrupted by a signal.
 
 Examples:
   bivalent explore --list
@@ -50,27 +50,30 @@ Examples:
   bivalent explore pbft n=3
   bivalent explore flood-set n=4 f=2 rounds=2";
 
-/// Searches a model.
-pub fn run(asked: &Asked, out: &mut dyn Write) -> Result<Status> {
-    if asked.list {
-        let list =
-            if asked.json { serde_json::to_string(&models::catalogue())? + "\n" } else { listed() };
+/// Checks a model, or lists the models.
+pub fn run(args: &Args, out: &mut dyn Write) -> Result<Status> {
+    if args.list {
+        let list = if args.json {
+            serde_json::to_string(&models::catalogue())? + "\n"
+        } else {
+            model_list()
+        };
         out.write_all(list.as_bytes())?;
         return Ok(Status::Holds);
     }
-    let spec = asked.model.join(" ");
+    let spec = args.model.join(" ");
     let start = Instant::now();
-    let mut exploration = models::start(&spec, asked.budget).map_err(explained)?;
+    let mut exploration = models::start(&spec, args.budget).map_err(with_suggestion)?;
     let threads =
-        rayon_core::ThreadPoolBuilder::new().num_threads(asked.threads.map_or(0, usize::from));
-    let stop = Stop::watch()?;
-    threads.build()?.install(|| search(&mut exploration, start, &stop));
+        rayon_core::ThreadPoolBuilder::new().num_threads(args.threads.map_or(0, usize::from));
+    let interrupt = Interrupt::watch()?;
+    threads.build()?.install(|| search(&mut exploration, start, &interrupt));
     let report = exploration.report().with_links(diagrams::counterexample_link);
     let seconds = start.elapsed().as_secs_f64();
-    if asked.json {
+    if args.json {
         writeln!(out, "{}", serde_json::to_string(&report.explored(seconds))?)?;
     } else {
-        write!(out, "{}", words(&report, &format!("{seconds:.3}")))?;
+        write!(out, "{}", format_report(&report, &format!("{seconds:.3}")))?;
     }
     Ok(if !report.violations.is_empty() {
         Status::Violated
@@ -81,22 +84,24 @@ pub fn run(asked: &Asked, out: &mut dyn Write) -> Result<Status> {
     })
 }
 
-fn together(jobs: Vec<Job<'_>>) {
+fn run_in_parallel(jobs: Vec<Job<'_>>) {
     rayon_core::scope_fifo(|scope| jobs.into_iter().for_each(|job| scope.spawn_fifo(|_| job())));
 }
 
-/// Works to the end; on a terminal it says now and then how far it is.
-fn search(exploration: &mut Exploration, start: Instant, stop: &Stop) {
+/// Runs the search until it ends or is interrupted. Shows progress if stderr is a terminal.
+fn search(exploration: &mut Exploration, start: Instant, interrupt: &Interrupt) {
     let shows = io::stderr().is_terminal();
     let mut said = start;
-    while exploration.work_on(1 << 16, &together) == Progress::Working && !stop.is_wanted() {
+    while exploration.work_on(1 << 16, &run_in_parallel) == Progress::Working
+        && !interrupt.is_requested()
+    {
         if shows && said.elapsed() > Duration::from_millis(200) {
             said = Instant::now();
             let far = exploration.far();
             let what = if far.executions > 0 {
                 format!("{} executions", far.executions)
             } else {
-                format!("{} states, depth {}, {} ahead", far.states, far.depth, far.frontier)
+                format!("{} states, depth {}, {} queued", far.states, far.depth, far.frontier)
             };
             let line = format!("{what}, {:.0} s", start.elapsed().as_secs_f64());
             say(&format!("\r{line:<60}"));
@@ -107,26 +112,26 @@ fn search(exploration: &mut Exploration, start: Instant, stop: &Stop) {
     }
 }
 
-/// What is wrong, and what was probably meant.
-fn explained(error: BadSpec) -> anyhow::Error {
+/// Adds a suggestion to the error if the model's name is unknown.
+fn with_suggestion(error: BadSpec) -> anyhow::Error {
     match &error {
         BadSpec::Model(name) => {
             let names = MODELS.iter().map(|entry| entry.name);
-            anyhow!("there is no model {name:?}{}", text::meant(name, names))
+            anyhow!("unknown model {name:?}{}", text::suggestion(name, names))
         }
         _ => anyhow!(error),
     }
 }
 
-/// The search for people.
-fn words(report: &Report, seconds: &str) -> String {
+/// Formats the report as text.
+fn format_report(report: &Report, seconds: &str) -> String {
     let mut out = format!("{}\n", report.model);
     if let Some((all, _)) = report.executions {
         out.push_str(&format!("{all} executions in {seconds} s\n"));
     } else {
         let Report { states, edges, depth, deadlocks, .. } = report;
         out.push_str(&format!("{states} states, {edges} edges, depth {depth}, in {seconds} s; "));
-        out.push_str(&format!("{}\n", text::counted(u64::from(*deadlocks), "deadlock")));
+        out.push_str(&format!("{}\n", text::pluralize(u64::from(*deadlocks), "deadlock")));
     }
     if let Some(counts) = report.valency {
         let row = |name: &str, count: u32| vec![name.to_owned(), count.to_string()];
@@ -144,39 +149,43 @@ fn words(report: &Report, seconds: &str) -> String {
         }
     }
     out.push('\n');
-    report.violations.iter().for_each(|violation| out.push_str(&violated(violation, report)));
+    report
+        .violations
+        .iter()
+        .for_each(|violation| out.push_str(&format_violation(violation, report)));
     let glyph = if report.is_cut { '?' } else { '✓' };
     report.others.iter().for_each(|name| out.push_str(&format!("{glyph} {name}\n")));
     report.conclusions.iter().for_each(|line| out.push_str(&wrapped(line, 0)));
     out
 }
 
-fn violated(violation: &Violation, report: &Report) -> String {
+fn format_violation(violation: &Violation, report: &Report) -> String {
     let what = if report.executions.is_some() { "execution" } else { "state" };
-    let count = text::counted(violation.count, what);
+    let count = text::pluralize(violation.count, what);
     let mut out = format!("✗ {} ({count})\n", violation.property);
     for (at, line) in violation.witness.iter().enumerate() {
         if violation.cycle == Some(at) {
-            out.push_str("    and from here on for ever:\n");
+            out.push_str("    the following steps repeat forever:\n");
         }
         out.push_str(&format!("    {line}\n"));
     }
     if let Some(link) = &violation.link {
-        out.push_str(&format!("    to see it: {link}\n"));
+        out.push_str(&format!("    view this run: {link}\n"));
     }
     out
 }
 
-fn listed() -> String {
+/// The output of `--list`: each model's description, then its keys with their defaults.
+fn model_list() -> String {
     let mut out = String::new();
     for entry in MODELS {
         out.push_str(&format!("{}\n{}", entry.name, wrapped(entry.about, 4)));
-        let row = |spec: &Spec| {
-            let name = format!("    {}={}", spec.id, spec.text(spec.default));
-            vec![name, models::values(spec), spec.help.to_owned()]
-        };
-        let rows: Vec<_> = entry.specs.iter().map(row).collect();
-        out.push_str(&table(&[Align::Left; 3], &rows));
+        let setting = |spec: &Spec| format!("    {}={}  ", spec.id, spec.text(spec.default));
+        let indent = entry.specs.iter().map(|spec| setting(spec).len()).max().unwrap_or(0);
+        for spec in entry.specs {
+            let help = wrapped(&format!("{} ({})", spec.help, models::values(spec)), indent);
+            out.push_str(&format!("{:indent$}{}", setting(spec), help.trim_start()));
+        }
     }
     out
 }

@@ -1,8 +1,8 @@
-//! `bivalent judge`: a history from a file, judged.
+//! `bivalent judge`: checks an imported history.
 
 use crate::Status;
-use crate::stop::Stop;
-use crate::text::{self, Align, counted, duration, table, text_of, wrapped};
+use crate::interrupt::Interrupt;
+use crate::text::{self, Align, duration, pluralize, read_input, table, wrapped};
 use anyhow::{Result, anyhow};
 use check::history::transactions::Model as Isolation;
 use check::import::{Format, Judgement, ModelName, Named, Question};
@@ -13,37 +13,39 @@ use machine::Time;
 use std::io::Write;
 use std::time::{Duration, Instant};
 
-/// Judge a history: is it linearizable, how isolated were transactions?
+/// Check a history for linearizability or transaction isolation
 #[derive(clap::Args)]
 #[command(after_help = NOTES)]
-pub struct Asked {
-    /// A history that a test of your own system wrote down; - is standard input
+pub struct Args {
+    /// A history recorded by a test of your own system; - reads standard input
     file: String,
-    /// What it is a history of: auto finds out from the operations; the
-    /// models are listed below
+    /// The data model of the history, from the list below. With auto, the
+    /// model is inferred from the operations
     #[arg(long, verbatim_doc_comment, default_value = "auto", hide_possible_values = true, value_parser = str::parse::<ModelName>)]
     model: ModelName,
-    /// What was there at first: a value, for multi-register a map from names
-    /// to values, for mutex free or held; without it nil, the empty string,
-    /// free
+    /// The initial state: a value, a map from names to values for
+    /// multi-register, or free or held for mutex. The default is nil, the
+    /// empty string or free, depending on the model
     #[arg(long, value_name = "VALUE", verbatim_doc_comment)]
     init: Option<String>,
-    /// Which isolation decides the verdict and the exit status of
-    /// list-append and rw-register; all are told
+    /// The isolation level that determines the verdict and the exit status
+    /// for list-append and rw-register. The output reports
+    /// all levels
     #[arg(long, verbatim_doc_comment, value_name = "LEVEL", default_value = "strict-serializable",
           hide_possible_values = true, value_parser = text::one_of(&ISOLATIONS))]
     isolation: Isolation,
-    /// jepsen-edn (operation maps), jepsen-log (lines with :invoke, :ok,
-    /// :fail, :info), json and csv (docs/reference.md), or auto, which finds
-    /// out
+    /// The file format: jepsen-edn (operation maps), jepsen-log (lines with
+    /// :invoke, :ok, :fail or :info), json or csv. With auto, the format is
+    /// detected from the contents
     #[arg(long, verbatim_doc_comment, default_value = "auto", hide_possible_values = true, value_parser = text::one_of(&FORMATS))]
     format: Format,
-    /// The time limit of the search, once the file is read; a bare number
-    /// means seconds. The search also ends at 1 GB of memory
+    /// Time limit of the search, not counting the time to read the file. A
+    /// bare number means seconds. The search also stops when it uses
+    /// 1 GB of memory
     #[arg(long, verbatim_doc_comment, value_name = "TIME", default_value = "60s", value_parser = duration,
           allow_hyphen_values = true)]
     budget: Time,
-    /// Print one object, with the fields that docs/reference.md lists
+    /// Print the result as one JSON object
     #[arg(long)]
     json: bool,
 }
@@ -52,21 +54,23 @@ const NOTES: &str = "\
 Models:
   register        read, write
   cas-register    read, write, cas
-  multi-register  txn of reads and writes: is it strictly serializable?
+  multi-register  transactions of reads and writes, checked for strict serializability
   kv              get, put, append
   mutex           acquire, release
   fifo-queue      enqueue, dequeue
   set             add, read
-  list-append     txn of appends to lists and reads
-  rw-register     txn of writes of new values and reads
+  list-append     transactions that append to lists and read them
+  rw-register     transactions that write unique values and read them
 
-The last two are judged by their isolation, from weak to strong: read-committed, read-atomic,
-causal, parallel-snapshot-isolation, snapshot-isolation, strong-session-snapshot-isolation,
-serializable, strong-session-serializable, strict-serializable.
+A transaction is an operation named txn. The models list-append and rw-register are checked against
+these isolation levels, from weak to strong: read-committed, read-atomic, causal,
+parallel-snapshot-isolation, snapshot-isolation, strong-session-snapshot-isolation, serializable,
+strong-session-serializable, strict-serializable.
 
-An operation that failed did not happen; one that ended in :info, or never, may have happened at
-any moment after it began, or not at all. A history that is not linearizable comes with the
-operations that contradict each other, as few as could be found.
+An operation that ended in :fail did not take effect. An operation that ended in :info, or never
+completed, may have taken effect at any time after its invocation, or not at all. If the history is
+not linearizable, the output includes a counterexample: the smallest set of contradictory operations
+that the search could find.
 
 Examples:
   bivalent judge store/latest/history.edn --model cas-register --init 0
@@ -93,27 +97,27 @@ const FORMATS: [(&str, Format); 5] = [
     ("csv", Format::Csv),
 ];
 
-/// Memory for the search, in bytes; steps are bounded by the clock alone.
+/// Memory limit of the search, in bytes. Only the time limit bounds the number of steps.
 const BYTES_MAX: usize = 1 << 30;
 
-/// More operations of a witness are not printed for people.
+/// Maximum number of counterexample operations in the text output.
 const SHOWN_MAX: usize = 50;
 
-/// What is searched between two looks at the clock takes about as long.
+/// Target duration of the work between two checks of the time limit.
 const SLICE: Duration = Duration::from_millis(20);
 
-/// Judges a history.
-pub fn run(asked: &Asked, out: &mut dyn Write) -> Result<Status> {
+/// Reads a history, checks it and prints the result.
+pub fn run(args: &Args, out: &mut dyn Write) -> Result<Status> {
     let question = Question {
-        model: asked.model,
-        init: asked.init.as_deref(),
-        isolation: asked.isolation,
+        model: args.model,
+        init: args.init.as_deref(),
+        isolation: args.isolation,
         budget: Budget { steps: u64::MAX, bytes: BYTES_MAX },
     };
     outside::check(&question).map_err(|error| anyhow!("--init: {error}"))?;
-    let file = asked.file.as_str();
+    let file = args.file.as_str();
     let name = if file == "-" { "standard input" } else { file };
-    let mut outside = Outside::read(&text_of(file, name)?, asked.format, &question).map_err(
+    let mut outside = Outside::read(&read_input(file, name)?, args.format, &question).map_err(
         |error| match error {
             Unjudged::At(error) => {
                 anyhow!("{name}:{}:{}: {}", error.line, error.column, error.message)
@@ -121,17 +125,17 @@ pub fn run(asked: &Asked, out: &mut dyn Write) -> Result<Status> {
             error => anyhow!("{name}: {error}"),
         },
     )?;
-    let stop = Stop::watch()?;
-    search(&mut outside, asked.budget, &stop);
+    let interrupt = Interrupt::watch()?;
+    search(&mut outside, args.budget, &interrupt);
     let found = outside.found();
-    if asked.json {
+    if args.json {
         writeln!(out, "{}", serde_json::to_string(&found.judged())?)?;
     } else {
-        let spent = match stop.is_wanted() {
+        let spent = match interrupt.is_requested() {
             true => "The search was interrupted.".to_owned(),
-            false => format!("The budget of {} s is spent.", asked.budget),
+            false => format!("The search reached its time limit of {} s.", args.budget),
         };
-        write!(out, "{}", words(&found, &spent))?;
+        write!(out, "{}", format_result(&found, &spent))?;
     }
     Ok(match found.judged.standing {
         Standing::Holds => Status::Holds,
@@ -140,11 +144,12 @@ pub fn run(asked: &Asked, out: &mut dyn Write) -> Result<Status> {
     })
 }
 
-/// Searches to the end or until the budget is spent. What a step costs depends on the history.
-fn search(outside: &mut Outside, budget: Time, stop: &Stop) {
+/// Runs the search until it ends, reaches the time limit or is interrupted. The cost of a step
+/// depends on the history, so the number of steps per slice adapts to the measured time.
+fn search(outside: &mut Outside, budget: Time, interrupt: &Interrupt) {
     let (start, budget) = (Instant::now(), Duration::from_micros(budget.as_us()));
     let mut steps = 1_000;
-    while start.elapsed() < budget && !stop.is_wanted() {
+    while start.elapsed() < budget && !interrupt.is_requested() {
         let slice = Instant::now();
         if outside.advance(steps) == Progress::Done {
             return;
@@ -153,14 +158,14 @@ fn search(outside: &mut Outside, budget: Time, stop: &Stop) {
     }
 }
 
-/// The judgement for people.
-fn words(found: &Found<'_>, spent: &str) -> String {
+/// Formats the result as text. `spent` is the message for a search that was stopped early.
+fn format_result(found: &Found<'_>, spent: &str) -> String {
     let Judgement { operations, steps, witness, turned_line, keys, .. } = &found.judged;
     let mut out = format!("{} {}\n", lab::glyph(found.standing()), found.label());
-    let count = counted(*operations as u64, "operation");
-    out.push_str(&format!("  {count}, {}\n", counted(*steps, "step")));
+    let count = pluralize(*operations as u64, "operation");
+    out.push_str(&format!("  {count}, {}\n", pluralize(*steps, "step")));
     match found.limit() {
-        Some("memory") => out.push_str("  The search gave up: its memory is full.\n"),
+        Some("memory") => out.push_str("  The search reached its memory limit.\n"),
         Some("empty") => {
             out.push_str("  The history has no operations, so there was nothing to check.\n");
         }
@@ -171,7 +176,10 @@ fn words(found: &Found<'_>, spent: &str) -> String {
     let bad = bad.map(|(key, _)| key.as_str()).collect::<Vec<_>>();
     if keys.len() > 1 && !bad.is_empty() {
         let (of, bad) = (keys.len(), bad.join(", "));
-        out.push_str(&wrapped(&format!("Of {of} keys not {}: {bad}", found.criterion()), 2));
+        out.push_str(&wrapped(
+            &format!("Keys that are not {} (out of {of}): {bad}", found.criterion()),
+            2,
+        ));
     }
     out.push_str(&isolation(found));
     if let Some(heading) = found.heading() {
@@ -182,7 +190,10 @@ fn words(found: &Found<'_>, spent: &str) -> String {
         rows.lines().for_each(|line| out.push_str(&format!("  {line}\n")));
         if witness.len() > nearest.len() {
             let more = witness.len() - nearest.len();
-            out.push_str(&format!("  and {more} farther from line {}\n", turned_line.unwrap_or(0)));
+            out.push_str(&format!(
+                "  and {more} more, farther from line {}\n",
+                turned_line.unwrap_or(0)
+            ));
         }
     }
     if let Some(why) = found.why() {
@@ -197,7 +208,7 @@ fn words(found: &Found<'_>, spent: &str) -> String {
     out
 }
 
-/// The operations of a witness that end nearest to the line with which the verdict turned.
+/// The counterexample operations that end closest to the line where the violation first appears.
 fn nearest(witness: &[Named], turned: Option<usize>) -> Vec<&Named> {
     let far = |op: &&Named| turned.unwrap_or(0).abs_diff(op.end_line.unwrap_or(op.line));
     let mut nearest: Vec<&Named> = witness.iter().collect();
@@ -207,7 +218,7 @@ fn nearest(witness: &[Named], turned: Option<usize>) -> Vec<&Named> {
     nearest
 }
 
-/// How the history stands by each model of isolation, and which anomalies it has.
+/// Formats the result for each isolation level, and the anomalies found.
 fn isolation(found: &Found<'_>) -> String {
     let Judgement { models, anomalies, .. } = &found.judged;
     if models.is_empty() {

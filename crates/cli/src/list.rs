@@ -1,4 +1,4 @@
-//! `bivalent list`: the diagrams there are.
+//! `bivalent list`: prints the catalogue of diagrams.
 
 use crate::Status;
 use crate::text;
@@ -7,18 +7,18 @@ use diagrams::ENTRIES;
 use figure::wire::Listed;
 use std::io::Write;
 
-/// List the diagrams
+/// List the diagrams and their example links
 #[derive(clap::Args)]
 #[command(after_help = NOTES)]
-pub struct Asked {
-    /// An array of objects, with the fields that docs/reference.md lists
+pub struct Args {
+    /// Print a JSON array with one object per diagram
     #[arg(long)]
     json: bool,
 }
 
 const NOTES: &str = "\
-Each stands with its number in the chapter, the id that its links begin with, and links to its
-examples.
+Prints each diagram's number in the chapter, its id, its title, its purpose and links to its
+examples. Every link to a diagram starts with the diagram's id.
 
 Examples:
   bivalent list
@@ -31,8 +31,8 @@ pub fn catalogue() -> serde_json::Result<String> {
 }
 
 /// Lists the diagrams.
-pub fn run(asked: &Asked, out: &mut dyn Write) -> Result<Status> {
-    if asked.json {
+pub fn run(args: &Args, out: &mut dyn Write) -> Result<Status> {
+    if args.json {
         writeln!(out, "{}", catalogue()?)?;
         return Ok(Status::Holds);
     }

@@ -1,11 +1,12 @@
-//! `bivalent`: the atlas's runs, its checker and its pictures on the command line.
+//! The `bivalent` command: runs diagrams, checks histories and models, and renders images.
 //!
-//! It reads files, writes files and prints. What a page would want too does not stand here, but in
-//! the crates that both are made from.
+//! This crate only parses arguments, reads and writes files, and prints. Logic that the web pages
+//! also need belongs in the crates that both share.
 
-// What cannot be said on standard error is no reason to fail: see `text::say`.
+// `eprint!` panics if standard error is closed. Use `text::say` instead.
 #![deny(clippy::print_stderr)]
 
+mod completions;
 mod list;
 mod run;
 
@@ -34,8 +35,9 @@ mod machines;
 mod raster;
 
 mod files;
+mod interrupt;
 mod open;
-mod stop;
+mod pipe;
 mod text;
 
 use anyhow::{Result, bail};
@@ -44,88 +46,87 @@ use clap::{CommandFactory, FromArgMatches, Parser, Subcommand};
 use std::io::{self, BufWriter, Write};
 use std::process::ExitCode;
 
-/// What a command found, as an exit status.
+/// The exit status of a command.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Status {
-    /// What was asked holds, or there was nothing to ask.
+    /// The checked property holds, or the command checks no property and succeeded.
     Holds = 0,
-    /// It does not.
+    /// The checked property is violated.
     Violated = 1,
-    /// It was not searched to the end.
+    /// The check ended without a result.
     Unknown = 2,
-    /// What was given cannot be used.
+    /// The arguments or the input are invalid.
     BadInput = 3,
 }
 
-/// The runs of the atlas, its checker and its pictures on the command line.
+/// Simulate distributed systems, check histories and models, and render diagrams.
 #[derive(Parser)]
 #[command(
     name = "bivalent",
     version,
-    after_help = "`bivalent help COMMAND` tells more, with examples."
+    after_help = "Run `bivalent help COMMAND` for details and examples. The manual describes the \
+                  JSON\nand CSV fields under \"Output formats\"."
 )]
-struct Bivalent {
+struct Cli {
     #[command(subcommand)]
     command: Command,
 }
 
 #[derive(Subcommand)]
 enum Command {
-    List(list::Asked),
-    Run(run::Asked),
-    Sweep(sweep::Asked),
-    Merge(merge::Asked),
-    Shrink(shrink::Asked),
-    Compare(compare::Asked),
-    Judge(judge::Asked),
-    Explore(explore::Asked),
-    Quorum(quorum::Asked),
-    Capsule(capsule::Asked),
-    Render(render::Asked),
+    List(list::Args),
+    Run(run::Args),
+    Sweep(sweep::Args),
+    Merge(merge::Args),
+    Shrink(shrink::Args),
+    Compare(compare::Args),
+    Judge(judge::Args),
+    Explore(explore::Args),
+    Quorum(quorum::Args),
+    Capsule(capsule::Args),
+    Render(render::Args),
     Site(site::Asked),
     Docs(docs::Asked),
+    Completions(completions::Args),
 }
 
 impl Command {
     fn run(&self, out: &mut dyn Write) -> Result<Status> {
         match self {
-            Self::List(asked) => list::run(asked, out),
-            Self::Run(asked) => run::run(asked, out),
-            Self::Sweep(asked) => sweep::run(asked, out),
-            Self::Merge(asked) => merge::run(asked, out),
-            Self::Shrink(asked) => shrink::run(asked, out),
-            Self::Compare(asked) => compare::run(asked, out),
-            Self::Judge(asked) => judge::run(asked, out),
-            Self::Explore(asked) => explore::run(asked, out),
-            Self::Quorum(asked) => quorum::run(asked, out),
-            Self::Capsule(asked) => capsule::run(asked, out),
-            Self::Render(asked) => render::run(asked, out),
-            Self::Site(asked) => site::run(asked, out),
-            Self::Docs(asked) => docs::run(asked, out),
+            Self::List(args) => list::run(args, out),
+            Self::Run(args) => run::run(args, out),
+            Self::Sweep(args) => sweep::run(args, out),
+            Self::Merge(args) => merge::run(args, out),
+            Self::Shrink(args) => shrink::run(args, out),
+            Self::Compare(args) => compare::run(args, out),
+            Self::Judge(args) => judge::run(args, out),
+            Self::Explore(args) => explore::run(args, out),
+            Self::Quorum(args) => quorum::run(args, out),
+            Self::Capsule(args) => capsule::run(args, out),
+            Self::Render(args) => render::run(args, out),
+            Self::Site(args) => site::run(args, out),
+            Self::Docs(args) => docs::run(args, out),
+            Self::Completions(args) => completions::run(args, out),
         }
     }
 }
 
-/// What every exit status means.
+/// The meaning of each exit status, as shown in the help.
 const STATUSES: &str = "\
-0  what was asked holds
-1  it is violated
-2  it is unknown: the search ended early, or there was nothing to check
-3  bad input: the message says where, and what was expected
+0  success: the checked property holds, or the command checks no property
+1  the checked property is violated
+2  the result is unknown: the search ended early, or there was nothing to check
+3  invalid input: the error message names the problem
 ";
 
 fn main() -> ExitCode {
-    let mut out = text::Plain(BufWriter::new(io::stdout().lock()));
+    let stdout = pipe::DiscardWhenClosed::new(io::stdout().lock());
+    let mut out = text::Sanitized(BufWriter::new(stdout));
     let done = bivalent(&mut out).and_then(|status| {
         out.flush()?;
         Ok(status)
     });
     let status = done.unwrap_or_else(|error| {
-        if error.downcast_ref::<io::Error>().map(io::Error::kind) == Some(io::ErrorKind::BrokenPipe)
-        {
-            // Whoever reads has had enough; that is no mistake in what was given.
-            return Status::Holds;
-        }
         text::say(&format!("bivalent: {error:#}\n"));
         Status::BadInput
     });
@@ -139,38 +140,38 @@ fn bivalent(out: &mut dyn Write) -> Result<Status> {
             write!(out, "{}", error.render())?;
             return Ok(Status::Holds);
         }
-        Err(error) => bail!("{}", plain(&error)),
+        Err(error) => bail!("{}", usage_error(&error)),
     };
-    Bivalent::from_arg_matches(&matches)?.command.run(out)
+    Cli::from_arg_matches(&matches)?.command.run(out)
 }
 
-/// What is wrong with the words, without clap's own heading.
-fn plain(error: &clap::Error) -> String {
+/// The message for an argument error, without clap's `error:` prefix.
+fn usage_error(error: &clap::Error) -> String {
     let text = error.render().to_string();
-    let said = text.strip_prefix("error: ").unwrap_or(&text).trim_end();
+    let message = text.strip_prefix("error: ").unwrap_or(&text).trim_end();
     match (error.kind(), error.get(ContextKind::InvalidSubcommand)) {
         (ErrorKind::DisplayHelpOnMissingArgumentOrSubcommand, _) => {
-            "a command is missing; `bivalent --help` lists them".to_owned()
+            "no command was given; run `bivalent --help` to list the commands".to_owned()
         }
         (_, Some(ContextValue::String(name))) => {
-            let all = Bivalent::command();
+            let all = Cli::command();
             let names = all.get_subcommands().map(clap::Command::get_name);
-            format!("there is no command {name:?}{}", text::meant(name, names))
+            format!("unknown command {name:?}{}", text::suggestion(name, names))
         }
-        _ => said.to_owned(),
+        _ => message.to_owned(),
     }
 }
 
-/// The commands as clap knows them, each with its exit statuses.
+/// The clap definition of the command, with the exit statuses appended to every help text.
 fn command() -> clap::Command {
     let with_statuses = |command: clap::Command| {
         let notes = command.get_after_help().map(ToString::to_string).unwrap_or_default();
         command.after_help(format!("{notes}\n\n{}", statuses()))
     };
-    with_statuses(Bivalent::command()).mut_subcommands(with_statuses)
+    with_statuses(Cli::command()).mut_subcommands(with_statuses)
 }
 
-/// The help of the program, and of each command by its name.
+/// The top-level help, and the name and help of each subcommand.
 fn helps() -> (String, Vec<(String, String)>) {
     let mut all = command();
     all.build();

@@ -1,34 +1,34 @@
-//! `bivalent merge`: the parts of a sweep, made one.
+//! `bivalent merge`: combines the shards of a sweep.
 
-use crate::sweep::Form;
+use crate::sweep::OutputArgs;
 use crate::{Status, text};
 use anyhow::{Context, Result};
 use lab::sweep::Merge;
 use std::io::Write;
 use std::path::PathBuf;
 
-/// Make the parts of a sweep one
+/// Merge the shards of a sweep into one result
 #[derive(clap::Args)]
 #[command(after_help = NOTES)]
-pub struct Asked {
-    /// What `bivalent sweep --shard I/N` wrote
+pub struct Args {
+    /// The shard files that `bivalent sweep --shard I/N` wrote
     #[arg(required = true, value_name = "FILE")]
     files: Vec<PathBuf>,
     #[command(flatten)]
-    form: Form,
+    output: OutputArgs,
 }
 
 const NOTES: &str = "\
-The result is exactly that of the same sweep without --shard. Parts from an earlier version
-merge if that version wrote all of them. Parts of mixed versions or of different sweeps are refused,
-and so is a sweep with a missing or repeated run.
+The result is identical to that of the same sweep without --shard. Shards from an earlier version
+can be merged if that version wrote all of them. The merge fails if the shards come from different
+versions or different sweeps, or if a run is missing or duplicated.
 
 Example:
   bivalent merge part-*.json --csv > sweep.csv";
 
-/// Merges.
-pub fn run(asked: &Asked, out: &mut dyn Write) -> Result<Status> {
-    let Asked { files, form } = asked;
+/// Merges the shard files and prints the result.
+pub fn run(args: &Args, out: &mut dyn Write) -> Result<Status> {
+    let Args { files, output } = args;
     let mut merge = Merge::default();
     for file in files {
         let name = file.display().to_string();
@@ -39,10 +39,10 @@ pub fn run(asked: &Asked, out: &mut dyn Write) -> Result<Status> {
     let (plan, outcomes) = merge.finish()?;
     if let Some(writer) = earlier {
         text::say(&format!(
-            "note: These numbers were measured by {writer}, which wrote the parts.\n"
+            "note: These results were measured by {writer}, which wrote the shards.\n"
         ));
     }
-    form.check(&plan)?;
-    out.write_all(form.show(&plan, &outcomes)?.as_bytes())?;
+    output.check(&plan)?;
+    out.write_all(output.format(&plan, &outcomes)?.as_bytes())?;
     Ok(Status::Holds)
 }

@@ -1,4 +1,4 @@
-//! From a link to the run it means.
+//! Opens links and reports their warnings on standard error.
 
 use crate::text;
 use anyhow::{Result, anyhow};
@@ -7,10 +7,10 @@ use figure::{Figure, still};
 use lab::NoDiagram;
 use params::Issue;
 
-/// Opens a link; what of it could not be taken as it stood is said on standard error.
+/// Opens a link. Invalid link values are reported on standard error.
 ///
 /// # Errors
-/// It names no diagram that there is.
+/// The link names no known diagram.
 pub fn link(typed: &str) -> Result<(Box<dyn Figure>, Vec<Issue>)> {
     let (figure, issues) =
         lab::open::link(typed).map_err(|error| explained(&error, Some(&error)))?;
@@ -18,13 +18,13 @@ pub fn link(typed: &str) -> Result<(Box<dyn Figure>, Vec<Issue>)> {
     Ok((figure, issues))
 }
 
-/// An error, with what may have been meant if it is that there is no such diagram.
+/// Converts an error, and adds a suggestion if its cause is an unknown diagram id.
 pub fn explained(error: &dyn std::error::Error, none: Option<&NoDiagram>) -> anyhow::Error {
-    let meant = match none {
-        Some(NoDiagram::Unknown(id)) => text::meant(id, ENTRIES.iter().map(|entry| entry.id)),
+    let suggestion = match none {
+        Some(NoDiagram::Unknown(id)) => text::suggestion(id, ENTRIES.iter().map(|entry| entry.id)),
         _ => String::new(),
     };
-    anyhow!("{error}{meant}")
+    anyhow!("{error}{suggestion}")
 }
 
 /// Computes and checks the whole run. Warns if a limit ends it early, or if it differs from the
@@ -36,7 +36,7 @@ pub fn complete(figure: &mut dyn Figure) -> Vec<Issue> {
     issues
 }
 
-/// Says what was changed.
+/// Prints a warning on standard error.
 pub fn note(issue: &Issue) {
     text::say(&format!("note: {}\n", issue.message));
 }

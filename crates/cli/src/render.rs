@@ -1,4 +1,4 @@
-//! `bivalent render`: a moment of a run as a picture.
+//! `bivalent render`: draws a run at a given time as SVG or PNG.
 
 use crate::{Status, files, open, raster, text};
 use anyhow::{Result, anyhow, bail};
@@ -10,39 +10,39 @@ use std::io::Write;
 use std::path::Path;
 use svg::Coloring;
 
-/// Draw a moment of a run as SVG or PNG
+/// Render a diagram as an SVG or PNG image
 #[derive(clap::Args)]
 #[command(after_help = NOTES)]
-pub struct Asked {
-    /// What a page's address ends in, or the whole address: cap, cap?n=7&t=3
+pub struct Args {
+    /// A link such as cap or cap?n=7&seed=3, or the full URL of a diagram's page
     link: String,
-    /// The moment: 3s, 200ms, or a bare number of seconds; otherwise the
-    /// link's moment, or one past the middle of the run
+    /// The time to draw: 3s, 200ms, or a bare number of seconds. The default is
+    /// the time in the link, or else a time past the middle of the run
     #[arg(long, verbatim_doc_comment, value_name = "TIME", value_parser = text::duration, allow_hyphen_values = true)]
     at: Option<Time>,
-    /// Where to, a name that ends in .svg or .png; - is SVG on standard
-    /// output
+    /// The output file, whose name must end in .svg or .png; - writes SVG to
+    /// standard output
     #[arg(short = 'o', verbatim_doc_comment, long = "output", value_name = "FILE", default_value = "-", value_parser = file)]
     file: String,
-    /// light, dark, or auto, which follows the reader's system; a PNG
-    /// cannot, and is light
+    /// The colour theme: light, dark or auto. With auto, an SVG follows the
+    /// reader's system setting and a PNG is light
     #[arg(long, verbatim_doc_comment, hide_possible_values = true, default_value = "auto", value_parser = text::one_of(&THEMES))]
     theme: Coloring,
-    /// In CSS pixels, 160x120 to 8192x8192
+    /// Image size in CSS pixels, from 160x120 to 8192x8192
     #[arg(long, value_name = "WxH", default_value = "915x472", value_parser = size)]
     size: (f32, f32),
-    /// Of a PNG: pixels to a CSS pixel, 0.1 to 10, but 16384 a side and 67
-    /// million in all at most; 1 without it
+    /// PNG pixels per CSS pixel, from 0.1 to 10. A PNG is limited to 16384 pixels
+    /// per side and 67 million pixels in total [default: 1]
     #[arg(long, verbatim_doc_comment, value_name = "N", value_parser = scale)]
     scale: Option<f32>,
-    /// One view; otherwise the link's view, or all views side by side
+    /// The view to draw [default: the view in the link, or all views side by side]
     #[arg(long, value_name = "ID")]
     view: Option<String>,
 }
 
 const NOTES: &str = "\
-Under the picture stands the link that replays it: with the address of a site if
-LINK has one.
+The link that replays the run is printed below the image. If LINK is a full URL, the printed link
+includes the address of the site.
 
 Examples:
   bivalent render 'cap?seed=7' --at 2.2s -o cap.svg
@@ -55,69 +55,71 @@ const THEMES: [(&str, Coloring); 3] =
 /// Smallest and largest width and height, in CSS pixels.
 const SIZES: [(u32, u32); 2] = [(160, 8192), (120, 8192)];
 
-/// Smallest and largest number of pixels to a CSS pixel.
+/// Smallest and largest number of PNG pixels per CSS pixel.
 const SCALES: (f32, f32) = (0.1, 10.0);
 
-/// Most pixels of a PNG's side.
+/// Maximum width or height of a PNG, in pixels.
 const SIDE_MAX: f32 = 16384.0;
 
-/// Most pixels of a PNG; each takes about 8 bytes of memory.
+/// Maximum number of pixels in a PNG. Each pixel takes about 8 bytes of memory.
 const AREA_MAX: f32 = 8192.0 * 8192.0;
 
-/// Draws a moment.
-pub fn run(asked: &Asked, out: &mut dyn Write) -> Result<Status> {
-    let png_scale = asked.png_scale()?;
-    let link = &asked.link;
+/// Renders the image and writes it to a file or to standard output.
+pub fn run(args: &Args, out: &mut dyn Write) -> Result<Status> {
+    let png_scale = args.png_scale()?;
+    let link = &args.link;
     let (mut figure, _) = open::link(link)?;
     let (parsed, _) = params::Link::parse(link);
-    let view = asked.view.as_ref().map(|id| view(figure.entry(), id)).transpose()?;
+    let view = args.view.as_ref().map(|id| view(figure.entry(), id)).transpose()?;
     let view = view.or(figure.entry().linked_view(&parsed).unwrap_or_default());
     // A run of many events is not at its link's moment before it is computed.
     let moment = parsed.moment.map(|us| Time::us(us).min(figure.end()));
-    let at = asked.at.or(moment).unwrap_or_else(|| still::telling(figure.as_ref()));
+    let at = args.at.or(moment).unwrap_or_else(|| still::telling(figure.as_ref()));
     if at > figure.end() {
-        bail!("--at {at} s is after the end of the run, at {} s", figure.end());
+        bail!("--at {at} s is too late: the run ends at {} s", figure.end());
     }
     open::complete(figure.as_mut());
     figure.seek(at);
-    let (width, height) = asked.size;
+    let (width, height) = args.size;
     let address = still::address(figure.as_ref(), link);
     let frame = Frame { width, height, view, zoom: 1.0 };
-    let svg = still::signed(figure.as_mut(), frame, asked.coloring(), &address);
+    let svg = still::signed(figure.as_mut(), frame, args.coloring(), &address);
     let picture = match png_scale {
         Some(scale) => raster::png(&svg, scale, &address)?,
         None => svg.into_bytes(),
     };
-    if asked.file == "-" {
+    if args.file == "-" {
         out.write_all(&picture)?;
     } else {
-        files::write(Path::new(&asked.file), picture)?;
+        files::write(Path::new(&args.file), picture)?;
     }
     Ok(Status::Holds)
 }
 
-impl Asked {
-    /// Pixels to a CSS pixel if a PNG is asked for.
+impl Args {
+    /// PNG pixels per CSS pixel, or `None` if the output is SVG.
     fn png_scale(&self) -> Result<Option<f32>> {
         if !self.file.ends_with(".png") {
             return match self.scale {
-                Some(_) => bail!("--scale is for PNG: give -o a name that ends in .png"),
+                Some(_) => bail!(
+                    "--scale applies only to PNG output; give -o a file name that ends in .png"
+                ),
                 None => Ok(None),
             };
         }
         let scale = self.scale.unwrap_or(1.0);
         let side = self.size.0.max(self.size.1) * scale;
         if side > SIDE_MAX {
-            bail!("--scale {scale}: a side of {side} pixels is more than {SIDE_MAX}");
+            bail!("--scale {scale}: a side would have {side} pixels; the limit is {SIDE_MAX}");
         }
         let area = self.size.0 * self.size.1 * scale * scale;
         if area > AREA_MAX {
-            bail!("--scale {scale}: the picture would have more than {AREA_MAX} pixels");
+            bail!("--scale {scale}: the image would exceed the limit of {AREA_MAX} pixels");
         }
         Ok(Some(scale))
     }
 
-    /// A PNG cannot follow anybody's system.
+    /// The theme to draw with. A PNG cannot follow the reader's system setting, so it is light.
     fn coloring(&self) -> Coloring {
         match self.theme {
             Coloring::Auto if self.file.ends_with(".png") => Coloring::Light,
@@ -128,7 +130,7 @@ impl Asked {
 
 fn file(name: &str) -> Result<String> {
     if name != "-" && ![".svg", ".png"].iter().any(|end| name.ends_with(end)) {
-        bail!("the name has to end in .svg or .png");
+        bail!("expected a file name that ends in .svg or .png, or - for standard output");
     }
     Ok(name.to_owned())
 }
@@ -142,8 +144,8 @@ fn size(typed: &str) -> Result<(f32, f32)> {
     });
     read.ok_or_else(|| {
         anyhow!(
-            "not a width and a height like 915x472, \
-             from {least_width}x{least_height} to {most_width}x{most_height}"
+            "expected a size such as 915x472, from {least_width}x{least_height} to \
+             {most_width}x{most_height}"
         )
     })
 }
@@ -151,12 +153,12 @@ fn size(typed: &str) -> Result<(f32, f32)> {
 fn scale(typed: &str) -> Result<f32> {
     let (least, most) = SCALES;
     let read = typed.parse().ok().filter(|scale| (least..=most).contains(scale));
-    read.ok_or_else(|| anyhow!("not a number from {least} to {most}"))
+    read.ok_or_else(|| anyhow!("expected a number from {least} to {most}"))
 }
 
 /// The index of a diagram's view.
 fn view(entry: &Entry, id: &str) -> Result<usize> {
     let ids = entry.views.iter().map(|view| view.id);
     let found = ids.clone().position(|known| known == id);
-    found.ok_or_else(|| anyhow!("{} has no view {id:?}{}", entry.id, text::meant(id, ids)))
+    found.ok_or_else(|| anyhow!("{} has no view {id:?}{}", entry.id, text::suggestion(id, ids)))
 }

@@ -1,6 +1,6 @@
-//! `bivalent run`: a link's run, judged.
+//! `bivalent run`: simulates the run of a link and checks its properties.
 
-use crate::text::{self, Align, Until, table, wrapped};
+use crate::text::{self, Align, RunLength, table, wrapped};
 use crate::{Status, open};
 use anyhow::{Result, anyhow, bail};
 use figure::Figure;
@@ -11,43 +11,42 @@ use params::Issue;
 use serde::Serialize;
 use std::io::{self, Write};
 
-/// Run a link and judge it
+/// Simulate a link's run and check its properties
 #[derive(clap::Args)]
 #[command(after_help = NOTES)]
-pub struct Asked {
-    /// What a page's address ends in, or the whole address: cap, cap?n=7&seed=3
+pub struct Args {
+    /// A link such as cap or cap?n=7&seed=3, or the full URL of a diagram's page
     link: String,
     /// The length of the run: 20s, 1.5s, 200ms. A bare number means seconds,
     /// or steps in a diagram that counts steps
     #[arg(long, verbatim_doc_comment, value_name = "TIME", value_parser = text::until, allow_hyphen_values = true)]
-    until: Option<Until>,
-    /// Let the exit status be about this verdict alone
+    until: Option<RunLength>,
+    /// Base the exit status on this verdict only
     #[arg(long, value_name = "ID")]
     verdict: Option<String>,
-    /// Print one object, with the fields that docs/reference.md lists
+    /// Print the result as one JSON object
     #[arg(long, group = "form")]
     json: bool,
-    /// Print a line for every event of the run, in order; with =json an
-    /// object a line, with =shiviz a log with vector clocks, which ShiViz
-    /// draws
+    /// Print every event of the run in order, one per line. --trace=json prints
+    /// one JSON object per line. --trace=shiviz prints a log with vector clocks
+    /// for the ShiViz visualizer
     #[arg(long, group = "form", value_name = "FORM", verbatim_doc_comment, hide_possible_values = true, num_args = 0..=1,
           require_equals = true, default_missing_value = "text",
           value_parser = text::one_of(&trace::FORMS))]
     trace: Option<trace::Form>,
-    /// Print what clients asked and were told, as edn (Jepsen), json or
-    /// csv; `bivalent judge` reads all three
+    /// Print the history of client operations as edn (Jepsen), json or csv.
+    /// `bivalent judge` reads all three formats
     #[arg(long, group = "form", value_name = "FORM", verbatim_doc_comment,
           hide_possible_values = true, value_parser = text::one_of(&history::FORMS))]
     history: Option<history::Form>,
 }
 
 const NOTES: &str = "\
-What of the link cannot be taken as it stands is said on standard error, and the run is made with
-the nearest allowed settings. If the link has a fingerprint (fp) and the run differs from it,
-a note on standard error says so.
+Invalid link values are reported on standard error, and the run uses the nearest valid settings. If
+the link has a fingerprint (fp) and the run does not match it, a warning is printed there too.
 
-Without --verdict the status is 1 if any verdict is violated, and 2 if none is, but the first, the
-diagram's own question, is unknown.
+Without --verdict, the exit status is 1 if any verdict is violated. It is 2 if no verdict is
+violated but the first verdict, which is the diagram's main property, is unknown.
 
 Examples:
   bivalent run 'cap?seed=7' --until 20s
@@ -58,47 +57,49 @@ Examples:
   bivalent run cap --trace=shiviz > cap.log
   bivalent run cap --history edn > cap.edn";
 
-/// Runs a link.
-pub fn run(asked: &Asked, out: &mut dyn Write) -> Result<Status> {
-    let (mut figure, mut issues) = open::link(&asked.link)?;
+/// Simulates the run and prints it in the requested format.
+pub fn run(args: &Args, out: &mut dyn Write) -> Result<Status> {
+    let (mut figure, mut issues) = open::link(&args.link)?;
     let mut until = Time::MAX;
-    if let Some(asked) = asked.until {
-        let (moment, issue) = lengthen(figure.as_mut(), asked)?;
+    if let Some(length) = args.until {
+        let (moment, issue) = set_length(figure.as_mut(), length)?;
         until = moment;
         issues.extend(issue);
     }
     issues.extend(open::complete(figure.as_mut()));
     figure.seek(until.min(figure.end()));
     let report = figure.report();
-    let status = status(&report, asked.verdict.as_deref())?;
-    if let Some(form) = asked.trace {
+    let status = status(&report, args.verdict.as_deref())?;
+    if let Some(form) = args.trace {
         lines(out, |line| trace::write(figure.as_ref(), form, line))?;
-    } else if let Some(form) = asked.history {
+    } else if let Some(form) = args.history {
         lines(out, |line| history::write(&figure.history(), form, line))?;
-    } else if asked.json {
-        let judged = Judged::of(figure.as_mut(), &report, &issues);
-        writeln!(out, "{}", serde_json::to_string(&judged)?)?;
+    } else if args.json {
+        let json = RunJson::of(figure.as_mut(), &report, &issues);
+        writeln!(out, "{}", serde_json::to_string(&json)?)?;
     } else {
-        write!(out, "{}", words(figure.as_mut(), &report))?;
+        write!(out, "{}", format_report(figure.as_mut(), &report))?;
     }
     Ok(status)
 }
 
-/// Gives the run this length, if its diagram lets it be set: by the parameter `len`. Where its end is then,
-/// and what could not be done.
-pub fn lengthen(figure: &mut dyn Figure, until: Until) -> Result<(Time, Option<Issue>)> {
+/// Sets the length of the run through the parameter `len`, if the diagram has that parameter.
+/// Returns the requested end time, and a warning if the length could not be set as requested.
+pub fn set_length(figure: &mut dyn Figure, until: RunLength) -> Result<(Time, Option<Issue>)> {
     let seconds = |count: u64| Time::s(count.min(u64::from(u32::MAX)));
     let (length, end) = match (figure.entry().clock, until) {
-        (Clock::Steps(_), Until::Bare(count)) => (count, seconds(count)),
-        (Clock::Steps(name), Until::Time(_)) => {
-            bail!("--until: this run has no seconds: give a number, each is one {name}")
+        (Clock::Steps(_), RunLength::Bare(count)) => (count, seconds(count)),
+        (Clock::Steps(name), RunLength::Time(_)) => {
+            bail!(
+                "--until: this diagram counts steps; expected a whole number (one {name} per step)"
+            )
         }
-        (_, Until::Time(until)) => (until.as_us(), until),
-        (_, Until::Bare(count)) => (seconds(count).as_us(), seconds(count)),
+        (_, RunLength::Time(until)) => (until.as_us(), until),
+        (_, RunLength::Bare(count)) => (seconds(count).as_us(), seconds(count)),
     };
     let issue = match figure.entry().specs.iter().find(|spec| spec.id == "len") {
         Some(spec) if length > spec.link_max => {
-            bail!("--until: a run lasts at most {}", spec.display(spec.link_max));
+            bail!("--until: the maximum run length is {}", spec.display(spec.link_max));
         }
         Some(spec) => figure.set("len", &spec.text(length)).err(),
         None if end > figure.end() => Some(Issue {
@@ -116,8 +117,9 @@ fn status(report: &Report, about: Option<&str>) -> Result<Status> {
     if let Some(id) = about {
         let found = verdicts.iter().find(|verdict| verdict.id == id);
         let ids = || verdicts.iter().map(|verdict| verdict.id);
-        let found = found
-            .ok_or_else(|| anyhow!("this run has no verdict {id:?}{}", text::meant(id, ids())))?;
+        let found = found.ok_or_else(|| {
+            anyhow!("this run has no verdict {id:?}{}", text::suggestion(id, ids()))
+        })?;
         return Ok(match found.standing {
             Standing::Holds => Status::Holds,
             Standing::Violated => Status::Violated,
@@ -134,7 +136,7 @@ fn status(report: &Report, about: Option<&str>) -> Result<Status> {
     })
 }
 
-/// Writes the lines that are handed out.
+/// Writes each line that `hand_out` produces, and returns the first write error.
 fn lines(out: &mut dyn Write, hand_out: impl FnOnce(&mut dyn FnMut(&str))) -> io::Result<()> {
     let mut written = Ok(());
     hand_out(&mut |line| {
@@ -145,23 +147,23 @@ fn lines(out: &mut dyn Write, hand_out: impl FnOnce(&mut dyn FnMut(&str))) -> io
     written
 }
 
-/// The run in the form that docs/reference.md describes.
+/// The output of `--json`.
 #[derive(Serialize)]
-struct Judged<'a> {
+struct RunJson<'a> {
     link: String,
     permalink: String,
     hash: String,
     fingerprint: Option<String>,
     events: u64,
     until: Time,
-    verdicts: Vec<JudgedVerdict<'a>>,
+    verdicts: Vec<VerdictJson<'a>>,
     readout: &'a [Reading],
     table: TextAlternative,
     issues: &'a [Issue],
 }
 
 #[derive(Serialize)]
-struct JudgedVerdict<'a> {
+struct VerdictJson<'a> {
     id: &'a str,
     verdict: Standing,
     label: &'a str,
@@ -172,7 +174,7 @@ struct JudgedVerdict<'a> {
     asked: bool,
 }
 
-impl<'a> Judged<'a> {
+impl<'a> RunJson<'a> {
     fn of(figure: &mut dyn Figure, report: &'a Report, issues: &'a [Issue]) -> Self {
         Self {
             link: figure.link(false).to_string(),
@@ -181,7 +183,7 @@ impl<'a> Judged<'a> {
             fingerprint: figure.fingerprint().map(|fingerprint| fingerprint.to_string()),
             events: figure.events(),
             until: figure.now(),
-            verdicts: report.verdicts.iter().map(JudgedVerdict::of).collect(),
+            verdicts: report.verdicts.iter().map(VerdictJson::of).collect(),
             readout: &report.readout,
             table: figure.text_alternative(),
             issues,
@@ -189,7 +191,7 @@ impl<'a> Judged<'a> {
     }
 }
 
-impl<'a> JudgedVerdict<'a> {
+impl<'a> VerdictJson<'a> {
     fn of(verdict: &'a Verdict) -> Self {
         let Verdict { id, label, standing, why, since, asked } = verdict;
         let witness = if *standing == Standing::Violated { why } else { "" };
@@ -197,8 +199,8 @@ impl<'a> JudgedVerdict<'a> {
     }
 }
 
-/// The run for people.
-fn words(figure: &mut dyn Figure, report: &Report) -> String {
+/// Formats the run's verdicts and metrics as text.
+fn format_report(figure: &mut dyn Figure, report: &Report) -> String {
     let mut out = format!("{}\n", figure.link(false));
     let (hash, events, now) = (figure.hash(), figure.events(), figure.now());
     out.push_str(&format!("{events} events in {now} s, hash {hash:016x}\n\n"));

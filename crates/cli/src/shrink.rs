@@ -1,44 +1,46 @@
-//! `bivalent shrink`: the smallest run that still has a verdict.
+//! `bivalent shrink`: reduces a run to a minimal counterexample.
 
-use crate::stop::Stop;
+use crate::interrupt::Interrupt;
 use crate::{Status, open, text};
 use anyhow::Result;
 use lab::shrink::{Error, Shrink};
 use std::io::Write;
 
-/// Find the smallest run in which a verdict is still violated
+/// Reduce a run that violates a property to a minimal counterexample
 #[derive(clap::Args)]
 #[command(after_help = NOTES)]
-pub struct Asked {
-    /// What a page's address ends in, or the whole address: cap?mode=ap
+pub struct Args {
+    /// A link such as cap?mode=ap, or the full URL of a diagram's page
     link: String,
-    /// The verdict, as `bivalent run --json` names it; without it, the first
-    /// that is violated
+    /// The id of the verdict that must stay violated, as printed by
+    /// `bivalent run --json` [default: the first violated verdict]
     #[arg(long, value_name = "ID", verbatim_doc_comment)]
     verdict: Option<String>,
 }
 
 const NOTES: &str = "\
-It prints the link to a run with as few kinds of fault as it finds, no intervention that is not
-needed, and an end soon after the verdict has fallen. Where a kind of fault is switched off, 40
-seeds are tried, and crashes at random become crashes by hand. Each run is made and judged.
-Interrupted, it prints the smallest run so far, with the status 2.
+Prints the link of a smaller run that violates the same verdict. That run has as few fault types as
+the search could find and no unnecessary interventions, and it ends soon after the violation.
+
+The search tries 40 seeds whenever it disables a fault type, and it replaces random crashes with
+explicit ones. It simulates and checks every candidate. If it is interrupted, it prints the best
+counterexample so far and exits with status 2.
 
 Examples:
   bivalent shrink 'cap?mode=ap&loss=5%&crash=20&len=20s'
   bivalent run \"$(bivalent shrink 'cap?mode=ap' --verdict linearizable)\"";
 
-/// Shrinks.
-pub fn run(asked: &Asked, out: &mut dyn Write) -> Result<Status> {
-    let begun = Shrink::new(&asked.link, asked.verdict.as_deref()).map_err(|error| {
+/// Shrinks the run and prints the link of the result.
+pub fn run(args: &Args, out: &mut dyn Write) -> Result<Status> {
+    let begun = Shrink::new(&args.link, args.verdict.as_deref()).map_err(|error| {
         let none = if let Error::NoDiagram(none) = &error { Some(none) } else { None };
         open::explained(&error, none)
     });
     let (mut shrink, issues) = begun?;
     issues.iter().for_each(open::note);
-    let stop = Stop::watch()?;
+    let interrupt = Interrupt::watch()?;
     let done = loop {
-        if stop.is_wanted() {
+        if interrupt.is_requested() {
             break false;
         }
         if !shrink.work() {

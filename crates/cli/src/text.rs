@@ -1,4 +1,4 @@
-//! Text in and out: files, typed durations and names, tables, wrapped sentences.
+//! Text input and output: reading files, parsing option values, and formatting tables and prose.
 
 use anyhow::{Context, Result, anyhow, bail};
 use clap::builder::{PossibleValuesParser, TypedValueParser};
@@ -7,20 +7,20 @@ use std::fmt::Write as _;
 use std::fs::File;
 use std::io::{self, Read, Write};
 
-/// Larger files are refused, in bytes.
+/// Maximum size of an input file, in bytes.
 const FILE_MAX: u64 = 256 << 20;
 
-/// Writes to standard error, if that is possible. Control characters of links and histories, which are
-/// others' texts, never reach a terminal.
+/// Writes to standard error and ignores write errors. Control characters are replaced, because
+/// messages may quote untrusted links and histories.
 pub fn say(words: &str) {
-    // There is nobody left to tell.
-    _ = Plain(io::stderr().lock()).write_all(words.as_bytes());
+    // A failure to write to standard error cannot be reported anywhere.
+    _ = Sanitized(io::stderr().lock()).write_all(words.as_bytes());
 }
 
-/// Text without control characters but tabs and the ends of lines: in their place stands U+FFFD.
-pub struct Plain<W>(pub W);
+/// A writer that replaces control characters, except tabs and line endings, with U+FFFD.
+pub struct Sanitized<W>(pub W);
 
-impl<W: Write> Write for Plain<W> {
+impl<W: Write> Write for Sanitized<W> {
     fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
         // Of the bytes above 127, U+0080 to U+009F begin with 0xC2.
         let odd =
@@ -40,24 +40,24 @@ impl<W: Write> Write for Plain<W> {
     }
 }
 
-/// How long a run is to be: a time, or steps where its diagram counts them.
+/// The requested length of a run, as a duration or a bare number.
 #[derive(Clone, Copy)]
-pub enum Until {
+pub enum RunLength {
     /// `20s`.
     Time(Time),
     /// `24`: steps where the diagram counts them, and seconds elsewhere.
     Bare(u64),
 }
 
-/// The length typed for a run.
+/// Parses the length of a run.
 ///
 /// # Errors
-/// It is neither a number nor a duration.
-pub fn until(typed: &str) -> std::result::Result<Until, String> {
-    typed.parse().map(Until::Bare).or_else(|_| duration(typed).map(Until::Time))
+/// The text is neither a number nor a duration.
+pub fn until(typed: &str) -> std::result::Result<RunLength, String> {
+    typed.parse().map(RunLength::Bare).or_else(|_| duration(typed).map(RunLength::Time))
 }
 
-/// The duration typed for an option: `250us`, `20ms`, `1.5s`, `2min`, or `20` for 20 seconds.
+/// Parses a duration: `250us`, `20ms`, `1.5s`, `2min`, or `20` for 20 seconds.
 ///
 /// # Errors
 /// The text is not a duration.
@@ -65,29 +65,30 @@ pub fn duration(typed: &str) -> std::result::Result<Time, String> {
     params::duration_in_seconds(typed).map(Time::us)
 }
 
-/// Reads one of these words.
+/// A clap parser that accepts one of the given words and returns its value.
 pub fn one_of<T: Copy + Send + Sync + 'static>(
     words: &'static [(&'static str, T)],
 ) -> impl TypedValueParser<Value = T> {
     let value =
         |typed: String| words.iter().find(|(word, _)| *word == typed).map(|(_, value)| *value);
     let known = PossibleValuesParser::new(words.iter().map(|(word, _)| *word));
-    known.try_map(move |typed| value(typed).ok_or("not one of the words"))
+    known.try_map(move |typed| value(typed).ok_or("not an allowed value"))
 }
 
-/// `: did you mean "cap"?` if one of the names is near, else all of them.
-pub fn meant<'a>(typed: &str, names: impl Iterator<Item = &'a str>) -> String {
+/// The end of an "unknown name" message: `: did you mean "cap"?` if a name is similar, or else the
+/// list of all names.
+pub fn suggestion<'a>(typed: &str, names: impl Iterator<Item = &'a str>) -> String {
     let names: Vec<_> = names.collect();
     let near = names.iter().map(|name| (distance(typed, name), *name)).min();
     match near {
         Some((distance, name)) if distance <= 2 && distance < name.len() => {
             format!(": did you mean {name:?}?")
         }
-        _ => format!("; there is {}", names.join(", ")),
+        _ => format!("; expected one of {}", names.join(", ")),
     }
 }
 
-/// Levenshtein's: how many letters must be put in, left out or changed.
+/// The Levenshtein distance between two strings.
 fn distance(a: &str, b: &str) -> usize {
     let b: Vec<char> = b.chars().collect();
     let mut row: Vec<usize> = (0..=b.len()).collect();
@@ -103,12 +104,12 @@ fn distance(a: &str, b: &str) -> usize {
     row[b.len()]
 }
 
-/// All that is in a file; `-` is standard input, and `name` what it is called in errors.
+/// Reads a text file, or standard input if `file` is `-`. Error messages call the input `name`.
 ///
 /// # Errors
-/// It cannot be read, is too large, or is no text in UTF-8, or in UTF-16 with its mark, which
-/// spreadsheets write.
-pub fn text_of(file: &str, name: &str) -> Result<String> {
+/// The input is unreadable or too large, or it is neither UTF-8 nor UTF-16 with a byte order mark
+/// (which spreadsheets write).
+pub fn read_input(file: &str, name: &str) -> Result<String> {
     let source: Box<dyn Read> = if file == "-" {
         Box::new(io::stdin().lock())
     } else {
@@ -117,7 +118,7 @@ pub fn text_of(file: &str, name: &str) -> Result<String> {
     let mut bytes = Vec::new();
     source.take(FILE_MAX + 1).read_to_end(&mut bytes).with_context(|| name.to_owned())?;
     if bytes.len() as u64 > FILE_MAX {
-        bail!("{name}: it is larger than {} MiB", FILE_MAX >> 20);
+        bail!("{name}: the input exceeds the limit of {} MiB", FILE_MAX >> 20);
     }
     if let Some(text) = utf_16(&bytes) {
         return Ok(text);
@@ -125,11 +126,11 @@ pub fn text_of(file: &str, name: &str) -> Result<String> {
     String::from_utf8(bytes).map_err(|error| {
         let valid = &error.as_bytes()[..error.utf8_error().valid_up_to()];
         let line = 1 + valid.iter().filter(|&&byte| byte == b'\n').count();
-        anyhow!("{name}:{line}: this line is not text in UTF-8")
+        anyhow!("{name}:{line}: this line is not valid UTF-8")
     })
 }
 
-/// Text that begins with the mark of UTF-16.
+/// Decodes text that starts with a UTF-16 byte order mark.
 fn utf_16(bytes: &[u8]) -> Option<String> {
     let pairs = |join: fn([u8; 2]) -> u16| {
         bytes[2..].chunks_exact(2).map(|pair| join([pair[0], pair[1]])).collect::<Vec<_>>()
@@ -143,20 +144,20 @@ fn utf_16(bytes: &[u8]) -> Option<String> {
 }
 
 /// `1 operation`, `2 operations`.
-pub fn counted(count: u64, noun: &str) -> String {
+pub fn pluralize(count: u64, noun: &str) -> String {
     format!("{count} {noun}{}", if count == 1 { "" } else { "s" })
 }
 
-/// How a column of a table stands.
+/// The alignment of a table column.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Align {
-    /// Words.
+    /// For text.
     Left,
-    /// Numbers.
+    /// For numbers.
     Right,
 }
 
-/// Rows of as many cells as there are columns, two spaces apart.
+/// Formats rows as aligned columns, two spaces apart. Each row needs one cell per column.
 pub fn table(columns: &[Align], rows: &[Vec<String>]) -> String {
     let width = |column: usize| rows.iter().map(|row| row[column].chars().count()).max();
     let widths: Vec<_> = (0..columns.len()).map(|column| width(column).unwrap_or(0)).collect();
@@ -176,7 +177,7 @@ pub fn table(columns: &[Align], rows: &[Vec<String>]) -> String {
     out
 }
 
-/// A sentence in lines of at most 80 letters, each behind `indent` spaces.
+/// Wraps text at 80 columns, and indents each line by `indent` spaces.
 pub fn wrapped(sentence: &str, indent: usize) -> String {
     let mut out = String::new();
     let mut column = 0;
@@ -216,7 +217,7 @@ mod tests {
 
     #[test]
     fn control_characters_do_not_reach_a_terminal() {
-        let mut out = Plain(Vec::new());
+        let mut out = Sanitized(Vec::new());
         writeln!(out, "a\u{1b}[2J\tb\u{9b}c\u{7f}\u{b7}\u{e9}").expect("written");
         assert_eq!(
             String::from_utf8(out.0).expect("text"),
@@ -226,11 +227,11 @@ mod tests {
 
     #[test]
     fn a_slip_of_the_finger_is_understood() {
-        let meant = |typed| meant(typed, ["list", "run", "judge"].into_iter());
-        assert_eq!(meant("jugde"), ": did you mean \"judge\"?");
-        assert_eq!(meant("rum"), ": did you mean \"run\"?");
-        assert_eq!(meant("paxos"), "; there is list, run, judge");
-        assert_eq!(meant(""), "; there is list, run, judge");
+        let suggestion = |typed| suggestion(typed, ["list", "run", "judge"].into_iter());
+        assert_eq!(suggestion("jugde"), ": did you mean \"judge\"?");
+        assert_eq!(suggestion("rum"), ": did you mean \"run\"?");
+        assert_eq!(suggestion("paxos"), "; expected one of list, run, judge");
+        assert_eq!(suggestion(""), "; expected one of list, run, judge");
     }
 
     #[test]

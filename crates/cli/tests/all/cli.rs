@@ -119,16 +119,6 @@ fn a_trace_has_a_line_an_event_in_order_of_time() {
 }
 
 #[test]
-fn a_reader_that_leaves_early_is_no_error() {
-    let mut command = Command::new(env!("CARGO_BIN_EXE_bivalent"));
-    command.args(["run", "cap", "--trace"]).stdout(Stdio::piped()).stderr(Stdio::piped());
-    let mut child = command.spawn().expect("the command starts");
-    drop(child.stdout.take());
-    let output = child.wait_with_output().expect("the command ends");
-    assert_eq!((output.status.code(), output.stderr), (Some(0), Vec::new()));
-}
-
-#[test]
 fn histories_that_hold_in_each_form() {
     let holds = |words: &str| {
         let found = bivalent(&format!("judge tests/histories/{words} --json"));
@@ -293,7 +283,7 @@ fn a_run_that_counts_deliveries_ends_after_so_many() {
 fn the_smallest_run_is_a_link_that_can_be_run() {
     let shrunk = bivalent("shrink cap?mode=ap&loss=5%&len=20s --verdict linearizable");
     assert_eq!(shrunk.status, 0, "{}", shrunk.err);
-    assert!(shrunk.err.contains("Kinds of fault: 1, before 2."), "{}", shrunk.err);
+    assert!(shrunk.err.contains("Fault types: 1 (was 2)."), "{}", shrunk.err);
     assert_eq!(bivalent(&format!("run {} --verdict linearizable", shrunk.out.trim())).status, 1);
     let sound = bivalent("shrink cap?part=none");
     assert_eq!((sound.status, &*sound.out), (3, ""));
@@ -327,7 +317,7 @@ fn a_sweep_that_is_interrupted_tells_what_is_done() {
     let done = sweep.wait_with_output().expect("it ends");
     let (out, err) = (String::from_utf8_lossy(&done.stdout), String::from_utf8_lossy(&done.stderr));
     assert_eq!((done.status.code(), out.lines().count()), (Some(2), 2), "{out}{err}");
-    assert!(err.contains("interrupted, with "), "{err}");
+    assert!(err.contains("interrupted after "), "{err}");
 }
 
 #[test]
@@ -804,12 +794,15 @@ fn a_search_that_is_cut_says_what_it_cannot_say() {
 fn a_model_that_cannot_be_explored_is_explained() {
     let cases = [
         ("explore", "the following required arguments were not provided:\n  <MODEL>"),
-        ("explore benor", "there is no model \"benor\": did you mean \"ben-or\"?"),
+        ("explore benor", "unknown model \"benor\": did you mean \"ben-or\"?"),
         (
             "explore ben-or coins=zero",
-            "ben-or has no key \"coins\"; it has n, f, coin, crash, until",
+            "ben-or has no key \"coins\"; expected one of n, f, coin, crash, until",
         ),
-        ("explore two-phase-commit rms=0", "two-phase-commit: rms cannot be \"0\"; it may be 1..9"),
+        (
+            "explore two-phase-commit rms=0",
+            "two-phase-commit: invalid value \"0\" for rms; expected 1..9",
+        ),
         ("explore ben-or --budget many", "invalid value 'many' for '--budget <N>'"),
     ];
     for (line, message) in cases {

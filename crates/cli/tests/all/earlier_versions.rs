@@ -80,7 +80,7 @@ fn sweep_parts_of_mixed_or_later_versions_are_refused() {
         (part("1d4fb72", 1), "mixed versions"),
         (written("current.json", current), "mixed versions"),
         (written("later.json", second.replace("0.1.0", "99.0.0")), "that release or a later one"),
-        (written("unsigned.json", unsigned), "not as it was written"),
+        (written("unsigned.json", unsigned), "modified after it was written"),
     ] {
         let refused = call(&["merge", &part("5b3ff4b", 0), &other], b"");
         assert!(refused.status == 3 && refused.err.contains(reason), "{other}: {}", refused.err);

@@ -2,8 +2,11 @@
 
 mod call;
 mod cli;
+mod closed_pipe;
+mod completions;
 mod earlier_versions;
 mod examples;
+mod help;
 mod interface;
 mod permalinks;
 mod quorum;

@@ -47,7 +47,7 @@ fn writes_are_the_least_that_meet_all_reads() {
     assert!(is_near(&rows["load"], 0.5), "{rows}");
     let (status, out, _) = quorum(&["a*b + c*d", "--writes", "a*b + c*d"], "");
     assert_eq!(status, 1);
-    assert!(out.contains("✗ reads from a b miss writes to c d"), "{out}");
+    assert!(out.contains("✗ read quorum {a b} and write quorum {c d} do not intersect"), "{out}");
 }
 
 #[test]
@@ -70,12 +70,16 @@ fn latency_is_that_of_the_near_nodes() {
 #[test]
 fn mistakes_are_named_with_their_place() {
     for (words, input, expected) in [
-        (&["a * (b + "][..], "", "EXPR, column 10: a node or ( is expected, not the end"),
-        (&["a", "--writes", "b c"], "", "--writes, column 3: + or * is missing before \"c\""),
-        (&["a:fast"], "", "EXPR, column 1: \"fast\" is no capacity: write a:100/50"),
-        (&["a", "--p", "2"], "", "invalid value '2' for '--p <SHARE>': not a share from 0 to 1"),
-        (&["mars", "--from", "dub"], "", "there is no region \"mars\"; there is iad, sea, sao"),
-        (&["a", "--from", "a", "--matrix", "-"], "x", "standard input: This is no table"),
+        (&["a * (b + "][..], "", "EXPR, column 10: expected a node or (, found the end"),
+        (&["a", "--writes", "b c"], "", "--writes, column 3: expected + or * before \"c\""),
+        (&["a:fast"], "", "EXPR, column 1: invalid capacity \"fast\"; expected a form such as a:"),
+        (
+            &["a", "--p", "2"],
+            "",
+            "invalid value '2' for '--p <SHARE>': expected a number from 0 to 1",
+        ),
+        (&["mars", "--from", "dub"], "", "unknown region \"mars\"; expected one of iad, sea, sao"),
+        (&["a", "--from", "a", "--matrix", "-"], "x", "standard input: This is not a table"),
         (&["majority(a,b,c,d,e,f,g,h,i,j,k,l,m,n,o,p,q,r,s,t,u)"], "", "more than 25,000 quorums"),
     ] {
         let (status, _, errors) = quorum(words, input);

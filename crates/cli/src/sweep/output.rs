@@ -1,30 +1,30 @@
-//! The result of a sweep: a table for people, CSV, or JSON.
+//! Formats the result of a sweep as a text table, CSV or JSON.
 
-use super::refused;
+use super::option_error;
 use crate::text::{Align, table};
 use anyhow::Result;
 use lab::sweep::{Outcomes, Plan, Row, Shown, Worst, rounded};
 
-/// What of a sweep is shown, and how.
+/// The output options that `sweep` and `merge` share.
 #[derive(clap::Args, Default, PartialEq, Eq)]
-pub struct Form {
-    /// These readouts only
+pub struct OutputArgs {
+    /// Print only these metrics
     #[arg(long, value_name = "ID,ID...", value_delimiter = ',')]
     readout: Option<Vec<String>>,
-    /// What makes a run the worst: a verdict (without this the diagram's
-    /// own question), or a readout, whose largest value is the worst;
-    /// ID:min for its smallest
+    /// The verdict or metric that selects the worst run. For a metric, the
+    /// largest value is the worst; write ID:min to select the smallest
+    /// [default: the diagram's main verdict]
     #[arg(long, value_name = "ID", verbatim_doc_comment)]
     worst: Option<String>,
-    /// Print a line a setting; docs/reference.md lists the fields
+    /// Print CSV with one row per setting
     #[arg(long, conflicts_with = "json")]
     csv: bool,
-    /// Print an object a setting
+    /// Print JSON with one object per setting
     #[arg(long)]
     json: bool,
 }
 
-impl Form {
+impl OutputArgs {
     fn shown(&self) -> Shown {
         let ids = |ids: &Vec<String>| ids.iter().map(|id| id.trim().to_owned()).collect();
         Shown {
@@ -33,24 +33,24 @@ impl Form {
         }
     }
 
-    /// Whether nothing was asked for.
-    pub fn is_plain(&self) -> bool {
+    /// Returns true if no output option was given.
+    pub fn is_default(&self) -> bool {
         *self == Self::default()
     }
 
-    /// Whether the plan has what is to be shown.
+    /// Checks that the sweep has the requested metrics and verdicts.
     ///
     /// # Errors
-    /// What it has not.
+    /// An option names a metric or verdict that the sweep does not have.
     pub fn check(&self, plan: &Plan) -> Result<()> {
-        self.shown().check(plan).map_err(refused)
+        self.shown().check(plan).map_err(option_error)
     }
 
-    /// The result.
+    /// Formats the result.
     ///
     /// # Errors
-    /// A link in the plan is not one of this program's.
-    pub fn show(&self, plan: &Plan, outcomes: &Outcomes) -> Result<String> {
+    /// A link in the plan names an unknown diagram.
+    pub fn format(&self, plan: &Plan, outcomes: &Outcomes) -> Result<String> {
         let shown = self.shown();
         let rows = shown.rows(plan, outcomes)?;
         Ok(if self.json {
@@ -58,13 +58,13 @@ impl Form {
         } else if self.csv {
             shown.csv(plan, &rows)
         } else {
-            words(plan, &shown.worst_of(plan, 0), &rows)
+            format_text(plan, &shown.worst_of(plan, 0), &rows)
         })
     }
 }
 
-/// The result for people.
-fn words(plan: &Plan, worst: &Worst, rows: &[Row<'_>]) -> String {
+/// Formats the result as text.
+fn format_text(plan: &Plan, worst: &Worst, rows: &[Row<'_>]) -> String {
     let mut out = format!("{}, seeds {} to {}\n", plan.link, plan.seeds.start, plan.seeds.end - 1);
     for row in rows {
         let values = plan.vary.iter().zip(row.values);
@@ -74,14 +74,17 @@ fn words(plan: &Plan, worst: &Worst, rows: &[Row<'_>]) -> String {
         out.push_str(&readout_table(row));
         out.push_str(&verdict_table(row));
         if let Some(found) = &row.worst {
-            out.push_str(&format!("  worst, {} {}:\n    {}\n", worst.id, found.what, found.link));
+            out.push_str(&format!(
+                "  worst run ({} {}):\n    {}\n",
+                worst.id, found.what, found.link
+            ));
         }
     }
     out
 }
 
 fn readout_table(row: &Row<'_>) -> String {
-    let head = ["  readout", "mean", "\u{b1} 95 %", "p50", "p99", "", "runs"];
+    let head = ["  metric", "mean", "\u{b1} 95 %", "p50", "p99", "", "runs"];
     let mut rows = vec![head.map(str::to_owned).to_vec()];
     for (column, summary) in &row.readout {
         let mut cells = vec![format!("  {}", column.label)];

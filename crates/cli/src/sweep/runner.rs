@@ -1,6 +1,6 @@
-//! Runs on all cores.
+//! Executes the runs of a sweep on all cores.
 
-use crate::stop::Stop;
+use crate::interrupt::Interrupt;
 use crate::text::say;
 use anyhow::Result;
 use lab::sweep::{self, Outcomes, Plan, Shard};
@@ -10,11 +10,11 @@ use std::sync::mpsc;
 use std::thread;
 use std::time::{Duration, Instant};
 
-/// Makes one part of the runs, or as many of them as are done when a signal comes.
+/// Executes the runs of one shard. After an interrupt, returns the runs completed so far.
 ///
 /// # Errors
-/// A link is not one of this program's.
-pub fn all(plan: &Plan, shard: Shard, stop: &Stop) -> Result<Outcomes> {
+/// A link in the plan names an unknown diagram.
+pub fn run_shard(plan: &Plan, shard: Shard, interrupt: &Interrupt) -> Result<Outcomes> {
     let part = plan.part(shard);
     let mut outcomes = vec![None; plan.runs()];
     let next = AtomicUsize::new(0);
@@ -25,7 +25,7 @@ pub fn all(plan: &Plan, shard: Shard, stop: &Stop) -> Result<Outcomes> {
             let (to_us, next, part) = (to_us.clone(), &next, &part);
             scope.spawn(move || {
                 while let Some(&index) = part.get(next.fetch_add(1, Ordering::Relaxed)) {
-                    if stop.is_wanted() {
+                    if interrupt.is_requested() {
                         return;
                     }
                     // Nobody listens any more once a run has failed.
@@ -49,7 +49,7 @@ pub fn all(plan: &Plan, shard: Shard, stop: &Stop) -> Result<Outcomes> {
     })
 }
 
-/// How far it is, on standard error: a line that changes on a terminal, otherwise one now and then.
+/// Reports progress on stderr: one updating line on a terminal, otherwise a line every 10 seconds.
 struct Progress {
     done: usize,
     of: usize,
@@ -79,13 +79,14 @@ impl Progress {
             say(&format!("\r{:40}\r", ""));
         }
         if self.done < self.of {
-            say(&format!("note: interrupted, with {} of {} runs done.\n", self.done, self.of));
+            say(&format!(
+                "note: The sweep was interrupted after {} of {} runs.\n",
+                self.done, self.of
+            ));
         }
         if short > 0 {
             let of = self.of;
-            say(&format!(
-                "note: {short} of {of} runs were too large, and stop before their end.\n"
-            ));
+            say(&format!("note: {short} of {of} runs reached a size limit and stopped early.\n"));
         }
     }
 }
