@@ -1,7 +1,17 @@
-//! Agreement among liars: what its protocols share, and how processes lie.
+//! Agreement and broadcast with Byzantine faults.
 //!
-//! A liar follows the protocol, but what it sends is not what it should send ([`Among`]). It cannot forge what
-//! others have signed: that much is assumed of cryptography.
+//! A Byzantine node may send arbitrary messages, but the cryptography is assumed to prevent it from
+//! forging signatures. The protocols differ in their assumptions:
+//!
+//! - Synchronous rounds: [`oral_messages`], [`dolev_strong`] and [`phase_king`].
+//! - Partial synchrony, with a leader: [`pbft`] and [`hotstuff`].
+//! - Asynchrony, with random coins: [`local_coin`], [`common_coin`] and [`rabin`].
+//! - Asynchrony, for problems weaker than consensus: [`reliable_broadcast`] and [`approximate`].
+//! - Proof of work: [`longest_chain`].
+//!
+//! This module defines their shared parts: fault thresholds, quorum sizes and vote counting.
+//! [`ByzantineSystem`] adds Byzantine nodes to a [`ByzantineProtocol`]. Those nodes run the normal
+//! protocol, but their outgoing messages are altered by a [`ByzantineStrategy`].
 
 pub mod approximate;
 pub mod common_coin;
@@ -18,76 +28,81 @@ pub mod reliable_broadcast;
 use crate::consensus::{Bit, Consensus, Note};
 use machine::{Effect, Effects, Event, Machine, NodeId, NodeSet};
 
-/// The most liars among whom `n` processes can agree if messages may take any time: fewer than a third.
-/// (Pease, Shostak and Lamport 1980; with signatures Dwork, Lynch and Stockmeyer 1988, theorem 4.4)
+/// Returns the largest number of Byzantine nodes that `n` processes can tolerate without a known
+/// bound on message delay: fewer than a third (Pease, Shostak and Lamport 1980; with signatures,
+/// Dwork, Lynch and Stockmeyer 1988, theorem 4.4).
 #[must_use]
 pub const fn tolerated(n: usize) -> usize {
     n.saturating_sub(1) / 3
 }
 
-/// How many votes decide: any two such sets share more than the liars that are tolerated, so an honest process.
-/// Of 3f + 1 processes it is 2f + 1. (Malkhi and Reiter 1998, dissemination quorums)
+/// Returns the quorum size for `n` processes, which is 2f + 1 for n = 3f + 1. Any two quorums share
+/// more than f processes, and therefore an honest one (Malkhi and Reiter 1998, dissemination
+/// quorums).
 #[must_use]
 pub const fn quorum(n: usize) -> usize {
     (n + tolerated(n)) / 2 + 1
 }
 
-/// How a message stands to a value.
+/// The claim that a message makes about a value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Word {
-    /// It proposes it. Who lies may propose another one to each.
+    /// A proposal. A Byzantine node may propose a different value to each receiver.
     Proposal(Bit),
-    /// It votes for it. Who lies may vote for both.
+    /// A vote. A Byzantine node may vote for both values.
     Vote(Bit),
-    /// It shows votes that others have signed. Who lies may keep them to itself.
+    /// A certificate of votes that others have signed. A Byzantine node may withhold it.
     Proof(Bit),
-    /// It has none.
+    /// No claim about a value.
     None,
 }
 
-/// A protocol among whose processes some may lie.
+/// A protocol whose messages can be altered to simulate Byzantine nodes.
 pub trait Byzantine: Consensus {
-    /// What a message says.
+    /// Returns the claim that a message makes.
     fn word(msg: &Self::Msg) -> Word;
 
-    /// The same proposal or vote, of another value.
+    /// Returns the same proposal or vote for the given value.
     fn saying(msg: &Self::Msg, value: Bit) -> Self::Msg;
 
-    /// The same message of a process that denies what it has seen.
+    /// Returns the message as sent by a process that denies having seen any certificate.
     fn denying(msg: &Self::Msg) -> Self::Msg {
         msg.clone()
     }
 
-    /// Makes a process two-faced in the votes that it casts without a message.
+    /// Makes a process equivocate in the votes that it casts locally, without a message.
     fn corrupt(_state: &mut Self::State) {}
 
-    /// How many signatures it carries; votes that are combined into one signature count as one.
+    /// Returns the number of signatures in a message. Votes that are combined into a threshold
+    /// signature count as one.
     fn signatures(&self, msg: &Self::Msg) -> u32;
 }
 
-/// How processes lie.
+/// The behaviour of the Byzantine nodes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Lie {
-    /// They say nothing.
+    /// They send no messages.
     Silence,
-    /// They propose 1 to the first half of all and 0 to the others, and vote for both.
+    /// They equivocate: they propose 1 to the first half of the processes and 0 to the rest, and
+    /// they vote for both values.
     TwoFaces,
-    /// They say that they have seen no vote.
+    /// They deny having seen any votes.
     Denial,
-    /// They propose as they should, but cast each vote twice, and one for the other value.
+    /// They propose correctly, but cast each vote twice and add a vote for the other value.
     DoubleVotes,
-    /// They say what they should, too late. No receiver can tell that from a slow link, so the driver delays it.
+    /// They send the correct messages too late. A receiver cannot distinguish this from a slow
+    /// link, so the driver adds the delay.
     Lateness,
 }
 
-/// A protocol among liars.
+/// A protocol in which some processes are Byzantine.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Among<M> {
-    /// What all should do.
+    /// The protocol that honest processes follow.
     pub machine: M,
-    /// Who lies.
+    /// The Byzantine nodes.
     pub liars: NodeSet,
-    /// How.
+    /// The behaviour of the Byzantine nodes.
     pub lie: Lie,
 }
 
@@ -176,7 +191,7 @@ impl<M: Byzantine> Consensus for Among<M> {
     }
 }
 
-/// Who has voted for what, each once for the same.
+/// The set of voters for each key. A process counts at most once per key.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Votes<K>(Vec<(K, NodeSet)>);
 
@@ -187,7 +202,7 @@ impl<K> Default for Votes<K> {
 }
 
 impl<K: Copy + Ord> Votes<K> {
-    /// Takes a vote; whether it is new.
+    /// Records a vote, and returns true if it is new.
     pub fn add(&mut self, what: K, by: NodeId) -> bool {
         let at = match self.0.binary_search_by_key(&what, |(known, _)| *known) {
             Ok(at) => at,
@@ -200,12 +215,12 @@ impl<K: Copy + Ord> Votes<K> {
         self.0[at].1.insert(by)
     }
 
-    /// Forgets the votes for all else.
+    /// Keeps only the votes whose key satisfies the predicate.
     pub fn keep(&mut self, of: impl Fn(K) -> bool) {
         self.0.retain(|(what, _)| of(*what));
     }
 
-    /// All that has votes.
+    /// Returns the keys that have votes.
     pub(crate) fn keys(&self) -> impl Iterator<Item = K> {
         self.0.iter().map(|(what, _)| *what)
     }
@@ -219,12 +234,12 @@ impl<K: Copy + Ord> Votes<K> {
         );
     }
 
-    /// Calls voter `i` by `names[i]`.
+    /// Renames process `i` to `names[i]`, for symmetry reduction.
     pub(crate) fn rename(&mut self, names: &[NodeId]) {
         self.map(|voters| voters.iter().map(|voter| names[voter.index()]).collect());
     }
 
-    /// Who has voted for it.
+    /// Returns the processes that have voted for a key.
     #[must_use]
     pub fn of(&self, what: K) -> NodeSet {
         let found = self.0.binary_search_by_key(&what, |(known, _)| *known);
@@ -232,7 +247,7 @@ impl<K: Copy + Ord> Votes<K> {
     }
 }
 
-/// Sends to all others.
+/// Sends a message to every other process.
 pub(crate) fn tell_all<M: Consensus>(machine: &M, me: NodeId, msg: &M::Msg, out: &mut Effects<M>) {
     let all = NodeSet::first(machine.inputs().len()).without(me);
     all.iter().for_each(|to| out.send(to, msg.clone()));

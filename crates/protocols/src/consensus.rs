@@ -1,4 +1,18 @@
-//! What consensus protocols share: values of one bit, how a decision is told, what must hold of it.
+//! Consensus and related agreement problems with crash faults.
+//!
+//! Each process starts with an input, and all processes must decide the same value (agreement),
+//! which one of them proposed (validity). The protocols differ in the assumptions that they make in
+//! order to terminate:
+//!
+//! - [`naive`]: three simple rules that each give up one required property.
+//! - [`ben_or`]: randomized consensus for asynchronous systems.
+//! - [`chandra_toueg`] and [`paxos`]: always safe, and live once a coordinator or leader is stable.
+//! - [`flood_set`] and [`flood_min`]: consensus and k-set agreement in synchronous [`rounds`].
+//! - [`two_phase_commit`]: atomic commit, which blocks while its manager is down.
+//! - [`gossip`]: epidemic dissemination of one value.
+//!
+//! This module defines their shared parts: the value type, the [`Consensus`] trait, the progress
+//! notes and the safety checks. The Byzantine and CRDT families use these parts too.
 
 pub mod ben_or;
 pub mod chandra_toueg;
@@ -19,29 +33,29 @@ pub type Bit = u8;
 
 /// A protocol whose processes each start with a bit and should all decide the same one.
 pub trait Consensus: Machine<Note = Note> {
-    /// What each process starts with; the length is the number of processes.
+    /// Returns the input of each process. The length is the number of processes.
     fn inputs(&self) -> &[Bit];
 
-    /// What a process has decided; once it is some value it never changes.
+    /// Returns the value that a process has decided, if any. A decision must never change.
     fn decision(state: &Self::State) -> Option<Bit>;
 }
 
-/// What a process says about itself.
+/// A progress event that a process reports about itself.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Note {
-    /// It enters a round (a ballot, a phase) of this number.
+    /// The process enters the round, ballot or phase with this number.
     Began(u32),
-    /// It holds this value from now on, for a reason that the protocol gives.
+    /// The process adopts this value. The reason depends on the protocol.
     Adopted(Bit),
-    /// Its coin shows this.
+    /// The process's coin shows this value.
     Flipped(Bit),
-    /// Its failure detector suspects a process.
+    /// The process's failure detector starts to suspect this node.
     Suspects(NodeId),
-    /// Its failure detector no longer does.
+    /// The process's failure detector stops suspecting this node.
     Trusts(NodeId),
-    /// Its checkpoint after so many requests is stable.
+    /// The checkpoint after this number of requests becomes stable.
     Stable(u32),
-    /// It decides, for ever.
+    /// The process makes its final decision.
     Decided(Bit),
 }
 
@@ -59,7 +73,7 @@ impl Display for Note {
     }
 }
 
-/// A value that may be none, in one letter: `0`, `1`, `⊥`.
+/// Returns an optional value as one character: `0`, `1` or `⊥`.
 #[must_use]
 pub fn letter(value: Option<Bit>) -> char {
     match value {
@@ -69,29 +83,31 @@ pub fn letter(value: Option<Bit>) -> char {
     }
 }
 
-/// The disk of a process whose crash is final (crash-stop): all it holds is whether it has crashed.
+/// The disk of a crash-stop process. It records only that the process has crashed.
 ///
-/// Started again it stands still, so whoever restarts processes cannot leave the model.
+/// A restarted process stays inactive, so a driver that restarts processes cannot break the
+/// crash-stop model.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Crashed(pub bool);
 
-/// What a run must never show.
+/// A safety property of consensus that a run has violated.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Broken {
-    /// Two processes decided differently, or more than may.
+    /// Processes decided more distinct values than allowed. Consensus allows one.
     Agreement,
-    /// A process decided what nobody proposed.
+    /// A process decided a value that no process proposed.
     Validity,
 }
 
-/// All that is wrong with these decisions.
+/// Returns the safety properties of consensus that these decisions violate.
 ///
-/// `proposed` are the values that may be decided.
+/// `proposed` holds the values that may be decided.
 pub fn broken(proposed: &[Bit], decided: impl IntoIterator<Item = Bit>) -> Vec<Broken> {
     broken_set(proposed, 1, decided)
 }
 
-/// The same, where as many as `k` different values may be decided.
+/// Returns the safety properties of k-set agreement that these decisions violate. Up to `k`
+/// distinct values may be decided.
 pub fn broken_set(proposed: &[Bit], k: u8, decided: impl IntoIterator<Item = Bit>) -> Vec<Broken> {
     let decided: Vec<Bit> = decided.into_iter().collect();
     let differ = decided.iter().collect::<BTreeSet<_>>().len() > usize::from(k);

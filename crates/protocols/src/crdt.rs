@@ -1,14 +1,18 @@
-//! Data that all may change at once, without agreement: what two processes have is joined.
+//! Conflict-free replicated data types (CRDTs), which every replica may update without
+//! coordination.
 //!
-//! After Shapiro, Preguiça, Baquero and Zawirski, "Conflict-free replicated data types" (SSS 2011), called *the paper*
-//! here; the types are those of their "Comprehensive study" (INRIA RR-7506, 2011), sections 3.1, 3.2 and 3.3.5.
-//! A join is the least upper bound of two states. So it does not matter in which order states come, how often, or
-//! which of them are lost: who has had the same updates has the same state (the paper, strong eventual consistency).
+//! Follows Shapiro, Preguiça, Baquero and Zawirski, "Conflict-free replicated data types" (SSS
+//! 2011). The types are those of their "Comprehensive study" (INRIA RR-7506, 2011), sections 3.1,
+//! 3.2 and 3.3.5. Replicas merge states with a join, which is their least upper bound. States may
+//! therefore be reordered, duplicated or lost: replicas that have seen the same updates have the
+//! same state (strong eventual consistency).
 //!
-//! A list is after Roh et al. (2011): see [`list`].
+//! This module implements state-based replication. Each process makes one update per round, up to a
+//! limit, and sends its whole state to a random peer. The rest of the family is:
 //!
-//! Each process makes some updates, one a round, and tells its whole state to another one, picked at random.
-//! [`operations`] replicates the same types by their operations.
+//! - [`operations`]: operation-based replication of the same types.
+//! - [`list`]: a replicated list, following Roh et al. (2011).
+//! - [`escrow`]: a bank balance, whose invariant no merge can preserve.
 
 pub mod escrow;
 
@@ -20,36 +24,37 @@ use list::List;
 use machine::{Effects, Event, Machine, NodeId, Time};
 use std::fmt::{Display, Formatter, Result};
 
-/// The configuration, the same at every process.
+/// A state-based CRDT replicated by gossip. The configuration is identical at every process.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Replicated {
-    /// One for each process; nobody proposes anything here.
+    /// One placeholder per process. This protocol has no proposals.
     pub inputs: Vec<Bit>,
-    /// What is replicated, as it is at first.
+    /// The initial value of the replicated data.
     pub data: Data,
-    /// How many updates each process makes.
+    /// The number of updates that each process makes.
     pub updates: u32,
-    /// Whether states are joined. If not, what is heard is added to what is there, taken for newer, or put at the same
+    /// True if states are merged with a join. Otherwise a faulty merge is used, which adds
+    /// counters, overwrites registers, ignores removals from sets and inserts list elements by
     /// position.
     pub joins: bool,
-    /// How long a round is.
+    /// The duration of a round.
     pub round: Time,
-    /// After so many a process is silent.
+    /// The number of rounds after which a process stops sending.
     pub rounds: u32,
 }
 
-/// What can be joined: the least upper bound of two states.
+/// A join-semilattice: any two states have a least upper bound.
 pub trait Join {
-    /// Takes in all that the other one has.
+    /// Replaces this state with the least upper bound of itself and `other`.
     fn join(&mut self, other: &Self);
 }
 
-/// How many updates of each process are known.
+/// One counter per process, used as a version vector or as a grow-only counter.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Counts(Vec<u32>);
 
 impl Counts {
-    /// Counts some more of a process.
+    /// Adds `more` to the counter of a process.
     pub fn add(&mut self, of: NodeId, more: u32) {
         if self.0.len() <= of.index() {
             self.0.resize(of.index() + 1, 0);
@@ -57,7 +62,7 @@ impl Counts {
         self.0[of.index()] += more;
     }
 
-    /// All of them.
+    /// Returns the sum of all counters.
     #[must_use]
     pub fn sum(&self) -> u32 {
         self.0.iter().fold(0, |sum, count| sum.saturating_add(*count))
@@ -75,30 +80,33 @@ impl Counts {
     }
 }
 
-/// The larger of each.
+/// Takes the maximum of each counter.
 impl Join for Counts {
     fn join(&mut self, other: &Self) {
         self.with(other, u32::max);
     }
 }
 
-/// An update of a process, by its number.
+/// A unique id of an update: the process that made it and its sequence number there.
 pub type Tag = (NodeId, u32);
 
-/// Data of some type.
+/// A value of one of the replicated data types.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Data {
-    /// What was added, and what was taken away (PN-counter).
+    /// A PN-counter: the increments and the decrements.
     Counter(Counts, Counts),
-    /// A value with its number and its writer: the highest wins (LWW-register).
+    /// A last-writer-wins register: the timestamp, the writer and the value. The highest timestamp
+    /// wins.
     Register(u32, NodeId, u32),
-    /// Elements, each with the update that added it, and the updates whose elements were removed (OR-set).
+    /// An observed-remove set (OR-set): the elements, each with the update that added it, and the
+    /// tags of removed elements.
     Set(Vec<(u8, Tag)>, Vec<Tag>),
-    /// Letters in an order (replicated growable array).
+    /// A list of letters (replicated growable array).
     List(List),
-    /// What each process has added (G-counter).
+    /// A grow-only counter (G-counter): the amount that each process has added.
     Tally(Counts),
-    /// The values that no write has replaced, each with its write, and the replaced writes (multi-value register).
+    /// A multi-value register: the values that no write has replaced, each with its tag, and the
+    /// tags of replaced writes.
     Siblings(Vec<(u8, Tag)>, Vec<Tag>),
 }
 
@@ -137,7 +145,7 @@ impl Join for Data {
 }
 
 impl Data {
-    /// An update of a process, its `number`-th.
+    /// Generates and applies update `number` of process `me`. Numbers start at 1.
     pub fn update(&mut self, me: NodeId, number: u32) {
         debug_assert!(number > 0, "updates count from 1");
         self.apply((me, number), &self.prepare((me, number)));
@@ -159,19 +167,19 @@ impl Data {
     }
 }
 
-/// What a process tells: all it has.
+/// A gossip message, which carries the sender's whole state.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Message {
-    /// The updates that made it so.
+    /// The version vector of the updates that the data includes.
     pub seen: Counts,
     /// The data.
     pub data: Data,
 }
 
-/// What one process knows.
+/// The state of one process.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct State {
-    /// What it would tell.
+    /// The replica's data and version vector, in the form in which it sends them.
     pub has: Message,
     round: u32,
     whole: bool,
@@ -239,7 +247,7 @@ impl Machine for Replicated {
         }
     }
 
-    /// All is on disk.
+    /// Keeps the whole state, since all of it is on disk.
     fn crash(&self, state: State) -> Option<State> {
         Some(state)
     }

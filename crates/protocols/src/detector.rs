@@ -1,14 +1,19 @@
-//! Failure detectors: a part of a machine that says who seems to have crashed.
+//! Failure detectors, which report the processes that appear to have crashed.
 //!
-//! After Chandra and Toueg, "Unreliable Failure Detectors for Reliable Distributed Systems"
-//! (JACM 43(2), 1996), called *CT96* here. What it says may be wrong at any time; how wrong, for how
-//! long, is the detector's class (section 2.4). The eventually perfect one of section 9.1, figure 10,
-//! is here, and one that says what an adversary wants it to say. Who is trusted with the lowest name
-//! of all is the leader: that is an Omega when the detector is eventually perfect.
+//! Follows Chandra and Toueg, "Unreliable Failure Detectors for Reliable Distributed Systems" (JACM
+//! 43(2), 1996), abbreviated *CT96*. A detector may be wrong at any time. Its class limits the kind
+//! and duration of its mistakes (section 2.4).
 //!
-//! The detectors that systems run, several over the same heartbeats, are in [`watch`]: how long each
-//! waits for the next is in [`estimate`]. The one that probes at random and asks others to probe is
-//! in [`swim`].
+//! This module has two detectors that consensus protocols embed: the eventually perfect detector of
+//! section 9.1, figure 10, and one that an adversary controls. The trusted process with the lowest
+//! id is the leader. With an eventually perfect detector, this rule implements Omega.
+//!
+//! The submodules model detectors that real systems use:
+//!
+//! - [`monitor`]: a process that runs several detectors on the same heartbeats.
+//! - [`estimate`]: fixed, adaptive and phi accrual timeouts.
+//! - [`swim`]: SWIM's random direct and indirect probes.
+//! - [`attestation`]: evidence from a majority that a process is alive.
 
 pub mod attest;
 
@@ -20,19 +25,19 @@ use crate::consensus::Note;
 use machine::{Effects, Machine, NodeId, NodeSet, Time};
 use std::fmt::{Display, Formatter, Result};
 
-/// Where suspicions come from. Commands always count, see [`suspect`] and [`trust`].
+/// The source of suspicions. Every detector also obeys the commands [`suspect`] and [`trust`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Detector {
-    /// From commands alone: the choice of an adversary, a script or a reader.
+    /// Suspicions come only from commands, which an adversary, a script or the user issues.
     Commanded,
-    /// From silence. Each process says at every beat that it is alive, and suspects whom it has not
-    /// heard from for its patience with that process; when it finds itself wrong, its patience grows
-    /// by a beat. So if messages are ever on time, it is one day right about all
-    /// (eventually perfect; CT96, figure 10).
+    /// Each process sends periodic heartbeats, and suspects a process whose heartbeat does not
+    /// arrive within a timeout. After each false suspicion, the timeout for that process grows by
+    /// one heartbeat interval. If message delays are eventually bounded, the detector is eventually
+    /// perfect (CT96, figure 10).
     Heartbeats {
-        /// The time between two beats.
+        /// The heartbeat interval.
         beat: Time,
-        /// The patience at first, longer than a beat and a message take.
+        /// The initial timeout, longer than the heartbeat interval plus the message delay.
         patience: Time,
     },
 }
@@ -40,13 +45,13 @@ pub enum Detector {
 /// The timers of a detector.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Timer {
-    /// Say that you are alive.
+    /// The timer for sending the next heartbeat.
     Beat,
-    /// The patience with a process is at its end.
+    /// The timeout for this process's heartbeat.
     Patience(NodeId),
 }
 
-/// "I am alive."
+/// A heartbeat message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Alive;
 
@@ -57,34 +62,34 @@ impl Display for Alive {
     }
 }
 
-/// What a process thinks of the others.
+/// The state of one process's failure detector.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Suspicions {
     suspected: NodeSet,
-    /// How often it was wrong about each.
+    /// The number of false suspicions of each process.
     wrong: Vec<u32>,
 }
 
-/// The command that makes a process suspect `node`.
+/// Returns the command that makes a process suspect `node`.
 #[must_use]
 pub fn suspect(node: NodeId) -> u32 {
     u32::from(node.0) << 1
 }
 
-/// The command that makes a process trust `node`.
+/// Returns the command that makes a process trust `node`.
 #[must_use]
 pub fn trust(node: NodeId) -> u32 {
     suspect(node) | 1
 }
 
 impl Suspicions {
-    /// Whom it suspects.
+    /// Returns the suspected processes.
     #[must_use]
     pub fn suspected(&self) -> NodeSet {
         self.suspected
     }
 
-    /// The first of `processes` that is not suspected.
+    /// Returns the unsuspected process with the lowest id among the first `processes`.
     #[must_use]
     pub fn leader(&self, processes: usize) -> Option<NodeId> {
         NodeSet::first(processes).minus(self.suspected).iter().next()
@@ -102,16 +107,16 @@ impl Display for Suspicions {
     }
 }
 
-/// A machine with a failure detector in it.
+/// A state machine that embeds a failure detector.
 pub(crate) trait Detects:
     Machine<Note = Note, Msg: From<Alive>, Timer: From<Timer>>
 {
-    /// How many processes there are.
+    /// Returns the number of processes.
     fn processes(&self) -> usize;
 }
 
 impl Detector {
-    /// Starts it, suspecting nobody.
+    /// Starts the detector with no suspicions.
     pub(crate) fn boot<M: Detects>(self, of: &M, me: NodeId, out: &mut Effects<M>) -> Suspicions {
         let now = Suspicions { suspected: NodeSet::default(), wrong: vec![0; of.processes()] };
         if let Self::Heartbeats { .. } = self {
@@ -121,7 +126,7 @@ impl Detector {
         now
     }
 
-    /// A timer of its has run out.
+    /// Handles the expiry of one of the detector's timers.
     pub(crate) fn time_out<M: Detects>(
         self,
         of: &M,
@@ -139,7 +144,7 @@ impl Detector {
         }
     }
 
-    /// A sign of life came from `node`.
+    /// Handles a heartbeat from `node`.
     pub(crate) fn alive<M: Detects>(
         self,
         now: &mut Suspicions,
@@ -155,7 +160,7 @@ impl Detector {
         self.wait(now, node, out);
     }
 
-    /// Somebody says what it shall think; whether that is a change.
+    /// Handles a suspect or trust command, and returns true if the suspicions changed.
     pub(crate) fn command<M: Detects>(
         self,
         of: &M,

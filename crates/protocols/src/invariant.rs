@@ -1,33 +1,34 @@
-//! What an invariant is, whatever it is judged by.
+//! Named safety invariants of protocols, independent of the tool that checks them.
 
 use machine::{Machine, NodeId};
 use std::fmt::Display;
 
-/// Something that holds at every moment, or a mechanism is missing.
+/// A property that holds in every state, unless one of the protocol's mechanisms is missing.
 #[derive(Clone, Copy, Debug)]
 pub struct Invariant<F> {
     /// Stable id.
     pub id: &'static str,
-    /// Its name in the protocol's paper, or in the literature.
+    /// The invariant's name in the protocol's paper or in the literature.
     pub name: &'static str,
-    /// What it says.
+    /// The invariant, stated as a sentence.
     pub sentence: &'static str,
-    /// Why it does not hold now, if so.
+    /// The check, which describes the violation if there is one.
     pub falls: F,
 }
 
 /// The honest processes of a run, with their states.
 pub type Honest<'a, S> = &'a [(NodeId, &'a S)];
 
-/// An invariant that needs no history: the states of the honest processes decide it.
+/// An invariant that depends only on the current states of the honest processes, not on history.
 pub type OfStates<M> = Invariant<fn(&M, Honest<'_, <M as Machine>::State>) -> Option<String>>;
 
-/// A machine that names the invariants on which its safety rests.
+/// A state machine that lists the invariants on which its safety rests.
 pub trait Invariants: Machine + Sized + 'static {
-    /// They hold after every step, with no more faults than the machine tolerates.
+    /// The invariants. They hold after every step as long as the faults stay within the number that
+    /// the protocol tolerates.
     const INVARIANTS: &[OfStates<Self>];
 
-    /// The name of the first one that does not hold, and why.
+    /// Returns the name of the first violated invariant, with a description of the violation.
     fn fallen(&self, honest: Honest<'_, Self::State>) -> Option<String> {
         Self::INVARIANTS
             .iter()
@@ -35,7 +36,8 @@ pub trait Invariants: Machine + Sized + 'static {
     }
 }
 
-/// Tells of the first two processes whose states conflict. A state is also compared with itself.
+/// Describes the first two processes whose states conflict. Each state is also compared with
+/// itself.
 pub(crate) fn conflict<S: Display>(
     honest: Honest<'_, S>,
     is: impl Fn(&S, &S) -> bool,
@@ -46,7 +48,7 @@ pub(crate) fn conflict<S: Display>(
     })
 }
 
-/// Whether both have a value under the same key, and not the same one.
+/// Returns true if both entries exist, have the same key and have different values.
 pub(crate) fn differ<K: Eq, V: Eq>(one: Option<(K, V)>, other: Option<(K, V)>) -> bool {
     one.zip(other).is_some_and(|(one, other)| one.0 == other.0 && one.1 != other.1)
 }

@@ -1,21 +1,23 @@
-//! Closed forms: how long an operation takes where every message takes half its round trip, none is
-//! lost and nobody computes.
+//! Closed-form operation latencies. They assume that every message takes half its round-trip time,
+//! that no message is lost and that computation takes no time.
 //!
-//! They take plain round-trip times, from the process that waits to each server, its own being 0.
-//! What a run measures without jitter must be equal to the microsecond.
+//! The functions take the round-trip times from the waiting process to each server. The time from a
+//! process to itself is 0. A simulated run without jitter must match the results to the
+//! microsecond.
 
 use machine::{NodeId, NodeSet, Time};
 
-/// How long a client waits.
+/// The latencies that a client observes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Latency {
-    /// For a read.
+    /// The latency of a read.
     pub read: Time,
-    /// For a write.
+    /// The latency of a write.
     pub write: Time,
 }
 
-/// When those who have answered by then are enough; `None` if all together are not.
+/// Returns the earliest time at which the servers that have responded satisfy `enough`, or `None`
+/// if even all servers together do not.
 ///
 /// ```
 /// use machine::Time;
@@ -28,7 +30,8 @@ pub fn wait(round_trips: &[Time], enough: impl Fn(NodeSet) -> bool) -> Option<Ti
     answers(round_trips, enough).map(|(time, _)| time)
 }
 
-/// As [`wait`], with those who have answered: of equally far ones, no more than are needed.
+/// Returns the time of [`quorum_latency`] and the servers that have responded by then. Of several
+/// equally distant servers, the set includes only as many as are needed.
 pub fn answers(round_trips: &[Time], enough: impl Fn(NodeSet) -> bool) -> Option<(Time, NodeSet)> {
     let mut servers: Vec<_> = round_trips.iter().copied().zip((0..).map(NodeId)).collect();
     machine::sort(&mut servers);

@@ -1,6 +1,20 @@
-//! The protocols, each a pure machine, written from the papers.
+//! Distributed protocols, each implemented from its paper as a pure state machine.
 //!
-//! Nothing here knows who drives it: no clock, no randomness, no simulator, no checker.
+//! The protocols are grouped in families:
+//!
+//! - [`consensus`]: agreement with crash faults, such as Paxos, Ben-Or and two-phase commit.
+//! - [`byzantine`]: agreement and broadcast with Byzantine faults, such as PBFT and HotStuff.
+//! - [`store`]: replicated data stores and their clients.
+//! - [`crdt`]: conflict-free replicated data types, and escrow.
+//! - [`detector`]: failure detectors.
+//! - [`transport`]: TCP and QUIC.
+//! - [`quorum`]: quorum systems.
+//!
+//! [`invariant`] defines named safety invariants, and [`latency`] has closed-form latencies.
+//!
+//! A protocol never reads a clock, draws a random number or performs I/O. It requests timers,
+//! choices and messages as effects. The crate does not depend on the simulator or on the model
+//! checker, so both can run the same code.
 
 pub mod store;
 

@@ -1,13 +1,16 @@
-//! What TCP and QUIC have in common: the load, the receiver's order, estimators and windows.
+//! The transport protocols [`tcp`] and [`quic`], modelled to compare head-of-line blocking.
 //!
-//! The sender's application has `streams` streams, cut into frames that take turns: HTTP's DATA frames
-//! (RFC 9113, sec. 6.1; RFC 9114, sec. 7.2.1). Laid end to end they are the load's bytes, which both
-//! transports send packet by packet; a frame may begin in one packet and end in another. How bytes
-//! reach the receiver is the transports' business ([`crate::transport::tcp`], [`crate::transport::quic`]); in which order its
-//! application may have them is all that head-of-line blocking is about ([`Inbox`]).
+//! This module defines their shared parts: the workload, the receive buffer, the round-trip time
+//! estimator and the congestion window.
 //!
-//! A machine has no clock. A sender counts the ticks of a timer of its own, which is the clock
-//! granularity G of RFC 6298 and `kGranularity` of RFC 9002.
+//! The sending application has `streams` streams. They are split into HTTP DATA frames (RFC 9113,
+//! sec. 6.1; RFC 9114, sec. 7.2.1) and interleaved round-robin. The concatenated frames are the
+//! workload's bytes, which both transports send packet by packet. A frame may span packets. Each
+//! transport gets the bytes to the receiver in its own way. Head-of-line blocking depends on the
+//! order in which the receiving application may read them ([`ReceiveBuffer`]).
+//!
+//! A state machine has no clock, so a sender counts the ticks of its own timer. One tick is the
+//! clock granularity G of RFC 6298 and `kGranularity` of RFC 9002.
 
 pub mod quic;
 pub mod tcp;
@@ -29,63 +32,67 @@ pub const RECEIVER: NodeId = NodeId(1);
 /// The length of a sender's tick. RFC 9002, sec. 6.1.2, recommends it.
 pub const TICK: Time = Time::ms(1);
 
-/// How long so many ticks are.
+/// Returns the duration of `count` ticks.
 #[must_use]
 pub fn ticks(count: u32) -> Time {
     Time::us(u64::from(count) * TICK.as_us())
 }
 
-/// What is to be sent, and how. The same for both transports.
+/// The workload and its pacing, identical for both transports.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Transport {
-    /// Streams of the application; at least 1.
+    /// The number of application streams, at least 1.
     pub streams: u32,
-    /// Bytes of a frame, its header with it; at least 1. The last frame may be shorter.
+    /// The size of a frame in bytes, including its header, at least 1. The last frame may be
+    /// shorter.
     pub frame: u32,
-    /// Packets' worth of data.
+    /// The total amount of data, in full packets.
     pub packets: u32,
-    /// Bytes of data in a full packet: SMSS, or what a datagram has room for.
+    /// The data bytes in a full packet: TCP's SMSS, or the payload capacity of a datagram.
     pub bytes: u32,
-    /// Whether header blocks refer to a dynamic table (QPACK, RFC 9204): the one of each stream, at the
-    /// head of its first frame, to the entries that the heads of all streams before it inserted. A
-    /// response has one header block; trailers (RFC 9110, sec. 6.5) are not sent. Of QUIC.
+    /// True if header blocks refer to a dynamic table (QPACK, RFC 9204). This affects only QUIC.
+    /// Each stream has one header block, at the start of its first frame, which refers to the
+    /// entries that all earlier streams' header blocks inserted. Trailers (RFC 9110, sec. 6.5) are
+    /// not sent.
     pub qpack: bool,
-    /// When packets may be sent.
+    /// The rule for when packets may be sent.
     pub pace: Pace,
 }
 
-/// When packets may be sent.
+/// The rule for when packets may be sent.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Pace {
-    /// The model of the closed forms: a packet a turn, without congestion control. One that is not
-    /// acknowledged `later` turns after it was sent is sent again then, and that once is sure to
-    /// arrive.
+    /// The idealized model behind the closed-form results: one packet per time slot, without
+    /// congestion control. A packet that is still unacknowledged after `later` slots is
+    /// retransmitted once, and the retransmission always arrives.
     Ideal {
-        /// A packet-time.
+        /// The duration of a time slot.
         every: Time,
-        /// How many packet-times later a lost packet is sent again: more than a round trip.
+        /// The retransmission delay in slots, longer than a round trip.
         later: u32,
     },
-    /// A congestion window, the receiver's window, and the losses that the transport detects.
+    /// Sending is limited by the congestion window and the receive window, and the transport
+    /// detects losses itself.
     Window {
-        /// How the congestion window grows and shrinks.
+        /// The congestion control algorithm.
         control: Control,
-        /// How much the receiver takes beyond what its application has been given, in packets: TCP's
-        /// receive window (RFC 9293, sec. 3.8.6), QUIC's connection flow control (RFC 9000, sec. 4.1).
+        /// The amount of data that the receiver accepts beyond what its application has read, in
+        /// packets. This is TCP's receive window (RFC 9293, sec. 3.8.6) or QUIC's connection flow
+        /// control limit (RFC 9000, sec. 4.1).
         buffer: u32,
-        /// The same of each QUIC stream.
+        /// The corresponding limit for each QUIC stream, in packets.
         stream_buffer: u32,
     },
 }
 
 impl Transport {
-    /// Whether it is the model of the closed forms.
+    /// Returns true if the pacing is [`Pacing::Ideal`].
     #[must_use]
     pub fn is_ideal(&self) -> bool {
         matches!(self.pace, Pace::Ideal { .. })
     }
 
-    /// The congestion control's kind; an ideal load has none that matters.
+    /// Returns the congestion control algorithm. Ideal pacing uses none, and gets the default.
     #[must_use]
     pub fn control(&self) -> Control {
         match self.pace {
@@ -94,7 +101,7 @@ impl Transport {
         }
     }
 
-    /// The receiver's buffers in packets, for all and for a stream.
+    /// Returns the receiver's buffer sizes in packets, for the connection and for one stream.
     #[must_use]
     pub fn buffers(&self) -> (u32, u32) {
         match self.pace {
@@ -103,60 +110,60 @@ impl Transport {
         }
     }
 
-    /// How many bytes there are in all.
+    /// Returns the total number of bytes.
     #[must_use]
     pub fn all_bytes(&self) -> u32 {
         self.packets * self.bytes
     }
 
-    /// How many frames there are in all.
+    /// Returns the total number of frames.
     #[must_use]
     pub fn all_frames(&self) -> u32 {
         self.all_bytes().div_ceil(self.frame)
     }
 
-    /// The stream of a frame: streams take turns.
+    /// Returns the stream of a frame. Frames are assigned to streams round-robin.
     #[must_use]
     pub fn stream(&self, frame: u32) -> u32 {
         frame % self.streams
     }
 
-    /// The bytes of a frame.
+    /// Returns the byte range of a frame.
     #[must_use]
     pub fn frame(&self, frame: u32) -> Range<u32> {
         let start = frame * self.frame;
         start..(start + self.frame).min(self.all_bytes())
     }
 
-    /// The bytes of a full packet.
+    /// Returns the byte range of a full packet.
     #[must_use]
     pub fn packet(&self, packet: u32) -> Range<u32> {
         packet * self.bytes..(packet + 1) * self.bytes
     }
 
-    /// The frames that some bytes are of.
+    /// Returns the frames that overlap a byte range.
     #[must_use]
     pub fn frames(&self, bytes: &Range<u32>) -> Range<u32> {
         bytes.start / self.frame..bytes.end.div_ceil(self.frame)
     }
 
-    /// The packets that some bytes are in, where all before them filled theirs.
+    /// Returns the packets that overlap a byte range, assuming that all earlier packets are full.
     #[must_use]
     pub fn packets(&self, bytes: &Range<u32>) -> Range<u32> {
         bytes.start / self.bytes..bytes.end.div_ceil(self.bytes)
     }
 
-    /// Where the `offset`-th byte is of the one among `sequences` that begins with frame `sequence`:
-    /// the frame, and the byte. `sequences` is 1 for the byte stream of TCP, and the number of
-    /// streams for QUIC's.
+    /// Maps an offset within an ordered sequence to its frame and its byte position in the
+    /// workload. The sequence is the one that starts with frame `sequence`. `sequences` is 1 for
+    /// TCP's single byte stream, and the number of streams for QUIC.
     #[must_use]
     pub fn place(&self, (sequence, sequences): (u32, u32), offset: u32) -> (u32, u32) {
         let frame = offset / self.frame * sequences + sequence;
         (frame, frame * self.frame + offset % self.frame)
     }
 
-    /// What an ideal sender does in a turn: the new packet, and the one whose second time it is if it
-    /// has not been acknowledged. None when it has no more to do.
+    /// Returns an ideal sender's packets for one time slot: the new packet, and the packet to
+    /// retransmit if it is unacknowledged. Returns `None` when the sender has finished.
     #[must_use]
     pub fn ideal_turn(&self, turn: u32, later: u32) -> Option<(Option<u32>, Option<u32>)> {
         let exists = |packet: &u32| *packet < self.packets;
@@ -165,30 +172,31 @@ impl Transport {
     }
 }
 
-/// What both transports say about themselves.
+/// An event that both transports report.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Note {
-    /// A frame is handed to the receiver's application, whole.
+    /// A complete frame is delivered to the receiving application.
     Delivered(u32),
 }
 
-/// What has arrived, and what the application has been given of it.
+/// The receiver's reassembly buffer: the bytes that have arrived, and the application's read
+/// positions.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Inbox {
     arrived: Spans,
-    /// Of each ordered sequence, how many bytes have been read.
+    /// The number of bytes read from each ordered sequence.
     read: Vec<u32>,
 }
 
 impl Inbox {
-    /// Frames are in so many sequences, taking turns; each is ordered by itself. One is a single
-    /// byte stream, as many as there are streams is QUIC.
+    /// Creates a buffer for frames that are interleaved over `sequences` independently ordered
+    /// sequences. TCP has one sequence, and QUIC has one per stream.
     #[must_use]
     pub fn new(sequences: u32) -> Self {
         Self { arrived: Spans::default(), read: vec![0; sequences as usize] }
     }
 
-    /// Some bytes have arrived: `give` is called with each frame that the application has whole now.
+    /// Records newly arrived bytes, and calls `give` with each frame that can now be delivered.
     pub fn take(&mut self, load: &Transport, bytes: Range<u32>, mut give: impl FnMut(u32)) {
         if !self.arrived.insert(bytes) {
             return;
@@ -216,13 +224,13 @@ impl Inbox {
         debug_assert!(read <= self.arrived.count(), "no more is read than has arrived");
     }
 
-    /// Of each sequence, how many bytes the application has read.
+    /// Returns the number of bytes that the application has read from each sequence.
     #[must_use]
     pub fn read(&self) -> &[u32] {
         &self.read
     }
 
-    /// The bytes that have arrived.
+    /// Returns the bytes that have arrived.
     #[must_use]
     pub fn arrived(&self) -> &Spans {
         &self.arrived

@@ -1,14 +1,17 @@
-//! Approximate agreement: all end within a small distance of each other, without a clock and without a coin.
+//! Approximate agreement: all honest processes end with values close to each other, without clocks
+//! or randomness.
 //!
-//! After Dolev, Lynch, Pinter, Stark and Weihl, "Reaching approximate agreement in the presence of faults" (JACM
-//! 33(3), 1986), called *the paper* here. Exact agreement cannot be had so (Fischer, Lynch and Paterson 1985); this
-//! weaker problem can, if fewer than a fifth lie (the paper, on asynchronous systems).
+//! Follows Dolev, Lynch, Pinter, Stark and Weihl, "Reaching approximate agreement in the presence
+//! of faults" (JACM 33(3), 1986). Exact agreement is impossible in this model (Fischer, Lynch and
+//! Paterson 1985). The paper's asynchronous algorithm solves the weaker problem if fewer than a
+//! fifth of the processes are Byzantine.
 //!
-//! In each round a process tells its value to all, waits for as many as are sure to answer, leaves out the lowest and
-//! the highest, as many each as can lie, and takes a mean of the rest. So the honest are at most half as far apart as
-//! before, and within what they began with.
+//! In each round, a process broadcasts its value and waits for n - f values. It discards the f
+//! lowest and the f highest, and takes a mean of the rest. Each round at least halves the spread of
+//! the honest values, and keeps them within the range of the honest inputs.
 //!
-//! Deviation: the number of rounds is fixed beforehand, by how far apart values can be at first.
+//! Deviation from the paper: the number of rounds is fixed in advance from the largest possible
+//! initial spread.
 
 use crate::byzantine::{Byzantine, Word, tell_all};
 use crate::consensus::{Bit, Consensus, Note};
@@ -16,9 +19,9 @@ use crate::invariant::{Invariant, Invariants, OfStates};
 use machine::{Effects, Event, Machine, NodeId};
 use std::fmt::{Display, Formatter, Result};
 
-/// The highest value that a process can begin with, in hundredths.
+/// The largest allowed input, in hundredths.
 pub const MOST: u32 = 10_000;
-/// How close all are in the end, in hundredths.
+/// The largest distance between the final values of honest processes, in hundredths.
 pub const CLOSE: u32 = 100;
 /// Enough halvings for that.
 const ROUNDS: u32 = (MOST / CLOSE).ilog2() + 1;
@@ -26,27 +29,27 @@ const ROUNDS: u32 = (MOST / CLOSE).ilog2() + 1;
 /// The configuration, the same at every process.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Approximate {
-    /// What each process begins with, in hundredths.
+    /// The input of each process, in hundredths.
     pub values: Vec<u32>,
-    /// One for each process; nobody proposes a bit here.
+    /// One placeholder per process. This protocol has no binary inputs.
     inputs: Vec<Bit>,
 }
 
 /// A value in a round.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Message {
-    /// From 1.
+    /// The round number, starting at 1.
     pub round: u32,
-    /// In hundredths.
+    /// The value, in hundredths.
     pub value: u32,
 }
 
-/// What one process knows.
+/// The state of one process.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct State {
-    /// Its round and its value, as it tells them.
+    /// The current round and value, as the process broadcasts them.
     pub now: Message,
-    /// What others told of this round and later ones.
+    /// The values received for this round and later ones.
     heard: Vec<(NodeId, Message)>,
 }
 
@@ -57,7 +60,7 @@ impl Default for Message {
 }
 
 impl State {
-    /// Whether it has its last value.
+    /// Returns true if the process has its final value.
     #[must_use]
     pub fn is_done(&self) -> bool {
         self.now.round > ROUNDS
@@ -65,14 +68,14 @@ impl State {
 }
 
 impl Approximate {
-    /// A process for each of these values, none above [`MOST`].
+    /// Creates a configuration with one process per value. No value may exceed [`MOST`].
     #[must_use]
     pub fn new(values: Vec<u32>) -> Self {
         debug_assert!(values.iter().all(|value| *value <= MOST));
         Self { inputs: vec![0; values.len()], values }
     }
 
-    /// How many liars it puts up with: fewer than a fifth.
+    /// Returns the number of Byzantine nodes tolerated: fewer than a fifth of the processes.
     #[must_use]
     pub fn tolerated(&self) -> usize {
         self.values.len().saturating_sub(1) / 5
@@ -151,7 +154,7 @@ impl Machine for Approximate {
         }
     }
 
-    /// All is on disk.
+    /// Keeps the whole state, since all of it is on disk.
     fn crash(&self, state: State) -> Option<State> {
         Some(state)
     }
@@ -172,7 +175,7 @@ impl Byzantine for Approximate {
         Word::Proposal(0)
     }
 
-    /// As high as can be, or as low.
+    /// Replaces the value with an extreme: the maximum for 1 and the minimum for 0.
     fn saying(msg: &Message, value: Bit) -> Message {
         Message { value: u32::from(value) * MOST, ..*msg }
     }

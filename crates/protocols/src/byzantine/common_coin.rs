@@ -1,22 +1,26 @@
-//! Agreement among liars without any timing, by a coin that all see alike.
+//! Asynchronous Byzantine agreement with a common coin.
 //!
-//! After A. Mostéfaoui, H. Moumen and M. Raynal (PODC 2014), called *the paper* here. In each round every process
-//! tells its estimate, and passes on what more have told than can lie: so what only liars say is heard of by nobody.
-//! What two thirds tell is a candidate. Each then names one, waits until all but the liars have, and looks at the
-//! coin: if all named one value, that is the estimate, and if the coin shows the same it is decided; otherwise the
-//! coin is the estimate.
+//! Follows A. Mostéfaoui, H. Moumen and M. Raynal (PODC 2014). In each round, every process
+//! broadcasts its estimate and relays any value that it receives from more than f processes. A
+//! value that only Byzantine nodes send is therefore never relayed. A value received from two
+//! thirds of the processes is a candidate. Each process announces one candidate, waits for n - f
+//! announcements and then reads the coin. If all announcements name one value, that value becomes
+//! the estimate, and it is decided if the coin matches it. Otherwise the coin's value becomes the
+//! estimate.
 //!
-//! The coin is dealt beforehand, after M. O. Rabin (FOCS 1983): a process learns a round's bit from the shares of
-//! more processes than can lie, so nobody knows it before an honest one is ready for it. That the shares belong to
-//! it is assumed of cryptography.
+//! The coin is dealt in advance, following M. O. Rabin (FOCS 1983). Reconstructing a round's bit
+//! takes more than f shares, so the bit stays secret until an honest process releases its share.
+//! The cryptography is assumed to make shares verifiable.
 //!
-//! As published in 2014, the coin can be read while a slow process may still be led to either value. One liar who also
-//! orders messages then prevents every decision ([`CommonCoin::held`]; E. MacBrough, "Cobalt", 2018). With
-//! [`CommonCoin::bound`] processes first confirm which candidates they heard, as MacBrough proposes: the only value that
-//! can stand alone is then fixed before the coin is shown, as in Cachin, Kursawe and Shoup (PODC 2000).
+//! In the 2014 version, the coin can be read while a slow process can still be steered to either
+//! value. One Byzantine node that also controls message order can then prevent every decision
+//! ([`CommonCoin::withheld_messages`]; E. MacBrough, "Cobalt", 2018). With [`CommonCoin::bound`],
+//! processes first confirm the candidates that they received, as MacBrough proposes. The only value
+//! that can be a sole candidate is then fixed before the coin is revealed, as in Cachin, Kursawe
+//! and Shoup (PODC 2000).
 //!
-//! Deviation: the paper's processes go on for ever. Here a process stops after a round whose coin shows what it has
-//! decided: by then all have decided it.
+//! Deviation from the paper, whose processes run forever: a process stops after a later round whose
+//! coin matches its decision. By then, all honest processes have decided.
 
 use crate::byzantine::{Byzantine, Votes, Word, quorum, tell_all, tolerated};
 use crate::consensus::{Bit, Consensus, Note};
@@ -27,47 +31,50 @@ use std::fmt::{Display, Formatter, Result};
 /// The configuration, the same at every process.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct CommonCoin {
-    /// What each process starts with.
+    /// The input value of each process.
     pub inputs: Vec<Bit>,
-    /// How many have to tell a value before it is a candidate.
+    /// The number of processes that must send a value before it becomes a candidate.
     pub quorum: usize,
-    /// How many liars a process allows for: the word of one more is believed.
+    /// The number of Byzantine nodes tolerated. A process believes a claim once one more process
+    /// than this has made it.
     pub tolerated: usize,
-    /// The coins of 64 rounds, which then come again.
+    /// The coin values of 64 rounds, one bit each. The sequence then repeats.
     pub coins: u64,
-    /// Whether processes confirm their candidates before they show their shares of the coin.
+    /// True if processes confirm their candidates before they release their shares of the coin.
     pub bound: bool,
 }
 
 /// A message of a round.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Message {
-    /// The round, from 1 on.
+    /// The round number, starting at 1.
     pub round: u32,
-    /// What it says.
+    /// The payload.
     pub says: Says,
 }
 
-/// What a message says.
+/// The content of a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Says {
-    /// My estimate; or more have told me than can lie.
+    /// The sender's estimate, or a value that it relays after receiving it from more than f
+    /// processes.
     Estimate(Bit),
-    /// A candidate that I know.
+    /// A candidate that the sender knows.
     Candidate(Bit),
-    /// The candidates that I heard of: this one alone, or both.
+    /// The candidates that were announced to the sender: one value, or `None` for both.
     Confirm(Option<Bit>),
-    /// My share of the coin.
+    /// The sender's share of the coin.
     Share,
 }
 
-/// What one process knows.
+/// The state of one process.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct State {
     me: NodeId,
     round: u32,
     estimate: Bit,
-    /// The candidates that were named in this round, 0 and 1, once enough were.
+    /// The candidates announced in this round, indexed by value. Set once enough announcements have
+    /// arrived.
     named: Option<[bool; 2]>,
     decided: Option<Bit>,
     stopped: bool,
@@ -75,21 +82,21 @@ pub struct State {
 }
 
 impl CommonCoin {
-    /// As many processes as there are inputs, with these coins.
+    /// Creates a configuration with one process per input and the given coin values.
     #[must_use]
     pub fn new(inputs: Vec<Bit>, coins: u64) -> Self {
         let quorum = quorum(inputs.len());
         Self { tolerated: tolerated(inputs.len()), inputs, quorum, coins, bound: false }
     }
 
-    /// What the coin of a round shows.
+    /// Returns the value of a round's coin.
     #[must_use]
     pub fn coin(&self, round: u32) -> Bit {
         (self.coins >> (round % 64) & 1) as Bit
     }
 
-    /// Which of these messages in flight an adversary holds back, by their places. It plays against four processes,
-    /// of which the first votes for both values, and never holds back all messages.
+    /// Returns the indices of the in-flight messages that the adversary delays. The attack assumes
+    /// four processes, of which the first votes for both values. It never delays all messages.
     #[must_use]
     pub fn held(&self, states: &[Option<&State>], flying: &[(NodeId, Message)]) -> Vec<usize> {
         debug_assert_eq!(states.len(), 4);
@@ -276,7 +283,7 @@ impl Machine for CommonCoin {
         }
     }
 
-    /// All is on disk.
+    /// Keeps the whole state, since all of it is on disk.
     fn crash(&self, state: State) -> Option<State> {
         Some(state)
     }

@@ -1,15 +1,17 @@
-//! Dolev and Strong's broadcast: a value counts in round r only under r signatures.
+//! Dolev and Strong's authenticated broadcast: in round r, a value is accepted only with r
+//! signatures.
 //!
-//! After D. Dolev and H. R. Strong, "Authenticated Algorithms for Byzantine Agreement" (SIAM J.
-//! Comput. 12(4), 1983): synchronous rounds, any number of liars f below that of processes, f + 1
-//! rounds. Process A is the sender. A value that somebody correct meets in the last round has f + 1
-//! signatures, so a correct one among them, who told everybody a round earlier at the latest. With one
-//! round fewer, f liars alone can sign, and show the value to some only.
+//! Follows D. Dolev and H. R. Strong, "Authenticated Algorithms for Byzantine Agreement" (SIAM J.
+//! Comput. 12(4), 1983). The protocol tolerates any number f < n of Byzantine nodes in f + 1
+//! synchronous rounds. Process A is the sender. A value that a correct process accepts in the last
+//! round has f + 1 signatures. One of the signers is correct, and has sent the value to all
+//! processes no later than that round. With one round fewer, the f Byzantine nodes can supply all
+//! the signatures and reveal the value to only some processes.
 //!
-//! A signature is modelled by what cannot be said: a [`Chain`] grows only by the name of the process
-//! whose step it is, so a liar may withhold, and may sign two values, but has no more of anybody
-//! else's signatures than it was sent. Liars that pool their keys could do no more to the others:
-//! what one could sign for another later, they can pass on signed in the meantime.
+//! Signatures are modelled by restricting the messages that can be built: a process can extend a
+//! [`Chain`] only with its own id. A Byzantine node may withhold messages or sign both values, but
+//! it holds only those signatures of others that it has received. Sharing keys would not help the
+//! Byzantine nodes, because they can pass signed chains to each other instead.
 
 use crate::consensus::Bit;
 use crate::consensus::flood_set::Values;
@@ -25,13 +27,13 @@ pub const SENDER: NodeId = NodeId(0);
 pub struct DolevStrong {
     /// The sender's value.
     pub value: [Bit; 1],
-    /// How many processes there are, the sender among them.
+    /// The number of processes, including the sender.
     pub processes: usize,
-    /// How many rounds, at least 1: f + 1 for f liars.
+    /// The number of rounds, at least 1. Tolerating f Byzantine nodes takes f + 1.
     pub rounds: u32,
 }
 
-/// A value, and who signed it, one over the other.
+/// A value with a chain of nested signatures.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Chain {
     value: Bit,
@@ -56,20 +58,20 @@ impl Chain {
         first == Some(&SENDER) && last == Some(&from) && self.signers.len() == round as usize
     }
 
-    /// The value.
+    /// Returns the value.
     #[must_use]
     pub fn value(&self) -> Bit {
         self.value
     }
 
-    /// Who signed, the sender first.
+    /// Returns the signers in order, starting with the sender.
     #[must_use]
     pub fn signers(&self) -> &[NodeId] {
         &self.signers
     }
 }
 
-/// `1:AC`: 1, signed by A, and over that by C.
+/// `1:AC`: the value 1, signed by A and then by C.
 impl Display for Chain {
     fn fmt(&self, f: &mut Formatter<'_>) -> Result {
         write!(f, "{}:", self.value)?;
@@ -82,7 +84,7 @@ impl Display for Chain {
 pub struct Chains(Vec<Chain>);
 
 impl Chains {
-    /// The chains.
+    /// Returns the chains.
     #[must_use]
     pub fn as_slice(&self) -> &[Chain] {
         &self.0
@@ -98,18 +100,19 @@ impl Display for Chains {
     }
 }
 
-/// A process.
+/// The state of one process.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct State {
     accepted: Values,
-    /// What it sends in the next round: the chains it has accepted last, signed.
+    /// The chains to send in the next round: those just accepted, with this process's signature.
     fresh: Vec<Chain>,
-    /// All chains of the last round; only a liar looks at those for values it has accepted before.
+    /// All valid chains of the last round. Only a Byzantine node uses those whose value it has
+    /// already accepted.
     heard: Vec<Chain>,
 }
 
 impl State {
-    /// The values it has accepted.
+    /// Returns the values that the process has accepted.
     #[must_use]
     pub fn accepted(&self) -> Values {
         self.accepted
@@ -153,7 +156,7 @@ impl Synchronous for DolevStrong {
         Some(SENDER)
     }
 
-    /// A liar's signature is worth something to another.
+    /// Returns true, because a Byzantine node can use another one's signature.
     fn liars_confide(&self) -> bool {
         true
     }
@@ -192,7 +195,7 @@ impl Synchronous for DolevStrong {
         state.accepted.only()
     }
 
-    /// For each value nothing, or any chain that it can sign.
+    /// Counts the combinations of sending, for each value, either nothing or one signable chain.
     fn lies(&self, state: &State, way: Way) -> u32 {
         let ways = |value| self.signable(state, way, value).len() as u32 + 1;
         ways(0) * ways(1)

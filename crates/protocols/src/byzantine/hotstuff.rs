@@ -1,19 +1,26 @@
-//! HotStuff, basic and chained, for one decision.
+//! Basic and chained HotStuff, for a single decision.
 //!
-//! After M. Yin, D. Malkhi, M. K. Reiter, G. Golan Gueta and I. Abraham (PODC 2019), the basic protocol (section
-//! 4, algorithm 2), called *the paper* here. All talk to the leader of a view alone. It has three rounds of votes,
-//! and combines each quorum of them into one certificate that it shows to all: a threshold signature, here an ideal
-//! object that nobody can forge. Who has seen the second certificate is locked on its value, and votes for another
-//! one only if it is shown a later certificate of that.
+//! Follows M. Yin, D. Malkhi, M. K. Reiter, G. Golan Gueta and I. Abraham (PODC 2019). In the basic
+//! protocol (section 4, algorithm 2), processes communicate only with the leader of a view. The
+//! leader runs three voting phases. It combines each quorum of votes into a certificate and
+//! broadcasts that certificate. A certificate is a threshold signature, modelled here as an
+//! unforgeable object. A process that has seen the second certificate is locked on its value. It
+//! votes for another value only if it sees a later certificate for that value.
 //!
-//! Chained (section 5), each view has one round of votes. They go to the leader of the next view, whose proposal shows
-//! their certificate: so what is one view's second round is the next one's first, and three views in a row decide.
-//! Where leaders change with every view, that takes honest ones in a row, and a liar among four can prevent it for ever
-//! (Giridharan et al., "BeeGees", PODC 2023).
+//! In the chained protocol (section 5), each view has one voting phase. The votes go to the next
+//! view's leader, whose proposal carries their certificate. The second phase of one view is thus
+//! the first phase of the next, and three consecutive views reach a decision. If the leader changes
+//! with every view, this requires consecutive honest leaders, and one Byzantine node among four can
+//! prevent a decision forever (Giridharan et al., "BeeGees", PODC 2023).
 //!
-//! Deviations: one decision instead of a tree of commands, so a proposal extends another one if its value is the
-//! same; the first leader need not be asked; who has decided shows the last certificate to whoever asks it to lead.
-//! Processes change views by their own timers, twice as long each time (the paper leaves that to a pacemaker).
+//! Deviations from the paper:
+//!
+//! - There is one decision instead of a tree of commands, so a proposal extends another if it has
+//!   the same value.
+//! - The first leader starts without waiting for new-view messages.
+//! - A leader that has decided answers a new-view message with the final certificate.
+//! - Processes change views on their own timeouts, which double with each leader. The paper leaves
+//!   this to a pacemaker.
 
 mod reduce;
 
@@ -23,32 +30,32 @@ use crate::invariant::{Invariant, Invariants, OfStates, conflict, differ};
 use machine::{Effects, Event, Machine, NodeId, Time};
 use std::fmt::{Display, Formatter, Result};
 
-/// The number of a view, from 0 on.
+/// A view number, starting at 0.
 pub type View = u32;
 
 /// The configuration, the same at every process.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct HotStuff {
-    /// What each process proposes if it leads.
+    /// The value that each process proposes when it is the leader.
     pub inputs: Vec<Bit>,
-    /// How many votes make a certificate, the leader's own among them.
+    /// The number of votes in a certificate, including the leader's own.
     pub quorum: usize,
-    /// How long a process waits in a view of the first leader; twice as long with each next one.
+    /// The view timeout under the first leader. It doubles with each later leader.
     pub patience: Time,
-    /// Whether views are chained.
+    /// True for the chained protocol.
     pub chained: bool,
-    /// For how many views in a row a process leads.
+    /// The number of consecutive views that each process leads.
     pub tenure: View,
 }
 
-/// The rounds of votes in a view; of chained views, each adds one.
+/// The voting phases of a view. In the chained protocol, each view advances by one phase.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Phase {
-    /// The proposal is seen.
+    /// The vote on the proposal.
     Prepare,
-    /// Its certificate is seen.
+    /// The vote on the prepare certificate.
     PreCommit,
-    /// The certificate of that is seen: who votes here is locked.
+    /// The vote on the pre-commit certificate. A process that votes in this phase is locked.
     Commit,
 }
 
@@ -58,52 +65,54 @@ impl Phase {
     }
 }
 
-/// The votes of a quorum in one phase, as one signature.
+/// A quorum certificate: the votes of a quorum in one phase, combined into one signature.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Certificate {
-    /// In which view.
+    /// The view of the votes.
     pub view: View,
-    /// In which round of it.
+    /// The phase of the votes.
     pub phase: Phase,
-    /// For what.
+    /// The certified value.
     pub value: Bit,
 }
 
 /// A message between a process and a leader.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Message {
-    /// To the leader of this view: begin it. The last value that I know was prepared is this.
+    /// A request to the leader to start this view, with the latest certificate that the sender
+    /// knows.
     NewView(View, Option<Certificate>),
-    /// The leader proposes, after this certificate.
+    /// The leader's proposal, with the certificate that justifies it.
     Propose(View, Bit, Option<Certificate>),
-    /// To the leader: I vote for this.
+    /// A vote, sent to the leader.
     Vote(View, Phase, Bit),
-    /// The leader shows that a quorum has voted.
+    /// A certificate, which proves that a quorum has voted.
     Certified(Certificate),
 }
 
-/// What one process knows.
+/// The state of one process.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct State {
     me: NodeId,
     view: View,
-    /// The last round of this view in which it has voted.
+    /// The last phase of this view in which the process has voted.
     voted: Option<Phase>,
     /// The last certificate that it has seen.
     prepared: Option<Certificate>,
-    /// The last one of a second round.
+    /// The latest pre-commit certificate that it has seen.
     locked: Option<Certificate>,
     decided: Option<Certificate>,
-    /// At a leader: who has voted for what.
+    /// The votes received as a leader.
     votes: Votes<(View, Phase, Bit)>,
-    /// At a leader: who has asked for which view.
+    /// The new-view requests received as a leader.
     asked: Votes<View>,
-    /// Whether it is a liar that adds its signature to any certificate of a view that it leads.
+    /// True for a Byzantine node that adds its signature to every certificate of a view that it
+    /// leads.
     signs_all: bool,
 }
 
 impl HotStuff {
-    /// As many processes as there are inputs.
+    /// Creates a configuration of the basic protocol with one process per input.
     #[must_use]
     pub fn new(inputs: Vec<Bit>, patience: Time) -> Self {
         let quorum = quorum(inputs.len());
@@ -373,7 +382,7 @@ impl Machine for HotStuff {
         }
     }
 
-    /// All is on disk.
+    /// Keeps the whole state, since all of it is on disk.
     fn crash(&self, state: State) -> Option<State> {
         Some(state)
     }
@@ -420,7 +429,7 @@ impl Byzantine for HotStuff {
         state.signs_all = true;
     }
 
-    /// Its own, and one for what is certified.
+    /// Counts the sender's signature, plus one for an attached certificate.
     fn signatures(&self, msg: &Message) -> u32 {
         match msg {
             Message::NewView(_, Some(_)) | Message::Propose(_, _, Some(_)) => 2,

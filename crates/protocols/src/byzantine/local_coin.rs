@@ -1,20 +1,22 @@
-//! Agreement among liars without any timing, by coins that each process tosses for itself.
+//! Asynchronous Byzantine agreement in which each process flips a private coin.
 //!
-//! After G. Bracha, "Asynchronous Byzantine agreement protocols" (Information and Computation 75, 1987), called *the
-//! paper* here. A round has three steps. In each every process broadcasts a word reliably, so that a liar tells all the
-//! same ([`crate::byzantine::reliable_broadcast`]), and waits for as many as are sure to answer. After the first step it takes the
-//! value of most, after the second it marks a value that more than half of all have told. After the third it decides a
-//! value that more than twice as many have marked as can lie, takes one that more have marked than can lie, and tosses
-//! a coin otherwise.
+//! Follows G. Bracha, "Asynchronous Byzantine agreement protocols" (Information and Computation 75,
+//! 1987). A round has three steps. In each step, every process sends a value by
+//! [`crate::byzantine::reliable_broadcast`], which prevents equivocation, and waits for n - f
+//! values. After step 1, it adopts the majority value. After step 2, it marks a value that more
+//! than half of all processes sent. After step 3, it decides a value that more than 2f processes
+//! marked, adopts a value that more than f marked, or else flips its coin.
 //!
-//! A word counts only if those of the step before that count could have made an honest process say it (the paper's
-//! validated messages). So a liar has no more to choose from than the honest have.
+//! A message is valid only if an honest process could have sent it after receiving valid messages
+//! of the previous step (the paper's validated messages). A Byzantine node therefore has no more
+//! options than an honest one.
 //!
-//! Nobody sees another one's coin, so an adversary who orders messages can keep values apart until enough coins fall
-//! alike by chance: see [`LocalCoin::expected`].
+//! The coins are independent, so an adversary that controls message order can keep the values split
+//! until enough coins happen to agree. See [`LocalCoin::expected_rounds`].
 //!
-//! Deviations: who marks no value says so, where in the paper it repeats its own, of which nobody makes use. A process
-//! stops a round after it has decided: by then all have.
+//! Deviations from the paper: a process that marks no value sends a special value, whereas in the
+//! paper it repeats its own value, which is never used. A process stops one round after it decides,
+//! by which time all honest processes have decided.
 
 use crate::byzantine::reliable_broadcast as reliable;
 use crate::byzantine::reliable_broadcast::ReliableBroadcast;
@@ -31,25 +33,25 @@ const NONE: Bit = 2;
 /// The configuration, the same at every process.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LocalCoin {
-    /// What carries each word, and what each process starts with.
+    /// The reliable broadcast that carries each value. It also holds the inputs.
     pub broadcast: ReliableBroadcast,
 }
 
-/// A part of somebody's broadcast.
+/// A message of one reliable broadcast instance.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Message {
-    /// Three to a round, from 0.
+    /// The step number, starting at 0, with three steps per round.
     pub step: u32,
-    /// Whose broadcast it is.
+    /// The process that started the broadcast.
     pub of: NodeId,
-    /// What it says of it.
+    /// The reliable broadcast message.
     pub says: reliable::Message,
 }
 
-/// A value, or [`NONE`], in a step.
+/// A step number and the value sent in that step, which may be [`NONE`].
 type Says = (u32, Bit);
 
-/// What one process knows.
+/// The state of one process.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct State {
     me: NodeId,
@@ -58,7 +60,7 @@ pub struct State {
     stopped: bool,
     decided: Option<Bit>,
     broadcasts: BTreeMap<(u32, NodeId), reliable::State>,
-    /// What was delivered and does not count yet.
+    /// Delivered values that have not been validated yet.
     open: Vec<(Says, NodeId)>,
     counted: Votes<Says>,
 }
@@ -71,7 +73,7 @@ impl State {
 }
 
 impl LocalCoin {
-    /// As many processes as there are inputs.
+    /// Creates a configuration with one process per input.
     #[must_use]
     pub fn new(inputs: Vec<Bit>) -> Self {
         Self { broadcast: ReliableBroadcast::new(inputs) }
@@ -192,8 +194,9 @@ impl LocalCoin {
         }
     }
 
-    /// How many rounds it takes on average if inputs differ and an adversary orders messages as in [`Self::held`].
-    /// Coins are tossed until so few show one of the values that nobody can be made to see more of it.
+    /// Returns the expected number of rounds when the inputs differ and the adversary orders
+    /// messages as in [`Self::withheld_messages`]. Rounds continue until one value is so rare among
+    /// the coins that no process can be made to see it as the majority.
     #[must_use]
     pub fn expected(n: usize) -> f64 {
         let enough = n - tolerated(n);
@@ -207,9 +210,10 @@ impl LocalCoin {
         1.0 + all / ends
     }
 
-    /// Which of these messages, sent at one moment, an adversary holds back who wants nobody to decide. After the
-    /// first step every other process is to see more of 0, and the rest more of 1; after the second nobody is to see
-    /// more than half say the same.
+    /// Returns the indices of the messages that the adversary delays to prevent a decision. All of
+    /// `sent` were sent at the same time. After step 1, alternate processes should see a majority
+    /// for 0 and for 1. After step 2, no process should see the same value from more than half of
+    /// all processes.
     #[must_use]
     pub fn held(&self, sent: &[(NodeId, Message)]) -> Vec<usize> {
         let ready = |(at, (to, msg)): (usize, &(NodeId, Message))| match msg.says {
@@ -286,7 +290,7 @@ impl Machine for LocalCoin {
         while self.go_on(state, out) {}
     }
 
-    /// All is on disk.
+    /// Keeps the whole state, since all of it is on disk.
     fn crash(&self, state: State) -> Option<State> {
         Some(state)
     }
@@ -311,13 +315,13 @@ impl Byzantine for LocalCoin {
         Message { says: ReliableBroadcast::saying(&msg.says, value), ..*msg }
     }
 
-    /// None: that a message comes from its sender is enough.
+    /// Returns 0, because authenticated channels are sufficient.
     fn signatures(&self, _: &Message) -> u32 {
         0
     }
 }
 
-/// `A: echo 1`, or `A: echo ⊥` of a word that marks no value.
+/// `A: echo 1`, or `A: echo ⊥` if no value is marked.
 impl Display for Message {
     fn fmt(&self, f: &mut Formatter<'_>) -> Result {
         let (part, value) = match self.says {

@@ -1,11 +1,13 @@
-//! Agreement by proof of work: the longest chain counts.
+//! Nakamoto consensus: agreement by proof of work and the longest-chain rule.
 //!
-//! After S. Nakamoto, "Bitcoin: a peer-to-peer electronic cash system" (2008), called *the paper* here. Whoever finds
-//! a block adds it to the longest chain that it knows, and tells all. Finding one is luck: as many are found in a time
-//! as there is computing power. What stands under so many blocks is taken for decided (section 11).
+//! Follows S. Nakamoto, "Bitcoin: a peer-to-peer electronic cash system" (2008). A miner that finds
+//! a block appends it to the longest chain it knows, and broadcasts the result. Blocks are found at
+//! random, at a rate proportional to computing power. A block counts as decided once it is deep
+//! enough in the chain (section 11).
 //!
-//! Each miner finds blocks as a Poisson process. The first block of a chain says 0 or 1, and chains differ in no more
-//! than that, their length and who found how many blocks. Attackers act as one miner: see [`Attack`].
+//! Each miner finds blocks as a Poisson process. A chain is reduced to its length, the value (0
+//! or 1) in its first block and the number of blocks that attackers found. The attackers act as a
+//! single miner. See [`Attack`].
 
 use crate::byzantine::tell_all;
 use crate::consensus::{Bit, Consensus, Note};
@@ -20,49 +22,51 @@ const LN_2: u64 = 726_817;
 /// The configuration, the same at every process.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LongestChain {
-    /// What a process's first block would say.
+    /// The value that each process would put in the first block.
     pub inputs: Vec<Bit>,
-    /// Who attacks, with the power of all of them in the hands of the first.
+    /// The attackers. The first one mines with their combined power.
     pub attackers: NodeSet,
-    /// How.
+    /// The attackers' strategy.
     pub attack: Attack,
-    /// How many blocks decide what stands in the first.
+    /// The confirmation depth: the chain length at which the first block's value is decided.
     pub depth: u32,
-    /// The mean time that one honest process takes for a block, and that the attackers take together.
+    /// The mean time to find a block, for one honest process and for all attackers together.
     pub intervals: (Time, Time),
 }
 
-/// What attackers do with their blocks.
+/// The attackers' mining strategy.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Attack {
-    /// They start with one block in hand and withhold a conflicting chain, until the others have decided and it is the
-    /// longer one: a double spend. (M. Rosenfeld, "Analysis of hashrate-based double-spending", 2012, section 4)
+    /// A double spend. The attackers start with one pre-mined block and withhold a conflicting
+    /// chain until it is the longer one and the honest miners have decided (M. Rosenfeld, "Analysis
+    /// of hashrate-based double-spending", 2012, section 4).
     Withhold,
-    /// They keep a lead secret and publish just in time to displace honest blocks. (I. Eyal and E. G. Sirer, "Majority
-    /// is not enough", FC 2014, algorithm 1.) Honest miners keep the first of two equal chains, so the attackers leave
-    /// out the partial publications that could only tie.
+    /// Selfish mining. The attackers keep their lead secret and publish just in time to displace
+    /// honest blocks (I. Eyal and E. G. Sirer, "Majority is not enough", FC 2014, algorithm 1).
+    /// Honest miners keep the first of two equally long chains, so the attackers skip the partial
+    /// publications that could only tie.
     Selfish,
 }
 
 /// A chain of blocks.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Chain {
-    /// How many blocks it has.
+    /// The number of blocks.
     pub length: u32,
-    /// What the first one says.
+    /// The value in the first block.
     pub says: Bit,
-    /// How many of them attackers found.
+    /// The number of blocks that attackers found.
     pub by_attackers: u32,
 }
 
-/// What one process knows.
+/// The state of one process.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct State {
-    /// The longest public chain that it knows; of several the first.
+    /// The longest public chain that the process knows. In a tie, it is the one seen first.
     pub chain: Chain,
-    /// The chain that it mines on: the same, unless it attacks.
+    /// The chain that the process mines on. It differs from `chain` only for an attacker.
     pub own: Chain,
-    /// Whether it keeps the blocks that it finds secret.
+    /// True if the process keeps its new blocks secret.
     pub hiding: bool,
     decided: Option<Bit>,
 }
@@ -187,7 +191,7 @@ impl Machine for LongestChain {
         }
     }
 
-    /// All is on disk.
+    /// Keeps the whole state, since all of it is on disk.
     fn crash(&self, state: State) -> Option<State> {
         Some(state)
     }

@@ -1,14 +1,18 @@
-//! Oral messages, OM(m): a commander's order, repeated by everybody who heard it, m times over.
+//! The oral messages algorithm OM(m): a commander's order is relayed by every receiver, m levels
+//! deep.
 //!
-//! After Lamport, Shostak and Pease, "The Byzantine Generals Problem" (TOPLAS 4(3), 1982), section 3.
-//! Process A is the commander, the others are lieutenants. OM(m) calls OM(m - 1) for what each
-//! lieutenant heard, and so on; here the calls of one depth share a round, and the calls themselves are
-//! the paths of a tree, which is the exponential information gathering of N. Lynch, "Distributed
-//! Algorithms" (1996), section 6.3. Against f liars OM(f) is right among more than 3f processes, in
-//! f + 1 rounds (Theorem 1); nothing is among fewer, or in fewer rounds (Fischer and Lynch 1982). More
-//! rounds are no help here: in OM(m) a loyal commander is obeyed among more than 2f + m processes
-//! (Lemma 1), and OM(2) does fail four generals, one of them a liar, whom OM(1) serves.
-//! What does not come counts as 0 ("retreat"), so silence is one of the lies.
+//! Follows Lamport, Shostak and Pease, "The Byzantine Generals Problem" (TOPLAS 4(3), 1982),
+//! section 3. Process A is the commander, and the others are lieutenants. OM(m) calls OM(m - 1) for
+//! the value that each lieutenant received. Here all calls of one depth share a round, and each
+//! call is a path in a tree. This is the exponential information gathering of N. Lynch,
+//! "Distributed Algorithms" (1996), section 6.3.
+//!
+//! OM(f) tolerates f Byzantine nodes among more than 3f processes, in f + 1 rounds (Theorem 1). No
+//! algorithm works with fewer processes, or in fewer rounds (Fischer and Lynch 1982). Extra rounds
+//! do not help: OM(m) guarantees that a loyal commander is obeyed only among more than 2f + m
+//! processes (Lemma 1). With four generals and one traitor, OM(1) succeeds and OM(2) fails.
+//!
+//! A missing message counts as 0 ("retreat"), so silence is equivalent to sending 0.
 
 use crate::consensus::Bit;
 use crate::consensus::rounds::{Inbox, Synchronous, Way};
@@ -24,13 +28,13 @@ pub const COMMANDER: NodeId = NodeId(0);
 pub struct OralMessages {
     /// The commander's order.
     pub order: [Bit; 1],
-    /// How many processes there are, the commander among them.
+    /// The number of processes, including the commander.
     pub processes: usize,
-    /// How many rounds, at least 1: m + 1 for OM(m).
+    /// The number of rounds, at least 1. OM(m) takes m + 1.
     pub rounds: u32,
 }
 
-/// Through whom an order came: the commander first, the last to tell it at the end.
+/// The processes that relayed an order, from the commander to the most recent sender.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Path(Vec<NodeId>);
 
@@ -52,7 +56,7 @@ impl Display for Path {
     }
 }
 
-/// What the sender heard, by the path on which it heard it; the commander's path is empty.
+/// The values that the sender has received, each with its path. The commander's own path is empty.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Claims(Vec<(Path, Bit)>);
 
@@ -68,7 +72,7 @@ impl Display for Claims {
     }
 }
 
-/// What a process has heard: the tree, by paths.
+/// The information-gathering tree of a process: the value received along each path.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Tree(BTreeMap<Path, Bit>);
 
@@ -167,7 +171,8 @@ impl Synchronous for OralMessages {
         }
     }
 
-    /// Any value for each claim. (The claims beyond the 24th of one message repeat its first ones.)
+    /// Counts the assignments of values to the claims. Claims after the 24th of a message repeat
+    /// the values of the first ones.
     fn lies(&self, state: &Tree, way: Way) -> u32 {
         self.send(state, way).map_or(1, |claims| 1 << claims.0.len().min(CLAIMS_FREE))
     }

@@ -1,13 +1,18 @@
-//! Practical Byzantine fault tolerance, for one decision.
+//! Practical Byzantine Fault Tolerance (PBFT), for a single decision.
 //!
-//! After M. Castro and B. Liskov (OSDI 1999), called *the paper* here. The leader of a view proposes a value
-//! (`pre-prepare`); all tell all that they accept it (`prepare`), and who has heard so from a quorum tells all
-//! (`commit`). A quorum of these decides. If that takes too long, processes ask for the next view (section 4.4),
-//! whose leader has to propose what any of a quorum may have seen prepared, and shows their words for it.
+//! Follows M. Castro and B. Liskov (OSDI 1999), to which the section numbers refer. The leader of a
+//! view proposes a value (`pre-prepare`). Every backup that accepts the value broadcasts `prepare`.
+//! A process that has a quorum of prepares broadcasts `commit`, and a quorum of commits decides.
+//! After a timeout, processes request the next view (section 4.4). The new leader collects a quorum
+//! of these requests and includes them as proof. It must propose the latest prepared value that
+//! they report, if there is one.
 //!
-//! Deviations: one decision ([`log`] has many, and checkpoints); who has decided tells those who ask for another
-//! view, and f + 1 such words are believed (the paper has them fetch a checkpoint, section 4.3). The request of a
-//! client, which is anybody's, is the leader's input.
+//! Deviations from the paper:
+//!
+//! - There is only one decision. [`log`] orders many requests and has checkpoints.
+//! - A process that has decided answers view-change requests with its decision, and f + 1 such
+//!   answers are accepted as proof. In the paper, a replica fetches a checkpoint (section 4.3).
+//! - The leader's input takes the place of a client's request.
 
 pub mod log;
 mod reduce;
@@ -18,46 +23,48 @@ use crate::invariant::{Invariant, Invariants, OfStates, conflict, differ};
 use machine::{Effects, Event, Machine, NodeId, NodeSet, Time};
 use std::fmt::{Display, Formatter, Result};
 
-/// The number of a view, from 0 on. It belongs to process `view` modulo their number.
+/// A view number, starting at 0. The view's leader is process `view` modulo the number of
+/// processes.
 pub type View = u32;
 
-/// A value that a quorum has accepted, and in which view: their signatures prove it.
+/// A view and the value that a quorum accepted in that view, proven by the quorum's signatures.
 pub type Prepared = (View, Bit);
 
-/// What a process has said that asks for a view.
+/// A process that requests a view change, with its latest prepared certificate.
 pub type Change = (NodeId, Option<Prepared>);
 
 /// The configuration, the same at every process.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Pbft {
-    /// What each process proposes if it leads.
+    /// The value that each process proposes when it is the leader.
     pub inputs: Vec<Bit>,
-    /// How many votes decide.
+    /// The quorum size.
     pub quorum: usize,
-    /// How many liars a process allows for: the word of one more is believed.
+    /// The number of Byzantine nodes tolerated. A process believes a claim once one more process
+    /// than this has made it.
     pub tolerated: usize,
-    /// How long a process waits for a decision in view 0; twice as long in each next one (section 4.5.2).
+    /// The timeout in view 0. It doubles with each later view (section 4.5.2).
     pub patience: Time,
 }
 
 /// A message between two processes.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Message {
-    /// The first leader proposes.
+    /// The first leader's proposal.
     PrePrepare(Bit),
-    /// I accept this in this view.
+    /// The sender accepts this value in this view.
     Prepare(View, Bit),
-    /// I know that a quorum has accepted it.
+    /// The sender knows that a quorum has accepted this value in this view.
     Commit(View, Bit),
-    /// I ask for this view, and have seen this prepared last.
+    /// A request for this view, with the sender's latest prepared certificate.
     ViewChange(View, Option<Prepared>),
-    /// The leader of this view proposes, and shows who has asked for the view.
+    /// The new leader's proposal, with the view-change requests that justify it.
     NewView(View, Bit, Vec<Change>),
-    /// I have decided this.
+    /// The sender's decision.
     Decided(Bit),
 }
 
-/// What votes are for.
+/// The kind of a vote.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 enum Kind {
     Prepare,
@@ -65,24 +72,24 @@ enum Kind {
     Decided,
 }
 
-/// What one process knows.
+/// The state of one process.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct State {
     me: NodeId,
     view: View,
-    /// Whether it has asked for this view, and its leader has not begun it.
+    /// True if the process has requested this view and the leader has not started it yet.
     changing: bool,
-    /// What it has accepted in this view.
+    /// The value accepted in this view.
     accepted: Option<Bit>,
     prepared: Option<Prepared>,
     decided: Option<Bit>,
     votes: Votes<(View, Kind, Bit)>,
-    /// Who has asked for which view, in order.
+    /// The view-change requests received, sorted by view.
     changes: Vec<(View, Change)>,
 }
 
 impl Pbft {
-    /// As many processes as there are inputs.
+    /// Creates a configuration with one process per input.
     #[must_use]
     pub fn new(inputs: Vec<Bit>, patience: Time) -> Self {
         let quorum = quorum(inputs.len());
@@ -296,7 +303,7 @@ impl Machine for Pbft {
         }
     }
 
-    /// All is on disk.
+    /// Keeps the whole state, since all of it is on disk.
     fn crash(&self, state: State) -> Option<State> {
         Some(state)
     }
@@ -341,7 +348,8 @@ impl Byzantine for Pbft {
         }
     }
 
-    /// Its own, and of what was prepared those of a quorum.
+    /// Counts the sender's signature and those of attached requests. Each prepared certificate adds
+    /// a quorum of signatures.
     fn signatures(&self, msg: &Message) -> u32 {
         let proof = |prepared: &Option<Prepared>| prepared.map_or(0, |_| self.quorum as u32);
         match msg {

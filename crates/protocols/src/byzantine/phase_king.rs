@@ -1,10 +1,14 @@
-//! Phase king: a vote, and where it is close, a king's word; f + 1 kings in turn.
+//! The phase king algorithm: in each of f + 1 phases, the processes vote, and a rotating king
+//! breaks close votes.
 //!
-//! The king algorithm of Berman, Garay and Perry, "Towards Optimal Distributed Consensus" (FOCS 1989),
-//! in its simple form of two rounds a phase, as in Attiya and Welch, "Distributed Computing" (2nd ed.
-//! 2004), section 5.2.5: n > 4f, 2(f + 1) rounds, messages of one bit. (A form of three rounds a phase
-//! needs only n > 3f.) Of f + 1 kings one is correct; from its phase on all agree, and a vote that all
-//! agree on is never close. What does not come counts as 0.
+//! This is the king algorithm of Berman, Garay and Perry, "Towards Optimal Distributed Consensus"
+//! (FOCS 1989), in the simple form with two rounds per phase from Attiya and Welch, "Distributed
+//! Computing" (2nd ed. 2004), section 5.2.5. It needs n > 4f and 2(f + 1) rounds, and its messages
+//! are single bits. A form with three rounds per phase needs only n > 3f.
+//!
+//! At least one of the f + 1 kings is correct, and all correct processes agree after that king's
+//! phase. They keep agreeing, because their unanimous vote is never close. A missing message counts
+//! as 0.
 
 use crate::consensus::Bit;
 use crate::consensus::rounds::{Inbox, Synchronous, Way};
@@ -14,20 +18,21 @@ use std::fmt::{Display, Formatter, Result};
 /// The configuration, the same at every process.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PhaseKing {
-    /// What each process starts with.
+    /// The input value of each process.
     pub inputs: Vec<Bit>,
-    /// How many liars it reckons with: a vote is close within so many.
+    /// The number of Byzantine nodes tolerated. A majority of at most n/2 + f votes is close.
     pub f: u32,
-    /// How many phases of two rounds each, at least 1 and at most as many as processes: f + 1.
+    /// The number of two-round phases, between 1 and the number of processes. Tolerating f
+    /// Byzantine nodes takes f + 1.
     pub phases: u32,
 }
 
 /// A message of a phase's first or second round.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Message {
-    /// What the sender prefers.
+    /// The sender's preferred value.
     Vote(Bit),
-    /// What the king counted.
+    /// The majority value that the king counted.
     King(Bit),
 }
 
@@ -41,12 +46,12 @@ impl Display for Message {
     }
 }
 
-/// A process.
+/// The state of one process.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct State {
-    /// What it prefers; after a phase's first round what it counted.
+    /// The preferred value. After a phase's first round, it is the majority value.
     prefers: Bit,
-    /// How many voted for that in this phase.
+    /// The number of votes for that value in this phase.
     votes: u32,
 }
 
@@ -61,7 +66,7 @@ impl Display for State {
 }
 
 impl PhaseKing {
-    /// The king of a round's phase.
+    /// Returns the king of the phase that contains this round.
     #[must_use]
     pub fn king(&self, round: u32) -> NodeId {
         NodeId(((round - 1) / 2) as u8)

@@ -1,14 +1,16 @@
-//! Agreement among liars without timing, by coins that a trusted dealer has shared out beforehand.
+//! Rabin's asynchronous Byzantine agreement, with coins that a trusted dealer has secret-shared in
+//! advance.
 //!
-//! After M. O. Rabin, "Randomized Byzantine generals" (FOCS 1983), called *the paper* here; fewer than a tenth of n
-//! processes lie, t at most. In each round a process polls n - t values and counts the most frequent one. Then a
-//! lottery opens the round's coin, which picks the threshold for keeping that value: n/2 or n - 2t. Liars can split the
-//! honest at one threshold, but not at both. A process that meets the high threshold when the coin picks the low one
-//! knows that all keep its value, and decides.
+//! Follows M. O. Rabin, "Randomized Byzantine generals" (FOCS 1983). At most t of the n processes
+//! are Byzantine, where t < n/10. In each round, a process collects n - t values and counts the
+//! most frequent one. A lottery then reveals the round's coin, which selects the threshold for
+//! keeping that value: n/2 or n - 2t. The Byzantine nodes can split the honest processes at one
+//! threshold, but not at both. If the coin selects the low threshold and a process meets the high
+//! one, that process knows that all honest processes keep its value, and it decides.
 //!
-//! Deviations: values are bits, and 0 stands for the paper's default, "system faulty". In place of passing on signed
-//! announcements, a process that has decided takes part until the coin picks the low threshold again: by then all
-//! have decided.
+//! Deviations from the paper: values are bits, and 0 represents the default value "system faulty".
+//! A process that has decided does not relay signed announcements. It instead takes part until the
+//! coin selects the low threshold again, by which time all honest processes have decided.
 
 use crate::byzantine::common_coin::{CommonCoin, Message, Says};
 use crate::byzantine::{Byzantine, Votes, Word, tell_all};
@@ -17,7 +19,7 @@ use crate::invariant::{Invariant, Invariants, OfStates, conflict};
 use machine::{Effects, Event, Machine, NodeId, NodeSet};
 use std::fmt::{Display, Formatter, Result};
 
-/// The most liars that `n` processes tolerate: fewer than a tenth.
+/// Returns the number of Byzantine nodes that `n` processes tolerate: fewer than a tenth.
 #[must_use]
 pub const fn tolerated(n: usize) -> usize {
     n.saturating_sub(1) / 10
@@ -26,19 +28,19 @@ pub const fn tolerated(n: usize) -> usize {
 /// The configuration, the same at every process.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Rabin {
-    /// What each process starts with.
+    /// The input value of each process.
     pub inputs: Vec<Bit>,
-    /// The dealt coins of 64 rounds, which then come again.
+    /// The dealt coin values of 64 rounds, one bit each. The sequence then repeats.
     pub coins: u64,
 }
 
-/// What one process knows.
+/// The state of one process.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct State {
     me: NodeId,
     round: u32,
     value: Bit,
-    /// How many told the most frequent value of this round, once the poll is complete.
+    /// The number of votes for this round's most frequent value, set once the poll is complete.
     count: Option<u8>,
     decided: Option<Bit>,
     stopped: bool,
@@ -139,7 +141,7 @@ impl Machine for Rabin {
         while !state.stopped && (self.poll(state, out) || self.lottery(state, out)) {}
     }
 
-    /// All is on disk.
+    /// Keeps the whole state, since all of it is on disk.
     fn crash(&self, state: State) -> Option<State> {
         Some(state)
     }
@@ -164,7 +166,7 @@ impl Byzantine for Rabin {
         CommonCoin::saying(msg, value)
     }
 
-    /// The sender's, and on a share the dealer's.
+    /// Counts the sender's signature, plus the dealer's on a share.
     fn signatures(&self, msg: &Message) -> u32 {
         1 + u32::from(msg.says == Says::Share)
     }

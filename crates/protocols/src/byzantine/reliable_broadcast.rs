@@ -1,10 +1,13 @@
-//! Reliable broadcast among liars: what one honest process delivers, all do.
+//! Bracha's reliable broadcast: if one honest process delivers a value, all honest processes do.
 //!
-//! After G. Bracha, "Asynchronous Byzantine agreement protocols" (Information and Computation 75, 1987). The first
-//! process sends its value; each passes on the first that it hears (`echo`), and once most have said the same, tells
-//! all that it is ready for it. More than a third of those convince whoever has not seen enough echoes, and two
-//! thirds deliver. Nobody waits for any time, so it works however late messages are. A sender that lies may leave
-//! all without a value, but not some of them.
+//! Follows G. Bracha, "Asynchronous Byzantine agreement protocols" (Information and Computation 75,
+//! 1987). The first process broadcasts its value, and every process echoes the first value that it
+//! receives from that sender. After a quorum of matching echoes, or more than f matching `ready`
+//! messages, a process broadcasts `ready`. It delivers the value after more than 2f `ready`
+//! messages.
+//!
+//! The protocol has no timeouts, so it works under any message delay. A Byzantine sender can
+//! prevent all honest processes from delivering, but it cannot make only some of them deliver.
 
 use crate::byzantine::{Byzantine, Votes, Word, quorum, tell_all, tolerated};
 use crate::consensus::{Bit, Consensus, Note};
@@ -15,11 +18,13 @@ use std::fmt::{Display, Formatter, Result};
 /// The configuration, the same at every process.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ReliableBroadcast {
-    /// The first process's value; the others have none to tell, and theirs are not heeded.
+    /// One input per process. Only the first process's input is broadcast, and the rest are
+    /// ignored.
     pub inputs: Vec<Bit>,
-    /// How many echoes make a process ready.
+    /// The number of matching echoes that make a process ready.
     pub quorum: usize,
-    /// How many liars a process allows for: the word of one more is believed.
+    /// The number of Byzantine nodes tolerated. A process believes a claim once one more process
+    /// than this has made it.
     pub tolerated: usize,
 }
 
@@ -28,13 +33,13 @@ pub struct ReliableBroadcast {
 pub enum Message {
     /// The sender's value.
     Initial(Bit),
-    /// I have heard this from the sender.
+    /// The value that this process received from the sender.
     Echo(Bit),
-    /// I know that nobody honest will deliver anything else.
+    /// A statement that no honest process will deliver a different value.
     Ready(Bit),
 }
 
-/// What one process knows.
+/// The state of one process.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct State {
     me: NodeId,
@@ -46,13 +51,13 @@ pub struct State {
 }
 
 impl State {
-    /// A process that has heard nothing from the sender yet.
+    /// Creates the state of a process that has received nothing from the sender yet.
     #[must_use]
     pub fn new(me: NodeId, sender: NodeId) -> Self {
         Self { me, sender, echoed: None, ready: None, delivered: None, votes: Votes::default() }
     }
 
-    /// Whether a message can still change anything here.
+    /// Returns true if the message can still affect this process.
     #[must_use]
     pub fn heeds(&self, msg: Message) -> bool {
         match msg {
@@ -62,14 +67,14 @@ impl State {
         }
     }
 
-    /// Calls process `i` by `names[i]`.
+    /// Renames process `i` to `names[i]`, for symmetry reduction.
     pub fn rename(&mut self, names: &[NodeId]) {
         debug_assert_eq!(names[self.sender.index()], self.sender, "the sender keeps its name");
         self.me = names[self.me.index()];
         self.votes.rename(names);
     }
 
-    /// Forgets the votes that nothing depends on any more.
+    /// Discards the votes that no later step reads.
     pub fn forget(&mut self) {
         let (ready, delivered) = (self.ready.is_some(), self.delivered.is_some());
         self.votes.keep(|msg| !(delivered || ready && matches!(msg, Message::Echo(_))));
@@ -77,14 +82,14 @@ impl State {
 }
 
 impl ReliableBroadcast {
-    /// As many processes as there are inputs.
+    /// Creates a configuration with one process per input.
     #[must_use]
     pub fn new(inputs: Vec<Bit>) -> Self {
         let quorum = quorum(inputs.len());
         Self { tolerated: tolerated(inputs.len()), inputs, quorum }
     }
 
-    /// How many more such messages a process needs before it acts on them.
+    /// Returns the number of further such messages that a process needs before it acts on them.
     #[must_use]
     pub fn lacks(&self, state: &State, msg: Message) -> usize {
         let needed = match msg {
@@ -96,7 +101,7 @@ impl ReliableBroadcast {
         needed.saturating_sub(state.votes.of(msg).len())
     }
 
-    /// The sender tells its value.
+    /// Starts the broadcast of a value. Only the sender may call this.
     pub fn begin(&self, state: &mut State, value: Bit, out: &mut Effects<Self>) {
         debug_assert_eq!(state.me, state.sender);
         tell_all(self, state.me, &Message::Initial(value), out);
@@ -172,7 +177,7 @@ impl Machine for ReliableBroadcast {
         }
     }
 
-    /// All is on disk.
+    /// Keeps the whole state, since all of it is on disk.
     fn crash(&self, state: State) -> Option<State> {
         Some(state)
     }
@@ -204,7 +209,7 @@ impl Byzantine for ReliableBroadcast {
         }
     }
 
-    /// None: that a message comes from its sender is enough.
+    /// Returns 0, because authenticated channels are sufficient.
     fn signatures(&self, _: &Message) -> u32 {
         0
     }

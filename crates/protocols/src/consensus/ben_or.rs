@@ -1,21 +1,23 @@
-//! Ben-Or's randomized consensus (Ben-Or, PODC 1983, Protocol A for crashes), with the coin as a
-//! parameter: a random one, or one that is none.
+//! Ben-Or's randomized consensus (Ben-Or, PODC 1983, Protocol A for crashes). The coin is a
+//! parameter, and may be random or deterministic.
 //!
-//! In each round every process reports its value, waits for `n - f` reports, proposes a value that
-//! more than half of all processes reported (or none), waits for `n - f` proposals, decides a value
-//! that more than `f` proposed, adopts one that anybody proposed, or takes the coin's.
+//! In each round, every process reports its value and waits for `n - f` reports. If more than half
+//! of all processes reported one value, the process proposes that value. Otherwise it proposes
+//! none. It then waits for `n - f` proposals. It decides a value that more than `f` processes
+//! proposed, adopts a value that any process proposed, or else takes the coin's value.
 //!
-//! With `n = 3` and `f = 1` a process waits for one report and one proposal besides its own. With a
-//! deterministic coin that is the protocol on which the page plays Fischer, Lynch and Paterson's
-//! adversary; with a random one the adversary loses with probability 1.
+//! With `n = 3` and `f = 1`, a process waits for one report and one proposal besides its own. The
+//! diagrams run the adversary of Fischer, Lynch and Paterson against this configuration with a
+//! deterministic coin. With a random coin, the adversary loses with probability 1.
 //!
-//! Agreement and validity do not depend on the coin: two different values proposed in one round
-//! would each need more than half of all processes; if a value is decided, more than `f` proposed
-//! it, so everybody hears of it and adopts it; and equal inputs never come to the coin.
+//! Agreement and validity do not depend on the coin. Two different proposals in one round would
+//! each need reports from more than half of all processes. A decided value was proposed by more
+//! than `f` processes, so every process sees and adopts it. With equal inputs, the coin is never
+//! used.
 //!
 //! Deviation from the paper: a process that decided in round `r` takes part in round `r + 1` and
-//! then stops. Nobody needs more: whoever finishes round `r` has adopted the value, so whoever
-//! finishes round `r + 1` has decided.
+//! then stops. That is enough, because every process that finishes round `r` has adopted the value,
+//! so every process that finishes round `r + 1` has decided.
 
 use crate::consensus::{Bit, Consensus, Crashed, Note, letter};
 use machine::{Effects, Event, Machine, NodeId, NodeSet};
@@ -24,96 +26,100 @@ use std::fmt::{Display, Formatter, Result};
 /// The protocol's configuration.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct BenOr {
-    /// What each process starts with.
+    /// The input value of each process.
     pub inputs: Vec<Bit>,
-    /// How many processes may crash: fewer than half.
+    /// The number of processes that may crash, less than half of all processes.
     pub f: u8,
-    /// How many reports, and proposals, a process waits for, its own included: `n - f`, so that
-    /// nobody who has crashed is waited for. With clocks that can be trusted it may wait for all.
+    /// The number of reports, and of proposals, that a process waits for, including its own. It is
+    /// normally `n - f`, so that no process waits for a crashed one. With reliable clocks, a
+    /// process may wait for all.
     pub wait: u8,
-    /// What a process does that saw no proposal.
+    /// The coin that a process uses when it sees no proposed value.
     pub coin: Coin,
 }
 
-/// What a process takes for its value when it saw no proposal.
+/// The source of a process's next value when it sees no proposed value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Coin {
-    /// 0.
+    /// Always 0.
     Zero,
     /// The round's number modulo 2.
     Parity,
-    /// The value it has.
+    /// The process's current value.
     Own,
-    /// Its own number modulo 2.
+    /// The process's id modulo 2.
     Pid,
-    /// A random bit of its own, as in the paper.
+    /// A private random bit, as in the paper.
     Local,
-    /// One random bit for all in each round, revealed by the [`BenOr::dealer`] when the first
-    /// process begins the round: before the proposals are bound.
+    /// A common random bit for each round. The [`BenOr::dealer`] reveals it when the first process
+    /// begins the round, which is before the proposals are fixed.
     CommonEarly,
-    /// The same, revealed when `n - f` processes have seen their proposals.
+    /// A common random bit for each round, revealed once `n - f` processes have received their
+    /// proposals.
     Common,
 }
 
 /// A message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Msg {
-    /// The round, from 1 on.
+    /// The round number, starting at 1.
     pub round: u32,
-    /// What it says.
+    /// The payload.
     pub says: Says,
 }
 
-/// What a message says.
+/// The content of a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Says {
     /// The sender's value: phase 1.
     Report(Bit),
     /// The value the sender proposes, if any: phase 2.
     Proposal(Option<Bit>),
-    /// To the dealer: reveal the coin as far as I am concerned.
+    /// A request to the dealer to reveal the coin.
     Ask,
-    /// From the dealer: the coin.
+    /// The coin's value, sent by the dealer.
     Coin(Bit),
 }
 
-/// What a process waits for.
+/// The phase of a process within a round.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Phase {
-    /// Reports.
+    /// Waiting for reports.
     Report,
-    /// Proposals.
+    /// Waiting for proposals.
     Propose,
-    /// The coin.
+    /// Waiting for the coin.
     Flip,
-    /// Nothing: it decided a round ago.
+    /// Stopped, one round after deciding or after a crash.
     Stop,
 }
 
-/// What one process knows.
+/// The state of one process.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct State {
-    /// The round it is in, from 1 on.
+    /// The current round, starting at 1.
     pub round: u32,
-    /// What it waits for.
+    /// The current phase.
     pub phase: Phase,
-    /// Its value.
+    /// The current value.
     pub value: Bit,
-    /// How many said 0, 1 and nothing in this phase, itself included.
+    /// The number of messages for 0, for 1 and for no value in this phase, including the process's
+    /// own.
     pub heard: [u8; 3],
-    /// What it decided.
+    /// The decision, if any.
     pub decided: Option<Bit>,
-    /// Messages from later phases, in order.
+    /// Buffered messages of later phases, sorted.
     pub early: Vec<Msg>,
-    /// At the dealer: how many asked in each round, as (round, count), and the last round revealed.
+    /// The dealer's count of coin requests for each round, as (round, count).
     pub asked: Vec<(u32, u8)>,
 }
 
 impl BenOr {
-    /// As many processes as there are inputs, of which `f` may crash.
+    /// Creates a configuration with one process per input, of which `f` may crash.
     ///
     /// # Panics
-    /// If it could not work: `f` must be less than half of them, and somebody else must be heard.
+    /// Panics unless `f` is less than half of the processes and `n - f` is at least 2. Also panics
+    /// if an input is not a bit or if there are [`machine::NODES_MAX`] or more inputs.
     #[must_use]
     pub fn new(inputs: Vec<Bit>, f: u8, coin: Coin) -> Self {
         let (n, few) = (inputs.len(), usize::from(f));
@@ -122,20 +128,21 @@ impl BenOr {
         Self { inputs, f, wait: (n - few) as u8, coin }
     }
 
-    /// How many processes agree.
+    /// Returns the number of processes that take part in the agreement.
     #[must_use]
     pub fn n(&self) -> u8 {
         self.inputs.len() as u8
     }
 
-    /// How many processes run, the dealer included.
+    /// Returns the number of processes, including the dealer.
     #[must_use]
     pub fn nodes(&self) -> usize {
         self.inputs.len() + usize::from(self.has_dealer())
     }
 
-    /// Who deals the common coin: one process more, which does nothing else and does not crash. It
-    /// stands for a coin agreed on beforehand and shared out (Rabin 1983).
+    /// Returns the dealer of the common coin, if there is one. The dealer is an extra process that
+    /// has no other job and never crashes. It models a coin that was generated and secret-shared in
+    /// advance (Rabin 1983).
     #[must_use]
     pub fn dealer(&self) -> Option<NodeId> {
         self.has_dealer().then_some(NodeId(self.n()))
@@ -150,7 +157,8 @@ impl BenOr {
     }
 }
 
-/// Where a message belongs: nothing before it is waited for any more once that phase has passed.
+/// Returns the round and phase to which a message belongs. A process that has passed this phase
+/// ignores the message.
 #[must_use]
 pub fn stage(msg: &Msg) -> (u32, Phase) {
     let phase = match msg.says {

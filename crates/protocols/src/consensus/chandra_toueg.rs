@@ -1,12 +1,14 @@
 //! Chandra and Toueg's consensus with a rotating coordinator.
 //!
-//! After T. D. Chandra and S. Toueg, "Unreliable Failure Detectors for Reliable Distributed Systems"
-//! (JACM 43(2), 1996), section 6.2, figure 6, called *figure 6* here: asynchronous messages, reliable
-//! channels, f < n/2 crashes, a failure detector of class ◇S. Safe whatever the detector says; it ends
-//! once some correct process is suspected by nobody any more and takes its turn as coordinator.
+//! Follows T. D. Chandra and S. Toueg, "Unreliable Failure Detectors for Reliable Distributed
+//! Systems" (JACM 43(2), 1996), section 6.2, figure 6. The model has asynchronous messages,
+//! reliable channels, f < n/2 crashes and a failure detector of class ◇S. The protocol is safe for
+//! any output of the detector. It terminates once some correct process is no longer suspected by
+//! any process and takes its turn as coordinator.
 //!
-//! What a process sends to itself arrives at once, and it does not suspect itself. A coordinator that
-//! has several newest estimates takes the one of the first process among them.
+//! A message from a process to itself arrives immediately, and a process never suspects itself. If
+//! several estimates share the latest timestamp, the coordinator takes the one from the process
+//! with the lowest id.
 
 use crate::consensus::{Bit, Consensus, Crashed, Note};
 use crate::detector::{self, Alive, Detector, Detects, Suspicions};
@@ -14,32 +16,35 @@ use machine::{Effects, Event, Machine, NodeId, NodeSet};
 use std::cmp::Ordering;
 use std::fmt::{Display, Formatter};
 
-/// An asynchronous round, from 1. Its coordinator is process `round - 1` modulo their number.
+/// An asynchronous round, starting at 1. Its coordinator is process `round - 1` modulo the number
+/// of processes.
 pub type Round = u32;
 
 /// The configuration, the same at every process.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ChandraToueg {
-    /// What each process starts with.
+    /// The input value of each process.
     pub inputs: Vec<Bit>,
-    /// Its failure detector.
+    /// The failure detector that each process runs.
     pub detector: Detector,
 }
 
 /// A message between two processes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Message {
-    /// Phase 1, to the coordinator: what I estimate, and since which round.
+    /// Phase 1, to the coordinator: the round, the sender's estimate and the round in which the
+    /// sender adopted that estimate.
     Estimate(Round, Bit, Round),
-    /// Phase 2, from the coordinator: adopt this.
+    /// Phase 2, from the coordinator: the value to adopt.
     Propose(Round, Bit),
-    /// Phase 3, to the coordinator: adopted.
+    /// Phase 3, to the coordinator: the sender has adopted the proposal.
     Ack(Round),
-    /// Phase 3, to the coordinator: you seem to have crashed.
+    /// Phase 3, to the coordinator: the sender suspects the coordinator.
     Nack(Round),
-    /// Phase 4: this is decided. Who first hears it tells all others (reliable broadcast).
+    /// Phase 4: the decision. A process relays it to all others on first receipt (reliable
+    /// broadcast).
     Decide(Bit),
-    /// I am alive.
+    /// A heartbeat.
     Alive,
 }
 
@@ -63,18 +68,18 @@ impl From<Alive> for Message {
     }
 }
 
-/// What a process waits for in its round.
+/// The phase of a process within a round, named after the messages that it waits for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Phase {
-    /// The coordinator, in phase 2: a majority of estimates.
+    /// Phase 2: the coordinator waits for a majority of estimates.
     Estimates,
-    /// The others, in phase 3: the coordinator's proposal, or its suspicion.
+    /// Phase 3: any other process waits until it receives the proposal or suspects the coordinator.
     Proposal,
-    /// The coordinator, in phase 4: a majority of answers.
+    /// Phase 4: the coordinator waits for a majority of replies.
     Answers,
 }
 
-/// A process while it is up.
+/// The state of a running process.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct State {
     me: NodeId,
@@ -88,14 +93,14 @@ pub struct State {
     estimates: Said<(Bit, Round)>,
     /// Proposals of this round and later ones.
     proposals: Said<Bit>,
-    /// Answers to its proposals of this round and later ones: whether they adopted it. Who suspects
-    /// it may have given up a round that it has not come to.
+    /// Replies to this process's proposals in this round and later ones, where true is an ack. A
+    /// process that suspects this one may send a nack for a round that this one has not reached.
     answers: Said<bool>,
     suspicions: Suspicions,
     decided: Option<Bit>,
 }
 
-/// What was said in each round, by whom; in that order.
+/// Received values, sorted by round and then by sender.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 struct Said<T>(Vec<(Round, NodeId, T)>);
 
@@ -124,31 +129,34 @@ impl<T: Copy> Said<T> {
 }
 
 impl State {
-    /// The round that it is in.
+    /// Returns the current round.
     #[must_use]
     pub fn round(&self) -> Round {
         self.round
     }
 
-    /// What it waits for there.
+    /// Returns the current phase.
     #[must_use]
     pub fn phase(&self) -> Phase {
         self.phase
     }
 
-    /// Whom it suspects.
+    /// Returns the processes that this process suspects.
     #[must_use]
     pub fn suspected(&self) -> NodeSet {
         self.suspicions.suspected()
     }
 
-    /// Whether it waits for the proposal of its round's coordinator, which it can suspect instead.
+    /// Returns true if the process is waiting for the coordinator's proposal. Suspecting the
+    /// coordinator also ends that wait.
     #[must_use]
     pub fn waits_for_coordinator(&self) -> bool {
         self.phase == Phase::Proposal && self.decided.is_none() && !self.crashed.0
     }
 
-    /// When a message counts: it is too late, or it is read now, or in a later phase.
+    /// Compares a message's round and phase with those of the process. `Less` means that the
+    /// message is too late, `Equal` that it is handled now, and `Greater` that it belongs to a
+    /// later phase.
     #[must_use]
     pub fn when(&self, msg: &Message) -> Ordering {
         let stage = match msg {
@@ -161,7 +169,7 @@ impl State {
         stage.cmp(&(self.round, self.phase))
     }
 
-    /// Forgets what no later step reads.
+    /// Discards state that no later step reads.
     pub fn forget(&mut self) {
         if self.phase != Phase::Estimates {
             self.estimates.forget_before(self.round + 1);
@@ -174,7 +182,7 @@ impl State {
         }
     }
 
-    /// What it estimates, and since which round.
+    /// Returns the current estimate and the round in which it was adopted.
     #[must_use]
     pub fn estimate(&self) -> (Bit, Round) {
         (self.estimate, self.since)
@@ -205,7 +213,7 @@ impl ChandraToueg {
         self.inputs.len() / 2 + 1
     }
 
-    /// Whose turn a round is.
+    /// Returns the coordinator of a round.
     #[must_use]
     pub fn coordinator(&self, round: Round) -> NodeId {
         NodeId(((round - 1) % self.inputs.len() as u32) as u8)
@@ -336,7 +344,7 @@ fn adopt(state: &mut State, value: Bit, out: &mut Effects<ChandraToueg>) {
     out.note(Note::Adopted(value));
 }
 
-/// A timer of the failure detector's.
+/// A timer of the failure detector.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Timer(pub detector::Timer);
 

@@ -1,13 +1,17 @@
-//! FloodMin: everybody tells everybody the least value that it knows, and at most k values are decided.
+//! FloodMin: k-set agreement in which every process repeatedly broadcasts the smallest value it
+//! knows.
 //!
-//! After S. Chaudhuri, M. Herlihy, N. A. Lynch and M. R. Tuttle, "Tight bounds for k-set agreement" (JACM 47(5), 2000):
-//! synchronous rounds, at most f crashes. In one of f/k + 1 rounds (rounded down) fewer than k crash, and after that
-//! at most k least values are left. With k = 1 that is consensus.
+//! Follows S. Chaudhuri, M. Herlihy, N. A. Lynch and M. R. Tuttle, "Tight bounds for k-set
+//! agreement" (JACM 47(5), 2000). The model has synchronous rounds and at most f crashes. In one of
+//! f/k + 1 rounds (rounded down), fewer than k processes crash. After that round, at most k
+//! distinct minima remain. With k = 1, the problem is consensus.
 //!
-//! Who may decide early does so a round after one in which it missed fewer than k more than before: it then knows one
-//! of the k least values that are left, and has told all so. If only f' crash, that takes at most f'/k + 2 rounds, and no
-//! protocol needs fewer (Dolev, Reischuk and Strong, "Early stopping in Byzantine agreement", JACM 37(4), 1990, for
-//! k = 1; Guerraoui, Herlihy and Pochon, "A topological treatment of early-deciding set-agreement", OPODIS 2006).
+//! In the early-deciding variant, a process waits for a round in which it misses fewer than k more
+//! messages than in the previous round. It then knows one of the k remaining minima, announces that
+//! value in the next round and decides. If only f' processes crash, this takes at most f'/k + 2
+//! rounds. No protocol needs fewer (Dolev, Reischuk and Strong, "Early stopping in Byzantine
+//! agreement", JACM 37(4), 1990, for k = 1; Guerraoui, Herlihy and Pochon, "A topological treatment
+//! of early-deciding set-agreement", OPODIS 2006).
 
 use crate::consensus::Bit;
 use crate::consensus::rounds::{Inbox, Synchronous, Way};
@@ -17,31 +21,31 @@ use std::fmt::{Display, Formatter, Result};
 /// The configuration, the same at every process.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FloodMin {
-    /// What each process starts with.
+    /// The input value of each process.
     pub inputs: Vec<Bit>,
-    /// How many different values may be decided, at least 1.
+    /// The number of distinct values that may be decided, at least 1.
     pub k: u8,
-    /// How many rounds at most, at least 1: f/k + 1 for f crashes.
+    /// The maximum number of rounds, at least 1. Tolerating f crashes takes f/k + 1.
     pub rounds: u32,
-    /// Whether a process decides as soon as it can.
+    /// True if a process decides as early as it can.
     pub early: bool,
 }
 
-/// What a process tells.
+/// The message that a process broadcasts in a round.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Word {
-    /// The least value that it knows.
+    /// The smallest value that the sender knows.
     pub least: Bit,
-    /// Whether it decides that in this round.
+    /// True if the sender decides that value in this round.
     pub decides: bool,
 }
 
-/// What a process knows.
+/// The state of one process.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct State {
-    /// What it tells in the next round.
+    /// The message to send in the next round.
     pub word: Word,
-    /// How many it heard in the last one, itself included.
+    /// The number of processes heard from in the last round, including this one.
     heard: u8,
     done: bool,
 }
@@ -99,7 +103,7 @@ impl Synchronous for FloodMin {
         state.word.least
     }
 
-    /// Any value, or none at all.
+    /// Counts one choice for each value and one for silence.
     fn lies(&self, _: &State, _: Way) -> u32 {
         u32::from(self.k) + 2
     }
@@ -109,7 +113,7 @@ impl Synchronous for FloodMin {
     }
 }
 
-/// `1`, or `1!` if it decides that.
+/// `1`, or `1!` if the sender decides that value.
 impl Display for Word {
     fn fmt(&self, f: &mut Formatter<'_>) -> Result {
         write!(f, "{}{}", self.least, if self.decides { "!" } else { "" })

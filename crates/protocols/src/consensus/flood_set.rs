@@ -1,10 +1,11 @@
-//! FloodSet: everybody tells everybody all values they know, f + 1 times.
+//! FloodSet: consensus in which every process broadcasts all the values it knows for f + 1 rounds.
 //!
-//! After N. Lynch, "Distributed Algorithms" (1996), section 6.2.1: synchronous rounds, at most f
-//! crashes. In one of f + 1 rounds nobody crashes, and after that round all know the same; with one
-//! round fewer, one crash in each can hide a value from some until the end, if two are left to differ:
-//! for n >= f + 2 no protocol has fewer rounds (M. Aguilera and S. Toueg, "A Simple Bivalency Proof that
-//! t-Resilient Consensus Requires t + 1 Rounds", IPL 71, 1999).
+//! Follows N. Lynch, "Distributed Algorithms" (1996), section 6.2.1. The model has synchronous
+//! rounds and at most f crashes. One of the f + 1 rounds has no crash, and after that round all
+//! processes know the same values. With one round fewer, a crash in every round can hide a value
+//! from some processes until the end. They then disagree, provided that two processes survive. For
+//! n >= f + 2, no protocol needs fewer rounds (M. Aguilera and S. Toueg, "A Simple Bivalency Proof
+//! that t-Resilient Consensus Requires t + 1 Rounds", IPL 71, 1999).
 
 use crate::consensus::Bit;
 use crate::consensus::rounds::{Inbox, Synchronous, Way};
@@ -14,9 +15,9 @@ use std::fmt::{Display, Formatter, Result};
 /// The configuration, the same at every process.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FloodSet {
-    /// What each process starts with.
+    /// The input value of each process.
     pub inputs: Vec<Bit>,
-    /// How many rounds, at least 1: f + 1 for f crashes.
+    /// The number of rounds, at least 1. Tolerating f crashes takes f + 1.
     pub rounds: u32,
 }
 
@@ -27,18 +28,18 @@ pub struct Values {
 }
 
 impl Values {
-    /// Adds a value; true if it was new.
+    /// Adds a value, and returns true if it was new.
     pub(crate) fn insert(&mut self, value: Bit) -> bool {
         !std::mem::replace(&mut self.known[usize::from(value)], true)
     }
 
-    /// The only value, or the default 0 among several or none.
+    /// Returns the only value, or the default 0 if there are several or none.
     #[must_use]
     pub(crate) fn only(self) -> Bit {
         Bit::from(self.known == [false, true])
     }
 
-    /// Whether it is known.
+    /// Returns true if the set contains the value.
     #[must_use]
     pub fn contains(self, value: Bit) -> bool {
         self.known[usize::from(value)]
@@ -97,7 +98,7 @@ impl Synchronous for FloodSet {
         state.only()
     }
 
-    /// Any set of values, or none at all.
+    /// Counts one choice for each non-empty set of values and one for silence.
     fn lies(&self, _: &Values, _: Way) -> u32 {
         4
     }

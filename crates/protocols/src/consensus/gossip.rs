@@ -1,11 +1,13 @@
-//! Rumours: a value that one process has, told from each to each at random.
+//! Gossip: one process's value spreads through exchanges between random pairs of processes.
 //!
-//! After A. Demers et al., "Epidemic algorithms for replicated database maintenance" (PODC 1987), called *the paper*
-//! here. Once a round every process picks another one. It pushes what it knows, pulls what the other knows, or both.
-//! Pushing alone, all of n have it after about log2 n + ln n rounds (Pittel 1987); in the last of them pulling is
-//! faster, as few who lack it are asked by nobody (the paper, section 1.3).
+//! Follows A. Demers et al., "Epidemic algorithms for replicated database maintenance" (PODC 1987).
+//! In each round, every process picks a random peer. It pushes the value to the peer, pulls the
+//! value from the peer, or does both. With push alone, all n processes have the value after about
+//! log2 n + ln n rounds (Pittel 1987). Pull is faster in the last of these rounds, because a push
+//! rarely reaches the few processes that still lack the value (Demers et al., section 1.3).
 //!
-//! Nobody learns that all have it: processes go on for so many rounds, and then are silent.
+//! No process learns that the value has reached all others. Each process gossips for a fixed number
+//! of rounds and then stops.
 
 use crate::consensus::{Bit, Consensus, Note};
 use machine::{Effects, Event, Machine, NodeId, Time};
@@ -14,37 +16,37 @@ use std::fmt::{Display, Formatter, Result};
 /// The configuration, the same at every process.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Gossip {
-    /// Who has the value at first: the first process, with 1.
+    /// The initial holders of the value, marked with 1. Normally that is only the first process.
     pub inputs: Vec<Bit>,
-    /// What happens when two meet.
+    /// The kind of exchange between two peers.
     pub exchange: Exchange,
-    /// How long a round is.
+    /// The duration of a round.
     pub round: Time,
-    /// After so many a process is silent.
+    /// The number of rounds after which a process stops starting exchanges.
     pub rounds: u32,
 }
 
-/// What happens when two meet.
+/// The kind of exchange between two peers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Exchange {
-    /// Who has it tells it.
+    /// A process that has the value sends it.
     Push,
-    /// Who lacks it asks.
+    /// A process that lacks the value requests it.
     Pull,
-    /// Both.
+    /// Both push and pull.
     PushPull,
 }
 
 /// A message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Message {
-    /// This is the value.
+    /// The value.
     Tell,
-    /// Is there anything new?
+    /// A request for the value.
     Ask,
 }
 
-/// What one process knows.
+/// The state of one process.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct State {
     knows: bool,
@@ -106,7 +108,7 @@ impl Machine for Gossip {
         }
     }
 
-    /// All is on disk.
+    /// Keeps the whole state, since all of it is on disk.
     fn crash(&self, state: State) -> Option<State> {
         Some(state)
     }

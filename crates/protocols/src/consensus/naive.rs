@@ -1,22 +1,24 @@
-//! Three rules that almost solve consensus: each keeps two of agreement, validity and termination
-//! with one crash, and gives up the third.
+//! Three rules that almost solve consensus. With one crash, each rule keeps two of agreement,
+//! validity and termination, and gives up the third.
 //!
-//! They are the usual first answers to "why is consensus hard?", beside which the theorem of
-//! Fischer, Lynch and Paterson ("Impossibility of Distributed Consensus with One Faulty Process",
-//! JACM 1985) says that no deterministic rule keeps all three in an asynchronous system.
+//! They are the usual first attempts at consensus. Fischer, Lynch and Paterson ("Impossibility of
+//! Distributed Consensus with One Faulty Process", JACM 1985) prove that no deterministic rule
+//! keeps all three properties in an asynchronous system.
 
 use crate::consensus::{Bit, Consensus, Crashed, Note};
 use machine::{Effects, Event, Machine, NodeId, NodeSet};
 use std::fmt::{Display, Formatter, Result};
 
-/// Which rule.
+/// A decision rule.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Rule {
-    /// Wait for the inputs of all, decide the least: blocks for ever when one process has crashed.
+    /// Wait for all inputs and decide the smallest. One crash can block this rule forever.
     WaitAll,
-    /// Wait for the input of one other, decide the lesser: always ends, and two may differ.
+    /// Wait for one other input and decide the smaller of the two. This rule always terminates, but
+    /// two processes may disagree.
     WaitOne,
-    /// Decide 0 at once: always ends, nobody differs, and nobody need have proposed it.
+    /// Decide 0 immediately. This rule always terminates in agreement, but 0 may not have been
+    /// proposed.
     AlwaysZero,
 }
 
@@ -25,7 +27,7 @@ pub enum Rule {
 pub struct Naive {
     /// The rule.
     pub rule: Rule,
-    /// What each process starts with.
+    /// The input value of each process.
     pub inputs: Vec<Bit>,
 }
 
@@ -40,7 +42,7 @@ impl Display for Input {
     }
 }
 
-/// A process.
+/// The state of one process.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct State {
     crashed: Crashed,
@@ -50,7 +52,7 @@ pub struct State {
 }
 
 impl State {
-    /// Whose inputs it knows, its own among them.
+    /// Returns the processes whose inputs this process knows, including itself.
     #[must_use]
     pub fn heard(&self) -> NodeSet {
         self.heard

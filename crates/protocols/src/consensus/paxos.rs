@@ -1,17 +1,18 @@
-//! Single-decree Paxos: one value chosen by ballots.
+//! Single-decree Paxos, which chooses one value through numbered ballots.
 //!
-//! After L. Lamport, "Paxos Made Simple" (SIGACT News 32(4), 2001), called *the paper* here. Every
-//! process is proposer, acceptor and learner. Acceptors keep their promise and their vote on disk
-//! (section 2.5), so a crash is no more than a pause. Safe under any loss, delay and duplication;
-//! it decides when one proposer alone is heard by a majority for long enough (section 2.4), and two
-//! that keep outbidding each other can prevent that for ever.
+//! Follows L. Lamport, "Paxos Made Simple" (SIGACT News 32(4), 2001), to which the section numbers
+//! refer. Every process is a proposer, an acceptor and a learner. Acceptors keep their promise and
+//! their vote on disk (section 2.5), so a crash and restart is equivalent to a pause. The protocol
+//! is safe under any message loss, delay and duplication. It decides when a single proposer can
+//! reach a majority for long enough (section 2.4). Two proposers that keep preempting each other
+//! can prevent a decision forever.
 //!
-//! Messages have the paper's phases for names: `1a` prepare, `1b` promise, `2a` accept, `2b`
-//! accepted. What a process sends to itself arrives at once. Votes go to the ballot's proposer, which
-//! tells the others (a distinguished learner, section 2.3).
+//! Messages are labelled with the paper's phases: `1a` prepare, `1b` promise, `2a` accept and `2b`
+//! accepted. A message from a process to itself arrives immediately. Votes go to the ballot's
+//! proposer, which acts as the distinguished learner and informs the others (section 2.3).
 //!
-//! Quorums need not be majorities: those of phase 1 must meet those of phase 2, and no more (Flexible
-//! Paxos: Howard, Malkhi and Spiegelman, OPODIS 2016).
+//! Quorums need not be majorities. Every phase 1 quorum only has to intersect every phase 2 quorum
+//! (Flexible Paxos: Howard, Malkhi and Spiegelman, OPODIS 2016).
 
 mod display;
 mod propose;
@@ -22,59 +23,61 @@ use crate::latency;
 use machine::{Effects, Event, Machine, NodeId, NodeSet, Time};
 use std::ops::RangeInclusive;
 
-/// The number of a ballot; 0 is before all. Ballot `b` belongs to process `b - 1` modulo their
-/// number, so that no two proposers use the same (section 2.5).
+/// A ballot number, where 0 precedes all real ballots. Ballot `b` belongs to process `b - 1` modulo
+/// the number of processes, so no two proposers use the same ballot (section 2.5).
 pub type Ballot = u32;
 
-/// A vote: for what, in which ballot.
+/// An acceptor's vote: the ballot and the accepted value.
 pub type Vote = (Ballot, Bit);
 
 /// The configuration, the same at every process.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Paxos {
-    /// What each process proposes.
+    /// The value that each process proposes.
     pub inputs: Vec<Bit>,
-    /// Who begins ballots.
+    /// The processes that start ballots.
     pub proposers: Proposers,
-    /// How long a proposer waits before it begins its first ballot, and before each next one.
+    /// The time that a proposer waits before each of its ballots, including the first.
     pub retry: RangeInclusive<Time>,
-    /// How many ballots each process may begin (or ask for) while it is up. (For an explorer, which needs an end.)
+    /// The maximum number of ballots that a process may start (or of times that it may query the
+    /// leader) between restarts. The limit keeps the state space finite for the model checker.
     pub ballots_max: u32,
-    /// Whether an acceptor tells a proposer of the higher ballot it has promised. Only speed needs
-    /// it (section 2.5).
+    /// True if an acceptor that rejects a request reports the higher ballot that it has promised.
+    /// This is only a performance optimization (section 2.5).
     pub nacks: bool,
-    /// How many acceptors are a quorum of phase 1, and of phase 2: safe if both together are more
-    /// than there are.
+    /// The quorum sizes of phase 1 and phase 2. The protocol is safe if their sum exceeds the
+    /// number of acceptors.
     pub quorums: [u8; 2],
 }
 
-/// Who begins ballots.
+/// The rule that determines which processes start ballots.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Proposers {
-    /// Each of these, whenever its retry timer has run out: they may duel.
+    /// Each of these processes starts a ballot whenever its retry timer expires, so they may duel.
     Any(NodeSet),
-    /// Only who takes itself for the leader: no process with a lower name seems alive to it.
+    /// Only a process that considers itself the leader starts ballots. It does so when it suspects
+    /// every process with a lower id.
     Leader(Detector),
 }
 
 /// A message between two processes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Message {
-    /// 1a: promise to ignore all below this ballot.
+    /// Phase 1a: a request to promise to reject all lower ballots.
     Prepare(Ballot),
-    /// 1b: it is promised; my highest vote so far.
+    /// Phase 1b: the promise, with the sender's highest vote so far.
     Promise(Ballot, Option<Vote>),
-    /// 2a: vote for this in this ballot.
+    /// Phase 2a: a request to vote for this value in this ballot.
     Accept(Ballot, Bit),
-    /// 2b: I have.
+    /// Phase 2b: the sender's vote.
     Accepted(Ballot, Bit),
-    /// I have promised this higher ballot.
+    /// A rejection, with the higher ballot that the sender has promised.
     Nack(Ballot),
-    /// This is chosen.
+    /// The chosen value.
     Chosen(Bit),
-    /// Has anything been chosen?
+    /// A request for the chosen value, if there is one.
     Ask,
-    /// I am alive.
+    /// A heartbeat.
     Alive,
 }
 
@@ -87,9 +90,9 @@ impl From<Alive> for Message {
 /// The timers of a process.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Timer {
-    /// Begin a ballot; or ask the leader.
+    /// The timer for starting a ballot or querying the leader.
     Retry,
-    /// One of the failure detector's.
+    /// A timer of the failure detector.
     Detector(detector::Timer),
 }
 
@@ -99,60 +102,60 @@ impl From<detector::Timer> for Timer {
     }
 }
 
-/// What survives a crash (section 2.5), and the decision.
+/// The state that survives a crash: the promise and vote (section 2.5), and the decision.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Disk {
-    /// Below this ballot nothing is accepted. It is never below a ballot of one's own, so that no
-    /// ballot is begun twice.
+    /// The lowest ballot that may still be accepted. It is never below a ballot that this process
+    /// has started, so no ballot is started twice.
     promised: Ballot,
     vote: Option<Vote>,
     chosen: Option<Bit>,
 }
 
-/// A process while it is up.
+/// The state of a running process.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct State {
     me: NodeId,
     disk: Disk,
-    /// The highest ballot that it has heard of.
+    /// The highest ballot that the process has seen.
     met: Ballot,
     begun: u32,
     attempt: Option<Attempt>,
     suspicions: Suspicions,
 }
 
-/// A ballot of one's own.
+/// A ballot that this process has started.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 struct Attempt {
     ballot: Ballot,
-    /// Who has promised, or in the second phase voted.
+    /// The acceptors that have promised (phase 1) or voted (phase 2).
     quorum: NodeSet,
-    /// The highest vote that a promise told of.
+    /// The highest vote reported in a promise.
     best: Option<Vote>,
-    /// What is proposed, in the second phase.
+    /// The proposed value, set in phase 2.
     value: Option<Bit>,
 }
 
 impl State {
-    /// The ballot it has promised, 0 at first.
+    /// Returns the promised ballot, which is initially 0.
     #[must_use]
     pub fn promised(&self) -> Ballot {
         self.disk.promised
     }
 
-    /// Its highest vote.
+    /// Returns the process's highest vote.
     #[must_use]
     pub fn vote(&self) -> Option<Vote> {
         self.disk.vote
     }
 
-    /// Whom it suspects.
+    /// Returns the processes that this process suspects.
     #[must_use]
     pub fn suspected(&self) -> NodeSet {
         self.suspicions.suspected()
     }
 
-    /// The ballot of its own that is under way, and its value in the second phase.
+    /// Returns the process's own ballot in progress, with its value once it is in phase 2.
     #[must_use]
     pub fn attempt(&self) -> Option<(Ballot, Option<Bit>)> {
         self.attempt.as_ref().map(|attempt| (attempt.ballot, attempt.value))
@@ -160,7 +163,8 @@ impl State {
 }
 
 impl Paxos {
-    /// Everybody may propose; majorities; timing for messages that take some ten milliseconds.
+    /// Creates a configuration with majority quorums in which every process may propose. The
+    /// timeouts suit message delays on the order of ten milliseconds.
     #[must_use]
     pub fn new(inputs: Vec<Bit>) -> Self {
         let majority = inputs.len() as u8 / 2 + 1;
@@ -176,8 +180,8 @@ impl Paxos {
         }
     }
 
-    /// How long each phase takes a proposer with these round trips to the acceptors, if nobody outbids
-    /// it. Who has been through phase 1 for all decisions to come pays for phase 2 alone.
+    /// Returns the latency of each phase for an uncontested proposer with these round-trip times to
+    /// the acceptors. A leader that has run phase 1 for all future decisions pays only for phase 2.
     #[must_use]
     pub fn latency(&self, round_trips: &[Time]) -> Option<[Time; 2]> {
         let phase = |quorum: u8| {

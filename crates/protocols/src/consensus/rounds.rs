@@ -1,14 +1,14 @@
-//! Synchronous rounds, and the faults that may happen in them.
+//! The synchronous round model, with crash and Byzantine faults.
 //!
-//! The model is that of N. Lynch, "Distributed Algorithms" (1996), chapter 2: in each round every
-//! process sends, then receives what was sent to it in that round, then moves on. Here a round is a
-//! timer of one length for all, and what arrives before it runs out counts as received in that round;
-//! what comes later is ignored. So the model holds as long as messages take less than a round, and
-//! one can watch a protocol fall when they do not.
+//! The model is that of N. Lynch, "Distributed Algorithms" (1996), chapter 2. In each round, every
+//! process sends its messages, receives the messages of that round and updates its state. Here a
+//! round is a timer of the same length at every process. A message that arrives before the timer
+//! expires counts for that round, and a later message is ignored. The model therefore holds as long
+//! as messages take less than a round. With slower messages, a run shows how the protocol fails.
 //!
-//! A faulty process is a machine like the others. Each liberty that the fault model gives it is a
-//! choice ([`machine::Effect::Choose`]): a simulator draws it, an explorer branches on it, a script
-//! names it, and [`census`] takes every way of it in turn.
+//! A faulty process is a state machine like any other. Each option that the fault model gives it is
+//! a choice ([`machine::Effect::Choose`]). The simulator draws the choice at random, the model
+//! checker branches on it, a script specifies it, and [`census`] enumerates all its outcomes.
 
 pub mod census;
 
@@ -18,64 +18,64 @@ use std::collections::BTreeMap;
 use std::fmt::{Display, Formatter};
 use std::hash::Hash;
 
-/// A message's place: from whom, to whom, in which round (the first is 1).
+/// The round, sender and receiver of a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Way {
-    /// The round.
+    /// The round number, starting at 1.
     pub round: u32,
-    /// Who sends.
+    /// The sender.
     pub from: NodeId,
-    /// Who receives.
+    /// The receiver.
     pub to: NodeId,
 }
 
 /// A protocol for synchronous rounds.
 pub trait Synchronous: Clone {
-    /// What a process knows.
+    /// The state of one process.
     type State: Clone + Eq + Hash;
-    /// What it sends.
+    /// A protocol message.
     type Msg: Clone + Eq + Hash + Ord;
 
-    /// How many processes there are.
+    /// Returns the number of processes.
     fn processes(&self) -> usize;
-    /// How many rounds it takes at most; then everybody decides.
+    /// Returns the maximum number of rounds. Every correct process decides by the end of the last.
     fn rounds(&self) -> u32;
-    /// How many different values may be decided; one more may be proposed.
+    /// Returns the number of distinct values that may be decided. Inputs range over one more value.
     fn k(&self) -> u8 {
         1
     }
-    /// What is proposed: by each process, or in a broadcast by the sender alone.
+    /// Returns the input of each process or, in a broadcast, only that of the sender.
     fn inputs(&self) -> &[Bit];
-    /// Whose value the others should decide, in a broadcast.
+    /// Returns the designated sender if the protocol is a broadcast.
     fn sender(&self) -> Option<NodeId> {
         None
     }
-    /// Whether it can matter what one liar tells another. Where all that a liar may send is open to
-    /// it anyway, it cannot.
+    /// Returns true if messages between Byzantine nodes can matter. They cannot matter if a
+    /// Byzantine node can produce every possible message without help.
     fn liars_confide(&self) -> bool {
         false
     }
-    /// A process before the first round.
+    /// Returns the state of a process before the first round.
     fn start(&self, me: NodeId) -> Self::State;
-    /// What it sends to another in a round.
+    /// Returns the message that a process sends on this route, if any.
     fn send(&self, state: &Self::State, way: Way) -> Option<Self::Msg>;
-    /// What came in a round, by sender; its own place is empty.
+    /// Processes the messages of one round. The inbox has no message from the process itself.
     fn receive(&self, me: NodeId, state: &mut Self::State, round: u32, inbox: Inbox<'_, Self>);
-    /// Whether it decides after this round already, and takes no part in later ones.
+    /// Returns true if the process decides after this round and skips all later rounds.
     fn is_done(&self, state: &Self::State) -> bool {
         let _ = state;
         false
     }
-    /// What it decides after its last round.
+    /// Returns the value that the process decides after its last round.
     fn decide(&self, me: NodeId, state: &Self::State) -> Bit;
-    /// How many different messages a liar could send instead, silence included where that can
-    /// matter; at least 1.
+    /// Returns the number of different messages that a Byzantine node could send on this route,
+    /// which is at least 1. Silence counts as one of them where it can matter.
     fn lies(&self, state: &Self::State, way: Way) -> u32;
-    /// One of them.
+    /// Returns the Byzantine message with index `pick`, or `None` for silence.
     fn lie(&self, state: &Self::State, way: Way, pick: u32) -> Option<Self::Msg>;
 }
 
-/// A message of a round.
+/// A message tagged with its round.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct InRound<Msg> {
     round: u32,
@@ -83,13 +83,13 @@ pub struct InRound<Msg> {
 }
 
 impl<Msg> InRound<Msg> {
-    /// The round it was sent in, from 1.
+    /// Returns the round in which the message was sent, starting at 1.
     pub fn round(&self) -> u32 {
         self.round
     }
 }
 
-/// What is said, without the round, which its place in a picture shows.
+/// Shows only the payload, because the message's position in a diagram shows the round.
 impl<Msg: Display> Display for InRound<Msg> {
     fn fmt(&self, f: &mut Formatter<'_>) -> std::fmt::Result {
         self.msg.fmt(f)
@@ -103,30 +103,31 @@ pub struct Inbox<'a, P: Synchronous> {
 }
 
 impl<'a, P: Synchronous> Inbox<'a, P> {
-    /// What `from` sent.
+    /// Returns the message that `from` sent, if any.
     #[must_use]
     pub fn from(&self, from: NodeId) -> Option<&'a P::Msg> {
         self.all.get(&(self.round, from))
     }
 
-    /// All that came, with their senders.
+    /// Returns all received messages with their senders.
     pub fn iter(&self) -> impl Iterator<Item = (NodeId, &'a P::Msg)> + use<'a, P> {
         let round = (self.round, NodeId(0))..=(self.round, NodeId(u8::MAX));
         self.all.range(round).map(|((_, from), msg)| (*from, msg))
     }
 }
 
-/// Who may be faulty, and how.
+/// The processes that may be faulty, and the kind of fault.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Faults {
-    /// These may each stop in some round, with only some of that round's messages sent.
+    /// Each of these processes may crash in any round, after sending only some of that round's
+    /// messages.
     Crash(NodeSet),
-    /// These may send anything to anybody, as far as nobody else's signature is needed for it.
+    /// These processes may send any message to any process, but cannot forge signatures.
     Byzantine(NodeSet),
 }
 
 impl Faults {
-    /// Who.
+    /// Returns the processes that may be faulty.
     #[must_use]
     pub fn who(self) -> NodeSet {
         match self {
@@ -135,54 +136,54 @@ impl Faults {
     }
 }
 
-/// A protocol, run in rounds: the same at every process.
+/// A state machine that runs a synchronous protocol in timed rounds.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Rounds<P> {
     /// The protocol.
     pub protocol: P,
-    /// Who may be faulty.
+    /// The processes that may be faulty, and the kind of fault.
     pub faults: Faults,
-    /// How long a round is: longer than a message takes.
+    /// The duration of a round. The model holds if it exceeds the message delay.
     pub length: Time,
 }
 
-/// A process while it is up.
+/// The state of a running process.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct State<S, Msg> {
     part: Part,
-    /// The round that it is in, from 1; beyond the last one at the end.
+    /// The current round, starting at 1. At the end, it is one past the last round.
     round: u32,
     inner: S,
-    /// What has come for this round or, from a process that is ahead, for a later one.
+    /// Messages received for this round, or for a later round from a process that is ahead.
     inbox: BTreeMap<(u32, NodeId), Msg>,
     decided: Option<Bit>,
 }
 
-/// How a process takes part.
+/// The role of a process in the fault model.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 enum Part {
     Correct,
-    /// It may crash: it chooses first whether, in this round.
+    /// The process may crash. In each round, it first chooses whether to do so.
     Mortal,
-    /// It crashes in this round: it chooses which of its messages still leave.
+    /// The process crashes in this round, and chooses which of its messages are still sent.
     Dying,
     Dead,
-    /// It lies: it chooses what to tell this one, then those after it.
+    /// The process is Byzantine. It chooses its message to this node next, then to the later nodes.
     Liar(NodeId),
 }
 
 impl<S, Msg> State<S, Msg> {
-    /// What the protocol knows.
+    /// Returns the state of the wrapped protocol.
     pub fn inner(&self) -> &S {
         &self.inner
     }
 
-    /// The round it is in, from 1; one more than there are at the end.
+    /// Returns the current round, starting at 1. At the end, it is one past the last round.
     pub fn round(&self) -> u32 {
         self.round
     }
 
-    /// Whether it has crashed, by its own choice or by another's.
+    /// Returns true if the process has crashed, by its own choice or because the driver crashed it.
     pub fn crashed(&self) -> bool {
         self.part == Part::Dead
     }
@@ -203,18 +204,18 @@ impl<S: Display, Msg> Display for State<S, Msg> {
     }
 }
 
-/// What processes in rounds write their effects into.
+/// The effect buffer of a process that runs in rounds.
 type Out<P> = Effects<Rounds<P>>;
-/// A process of a protocol.
+/// The state of a process that runs protocol `P` in rounds.
 pub type StateOf<P> = State<<P as Synchronous>::State, <P as Synchronous>::Msg>;
 
 impl<P: Synchronous> Rounds<P> {
-    /// Without faults, in rounds of a tenth of a second.
+    /// Creates a system without faults and with rounds of 100 ms.
     pub fn new(protocol: P) -> Self {
         Self { protocol, faults: Faults::Crash(NodeSet::default()), length: Time::ms(100) }
     }
 
-    /// The inputs that a decision may stem from: see [`crate::consensus::broken`].
+    /// Returns the values that may validly be decided. See [`crate::consensus::safety_violations`].
     pub fn proposed(&self) -> Vec<Bit> {
         let liars = match self.faults {
             Faults::Byzantine(who) => who,

@@ -1,14 +1,16 @@
-//! Two-phase commit: a transaction commits everywhere or nowhere, and waits for its manager.
+//! Two-phase commit: a transaction commits either everywhere or nowhere, but can block on its
+//! manager.
 //!
-//! After J. Gray and L. Lamport, "Consensus on Transaction Commit" (TODS 31(1), 2006), section 3, and
-//! their specification `TwoPhase`, which stands in [`spec`] as it is. Process A is the transaction
-//! manager, the others are resource managers. A resource manager that can commit is prepared and says
-//! so; the manager commits once all are prepared, and may abort until then. One that is prepared must
-//! wait for its word: while the manager is down, so does everybody ("blocking", section 3.2).
+//! Follows J. Gray and L. Lamport, "Consensus on Transaction Commit" (TODS 31(1), 2006), section 3.
+//! [`spec`] transcribes their specification `TwoPhase`. Process A is the transaction manager, and
+//! the others are resource managers. A resource manager that can commit prepares and notifies the
+//! transaction manager. The transaction manager commits once all have prepared, and may abort until
+//! then. A prepared resource manager must wait for that decision, so it is blocked while the
+//! transaction manager is down (section 3.2).
 //!
-//! The states are on disk, and what is asked again is answered again: so a crash is no more than a
-//! pause, and messages may be lost. In terms of consensus, commit is 1 and abort is 0; but unlike
-//! there, 0 may be decided when all propose 1.
+//! Each process keeps its phase on disk, and repeated requests are answered again. A crash is
+//! therefore equivalent to a pause, and messages may be lost. In terms of consensus, commit is 1
+//! and abort is 0. Unlike in consensus, 0 may be decided even if every process proposes 1.
 
 pub mod spec;
 
@@ -22,18 +24,20 @@ pub const MANAGER: NodeId = NodeId(0);
 /// The configuration, the same at every process.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct TwoPhaseCommit {
-    /// For each resource manager, B first, whether it can commit (1) or aborts by itself (0).
+    /// The vote of each resource manager, starting with B: 1 if it can commit, 0 if it aborts
+    /// unilaterally.
     pub votes: Vec<Bit>,
-    /// How long the manager waits for all to be prepared before it aborts.
+    /// The timeout after which the transaction manager aborts unless all have prepared.
     pub patience: Time,
-    /// How long a prepared resource manager waits before it says so once more.
+    /// The interval at which a prepared resource manager resends `Prepared`.
     pub retry: Time,
 }
 
-/// A message. The specification's `Prepared` names its resource manager; here that is who sends it.
+/// A protocol message. In the specification, `Prepared` names its resource manager. Here the sender
+/// identifies it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Message {
-    /// To the manager: I can commit, and shall do what you say.
+    /// To the transaction manager: the sender can commit and will follow the decision.
     Prepared,
     /// From the manager: commit.
     Commit,
@@ -51,37 +55,39 @@ impl Display for Message {
     }
 }
 
-/// What a process is, on disk as in memory.
+/// The phase of a process, which is also stored on disk.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Phase {
     /// A resource manager that has not started, or a manager that has not decided.
     #[default]
     Working,
-    /// A resource manager that has promised.
+    /// A resource manager that has voted to commit.
     Prepared,
-    /// For ever.
+    /// Committed. This phase is final.
     Committed,
-    /// For ever.
+    /// Aborted. This phase is final.
     Aborted,
 }
 
-/// A process while it is up.
+/// The state of a running process.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct State {
     phase: Phase,
-    /// The manager: who is prepared. It is not on its disk, for they will say so again.
+    /// The resource managers that the transaction manager knows to be prepared. The set is not on
+    /// disk, because they resend `Prepared`.
     prepared: NodeSet,
 }
 
 impl State {
-    /// What it is.
+    /// Returns the phase of the process.
     #[must_use]
     pub fn phase(&self) -> Phase {
         self.phase
     }
 }
 
-/// `working`, `prepared`, `committed`, `aborted`; the manager's with those that are prepared.
+/// `working`, `prepared`, `committed` or `aborted`. The transaction manager's state also lists the
+/// prepared resource managers.
 impl Display for State {
     fn fmt(&self, f: &mut Formatter<'_>) -> Result {
         f.write_str(match self.phase {
@@ -101,20 +107,20 @@ impl Display for State {
 /// The timers of a process.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Timer {
-    /// The manager: abort what is not prepared by now.
+    /// The transaction manager's timeout, after which it aborts.
     Patience,
-    /// A prepared resource manager: say so once more.
+    /// A prepared resource manager's timer for resending `Prepared`.
     Retry,
 }
 
 impl TwoPhaseCommit {
-    /// Timing for messages that take some ten milliseconds.
+    /// Creates a configuration whose timeouts suit message delays on the order of ten milliseconds.
     #[must_use]
     pub fn new(votes: Vec<Bit>) -> Self {
         Self { votes, patience: Time::ms(200), retry: Time::ms(100) }
     }
 
-    /// How many processes there are.
+    /// Returns the number of processes, including the transaction manager.
     #[must_use]
     pub fn processes(&self) -> usize {
         self.votes.len() + 1

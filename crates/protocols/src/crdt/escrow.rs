@@ -1,11 +1,15 @@
-//! A bank balance that must not fall below zero: where coordination cannot be avoided.
+//! A bank balance that must not become negative, as an example of an invariant that needs
+//! coordination.
 //!
-//! Two withdrawals that are each covered may overdraw the account together, so no merge keeps the invariant (Bailis et
-//! al., "Coordination avoidance in database systems", PVLDB 8(3), 2014). Escrow is the way between: each branch holds
-//! the right to a part of the balance, and asks others only when that is used up (P. O'Neil, "The escrow transactional
-//! method", TODS 11(4), 1986; Balegas et al., SRDS 2015). Messages carry totals, so they may be lost or repeated.
+//! Two withdrawals that are each covered may together overdraw the account, so no merge preserves
+//! the invariant (Bailis et al., "Coordination avoidance in database systems", PVLDB 8(3), 2014).
+//! Escrow is a compromise. Each branch holds the rights to part of the balance, and contacts other
+//! branches only when it has used them up (P. O'Neil, "The escrow transactional method", TODS
+//! 11(4), 1986; Balegas et al., SRDS 2015). Messages carry running totals, so they may be lost or
+//! duplicated.
 //!
-//! Every withdrawal is of one unit. The branches have 1, 2, 3, 4, 1, ... customers, who come one a round.
+//! Every withdrawal is one unit. The branches have 1, 2, 3, 4, 1, ... customers, who arrive one per
+//! round.
 
 use crate::byzantine::tell_all;
 use crate::consensus::{Bit, Consensus, Note};
@@ -17,60 +21,61 @@ use std::fmt::{Display, Formatter, Result};
 /// The configuration, the same at every branch.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Bank {
-    /// One for each branch; nobody proposes anything here.
+    /// One placeholder per branch. This protocol has no proposals.
     pub inputs: Vec<Bit>,
     /// The opening balance, divided by the number of branches.
     pub share: u32,
-    /// When a branch pays.
+    /// The condition under which a branch pays a withdrawal.
     pub rule: Rule,
     /// The time between two customers. An unanswered request is repeated after three times as long.
     pub round: Time,
 }
 
-/// When a branch pays.
+/// The condition under which a branch pays a withdrawal.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Rule {
-    /// If the balance is positive as far as it knows.
+    /// The branch pays if its local view of the balance is positive.
     Merge,
-    /// If it holds a right; all begin with equal shares.
+    /// The branch pays if it holds a right. All branches start with equal shares.
     Escrow,
-    /// If the first branch, which holds all rights, agrees.
+    /// The branch pays if the first branch, which holds all rights, agrees.
     Central,
 }
 
 /// A message between two branches.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Message {
-    /// I have paid so much in all.
+    /// The total amount that the sender has paid.
     Paid(u32),
-    /// Give me a right: this will be the so manieth from you.
+    /// A request for a right, numbered in sequence for each pair of branches.
     Ask(u32),
-    /// Whether you get the right of this number.
+    /// The response to the request with this number, true if the right is granted.
     Answer(u32, bool),
 }
 
-/// What one branch knows.
+/// The state of one branch.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct State {
-    /// What it may still pay without asking.
+    /// The amount that the branch may still pay without coordination.
     pub rights: u32,
-    /// The withdrawals that it has paid.
+    /// The number of withdrawals paid.
     pub paid: u32,
-    /// Those that it has refused.
+    /// The number of withdrawals refused.
     pub refused: u32,
-    /// Those for which it had to ask another branch.
+    /// The number of withdrawals for which the branch had to ask another branch.
     pub waited: u32,
     /// The first branch that may have rights left.
     lender: NodeId,
     asking: bool,
     done: bool,
-    /// What each other branch has paid, or how many rights it gave.
+    /// The amount that each other branch has paid, or the number of rights that it has granted to
+    /// this branch.
     heard: Counts,
     given: Counts,
 }
 
 impl Bank {
-    /// The true balance, by the states of all branches. The invariant is that it is never negative.
+    /// Returns the true balance, given the states of all branches. It must never be negative.
     pub fn balance<'a>(&self, all: impl Iterator<Item = &'a State>) -> i64 {
         i64::from(self.opening()) - all.map(|state| i64::from(state.paid)).sum::<i64>()
     }
@@ -178,7 +183,7 @@ impl Machine for Bank {
         }
     }
 
-    /// All is on disk.
+    /// Keeps the whole state, since all of it is on disk.
     fn crash(&self, state: State) -> Option<State> {
         Some(state)
     }

@@ -1,17 +1,18 @@
-//! A list that all may write in at once: a replicated growable array.
+//! A replicated growable array (RGA): a list that all replicas may edit concurrently.
 //!
-//! After H.-G. Roh, M. Jeon, J.-S. Kim and J. Lee, "Replicated abstract data types: Building blocks for collaborative
-//! applications" (JPDC 71(3), 2011). An element is put after another one, not at a position, and has a number that is
-//! higher than any its writer has seen. What several put at one place stands there in the order of these numbers, the
-//! highest first. A removed element stays as a tombstone, as others may put something after it.
+//! Follows H.-G. Roh, M. Jeon, J.-S. Kim and J. Lee, "Replicated abstract data types: Building
+//! blocks for collaborative applications" (JPDC 71(3), 2011). An element is inserted after another
+//! element, not at an index. Its timestamp is higher than any that its writer has seen. Elements
+//! inserted at the same place are ordered by timestamp, highest first. A removed element remains as
+//! a tombstone, because other replicas may still insert after it.
 //!
-//! Deviation: numbers are Lamport's timestamps, where the paper has vectors of four parts.
+//! Deviation from the paper: Lamport timestamps replace its four-part vectors.
 
 use super::Join;
 use machine::NodeId;
 use std::fmt::{Display, Formatter, Result};
 
-/// An element's number, and who wrote it: no two have the same.
+/// The unique id of an element: its timestamp and its writer.
 type Id = (u32, NodeId);
 
 /// What the first element is put after.
@@ -26,12 +27,12 @@ pub struct Element {
     removed: bool,
 }
 
-/// All elements that there ever were, in their order.
+/// All elements ever inserted, including tombstones, in list order.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct List(Vec<Element>);
 
 impl List {
-    /// Writes a letter after the last one that the same process has put there, or at the front.
+    /// Inserts a letter after the last one that the same process inserted, or else at the front.
     pub fn write(&mut self, me: NodeId, letter: char) {
         self.put(self.written(me, letter));
     }
@@ -84,20 +85,21 @@ impl List {
         }
     }
 
-    /// What goes wrong: it puts what is new at the position where the other one has it.
+    /// Merges incorrectly, by inserting each new element at the index that it has in `other`.
+    /// Replicas that merge this way can diverge.
     pub fn mix(&mut self, other: &Self) {
         self.take(other, |mine, at, new| mine.0.insert(at.min(mine.0.len()), new));
     }
 }
 
-/// All elements of both. Whatever an element was put after comes before it.
+/// Takes the union of the elements. Each element stays behind the one that it was inserted after.
 impl Join for List {
     fn join(&mut self, other: &Self) {
         self.take(other, |mine, _, new| mine.insert(new));
     }
 }
 
-/// What is not removed: `abcd`.
+/// The letters that have not been removed: `abcd`.
 impl Display for List {
     fn fmt(&self, f: &mut Formatter<'_>) -> Result {
         self.0.iter().filter(|one| !one.removed).try_for_each(|one| write!(f, "{}", one.letter))

@@ -1,11 +1,12 @@
-//! Operation-based replication: processes pass on what was done, not what they have.
+//! Operation-based CRDTs: replicas exchange operations instead of states.
 //!
-//! An operation is prepared at its source and takes effect at every replica. Concurrent operations commute, so replicas
-//! converge if each applies every operation once, after those that its source had applied (Shapiro et al., SSS 2011,
-//! section 2.4). Gossip provides both: a process tells its log in the order in which it applied it, and the receiver
-//! skips what its version vector covers (after Wuu and Bernstein, PODC 1984).
+//! An operation is prepared at its source and applied at every replica. Concurrent operations
+//! commute, so replicas converge if each applies every operation exactly once and in causal order
+//! (Shapiro et al., SSS 2011, section 2.4). Gossip provides both guarantees. A process sends its
+//! log in the order in which it applied the operations, and the receiver skips those that its
+//! version vector covers (following Wuu and Bernstein, PODC 1984).
 //!
-//! Deviation: logs are never trimmed.
+//! Deviation from the paper: logs are never trimmed.
 
 use super::list::Element;
 use super::{Data, Join, Replicated, Tag, unite};
@@ -18,18 +19,18 @@ use std::fmt::{Display, Formatter, Result};
 pub enum Operation {
     /// Adds to a counter.
     Add(u32),
-    /// Takes one from a counter.
+    /// Subtracts one from a counter.
     Take,
     /// Writes to a register: the timestamp, and the value.
     Write(u32, u32),
-    /// Removes what these updates added, and may add an element.
+    /// Removes the elements that these updates added, and optionally adds an element.
     Replace(Vec<Tag>, Option<u8>),
-    /// Puts a letter or its tombstone into a list; none if there was no letter to remove.
+    /// Puts a letter or its tombstone into a list. It is `None` if there was no letter to remove.
     Put(Option<Element>),
 }
 
 impl Data {
-    /// The operation that a process makes of its update of this number.
+    /// Returns the operation that a process generates for its update with this number.
     #[must_use]
     pub fn prepare(&self, (me, number): Tag) -> Operation {
         // A writes ab, B cd, and so on.
@@ -52,7 +53,7 @@ impl Data {
         }
     }
 
-    /// Lets the operation of an update take effect.
+    /// Applies the operation of the update `tag`.
     pub fn apply(&mut self, tag: Tag, operation: &Operation) {
         match (self, operation) {
             (Self::Counter(added, _) | Self::Tally(added), Operation::Add(more)) => {
@@ -78,7 +79,8 @@ impl Data {
     }
 }
 
-/// The same updates and the same gossip, by operations. Without [`Replicated::joins`] repeated ones are applied again.
+/// An operation-based CRDT with the same updates and gossip schedule as the state-based one. If
+/// [`StateBasedCrdt::joins`] is false, duplicate operations are applied again.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ByOperations(pub Replicated);
 
@@ -86,10 +88,10 @@ pub struct ByOperations(pub Replicated);
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Log(Vec<(Tag, Operation)>);
 
-/// What one process knows.
+/// The state of one process.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct State {
-    /// Its data.
+    /// The replica's data.
     pub replica: super::State,
     log: Log,
 }
@@ -163,7 +165,7 @@ impl Machine for ByOperations {
         Self::pass_on(&state.log, inner, out);
     }
 
-    /// All is on disk.
+    /// Keeps the whole state, since all of it is on disk.
     fn crash(&self, state: State) -> Option<State> {
         Some(state)
     }

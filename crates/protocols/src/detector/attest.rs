@@ -1,9 +1,10 @@
 //! Evidence from a majority that one process, the subject, is alive.
 //!
-//! At every beat the subject stores the number of that beat at all others. Signed acknowledgements of a majority
-//! are a quorum certificate (Castro and Liskov 1999, section 4.2), which the subject hands to everybody. Unsigned
-//! ones convince nobody else, so each process reads a majority itself (Gifford 1979). Either way a process trusts the
-//! subject for a lifetime after it has learnt of a new beat.
+//! At every heartbeat, the subject writes the heartbeat's number to all other processes. Signed
+//! acknowledgements from a majority form a quorum certificate (Castro and Liskov 1999, section
+//! 4.2), which the subject broadcasts. Unsigned acknowledgements prove nothing to a third party, so
+//! without signatures each process reads from a majority itself (Gifford 1979). In both cases, a
+//! process trusts the subject for a fixed lifetime after it learns of a new heartbeat.
 
 use machine::{Effects, Event, Machine, NodeId, NodeSet, Time};
 
@@ -13,24 +14,25 @@ pub const SUBJECT: NodeId = NodeId(0);
 /// The configuration, the same at every process.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Attest {
-    /// How many processes there are, three at least.
+    /// The number of processes, at least three.
     pub nodes: u8,
     /// The time between two rounds.
     pub beat: Time,
-    /// How long evidence is trusted.
+    /// The time for which evidence stays valid.
     pub life: Time,
-    /// Whether acknowledgements are signed, and so transferable.
+    /// True if acknowledgements are signed, and therefore transferable.
     pub signed: bool,
 }
 
 /// A message between two processes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Message {
-    /// A round of this number: from the subject a write of it, from others a read.
+    /// A request with its round number. It is a write if the subject sends it, and a read
+    /// otherwise.
     Ask(u32),
-    /// The answer in a round, with the subject's last beat.
+    /// A response: the round, and the subject's latest heartbeat that the sender stores.
     Answer(u32, u32),
-    /// A majority has signed that it stores this beat.
+    /// A certificate that a majority has stored this heartbeat.
     Certificate(u32),
 }
 
@@ -43,17 +45,18 @@ pub enum Timer {
     Expiry,
 }
 
-/// What a process notes: it no longer trusts the subject.
+/// The note that a process emits when its evidence expires and it stops trusting the subject.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Expired;
 
-/// What one process knows.
+/// The state of one process.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct State {
     round: u32,
     /// The last round that each process has answered.
     answered: Vec<u32>,
-    /// The subject's last beat that it stores, and the last that it has evidence of.
+    /// The subject's latest heartbeat that this process stores. The next field is the latest for
+    /// which it has evidence.
     stored: u32,
     proven: u32,
 }

@@ -1,9 +1,10 @@
-//! How long to wait for the next heartbeat before its sender is suspected, in integers alone.
+//! Estimators for the heartbeat timeout after which a sender is suspected. They use only integer
+//! arithmetic.
 
 use crate::transport::Rtt;
 use machine::Time;
 
-/// A way to detect failures.
+/// A failure detection method.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Method {
     /// A timeout that never changes.
@@ -11,8 +12,8 @@ pub enum Method {
     /// A timeout from the mean of the gaps between heartbeats and their deviation (Jacobson and
     /// Karels 1988; RFC 6298, sec. 2).
     Adaptive,
-    /// A timeout that grows by a beat with each mistake: eventually perfect where messages are one
-    /// day on time (CT96, figure 10).
+    /// A timeout that grows by one heartbeat interval after each false suspicion. It is eventually
+    /// perfect if message delays are eventually bounded (Chandra and Toueg 1996, figure 10).
     Additive,
     /// Phi accrual with a normal distribution of the gaps (Hayashibara, Défago, Yared and Katayama
     /// 2004, sec. 4).
@@ -20,25 +21,25 @@ pub enum Method {
     /// Phi accrual with an exponential distribution of the gaps, as in Cassandra (Lakshman and Malik
     /// 2010, sec. 5.2).
     Exponential,
-    /// Probes, some through others, and rumours (Das, Gupta and Motivala 2002).
+    /// SWIM: direct and indirect probes, with gossip (Das, Gupta and Motivala 2002).
     Swim,
 }
 
 impl Method {
-    /// All of them.
+    /// All methods.
     pub const ALL: [Self; 6] =
         [Self::Fixed, Self::Adaptive, Self::Additive, Self::Normal, Self::Exponential, Self::Swim];
-    /// Those that wait for heartbeats.
+    /// The methods that use heartbeats.
     pub const BEATS: [Self; 5] =
         [Self::Fixed, Self::Adaptive, Self::Additive, Self::Normal, Self::Exponential];
 }
 
-/// What the ways to wait have in common.
+/// The parameters shared by the heartbeat methods.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Tuning {
     /// The time between two heartbeats.
     pub beat: Time,
-    /// The fixed timeout; of the adaptive one and the additive one the first.
+    /// The fixed timeout, which is also the initial timeout of the adaptive and additive methods.
     pub timeout: Time,
     /// The threshold of phi, in thousandths. (Akka and Cassandra have 8.)
     pub phi_milli: u32,
@@ -56,28 +57,28 @@ impl Tuning {
         Time::us(self.beat.as_us() / 10)
     }
 
-    /// What a clock tells apart.
+    /// Returns the resolution of a process's clock.
     #[must_use]
     pub fn tick(&self) -> Time {
         Time::us((self.beat.as_us() / super::watch::TICKS).max(1))
     }
 }
 
-/// What one method has learnt of one sender.
+/// The statistics that one method keeps about one sender.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Estimate {
-    /// Nothing.
+    /// No statistics.
     Nothing,
     /// The mean gap and its deviation.
     Gaps(Rtt),
-    /// How often it was wrong.
+    /// The number of false suspicions.
     Wrong(u32),
     /// The latest gaps.
     Window(Window),
 }
 
 impl Estimate {
-    /// Nothing learnt yet.
+    /// Creates an estimate without any samples.
     #[must_use]
     pub fn new(method: Method) -> Self {
         match method {
@@ -88,7 +89,7 @@ impl Estimate {
         }
     }
 
-    /// A heartbeat came so long after the one before.
+    /// Records the time between two consecutive heartbeats. Very long gaps are ignored.
     pub fn gap(&mut self, tuning: &Tuning, gap: Time) {
         if gap.as_us() > GAP_MAX * tuning.beat.as_us() {
             return;
@@ -100,14 +101,14 @@ impl Estimate {
         }
     }
 
-    /// It was wrong to suspect.
+    /// Records that a suspicion was wrong.
     pub fn mistaken(&mut self) {
         if let Self::Wrong(times) = self {
             *times += 1;
         }
     }
 
-    /// How long to wait after a heartbeat.
+    /// Returns the time to wait after a heartbeat before suspecting its sender.
     #[must_use]
     pub fn patience(&self, method: Method, tuning: &Tuning) -> Time {
         match self {
@@ -131,8 +132,9 @@ impl Estimate {
         }
     }
 
-    /// How sure it is, in thousandths of the threshold, so long after the last heartbeat: of a
-    /// timeout the share that has run, of phi accrual phi itself.
+    /// Returns the suspicion level at `elapsed` after the last heartbeat, in thousandths of the
+    /// threshold. For a timeout, the level is the elapsed fraction. For phi accrual, it is phi
+    /// relative to its threshold.
     #[must_use]
     pub fn level_milli(&self, method: Method, tuning: &Tuning, elapsed: Time) -> u32 {
         let share = match (self, method) {
@@ -180,7 +182,8 @@ impl Window {
         );
     }
 
-    /// Mean and standard deviation. Before there are two gaps, a beat and a quarter of it (Akka).
+    /// Returns the mean and standard deviation of the gaps. With fewer than two samples, it returns
+    /// the heartbeat interval and a quarter of that interval, as Akka does.
     #[must_use]
     pub fn fit(&self, tuning: &Tuning) -> (Time, Time) {
         let count = self.gaps.len() as u64;
@@ -245,7 +248,8 @@ const DEVIATIONS: [(u32, i64); 45] = [
     (16_000, 8_222),
 ];
 
-/// The standard deviations for a phi in thousandths, between the table's values along a line.
+/// Converts phi to standard deviations above the mean, both in thousandths, by linear interpolation
+/// in a table.
 #[must_use]
 pub fn z_milli(phi: u32) -> i64 {
     let (low, high) = around(|(at, _)| *at <= phi);
@@ -253,7 +257,8 @@ pub fn z_milli(phi: u32) -> i64 {
     low.1 + (high.1 - low.1) * part / i64::from(high.0 - low.0)
 }
 
-/// The phi of so many standard deviations in thousandths, each the other's inverse.
+/// Converts standard deviations above the mean to phi, both in thousandths. This is the inverse of
+/// [`z_milli`].
 #[must_use]
 pub fn phi_milli(z: i64) -> u32 {
     let (low, high) = around(|(_, at)| *at <= z);

@@ -1,10 +1,12 @@
-//! SWIM: probes, some of them through others, and rumours that ride on them.
+//! The SWIM failure detector: direct and indirect probes, with piggybacked membership updates.
 //!
-//! After A. Das, I. Gupta and A. Motivala, "SWIM: Scalable Weakly-consistent Infection-style Process
-//! Group Membership Protocol" (DSN 2002): probing in turns (4.3), indirect probes (3.1), suspicion
-//! with incarnations (4.2), rumours on probes (4.1). One thing differs: a process that was declared
-//! failed is probed on and told so, and is believed when it answers with a higher incarnation. In
-//! the paper it would have to join again, which comes to the same.
+//! Follows A. Das, I. Gupta and A. Motivala, "SWIM: Scalable Weakly-consistent Infection-style
+//! Process Group Membership Protocol" (DSN 2002). It implements round-robin probing (section 4.3),
+//! indirect probes (3.1), suspicion with incarnation numbers (4.2) and piggybacking (4.1).
+//!
+//! Deviation from the paper: a process that was declared failed is still probed and learns of its
+//! status. It is trusted again when it responds with a higher incarnation number. In the paper, it
+//! would have to rejoin, which has the same effect.
 
 use machine::{NodeId, NodeSet, Time};
 
@@ -13,59 +15,61 @@ use machine::{NodeId, NodeSet, Time};
 pub struct Swim {
     /// The protocol period: a process probes one other in each.
     pub period: Time,
-    /// How long a probe may take before others are asked to probe, less than a third of a period.
+    /// The timeout of a direct probe, after which indirect probes start. It is less than a third of
+    /// the period.
     pub wait: Time,
-    /// How many others are asked.
+    /// The number of processes that are asked to probe indirectly.
     pub proxies: u8,
-    /// How long a suspect has to object before it counts as failed.
+    /// The time that a suspect has to refute the suspicion before it is declared failed.
     pub objection: Time,
 }
 
-/// What a process is held to be; of the same incarnation a later one counts more.
+/// The membership status of a process. For equal incarnation numbers, a later variant overrides an
+/// earlier one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Status {
-    /// It answered, or says so.
+    /// The process has responded, or has announced that it is alive.
     Alive,
-    /// It did not answer; it may object.
+    /// The process has missed a probe, and may still refute the suspicion.
     Suspect,
-    /// It did not object.
+    /// The process did not refute the suspicion in time.
     Failed,
 }
 
-/// Something said of a process: of two rumours the greater one counts.
+/// An update to a process's status. Of two updates about the same process, the greater one wins.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Rumour {
-    /// Of whom.
+    /// The process that the update is about.
     pub node: NodeId,
-    /// Counted up by that process alone, to object.
+    /// The incarnation number. Only that process increments it, in order to refute a suspicion.
     pub incarnation: u32,
-    /// What.
+    /// The reported status.
     pub status: Status,
 }
 
 /// A message.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Msg {
-    /// What it is for.
+    /// The message type.
     pub kind: Kind,
     /// The number of the probe it is part of.
     pub probe: u32,
-    /// Who wants to know.
+    /// The process that started the probe.
     pub origin: NodeId,
-    /// Of whom.
+    /// The process being probed.
     pub target: NodeId,
-    /// What it carries along.
+    /// The piggybacked membership updates.
     pub rumours: Vec<Rumour>,
 }
 
-/// What a message is for.
+/// The type of a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Kind {
-    /// Answer!
+    /// A probe.
     Ping,
-    /// Ping that one for me!
+    /// A request to probe the target on the sender's behalf (`ping-req`).
     Ask,
-    /// It answers.
+    /// The response to a probe.
     Ack,
 }
 
@@ -74,7 +78,7 @@ const RUMOURS_MAX: usize = 6;
 /// A rumour is passed on so often, times the logarithm of the number of processes (4.1).
 const LAMBDA: u8 = 3;
 
-/// What a process knows.
+/// The SWIM state of one process.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct State {
     draw: u64,
@@ -101,11 +105,11 @@ struct Member {
     since: Time,
 }
 
-/// Takes the messages that a step sends.
+/// A callback that receives the messages that a step sends.
 pub type Send<'a> = &'a mut dyn FnMut(NodeId, Msg);
 
 impl State {
-    /// Nobody is suspected; the first probe is due at once.
+    /// Creates a state with no suspicions, in which the first probe is due immediately.
     #[must_use]
     pub fn new(me: NodeId, nodes: usize) -> Self {
         let alive = Member { incarnation: 0, status: Status::Alive, since: Time::ZERO };
@@ -122,18 +126,18 @@ impl State {
         }
     }
 
-    /// All chance in it follows from this number.
+    /// Seeds the generator that makes all of this process's random choices.
     pub fn seed(&mut self, number: u32) {
         self.draw ^= u64::from(number) << 8;
     }
 
-    /// Whom it holds to have failed.
+    /// Returns the processes that this process considers failed.
     #[must_use]
     pub fn failed(&self) -> NodeSet {
         self.of(Status::Failed)
     }
 
-    /// Whom it suspects, while they may still object.
+    /// Returns the suspected processes, which may still refute the suspicion.
     #[must_use]
     pub fn suspected(&self) -> NodeSet {
         self.of(Status::Suspect)
@@ -210,7 +214,7 @@ impl State {
 }
 
 impl Swim {
-    /// Time has passed.
+    /// Advances the detector to `now`: expires suspicions and sends any probes that are due.
     pub fn tick(&self, me: NodeId, state: &mut State, now: Time, send: Send<'_>) {
         debug_assert!(now >= state.began, "time ran backwards");
         for node in state.suspected().iter() {
@@ -264,7 +268,8 @@ impl Swim {
         }
     }
 
-    /// A message came at `now`; the answer and whom it is for, if there is one.
+    /// Handles a message that arrived at `now`. Returns the resulting message and its receiver, if
+    /// there is one.
     pub fn receive(
         &self,
         (me, from): (NodeId, NodeId),

@@ -1,37 +1,39 @@
-//! A process that watches all others, with several detectors over the same heartbeats.
+//! A process that monitors all others by running several failure detectors on the same heartbeats.
 //!
-//! So what differs between them is how long they wait, not what they met. A machine has no clock: a
-//! process counts the ticks of a timer of its own, [`TICKS`] to a beat, and sees nothing finer.
+//! The detectors see identical input, so they differ only in their timeouts. A state machine has no
+//! clock, so each process counts the ticks of its own timer. There are [`TICKS`] ticks per
+//! heartbeat interval, and the process cannot measure anything shorter.
 
 use super::estimate::{Estimate, Method, Tuning};
 use super::swim::{self, Swim};
 use machine::{Effects, Event, Machine, NodeId, NodeSet, Time};
 use std::fmt::{Display, Formatter, Result};
 
-/// Ticks of a process's clock to a beat.
+/// The number of clock ticks per heartbeat interval.
 pub const TICKS: u64 = 32;
 
-/// Who sends heartbeats to whom.
+/// The pattern in which processes send heartbeats.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Spread {
-    /// Each to all others: n (n - 1) messages a beat.
+    /// Every process sends to all others: n (n - 1) messages per interval.
     All,
-    /// Each to the next in a ring: n messages a beat. Whoever suspects the one before it asks the one
-    /// before that, and what it thinks travels on with its own heartbeats (Larrea, Arévalo and
-    /// Fernández 1999).
+    /// Every process sends to its successor in a ring: n messages per interval. A process that
+    /// suspects its predecessor polls the process before that one. Its suspicions are piggybacked
+    /// on its own heartbeats (Larrea, Arévalo and Fernández 1999).
     Ring,
 }
 
 /// The configuration, the same at every process.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Watch {
-    /// How many processes there are.
+    /// The number of processes.
     pub nodes: u8,
-    /// Beat and thresholds.
+    /// The heartbeat interval and the thresholds.
     pub tuning: Tuning,
-    /// A suspect is trusted again only when it was heard from for so long without a silence.
+    /// The time for which a suspect's heartbeats must arrive without a timeout before the suspect
+    /// is trusted again.
     pub hold: Time,
-    /// Who sends heartbeats to whom.
+    /// The pattern in which processes send heartbeats.
     pub spread: Spread,
     /// The probing detector.
     pub swim: Swim,
@@ -40,11 +42,11 @@ pub struct Watch {
 /// A message.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Msg {
-    /// "I am alive", and on a ring whom each method suspects.
+    /// A heartbeat. On a ring, it carries the processes that each method suspects.
     Alive(Vec<NodeSet>),
-    /// "Are you alive?", on a ring with suspects in it.
+    /// A request for a heartbeat, used on a ring that has suspects.
     Ask,
-    /// SWIM's.
+    /// A SWIM message.
     Swim(swim::Msg),
 }
 
@@ -65,29 +67,29 @@ impl Display for Msg {
     }
 }
 
-/// The clock ticks.
+/// The timer that drives a process's clock.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Tick;
 
-/// What a process says about itself.
+/// A change in one detector's suspicion of one process.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Note {
-    /// The detector that changes its mind.
+    /// The detector whose output changed.
     pub method: Method,
-    /// About whom.
+    /// The monitored process.
     pub node: NodeId,
-    /// Whether it suspects now.
+    /// True if the process is now suspected.
     pub suspects: bool,
 }
 
-/// What a process knows.
+/// The state of one process.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct State {
     ticks: u64,
     peers: Vec<Peer>,
-    /// On a ring, whom the one before suspects, by method.
+    /// On a ring, the predecessor's suspicions for each method.
     told: [NodeSet; 5],
-    /// What was said of each method.
+    /// The suspicions last reported for each method.
     said: [NodeSet; 6],
     swim: swim::State,
 }
@@ -99,27 +101,27 @@ struct Peer {
     opinions: Vec<Opinion>,
 }
 
-/// What one method thinks of one process that it watches itself.
+/// One method's view of one directly monitored process.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 struct Opinion {
     estimate: Estimate,
-    /// How long it waits, as the estimate says.
+    /// The current timeout, computed from the estimate.
     patience: Time,
-    /// From this tick on.
+    /// The tick at which the timeout started.
     since: u64,
     suspects: bool,
-    /// The tick from which on a suspect has been heard without a silence.
+    /// The tick since which a suspect's heartbeats have arrived without a timeout.
     steady: Option<u64>,
 }
 
 impl State {
-    /// Whom a method suspects.
+    /// Returns the processes that a method suspects.
     #[must_use]
     pub fn suspected(&self, method: Method) -> NodeSet {
         self.said[method as usize]
     }
 
-    /// How sure a method is that `node` has crashed, in thousandths of its threshold.
+    /// Returns a method's suspicion level for `node`, in thousandths of its threshold.
     #[must_use]
     pub fn level_milli(&self, watch: &Watch, method: Method, node: NodeId) -> u32 {
         if method == Method::Swim {
@@ -131,7 +133,7 @@ impl State {
         opinion.estimate.level_milli(method, &watch.tuning, elapsed)
     }
 
-    /// How long a method waits for a heartbeat of `node`; SWIM does not.
+    /// Returns a method's heartbeat timeout for `node`, or `None` for SWIM.
     #[must_use]
     pub fn patience(&self, method: Method, node: NodeId) -> Option<Time> {
         Some(self.peers[node.index()].opinions.get(method as usize)?.patience)

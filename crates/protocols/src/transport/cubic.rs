@@ -1,8 +1,8 @@
-//! CUBIC's growth between losses (RFC 9438), in integers: bytes and milliseconds.
+//! CUBIC's window growth between losses (RFC 9438), in integer bytes and milliseconds.
 
 use machine::Time;
 
-/// What CUBIC remembers of the last congestion event, and of the epoch since.
+/// CUBIC's state: the last congestion event and the epoch that followed it.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Cubic {
     /// `W_max`, sec. 4.1.2: the window before the last event, or less by fast convergence.
@@ -26,7 +26,7 @@ struct Epoch {
 const MS_MAX: u64 = 300_000;
 
 impl Cubic {
-    /// What is left of a window after a loss: `beta_cubic` = 0.7. Sec. 4.6.
+    /// Returns the window after a loss, with `beta_cubic` = 0.7 (sec. 4.6).
     pub fn reduced(window: u64) -> u64 {
         window * 7 / 10
     }
@@ -36,8 +36,8 @@ impl Cubic {
         self.w_max
     }
 
-    /// A congestion event. Sec. 4.7: where the window had not come as far as the last time, less is
-    /// remembered of it.
+    /// Records a congestion event. If the window had not regained its previous maximum, `W_max` is
+    /// reduced further (fast convergence, sec. 4.7).
     pub fn lost(&mut self, cwnd: u64) {
         self.w_max = if cwnd < self.w_max { cwnd * 17 / 20 } else { cwnd };
         self.prior = cwnd;
@@ -45,7 +45,7 @@ impl Cubic {
         self.epoch = None;
     }
 
-    /// By how much the window grows as so many bytes are acknowledged. Sec. 4.2 to 4.5.
+    /// Returns the window increase for `acked` newly acknowledged bytes (sec. 4.2 to 4.5).
     pub fn growth(
         &mut self,
         (cwnd, segment): (u64, u64),

@@ -1,10 +1,12 @@
-//! QUIC: streams ordered each by itself, packets that are never sent twice (RFC 9000, 9002).
+//! QUIC, with independently ordered streams and packet numbers that are never reused (RFC 9000,
+//! 9002).
 //!
-//! What was in a lost packet travels again in a new one, with a new number, so an acknowledgement is
-//! never ambiguous. A packet is filled with what streams have next and credit allows, in their turns:
-//! its STREAM frames (RFC 9000, sec. 19.8) are the pieces of HTTP's frames that it has room for.
-//! Acknowledgements are not delayed; the handshake is over, without a loss, and its round trip is the
-//! first sample.
+//! Lost data is retransmitted in a new packet with a new number, so an acknowledgement is never
+//! ambiguous. A packet is filled round-robin with each stream's next bytes, as far as flow control
+//! allows. Its STREAM frames (RFC 9000, sec. 19.8) are the pieces of HTTP frames that fit.
+//!
+//! Acknowledgements are not delayed. The handshake has already completed without loss, and its
+//! round-trip time is the first sample.
 
 use crate::transport::{
     Inbox, Note, Pace, RECEIVER, Rtt, SENDER, Spans, TICK, Transport, Window, ticks,
@@ -20,25 +22,25 @@ mod recovery;
 use credit::Credit;
 use recovery::Recovery;
 
-/// QUIC, and the round trip that its handshake took.
+/// A QUIC connection: its configuration and the round-trip time of its handshake.
 #[derive(Clone, Debug)]
 pub struct Quic(pub Transport, pub Time);
 
-/// What is sent.
+/// A QUIC packet.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Msg {
     /// A packet with stream frames.
     Packet {
         /// Its number.
         number: u32,
-        /// Which bytes of the load it carries; stream and offset of each follow from its place.
+        /// The workload bytes in the packet. Each byte's position determines its stream and offset.
         data: Spans,
-        /// Whether some of them have been sent before.
+        /// True if some of the bytes are retransmitted.
         again: bool,
     },
     /// An acknowledgement.
     Ack {
-        /// The numbers that have arrived, as spans, the greatest last.
+        /// The ranges of packet numbers that have arrived, in ascending order.
         spans: Vec<(u32, u32)>,
         /// `MAX_DATA`, in bytes. RFC 9000, sec. 19.9.
         all: u32,
@@ -53,17 +55,17 @@ const ACK_SPANS_MAX: usize = 32;
 /// The sender's timers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Timer {
-    /// Its clock.
+    /// The sender's clock tick.
     Tick,
-    /// The next turn of an ideal sender.
+    /// The next time slot of an ideal sender.
     Turn,
-    /// Some packet counts as lost by time. RFC 9002, sec. 6.1.2.
+    /// The time threshold at which a packet is declared lost. RFC 9002, sec. 6.1.2.
     Loss,
     /// The probe timeout. RFC 9002, sec. 6.2.
     Probe,
 }
 
-/// A process.
+/// The state of an endpoint.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum State {
     /// The sender.
@@ -72,22 +74,22 @@ pub enum State {
     Receiver(Inbox, Spans),
 }
 
-/// What the sender knows.
+/// The sender's state.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Sender {
     recovery: Recovery,
     /// Bytes that have been acknowledged.
     acked: Spans,
-    /// Bytes to send again, oldest first.
+    /// The bytes to retransmit, oldest first.
     again: VecDeque<Range<u32>>,
-    /// What the receiver has room for, and what was sent of that.
+    /// The flow control limits, and the amount sent against them.
     credit: Credit,
-    /// Ticks so far; turns, if it is ideal.
+    /// The number of ticks so far, or of time slots for an ideal sender.
     clock: u32,
 }
 
 impl Sender {
-    /// The congestion window in bytes.
+    /// Returns the congestion window in bytes.
     #[must_use]
     pub fn cwnd(&self) -> u64 {
         self.recovery.window.cwnd()

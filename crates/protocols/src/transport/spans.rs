@@ -1,13 +1,13 @@
-//! Sets of numbers that come mostly in rows, as spans: what acknowledgements are made of.
+//! Sets of mostly consecutive numbers, stored as ranges, as acknowledgements use them.
 
 use std::ops::Range;
 
-/// A set of numbers, as spans in ascending order that do not touch.
+/// A set of numbers, stored as ascending ranges that neither overlap nor touch.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Spans(Vec<(u32, u32)>);
 
 impl Spans {
-    /// Adds a span; whether anything of it was new.
+    /// Adds a range, and returns true if any of its numbers was new.
     pub fn insert(&mut self, span: Range<u32>) -> bool {
         if span.is_empty() {
             return false;
@@ -26,20 +26,20 @@ impl Spans {
         new
     }
 
-    /// Whether a number is in it.
+    /// Returns true if the set contains the number.
     #[must_use]
     pub fn contains(&self, number: u32) -> bool {
         self.run(number).is_some()
     }
 
-    /// One past the last of the numbers that follow on a number in it.
+    /// Returns the exclusive end of the range that contains `number`, if there is one.
     #[must_use]
     pub fn run(&self, number: u32) -> Option<u32> {
         let at = self.0.partition_point(|&(_, end)| end <= number);
         self.0.get(at).filter(|(start, _)| *start <= number).map(|(_, end)| *end)
     }
 
-    /// The parts of a span that are not in it.
+    /// Returns the parts of `span` that are not in the set.
     pub fn gaps(&self, span: Range<u32>) -> impl Iterator<Item = Range<u32>> {
         let first = self.0.partition_point(|&(_, end)| end <= span.start);
         let mut rest = self.0[first..].iter();
@@ -57,19 +57,19 @@ impl Spans {
         })
     }
 
-    /// The smallest number that is not in it.
+    /// Returns the smallest number that is not in the set.
     #[must_use]
     pub fn floor(&self) -> u32 {
         self.0.first().filter(|(start, _)| *start == 0).map_or(0, |(_, end)| *end)
     }
 
-    /// One past the greatest number in it.
+    /// Returns one past the greatest number in the set, or 0 if the set is empty.
     #[must_use]
     pub fn end(&self) -> u32 {
         self.0.last().map_or(0, |(_, end)| *end)
     }
 
-    /// The `n`-th greatest number in it, counted from 1.
+    /// Returns the `n`-th greatest number in the set, counting from 1.
     #[must_use]
     pub fn from_top(&self, n: u32) -> Option<u32> {
         let mut left = n;
@@ -82,18 +82,18 @@ impl Spans {
         None
     }
 
-    /// How many numbers are in it.
+    /// Returns the size of the set.
     #[must_use]
     pub fn count(&self) -> u32 {
         self.iter().map(|span| span.end - span.start).sum()
     }
 
-    /// The spans, ascending.
+    /// Returns the ranges in ascending order.
     pub fn iter(&self) -> impl Iterator<Item = Range<u32>> {
         self.0.iter().map(|&(start, end)| start..end)
     }
 
-    /// The same, as pairs.
+    /// Returns the ranges as (start, end) pairs in ascending order.
     #[must_use]
     pub fn as_slice(&self) -> &[(u32, u32)] {
         &self.0

@@ -1,12 +1,14 @@
-//! TCP: one ordered byte stream, with SACK, NewReno's window or CUBIC's, and the receiver's (RFC 5681,
-//! 6582, 6675, 6298, 9293, 9438). The streams' frames share it as those of HTTP/2 do (RFC 9113, sec. 4).
+//! TCP: one ordered byte stream with SACK, NewReno or CUBIC congestion control, and a receive
+//! window (RFC 5681, 6582, 6675, 6298, 9293, 9438). The application's streams share the byte stream
+//! as in HTTP/2 (RFC 9113, sec. 4).
 //!
-//! Segments are full-sized and start at multiples of their size, so they are named by their number
-//! in the byte stream, whatever frames begin and end in them; congestion windows are counted in bytes
-//! as the RFCs do. The connection is open
-//! from the start, by a handshake without a loss whose round trip is the first sample; the application
-//! takes at once what is in order, and every segment is acknowledged at once (what RFC 5681, sec. 4.2
-//! asks for only around losses; and so Mathis' constant is that without delay).
+//! Segments are full-sized and start at multiples of their size, regardless of frame boundaries, so
+//! each is identified by its index. Congestion windows are counted in bytes, as in the RFCs.
+//!
+//! The handshake has already completed without loss, and its round-trip time is the first sample.
+//! The application reads in-order data immediately. Every segment is acknowledged immediately,
+//! which RFC 5681, sec. 4.2, asks for only around losses. The constant in Mathis's formula is
+//! therefore the one for undelayed acknowledgements.
 
 use crate::transport::{Inbox, Note, Pace, Rtt, SENDER, Spans, TICK, Transport, Window, ticks};
 use machine::{Effects, Event, Machine, NodeId, Time};
@@ -15,28 +17,28 @@ mod scoreboard;
 
 use scoreboard::{Phase, Scoreboard};
 
-/// TCP, and the round trip that its handshake took.
+/// A TCP connection: its configuration and the round-trip time of its handshake.
 #[derive(Clone, Debug)]
 pub struct Tcp(pub Transport, pub Time);
 
-/// What is sent.
+/// A TCP segment.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Msg {
-    /// Data.
+    /// A data segment.
     Segment {
-        /// Its number in the byte stream.
+        /// The segment's index in the byte stream.
         number: u32,
-        /// Whether it has been sent before.
+        /// True if the segment is a retransmission.
         again: bool,
     },
     /// An acknowledgement.
     Ack {
-        /// All before this segment have arrived.
+        /// The cumulative acknowledgement: all segments before this one have arrived.
         next: u32,
-        /// Spans that have arrived beyond it, that of the latest segment first, at most three.
+        /// Up to three SACK blocks beyond `next`. The block with the latest segment comes first.
         /// RFC 2018, sec. 4.
         sacks: Vec<(u32, u32)>,
-        /// So many segments from `next` on the receiver has room for.
+        /// The receive window in segments, counted from `next`.
         window: u32,
     },
 }
@@ -44,15 +46,15 @@ pub enum Msg {
 /// The sender's timers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Timer {
-    /// Its clock.
+    /// The sender's clock tick.
     Tick,
-    /// The next turn of an ideal sender.
+    /// The next time slot of an ideal sender.
     Turn,
     /// The retransmission timeout.
     Rto,
 }
 
-/// A process.
+/// The state of an endpoint.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum State {
     /// The sender.
@@ -61,7 +63,7 @@ pub enum State {
     Receiver(Inbox),
 }
 
-/// What the sender knows.
+/// The sender's state.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Sender {
     board: Scoreboard,
@@ -69,15 +71,15 @@ pub struct Sender {
     /// The first segment that the receiver has no room for yet.
     edge: u32,
     rtt: Rtt,
-    /// Ticks so far; turns, if it is ideal.
+    /// The number of ticks so far, or of time slots for an ideal sender.
     clock: u32,
-    /// When each segment was last sent.
+    /// The tick at which each segment was last sent.
     sent: Vec<u32>,
     resent: Spans,
 }
 
 impl Sender {
-    /// The congestion window in bytes.
+    /// Returns the congestion window in bytes.
     #[must_use]
     pub fn cwnd(&self) -> u64 {
         self.window.cwnd()

@@ -1,10 +1,10 @@
-//! Round-trip times and the congestion window, as RFC 5681, 6298, 9002 and 9438 have them.
+//! Round-trip time estimation and the congestion window, following RFC 5681, 6298, 9002 and 9438.
 
 use super::TICK;
 use super::cubic::Cubic;
 use machine::Time;
 
-/// The estimator of Jacobson and Karels. RFC 6298, sec. 2; RFC 9002, sec. 5.3.
+/// The round-trip time estimator of Jacobson and Karels. RFC 6298, sec. 2; RFC 9002, sec. 5.3.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Rtt {
     smoothed: Option<Time>,
@@ -14,21 +14,22 @@ pub struct Rtt {
 }
 
 impl Rtt {
-    /// RFC 6298, sec. 2.1 and (2.4): the timeout before the first sample, and its floor.
+    /// The minimum retransmission timeout, also used before the first sample. RFC 6298, (2.1) and
+    /// (2.4).
     pub const RTO_MIN: Time = Time::s(1);
-    /// RFC 6298, sec. (2.5): a ceiling is at least this.
+    /// The maximum retransmission timeout. It is the lowest maximum that RFC 6298, (2.5), allows.
     pub const RTO_MAX: Time = Time::s(60);
-    /// RFC 9002, sec. 6.2.2, `kInitialRtt`.
+    /// The round-trip time assumed before the first sample. RFC 9002, sec. 6.2.2, `kInitialRtt`.
     pub const INITIAL: Time = Time::ms(333);
 
-    /// No sample yet.
+    /// Creates an estimator without any samples.
     #[must_use]
     pub fn new() -> Self {
         Self { smoothed: None, varies: Time::ZERO, latest: Time::ZERO, backoff: 0 }
     }
 
-    /// The first round trip was measured: of a connection, the handshake's, which is one of the segments
-    /// that RFC 6298, (2.1), speaks of, and one of the packets of RFC 9002, sec. 5.1.
+    /// Creates an estimator with one sample. For a connection, this is the handshake's round-trip
+    /// time, which counts as a sample under RFC 6298, (2.1), and RFC 9002, sec. 5.1.
     #[must_use]
     pub fn first(rtt: Time) -> Self {
         let mut first = Self::new();
@@ -36,7 +37,7 @@ impl Rtt {
         first
     }
 
-    /// A round trip was measured.
+    /// Records a measured round-trip time.
     pub fn sample(&mut self, rtt: Time) {
         let rtt = rtt.max(TICK).as_us();
         self.latest = Time::us(rtt);
@@ -50,24 +51,24 @@ impl Rtt {
         (self.smoothed, self.varies) = (Some(Time::us(smoothed)), Time::us(varies));
     }
 
-    /// The smoothed round trip; the guess of RFC 9002, sec. 6.2.2, before the first sample.
+    /// Returns the smoothed round-trip time, or [`Self::INITIAL`] before the first sample.
     #[must_use]
     pub fn smoothed(&self) -> Time {
         self.smoothed.unwrap_or(Self::INITIAL)
     }
 
-    /// A timer has run out: the next runs twice as long. RFC 6298, (5.5); RFC 9002, sec. 6.2.1.
+    /// Doubles the timeout after a timer has expired. RFC 6298, (5.5); RFC 9002, sec. 6.2.1.
     pub fn back_off(&mut self) {
         self.backoff = (self.backoff + 1).min(16);
     }
 
-    /// Timers run as long as at first again: TCP's after a sample (RFC 6298, sec. 5), QUIC's after any
-    /// acknowledgement (RFC 9002, sec. 6.2.1).
+    /// Resets the exponential backoff. TCP does so after a new sample (RFC 6298, sec. 5), and QUIC
+    /// after any new acknowledgement (RFC 9002, sec. 6.2.1).
     pub fn calm(&mut self) {
         self.backoff = 0;
     }
 
-    /// How many timeouts in a row there have been.
+    /// Returns the number of consecutive timeouts.
     #[must_use]
     pub fn backoff(&self) -> u32 {
         self.backoff
@@ -77,15 +78,15 @@ impl Rtt {
         smoothed + Time::us(4 * varies.as_us()).max(TICK)
     }
 
-    /// What a sample is seldom longer than, on a clock of this granularity: the timeout of RFC 6298,
-    /// (2.3), without its floor. None before the first sample.
+    /// Returns a bound that samples rarely exceed on a clock of this granularity, or `None` before
+    /// the first sample. It is the timeout of RFC 6298, (2.3), without the minimum.
     #[must_use]
     pub fn bound(&self, granularity: Time) -> Option<Time> {
         let varies = Time::us(4 * self.varies.as_us()).max(granularity);
         self.smoothed.map(|smoothed| smoothed + varies)
     }
 
-    /// The retransmission timeout. RFC 6298, sec. 2.
+    /// Returns the retransmission timeout. RFC 6298, sec. 2.
     #[must_use]
     pub fn rto(&self) -> Time {
         let rto =
@@ -93,8 +94,8 @@ impl Rtt {
         Time::us(rto.max(Self::RTO_MIN).as_us() << self.backoff).min(Self::RTO_MAX)
     }
 
-    /// The probe timeout without back-off. RFC 9002, sec. 6.2.1; acknowledgements are not delayed
-    /// here, so `max_ack_delay` is 0.
+    /// Returns the probe timeout without backoff (RFC 9002, sec. 6.2.1). Acknowledgements are not
+    /// delayed here, so `max_ack_delay` is 0.
     #[must_use]
     pub fn pto_base(&self) -> Time {
         let initial = (Self::INITIAL, Time::us(Self::INITIAL.as_us() / 2));
@@ -102,14 +103,14 @@ impl Rtt {
         self.spread(smoothed, varies)
     }
 
-    /// The probe timeout.
+    /// Returns the probe timeout, including backoff.
     #[must_use]
     pub fn pto(&self) -> Time {
         Time::us(self.pto_base().as_us() << self.backoff)
     }
 
-    /// How much later than a packet acknowledged since one may still be under way: 9/8 of a round
-    /// trip. RFC 9002, sec. 6.1.2, `kTimeThreshold`.
+    /// Returns the age at which a packet is declared lost once a later packet has been
+    /// acknowledged: 9/8 of the round-trip time. RFC 9002, sec. 6.1.2, `kTimeThreshold`.
     #[must_use]
     pub fn loss_delay(&self) -> Time {
         let longest = self.smoothed().max(self.latest);
@@ -123,13 +124,15 @@ impl Default for Rtt {
     }
 }
 
-/// How the congestion window grows and shrinks.
+/// A congestion control algorithm.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Control {
-    /// A segment more each round trip, half of it at a loss. RFC 5681, sec. 3.1; RFC 9002, sec. 7.
+    /// The window grows by one segment per round trip, and is halved after a loss. RFC 5681, sec.
+    /// 3.1; RFC 9002, sec. 7.
     #[default]
     NewReno,
-    /// By a cubic function of the time since the last loss, three tenths less at a loss. RFC 9438.
+    /// The window grows as a cubic function of the time since the last loss, and shrinks by 30%
+    /// after a loss. RFC 9438.
     Cubic,
 }
 
@@ -139,12 +142,12 @@ pub struct Window {
     cwnd: u64,
     ssthresh: u64,
     segment: u64,
-    /// What CUBIC remembers; nothing if it is NewReno's.
+    /// CUBIC's state, or `None` for NewReno.
     cubic: Option<Cubic>,
 }
 
 impl Window {
-    /// The window before the first loss: ten segments, if they are not larger than usual.
+    /// Creates an initial window of ten segments, capped at `bytes` but never below two segments.
     #[must_use]
     pub fn new(control: Control, segment: u32, bytes: u64) -> Self {
         let segment = u64::from(segment);
@@ -153,38 +156,38 @@ impl Window {
         Self { cwnd, ssthresh: u64::MAX, segment, cubic }
     }
 
-    /// TCP's initial window. RFC 6928, sec. 2.
+    /// Creates TCP's initial window. RFC 6928, sec. 2.
     #[must_use]
     pub fn tcp(control: Control, segment: u32) -> Self {
         Self::new(control, segment, 14_600)
     }
 
-    /// QUIC's initial window. RFC 9002, sec. 7.2.
+    /// Creates QUIC's initial window. RFC 9002, sec. 7.2.
     #[must_use]
     pub fn quic(control: Control, segment: u32) -> Self {
         Self::new(control, segment, 14_720)
     }
 
-    /// The window.
+    /// Returns the window in bytes.
     #[must_use]
     pub fn cwnd(&self) -> u64 {
         self.cwnd
     }
 
-    /// Where slow start ends.
+    /// Returns the slow start threshold in bytes.
     #[must_use]
     pub fn ssthresh(&self) -> u64 {
         self.ssthresh
     }
 
-    /// How many whole segments it lets be under way.
+    /// Returns the number of full segments that may be in flight.
     #[must_use]
     pub fn segments(&self) -> u32 {
         (self.cwnd / self.segment) as u32
     }
 
-    /// So many bytes were acknowledged outside of recovery: slow start, or congestion avoidance.
-    /// CUBIC looks at the time and at the round trip.
+    /// Grows the window for `acked` bytes acknowledged outside recovery, by slow start or
+    /// congestion avoidance. Only CUBIC uses `now` and `rtt`.
     pub fn grow(&mut self, acked: u64, now: Time, rtt: Time) {
         debug_assert!(self.cwnd >= self.segment, "a window has room for a segment");
         self.cwnd += match &mut self.cubic {
@@ -200,7 +203,8 @@ impl Window {
         left.max(2 * self.segment)
     }
 
-    /// A loss was detected with so many bytes in flight: less of that, at least two segments.
+    /// Reduces the window after a loss to a fraction of the `flight` bytes in flight, but not below
+    /// two segments.
     pub fn reduce(&mut self, flight: u64) {
         if let Some(cubic) = &mut self.cubic {
             cubic.lost(self.cwnd);
@@ -210,8 +214,9 @@ impl Window {
         debug_assert!(self.cwnd >= 2 * self.segment, "RFC 5681, equation 4: two segments at least");
     }
 
-    /// TCP's timer has run out: one segment. The threshold is reduced only the first time that the
-    /// same data times out. RFC 5681, sec. 3.1, (4); RFC 9438, sec. 4.8.
+    /// Reduces the window to one segment after a TCP retransmission timeout. The slow start
+    /// threshold is reduced only on the first timeout of the same data. RFC 5681, sec. 3.1, (4);
+    /// RFC 9438, sec. 4.8.
     pub fn collapse(&mut self, flight: u64, first: bool) {
         if first {
             self.ssthresh = self.reduced(flight);
@@ -223,7 +228,7 @@ impl Window {
         debug_assert!(self.ssthresh >= 2 * self.segment, "RFC 5681, equation 4");
     }
 
-    /// Persistent congestion: QUIC's minimum window. RFC 9002, sec. 7.6.2.
+    /// Reduces the window to QUIC's minimum after persistent congestion. RFC 9002, sec. 7.6.2.
     pub fn persist(&mut self) {
         if let Some(cubic) = &mut self.cubic {
             *cubic = Cubic::default();

@@ -1,10 +1,12 @@
-//! What a search of the basic protocol may leave out: early votes, dead state, and the names of followers.
+//! State-space reductions for model checking basic HotStuff: postponing early votes, discarding
+//! dead state and renaming followers.
 
 use super::{HotStuff, Message, Phase, State, View};
 use machine::{NodeId, NodeSet};
 
 impl HotStuff {
-    /// False if a message may as well arrive later or never. `lying` is the number of liars if one of them sent it.
+    /// Returns false if the search can postpone or drop this message without missing a behaviour.
+    /// If the sender is Byzantine, `lying` is the number of Byzantine nodes.
     #[must_use]
     pub fn heeds(&self, state: &State, msg: &Message, lying: Option<usize>) -> bool {
         // Votes do nothing until they make a certificate, so those for one may as well arrive in a row.
@@ -21,7 +23,7 @@ impl HotStuff {
         is_due && begun.is_none_or(|begun| begun == key)
     }
 
-    /// Forgets what no step reads any more, if no view comes after `last`.
+    /// Discards state that no later step reads, assuming that `last` is the final view.
     pub fn forget(&self, state: &mut State, last: View) {
         debug_assert!(!self.chained && state.view <= last);
         let known = state.clone();
@@ -42,7 +44,7 @@ impl HotStuff {
 }
 
 impl State {
-    /// The view that the process is in.
+    /// Returns the current view.
     #[must_use]
     pub fn view(&self) -> View {
         self.view
@@ -66,7 +68,7 @@ impl State {
         }
     }
 
-    /// Calls process `i` by `names[i]`.
+    /// Renames process `i` to `names[i]`, for symmetry reduction.
     pub fn rename(&mut self, names: &[NodeId]) {
         debug_assert_eq!(names[0], NodeId(0), "a leader keeps its name");
         self.me = names[self.me.index()];

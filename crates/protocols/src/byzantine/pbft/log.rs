@@ -1,15 +1,23 @@
-//! PBFT for a sequence of requests: a log between water marks, cut at stable checkpoints.
+//! PBFT for a sequence of requests, with a log that is bounded by water marks and truncated at
+//! stable checkpoints.
 //!
-//! After sections 4.2 to 4.4 of the paper. Each request has a sequence number and its own three phases. After every
-//! [`PERIOD`] requests a replica announces its state. A quorum of equal announcements makes that checkpoint *stable*:
-//! the log up to it is discarded, and it becomes the low water mark. Messages beyond the high water mark, [`WINDOW`]
-//! above, are refused, so a lying leader cannot fill the log. A view change carries the stable checkpoint and only what
-//! was prepared after it.
+//! Follows sections 4.2 to 4.4 of Castro and Liskov (OSDI 1999). Each request has a sequence number
+//! and its own three phases. After every [`PERIOD`] requests, a replica announces its state. A
+//! quorum of matching announcements makes that checkpoint *stable*. The log up to a stable
+//! checkpoint is discarded, and its number becomes the low water mark. The high water mark is
+//! [`WINDOW`] above it. Messages beyond the high water mark are rejected, so a Byzantine leader
+//! cannot fill the log. A view change carries the stable checkpoint and only the requests prepared
+//! after it.
 //!
-//! Deviations: a request is a bit that the leader picks, and 0 serves as the null request. The state is the list of
-//! executed bits and is its own digest, so a stable checkpoint also transfers it. Backups compute the pre-prepares of a
-//! new view from its view changes. The last request has a checkpoint too. Refused messages are not sent again: a
-//! replica that lags catches up at a checkpoint or in a view change.
+//! Deviations from the paper:
+//!
+//! - A request is a bit that the leader picks, and 0 serves as the null request.
+//! - The state is the list of executed bits and is its own digest, so a stable checkpoint also
+//!   transfers the state.
+//! - Backups compute a new view's pre-prepares from its view-change messages.
+//! - The last request also has a checkpoint.
+//! - Rejected messages are not resent. A lagging replica catches up at a checkpoint or in a view
+//!   change.
 
 use super::{Pbft, View};
 use crate::byzantine::{Byzantine, Votes, Word, tell_all};
@@ -18,7 +26,7 @@ use crate::invariant::{Invariant, Invariants, OfStates, conflict};
 use machine::{Effects, Event, Machine, NodeId, NodeSet};
 use std::fmt::{Display, Formatter, Result};
 
-/// Requests between two checkpoints. The paper's example is 100.
+/// The number of requests between two checkpoints. The paper's example uses 100.
 pub const PERIOD: u32 = 2;
 
 /// The distance between the water marks: two periods, as in the paper's example.
@@ -29,23 +37,23 @@ pub const WINDOW: u32 = 2 * PERIOD;
 pub struct Log {
     /// Replicas, quorum and timeout.
     pub pbft: Pbft,
-    /// How many requests are ordered, at most 31.
+    /// The number of requests to order, at most 31.
     pub requests: u32,
 }
 
 /// The state of the service after some requests.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Checkpoint {
-    /// The sequence number of the last one.
+    /// The sequence number of the last executed request.
     pub number: u32,
-    /// Their values, the last in the lowest bit.
+    /// The values of the executed requests, with the last one in the lowest bit.
     pub digest: u32,
 }
 
-/// A request with its place in the log.
+/// A request with its position in the log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Entry {
-    /// Its sequence number, from 1 on.
+    /// The sequence number, starting at 1.
     pub number: u32,
     /// The view in which it was proposed.
     pub view: View,
@@ -69,11 +77,11 @@ pub enum Phase {
 pub struct Change {
     /// The view.
     pub view: View,
-    /// Who asks.
+    /// The replica that requests the view.
     pub by: NodeId,
     /// Its stable checkpoint.
     pub stable: Checkpoint,
-    /// What it has prepared after that, each in the latest view.
+    /// The requests that it has prepared after that checkpoint, each from its latest view.
     pub prepared: Vec<Entry>,
 }
 
@@ -88,11 +96,11 @@ pub enum Message {
     Stable(Checkpoint),
     /// The sender asks for a view.
     ViewChange(Change),
-    /// The leader begins its view, and shows who asked for it.
+    /// The start of a view, with the view-change requests that justify it.
     NewView(View, Vec<Change>),
 }
 
-/// What one replica knows.
+/// The state of one replica.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct State {
     /// The state of the service.
@@ -101,9 +109,9 @@ pub struct State {
     pub stable: Checkpoint,
     me: NodeId,
     view: View,
-    /// Whether it has asked for this view, and its leader has not begun it.
+    /// True if the replica has requested this view and the leader has not started it yet.
     changing: bool,
-    /// Whether the checkpoint of the last request is stable.
+    /// True if the checkpoint of the last request is stable.
     done: bool,
     /// The messages of the normal case, between the water marks.
     log: Votes<(Entry, Phase)>,
@@ -113,7 +121,7 @@ pub struct State {
 }
 
 impl Checkpoint {
-    /// Whether the requests of one are the first requests of the other.
+    /// Returns true if one checkpoint's requests are a prefix of the other's.
     #[must_use]
     pub fn agrees(self, other: Self) -> bool {
         let both = self.number.min(other.number);
@@ -122,7 +130,7 @@ impl Checkpoint {
 }
 
 impl State {
-    /// For how many sequence numbers the log holds messages.
+    /// Returns the number of sequence numbers for which the log holds messages.
     #[must_use]
     pub fn held(&self) -> u32 {
         self.log.keys().fold(0_u32, |all, (entry, _)| all | 1 << entry.number).count_ones()
@@ -361,7 +369,7 @@ impl Machine for Log {
         debug_assert!(state.stable.number <= state.executed.number, "what is stable is executed");
     }
 
-    /// All is on disk.
+    /// Keeps the whole state, since all of it is on disk.
     fn crash(&self, state: State) -> Option<State> {
         Some(state)
     }
@@ -372,7 +380,8 @@ impl Consensus for Log {
         &self.pbft.inputs
     }
 
-    /// The last request, once its checkpoint is stable. [`Checkpoint::agrees`] compares all requests.
+    /// Returns the last request once its checkpoint is stable. [`Checkpoint::is_consistent_with`]
+    /// compares all requests.
     fn decision(state: &State) -> Option<Bit> {
         state.done.then_some(state.executed.digest as Bit & 1)
     }
@@ -410,7 +419,8 @@ impl Byzantine for Log {
         msg
     }
 
-    /// Its own, and a quorum's for each stable checkpoint and prepared request.
+    /// Counts the sender's signature, plus a quorum for each stable checkpoint and prepared
+    /// request.
     fn signatures(&self, msg: &Message) -> u32 {
         let quorum = self.pbft.quorum as u32;
         let of = |it: &Change| 1 + quorum * (it.stable.number.min(1) + it.prepared.len() as u32);

@@ -1,10 +1,12 @@
-//! What a search of two views may leave out: early messages, dead state, and the names of backups.
+//! State-space reductions for model checking two views of PBFT: postponing early messages,
+//! discarding dead state and renaming backups.
 
 use super::{Kind, Message, Pbft, State, View};
 use machine::NodeId;
 
 impl Pbft {
-    /// False if a message may as well arrive later or never. `lying` is the number of liars if one of them sent it.
+    /// Returns false if the search can postpone or drop this message without missing a behaviour.
+    /// If the sender is Byzantine, `lying` is the number of Byzantine nodes.
     #[must_use]
     pub fn heeds(&self, state: &State, msg: &Message, lying: Option<usize>) -> bool {
         // Reports of a decision do nothing until there are enough, so they may as well arrive in a row.
@@ -33,7 +35,8 @@ impl Pbft {
         }
     }
 
-    /// Forgets what no later step reads, given that only heeded messages arrive.
+    /// Discards state that no later step reads, assuming that only messages accepted by
+    /// [`Self::should_deliver`] arrive.
     pub fn forget(&self, state: &mut State) {
         debug_assert!(state.view < 2, "there are two views");
         let known = state.clone();
@@ -47,13 +50,13 @@ impl Pbft {
 }
 
 impl State {
-    /// The view that the process is in, or has asked for.
+    /// Returns the view that the process is in or has requested.
     #[must_use]
     pub fn view(&self) -> View {
         self.view
     }
 
-    /// Calls process `i` by `names[i]`.
+    /// Renames process `i` to `names[i]`, for symmetry reduction.
     pub fn rename(&mut self, names: &[NodeId]) {
         debug_assert_eq!(names[0], NodeId(0), "a leader keeps its name");
         self.me = names[self.me.index()];
@@ -79,7 +82,7 @@ impl State {
 }
 
 impl Message {
-    /// Calls process `i` by `names[i]`.
+    /// Renames process `i` to `names[i]`, for symmetry reduction.
     pub fn rename(&mut self, names: &[NodeId]) {
         if let Self::NewView(_, _, changes) = self {
             debug_assert!(changes.is_sorted(), "a leader lists them in order");

@@ -1,4 +1,4 @@
-//! Messages and states in few letters, for the pictures.
+//! Short text forms of Paxos messages and states, for use in diagrams.
 
 use super::{Message, State};
 use std::fmt::{Display, Formatter, Result};
@@ -22,8 +22,8 @@ impl Display for Message {
     }
 }
 
-/// `≥4 1@2`: promised ballot 4, voted for 1 in ballot 2; then a ballot of its own, and whom it
-/// suspects.
+/// `≥4 1@2`: promised ballot 4, voted for 1 in ballot 2. The process's own ballot and the suspected
+/// processes follow.
 impl Display for State {
     fn fmt(&self, f: &mut Formatter<'_>) -> Result {
         write!(f, "≥{}", self.disk.promised)?;

@@ -1,4 +1,4 @@
-//! The proposer: phases 1a and 2a, and who may be one.
+//! The Paxos proposer: phases 1a and 2a, and the rules for when a process may propose.
 
 use super::{Attempt, Ballot, Message, Paxos, Proposers, State, Timer, Vote};
 use crate::consensus::Note;

@@ -1,12 +1,14 @@
-//! Every execution of a protocol in rounds: all inputs, all faulty processes, all their choices.
+//! Exhaustive enumeration of a synchronous protocol's executions, over all inputs, all sets of
+//! faulty processes and all their choices.
 
 use super::{Faults, InRound, Rounds, StateOf, Synchronous};
 use crate::consensus::{Bit, Broken, Consensus, broken_set};
 use machine::{Effect, Effects, Event, Machine, NodeId, NodeSet};
 
-/// One execution in lockstep: all messages of a round arrive, then the round ends for all.
+/// Runs one execution in lockstep and returns the final states. All messages of a round arrive, and
+/// then the round ends for every process.
 ///
-/// `choose` answers each choice of a faulty process with a number below the given one.
+/// `choose` resolves each choice of a faulty process by returning a number below its argument.
 pub fn execute<P: Synchronous>(
     system: &Rounds<P>,
     choose: &mut dyn FnMut(u32) -> u32,
@@ -14,10 +16,10 @@ pub fn execute<P: Synchronous>(
     watched(system, choose, &mut |_| {})
 }
 
-/// A message on its way: from whom, to whom, what.
+/// A message in flight: its sender, its receiver and its content.
 pub type Flying<P> = (NodeId, NodeId, InRound<<P as Synchronous>::Msg>);
 
-/// One execution, and each message of it as it arrives.
+/// Runs one execution like [`execute`], and passes each message to `arrives` on delivery.
 pub fn watched<P: Synchronous>(
     system: &Rounds<P>,
     choose: &mut dyn FnMut(u32) -> u32,
@@ -69,16 +71,16 @@ fn carry_out<P: Synchronous>(
     }
 }
 
-/// A sequence of choices that can be counted on to the next one, like an odometer.
+/// A sequence of choices that advances through all possible sequences, like an odometer.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Choices {
-    /// What was picked, of how many ways.
+    /// The selected option and the number of options of each choice.
     picked: Vec<(u32, u32)>,
     at: usize,
 }
 
 impl Choices {
-    /// The next choice of the sequence; the first way where the sequence is at its end.
+    /// Returns the next choice of the sequence. Past the end of the sequence, it selects option 0.
     pub fn choose(&mut self, of: u32) -> u32 {
         if self.at == self.picked.len() {
             self.picked.push((0, of));
@@ -90,7 +92,7 @@ impl Choices {
         pick
     }
 
-    /// Goes on to the next sequence; false, and at the first again, after the last.
+    /// Advances to the next sequence. After the last one, it resets to the first and returns false.
     pub fn advance(&mut self) -> bool {
         self.at = 0;
         while let Some((pick, of)) = self.picked.pop() {
@@ -102,7 +104,7 @@ impl Choices {
         false
     }
 
-    /// What was picked.
+    /// Returns the selected options in order.
     #[must_use]
     pub fn picks(&self) -> Vec<u32> {
         self.picked.iter().map(|(pick, _)| *pick).collect()
@@ -114,61 +116,65 @@ impl Choices {
 pub enum Fault {
     /// Processes crash.
     Crash,
-    /// Processes lie.
+    /// Processes are Byzantine.
     Byzantine,
 }
 
-/// One execution, so that it can be run again.
+/// An execution that violates safety, recorded so that it can be replayed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Execution {
     /// The inputs.
     pub inputs: Vec<Bit>,
-    /// Who is faulty, and how.
+    /// The faulty processes and the kind of fault.
     pub faults: Faults,
-    /// What the faulty chose, in order.
+    /// The choices of the faulty processes, in order.
     pub choices: Vec<u32>,
-    /// What is wrong with it.
+    /// The violated property.
     pub broken: Broken,
 }
 
-/// What was counted.
+/// The counts of a census.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Tally {
-    /// Executions judged.
+    /// The number of executions checked.
     pub executions: u64,
-    /// Those in which two correct processes decided differently.
+    /// The number of executions that violate agreement.
     pub disagreements: u64,
-    /// Those in which a value was decided that was not proposed.
+    /// The number of executions that violate validity.
     pub invalid: u64,
-    /// Those in which either happened.
+    /// The number of executions that violate either property.
     pub wrong: u64,
-    /// The first of each.
+    /// The first counterexample to each violated property.
     pub firsts: Vec<Execution>,
 }
 
 impl Tally {
-    /// The first execution that breaks a property.
+    /// Returns the first execution that violates the given property.
     #[must_use]
     pub fn first(&self, broken: Broken) -> Option<&Execution> {
         self.firsts.iter().find(|execution| execution.broken == broken)
     }
 }
 
-/// A count of all executions, in pieces.
+/// An incremental enumeration and check of all executions.
 ///
-/// With crashes these are all inputs, all sets of at most `f` processes, and for each of a set every
-/// round it may crash in and every part of that round's messages: each pattern of crashes once. With
-/// lies they are all inputs, all sets of exactly `f` liars (one may tell the truth, so fewer are
-/// among them), and all that each could tell each other process.
+/// With crash faults, it covers all inputs and all sets of at most `f` processes. For each process
+/// in the set, it covers every crash round and every proper subset of that round's messages, so
+/// each crash pattern occurs once.
+///
+/// With Byzantine faults, it covers all inputs, all sets of exactly `f` Byzantine nodes and every
+/// message that each could send to each other process. A Byzantine node may behave correctly, so
+/// smaller sets are covered too.
 pub struct Census<P, With> {
     with: With,
     fault: Fault,
     f: u32,
-    /// How many values are proposed, and of how many each is one; by how many processes the protocol is run.
+    /// The number of inputs. The next two fields are the number of possible values per input and
+    /// the number of processes.
     inputs: u32,
     values: u64,
     processes: u32,
-    /// Where it stands: the inputs as digits, the faulty as bits, and the choices.
+    /// The current position: the inputs as digits and the faulty processes as bits.
     at: (u64, u64),
     choices: Choices,
     system: Option<Rounds<P>>,
@@ -176,7 +182,8 @@ pub struct Census<P, With> {
 }
 
 impl<P: Synchronous, With: Fn(Vec<Bit>) -> P> Census<P, With> {
-    /// Of the protocol that `with` makes for each vector of inputs, of which it shall have so many.
+    /// Creates a census of the protocol that `with` builds for each input vector of length
+    /// `inputs`.
     pub fn new(inputs: usize, fault: Fault, f: u32, with: With) -> Self {
         let protocol = with(vec![0; inputs]);
         let (processes, values) = (protocol.processes() as u32, u64::from(protocol.k()) + 1);
@@ -193,7 +200,7 @@ impl<P: Synchronous, With: Fn(Vec<Bit>) -> P> Census<P, With> {
         census
     }
 
-    /// Judges at most so many executions more; true when there are no others.
+    /// Checks up to `most` more executions, and returns true if none remain.
     pub fn advance(&mut self, most: u64) -> bool {
         for _ in 0..most {
             let Some(system) = &self.system else { return true };
@@ -213,12 +220,12 @@ impl<P: Synchronous, With: Fn(Vec<Bit>) -> P> Census<P, With> {
         self.system.is_none()
     }
 
-    /// What was counted so far.
+    /// Returns the counts so far.
     pub fn tally(&self) -> &Tally {
         &self.tally
     }
 
-    /// Runs an execution again, and hands out each message of it as it arrives.
+    /// Replays an execution, and passes each message to `arrives` on delivery.
     pub fn replay(
         &self,
         execution: &Execution,
@@ -230,7 +237,7 @@ impl<P: Synchronous, With: Fn(Vec<Bit>) -> P> Census<P, With> {
         watched(&system, &mut |_| choices.next().unwrap_or_default(), arrives)
     }
 
-    /// Counts all; as long as it takes.
+    /// Checks all remaining executions without a time limit, and returns the counts.
     pub fn all(mut self) -> Tally {
         while !self.advance(u64::MAX) {}
         self.tally

@@ -1,4 +1,5 @@
-//! Exact counts over all inputs and all adversaries: nothing is wrong just where the theorems say.
+//! Exact counts over all inputs and adversaries. Violations occur exactly where the theorems
+//! predict them.
 
 use super::census::{Census, Choices, Fault, Tally, execute};
 use super::{Faults, Rounds, census};

@@ -1,5 +1,7 @@
-//! The specification `TwoPhase` of Gray and Lamport (2006), action by action: states of the whole
-//! system, messages a set that only grows, no timers and no crashes, since anybody may wait for ever.
+//! The specification `TwoPhase` of Gray and Lamport (2006), transcribed action by action.
+//!
+//! A state describes the whole system, and the messages form a set that only grows. There are no
+//! timers or crashes, because any process may wait forever.
 
 use super::Phase;
 use std::fmt::{Display, Formatter, Result};
@@ -11,13 +13,13 @@ pub struct State<const N: usize> {
     pub resources: [Phase; N],
     /// `tmState`; `init` is [`Phase::Working`].
     pub manager: Phase,
-    /// `tmPrepared`: of whom the manager knows that they are prepared.
+    /// `tmPrepared`: the resource managers that the transaction manager knows to be prepared.
     pub known: [bool; N],
     /// The messages `Prepared` among `msgs`.
     pub prepared: [bool; N],
-    /// Whether `Commit` is among `msgs`.
+    /// True if `Commit` is in `msgs`.
     pub commit: bool,
-    /// Whether `Abort` is.
+    /// True if `Abort` is in `msgs`.
     pub abort: bool,
 }
 
@@ -26,7 +28,7 @@ pub struct State<const N: usize> {
 pub enum Action {
     /// The manager gets `Prepared`.
     TmRcvPrepared(usize),
-    /// The manager commits: all are prepared, as it knows.
+    /// The manager commits, because it knows that all resource managers are prepared.
     TmCommit,
     /// The manager aborts, of its own accord.
     TmAbort,
@@ -34,9 +36,9 @@ pub enum Action {
     RmPrepare(usize),
     /// A resource manager aborts, of its own accord.
     RmChooseToAbort(usize),
-    /// A resource manager is told to commit.
+    /// A resource manager receives `Commit`.
     RmRcvCommitMsg(usize),
-    /// A resource manager is told to abort.
+    /// A resource manager receives `Abort`.
     RmRcvAbortMsg(usize),
 }
 
@@ -56,7 +58,7 @@ impl Display for Action {
 }
 
 impl<const N: usize> State<N> {
-    /// `TPInit`.
+    /// Returns the initial state, `TPInit`.
     #[must_use]
     pub fn initial() -> Self {
         let (resources, manager) = ([Phase::Working; N], Phase::Working);
@@ -70,8 +72,8 @@ impl<const N: usize> State<N> {
         }
     }
 
-    /// `TPNext`: each action that is enabled here. What it leads to may be the state itself, where an
-    /// old message is received again.
+    /// Returns the enabled actions of `TPNext`. An action that receives an old message again may
+    /// leave the state unchanged.
     pub fn actions(&self) -> impl Iterator<Item = Action> + use<N> {
         let all = (0..N).flat_map(|at| {
             use Action::{
@@ -105,7 +107,7 @@ impl<const N: usize> State<N> {
         }
     }
 
-    /// The state after an action that is enabled.
+    /// Returns the state after an enabled action.
     #[must_use]
     pub fn after(mut self, action: Action) -> Self {
         debug_assert!(self.enabled(action), "{action} is not enabled");
@@ -124,7 +126,7 @@ impl<const N: usize> State<N> {
         self
     }
 
-    /// `TCConsistent`: no resource manager has committed and another aborted.
+    /// Checks `TCConsistent`: no resource manager has committed while another has aborted.
     #[must_use]
     pub fn consistent(&self) -> bool {
         let is = |phase| self.resources.contains(&phase);

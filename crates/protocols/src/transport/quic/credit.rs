@@ -1,20 +1,21 @@
-//! Flow control: how much the receiver has room for (RFC 9000, sec. 4.1), in bytes.
+//! QUIC flow control: the receiver's limits on the number of bytes sent (RFC 9000, sec. 4.1).
 
 use crate::transport::Transport;
 use std::ops::Range;
 
-/// What the sender may send.
+/// The sender's flow control credit.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Credit {
     /// The greatest `MAX_DATA` so far.
     all: u32,
     /// The greatest `MAX_STREAM_DATA` of each stream so far.
     each: Vec<u32>,
-    /// How many bytes of each stream have been sent.
+    /// The number of bytes sent on each stream.
     sent: Vec<u32>,
 }
 
-/// What a receiver gives whose application has read so many bytes of each stream.
+/// Returns the connection and stream limits that a receiver advertises, given the number of bytes
+/// that its application has read from each stream.
 pub fn given(load: &Transport, read: &[u32]) -> (u32, Vec<u32>) {
     let (all, each) = load.buffers();
     let [all, each] = [all, each].map(|packets| packets.saturating_mul(load.bytes));
@@ -23,14 +24,14 @@ pub fn given(load: &Transport, read: &[u32]) -> (u32, Vec<u32>) {
 }
 
 impl Credit {
-    /// What the receiver gives at first.
+    /// Creates the credit that the receiver grants initially.
     pub fn new(load: &Transport) -> Self {
         let none = vec![0; load.streams as usize];
         let (all, each) = given(load, &none);
         Self { all, each, sent: none }
     }
 
-    /// The receiver gives more; less than before it cannot. Sec. 4.1.
+    /// Raises the limits. Values below the current limits are ignored (sec. 4.1).
     pub fn raise(&mut self, all: u32, each: &[u32]) {
         self.all = self.all.max(all);
         for (old, new) in self.each.iter_mut().zip(each) {
@@ -39,8 +40,9 @@ impl Credit {
         debug_assert!(self.sent.iter().zip(&self.each).all(|(sent, most)| sent <= most));
     }
 
-    /// Takes the next bytes to send, at most so many, up to the end of their frame or of the credit:
-    /// of the streams within their limits, of the one whose turn is first.
+    /// Consumes credit for up to `room` bytes, and returns their range. The bytes come from the
+    /// stream that has credit and is next in round-robin order. The range does not extend past the
+    /// end of a frame.
     pub fn take(&mut self, load: &Transport, room: u32) -> Option<Range<u32>> {
         let room = room.min(self.all - self.sent.iter().sum::<u32>());
         let next = |(stream, &sent): (u32, &u32)| {

@@ -9,7 +9,7 @@ const PACKET_THRESHOLD: u32 = 3;
 /// `kPersistentCongestionThreshold`. RFC 9002, sec. 7.6.1.
 const PERSISTENT_THRESHOLD: u64 = 3;
 
-/// What became of a packet.
+/// The status of a sent packet.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 enum Fate {
     Flying,
@@ -24,16 +24,16 @@ struct Sent {
     fate: Fate,
 }
 
-/// What is known of each packet, and the window.
+/// The sender's loss recovery state: the sent packets and the congestion window.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Recovery {
     pub window: Window,
     pub rtt: Rtt,
-    /// Bytes of a full packet.
+    /// The size of a full packet in bytes.
     bytes: u32,
-    /// By number.
+    /// The sent packets, indexed by packet number.
     sent: Vec<Sent>,
-    /// The first number that may not be settled.
+    /// The lowest packet number that may still be in flight.
     open: u32,
     /// `bytes_in_flight`.
     flying: u32,
@@ -44,7 +44,8 @@ pub struct Recovery {
 }
 
 impl Recovery {
-    /// Nothing sent; a round trip has been measured, as sec. 7.6.2 wants before congestion persists.
+    /// Creates the state before any packet is sent. `rtt` must already have a sample, which sec.
+    /// 7.6.2 requires before persistent congestion can be declared.
     pub fn new(window: Window, rtt: Rtt, bytes: u32) -> Self {
         Self {
             window,
@@ -59,19 +60,19 @@ impl Recovery {
         }
     }
 
-    /// Sends a packet; its number.
+    /// Records a sent packet, and returns its number.
     pub fn send(&mut self, data: Spans, tick: u32) -> u32 {
         self.flying += data.count();
         self.sent.push(Sent { data, tick, fate: Fate::Flying });
         self.sent.len() as u32 - 1
     }
 
-    /// Whether the window has room for one more. Sec. 7.
+    /// Returns true if the congestion window has room for another full packet (sec. 7).
     pub fn has_room(&self) -> bool {
         u64::from(self.flying + self.bytes) <= self.window.cwnd()
     }
 
-    /// An acknowledgement: the data of packets that it is the first to acknowledge.
+    /// Processes an acknowledgement, and returns the data of the newly acknowledged packets.
     pub fn acked(&mut self, spans: &[(u32, u32)], tick: u32) -> Vec<Range<u32>> {
         let mut data = Vec::new();
         let mut largest = None;
@@ -108,7 +109,7 @@ impl Recovery {
         data
     }
 
-    /// `DetectAndRemoveLostPackets`: the data of packets that count as lost now.
+    /// Returns the data of the packets that are now declared lost (`DetectAndRemoveLostPackets`).
     pub fn detect(&mut self, tick: u32) -> Vec<Range<u32>> {
         self.loss_due = None;
         let Some(largest) = self.largest_acked else { return Vec::new() };
@@ -173,14 +174,15 @@ impl Recovery {
         self.open += more as u32;
     }
 
-    /// Of the packets under way, what the oldest carries that has not been acknowledged.
+    /// Returns the unacknowledged data of the oldest in-flight packet that has any.
     pub fn oldest(&self, acked: &Spans) -> Option<Spans> {
         let flying = self.sent.iter().filter(|packet| packet.fate == Fate::Flying);
         let open = |packet: &Sent| packet.data.iter().flat_map(|span| acked.gaps(span)).collect();
         flying.map(open).find(|open: &Spans| open.count() > 0)
     }
 
-    /// When some packet counts as lost by time; otherwise when the next probe is due.
+    /// Returns the deadlines of the loss timer and the probe timer. At most one is set, and the
+    /// loss timer takes precedence.
     pub fn due(&self) -> (Option<Time>, Option<Time>) {
         let last = self.sent.last().filter(|_| self.flying > 0 && self.loss_due.is_none());
         (self.loss_due, last.map(|packet| ticks(packet.tick) + self.rtt.pto()))

@@ -1,43 +1,46 @@
-//! The sender's scoreboard: which segments are where, and which is sent next (RFC 6675).
+//! The sender's SACK scoreboard, which tracks each segment's status and selects the next segment to
+//! send (RFC 6675).
 
 use crate::transport::Spans;
 
 /// Duplicate acknowledgements that mean a loss. RFC 6675, sec. 2.
 const DUP_THRESH: u32 = 3;
 
-/// How losses are being repaired.
+/// The loss recovery phase.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Phase {
-    /// None are known.
+    /// No loss is known.
     Open,
-    /// Fast recovery, until all that was sent before it is acknowledged.
+    /// Fast recovery, which lasts until all data sent before it began is acknowledged.
     Fast {
         /// RecoveryPoint: one past HighData when it began.
         point: u32,
     },
-    /// After a timeout: all unacknowledged before `point` counts as lost.
+    /// Recovery after a timeout. Every unacknowledged segment before `point` counts as lost.
     Timeout {
         /// One past HighData when the timer ran out.
         point: u32,
     },
 }
 
-/// What is known of each segment.
+/// The status of each sent segment.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Scoreboard {
-    /// Acknowledged, cumulatively or selectively.
+    /// The segments acknowledged cumulatively or selectively.
     pub acked: Spans,
     /// The first segment that has never been sent.
     pub next: u32,
-    /// Duplicate acknowledgements in a row that told something new.
+    /// The number of consecutive duplicate acknowledgements that carried new information.
     pub duplicates: u32,
-    /// New segments sent since the first of these, by Limited Transmit (RFC 3042; RFC 6675, sec. 5, (3)).
+    /// The number of new segments sent by Limited Transmit since the first duplicate
+    /// acknowledgement (RFC 3042; RFC 6675, sec. 5, (3)).
     limited: u32,
-    /// How losses are being repaired.
+    /// The loss recovery phase.
     pub phase: Phase,
     /// One past HighRxt, the highest segment resent in this phase.
     high: u32,
-    /// RescueRxt: no segment is resent to the rescue before all below it are acknowledged.
+    /// RescueRxt: no further rescue retransmission is sent until the cumulative acknowledgement has
+    /// passed this segment.
     rescue: Option<u32>,
 }
 
@@ -56,13 +59,14 @@ impl Default for Scoreboard {
 }
 
 impl Scoreboard {
-    /// FlightSize in segments, as a window is reduced by it: without those of Limited Transmit. RFC 5681,
-    /// sec. 3.2, (2).
+    /// Returns FlightSize in segments, for use in reducing the window. It excludes segments sent by
+    /// Limited Transmit. RFC 5681, sec. 3.2, (2).
     pub fn flight(&self) -> u32 {
         self.next - self.acked.floor() - self.limited
     }
 
-    /// The acknowledgement has advanced: what was taken for a loss was none, or is repaired.
+    /// Resets the duplicate and Limited Transmit counts after the cumulative acknowledgement has
+    /// advanced.
     pub fn advanced(&mut self) {
         (self.duplicates, self.limited) = (0, 0);
     }
@@ -73,14 +77,16 @@ impl Scoreboard {
         self.acked.from_top(DUP_THRESH).unwrap_or(0)
     }
 
-    /// Whether fast recovery must begin. RFC 6675, sec. 5; not before a timeout is made good.
+    /// Returns true if fast recovery must begin (RFC 6675, sec. 5). It never begins during recovery
+    /// from a timeout.
     pub fn must_recover(&self) -> bool {
         let first = self.acked.floor();
         let lost = self.duplicates >= DUP_THRESH || first < self.lost_below();
         self.phase == Phase::Open && first < self.next && lost
     }
 
-    /// Fast recovery begins: the segment that must be sent at once. RFC 6675, sec. 5, (4).
+    /// Starts fast recovery, and returns the segment to retransmit immediately. RFC 6675, sec. 5,
+    /// (4).
     pub fn recover(&mut self) -> u32 {
         let first = self.acked.floor();
         self.phase = Phase::Fast { point: self.next };
@@ -89,7 +95,7 @@ impl Scoreboard {
         first
     }
 
-    /// The timer has run out. RFC 6675, sec. 5.1.
+    /// Starts recovery after a retransmission timeout. RFC 6675, sec. 5.1.
     pub fn start_over(&mut self) {
         self.advanced();
         self.phase = Phase::Timeout { point: self.next };
@@ -97,7 +103,8 @@ impl Scoreboard {
         debug_assert!(self.high <= self.next, "nothing is sent again that was not sent");
     }
 
-    /// All below `floor` is acknowledged: a phase ends at its point.
+    /// Ends the recovery phase if the cumulative acknowledgement `floor` has reached its recovery
+    /// point.
     pub fn leave(&mut self, floor: u32) {
         debug_assert!(floor <= self.next, "what was not sent is acknowledged");
         if let Phase::Fast { point } | Phase::Timeout { point } = self.phase
@@ -107,7 +114,7 @@ impl Scoreboard {
         }
     }
 
-    /// SetPipe: segments that are taken to be under way.
+    /// Returns the estimated number of segments in flight (SetPipe).
     pub fn pipe(&self) -> u32 {
         let lost_below = match self.phase {
             Phase::Timeout { point } => point,
@@ -121,7 +128,7 @@ impl Scoreboard {
         open.filter(|segment| !self.acked.contains(*segment)).map(under_way).sum()
     }
 
-    /// NextSeg: what to send next of the segments before `end`, by its rules (1) to (4).
+    /// Returns the next segment to send among those before `end`, by rules (1) to (4) of NextSeg.
     pub fn next_segment(&mut self, end: u32) -> Option<u32> {
         let new = Some(self.next).filter(|segment| *segment < end);
         let hole = |below: u32| {
@@ -148,8 +155,8 @@ impl Scoreboard {
         Some(last)
     }
 
-    /// A segment was sent: a new one; or a hole, and then all below it have been; or one to the
-    /// rescue, beyond all that was acknowledged, which leaves HighRxt as it is.
+    /// Records a sent segment. Retransmitting a hole advances HighRxt. A rescue retransmission,
+    /// which lies beyond all acknowledged data, leaves HighRxt unchanged.
     pub fn sent(&mut self, segment: u32) {
         debug_assert!(segment <= self.next, "segments are sent in order at first");
         let rescues = matches!(self.phase, Phase::Fast { .. }) && segment >= self.acked.end();
