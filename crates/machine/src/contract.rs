@@ -1,33 +1,35 @@
-//! The contract between a protocol and whatever drives it.
+//! The interface between a protocol and its driver.
 
 use crate::{NodeId, Reading, Time};
 use std::hash::Hash;
 use std::ops::RangeInclusive;
 
-/// A protocol, as one pure state machine per process.
+/// A protocol, written as one pure state machine per process.
 ///
-/// The same machine is driven by the simulator (virtual time, seeded draws), by an explorer (every
-/// choice a branch) and by a script (a test or a reader names the next event). `self` is the
-/// protocol's configuration, the same at every process, and never changes during a run.
+/// The same machine has three drivers. The simulator runs it in virtual time with seeded random
+/// numbers. The model checker explores every choice as a branch. A script (a test or a reader)
+/// names each next event. `self` is the protocol's configuration, which is the same at every
+/// process and never changes during a run.
 ///
-/// A step is atomic: what it changed on the disk is durable before its messages leave
-/// (write, sync, then send).
+/// A step is atomic: its changes to the disk are durable before its messages leave (write, sync,
+/// then send).
 pub trait Machine: Clone {
-    /// All a process knows while it is up.
+    /// The state of a running process.
     type State: Clone + Eq + Hash;
-    /// What survives a crash. The default is an empty disk.
+    /// The durable state, which survives a crash. The default is an empty disk.
     type Disk: Clone + Eq + Hash + Default;
     /// A message between two processes.
     type Msg: Clone + Eq + Hash + Ord;
-    /// The name of a timer: at most one of each name runs at a process.
+    /// The name of a timer. A process runs at most one timer of each name.
     type Timer: Copy + Eq + Hash + Ord;
-    /// What the process says about itself, for narrators, histories and judges.
+    /// A report that a process emits for event logs, histories and checkers.
     type Note: Clone;
 
-    /// Whether a step reads its process's clock ([`Effects::clock`]). Timers run by that clock anyway.
+    /// True if a step reads its process's clock ([`Effects::clock`]). Timers follow that clock in
+    /// either case.
     const READS_CLOCK: bool = false;
 
-    /// Starts a process from its disk: an empty one at first, the surviving one after a crash.
+    /// Starts a process from its disk. The disk is empty on the first start.
     fn boot(&self, me: NodeId, disk: Self::Disk, out: &mut Effects<Self>) -> Self::State;
 
     /// Handles one event.
@@ -39,48 +41,48 @@ pub trait Machine: Clone {
         out: &mut Effects<Self>,
     );
 
-    /// What a crash leaves of `state`.
+    /// Returns the part of `state` that survives a crash.
     fn crash(&self, state: Self::State) -> Self::Disk;
 }
 
-/// What happens to a process.
+/// An input to a process.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Event<M: Machine> {
     /// A message arrives.
     Message {
-        /// Who sent it.
+        /// The sender.
         from: NodeId,
-        /// What it says.
+        /// The payload.
         msg: M::Msg,
     },
-    /// A timer that the process set has run out.
+    /// A timer that the process set has expired.
     Timeout(M::Timer),
-    /// Somebody outside the system asks for something; each machine documents its codes.
+    /// An external request. Each machine documents its command codes.
     Command(u32),
-    /// The answer to [`Effect::Choose`]: a number below `of`.
+    /// The result of [`Effect::Choose`]: a number below `of`.
     Chosen(u32),
 }
 
-/// What a process asks of its driver.
+/// An action that a process requests from its driver.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Effect<M: Machine> {
     /// Hand `msg` to the network.
     Send {
-        /// Whom to.
+        /// The receiver.
         to: NodeId,
-        /// What it says.
+        /// The payload.
         msg: M::Msg,
     },
-    /// Start (or restart) a timer that runs out after a time drawn from the range.
+    /// Start (or restart) a timer that expires after a duration drawn from the range.
     SetTimer(M::Timer, RangeInclusive<Time>),
-    /// Stop a timer; stopping one that does not run is no error.
+    /// Cancel a timer. Cancelling a timer that is not running has no effect.
     CancelTimer(M::Timer),
-    /// Draw a number below `of`; it comes back at once as [`Event::Chosen`].
+    /// Draw a number below `of`. The driver returns it immediately as [`Event::Chosen`].
     Choose {
-        /// How many ways there are; at least 1.
+        /// The number of alternatives, at least 1.
         of: u32,
     },
-    /// Tell whoever watches.
+    /// Report a note to the run's observers.
     Note(M::Note),
 }
 
@@ -108,47 +110,48 @@ impl<M: Machine> Effects<M> {
         self.list.push(Effect::Send { to, msg });
     }
 
-    /// Starts (or restarts) `timer`, to run out after a time drawn from `after`.
+    /// Starts (or restarts) `timer`, which expires after a duration drawn from `after`.
     pub fn set_timer(&mut self, timer: M::Timer, after: RangeInclusive<Time>) {
         self.list.push(Effect::SetTimer(timer, after));
     }
 
-    /// Stops `timer` if it runs.
+    /// Cancels `timer` if it is running.
     pub fn cancel_timer(&mut self, timer: M::Timer) {
         self.list.push(Effect::CancelTimer(timer));
     }
 
-    /// Asks for a number below `of`.
+    /// Requests a random number below `of`.
     pub fn choose(&mut self, of: u32) {
         debug_assert!(of > 0, "a choice needs at least one way");
         self.list.push(Effect::Choose { of });
     }
 
-    /// Tells whoever watches.
+    /// Reports `note` to the run's observers.
     pub fn note(&mut self, note: M::Note) {
         self.list.push(Effect::Note(note));
     }
 
-    /// What the process's own clock shows in this step, for machines that say that they read it
-    /// ([`Machine::READS_CLOCK`]).
+    /// Returns the reading of the process's local clock in this step. The machine must set
+    /// [`Machine::READS_CLOCK`].
     #[must_use]
     pub fn clock(&self) -> Reading {
         debug_assert!(M::READS_CLOCK, "nobody sets the clock of a machine that does not read it");
         self.clock
     }
 
-    /// Sets what the clock shows: the driver does, before each step.
+    /// Sets the clock reading. The driver calls this before each step.
     pub fn set_clock(&mut self, reading: Reading) {
         self.clock = reading;
     }
 
-    /// The effects so far.
+    /// Returns the effects recorded so far.
     #[must_use]
     pub fn as_slice(&self) -> &[Effect<M>] {
         &self.list
     }
 
-    /// Hands on what a machine within another asks for, in the words of the outer one.
+    /// Moves the effects of a nested machine to `out`, converting its messages, timers and notes to
+    /// the types of the outer machine.
     pub fn pass_on<P: Machine>(
         &mut self,
         out: &mut Effects<P>,
@@ -167,19 +170,19 @@ impl<M: Machine> Effects<M> {
         }
     }
 
-    /// Takes the whole list out; [`Effects::reuse`] gives its memory back.
+    /// Takes the list of effects. [`Effects::reuse`] gives its allocation back.
     #[must_use]
     pub fn take(&mut self) -> Vec<Effect<M>> {
         std::mem::take(&mut self.list)
     }
 
-    /// Writes the next effects into the memory of this list, which is empty.
+    /// Reuses the allocation of `list`, which must be empty, for the next effects.
     pub fn reuse(&mut self, list: Vec<Effect<M>>) {
         debug_assert!(list.is_empty() && self.list.is_empty(), "no effect is lost");
         self.list = list;
     }
 
-    /// Takes the effects out, keeping the buffer.
+    /// Removes and yields the effects, keeping the allocation.
     pub fn drain(&mut self) -> std::vec::Drain<'_, Effect<M>> {
         self.list.drain(..)
     }

@@ -1,4 +1,4 @@
-//! Hashing that gives the same number on every machine.
+//! Hashing that gives the same result on every platform.
 
 use std::hash::{Hash, Hasher};
 use xxhash_rust::xxh64::Xxh64;
@@ -47,15 +47,15 @@ impl Hasher for StableHasher {
     }
 }
 
-/// The stable hash of one value.
+/// Returns the stable hash of one value.
 pub fn stable_hash<T: Hash + ?Sized>(value: &T) -> u64 {
     let mut hasher = StableHasher::default();
     value.hash(&mut hasher);
     hasher.finish()
 }
 
-/// The stable hash of a short list of words, several times as fast as [`stable_hash`]: the lanes of
-/// eight bytes and the end of xxHash64, without its long form.
+/// Returns a stable hash of a short list of words, several times faster than [`stable_hash`]. It
+/// uses the 8-byte lanes and the final mixing of xxHash64, and omits the loop for long inputs.
 #[must_use]
 pub fn hash_words(words: &[u32]) -> u64 {
     const P1: u64 = 0x9e37_79b1_85eb_ca87;

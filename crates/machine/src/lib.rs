@@ -1,7 +1,8 @@
-//! What a protocol is: a pure state machine `(state, event) -> (state, effects)`.
+//! Defines a protocol as a pure state machine: `(state, event) -> (state, effects)`.
 //!
-//! This crate holds the contract and the few values it is written in. It never reads a clock,
-//! draws a random number, opens a file or sends a message: whoever drives a machine does.
+//! This crate holds the [`Machine`] trait and the basic types that protocols and their drivers
+//! share. It never reads a clock, draws a random number, opens a file or sends a message. The
+//! driver of a machine does all of these.
 
 mod contract;
 mod hash;

@@ -1,16 +1,16 @@
-//! Names of processes, and sets of them.
+//! Process ids and sets of processes.
 
 use std::fmt;
 
-/// The most processes one system may have: a [`NodeSet`] is one machine word pair.
+/// The maximum number of processes in a system. A [`NodeSet`] has 128 bits.
 pub const NODES_MAX: usize = 128;
 
-/// A process: servers come first (0, 1, ...), then clients.
+/// The id of a process. Servers come first (0, 1, ...), then clients.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct NodeId(pub u8);
 
 impl NodeId {
-    /// Its place in a list of all processes.
+    /// Returns the index of this process in a list of all processes.
     #[must_use]
     #[inline(always)] // A call would cost the page more than the one instruction it is.
     pub fn index(self) -> usize {
@@ -18,7 +18,7 @@ impl NodeId {
     }
 }
 
-/// `A` to `Z`, then `A1` to `Z1`, and so on: a letter, and digits from the second alphabet on.
+/// Formats ids as `A` to `Z`, then `A1` to `Z1`, and so on.
 impl fmt::Display for NodeId {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let letter = char::from(b'A' + self.0 % 26);
@@ -34,26 +34,26 @@ impl fmt::Display for NodeId {
 pub struct NodeSet(u128);
 
 impl NodeSet {
-    /// The processes `0..count`.
+    /// Returns the set of the processes `0..count`.
     #[must_use]
     pub fn first(count: usize) -> Self {
         debug_assert!(count <= NODES_MAX);
         if count >= NODES_MAX { Self(u128::MAX) } else { Self((1 << count) - 1) }
     }
 
-    /// How many it holds.
+    /// Returns the number of processes in the set.
     #[must_use]
     pub fn len(self) -> usize {
         self.0.count_ones() as usize
     }
 
-    /// Whether it holds none.
+    /// Returns true if the set is empty.
     #[must_use]
     pub fn is_empty(self) -> bool {
         self.0 == 0
     }
 
-    /// Whether it holds `node`.
+    /// Returns true if the set contains `node`.
     #[must_use]
     pub fn contains(self, node: NodeId) -> bool {
         // In one word: shifting two is a call in wasm, and messages wait for it.
@@ -61,44 +61,44 @@ impl NodeSet {
         word >> (node.0 & 63) & 1 == 1
     }
 
-    /// Adds `node`; true if it was new.
+    /// Adds `node`. Returns true if it was not in the set.
     pub fn insert(&mut self, node: NodeId) -> bool {
         let new = !self.contains(node);
         self.0 |= 1 << node.0;
         new
     }
 
-    /// Takes `node` out.
+    /// Removes `node`.
     pub fn remove(&mut self, node: NodeId) {
         self.0 &= !(1 << node.0);
     }
 
-    /// All but `node`.
+    /// Returns the set without `node`.
     #[must_use]
     pub fn without(mut self, node: NodeId) -> Self {
         self.remove(node);
         self
     }
 
-    /// Those in either.
+    /// Returns the processes that are in either set.
     #[must_use]
     pub fn union(self, other: Self) -> Self {
         Self(self.0 | other.0)
     }
 
-    /// Those in both.
+    /// Returns the processes that are in both sets.
     #[must_use]
     pub fn intersection(self, other: Self) -> Self {
         Self(self.0 & other.0)
     }
 
-    /// Those in `self` and not in `other`.
+    /// Returns the processes that are in `self` and not in `other`.
     #[must_use]
     pub fn minus(self, other: Self) -> Self {
         Self(self.0 & !other.0)
     }
 
-    /// Its processes in order.
+    /// Iterates over the processes in ascending order.
     pub fn iter(self) -> impl Iterator<Item = NodeId> {
         let mut rest = self.0;
         std::iter::from_fn(move || {
@@ -109,7 +109,7 @@ impl NodeSet {
     }
 }
 
-/// As its processes are: `A B C`.
+/// Formats the set as ids separated by spaces: `A B C`.
 impl fmt::Display for NodeSet {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         self.iter().enumerate().try_for_each(|(at, node)| {

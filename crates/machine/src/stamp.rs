@@ -3,36 +3,37 @@
 use crate::Time;
 use std::fmt::{Display, Formatter, Result};
 
-/// A timestamp: a clock's time, and a count of those that had to share it.
+/// A hybrid timestamp: a physical time and a logical counter.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Stamp {
-    /// The time.
+    /// The physical time.
     pub time: Time,
-    /// How many came before it at that time.
+    /// The logical counter, which orders timestamps that have the same physical time.
     pub count: u32,
 }
 
 impl Stamp {
-    /// Earlier than any.
+    /// The smallest timestamp.
     pub const ZERO: Self = Self::at(Time::ZERO);
-    /// Later than any.
+    /// The largest timestamp.
     pub const MAX: Self = Self { time: Time::MAX, count: u32::MAX };
 
-    /// The first at a time.
+    /// Returns the first timestamp at `time`.
     #[must_use]
     pub const fn at(time: Time) -> Self {
         Self { time, count: 0 }
     }
 
-    /// The next one at a clock's time: later than `self`, which is the latest that is known. This is the
-    /// rule of hybrid logical clocks (Kulkarni et al., OPODIS 2014, figure 5).
+    /// Returns the next timestamp when the clock reads `time` and `self` is the latest known
+    /// timestamp. This is the rule of hybrid logical clocks (Kulkarni et al., OPODIS 2014, figure
+    /// 5).
     #[must_use]
     pub fn next(self, time: Time) -> Self {
         if time > self.time { Self::at(time) } else { Self { count: self.count + 1, ..self } }
     }
 }
 
-/// In milliseconds, with the count if there is one: `120.5` or `120.5+2`.
+/// Formats the time in milliseconds, followed by the counter unless it is 0: `120.5` or `120.5+2`.
 impl Display for Stamp {
     fn fmt(&self, f: &mut Formatter<'_>) -> Result {
         // As seconds, a thousandth of them are milliseconds.

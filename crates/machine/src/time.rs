@@ -1,57 +1,58 @@
-//! Virtual time and chances, in integers: floats differ between machines.
+//! Virtual time and probabilities. Both are integers, because floating-point results differ between
+//! platforms.
 
 use serde::Serialize;
 use std::fmt;
 use std::ops::{Add, AddAssign, Div, Mul, Sub};
 
-/// A moment of a run, or a span of it, in microseconds.
+/// An instant or a duration of virtual time, in microseconds.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 #[serde(transparent)]
 pub struct Time(pub u64);
 
 impl Time {
-    /// The start of a run; no time at all.
+    /// The start of a run, or a duration of zero.
     pub const ZERO: Self = Self(0);
-    /// Later than any run.
+    /// A time later than the end of any run.
     pub const MAX: Self = Self(u64::MAX);
 
-    /// So many microseconds.
+    /// Creates a time from microseconds.
     #[must_use]
     pub const fn us(us: u64) -> Self {
         Self(us)
     }
 
-    /// So many milliseconds.
+    /// Creates a time from milliseconds.
     #[must_use]
     pub const fn ms(ms: u64) -> Self {
         Self(ms * 1_000)
     }
 
-    /// So many seconds.
+    /// Creates a time from seconds.
     #[must_use]
     pub const fn s(s: u64) -> Self {
         Self(s * 1_000_000)
     }
 
-    /// In microseconds.
+    /// Returns the time in microseconds.
     #[must_use]
     pub const fn as_us(self) -> u64 {
         self.0
     }
 
-    /// In milliseconds, for drawing and statistics only.
+    /// Returns the time in milliseconds, for drawing and statistics only.
     #[must_use]
     pub fn as_ms_f64(self) -> f64 {
         self.0 as f64 / 1e3
     }
 
-    /// In seconds, for drawing and statistics only.
+    /// Returns the time in seconds, for drawing and statistics only.
     #[must_use]
     pub fn as_s_f64(self) -> f64 {
         self.0 as f64 / 1e6
     }
 
-    /// `self - other`, or zero.
+    /// Returns `self - other`, or zero if `other` is larger.
     #[must_use]
     pub const fn saturating_sub(self, other: Self) -> Self {
         Self(self.0.saturating_sub(other.0))
@@ -93,21 +94,21 @@ impl Div<u64> for Time {
     }
 }
 
-/// From microseconds.
+/// Converts from microseconds.
 impl From<u64> for Time {
     fn from(us: u64) -> Self {
         Self(us)
     }
 }
 
-/// In microseconds.
+/// Converts to microseconds.
 impl From<Time> for u64 {
     fn from(time: Time) -> Self {
         time.0
     }
 }
 
-/// Seconds with as many decimals as it takes, at most six: `12.48`.
+/// Formats the time in seconds with up to six decimals and no trailing zeros: `12.48`.
 impl fmt::Display for Time {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let (whole, mut part, mut digits) = (self.0 / 1_000_000, self.0 % 1_000_000, 6);
@@ -122,65 +123,65 @@ impl fmt::Display for Time {
     }
 }
 
-/// What a process's clock shows. No process ever sees true time.
+/// A reading of a process's local clock. A process never sees true time.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Reading {
-    /// The time it shows.
+    /// The time on the clock.
     pub time: Time,
-    /// By how much that may be wrong, as the process is told.
+    /// The error bound that is reported to the process.
     pub uncertainty: Time,
 }
 
 /// The interval of TrueTime's `TT.now()` (Corbett et al., OSDI 2012, section 3).
 impl Reading {
-    /// No later than true time, if the uncertainty is as told.
+    /// Returns a lower bound on true time, provided that the error bound is correct.
     #[must_use]
     pub const fn earliest(self) -> Time {
         self.time.saturating_sub(self.uncertainty)
     }
 
-    /// No earlier than true time, if the uncertainty is as told.
+    /// Returns an upper bound on true time, provided that the error bound is correct.
     #[must_use]
     pub fn latest(self) -> Time {
         self.time + self.uncertainty
     }
 }
 
-/// A chance, in parts per million.
+/// A probability or a fraction, in parts per million.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Ratio(u32);
 
 impl Ratio {
-    /// Never.
+    /// The probability 0.
     pub const ZERO: Self = Self(0);
-    /// Always.
+    /// The probability 1.
     pub const ONE: Self = Self(1_000_000);
 
-    /// So many parts per million, at most [`Ratio::ONE`].
+    /// Creates a ratio from parts per million, capped at [`Ratio::ONE`].
     #[must_use]
     pub const fn ppm(ppm: u32) -> Self {
         if ppm > 1_000_000 { Self::ONE } else { Self(ppm) }
     }
 
-    /// So many percent, at most 100.
+    /// Creates a ratio from a percentage, capped at 100.
     #[must_use]
     pub const fn percent(percent: u32) -> Self {
         Self::ppm(percent.saturating_mul(10_000))
     }
 
-    /// In parts per million.
+    /// Returns the ratio in parts per million.
     #[must_use]
     pub const fn as_ppm(self) -> u32 {
         self.0
     }
 
-    /// From 0 to 1, for drawing and statistics only.
+    /// Returns the ratio as a number from 0 to 1, for drawing and statistics only.
     #[must_use]
     pub fn as_f64(self) -> f64 {
         f64::from(self.0) / 1e6
     }
 
-    /// This share of a span of time, rounded down to microseconds.
+    /// Returns this fraction of a duration, rounded down to microseconds.
     #[must_use]
     pub const fn of(self, time: Time) -> Time {
         let (million, ppm) = (1_000_000, self.0 as u64);
@@ -188,14 +189,14 @@ impl Ratio {
     }
 }
 
-/// From parts per million, at most [`Ratio::ONE`].
+/// Converts from parts per million, capped at [`Ratio::ONE`].
 impl From<u64> for Ratio {
     fn from(ppm: u64) -> Self {
         u32::try_from(ppm).map_or(Self::ONE, Self::ppm)
     }
 }
 
-/// In parts per million.
+/// Converts to parts per million.
 impl From<Ratio> for u64 {
     fn from(ratio: Ratio) -> Self {
         Self::from(ratio.0)

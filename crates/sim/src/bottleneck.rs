@@ -1,44 +1,45 @@
-//! A link with bandwidth and a drop-tail queue, and losses that go by a packet's number.
+//! A bottleneck link with limited bandwidth, a drop-tail queue and packet loss.
 //!
-//! Which packets are lost depends on the seed and on their numbers alone, not on what else is drawn
-//! in the run: two transports on equal links lose the same n-th packet.
+//! The loss of a packet depends only on the seed and the packet's number, not on other random draws
+//! in the run. Two transports on equal links therefore lose the same n-th packet.
 
 use crate::{Loss, Rng};
 use machine::{NodeId, Ratio, Time};
 
-/// What a link sees of a message.
+/// The properties of a message that a bottleneck link uses.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Parcel {
-    /// Its length on the wire.
+    /// The size on the wire, in bytes.
     pub bytes: u32,
-    /// Whether the link never loses it and does not count it: the ideal retransmission of a model
-    /// in which every packet is lost at most once.
+    /// True if the packet gets no number and is exempt from random loss. This models the ideal
+    /// retransmission, where every packet is lost at most once.
     pub sure: bool,
 }
 
-/// The channel of Gilbert (1960) and Elliott (1963): two states, each with its own chance of loss,
-/// and a chance to change to the other before each packet.
+/// The loss model of Gilbert (1960) and Elliott (1963). The channel has a good and a bad state,
+/// each with its own loss probability, and may change state before each packet.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Losses {
-    /// The chance that a good state ends.
+    /// The probability of changing from the good state to the bad state.
     pub worsens: Ratio,
-    /// The chance that a bad state ends.
+    /// The probability of changing from the bad state to the good state.
     pub recovers: Ratio,
-    /// The chance of loss in the good state.
+    /// The loss probability in the good state.
     pub good: Ratio,
-    /// The chance of loss in the bad state.
+    /// The loss probability in the bad state.
     pub bad: Ratio,
 }
 
 impl Losses {
-    /// Each packet is lost with the same chance, whatever became of the others.
+    /// Returns a model that loses each packet independently with probability `loss`.
     #[must_use]
     pub const fn independent(loss: Ratio) -> Self {
         Self { worsens: Ratio::ZERO, recovers: Ratio::ONE, good: loss, bad: loss }
     }
 
-    /// The same share of packets, lost in runs of a mean length (Gilbert's channel: all is lost in
-    /// the bad state, nothing in the good one). A length below 2 is [`Losses::independent`].
+    /// Returns a model that loses `share` of all packets in bursts of mean length `length`. This is
+    /// Gilbert's channel, which loses every packet in the bad state and none in the good state. A
+    /// length below 2 gives [`LossModel::independent`].
     #[must_use]
     pub fn bursts(share: Ratio, length: u32) -> Self {
         let (lost, all) = (u64::from(share.as_ppm()), u64::from(Ratio::ONE.as_ppm()));
@@ -56,40 +57,41 @@ impl Losses {
     }
 }
 
-/// A link with bandwidth and a drop-tail queue. Its network delay is the time of flight, which comes on top.
+/// A link with limited bandwidth and a drop-tail queue. The network's delay is added as the
+/// propagation delay.
 #[derive(Clone, Debug)]
 pub struct Bottleneck<Msg> {
-    /// Its one end.
+    /// The sender.
     pub from: NodeId,
-    /// Its other end.
+    /// The receiver.
     pub to: NodeId,
-    /// What it sees of a message.
+    /// The function that extracts the packet properties from a message.
     pub parcel: fn(&Msg) -> Parcel,
-    /// Bytes a second; 0 for no limit.
+    /// The bandwidth in bytes per second, or 0 for no limit.
     pub rate: u64,
-    /// Bytes that may wait before it; a packet that finds no room is lost (drop-tail).
+    /// The queue capacity in bytes. A packet that does not fit is dropped (drop-tail).
     pub queue: u64,
-    /// What it loses by chance.
+    /// The model of random loss.
     pub losses: Losses,
-    /// The chance that a packet falls behind, and how much longer it flies then.
+    /// The probability that a packet is reordered, and the extra delay of such a packet.
     pub behind: (Ratio, Time),
-    /// The numbers of packets that it loses at somebody's wish, counted from 0.
+    /// The numbers of the packets to drop deliberately, counted from 0.
     pub drops: Vec<u32>,
 }
 
-/// What such a link is at one moment.
+/// The current state of a bottleneck link.
 #[derive(Clone)]
 pub(crate) struct Wire {
     free: Time,
     sent: u32,
     bad: bool,
     rng: Rng,
-    /// Of which packets fall behind: a stream apart, so that as many are lost as without.
+    /// The generator for reordering. It is separate so that reordering does not change the losses.
     order: Rng,
 }
 
 impl Wire {
-    /// An idle link.
+    /// Creates an idle link.
     pub fn new(seed: u64) -> Self {
         // A stream of its own, apart from that of the run.
         let rng = |salt: u64| Rng::new(seed ^ salt);
@@ -97,8 +99,8 @@ impl Wire {
         Self { free: Time::ZERO, sent: 0, bad: false, rng, order }
     }
 
-    /// Takes a packet in at `now`: how long until its last bit has left, or would have had it not
-    /// fallen behind, and why it is lost.
+    /// Accepts a packet at `now`. Returns the time until its last bit has left, including any
+    /// reordering delay, and the reason if the packet is lost.
     pub fn take<Msg>(
         &mut self,
         bottleneck: &Bottleneck<Msg>,

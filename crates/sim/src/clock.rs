@@ -1,25 +1,26 @@
-//! The clocks of processes, which are not true time.
+//! The local clocks of processes, which can differ from true time.
 
 use machine::{Reading, Time};
 
-/// A process's clock: how it differs from true time. The default is right.
+/// The error of a process's clock relative to true time. The default is a perfect clock.
 ///
-/// Its timers run by it, but for its steps: like an operating system's monotonic clock, they have its
-/// rate alone. A paused process reads nothing; when it goes on, its clock has gone on too.
+/// Timers follow the clock's rate but ignore its steps, like the monotonic clock of an operating
+/// system. The clock keeps running while its process is paused.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Clock {
-    /// How far it is ahead when the run starts, in microseconds; behind, if negative.
+    /// The offset at the start of the run, in microseconds. A positive offset is ahead of true
+    /// time.
     pub offset_us: i64,
-    /// How much too fast it runs, in parts per million; too slow, if negative.
+    /// The drift in parts per million. A clock with positive drift runs fast.
     pub rate_ppm: i32,
-    /// Corrections, in order of true time: when, and how far ahead they set it, in microseconds.
+    /// Clock steps in chronological order: the true time, and the jump forward in microseconds.
     pub steps: Vec<(Time, i64)>,
-    /// By how much it may be wrong, as its process is told. That this is so is up to who sets it.
+    /// The error bound that is reported to the process. The simulator does not enforce it.
     pub uncertainty: Time,
 }
 
 impl Clock {
-    /// What it shows at a true time; nothing before zero.
+    /// Returns the reading at true time `now`. Readings are clamped at zero.
     #[must_use]
     pub fn read(&self, now: Time) -> Reading {
         let mut time = now.as_us() as i64;
@@ -32,8 +33,8 @@ impl Clock {
         Reading { time: Time::us(time.max(0) as u64), uncertainty: self.uncertainty }
     }
 
-    /// How long a timer takes, in true time, that is to run for `span` by this clock: never less than
-    /// that, so that whoever waits for a microsecond does not wait for ever.
+    /// Returns the true duration of a timer that runs for `span` on this clock. The result is
+    /// rounded up, so that a process that waits for one microsecond makes progress.
     #[must_use]
     pub fn wait(&self, span: Time) -> Time {
         let ticks = MILLION + i64::from(self.rate_ppm);
@@ -42,8 +43,8 @@ impl Clock {
     }
 }
 
-/// How a process's clock runs since somebody set it: so many percent of its own speed from a moment on, by
-/// when it had run for so long.
+/// The speed of a process's clock after an intervention. The clock has run at `percent` of its
+/// normal speed since true time `since`, when its elapsed time was `ran`.
 #[derive(Clone, Copy)]
 pub(crate) struct Pace {
     pub percent: u16,
@@ -52,7 +53,7 @@ pub(crate) struct Pace {
 }
 
 impl Pace {
-    /// For how long it has run: true time, if nobody has touched it.
+    /// Returns the clock's elapsed time, which equals true time if its speed was never changed.
     pub fn ran(self, now: Time) -> Time {
         self.ran + (now - self.since) * u64::from(self.percent) / 100
     }

@@ -1,71 +1,72 @@
-//! What can be done to a run from outside, and how a link writes it.
+//! External interventions in a run, and their codes in links.
 
 use crate::{Cuts, MsgId};
 use machine::{NodeId, NodeSet, Time};
 use std::fmt;
 
-/// Something done to a run from outside it.
+/// An external action on a run, such as a crash or a partition.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Intervention {
-    /// `xA`: stops a process; only its disk survives.
+    /// `xA`: crashes a process. Only its disk survives.
     Crash(NodeId),
-    /// `rA`: starts it again from its disk; `wA`: from an empty one.
+    /// `rA`: restarts a process from its disk. `wA`: restarts it from an empty disk.
     Restart {
-        /// Which.
+        /// The process to restart.
         node: NodeId,
-        /// Whether its disk was lost.
+        /// True if the disk was lost.
         wiped: bool,
     },
-    /// `zA`: a process stands still; what comes for it waits.
+    /// `zA`: pauses a process. Its events wait until it resumes.
     Pause(NodeId),
-    /// `aA`: it goes on.
+    /// `aA`: resumes a paused process.
     Resume(NodeId),
-    /// `gA-80`: its clock runs at so many percent of its own speed.
+    /// `gA-80`: sets the speed of a process's clock.
     Pace {
-        /// Whose.
+        /// The process that owns the clock.
         node: NodeId,
-        /// 100: as it ran at first.
+        /// The speed as a percentage of the clock's original speed.
         percent: u16,
     },
-    /// `pAB.C`: each group, and all others together, are parted from each other.
+    /// `pAB.C`: partitions the network into these groups, plus one group of all other processes.
     Part(Vec<NodeSet>),
-    /// `oAB`: nothing from the first reaches the second.
+    /// `oAB`: blocks messages from the first process to the second.
     CutOneWay(NodeId, NodeId),
-    /// `kAB`: nothing passes between the two.
+    /// `kAB`: blocks messages between two processes in both directions.
     CutLink(NodeId, NodeId),
-    /// `mAB`: the link between the two is mended, both ways.
+    /// `mAB`: heals the link between two processes in both directions.
     Mend(NodeId, NodeId),
-    /// `h`: everything is mended.
+    /// `h`: heals all links.
     Heal,
-    /// `d4711`: a message is lost.
+    /// `d4711`: drops a message.
     Drop(MsgId),
-    /// `l4711-200`: a message is late by so many milliseconds.
+    /// `l4711-200`: delays a message. The code gives the delay in milliseconds.
     Delay {
-        /// Which.
+        /// The message to delay.
         id: MsgId,
-        /// By how long.
+        /// The extra delay.
         by: Time,
     },
-    /// `e4711`: a message arrives now.
+    /// `e4711`: delivers a message immediately.
     Deliver(MsgId),
-    /// `ic1-3`: a process is asked for something, by its machine's code.
+    /// `ic1-3`: sends a command to a process.
     Command {
-        /// Who is asked.
+        /// The process that receives the command.
         node: NodeId,
-        /// The machine's code.
+        /// The command code, which the machine defines.
         code: u32,
     },
 }
 
 impl Intervention {
-    /// Whether it is about what is cut.
+    /// Returns true if this intervention blocks or heals links.
     #[must_use]
     pub fn rewires(&self) -> bool {
         use Intervention::{CutLink, CutOneWay, Heal, Mend, Part};
         matches!(self, Part(_) | CutOneWay(..) | CutLink(..) | Mend(..) | Heal)
     }
 
-    /// Changes the cuts as this intervention says; a side of a partition takes its guests along.
+    /// Applies this intervention to the blocked links. Each side of a partition includes the
+    /// processes that are colocated with its members.
     pub(crate) fn rewire(&self, cuts: &mut Cuts, with_guests: impl Fn(NodeSet) -> NodeSet) {
         match self {
             Self::Part(groups) => groups.iter().for_each(|&group| cuts.part(with_guests(group))),
@@ -84,36 +85,36 @@ impl Intervention {
     }
 }
 
-/// An intervention at its moment: `xA@2.5`.
+/// An intervention with its time, written as `xA@2.5`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Input {
-    /// When.
+    /// The time of the intervention.
     pub at: Time,
-    /// What.
+    /// The intervention.
     pub what: Intervention,
 }
 
-/// How processes are named in a system of so many servers: `A`, `B`, ..., then clients `c1`, `c2`, ...
+/// The naming scheme of a system's processes: servers `A`, `B`, ..., then clients `c1`, `c2`, ...
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Names {
-    /// How many processes are servers.
+    /// The number of servers.
     pub servers: u8,
-    /// How many there are in all.
+    /// The total number of processes.
     pub nodes: u8,
 }
 
-/// Why a code was not understood.
+/// An error in an intervention code.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum BadCode {
-    /// No intervention is written like this.
+    /// The code is not a valid intervention.
     Unreadable(String),
-    /// There is no such process in this system.
+    /// The code names a process that does not exist.
     NoSuchProcess(String),
-    /// It has no time, or one that is none.
+    /// The time is missing or invalid.
     NoTime(String),
-    /// Only servers lose disks.
+    /// The code wipes the disk of a client. Only servers can lose their disks.
     WrongProcess(String),
-    /// So many are left out.
+    /// The number of interventions that were ignored because they exceed [`INPUTS_MAX`].
     TooMany(usize),
 }
 
@@ -129,11 +130,11 @@ impl fmt::Display for BadCode {
     }
 }
 
-/// The most interventions one link may hold.
+/// The maximum number of interventions in one link.
 pub const INPUTS_MAX: usize = 1_000;
 
 impl Names {
-    /// A process's name.
+    /// Returns the name of a process.
     #[must_use]
     pub fn name(self, node: NodeId) -> String {
         if node.0 < self.servers {
@@ -143,7 +144,7 @@ impl Names {
         }
     }
 
-    /// An intervention's code.
+    /// Returns the code of an intervention.
     #[must_use]
     pub fn write(self, what: &Intervention) -> String {
         let name = |node: &NodeId| self.name(*node);
@@ -170,10 +171,10 @@ impl Names {
         }
     }
 
-    /// Reads an intervention's code.
+    /// Parses an intervention code.
     ///
     /// # Errors
-    /// The code is unreadable, or names a process that is not there.
+    /// Fails if the code is invalid, names an unknown process, or wipes a client's disk.
     pub fn read(self, code: &str) -> Result<Intervention, BadCode> {
         let bad = || BadCode::Unreadable(code.to_owned());
         let mut letters = code.chars();
@@ -223,14 +224,15 @@ impl Names {
         })
     }
 
-    /// Writes a link's `ev`.
+    /// Formats `inputs` as the value of a link's `ev` key.
     #[must_use]
     pub fn write_inputs(self, inputs: &[Input]) -> String {
         let one = |input: &Input| format!("{}@{}", self.write(&input.what), input.at);
         inputs.iter().map(one).collect::<Vec<_>>().join(",")
     }
 
-    /// Reads a link's `ev`: what could be read, in order of time, and what could not.
+    /// Parses the value of a link's `ev` key. Returns the valid inputs in chronological order, and
+    /// the errors.
     #[must_use]
     pub fn read_inputs(self, text: &str) -> (Vec<Input>, Vec<BadCode>) {
         let (mut inputs, mut bad) = (Vec::new(), Vec::new());

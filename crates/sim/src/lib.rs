@@ -1,7 +1,8 @@
-//! Runs any machine in virtual time over a modelled network, and lets time be travelled.
+//! A deterministic discrete-event simulator. It runs any machine in virtual time over a modelled
+//! network, and can seek to any point of a run.
 //!
-//! It draws every delay and every loss from one seeded generator, and so gives the same run for the
-//! same seed and the same interventions everywhere. It knows no protocol and judges nothing.
+//! Every delay and loss is drawn from seeded generators, so the same seed and interventions give
+//! the same run on every platform. The crate knows no specific protocol and checks no properties.
 
 mod timeline;
 mod trail;

@@ -1,39 +1,39 @@
-//! What a message meets on its way: delay, loss, duplication, cuts.
+//! The network model: delay, loss, duplication and partitions.
 
 use crate::Rng;
 use machine::{NodeId, NodeSet, Ratio, Time};
 use std::ops::Range;
 
-/// How long a message takes one way.
+/// The distribution of a message's one-way delay.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Delay {
-    /// Always the same.
+    /// A constant delay.
     Fixed(Time),
-    /// Anything between two bounds, equally likely.
+    /// A uniform distribution between two bounds.
     Uniform(Time, Time),
-    /// A floor, and an exponentially distributed wait above it.
+    /// A minimum delay plus an exponentially distributed wait.
     Exponential {
-        /// No message is faster.
+        /// The minimum delay.
         floor: Time,
-        /// The mean wait above the floor.
+        /// The mean of the wait.
         mean: Time,
     },
-    /// A floor, and a log-normally distributed wait above it.
+    /// A minimum delay plus a log-normally distributed wait.
     LogNormal {
-        /// No message is faster.
+        /// The minimum delay.
         floor: Time,
-        /// The median wait above the floor.
+        /// The median of the wait.
         median: Time,
         /// Standard deviation of the wait's logarithm, in thousandths.
         sigma_milli: u32,
     },
 }
 
-/// A drawn delay is never longer: a run has an end.
+/// The upper bound on a drawn delay.
 const DELAY_MAX: Time = Time::s(3_600);
 
 impl Delay {
-    /// One delay. Later messages may overtake earlier ones: that is what reorders.
+    /// Draws one delay. Messages are reordered when a later message draws a short enough delay.
     pub fn draw(&self, rng: &mut Rng) -> Time {
         let drawn = match *self {
             Self::Fixed(time) => time,
@@ -46,7 +46,7 @@ impl Delay {
         drawn.min(DELAY_MAX)
     }
 
-    /// The mean of its draws; the median where they are log-normal.
+    /// Returns the mean delay, or the median for a log-normal distribution.
     #[must_use]
     pub fn typical(&self) -> Time {
         match *self {
@@ -58,47 +58,49 @@ impl Delay {
     }
 }
 
-/// The network of a run, apart from what is cut at the moment.
+/// The network configuration of a run. The current partitions are in [`BlockedLinks`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Network {
-    /// The kinds of link there are; not empty.
+    /// The delay distribution of each kind of link. The list must not be empty.
     pub delays: Vec<Delay>,
-    /// The kind of each link, `from * nodes + to`; empty if all are of the first kind.
+    /// The kind of each link, indexed by `from * nodes + to`. If empty, all links are of the first
+    /// kind.
     pub kinds: Vec<u8>,
-    /// The chance that a message is lost.
+    /// The probability that a message is lost.
     pub loss: Ratio,
-    /// The chance that it arrives twice.
+    /// The probability that a message is duplicated.
     pub duplication: Ratio,
-    /// A time before all that holds, if there is one.
+    /// An optional initial period in which the delays above do not apply.
     pub unstable: Option<Unstable>,
-    /// Times of trouble on some links; of several at once the first counts.
+    /// Periods of faults on some links. Where several are active, the first one applies.
     pub fault_windows: Vec<FaultWindow>,
 }
 
-/// A time of trouble on some links: their delay and loss take the place of the network's.
+/// A period in which some links have their own delay and loss instead of the network's.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FaultWindow {
-    /// Its beginning and its end.
+    /// The start and end of the period.
     pub span: Range<Time>,
-    /// To whom the links lead that it is on, by sender: each direction by itself.
+    /// The affected links, as a set of receivers for each sender. Each direction is listed
+    /// separately.
     pub links: Vec<NodeSet>,
-    /// How long a message takes.
+    /// The delay on the affected links.
     pub delay: Delay,
-    /// The chance that it is lost.
+    /// The loss probability on the affected links.
     pub loss: Ratio,
-    /// If it comes and goes: every so long it is there for so long.
+    /// For a flapping fault, the length of one cycle and the duration of the fault in each cycle.
     pub flaps: Option<(Time, Time)>,
 }
 
 impl FaultWindow {
-    /// Whether it is on the link `from` -> `to`, be it there at the moment or not.
+    /// Returns true if the window includes the link `from` -> `to` at `now`, ignoring flapping.
     #[must_use]
     pub fn covers(&self, (from, to): (NodeId, NodeId), now: Time) -> bool {
         let on = self.links.get(from.index()).is_some_and(|links| links.contains(to));
         on && self.span.contains(&now)
     }
 
-    /// Whether it is there at the moment.
+    /// Returns true if the fault affects `link` at `now`, taking flapping into account.
     #[must_use]
     pub fn holds(&self, link: (NodeId, NodeId), now: Time) -> bool {
         let there = self.flaps.is_none_or(|(period, bad)| {
@@ -108,18 +110,19 @@ impl FaultWindow {
     }
 }
 
-/// The time before a network is on time: partial synchrony (Dwork, Lynch and Stockmeyer 1988).
+/// The period before the network stabilizes, as in partial synchrony (Dwork, Lynch and Stockmeyer
+/// 1988).
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Unstable {
-    /// Its end, the global stabilization time.
+    /// The end of the period, which is the global stabilization time.
     pub until: Time,
-    /// How long messages take that are sent before it, though none is later than one that is sent at
-    /// its end.
+    /// The delay of messages sent during the period. No such message arrives later than it would if
+    /// it were sent at the end of the period.
     pub delay: Delay,
 }
 
 impl Network {
-    /// All links alike, nothing lost, nothing doubled.
+    /// Returns a network with the same delay on all links, and no loss or duplication.
     #[must_use]
     pub fn uniform(delay: Delay) -> Self {
         Self {
@@ -132,19 +135,19 @@ impl Network {
         }
     }
 
-    /// The trouble on a link at a moment.
+    /// Returns the fault window that is active on `link` at `now`.
     #[must_use]
     pub fn fault(&self, link: (NodeId, NodeId), now: Time) -> Option<&FaultWindow> {
         self.fault_windows.iter().find(|fault| fault.holds(link, now))
     }
 
-    /// The chance that a message is lost that is sent `now`.
+    /// Returns the loss probability of a message sent on `link` at `now`.
     #[must_use]
     pub fn loss(&self, link: (NodeId, NodeId), now: Time) -> Ratio {
         self.fault(link, now).map_or(self.loss, |fault| fault.loss)
     }
 
-    /// How long a message takes that is sent `now` from one to the other of `nodes` processes.
+    /// Draws the delay of a message sent at `now` in a system of `nodes` processes.
     pub fn draw(
         &self,
         (from, to): (NodeId, NodeId),
@@ -162,7 +165,7 @@ impl Network {
         }
     }
 
-    /// The delay of the link `from` -> `to` among `nodes` processes.
+    /// Returns the delay distribution of the link `from` -> `to` in a system of `nodes` processes.
     #[must_use]
     pub fn delay(&self, from: NodeId, to: NodeId, nodes: usize) -> &Delay {
         let kind = self.kinds.get(from.index() * nodes + to.index()).copied().unwrap_or(0);
@@ -170,47 +173,47 @@ impl Network {
     }
 }
 
-/// Why a message was lost.
+/// The reason why a message was lost.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Loss {
-    /// By the network's own chance.
+    /// The network lost it at random.
     Chance,
-    /// Its link was cut.
+    /// The link was blocked.
     Cut,
-    /// Its receiver was down.
+    /// The receiver was down.
     Down,
-    /// Somebody dropped it.
+    /// An intervention or a bottleneck's drop list dropped it.
     Dropped,
-    /// More messages were in flight than the run allows.
+    /// The run's limit on messages in flight, or on a paused process's backlog, was reached.
     Full,
-    /// The queue before its link was full.
+    /// The queue of its bottleneck link was full.
     Queue,
 }
 
-/// Which links are cut, each direction by itself.
+/// The set of blocked links. Each direction is blocked separately.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Cuts(Vec<NodeSet>);
 
 impl Cuts {
-    /// Nothing cut among so many processes.
+    /// Returns a fully connected network of `nodes` processes.
     #[must_use]
     pub fn none(nodes: usize) -> Self {
         Self(vec![NodeSet::default(); nodes])
     }
 
-    /// Whether messages from `from` to `to` are stopped.
+    /// Returns true if messages from `from` to `to` are blocked.
     #[must_use]
     pub fn cut(&self, from: NodeId, to: NodeId) -> bool {
         self.0[from.index()].contains(to)
     }
 
-    /// Whether any link is cut.
+    /// Returns true if any link is blocked.
     #[must_use]
     pub fn any(&self) -> bool {
         self.0.iter().any(|stopped| !stopped.is_empty())
     }
 
-    /// Cuts `from` -> `to`.
+    /// Blocks the link `from` -> `to`.
     pub fn add(&mut self, from: NodeId, to: NodeId) {
         if from != to {
             debug_assert!(to.index() < self.0.len(), "{to} is not in the system");
@@ -218,19 +221,19 @@ impl Cuts {
         }
     }
 
-    /// Mends `from` -> `to`.
+    /// Unblocks the link `from` -> `to`.
     pub fn mend(&mut self, from: NodeId, to: NodeId) {
         self.0[from.index()].remove(to);
         debug_assert!(!self.cut(from, to));
     }
 
-    /// Mends everything.
+    /// Unblocks all links.
     pub fn heal(&mut self) {
         self.0.fill(NodeSet::default());
         debug_assert!(!self.any());
     }
 
-    /// Cuts every link between `side` and the others, both ways.
+    /// Blocks every link between `side` and the other processes, in both directions.
     pub fn part(&mut self, side: NodeSet) {
         let others = NodeSet::first(self.0.len()).minus(side);
         for (from, stopped) in self.0.iter_mut().enumerate() {
@@ -240,8 +243,8 @@ impl Cuts {
         }
     }
 
-    /// The connected components of the links that work both ways, each of the processes among
-    /// `of`, in order of their first member.
+    /// Returns the connected components of the processes in `of`, ordered by their first member.
+    /// Only links that work in both directions count.
     #[must_use]
     pub fn components(&self, of: NodeSet) -> Vec<NodeSet> {
         let mut rest = of;

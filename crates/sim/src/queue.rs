@@ -1,45 +1,45 @@
-//! What is still to come: messages in flight in a slab, and the order in which things are due.
+//! The event queue: a slab of messages in flight and a heap of pending events.
 //!
-//! Measured: a binary heap of 16-byte keys over a slab delivers about twice as many messages a
-//! second as an ordered map, and the slab lists the messages in flight for drawing.
+//! In measurements, a binary heap of 16-byte keys over a slab delivers about twice as many messages
+//! per second as an ordered map. The slab also lists the messages in flight for drawing.
 
 use machine::{NodeId, Time};
 use std::cmp::Reverse;
 use std::collections::BinaryHeap;
 
-/// The number of a message within its run, in order of sending.
+/// The id of a message within its run. Ids increase in the order of sending.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct MsgId(pub u32);
 
 /// An in-flight message.
 #[derive(Clone, Debug)]
 pub struct Flight<Msg> {
-    /// Its number.
+    /// The message id.
     pub id: MsgId,
-    /// Who sent it.
+    /// The sender.
     pub from: NodeId,
-    /// Whom to.
+    /// The receiver.
     pub to: NodeId,
-    /// When.
+    /// The send time.
     pub sent: Time,
-    /// When it arrives, or dies.
+    /// The time of arrival or loss.
     pub due: Time,
-    /// Why it will not arrive, if that is settled already.
+    /// The reason why the message will be lost, if that was decided when it was sent.
     pub doomed: Option<crate::Loss>,
-    /// What it says.
+    /// The payload.
     pub msg: Msg,
 }
 
-/// What is due: an index whose meaning depends on its kind.
+/// A pending event in the queue.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Due {
-    /// A message, at its place in the slab.
+    /// A message, identified by its slot in the slab.
     Message(u32),
-    /// A timer: the process, and the timer's place there.
+    /// A timer, identified by its process and its index in that process's timers.
     Timer(NodeId, u16),
     /// The next random crash.
     Crash,
-    /// The end of a random crash of this process.
+    /// The restart of this process after a random crash.
     Repair(NodeId),
 }
 
@@ -66,10 +66,10 @@ impl Due {
     }
 }
 
-/// A moment, and the order within it.
+/// The sort key of an event: its time, and a sequence number that breaks ties.
 pub(crate) type Turn = (Time, u32);
 
-/// The queue.
+/// The priority queue of pending events.
 #[derive(Clone)]
 pub(crate) struct Queue<Msg> {
     heap: BinaryHeap<Reverse<(Time, u64)>>,
@@ -82,18 +82,18 @@ impl<Msg> Queue<Msg> {
         Self { heap: BinaryHeap::new(), slab: Vec::new(), free: Vec::new() }
     }
 
-    /// Puts something in its turn; no two things have the same turn.
+    /// Schedules an entry. No two entries may have the same key.
     pub(crate) fn push(&mut self, (time, order): Turn, due: Due) {
         debug_assert_eq!(Due::unpack(due.pack()), due, "what is due fits into its bits");
         self.heap.push(Reverse((time, u64::from(order) << 32 | u64::from(due.pack()))));
     }
 
-    /// When the next thing is due.
+    /// Returns the time of the next entry, or `Time::MAX` if the queue is empty.
     pub(crate) fn next_time(&self) -> Time {
         self.heap.peek().map_or(Time::MAX, |next| next.0.0)
     }
 
-    /// Takes the next thing out.
+    /// Removes and returns the next entry.
     pub(crate) fn pop(&mut self) -> Option<(Turn, Due)> {
         let Reverse((time, packed)) = self.heap.pop()?;
         debug_assert!(time <= self.next_time(), "things come up in the order of time");
@@ -114,7 +114,7 @@ impl<Msg> Queue<Msg> {
         self.push(turn, Due::Message(slot));
     }
 
-    /// Takes a message out of flight; none if it has gone, or is due at another time now.
+    /// Removes the message in `slot`. Returns `None` if it was already removed or rescheduled.
     pub(crate) fn land(&mut self, slot: u32, (time, order): Turn) -> Option<Flight<Msg>> {
         let place = &mut self.slab[slot as usize];
         if !place.as_ref().is_some_and(|flight| flight.due == time && flight.id.0 == order) {
@@ -126,7 +126,7 @@ impl<Msg> Queue<Msg> {
         flight
     }
 
-    /// Moves a message in flight to another time; false if there is none of that number.
+    /// Changes the arrival time of a message. Returns false if the message is not in flight.
     pub(crate) fn reschedule(&mut self, id: MsgId, due: impl FnOnce(&Flight<Msg>) -> Time) -> bool {
         let in_flight = self.in_flight();
         let of_id = |place: &Option<Flight<Msg>>| place.as_ref().is_some_and(|f| f.id == id);
@@ -144,7 +144,7 @@ impl<Msg> Queue<Msg> {
         true
     }
 
-    /// Takes the message of that number out of flight.
+    /// Removes the message with this id.
     pub(crate) fn remove(&mut self, id: MsgId) -> Option<Flight<Msg>> {
         let of_id = |place: &Option<Flight<Msg>>| place.as_ref().is_some_and(|f| f.id == id);
         let slot = self.slab.iter().position(of_id)?;
@@ -153,12 +153,12 @@ impl<Msg> Queue<Msg> {
         self.slab[slot].take()
     }
 
-    /// How many messages are in flight.
+    /// Returns the number of messages in flight.
     pub(crate) fn in_flight(&self) -> usize {
         self.slab.len() - self.free.len()
     }
 
-    /// The messages in flight, in no particular order.
+    /// Iterates over the messages in flight, in no particular order.
     pub(crate) fn flights(&self) -> impl Iterator<Item = &Flight<Msg>> {
         self.slab.iter().flatten()
     }

@@ -1,27 +1,29 @@
-//! Seeded draws, through integer samplers of our own so that they never change with a library.
+//! Seeded random numbers. The samplers are implemented here so that a library update cannot change
+//! a run.
 
 use machine::{Ratio, Time};
 use rand_core::{Rng as _, SeedableRng as _};
 use rand_pcg::Pcg32;
 use std::ops::RangeInclusive;
 
-/// The one source of chance in a run.
+/// The seeded random number generator of a run.
 #[derive(Clone, Debug)]
 pub struct Rng(Pcg32);
 
 impl Rng {
-    /// The generator of a seed.
+    /// Creates a generator from a seed.
     #[must_use]
     pub fn new(seed: u64) -> Self {
         Self(Pcg32::seed_from_u64(seed))
     }
 
-    /// Uniform over 64 bits.
+    /// Draws 64 uniformly distributed bits.
     pub fn bits(&mut self) -> u64 {
         u64::from(self.0.next_u32()) << 32 | u64::from(self.0.next_u32())
     }
 
-    /// Uniform below `of`, which is at least 1. (Lemire 2019, without division on the usual path.)
+    /// Draws a uniform integer below `of`, which must be at least 1. The method (Lemire 2019) needs
+    /// no division in the common case.
     pub fn below(&mut self, of: u32) -> u32 {
         debug_assert!(of > 0);
         let mut wide = u64::from(self.0.next_u32()) * u64::from(of);
@@ -34,7 +36,7 @@ impl Rng {
         (wide >> 32) as u32
     }
 
-    /// Uniform in `range`, both ends included; an empty range gives its start.
+    /// Draws a uniform time from an inclusive range. Returns the start if the range is empty.
     pub fn time(&mut self, range: &RangeInclusive<Time>) -> Time {
         let (start, end) = (range.start().as_us(), range.end().as_us());
         let width = end.saturating_sub(start).min(u64::from(u32::MAX) - 1) as u32;
@@ -46,7 +48,7 @@ impl Rng {
         drawn
     }
 
-    /// True with the given chance. Certainties draw nothing.
+    /// Returns true with the given probability. Probabilities 0 and 1 do not advance the generator.
     pub fn chance(&mut self, chance: Ratio) -> bool {
         match chance {
             Ratio::ZERO => false,
@@ -62,13 +64,13 @@ impl Rng {
         unit
     }
 
-    /// Exponentially distributed with the given mean.
+    /// Draws an exponentially distributed duration with the given mean.
     pub fn exponential(&mut self, mean: Time) -> Time {
         Time::us((-libm::log(self.unit()) * mean.as_us() as f64) as u64)
     }
 
-    /// Log-normally distributed with the given median; `sigma_milli` is the standard deviation of
-    /// the logarithm, in thousandths. (Box and Muller 1958.)
+    /// Draws a log-normally distributed duration with the given median (Box and Muller 1958).
+    /// `sigma_milli` is the standard deviation of the logarithm, in thousandths.
     pub fn log_normal(&mut self, median: Time, sigma_milli: u32) -> Time {
         let radius = (-2.0 * libm::log(self.unit())).sqrt();
         let normal = radius * cos_of_turn(self.unit());

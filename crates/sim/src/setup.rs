@@ -1,39 +1,41 @@
-//! All that a run is made from.
+//! The configuration of a run.
 
 use crate::{Bottleneck, Clock, Input, Intervention, Network, World};
 use machine::{Effects, Machine, NodeId, NodeSet, Reading, Time};
 use std::ops::RangeInclusive;
 
-/// All that a run is made from: equal set-ups give equal runs.
+/// The complete configuration of a run. Equal configurations give equal runs.
 #[derive(Clone)]
 pub struct Setup<M: Machine> {
     /// The protocol.
     pub machine: M,
-    /// How many processes, at most [`machine::NODES_MAX`].
+    /// The number of processes, at most [`machine::NODES_MAX`].
     pub nodes: usize,
-    /// For each process the one whose side of a partition it is always on; empty if each is on its
-    /// own. (A client stays with its home replica.)
+    /// For each process, the process that it is colocated with. A partition never separates the
+    /// two, so a client stays with its home replica. The list is empty if no processes are
+    /// colocated.
     pub places: Vec<NodeId>,
-    /// The seed of every draw.
+    /// The seed of all random draws.
     pub seed: u64,
     /// The network.
     pub network: Network,
-    /// The links with bandwidth and a queue, each at most once; the others take any number of messages.
+    /// The links with limited bandwidth and a queue, each listed at most once. All other links have
+    /// unlimited bandwidth.
     pub bottlenecks: Vec<Bottleneck<M::Msg>>,
-    /// The clock of each process; those after the last are right.
+    /// The clock of each process. Processes beyond the end of the list have perfect clocks.
     pub clocks: Vec<Clock>,
     /// Random crashes.
     pub crashes: Option<Crashes>,
-    /// What happens anyway, in order of time.
+    /// The scenario's own interventions, in chronological order.
     pub plan: Vec<Planned<M>>,
-    /// What the reader does, in order of time.
+    /// The reader's interventions, in chronological order.
     pub inputs: Vec<Input>,
-    /// How far a run may go.
+    /// The resource limits of the run.
     pub limits: Limits,
 }
 
 impl<M: Machine> Setup<M> {
-    /// A run of `nodes` processes without faults.
+    /// Creates the configuration of a run of `nodes` processes without faults.
     pub fn new(machine: M, nodes: usize, seed: u64, network: Network) -> Self {
         assert!((1..=machine::NODES_MAX).contains(&nodes), "1 to 128 processes, not {nodes}");
         Self {
@@ -51,56 +53,57 @@ impl<M: Machine> Setup<M> {
         }
     }
 
-    /// What a process's clock shows at a true time.
+    /// Returns the reading of a process's clock at true time `now`.
     pub fn read_clock(&self, node: NodeId, now: Time) -> Reading {
         let right = Reading { time: now, uncertainty: Time::ZERO };
         self.clocks.get(node.index()).map_or(right, |clock| clock.read(now))
     }
 
-    /// Shows a process's clock to the machine, if that reads it.
+    /// Stores a process's clock reading in `effects` if the machine reads clocks.
     pub(crate) fn show_clock(&self, node: NodeId, now: Time, effects: &mut Effects<M>) {
         if M::READS_CLOCK {
             effects.set_clock(self.read_clock(node, now));
         }
     }
 
-    /// `servers`, and all who are always on their side.
+    /// Returns `servers` together with all processes that are colocated with them.
     pub fn with_guests(&self, servers: NodeSet) -> NodeSet {
         let guests = self.places.iter().enumerate().filter(|(_, place)| servers.contains(**place));
         servers.union(guests.map(|(guest, _)| NodeId(guest as u8)).collect())
     }
 }
 
-/// Crashes at random moments: a Poisson process over those that may crash.
+/// Random crashes, which arrive as a Poisson process.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Crashes {
-    /// Who may crash.
+    /// The processes that may crash.
     pub among: NodeSet,
-    /// Mean time between two crashes of the whole system.
+    /// The mean time between two crashes anywhere in the system.
     pub every: Time,
-    /// How long a crashed process stays down.
+    /// The range from which the downtime of a crashed process is drawn.
     pub down: RangeInclusive<Time>,
 }
 
-/// An intervention that is part of the set-up.
+/// An intervention that is part of the configuration.
 #[derive(Clone)]
 pub struct Planned<M: Machine> {
-    /// When.
+    /// The time of the intervention.
     pub at: Time,
-    /// What, decided by what is seen then (who leads, say).
+    /// The function that picks the interventions from the state at that time, for example to crash
+    /// the current leader.
     pub what: fn(&World<M>, &Setup<M>) -> Vec<Intervention>,
 }
 
-/// Every run is bounded.
+/// The resource limits of a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Limits {
-    /// Messages in flight; those beyond are lost, and said to be.
+    /// The maximum number of messages in flight. Further messages are dropped and reported as lost.
     pub in_flight: usize,
-    /// Messages held for a paused process; those beyond are lost.
+    /// The maximum number of messages held for a paused process. Further messages are lost.
     pub backlog: usize,
-    /// Events in a whole run; time stands still there.
+    /// The maximum number of events in a run. Virtual time stops at this limit.
     pub events: u64,
-    /// What a timeline's checkpoints may weigh together, in messages of about 100 bytes.
+    /// The memory budget for all checkpoints of a timeline, in messages of about 100 bytes.
     pub checkpoints: usize,
 }
 

@@ -1,30 +1,29 @@
-//! A whole run, computed ahead, and a playhead that moves over it.
+//! A run that is computed ahead, with a playhead that can seek to any time.
 //!
-//! The run is an input log and a checkpoint every few thousand events; any moment is the checkpoint
-//! before it, run on. Nothing else is stored per event.
+//! A timeline stores the inputs and a checkpoint every few thousand events. It reconstructs any
+//! state by replaying from the preceding checkpoint, so it stores nothing per event.
 
 use crate::{Happening, Input, Intervention, Observer, Setup, Trail, World};
 use machine::{Machine, Time};
 
-/// Events between two checkpoints: what a seek replays at most, and what a checkpoint's memory is
-/// spread over.
+/// The number of events between two checkpoints. It trades the cost of a seek against memory.
 const CHECKPOINT_EVERY: u64 = 5_120;
 
-/// Somebody who writes down what a run does, and can go back to an earlier page.
+/// An observer that records a run and can rewind its record.
 pub trait Recorder<M: Machine>: Observer<M> {
-    /// A place in the record, small and cheap to take.
+    /// A position in the record. It should be small and cheap to create.
     type Page: Clone;
-    /// Where the record stands.
+    /// Returns the current position in the record.
     fn page(&self) -> Self::Page;
-    /// Forgets all that was written after `page`.
+    /// Discards everything that was recorded after the given position.
     fn turn_back(&mut self, page: &Self::Page);
-    /// Whether it has no room for more: the run is stopped there.
+    /// Returns true if the record is full, which stops the run.
     fn is_full(&self) -> bool {
         false
     }
 }
 
-/// Nobody writes.
+/// A recorder that records nothing.
 impl<M: Machine> Recorder<M> for () {
     type Page = ();
     fn page(&self) {}
@@ -36,7 +35,7 @@ struct Checkpoint<M: Machine, Page> {
     page: Page,
 }
 
-/// Looks out for an event, and leaves a trail where there is to be one.
+/// An observer that watches for a matching event, and optionally updates a trail.
 struct Look<'a, M: Machine> {
     seen: fn(&Happening<'_, M>) -> bool,
     found: bool,
@@ -52,22 +51,22 @@ impl<M: Machine> Observer<M> for Look<'_, M> {
     }
 }
 
-/// A run with a frontier, up to which it is computed and recorded, and a playhead.
+/// A run with a frontier and a playhead. The run is computed and recorded up to the frontier.
 pub struct Timeline<M: Machine, R: Recorder<M>> {
     setup: Setup<M>,
     end: Time,
     checkpoints: Vec<Checkpoint<M, R::Page>>,
     checkpoint_every: u64,
     frontier: World<M>,
-    /// What was recorded up to the frontier.
+    /// The record up to the frontier.
     record: R,
     playhead: World<M>,
     trail: Trail<M::Msg>,
 }
 
 impl<M: Machine, R: Recorder<M>> Timeline<M, R> {
-    /// The run of `setup` until `end`, nothing of it computed yet; the trail behind the playhead
-    /// is `trail` long.
+    /// Creates the timeline of `setup` until `end`, without computing any event. `trail` is the
+    /// duration of the trail behind the playhead.
     pub fn new(setup: Setup<M>, end: Time, trail: Time, mut record: R) -> Self {
         let page = record.page();
         let world = World::new(&setup, &mut record);
@@ -84,47 +83,47 @@ impl<M: Machine, R: Recorder<M>> Timeline<M, R> {
         }
     }
 
-    /// What it is made from.
+    /// Returns the configuration of the run.
     pub fn setup(&self) -> &Setup<M> {
         &self.setup
     }
 
-    /// Where it ends.
+    /// Returns the end time of the run.
     pub fn end(&self) -> Time {
         self.end
     }
 
-    /// How far it is computed.
+    /// Returns the time up to which the run is computed.
     pub fn computed(&self) -> Time {
         self.frontier.now()
     }
 
-    /// How many events that took.
+    /// Returns the number of events computed so far.
     pub fn events(&self) -> u64 {
         self.frontier.events()
     }
 
-    /// The world at the end of what is computed.
+    /// Returns the world at the frontier.
     pub fn frontier(&self) -> &World<M> {
         &self.frontier
     }
 
-    /// What was recorded up to there.
+    /// Returns the record up to the frontier.
     pub fn record(&self) -> &R {
         &self.record
     }
 
-    /// The world at the playhead.
+    /// Returns the world at the playhead.
     pub fn playhead(&self) -> &World<M> {
         &self.playhead
     }
 
-    /// The messages that ended shortly before the playhead.
+    /// Returns the messages that arrived or were lost shortly before the playhead.
     pub fn trail(&self) -> &Trail<M::Msg> {
         &self.trail
     }
 
-    /// Computes on for so many events; false when the run is complete.
+    /// Computes up to `events` more events. Returns false when the run is complete.
     pub fn work(&mut self, events: u32) -> bool {
         for _ in 0..events {
             if self.record.is_full() || !self.frontier.next(&self.setup, self.end, &mut self.record)
@@ -160,12 +159,12 @@ impl<M: Machine, R: Recorder<M>> Timeline<M, R> {
         debug_assert_eq!(self.checkpoints[0].world.events(), 0, "the start is never thinned out");
     }
 
-    /// Whether the run was stopped by its limit of events, or by that of its record.
+    /// Returns true if the run was stopped by its event limit or by a full record.
     pub fn exhausted(&self) -> bool {
         self.record.is_full() || self.frontier.exhausted(&self.setup)
     }
 
-    /// Moves the playhead to `to`, or as far as the run is computed.
+    /// Moves the playhead to `to`, or to the frontier if that is earlier.
     pub fn seek(&mut self, to: Time) {
         let to = to.min(self.computed());
         let back = to.saturating_sub(self.trail.span());
@@ -178,8 +177,8 @@ impl<M: Machine, R: Recorder<M>> Timeline<M, R> {
         debug_assert!(self.playhead.now() <= self.computed(), "the playhead is past the frontier");
     }
 
-    /// Moves the playhead to just after event number `event` of the run, or as far as it is
-    /// computed.
+    /// Moves the playhead to just after event number `event`, or to the frontier if that is
+    /// earlier.
     pub fn seek_event(&mut self, event: u64) {
         let event = event.min(self.events());
         if self.playhead.events() > event {
@@ -195,8 +194,8 @@ impl<M: Machine, R: Recorder<M>> Timeline<M, R> {
         debug_assert!(self.playhead.events() <= event, "event {event} was passed");
     }
 
-    /// Moves the playhead to just after the next event that is `seen`, or else as far as the run is
-    /// computed.
+    /// Moves the playhead to just after the next event that matches `seen`, or else to the
+    /// frontier.
     pub fn step_on(&mut self, seen: fn(&Happening<'_, M>) -> bool) {
         let mut look = Look { seen, found: false, trail: Some(&mut self.trail) };
         while !look.found && self.playhead.next(&self.setup, self.frontier.now(), &mut look) {}
@@ -206,7 +205,8 @@ impl<M: Machine, R: Recorder<M>> Timeline<M, R> {
         );
     }
 
-    /// Moves the playhead back to just after the event before that is `seen`, or else to the start.
+    /// Moves the playhead to just after the previous event that matches `seen`, or else to the
+    /// start.
     pub fn step_back(&mut self, seen: fn(&Happening<'_, M>) -> bool) {
         let mut before = self.playhead.events();
         let points = self.checkpoints.partition_point(|point| point.world.events() < before);
@@ -235,8 +235,8 @@ impl<M: Machine, R: Recorder<M>> Timeline<M, R> {
         self.trail.clear();
     }
 
-    /// Intervenes at the playhead, after all that happens at that moment; the future is to be
-    /// computed anew.
+    /// Adds an intervention at the playhead, after all other events at that time. The rest of the
+    /// run must then be recomputed.
     pub fn intervene(&mut self, what: Intervention) {
         let at = self.playhead.now();
         let index = self.setup.inputs.partition_point(|input| input.at <= at);
@@ -245,8 +245,8 @@ impl<M: Machine, R: Recorder<M>> Timeline<M, R> {
         self.rerun_from(at);
     }
 
-    /// Takes input number `index` back; what came after it is to be computed anew, and the
-    /// playhead is there at the latest.
+    /// Removes input number `index`. The run must then be recomputed from the time of that input,
+    /// and a later playhead moves back to that time.
     pub fn forget(&mut self, index: usize) {
         if index < self.setup.inputs.len() {
             let input = self.setup.inputs.remove(index);
@@ -285,7 +285,7 @@ impl<M: Machine, R: Recorder<M>> Timeline<M, R> {
         self.playhead.run(&self.setup, to, &mut self.trail);
     }
 
-    /// Runs from the start to what is computed under other eyes, for a complete trace.
+    /// Replays the run from the start to the frontier with another observer, for a complete trace.
     pub fn replay(&self, watch: &mut dyn Observer<M>) {
         World::new(&self.setup, watch).run(&self.setup, self.computed(), watch);
     }

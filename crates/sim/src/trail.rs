@@ -1,57 +1,57 @@
-//! What a space-time diagram draws: the messages and events of a window of time.
+//! The messages of a recent time window, for drawing space-time diagrams.
 
 use crate::{Flight, Happening, Loss, MsgId, Observer};
 use machine::{Machine, NodeId, Time};
 use std::collections::VecDeque;
 
-/// A message's way, as far as it went.
+/// A message that has arrived or was lost.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Crossing<Msg> {
-    /// Its number.
+    /// The message id.
     pub id: MsgId,
-    /// Who sent it.
+    /// The sender.
     pub from: NodeId,
-    /// Whom to.
+    /// The receiver.
     pub to: NodeId,
-    /// When it was sent.
+    /// The send time.
     pub sent: Time,
-    /// When it ended.
+    /// The time of arrival or loss.
     pub ended: Time,
-    /// Why it did not arrive, if it did not.
+    /// The reason for the loss, or `None` if the message arrived.
     pub lost: Option<Loss>,
-    /// What it says.
+    /// The payload.
     pub msg: Msg,
 }
 
-/// The messages whose way ended in the last stretch of time, oldest first.
+/// The messages that arrived or were lost in a recent time window, oldest first.
 #[derive(Clone, Debug)]
 pub struct Trail<Msg> {
     span: Time,
     crossings: VecDeque<Crossing<Msg>>,
 }
 
-/// No picture can show more.
+/// The maximum number of messages in a trail. A picture cannot show more.
 const CROSSINGS_MAX: usize = 6_000;
 
 impl<Msg: Clone> Trail<Msg> {
-    /// An empty trail that remembers for `span`.
+    /// Creates an empty trail that keeps messages for `span`.
     #[must_use]
     pub fn new(span: Time) -> Self {
         Self { span, crossings: VecDeque::new() }
     }
 
-    /// How far it remembers.
+    /// Returns the length of the time window.
     #[must_use]
     pub fn span(&self) -> Time {
         self.span
     }
 
-    /// What it remembers.
+    /// Iterates over the messages, oldest first.
     pub fn crossings(&self) -> impl Iterator<Item = &Crossing<Msg>> {
         self.crossings.iter()
     }
 
-    /// Forgets everything.
+    /// Removes all messages.
     pub(crate) fn clear(&mut self) {
         self.crossings.clear();
     }

@@ -1,4 +1,4 @@
-//! One moment of a run, and how the next follows from it.
+//! The state of a simulation, and the event loop that advances it.
 
 mod act;
 
@@ -10,7 +10,7 @@ use machine::{Effect, Effects, Event, Machine, NodeId, NodeSet, Time};
 use std::collections::VecDeque;
 use std::hash::{Hash, Hasher};
 
-/// All that exists at one moment of a run. Cloning it is what makes time travel possible.
+/// The complete state of a run at one instant. A clone serves as a checkpoint.
 #[derive(Clone)]
 pub struct World<M: Machine> {
     now: Time,
@@ -27,12 +27,12 @@ pub struct World<M: Machine> {
     effects: Effects<M>,
 }
 
-/// A process, up or down.
+/// The state of a process that is either running or crashed.
 #[derive(Clone)]
 pub enum Life<M: Machine> {
-    /// It runs.
+    /// A running process, with its state.
     Up(M::State),
-    /// It has crashed; this is on its disk.
+    /// A crashed process, with its disk.
     Down(M::Disk),
 }
 
@@ -45,41 +45,42 @@ impl<M: Machine> Hash for Life<M> {
     }
 }
 
-/// What happens in a run, as it happens.
+/// An event that the simulator reports to its observer.
 pub enum Happening<'a, M: Machine> {
-    /// A message was sent; it may be doomed already.
+    /// A message was sent. It may already be marked for loss.
     Sent(&'a Flight<M::Msg>),
     /// A message arrived, or is held for a paused process.
     Arrived(&'a Flight<M::Msg>),
-    /// A message died.
+    /// A message was lost.
     Lost(&'a Flight<M::Msg>, Loss),
-    /// A timer ran out, which was last set at this moment.
+    /// A timer expired. The last field is the time at which it was last set.
     TimedOut(NodeId, M::Timer, Time),
-    /// A process said something.
+    /// A process emitted a note.
     Noted(NodeId, &'a M::Note),
     /// A process crashed.
     Crashed(NodeId),
-    /// A process came back, with its disk or without.
+    /// A process restarted. The flag is true if its disk was wiped.
     Restarted(NodeId, bool),
-    /// A process stood still.
+    /// A process was paused.
     Paused(NodeId),
-    /// A process went on.
+    /// A process was resumed.
     Resumed(NodeId),
-    /// The network changed: this is cut now.
+    /// The connectivity changed. The field holds the links that are now blocked.
     Rewired(&'a Cuts),
-    /// An intervention could not be done: its message or process was not there.
+    /// An intervention had no effect, because its message was not in flight or its process was in
+    /// the wrong state.
     Missed(&'a Intervention),
 }
 
-/// Somebody who watches a run go by. It cannot touch it.
+/// A read-only observer of a run.
 pub trait Observer<M: Machine> {
-    /// Something happened at `at`.
+    /// Receives an event that happened at time `at`.
     fn see(&mut self, at: Time, what: &Happening<'_, M>);
-    /// A process has finished a step, or started, or crashed.
+    /// Receives the world after a process has finished a step, started or crashed.
     fn stepped(&mut self, _world: &World<M>, _node: NodeId) {}
 }
 
-/// Nobody watches.
+/// An observer that ignores all events.
 impl<M: Machine> Observer<M> for () {
     fn see(&mut self, _at: Time, _what: &Happening<'_, M>) {}
 }
@@ -91,11 +92,11 @@ struct Node<M: Machine> {
     paused: bool,
     pace: Pace,
     held: VecDeque<Held<M>>,
-    /// When it comes back from a random crash.
+    /// The scheduled restart after a random crash.
     repair: Option<Turn>,
 }
 
-/// What waits for a paused process.
+/// An event that waits until a paused process resumes.
 #[derive(Clone)]
 enum Held<M: Machine> {
     Message(Flight<M::Msg>),
@@ -103,8 +104,8 @@ enum Held<M: Machine> {
     Command(u32),
 }
 
-/// A timer. Setting it later than it is queued moves only `due`: the entry in the queue comes up
-/// early, finds that, and is queued again. So a timer that is reset at every message costs nothing.
+/// A timer of a process. Postponing it changes only `due`: the queue entry fires early, sees the
+/// new deadline and is queued again. A timer that is reset on every message is therefore cheap.
 #[derive(Clone)]
 struct Timer<Name> {
     name: Name,
@@ -114,7 +115,7 @@ struct Timer<Name> {
 }
 
 impl<M: Machine> World<M> {
-    /// The first moment: every process has started.
+    /// Creates the initial state of a run, in which every process has started.
     pub fn new(setup: &Setup<M>, watch: &mut dyn Observer<M>) -> Self {
         let down = Node {
             life: Life::Down(M::Disk::default()),
@@ -145,32 +146,32 @@ impl<M: Machine> World<M> {
         world
     }
 
-    /// The time.
+    /// Returns the current virtual time.
     pub fn now(&self) -> Time {
         self.now
     }
 
-    /// How many events it took to get here.
+    /// Returns the number of events processed so far.
     pub fn events(&self) -> u64 {
         self.events
     }
 
-    /// How many processes there are.
+    /// Returns the number of processes.
     pub fn size(&self) -> usize {
         self.nodes.len()
     }
 
-    /// A process, up or down.
+    /// Returns the state of a running process, or the disk of a crashed process.
     pub fn life(&self, node: NodeId) -> &Life<M> {
         &self.nodes[node.index()].life
     }
 
-    /// Whether the run has had all the events it may have: time stands still.
+    /// Returns true if the run has reached its event limit, which stops virtual time.
     pub fn exhausted(&self, setup: &Setup<M>) -> bool {
         self.events >= setup.limits.events
     }
 
-    /// What a process knows, if it is up.
+    /// Returns the state of a process, or `None` if it is down.
     pub fn state(&self, node: NodeId) -> Option<&M::State> {
         match self.life(node) {
             Life::Up(state) => Some(state),
@@ -178,38 +179,39 @@ impl<M: Machine> World<M> {
         }
     }
 
-    /// Whether a process stands still.
+    /// Returns true if the process is paused.
     pub fn paused(&self, node: NodeId) -> bool {
         self.nodes[node.index()].paused
     }
 
-    /// What is cut.
+    /// Returns the links that are currently blocked.
     pub fn cuts(&self) -> &Cuts {
         &self.cuts
     }
 
-    /// The messages in flight, in no particular order.
+    /// Iterates over the messages in flight, in no particular order.
     pub fn flights(&self) -> impl Iterator<Item = &Flight<M::Msg>> {
         self.queue.flights()
     }
 
-    /// Roughly how much memory a copy of it takes, in messages.
+    /// Estimates the memory that a clone takes, in messages.
     pub(crate) fn weight(&self) -> usize {
         self.queue.in_flight() + 16 * self.nodes.len()
     }
 
-    /// How many messages are in flight.
+    /// Returns the number of messages in flight.
     pub fn in_flight(&self) -> usize {
         self.queue.in_flight()
     }
 
-    /// When a running timer of a process runs out.
+    /// Returns the expiry time of a process's timer, or `None` if it is not running.
     pub fn timer(&self, node: NodeId, name: M::Timer) -> Option<Time> {
         let timers = &self.nodes[node.index()].timers;
         timers.iter().find(|timer| timer.name == name)?.due.map(|(time, _)| time)
     }
 
-    /// The run's hash up to here: every event that happened and every state it led to.
+    /// Returns a hash of the run so far. It covers the timing of every event and the resulting
+    /// states.
     pub fn hash(&self) -> u64 {
         let mut hasher = machine::StableHasher::default();
         (self.now, self.events, self.digest, &self.cuts).hash(&mut hasher);
@@ -219,8 +221,9 @@ impl<M: Machine> World<M> {
         hasher.finish()
     }
 
-    /// Lets the next thing happen that is due by `until`; false, and the time is `until`, if there
-    /// is none. Events of one moment come before interventions at that moment.
+    /// Processes the next event that is due by `until`. If there is none, advances time to `until`
+    /// and returns false. Also returns false at the event limit. Events come before interventions
+    /// that have the same time.
     pub fn next(&mut self, setup: &Setup<M>, until: Time, watch: &mut dyn Observer<M>) -> bool {
         loop {
             let (due, script_due) = (self.queue.next_time(), self.script_due(setup));
@@ -244,7 +247,7 @@ impl<M: Machine> World<M> {
         }
     }
 
-    /// Lets everything happen that is due by `until`.
+    /// Processes all events that are due by `until`.
     pub fn run(&mut self, setup: &Setup<M>, until: Time, watch: &mut dyn Observer<M>) {
         while self.next(setup, until, watch) {}
     }

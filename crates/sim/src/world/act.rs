@@ -1,4 +1,4 @@
-//! What is done to a world from outside: crashes, pauses, commands, messages, wires.
+//! Applies interventions and random crashes to a world.
 
 use super::{Due, Happening, Held, Life, Observer, World};
 use crate::clock::Pace;
@@ -6,8 +6,8 @@ use crate::{Intervention, Loss, MsgId, Setup};
 use machine::{Event, Machine, NodeId};
 
 impl<M: Machine> World<M> {
-    /// Does what is asked, or says that it could not be done; true if wires were changed, which is
-    /// for the caller to tell.
+    /// Applies an intervention, or reports that it had no effect. Returns true if the connectivity
+    /// changed, which the caller must report.
     pub(super) fn intervene(
         &mut self,
         setup: &Setup<M>,
@@ -109,7 +109,7 @@ impl<M: Machine> World<M> {
         true
     }
 
-    /// Draws when somebody crashes next, if anybody does.
+    /// Schedules the next random crash, if the run has random crashes.
     pub(super) fn await_next_crash(&mut self, setup: &Setup<M>) {
         if let Some(crashes) = &setup.crashes {
             let time = self.now + self.rng.exponential(crashes.every);
@@ -118,7 +118,7 @@ impl<M: Machine> World<M> {
         }
     }
 
-    /// A random crash is due.
+    /// Crashes a random process, and schedules its restart and the next crash.
     pub(super) fn crash_somebody(&mut self, setup: &Setup<M>, watch: &mut dyn Observer<M>) {
         let Some(crashes) = &setup.crashes else { return };
         let victim = self.rng.below(crashes.among.len().max(1) as u32) as usize;
@@ -134,7 +134,7 @@ impl<M: Machine> World<M> {
         self.await_next_crash(setup);
     }
 
-    /// Stops a process; false if it is down already.
+    /// Crashes a process. Returns false if it is already down.
     pub(super) fn crash(
         &mut self,
         setup: &Setup<M>,
@@ -158,7 +158,7 @@ impl<M: Machine> World<M> {
         true
     }
 
-    /// Starts a process again; false if it is up.
+    /// Restarts a process. Returns false if it is already running.
     pub(super) fn restart(
         &mut self,
         setup: &Setup<M>,

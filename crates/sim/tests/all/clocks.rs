@@ -1,4 +1,4 @@
-//! Processes that tell what their clocks show, and when.
+//! Tests local clocks with processes that report their clock readings.
 
 use machine::{Effects, Event, Machine, NodeId, Reading, Time};
 use sim::{Clock, Delay, Happening, Input, Intervention, Network, Observer, Setup, World};

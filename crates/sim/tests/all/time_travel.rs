@@ -1,4 +1,4 @@
-//! A small gossip protocol under every fault, run forwards, backwards and anew.
+//! Runs a small gossip protocol under every kind of fault, with seeks and replays.
 
 use machine::{Effects, Event, Machine, NodeId, NodeSet, Ratio, Time};
 use proptest::prelude::*;
