@@ -1,52 +1,54 @@
-//! What happens on a way through a graph, as it is told and drawn.
+//! The events of a path through a state graph, for printing and drawing.
 
 use machine::NodeId;
 
-/// Something that happens.
+/// One event of a trace.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Event {
-    /// To which process.
+    /// The process at which the event happens.
     pub node: NodeId,
-    /// What.
+    /// The kind of event.
     pub what: Happening,
-    /// What the process has come to by that, as a predicate: `decides 0`.
+    /// The result that the process reaches through this event, as a verb phrase: `decides 0`.
     pub result: Option<String>,
 }
 
-/// What can happen to a process.
+/// The kinds of event in a trace.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Happening {
-    /// Nothing: it has come to its result by itself.
+    /// The process has its result from the start, without any event.
     Result,
-    /// A message reaches it, and which of several outcomes that has is drawn.
+    /// A message arrives. If the step makes a random choice, the second field is the chosen
+    /// outcome.
     Arrival(Letter, Option<u32>),
-    /// A message to it is lost.
+    /// A message to the process is lost.
     Loss(Letter),
-    /// A timer runs out: whose of the process's, and what it does then: `the client of`, `reads`.
+    /// A timer expires. The fields are the text before and after the process's name, such as
+    /// `the client of` and `reads`.
     Timeout(&'static str, String),
-    /// It crashes.
+    /// The process crashes.
     Crash,
-    /// It has been dead from the start.
+    /// The process has been crashed from the start.
     Absence,
-    /// It comes back.
+    /// The process restarts.
     Recovery,
-    /// What a model says in its own words.
+    /// Any other event, with the model's own description.
     Other(String),
 }
 
-/// A message.
+/// A message in a trace.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Letter {
-    /// Whose it is.
+    /// The sender.
     pub from: NodeId,
-    /// After how many events it was sent; 0 is the start.
+    /// The number of events that had happened when the message was sent. 0 is the start.
     pub sent: usize,
-    /// What it says.
+    /// A description of the payload.
     pub says: String,
 }
 
 impl Event {
-    /// The event in words, with processes called by their names.
+    /// Describes the event in a sentence, using `name` to name the processes.
     #[must_use]
     pub fn words(&self, name: fn(NodeId) -> String) -> String {
         let node = name(self.node);

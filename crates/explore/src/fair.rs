@@ -1,21 +1,22 @@
-//! Cycles that go on for ever without starving a process.
+//! Finds fair cycles: infinite runs that starve no process.
 
 use crate::graph::{Edge, Graph};
 use crate::path::Schedule;
 
-/// The strongly connected parts of some states of a graph, and which of them a fair run can stay in.
+/// The strongly connected components of a subgraph, marked where a fair run can stay forever.
 pub(crate) struct Cycles<'a> {
     graph: &'a Graph,
-    /// The part of each state; [`OUTSIDE`] for those that do not belong.
+    /// The component of each state, or [`OUTSIDE`] for a state that is not in the subgraph.
     part: Vec<u32>,
-    /// For each part, who must move in a fair run that stays there, or none if none can.
+    /// For each component, the bit set of processes that move in it, or `None` if no fair run can
+    /// stay there.
     fair: Vec<Option<u32>>,
 }
 
 const OUTSIDE: u32 = u32::MAX;
 
 impl<'a> Cycles<'a> {
-    /// Of the states that are `inside`.
+    /// Computes the components of the subgraph of the states that satisfy `inside`.
     pub(crate) fn new(graph: &'a Graph, processes: u8, inside: impl Fn(u32) -> bool) -> Self {
         let (part, count) = parts(graph, &inside);
         // Who moves within each part; who can always move there.
@@ -40,19 +41,20 @@ impl<'a> Cycles<'a> {
         Self { graph, part, fair }
     }
 
-    /// Whether a fair run can stay for ever in the part of a state.
+    /// Returns true if a fair run can stay forever in the component of `state`.
     pub(crate) fn is_fair(&self, state: u32) -> bool {
         self.movers(state).is_some()
     }
 
-    /// Who moves in the part of a state, as bits, if a fair run can stay there.
+    /// Returns the bit set of processes that move in the component of `state`, if a fair run can
+    /// stay there.
     pub(crate) fn movers(&self, state: u32) -> Option<u32> {
         let part = self.part[state as usize];
         if part == OUTSIDE { None } else { self.fair[part as usize] }
     }
 
-    /// A way that ends in a fair part, and then for ever round a cycle in which everybody moves who
-    /// moves in that part.
+    /// Extends a path that ends in a fair component to a lasso. Every process that moves in the
+    /// component also moves in the lasso's cycle.
     pub(crate) fn lasso(&self, mut way: Schedule) -> Schedule {
         let entry = way.end();
         let inside = |state: u32| self.part[state as usize] == self.part[entry as usize];

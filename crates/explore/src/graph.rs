@@ -1,98 +1,101 @@
-//! What a search has found, as a graph.
+//! The state graph that a search builds.
 
 use crate::model::{By, Look};
 use crate::table::Table;
 
-/// The configurations found so far, by number in the order in which they were found, and the edges
-/// between them.
+/// The states found so far and the edges between them. States are numbered in the order of
+/// discovery.
 #[derive(Clone, Default)]
 pub struct Graph {
     table: Table,
-    /// The values decided; what holds, and whether a run may end there.
+    /// The decided values of each state. `holds` has the properties that hold in each state, and a
+    /// flag for valid end states.
     decided: Vec<u8>,
     holds: Vec<u8>,
-    /// Where the edges of each expanded state end.
+    /// The end of each expanded state's range of edges.
     ends: Vec<u32>,
-    /// Empty where only the edges that found a state are kept: those lead to one state after another.
+    /// The target of each edge. The list is empty if only tree edges are kept, because their
+    /// targets are consecutive states.
     targets: Vec<u32>,
     by: Vec<By>,
-    /// Where only the edges that found a state are kept: the action of each, and how many others there were.
+    /// The action index of each edge, if only tree edges are kept. `omitted` counts the other
+    /// edges.
     places: Vec<u16>,
     omitted: u64,
-    /// How many states there were after every so many were expanded: see [`Graph::parent`].
+    /// The number of states found after every [`BETWEEN`] expansions. See [`Graph::parent`].
     found: Vec<u32>,
     /// The first state of each level.
     levels: Vec<u32>,
     initial: u32,
 }
 
-/// How many states are expanded between two looks at how many were found.
+/// The number of expansions between two samples of the state count.
 const BETWEEN: usize = 64;
 
-/// Among the properties that hold.
+/// The bit in `holds` that marks a valid end state.
 const MAY_END: u8 = 128;
 
-/// An action, and where it leads.
+/// An action and its target state.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Edge {
-    /// Its place among the actions of its state.
+    /// The index of the action among the actions of its source state.
     pub action: u32,
-    /// Who does it.
+    /// The actor that takes the action.
     pub by: By,
-    /// The state it leads to.
+    /// The target state.
     pub to: u32,
 }
 
 impl Graph {
-    /// How many states were found.
+    /// Returns the number of states found.
     #[must_use]
     pub fn states(&self) -> u32 {
         self.table.len()
     }
 
-    /// How many edges were found: actions of the expanded states.
+    /// Returns the number of edges found, which is the number of actions of all expanded states.
     #[must_use]
     pub fn edges(&self) -> u64 {
         self.by.len() as u64 + self.omitted
     }
 
-    /// How many states were expanded, in order of their numbers.
+    /// Returns the number of expanded states. States are expanded in numerical order.
     #[must_use]
     pub fn expanded(&self) -> u32 {
         self.ends.len() as u32
     }
 
-    /// Whether every state was expanded.
+    /// Returns true if every state has been expanded.
     #[must_use]
     pub fn is_complete(&self) -> bool {
         self.expanded() == self.states()
     }
 
-    /// How many actions the farthest state is away from an initial one.
+    /// Returns the greatest distance of any state from the initial states, in actions.
     #[must_use]
     pub fn depth(&self) -> u32 {
         self.levels.partition_point(|first| *first < self.states()).saturating_sub(1) as u32
     }
 
-    /// The first state of each depth; the last depth may have none yet.
+    /// Returns the first state at each depth. The last depth may still be empty.
     #[must_use]
     pub fn levels(&self) -> &[u32] {
         &self.levels
     }
 
-    /// How many actions a state is away from an initial one.
+    /// Returns the distance of `state` from the initial states, in actions.
     #[must_use]
     pub fn depth_of(&self, state: u32) -> u32 {
         self.levels.partition_point(|first| *first <= state) as u32 - 1
     }
 
-    /// How many of the first states are initial.
+    /// Returns the number of initial states. They have the lowest numbers.
     #[must_use]
     pub fn initial(&self) -> u32 {
         self.initial
     }
 
-    /// The state from which a state was first reached; none for an initial one.
+    /// Returns the state from which `state` was first reached, or `None` for an initial state.
     #[must_use]
     pub fn parent(&self, state: u32) -> Option<u32> {
         // States are numbered as they are found, and expanded by number, so the parent is the first
@@ -103,25 +106,25 @@ impl Graph {
         if state < self.initial { None } else { parents.find(leads) }
     }
 
-    /// The values decided in a state, as bits.
+    /// Returns the bit set of the values that are decided in `state`.
     #[must_use]
     pub fn decided(&self, state: u32) -> u8 {
         self.decided[state as usize]
     }
 
-    /// The properties that hold in a state, as bits.
+    /// Returns the bit set of the properties that hold in `state`.
     #[must_use]
     pub fn holds(&self, state: u32) -> u8 {
         self.holds[state as usize] & !MAY_END
     }
 
-    /// Whether a run may end in a state.
+    /// Returns true if a run may end in `state`.
     #[must_use]
     pub fn may_end(&self, state: u32) -> bool {
         self.holds[state as usize] & MAY_END != 0
     }
 
-    /// The actions of a state, in order; none if it was not expanded.
+    /// Iterates over the actions of `state` in order. An unexpanded state has none.
     pub fn actions(&self, state: u32) -> impl DoubleEndedIterator<Item = Edge> + '_ {
         let range = self.range(state);
         let first = range.start;
@@ -132,13 +135,13 @@ impl Graph {
         })
     }
 
-    /// What one action of a state does.
+    /// Returns the edge for one action of `state`.
     #[must_use]
     pub fn action(&self, state: u32, action: u32) -> Option<Edge> {
         self.actions(state).find(|edge| edge.action == action)
     }
 
-    /// How much memory the graph takes.
+    /// Returns the memory used by the graph, in bytes.
     #[must_use]
     pub fn bytes(&self) -> usize {
         self.table.bytes()
@@ -149,17 +152,18 @@ impl Graph {
             + self.places.capacity() * 2
     }
 
-    /// The state with this fingerprint that is the `same`, or a slot for it.
+    /// Returns the state that has this fingerprint and satisfies `same`, or else a free slot for
+    /// it.
     pub(super) fn find(&self, hash: u64, same: impl Fn(u32) -> bool) -> Result<u32, usize> {
         self.table.find(hash, same)
     }
 
-    /// Brings into the cache what [`Graph::find`] will read for these.
+    /// Prefetches the memory that [`Graph::find`] will read for these hashes.
     pub(super) fn touch(&self, hashes: &[u64]) {
         self.table.touch(hashes);
     }
 
-    /// Adds a state in the slot that [`Graph::find`] answered.
+    /// Adds a state in the slot that [`Graph::find`] returned.
     pub(super) fn add(&mut self, slot: usize, hash: u64) -> u32 {
         self.table.insert(slot, hash);
         // Those of the first level are initial.
@@ -168,7 +172,8 @@ impl Graph {
         self.states() - 1
     }
 
-    /// Says what is known about the first state of which nothing is; returns its number.
+    /// Stores the information about the first state that has none yet, and returns that state's
+    /// number.
     pub(super) fn note(&mut self, look: Look) -> u32 {
         push(&mut self.decided, look.decided);
         push(&mut self.holds, look.holds & !MAY_END | if look.end { MAY_END } else { 0 });
@@ -206,7 +211,7 @@ impl Graph {
         }
     }
 
-    /// Begins a level with the next state.
+    /// Starts a new level at the next state.
     pub(super) fn level(&mut self) {
         self.levels.push(self.states());
         debug_assert!(self.levels.is_sorted(), "levels are found one after another");

@@ -1,10 +1,10 @@
-//! Small numbers for values, equal ones for equal values; and answers kept by their questions.
+//! Interning of values as small integers, and memoization by key.
 
 use crate::table::Table;
 use machine::stable_hash;
 use std::hash::Hash;
 
-/// Values in the order in which they were first seen.
+/// A set of values, numbered in the order of their first insertion.
 #[derive(Clone)]
 pub struct Interner<T> {
     values: Vec<T>,
@@ -18,7 +18,7 @@ impl<T> Default for Interner<T> {
 }
 
 impl<T: Eq + Hash> Interner<T> {
-    /// The number of a value, which is kept if it is new; and whether it is.
+    /// Interns a value. Returns its number, and true if the value is new.
     pub fn number(&mut self, value: T) -> (u32, bool) {
         let hash = stable_hash(&value);
         match self.table.find(hash, |at| self.values[at as usize] == value) {
@@ -31,18 +31,18 @@ impl<T: Eq + Hash> Interner<T> {
         }
     }
 
-    /// The number of a value, if it has one.
+    /// Returns the number of a value that has been interned.
     pub fn get(&self, value: &T) -> Option<u32> {
         self.table.find(stable_hash(value), |at| self.values[at as usize] == *value).ok()
     }
 
-    /// The value of a number.
+    /// Returns the value with this number.
     pub fn value(&self, number: u32) -> &T {
         &self.values[number as usize]
     }
 }
 
-/// Answers by the key of the question.
+/// A cache of results with 64-bit keys.
 #[derive(Clone)]
 pub struct Memo<T> {
     table: Table,

@@ -1,4 +1,4 @@
-//! What a search has found about its model's properties.
+//! Evaluates a model's properties on the graph that a search has built.
 
 use crate::graph::Graph;
 use crate::model::{Kind, Model, Property};
@@ -6,37 +6,39 @@ use crate::path::{Bits, Schedule};
 use crate::search::Search;
 use machine::Limit;
 
-/// What was found about a property.
+/// The result of checking one property.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Finding {
     /// The property.
     pub property: Property,
-    /// How it stands.
+    /// The verdict.
     pub outcome: Outcome,
-    /// In how many states it is violated, of those found: where it does not hold, or from where it
-    /// cannot come to hold, or may never.
+    /// The number of violating states found. Depending on the kind of property, these are the
+    /// states where it is false, where it can no longer become true, or where it may never become
+    /// true.
     pub states: u32,
 }
 
-/// How a property stands.
+/// The verdict on a property.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Outcome {
-    /// Every run has it.
+    /// The property holds in every run.
     Holds,
-    /// Not every run has it.
+    /// Some run violates the property.
     Violated {
-        /// A shortest run that shows it; for [`Kind::Eventually`] one to a cycle or a dead end.
+        /// A shortest counterexample. For [`PropertyKind::Eventually`], it leads to a cycle or a
+        /// dead end.
         witness: Schedule,
     },
-    /// The search was cut, and nothing was found so far.
+    /// The search is incomplete and has found no violation.
     Unknown {
-        /// What cut it.
+        /// The limit that stopped the search.
         limit: Limit,
     },
 }
 
 impl<M: Model> Search<M> {
-    /// How every property of the model stands.
+    /// Returns the result for each property of the model.
     #[must_use]
     pub fn findings(&self) -> Vec<Finding> {
         let properties = self.model().properties().to_vec();
@@ -97,12 +99,12 @@ fn nearest_unpassed(
 }
 
 impl Graph {
-    /// All states from which one of the `goals` can be reached, with the goals.
+    /// Returns all states from which a `goal` state is reachable, including the goals.
     pub(crate) fn backward(&self, goal: impl Fn(u32) -> bool) -> Bits {
         self.backward_through(goal, |_| true)
     }
 
-    /// The same, with ways only through states that are `open`.
+    /// Returns all states from which a `goal` state is reachable through `open` states only.
     pub(crate) fn backward_through(
         &self,
         goal: impl Fn(u32) -> bool,

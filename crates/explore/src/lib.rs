@@ -1,15 +1,19 @@
-//! Searches all that can happen: every configuration that a model can reach, breadth first.
+//! An explicit-state model checker. It searches every reachable configuration of a model, breadth
+//! first, and computes valencies. It knows no specific protocol and starts no threads itself.
 //!
-//! - [`Model`]: initial configurations and what can happen in each, with configurations encoded as
-//!   a few words. Any rounds-based or set-of-messages specification can be one.
-//! - [`System`]: the model that any [`machine::Machine`] is: deliveries, timeouts, choices, crashes
-//!   and losses as actions. A [`View`] says what of a configuration counts.
-//! - [`Pool`]: honest machines among liars that send whatever they can sign.
-//! - [`Reduced`]: a [`Symmetric`] model, with one configuration for all that differ in process names.
-//! - [`Search`]: the search itself, in slices, within a budget of states; it keeps a fingerprint
-//!   and the edges of each state, and whole configurations only where it still needs them.
-//!   A [`Shared`] model can be searched on the caller's [`Threads`].
-//! - [`Schedule`]: how to get somewhere, the shortest way.
+//! - [`Model`] defines the initial configurations and the actions of each configuration, which is
+//!   encoded as a few 32-bit words. Any specification based on rounds or on sets of messages can be
+//!   a model.
+//! - [`System`] turns any [`machine::Machine`] into a model whose actions are deliveries, timeouts,
+//!   random choices, crashes and losses. A [`View`] supplies the properties and the reductions.
+//! - [`ByzantinePool`] models honest machines among Byzantine processes, which send any message
+//!   that they can sign.
+//! - [`SymmetryReduced`] wraps a [`Symmetric`] model and merges configurations that differ only in
+//!   process names.
+//! - [`Search`] runs the search in slices, within a budget of states. It keeps a fingerprint and
+//!   the edges of each state, and keeps whole configurations only while it needs them. A
+//!   [`SharedModel`] can be searched on the caller's [`Threads`].
+//! - [`Schedule`] is a path through the state graph, such as a shortest counterexample.
 //!
 //! ```
 //! use explore::{By, Limits, Look, Model, Search, Successors};

@@ -1,40 +1,41 @@
-//! What can be searched.
+//! The interface between a model and the search.
 
 use crate::event::{Event, Happening};
 use machine::{NodeId, NodeSet};
 
-/// Initial configurations, and what can happen in each.
+/// A transition system: initial configurations, and the actions that are enabled in each.
 ///
-/// A configuration is encoded as a few words, so that a search can keep millions and one compiled
-/// search serves every model. Equal configurations have equal words, and only they: a model that
-/// has symmetries, or things that nobody will ever read again, encodes the canonical form.
+/// A configuration is encoded as a few 32-bit words, so that a search can store millions of them
+/// and one compiled search serves every model. Two configurations must have the same words if and
+/// only if they are equal. A model with symmetries, or with data that is never read again, encodes
+/// the canonical form.
 ///
-/// The methods take `&mut self` so that a model may remember what it has worked out; what they
-/// answer must not depend on that.
+/// The methods take `&mut self` so that a model can cache results. Their output must not depend on
+/// the cache.
 pub trait Model {
     /// Pushes every initial configuration.
     fn initial(&mut self, out: &mut Successors);
 
-    /// Pushes what each action makes of `state`, always in the same order: an action is known by
-    /// its place among them.
+    /// Pushes the successor of `state` for each action. The order must be deterministic, because an
+    /// action is identified by its index.
     fn expand(&mut self, state: &[u32], out: &mut Successors);
 
-    /// What is to be known about a configuration; asked once for each.
+    /// Evaluates a configuration. The search calls this once for each configuration.
     fn look(&mut self, state: &[u32]) -> Look;
 
-    /// How many processes may move, at most [`By::PROCESSES_MAX`].
+    /// Returns the number of processes, at most [`Actor::PROCESSES_MAX`].
     fn processes(&self) -> u8;
 
-    /// What is to be checked, at most seven properties; see [`Look::holds`].
+    /// Returns the properties to check, at most seven. See [`StateInfo::holds`].
     fn properties(&self) -> &[Property] {
         &[]
     }
 
-    /// The action in words.
+    /// Describes an action of `state` as text.
     fn describe(&mut self, state: &[u32], action: u32) -> String;
 
-    /// What happens from a configuration on with these actions, one after another. What is so before the
-    /// first of them may stand in front.
+    /// Returns the events of the run that takes `actions` from `state`. The list may begin with
+    /// results that hold before the first action.
     fn tell(&mut self, state: &[u32], actions: &[u32]) -> Vec<Event> {
         let (mut state, mut out) = (state.to_vec(), Successors::default());
         let event = |&action: &u32| {
@@ -48,21 +49,22 @@ pub trait Model {
         actions.iter().map(event).collect()
     }
 
-    /// What becomes of the `event`, an action of `state`, when `taken`, another, happens first.
+    /// Returns the status of `event` after `taken` has happened first. Both are actions of `state`.
     fn after(&mut self, _state: &[u32], _taken: u32, _event: u32) -> After {
         After::Unknown
     }
 }
 
-/// A model that several threads can expand at once, from what it has worked out before.
+/// A model that several threads can expand at once from its cache.
 ///
-/// Its [`Model::look`] is asked some expansions late, so it must not change which words later configurations get.
+/// The search calls [`Model::inspect`] several expansions late, so that method must not affect the
+/// encoding of later configurations.
 pub trait Shared: Model + Send + Sync {
-    /// Pushes exactly what [`Model::expand`] would. Returns none if that takes a step that the model has not
-    /// worked out yet; what was pushed until then is ignored.
+    /// Pushes exactly the successors that [`Model::expand`] would push. Returns `None` if a step is
+    /// not cached yet, and the caller then ignores everything that was pushed.
     fn recall(&self, state: &[u32], out: &mut Successors) -> Option<()>;
 
-    /// The Byzantine processes of a configuration.
+    /// Returns the Byzantine processes of a configuration.
     fn liars(&self, _state: &[u32]) -> NodeSet {
         NodeSet::default()
     }
@@ -78,14 +80,14 @@ impl<M: Shared + ?Sized> Shared for Box<M> {
     }
 }
 
-/// What becomes of an action when another happens first.
+/// The status of an action after another action has happened first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum After {
-    /// It is this action now.
+    /// The action is still enabled, and now has this index.
     Pending(u32),
-    /// It can still happen, and will change nothing: a message that comes too late to be read.
+    /// The action can still happen but has no effect, because its message is too late to be read.
     Void,
-    /// The model does not say.
+    /// The model does not track the action.
     Unknown,
 }
 
@@ -123,88 +125,91 @@ impl<M: Model + ?Sized> Model for Box<M> {
     }
 }
 
-/// What is known about a configuration by itself.
+/// The facts that the search records about a single configuration.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Look {
-    /// Which values below eight some process has decided, as bits.
+    /// The bit set of the values (0 to 7) that some process has decided.
     pub decided: u8,
-    /// Which of the model's properties hold here, as bits in their order.
+    /// The bit set of the properties that hold, in the order of [`Model::properties`].
     pub holds: u8,
-    /// Whether it is no deadlock if nothing can happen here.
+    /// True if this is a valid end state, where having no enabled action is not a deadlock.
     pub end: bool,
 }
 
-/// Something to check.
+/// A property to check.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Property {
-    /// Its name.
+    /// The name of the property.
     pub name: &'static str,
-    /// When it counts as violated.
+    /// The kind of the property.
     pub kind: Kind,
 }
 
-/// When a property counts as violated.
+/// The temporal meaning of a property.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Kind {
-    /// It must hold in every configuration.
+    /// The property must hold in every configuration.
     Always,
-    /// From every configuration one where it holds must be reachable.
+    /// A configuration where the property holds must be reachable from every configuration.
     Possible,
-    /// Every fair run must come to a configuration where it holds. A run is fair if every process
-    /// that can always move does so again and again.
+    /// Every fair run must reach a configuration where the property holds. A run is fair if every
+    /// process that is always enabled moves infinitely often.
     Eventually,
 }
 
-/// Who does an action, and how it belongs to its neighbours.
+/// The actor of an action: a process or the environment. The same byte also records the round
+/// shift, and marks alternative outcomes of a random choice.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct By(pub(super) u8);
 
 impl By {
-    /// Nobody: a crash, a lost message, an adversary's whim.
+    /// The environment, which causes crashes, message loss and the adversary's moves.
     pub const ENVIRONMENT: Self = Self(31);
-    /// The most processes whose moves can be told apart.
+    /// The maximum number of processes that this type can distinguish.
     pub const PROCESSES_MAX: u8 = 31;
 
-    /// A process.
+    /// Returns the actor for a process.
     #[must_use]
     pub fn process(process: u8) -> Self {
         debug_assert!(process < Self::PROCESSES_MAX);
         Self(process)
     }
 
-    /// Another outcome of the action before it: a choice that no scheduler makes.
+    /// Marks the action as another outcome of the preceding action. A random choice selects among
+    /// such outcomes, and the scheduler has no influence on it.
     #[must_use]
     pub fn or_else(self) -> Self {
         Self(self.0 | 128)
     }
 
-    /// The configuration was shifted back by so many rounds, at most three, to be canonical.
+    /// Records that the successor was shifted back by `rounds` rounds, at most three, to make it
+    /// canonical.
     #[must_use]
     pub fn shifted(self, rounds: u32) -> Self {
         debug_assert!(rounds <= 3);
         Self(self.0 | (rounds as u8) << 5)
     }
 
-    /// The process, if one does it.
+    /// Returns the acting process, or `None` for the environment.
     #[must_use]
     pub fn mover(self) -> Option<u8> {
         Some(self.0 & 31).filter(|process| *process < Self::PROCESSES_MAX)
     }
 
-    /// Whether it is another outcome of the action before it.
+    /// Returns true if the action is another outcome of the preceding action.
     #[must_use]
     pub fn is_outcome(self) -> bool {
         self.0 & 128 != 0
     }
 
-    /// By how many rounds the configuration was shifted back.
+    /// Returns the number of rounds by which the successor was shifted back.
     #[must_use]
     pub fn rounds(self) -> u32 {
         u32::from(self.0 >> 5 & 3)
     }
 }
 
-/// Configurations, one after another in one list of words.
+/// A list of configurations with their actors, stored in one flat buffer.
 #[derive(Clone, Debug, Default)]
 pub struct Successors {
     words: Vec<u32>,
@@ -221,44 +226,44 @@ impl Successors {
         debug_assert_eq!(self.by.len(), self.ends.len(), "a mover a successor");
     }
 
-    /// How many there are.
+    /// Returns the number of configurations.
     #[must_use]
     pub fn len(&self) -> usize {
         self.ends.len()
     }
 
-    /// Whether there are none.
+    /// Returns true if the list is empty.
     #[must_use]
     pub fn is_empty(&self) -> bool {
         self.ends.is_empty()
     }
 
-    /// A configuration.
+    /// Returns the configuration at `index`.
     #[must_use]
     pub fn state(&self, index: usize) -> &[u32] {
         let start = if index == 0 { 0 } else { self.ends[index - 1] as usize };
         &self.words[start..self.ends[index] as usize]
     }
 
-    /// A configuration, to be changed in place.
+    /// Returns the configuration at `index` for editing in place.
     pub(super) fn state_mut(&mut self, index: usize) -> &mut [u32] {
         let start = if index == 0 { 0 } else { self.ends[index - 1] as usize };
         &mut self.words[start..self.ends[index] as usize]
     }
 
-    /// Who made it.
+    /// Returns the actor that produced the configuration at `index`.
     #[must_use]
     pub fn by(&self, index: usize) -> By {
         self.by[index]
     }
 
-    /// How much memory it takes.
+    /// Returns the memory used, in bytes.
     #[must_use]
     pub fn bytes(&self) -> usize {
         (self.words.capacity() + self.ends.capacity()) * 4 + self.by.capacity()
     }
 
-    /// Keeps the first `len`.
+    /// Keeps the first `len` configurations.
     pub(super) fn truncate(&mut self, len: usize) {
         debug_assert!(len <= self.len());
         self.ends.truncate(len);
@@ -266,7 +271,7 @@ impl Successors {
         self.words.truncate(self.ends.last().map_or(0, |end| *end as usize));
     }
 
-    /// Takes them all out, keeping the memory.
+    /// Removes all configurations, keeping the allocation.
     pub fn clear(&mut self) {
         self.words.clear();
         self.ends.clear();

@@ -1,37 +1,37 @@
-//! Ways through a graph.
+//! Paths through a state graph.
 
 use crate::graph::{Edge, Graph};
 
-/// Actions one after another, from a state on.
+/// A sequence of actions from a start state.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Schedule {
-    /// Where it starts.
+    /// The start state.
     pub start: u32,
-    /// What happens.
+    /// The actions, in order.
     pub steps: Vec<Step>,
-    /// The step with which a cycle begins that goes on for ever, if the run is endless.
+    /// For an infinite run, the index of the first step of the cycle that repeats forever.
     pub cycle: Option<usize>,
 }
 
-/// One of them.
+/// One action of a schedule.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Step {
-    /// The action's place among those of its state.
+    /// The index of the action among the actions of its source state.
     pub action: u32,
-    /// Who does it.
+    /// The actor that takes the action.
     pub by: crate::By,
-    /// The state it leads to.
+    /// The target state.
     pub to: u32,
 }
 
 impl Schedule {
-    /// Where it ends.
+    /// Returns the last state of the schedule.
     #[must_use]
     pub fn end(&self) -> u32 {
         self.steps.last().map_or(self.start, |step| step.to)
     }
 
-    /// Its actions, each with the state in which it happens.
+    /// Iterates over the steps, each with its source state.
     pub fn moves(&self) -> impl Iterator<Item = (u32, Step)> + '_ {
         let froms = std::iter::once(self.start).chain(self.steps.iter().map(|step| step.to));
         froms.zip(self.steps.iter().copied())
@@ -44,17 +44,17 @@ impl From<Edge> for Step {
     }
 }
 
-/// How many runs there are, in a graph without cycles.
+/// The number of complete runs in an acyclic graph.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Executions {
-    /// From an initial state to one where nothing more can happen.
+    /// The number of paths from an initial state to a state without actions.
     pub all: u128,
-    /// Those of them that end where not all of some properties hold.
+    /// The number of those paths whose last state violates one of the selected properties.
     pub violating: u128,
 }
 
 impl Graph {
-    /// The way on which a state was found: a shortest one.
+    /// Returns the path by which `state` was found, which is a shortest path.
     #[must_use]
     pub fn way_to(&self, state: u32) -> Schedule {
         let mut schedule = Schedule { start: state, ..Schedule::default() };
@@ -67,9 +67,9 @@ impl Graph {
         schedule
     }
 
-    /// A shortest way from a state to one of the `goals`, through those that are `open`.
+    /// Returns a shortest path from `from` to a `goal` state through `open` states.
     ///
-    /// It may be empty, if the state is a goal itself.
+    /// The path is empty if `from` is a goal.
     pub fn shortest(
         &self,
         from: u32,
@@ -82,8 +82,8 @@ impl Graph {
         self.shortest_move(from, open, |_, edge| goal(edge.to))
     }
 
-    /// A shortest way from a state that ends with an action that is the `last`, and before it leads
-    /// through states that are `open`.
+    /// Returns a shortest path from `from` that passes through `open` states and ends with an edge
+    /// that satisfies `last`.
     pub fn shortest_move(
         &self,
         from: u32,
@@ -117,8 +117,8 @@ impl Graph {
         None
     }
 
-    /// How many runs there are, and how many of them end where not all properties in `mask` hold;
-    /// none if a run can go in a circle, or if the graph is not complete.
+    /// Counts all runs, and the runs whose last state violates a property in `mask`. Returns `None`
+    /// if the graph has a cycle or is incomplete.
     #[must_use]
     pub fn executions(&self, mask: u8) -> Option<Executions> {
         let order = self.topological()?;
@@ -163,7 +163,7 @@ impl Graph {
     }
 }
 
-/// A set of states.
+/// A bit set of states.
 #[derive(Clone)]
 pub(crate) struct Bits(Vec<u64>);
 
@@ -176,7 +176,7 @@ impl Bits {
         self.0[state as usize / 64] >> (state % 64) & 1 == 1
     }
 
-    /// Adds a state; true if it is new.
+    /// Adds a state. Returns true if it is new.
     pub(crate) fn insert(&mut self, state: u32) -> bool {
         let new = !self.contains(state);
         self.0[state as usize / 64] |= 1 << (state % 64);

@@ -1,13 +1,16 @@
-//! Honest processes among Byzantine ones, over a pool of messages that only grows.
+//! A model of honest and Byzantine processes that communicate through a growing pool of messages.
 //!
-//! A message that was sent may arrive at any time, repeatedly or never. Liars run no machine: they read every message,
-//! and send anybody whatever they can sign, as in L. Lamport, "Byzantizing Paxos by refinement" (DISC 2011).
+//! A sent message may arrive at any time, repeatedly or never. Byzantine processes run no machine.
+//! They read every message and may send any process any message that they can sign, as in L.
+//! Lamport, "Byzantizing Paxos by refinement" (DISC 2011).
 //!
-//! A configuration is one word for each process, which stands for its state and all that it has sent.
+//! A configuration has one word per process. The word identifies the process's state and all
+//! messages that it has sent.
 //!
-//! A step that neither sends nor decides is invisible to others, and its message stays in the pool. It can therefore be
-//! put off until just before the next visible step of its process (R. J. Lipton, "Reduction", CACM 18(12), 1975). So
-//! after an invisible step only the same process moves. The same decisions are reached, in as few steps.
+//! A step that neither sends nor decides is invisible to other processes, and its message stays in
+//! the pool. The step can therefore be postponed until just before the next visible step of its
+//! process (R. J. Lipton, "Reduction", CACM 18(12), 1975). After an invisible step, only the same
+//! process moves. The reduced model reaches the same decisions in the same minimal number of steps.
 
 mod mail;
 mod orbits;
@@ -22,68 +25,75 @@ use mail::Mail;
 use orbits::Orbits;
 use steps::{Facts, Local};
 
-/// The most processes: a word is kept under every permutation.
+/// The maximum number of processes. It is small because each word is stored under every
+/// permutation.
 const NODES_MAX: usize = 5;
 
-/// In the order of their bits.
+/// The properties, in the order of their bits.
 static PROPERTIES: [Property; 2] = [
     Property { name: "agreement", kind: Kind::Always },
     Property { name: "all deliver, or nobody", kind: Kind::Always },
 ];
 
-/// What a [`Pool`] has to know about a machine, which has one timer and makes no random choices.
+/// The protocol-specific part of a [`ByzantinePool`]. The machine must have one timer and make no
+/// random choices.
 pub trait Rules: Send + Sync {
-    /// What honest processes run.
+    /// The machine that honest processes run.
     type Machine: Machine<State = Self::State, Msg = Self::Msg, Timer = ()>;
-    /// Its state.
+    /// The machine's state type.
     type State: Clone + Eq + std::hash::Hash + Send + Sync;
-    /// Its messages.
+    /// The machine's message type.
     type Msg: Clone + Ord + std::hash::Hash + Send + Sync;
 
-    /// Whether totality is checked besides agreement: once all honest messages have arrived, all honest processes
-    /// have decided or none has. That depends on invisible steps, so none is put off.
+    /// True if totality is checked as well as agreement. Totality means that either all honest
+    /// processes or none have decided once all honest messages have arrived. It depends on
+    /// invisible steps, so checking it disables their postponement.
     const TOTALITY: bool = false;
 
-    /// The configuration of honest processes.
+    /// Returns the machine that honest processes run.
     fn machine(&self) -> &Self::Machine;
 
-    /// How many of the first processes have a role. The others are interchangeable.
+    /// Returns the number of processes with a distinct role. They come first, and all other
+    /// processes are interchangeable.
     fn roles(&self) -> usize;
 
-    /// Whether a message carries a signature that liars can use.
+    /// Returns true if the message carries a signature that Byzantine processes can reuse.
     fn is_evidence(&self, from: NodeId, msg: &Self::Msg) -> bool;
 
-    /// Whether a message only repeats what its receiver can get from others anyway.
+    /// Returns true if the message only repeats information that its receiver can get from others.
     fn is_redundant(&self, _from: NodeId, _msg: &Self::Msg) -> bool {
         false
     }
 
-    /// All that these liars can send, once honest processes have signed this.
+    /// Returns every message that the Byzantine processes can send once the honest processes have
+    /// signed the messages in `signed`.
     fn lies(&self, liars: NodeSet, signed: &[(NodeId, Self::Msg)]) -> Vec<Self::Msg>;
 
-    /// False if the message may as well arrive later or never. `lying` is the number of liars if one of them sent it.
+    /// Returns false if the message could just as well arrive later or never. If the sender is
+    /// Byzantine, `lying` is the number of Byzantine processes.
     fn heeds(&self, state: &Self::State, msg: &Self::Msg, lying: Option<usize>) -> bool;
 
-    /// Whether a running timer may run out: this bounds the search.
+    /// Returns true if a running timer may expire in `state`. This bounds the search.
     fn may_time_out(&self, state: &Self::State) -> bool;
 
-    /// Removes from a state what no later step reads.
+    /// Removes the data that no later step reads from `state`.
     fn forget(&self, state: &mut Self::State);
 
-    /// Calls process `i` by `names[i]` in a state.
+    /// Renames each process `i` to `names[i]` in a state.
     fn rename(state: &mut Self::State, names: &[NodeId]);
 
-    /// The same in a message.
+    /// Renames each process `i` to `names[i]` in a message.
     fn rename_in(_msg: &mut Self::Msg, _names: &[NodeId]) {}
 
-    /// The value below eight that a process has decided.
+    /// Returns the value (0 to 7) that a process has decided.
     fn decided(state: &Self::State) -> Option<u8>;
 
-    /// A message in words, different ones for different messages.
+    /// Describes a message as text. Different messages must have different descriptions.
     fn say(msg: &Self::Msg) -> String;
 }
 
-/// The model of a machine among liars, from every choice of who lies.
+/// The model of a machine among Byzantine processes. It has one initial configuration for each
+/// choice of the Byzantine processes.
 pub struct Pool<R: Rules> {
     rules: R,
     nodes: usize,
@@ -93,13 +103,14 @@ pub struct Pool<R: Rules> {
     facts: Vec<Facts>,
     /// Messages with their senders.
     letters: Interner<(NodeId, R::Msg)>,
-    /// Sets of letters.
+    /// Interned sets of messages.
     mails: Interner<Mail>,
-    /// The liars' mail, by a fingerprint of who lies and what the others have signed.
+    /// The set of messages that Byzantine processes can send. The key is a fingerprint of their
+    /// identities and of the messages that honest processes have signed.
     lies: Memo<u32>,
 }
 
-/// What has to be worked out before a configuration can be expanded.
+/// A result that must be computed before a configuration can be expanded.
 #[derive(Clone, Copy)]
 enum Missing {
     Lies,
@@ -108,10 +119,10 @@ enum Missing {
 }
 
 impl<R: Rules> Pool<R> {
-    /// `nodes` processes, of which any `faulty` lie.
+    /// Creates a model of `nodes` processes, of which any `faulty` are Byzantine.
     ///
     /// # Panics
-    /// If there are more than five processes, or no honest one.
+    /// Panics if there are more than five processes, or if none is honest.
     pub fn new(rules: R, nodes: usize, faulty: usize) -> Self {
         assert!(faulty < nodes && nodes <= NODES_MAX, "at most five processes, one of them honest");
         Self {
@@ -127,7 +138,8 @@ impl<R: Rules> Pool<R> {
         }
     }
 
-    /// What the process of a word has decided, and the evidence that it has signed, in order.
+    /// Returns the decision of the process that `word` encodes, and the sorted evidence that it has
+    /// signed.
     #[must_use]
     pub fn visible(&self, word: u32) -> (Option<u8>, &[R::Msg]) {
         let local = self.locals.value(word);

@@ -1,23 +1,23 @@
-//! The configurations that wait to be expanded.
+//! The queue of configurations that wait to be expanded.
 
 use std::collections::VecDeque;
 
-/// Lists of words, first in, first out, in a byte for each word below 128, two below 16,384 and so
-/// on (a prefix varint): most words of a configuration are small numbers.
+/// A FIFO queue of word lists. Most words are small, so they are stored as prefix varints: one byte
+/// below 128, two bytes below 16,384, and so on.
 #[derive(Clone, Default)]
 pub struct Queue {
     chunks: VecDeque<Vec<u8>>,
-    /// How far the first chunk has been read.
+    /// The read position in the first chunk.
     read: usize,
-    /// A chunk that has been read, to be written again.
+    /// A consumed chunk that is kept for reuse.
     spare: Option<Vec<u8>>,
 }
 
-/// How many bytes a chunk has; more only for a list that needs more.
+/// The size of a chunk in bytes. A chunk is larger only if a single list needs more.
 const CHUNK: usize = 1 << 16;
 
 impl Queue {
-    /// Puts a list at the end.
+    /// Appends a list.
     pub fn push(&mut self, words: &[u32]) {
         let most = 5 * words.len() + 8;
         let fits = |chunk: &Vec<u8>| chunk.capacity() - chunk.len() >= most;
@@ -31,7 +31,7 @@ impl Queue {
         words.iter().for_each(|word| write(chunk, *word));
     }
 
-    /// Takes the first list out and puts it into `words`; false if there is none.
+    /// Moves the first list into `words`. Returns false if the queue is empty.
     pub fn pop(&mut self, words: &mut Vec<u32>) -> bool {
         words.clear();
         if self.chunks.front().is_some_and(|chunk| self.read == chunk.len()) {
@@ -46,7 +46,7 @@ impl Queue {
         true
     }
 
-    /// How much memory it takes.
+    /// Returns the memory used, in bytes.
     pub fn bytes(&self) -> usize {
         self.chunks.iter().chain(&self.spare).map(Vec::capacity).sum()
     }

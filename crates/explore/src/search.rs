@@ -1,4 +1,4 @@
-//! The search.
+//! The breadth-first search.
 
 mod found;
 pub(super) mod parallel;
@@ -9,15 +9,15 @@ use found::{Candidates, Found};
 use machine::hash_words;
 use machine::{Limit, Progress};
 
-/// How far a search may go, and what it keeps.
+/// The budget and storage mode of a search.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Limits {
-    /// How many states it may find: of less than 100 bytes each while about ten things
-    /// can happen in each.
+    /// The maximum number of states. A state with about ten actions takes less than 100 bytes.
     pub states: u32,
-    /// Whether it keeps every configuration. Then it tells them apart by themselves, and
-    /// [`Search::state`] is immediate; otherwise by fingerprints of 64 bits, of which two among a
-    /// million states are equal with a chance of 3 in 10^8, and [`Search::state`] replays the way.
+    /// True to store every configuration. The search then compares configurations exactly, and
+    /// [`Search::state`] is a lookup. Otherwise it compares 64-bit fingerprints, and
+    /// [`Search::state`] replays the path. Among a million states, two fingerprints collide with a
+    /// probability of 3 in 10^8.
     pub keep: bool,
 }
 
@@ -28,28 +28,28 @@ impl Default for Limits {
 }
 
 impl Limits {
-    /// Keeping every configuration, for a small graph that somebody walks about in.
+    /// Returns limits that store every configuration, for a small graph that a reader navigates.
     #[must_use]
     pub fn keeping(states: u32) -> Self {
         Self { states, keep: true }
     }
 }
 
-/// A breadth-first search, worked on in slices.
+/// A breadth-first search that runs in slices.
 #[derive(Clone)]
 pub struct Search<M> {
     model: M,
     found: Found,
     starts: Vec<u32>,
-    /// The configuration that is being expanded, and what can happen in it.
+    /// The configuration that is being expanded. `next` holds its successors.
     words: Vec<u32>,
     next: Candidates,
-    /// For each property that must always hold: where it does not first, and how often.
+    /// For each invariant, the first violating state and the number of violating states.
     pub(super) broken: [(Option<u32>, u32); 8],
 }
 
 impl<M: Model> Search<M> {
-    /// Of a model, from its initial configurations; they are found at once.
+    /// Creates a search and adds the model's initial configurations to the graph.
     pub fn new(mut model: M, limits: Limits) -> Self {
         let (mut found, mut next) = (Found { limits, ..Found::default() }, Candidates::default());
         model.initial(&mut next.out);
@@ -69,8 +69,9 @@ impl<M: Model> Search<M> {
         search
     }
 
-    /// Keeps only the edge by which each state was found, if all properties are invariants ([`Kind::Always`]).
-    /// Their shortest witnesses need no more. Valencies cannot be computed from such a graph.
+    /// Keeps only the edge by which each state was found, if all properties are invariants
+    /// ([`PropertyKind::Always`]). These edges suffice for shortest counterexamples. Valencies
+    /// cannot be computed from such a graph.
     #[must_use]
     pub fn lean(mut self) -> Self {
         debug_assert_eq!(self.found.graph.expanded(), 0, "no edge was kept yet");
@@ -79,7 +80,8 @@ impl<M: Model> Search<M> {
         self
     }
 
-    /// Expands so many states more; done when all are, or when the budget is spent.
+    /// Expands up to `states` more states. The search is done when all states are expanded or the
+    /// budget is spent.
     pub fn work(&mut self, states: u32) -> Progress {
         for _ in 0..states {
             let state = self.found.graph.expanded();
@@ -96,38 +98,38 @@ impl<M: Model> Search<M> {
         }
     }
 
-    /// Works to the end, or the end of the budget.
+    /// Runs the search until it is complete or the budget is spent.
     #[must_use]
     pub fn finished(mut self) -> Self {
         while self.work(1 << 16) == Progress::Working {}
         self
     }
 
-    /// What was found.
+    /// Returns the graph found so far.
     #[must_use]
     pub fn graph(&self) -> &Graph {
         &self.found.graph
     }
 
-    /// The number of each initial configuration, in the order in which the model pushed them; two
-    /// may have the same.
+    /// Returns the state number of each initial configuration, in the order in which the model
+    /// pushed them. Equal configurations have the same number.
     #[must_use]
     pub fn starts(&self) -> &[u32] {
         &self.starts
     }
 
-    /// The model.
+    /// Returns the model.
     #[must_use]
     pub fn model(&self) -> &M {
         &self.model
     }
 
-    /// The model, to ask it something.
+    /// Returns the model mutably, for queries that update its cache.
     pub fn model_mut(&mut self) -> &mut M {
         &mut self.model
     }
 
-    /// Why the graph is not complete, if it is not.
+    /// Returns the reason why the graph is incomplete, or `None` if it is complete.
     #[must_use]
     pub fn limit(&self) -> Option<Limit> {
         match () {
@@ -137,31 +139,32 @@ impl<M: Model> Search<M> {
         }
     }
 
-    /// How many states were found and not yet expanded.
+    /// Returns the number of states that were found but not yet expanded.
     #[must_use]
     pub fn frontier(&self) -> u32 {
         self.found.graph.states() - self.found.graph.expanded()
     }
 
-    /// How many expanded states are stuck: nothing can happen, and it is not the end.
+    /// Returns the number of deadlocks: expanded states that have no action and are not valid end
+    /// states.
     #[must_use]
     pub fn deadlocks(&self) -> u32 {
         self.found.deadlocks
     }
 
-    /// The nearest of them.
+    /// Returns the deadlock that is nearest to an initial state.
     #[must_use]
     pub fn first_deadlock(&self) -> Option<u32> {
         self.found.first_deadlock
     }
 
-    /// The most memory that was taken so far.
+    /// Returns the peak memory use so far, in bytes.
     #[must_use]
     pub fn bytes(&self) -> usize {
         self.found.bytes_max.max(self.found.bytes())
     }
 
-    /// A configuration, in the model's words.
+    /// Returns the encoded configuration of a state.
     pub fn state(&mut self, state: u32) -> Vec<u32> {
         if self.found.limits.keep {
             return self.found.kept.state(state as usize).to_vec();
@@ -188,13 +191,13 @@ impl<M: Model> Search<M> {
         words
     }
 
-    /// The action of a state in words.
+    /// Describes an action of a state as text.
     pub fn describe(&mut self, state: u32, action: u32) -> String {
         let words = self.state(state);
         self.model.describe(&words, action)
     }
 
-    /// The number of a configuration, if it was found.
+    /// Returns the state number of a configuration, if it has been found.
     #[must_use]
     pub fn number(&self, words: &[u32]) -> Option<u32> {
         self.found.find(words, hash_words(words)).ok()

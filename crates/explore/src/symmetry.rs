@@ -1,7 +1,8 @@
-//! Symmetry reduction: one configuration stands for all that differ from it in process names alone.
+//! Symmetry reduction: one configuration represents all that differ from it only in process names.
 //!
-//! After C. N. Ip and D. L. Dill, "Better verification through symmetry" (FMSD 9, 1996). It preserves what can be
-//! reached, and in how few steps. It does not preserve fairness, which tells processes apart.
+//! The method follows C. N. Ip and D. L. Dill, "Better verification through symmetry" (FMSD 9,
+//! 1996). It preserves reachability and the lengths of shortest paths. It does not preserve
+//! fairness, which depends on the identity of processes.
 
 use crate::event::Event;
 use crate::model::{Kind, Look, Model, Property, Shared, Successors};
@@ -13,7 +14,7 @@ pub trait Symmetric: Shared {
     fn canonical(&self, state: &mut [u32]);
 }
 
-/// A model with canonical configurations only.
+/// A wrapper that replaces every configuration of a model by its canonical form.
 pub struct Reduced<M>(pub M);
 
 impl<M: Symmetric> Reduced<M> {
@@ -59,7 +60,7 @@ impl<M: Symmetric> Model for Reduced<M> {
         self.0.describe(state, action)
     }
 
-    /// Tells a run of the full model, in which every process keeps its name.
+    /// Returns the corresponding run of the full model, in which every process keeps its name.
     fn tell(&mut self, start: &[u32], actions: &[u32]) -> Vec<Event> {
         let (mut canonical, mut real, mut taken) = (start.to_vec(), start.to_vec(), Vec::new());
         for &action in actions {

@@ -1,4 +1,4 @@
-//! The model that a machine is.
+//! Turns a machine into a model.
 
 mod recall;
 mod run;
@@ -13,97 +13,99 @@ use machine::{Machine, NodeId, NodeSet};
 use std::hash::{Hash, Hasher};
 use steps::{Envelope, Raw, Steps};
 
-/// A system of processes that all run one machine, and messages between them in any order.
+/// A model of processes that all run one machine and whose messages arrive in any order.
 ///
-/// A configuration is one word of what may still go wrong, then one for each process, then one for
-/// each message on its way, in order. The words are numbers of values that the system keeps once
-/// each, and what a step of a process does is worked out once: searching costs little more for a
-/// large state than for a small one.
+/// A configuration has one word that counts the faults so far, one word per process, and one word
+/// per message in flight, sorted. The process and message words are the numbers of interned values,
+/// and each step of a process is computed only once. A large process state therefore costs little
+/// more to search than a small one.
 #[derive(Clone)]
 pub struct System<M: Machine, V> {
     steps: Steps<M, V>,
     nodes: usize,
     faults: Faults,
     stop_when_decided: bool,
-    /// What was expanded last: its actions.
+    /// The actions of the configuration that was expanded last.
     actions: Vec<Raw>,
     scratch: Vec<u32>,
     sent: Vec<u32>,
 }
 
-/// What may go wrong.
+/// The faults that may occur in a run.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Faults {
-    /// Who may crash.
+    /// The processes that may crash.
     pub among: NodeSet,
-    /// How many crashes there may be, at most 255.
+    /// The maximum number of crashes, at most 255.
     pub crashes: u8,
-    /// Whether those who crashed may come back with their disks.
+    /// True if crashed processes may restart from their disks.
     pub recover: bool,
-    /// How many messages may be lost, at most 255.
+    /// The maximum number of lost messages, at most 255.
     pub losses: u8,
 }
 
-/// A process, up or down.
+/// A process that is either running or crashed.
 pub enum Process<M: Machine> {
-    /// It runs, and so do these timers, in order.
+    /// A running process, with its state and its sorted running timers.
     Up(M::State, Vec<M::Timer>),
-    /// It has crashed; this is on its disk.
+    /// A crashed process, with its disk.
     Down(M::Disk),
 }
 
-/// Something that can happen.
+/// An action of a [`System`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Action<M: Machine> {
     /// A message arrives.
     Deliver {
-        /// Whose.
+        /// The sender.
         from: NodeId,
-        /// At whom.
+        /// The receiver.
         to: NodeId,
-        /// It.
+        /// The payload.
         msg: M::Msg,
-        /// Which of the outcomes, if the step makes choices.
+        /// The index of the outcome, if the step makes random choices.
         outcome: u32,
     },
-    /// A timer runs out.
+    /// A timer expires.
     Timeout {
-        /// Whose.
+        /// The process that owns the timer.
         node: NodeId,
-        /// Which.
+        /// The timer.
         timer: M::Timer,
-        /// Which of the outcomes, if the step makes choices.
+        /// The index of the outcome, if the step makes random choices.
         outcome: u32,
     },
     /// A process crashes.
     Crash(NodeId),
-    /// A process that has done nothing yet, and of which nobody has heard, turns out to have been
-    /// dead from the start: it never sent its first messages.
+    /// A process turns out to have been crashed from the start, so it never sent its first
+    /// messages. This is possible only while it has taken no step and none of those messages has
+    /// arrived.
     Absent(NodeId),
-    /// A process comes back.
+    /// A crashed process restarts.
     Recover {
-        /// Which.
+        /// The process that restarts.
         node: NodeId,
-        /// Which of the outcomes, if starting makes choices.
+        /// The index of the outcome, if the restart makes random choices.
         outcome: u32,
     },
     /// A message is lost.
     Lose {
-        /// Whose.
+        /// The sender.
         from: NodeId,
-        /// To whom.
+        /// The receiver.
         to: NodeId,
-        /// It.
+        /// The payload.
         msg: M::Msg,
     },
 }
 
 impl<M: Machine, V: View<M>> System<M, V> {
-    /// `nodes` processes without faults, starting as each of the `starts` says, which are equal but
-    /// for their inputs.
+    /// Creates a system of `nodes` processes without faults. Each machine in `starts` gives initial
+    /// configurations. The machines must differ only in their inputs.
     ///
     /// # Panics
-    /// If the machine reads clocks: a search goes by what can happen, not by when.
+    /// Panics if the machine reads clocks, because the search models the order of events but not
+    /// their times. Also panics unless there are 1 to 31 processes and 1 to 255 machines.
     pub fn new(starts: Vec<M>, nodes: usize, view: V) -> Self {
         assert!(
             !M::READS_CLOCK,
@@ -122,7 +124,7 @@ impl<M: Machine, V: View<M>> System<M, V> {
         }
     }
 
-    /// With these faults.
+    /// Allows the given faults.
     #[must_use]
     pub fn with_faults(mut self, faults: Faults) -> Self {
         self.faults = faults;
@@ -130,27 +132,27 @@ impl<M: Machine, V: View<M>> System<M, V> {
         self
     }
 
-    /// Nothing happens any more once a process has decided.
+    /// Ends every run as soon as a process has decided.
     #[must_use]
     pub fn until_decided(mut self) -> Self {
         self.stop_when_decided = true;
         self
     }
 
-    /// What it is told about the machine.
+    /// Returns the view of the machine.
     #[must_use]
     pub fn view(&self) -> &V {
         self.steps.view()
     }
 
-    /// The processes of a configuration.
+    /// Returns the processes of a configuration.
     #[must_use]
     pub fn processes(&self, words: &[u32]) -> Vec<&Process<M>> {
         words[1..=self.nodes].iter().map(|number| self.steps.process(*number)).collect()
     }
 
-    /// The messages on their way in a configuration: sender, receiver, message, and what becomes of
-    /// it if it arrives now.
+    /// Returns the messages in flight in a configuration. Each has its sender, receiver and
+    /// payload, and its disposition if it arrived now.
     pub fn messages(&mut self, words: &[u32]) -> Vec<(NodeId, NodeId, M::Msg, Fate)> {
         let list = words[1 + self.nodes..].iter().map(|number| {
             let to = self.steps.envelope(*number).to;
@@ -161,7 +163,7 @@ impl<M: Machine, V: View<M>> System<M, V> {
         list.collect()
     }
 
-    /// An action of a configuration.
+    /// Returns the action with index `action` of a configuration.
     pub fn action(&mut self, words: &[u32], action: u32) -> Action<M> {
         let mut out = Successors::default();
         self.expand(words, &mut out);
@@ -232,7 +234,7 @@ impl<M: Machine, V: View<M>> System<M, V> {
     }
 }
 
-/// What becomes of a configuration.
+/// The change that one action makes to a configuration.
 #[derive(Clone, Copy)]
 struct Change<'a> {
     words: &'a [u32],
@@ -299,7 +301,7 @@ impl<M: Machine, V: View<M>> Model for System<M, V> {
 }
 
 impl<M: Machine> Process<M> {
-    /// What it knows, if it is up.
+    /// Returns the state of the process, or `None` if it is down.
     #[must_use]
     pub fn state(&self) -> Option<&M::State> {
         match self {

@@ -1,6 +1,6 @@
-//! An index from hashes to numbers: open addressing, linear probing by buckets.
+//! A hash index from hashes to numbers. It uses open addressing with linear probing over buckets.
 
-/// Numbers `0..len`, found by the hashes of what they stand for.
+/// A hash index of the numbers `0..len`. The caller stores the values that the numbers identify.
 #[derive(Clone, Default)]
 pub struct Table {
     buckets: Vec<Bucket>,
@@ -9,7 +9,8 @@ pub struct Table {
 
 const SLOTS: usize = 5;
 
-/// As large as a cache line, and with whole hashes: a look-up waits for memory once.
+/// A bucket that has the size of a cache line and holds full hashes, so a lookup waits for memory
+/// once.
 #[derive(Clone, Copy, Default)]
 #[repr(C)]
 struct Bucket {
@@ -31,12 +32,12 @@ impl Bucket {
 }
 
 impl Table {
-    /// How many numbers were given.
+    /// Returns the number of entries.
     pub fn len(&self) -> u32 {
         self.len
     }
 
-    /// The number that stands for what hashes to `hash` and is the `same`, or the slot for it.
+    /// Returns the entry that has this hash and satisfies `same`, or else a free slot for it.
     pub fn find(&self, hash: u64, same: impl Fn(u32) -> bool) -> Result<u32, usize> {
         let mut at = self.home(hash);
         while let Some(bucket) = self.buckets.get(at) {
@@ -59,15 +60,16 @@ impl Table {
         Err(at)
     }
 
-    /// Reads the two buckets in which most searches for these hashes end. Together the reads wait for memory once;
-    /// one search after another, each would.
+    /// Prefetches the two buckets in which most lookups of each hash end. The reads overlap, so
+    /// they wait for memory once instead of once per lookup.
     pub fn touch(&self, hashes: &[u64]) {
         let read = |at: usize| self.buckets.get(at).map_or(0, |bucket| bucket.len);
         let homes = hashes.iter().map(|hash| self.home(*hash));
         std::hint::black_box(homes.fold(0, |all, home| all ^ read(home) ^ read(home + 1)));
     }
 
-    /// Gives the next number to what hashes to `hash`, for which [`Table::find`] answered `slot`.
+    /// Inserts `hash` at the `slot` that [`Table::find`] returned, and returns the new entry's
+    /// number.
     pub fn insert(&mut self, slot: usize, hash: u64) -> u32 {
         if (self.len as usize) < self.buckets.len() * (SLOTS - 1) {
             self.buckets[slot].push(hash, self.len);
@@ -78,7 +80,7 @@ impl Table {
         self.len - 1
     }
 
-    /// How much memory it takes.
+    /// Returns the memory used, in bytes.
     pub fn bytes(&self) -> usize {
         self.buckets.capacity() * size_of::<Bucket>()
     }

@@ -1,9 +1,10 @@
-//! Which decisions a configuration can still come to (Fischer, Lynch and Paterson 1985, section 3).
+//! Valency: the decisions that are still reachable from a configuration (Fischer, Lynch and
+//! Paterson 1985, section 3).
 //!
-//! A configuration is 0-valent if only 0 can be decided from it, 1-valent if only 1, bivalent if
-//! both. That is a statement about all futures, so it is made only where all of them were searched:
-//! where some were not, a configuration from which both values were found to be reachable is
-//! bivalent all the same, and every other is unknown.
+//! A configuration is 0-valent if only 0 can be decided from it, 1-valent if only 1 can, and
+//! bivalent if both can. Valency is a statement about all futures. If some futures were not
+//! searched, a configuration is bivalent when both values were found to be reachable, and its
+//! valency is unknown otherwise.
 //!
 //! ```
 //! use explore::{By, Limits, Look, Model, Search, Successors};
@@ -50,52 +51,52 @@ use serde::Serialize;
 
 use crate::{Cycles, Edge, Graph, Schedule};
 
-/// Which of the values 0 and 1 can still be decided.
+/// The decision values, 0 and 1, that are still reachable from a configuration.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 #[serde(rename_all = "lowercase")]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub enum Valency {
-    /// Only 0.
+    /// Only 0 is reachable.
     Zero,
-    /// Only 1.
+    /// Only 1 is reachable.
     One,
-    /// Both.
+    /// Both values are reachable.
     Bivalent,
-    /// None: no decision is reachable.
+    /// No decision is reachable.
     Undecidable,
     /// Not all futures were searched.
     Unknown,
 }
 
-/// How many states have which valency.
+/// The number of states of each valency.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Counts {
-    /// 0-valent.
+    /// The number of 0-valent states.
     pub zero: u32,
-    /// 1-valent.
+    /// The number of 1-valent states.
     pub one: u32,
-    /// Bivalent.
+    /// The number of bivalent states.
     pub bivalent: u32,
-    /// Without a reachable decision.
+    /// The number of states from which no decision is reachable.
     pub undecidable: u32,
-    /// Not searched to the end.
+    /// The number of states whose valency is unknown.
     pub unknown: u32,
 }
 
 /// The valency of every state of a graph.
 #[derive(Clone)]
 pub struct Valencies {
-    /// For each state the values that can be reached, as bits 0 and 1, and [`OPEN`].
+    /// For each state, the reachable values as bits 0 and 1, and the flag [`OPEN`].
     reach: Vec<u8>,
     counts: Counts,
 }
 
-/// A state was found and not expanded: anything may be reached through it.
+/// The flag for a state that can reach an unexpanded state, from which any value may be reachable.
 const OPEN: u8 = 4;
 
 impl Valencies {
-    /// Of a graph, by going backward from its decisions.
+    /// Computes the valencies of a graph by propagating its decisions backward.
     #[must_use]
     pub fn of(graph: &Graph) -> Self {
         let own = |state: u32| {
@@ -122,31 +123,31 @@ impl Valencies {
         Self { reach, counts }
     }
 
-    /// The valency of a state.
+    /// Returns the valency of a state.
     #[must_use]
     pub fn of_state(&self, state: u32) -> Valency {
         valency(self.reach[state as usize])
     }
 
-    /// How many states have which.
+    /// Returns the number of states of each valency.
     #[must_use]
     pub fn counts(&self) -> Counts {
         self.counts
     }
 
-    /// Whether both values can be decided from a state.
+    /// Returns true if both values can be decided from `state`.
     #[must_use]
     pub fn is_bivalent(&self, state: u32) -> bool {
         self.of_state(state) == Valency::Bivalent
     }
 
-    /// The values decided in states that can be reached, as bits, as far as was searched.
+    /// Returns the bit set of the decisions that the search has found to be reachable from `state`.
     #[must_use]
     pub fn reachable(&self, state: u32) -> u8 {
         self.reach[state as usize] & 3
     }
 
-    /// A shortest schedule from a state to one where `value` is decided.
+    /// Returns a shortest schedule from `state` to a state where `value` is decided.
     #[must_use]
     pub fn to_decision(&self, graph: &Graph, state: u32, value: u8) -> Option<Schedule> {
         let can = |state: u32| self.reach[state as usize] >> value & 1 == 1;
@@ -156,8 +157,8 @@ impl Valencies {
         graph.shortest(state, can, |state| graph.decided(state) >> value & 1 == 1)
     }
 
-    /// For a bivalent state, a shortest schedule that ends with a move of `process` and stays
-    /// bivalent all the way.
+    /// Returns a shortest schedule from a bivalent state that ends with a move of `process` and
+    /// stays bivalent throughout.
     #[must_use]
     pub fn moving(&self, graph: &Graph, state: u32, process: u8) -> Option<Schedule> {
         let moves =
@@ -165,11 +166,11 @@ impl Valencies {
         graph.shortest_move(state, |state| self.is_bivalent(state), moves)
     }
 
-    /// A run from `state` that stays bivalent for ever and in which every one of `processes` moves
-    /// again and again: a shortest way to a cycle, and the cycle.
+    /// Returns an infinite run from `state` that stays bivalent and in which every process moves
+    /// infinitely often. The run is a shortest path to a cycle, followed by the cycle.
     ///
-    /// A process that moves again and again has read one message of each phase, after which the
-    /// others of that phase may arrive and change nothing: so no message is delayed for ever.
+    /// A process that moves infinitely often reads one message of each phase. The other messages of
+    /// that phase can then arrive without effect, so no message is delayed forever.
     #[must_use]
     pub fn endless(&self, graph: &Graph, state: u32, processes: u8) -> Option<Schedule> {
         let cycles = Cycles::new(graph, processes, |state| self.is_bivalent(state));
@@ -179,13 +180,13 @@ impl Valencies {
         self.is_bivalent(state).then(|| cycles.lasso(way))
     }
 
-    /// The bivalent states.
+    /// Returns all bivalent states.
     #[must_use]
     pub fn bivalent(&self) -> Vec<u32> {
         (0..self.reach.len() as u32).filter(|state| self.is_bivalent(*state)).collect()
     }
 
-    /// The bivalent states that are on a cycle of bivalent states in which all `processes` move.
+    /// Counts the states that lie on a cycle of bivalent states in which all processes move.
     #[must_use]
     pub fn endless_states(&self, graph: &Graph, processes: u8) -> u32 {
         let cycles = Cycles::new(graph, processes, |state| self.is_bivalent(state));

@@ -1,19 +1,19 @@
-//! What of a machine's configurations counts.
+//! The protocol-specific knowledge that the model checker needs about a machine.
 
 use crate::model::Property;
 use crate::system::Process;
 use machine::{Machine, NodeId};
 
-/// What a [`crate::System`] has to be told about a machine: what its configurations come to, which
-/// of them are the same, and what is to be checked. Every method has a default that tells nothing.
+/// The information that a [`crate::System`] needs about a machine: its decisions, its equivalent
+/// configurations and the properties to check. Every method has a neutral default.
 pub trait View<M: Machine> {
-    /// What becomes of a message if it arrives now.
+    /// Returns the disposition of a message if it arrived now.
     fn fate(&self, _me: NodeId, _state: &M::State, _from: NodeId, _msg: &M::Msg) -> Fate {
         Fate::Now
     }
 
-    /// Whether this timer of a process may run out while the others are like this. By default it may
-    /// at any time: nothing is known about clocks.
+    /// Returns true if this timer may expire, given the state of all processes. By default a timer
+    /// may expire at any time, because the model makes no assumption about clocks.
     fn may_time_out(
         &self,
         _me: NodeId,
@@ -24,91 +24,92 @@ pub trait View<M: Machine> {
         true
     }
 
-    /// Whether a machine reads its inputs in its steps, not only when it starts. If not,
-    /// configurations that differ in inputs alone are the same.
+    /// Returns true if the machine reads its inputs in its steps, and not only when it starts.
+    /// Otherwise, configurations that differ only in their inputs are merged.
     fn steps_read_inputs(&self) -> bool {
         true
     }
 
-    /// The round a process is in, the first being 1; none if it does not mind which it is.
+    /// Returns the round of a process, counted from 1, or `None` if the round is irrelevant to it.
     ///
-    /// If every process is beyond round 1, the configuration is shifted back: see
-    /// [`View::period`].
+    /// If every process is beyond round 1, the configuration is shifted back. See [`View::period`].
     fn round(&self, _state: &M::State) -> Option<u32> {
         None
     }
 
-    /// After how many rounds the machine does the same again: configurations are shifted back by
-    /// multiples of that. 0 if never.
+    /// Returns the number of rounds after which the machine's behaviour repeats, or 0 if it never
+    /// does. Configurations are shifted back by multiples of this period.
     fn period(&self) -> u32 {
         0
     }
 
-    /// Shifts a process back by so many rounds, perhaps none, and makes it forget what none of its
-    /// later steps reads.
+    /// Shifts a process back by `rounds` rounds, possibly 0, and removes the data that no later
+    /// step reads.
     fn canonical(&self, _state: &mut M::State, _rounds: u32) {}
 
-    /// Shifts a message back by so many rounds.
+    /// Shifts a message back by `rounds` rounds.
     fn shift(&self, _msg: &mut M::Msg, _rounds: u32) {}
 
-    /// For a machine that may leave one process behind by any number of rounds: where a message
-    /// belongs, as its round and its place in it, if all that matters to a receiver who is behind is
-    /// what was said at each place, not by whom, and if a round that repeats itself changes nothing
-    /// more from its third repetition on. Then configurations are kept finite: in the rounds that
-    /// everybody else has left, what was said is put in order, and repetitions are cut to three.
+    /// Returns the round of a message and its slot within that round. This keeps the state space
+    /// finite for a machine in which one process can fall behind by any number of rounds.
+    ///
+    /// Two conditions must hold. A lagging receiver must depend only on the payloads in each slot,
+    /// not on their senders. A repeated round must have no further effect from its third repetition
+    /// on. In the rounds that all other processes have left, the system then sorts the payloads and
+    /// limits repetitions to three.
     fn place(&self, _msg: &M::Msg) -> Option<(u32, u32)> {
         None
     }
 
-    /// The value below eight that a process has decided.
+    /// Returns the value (0 to 7) that a process has decided.
     fn decided(&self, _me: NodeId, _state: &M::State) -> Option<u8> {
         None
     }
 
-    /// Whether it is in order if nothing ever happens to a process again.
+    /// Returns true if a run may end with the process in this state.
     fn may_end(&self, me: NodeId, state: &M::State) -> bool {
         self.decided(me, state).is_some()
     }
 
-    /// Whether nothing that happens from here on matters: a run ends here.
+    /// Returns true if no later event matters, so that the run ends here.
     fn is_over(&self, _processes: &[&Process<M>]) -> bool {
         false
     }
 
-    /// What is to be checked.
+    /// Returns the properties to check.
     fn properties(&self) -> &[Property] {
         &[]
     }
 
-    /// Which of the properties hold, as bits in their order, where these values were decided, and
-    /// where a run may end or may not.
+    /// Returns the bit set of the properties that hold, given the bit set of decided values and
+    /// whether a run may end here.
     fn holds(&self, _decided: u8, _end: bool, _processes: &[&Process<M>]) -> u8 {
         0
     }
 
-    /// A message in words.
+    /// Describes a message as text.
     fn say(&self, _msg: &M::Msg) -> String {
         "a message".to_owned()
     }
 
-    /// A timer that runs out, in words: before the process's name, and after it.
+    /// Describes a timeout as the text before and after the process's name.
     fn say_timeout(&self, _node: NodeId, _timer: &M::Timer) -> (&'static str, String) {
         ("a timer of", "runs out".to_owned())
     }
 
-    /// What a process has come to, as a predicate.
+    /// Describes the result that a process has reached, as a verb phrase such as `decides 0`.
     fn result(&self, me: NodeId, state: &M::State) -> Option<String> {
         self.decided(me, state).map(|value| format!("decides {value}"))
     }
 }
 
-/// What becomes of a message if it arrives now.
+/// The way in which a process would treat a message that arrived now.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Fate {
-    /// It is read.
+    /// The process reads the message.
     Now,
-    /// It would be laid aside until the process is so far: it may as well arrive then.
+    /// The process would buffer the message until it is ready, so the delivery can be postponed.
     Later,
-    /// It is ignored, now and ever: it may as well not be there.
+    /// The process will always ignore the message, so the message can be removed.
     Never,
 }

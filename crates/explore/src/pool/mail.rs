@@ -1,9 +1,10 @@
-//! Sets of letters.
+//! Bit sets of interned messages.
 
-/// How many words of a set need no allocation. They are combined without a branch, and most models need no more.
+/// The number of words that a set stores inline. They are combined without branching, and most
+/// models need no more.
 const NEAR: usize = 6;
 
-/// A set of letters, as bits by their numbers.
+/// A bit set of messages, indexed by their interned numbers.
 #[derive(Clone, Default, PartialEq, Eq, Hash)]
 pub struct Mail {
     near: [u64; NEAR],
@@ -36,7 +37,7 @@ impl Mail {
         Self { near, far: if far == 0 { Vec::new() } else { (0..far).map(word).collect() } }
     }
 
-    /// The first letter that another set lacks.
+    /// Returns the first message of this set that is not in `other`.
     pub fn first_beyond(&self, other: &Self) -> Option<u32> {
         (0..NEAR + self.far.len()).find_map(|at| {
             let new = self.word(at) & !other.word(at);

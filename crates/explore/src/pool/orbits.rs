@@ -1,17 +1,17 @@
-//! What the permutations of interchangeable processes make of the words of a configuration.
+//! The effect of permuting interchangeable processes on the words of a configuration.
 
 use super::NODES_MAX;
 use machine::{NodeId, NodeSet};
 
-/// The permutations, and each word's images under them: its orbit.
+/// The permutations, and the orbit of each word (its images under all permutations).
 pub struct Orbits {
-    /// How many of the first processes keep their names.
+    /// The number of leading processes that are never renamed.
     fixed: usize,
-    /// The new name of each process; the identity comes first.
+    /// The permutations, each listing the new name of every process. The identity comes first.
     pub renamings: Vec<Vec<NodeId>>,
     /// For each word, its image under each renaming.
     images: Vec<u32>,
-    /// For each word the first of its orbit, which no renaming changes.
+    /// For each word, the first word of its orbit, which is invariant under renaming.
     firsts: Vec<u32>,
     /// For each outcome of [`Orbits::order`], the renamings that sort the processes.
     sorting: Vec<Vec<usize>>,
@@ -38,7 +38,8 @@ impl Orbits {
         orbits
     }
 
-    /// Takes the images of a new word, in the order of the renamings. Their own images follow by composition.
+    /// Records the images of a new word, in the order of the renamings. The images of those images
+    /// follow by composition.
     pub fn add(&mut self, orbit: &[u32]) {
         debug_assert_eq!(orbit[0] as usize, self.firsts.len(), "words come orbit by orbit");
         for (word, first) in orbit.iter().zip(&self.renamings) {
@@ -53,7 +54,8 @@ impl Orbits {
         }
     }
 
-    /// Takes the least of the renamings that sort processes by their orbits. Mostly there is only one.
+    /// Replaces `words` by the least of their renamings that sort the processes by orbit. Usually
+    /// there is only one such renaming.
     pub fn canonical(&self, words: &mut [u32]) {
         let keys: [u32; NODES_MAX] =
             std::array::from_fn(|at| words.get(at).map_or(0, |word| self.firsts[*word as usize]));

@@ -1,49 +1,51 @@
-//! The steps of one process, worked out once by the machine itself.
+//! Computes the steps of one process by running the machine, and caches them.
 
 use super::{Mail, NODES_MAX, Pool, Rules};
 use crate::model::Shared;
 use machine::{Effect, Effects, Event, Machine, NodeId, NodeSet};
 
-/// What a word stands for.
+/// The local state of a process, which one word of a configuration identifies.
 #[derive(Clone, PartialEq, Eq, Hash)]
 pub struct Local<State, Msg> {
     pub node: NodeId,
     pub liars: NodeSet,
-    /// None for a liar.
+    /// The machine's state, or `None` for a Byzantine process.
     pub state: Option<State>,
     has_timer: bool,
-    /// Whether its last step was invisible.
+    /// True if the last step was invisible.
     is_busy: bool,
-    /// What it has sent to honest processes, with the receivers, in order.
+    /// The sorted messages that the process has sent to honest processes, with their receivers.
     pub sent: Vec<(NodeId, Msg)>,
-    /// The evidence that it has sent to anybody, in order.
+    /// The sorted evidence that the process has sent to any receiver.
     pub signed: Vec<Msg>,
 }
 
-/// What an expansion reads of a word.
+/// The cached data about a local state that an expansion reads.
 pub struct Facts {
     pub lies: bool,
     pub is_busy: bool,
     pub may_time_out: bool,
-    /// The value decided, as a bit.
+    /// The decided value, as a bit.
     pub decided: u8,
-    /// A fingerprint of its name, whether it lies, and its evidence.
+    /// A fingerprint of the process's id, its honesty and its evidence.
     pub signed: u64,
-    /// Its mail to each process.
+    /// The set of messages that the process has sent to each receiver.
     pub mails: [u32; NODES_MAX],
-    /// The letters whose effect was worked out, and those of them that change it, in order.
+    /// The messages whose effect has been computed. `moves` lists those that change the state,
+    /// sorted.
     pub tried: Mail,
     pub moves: Vec<Move>,
-    /// Its word after a timeout, once that is worked out.
+    /// The word after a timeout, once it has been computed.
     pub timed_out: Option<u32>,
 }
 
-/// A letter that changes a process.
+/// A delivery that changes the state of a process.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Move {
-    /// The word after it.
+    /// The word after the delivery.
     pub to: u32,
-    /// Honest letters come first among those with the same effect: a witness lies only where it must.
+    /// True if the sender is Byzantine. Honest messages sort first among messages with the same
+    /// effect, so a counterexample uses a Byzantine message only where it must.
     is_lie: bool,
     pub letter: u32,
 }
@@ -104,7 +106,8 @@ impl<R: Rules> Pool<R> {
         debug_assert!(self.facts(word).tried.covers(mail));
     }
 
-    /// A process after a message, or after its timer; none if nothing changes.
+    /// Returns the local state after a message or, without a message, after a timeout. Returns
+    /// `None` if nothing changes.
     pub(super) fn step(&self, before: &Of<R>, message: Option<&(NodeId, R::Msg)>) -> Option<Of<R>> {
         let state = before.state.as_ref()?;
         let lying = |from: &NodeId| before.liars.contains(*from).then_some(self.faulty);

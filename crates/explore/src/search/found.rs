@@ -1,4 +1,5 @@
-//! The part of a search that needs no model: one thread can work on it while others read the model.
+//! The part of a search that does not use the model. One thread can update it while other threads
+//! read the model.
 
 use super::Limits;
 use crate::graph::Graph;
@@ -11,9 +12,9 @@ use std::ops::Range;
 pub struct Found {
     pub limits: Limits,
     pub graph: Graph,
-    /// Whether only the first edge to each state is kept.
+    /// True if only the first edge to each state is kept.
     pub is_tree: bool,
-    /// All configurations, if they are kept; otherwise those that are not expanded yet.
+    /// All configurations, if the limits keep them. Otherwise `waiting` holds the unexpanded ones.
     pub kept: Successors,
     pub waiting: Queue,
     pub deadlocks: u32,
@@ -21,12 +22,12 @@ pub struct Found {
     pub bytes_max: usize,
 }
 
-/// Successors on their way into the graph.
+/// Successors that have not been added to the graph yet.
 #[derive(Clone, Default)]
 pub struct Candidates {
     pub out: Successors,
     pub hashes: Vec<u64>,
-    /// The places of those that turned out to be new.
+    /// The indices of the candidates that turned out to be new states.
     pub fresh: Vec<usize>,
 }
 
@@ -37,7 +38,7 @@ impl Candidates {
         self.fresh.clear();
     }
 
-    /// Hashes those that have no hash yet.
+    /// Hashes the candidates that have no hash yet.
     pub fn hash(&mut self) {
         debug_assert!(self.hashes.len() <= self.out.len(), "a hash a successor");
         let new = self.hashes.len()..self.out.len();
@@ -45,11 +46,11 @@ impl Candidates {
     }
 }
 
-/// How many look-ups wait for memory together.
+/// The number of lookups that are prefetched together.
 const TOGETHER: usize = 64;
 
 impl Found {
-    /// Enters these candidates as the successors of the next state.
+    /// Adds the candidates in `places` as the successors of the next unexpanded state.
     pub fn record(&mut self, all: &mut Candidates, places: Range<usize>) {
         debug_assert_eq!(all.hashes.len(), all.out.len(), "all are hashed");
         for (action, at) in places.clone().enumerate() {
@@ -66,7 +67,7 @@ impl Found {
         self.close(places.is_empty());
     }
 
-    /// The number of a candidate; it is kept if it is new.
+    /// Returns the state number of a candidate, and stores the candidate if it is new.
     #[inline(always)]
     pub fn enter(&mut self, all: &mut Candidates, at: usize) -> u32 {
         let (words, hash) = (all.out.state(at), all.hashes[at]);
@@ -84,7 +85,7 @@ impl Found {
         self.graph.add(slot, hash)
     }
 
-    /// The number of a configuration, or a slot for it.
+    /// Returns the state number of a configuration, or else a free slot for it.
     pub fn find(&self, words: &[u32], hash: u64) -> Result<u32, usize> {
         self.graph.find(hash, |at| !self.limits.keep || self.kept.state(at as usize) == words)
     }

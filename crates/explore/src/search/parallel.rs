@@ -1,9 +1,9 @@
-//! The same search on several threads, which the caller supplies.
+//! The parallel search, on threads that the caller supplies.
 //!
-//! The frontier goes through a pipeline. While one job numbers the successors of a batch in the order of the sequential
-//! search, another works out the steps that the model lacked for the next batch, and then has all free threads expand
-//! the one after it. Counts, witnesses and the point at which a budget ends the search are the same for any
-//! number of threads.
+//! The frontier passes through a pipeline in batches. One job numbers the successors of a batch in
+//! the order of the sequential search. Meanwhile, another job computes the uncached steps of the
+//! next batch, and then lets all free threads expand the batch after that. Counts, counterexamples
+//! and the point at which the budget ends the search do not depend on the number of threads.
 
 use super::Search;
 use super::found::{Candidates, Found};
@@ -12,31 +12,34 @@ use crate::queue::Queue;
 use machine::Progress;
 use std::ops::Range;
 
-/// Work for one thread.
+/// A unit of work for one thread.
 pub type Job<'a> = Box<dyn FnOnce() + Send + 'a>;
 
-/// Runs jobs on the caller's threads, and returns when all have ended. A job may run jobs itself.
+/// A function that runs jobs on the caller's threads and returns when all have finished. A job may
+/// call the function again.
 pub type Threads<'a> = &'a (dyn Fn(Vec<Job<'_>>) + Sync);
 
-/// How many states a job expands, and how many such jobs a batch has: fewer do not pay for waking threads, more leave
-/// their caches.
+/// The number of states per job. `PARTS` is the number of jobs per batch. Smaller values do not
+/// repay the cost of waking threads, and larger values overflow the CPU caches.
 const PART: u32 = 256;
 const PARTS: usize = 12;
 
 type Batch = Box<[Part; PARTS]>;
 
-/// One job's states, and what it found. Aligned so that no two threads write to one cache line.
+/// The states of one job and their successors. The alignment prevents false sharing between
+/// threads.
 #[derive(Default)]
 #[repr(align(128))]
 struct Part {
     states: Successors,
-    /// For each state, where its successors are; none while the model has to work out a step first.
+    /// For each state, the range of its successors, or `None` if the model must first compute a
+    /// step.
     ranges: Vec<Option<Range<usize>>>,
     next: Candidates,
 }
 
 impl<M: Shared> Search<M> {
-    /// Does what [`Search::work`] does, on several threads.
+    /// Does the same as [`Search::work`] on several threads.
     pub fn work_on(&mut self, mut states: u32, threads: Threads<'_>) -> Progress {
         if self.found.limits.keep {
             return self.work(states);

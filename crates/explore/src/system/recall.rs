@@ -1,6 +1,7 @@
-//! Expands a configuration from remembered steps alone, so that threads can share one system.
+//! Expands a configuration from cached steps only, so that threads can share one system.
 //!
-//! The actions and their order are those of `run`. A test compares the two on every model of the catalogue.
+//! The actions and their order are the same as in the module `actions`. A test compares the two on
+//! every model of the catalogue.
 
 use super::run::LOSSES;
 use super::steps::{Known, What};

@@ -1,4 +1,4 @@
-//! What can happen in a configuration.
+//! Enumerates the actions of a configuration.
 
 use super::steps::{Known, Raw, Who};
 use super::{Change, System};
@@ -6,17 +6,17 @@ use crate::model::{After, By, Model, Successors};
 use crate::view::{Fate, View};
 use machine::{Machine, NodeId, NodeSet};
 
-/// In the first word: how many crashes there were, and how many losses from this bit on.
+/// The bit offset of the loss count in a configuration's first word. The lower bits count crashes.
 pub(super) const LOSSES: u32 = 8;
 
 impl<M: Machine, V: View<M>> System<M, V> {
-    /// The values decided, as bits.
+    /// Returns the bit set of decided values.
     pub(super) fn decided(&self, words: &[u32]) -> u8 {
         let processes = &words[1..=self.nodes];
         processes.iter().fold(0, |all, process| all | self.steps.facts(*process).decided)
     }
 
-    /// Starts all processes, in every way there is.
+    /// Starts all processes, and pushes every combination of their outcomes.
     pub(super) fn boot_all(&mut self, machine: u8, out: &mut Successors) {
         let who = |node: usize| Who { node: NodeId(node as u8), machine };
         let boots = (0..self.nodes).map(|node| self.steps.boot(who(node)));
@@ -163,7 +163,7 @@ impl<M: Machine, V: View<M>> System<M, V> {
         }
     }
 
-    /// What becomes of a delivery when another action is taken instead.
+    /// Returns the status of the delivery `event` after the action `taken` has happened first.
     pub(super) fn what_becomes(&mut self, words: &[u32], taken: u32, event: u32) -> After {
         let mut out = Successors::default();
         self.expand(words, &mut out);

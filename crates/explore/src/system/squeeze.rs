@@ -1,14 +1,14 @@
-//! Keeps what a process that is far behind has still to read finite: see [`View::place`].
+//! Keeps the backlog of a process that is many rounds behind finite. See [`View::message_slot`].
 
 use super::steps::{Envelope, NO_ROUND, Steps};
 use crate::view::View;
 use machine::{Machine, NodeId};
 
-/// How often a round may stand in a row.
+/// The maximum number of identical consecutive rounds in a backlog.
 const ROW_MAX: usize = 3;
 
 impl<M: Machine, V: View<M>> Steps<M, V> {
-    /// Puts in order, and shortens, what the one process that is behind all others has to read.
+    /// Sorts and shortens the backlog of the one process that is behind all others.
     pub fn squeeze(&mut self, processes: &mut [u32], messages: &mut Vec<u32>) {
         let Some((behind, passed)) = self.straggler(processes) else { return };
         for round in passed.clone() {
@@ -32,7 +32,8 @@ impl<M: Machine, V: View<M>> Steps<M, V> {
         }
     }
 
-    /// The process that is behind, and the later rounds that all others have left, if there are any.
+    /// Returns the process that is behind, and the later rounds that all other processes have left.
+    /// Returns `None` if there are no such rounds.
     pub fn straggler(&self, processes: &[u32]) -> Option<(usize, std::ops::Range<u32>)> {
         let rounds = processes.iter().map(|at| self.round(*at)).enumerate();
         let (behind, first) = rounds.clone().min_by_key(|(_, round)| *round)?;

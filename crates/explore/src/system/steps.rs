@@ -1,4 +1,4 @@
-//! What a step of one process does, worked out once and remembered.
+//! Computes each step of a process once and caches it.
 
 mod known;
 
@@ -8,7 +8,7 @@ use crate::view::{Fate, View};
 use machine::{Effect, Effects, Event, Machine, NodeId};
 use std::ops::Range;
 
-/// The values that words stand for, and the steps known so far.
+/// The interned processes, messages and timers, and the steps computed so far.
 #[derive(Clone)]
 pub struct Steps<M: Machine, V> {
     machines: Vec<M>,
@@ -20,9 +20,10 @@ pub struct Steps<M: Machine, V> {
     timers: Interner<M::Timer>,
     boots: Memo<Known>,
     known: Vec<Known>,
-    /// For each process, by the code of an event, twice the number of what is known, and one if the
-    /// event is [`Fate::Never`] read; [`UNKNOWN`] where nothing is. A search asks this for every
-    /// message of every configuration that it makes.
+    /// One row per process, indexed by event code. An entry is twice the index of the cached step,
+    /// plus one if the event's disposition is [`Disposition::Never`]. It is [`UNKNOWN`] if the step
+    /// is not cached. A search reads this table for every message of every configuration that it
+    /// generates.
     rows: Vec<Vec<u32>>,
     shifted: Memo<u32>,
     outcomes: Vec<Outcome>,
@@ -30,14 +31,14 @@ pub struct Steps<M: Machine, V> {
     recovers: bool,
 }
 
-/// Which process, and by which of the machines it steps.
+/// A process id, with the index of the machine that the process runs.
 #[derive(Clone, Copy, PartialEq, Eq, Hash)]
 pub struct Who {
     pub node: NodeId,
     pub machine: u8,
 }
 
-/// A message with its address.
+/// A message with its sender and receiver.
 #[derive(Clone, PartialEq, Eq, Hash)]
 pub struct Envelope<Msg> {
     pub from: NodeId,
@@ -45,12 +46,13 @@ pub struct Envelope<Msg> {
     pub msg: Msg,
 }
 
-/// What is known of a process by itself.
+/// The cached properties of a process's state.
 #[derive(Clone, Copy)]
 pub struct Facts {
-    /// The round by which the configuration may be shifted; [`NO_ROUND`] if it does not mind.
+    /// The process's round, which limits the shift of the configuration, or [`NO_ROUND`] for no
+    /// limit.
     round: u32,
-    /// The value decided, as a bit.
+    /// The decided value, as a bit.
     pub decided: u8,
     pub may_end: bool,
     pub is_up: bool,
@@ -59,20 +61,20 @@ pub struct Facts {
 
 pub const NO_ROUND: u32 = u32::MAX;
 
-/// Of an event of a process that was not asked about.
+/// The entry of an event whose step has not been computed.
 const UNKNOWN: u32 = u32::MAX;
 
-/// What is asked of a message most often.
+/// The most frequently read properties of a message.
 #[derive(Clone, Copy)]
 struct Address {
     to: NodeId,
-    /// Whether the view gives it a place.
+    /// True if the view assigns the message a slot.
     has_place: bool,
-    /// Its number among those that go to the same process.
+    /// The index of the message among all messages to the same receiver.
     number: u32,
 }
 
-/// What an event does to a process.
+/// The cached effect of an event on a process: a disposition and a range of outcomes.
 #[derive(Clone, Copy)]
 pub struct Known {
     pub fate: Fate,
@@ -80,7 +82,7 @@ pub struct Known {
     end: u32,
 }
 
-/// One way a step can go.
+/// One outcome of a step: the new process state and a range of sent messages.
 #[derive(Clone, Copy)]
 pub struct Outcome {
     pub process: u32,
@@ -88,7 +90,7 @@ pub struct Outcome {
     end: u32,
 }
 
-/// An action, as remembered while a configuration is expanded.
+/// An action that refers to messages and timers by their interned numbers.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Raw {
     Deliver { message: u32, outcome: u32 },
@@ -99,7 +101,7 @@ pub enum Raw {
     Lose { message: u32 },
 }
 
-/// What can happen to a process, as the key under which its step is remembered.
+/// An event at a process, used as the key of its cached step.
 #[derive(Clone, Copy)]
 pub enum What {
     Deliver(u32),
@@ -108,7 +110,7 @@ pub enum What {
     Crash,
 }
 
-/// A step that is not finished: choices are to be made.
+/// A step whose random choices have not all been made yet.
 struct Open<M: Machine> {
     process: (M::State, Vec<M::Timer>),
     sent: Vec<u32>,
@@ -135,7 +137,7 @@ impl<M: Machine, V: View<M>> Steps<M, V> {
         }
     }
 
-    /// Whether who is down may come back, and then read what was sent before.
+    /// Sets whether a crashed process may restart and then read messages that were sent earlier.
     pub fn recovers(&mut self, recovers: bool) {
         debug_assert!(self.known.is_empty(), "it is said before anything is worked out");
         self.recovers = recovers;
@@ -157,7 +159,7 @@ impl<M: Machine, V: View<M>> Steps<M, V> {
         self.envelopes.value(number)
     }
 
-    /// Whom a message goes to.
+    /// Returns the receiver of a message.
     pub fn receiver(&self, message: u32) -> NodeId {
         self.addresses[message as usize].to
     }
@@ -166,7 +168,7 @@ impl<M: Machine, V: View<M>> Steps<M, V> {
         *self.timers.value(number)
     }
 
-    /// The numbers of a process's timers.
+    /// Returns the interned numbers of a process's timers.
     pub fn timers(&mut self, process: u32) -> Vec<u32> {
         if !self.facts(process).has_timers {
             return Vec::new();
@@ -183,24 +185,24 @@ impl<M: Machine, V: View<M>> Steps<M, V> {
         self.known(process, What::Timeout(timer))
     }
 
-    /// Starts a process that is down.
+    /// Restarts a crashed process.
     pub fn recover(&mut self, process: u32) -> Known {
         self.known(process, What::Boot)
     }
 
-    /// The process that a crash leaves.
+    /// Returns the number of the process state after a crash.
     pub fn crash(&mut self, process: u32) -> u32 {
         let known = self.known(process, What::Crash);
         debug_assert_eq!(known.end, known.first + 1, "a crash has one outcome");
         self.outcomes[known.first as usize].process
     }
 
-    /// How many machines there are to start by.
+    /// Returns the number of machines that give initial configurations.
     pub fn machines(&self) -> u8 {
         self.machines.len() as u8
     }
 
-    /// Starts a process by one of the machines.
+    /// Starts a process with one of the machines.
     pub fn boot(&mut self, who: Who) -> Known {
         let key = known::boot_key(who);
         if let Some(known) = self.boots.get(key) {
@@ -218,12 +220,12 @@ impl<M: Machine, V: View<M>> Steps<M, V> {
         (at < known.end).then(|| self.outcomes[at as usize])
     }
 
-    /// The messages that are sent.
+    /// Returns the messages that an outcome sends.
     pub fn sent(&self, outcome: Outcome) -> &[u32] {
         &self.sent[outcome.first as usize..outcome.end as usize]
     }
 
-    /// Whether somebody will read a message.
+    /// Returns true if the receiver can still read the message.
     pub fn is_readable(&mut self, message: u32, processes: &[u32]) -> bool {
         let to = processes[self.receiver(message).index()];
         let known = self.asked(to, self.code(What::Deliver(message)));
@@ -233,7 +235,7 @@ impl<M: Machine, V: View<M>> Steps<M, V> {
         known & 1 == 0
     }
 
-    /// By how many rounds a configuration with these processes is to be shifted back.
+    /// Returns the number of rounds by which to shift back a configuration with these processes.
     pub fn surplus(&self, processes: &[u32]) -> u32 {
         let period = self.view.period();
         if period == 0 {
@@ -246,17 +248,17 @@ impl<M: Machine, V: View<M>> Steps<M, V> {
         }
     }
 
-    /// The round of a process; [`NO_ROUND`] if it does not mind.
+    /// Returns the round of a process, or [`NO_ROUND`] if it has none.
     pub fn round(&self, process: u32) -> u32 {
         self.facts[process as usize].round
     }
 
-    /// Whether configurations are squeezed.
+    /// Returns true if these messages have slots, which allows compaction.
     pub fn squeezes(&self, messages: &[u32]) -> bool {
         messages.first().is_some_and(|message| self.addresses[*message as usize].has_place)
     }
 
-    /// The number of a message with its address.
+    /// Interns an envelope and returns its number.
     pub fn address(&mut self, envelope: Envelope<M::Msg>) -> u32 {
         let (to, has_place) = (envelope.to, self.view.place(&envelope.msg).is_some());
         let (at, is_new) = self.envelopes.number(envelope);
@@ -268,7 +270,7 @@ impl<M: Machine, V: View<M>> Steps<M, V> {
         at
     }
 
-    /// Shifts back processes and messages.
+    /// Shifts processes and messages back by `rounds` rounds.
     pub fn shift(&mut self, processes: &mut [u32], messages: &mut [u32], rounds: u32) {
         for process in processes {
             *process = self.shifted(*process, true, rounds);

@@ -1,4 +1,4 @@
-//! A run of a system, told event by event.
+//! Converts a run of a system into a list of events.
 
 use super::steps::{Envelope, Raw};
 use super::{Action, System};
@@ -8,7 +8,7 @@ use crate::view::View;
 use machine::{Machine, NodeId};
 
 impl<M: Machine, V: View<M>> System<M, V> {
-    /// What these actions are, one after another, after what the start has come to by itself.
+    /// Returns the results that hold at `start`, followed by the event of each action.
     pub(super) fn tell_run(&mut self, start: &[u32], actions: &[u32]) -> Vec<Event> {
         let nodes = (0..self.nodes as u8).map(NodeId);
         let begin = |node| {
@@ -32,7 +32,8 @@ impl<M: Machine, V: View<M>> System<M, V> {
         events
     }
 
-    /// An action of a configuration, of which each message was `sent` after so many events.
+    /// Returns the event of one action. `sent` has the send time of each message in flight, counted
+    /// in events.
     pub(super) fn event(&mut self, words: &[u32], action: u32, sent: &[usize]) -> Event {
         let told = self.action(words, action);
         let (raw, next) = (self.actions[action as usize], self.actions.get(action as usize + 1));

@@ -1,21 +1,22 @@
-//! How likely a run is still undecided, exactly, over a whole graph.
+//! Computes the exact probability that a run is still undecided, over a complete graph.
 
 use crate::{Edge, Graph};
 
-/// Who picks the next action.
+/// The policy that picks the next action.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Scheduler {
-    /// Each action that can happen is as likely as any other.
+    /// All enabled actions are equally likely.
     Random,
-    /// An adversary who sees everything, coins included, and wants no decision.
+    /// An adversary that sees the whole state, including past coin flips, and tries to prevent a
+    /// decision.
     Adversary,
 }
 
-/// When two values in a row differ by less, they count as the same.
+/// The tolerance below which two successive values count as converged.
 const CLOSE: f64 = 1e-9;
 
-/// For every state of a graph the chance that a run from it is undecided after some actions: none
-/// at first. The outcomes of a choice are equally likely, whoever schedules.
+/// For each state, the probability that a run from it is undecided after N actions. N starts at 0.
+/// The outcomes of a random choice are equally likely under either scheduler.
 pub struct Undecided<'a> {
     graph: &'a Graph,
     by: Scheduler,
@@ -23,7 +24,7 @@ pub struct Undecided<'a> {
 }
 
 impl Undecided<'_> {
-    /// After one action more.
+    /// Increases the number of actions by one.
     pub fn advance(&mut self) {
         let (graph, chances) = (self.graph, &self.chances);
         let next = |state| graph.undecided_before(state, self.by, |edge| chances[edge.to as usize]);
@@ -31,7 +32,7 @@ impl Undecided<'_> {
         debug_assert!(self.chances.iter().all(|chance| (0.0..=1.0 + CLOSE).contains(chance)));
     }
 
-    /// By the number of the state.
+    /// Returns the probabilities, indexed by state number.
     #[must_use]
     pub fn chances(&self) -> &[f64] {
         &self.chances
@@ -39,7 +40,8 @@ impl Undecided<'_> {
 }
 
 impl Graph {
-    /// None if the graph is not complete: the chance is a statement about all futures.
+    /// Returns the probabilities of being undecided after 0 actions. Returns `None` if the graph is
+    /// incomplete, because the probabilities depend on all futures.
     #[must_use]
     pub fn undecided(&self, by: Scheduler) -> Option<Undecided<'_>> {
         let open = |state| f64::from(u8::from(self.decided(state) == 0));
@@ -47,12 +49,12 @@ impl Graph {
         self.is_complete().then_some(Undecided { graph: self, by, chances })
     }
 
-    /// For 0 to `rounds` rounds, the chance that when so many have ended a run from `state` has not
-    /// decided; in a run where one never ends it counts as not decided. None if the graph is not
-    /// complete.
+    /// Returns, for each N from 0 to `rounds`, the probability that a run from `state` is undecided
+    /// when N rounds have ended. A run in which a round never ends counts as undecided. Returns
+    /// `None` if the graph is incomplete.
     ///
-    /// Rounds are counted by how far configurations are shifted back, and `ended` says how many
-    /// have ended in a state besides.
+    /// Rounds are counted by the shifts of configurations. `ended` gives the number of further
+    /// rounds that have ended in a state.
     #[must_use]
     pub fn undecided_after_rounds(
         &self,

@@ -6,20 +6,21 @@ use crate::{After, Model, Schedule, Search, Step};
 /// A schedule after which an event has happened and both decisions are still possible.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Waits {
-    /// The schedule. Its last step is the event, unless the event came too late to be read.
+    /// The schedule. Its last step is the event, unless `late` is true.
     pub schedule: Schedule,
-    /// Whether the event's message comes too late: its receiver has read another one in its place,
-    /// so it arrives after the schedule's last step and changes nothing.
+    /// True if the event's message is too late, because its receiver has read another message
+    /// instead. The message then arrives after the schedule's last step and has no effect.
     pub late: bool,
 }
 
 impl Valencies {
-    /// For a bivalent `state` and an `event` that can happen in it, a shortest schedule in which
-    /// that event happens last and which ends in a bivalent state (Lemma 3 says that there is one).
+    /// Returns a shortest schedule from a bivalent `state` that ends with `event` and leads to a
+    /// bivalent state. `event` must be enabled in `state`. Lemma 3 states that such a schedule
+    /// exists.
     ///
-    /// If the event by itself leaves both decisions possible, that is the schedule. Otherwise other
-    /// messages must go first. Schedules in which the event's message is still read come before
-    /// those in which it is late.
+    /// If the event alone preserves bivalence, it is the whole schedule. Otherwise other messages
+    /// must be delivered first. A schedule in which the event's message is still read is preferred
+    /// to one in which it is too late.
     pub fn waiting<M: Model>(
         &self,
         search: &mut Search<M>,

@@ -1,3 +1,3 @@
-//! The tests of the model checker, in one program.
+//! The tests of the model checker, compiled as one program.
 
 mod system;

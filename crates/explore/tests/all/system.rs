@@ -1,4 +1,4 @@
-//! What can happen to a system besides deliveries, counted by hand: timers, losses, recoveries.
+//! Tests timeouts, losses and restarts in a `System` against manually derived state counts.
 
 use explore::{Action, Faults, Happening, Limits, Model, Search, System, View};
 use machine::{Effects, Event, Machine, NodeId, NodeSet, Time};

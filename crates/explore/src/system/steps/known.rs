@@ -1,4 +1,4 @@
-//! Read-only access to the steps that were worked out. Each answer is none if its step was not.
+//! Read-only access to the step cache. Each lookup returns `None` if the step is not cached.
 
 use super::{Known, Steps, UNKNOWN, What, Who};
 use crate::view::View;
@@ -32,7 +32,8 @@ impl<M: Machine, V: View<M>> Steps<M, V> {
         self.shifted.get(shift_key(number, is_process, rounds))
     }
 
-    /// The first messages of a process that has only started, if none of them has arrived.
+    /// Returns the first messages of a process that has only just started, if none of them has
+    /// arrived.
     pub fn unheard(&self, process: u32, messages: &[u32]) -> Option<&[u32]> {
         let who = self.processes.value(process).0;
         for machine in 0..self.machines() {
