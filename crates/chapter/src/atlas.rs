@@ -1,24 +1,24 @@
-//! The fifteen plates of the atlas, grouped as the chapter groups them.
+//! The cards of the atlas's fifteen diagrams, grouped as in the chapter.
 
-/// Plates that belong together.
+/// A group of related diagrams.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Group {
-    /// Its heading.
+    /// The heading of the group.
     pub title: &'static str,
-    /// Its plates, in the chapter's order.
+    /// The cards of the group, in the chapter's order.
     pub plates: &'static [Plate],
 }
 
-/// A plate of the atlas.
+/// The card that presents one diagram in the atlas.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Plate {
     /// The diagram's id.
     pub id: &'static str,
-    /// The chapter's number.
+    /// The diagram's number in the chapter.
     pub number: u8,
-    /// The question that it answers.
+    /// The question that the diagram answers.
     pub question: &'static str,
-    /// The ids of others that shed light on it.
+    /// The ids of related diagrams.
     pub related: &'static [&'static str],
 }
 
@@ -31,7 +31,7 @@ const fn plate(
     Plate { id, number, question, related }
 }
 
-/// All of them.
+/// All groups.
 pub const GROUPS: &[Group] = &[
     Group {
         title: "Impossible, and the ways around",
@@ -125,7 +125,7 @@ pub const GROUPS: &[Group] = &[
     },
 ];
 
-/// The plate of a diagram.
+/// Returns the card of the diagram with this id.
 #[must_use]
 pub fn plate_of(id: &str) -> Option<&'static Plate> {
     GROUPS.iter().flat_map(|group| group.plates).find(|plate| plate.id == id)

@@ -1,8 +1,8 @@
-//! What is often said, and what is so, diagram by diagram, and table by table.
+//! Common misconceptions and their corrections, for each diagram and for the reference tables.
 
 use crate::Erratum;
 
-/// All of them, by the diagram that they are about; those of the reference's tables last.
+/// All errata by diagram id. The errata of the reference tables come last.
 pub(crate) const ALL: &[(&str, &[Erratum])] = &[
     ("flp-triangle", FLP_TRIANGLE),
     ("bivalence", BIVALENCE),
@@ -22,19 +22,19 @@ pub(crate) const ALL: &[(&str, &[Erratum])] = &[
     ("", TABLES),
 ];
 
-/// The errata of the diagram of an id.
+/// Returns the errata of the diagram with this id.
 #[must_use]
 pub fn of(id: &str) -> &'static [Erratum] {
     ALL.iter().find(|(diagram, _)| *diagram == id).map_or(&[], |(_, errata)| errata)
 }
 
-/// The erratum of what is often said, in its own words.
+/// Returns the erratum whose misconception is exactly `said`.
 #[must_use]
 pub fn find(said: &str) -> Option<&'static Erratum> {
     ALL.iter().flat_map(|(_, errata)| *errata).find(|erratum| erratum.said == said)
 }
 
-/// Diagram 1, the FLP triangle.
+/// The errata of diagram 1, the FLP triangle.
 pub const FLP_TRIANGLE: &[Erratum] = &[
     Erratum {
         said: "Of safety, liveness and asynchrony, pick two.",
@@ -68,7 +68,7 @@ pub const FLP_TRIANGLE: &[Erratum] = &[
     },
 ];
 
-/// Diagram 2, the undecided run.
+/// The errata of diagram 2, the undecided run.
 pub const BIVALENCE: &[Erratum] = &[
     Erratum {
         said: "A 0-valent configuration is one that can decide 0.",
@@ -97,7 +97,7 @@ pub const BIVALENCE: &[Erratum] = &[
     },
 ];
 
-/// Diagram 3, CAP.
+/// The errata of diagram 3, CAP.
 pub const CAP: &[Erratum] = &[
     Erratum {
         said: "DynamoDB uses vector clocks and hinted handoff.",
@@ -131,7 +131,7 @@ pub const CAP: &[Erratum] = &[
     },
 ];
 
-/// Diagram 5, evidence.
+/// The errata of diagram 5, evidence.
 pub const EVIDENCE: &[Erratum] = &[
     Erratum {
         said: "At most one leader in each epoch, so there are no conflicts.",
@@ -160,7 +160,7 @@ pub const EVIDENCE: &[Erratum] = &[
     },
 ];
 
-/// Diagram 13, what evidence costs.
+/// The errata of diagram 13, the cost of evidence.
 pub const EVIDENCE_COST: &[Erratum] = &[
     Erratum {
         said: "Evidence that lasts longer costs more for each use.",
@@ -174,7 +174,7 @@ pub const EVIDENCE_COST: &[Erratum] = &[
     },
 ];
 
-/// Diagram 14, the layers.
+/// The errata of diagram 14, the layers.
 pub const LAYERS: &[Erratum] = &[
     Erratum {
         said: "FLP, CAP and PACELC are physics.",
@@ -188,7 +188,7 @@ pub const LAYERS: &[Erratum] = &[
     },
 ];
 
-/// Diagram 6, guarantees composed.
+/// The errata of diagram 6, the composition of guarantees.
 pub const GUARANTEES: &[Erratum] = &[
     Erratum {
         said: "A chain promises what its weakest link promises.",
@@ -202,7 +202,7 @@ pub const GUARANTEES: &[Erratum] = &[
     },
 ];
 
-/// Diagram 7, modes of operation.
+/// The errata of diagram 7, modes of operation.
 pub const MODES: &[Erratum] = &[
     Erratum {
         said: "A mode is never changed by time alone.",
@@ -221,7 +221,7 @@ pub const MODES: &[Erratum] = &[
     },
 ];
 
-/// Diagram 9, guardians.
+/// The errata of diagram 9, guardians.
 pub const GUARDIAN: &[Erratum] = &[
     Erratum {
         said: "An entry that is stored on a majority is committed.",
@@ -240,7 +240,7 @@ pub const GUARDIAN: &[Erratum] = &[
     },
 ];
 
-/// Diagram 10, quorums.
+/// The errata of diagram 10, quorums.
 pub const QUORUMS: &[Erratum] = &[
     Erratum {
         said: "The second quorum must see what the first has written.",
@@ -264,7 +264,7 @@ pub const QUORUMS: &[Erratum] = &[
     },
 ];
 
-/// Diagram 11, head-of-line blocking.
+/// The errata of diagram 11, head-of-line blocking.
 pub const HOL: &[Erratum] = &[
     Erratum {
         said: "Packet loss makes a sender back off exponentially: Reno, CUBIC and BBR alike.",
@@ -283,7 +283,7 @@ pub const HOL: &[Erratum] = &[
     },
 ];
 
-/// Diagram 12, kinds of partition.
+/// The errata of diagram 12, kinds of partition.
 pub const PARTITIONS: &[Erratum] = &[
     Erratum {
         said: "Partitions lie on one scale of severity.",
@@ -312,7 +312,7 @@ pub const PARTITIONS: &[Erratum] = &[
     },
 ];
 
-/// Diagram 4, PACELC.
+/// The errata of diagram 4, PACELC.
 pub const PACELC: &[Erratum] = &[
     Erratum {
         said: "Most systems are PC/EL: consistent when partitioned, fast otherwise.",
@@ -346,7 +346,7 @@ pub const PACELC: &[Erratum] = &[
     },
 ];
 
-/// Diagram 8, latency against consistency.
+/// The errata of diagram 8, latency against consistency.
 pub const LATENCY: &[Erratum] = &[
     Erratum {
         said: "A linearizable operation takes a round trip for each replica.",
@@ -380,7 +380,7 @@ pub const LATENCY: &[Erratum] = &[
     },
 ];
 
-/// Diagram 15, the frontier of designs.
+/// The errata of diagram 15, the frontier of designs.
 pub const FRONTIER: &[Erratum] = &[
     Erratum {
         said: "Spanner moves the boundary of CAP.",
@@ -399,7 +399,7 @@ pub const FRONTIER: &[Erratum] = &[
     },
 ];
 
-/// The reference's tables.
+/// The errata of the reference tables.
 pub const TABLES: &[Erratum] = &[
     Erratum {
         said: "Consistency, availability and partition tolerance: pick two of three.",

@@ -1,18 +1,18 @@
-//! What the words of the trade mean, one short paragraph each.
+//! The glossary, which defines each technical term in a short paragraph.
 
 use serde::Serialize;
 
-/// A word that a reader may lack.
+/// A glossary entry.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Term {
-    /// As it is listed.
+    /// The term as the glossary lists it.
     pub name: &'static str,
-    /// Other words by which a text means it, in lower case.
+    /// Other forms of the term that appear in texts, in lower case.
     pub forms: &'static [&'static str],
-    /// What it means.
+    /// The definition.
     pub meaning: &'static str,
-    /// Who defined it, and where.
+    /// The source of the definition.
     pub source: &'static str,
 }
 
@@ -25,10 +25,10 @@ const fn term(
     Term { name, forms, meaning, source }
 }
 
-/// What is meant by a term of this atlas alone.
+/// The source of a term that is specific to this atlas.
 const HERE: &str = "This atlas";
 
-/// All terms, in the order of the alphabet.
+/// All terms, in alphabetical order.
 pub const TERMS: &[Term] = &[
     term(
         "additive back-off",

@@ -1,4 +1,5 @@
-//! The map of the atlas: truths, the designs that live with them, and what runs here because of both.
+//! The layered map of the atlas: theorems, the designs that respond to them, and the protocols that
+//! implement those designs.
 
 mod edges;
 mod mentions;
@@ -8,65 +9,66 @@ pub use edges::{EDGES, Edge, Relation};
 pub use mentions::{MENTIONS, Mention};
 pub use places::PLACES;
 
-/// What may be assumed of processes and their network.
+/// An assumption about the processes and their network.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Assumption {
     /// Messages and steps may take any time.
     Asynchrony,
     /// Processes may crash.
     Crashes,
-    /// Some processes may lie.
+    /// Some processes may be Byzantine.
     Liars,
-    /// What is signed cannot be forged.
+    /// Signatures cannot be forged.
     Signatures,
-    /// Nobody tosses a coin.
+    /// Processes make no random choices.
     Determinism,
-    /// Messages may be lost, so that the network can be cut.
+    /// Messages may be lost, so the network can be partitioned.
     Losses,
-    /// Clocks run at a pace that is known within a bound.
+    /// Clock drift has a known bound.
     Clocks,
-    /// More than half of all processes are right.
+    /// More than half of all processes are correct.
     Majority,
 }
 
 /// A layer of the map.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Layer {
-    /// What is true whatever is built.
+    /// Theorems and other limits that hold for every design.
     Truth,
-    /// A way to live with it.
+    /// Designs that cope with those limits.
     Design,
-    /// What runs.
+    /// Protocols that run in this atlas.
     Running,
 }
 
-/// A place on the map.
+/// A node of the map.
 pub struct Place {
     /// Stable id.
     pub id: &'static str,
-    /// Its name.
+    /// The display name.
     pub name: &'static str,
-    /// Its layer.
+    /// The layer that contains the node.
     pub layer: Layer,
-    /// What it is: a theorem, physics, a definition, a design, a protocol.
+    /// The kind of node, such as a theorem, physics, a definition, a design or a protocol.
     pub kind: &'static str,
-    /// What it says, in a sentence.
+    /// A one-sentence statement of the node.
     pub words: &'static str,
-    /// Where that is said.
+    /// The source of the statement.
     pub source: &'static str,
-    /// Under which assumptions it applies, or is possible: all of one line.
+    /// The assumptions under which the node applies or is possible. All conditions of at least one
+    /// inner list must hold.
     pub needs: &'static [&'static [(Assumption, bool)]],
-    /// A run that shows it.
+    /// The link of a run that demonstrates the node.
     pub run: &'static str,
 }
 
 impl Place {
-    /// The edges that lead on from it.
+    /// Iterates over the edges from this node to the next layer.
     pub fn edges(&self) -> impl Iterator<Item = &'static Edge> {
         EDGES.iter().filter(|edge| edge.from().id == self.id)
     }
 
-    /// The rows of the chapter's tables that mention it.
+    /// Iterates over the rows of the chapter's tables that mention this node.
     pub fn mentions(&self) -> impl Iterator<Item = &'static Mention> {
         MENTIONS.iter().filter(|row| row.places.contains(&self.id))
     }
@@ -77,7 +79,7 @@ const fn same(one: &str, other: &str) -> bool {
     one.eq_ignore_ascii_case(other)
 }
 
-/// A place by its id.
+/// Returns the node with this id.
 #[must_use]
 pub fn place(id: &str) -> Option<&'static Place> {
     PLACES.iter().find(|place| place.id == id)

@@ -1,7 +1,7 @@
-//! The chapter's facts as typed data: what is often said, what is so, and who showed it; what words
-//! and measures mean; what the diagrams simplify.
+//! The chapter's content as typed data: errata, the glossary, definitions of metrics, the reference
+//! tables, the tours, and the simplifications of each diagram.
 //!
-//! Data only: it computes nothing and draws nothing.
+//! The crate holds only data and lookups. It never runs a simulation and never draws.
 
 pub mod atlas;
 pub mod errata;
@@ -13,14 +13,14 @@ pub mod simplified;
 
 use serde::Serialize;
 
-/// A correction that reaches the screen.
+/// A common misconception and its correction, as shown to the reader.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Erratum {
-    /// What is often said.
+    /// The misconception.
     pub said: &'static str,
-    /// What is so.
+    /// The correction.
     pub right: &'static str,
-    /// The source.
+    /// The source of the correction.
     pub source: &'static str,
 }

@@ -1,4 +1,4 @@
-//! What is measured and checked, defined in a sentence each.
+//! Short definitions of every metric and verdict.
 
 mod layers;
 mod stores;
@@ -7,11 +7,11 @@ use stores::{
     EVIDENCE, EVIDENCE_COST, FRONTIER, GUARANTEES, GUARDIAN, LATENCY, MODES, PACELC, QUORUMS,
 };
 
-/// What a diagram defines: the id of a readout or a verdict, and its sentence.
+/// A list of definitions, each with the id of a metric or verdict and its text.
 pub type Defined = &'static [(&'static str, &'static str)];
 
-/// The readouts and verdicts of the diagram of an id: its own, and of one over a replicated store those of
-/// all such.
+/// Returns the definitions of the metrics and verdicts of the diagram with this id. A diagram of a
+/// replicated store also gets the definitions that all stores share.
 #[must_use]
 pub fn of(id: &str) -> Vec<(&'static str, &'static str)> {
     let (own, store) = match id {

@@ -1,6 +1,7 @@
-//! The chapter's reference: ten tables, 25 insights, seven dualities, and the sources of them all.
+//! The chapter's reference: ten tables, 25 insights, seven dualities, and their sources.
 //!
-//! What can be run has a run, which says what it shows; a test holds it to that.
+//! Each claim that can be simulated links to a run with an expected result, and a test checks that
+//! result.
 
 mod agreement;
 mod debugging;
@@ -21,16 +22,16 @@ pub use runs::BOARD;
 
 use std::collections::BTreeSet;
 
-/// Where something was shown, or is documented.
+/// A cited paper or piece of documentation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Source {
-    /// Authors and year, as it is cited.
+    /// The authors and year, as cited.
     pub name: &'static str,
-    /// Its title.
+    /// The title.
     pub title: &'static str,
-    /// Where it appeared.
+    /// The venue of publication.
     pub place: &'static str,
-    /// The address of a paper: its DOI, if it has one.
+    /// The URL of a paper. This is its DOI if it has one.
     pub page: Option<&'static str>,
 }
 
@@ -39,7 +40,8 @@ impl Source {
         Self { page: Some(page), ..self }
     }
 
-    /// Where to find it: the page of a paper, of an RFC or of a vendor's documentation, or else a search for its title.
+    /// Returns the URL of the paper, RFC or vendor documentation, or else the URL of a search for
+    /// the title.
     #[must_use]
     pub fn address(&self) -> String {
         if let Some(page) = self.page {
@@ -57,16 +59,16 @@ impl Source {
     }
 }
 
-/// A run of a diagram, and what it shows.
+/// A run of a diagram that demonstrates a claim.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Run {
-    /// What can be seen in it.
+    /// A description of the run.
     pub words: &'static str,
-    /// Its link.
+    /// The link that opens the run.
     pub link: &'static str,
-    /// What the run must have for that to be true.
+    /// The result that the run must have for the description to be true.
     pub shows: Shows,
-    /// The id of the view that shows it, where that is not the diagram's first.
+    /// The id of the view to open, if it is not the diagram's first view.
     pub view: Option<&'static str>,
 }
 
@@ -75,7 +77,7 @@ impl Run {
         Self { view: Some(view), ..self }
     }
 
-    /// Its words, with what was measured.
+    /// Returns the description, followed by the expected label or measurement if there is one.
     #[must_use]
     pub fn sentence(&self) -> String {
         match self.shows {
@@ -84,7 +86,7 @@ impl Run {
         }
     }
 
-    /// Its page, relative to the site.
+    /// Returns the URL of the run's page, relative to the site.
     #[must_use]
     pub fn page(&self) -> String {
         let (id, query) = self.link.split_once('?').unwrap_or((self.link, ""));
@@ -92,33 +94,33 @@ impl Run {
     }
 }
 
-/// What a run was found to have.
+/// The expected result of a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Shows {
-    /// The verdict of this id holds.
+    /// The verdict with this id holds.
     Holds(&'static str),
-    /// The verdict of this id is violated.
+    /// The verdict with this id is violated.
     Violated(&'static str),
-    /// The verdict of this id has this label.
+    /// The verdict with this id has this label.
     Says(&'static str, &'static str),
-    /// The reading of this id has this text, with its unit.
+    /// The metric with this id has this text, including its unit.
     Reads(&'static str, &'static str),
 }
 
 /// A row of a table.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Row {
-    /// Stable id, once in its table.
+    /// Stable id, unique within the table.
     pub id: &'static str,
-    /// As many as its table has columns; the first names the row.
+    /// One cell per column. The first cell names the row.
     pub cells: &'static [&'static str],
-    /// What is often said instead, in an erratum's own words; empty if nothing is.
+    /// The related misconception, quoted exactly from an erratum, or an empty string.
     pub said: &'static str,
-    /// Where it was shown.
+    /// The sources of the row.
     pub sources: &'static [Source],
-    /// Runs that show it; none of what cannot be run.
+    /// The runs that demonstrate the row. The list is empty if the claim cannot be simulated.
     pub runs: &'static [Run],
-    /// Why some of what it claims cannot be measured by them; empty if all can.
+    /// The reason why the runs cannot measure part of the claim, or an empty string.
     pub unmeasured: &'static str,
 }
 
@@ -138,63 +140,64 @@ impl Row {
     }
 }
 
-/// A table.
+/// A table of the reference.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Table {
     /// Stable id.
     pub id: &'static str,
-    /// Its heading.
+    /// The heading.
     pub title: &'static str,
-    /// What to know before reading it.
+    /// The introduction to the table.
     pub about: &'static str,
-    /// The names of its columns.
+    /// The column names.
     pub head: &'static [&'static str],
-    /// Its rows.
+    /// The rows.
     pub rows: &'static [Row],
 }
 
-/// An insight, with a question that tests whether it was understood.
+/// An insight, with a question that tests the reader's understanding.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Insight {
     /// The insight.
     pub thesis: &'static str,
-    /// Why it is so, or why it matters.
+    /// The reason why the insight is true or important.
     pub why: &'static str,
-    /// A picture to keep in mind that stays true.
+    /// An accurate mental model.
     pub model: &'static str,
-    /// A question about another case.
+    /// A question that applies the insight to another case.
     pub question: &'static str,
-    /// Its answer.
+    /// The answer to the question.
     pub answer: &'static str,
-    /// Where it was shown.
+    /// The sources of the insight.
     pub sources: &'static [Source],
-    /// Runs that show it.
+    /// The runs that demonstrate the insight.
     pub runs: &'static [Run],
 }
 
 /// One side of a duality.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Pole {
-    /// Its name.
+    /// The name of this side.
     pub name: &'static str,
-    /// What choosing it means.
+    /// The consequences of choosing this side.
     pub words: &'static str,
-    /// A run that chose it.
+    /// A run that chooses this side.
     pub run: Run,
 }
 
-/// Two things of which more of one may cost some of the other. When that is so stands in the last
-/// table, in the row of the same id.
+/// A trade-off between two properties. The row with the same id in the last table states when the
+/// trade-off applies.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Duality {
     /// Stable id.
     pub id: &'static str,
-    /// Both sides. Their links differ in one parameter, so that a slider leads from one to the other.
+    /// The two sides. Their links differ in one parameter, so that a slider leads from one to the
+    /// other.
     pub poles: [Pole; 2],
 }
 
 impl Duality {
-    /// The names of both poles.
+    /// Returns the names of both poles as a title.
     #[must_use]
     pub fn title(&self) -> String {
         self.poles.map(|pole| pole.name).join(" \u{2194} ")
@@ -215,7 +218,7 @@ pub const TABLES: &[Table] = &[
     dualities::TABLE,
 ];
 
-/// All that tables, insights, stops, errata and terms cite, by name.
+/// Returns every source that the tables, insights, tours, errata and glossary cite, sorted by name.
 #[must_use]
 pub fn cited() -> BTreeSet<&'static Source> {
     let rows = TABLES.iter().chain([&DEBUGGING]).flat_map(|table| table.rows);

@@ -1,6 +1,6 @@
-//! What each diagram simplifies, against the papers it stands on.
+//! The simplifications that each diagram makes, compared with the papers that it is based on.
 
-/// What the diagram of an id simplifies: a sentence each, with its source.
+/// Returns the simplifications of the diagram with this id, each with its source where it has one.
 #[must_use]
 pub fn of(id: &str) -> &'static [&'static str] {
     match id {

@@ -3,49 +3,49 @@
 use super::{PLACES, Place, same};
 use Relation::{Classifies, Enables, Escapes, Forces};
 
-/// How a place bears on one of the next layer.
+/// The relation between a node and a node of the next layer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Relation {
-    /// Where the truth applies, a system needs this design or one of its alternatives.
+    /// Where the theorem applies, a system needs this design or one of its alternatives.
     Forces,
-    /// The first makes the second possible, or leaves room for it.
+    /// The first node makes the second possible, or leaves room for it.
     Enables,
-    /// The design gives up an assumption or a demand of the truth.
+    /// The design gives up an assumption or a requirement of the theorem.
     Escapes,
-    /// A definition names the design, and forces nothing.
+    /// A definition classifies the design without requiring it.
     Classifies,
 }
 
 impl Relation {
-    /// Its verb.
+    /// Returns the verb that names the relation.
     #[must_use]
     pub const fn verb(self) -> &'static str {
         ["forces", "enables", "escapes", "classifies"][self as usize]
     }
 }
 
-/// An edge.
+/// An edge of the map.
 pub struct Edge {
-    /// Its ends, as indices of [`PLACES`].
+    /// The two nodes, as indices into [`PLACES`].
     pub ends: (usize, usize),
-    /// Its kind.
+    /// The relation between the nodes.
     pub relation: Relation,
 }
 
 impl Edge {
-    /// Its end in the earlier layer.
+    /// Returns the node in the earlier layer.
     #[must_use]
     pub fn from(&self) -> &'static Place {
         &PLACES[self.ends.0]
     }
 
-    /// Its end in the later layer.
+    /// Returns the node in the later layer.
     #[must_use]
     pub fn to(&self) -> &'static Place {
         &PLACES[self.ends.1]
     }
 
-    /// What it says: `“coins” escapes “FLP”`.
+    /// Returns the edge as a sentence, such as `“coins” escapes “FLP”`.
     #[must_use]
     pub fn words(&self) -> String {
         let (from, to) = (self.from().name, self.to().name);

@@ -1,22 +1,23 @@
-//! Which rows of the chapter's tables mention which places.
+//! Cross-references from the rows of the chapter's tables to the nodes of the map.
 
 use super::same;
 use crate::reference::TABLES;
 
-/// A row of a table. It is looked up at compile time, so that a page with the map does not carry the tables.
+/// A table row that mentions nodes of the map. The row is looked up at compile time, so that a page
+/// with the map does not have to download the tables.
 pub struct Mention {
-    /// The table's number, from 1 on.
+    /// The table's number, counted from 1.
     pub table: usize,
     /// The ids of the table and of the row.
     pub ids: (&'static str, &'static str),
     /// The row's first cell.
     pub name: &'static str,
-    /// The places, by id.
+    /// The ids of the nodes that the row mentions.
     pub places: &'static [&'static str],
 }
 
 impl Mention {
-    /// `Table 7: f + 1 rounds`.
+    /// Returns a label such as `Table 7: f + 1 rounds`.
     #[must_use]
     pub fn label(&self) -> String {
         format!("Table {}: {}", self.table, self.name)
@@ -31,7 +32,7 @@ const fn row(table: usize, id: &'static str, places: &'static [&'static str]) ->
     Mention { table, ids: (of.id, id), name: of.rows[at].cells[0], places }
 }
 
-/// All of them, in the order of the tables.
+/// All mentions, in the order of the tables.
 pub static MENTIONS: &[Mention] = &[
     row(1, "flp", &["flp", "weaker", "close"]),
     row(1, "cap", &["cap", "refuse", "answer"]),

@@ -1,4 +1,4 @@
-//! The places of the map.
+//! The nodes of the map.
 
 use super::Assumption::{
     Asynchrony, Clocks, Crashes, Determinism, Liars, Losses, Majority, Signatures,
@@ -8,7 +8,7 @@ use super::{Assumption, Place};
 
 const ALWAYS: &[&[(Assumption, bool)]] = &[&[]];
 
-/// All places, by layer.
+/// All nodes, ordered by layer.
 pub static PLACES: &[Place] = &[
     Place {
         id: "flp",

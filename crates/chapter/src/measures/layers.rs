@@ -1,8 +1,8 @@
-//! What is measured and checked on the map and its workbench.
+//! Definitions of the metrics and verdicts of the layered map and its workbench.
 
 use super::Defined;
 
-/// Diagram 14, the layers.
+/// The definitions of diagram 14, the layers.
 pub const LAYERS: Defined = &[
     (
         "checkpoint",

@@ -1,8 +1,8 @@
-//! What diagrams over a replicated store measure besides what all of them do.
+//! Definitions that are specific to individual diagrams of replicated stores.
 
 use super::Defined;
 
-/// Diagram 4, PACELC.
+/// The definitions of diagram 4, PACELC.
 pub const PACELC: Defined = &[
     (
         "class",
@@ -14,7 +14,7 @@ pub const PACELC: Defined = &[
     ),
 ];
 
-/// Diagram 8, latency against consistency.
+/// The definitions of diagram 8, latency against consistency.
 pub const LATENCY: Defined = &[
     (
         "promise",
@@ -94,7 +94,7 @@ pub const LATENCY: Defined = &[
     ),
 ];
 
-/// Diagram 15, the frontier of designs.
+/// The definitions of diagram 15, the frontier of designs.
 pub const FRONTIER: Defined = &[
     (
         "frontier",
@@ -132,7 +132,7 @@ pub const FRONTIER: Defined = &[
     ("tried", "How many designs have been run."),
 ];
 
-/// Diagram 5, evidence.
+/// The definitions of diagram 5, evidence.
 pub const EVIDENCE: Defined = &[
     ("served", "Reads that a holder answered on its lease, good or expired."),
     (
@@ -184,7 +184,7 @@ pub const EVIDENCE: Defined = &[
     ("write", "The median time from a write's request to its answer, in milliseconds."),
 ];
 
-/// Diagram 13, what evidence costs.
+/// The definitions of diagram 13, the cost of evidence.
 pub const EVIDENCE_COST: Defined = &[
     (
         "cost",
@@ -204,7 +204,7 @@ pub const EVIDENCE_COST: Defined = &[
     ),
 ];
 
-/// Diagram 6, guarantees composed.
+/// The definitions of diagram 6, the composition of guarantees.
 pub const GUARANTEES: Defined = &[
     (
         "ceiling",
@@ -224,7 +224,7 @@ pub const GUARANTEES: Defined = &[
     ),
 ];
 
-/// Diagram 7, modes of operation.
+/// The definitions of diagram 7, modes of operation.
 pub const MODES: Defined = &[
     (
         "bound",
@@ -249,7 +249,7 @@ pub const MODES: Defined = &[
     ("fallen", "How often a replica took itself for a minority."),
 ];
 
-/// Diagram 9, guardians.
+/// The definitions of diagram 9, guardians.
 pub const GUARDIAN: Defined = &[
     (
         "faults",
@@ -298,7 +298,7 @@ pub const GUARDIAN: Defined = &[
     ("nothing-forged", "Whether nobody was told a value that nobody wrote."),
 ];
 
-/// Diagram 10, quorums.
+/// The definitions of diagram 10, quorums.
 pub const QUORUMS: Defined = &[
     ("meet", "Whether every read quorum has a replica in common with every write quorum."),
     (

@@ -1,4 +1,4 @@
-//! Two ways around FLP: failure detectors and coins.
+//! The tables on two ways around FLP: failure detectors and randomization.
 
 use super::{Table, row, runs, sources};
 

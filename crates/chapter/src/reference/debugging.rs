@@ -2,7 +2,8 @@
 
 use super::{Table, row, runs, sources};
 
-/// Known cases, a step a column. Each has the run that fails, then the run with the fix.
+/// The table of known cases, with one column per debugging step. Each case has the failing run,
+/// followed by the run with the fix.
 pub const DEBUGGING: Table = Table {
     id: "cases",
     title: "Cases",

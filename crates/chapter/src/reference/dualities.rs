@@ -1,4 +1,4 @@
-//! The seven dualities: a table of when there is a choice, and a pair of runs for each.
+//! The seven dualities: a table of the conditions for each trade-off, and a pair of runs for each.
 
 use super::runs::{holds, reads, says, violated};
 use super::{Duality, Pole, Run, Table, row, runs, sources};
@@ -7,7 +7,7 @@ const fn pole(name: &'static str, words: &'static str, run: Run) -> Pole {
     Pole { name, words, run }
 }
 
-/// All of them, in the order of their table.
+/// All dualities, in the order of their table.
 pub const DUALITIES: &[Duality] = &[
     Duality {
         id: "safety",

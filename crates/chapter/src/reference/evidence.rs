@@ -1,4 +1,4 @@
-//! What processes go by, what they promise, and what they do when they know too little.
+//! The tables on evidence, guarantees and modes of operation.
 
 use super::{Table, row, runs, sources};
 

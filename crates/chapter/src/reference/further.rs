@@ -1,4 +1,4 @@
-//! What only errata and terms cite.
+//! The sources that only the errata and the glossary cite.
 
 use super::Source;
 use super::sources::source;

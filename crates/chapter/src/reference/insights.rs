@@ -2,7 +2,7 @@
 
 use super::{Insight, runs, sources};
 
-/// All of them, in the chapter's order.
+/// All insights, in the chapter's order.
 pub const INSIGHTS: &[Insight] = &[
     Insight {
         thesis: "An impossibility names the assumption to change",

@@ -1,4 +1,4 @@
-//! What was proved: the results, and the bounds among them.
+//! The tables of proved results and lower bounds.
 
 use super::{Table, row, runs, sources};
 

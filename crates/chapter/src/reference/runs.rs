@@ -1,4 +1,4 @@
-//! The runs that the reference leads to, each with what it must have to show what is said of it.
+//! The runs that the reference links to, each with its expected result.
 
 use super::{Run, Shows};
 
@@ -10,7 +10,7 @@ pub const fn violated(words: &'static str, verdict: &'static str, link: &'static
     Run { words, link, shows: Shows::Violated(verdict), view: None }
 }
 
-/// A run whose verdict says more than that it holds.
+/// Returns a run whose verdict is expected to have a specific label.
 pub const fn says(
     words: &'static str,
     (verdict, label): (&'static str, &'static str),
@@ -316,7 +316,7 @@ pub const BACK: Run = reads(
     "modes?part=none&pace=manual&jitter=0%&ev=ic1-1@0.7,pDE@1,ic3-0@1.5,h@2.5",
 );
 
-/// The cluster under the operator's board.
+/// The run of the cluster that the operator's board displays.
 pub const BOARD: Run =
     holds("Watch five replicas through a cut", "contract", "modes?mode=cp&wait=400ms&hold=300ms");
 

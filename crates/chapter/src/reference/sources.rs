@@ -1,4 +1,4 @@
-//! All that the reference cites.
+//! The sources that the reference cites.
 
 use super::Source;
 

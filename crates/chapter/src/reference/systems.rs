@@ -1,4 +1,4 @@
-//! Stores as they are set up, and what levels of consistency cost.
+//! The tables on the configurations of real stores and on the latency of consistency levels.
 
 use super::{Table, row, runs, sources};
 

@@ -1,4 +1,4 @@
-//! The learning spiral as three tours, and the anti-patterns as a quiz. Both are made of stops.
+//! Three guided tours of increasing depth, and a quiz on anti-patterns. Both consist of tour steps.
 
 mod intuition;
 mod mastery;
@@ -11,55 +11,55 @@ pub use quiz::QUIZ;
 /// The three passes through the chapter.
 pub const TOURS: &[Tour] = &[intuition::TOUR, understanding::TOUR, mastery::TOUR];
 
-/// A sequence of stops.
+/// A guided tour, which is a sequence of steps.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Tour {
     /// Stable id.
     pub id: &'static str,
-    /// Its heading.
+    /// The heading.
     pub title: &'static str,
-    /// Who it is for, and where it leads.
+    /// The audience and the goal of the tour.
     pub about: &'static str,
-    /// Its stops, in order.
+    /// The steps, in order.
     pub stops: &'static [Stop],
-    /// The transfer tests that close it, in the order of [`DISTANCES`].
+    /// The transfer questions at the end of the tour, in the order of [`DISTANCES`].
     pub transfer: [Question; 3],
 }
 
-/// How far each transfer test is from what a tour has shown.
+/// The distance of each transfer question from the material of its tour.
 pub const DISTANCES: [&str; 3] = ["Near", "Medium", "Far"];
 
-/// A story, a prediction, and the run that settles it.
+/// One step of a tour: a story, a prediction, and the run that tests the prediction.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Stop {
-    /// Stable id, unique among all stops: links and a reader's progress name it.
+    /// Stable id, unique among all steps. Links and the reader's saved progress refer to it.
     pub id: &'static str,
-    /// Its heading.
+    /// The heading.
     pub title: &'static str,
     /// The situation.
     pub story: &'static str,
-    /// What the reader predicts before the run.
+    /// The question that the reader answers before the run.
     pub predict: &'static str,
-    /// The predictions on offer.
+    /// The answers that the reader can choose from.
     pub choices: &'static [&'static str],
-    /// The index of the one that says what [`Run::shows`].
+    /// The index of the correct answer, which matches [`Run::shows`].
     pub right: usize,
     /// The run.
     pub run: Run,
-    /// Why it turns out so.
+    /// The explanation of the result.
     pub lesson: &'static str,
     /// One question to think about afterwards.
     pub question: Question,
-    /// Where it was shown.
+    /// The source of the lesson.
     pub source: Source,
 }
 
 /// An open question.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Question {
-    /// What is asked.
+    /// The text of the question.
     pub words: &'static str,
-    /// A good answer.
+    /// A model answer.
     pub answer: &'static str,
 }
 
@@ -67,7 +67,7 @@ const fn ask(words: &'static str, answer: &'static str) -> Question {
     Question { words, answer }
 }
 
-/// The stops of all tours, then those of the quiz.
+/// Iterates over the steps of all tours, followed by the steps of the quiz.
 pub fn stops() -> impl Iterator<Item = &'static Stop> {
     TOURS.iter().flat_map(|tour| tour.stops).chain(QUIZ)
 }

@@ -1,9 +1,9 @@
-//! The anti-patterns: things that are often said, each put to a run.
+//! The quiz on anti-patterns. Each step tests a common claim with a run.
 
 use super::{Stop, ask};
 use crate::reference::{runs, sources};
 
-/// All of them.
+/// All steps of the quiz.
 pub const QUIZ: &[Stop] = &[
     Stop {
         id: "impossible",
