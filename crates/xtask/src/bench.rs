@@ -1,4 +1,4 @@
-//! Measures, and holds each figure against its goal.
+//! Runs the benchmarks and compares each result with its goal.
 
 use crate::built;
 use anyhow::{Context, Result, ensure};
@@ -9,7 +9,8 @@ use std::time::Instant;
 use xtask::engine::Engine;
 use xtask::tools::{self, Need, command};
 
-/// Figures with a goal: the name, whether more is better, the goal in the figure's own unit.
+/// The benchmarks that have a goal: the name, the better direction, and the goal in the benchmark's
+/// unit.
 const GOALS: &[(&str, Better, f64)] = &[
     ("browser: deliveries", Better::More, 3_000_000.0),
     ("browser: deliveries with rewind", Better::More, 1_500_000.0),
@@ -82,7 +83,7 @@ enum Better {
     Less,
 }
 
-/// Measures natively and in Chromium, prints a table, writes target/bench.json.
+/// Runs the benchmarks natively and in Chromium, prints a table, and writes target/bench.json.
 pub(crate) fn run() -> Result<()> {
     built()?;
     tools::install(&[Need::Browser(Engine::Chromium)])?;

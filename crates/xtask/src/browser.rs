@@ -6,8 +6,8 @@ use xtask::engine::{self, Engine};
 use xtask::site::{self, Way};
 use xtask::tools::{self, Need};
 
-/// The tests of behaviour that differs between engines. Unless all browsers are asked for, the other
-/// tests run in Chromium alone.
+/// The tests of behaviour that differs between engines. Without `--all-browsers`, all other tests
+/// run only in Chromium.
 const ENGINES_DIFFER: &[&str] = &[
     "circumstances::",
     "controls::",

@@ -1,11 +1,11 @@
-//! The browser engines that the site is tested in, and which of them are here.
+//! The browser engines in which the site is tested, and their detection.
 
 use crate::tools::which;
 use std::env;
 use std::fs;
 use std::path::PathBuf;
 
-/// The variable that chooses the engine of the browser tests, by its [`Engine::name`].
+/// The environment variable that selects the engine of the browser tests by its [`Engine::name`].
 pub const VARIABLE: &str = "BIVALENT_BROWSER";
 
 /// A browser engine.
@@ -15,18 +15,18 @@ pub enum Engine {
     Chromium,
     /// Firefox, driven by geckodriver.
     Firefox,
-    /// WebKitGTK in its MiniBrowser, driven by WebKitWebDriver on a screen that nobody sees.
+    /// WebKitGTK's MiniBrowser, driven by WebKitWebDriver on a virtual display.
     WebKit,
 }
 
 impl Engine {
-    /// All, in the order in which they are tested.
+    /// All engines, in the order in which they are tested.
     pub const ALL: [Self; 3] = [Self::Chromium, Self::Firefox, Self::WebKit];
 
-    /// The engine that [`VARIABLE`] names: Chromium, if it is not set.
+    /// Returns the engine that [`VARIABLE`] names, or Chromium if the variable is not set.
     ///
     /// # Panics
-    /// If it names none.
+    /// Panics if the variable names an unknown engine.
     #[must_use]
     pub fn chosen() -> Self {
         let name = env::var(VARIABLE).unwrap_or_default();
@@ -35,7 +35,7 @@ impl Engine {
         named.unwrap_or(Self::Chromium)
     }
 
-    /// Its name in [`VARIABLE`].
+    /// Returns the engine's name as a value of [`VARIABLE`].
     #[must_use]
     pub fn name(self) -> &'static str {
         match self {
@@ -45,7 +45,7 @@ impl Engine {
         }
     }
 
-    /// Its name as people write it.
+    /// Returns the engine's display name.
     #[must_use]
     pub fn title(self) -> &'static str {
         match self {
@@ -55,7 +55,7 @@ impl Engine {
         }
     }
 
-    /// Debian's packages of it.
+    /// Returns the Debian packages that provide the engine.
     #[must_use]
     pub fn packages(self) -> &'static [&'static str] {
         match self {
@@ -65,7 +65,7 @@ impl Engine {
         }
     }
 
-    /// The programs that must be on the path, the driver first.
+    /// Returns the programs that the engine needs. The driver comes first.
     #[must_use]
     pub fn programs(self) -> &'static [&'static str] {
         match self {
@@ -75,7 +75,7 @@ impl Engine {
         }
     }
 
-    /// Whether it can be driven here.
+    /// Returns true if the browser, its driver and their helper programs are installed.
     #[must_use]
     pub fn is_present(self) -> bool {
         let found = |name: &&str| which(name).is_some();
@@ -83,7 +83,7 @@ impl Engine {
         found(driver) && self.browser().is_some() && others.iter().all(found)
     }
 
-    /// The browser's program, if there is one.
+    /// Returns the path of the browser's executable, if it is installed.
     #[must_use]
     pub fn browser(self) -> Option<PathBuf> {
         match self {

@@ -1,27 +1,28 @@
-//! Whether something built is what its sources make: a digest of both, kept beside the build.
+//! Skips builds that are up to date. A stamp file stores digests of the sources and the output.
 
 use anyhow::{Context, Result};
 use std::fs;
 use std::hash::{DefaultHasher, Hash, Hasher};
 use std::path::{Path, PathBuf};
 
-/// What was built from what. It is read and written as one line of a file.
+/// The record of a build's mode, sources and output. It is stored as a file of one line.
 pub struct Stamp<'a> {
-    /// Where it is kept.
+    /// The path of the stamp file.
     pub file: PathBuf,
-    /// Files and folders that it is built from.
+    /// The source files and folders.
     pub sources: Vec<PathBuf>,
-    /// The folder that it is built into.
+    /// The output folder.
     pub output: &'a Path,
-    /// How it is built; then the other ways that do as well.
+    /// The requested build mode, followed by the other modes whose output is also acceptable.
     pub ways: &'a [&'a str],
 }
 
 impl Stamp<'_> {
-    /// Builds, unless nothing has changed since the last time; what fails is built again.
+    /// Calls `build` unless the sources and the output are unchanged since the last successful
+    /// build.
     ///
     /// # Errors
-    /// What failed to build, or a file that cannot be read.
+    /// Fails if the build fails, or if a file cannot be read or written.
     pub fn build(&self, build: impl FnOnce() -> Result<()>) -> Result<()> {
         // Before it is built: a source that changes meanwhile makes another digest next time.
         let sources = digest(&self.sources)?;
@@ -35,7 +36,7 @@ impl Stamp<'_> {
             fs::remove_file(&self.file)?;
         }
         build()?;
-        let folder = self.file.parent().context("a file in a folder")?;
+        let folder = self.file.parent().context("the stamp file has no parent folder")?;
         fs::create_dir_all(folder).with_context(|| folder.display().to_string())?;
         fs::write(&self.file, line(self.ways[0])?).with_context(|| self.file.display().to_string())
     }
@@ -45,10 +46,10 @@ impl Stamp<'_> {
     }
 }
 
-/// A hash of the names and bytes of all files at or below these paths.
+/// Returns a hash of the names and contents of all files at or below these paths.
 ///
 /// # Errors
-/// A file cannot be read.
+/// Fails if a file cannot be read.
 pub fn digest(paths: &[PathBuf]) -> Result<String> {
     let mut hasher = DefaultHasher::new();
     for path in paths {

@@ -19,7 +19,7 @@ pub(crate) enum Step {
     Scripts,
     /// The licences and sources of dependencies
     Licences,
-    /// Clippy, natively and for the modules as they ship
+    /// Clippy, for the native code and for the WebAssembly modules
     Lints,
     /// The native tests, with all seeds
     Tests,
@@ -29,19 +29,19 @@ pub(crate) enum Step {
     Site,
     /// Each page's download size
     Size,
-    /// The modules' TypeScript declarations
+    /// The TypeScript declarations of the WebAssembly modules
     Types,
-    /// Valid HTML
+    /// The validity of the site's HTML
     Html,
     /// The spelling of the site and the docs
     Spelling,
     /// Pack the release
     Release,
-    /// All browser tests
+    /// All browser tests, in Chromium
     Chromium,
-    /// The tests that differ between engines, if Firefox is installed
+    /// The engine-specific browser tests in Firefox, if it is installed
     Firefox,
-    /// The same, if WebKit is installed
+    /// The engine-specific browser tests in WebKit, if it is installed
     Webkit,
 }
 
@@ -107,7 +107,7 @@ pub(crate) fn test(only: &[Step], all_browsers: bool) -> Result<()> {
     Ok(())
 }
 
-/// The quick checks. They skip the native tests that are marked as slow.
+/// Runs the quick checks, which skip the native tests that are marked as slow.
 pub(crate) fn check() -> Result<()> {
     tools::install(&[Need::Npm])?;
     let mut times = Times::default();

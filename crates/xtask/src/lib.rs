@@ -1,6 +1,8 @@
-//! What the project's own commands and its browser tests share: tools, the built site, a server.
+//! Code shared by `cargo xtask` and the browser tests: tool installation, the site build and a web
+//! server.
 //!
-//! It installs and starts programs and touches files; it knows no diagram and no protocol.
+//! The crate installs and runs programs, and reads and writes files. It depends on no diagram and
+//! no protocol.
 
 use std::env;
 use std::path::PathBuf;
@@ -11,9 +13,11 @@ pub mod server;
 pub mod site;
 pub mod tools;
 
-/// The workspace's root folder: the one above the present folder that holds Trunk.toml.
+/// Returns the workspace root: the nearest folder at or above the current one that holds
+/// Trunk.toml.
 ///
-/// It is looked for when asked, since clones that share a target folder share this very program.
+/// The root is found at run time, because clones that share a target folder also share this
+/// executable.
 #[must_use]
 pub fn root() -> PathBuf {
     let here = env::current_dir().unwrap_or_default();

@@ -1,4 +1,4 @@
-//! The licences of what the site's modules are compiled from.
+//! Collects the licences of the packages that are compiled into the site's WebAssembly modules.
 
 use anyhow::{Context, Result, ensure};
 use serde::Deserialize;
@@ -7,13 +7,13 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use xtask::tools;
 
-/// Where they are written, in the site's folder.
+/// The name of the output file in the site's folder.
 const FILE: &str = "licences.txt";
 
-/// The package that the modules are made of.
+/// The package from which the modules are built.
 const MODULES: &str = "bivalent_web";
 
-/// What cargo tells of a workspace.
+/// The output of `cargo metadata`.
 #[derive(Deserialize)]
 struct Metadata {
     packages: Vec<Package>,
@@ -27,7 +27,7 @@ struct Package {
     version: String,
     license: Option<String>,
     manifest_path: PathBuf,
-    /// None of the workspace's own.
+    /// The package's origin, or `None` for a workspace member.
     source: Option<String>,
 }
 
@@ -50,18 +50,19 @@ struct Dependency {
 
 #[derive(Deserialize)]
 struct Kind {
-    /// None of what is linked; `build` or `dev` of the rest.
+    /// `build` or `dev`, or `None` for a normal dependency, which is linked.
     kind: Option<String>,
 }
 
-/// Writes the licences of all packages that are linked into the modules into `out`, each text once.
+/// Writes the licences of all packages that are linked into the modules to a file in `out`. Each
+/// licence text appears once.
 ///
 /// # Errors
-/// What cargo or a file says.
+/// Fails if `cargo metadata` fails, or if a file cannot be read or written.
 pub fn write(out: &Path) -> Result<()> {
     let mut cargo = tools::command("cargo");
     cargo.args(["metadata", "--format-version", "1", "--filter-platform"]);
-    let output = cargo.arg("wasm32-unknown-unknown").output().context("cargo does not start")?;
+    let output = cargo.arg("wasm32-unknown-unknown").output().context("cannot start cargo")?;
     ensure!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
     let told: Metadata = serde_json::from_slice(&output.stdout)?;
     let linked = linked(&told);
@@ -99,7 +100,7 @@ fn linked(told: &Metadata) -> BTreeSet<&str> {
 
 /// The text of a package's licence: of several to choose from, MIT's.
 fn text(package: &Package) -> Result<String> {
-    let folder = package.manifest_path.parent().context("a manifest stands in a folder")?;
+    let folder = package.manifest_path.parent().context("the manifest has no parent folder")?;
     let files = fs::read_dir(folder).with_context(|| folder.display().to_string())?;
     let mut files: Vec<PathBuf> = files.flatten().map(|entry| entry.path()).collect();
     files.retain(|file| {

@@ -1,4 +1,4 @@
-//! `cargo xtask`: installs missing tools, then builds, serves, tests or measures.
+//! `cargo xtask`: installs missing tools, then builds, serves, tests or benchmarks the project.
 
 use anyhow::Result;
 use clap::Parser;
@@ -17,13 +17,15 @@ mod scripts;
 mod serve;
 mod size;
 
-/// Each command installs the tools it needs, once, into ~/.cache/bivalent/tools.
+/// Build, serve, test and benchmark Bivalent.
+///
+/// Each command installs the tools that it needs into ~/.cache/bivalent/tools on first use.
 #[derive(Parser)]
 #[command(bin_name = "cargo xtask")]
 enum Task {
     /// Build a draft of the site, serve it, and rebuild it when a source changes
     Serve {
-        /// Finish the static pictures of this diagram alone, which makes each rebuild faster
+        /// Render complete static images for this diagram only, which makes each rebuild faster
         #[arg(value_parser = diagram)]
         diagram: Option<String>,
     },
@@ -42,23 +44,23 @@ enum Task {
     Browser {
         /// Part of a test's name, such as links::a_bad_link
         test: String,
-        /// Finish the static pictures of this diagram alone, which makes the draft faster
+        /// Render complete static images for this diagram only, which makes the build faster
         #[arg(long, value_parser = diagram)]
         diagram: Option<String>,
     },
-    /// Measure natively and in Chromium; writes target/bench.json
+    /// Run the benchmarks natively and in Chromium, and write target/bench.json
     Bench,
     /// Build the site and check each page's download size against its budget
     Size,
     /// Build the site and check web/types/module.d.ts against it; UPDATE=1 rewrites the file
     Types,
-    /// Take screenshots of every page, or of the named ones; writes target/shots/
+    /// Save screenshots of every page, or of the named pages, in target/shots/
     Shots { pages: Vec<String> },
-    /// Build the site into dist/ as it is published
+    /// Build the production site into dist/
     Build,
     /// Pack a release into target/dist/: the site, the npm package and checksums
     Dist {
-        /// Also add the release to this hosted folder, keeping the releases that are there
+        /// Also add the release to this hosting folder, keeping the releases that it already holds
         #[arg(long, value_name = "DIR")]
         into: Option<PathBuf>,
     },

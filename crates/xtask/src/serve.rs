@@ -1,4 +1,4 @@
-//! Serves the built site and builds it again when a source changes.
+//! Serves the built site and rebuilds it when a source changes.
 
 use anyhow::Result;
 use notify::{Event, RecursiveMode, Watcher};
@@ -7,17 +7,19 @@ use std::time::Duration;
 use xtask::server::{Instead, Server};
 use xtask::site::{self, Way};
 
-/// Without its worker the browser keeps no version, and a reload shows what was just built.
+/// Disables the service worker, so that the browser caches nothing and a reload shows the latest
+/// build.
 const NO_WORKER: Instead = &[("/sw.js", None)];
 
-/// Changes within so long of each other are one.
+/// The debounce interval. Changes that are closer together trigger a single rebuild.
 const QUIET: Duration = Duration::from_millis(300);
 
-/// Builds a draft and serves it until interrupted. With `only`, one diagram's pictures are finished.
+/// Builds a draft and serves it until interrupted. With `only`, only that diagram gets complete
+/// static images.
 pub(crate) fn forever(only: Option<&str>) -> Result<()> {
     site::build(Way::Draft(only))?;
     let server = Server::start_with(&site::dist(), 8080, NO_WORKER)?;
-    println!("\nBivalent is at {} (Ctrl-C ends it)", server.url());
+    println!("\nBivalent is at {} (press Ctrl-C to stop)", server.url());
     let (tell, told) = channel();
     let mut watcher = notify::recommended_watcher(tell)?;
     for source in site::SOURCES.iter().map(|name| xtask::root().join(name)) {
@@ -27,7 +29,7 @@ pub(crate) fn forever(only: Option<&str>) -> Result<()> {
         println!("a source changed: building");
         match site::build(Way::Draft(only)) {
             Ok(()) => println!("built: reload {}", server.url()),
-            Err(error) => eprintln!("error: {error:#}; the last good site stays"),
+            Err(error) => eprintln!("error: {error:#}; still serving the last good build"),
         }
     }
     Ok(())

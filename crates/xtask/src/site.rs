@@ -1,5 +1,5 @@
-//! Builds the site: Trunk bundles `web` and makes the module `lab`; its hooks call [`modules`] for the
-//! other programs and [`optimise`] for all, and write a page per diagram.
+//! Builds the site. Trunk bundles `web` and builds the module `lab`. Its hooks call [`modules`] to
+//! build the other programs, call [`optimise`], and write a page for each diagram.
 
 use crate::fresh::Stamp;
 use crate::tools::{self, Need, side_by_side};
@@ -29,39 +29,40 @@ pub const SOURCES: [&str; 8] = [
     "web",
 ];
 
-/// The workers' module.
+/// The name of the module that web workers load.
 const LAB: &str = "lab";
 
-/// What a file name of a compiled module ends with.
+/// The suffix of a compiled module's file name.
 pub const WASM: &str = "_bg.wasm";
 
-/// Where the site is built to.
+/// Returns the folder into which the site is built.
 #[must_use]
 pub fn dist() -> PathBuf {
     crate::root().join("dist")
 }
 
-/// How the site is built.
+/// The build mode of the site.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Way<'a> {
-    /// As it is published: small.
+    /// The production build, optimised for size.
     Whole,
-    /// Quickly: one lightly optimised module runs all diagrams. If a diagram is named, only its
-    /// pictures are finished.
+    /// A fast build, in which one lightly optimised module runs all diagrams. If a diagram is
+    /// named, only that diagram gets complete static images.
     Draft(Option<&'a str>),
 }
 
-/// Tells the hooks that a draft is wanted. Its value is the id of the one diagram, or empty.
+/// The environment variable that requests a draft from the hooks. Its value is a diagram id or
+/// empty.
 const DRAFT: &str = "BIVALENT_DRAFT";
 
 /// The profile that a draft is compiled with.
 const DRAFT_PROFILE: &str = "draft";
 
-/// Builds the site into [`dist`], unless it is there as its sources make it; all settings but
-/// wasm-opt's stand in Trunk.toml.
+/// Builds the site into [`dist`] unless it is up to date. All settings except those of wasm-opt are
+/// in Trunk.toml.
 ///
 /// # Errors
-/// What failed to build.
+/// Fails if a build step fails.
 pub fn build(way: Way<'_>) -> Result<()> {
     let root = crate::root();
     let sources = SOURCES.iter().map(|source| root.join(source)).collect();
@@ -92,7 +93,8 @@ fn is_draft() -> bool {
     env::var_os(DRAFT).is_some()
 }
 
-/// No module's memory grows beyond this, in bytes: allocation fails well before addresses end at 4 GiB.
+/// The maximum memory of a module, in bytes. Allocation fails well before the address space ends at
+/// 4 GiB.
 const MEMORY_MAX: u64 = 2 << 30;
 
 /// Has the compiler leave out where this machine keeps crates, so that a module has the same bytes
@@ -107,16 +109,17 @@ fn anywhere(command: &mut Command) -> &mut Command {
     command.env("CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUSTFLAGS", flags)
 }
 
-/// Compiles every program of `web` that needs no feature, the diagrams' and `all`, into `out`: one
-/// call of cargo, which links them side by side. A draft gets scripts that forward to `lab` instead.
+/// Compiles every program of `web` that needs no feature (the diagrams and `all`) into `out`. A
+/// single cargo call links them in parallel. A draft gets scripts that forward to `lab` instead.
 ///
 /// # Errors
-/// What failed to build.
+/// Fails if a build step fails.
 pub fn modules(out: &Path) -> Result<()> {
     if is_draft() { forward_to_lab(out) } else { bind(&compiled(&["--bins"])?, out) }
 }
 
-/// The draft's one module. It starts once, however many diagrams of a page ask for it.
+/// The loader of the draft's single module. It initialises the module once, even if several figures
+/// on a page request it.
 const DRAFT_SCRIPT: &str = "import start from './lab.js'; export * from './lab.js'; \
                             let started; export default () => (started ??= start());";
 
@@ -133,11 +136,11 @@ fn forward_to_lab(out: &Path) -> Result<()> {
     Ok(())
 }
 
-/// Builds what is measured in a browser, as `bench/bench.js` within [`dist`]: compiled and optimised
-/// as a page's own module.
+/// Builds the browser benchmarks as `bench/bench.js` in [`dist`]. They are compiled and optimised
+/// like a page's module.
 ///
 /// # Errors
-/// What failed to build.
+/// Fails if a build step fails.
 pub fn build_bench() -> Result<()> {
     let out = dist().join("bench");
     bind(&compiled(&["--bin", "bench", "--features", "bench"])?, &out)?;
@@ -213,7 +216,7 @@ fn compiled(which: &[&str]) -> Result<Vec<PathBuf>> {
         .args(which);
     cargo.args(["--target", "wasm32-unknown-unknown"]);
     cargo.args(["--message-format", "json-render-diagnostics"]).stderr(Stdio::inherit());
-    let output = cargo.output().context("cargo does not start")?;
+    let output = cargo.output().context("cannot start cargo")?;
     ensure!(output.status.success(), "the modules do not compile: {}", output.status);
     let told = String::from_utf8(output.stdout)?;
     let told = told.lines().filter_map(|line| serde_json::from_str::<Value>(line).ok());

@@ -8,7 +8,8 @@ use std::io::Write;
 use std::path::{Path, PathBuf};
 use xtask::site;
 
-/// The most bytes that a page may load until its figure is live. Pictures are not counted.
+/// The maximum number of bytes that a page may load before its figure is interactive. Images are
+/// not counted.
 const BUDGET: usize = 300_000;
 
 /// Prints the size of each page, and fails if one exceeds the budget.
@@ -35,7 +36,7 @@ fn page_sizes(dist: &Path) -> Result<BTreeMap<String, usize>> {
             sizes.insert(folder, bytes.sum::<Result<usize>>()?);
         }
     }
-    ensure!(!sizes.is_empty(), "there is no site in {}: `cargo xtask build`", dist.display());
+    ensure!(!sizes.is_empty(), "no site in {}; run `cargo xtask build`", dist.display());
     Ok(sizes)
 }
 

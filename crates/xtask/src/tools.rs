@@ -1,4 +1,5 @@
-//! The programs the project needs, each at one version, in a cache that all clones share.
+//! Installs and runs the project's tools. Each has a pinned version, and all clones share one
+//! cache.
 
 use crate::engine::Engine;
 use anyhow::{Context, Result, bail, ensure};
@@ -17,9 +18,10 @@ struct Tool {
     package: &'static str,
     program: &'static str,
     version: &'static str,
-    /// Its default features too; without them it does not fetch by itself, which it never needs to.
+    /// True to build with default features. Without them Trunk cannot download tools, which it
+    /// never needs to do.
     whole: bool,
-    /// Whether conda-forge has built this version: with micromamba it is there in seconds.
+    /// True if conda-forge has a build of this version, which micromamba installs in seconds.
     built: bool,
 }
 
@@ -45,8 +47,8 @@ const CARGO: [Tool; 3] = [
 /// The version of the wasm-bindgen library in Cargo.lock. The command must have the same version.
 const BINDGEN: &str = "0.2.126";
 
-/// How they are compiled. Optimised, Trunk alone takes ten minutes on two cores and saves half a
-/// second a build.
+/// The profile settings for building tools quickly. An optimised Trunk takes ten minutes to compile
+/// on two cores and saves only half a second per build.
 const QUICKLY: [(&str, &str); 5] = [
     ("CARGO_PROFILE_RELEASE_OPT_LEVEL", "0"),
     ("CARGO_PROFILE_RELEASE_LTO", "off"),
@@ -55,35 +57,36 @@ const QUICKLY: [(&str, &str); 5] = [
     ("CARGO_PROFILE_RELEASE_PANIC", "abort"),
 ];
 
-/// Packages from npm: binaryen brings wasm-opt, esbuild takes what only people read out of scripts
-/// and styles, axe-core judges accessibility; the others check scripts and HTML. The lock holds a
-/// checksum of each package and of all that it needs.
+/// The npm packages. binaryen provides wasm-opt, esbuild minifies scripts and styles, and axe-core
+/// checks accessibility. The others check scripts and HTML. The lock file has a checksum for each
+/// package and each of its dependencies.
 const NPM: &str = include_str!("../npm/package.json");
 const NPM_LOCK: &str = include_str!("../npm/package-lock.json");
 
-/// What a task needs.
+/// A group of tools that a task requires.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Need {
-    /// What builds the site: wasm target, wasm-bindgen, Trunk, wasm-opt, esbuild.
+    /// The tools that build the site: the wasm target, wasm-bindgen, Trunk, wasm-opt and esbuild.
     Site,
     /// The Rust target of the site's modules.
     WasmTarget,
     /// The npm packages, which include the linters of scripts and HTML.
     Npm,
-    /// What drives a browser of this engine: the browser, its driver, axe-core.
+    /// The browser of this engine, its driver and axe-core.
     Browser(Engine),
-    /// What reads licences, bans and sources of dependencies: cargo-deny.
+    /// cargo-deny, which checks the licences, bans and sources of dependencies.
     Deny,
-    /// What makes an EPUB of the sample book: pandoc.
+    /// pandoc, which converts the sample book to EPUB.
     Epub,
-    /// What finds misspelt words: codespell.
+    /// codespell, which finds misspelt words.
     Spelling,
 }
 
-/// Installs what is missing of `needs`, with a line about each installation.
+/// Installs the missing tools of `needs`, and prints a message for each installation.
 ///
 /// # Errors
-/// What could not be installed, and how to install it by hand.
+/// Fails if a tool cannot be installed. The error names the tool and, where possible, explains how
+/// to install it manually.
 pub fn install(needs: &[Need]) -> Result<()> {
     let site = needs.contains(&Need::Site);
     if site || needs.contains(&Need::WasmTarget) {
@@ -115,8 +118,8 @@ pub fn install(needs: &[Need]) -> Result<()> {
     side_by_side(&jobs, |job| job())
 }
 
-/// A command that finds the project's tools before the system's, starts at the root of the
-/// workspace, and has no input.
+/// Returns a command that prefers the project's tools to the system's, runs in the workspace root,
+/// and has no standard input.
 #[must_use]
 pub fn command(program: &str) -> Command {
     let mut command = Command::new(program);
@@ -124,10 +127,10 @@ pub fn command(program: &str) -> Command {
     command
 }
 
-/// Runs a command to its end.
+/// Runs a command and waits for it to exit.
 ///
 /// # Errors
-/// If it cannot be started, or ends with another status than 0.
+/// Fails if the command cannot be started or exits with a non-zero status.
 pub fn run(command: &mut Command) -> Result<()> {
     let name = command.get_program().to_string_lossy().into_owned();
     let words = command.get_args().map(|arg| arg.to_string_lossy().into_owned());
@@ -137,10 +140,10 @@ pub fn run(command: &mut Command) -> Result<()> {
     Ok(())
 }
 
-/// Does something for each, on all cores; the first failure is the answer.
+/// Calls `work` on every item, using all cores.
 ///
 /// # Errors
-/// What failed first.
+/// Returns one of the errors if any call fails.
 pub fn side_by_side<T: Sync>(all: &[T], work: impl Fn(&T) -> Result<()> + Sync) -> Result<()> {
     let next = AtomicUsize::new(0);
     let worker = || -> Result<()> {
@@ -156,7 +159,7 @@ pub fn side_by_side<T: Sync>(all: &[T], work: impl Fn(&T) -> Result<()> + Sync) 
     })
 }
 
-/// The cache of tools: `bin` holds what cargo installed, `npm/node_modules` what npm did.
+/// Returns the tool cache. Cargo installs into its `bin`, and npm into its `npm/node_modules`.
 #[must_use]
 pub fn cache() -> PathBuf {
     let home = || PathBuf::from(env::var_os("HOME").unwrap_or_default()).join(".cache");
@@ -164,13 +167,13 @@ pub fn cache() -> PathBuf {
     base.map_or_else(home, PathBuf::from).join("bivalent").join("tools")
 }
 
-/// The file of an installed npm package.
+/// Returns the path of a file in an installed npm package.
 #[must_use]
 pub fn npm_file(package: &str, file: &str) -> PathBuf {
     cache().join("npm/node_modules").join(package).join(file)
 }
 
-/// The first program of that name on the path.
+/// Returns the first program with this name in the tool cache or on the `PATH`.
 #[must_use]
 pub fn which(name: &str) -> Option<PathBuf> {
     env::split_paths(&path()).map(|dir| dir.join(name)).find(|file| file.is_file())
@@ -190,7 +193,7 @@ fn wasm_target() -> Result<()> {
         return Ok(());
     }
     announce(target, || run(command("rustup").args(["target", "add", target])))
-        .with_context(|| format!("install the Rust target {target} by hand"))
+        .with_context(|| format!("install the Rust target {target} manually"))
 }
 
 fn cargo_tool(package: &str) -> Result<()> {
@@ -246,7 +249,7 @@ fn unpack(tool: &Tool) -> Result<()> {
     fs::create_dir_all(&bin).with_context(|| format!("cannot make {}", bin.display()))?;
     let (from, to) = (folder.join("bin").join(tool.program), bin.join(tool.program));
     _ = fs::remove_file(&to);
-    std::os::unix::fs::symlink(&from, &to).with_context(|| format!("no link {}", to.display()))
+    std::os::unix::fs::symlink(&from, &to).with_context(|| format!("cannot link {}", to.display()))
 }
 
 fn npm_packages() -> Result<()> {
@@ -257,12 +260,12 @@ fn npm_packages() -> Result<()> {
         return Ok(());
     }
     fs::create_dir_all(&dir).with_context(|| format!("cannot make {}", dir.display()))?;
-    announce("wasm-opt, esbuild, axe-core and what checks scripts, from npm", || {
+    announce("wasm-opt, esbuild, axe-core and the linters from npm", || {
         fs::write(dir.join("package.json"), NPM)?;
         fs::write(dir.join("package-lock.json"), NPM_LOCK)?;
         let quietly = ["--no-audit", "--no-fund", "--ignore-scripts", "--prefix"];
         run(command("npm").arg("ci").args(quietly).arg(&dir))?;
-        fs::write(&done, NPM_LOCK).context("cannot note that it is installed")
+        fs::write(&done, NPM_LOCK).context("cannot record the npm installation")
     })
     .context("Node.js 20.19 or later with npm is needed for wasm-opt, esbuild and axe-core")
 }
@@ -275,7 +278,7 @@ fn browser(engine: Engine) -> Result<()> {
         return Ok(());
     }
     system(engine.packages(), engine.programs())?;
-    ensure!(engine.is_present(), "{} is installed, and still not found", engine.title());
+    ensure!(engine.is_present(), "{} was installed but cannot be found", engine.title());
     Ok(())
 }
 
