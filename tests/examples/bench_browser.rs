@@ -1,4 +1,4 @@
-//! Measures in Chromium, a JSON object a line; run by `cargo xtask bench`.
+//! Benchmarks in Chromium for `cargo xtask bench`. Prints one JSON object per line.
 
 use serde_json::{Value, json};
 use suite::browser::{Browser, Screen, Theme};

@@ -1,4 +1,5 @@
-//! Measures the element in Chromium, a JSON object a line; run by `cargo xtask bench`.
+//! Benchmarks of the custom element in Chromium for `cargo xtask bench`. Prints one JSON object per
+//! line.
 
 use flate2::{Compression, read::GzEncoder};
 use serde_json::{Value, json};

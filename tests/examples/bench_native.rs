@@ -1,4 +1,4 @@
-//! The native half of `cargo xtask bench`: a JSON object a figure.
+//! Native benchmarks for `cargo xtask bench`. Prints one JSON object per line.
 
 use check::analysis::pbs::{Delays, Fit, Sizes, Trials};
 use check::analysis::quorum::{Capacity, load};

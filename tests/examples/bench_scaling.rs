@@ -1,4 +1,4 @@
-//! Measures, for each diagram, how much longer a run takes when it is four times as long.
+//! Measures how the computing time of each diagram grows when its run is four times as long.
 
 use std::time::Instant;
 

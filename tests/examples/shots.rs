@@ -1,5 +1,5 @@
-//! Pictures pages at the sizes and in the themes they are read in: those named, or all; run by
-//! `cargo xtask shots`.
+//! Takes screenshots of the named pages, or of all pages, in several screen sizes and themes.
+//! `cargo xtask shots` runs this program.
 
 use std::env;
 use std::fs;

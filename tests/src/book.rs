@@ -1,4 +1,4 @@
-//! Books built by mdBook itself, for tests and measurements.
+//! Builds books with mdBook itself, for tests and benchmarks.
 
 use mdbook_driver::MDBook;
 use mdbook_driver::config::Config;
@@ -6,7 +6,8 @@ use serde_json::{Map, Value, json};
 use std::fs;
 use std::path::{Path, PathBuf};
 
-/// Brings each figure that starts by itself into sight, until it is live and has computed all that it shows.
+/// A script that scrolls to each figure that starts automatically, and waits until the figure is
+/// interactive and fully computed.
 pub const VISIT: &str = "
     const frame = () => new Promise(requestAnimationFrame);
     for (const figure of document.querySelectorAll('bivalent-figure:not([reveal=interaction])')) {
@@ -14,11 +15,11 @@ pub const VISIT: &str = "
         while (!figure.figure?.player || figure.figure.working);
     }";
 
-/// A book made by a test, and what was said while it was made.
+/// A book that a test has built. Its folder also holds the preprocessor's messages.
 pub struct Made {
-    /// Its folder.
+    /// The output folder.
     pub dir: PathBuf,
-    /// Whether it was built.
+    /// True if the build succeeded.
     pub done: bool,
 }
 
@@ -52,32 +53,33 @@ impl Made {
     /// Builds the sample chapter.
     ///
     /// # Panics
-    /// If it is not built.
+    /// Panics if the build fails.
     pub fn sample(base: &str) -> Self {
         let made = Self::of("sample", &xtask::root().join("docs/book"), base);
         assert!(made.done, "{}", made.read("said"));
         made
     }
 
-    /// The address of a page, opened from its folder as `mdbook build --open` does.
+    /// Returns the `file://` URL of a page, as `mdbook build --open` would open it.
     pub fn page(&self, name: &str) -> String {
         format!("file://{}", self.dir.join("html").join(name).display())
     }
 
-    /// The address of all its chapters on one page, which opens no dialog for printing.
+    /// Returns the URL of a page with all chapters that does not open the print dialog.
     pub fn whole(&self) -> String {
         let page = self.read("html/print.html").replace("window.print", "Object");
         fs::write(self.dir.join("html/whole.html"), page).expect("a page");
         self.page("whole.html")
     }
 
-    /// The text of one of its files; `said` has what the preprocessor said.
+    /// Returns the text of a file in the output folder. The file `said` has the preprocessor's
+    /// messages.
     pub fn read(&self, file: &str) -> String {
         fs::read_to_string(self.dir.join(file)).expect("a file of the book")
     }
 }
 
-/// An empty folder in target/books, which stays so that its book can be looked at.
+/// Creates an empty folder in target/books. The folder remains after the test, for inspection.
 pub fn folder(name: &str) -> PathBuf {
     let dir = xtask::root().join("target/books").join(name);
     drop(fs::remove_dir_all(&dir));

@@ -1,8 +1,8 @@
-//! Drives a browser through its WebDriver: Chromium, or the engine that `BIVALENT_BROWSER` names.
-//! What drivers do in ways of their own is in `engines`.
+//! Drives a browser through WebDriver: Chromium, or the engine that `BIVALENT_BROWSER` names.
+//! Engine-specific code is in the module `engines`.
 //!
-//! It knows the page only as a reader does: what it shows, and what can be pressed. Its methods
-//! panic with what was asked and what came instead, as befits a test.
+//! The tests use a page as a reader does, through its visible content and controls. On failure, the
+//! methods panic with the request and the actual response.
 
 use crate::site::IMPORTED;
 use fantoccini::actions::{Actions, InputSource, KeyAction, KeyActions};
@@ -27,11 +27,11 @@ mod engines;
 use driver::Driver;
 pub use engines::Means;
 
-/// Longest time a page may take for anything a test waits for.
+/// The timeout for anything that a test waits for in a page.
 const PATIENCE: Duration = Duration::from_secs(240);
 
-/// Discards the next click unless it reaches the element given as the argument. Afterwards,
-/// `endClickGuard()` returns true if a click was discarded.
+/// A script that discards the next click unless it reaches the element given as the argument.
+/// Afterwards, `endClickGuard()` returns true if a click was discarded.
 const DISCARD_STRAY_CLICK: &str = "const [aim] = arguments; let stray = false; \
     const guard = event => { \
       const path = event.composedPath(); \
@@ -41,10 +41,10 @@ const DISCARD_STRAY_CLICK: &str = "const [aim] = arguments; let stray = false; \
     addEventListener('click', guard, { capture: true, once: true }); \
     window.endClickGuard = () => { removeEventListener('click', guard, true); return stray; }";
 
-/// Longest time a script may take that a test runs in a page.
+/// The timeout for a script that a test runs in a page.
 const SCRIPT: Duration = Duration::from_secs(280);
 
-/// The key under which WebDriver hands out elements.
+/// The JSON key of an element reference in WebDriver.
 const ELEMENT: &str = "element-6066-11e4-a52e-4f735466cecf";
 
 /// A screen to show the page on, in CSS pixels.
@@ -54,9 +54,9 @@ pub struct Screen {
     pub width: u32,
     /// Height.
     pub height: u32,
-    /// Device pixels for one CSS pixel.
+    /// The number of device pixels per CSS pixel.
     pub scale: u32,
-    /// Touched rather than pointed at.
+    /// True for a touch screen.
     pub touch: bool,
 }
 
@@ -65,24 +65,24 @@ impl Screen {
     pub const DESKTOP: Self = Self { width: 1280, height: 800, scale: 1, touch: false };
     /// A phone.
     pub const PHONE: Self = Self { width: 390, height: 844, scale: 2, touch: true };
-    /// The narrowest screen that is served.
+    /// The narrowest supported screen.
     pub const NARROW: Self = Self { width: 320, height: 640, scale: 2, touch: true };
 }
 
-/// What the reader's system asks for.
+/// The colour scheme that the reader's system prefers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Theme {
-    /// Ink on paper.
+    /// Dark text on a light background.
     Light,
-    /// Paper on ink.
+    /// Light text on a dark background.
     Dark,
 }
 
 impl Theme {
-    /// Both.
+    /// Both themes.
     pub const ALL: [Self; 2] = [Self::Light, Self::Dark];
 
-    /// As in `prefers-color-scheme`.
+    /// Returns the value of `prefers-color-scheme` for this theme.
     #[must_use]
     pub fn name(self) -> &'static str {
         match self {
@@ -92,50 +92,51 @@ impl Theme {
     }
 }
 
-/// What a reader has, from the moment the browser starts.
+/// The configuration with which a browser starts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Setting {
     /// The screen.
     pub screen: Screen,
     /// The theme that the system prefers.
     pub theme: Theme,
-    /// Whether the system asks for little motion.
+    /// True if the system prefers reduced motion.
     pub reduced_motion: bool,
-    /// Whether pages may run scripts of their own.
+    /// True if JavaScript is enabled.
     pub scripts: bool,
-    /// Whether there is WebAssembly.
+    /// True if WebAssembly is available.
     pub wasm: bool,
 }
 
 impl Setting {
-    /// With all that a browser comes with.
+    /// Returns a configuration with JavaScript, WebAssembly and animations enabled.
     #[must_use]
     pub fn new(screen: Screen, theme: Theme) -> Self {
         Self { screen, theme, reduced_motion: false, scripts: true, wasm: true }
     }
 }
 
-/// One window of a browser, with storage and caches of its own; it is closed when dropped.
+/// A browser window with its own storage and caches. It closes when dropped.
 pub struct Browser {
     engine: Engine,
     client: Client,
     session: Arc<Session>,
-    /// In Chromium, what keeps it apart from earlier windows of the session.
+    /// The Chromium browser context that isolates this window from earlier windows of the session.
     context: Option<Value>,
 }
 
 /// A running browser.
 struct Session {
     client: Client,
-    /// The window that it started with.
+    /// The initial window.
     home: WindowHandle,
-    /// What waits for the answers.
+    /// The runtime that waits for WebDriver responses.
     runtime: Runtime,
-    /// Ends with the browser, after it.
+    /// The driver process, which is stopped after the browser.
     driver: Driver,
 }
 
-/// The sessions of Chromium that no test is using. The other engines take their settings only at their start.
+/// The idle Chromium sessions. The other engines cannot be reused, because they accept settings
+/// only at startup.
 static IDLE: Mutex<Vec<Arc<Session>>> = Mutex::new(Vec::new());
 
 impl Session {
@@ -155,19 +156,19 @@ impl Session {
 }
 
 impl Browser {
-    /// Starts a browser with such a screen.
+    /// Starts a browser with this screen and theme.
     ///
     /// # Panics
-    /// If the browser or its driver does not start.
+    /// Panics if the browser or its driver does not start.
     #[must_use]
     pub fn start(screen: Screen, theme: Theme) -> Self {
         Self::start_in(&Setting::new(screen, theme))
     }
 
-    /// Starts a browser in such a setting.
+    /// Starts a browser with this configuration.
     ///
     /// # Panics
-    /// If the browser or its driver does not start.
+    /// Panics if the browser or its driver does not start.
     #[must_use]
     pub fn start_in(setting: &Setting) -> Self {
         let engine = Engine::chosen();
@@ -187,19 +188,19 @@ impl Browser {
         self.session.runtime.block_on(answer).unwrap_or_else(|error| panic!("{what}: {error}"))
     }
 
-    /// Opens an address and waits until it is loaded.
+    /// Opens a URL and waits until the page has loaded.
     pub fn open(&self, url: &str) {
         self.ask(self.client.goto(url), url);
         self.watch();
     }
 
-    /// Loads the page again and waits until it is there.
+    /// Reloads the page and waits until it has loaded.
     pub fn reload(&self) {
         self.ask(self.client.refresh(), "reload");
         self.watch();
     }
 
-    /// The address bar.
+    /// Returns the current URL.
     #[must_use]
     pub fn address(&self) -> String {
         self.ask(self.client.current_url(), "address").into()
@@ -219,8 +220,8 @@ impl Browser {
         value.as_f64().unwrap_or_else(|| panic!("{value} is not a number: {script}"))
     }
 
-    /// Runs the body of an async function in the page and waits for what it returns. It may get the
-    /// site's modules by `imported(base, name)`.
+    /// Runs the body of an async function in the page and waits for its result. The script can load
+    /// the site's modules with `imported(base, name)`.
     pub fn run_async(&self, script: &str, args: &[Value]) -> Value {
         let script = format!(
             "{IMPORTED} const done = arguments[arguments.length - 1]; \
@@ -232,7 +233,7 @@ impl Browser {
         value
     }
 
-    /// Runs the body of a function in the first frame that matches.
+    /// Runs the body of a function in the first frame that matches `css`.
     pub fn in_frame(&self, css: &str, script: &str) -> Value {
         self.ask(self.find(css).enter_frame(), css);
         let value = self.run(script, &[]);
@@ -240,18 +241,20 @@ impl Browser {
         value
     }
 
-    /// Waits until a script returns something true, and returns it.
+    /// Waits until a script returns a value other than `null`, `false` or `""`, and returns that
+    /// value.
     ///
     /// # Panics
-    /// If that takes too long; `what` says what was waited for.
+    /// Panics on timeout. `what` describes the condition in the message.
     pub fn wait_for(&self, what: &str, script: &str) -> Value {
         self.wait_near("main", what, script)
     }
 
-    /// The same; if it takes too long, the texts of what matches `css` are told.
+    /// Waits like [`Browser::wait_for`], and reports the text of the elements that match `css` on
+    /// failure.
     ///
     /// # Panics
-    /// If it takes too long.
+    /// Panics on timeout.
     pub fn wait_near(&self, css: &str, what: &str, script: &str) -> Value {
         let start = Instant::now();
         loop {
@@ -272,7 +275,7 @@ impl Browser {
         }
     }
 
-    /// Taps the middle of the first element that matches, as a finger does.
+    /// Taps the centre of the first element that matches `css`.
     pub fn tap(&self, css: &str) {
         self.run(
             "document.querySelector(arguments[0]).scrollIntoView({ block: 'center' })",
@@ -283,7 +286,7 @@ impl Browser {
         self.act(TouchActions::new("finger".to_owned()).then(to).then(DOWN).then(UP));
     }
 
-    /// Clicks the middle of the first element that matches.
+    /// Clicks the centre of the first element that matches `css`.
     pub fn click(&self, css: &str) {
         self.press_at_rest(&self.find(css), css);
     }
@@ -322,11 +325,11 @@ impl Browser {
         }
     }
 
-    /// Clicks what can be pressed and is called `words`, or else begins with them: by the name
-    /// that assistive technology reads. While a dialog is open, there alone.
+    /// Clicks the control whose accessible name equals `words`, or else starts with `words`. If a
+    /// dialog is open, only the dialog is searched.
     ///
     /// # Panics
-    /// If nothing visible is called so.
+    /// Panics if no visible control has that name.
     pub fn press_named(&self, words: &str) {
         let script = format!(
             "const called = el => (el.ariaLabel ?? el.innerText).trim(), name = {}; \
@@ -345,13 +348,13 @@ impl Browser {
         self.press_at_rest(&element, words);
     }
 
-    /// Types into the first element that matches.
+    /// Types into the first element that matches `css`.
     pub fn type_into(&self, css: &str, text: &str) {
         self.ask(self.find(css).send_keys(text), css);
     }
 
-    /// Presses and releases one key, wherever the focus is; special keys as in WebDriver, for
-    /// example [`key::TAB`].
+    /// Presses and releases one key on the focused element. Special keys use WebDriver's codes,
+    /// such as [`key::TAB`].
     pub fn press(&self, key: char) {
         self.press_all([KeyAction::Down { value: key }, KeyAction::Up { value: key }]);
     }
@@ -361,13 +364,14 @@ impl Browser {
         self.act(keys.into_iter().fold(pressed, KeyActions::then));
     }
 
-    /// Presses the mouse at the first of these points of the window, moves it through the others
-    /// and lets go; one point alone is a click.
+    /// Presses the mouse button at the first point, moves through the other points, and releases
+    /// the button. The points are window coordinates. A single point is a click.
     pub fn drag(&self, points: &[(f64, f64)]) {
         self.drag_by(MouseActions::new("mouse".to_owned()), points);
     }
 
-    /// The same with a finger; a page that was flung comes to rest. A tap before would only stop it.
+    /// Drags a finger through the points, and waits until the page stops scrolling. Otherwise the
+    /// next tap would only stop the scrolling.
     pub fn swipe(&self, points: &[(f64, f64)]) {
         self.drag_by(TouchActions::new("touch".to_owned()), points);
         let place = || self.run("return scrollY", &[]);
@@ -396,22 +400,22 @@ impl Browser {
         self.ask(self.client.find(Locator::Css(css)), css)
     }
 
-    /// The visible text of the first element that matches.
+    /// Returns the visible text of the first element that matches `css`.
     #[must_use]
     pub fn text(&self, css: &str) -> String {
         self.ask(self.find(css).text(), css)
     }
 
-    /// What axe-core finds wrong with the page's accessibility.
+    /// Returns the accessibility violations that axe-core finds in the page.
     #[must_use]
     pub fn accessibility_violations(&self) -> Vec<String> {
         self.accessibility_violations_in("html")
     }
 
-    /// What axe-core finds wrong with what matches, and all in it.
+    /// Returns the accessibility violations that axe-core finds in the elements that match `css`.
     ///
     /// # Panics
-    /// If axe-core is not installed.
+    /// Panics if axe-core is not installed.
     #[must_use]
     pub fn accessibility_violations_in(&self, css: &str) -> Vec<String> {
         let axe = tools::npm_file("axe-core", "axe.min.js");
@@ -447,7 +451,7 @@ impl Drop for Session {
 const DOWN: PointerAction = PointerAction::Down { button: MOUSE_BUTTON_LEFT };
 const UP: PointerAction = PointerAction::Up { button: MOUSE_BUTTON_LEFT };
 
-/// Special keys, as WebDriver writes them.
+/// WebDriver's codes for special keys.
 pub mod key {
     /// Tab.
     pub const TAB: char = '\u{e004}';

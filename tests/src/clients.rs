@@ -1,4 +1,4 @@
-//! What clients of a store saw, as a history to be judged.
+//! Records the operations of a store's clients as a history, and checks that history.
 
 use check::history::session::{Guarantee, Sessions, Verdict};
 use check::history::transactions::{Model, Step, Transactions};
@@ -8,20 +8,21 @@ use machine::Time;
 use protocols::store::client::{ClientNote, Op, OpId, Outcome};
 use std::collections::BTreeMap;
 
-/// A history that grows with the notes of clients.
+/// A history that is built from the notes of clients.
 #[derive(Default)]
 pub struct Clients {
     /// The history.
     pub history: History<RegisterOp>,
-    /// By number in the history.
+    /// The id and request of each operation, indexed by its number in the history.
     ids: Vec<(OpId, Op)>,
 }
 
 impl Clients {
-    /// A client has said something.
+    /// Records a client's note.
     ///
     /// # Panics
-    /// When an operation ends that was not invoked, or as another kind of operation.
+    /// Panics if an operation returns without having been invoked, or with the wrong kind of
+    /// result.
     pub fn note(&mut self, at: Time, note: &ClientNote) {
         match *note {
             ClientNote::Invoked(id, op) => {
@@ -52,10 +53,11 @@ impl Clients {
         }
     }
 
-    /// Whether the history keeps a guarantee, with the place that the store gave each write.
+    /// Returns true if the history satisfies a session guarantee. `place` gives the version that
+    /// the store assigned to each write.
     ///
     /// # Panics
-    /// When the history is too large to say.
+    /// Panics if the history is too large to check.
     #[must_use]
     pub fn keep(&self, guarantee: Guarantee, place: &dyn Fn(OpId, Op) -> Option<u64>) -> bool {
         let place = |op: usize| place(self.ids[op].0, self.ids[op].1);
@@ -66,10 +68,10 @@ impl Clients {
         }
     }
 
-    /// Whether every register is linearizable.
+    /// Returns true if every register is linearizable.
     ///
     /// # Panics
-    /// When the history is too large to say.
+    /// Panics if the history is too large to check.
     #[must_use]
     pub fn are_linearizable(&self) -> bool {
         match check::judge(Register::default(), self.history.clone(), Budget::default()) {
@@ -79,11 +81,11 @@ impl Clients {
         }
     }
 
-    /// Whether the history is serializable if the reads among each so many operations of a client are one
-    /// transaction, and every write is one.
+    /// Checks the history for serializability. The reads in each group of `operations` consecutive
+    /// operations of a client form one transaction, and each write is its own transaction.
     ///
     /// # Panics
-    /// When a value was written twice.
+    /// Panics if a value was written twice.
     #[must_use]
     pub fn are_serializable(&self, operations: u32) -> Standing {
         let mut transactions = BTreeMap::<_, Vec<usize>>::new();
@@ -124,13 +126,13 @@ impl Clients {
         judge.standing(Model::Serializable)
     }
 
-    /// How many operations were answered.
+    /// Returns the number of operations that completed successfully.
     #[must_use]
     pub fn answered(&self) -> usize {
         self.history.ops().iter().filter(|op| op.end == End::Ok).count()
     }
 
-    /// The writes that were acknowledged.
+    /// Iterates over the acknowledged writes.
     pub fn acknowledged(&self) -> impl Iterator<Item = (OpId, Op)> {
         let ops = self.history.ops().iter().zip(&self.ids);
         let written =

@@ -1,9 +1,10 @@
-//! Faults for sweeps.
+//! Random faults for seed sweeps.
 
 use machine::{NodeId, Time};
 use sim::{Input, Intervention, Rng};
 
-/// Links cut both ways or one way, and servers cut off, one after the other; all is mended at `end`.
+/// Returns a random sequence of one-way link failures, two-way link failures and partitions. Each
+/// heals before the next begins, and the last heals by `end`.
 pub fn cuts(rng: &mut Rng, servers: u8, end: Time) -> Vec<Input> {
     let (mut inputs, mut at) = (Vec::new(), Time::ms(500));
     while at < end {

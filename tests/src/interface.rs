@@ -3,18 +3,18 @@
 use serde_json::Value;
 use std::collections::BTreeSet;
 
-/// The contents of tests/compatibility/interface-0.1.0.json.
+/// Returns the contents of tests/compatibility/interface-0.1.0.json.
 pub fn recorded() -> Value {
     serde_json::from_str(include_str!("../compatibility/interface-0.1.0.json")).expect("JSON")
 }
 
-/// The strings of a JSON array.
+/// Returns the strings of a JSON array.
 pub fn strings(array: &Value) -> Vec<&str> {
     let items = array.as_array().expect("an array").iter();
     items.map(|item| item.as_str().expect("a string")).collect()
 }
 
-/// The recorded fields, such as `$.rows[].id: string`, that no JSON value in `text` has.
+/// Returns the recorded fields, such as `$.rows[].id: string`, that no JSON value in `text` has.
 pub fn missing_fields<'a>(recorded: &'a Value, text: &str) -> Vec<&'a str> {
     let mut found = BTreeSet::new();
     for value in serde_json::Deserializer::from_str(text).into_iter() {

@@ -1,20 +1,21 @@
-//! What sweeps among liars share.
+//! Helpers for seed sweeps with Byzantine processes.
 
 use machine::{NodeId, NodeSet, Time};
 use protocols::byzantine::{Among, Byzantine, Lie};
 use protocols::invariant::Invariants;
 use sim::{Delay, Rng, Setup, World};
 
-/// Every kind of liar. The last is one only where processes have locks to deny.
+/// All Byzantine behaviours. The last is faulty only in protocols whose processes have locks to
+/// deny.
 pub const LIES: [Lie; 5] =
     [Lie::Silence, Lie::TwoFaces, Lie::DoubleVotes, Lie::Lateness, Lie::Denial];
 
-/// 10,000 seeds for each of these kinds.
+/// Pairs each behaviour with 10,000 seeds, or with fewer in the quick checks.
 pub fn trials(lies: &[Lie]) -> impl Iterator<Item = (Lie, u64)> {
     lies.iter().flat_map(|lie| crate::seeds::seeds(10_000).map(|seed| (*lie, seed)))
 }
 
-/// So many of `n` processes, at random.
+/// Picks `count` of `n` processes at random.
 pub fn pick(count: usize, n: usize, rng: &mut Rng) -> NodeSet {
     let mut liars = NodeSet::default();
     while liars.len() < count {
@@ -23,7 +24,7 @@ pub fn pick(count: usize, n: usize, rng: &mut Rng) -> NodeSet {
     liars
 }
 
-/// Delays what late liars send, by up to `most`.
+/// Delays the messages of Byzantine processes by up to `most`, if their behaviour is `Lateness`.
 pub fn delay<M: Byzantine>(setup: &mut Setup<Among<M>>, most: Time) {
     let Among { machine, liars, lie: Lie::Lateness } = &setup.machine else { return };
     let n = machine.inputs().len();
@@ -32,7 +33,7 @@ pub fn delay<M: Byzantine>(setup: &mut Setup<Among<M>>, most: Time) {
         (0..n * n).map(|link| liars.contains(NodeId((link / n) as u8)).into()).collect();
 }
 
-/// The invariant that does not hold now, if any.
+/// Returns a description of an invariant that the honest processes currently violate, if any.
 pub fn fallen<M: Byzantine + Invariants>(
     among: &Among<M>,
     world: &World<Among<M>>,
@@ -43,10 +44,11 @@ pub fn fallen<M: Byzantine + Invariants>(
         .fallen(&honest.filter_map(|node| Some((node, world.state(node)?))).collect::<Vec<_>>())
 }
 
-/// Compares a run with `scripts/witnesses/NAME.txt`, which `UPDATE=1` rewrites; returns its text.
+/// Compares a run with `scripts/witnesses/NAME.txt` and returns its text. `UPDATE=1` rewrites the
+/// file.
 ///
 /// # Panics
-/// If they differ.
+/// Panics if the run and the file differ.
 pub fn keep_witness(name: &str, lines: &[String]) -> String {
     let file = xtask::root().join(format!("tests/scripts/witnesses/{name}.txt"));
     let text = lines.join("\n") + "\n";

@@ -1,7 +1,7 @@
-//! What the tests that need more than one crate share.
+//! Support code for the tests that span several crates. It is never part of the product.
 //!
-//! The tests stand in `tests/`; those that need the built site or a browser are ignored unless
-//! asked for, as `cargo xtask test` does.
+//! The tests are in `tests/`. Tests that need the built site or a browser are ignored by default,
+//! and `cargo xtask test` includes them.
 
 pub mod book;
 pub mod browser;

@@ -1,10 +1,11 @@
-//! Stores over the planet, without jitter: what runs take there has a closed form.
+//! Runs stores across five regions without jitter, so that latencies have a closed form.
 
 use machine::{NodeId, Time};
 use protocols::store::client::{ClientNote, Note, Op, Outcome, Server, System, Workload};
 use sim::{Delay, Happening, Input, Intervention, Network, Observer, Setup, World};
 
-/// Round trips between Virginia, Dublin, Singapore, Tokyo and São Paulo, about as measured, in ms.
+/// Approximate measured round-trip times between Virginia, Dublin, Singapore, Tokyo and São Paulo,
+/// in ms.
 const ROUND_TRIPS: [[u64; 5]; 5] = [
     [0, 68, 227, 153, 118],
     [68, 0, 179, 218, 184],
@@ -13,22 +14,22 @@ const ROUND_TRIPS: [[u64; 5]; 5] = [
     [118, 184, 326, 258, 0],
 ];
 
-/// The round trips from a region to all of them.
+/// Returns the round-trip times from one region to all regions.
 #[must_use]
 pub fn round_trips(home: usize) -> [Time; 5] {
     ROUND_TRIPS[home].map(Time::ms)
 }
 
-/// An operation that has ended.
+/// A completed operation.
 #[derive(Clone, Copy, Debug)]
 pub struct Ended {
-    /// The region of its client.
+    /// The client's region.
     pub home: usize,
-    /// What was asked.
+    /// The request.
     pub op: Op,
-    /// What came of it.
+    /// The result.
     pub outcome: Outcome,
-    /// How long that took.
+    /// The latency.
     pub took: Time,
 }
 
@@ -52,8 +53,8 @@ impl<S: Server> Observer<System<S>> for Watch {
     }
 }
 
-/// What came of these commands, each of a client beside the server of its region: region, code, and
-/// moment in ms.
+/// Runs the commands and returns the completed operations. Each command is a region, a command code
+/// and a time in ms. Each region has one client next to its server.
 #[must_use]
 pub fn run<S: Server>(store: S, commands: &[(u8, u32, u64)]) -> Vec<Ended> {
     let workload = Workload { timeout: Time::s(9), attempts: 1, ..Workload::new(5, 5) };

@@ -4,7 +4,8 @@ use diagrams::ENTRIES;
 use figure::Figure;
 use params::Link;
 
-/// Every diagram as it opens, with three seeds, and every run that it presents.
+/// Returns links to every diagram with its defaults, with three seeds, and with each of its
+/// presets.
 pub fn links() -> Vec<String> {
     let of_entry = |entry: &'static figure::Entry| {
         let seeds = (1..=3).map(|seed| format!("seed={seed}"));
@@ -23,12 +24,12 @@ pub fn open(link: &str) -> Box<dyn Figure> {
     entry.open(&link)
 }
 
-/// The hash of a link's run, computed natively.
+/// Returns the hash of a link's run, computed natively.
 pub fn native_hash(link: &str) -> String {
     format!("{:016x}", open(link).hash())
 }
 
-/// The value of `fp` that a shared link to this run carries, computed natively.
+/// Returns the value of `fp` that a shared link to this run carries, computed natively.
 pub fn fp(link: &str) -> String {
     let mut figure = open(link);
     while figure.work(10_000) {}

@@ -1,48 +1,51 @@
-//! Scripts: a text names each event that happens to a machine, and the trace stands below it.
+//! Data-driven tests: a script lists the events of a run, each block followed by its expected
+//! trace.
 //!
-//! After the data-driven tests of etcd-io/raft. A file is a list of blocks, parted by empty lines.
-//! A block is comments (`#`), commands, `----`, and what they led to. `UPDATE=1` writes the last
-//! part; without it, a block whose trace differs or is missing fails.
+//! The format follows the data-driven tests of etcd-io/raft. A file is a list of blocks separated
+//! by empty lines. A block has comments (`#`), commands, the line `----`, and the trace. A block
+//! fails if its trace differs or is missing. `UPDATE=1` rewrites the traces.
 //!
-//! | command | what happens |
+//! | Command | Effect |
 //! |---|---|
-//! | `new ...` | all processes start; the words are the machine's configuration |
-//! | `deliver A B` | the oldest message from A to B arrives; `A B all`: all; `A B last`: the newest |
-//! | `drop A B`, `copy A B` | the oldest is lost (`all`: all), or the network makes a second one |
-//! | `settle` | messages arrive in order of sending until none is left |
-//! | `timeout A NAME` | a running timer runs out |
-//! | `request c1 ...` | a command for a process |
-//! | `choose c1 N` | the answer to a choice |
-//! | `crash A`, `restart A`, `wipe A` | it stops, comes back with its disk, or with an empty one |
-//! | `cut A B ..`, `heal` | what these send to others, or get from them, is lost, until healed |
-//! | `clock 100 4`, `clock A 100 4` | all clocks, or one, show 100 ms, and may be wrong by 4 ms |
-//! | `show`, `show A` | all processes as they stand, or one |
-//! | `flying` | the messages that have not arrived |
+//! | `new ...` | Starts all processes. The arguments configure the machine. |
+//! | `deliver A B` | Delivers the oldest message from A to B. Add `all` or `last` for others. |
+//! | `drop A B`, `copy A B` | Drops the oldest message (or `all`), or duplicates it. |
+//! | `settle` | Delivers messages in the order of sending until none is left. |
+//! | `timeout A NAME` | Fires a running timer. |
+//! | `request c1 ...` | Sends a command to a process. |
+//! | `choose c1 N` | Supplies the result of a random choice. |
+//! | `crash A`, `restart A` | Crashes a process, or restarts it from its disk. |
+//! | `wipe A` | Restarts a process from an empty disk. |
+//! | `cut A B ..`, `heal` | Partitions these processes from the others, or heals the network. |
+//! | `clock 100 4`, `clock A 100 4` | Sets all clocks, or one, to 100 ms ± 4 ms. |
+//! | `show`, `show A` | Prints the state of all processes, or of one. |
+//! | `flying` | Prints the messages in flight. |
 
 use machine::{Effect, Effects, Event, Machine, NodeId, NodeSet, Reading, Time};
 use std::fmt::Write;
 use std::path::Path;
 
-/// How one kind of machine is set up and put in words.
+/// The adapter that configures one kind of machine from a script and formats its trace.
 pub trait Voice: Sized {
     /// The machine.
     type M: Machine;
-    /// From the words after `new`: the voice, the machine, how many servers, how many processes.
+    /// Parses the arguments of `new`. Returns the adapter, the machine, the number of servers and
+    /// the number of processes.
     ///
     /// # Errors
-    /// What is wrong with the words.
+    /// Returns a message if the arguments are invalid.
     fn new(words: &[&str]) -> Result<(Self, Self::M, u8, u8), String>;
-    /// The timer called `name`.
+    /// Returns the timer called `name`.
     fn timer(&self, node: NodeId, name: &str) -> Option<<Self::M as Machine>::Timer>;
-    /// The code of a command.
+    /// Parses a command into its code.
     fn command(&self, words: &[&str]) -> Option<u32>;
-    /// A message in words.
+    /// Formats a message.
     fn message(&self, msg: &<Self::M as Machine>::Msg) -> String;
-    /// A note in words.
+    /// Formats a note.
     fn note(&self, note: &<Self::M as Machine>::Note) -> String;
-    /// A state in words.
+    /// Formats a state.
     fn state(&self, state: &<Self::M as Machine>::State) -> String;
-    /// What is wrong now that `at` has made a step.
+    /// Checks the invariants after a step of `at`, and describes the violation if there is one.
     fn judge(
         &mut self,
         at: NodeId,
@@ -50,7 +53,7 @@ pub trait Voice: Sized {
     ) -> Option<String>;
 }
 
-/// A test for each script, named after it.
+/// Defines a test for each script, named after the script.
 #[macro_export]
 macro_rules! scripts {
     ($($voice:ty: $($name:ident),+;)+) => {$($(
@@ -61,10 +64,10 @@ macro_rules! scripts {
     )+)+};
 }
 
-/// Runs the script `scripts/NAME.txt` and compares its traces, or rewrites them where `UPDATE` is set.
+/// Runs the script `scripts/NAME.txt` and compares its traces, or rewrites them if `UPDATE` is set.
 ///
 /// # Panics
-/// When they differ, naming file and block.
+/// Panics if the traces differ. The message names the file and the line.
 pub fn check<V: Voice>(name: &str) {
     let path = &Path::new(env!("CARGO_MANIFEST_DIR")).join(format!("scripts/{name}.txt"));
     let old = std::fs::read_to_string(path).unwrap_or_else(|e| panic!("{}: {e}", path.display()));
@@ -87,7 +90,7 @@ pub fn check<V: Voice>(name: &str) {
     );
 }
 
-/// The script with its traces as they are now.
+/// Runs a script and returns its text with the current traces.
 #[must_use]
 pub fn rerun<V: Voice>(script: &str) -> String {
     let mut run: Option<Run<V>> = None;
@@ -128,7 +131,7 @@ fn obey<V: Voice>(
     done
 }
 
-/// A machine under a script.
+/// The state of a machine's processes while a script runs.
 struct Run<V: Voice> {
     voice: V,
     machine: V::M,

@@ -3,8 +3,8 @@
 use std::sync::OnceLock;
 use xtask::server::Server;
 
-/// What the site under test has besides its files: a script of the page's own that hands one of the
-/// site's modules to a test, since what a driver runs is not in every engine a part of the page.
+/// An extra script that the test server adds to the site. It passes one of the site's modules to a
+/// test. It is needed because some engines run a driver's scripts outside the page's context.
 const HANDS_OVER: (&str, Option<&str>) = (
     "/hands_over.js",
     Some(
@@ -17,7 +17,7 @@ const HANDS_OVER: (&str, Option<&str>) = (
 /// The offline tests serve it from servers of their own.
 const IDLE_WORKER: (&str, Option<&str>) = ("/sw.js", Some(""));
 
-/// Defines `imported(base, name)`, which gives a module of the site as the page itself has it.
+/// A script that defines `imported(base, name)`, which returns the page's own instance of a module.
 pub(crate) const IMPORTED: &str = "\
     const imported = (base, name) => new Promise((done, failed) => { \
       const script = document.createElement('script'); \
@@ -30,10 +30,11 @@ pub(crate) const IMPORTED: &str = "\
       document.head.append(script); \
     });";
 
-/// The address of the built site, with a slash at its end; one server for the whole process.
+/// Returns the URL of the built site, with a trailing slash. One server serves the whole test
+/// process.
 ///
 /// # Panics
-/// If the site was not built.
+/// Panics if the site has not been built.
 pub fn url() -> &'static str {
     static URL: OnceLock<String> = OnceLock::new();
     URL.get_or_init(|| {
@@ -43,7 +44,7 @@ pub fn url() -> &'static str {
     })
 }
 
-/// Every page of the site, as folders relative to [`url()`]: the gallery, then each diagram.
+/// Returns the gallery and each diagram's page, as folders relative to [`url()`].
 #[must_use]
 pub fn pages() -> Vec<String> {
     let diagrams = diagrams::ENTRIES.iter().map(|entry| format!("{}/", entry.id));

@@ -1,13 +1,13 @@
-//! Threads for the explorer, as the command supplies them.
+//! Runs the model checker on a thread pool, as the command does.
 
 use explore::Job;
 use machine::Progress;
 use models::Exploration;
 
-/// Searches to the end on so many threads.
+/// Runs a search to its end on `count` threads.
 ///
 /// # Panics
-/// If they cannot be started.
+/// Panics if the threads cannot be started.
 pub fn finish(exploration: &mut Exploration, count: usize) {
     let threads = rayon_core::ThreadPoolBuilder::new().num_threads(count).build().expect("threads");
     threads.install(|| while exploration.work_on(1 << 16, &together) == Progress::Working {});

@@ -1,4 +1,4 @@
-//! Runs of transactions over shards, and all that can be said against them.
+//! Runs sharded transactions in the simulator and checks their correctness.
 
 use check::history::transactions::{Model, Step, Transactions as Judge};
 use check::{History, Standing};
@@ -12,22 +12,22 @@ use protocols::store::txn::{
 use sim::{Delay, Happening, Network, Observer, Setup, World};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// What a run has shown.
+/// The observations from a run of transactions.
 #[derive(Default)]
 pub struct Watch {
-    /// Whether keys are registers, and not lists.
+    /// True if the keys are registers, and false if they are lists.
     pub registers: bool,
-    /// The first invariant that fell, and why.
+    /// The first violated invariant, with the reason.
     pub fallen: Option<String>,
-    /// Transactions whose timestamps contradict the order of time.
+    /// The transactions whose timestamps contradict their real-time order.
     pub misordered: Vec<String>,
-    /// When which transaction began.
+    /// The start time of each transaction.
     pub began: BTreeMap<OpId, Time>,
-    /// When which transaction ended, and how.
+    /// The end time and outcome of each transaction.
     pub ended: BTreeMap<OpId, (Time, Outcome)>,
-    /// How often a snapshot started again.
+    /// The number of snapshot restarts.
     pub restarts: u32,
-    /// How often an older transaction wanted the locks of a younger one.
+    /// The number of wounds, in which an older transaction claimed the locks of a younger one.
     pub wounds: u32,
     order: ExternalConsistency,
     asked: BTreeMap<OpId, (Ops, u32)>,
@@ -45,7 +45,8 @@ pub fn run(setup: &Setup<Transactions>, end: Time) -> (World<Transactions>, Watc
     (world, watch)
 }
 
-/// A network between regions with these round trips in milliseconds, without loss or jitter.
+/// Returns a network between regions with these round-trip times in milliseconds, without loss or
+/// jitter.
 #[must_use]
 pub fn between_regions(machine: &Transactions, round_trips: &[&[u64]]) -> Network {
     let regions = round_trips.len();
@@ -58,7 +59,7 @@ pub fn between_regions(machine: &Transactions, round_trips: &[&[u64]]) -> Networ
     network
 }
 
-/// The servers that are up.
+/// Returns the servers that are up.
 #[must_use]
 pub fn servers(world: &World<Transactions>) -> Vec<&Server> {
     let all = (0..world.size()).filter_map(|at| match world.state(NodeId(at as u8)) {
@@ -69,10 +70,10 @@ pub fn servers(world: &World<Transactions>) -> Vec<&Server> {
 }
 
 impl Watch {
-    /// What the checker of transactions says of a model.
+    /// Checks the history against an isolation model.
     ///
     /// # Panics
-    /// If a value was written twice.
+    /// Panics if a value was written twice.
     #[must_use]
     pub fn standing(&self, model: Model) -> Standing {
         let mut judge = Judge::new(self.history.clone()).expect("values are written once");
@@ -80,8 +81,8 @@ impl Watch {
         judge.standing(model)
     }
 
-    /// Runs what has committed one after another in the order of timestamps. What is wrong, if somebody read
-    /// otherwise.
+    /// Replays the committed transactions serially in timestamp order. Describes the first
+    /// transaction whose reads differ from the replay, if any.
     #[must_use]
     pub fn replay(&self, world: &World<Transactions>) -> Option<String> {
         let mut serial: BTreeMap<(Stamp, bool, OpId), Option<&Reads>> = BTreeMap::new();
@@ -116,7 +117,7 @@ impl Watch {
         None
     }
 
-    /// Whether a transaction read a snapshot.
+    /// Returns true if the transaction read a snapshot.
     #[must_use]
     pub fn is_snapshot(&self, id: OpId) -> bool {
         self.snapshots.contains(&id)

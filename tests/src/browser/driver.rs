@@ -1,4 +1,4 @@
-//! The programs behind a browser: its driver, what that needs to run, and a folder for what they write.
+//! Starts and stops a browser's driver and its helper programs, and manages their profile folder.
 
 use super::{Setting, engines};
 use std::fs;
@@ -13,17 +13,17 @@ use std::time::{Duration, Instant};
 use xtask::engine::Engine;
 use xtask::tools;
 
-/// Longest time a program may take to start.
+/// The timeout for starting a program.
 const START: Duration = Duration::from_secs(20);
 
-/// Ends a process group and removes a folder when its input ends: also if the tests are killed, or leave a driver
-/// in a static.
+/// A shell script that kills a process group and removes a folder when its input closes. It also
+/// works if the tests are killed or leave a driver in a static.
 const REAPER: &str = r#"read _; kill -9 "-$0"; rm -rf "$1""#;
 
-/// A driver that answers on a port; it and all that was started for it end when it is dropped.
+/// A WebDriver server on a local port. Dropping it stops the driver and its helper programs.
 pub(super) struct Driver {
     pub(super) port: u16,
-    /// The driver, then what it needs.
+    /// The driver, followed by its helper programs.
     programs: Vec<Child>,
     profile: PathBuf,
     reaper: Child,
@@ -58,7 +58,7 @@ impl Driver {
         Self { port, programs, profile, reaper }
     }
 
-    /// A folder for the browser's profile.
+    /// Returns the folder of the browser's profile.
     pub(super) fn profile(&self) -> &Path {
         &self.profile
     }

@@ -1,4 +1,4 @@
-//! What each engine's driver does in a way of its own, and what it cannot do at all.
+//! The engine-specific behaviour and the limitations of each driver.
 
 use super::{Browser, Screen, Setting, Theme, key, text_of};
 use base64::Engine as _;
@@ -14,20 +14,20 @@ use std::process::Command;
 use url::{ParseError, Url};
 use xtask::engine::Engine;
 
-/// What a test may need of a driver that not every driver has.
+/// A feature that a test may need and that some drivers lack.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Means {
-    /// Showing a page as it is printed.
+    /// Emulation of print media.
     Paper,
     /// A touch screen, for which targets are larger.
     Touch,
-    /// A window that has the focus: without it nothing in the page is told that it has.
+    /// A focused window. Without one, no element of the page receives focus events.
     Focus,
-    /// Having a page run a script that was damaged in the cache after its last use.
+    /// Loading a script that was corrupted in the cache after its last use.
     Damage,
 }
 
-/// What cannot be done, and why.
+/// The capabilities that each engine lacks, with the reasons.
 const MISSING: [(Engine, Means, &str); 4] = [
     (Engine::WebKit, Means::Damage, "WebKit goes on with the sound script, even after a reload"),
     (Engine::WebKit, Means::Paper, "WebKitWebDriver neither prints nor changes the medium"),
@@ -35,9 +35,9 @@ const MISSING: [(Engine, Means, &str); 4] = [
     (Engine::WebKit, Means::Focus, "no window manager gives WebKit's window the focus"),
 ];
 
-/// What a page in WebKit is watched with from the end of its loading, since its driver has no log:
-/// refusals of a policy are told from its beginning, exceptions and failures only from here on. A layout
-/// that settles a frame later is an event too, but nothing that a console would show.
+/// A script that collects errors in WebKit, whose driver has no log. It sees content security
+/// policy violations from the start of the page, but exceptions and load failures only after the
+/// page has loaded. It ignores `ResizeObserver` loop events, which a console would not show.
 const WATCH: &str = "\
     if ('wrongs' in window) return; \
     const wrongs = []; \
@@ -52,8 +52,8 @@ const WATCH: &str = "\
       { types: ['csp-violation'], buffered: true }).observe();";
 
 impl Means {
-    /// Whether the engine at hand has these means. If not, says so past the capture of output, with the
-    /// name of the test that is not made.
+    /// Returns true if the selected engine has this capability. Otherwise prints the name of the
+    /// skipped test to stderr, bypassing the capture of test output.
     #[must_use]
     pub fn are_there(self) -> bool {
         let engine = Engine::chosen();
@@ -67,7 +67,7 @@ impl Means {
     }
 }
 
-/// What a new session asks for.
+/// Returns the WebDriver capabilities to request for a new session.
 pub(super) fn capabilities(engine: Engine, setting: &Setting, profile: &Path) -> Value {
     let program = engine.browser();
     match engine {
@@ -142,17 +142,17 @@ fn firefox_preferences(setting: &Setting) -> Value {
     })
 }
 
-/// The narrowest window that WebKit's browser has, in CSS pixels.
+/// The minimum width of WebKit's browser window, in CSS pixels.
 const NARROWEST: u32 = 334;
 
-/// What WebKit takes from its surroundings.
+/// Configures WebKit through environment variables and a GTK settings file.
 ///
-/// Its compiler works on the page's own thread here. WebKitGTK 2.50.6 on x86-64 takes its stack pointer up
-/// over a function's whole frame for one instruction after every call that its baseline compiler for
-/// WebAssembly wrote (`mov %rbp,%rsp; sub %r10,%rsp`). A signal that comes just then is put over the
-/// locals, and compiler threads stop the page's thread by signals, to put their code in place: with
-/// them one run of `partitions` in a hundred differed or stopped, with a timer of signals one in three,
-/// and none where only its interpreter ran.
+/// The concurrent JIT is disabled to avoid a bug in WebKitGTK 2.50.6 on x86-64. After every call,
+/// code from its baseline WebAssembly compiler moves the stack pointer above the function's whole
+/// frame for one instruction (`mov %rbp,%rsp; sub %r10,%rsp`). A signal that arrives at that
+/// instruction overwrites the locals, and compiler threads use signals to stop the page's thread
+/// while they install code. With compiler threads, one run of `partitions` in a hundred differed or
+/// stopped. With a signal timer, one in three did. With only the interpreter, none did.
 pub(super) fn webkit_settings(driver: &mut Command, setting: &Setting, config: &Path) {
     let animations = if setting.reduced_motion { 0 } else { 1 };
     fs::create_dir_all(config.join("gtk-3.0")).expect("a folder for settings");
@@ -173,7 +173,7 @@ pub(super) fn webkit_settings(driver: &mut Command, setting: &Setting, config: &
 }
 
 impl Browser {
-    /// Makes true of the started browser what could not be asked for at its start.
+    /// Applies the settings that cannot be requested when the browser starts.
     pub(super) fn settle(&self, setting: &Setting) {
         match self.engine {
             Engine::Chromium => self.emulate(setting),
@@ -183,7 +183,7 @@ impl Browser {
         self.show_on(setting.screen);
     }
 
-    /// Changes to a window of Chromium that shares nothing with any before it.
+    /// Switches to a new Chromium window that shares no state with earlier windows.
     pub(super) fn open_context(&self, screen: Screen) -> Value {
         let context =
             self.as_browser("Target.createBrowserContext", &json!({}))["browserContextId"].take();
@@ -228,10 +228,10 @@ impl Browser {
         }
     }
 
-    /// Shows the page on another screen, or in WebKit on the narrowest there is.
+    /// Resizes the viewport to `screen`. In WebKit, the width is at least the minimum window width.
     ///
     /// # Panics
-    /// If there is no such screen.
+    /// Panics if the viewport does not reach that size.
     pub fn show_on(&self, screen: Screen) {
         let Screen { mut width, height, scale, touch } = screen;
         match self.engine {
@@ -263,7 +263,7 @@ impl Browser {
         self.wait_for("the screen", &there);
     }
 
-    /// Shows the page as it is printed, where there are [`Means::Paper`].
+    /// Emulates print media. This requires [`Capability::Paper`].
     pub fn show_on_paper(&self) {
         if self.engine == Engine::Firefox {
             let script = "gBrowser.selectedBrowser.browsingContext.mediumOverride = 'print'";
@@ -274,13 +274,13 @@ impl Browser {
         self.run("dispatchEvent(new Event('beforeprint'))", &[]);
     }
 
-    /// Runs a script in every page that is opened from now on, before the page's own; Chromium
-    /// alone can.
+    /// Runs a script before the page's own scripts in every page that is opened from now on. Only
+    /// Chromium supports this.
     pub fn before_each_page(&self, script: &str) {
         self.devtools("Page.addScriptToEvaluateOnNewDocument", &json!({ "source": script }));
     }
 
-    /// The text on the clipboard.
+    /// Returns the text on the clipboard.
     #[must_use]
     pub fn clipboard(&self) -> String {
         match self.engine {
@@ -312,10 +312,10 @@ impl Browser {
         text_of(&self.run(text, &[]))
     }
 
-    /// A picture in PNG: of the window, or of the whole page; Chromium alone takes them.
+    /// Returns a PNG screenshot of the window or of the whole page. Only Chromium supports this.
     ///
     /// # Panics
-    /// If the browser hands out no picture.
+    /// Panics if the browser returns no screenshot.
     #[must_use]
     pub fn picture(&self, whole_page: bool) -> Vec<u8> {
         let mut params = json!({ "format": "png", "captureBeyondViewport": whole_page });
@@ -327,8 +327,8 @@ impl Browser {
         STANDARD.decode(text_of(&picture["data"])).expect("a picture in base64")
     }
 
-    /// The severe messages in the console since the last call: exceptions, refused scripts and
-    /// styles, and in Chromium files that are missing.
+    /// Returns the console errors since the last call: exceptions, blocked scripts and styles, and,
+    /// in Chromium, missing files.
     #[must_use]
     pub fn console_errors(&self) -> Vec<String> {
         match self.engine {
@@ -358,17 +358,17 @@ impl Browser {
         }
     }
 
-    /// Begins to watch an opened page where the driver does not.
+    /// Starts collecting the errors of an opened page, if the driver does not collect them.
     pub(super) fn watch(&self) {
         if self.engine == Engine::WebKit {
             self.run(WATCH, &[]);
         }
     }
 
-    /// Sends a command of the DevTools protocol, which Chromium alone speaks.
+    /// Sends a DevTools protocol command. Only Chromium supports this.
     ///
     /// # Panics
-    /// In other engines.
+    /// Panics in other engines.
     pub fn devtools(&self, command: &str, params: &Value) -> Value {
         assert_eq!(self.engine, Engine::Chromium, "{command} is Chromium's");
         self.post("goog/cdp/execute", &json!({ "cmd": command, "params": params }))
@@ -404,7 +404,7 @@ impl Browser {
     }
 }
 
-/// A command of one engine's driver.
+/// A WebDriver command that is specific to one engine.
 #[derive(Debug)]
 struct Own {
     path: &'static str,

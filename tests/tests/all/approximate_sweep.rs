@@ -1,4 +1,5 @@
-//! Approximate agreement among liars: close, and within what the honest began with; with one liar too many it need not be.
+//! Tests approximate agreement with Byzantine processes. The outputs are close together and within
+//! the range of the honest inputs. With one Byzantine process too many, this can fail.
 
 use machine::{NodeId, NodeSet, Time};
 use protocols::byzantine::approximate::{Approximate, CLOSE, MOST};

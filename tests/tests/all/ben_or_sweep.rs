@@ -1,5 +1,5 @@
-//! Ben-Or's protocol under a hundred thousand seeds: whatever the coin, the network and one crash
-//! do, nobody disagrees and nobody decides what was not proposed.
+//! Tests Ben-Or's protocol with 100,000 seeds. Agreement and validity hold for every coin, every
+//! network behaviour and one crash.
 
 use machine::{NodeId, NodeSet, Time};
 use protocols::consensus::ben_or::{BenOr, Coin};

@@ -1,5 +1,6 @@
-//! Agreement among liars under thousands of seeds: right with as many liars as are tolerated, whatever they do and
-//! however late messages are, and wrong with one more, or with quorums that are too small.
+//! Tests Byzantine agreement with thousands of seeds. The protocols are correct with the tolerated
+//! number of Byzantine processes, whatever their behaviour and the message delays. They fail with
+//! one more, or with quorums that are too small.
 
 mod witnesses;
 

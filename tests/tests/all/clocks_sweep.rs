@@ -1,4 +1,4 @@
-//! What clocks tell of the order of events, under hundreds of seeds.
+//! Tests how clocks order events, with hundreds of seeds.
 
 use check::analysis::clocks::{Ordered, Sent, Told, compare};
 use machine::{NodeId, Time};

@@ -1,5 +1,5 @@
-//! How many rounds agreement by coins takes: the more processes, the more with coins of their own, but not with a
-//! common one.
+//! Tests the number of rounds of randomized agreement. It grows with the number of processes under
+//! local coins, but not under a common coin.
 
 use machine::{NodeId, NodeSet, Time};
 use protocols::byzantine::common_coin::CommonCoin;

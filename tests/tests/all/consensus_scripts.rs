@@ -1,5 +1,4 @@
-//! Consensus protocols, event by event: the scripts named after each of them. Agreement and
-//! validity are judged at every step.
+//! Runs the scripts of the consensus protocols. Agreement and validity are checked at every step.
 
 mod workbench;
 

@@ -1,5 +1,5 @@
-//! Consensus protocols under thousands of seeds. What each promises always is judged at every
-//! decision; what it promises under conditions, where the conditions hold.
+//! Tests the consensus protocols with thousands of seeds. Unconditional guarantees are checked at
+//! every decision, and conditional guarantees wherever their conditions hold.
 
 use machine::{NodeId, NodeSet, Ratio, Time};
 use protocols::byzantine::dolev_strong::DolevStrong;

@@ -1,4 +1,4 @@
-//! Replays the link corpus. tests/compatibility/README.md says what to do when it fails.
+//! Replays the link corpus. tests/compatibility/README.md explains what to do when this test fails.
 
 use figure::Standing;
 use figure::still;

@@ -1,4 +1,4 @@
-//! Replicated data types: the laws of joins, and that replicas converge whatever becomes of messages.
+//! Tests replicated data types: the laws of joins, and convergence under any network behaviour.
 
 use check::analysis::convergence::diverged;
 use machine::{Effect, Effects, Event, Machine, NodeId, NodeSet, Ratio, Time};

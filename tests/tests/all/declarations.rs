@@ -1,4 +1,4 @@
-//! TypeScript declarations of what crosses to a page, made from the Rust types.
+//! Generates and checks the TypeScript declarations of the Rust types that are passed to a page.
 
 use std::fs;
 use ts_rs::{Config, TS};

@@ -1,5 +1,5 @@
-//! The leaderless store in the simulator, under thousands of seeds: loss, duplication, reordering,
-//! crashes and partitions for five seconds, then quiet.
+//! Tests the leaderless store with thousands of seeds. Each run has five seconds of loss,
+//! duplication, reordering, crashes and partitions, followed by a period without faults.
 
 use check::{Budget, History, Register, RegisterOp, Verdict};
 use machine::{NodeId, NodeSet, Ratio, Time};

@@ -1,4 +1,4 @@
-//! A store runs as a part of `protocols::store::any` as it does alone: the same events, the same states.
+//! Tests that a store has the same events and states inside `protocols::store::any` as on its own.
 
 use machine::{NodeId, NodeSet, Ratio, Time};
 use protocols::store::any::Store;

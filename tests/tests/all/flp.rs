@@ -1,4 +1,4 @@
-//! The adversary of the FLP triangle against the graph of all schedules.
+//! Compares the adversary of the FLP triangle with the graph of all schedules.
 
 use diagrams::ENTRIES;
 use explore::valency::Valencies;

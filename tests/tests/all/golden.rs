@@ -1,4 +1,5 @@
-//! Pictures of known runs, as text. `UPDATE=1` rewrites them; look at what changed.
+//! Compares the pictures of known runs with golden files. `UPDATE=1` rewrites the files. Review the
+//! differences afterwards.
 
 use figure::Frame;
 use machine::Time;

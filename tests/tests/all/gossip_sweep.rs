@@ -1,4 +1,4 @@
-//! How fast rumours spread, beside what is known of it.
+//! Compares the speed at which gossip spreads with the known results.
 
 use machine::{NodeId, Time};
 use protocols::consensus::Note;

@@ -1,4 +1,5 @@
-//! Lazy replication under thousands of seeds: with every mechanism its promises hold, and each falls without its own.
+//! Tests lazy replication with thousands of seeds. All guarantees hold with every mechanism
+//! enabled, and each guarantee is violated without its mechanism.
 
 use machine::{NodeId, NodeSet, Ratio, Time};
 use protocols::store::client::{Pace, Process, System, Workload};

@@ -1,5 +1,5 @@
-//! What operations of each consistency level take, measured against the closed forms of
-//! `protocols::store::levels`: without jitter they are equal to the microsecond.
+//! Compares the latency of each consistency level with the closed forms in
+//! `protocols::store::levels`. Without jitter, they agree to the microsecond.
 
 use machine::{NodeId, Time};
 use protocols::store::client::{ClientNote, Note, Outcome, Pace, System, Workload};

@@ -1,5 +1,6 @@
-//! Every consistency level under hundreds of seeds of loss, duplication, reordering, crashes, cuts and
-//! clients that move: each keeps what it promises, and is seen to break what only others promise.
+//! Tests every consistency level with hundreds of seeds, under loss, duplication, reordering,
+//! crashes, partitions and moving clients. Each level keeps its own guarantees, and is observed to
+//! violate those that only other levels give.
 
 use check::Standing;
 use check::history::session::Guarantee;

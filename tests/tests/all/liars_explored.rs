@@ -1,7 +1,8 @@
-//! Every schedule of PBFT, HotStuff and Bracha's broadcast among liars, and of replicated data; the reductions and the
-//! parallel search against the plain ones.
+//! Model-checks PBFT, HotStuff and Bracha's broadcast with Byzantine processes, and replicated data
+//! types. Also compares the reductions and the parallel search with the plain search.
 //!
-//! Shortest witnesses stand in `scripts/witnesses/`, and are replayed on the machines alone. `UPDATE=1` rewrites them.
+//! The shortest counterexamples are kept in `scripts/witnesses/` and are replayed directly on the
+//! machines. `UPDATE=1` rewrites them.
 
 use explore::{Limits, Pool, Rules, Search, Shared, Symmetric};
 use machine::Progress;

@@ -1,5 +1,5 @@
-//! Leases under thousands of seeds: the inequality that they rest on, at its edge from both sides; pauses, with
-//! and without fencing tokens.
+//! Tests leases with thousands of seeds: both sides of the inequality that makes them safe, and
+//! pauses with and without fencing tokens.
 
 use machine::{NodeId, NodeSet, Ratio, Time};
 use protocols::store::client::{Note, Pace, System, Workload};

@@ -1,4 +1,4 @@
-//! Proof of work: how often a decision is undone, beside the closed form.
+//! Compares the rate at which proof-of-work decisions are reverted with the closed form.
 
 use check::analysis::mining;
 use machine::{NodeId, NodeSet, Time};

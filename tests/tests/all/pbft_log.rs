@@ -1,4 +1,4 @@
-//! PBFT over a log: checkpoints, water marks, and both in view changes.
+//! Tests PBFT with a log: checkpoints and water marks, including during view changes.
 
 use figure::Standing;
 use machine::{Effect, Effects, Event, Machine, NodeId, NodeSet, Time};

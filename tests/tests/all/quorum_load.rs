@@ -1,5 +1,6 @@
-//! The load of random quorum systems, against the textbook's program in somebody else's solver.
-//! [Naor & Wool 1998, definition 3.2, with shares of reads and capacities]
+//! Compares the load of random quorum systems with the textbook linear program, solved by an
+//! independent solver (Naor & Wool 1998, definition 3.2, extended with read fractions and
+//! capacities).
 
 use check::analysis::quorum::{Capacity, load};
 use machine::{NodeId, NodeSet};

@@ -1,5 +1,6 @@
-//! Raft under thousands of seeds: loss, duplication, reordering, crashes and partitions, with quorums of
-//! every size. Its five invariants are judged at every step, and every history must be linearizable.
+//! Tests Raft with thousands of seeds and quorums of every size, under loss, duplication,
+//! reordering, crashes and partitions. Its five invariants are checked at every step, and every
+//! history must be linearizable.
 
 use check::{LiveCheck, RegisterOp, Standing};
 use machine::Progress;

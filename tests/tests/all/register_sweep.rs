@@ -1,5 +1,5 @@
-//! The register over quorums in the simulator, under thousands of seeds: what makes it atomic, and
-//! what each missing mechanism costs. Latencies are compared with their closed forms.
+//! Tests the quorum register with thousands of seeds: the mechanisms that make it atomic, and the
+//! effect of removing each one. Latencies are compared with their closed forms.
 
 use machine::{NodeId, NodeSet, Ratio, Time};
 use protocols::quorum::Quorums;

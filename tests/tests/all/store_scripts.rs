@@ -1,4 +1,4 @@
-//! Replicated stores, event by event: the scripts named after each of them.
+//! Runs the scripts of the replicated stores.
 
 use machine::{NodeId, NodeSet, Time};
 use protocols::quorum::Quorums;

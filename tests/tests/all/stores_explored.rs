@@ -1,4 +1,5 @@
-//! Replicated stores and a broadcast, in every order in which messages can arrive: all of a few requests.
+//! Model-checks replicated stores and a broadcast: every order of message delivery for a few
+//! requests.
 
 use machine::Progress;
 

@@ -1,4 +1,5 @@
-//! Records with a master each: what they promise under faults, what they cost, and where they move.
+//! Tests records that each have one master: their guarantees under faults, their cost, and the
+//! migration of masters.
 
 use check::history::session::Guarantee;
 use machine::{NodeId, NodeSet, Ratio, Time};

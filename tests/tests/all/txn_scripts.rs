@@ -1,5 +1,5 @@
-//! Transactions over shards, event by event: the scripts in `scripts/txn_*.txt`. Each shard has one server, so
-//! that a trace shows the transactions alone.
+//! Runs the scripts of sharded transactions in `scripts/txn_*.txt`. Each shard has one server, so
+//! that a trace shows only the transaction protocol.
 
 use machine::{NodeId, Time};
 use protocols::store::client::Pace;

@@ -1,5 +1,5 @@
-//! Transactions over shards under thousands of seeds, with clocks that are as wrong as they may be, and with
-//! clocks that are worse.
+//! Tests sharded transactions with thousands of seeds, with clock errors at their assumed bound and
+//! beyond it.
 
 use check::Standing;
 use check::history::transactions::Model;

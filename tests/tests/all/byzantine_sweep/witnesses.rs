@@ -1,7 +1,7 @@
-//! Short runs in which the protocols without a finite model break, kept in `scripts/witnesses/`.
+//! Short counterexamples for the protocols that have no finite model, kept in `scripts/witnesses/`.
 //!
-//! Each is the shortest of several failing schedules, shrunk until no step can be left out. Unlike the witnesses of
-//! `liars_explored`, it is not known to be the shortest of all.
+//! Each is the shortest of several failing schedules, shrunk until no step can be removed. Unlike
+//! the model checker's counterexamples, it is not known to be the shortest possible.
 
 use super::{PATIENCE, chained, common_coin, dealt};
 use machine::{Effect, Effects, Event, Machine, NodeId, NodeSet};
