@@ -39,8 +39,7 @@ pub(crate) fn declared() -> Result<()> {
     let built = root.join("target/wasm32-unknown-unknown/release/lab.wasm");
     let options = ["--target", "web", "--out-name", "module", "--out-dir"];
     tools::run(command("wasm-bindgen").args(options).args([&out, &built]))?;
-    let made =
-        fs::read_to_string(out.join("module.d.ts")).context("cannot read module.d.ts")?;
+    let made = fs::read_to_string(out.join("module.d.ts")).context("cannot read module.d.ts")?;
     let classes = made.split(INSIDE).next().unwrap_or_default();
     let made = [TYPES, classes.trim_end(), STARTED].concat();
     let file = root.join(CLASSES);
