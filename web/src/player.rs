@@ -6,7 +6,7 @@ use figure::{Action, Entry, Figure, Frame, Report, SAMPLE};
 use machine::Time;
 use params::{Issue, Link};
 use scene::tokens::Theme;
-use scene::{Hit, Point, Scene, SeriesId};
+use scene::{Hit, Point, Scene, SeriesId, Target};
 use std::cell::RefCell;
 use wasm_bindgen::prelude::*;
 use web_sys::CanvasRenderingContext2d;
@@ -227,7 +227,7 @@ impl Player {
     #[must_use]
     #[wasm_bindgen(unchecked_return_type = "wire.Choice[]")]
     pub fn menu(&self, target: &str) -> JsValue {
-        given(&self.figure.menu(target))
+        given(&self.figure.menu(&Target::parse(target)))
     }
 
     /// The action that a trail in the picture means, given as x and y in turn.
@@ -280,13 +280,14 @@ impl Player {
     /// Lights up targets, with what is related to them, or all of a sign (`sign:ID`); of a chart's
     /// series, the others step back.
     pub fn light(&mut self, targets: Vec<String>) {
-        self.scene.pointed = targets.iter().find_map(|target| SeriesId::of(target));
+        let targets = parse_targets(targets);
+        self.scene.pointed = targets.iter().find_map(SeriesId::of);
         self.figure.light(targets);
     }
 
     /// A view by its index in which one of these targets is drawn, `first` if it is there.
-    #[allow(clippy::needless_pass_by_value, reason = "an array crosses to here by value")]
     pub fn view_of(&mut self, targets: Vec<String>, first: usize) -> Option<usize> {
+        let targets = parse_targets(targets);
         let mut scene = Scene::default();
         let views = 0..self.figure.entry().views.len();
         [first].into_iter().chain(views).find(|view| {
@@ -298,7 +299,7 @@ impl Player {
     /// What a hit's target is, in full.
     #[must_use]
     pub fn describe(&self, target: &str) -> Option<String> {
-        self.figure.describe(target)
+        self.figure.describe(&Target::parse(target))
     }
 
     /// The signs in the picture last drawn, by their places in the legend.
@@ -370,4 +371,9 @@ fn from_time(time: Time) -> f64 {
 
 fn theme(dark: bool) -> Theme {
     if dark { Theme::Dark } else { Theme::Light }
+}
+
+/// Converts the targets that a script passes in text form.
+fn parse_targets(texts: Vec<String>) -> Vec<Target> {
+    texts.into_iter().map(|text| Target::parse(&text)).collect()
 }

@@ -7,6 +7,7 @@
 mod diagram;
 mod draw;
 mod params;
+mod target;
 mod words;
 
 use crate::kit::cluster::{self, LEGEND};

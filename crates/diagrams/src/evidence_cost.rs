@@ -7,6 +7,7 @@ mod costs;
 mod diagram;
 mod draw;
 mod params;
+mod target;
 
 use crate::kit::cluster::{self, LEGEND};
 use figure::{Entry, Preset, Sign, Step, Task, View, signs, step, told, words};

@@ -15,6 +15,7 @@ mod bounds;
 mod diagram;
 mod draw;
 mod params;
+mod target;
 mod text_alternative;
 
 use crate::kit::cluster::{self, LEGEND};

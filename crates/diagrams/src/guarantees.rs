@@ -15,6 +15,7 @@ mod diagram;
 mod draw;
 mod edit;
 mod presets;
+mod target;
 mod words;
 
 pub use self::params::Params;

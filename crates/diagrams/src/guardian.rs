@@ -12,6 +12,7 @@ mod hunt;
 mod nemesis;
 mod params;
 mod probe;
+mod target;
 mod twin;
 
 use crate::kit::cluster::{self, LEGEND};

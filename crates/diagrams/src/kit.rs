@@ -10,3 +10,4 @@ pub(crate) mod lanes;
 pub(crate) mod one_of;
 pub(crate) mod parts;
 pub(crate) mod setups;
+pub(crate) mod target;

@@ -8,6 +8,7 @@ mod costs;
 mod diagram;
 mod draw;
 mod params;
+mod target;
 #[cfg(test)]
 mod tests;
 mod text_alternative;

@@ -18,6 +18,7 @@ mod run;
 mod schedule;
 mod settle;
 mod setup;
+mod target;
 mod visit;
 mod way;
 

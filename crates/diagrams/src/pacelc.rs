@@ -7,6 +7,7 @@ mod diagram;
 mod draw;
 mod leaves;
 mod params;
+mod target;
 mod text_alternative;
 
 use crate::kit::cluster::{self, LEGEND};

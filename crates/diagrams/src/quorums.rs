@@ -11,6 +11,7 @@ mod inversions;
 mod params;
 mod staleness;
 mod system;
+mod target;
 
 use crate::kit::cluster::{self, LEGEND};
 use figure::{Chart, Curve, Entry, Preset, Sign, Step, Task, View, signs, step, told, words};

@@ -10,7 +10,7 @@ use crate::written::{Happened, TraceEvent};
 use crate::{Fingerprint, Frame};
 use machine::Time;
 use params::{Declared, Issue};
-use scene::{Point, Scene};
+use scene::{Point, Scene, Target};
 
 /// A moment to go to, and the words on its button.
 pub type Moment = (Time, &'static str);
@@ -118,7 +118,7 @@ pub trait Diagram: Sized + 'static {
 
     /// When what a target shows happened, such as when a message left and when it arrived: a reader can go
     /// there, by these words.
-    fn moments(&self, at: At<'_, Self>, target: &str) -> Vec<Moment> {
+    fn moments(&self, at: At<'_, Self>, target: &Target) -> Vec<Moment> {
         let _ = (at, target);
         Vec::new()
     }
@@ -133,17 +133,17 @@ pub trait Diagram: Sized + 'static {
         Vec::new()
     }
     /// What a hit's target is, in full.
-    fn describe(&self, at: At<'_, Self>, target: &str) -> Option<String> {
+    fn describe(&self, at: At<'_, Self>, target: &Target) -> Option<String> {
         let _ = (at, target);
         None
     }
     /// The targets that light up with another: an operation's messages, a message's operation.
-    fn related(&self, at: At<'_, Self>, target: &str) -> Vec<String> {
+    fn related(&self, at: At<'_, Self>, target: &Target) -> Vec<Target> {
         let _ = (at, target);
         Vec::new()
     }
     /// What can be done with a hit's target; the empty target is the figure as a whole.
-    fn menu(&self, at: At<'_, Self>, target: &str) -> Vec<Choice>;
+    fn menu(&self, at: At<'_, Self>, target: &Target) -> Vec<Choice>;
     /// What a trail drawn in the scene last drawn means.
     fn gesture(&self, at: At<'_, Self>, trail: &[Point]) -> Option<Action> {
         let _ = (at, trail);

@@ -8,6 +8,7 @@ pub mod live;
 pub mod reading;
 pub mod report;
 pub mod run;
+pub mod target;
 pub mod units;
 pub mod wire;
 
@@ -18,7 +19,7 @@ pub mod written;
 
 use machine::Time;
 use params::{Issue, Link, ShortHash};
-use scene::{Point, Scene};
+use scene::{Point, Scene, Target};
 
 pub use crate::action::{Action, Choice, Intervened};
 pub use crate::entry::{
@@ -29,6 +30,7 @@ pub use crate::fingerprint::Fingerprint;
 pub use crate::report::{
     FeedLine, Mark, MarkKind, Reading, Report, Standing, TextAlternative, Verdict,
 };
+pub use crate::target::{CausalTarget, RunTarget, Server, ServerPair};
 pub use crate::units::Units;
 #[cfg(feature = "files")]
 pub use crate::written::{Access, Carried, Happened, Told, TraceEvent, TraceKind};
@@ -117,12 +119,12 @@ pub trait Figure {
     /// Takes intervention number `index` back.
     fn forget(&mut self, index: usize);
     /// What a hit's target is, in full: what a message carries, and for which operation.
-    fn describe(&self, target: &str) -> Option<String>;
+    fn describe(&self, target: &Target) -> Option<String>;
     /// Lights up these targets in the scenes drawn from now on, with what is related to them; also
     /// all of a sign (`sign:ID`). Where some are named as `past:TARGET`, all but these is pale.
-    fn light(&mut self, targets: Vec<String>);
+    fn light(&mut self, targets: Vec<Target>);
     /// What can be done with a hit's target.
-    fn menu(&self, target: &str) -> Vec<Choice>;
+    fn menu(&self, target: &Target) -> Vec<Choice>;
     /// What a trail drawn in the scene last drawn means: a loop round replicas, or the way of what
     /// was dragged, or the last move of that way ([`Gesture::Pan`]). A finger holds what a trail of one
     /// point means something for.

@@ -7,13 +7,14 @@ use crate::diagram::{At, Diagram, Keeps, Moment, Plan};
 use crate::entry::{Clock, Entry};
 use crate::report::{FeedLine, Mark, MarkKind, Report, Standing, TextAlternative};
 use crate::run::{InputOf, Notation, Run};
+use crate::target::CausalTarget;
 use crate::units::Units;
 #[cfg(feature = "files")]
 use crate::written::{Happened, TraceEvent};
 use crate::{Figure, Fingerprint, Frame};
 use machine::Time;
 use params::{Declared, Issue, Link, ShortHash};
-use scene::{Point, Scene};
+use scene::{Point, Scene, Target};
 use sim::INPUTS_MAX;
 
 /// Events computed in one go.
@@ -42,7 +43,7 @@ pub struct Live<D: Diagram> {
     /// Where a step began that led here, and what had happened at that very moment: every event since is told.
     stepped: Option<(Time, Vec<FeedLine>)>,
     /// The targets that are lit.
-    lit: Vec<String>,
+    lit: Vec<Target>,
     /// The moment that the playhead is to be at as soon as it is computed.
     wanted: Option<Time>,
     /// Whether the link names that moment, so that it is said where it is after the end of the run.
@@ -406,15 +407,15 @@ impl<D: Diagram> Figure for Live<D> {
         self.want(now);
     }
 
-    fn describe(&self, target: &str) -> Option<String> {
+    fn describe(&self, target: &Target) -> Option<String> {
         self.diagram.describe(self.at(), target)
     }
 
-    fn light(&mut self, targets: Vec<String>) {
+    fn light(&mut self, targets: Vec<Target>) {
         self.lit = targets;
     }
 
-    fn menu(&self, target: &str) -> Vec<Choice> {
+    fn menu(&self, target: &Target) -> Vec<Choice> {
         let computed = self.run.computed();
         let moments = self.diagram.moments(self.at(), target).into_iter();
         let go = |(to, words): Moment| Choice::offered(Action::Seek(to.as_us().to_string()), words);
@@ -433,12 +434,13 @@ impl<D: Diagram> Figure for Live<D> {
         if self.lit.is_empty() {
             return;
         }
-        let past = || self.lit.iter().filter_map(|target| target.strip_prefix("past:"));
-        if past().next().is_some() {
-            into.pale_but(|hit| past().any(|target| hit.target == target));
+        let past = self.lit.iter().filter_map(Target::decode);
+        let past: Vec<Target> = past.map(|CausalTarget::Past(target)| target).collect();
+        if !past.is_empty() {
+            into.pale_but(|hit| past.contains(&hit.target));
         }
-        let related = |target: &String| self.diagram.related(self.at(), target);
-        let related: Vec<String> = self.lit.iter().flat_map(related).collect();
+        let related = |target: &Target| self.diagram.related(self.at(), target);
+        let related: Vec<Target> = self.lit.iter().flat_map(related).collect();
         into.light(|hit| self.lit.iter().chain(&related).any(|target| hit.is(target)));
     }
 

@@ -6,7 +6,7 @@ use crate::Frame;
 use machine::Time;
 use params::Issue;
 use scene::metrics::{ellipsize, text_width};
-use scene::{Hit, Lettering, Point, Scene};
+use scene::{Address, Hit, Lettering, Point, Scene};
 use svg::Coloring;
 
 /// Events computed at a time.
@@ -49,7 +49,7 @@ pub fn signed(figure: &mut dyn Figure, frame: Frame, theme: Coloring, address: &
         scene.text_middle(Point::new(MARGIN, middle), text, SMALL.muted());
     }
     if svg::is_address(address) {
-        scene.add_hit(Hit::new(address, "Open this run", foot));
+        scene.add_hit(Hit::new(Address(address), "Open this run", foot));
     }
     written(figure, &scene, theme, address)
 }

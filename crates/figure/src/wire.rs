@@ -306,6 +306,6 @@ impl<'a> Hit<'a> {
     pub fn of(hit: &'a scene::Hit) -> Self {
         let scene::Hit { target, label, rect, .. } = hit;
         let [x, y, w, h] = [rect.x, rect.y, rect.w, rect.h].map(|at| at.max(0.0).round() as u32);
-        Self { target, label, x, y, w, h }
+        Self { target: target.as_str(), label, x, y, w, h }
     }
 }

@@ -1,6 +1,7 @@
 //! What is written out of a run: its trace, and the history that its clients saw.
 
 use machine::Time;
+use scene::Target;
 use serde::Serialize;
 
 /// An event of a run.
@@ -17,7 +18,7 @@ pub struct TraceEvent {
     /// In words, as a line of the plain trace has it after the time.
     pub text: String,
     /// The targets that show it, besides `n:NAME` of its process and `m:ID` of its message.
-    pub targets: Vec<String>,
+    pub targets: Vec<Target>,
     /// Of a timeout: when its timer was set.
     pub set: Option<Time>,
 }

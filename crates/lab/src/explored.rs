@@ -4,8 +4,16 @@ use explore::{Happening, Letter};
 use machine::NodeId;
 use models::Witness;
 use scene::layout::Lanes;
-use scene::{Hit, Lettering, Point, Rect, Scene, Shape, Style, Token, metrics};
+use scene::{Hit, Lettering, Point, Rect, Scene, Shape, Style, Token, metrics, targets};
 use svg::Coloring;
+
+targets! {
+    /// The parts of the picture of a schedule.
+    enum ScheduleTarget {
+        /// A step of the schedule, by index.
+        Step(usize) = "step",
+    }
+}
 
 /// Where the lanes begin, and how high one is, in CSS pixels.
 const LEFT: f32 = 64.0;
@@ -45,7 +53,7 @@ pub fn scene(run: &Witness) -> Scene {
     drawing.draw_events(&mut scene);
     for (at, line) in run.lines.iter().enumerate() {
         let column = Rect { x: rect.x + step * at as f32, w: step, y: 0.0, h: scene.height };
-        scene.add_hit(Hit::new(format!("step:{at}"), line, column));
+        scene.add_hit(Hit::new(ScheduleTarget::Step(at), line, column));
     }
     scene
 }

@@ -4,8 +4,9 @@
 //! arrives at a paused process counts from its arrival.
 
 use figure::{Figure, still};
-use figure::{Told, TraceEvent, TraceKind, Verdict};
+use figure::{RunTarget, Told, TraceEvent, TraceKind, Verdict};
 use machine::Time;
+use scene::Target;
 use serde::Serialize;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -54,13 +55,14 @@ pub struct Cause {
 /// The question is unreadable, or names nothing that has happened by its moment.
 pub fn past(figure: &mut dyn Figure, question: &str) -> Result<Past, Error> {
     let (target, moment) = read(question).ok_or_else(|| Error::Unreadable(question.to_owned()))?;
+    let target = &target;
     while figure.work(still::SLICE) {}
     figure.seek(moment.min(figure.computed()));
     let order = Order::of(figure, moment);
     let event = order.find(figure, target);
     let event = event.ok_or_else(|| match verdict(figure, target) {
         Some(verdict) => Error::NoCause(verdict.label),
-        None => Error::NoEvent(target.to_owned(), moment),
+        None => Error::NoEvent(target.to_string(), moment),
     })?;
     let past = order.past(event);
     let path = std::iter::successors(Some(event), |at| order.trigger(*at)).collect();
@@ -71,14 +73,14 @@ pub fn past(figure: &mut dyn Figure, question: &str) -> Result<Past, Error> {
     Ok(Past { events: past.len() - 1, targets: order.targets(&past), path })
 }
 
-fn verdict(figure: &dyn Figure, target: &str) -> Option<Verdict> {
-    let id = target.strip_prefix("verdict:")?;
+fn verdict(figure: &dyn Figure, target: &Target) -> Option<Verdict> {
+    let RunTarget::Verdict(id) = target.decode()? else { return None };
     figure.report().verdicts.into_iter().find(|verdict| verdict.id == id)
 }
 
-fn read(question: &str) -> Option<(&str, Time)> {
+fn read(question: &str) -> Option<(Target, Time)> {
     let (target, seconds) = question.split_once('@')?;
-    Some((target, Time::us(params::duration_in_seconds(seconds).ok()?)))
+    Some((Target::parse(target), Time::us(params::duration_in_seconds(seconds).ok()?)))
 }
 
 /// An event at a process, with its two direct predecessors.
@@ -86,11 +88,11 @@ struct Event {
     at: Time,
     kind: TraceKind,
     /// The target of its process.
-    process: String,
+    process: Target,
     /// The target of its message or operation.
-    about: Option<String>,
+    about: Option<Target>,
     /// What else shows it.
-    targets: Vec<String>,
+    targets: Vec<Target>,
     /// Whether a client calls an operation here, which nothing in the run triggers.
     is_call: bool,
     /// The event before it at its process.
@@ -120,12 +122,13 @@ impl Order {
             let Some(process) = process.as_ref().filter(|_| at <= until) else { return };
             let message = message.as_ref().map(|message| message.id);
             let operation = if kind == TraceKind::Client { operations.next() } else { None };
-            let about = message.map(|id| format!("m:{id}"));
+            let about = message.and_then(|id| id.try_into().ok()).map(RunTarget::Message);
+            let about = about.or(operation.map(|(index, _)| RunTarget::Operation(index)));
             let event = Event {
                 at,
                 kind,
-                process: format!("n:{process}"),
-                about: about.or(operation.map(|(index, _)| format!("o:{index}"))),
+                process: RunTarget::Process(process).into(),
+                about: about.map(Target::from),
                 targets: targets.clone(),
                 is_call: operation.is_some_and(|(_, told)| told == Told::Invoke),
                 set,
@@ -139,16 +142,16 @@ impl Order {
     }
 
     /// The last event of a target; of a verdict the last thing that a process noted before it turned.
-    fn find(&self, figure: &dyn Figure, target: &str) -> Option<usize> {
-        let shows = |event: &Event| event.targets.iter().any(|it| it == target);
+    fn find(&self, figure: &dyn Figure, target: &Target) -> Option<usize> {
+        let shows = |event: &Event| event.targets.contains(target);
         let Some(verdict) = verdict(figure, target) else {
             // A message has the past of its sender, not that of its receiver.
             let about =
-                |event: &Event| event.about.as_deref() == Some(target) && event.sent.is_none();
+                |event: &Event| event.about.as_ref() == Some(target) && event.sent.is_none();
             return self
                 .0
                 .iter()
-                .rposition(|event| event.process == target || about(event) || shows(event));
+                .rposition(|event| event.process == *target || about(event) || shows(event));
         };
         let turned = verdict.since.unwrap_or(figure.now());
         // A verdict that no event names is of the whole run.
@@ -185,7 +188,7 @@ impl Order {
                 event.about.iter().filter(|_| counts).chain([&event.process]).chain(&event.targets)
             {
                 if seen.insert(target) {
-                    targets.push((since, target.clone()));
+                    targets.push((since, target.to_string()));
                 }
             }
         }
@@ -222,7 +225,7 @@ impl Order {
                     .first()
                     .or(event.about.as_ref())
                     .unwrap_or(&event.process)
-                    .clone();
+                    .to_string();
                 causes.push(Cause { at: event.at.as_us(), words: words(traced), target });
             }
             index += usize::from(traced.process.is_some());

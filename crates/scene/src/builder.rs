@@ -4,6 +4,7 @@ use crate::item::{
     Anchor, Dash, Font, Hit, Item, Path, Point, Rect, Scene, Segment, SeriesId, Shape, Style, Token,
 };
 use crate::metrics::ellipsize;
+use crate::target::{LegendTarget, Target};
 
 impl Scene {
     /// Empties the scene and gives it a size; the buffers stay, so that a frame allocates little, and
@@ -358,21 +359,21 @@ impl Font {
 impl SeriesId {
     /// What its place in a legend is called as a target: `key:0:1`.
     #[must_use]
-    pub fn target(self) -> String {
-        format!("key:{}:{}", self.chart, self.series)
+    pub fn target(self) -> Target {
+        LegendTarget::Series(self.chart, self.series).into()
     }
 
     /// The series whose place in a legend a target is.
     #[must_use]
-    pub fn of(target: &str) -> Option<Self> {
-        let (chart, series) = target.strip_prefix("key:")?.split_once(':')?;
-        Some(Self { chart: chart.parse().ok()?, series: series.parse().ok()? })
+    pub fn of(target: &Target) -> Option<Self> {
+        let LegendTarget::Series(chart, series) = target.decode()? else { return None };
+        Some(Self { chart, series })
     }
 }
 
 impl Hit {
     /// Something that takes part in keyboard order.
-    pub fn new(target: impl Into<String>, label: impl Into<String>, rect: Rect) -> Self {
+    pub fn new(target: impl Into<Target>, label: impl Into<String>, rect: Rect) -> Self {
         Self {
             target: target.into(),
             label: label.into(),
@@ -392,8 +393,8 @@ impl Hit {
 
     /// Whether a target means it: its own, or `sign:` with its sign.
     #[must_use]
-    pub fn is(&self, target: &str) -> bool {
-        self.target == target || target.strip_prefix("sign:") == Some(self.sign)
+    pub fn is(&self, target: &Target) -> bool {
+        self.target == *target || target.decode() == Some(LegendTarget::Symbol(self.sign))
     }
 
     /// The hit of a line.
@@ -404,7 +405,7 @@ impl Hit {
     }
 
     /// Something for the pointer alone, such as a message in flight.
-    pub fn pointer(target: impl Into<String>, label: impl Into<String>, rect: Rect) -> Self {
+    pub fn pointer(target: impl Into<Target>, label: impl Into<String>, rect: Rect) -> Self {
         Self { focusable: false, ..Self::new(target, label, rect) }
     }
 }
@@ -416,7 +417,8 @@ mod tests {
     #[test]
     fn what_lies_side_by_side_is_lit_as_one() {
         let mut scene = Scene::default();
-        let packet = |x| Hit::pointer("packet", "A packet", Rect::new(x, 10.0, 8.0, 10.0));
+        let packet =
+            |x| Hit::pointer(Target::parse("packet"), "A packet", Rect::new(x, 10.0, 8.0, 10.0));
         for x in [10.0, 18.0, 26.0, 200.0] {
             scene.add_hit(packet(x));
         }
@@ -433,7 +435,7 @@ mod tests {
     #[test]
     fn a_line_is_lit_beside_itself() {
         let mut scene = Scene::default();
-        let hit = Hit::pointer("link", "A link", Rect::default());
+        let hit = Hit::pointer(Target::parse("link"), "A link", Rect::default());
         scene.add_hit(hit.along(Point::new(0.0, 50.0), Point::new(100.0, 50.0)));
         scene.light(|_| true);
         let heights = scene.items.iter().filter_map(|item| match item {

@@ -32,10 +32,10 @@ impl Scene {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::Rect;
+    use crate::{Rect, Target};
 
     fn target(scene: &Scene, x: f32, y: f32, reach: f32) -> &str {
-        scene.hit(Point::new(x, y), reach).map_or("", |hit| &hit.target)
+        scene.hit(Point::new(x, y), reach).map_or("", |hit| hit.target.as_str())
     }
 
     #[test]
@@ -44,11 +44,16 @@ mod tests {
         scene.clear(300.0, 300.0);
         let ends = |y: f32| (Point::new(0.0, y), Point::new(300.0, 300.0 - y));
         for (target, y) in [("l:AC", 0.0), ("l:BD", 300.0)] {
-            let mut hit = Hit::pointer(target, "A link", Rect::new(140.0, 140.0, 20.0, 20.0));
+            let mut hit =
+                Hit::pointer(Target::parse(target), "A link", Rect::new(140.0, 140.0, 20.0, 20.0));
             hit.line = Some(ends(y));
             scene.add_hit(hit);
         }
-        scene.add_hit(Hit::pointer("m:1", "A message", Rect::new(195.0, 195.0, 10.0, 10.0)));
+        scene.add_hit(Hit::pointer(
+            Target::parse("m:1"),
+            "A message",
+            Rect::new(195.0, 195.0, 10.0, 10.0),
+        ));
         for x in [10.0, 75.0, 120.0, 250.0] {
             assert_eq!(target(&scene, x, x + 2.0, REACH_MOUSE), "l:AC", "at {x}");
             assert_eq!(target(&scene, x, 302.0 - x, REACH_MOUSE), "l:BD", "at {x}");
@@ -61,9 +66,21 @@ mod tests {
     fn the_topmost_is_hit_and_a_finger_finds_the_nearest() {
         let mut scene = Scene::default();
         scene.clear(300.0, 100.0);
-        scene.add_hit(Hit::new("n:A", "Replica A", Rect::new(20.0, 20.0, 40.0, 40.0)));
-        scene.add_hit(Hit::pointer("m:1", "A vote request", Rect::new(50.0, 50.0, 20.0, 20.0)));
-        scene.add_hit(Hit::new("n:B", "Replica B", Rect::new(100.0, 20.0, 40.0, 40.0)));
+        scene.add_hit(Hit::new(
+            Target::parse("n:A"),
+            "Replica A",
+            Rect::new(20.0, 20.0, 40.0, 40.0),
+        ));
+        scene.add_hit(Hit::pointer(
+            Target::parse("m:1"),
+            "A vote request",
+            Rect::new(50.0, 50.0, 20.0, 20.0),
+        ));
+        scene.add_hit(Hit::new(
+            Target::parse("n:B"),
+            "Replica B",
+            Rect::new(100.0, 20.0, 40.0, 40.0),
+        ));
         assert_eq!(target(&scene, 55.0, 55.0, REACH_MOUSE), "m:1", "on both, the later one");
         assert_eq!(target(&scene, 30.0, 30.0, REACH_TOUCH), "n:A");
         assert_eq!(

@@ -1,5 +1,7 @@
 //! The scene and its items.
 
+use crate::target::Target;
+
 /// A place in the scene, in CSS pixels from its top left corner.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct Point {
@@ -238,7 +240,7 @@ pub struct SeriesId {
 #[derive(Clone, Debug, PartialEq)]
 pub struct Hit {
     /// What it is, for the figure: `n:A`, `l:AB`, `m:4711`.
-    pub target: String,
+    pub target: Target,
     /// What it is, for people.
     pub label: String,
     /// Where it is; of a line, where its button stands.

@@ -13,6 +13,7 @@ pub mod metrics;
 pub mod number;
 mod runs;
 mod shape;
+pub mod target;
 pub mod tokens;
 mod validate;
 
@@ -23,3 +24,4 @@ pub use item::{
     Anchor, Dash, Font, Hit, Item, Path, Point, Rect, Scene, Segment, SeriesId, Shape, Style, Token,
 };
 pub use shape::Pose;
+pub use target::{Address, LegendTarget, Target};

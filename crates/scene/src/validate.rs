@@ -120,6 +120,7 @@ fn text_box(at: Point, text: &str, font: Font, anchor: Anchor) -> Rect {
 
 #[cfg(test)]
 mod tests {
+    use crate::Target;
     use crate::{Hit, Item, Lettering, Point, Rect, Scene, Shape, Style, Token};
 
     fn complaint(draw: impl FnOnce(&mut Scene)) -> String {
@@ -143,7 +144,11 @@ mod tests {
                 .line_to(Point::default())
                 .draw(Style::stroke(Token::Ink, 1.25));
             scene.text_middle(at, "x=7", Lettering::new(12.0).middle());
-            scene.add_hit(Hit::new("n:A", "Replica A", Rect::around(at, 23.0, 23.0)));
+            scene.add_hit(Hit::new(
+                Target::parse("n:A"),
+                "Replica A",
+                Rect::around(at, 23.0, 23.0),
+            ));
         });
         assert_eq!(said, "");
     }
@@ -165,10 +170,17 @@ mod tests {
         );
         assert!(complaint(|s| s.items.push(Item::EndClip)).contains("never started"));
         assert!(complaint(|s| s.items.push(Item::Clip(Rect::default()))).contains("never end"));
-        assert!(complaint(|s| s.add_hit(Hit::new("n:A", "", Rect::default()))).contains("no name"));
         assert!(
-            complaint(|s| s.add_hit(Hit::new("n:A", "A", Rect::around(at, 60.0, 9.0))))
-                .contains("not inside")
+            complaint(|s| s.add_hit(Hit::new(Target::parse("n:A"), "", Rect::default())))
+                .contains("no name")
+        );
+        assert!(
+            complaint(|s| s.add_hit(Hit::new(
+                Target::parse("n:A"),
+                "A",
+                Rect::around(at, 60.0, 9.0)
+            )))
+            .contains("not inside")
         );
     }
 }

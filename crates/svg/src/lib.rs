@@ -116,16 +116,16 @@ fn push_hits(out: &mut String, hits: &[Hit]) {
     }
     out.push_str("<g fill=\"none\" pointer-events=\"all\">\n");
     for hit in hits.iter().filter(|hit| hit.focusable) {
-        let leads = is_address(&hit.target);
+        let leads = is_address(hit.target.as_str());
         if leads {
             out.push_str("<a href=\"");
-            push_escaped(out, &hit.target);
+            push_escaped(out, hit.target.as_str());
             out.push_str("\">");
         }
         out.push_str("<rect role=\"img\" aria-label=\"");
         push_escaped(out, &hit.label);
         out.push_str("\" data-target=\"");
-        push_escaped(out, &hit.target);
+        push_escaped(out, hit.target.as_str());
         out.push('"');
         write::push_box(out, hit.rect);
         out.push('>');

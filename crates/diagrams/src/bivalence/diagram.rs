@@ -8,6 +8,7 @@ use super::play::{self, Act, Choice};
 use super::report::Known;
 use super::schedule::{Acts, Schedule, step_of};
 use super::snapshot::{Pair, Snapshot};
+use super::target::BivalenceTarget;
 use super::tasks::Tasks;
 use super::{target, words};
 use figure::diagram::{At, Diagram, Keeps, Moment, Plan};
@@ -16,7 +17,7 @@ use figure::run::Run as _;
 use figure::{Action, Entry, FeedLine, Frame, Mark, Reading, TextAlternative, Verdict};
 use machine::Time;
 use params::Issue;
-use scene::{Point, Scene};
+use scene::{Point, Scene, Target};
 
 /// About how many events of a slice one run beside the one shown is worth.
 const RUN_EVENTS: u32 = 500;
@@ -168,20 +169,20 @@ impl Diagram for Bivalence {
         (step_of(from)..step_of(to)).map(turn).collect()
     }
 
-    fn describe(&self, at: At<'_, Self>, target: &str) -> Option<String> {
+    fn describe(&self, at: At<'_, Self>, target: &Target) -> Option<String> {
         self.pointable(at)?.describe(target)
     }
 
-    fn related(&self, at: At<'_, Self>, target: &str) -> Vec<String> {
+    fn related(&self, at: At<'_, Self>, target: &Target) -> Vec<Target> {
         self.pointable(at).map_or_else(Vec::new, |known| known.related(target))
     }
 
-    fn moments(&self, _at: At<'_, Self>, target: &str) -> Vec<Moment> {
-        let turn = target.strip_prefix("turn:").and_then(|turn| turn.parse().ok());
-        turn.map(|turn| (Time::s(turn), "Go to this delivery")).into_iter().collect()
+    fn moments(&self, _at: At<'_, Self>, target: &Target) -> Vec<Moment> {
+        let Some(BivalenceTarget::Turn(turn)) = target.decode() else { return Vec::new() };
+        vec![(Time::s(turn.into()), "Go to this delivery")]
     }
 
-    fn menu(&self, at: At<'_, Self>, target: &str) -> Vec<figure::Choice> {
+    fn menu(&self, at: At<'_, Self>, target: &Target) -> Vec<figure::Choice> {
         if at.run.known().is_none() {
             return Vec::new();
         }

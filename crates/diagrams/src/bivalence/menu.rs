@@ -1,35 +1,45 @@
 //! What can be done with what is pointed at.
 
-use super::play;
+use super::play::{self, Act};
 use super::snapshot::Snapshot;
+use super::target::{BivalenceTarget, Deliverable};
 use super::words;
 use crate::kit::parts::words::capital;
 use explore::valency::Valency;
 use figure::action::{Action, Choice};
+use scene::Target;
 
 /// The choices of a target; `levels` and `siblings` are how the path is shown.
-pub fn choices(snapshot: &Snapshot, (levels, siblings): (u32, bool), target: &str) -> Vec<Choice> {
-    let (kind, which) = target.split_once(':').unwrap_or((target, ""));
-    match kind {
-        "e" => vec![
-            Choice::direct(Action::Intervene(which.to_owned()), capital(&told(which))),
-            look(&format!("why:{which}"), "Why it may have to wait"),
-        ],
-        "at" => go(&format!("at:{which}"), format!("Go to delivery {which}")),
-        "past" => {
-            let (code, step) = which.split_once('@').unwrap_or((which, "0"));
+pub fn choices(
+    snapshot: &Snapshot,
+    (levels, siblings): (u32, bool),
+    target: &Target,
+) -> Vec<Choice> {
+    match target.decode() {
+        Some(BivalenceTarget::Pending(Deliverable(to, from))) => {
+            let code = play::write(play::Choice::Deliver(to, from));
             vec![
-                act(which, format!("Go back, and {} instead", told(code))),
-                look(&format!("at:{step}"), &format!("Go back to delivery {step}")),
+                Choice::direct(Action::Intervene(code.clone()), capital(&told(&code))),
+                look(&format!("why:{code}"), "Why it may have to wait"),
             ]
         }
-        "lens" => go(&format!("lens:{which}"), "Show it".to_owned()),
-        "zoom" => go(&format!("zoom:{which}"), "Change it".to_owned()),
-        "in" => {
-            let set = Action::Set(format!("inputs={which}"));
-            vec![Choice::direct(set, format!("Begin with inputs {which}"))]
+        Some(BivalenceTarget::Configuration(step)) => {
+            go(&format!("at:{step}"), format!("Go to delivery {step}"))
         }
-        "" => whole(snapshot, (levels, siblings)),
+        Some(BivalenceTarget::Alternative(other @ Act { at: step, what })) => vec![
+            act(
+                &play::write_all(&[other]),
+                format!("Go back, and {} instead", words::choice(what)),
+            ),
+            look(&format!("at:{step}"), &format!("Go back to delivery {step}")),
+        ],
+        Some(BivalenceTarget::Lens(lens)) => go(&format!("lens:{lens}"), "Show it".to_owned()),
+        Some(BivalenceTarget::Zoom(way)) => go(&format!("zoom:{way}"), "Change it".to_owned()),
+        Some(BivalenceTarget::Inputs(digits)) => {
+            let set = Action::Set(format!("inputs={digits}"));
+            vec![Choice::direct(set, format!("Begin with inputs {digits}"))]
+        }
+        None if target.is_empty() => whole(snapshot, (levels, siblings)),
         _ => Vec::new(),
     }
 }

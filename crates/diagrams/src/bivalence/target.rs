@@ -1,17 +1,77 @@
 //! What can be pointed at, in full, and what belongs to it.
-//!
-//! Targets are a delivery that can happen (`e:12`: to p1 from p2) or could have (`past:12@3`), a
-//! configuration of the path (`at:3`), a delivery of the run (`turn:3`), a process (`p:0`), a message
-//! (`m:2`), a mark (`v:both`), and a reason (`lens:waits`).
 
 use super::game::{event, name};
 use super::live::Letter;
 use super::map::Map;
-use super::play::{self, Choice, Run};
+use super::play::{self, Act, Choice, Run};
 use super::snapshot::{Pair, Snapshot};
 use super::words;
 use crate::kit::parts::words::capital;
+use figure::RunTarget;
 use machine::NodeId;
+use scene::target::Field;
+use scene::{Target, targets};
+
+targets! {
+    /// The parts of the picture that only this diagram has.
+    #[derive(Copy)]
+    pub enum BivalenceTarget<'a> {
+        /// A delivery that can happen now.
+        Pending(Deliverable) = "e",
+        /// A delivery that could have happened at an earlier step.
+        Alternative(Act) = "past",
+        /// The configuration of the run after this many deliveries.
+        Configuration(u32) = "at",
+        /// A delivery of the run, counted from 1.
+        Turn(u32) = "turn",
+        /// A process, by index.
+        Process(u8) = "p",
+        /// The mark of a valency, by the id of its legend symbol.
+        Valency(&'a str) = "v",
+        /// The tab of an explanation, by id.
+        Lens(&'a str) = "lens",
+        /// The ring around the delivery that is being explained.
+        Explained = "lens",
+        /// An initial configuration, by the input digits of the processes.
+        Inputs(&'a str) = "in",
+        /// A sample of the chart of undecided runs, by number of deliveries.
+        Odds(usize) = "odds",
+        /// The overview of the whole run.
+        Trail = "trail",
+        /// The graph of all configurations.
+        Graph = "graph",
+        /// A configuration in the graph, by its state number.
+        State(u32) = "c",
+        /// A zoom button of the graph: `in` or `out`.
+        Zoom(&'a str) = "zoom",
+    }
+}
+
+/// The receiver and the sender of a delivery, written as in a link: `12` delivers to p1 from p2.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Deliverable(pub NodeId, pub NodeId);
+
+impl Field<'_> for Deliverable {
+    fn write(&self, out: &mut String) {
+        out.push_str(&play::write(Choice::Deliver(self.0, self.1)));
+    }
+
+    fn read(text: &str) -> Option<Self> {
+        let Choice::Deliver(to, from) = play::read(text)? else { return None };
+        Some(Self(to, from))
+    }
+}
+
+impl Field<'_> for Act {
+    fn write(&self, out: &mut String) {
+        out.push_str(&play::write_all(&[*self]));
+    }
+
+    fn read(text: &str) -> Option<Self> {
+        let (code, at) = text.split_once('@')?;
+        Some(Self { at: u32::read(at)?, what: play::read(code)? })
+    }
+}
 
 /// What targets are looked up in.
 pub struct Known<'a> {
@@ -25,40 +85,35 @@ pub struct Known<'a> {
 
 impl Known<'_> {
     /// A target in full.
-    pub fn describe(&self, target: &str) -> Option<String> {
-        let (kind, which) = target.split_once(':')?;
-        match kind {
-            "e" => self.pending(pair(which)?),
-            "at" => self.configuration(which.parse().ok()?),
-            "turn" => self.turn(which.parse().ok()?),
-            "p" => self.process(which.parse().ok()?),
-            "m" => self.letter(which.parse().ok()?),
-            "v" => Some(words::meaning(which).to_owned()),
-            "lens" => Some(words::reason(which).to_owned()),
+    pub fn describe(&self, target: &Target) -> Option<String> {
+        if let Some(RunTarget::Message(id)) = target.decode() {
+            return self.letter(id);
+        }
+        match target.decode()? {
+            BivalenceTarget::Pending(Deliverable(to, from)) => self.pending((to, from)),
+            BivalenceTarget::Configuration(step) => self.configuration(step),
+            BivalenceTarget::Turn(step) => self.turn(step),
+            BivalenceTarget::Process(index) => self.process(index.into()),
+            BivalenceTarget::Valency(sign) => Some(words::meaning(sign).to_owned()),
+            BivalenceTarget::Lens(lens) => Some(words::reason(lens).to_owned()),
             _ => None,
         }
     }
 
     /// The targets that belong to another: a process's messages, a message's delivery and its process.
-    pub fn related(&self, target: &str) -> Vec<String> {
-        let Some((kind, which)) = target.split_once(':') else { return Vec::new() };
-        let letters = || self.snapshot.letters.iter().map(|letter| (letter.id, letter));
-        let to = |who: NodeId| letters().filter(move |(_, letter)| letter.to == who);
-        match kind {
-            "p" => which.parse().map_or_else(
-                |_| Vec::new(),
-                |who| to(NodeId(who)).map(|(at, _): (u32, _)| format!("m:{at}")).collect(),
-            ),
-            "e" => pair(which).map_or_else(Vec::new, |(receiver, sender)| {
-                let own = to(receiver).filter(|(_, letter)| letter.from == sender && letter.now);
-                let own = own.map(|(at, _): (u32, _)| format!("m:{at}"));
-                own.chain([format!("p:{}", receiver.0)]).collect()
-            }),
-            "m" => {
-                let letter = which.parse().ok().and_then(|id| self.flying(id));
-                letter.filter(|letter| letter.now).map_or_else(Vec::new, |letter| {
-                    vec![format!("e:{}", play::write(Choice::Deliver(letter.to, letter.from)))]
-                })
+    pub fn related(&self, target: &Target) -> Vec<Target> {
+        if let Some(RunTarget::Message(id)) = target.decode() {
+            return self.flying(id).filter(|letter| letter.now).map_or_else(Vec::new, |letter| {
+                vec![BivalenceTarget::Pending(Deliverable(letter.to, letter.from)).into()]
+            });
+        }
+        let to = |who: NodeId| self.snapshot.letters.iter().filter(move |letter| letter.to == who);
+        let message = |letter: &Letter| Target::from(RunTarget::Message(letter.id));
+        match target.decode() {
+            Some(BivalenceTarget::Process(who)) => to(NodeId(who)).map(message).collect(),
+            Some(BivalenceTarget::Pending(Deliverable(receiver, sender))) => {
+                let own = to(receiver).filter(|letter| letter.from == sender && letter.now);
+                own.map(message).chain([BivalenceTarget::Process(receiver.0).into()]).collect()
             }
             _ => Vec::new(),
         }
@@ -114,12 +169,5 @@ impl Known<'_> {
         };
         let says = words::spoken(&letter.says);
         Some(format!("{from} tells {to}: {says}. On its way for {age}. {now}"))
-    }
-}
-
-fn pair(code: &str) -> Option<Pair> {
-    match play::read(code)? {
-        Choice::Deliver(to, from) => Some((to, from)),
-        _ => None,
     }
 }

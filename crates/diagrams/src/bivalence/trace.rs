@@ -4,6 +4,7 @@ use super::game;
 use super::live::Letter;
 use super::map::Map;
 use super::play::Run;
+use super::target::BivalenceTarget;
 use super::words;
 use figure::{Carried, TraceEvent, TraceKind};
 use machine::Time;
@@ -22,7 +23,7 @@ pub fn trace(map: &Map, run: &Run, each: &mut dyn FnMut(&TraceEvent)) {
                 process: Some(it.from.clone()),
                 text: format!("sent {}->{} #{} {}", it.from, it.to, it.id, letter.says),
                 message: Some(it),
-                targets: vec![format!("p:{}", letter.from.0)],
+                targets: vec![BivalenceTarget::Process(letter.from.0).into()],
                 set: None,
             });
         }
@@ -39,7 +40,10 @@ fn delivery(map: &Map, run: &Run, step: u32) -> TraceEvent {
         process: Some(game::name(what.to)),
         message: live.find(what, shift).map(|at| carried(&live.letters()[at])),
         text: words::turn(map, run, step),
-        targets: vec![format!("turn:{}", step + 1), format!("p:{}", what.to.0)],
+        targets: vec![
+            BivalenceTarget::Turn(step + 1).into(),
+            BivalenceTarget::Process(what.to.0).into(),
+        ],
         set: None,
     }
 }

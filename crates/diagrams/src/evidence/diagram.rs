@@ -2,6 +2,7 @@
 
 use super::draw::Picture;
 use super::params::{Checks, Params};
+use super::target::EvidenceTarget;
 use super::{ENTRY, words};
 use crate::kit::cluster::{Clustered, Design, Known, Run, Stage};
 use crate::kit::parts::menu::{offer, process_named};
@@ -9,14 +10,14 @@ use check::analysis::evidence::{Kind, Ledger};
 use check::analysis::measure::percentile;
 use figure::diagram::Moment;
 use figure::reading::us;
-use figure::{Choice, Claim, Entry, Frame, Reading, Standing, TextAlternative, Verdict};
+use figure::{Choice, Claim, Entry, Frame, Reading, RunTarget, Standing, TextAlternative, Verdict};
 use machine::{NodeId, Ratio, Time};
 use params::Issue;
 use protocols::store::any::Either;
 use protocols::store::client::Op;
 use protocols::store::levels::{Level, Levels};
 use protocols::store::lock::Lock;
-use scene::Scene;
+use scene::{Scene, Target};
 use sim::{Clock, Intervention};
 
 /// That nothing was done on a lease that was over.
@@ -105,42 +106,42 @@ impl Clustered for Evidence {
         Picture { stage, ledger: &self.ledger, now: self.now }.draw(frame, into);
     }
 
-    fn describe(&self, _params: &Params, _run: &Run<Self::Store>, target: &str) -> Option<String> {
-        let (kind, id) = target.split_once(':')?;
-        let id: usize = id.parse().ok()?;
-        match kind {
-            "lease" => (id < self.ledger.evidence.len())
+    fn describe(
+        &self,
+        _params: &Params,
+        _run: &Run<Self::Store>,
+        target: &Target,
+    ) -> Option<String> {
+        match target.decode()? {
+            EvidenceTarget::Lease(id) => (id < self.ledger.evidence.len())
                 .then(|| words::evidence(&self.ledger, id, self.now)),
-            "act" => self.ledger.acts.get(id).map(|acted| words::judged(&self.ledger, acted)),
+            EvidenceTarget::Act(id) => {
+                self.ledger.acts.get(id).map(|acted| words::judged(&self.ledger, acted))
+            }
             _ => None,
         }
     }
 
-    fn moments(&self, target: &str) -> Vec<Moment> {
-        let Some((kind, Ok(id))) =
-            target.split_once(':').map(|(kind, id)| (kind, id.parse::<u32>()))
-        else {
-            return Vec::new();
-        };
-        match kind {
-            "act" => {
-                let act = self.ledger.acts.get(id as usize);
+    fn moments(&self, target: &Target) -> Vec<Moment> {
+        match target.decode() {
+            Some(EvidenceTarget::Act(id)) => {
+                let act = self.ledger.acts.get(id);
                 act.map(|acted| (acted.at, "Go there")).into_iter().collect()
             }
-            "lease" => self.ledger.evidence.get(id as usize).map_or_else(Vec::new, |lease| {
-                let ended = lease.ended().map(|ended| (ended, "Go to its end"));
-                [(lease.made, "Go to its grant")].into_iter().chain(ended).collect()
-            }),
+            Some(EvidenceTarget::Lease(id)) => {
+                self.ledger.evidence.get(id).map_or_else(Vec::new, |lease| {
+                    let ended = lease.ended().map(|ended| (ended, "Go to its end"));
+                    [(lease.made, "Go to its grant")].into_iter().chain(ended).collect()
+                })
+            }
             _ => Vec::new(),
         }
     }
 
-    fn menu(&self, params: &Params, target: &str) -> Vec<Choice> {
+    fn menu(&self, params: &Params, target: &Target) -> Vec<Choice> {
         let (names, service) = (design(params).names(), NodeId(params.replicas as u8));
-        let Some(node) = target.strip_prefix("n:").and_then(|name| process_named(names, name))
-        else {
-            return Vec::new();
-        };
+        let Some(RunTarget::Process(name)) = target.decode() else { return Vec::new() };
+        let Some(node) = process_named(names, name) else { return Vec::new() };
         let pace = |percent| Intervention::Pace { node, percent };
         let clock = [50, 200, 100].into_iter().filter(|_| node <= service).map(pace);
         let recall = Intervention::Command { node, code: 0 };
@@ -149,22 +150,23 @@ impl Clustered for Evidence {
         all.map(|what| offer(names, &what)).collect()
     }
 
-    fn related(&self, known: &Known<'_>, target: &str) -> Vec<String> {
+    fn related(&self, known: &Known<'_>, target: &Target) -> Vec<Target> {
         let asked = |of| known.asked().iter().position(|one| (one.id.client, one.id.number) == of);
         let acts = self.ledger.acts.iter().enumerate();
-        match target.split_once(':').map(|(kind, id)| (kind, id.parse::<usize>())) {
-            Some(("act", Ok(id))) => {
+        match (target.decode(), target.decode()) {
+            (Some(EvidenceTarget::Act(id)), _) => {
                 let Some(acted) = self.ledger.acts.get(id) else { return Vec::new() };
-                let of = acted.act.of.and_then(asked).map(|index| format!("o:{index}"));
-                of.into_iter().chain([format!("lease:{}", acted.on)]).collect()
+                let of =
+                    acted.act.of.and_then(asked).map(|index| RunTarget::Operation(index).into());
+                of.into_iter().chain([EvidenceTarget::Lease(acted.on).into()]).collect()
             }
-            Some(("lease", Ok(id))) => acts
+            (Some(EvidenceTarget::Lease(id)), _) => acts
                 .filter(|(_, acted)| acted.on == id)
-                .map(|(at, _)| format!("act:{at}"))
+                .map(|(at, _)| EvidenceTarget::Act(at).into())
                 .collect(),
-            Some(("o", Ok(id))) => acts
+            (_, Some(RunTarget::Operation(id))) => acts
                 .filter(|(_, acted)| acted.act.of.and_then(asked) == Some(id))
-                .map(|(at, _)| format!("act:{at}"))
+                .map(|(at, _)| EvidenceTarget::Act(at).into())
                 .collect(),
             _ => Vec::new(),
         }

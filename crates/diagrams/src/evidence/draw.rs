@@ -5,12 +5,13 @@ mod trust;
 
 use super::diagram::{Evidence, Store};
 use super::params::Checks;
+use super::target::EvidenceTarget;
 use super::words as say;
 use crate::kit::cluster::{Run, Stage, zoom_to};
 use crate::kit::lanes::{self, SpaceTime};
 use crate::kit::parts::signs::{self, MIDDLE};
 use check::analysis::evidence::{Acted, Basis, Kind, Ledger, State, Stretch};
-use figure::{Frame, SAMPLE, Sign, words};
+use figure::{Frame, RunTarget, SAMPLE, Sign, words};
 use machine::{NodeId, Time};
 use scene::layout::Lanes;
 use scene::metrics::text_width;
@@ -132,7 +133,7 @@ fn lasting(scene: &mut Scene, rect: Rect, label: &str) {
     let (from, to) = (Point::new(rect.x, y), Point::new(rect.right(), y));
     scene.line(from, to, Style::stroke(Token::Blue, 2.0));
     scene.arrow_head(from, to, 6.0, Style::fill(Token::Blue));
-    scene.add_hit(Hit::pointer("stored", label, rect).sign("lasting"));
+    scene.add_hit(Hit::pointer(EvidenceTarget::Stored, label, rect).sign("lasting"));
 }
 
 /// All that is drawn.
@@ -274,7 +275,11 @@ impl Plot<'_> {
                 scene.text_middle(at.offset(0.0, 8.0), what, Lettering::new(11.0).muted().middle());
             }
             let label = format!("{name}, {}", what.unwrap_or("a replica"));
-            scene.add_hit(Hit::pointer(format!("n:{name}"), label, Rect::around(at, 16.0, 12.0)));
+            scene.add_hit(Hit::pointer(
+                RunTarget::Process(&name),
+                label,
+                Rect::around(at, 16.0, 12.0),
+            ));
         }
     }
 
@@ -327,7 +332,7 @@ impl Plot<'_> {
 
     fn add_hit(&self, scene: &mut Scene, on: usize, rect: Rect, sign: &'static str) {
         let label = format!("{}, {sign}", say::name(&self.picture.ledger.evidence[on]));
-        scene.add_hit(Hit::pointer(format!("lease:{on}"), label, rect).sign(sign));
+        scene.add_hit(Hit::pointer(EvidenceTarget::Lease(on), label, rect).sign(sign));
     }
 
     /// A process that stands still or is down does nothing, whatever it relies on.
@@ -348,7 +353,7 @@ impl Plot<'_> {
             scene.circle(at, 7.0, Style::fill(Token::Surface));
             scene.mark(at, shape, 4.0, Style::stroke(Token::Ink, 2.0));
             let hit = Hit::pointer(
-                format!("n:{node}"),
+                RunTarget::Process(&node.to_string()),
                 format!("{node}, {sign}"),
                 Rect::around(at, 7.0, 7.0),
             );
@@ -367,8 +372,10 @@ impl Plot<'_> {
             let at = Point::new(self.x(*at), self.lanes.y(lane));
             signs::lost_at(at, scene);
             let label = format!("The storage refuses token {epoch}: it has seen a higher one.");
-            scene
-                .add_hit(Hit::pointer("refused", label, Rect::around(at, 7.0, 7.0)).sign("fenced"));
+            scene.add_hit(
+                Hit::pointer(EvidenceTarget::Refused, label, Rect::around(at, 7.0, 7.0))
+                    .sign("fenced"),
+            );
         }
     }
 
@@ -381,7 +388,7 @@ impl Plot<'_> {
             let late = acted.late.is_some();
             mark(scene, at, acted.act.kind, late);
             let label = say::act(self.picture.ledger, acted);
-            let hit = Hit::pointer(format!("act:{index}"), label, Rect::around(at, 7.0, 7.0));
+            let hit = Hit::pointer(EvidenceTarget::Act(index), label, Rect::around(at, 7.0, 7.0));
             scene.add_hit(hit.sign(if late { "late" } else { "acted" }));
         }
         if let Some(last) = acts[first..].iter().rfind(|acted| acted.late.is_some()) {

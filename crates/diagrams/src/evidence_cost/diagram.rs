@@ -4,13 +4,14 @@ use super::ENTRY;
 use super::costs::{self, Cost, Costs};
 use super::draw::{Charts, Scale};
 use super::params::{Kind, Params};
+use super::target::CostTarget;
 use crate::kit::cluster::{Clustered, Design, Known, Stage};
 use figure::diagram::Keeps;
 use figure::reading::us;
 use figure::{Action, Choice, Entry, Frame, Reading, TextAlternative, Verdict};
 use machine::{Ratio, Time};
 use protocols::store::lock::Lock;
-use scene::{Point, Scene, number};
+use scene::{Point, Scene, Target, number};
 
 /// The diagram.
 #[derive(Default)]
@@ -117,11 +118,10 @@ impl Clustered for EvidenceCost {
         vec![("least", near), ("quick", quick), ("long", best.is_some_and(|best| best > 30.0))]
     }
 
-    fn menu(&self, _params: &Params, target: &str) -> Vec<Choice> {
-        let point = target.strip_prefix("cost:").and_then(|point| point.split_once(':'));
-        let query = point.map(|(kind, life)| format!("kind={kind}&life={life}ms"));
-        let take = |query| Choice::direct(Action::Set(query), "Make this your evidence");
-        query.map(take).into_iter().collect()
+    fn menu(&self, _params: &Params, target: &Target) -> Vec<Choice> {
+        let Some(CostTarget::Cost(kind, life)) = target.decode() else { return Vec::new() };
+        let query = format!("kind={kind}&life={life}ms");
+        vec![Choice::direct(Action::Set(query), "Make this your evidence")]
     }
 
     fn text_alternative(&self, params: &Params) -> Option<TextAlternative> {

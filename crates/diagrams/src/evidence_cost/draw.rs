@@ -3,6 +3,7 @@
 use super::costs::{self, Costs};
 use super::diagram::EvidenceCost;
 use super::params::Kind;
+use super::target::CostTarget;
 use crate::kit::cluster::Stage;
 use crate::kit::parts::signs::MIDDLE;
 use figure::{Frame, Sign, words};
@@ -113,7 +114,7 @@ fn draw_in_use(
             scene.text_middle(label.center(), *name, lettering);
         }
         let words = format!("{name}: {source}");
-        let hit = Hit::pointer(format!("used:{name}"), words, Rect::around(at, 7.0, 7.0));
+        let hit = Hit::pointer(CostTarget::InUse(name), words, Rect::around(at, 7.0, 7.0));
         scene.add_hit(hit.sign("elsewhere"));
     }
 }
@@ -201,7 +202,7 @@ impl Charts<'_> {
             number::duration(own.life.as_us()),
             number::decimal(own.rate, 1)
         );
-        scene.add_hit(Hit::new("yours", label, Rect::around(at, 9.0, 9.0)).sign("yours"));
+        scene.add_hit(Hit::new(CostTarget::Yours, label, Rect::around(at, 9.0, 9.0)).sign("yours"));
         Some(Scale { at, second: place(1.0, 1.0).x, ten: place(10.0, 1.0).x })
     }
 
@@ -229,7 +230,7 @@ impl Charts<'_> {
                 number::decimal(cost.rate, 2),
                 cost.dead.map_or_else(|| "?".to_owned(), |dead| number::duration(dead.as_us())),
             ),
-            target: format!("cost:{}:{}", kind.id(), cost.life.as_us() / 1_000),
+            target: CostTarget::Cost(kind.id(), cost.life.as_us() / 1_000).into(),
         };
         let samples = self.costs.of(kind).into_iter().map(sample).collect();
         let (token, shape) = kind.look();

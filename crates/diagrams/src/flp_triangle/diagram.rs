@@ -6,15 +6,18 @@ use super::params::Params;
 use super::protocol::Protocol;
 use super::report::Known;
 use super::run::{self, Run};
+use super::target::TriangleTarget;
 use super::{ENTRY, target, text_alternative, words};
 use crate::kit::agreement::Story;
 use crate::kit::parts::{menu, words as common};
 use figure::diagram::{At, Diagram, Moment, Plan};
 use figure::fingerprint::Fingerprint;
-use figure::{Action, Choice, Entry, FeedLine, Frame, Mark, Reading, TextAlternative, Verdict};
+use figure::{
+    Action, Choice, Entry, FeedLine, Frame, Mark, Reading, RunTarget, TextAlternative, Verdict,
+};
 use machine::{NodeId, Time};
 use params::Declared;
-use scene::{Point, Scene};
+use scene::{Point, Scene, Target};
 use sim::{Input, Intervention, Names};
 
 /// How far from the handle's middle it can be taken hold of.
@@ -92,30 +95,29 @@ impl Diagram for Triangle {
         story(at).tell_all(between)
     }
 
-    fn describe(&self, at: At<'_, Self>, what: &str) -> Option<String> {
+    fn describe(&self, at: At<'_, Self>, what: &Target) -> Option<String> {
         target::describe(at.params, at.run, what)
     }
 
-    fn related(&self, at: At<'_, Self>, what: &str) -> Vec<String> {
+    fn related(&self, at: At<'_, Self>, what: &Target) -> Vec<Target> {
         story(at).related(what)
     }
 
-    fn moments(&self, at: At<'_, Self>, what: &str) -> Vec<Moment> {
+    fn moments(&self, at: At<'_, Self>, what: &Target) -> Vec<Moment> {
         story(at).moments(what)
     }
 
-    fn menu(&self, at: At<'_, Self>, target: &str) -> Vec<Choice> {
-        let found = match target.split_once(':') {
-            Some(("a", id)) => Assumption::ALL
-                .into_iter()
-                .find(|one| one.id() == id)
-                .map(|one| flip(at.params, one)),
-            Some(("s", spot)) => spot
-                .parse()
-                .ok()
-                .map(|spot| Choice::direct(to(at.params, spot), Spot(spot).label())),
-            Some(("n", name)) => menu::process_named(Self::notation(at.params), name)
-                .and_then(|node| of_process(at, node)),
+    fn menu(&self, at: At<'_, Self>, target: &Target) -> Vec<Choice> {
+        let found = match (target.decode(), target.decode()) {
+            (Some(TriangleTarget::Assumption(one)), _) => Some(flip(at.params, one)),
+            (Some(TriangleTarget::Spot(spot)), _) => {
+                Some(Choice::direct(to(at.params, spot), Spot(spot).label()))
+            }
+            (_, Some(RunTarget::Process(name))) => {
+                let node = menu::process_named(Self::notation(at.params), name);
+                node.and_then(|node| of_process(at, node))
+            }
+            _ if target.is_malformed::<TriangleTarget>() => None,
             _ => all_five(at.params),
         };
         found.into_iter().collect()

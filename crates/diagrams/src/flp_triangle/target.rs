@@ -5,49 +5,79 @@ use super::draw::Spot;
 use super::params::Params;
 use super::run::Run;
 use super::words::{self, ms};
+use crate::kit::target::AgreementTarget;
+use figure::RunTarget;
 use machine::Time;
+use scene::target::Field;
+use scene::{Target, targets};
+
+targets! {
+    /// The parts of the picture that only this diagram has.
+    #[derive(Copy)]
+    pub enum TriangleTarget {
+        /// An assumption that can be switched on or off.
+        Assumption(Assumption) = "a",
+        /// A position of the knob, by the bits of the corners that it keeps.
+        Spot(u8) = "s",
+        /// The result that applies to the current assumptions.
+        Claim = "claim",
+        /// The knob that selects the corners.
+        Knob = "knob",
+    }
+}
+
+impl Field<'_> for Assumption {
+    fn write(&self, out: &mut String) {
+        out.push_str(self.id());
+    }
+
+    fn read(text: &str) -> Option<Self> {
+        Self::ALL.into_iter().find(|one| one.id() == text)
+    }
+}
 
 /// A target in full.
-pub fn describe(params: &Params, run: &Run, target: &str) -> Option<String> {
-    let (kind, id) = target.split_once(':').unwrap_or((target, ""));
+pub fn describe(params: &Params, run: &Run, target: &Target) -> Option<String> {
     let story = words::story(params, run);
-    match kind {
-        "m" => {
-            let found = story.message(id)?;
-            let late = (found.until - found.sent).saturating_sub(params.latency);
-            let held = Witness::of(params).is_adversarys() && late > Time::ZERO;
-            let why = match held {
-                true => format!(
-                    " The adversary made it {} late, so its receiver goes on without it.",
-                    ms(late)
-                ),
-                false => String::new(),
-            };
-            Some(story.describe(target)? + &why)
-        }
-        "a" => Assumption::ALL.into_iter().find(|one| one.id() == id).map(|one| {
+    if let Some(RunTarget::Message(id)) = target.decode() {
+        let found = story.message(id)?;
+        let late = (found.until - found.sent).saturating_sub(params.latency);
+        let held = Witness::of(params).is_adversarys() && late > Time::ZERO;
+        let why = match held {
+            true => format!(
+                " The adversary made it {} late, so its receiver goes on without it.",
+                ms(late)
+            ),
+            false => String::new(),
+        };
+        return Some(story.describe(target)? + &why);
+    }
+    if target.decode() == Some(AgreementTarget::BeforeGst) {
+        return Some(format!(
+            "Before the global stabilization time, {}, messages may take any time. After it each takes at most {}. No process is told.",
+            ms(params.gst),
+            ms(params.latency)
+        ));
+    }
+    match target.decode() {
+        Some(TriangleTarget::Assumption(one)) => {
             let asked = matches!(one, Assumption::Safety | Assumption::Liveness);
             let state = match (one.holds(params), asked) {
                 (true, true) => "Asked for",
                 (true, false) => "Assumed",
                 _ => "Dropped",
             };
-            format!("{state}: {}", one.meaning())
-        }),
-        "s" => {
-            let spot = Spot(id.parse().ok()?);
+            Some(format!("{state}: {}", one.meaning()))
+        }
+        Some(TriangleTarget::Spot(spot)) => {
+            let spot = Spot(spot);
             let title = Witness::of(&spot.of(params)).claim().title;
             Some(format!("{}. {title}", spot.label()))
         }
-        "claim" => {
+        Some(TriangleTarget::Claim) => {
             let claim = Witness::of(params).claim();
             Some(format!("{}. {} ({})", claim.title, claim.sentence, claim.source))
         }
-        "gst" => Some(format!(
-            "Before the global stabilization time, {}, messages may take any time. After it each takes at most {}. No process is told.",
-            ms(params.gst),
-            ms(params.latency)
-        )),
         _ => story.describe(target),
     }
 }

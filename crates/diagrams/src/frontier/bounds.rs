@@ -2,6 +2,7 @@
 
 use super::diagram::least;
 use super::params::{Axis, Params};
+use super::target::FrontierTarget;
 use scene::{Hit, Lettering, Point, Rect, Scene, Style, Token};
 use std::ops::Range;
 
@@ -15,27 +16,27 @@ pub struct Ground<'a> {
     pub place: &'a dyn Fn(f64, f64) -> Point,
 }
 
-/// Why nothing can be somewhere: its id, and in words.
-type Reason = (&'static str, &'static str);
+/// Why nothing can be somewhere: its target, and in words.
+type Reason = (FrontierTarget, &'static str);
 
 const UNSURE: Reason = (
-    "unsure",
+    FrontierTarget::UncertaintyBound,
     "No linearizable store: delays that are not certain by u cost a read u/4 at least and a write u/2 (Attiya & Welch 1994)",
 );
 const LIGHT: Reason = (
-    "light",
+    FrontierTarget::LightBound,
     "No linearizable store on Earth: light in fibre takes as long between the farthest users",
 );
 const MESSAGE: Reason = (
-    "proved",
+    FrontierTarget::ProvedBound,
     "No linearizable store: reads and writes take together at least as long as a message between the farthest users (Lipton & Sandberg 1988); darker: as light in fibre",
 );
 const MEET: Reason = (
-    "proved",
+    FrontierTarget::ProvedBound,
     "No linearizable store: a read, or the election of who answers it, must meet every write, so that both together need more than all replicas (Gifford 1979; Howard, Malkhi & Spiegelman 2016)",
 );
 const LIARS: Reason = (
-    "proved",
+    FrontierTarget::ProvedBound,
     "No linearizable store: of n replicas f may lie only if n > 3f, whether copies are signed or not (Martin, Alvisi & Dahlin 2002)",
 );
 

@@ -6,6 +6,7 @@ use super::draw::Chart;
 use super::params::{Axis, Params};
 use super::plans;
 use super::store::Any;
+use super::target::FrontierTarget;
 use super::text_alternative;
 use crate::kit::cluster::{Clustered, Design, Known, Run, Stage};
 use crate::kit::geography::{self, Map, Side, Users, draw_views};
@@ -15,7 +16,7 @@ use figure::units::Units;
 use figure::{Action, Choice, Claim, Entry, Frame, Reading, Standing, TextAlternative, Verdict};
 use machine::Time;
 use params::Issue;
-use scene::Scene;
+use scene::{Scene, Target};
 
 /// That no other design is better.
 pub const FOUND: Claim = ("frontier", "on the frontier");
@@ -138,14 +139,19 @@ impl Clustered for Frontier {
         vec![("near", unbeaten && far && quick), ("move", unbeaten && moved), ("pass", passed)]
     }
 
-    fn describe(&self, params: &Params, _run: &Run<Self::Store>, target: &str) -> Option<String> {
+    fn describe(
+        &self,
+        params: &Params,
+        _run: &Run<Self::Store>,
+        target: &Target,
+    ) -> Option<String> {
         params.told.sites().describe(target)
     }
 
-    fn menu(&self, params: &Params, target: &str) -> Vec<Choice> {
+    fn menu(&self, params: &Params, target: &Target) -> Vec<Choice> {
         let sites = params.told.sites();
-        let Some(at) = target.strip_prefix("design:") else { return sites.menu(target) };
-        let found = at.parse().ok().and_then(|at: usize| self.designs.of(at));
+        let Some(FrontierTarget::Design(at)) = target.decode() else { return sites.menu(target) };
+        let found = self.designs.of(at);
         let make = |query| Choice::direct(Action::Set(query), "Make this your design");
         found.map(|one| make(one.plan.query(&sites.matrix))).into_iter().collect()
     }

@@ -3,6 +3,7 @@
 use super::bounds::{Ground, draw_label};
 use super::designs::Designs;
 use super::params::{Axis as By, Params};
+use super::target::FrontierTarget;
 use super::trials::Measured;
 use crate::kit::parts::signs::MIDDLE;
 use figure::{Sign, words};
@@ -110,7 +111,7 @@ impl Chart<'_> {
         };
         // Below all else that can be pointed at.
         let cloud = "A design that others beat";
-        scene.add_hit(Hit::pointer("designs", cloud, rect).sign("design"));
+        scene.add_hit(Hit::pointer(FrontierTarget::Designs, cloud, rect).sign("design"));
         let ranges = axes.each_ref().map(Axis::range);
         let proved = Ground { params: self.params, ranges, place: &at }.draw(scene);
         for one in self.designs.measured() {
@@ -127,7 +128,7 @@ impl Chart<'_> {
             let at = place(mine);
             own(scene, at);
             let label = format!("Your design: {}", self.in_words(mine));
-            let hit = Hit::new("yours", label, Rect::around(at, 9.0, 9.0));
+            let hit = Hit::new(FrontierTarget::Yours, label, Rect::around(at, 9.0, 9.0));
             scene.add_hit(hit.sign("yours"));
         }
     }
@@ -158,7 +159,7 @@ impl Chart<'_> {
                 scene.rect(label, 3.0, Style::fill(Token::Surface).alpha(190));
                 scene.text_middle(label.center(), *name, lettering);
             }
-            let target = format!("design:{}", self.designs.number(one));
+            let target = FrontierTarget::Design(self.designs.number(one));
             let words = format!("A design {name}: {}", self.in_words(one));
             scene.add_hit(Hit::new(target, words, Rect::around(*at, size, size)).sign("named"));
         }
@@ -177,7 +178,7 @@ impl Chart<'_> {
             let give = f64::from(one.values[self.params.set.y as usize].1);
             Sample {
                 label: self.in_words(one),
-                target: format!("design:{}", self.designs.number(one)),
+                target: FrontierTarget::Design(self.designs.number(one)).into(),
                 band: Some(((y - give).max(LEAST), y + give)),
                 ..Sample::at(x, y)
             }

@@ -5,6 +5,7 @@ use super::compose::{Composed, Graph};
 use super::draw::glyph;
 use super::edit::TOOLS;
 use super::lattice::Axis;
+use super::target::{Call, ChainTarget};
 use crate::kit::cluster::Run;
 use crate::kit::parts::words;
 use machine::NodeId;
@@ -51,7 +52,7 @@ impl Canvas<'_> {
             let place = Rect::around(Point::new(x, area.bottom() - 20.0), step / 2.0 - 1.5, 12.0);
             scene.rect(place, 12.0, TOOL);
             scene.text_middle(place.center(), *text, Lettering::new(11.0).middle());
-            let hit = Hit::new(format!("tool:{index}"), format!("{does} a service"), place);
+            let hit = Hit::new(ChainTarget::Tool(index as u8), format!("{does} a service"), place);
             scene.add_hit(hit.sign("tool"));
             places.push(place);
         }
@@ -142,7 +143,7 @@ impl Canvas<'_> {
             if stripped { (Token::Red, "stripped") } else { (Token::Cyan, "capsule") };
         let busy = self.carried(caller, callee).is_some();
         capsule(scene, middle, token, busy);
-        let target = format!("capsule:{}", caller.map_or(0, |at| at + 1) << 4 | callee);
+        let target = ChainTarget::Capsule(Call { caller, callee });
         let label = format!("Capsule to {}", self.graph.name(callee));
         scene.add_hit(Hit::new(target, label, Rect::around(middle, 12.0, 12.0)).sign(sign));
     }
@@ -188,7 +189,7 @@ impl Canvas<'_> {
         let (name, settings) = (self.graph.name(at), self.settings(at));
         scene.rect(card, 5.0, CARD);
         let label = format!("{} {settings}", words::capital(&name));
-        scene.add_hit(Hit::new(format!("part:{at}"), label, card).sign("part"));
+        scene.add_hit(Hit::new(ChainTarget::Service(at), label, card).sign("part"));
         let lines = ((card.h / LINE) as usize).clamp(1, 4);
         let line = |index: usize| {
             card.center().offset(0.0, LINE * (index as f32 + 0.5 - lines as f32 / 2.0))

@@ -7,14 +7,17 @@ use super::edit::{TOOLS, Tool};
 use super::judge::{Findings, Refuted};
 use super::lattice::{Axis, CAUSAL};
 use super::params::{Params, chain};
+use super::target::{Call, ChainTarget};
 use super::{ENTRY, draw};
 use crate::kit::cluster::{Asked, CONVERGED, Clustered, Contradiction, Design, Known, Run, Stage};
-use figure::{Action, Choice, Claim, Entry, Frame, Reading, Standing, TextAlternative, Verdict};
+use figure::{
+    Action, Choice, Claim, Entry, Frame, Reading, RunTarget, Standing, TextAlternative, Verdict,
+};
 use machine::{Ratio, Time};
 use params::Issue;
 use protocols::store::client::Op;
 use protocols::store::services::{Flag, Role, Services};
-use scene::{Point, Rect, Scene};
+use scene::{Point, Rect, Scene, Target};
 use std::cell::OnceCell;
 
 /// That the run kept the meet of the services' vectors.
@@ -46,12 +49,6 @@ pub fn answered(known: &Known<'_>) -> (u64, u64) {
     ended.fold((0, 0), |(part, all), asked| {
         (part + u64::from(asked.answered_by(known.now)), all + 1)
     })
-}
-
-/// The kind and the number of a target.
-fn parsed(target: &str) -> Option<(&str, u8)> {
-    let (kind, number) = target.split_once(':')?;
-    Some((kind, number.parse::<u32>().ok()?.try_into().ok()?))
 }
 
 /// Whether a client has read a register after writing it.
@@ -154,15 +151,14 @@ impl Clustered for Guarantees {
         self.places = draw::draw(self, stage, frame, into);
     }
 
-    fn describe(&self, params: &Params, run: &Run<Services>, target: &str) -> Option<String> {
-        let ((graph, composed), (kind, number)) = (self.computed(params), parsed(target)?);
-        // A capsule has its caller, counted from 1, in the upper four bits.
-        let (caller, at) = (number >> 4, number & 15);
-        let back = composed.get(usize::from(at)).filter(|_| caller <= at)?;
-        match kind {
-            "part" => Some(graph.service_words(at)),
-            "capsule" => {
-                let caller = caller.checked_sub(1);
+    fn describe(&self, params: &Params, run: &Run<Services>, target: &Target) -> Option<String> {
+        let (graph, composed) = self.computed(params);
+        match target.decode()? {
+            ChainTarget::Service(at) => {
+                (usize::from(at) < composed.len()).then(|| graph.service_words(at))
+            }
+            ChainTarget::Capsule(Call { caller, callee: at }) => {
+                let back = composed.get(usize::from(at)).filter(|_| caller < Some(at))?;
                 let now = Canvas { graph, composed, run }.carried(caller, at);
                 let now =
                     now.map(|capsule| graph.carried_words(Self::design(params).names(), capsule));
@@ -172,18 +168,20 @@ impl Clustered for Guarantees {
         }
     }
 
-    fn related(&self, known: &Known<'_>, target: &str) -> Vec<String> {
-        let Some(("row", axis @ 0..7)) = parsed(target) else { return Vec::new() };
+    fn related(&self, known: &Known<'_>, target: &Target) -> Vec<Target> {
+        let Some(ChainTarget::Row(axis @ 0..7)) = target.decode() else { return Vec::new() };
         let found = self.below(Axis::ALL[usize::from(axis)], known.now);
-        found.map_or_else(Vec::new, |found| found.ops.iter().map(|op| format!("o:{op}")).collect())
+        found.map_or_else(Vec::new, |found| {
+            found.ops.iter().map(|op| RunTarget::Operation(*op as usize).into()).collect()
+        })
     }
 
-    fn menu(&self, params: &Params, target: &str) -> Vec<Choice> {
+    fn menu(&self, params: &Params, target: &Target) -> Vec<Choice> {
         let graph = &self.computed(params).0;
-        let choices = match parsed(target) {
-            Some(("part", at)) => graph.service_menu(at),
-            Some(("tool", tool)) => graph.tool_menu(tool),
-            Some(("badge", axis)) => self.counterexample(params, axis),
+        let choices = match target.decode() {
+            Some(ChainTarget::Service(at)) => graph.service_menu(at),
+            Some(ChainTarget::Tool(tool)) => graph.tool_menu(tool),
+            Some(ChainTarget::Badge(axis)) => self.counterexample(params, axis),
             _ => None,
         };
         choices.unwrap_or_default()

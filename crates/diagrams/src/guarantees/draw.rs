@@ -4,6 +4,7 @@ use super::canvas::{self, Canvas};
 use super::compose::Composed;
 use super::diagram::{Guarantees, answered};
 use super::lattice::{Axis, within};
+use super::target::ChainTarget;
 use crate::kit::cluster::{Known, Stage};
 use crate::kit::parts::signs::{MIDDLE, kept};
 use figure::{Frame, SAMPLE, Sign, words};
@@ -171,7 +172,7 @@ fn table(own: &Guarantees, whole: &Composed, known: &Known<'_>, area: Rect, scen
         let (found, had) = (own.below(axis, known.now), measured(own, whole, known, axis));
         let (sign, fate) = glyph(scene, at(2).offset(-10.0, 0.0), whole, axis);
         let label = format!("{fate}; this run: {}", found.map_or(&had, |found| &found.why));
-        scene.add_hit(Hit::pointer(format!("row:{index}"), label, row).sign(sign));
+        scene.add_hit(Hit::pointer(ChainTarget::Row(index as u8), label, row).sign(sign));
         scene.text_middle(at(0), axis.name(), plain.bold());
         scene.text_middle(at(1), axis.text(whole.ceiling[axis]), plain);
         scene.text_middle(at(2), axis.text(whole.vector[axis]), plain);
@@ -184,7 +185,7 @@ fn table(own: &Guarantees, whole: &Composed, known: &Known<'_>, area: Rect, scen
             // One stop of the keyboard for each example.
             let repeated = whole.examples[..index].contains(&whole.examples[index]);
             let hit = if repeated { Hit::pointer } else { Hit::new };
-            scene.add_hit(hit(format!("badge:{index}"), label, place).sign("below"));
+            scene.add_hit(hit(ChainTarget::Badge(index as u8), label, place).sign("below"));
         }
     }
 }

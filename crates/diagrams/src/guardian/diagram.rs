@@ -5,6 +5,7 @@ use super::chain;
 use super::draw::Picture;
 use super::hunt::{self, Hunt};
 use super::params::{Guard, Params};
+use super::target::GuardianTarget;
 use super::twin::Twin;
 use crate::kit::cluster::groups::{Clients, Pace, Partition};
 use crate::kit::cluster::{CONVERGED, Clustered, Design, Known, Run, Stage, Travel};
@@ -22,7 +23,7 @@ use protocols::store::lazy::{self, Lazy};
 use protocols::store::lock::Lock;
 use protocols::store::raft::{Mechanism, Raft};
 use protocols::store::register::{Abd, WriteBack};
-use scene::Scene;
+use scene::{Scene, Target};
 use sim::{Clock, Input};
 
 /// What the mechanisms belong to.
@@ -270,13 +271,18 @@ impl Clustered for Guardian {
         Picture { stage, twin, now: self.now }.draw(frame, into);
     }
 
-    fn describe(&self, _params: &Params, _run: &Run<Self::Store>, target: &str) -> Option<String> {
+    fn describe(
+        &self,
+        _params: &Params,
+        _run: &Run<Self::Store>,
+        target: &Target,
+    ) -> Option<String> {
         self.twin.as_ref()?.describe(target)
     }
 
-    fn moments(&self, target: &str) -> Vec<Moment> {
+    fn moments(&self, target: &Target) -> Vec<Moment> {
         let step = self.twin.as_ref().and_then(|twin| twin.blame.step());
-        step.filter(|_| target == "stopped")
+        step.filter(|_| target.decode() == Some(GuardianTarget::Stopped))
             .map_or_else(Vec::new, |step| vec![(step.0, "Go to this step")])
     }
 
@@ -331,7 +337,7 @@ impl Clustered for Guardian {
         ]
     }
 
-    fn menu(&self, params: &Params, target: &str) -> Vec<Choice> {
+    fn menu(&self, params: &Params, target: &Target) -> Vec<Choice> {
         if !target.is_empty() {
             return Vec::new();
         }

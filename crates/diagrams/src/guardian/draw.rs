@@ -3,6 +3,7 @@
 use super::chain::{self, Chain};
 use super::diagram::{Guardian, at_stake};
 use super::params::Guard;
+use super::target::GuardianTarget;
 use super::twin::Twin;
 use crate::kit::cluster::Stage;
 use crate::kit::parts::signs::{MIDDLE, arrow, kept};
@@ -98,7 +99,7 @@ impl Picture<'_> {
             at.y += 15.0;
         }
         let rect = Rect::new(area.x + 12.0, area.y - 5.0, area.w - 24.0, area.h);
-        scene.add_hit(Hit::new("stopped", words, rect).sign("stopped"));
+        scene.add_hit(Hit::new(GuardianTarget::Stopped, words, rect).sign("stopped"));
     }
 
     fn draw_view(&mut self, view: usize, area: Rect, zoom: f32, scene: &mut Scene) {
@@ -145,7 +146,7 @@ fn say(scene: &mut Scene, area: Rect, on: bool, verdict: &Verdict) {
         kept(scene, mark, verdict.standing == Standing::Holds);
     }
     let rect = Rect::new(mark.x - 8.0, at.y - 9.0, at.x - mark.x + 8.0, 18.0);
-    let target = if on { "said:with" } else { "said:without" };
+    let target = if on { GuardianTarget::VerdictWith } else { GuardianTarget::VerdictWithout };
     scene.add_hit(Hit::pointer(target, verdict.why.clone(), rect));
     scene.text_middle(at, text, lettering.end());
 }
@@ -175,7 +176,7 @@ fn draw_chain(chain: &Chain, gone: bool, area: Rect, scene: &mut Scene) {
         let is_gone = gone && name == "MECHANISM";
         plate(scene, rect, is_gone);
         let sign = if is_gone { "link-gone" } else { "link-kept" };
-        scene.add_hit(Hit::pointer(format!("chain:{at}"), words, rect).sign(sign));
+        scene.add_hit(Hit::pointer(GuardianTarget::Chain(at), words, rect).sign(sign));
         let title = if is_gone { "LEFT OUT" } else { name };
         let small = Lettering::new(11.0).bold();
         scene.text(Point::new(rect.x + 9.0, rect.y + first), title, small.muted());

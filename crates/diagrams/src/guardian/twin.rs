@@ -3,14 +3,12 @@
 use super::blame::Blame;
 use super::diagram::{Store, at_stake, design};
 use super::params::Params;
+use super::target::GuardianTarget;
 use crate::kit::cluster::{Run, Watch};
 use figure::run::Run as _;
 use machine::Time;
-use scene::{Rect, Scene};
+use scene::{Rect, Scene, Target};
 use sim::Input;
-
-/// What its targets begin with, so that they are told from those of the run shown.
-const PREFIX: &str = "twin:";
 
 /// The other run.
 pub struct Twin {
@@ -60,12 +58,13 @@ impl Twin {
         let before = scene.hits.len();
         self.watch.draw_view(&self.run, view, scene);
         for hit in &mut scene.hits[before..] {
-            hit.target.insert_str(0, PREFIX);
+            hit.target = GuardianTarget::Twin(std::mem::take(&mut hit.target)).into();
         }
     }
 
     /// What a target in its picture is.
-    pub fn describe(&self, target: &str) -> Option<String> {
-        self.watch.describe(&self.run, target.strip_prefix(PREFIX)?)
+    pub fn describe(&self, target: &Target) -> Option<String> {
+        let GuardianTarget::Twin(inner) = target.decode()? else { return None };
+        self.watch.describe(&self.run, &inner)
     }
 }

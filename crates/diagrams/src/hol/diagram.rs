@@ -15,7 +15,7 @@ use figure::fingerprint::Fingerprint;
 use figure::run::Run as _;
 use figure::{Action, Choice, Entry, FeedLine, Frame, Mark, Reading, TextAlternative, Verdict};
 use machine::Time;
-use scene::Scene;
+use scene::{Scene, Target};
 use sim::{Input, Intervention, MsgId, Names};
 
 /// What is kept beside the run.
@@ -110,19 +110,19 @@ impl Diagram for Hol {
         lanes.flat_map(|(lane, name)| words::steps(&at.run.load, lane, name, between)).collect()
     }
 
-    fn describe(&self, at: At<'_, Self>, target: &str) -> Option<String> {
+    fn describe(&self, at: At<'_, Self>, target: &Target) -> Option<String> {
         self.pointable(at).target(target)?.describe()
     }
 
-    fn related(&self, at: At<'_, Self>, target: &str) -> Vec<String> {
+    fn related(&self, at: At<'_, Self>, target: &Target) -> Vec<Target> {
         self.pointable(at).target(target).map(|target| target.related()).unwrap_or_default()
     }
 
-    fn moments(&self, at: At<'_, Self>, target: &str) -> Vec<Moment> {
+    fn moments(&self, at: At<'_, Self>, target: &Target) -> Vec<Moment> {
         self.pointable(at).target(target).map_or_else(Vec::new, |target| target.moments())
     }
 
-    fn menu(&self, at: At<'_, Self>, target: &str) -> Vec<Choice> {
+    fn menu(&self, at: At<'_, Self>, target: &Target) -> Vec<Choice> {
         let pointed = self.pointable(at).target(target).and_then(|target| target.packet());
         if pointed.is_none() && !target.is_empty() {
             return Vec::new();

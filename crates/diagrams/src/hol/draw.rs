@@ -2,7 +2,8 @@
 
 use super::measure::Measured;
 use super::run::Lane;
-use figure::Frame;
+use super::target::HolTarget;
+use figure::{Frame, RunTarget};
 use machine::Time;
 use protocols::transport::Transport;
 use scene::layout::Lanes;
@@ -50,14 +51,23 @@ const HITS: usize = 100;
 /// The playhead.
 pub const PLAYHEAD: Style = Style::stroke(Token::Ink, 1.5).dashed();
 /// The parts of a lane, from the sender down.
-const PARTS: [(&str, &str); 4] = [
-    ("sender", "The sender: each box is a packet, when it is sent, in the colours of its streams"),
-    ("wire", "The wire: each line is a packet on its way down to the receiver"),
+const PARTS: [(HolTarget, &str, &str); 4] = [
     (
+        HolTarget::Sender,
+        "sender",
+        "The sender: each box is a packet, when it is sent, in the colours of its streams",
+    ),
+    (HolTarget::Wire, "wire", "The wire: each line is a packet on its way down to the receiver"),
+    (
+        HolTarget::Buffer,
         "buffer",
         "The receiver's buffer, a row a stream: what is missing, and what arrived and waits",
     ),
-    ("application", "The application, a row a stream: what it is given, when"),
+    (
+        HolTarget::Application,
+        "application",
+        "The application, a row a stream: what it is given, when",
+    ),
 ];
 
 /// Some of many things, from which to point at them.
@@ -134,11 +144,13 @@ impl Picture<'_> {
         let shown = seen.filter(|(_, sending)| sending.ended.as_us() >= window.from_us).collect();
         let plot = Plot { picture: self, index, lane, window, row, shown };
         plot.heading(area, scene);
-        for ((name, about), part) in PARTS.into_iter().zip([sender, wire, buffer, application]) {
+        for ((target, name, about), part) in
+            PARTS.into_iter().zip([sender, wire, buffer, application])
+        {
             let at = Point::new(area.x + 14.0, part.center().y.min(part.y + streams * row / 2.0));
             let at = if name == "wire" { Point { y: part.center().y, ..at } } else { at };
             scene.text_middle(at, name, Lettering::new(11.0).muted());
-            scene.add_hit(Hit::pointer(name, about, Rect::new(at.x, at.y - 7.0, 56.0, 14.0)));
+            scene.add_hit(Hit::pointer(target, about, Rect::new(at.x, at.y - 7.0, 56.0, 14.0)));
         }
         for part in [buffer, application] {
             plot.rows(part, scene);
@@ -157,7 +169,8 @@ impl Picture<'_> {
     /// Where the playhead can be pointed at.
     fn playhead(&self, (from, to): (Point, Point), scene: &mut Scene) {
         let label = format!("The playhead, at {} s", self.now);
-        let hit = Hit::pointer("now", label, Rect::around(from.lerp(to, 0.5), 4.0, 10.0));
+        let hit =
+            Hit::pointer(RunTarget::Playhead, label, Rect::around(from.lerp(to, 0.5), 4.0, 10.0));
         scene.add_hit(hit.along(from, to).sign("playhead"));
     }
 }

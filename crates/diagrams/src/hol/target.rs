@@ -1,9 +1,6 @@
 //! What can be pointed at, what it is in full, and what belongs to it.
-//!
-//! A target is a kind, a transport and a number: `p:TCP:20`. The number is of a packet (`p`) its place
-//! in the order of sending, of a stream (`s`) its own, and of what is missing (`m`), waits (`w`) or was
-//! handed over (`d`) a frame's, the first of those that are one mark.
 
+use self::HolTarget::{Delivered, Missing, Packet, Stream, Waiting};
 use super::bars::{Bar, bars};
 use super::measure::{Measured, awaited};
 use super::report::TRANSPORTS;
@@ -14,17 +11,63 @@ use figure::diagram::{Moment, went};
 use machine::Time;
 use protocols::transport::Transport;
 use scene::number::duration;
+use scene::target::Field;
+use scene::{Target, targets};
 use sim::Loss;
 
-/// The code of a target.
-pub fn code(kind: char, lane: usize, number: u32) -> String {
-    format!("{kind}:{}:{number}", TRANSPORTS[lane])
+targets! {
+    /// The parts of the picture that only this diagram has.
+    #[derive(Copy)]
+    pub enum HolTarget {
+        /// A packet, by its index in the order of sending.
+        Packet(LaneId, u32) = "p",
+        /// A stream, by index.
+        Stream(LaneId, u32) = "s",
+        /// A bar of missing data, by its first frame.
+        Missing(LaneId, u32) = "m",
+        /// A bar of data that waits in the buffer, by its first frame.
+        Waiting(LaneId, u32) = "w",
+        /// A mark of delivered data, by its first frame.
+        Delivered(LaneId, u32) = "d",
+        /// The end of the curve of delivered bytes.
+        Curve(LaneId) = "c",
+        /// The label of the sender's row.
+        Sender = "sender",
+        /// The label of the wire.
+        Wire = "wire",
+        /// The label of the receiver's buffer.
+        Buffer = "buffer",
+        /// The label of the application's rows.
+        Application = "application",
+    }
 }
 
-/// A target.
+/// An index into [`TRANSPORTS`], written as the name of the transport: `TCP` or `QUIC`.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct LaneId(pub usize);
+
+impl Field<'_> for LaneId {
+    fn write(&self, out: &mut String) {
+        out.push_str(TRANSPORTS[self.0]);
+    }
+
+    fn read(text: &str) -> Option<Self> {
+        TRANSPORTS.iter().position(|name| *name == text).map(Self)
+    }
+}
+
+/// A variant of [`HolTarget`] that takes a transport and a number.
+pub type Numbered = fn(LaneId, u32) -> HolTarget;
+
+/// Builds the target of a numbered part of a transport's lane.
+pub fn code(kind: Numbered, lane: usize, number: u32) -> Target {
+    kind(LaneId(lane), number).into()
+}
+
+/// A target that exists in the run, with the data that describes it.
 #[derive(Clone, Copy)]
-pub struct Target<'a> {
-    kind: char,
+pub struct Resolved<'a> {
+    kind: HolTarget,
     lane: usize,
     number: u32,
     known: Known<'a>,
@@ -44,40 +87,38 @@ pub struct Known<'a> {
 }
 
 impl<'a> Known<'a> {
-    /// The target of a code, if there is one.
-    pub fn target(self, code: &str) -> Option<Target<'a>> {
-        let mut parts = code.split(':');
-        let kind = parts.next()?.chars().next()?;
-        let name = parts.next()?;
-        let lane = TRANSPORTS.iter().position(|transport| *transport == name)?;
-        let number = parts.next()?.parse().ok()?;
-        let count = match kind {
-            'p' => self.lanes[lane].sendings.len() as u32,
-            's' => self.load.streams,
-            'm' | 'w' | 'd' => self.load.all_frames(),
-            _ => 0,
+    /// Looks up a packet, stream or frame in the run.
+    pub fn target(self, target: &Target) -> Option<Resolved<'a>> {
+        let kind = target.decode()?;
+        let (LaneId(lane), number, count) = match kind {
+            Packet(lane, number) => (lane, number, self.lanes[lane.0].sendings.len() as u32),
+            Stream(lane, number) => (lane, number, self.load.streams),
+            Missing(lane, number) | Waiting(lane, number) | Delivered(lane, number) => {
+                (lane, number, self.load.all_frames())
+            }
+            _ => return None,
         };
-        (number < count).then_some(Target { kind, lane, number, known: self })
+        (number < count).then_some(Resolved { kind, lane, number, known: self })
     }
 }
 
-impl<'a> Target<'a> {
+impl<'a> Resolved<'a> {
     fn lane(&self) -> &'a Lane {
         &self.known.lanes[self.lane]
     }
 
     /// The packet that it is, if it is one.
     pub fn packet(&self) -> Option<&'a Sending> {
-        self.lane().sendings.get(self.number as usize).filter(|_| self.kind == 'p')
+        self.lane().sendings.get(self.number as usize).filter(|_| matches!(self.kind, Packet(..)))
     }
 
     /// What it is, in full.
     pub fn describe(&self) -> Option<String> {
         let name = TRANSPORTS[self.lane];
         match self.kind {
-            'p' => Some(self.describe_packet(name)),
-            's' => Some(self.describe_stream(name)),
-            'd' => self.describe_delivered(name),
+            Packet(..) => Some(self.describe_packet(name)),
+            Stream(..) => Some(self.describe_stream(name)),
+            Delivered(..) => self.describe_delivered(name),
             _ => self.describe_bar(name),
         }
     }
@@ -86,9 +127,9 @@ impl<'a> Target<'a> {
     pub fn moments(&self) -> Vec<Moment> {
         let go = |at: Time| vec![(at, "Go there")];
         match self.kind {
-            'p' => self.packet().map_or_else(Vec::new, |it| went((it.sent, it.ended))),
-            'd' => self.lane().delivered[self.number as usize].map_or_else(Vec::new, go),
-            's' => Vec::new(),
+            Packet(..) => self.packet().map_or_else(Vec::new, |it| went((it.sent, it.ended))),
+            Delivered(..) => self.lane().delivered[self.number as usize].map_or_else(Vec::new, go),
+            Stream(..) => Vec::new(),
             _ => self.bar().map_or_else(Vec::new, |bar| go(bar.from)),
         }
     }
@@ -159,7 +200,7 @@ impl<'a> Target<'a> {
         let long = duration((to - from).as_us());
         let still = if to == self.known.now { " so far" } else { "" };
         let frame_number = frame + 1;
-        Some(if self.kind == 'm' {
+        Some(if matches!(self.kind, Missing(..)) {
             format!(
                 "Stream {stream} over {name}: frame {frame_number} was due at {from} s and is missing for {long}{still}."
             )
@@ -175,30 +216,30 @@ impl<'a> Target<'a> {
     fn bar(&self) -> Option<Bar> {
         let (load, lane, now) = (self.known.load, self.lane(), self.known.now);
         let both = bars(load, lane, load.stream(self.number), (Time::ZERO, now));
-        let (index, waits) = (self.number as usize, self.kind == 'w');
+        let (index, waits) = (self.number as usize, matches!(self.kind, Waiting(..)));
         let at = if waits { lane.arrived[index] } else { lane.due[index] }?;
         both[usize::from(waits)].iter().find(|bar| (bar.from..bar.to).contains(&at)).copied()
     }
 
     /// The targets that belong to it.
-    pub fn related(&self) -> Vec<String> {
+    pub fn related(&self) -> Vec<Target> {
         match self.kind {
-            'p' => self.of_packet(),
-            's' => vec![code('s', 1 - self.lane, self.number)],
-            'd' => self.packets_of(self.number..self.number + 1),
+            Packet(..) => self.of_packet(),
+            Stream(..) => vec![code(Stream, 1 - self.lane, self.number)],
+            Delivered(..) => self.packets_of(self.number..self.number + 1),
             _ => self.of_bar(),
         }
     }
 
     /// The same packet over the other transport; where it was sent again; what waited for it.
-    fn of_packet(&self) -> Vec<String> {
+    fn of_packet(&self) -> Vec<Target> {
         let (lanes, index) = (self.known.lanes, self.number as usize);
         let sending = &self.lane().sendings[index];
         let mut out = Vec::new();
         if let Some(number) = sending.number {
             let other = lanes[1 - self.lane].sendings.iter();
             let other = (0..).zip(other).find(|(_, other)| other.number == Some(number));
-            out.extend(other.map(|(place, _)| code('p', 1 - self.lane, place)));
+            out.extend(other.map(|(place, _)| code(Packet, 1 - self.lane, place)));
         }
         out.extend(self.packets_of_bytes(sending));
         if sending.lost.is_some() || sending.again {
@@ -209,30 +250,31 @@ impl<'a> Target<'a> {
         out
     }
 
-    fn packets_of_bytes(&self, sending: &Sending) -> impl Iterator<Item = String> {
+    fn packets_of_bytes(&self, sending: &Sending) -> impl Iterator<Item = Target> {
         let places = (0..).zip(&self.lane().sendings).filter(|(_, other)| shares(other, sending));
-        places.map(|(place, _)| code('p', self.lane, place))
+        places.map(|(place, _)| code(Packet, self.lane, place))
     }
 
     /// The packets that carried some bytes of these frames.
-    fn packets_of(&self, frames: std::ops::Range<u32>) -> Vec<String> {
+    fn packets_of(&self, frames: std::ops::Range<u32>) -> Vec<Target> {
         let load = self.known.load;
         let carries = |sending: &Sending| sending.frames(load).any(|frame| frames.contains(&frame));
         let places = (0..).zip(&self.lane().sendings).filter(|(_, sending)| carries(sending));
-        places.map(|(place, _)| code('p', self.lane, place)).collect()
+        places.map(|(place, _)| code(Packet, self.lane, place)).collect()
     }
 
     /// All bars of the time that a frame was missing in.
-    fn held_by(&self, frame: u32) -> Vec<String> {
+    fn held_by(&self, frame: u32) -> Vec<Target> {
         let (lane, now, load) = (self.lane(), self.known.now, self.known.load);
         let Some(due) = lane.due[frame as usize] else { return Vec::new() };
         let until = lane.arrived[frame as usize].unwrap_or(now).min(now);
         let mut out = Vec::new();
         for stream in 0..load.streams {
             let both = bars(load, lane, stream, (due, now));
-            for (kind, bars) in ['m', 'w'].into_iter().zip(both) {
+            for (waits, bars) in [false, true].into_iter().zip(both) {
+                let kind = if waits { Waiting } else { Missing };
                 let meets = bars.iter().filter(|bar| bar.from < until && bar.to > due);
-                let own = meets.filter(|bar| kind == 'w' || bar.frame == frame);
+                let own = meets.filter(|bar| waits || bar.frame == frame);
                 out.extend(own.map(|bar| code(kind, self.lane, bar.frame)));
             }
         }
@@ -240,8 +282,8 @@ impl<'a> Target<'a> {
     }
 
     /// The packets of the frame that is missing, or of the one that the stream waits for.
-    fn of_bar(&self) -> Vec<String> {
-        if self.kind == 'm' {
+    fn of_bar(&self) -> Vec<Target> {
+        if matches!(self.kind, Missing(..)) {
             return self.packets_of(self.number..self.number + 1);
         }
         let Some(bar) = self.bar() else { return Vec::new() };
@@ -249,7 +291,7 @@ impl<'a> Target<'a> {
         let packet = awaited(self.known.load, self.known.lanes, awaits, bar.from);
         let is_it = |sending: &Sending| number(sending) == packet;
         let places = (0..).zip(&self.lane().sendings).filter(|(_, sending)| is_it(sending));
-        places.map(|(place, _)| code('p', self.lane, place)).collect()
+        places.map(|(place, _)| code(Packet, self.lane, place)).collect()
     }
 }
 

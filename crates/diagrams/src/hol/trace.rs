@@ -3,12 +3,13 @@
 use super::both::{Both, dropped};
 use super::report::{TRANSPORTS, VERDICTS};
 use super::run::{Lossy, setups};
-use super::target::code;
+use super::target::{HolTarget, Numbered, code};
 use super::words;
 use figure::run::Run;
-use figure::{Carried, TraceEvent, TraceKind};
+use figure::{Carried, RunTarget, TraceEvent, TraceKind};
 use machine::{Machine, NodeId, Time};
 use protocols::transport::Note;
+use scene::Target;
 use sim::{Flight, Happening, Observer, Setup, World};
 
 /// Hands out every event in order of time. The runs are made again: no lane keeps acknowledgements and timers.
@@ -66,17 +67,18 @@ impl Tracer<'_> {
     }
 
     /// A frame goes missing after its first sending, and begins to wait with its arrival.
-    fn targets(&self, kind: TraceKind, place: usize) -> Vec<String> {
+    fn targets(&self, kind: TraceKind, place: usize) -> Vec<Target> {
         let sending = &self.both.lanes[self.lane].sendings[place];
-        let bars =
-            |kind| sending.frames(&self.both.load).map(move |frame| code(kind, self.lane, frame));
+        let bars = |kind: Numbered| {
+            sending.frames(&self.both.load).map(move |frame| code(kind, self.lane, frame))
+        };
         if kind == TraceKind::Sent {
-            [code('p', self.lane, place as u32)]
+            [code(HolTarget::Packet, self.lane, place as u32)]
                 .into_iter()
-                .chain(bars('m').filter(|_| !sending.again))
+                .chain(bars(HolTarget::Missing).filter(|_| !sending.again))
                 .collect()
         } else {
-            bars('w').collect()
+            bars(HolTarget::Waiting).collect()
         }
     }
 }
@@ -99,13 +101,18 @@ impl<M: Machine<Note = Note>> Observer<M> for Tracer<'_> {
                 let (name, stream) = (self.name(*node), self.both.load.stream(*frame));
                 let text =
                     format!("server {name} delivers frame {} of stream {}", frame + 1, stream + 1);
-                let targets = vec![code('d', self.lane, *frame), code('s', self.lane, stream)];
+                let targets = vec![
+                    code(HolTarget::Delivered, self.lane, *frame),
+                    code(HolTarget::Stream, self.lane, stream),
+                ];
                 TraceEvent { targets, ..self.local(at, TraceKind::Server, *node, text) }
             }
             _ => return,
         };
         if event.process == Some(self.name(protocols::transport::RECEIVER)) {
-            event.targets.extend(VERDICTS[self.lane].map(|id| format!("verdict:{id}")));
+            event
+                .targets
+                .extend(VERDICTS[self.lane].map(|id| Target::from(RunTarget::Verdict(id))));
         }
         self.events.push(event);
     }

@@ -2,6 +2,7 @@
 //! each operation, and a thread through those that contradict each other.
 
 use crate::kit::lanes::HAIR;
+use crate::kit::target::HistoryTarget;
 use scene::layout::Lanes;
 use scene::{Font, Hit, Lettering, Point, Rect, Scene, Shape, Style, Token, metrics};
 
@@ -114,7 +115,8 @@ pub fn draw_thread(scene: &mut Scene, rects: &[Rect]) {
         let middle = from.lerp(to, 0.5);
         if from.x.min(to.x) >= 0.0 && from.x.max(to.x) <= scene.width {
             let label = "In every order one comes after the other, and together they contradict.";
-            let hit = Hit::pointer("why", label, Rect::around(middle, 4.0, 4.0));
+            let hit =
+                Hit::pointer(HistoryTarget::Explanation, label, Rect::around(middle, 4.0, 4.0));
             scene.add_hit(hit.along(from, to).sign("thread"));
         }
     }

@@ -1,5 +1,6 @@
 //! Space-time lanes, for every diagram that has processes: messages as slanted lines.
 
+use figure::RunTarget;
 use machine::{NodeId, Time};
 use scene::layout::Lanes;
 use scene::{Hit, Lettering, Point, Rect, Scene, Shape, Style, Token};
@@ -174,7 +175,7 @@ impl SpaceTime {
             one.from
         };
         let place = Rect::around(from.lerp(one.to, 0.5), 3.0, 3.0);
-        let hit = Hit::pointer(format!("m:{}", way.id), "message", place).sign(sign);
+        let hit = Hit::pointer(RunTarget::Message(way.id), "message", place).sign(sign);
         scene.add_hit(hit.along(from, one.to));
     }
 
@@ -194,7 +195,8 @@ pub fn playhead(scene: &mut Scene, lanes: &Lanes, now: Time) {
         let (rect, x) = (lanes.rect, lanes.x(now.as_us()));
         let (top, bottom) = (Point::new(x, rect.y), Point::new(x, rect.bottom()));
         scene.line(top, bottom, PLAYHEAD);
-        let hit = Hit::pointer("now", "the moment shown", Rect::around(top, 3.0, 3.0));
+        let hit =
+            Hit::pointer(RunTarget::Playhead, "the moment shown", Rect::around(top, 3.0, 3.0));
         scene.add_hit(hit.along(top, bottom).sign("playhead"));
     }
 }

@@ -4,6 +4,7 @@ use super::ENTRY;
 use super::costs::{self, Costs, Way};
 use super::draw::Chart;
 use super::params::{Acknowledge, Params, Promise, Settings};
+use super::target::LatencyTarget;
 use super::text_alternative;
 use crate::kit::cluster::{Clustered, Design, Known, Run, Stage};
 use crate::kit::geography::{self, Map, Side, Sites, Spread, Users, draw_views};
@@ -19,7 +20,7 @@ use protocols::store::any::Either::{self, Left, Right};
 use protocols::store::client::Op;
 use protocols::store::levels::{Acknowledged, Level, Levels};
 use protocols::store::register::Abd;
-use scene::Scene;
+use scene::{Scene, Target};
 
 /// The diagram.
 #[derive(Default)]
@@ -211,12 +212,17 @@ impl Clustered for Latency {
         ]
     }
 
-    fn describe(&self, params: &Params, _run: &Run<Self::Store>, target: &str) -> Option<String> {
+    fn describe(
+        &self,
+        params: &Params,
+        _run: &Run<Self::Store>,
+        target: &Target,
+    ) -> Option<String> {
         params.told.sites().describe(target)
     }
 
-    fn menu(&self, params: &Params, target: &str) -> Vec<Choice> {
-        if let Some(id) = target.strip_prefix("way:") {
+    fn menu(&self, params: &Params, target: &Target) -> Vec<Choice> {
+        if let Some(LatencyTarget::Way(id)) = target.decode() {
             let run = |query| Choice::direct(Action::Set(query), "Run the store like this");
             let way = Way::all().find(|way| way.id() == id);
             return way.and_then(|way| way.query(&params.set)).map(run).into_iter().collect();

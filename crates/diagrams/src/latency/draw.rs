@@ -2,6 +2,7 @@
 
 use super::costs::{Cost, Costs, Way};
 use super::params::Params;
+use super::target::LatencyTarget;
 use crate::kit::parts::signs::MIDDLE;
 use figure::reading::us;
 use figure::{SAMPLE, Sign, Standing, words};
@@ -106,7 +107,7 @@ fn rows(params: &Params, costs: &Costs) -> Vec<Row> {
         let cost = costs.of(way);
         Row {
             name: way.label().to_owned(),
-            target: format!("way:{}", way.id()),
+            target: LatencyTarget::Way(way.id()).into(),
             label: format!("{}: {label}", way.label()),
             chosen: way.is_of(&params.set),
             heading: if std::mem::replace(&mut last, heading) == heading { "" } else { heading },

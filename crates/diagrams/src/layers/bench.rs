@@ -9,11 +9,11 @@ use super::setup::STEP;
 use crate::kit::agreement::{DECIDES, Lanes, Ran, Shown as _, Story};
 use crate::kit::lanes::Look;
 use crate::kit::parts::menu;
-use figure::{Action, Choice, TextAlternative};
+use figure::{Action, Choice, RunTarget, TextAlternative};
 use machine::{NodeId, NodeSet, Time};
 use protocols::byzantine::Word;
 use protocols::crdt::escrow;
-use scene::{Rect, Scene, Shape, Style, Token, number};
+use scene::{Rect, Scene, Shape, Style, Target, Token, number};
 use sim::{Intervention, Life, MsgId, Names};
 
 pub use monitors::{CLOSENESS, CONVERGENCE, COVERED, TOTALITY};
@@ -156,17 +156,17 @@ impl<'a> Bench<'a> {
     }
 
     /// What can be done to a message under way, to a process, and to the whole.
-    pub fn menu(self, names: Names, target: &str) -> Vec<Choice> {
+    pub fn menu(self, names: Names, target: &Target) -> Vec<Choice> {
         let (world, offer) = (self.run.playhead(), |what| menu::offer(names, &what));
-        match target.split_once(':') {
-            Some(("m", id)) => {
+        match target.decode() {
+            Some(RunTarget::Message(id)) => {
                 let found = self.story().message(id).filter(|found| found.until > self.now);
                 let Some(id) = found.map(|found| MsgId(found.id)) else { return Vec::new() };
                 let mut hold = offer(Intervention::Delay { id, by: STEP * HOLD });
                 hold.label = format!("Hold it back for {HOLD} steps");
                 vec![hold, offer(Intervention::Deliver(id)), offer(Intervention::Drop(id))]
             }
-            Some(("n", name)) => {
+            Some(RunTarget::Process(name)) => {
                 let Some(node) = menu::process_named(names, name) else { return Vec::new() };
                 let [first, second] = menu::of_process(world, node).map(offer);
                 let part = offer(Intervention::Part(vec![NodeSet::from_iter([node])]));

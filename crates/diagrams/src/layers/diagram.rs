@@ -9,6 +9,7 @@ use super::params::Show;
 use super::run::Run;
 use super::settle::settle;
 use super::setup::STEP;
+use super::target::LayersTarget;
 use super::visit::{Visit, results};
 use super::way::{applies, missing};
 use crate::kit::agreement::DECIDED;
@@ -20,7 +21,7 @@ use figure::units::Units;
 use figure::{Choice, Claim, Entry, FeedLine, Frame, Reading, Standing, TextAlternative, Verdict};
 use machine::Time;
 use params::Issue;
-use scene::{Rect, Scene, Style, Token};
+use scene::{Rect, Scene, Style, Target, Token};
 use sim::{Input, Intervention, Names};
 
 /// What is so where a verdict holds.
@@ -152,30 +153,30 @@ impl Diagram for Layers {
         }
     }
 
-    fn describe(&self, at: At<'_, Self>, target: &str) -> Option<String> {
+    fn describe(&self, at: At<'_, Self>, target: &Target) -> Option<String> {
         match seen(at) {
             Seen::Map(_) => named(target).map(|place| in_full(at.params, place)),
             Seen::Bench(bench) => bench.story().describe(target),
         }
     }
 
-    fn related(&self, at: At<'_, Self>, target: &str) -> Vec<String> {
+    fn related(&self, at: At<'_, Self>, target: &Target) -> Vec<Target> {
         match seen(at) {
             Seen::Map(_) => named(target).map_or_else(Vec::new, |place| {
-                place.edges().map(|edge| format!("place:{}", edge.to().id)).collect()
+                place.edges().map(|edge| LayersTarget::Place(edge.to().id).into()).collect()
             }),
             Seen::Bench(bench) => bench.story().related(target),
         }
     }
 
-    fn moments(&self, at: At<'_, Self>, target: &str) -> Vec<Moment> {
+    fn moments(&self, at: At<'_, Self>, target: &Target) -> Vec<Moment> {
         match seen(at) {
             Seen::Map(_) => Vec::new(),
             Seen::Bench(bench) => bench.story().moments(target),
         }
     }
 
-    fn menu(&self, at: At<'_, Self>, target: &str) -> Vec<Choice> {
+    fn menu(&self, at: At<'_, Self>, target: &Target) -> Vec<Choice> {
         let mut all = if target.is_empty() { results(at.params) } else { Vec::new() };
         all.extend(match seen(at) {
             Seen::Map(_) => self.visit.menu(at.params, target).unwrap_or_default(),
@@ -262,8 +263,9 @@ impl Diagram for Layers {
 }
 
 /// The place that a target is.
-fn named(target: &str) -> Option<&'static Place> {
-    place(target.strip_prefix("place:")?)
+fn named(target: &Target) -> Option<&'static Place> {
+    let LayersTarget::Place(id) = target.decode()? else { return None };
+    place(id)
 }
 
 /// Whether agreement can be had, and which of the two theorems applies.

@@ -4,6 +4,7 @@ mod card;
 
 use super::bench;
 use super::focus::Settings;
+use super::target::LayersTarget;
 use super::way::{Way, applies, assumptions};
 use crate::kit::agreement::{across, glyph};
 use crate::kit::parts::signs::MIDDLE;
@@ -116,11 +117,11 @@ fn chip(scene: &mut Scene, at: Point, (text, made): (&str, bool)) -> Rect {
         );
     }
     let label = format!("{text}: {}assumed", if made { "" } else { "not " });
-    scene.add_hit(Hit::pointer(format!("needs:{text}"), label, rect).sign("assumed"));
+    scene.add_hit(Hit::pointer(LayersTarget::Assumption(text), label, rect).sign("assumed"));
     rect
 }
 
-fn button(scene: &mut Scene, cell: Rect, target: String, label: &str) {
+fn button(scene: &mut Scene, cell: Rect, target: LayersTarget<'_>, label: &str) {
     scene.rect(cell.inset(1.0, 2.0), 5.0, Style::stroke(Token::Muted, 1.0));
     scene.text_middle(cell.center(), ellipsize(label, SMALL.font, cell.w - 6.0), SMALL.middle());
     scene.add_hit(Hit::new(target, label, cell));
@@ -166,7 +167,7 @@ impl Map<'_> {
             if at == layer {
                 scene.rect(cell.inset(1.0, 2.0), 5.0, CHIP.alpha(70));
             }
-            button(scene, cell, format!("layer:{at}"), title);
+            button(scene, cell, LayersTarget::Layer(at), title);
         }
         if selected && tab.is_none() {
             return self.draw_card(scene, body, true);
@@ -221,7 +222,7 @@ impl Map<'_> {
             }
             path.draw(edge(one.relation).alpha(if lit { 255 } else { 48 }));
             let hit = Hit::pointer(
-                format!("edge:{index}"),
+                LayersTarget::Edge(index),
                 one.words(),
                 Rect::around(a.lerp(b, 0.5), 4.0, 4.0),
             );
@@ -260,7 +261,7 @@ impl Map<'_> {
         let sign =
             if stands { ["truth", "design", "running"][place.layer as usize] } else { "gone" };
         let label = format!("{}: {}", place.name, place.words);
-        scene.add_hit(Hit::new(format!("place:{}", place.id), label, cell).sign(sign));
+        scene.add_hit(Hit::new(LayersTarget::Place(place.id), label, cell).sign(sign));
     }
 
     /// A theorem's assumptions; where there are none, or they do not fit, the kind of truth.

@@ -2,10 +2,12 @@
 
 use super::focus::Settings;
 use super::params::{Show, Truth};
+use super::target::LayersTarget;
 use super::way::{applies, is_weaker};
 use chapter::layers::{Layer, Place, place};
 use figure::{Action, Choice};
 use params::Declared;
+use scene::Target;
 
 /// The most results of a search that are offered.
 const RESULTS: usize = 4;
@@ -73,19 +75,18 @@ impl Visit {
     }
 
     /// What can be done with a target of the map.
-    pub fn menu(&self, params: &Settings, target: &str) -> Option<Vec<Choice>> {
-        let action = match target.split_once(':')? {
-            ("layer", at) => Action::Look(at.to_owned()),
-            ("choice", which) => {
-                let (id, at) = which.split_once(':')?;
-                choices(params, place(id)?).into_iter().nth(at.parse().ok()?)?.action
+    pub fn menu(&self, params: &Settings, target: &Target) -> Option<Vec<Choice>> {
+        let action = match target.decode()? {
+            LayersTarget::Layer(at) => Action::Look(at.to_string()),
+            LayersTarget::Choice(id, at) => choices(params, place(id)?).into_iter().nth(at)?.action,
+            LayersTarget::Place(id) if params.told.place().is_some_and(|it| it.id == id) => {
+                match self.tab {
+                    Some(_) => Action::Look("card".to_owned()),
+                    None => return Some(choices(params, place(id)?)),
+                }
             }
-            ("place", id) if params.told.place().is_some_and(|it| it.id == id) => match self.tab {
-                Some(_) => Action::Look("card".to_owned()),
-                None => return Some(choices(params, place(id)?)),
-            },
             // A protocol of the workbench starts at once.
-            ("place", id) => match place(id).map(|it| (it.layer, run(params, it)))? {
+            LayersTarget::Place(id) => match place(id).map(|it| (it.layer, run(params, it)))? {
                 (Layer::Running, run @ Action::Set(_)) => run,
                 _ => select(id),
             },

@@ -7,10 +7,11 @@ mod states;
 use super::believed::{self, Call, FLOOR, NAMES, Span, Told};
 use super::diagram::{Operation, keeps, long, promise};
 use super::params::Policy;
+use super::target::ModesTarget;
 use crate::kit::cluster::{Stage, zoom_to};
 use crate::kit::lanes::{self, SpaceTime};
 use crate::kit::parts::signs::{MIDDLE, kept};
-use figure::{Frame, SAMPLE, Sign, words};
+use figure::{Frame, SAMPLE, Server, Sign, words};
 use machine::{NodeId, NodeSet, Time};
 use protocols::store::modes::Mode;
 use scene::layout::Lanes;
@@ -190,7 +191,7 @@ impl<'a> Picture<'a> {
                 let y = y + (thin + 1.0) * f32::from(*place);
                 let rect = Rect::new(x(times.0), y, (x(times.1) - x(times.0)).max(1.0), thin);
                 bar(scene, rect, *mode as usize, false);
-                let target = format!("call:{server}:{place}:{}", times.0.as_us());
+                let target = ModesTarget::Call(Server(*server), *place, times.0.as_us());
                 let words = self.capsule(*server, *place + 1, times.0);
                 scene.add_hit(Hit::pointer(target, words, rect).sign("call"));
             }
@@ -198,7 +199,7 @@ impl<'a> Picture<'a> {
                 let at = Point::new(x(*at), lanes.y(server.index()) - rise + height / 2.0);
                 changed(scene, at);
                 let words = format!("{server} changes to {}: it hears {heard}", mode.name());
-                let target = format!("mode:{server}:{}", at.x as i32);
+                let target = ModesTarget::Change(Server(*server), at.x as u32);
                 scene.add_hit(
                     Hit::pointer(target, words, Rect::around(at, 5.0, 5.0)).sign("changed"),
                 );
@@ -226,13 +227,13 @@ impl<'a> Picture<'a> {
             NAMES[span.shown()],
             long(span.length()),
         );
-        let target = format!("span:{}:{}", span.server, span.times.0.as_us());
+        let target = ModesTarget::Span(Server(span.server), span.times.0.as_us());
         scene.add_hit(Hit::pointer(target, words, place).sign(sign));
         if majority {
             let y = place.bottom() + 4.0;
             scene.line(Point::new(place.x, y), Point::new(place.right(), y), TRUTH);
             let line = Rect::new(place.x, y - 2.0, place.w, 4.0);
-            let target = format!("truth:{}:{}", span.server, span.times.0.as_us());
+            let target = ModesTarget::Truth(Server(span.server), span.times.0.as_us());
             let words = format!("{} could reach a majority", span.server);
             scene.add_hit(Hit::pointer(target, words, line).sign("truth"));
         }
@@ -304,7 +305,7 @@ impl<'a> Picture<'a> {
             kept(scene, mark, keeps(policy, mode, told));
             let place = Rect::new(area.x + 12.0, y, area.w - 24.0, height - 6.0);
             let label = format!("{words}: {counts}");
-            scene.add_hit(Hit::pointer(format!("promise:{name}"), label, place).sign("promise"));
+            scene.add_hit(Hit::pointer(ModesTarget::Promise(name), label, place).sign("promise"));
         }
     }
 }

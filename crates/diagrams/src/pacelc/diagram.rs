@@ -4,6 +4,7 @@ use super::ENTRY;
 use super::draw::Tree;
 use super::leaves::{self, Found, Leaves};
 use super::params::{Params, Settings};
+use super::target::PacelcTarget;
 use super::text_alternative;
 use crate::kit::cluster::{Clustered, Design, Known, Run, Stage};
 use crate::kit::geography::{self, Map, Side, Sites, Users, draw_views};
@@ -11,7 +12,7 @@ use crate::kit::setups::{self, Any, Setup};
 use figure::diagram::Keeps;
 use figure::{Action, Choice, Entry, Frame, Reading, Standing, TextAlternative, Verdict};
 use params::Issue;
-use scene::Scene;
+use scene::{Scene, Target};
 
 /// The diagram.
 #[derive(Default)]
@@ -113,12 +114,17 @@ impl Clustered for Pacelc {
         ]
     }
 
-    fn describe(&self, params: &Params, _run: &Run<Self::Store>, target: &str) -> Option<String> {
+    fn describe(
+        &self,
+        params: &Params,
+        _run: &Run<Self::Store>,
+        target: &Target,
+    ) -> Option<String> {
         params.told.sites().describe(target)
     }
 
-    fn menu(&self, params: &Params, target: &str) -> Vec<Choice> {
-        if let Some(id) = target.strip_prefix("store:") {
+    fn menu(&self, params: &Params, target: &Target) -> Vec<Choice> {
+        if let Some(PacelcTarget::Store(id)) = target.decode() {
             let known = Setup::ALL.iter().find(|store| store.id() == id);
             let run = |store: &Setup| {
                 let query = format!("store={}", store.id());

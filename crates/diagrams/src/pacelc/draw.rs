@@ -2,6 +2,7 @@
 
 use super::leaves::{self, Found, LEAVES, Leaf, Leaves};
 use super::params::Settings;
+use super::target::PacelcTarget;
 use super::text_alternative::percent;
 use crate::kit::parts::signs::MIDDLE;
 use crate::kit::setups::Setup;
@@ -129,7 +130,9 @@ impl Tree<'_> {
             (false, true) => "answers when cut off, waits otherwise",
             (false, false) => "answers when cut off, does not wait otherwise",
         };
-        scene.add_hit(Hit::pointer(name, format!("{name}: {words}"), place).sign("leaf"));
+        scene.add_hit(
+            Hit::pointer(PacelcTarget::from(leaf), format!("{name}: {words}"), place).sign("leaf"),
+        );
         let mut at = card.y + 24.0;
         let here: Vec<&Found> = self.leaves.found.iter().filter(|one| one.leaf() == leaf).collect();
         let height = ((card.h - 26.0) / here.len().max(1) as f32).min(STORE);
@@ -188,7 +191,7 @@ impl Tree<'_> {
             percent(refused_there),
             percent(stale_there),
         );
-        let hit = Hit::new(format!("store:{}", found.store.id()), label, place.inset(2.0, 1.0));
+        let hit = Hit::new(PacelcTarget::Store(found.store.id()), label, place.inset(2.0, 1.0));
         scene.add_hit(hit.sign(sign));
     }
 }
@@ -207,7 +210,7 @@ fn branch(scene: &mut Scene, (from, to): (Point, Point), lit: bool, answer: &str
 
 fn question(scene: &mut Scene, at: Point, words: &str) {
     scene.mark(at, Shape::Diamond, 7.0, QUESTION);
-    let hit = Hit::pointer("question", words, Rect::around(at, 8.0, 8.0));
+    let hit = Hit::pointer(PacelcTarget::Question, words, Rect::around(at, 8.0, 8.0));
     scene.add_hit(hit.sign("question"));
     scene.text_middle(at.offset(14.0, 0.0), words, Lettering::new(12.0));
 }

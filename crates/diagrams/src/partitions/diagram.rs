@@ -7,16 +7,20 @@ use super::params::{Below, Params};
 use super::report::Known;
 use super::run::{self, Run};
 use super::table::Table;
+use super::target::DetectorTarget;
 use super::truth::{Kind, Truth};
 use super::{own, target, text_alternative, words};
 use crate::kit::parts::{menu, words as common};
 use figure::diagram::{At, Diagram, Keeps, Moment, Plan, went};
 use figure::fingerprint::{Fingerprint, Observed};
-use figure::{Action, Choice, Entry, FeedLine, Frame, Mark, Reading, TextAlternative, Verdict};
+use figure::{
+    Action, Choice, Entry, FeedLine, Frame, Mark, Reading, RunTarget, ServerPair, TextAlternative,
+    Verdict,
+};
 use machine::Time;
 use params::{Declared, Issue};
 use protocols::detector::estimate::Method;
-use scene::{Scene, number};
+use scene::{Scene, Target, number};
 use sim::{Input, Intervention, Names};
 
 /// What is kept beside the run.
@@ -155,39 +159,47 @@ impl Diagram for Partitions {
         lines
     }
 
-    fn describe(&self, at: At<'_, Self>, target: &str) -> Option<String> {
+    fn describe(&self, at: At<'_, Self>, target: &Target) -> Option<String> {
         target::describe(&self.picture(at), target)
     }
 
-    fn related(&self, at: At<'_, Self>, target: &str) -> Vec<String> {
+    fn related(&self, at: At<'_, Self>, target: &Target) -> Vec<Target> {
         target::related(&self.picture(at), target)
     }
 
-    fn moments(&self, at: At<'_, Self>, target: &str) -> Vec<Moment> {
-        let id = target.strip_prefix("m:").unwrap_or_default();
+    fn moments(&self, at: At<'_, Self>, target: &Target) -> Vec<Moment> {
+        let Some(RunTarget::Message(id)) = target.decode() else { return Vec::new() };
         let mut flights = at.run.playhead().flights();
-        let found = flights.find(|flight| flight.id.0.to_string() == id);
+        let found = flights.find(|flight| flight.id.0 == id);
         found.map_or_else(Vec::new, |flight| went((flight.sent, flight.due)))
     }
 
-    fn menu(&self, at: At<'_, Self>, target: &str) -> Vec<Choice> {
+    fn menu(&self, at: At<'_, Self>, target: &Target) -> Vec<Choice> {
         let (names, world) = (at.params.names(), at.run.playhead());
-        let whats: Vec<Intervention> = match target.split_once(':') {
-            Some(("n", name)) => menu::process_named(names, name).map_or_else(Vec::new, |node| {
-                let keeps_disk = |what: &Intervention| {
-                    !matches!(what, Intervention::Restart { wiped: true, .. })
-                };
-                menu::of_process(world, node).into_iter().filter(keeps_disk).collect()
-            }),
-            Some(("l", pair)) => menu::of_link(world, names, pair),
-            // Where a message is on its way, its link is meant.
-            Some(("m", id)) => {
-                let flight = world.flights().find(|flight| flight.id.0.to_string() == id);
-                let pair = flight.map(|flight| format!("{}{}", flight.from, flight.to));
-                pair.map_or_else(Vec::new, |pair| menu::of_link(world, names, &pair))
+        let whats: Vec<Intervention> = match (target.decode(), target.decode()) {
+            (Some(RunTarget::Process(name)), _) => {
+                menu::process_named(names, name).map_or_else(Vec::new, |node| {
+                    let keeps_disk = |what: &Intervention| {
+                        !matches!(what, Intervention::Restart { wiped: true, .. })
+                    };
+                    menu::of_process(world, node).into_iter().filter(keeps_disk).collect()
+                })
             }
-            Some(("c", pair)) => return see(at.params, pair).into_iter().collect(),
-            Some(("d", place)) => return detector(at.params, place).into_iter().collect(),
+            (Some(RunTarget::Link(pair)), _) => menu::of_link(world, names, pair),
+            // Where a message is on its way, its link is meant.
+            (Some(RunTarget::Message(id)), _) => {
+                let flight = world.flights().find(|flight| flight.id.0 == id);
+                let pair = flight.map(|flight| ServerPair(flight.from, flight.to));
+                pair.map_or_else(Vec::new, |pair| menu::of_link(world, names, pair))
+            }
+            (_, Some(DetectorTarget::Suspicion(pair))) => {
+                return see(at.params, pair).into_iter().collect();
+            }
+            (_, Some(DetectorTarget::Detector(place))) => {
+                return detector(at.params, place).into_iter().collect();
+            }
+            _ if target.is_malformed::<RunTarget<'_>>() => Vec::new(),
+            _ if target.is_malformed::<DetectorTarget<'_>>() => Vec::new(),
             _ if world.cuts().any() => vec![Intervention::Heal],
             _ => Vec::new(),
         };
@@ -228,11 +240,9 @@ impl Diagram for Partitions {
     }
 }
 
-/// Looks at one pair, given by its names: who watches, and whom.
-fn see(params: &Params, pair: &str) -> Option<Choice> {
-    let Ok(Intervention::CutOneWay(by, of)) = params.names().read(&format!("o{pair}")) else {
-        return None;
-    };
+/// Looks at one pair: who watches, and whom.
+fn see(params: &Params, pair: ServerPair) -> Option<Choice> {
+    let (by, of) = pair.among(params.names().servers)?;
     let (by, of) = (u64::from(by.0) + 1, u64::from(of.0) + 1);
     let changed = Params { by, of, below: Below::Levels, ..params.clone() };
     let action = Action::Set(changed.change_from(params));
@@ -240,8 +250,8 @@ fn see(params: &Params, pair: &str) -> Option<Choice> {
 }
 
 /// Looks at one detector, given by its place in [`Method::ALL`].
-fn detector(params: &Params, place: &str) -> Option<Choice> {
-    let place: usize = place.parse().ok().filter(|place| *place < Method::ALL.len())?;
+fn detector(params: &Params, place: usize) -> Option<Choice> {
+    Method::ALL.get(place)?;
     let index = Params::SPECS.iter().position(|spec| spec.id == "det")?;
     let mut changed = params.clone();
     changed.set(index, place as u64);

@@ -1,58 +1,87 @@
 //! What can be pointed at, in full, and what belongs to it.
-//!
-//! Targets are a process (`n:A`), a link (`l:AB`), a message (`m:7`), what one makes of another (`c:AB`),
-//! the way between them over time (`s:AB`), a detector (`d:0`), a kind of trouble (`k:full`), a cell of
-//! the table of kinds (`r:2:0`), and the worth of a suspicion (`w:3`).
 
 use super::draw::Picture;
 use super::params::Params;
 use super::table::Row;
 use super::truth::{Kind, Worth};
 use super::words;
+use figure::{RunTarget, ServerPair};
 use machine::{NodeId, NodeSet, Time};
 use protocols::detector::estimate::Method;
 use scene::number::duration;
-use sim::Intervention;
+use scene::{Target, targets};
+
+targets! {
+    /// The parts of the picture that only this diagram has.
+    #[derive(Copy)]
+    pub enum DetectorTarget<'a> {
+        /// The first process's opinion of the second.
+        Suspicion(ServerPair) = "c",
+        /// The state over time of the link from the second process to the first.
+        Connectivity(ServerPair) = "s",
+        /// A failure detector, by its index in [`Method::ALL`].
+        Detector(usize) = "d",
+        /// A kind of fault, by its label.
+        Fault(&'a str) = "k",
+        /// The heading of a row in the table of faults.
+        Row(usize) = "r",
+        /// A cell in the table of faults, by row and column.
+        Cell(usize, usize) = "r",
+        /// A class of right or wrong suspicions, by its index in [`Worth::ALL`].
+        Worth(usize) = "w",
+        /// A sample of the belief curve, by number of missed heartbeats.
+        Belief(u32) = "b",
+    }
+}
 
 /// A target in full.
-pub fn describe(picture: &Picture<'_>, target: &str) -> Option<String> {
-    let (kind, which) = target.split_once(':')?;
-    match kind {
-        "n" => process(picture, named(picture.params, which)?),
-        "l" => pair(picture.params, which).map(|pair| link(picture, pair)),
-        "m" => message(picture, which),
-        "c" => pair(picture.params, which).map(|pair| suspicion(picture, pair)),
-        "s" => pair(picture.params, which).map(|pair| way(picture, pair)),
-        "d" => detector(picture, which),
-        "k" => Kind::ALL.into_iter().find(|kind| kind.label() == which).map(|kind| {
-            let now = if kind == Kind::of(picture.params) { " Set for this run." } else { "" };
-            format!("{}{now}", kind.meaning())
-        }),
-        "r" => cell(picture, which),
-        "w" => Worth::ALL.get(which.parse::<usize>().ok()?).map(|worth| worth.word().to_owned()),
-        _ => None,
+pub fn describe(picture: &Picture<'_>, target: &Target) -> Option<String> {
+    let params = picture.params;
+    if let Some(shared) = target.decode() {
+        return match shared {
+            RunTarget::Process(name) => process(picture, named(params, name)?),
+            RunTarget::Link(ends) => Some(link(picture, pair(params, ends)?)),
+            RunTarget::Message(id) => message(picture, id),
+            _ => None,
+        };
+    }
+    match target.decode()? {
+        DetectorTarget::Suspicion(ends) => Some(suspicion(picture, pair(params, ends)?)),
+        DetectorTarget::Connectivity(ends) => Some(way(picture, pair(params, ends)?)),
+        DetectorTarget::Detector(place) => detector(picture, place),
+        DetectorTarget::Fault(label) => {
+            let kind = Kind::ALL.into_iter().find(|kind| kind.label() == label)?;
+            let now = if kind == Kind::of(params) { " Set for this run." } else { "" };
+            Some(format!("{}{now}", kind.meaning()))
+        }
+        DetectorTarget::Row(row) => cell(picture, row, None),
+        DetectorTarget::Cell(row, column) => cell(picture, row, Some(column)),
+        DetectorTarget::Worth(index) => Worth::ALL.get(index).map(|worth| worth.word().to_owned()),
+        DetectorTarget::Belief(_) => None,
     }
 }
 
 /// The targets that belong to another.
-pub fn related(picture: &Picture<'_>, target: &str) -> Vec<String> {
-    let Some((kind, which)) = target.split_once(':') else { return Vec::new() };
+pub fn related(picture: &Picture<'_>, target: &Target) -> Vec<Target> {
     let (params, nodes) = (picture.params, NodeSet::first(picture.params.nodes as usize));
     let cells = || nodes.iter().flat_map(|by| nodes.iter().map(move |of| (by, of)));
-    let code = |(by, of): (NodeId, NodeId)| format!("c:{by}{of}");
-    match kind {
+    let code = |(by, of)| Target::from(DetectorTarget::Suspicion(ServerPair(by, of)));
+    match (target.decode(), target.decode()) {
         // Who suspects it.
-        "n" => cells()
-            .filter(|(by, of)| of.to_string() == which && suspects(picture, (*by, *of)))
-            .map(code)
-            .collect(),
-        "l" => pair(params, which).map_or_else(Vec::new, |(a, b)| vec![code((a, b)), code((b, a))]),
-        "c" | "s" => pair(params, which)
-            .map_or_else(Vec::new, |(a, b)| vec![format!("l:{}{}", a.min(b), a.max(b))]),
-        "w" => cells()
-            .filter(|pair| {
-                pair.0 != pair.1 && (worth(picture, *pair) as usize).to_string() == which
-            })
+        (Some(RunTarget::Process(name)), _) => {
+            let node = named(params, name);
+            let by = cells().filter(|(by, of)| Some(*of) == node && suspects(picture, (*by, *of)));
+            by.map(code).collect()
+        }
+        (Some(RunTarget::Link(ends)), _) => {
+            pair(params, ends).map_or_else(Vec::new, |(a, b)| vec![code((a, b)), code((b, a))])
+        }
+        (_, Some(DetectorTarget::Suspicion(ends) | DetectorTarget::Connectivity(ends))) => {
+            let link = |(a, b): (NodeId, NodeId)| RunTarget::Link(ServerPair(a.min(b), a.max(b)));
+            pair(params, ends).map(link).map(Target::from).into_iter().collect()
+        }
+        (_, Some(DetectorTarget::Worth(index))) => cells()
+            .filter(|pair| pair.0 != pair.1 && worth(picture, *pair) as usize == index)
             .map(code)
             .collect(),
         _ => Vec::new(),
@@ -63,12 +92,9 @@ fn named(params: &Params, name: &str) -> Option<NodeId> {
     crate::kit::parts::menu::process_named(params.names(), name)
 }
 
-/// Two different processes, given by their names.
-fn pair(params: &Params, names: &str) -> Option<(NodeId, NodeId)> {
-    match params.names().read(&format!("o{names}")) {
-        Ok(Intervention::CutOneWay(a, b)) => Some((a, b)),
-        _ => None,
-    }
+/// Returns both processes of a pair if they differ and exist in this run.
+fn pair(params: &Params, ends: ServerPair) -> Option<(NodeId, NodeId)> {
+    ends.among(params.names().servers)
 }
 
 fn suspects(picture: &Picture<'_>, (by, of): (NodeId, NodeId)) -> bool {
@@ -106,8 +132,7 @@ fn link(picture: &Picture<'_>, (a, b): (NodeId, NodeId)) -> String {
     format!("Link {a} to {b}: {}. Back: {}.", line((a, b)), line((b, a)))
 }
 
-fn message(picture: &Picture<'_>, id: &str) -> Option<String> {
-    let id: u32 = id.parse().ok()?;
+fn message(picture: &Picture<'_>, id: u32) -> Option<String> {
     let flight = picture.run.playhead().flights().find(|flight| flight.id.0 == id)?;
     let end = if flight.doomed.is_some() { "will be lost" } else { "arrives" };
     Some(format!(
@@ -141,8 +166,8 @@ fn way(picture: &Picture<'_>, (by, of): (NodeId, NodeId)) -> String {
     format!("The way from {of} to {by} over time. Now: {now}. No process can see this row.")
 }
 
-fn detector(picture: &Picture<'_>, place: &str) -> Option<String> {
-    let method = *Method::ALL.get(place.parse::<usize>().ok()?)?;
+fn detector(picture: &Picture<'_>, place: usize) -> Option<String> {
+    let method = *Method::ALL.get(place)?;
     let (by, of) = picture.params.pair();
     let rule = words::rule(method);
     let level = picture.run.playhead().state(by).map_or_else(String::new, |state| {
@@ -153,11 +178,9 @@ fn detector(picture: &Picture<'_>, place: &str) -> Option<String> {
 }
 
 /// A cell of the table of kinds, or a row's head.
-fn cell(picture: &Picture<'_>, place: &str) -> Option<String> {
-    let (row, column) = place.split_once(':').unwrap_or((place, ""));
-    let row: usize = row.parse().ok()?;
+fn cell(picture: &Picture<'_>, row: usize, column: Option<usize>) -> Option<String> {
     let name = Row::ALL.get(row)?.label();
-    let Ok(column) = column.parse::<usize>() else {
+    let Some(column) = column else {
         return Some(format!("Trouble on A's links: {name}."));
     };
     let cell = picture.table.rows.get(row)?.1.get(column)?;

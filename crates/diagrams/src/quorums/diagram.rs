@@ -14,7 +14,7 @@ use machine::{NodeId, NodeSet, Ratio, Time};
 use params::Issue;
 use protocols::store::client::Op;
 use protocols::store::register::{self, Abd};
-use scene::Scene;
+use scene::{Scene, Target};
 
 /// That no read can miss a write.
 pub const MEET: Claim = ("meet", "every read meets every write");
@@ -158,7 +158,7 @@ impl Clustered for Register {
         own.then(|| Action::Set(params.told.with(params.set.drawn, inside)))
     }
 
-    fn menu(&self, params: &Params, target: &str) -> Vec<Choice> {
+    fn menu(&self, params: &Params, target: &Target) -> Vec<Choice> {
         if !target.is_empty() {
             return Vec::new();
         }

@@ -3,6 +3,7 @@
 use super::diagram::Register;
 use super::params::System;
 use super::staleness::Staleness;
+use super::target::QuorumTarget;
 use crate::kit::cluster::{Asked, Stage, process_name};
 use crate::kit::parts::signs::MIDDLE;
 use crate::kit::parts::words::register;
@@ -192,7 +193,7 @@ fn draw_line(scene: &mut Scene, at: Point, sign: &'static str, text: String) {
     let lettering = Lettering::new(12.0);
     let width = metrics::text_width(&text, lettering.font);
     let place = Rect::new(at.x, at.y - 12.0, width + 20.0, 16.0);
-    scene.add_hit(Hit::pointer(format!("q:{sign}"), text.clone(), place).sign(sign));
+    scene.add_hit(Hit::pointer(QuorumTarget::Caption(sign), text.clone(), place).sign(sign));
     scene.text(at.offset(20.0, 0.0), text, lettering);
 }
 

@@ -2,6 +2,7 @@
 //! delays of stores in use.
 
 use super::params::{Fitted, Settings, System};
+use super::target::{Frozen, QuorumTarget};
 use check::analysis::measure::wilson;
 use check::analysis::pbs::{Delays, Fit, Sizes, Trials};
 use figure::Reading;
@@ -85,14 +86,14 @@ impl Staleness {
                     short(100.0 * fresh),
                     short(after)
                 ),
-                target: format!("t:{at}"),
+                target: QuorumTarget::Freshness(at).into(),
                 ..Sample::at(after, 100.0 * fresh)
             }
         };
         let frozen = 100.0 * (1.0 - sizes.frozen(1));
         let still = |at: u32, after: f64| Sample {
             label: format!("{} % of reads would see a write that never spreads", short(frozen)),
-            target: format!("t:frozen-{at}"),
+            target: QuorumTarget::FrozenFreshness(Frozen(at)).into(),
             ..Sample::at(after, frozen)
         };
         let series = [

@@ -4,7 +4,7 @@ use figure::Figure;
 use figure::{Action, Entry, Frame, Report, Standing};
 use machine::Time;
 use params::Link;
-use scene::Scene;
+use scene::{Scene, Target};
 
 /// What is told of deliveries since the last call, without the verdicts that turned with them.
 fn deliveries(figure: &mut dyn Figure) -> Vec<String> {
@@ -50,8 +50,8 @@ fn pending(figure: &mut dyn Figure) -> Vec<(String, String)> {
     let mut scene = Scene::default();
     figure.scene(Frame { width: 915.0, height: 472.0, view: None, zoom: 1.0 }, &mut scene);
     assert_eq!(scene.validate(), Ok(()));
-    let events = scene.hits.iter().filter(|hit| hit.target.starts_with("e:"));
-    events.map(|hit| (hit.target[2..].to_owned(), hit.label.clone())).collect()
+    let events = scene.hits.iter().filter(|hit| hit.target.as_str().starts_with("e:"));
+    events.map(|hit| (hit.target.as_str()[2..].to_owned(), hit.label.clone())).collect()
 }
 
 #[test]
@@ -80,7 +80,7 @@ fn a_reader_who_keeps_both_futures_twelve_times_has_done_the_task() {
         let keeps =
             events.iter().find(|(_, label)| label.ends_with("both decisions stay possible"));
         let (code, label) = keeps.expect("there always is one");
-        let choice = &figure.menu(&format!("e:{code}"))[0];
+        let choice = &figure.menu(&Target::parse(&format!("e:{code}")))[0];
         assert_eq!((&choice.action, choice.direct), (&intervene(code), true), "{label}");
         figure.act(&intervene(code)).expect(label);
         assert_eq!(figure.now(), Time::s(step));
@@ -399,7 +399,7 @@ fn a_suspicion_says_whom() {
     assert!(
         codes.iter().any(|(code, label)| code == "25" && label.starts_with("p2 suspects p1: "))
     );
-    assert_eq!(figure.menu("e:25")[0].label, "Let p2 suspect p1");
+    assert_eq!(figure.menu(&Target::parse("e:25"))[0].label, "Let p2 suspect p1");
     assert!(figure.act(&intervene("26")).is_err(), "it is not p2 that p2 waits for");
     figure.act(&intervene("25")).expect("it can");
     assert_eq!(figure.interventions()[0].label, "let p2 suspect p1");

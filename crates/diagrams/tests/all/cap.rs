@@ -6,7 +6,7 @@ use figure::{Action, Figure, Frame, MarkKind, Report, Standing};
 use machine::Time;
 use params::Link;
 use proptest::prelude::*;
-use scene::{Point, Scene};
+use scene::{Point, Scene, Target};
 
 fn intervene(code: &str) -> Action {
     Action::Intervene(code.to_owned())
@@ -188,11 +188,11 @@ fn everything_a_menu_offers_can_be_done() {
         let mut scene = Scene::default();
         let mut cap = opened(link);
         cap.scene(Frame { width: 915.0, height: 472.0, view: None, zoom: 1.0 }, &mut scene);
-        let mut targets: Vec<String> = scene.hits.iter().map(|hit| hit.target.clone()).collect();
-        targets.push(String::new());
+        let mut targets: Vec<Target> = scene.hits.iter().map(|hit| hit.target.clone()).collect();
+        targets.push(Target::default());
         for target in targets {
             let choices = cap.menu(&target);
-            let can_be_changed = ["n:", "l:"].iter().any(|kind| target.starts_with(kind));
+            let can_be_changed = ["n:", "l:"].iter().any(|kind| target.as_str().starts_with(kind));
             assert!(!choices.is_empty() || !can_be_changed, "{target} offers nothing");
             for choice in choices {
                 assert!(!choice.label.is_empty());
@@ -208,7 +208,8 @@ fn a_curve_round_two_replicas_parts_them() {
     let mut cap = opened("cap");
     cap.scene(Frame { width: 915.0, height: 472.0, view: None, zoom: 1.0 }, &mut scene);
     let place = |name: &str| {
-        let hit = scene.hits.iter().find(|hit| hit.target == format!("n:{name}")).expect(name);
+        let hit =
+            scene.hits.iter().find(|hit| hit.target.as_str() == format!("n:{name}")).expect(name);
         hit.rect.center()
     };
     let (d, e) = (place("D"), place("E"));
@@ -267,7 +268,7 @@ fn cutting_what_is_cut_changes_nothing() {
     assert!(cap.act(&intervene("pDE")).is_err());
     assert_eq!(cap.link(false).ev, "pDE@1");
     assert!(
-        !cap.menu("").iter().any(|choice| choice.action == intervene("pDE")),
+        !cap.menu(&Target::default()).iter().any(|choice| choice.action == intervene("pDE")),
         "it is not offered again"
     );
     cap.act(&intervene("h")).expect("healing");
@@ -439,13 +440,13 @@ fn an_operation_lights_up_its_messages_and_they_say_what_they_carry() {
         scene
     };
     let plain = scene(cap.as_mut()).items.len();
-    cap.light(vec!["o:0".to_owned()]);
+    cap.light(vec![Target::parse("o:0")]);
     let lit = scene(cap.as_mut());
     let request = lit.hits.iter().find(|hit| hit.sign == "write").expect("the request");
     assert!(lit.items.len() >= plain + 6, "the bar, and the message in cluster and lanes");
     let words = cap.describe(&request.target).expect("a message");
     assert!(words.starts_with("c1 to A, #") && words.contains(": w x=1. Sent 0.050 s"), "{words}");
-    let words = cap.describe("o:0").expect("an operation");
+    let words = cap.describe(&Target::parse("o:0")).expect("an operation");
     assert_eq!(words, "c1 writes x=1: waiting since 0.050 s.");
 }
 

@@ -6,7 +6,7 @@ use figure::{Action, Clock, Frame};
 use figure::{Entry, Figure};
 use machine::Time;
 use params::{Kind, Link};
-use scene::Scene;
+use scene::{Scene, Target};
 
 const FRAME: Frame = Frame { width: 915.0, height: 480.0, view: None, zoom: 1.0 };
 
@@ -39,9 +39,9 @@ fn messages(figure: &dyn Figure) -> Vec<String> {
 }
 
 /// The targets in the picture as a whole and in each view, and the figure itself.
-fn targets(figure: &mut dyn Figure) -> Vec<String> {
+fn targets(figure: &mut dyn Figure) -> Vec<Target> {
     let views = figure.entry().views.len();
-    let mut targets = vec![String::new()];
+    let mut targets = vec![Target::default()];
     for view in [None].into_iter().chain((0..views).map(Some)) {
         let mut scene = Scene::default();
         figure.scene(Frame { view, ..FRAME }, &mut scene);
@@ -228,7 +228,7 @@ fn what_is_so_already_is_refused_and_nothing_changes() {
 #[test]
 fn nothing_is_offered_for_what_is_not_there() {
     for entry in ENTRIES {
-        let offered = finished(entry, "").menu("nobody");
+        let offered = finished(entry, "").menu(&Target::parse("nobody"));
         assert!(offered.is_empty(), "{}: {offered:?}", entry.id);
     }
 }
@@ -356,7 +356,11 @@ fn evidence_is_dragged_along_its_lifetime() {
     while figure.work(100_000) || figure.refine(100_000) {}
     let mut scene = Scene::default();
     figure.scene(FRAME, &mut scene);
-    let yours = scene.hits.iter().find(|hit| hit.is("yours")).expect("a point of one's own");
+    let yours = scene
+        .hits
+        .iter()
+        .find(|hit| hit.is(&Target::parse("yours")))
+        .expect("a point of one's own");
     let from = yours.rect.center();
     let dragged = figure.drawn(&[from, from.offset(28.0, 0.0)]).expect("it can be dragged");
     assert_eq!(figure.act(&dragged), Ok(()), "{dragged:?}");

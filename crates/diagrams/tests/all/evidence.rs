@@ -1,6 +1,7 @@
 //! Evidence, what it costs, and modes of operation, held against what the literature says of them.
 
 use crate::reader::{achieved, amount, labels, measured, run, violated};
+use scene::Target;
 
 const PAUSE: &str =
     "pace=manual&jitter=0%&len=3500ms&ev=ic1-1@0.3,pA@0.8,zA@0.8,ic3-1@2.3,ic1-0@2.5,aA@2.8";
@@ -42,7 +43,7 @@ fn drift_gives_two_holders_just_beyond_the_bound_and_not_at_it() {
 fn a_lease_is_revoked_by_hand_and_a_late_read_says_what_it_missed() {
     let mut figure = run("evidence?len=2s&ev=iD-0@0.8");
     assert_eq!(labels(figure.as_mut(), "revoked"), ["Lease of A, token 1, revoked"]);
-    let said = figure.describe("lease:0").expect("the lease");
+    let said = figure.describe(&Target::parse("lease:0")).expect("the lease");
     assert!(said.contains("granted by D") && said.contains("is transferable"), "{said}");
     let why = run(&format!("evidence?{PAUSE}")).report().verdicts.remove(0).why;
     assert!(why.ends_with("that it ignored: 1."), "{why}");

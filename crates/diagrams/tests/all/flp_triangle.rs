@@ -5,7 +5,7 @@ use figure::Entry;
 use figure::{Action, Figure, Frame, Report, Standing};
 use machine::Time;
 use params::Link;
-use scene::{Point, Scene};
+use scene::{Point, Scene, Target};
 
 const FIVE: [&str; 5] = ["async", "crash", "det", "safe", "live"];
 
@@ -119,9 +119,16 @@ fn whoever_crashes_in_the_middle_ends_the_adversarys_run() {
         let mut figure = opened(&format!("flp-triangle?n={n}"));
         figure.seek(Time::ms(203));
         assert!(figure.act(&intervene("zA")).is_err(), "nothing but crashes and restarts");
-        assert_eq!(figure.menu(&format!("n:{who}"))[0].label, format!("Crash {who}"));
+        assert_eq!(
+            figure.menu(&Target::parse(&format!("n:{who}")))[0].label,
+            format!("Crash {who}")
+        );
         figure.act(&intervene(&format!("x{who}"))).expect("the assumption allows it");
-        assert_eq!(figure.menu("n:B").len(), usize::from(who == "B"), "one crash and no more");
+        assert_eq!(
+            figure.menu(&Target::parse("n:B")).len(),
+            usize::from(who == "B"),
+            "one crash and no more"
+        );
         while figure.work(10_000) {}
         figure.seek(figure.end());
         let report = figure.report();
@@ -130,7 +137,7 @@ fn whoever_crashes_in_the_middle_ends_the_adversarys_run() {
     }
     let mut nobody = opened("flp-triangle?crash=off");
     assert!(nobody.act(&intervene("xA")).is_err(), "nobody crashes without that assumption");
-    assert_eq!(nobody.menu("n:A"), []);
+    assert_eq!(nobody.menu(&Target::parse("n:A")), []);
 }
 
 #[test]
@@ -174,7 +181,7 @@ fn a_run_ends_soon_after_the_last_decision_and_shows_it() {
 fn a_message_says_what_it_carries_and_lights_what_it_set_off() {
     let mut figure = opened("flp-triangle");
     figure.seek(Time::ms(41));
-    let said = |target: &str| figure.describe(target).expect(target);
+    let said = |target: &str| figure.describe(&Target::parse(target)).expect(target);
     assert!(
         said("m:1").starts_with("A to B, #1: report of round 1: it holds 1."),
         "{}",
@@ -185,7 +192,7 @@ fn a_message_says_what_it_carries_and_lights_what_it_set_off() {
     assert!(said("a:async").starts_with("Assumed: "), "{}", said("a:async"));
     assert!(said("s:3").contains("Possible with time: Paxos"));
     let plain = scene_of(figure.as_mut()).items.len();
-    figure.light(vec!["m:1".to_owned()]);
+    figure.light(vec![Target::parse("m:1")]);
     assert!(scene_of(figure.as_mut()).items.len() > plain);
     figure.seek(Time::ms(20));
     figure.step(true);
@@ -202,7 +209,7 @@ fn scene_of(figure: &mut dyn Figure) -> Scene {
 
 /// Takes the first choice of a target, if it has one.
 fn take(figure: &mut dyn Figure, target: &str) {
-    if let Some(choice) = figure.menu(target).first() {
+    if let Some(choice) = figure.menu(&Target::parse(target)).first() {
         figure.act(&choice.action).expect(&choice.label);
     }
 }
@@ -218,7 +225,7 @@ fn the_handle_is_dragged_and_the_corners_follow() {
     let mut scene = Scene::default();
     figure.scene(Frame { width: 390.0, height: 440.0, view: Some(0), zoom: 1.0 }, &mut scene);
     let place = |target: &str| {
-        scene.hits.iter().find(|hit| hit.target == target).expect(target).rect.center()
+        scene.hits.iter().find(|hit| hit.target.as_str() == target).expect(target).rect.center()
     };
     let corners = ["a:safe", "a:live", "a:async"].map(place);
     let middle = Point::new(
@@ -232,17 +239,20 @@ fn the_handle_is_dragged_and_the_corners_follow() {
     figure.act(&Action::Look("hold:170,200".to_owned())).expect("the knob follows the hand");
     let mut dragged = Scene::default();
     figure.scene(Frame { width: 390.0, height: 440.0, view: Some(0), zoom: 1.0 }, &mut dragged);
-    let knob = dragged.hits.iter().find(|hit| hit.target == "knob").expect("the knob");
+    let knob = dragged.hits.iter().find(|hit| hit.target.as_str() == "knob").expect("the knob");
     assert_eq!(knob.rect.center(), held);
     figure.act(&Action::Look("hold".to_owned())).expect("it is let go");
     let action = figure.drawn(&[middle, safety_and_liveness.offset(-6.0, 4.0)]).expect("a spot");
     figure.act(&action).expect("it can be put there");
     assert_eq!(figure.link(false).to_string(), "flp-triangle?v=1&async=off");
-    assert_eq!(figure.menu("s:7")[0].label, "Keep all three corners");
-    assert_eq!(figure.menu("")[0].label, "Switch all five on");
+    assert_eq!(figure.menu(&Target::parse("s:7"))[0].label, "Keep all three corners");
+    assert_eq!(figure.menu(&Target::default())[0].label, "Switch all five on");
     take(figure.as_mut(), "s:0");
     assert_eq!(figure.link(false).to_string(), "flp-triangle?v=1&async=off&safe=off&live=off");
-    assert!(figure.menu("s:x").is_empty() && figure.menu("a:luck").is_empty());
+    assert!(
+        figure.menu(&Target::parse("s:x")).is_empty()
+            && figure.menu(&Target::parse("a:luck")).is_empty()
+    );
 }
 
 #[test]

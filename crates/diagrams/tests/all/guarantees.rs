@@ -7,7 +7,7 @@ use figure::{Action, Frame, Standing, Verdict};
 use machine::Time;
 use params::{Declared, Link};
 use proptest::prelude::*;
-use scene::Scene;
+use scene::{Scene, Target};
 use sim::Rng;
 
 fn finish(figure: &mut dyn Figure) {
@@ -105,13 +105,13 @@ fn checkers_find_each_counterexample() {
         assert_eq!(verdict(&*figure, "composed").standing, Standing::Holds, "{id}");
         let badge = format!("badge:{}", axis as u8);
         assert_eq!(
-            figure.menu(&badge)[0].action,
+            figure.menu(&Target::parse(&badge))[0].action,
             Action::Open(format!("guarantees?{}", preset(id)))
         );
         figure.set("chain", repaired).expect("a chain");
         finish(figure.as_mut());
         assert_eq!(verdict(&*figure, "ceiling").standing, Standing::Holds, "{repaired}");
-        assert_eq!(figure.menu(&badge), []);
+        assert_eq!(figure.menu(&Target::parse(&badge)), []);
     }
     for (chain, standing) in [
         ("causal", Standing::Holds),
@@ -249,8 +249,15 @@ fn services_are_added_connected_and_removed_by_drag() {
         ("part:0", "tool:4", "router:2:3,store,store", true),
     ] {
         let scene = drawn(figure.as_mut());
-        let place =
-            |target| scene.hits.iter().find(|hit| hit.is(target)).expect(target).rect.center();
+        let place = |target| {
+            scene
+                .hits
+                .iter()
+                .find(|hit| hit.is(&Target::parse(target)))
+                .expect(target)
+                .rect
+                .center()
+        };
         let action = figure.drawn(&[place(from), place(to)]).expect("a drag");
         assert_eq!(figure.act(&action).is_ok(), taken, "{action:?}");
         assert_eq!(figure.value("chain").as_deref(), Some(chain));
@@ -289,7 +296,7 @@ fn a_capsule_shows_the_call_that_crosses_its_boundary() {
         run("chain=gateway:rekey:anonymous,store&pace=manual&jitter=0%&ev=ic1-1@0.6,ic1-1@1");
     let mut said = |ms, target| {
         figure.seek(Time::ms(ms));
-        let words = figure.describe(target).expect("a capsule");
+        let words = figure.describe(&Target::parse(target)).expect("a capsule");
         words.split("Capsule to").next().unwrap_or_default().to_owned()
     };
     assert_eq!(

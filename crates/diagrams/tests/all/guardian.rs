@@ -4,6 +4,7 @@ use crate::reader::{achieved, amount, finish, labels, measured, run, violated};
 use diagrams::guardian::ENTRY;
 use figure::Figure;
 use params::Kind;
+use scene::Target;
 
 fn guards() -> impl Iterator<Item = &'static str> {
     let Kind::Choice(guards) = ENTRY.specs[0].kind else { panic!("the mechanism comes first") };
@@ -20,7 +21,7 @@ fn example(id: &str) -> String {
 }
 
 fn open_smallest(figure: &mut dyn Figure) {
-    let offered = figure.menu("");
+    let offered = figure.menu(&Target::default());
     let found = offered.iter().find(|choice| choice.label == "Open the smallest violation");
     let found = found.unwrap_or_else(|| panic!("nothing found: {}", figure.link(false)));
     figure.act(&found.action).expect("it opens");

@@ -4,6 +4,7 @@ use diagrams::ENTRIES;
 use figure::Entry;
 use figure::{Figure, Report};
 use params::Link;
+use scene::Target;
 
 fn entry() -> &'static Entry {
     ENTRIES.iter().find(|entry| entry.id == "latency").expect("the diagram is there")
@@ -51,7 +52,7 @@ fn each_task_but_the_impossible_one_can_be_done() {
 fn every_store_can_be_picked_and_transactions_run_beside() {
     let mut figure = entry().open(&Link::parse("latency?level=abd").0);
     let picked = |figure: &dyn Figure, target: &str| {
-        figure.menu(target).into_iter().map(|choice| choice.action).next()
+        figure.menu(&Target::parse(target)).into_iter().map(|choice| choice.action).next()
     };
     assert_eq!(picked(figure.as_ref(), "way:txn-write"), None, "it is no store");
     let leader = picked(figure.as_ref(), "way:leader").expect("a store with a leader");

@@ -6,7 +6,7 @@ use figure::Standing::{self, Holds, Unknown, Violated};
 use figure::{Action, Frame};
 use machine::Time;
 use params::Link;
-use scene::Scene;
+use scene::{Scene, Target};
 
 struct Page(Box<dyn Figure>);
 
@@ -33,7 +33,8 @@ impl Page {
     }
 
     fn tap(&mut self, target: &str) {
-        let choice = self.0.menu(target).into_iter().find(|it| it.direct).expect(target);
+        let choice =
+            self.0.menu(&Target::parse(target)).into_iter().find(|it| it.direct).expect(target);
         assert_eq!(self.0.act(&choice.action), Ok(()), "{target}");
     }
 
@@ -45,7 +46,12 @@ impl Page {
         let mut scene = Scene::default();
         self.0.scene(Frame { width, height, view: None, zoom: 1.0 }, &mut scene);
         assert_eq!(scene.validate(), Ok(()), "{}", self.0.link(false));
-        scene.hits.into_iter().map(|it| it.target).filter(|it| it.starts_with(kind)).collect()
+        scene
+            .hits
+            .into_iter()
+            .map(|it| it.target.to_string())
+            .filter(|it| it.starts_with(kind))
+            .collect()
     }
 }
 
@@ -206,7 +212,7 @@ fn a_phone_lists_every_place_under_its_layer() {
 #[test]
 fn a_search_offers_places_and_another_beginning_drops_the_selection() {
     let mut page = page("find=BRACHA");
-    let found = page.0.menu("");
+    let found = page.0.menu(&Target::default());
     assert!(found.iter().map(|it| &it.label).eq(["Go to reliable broadcast", "Go to local coins"]));
     page.0.act(&found[1].action).expect("a place");
     assert_eq!(page.0.value("at").as_deref(), Some("local-coin"));

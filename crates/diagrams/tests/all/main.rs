@@ -14,4 +14,5 @@ mod layers;
 mod permalinks;
 mod quorums;
 mod reader;
+mod targets;
 mod teach;

@@ -4,7 +4,7 @@ use diagrams::ENTRIES;
 use figure::Entry;
 use figure::{Action, Figure, Frame, Report, Standing};
 use params::Link;
-use scene::{Point, Scene};
+use scene::{Point, Scene, Target};
 
 fn entry() -> &'static Entry {
     ENTRIES.iter().find(|entry| entry.id == "quorums").expect("the diagram is there")
@@ -76,7 +76,7 @@ fn quorums_that_meet_let_reads_go_back_in_time_until_they_write_back() {
     for system in systems {
         let mut figure = opened(system);
         assert_eq!(standing(&figure.report(), "linearizable"), Standing::Holds, "{system}");
-        let choices = figure.menu("");
+        let choices = figure.menu(&Target::default());
         let found = choices.iter().find(|choice| choice.label.contains("back in time"));
         let found = found.unwrap_or_else(|| panic!("{system}: {choices:?}"));
         figure.act(&found.action).expect("it can be opened");
@@ -89,7 +89,7 @@ fn quorums_that_meet_let_reads_go_back_in_time_until_they_write_back() {
         assert_eq!(standing(&figure.report(), "linearizable"), Standing::Holds, "{system}");
         assert_eq!(reading(&figure.report(), "inversions"), "0", "{system}");
     }
-    let every = opened("r=5&w=5").menu("");
+    let every = opened("r=5&w=5").menu(&Target::default());
     assert!(every.iter().all(|choice| !choice.label.contains("back in time")), "none misses it");
 }
 

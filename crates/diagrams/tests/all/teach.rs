@@ -5,7 +5,7 @@ use figure::{Entry, Figure};
 use figure::{Frame, Preset};
 use machine::Time;
 use params::Link;
-use scene::{Item, Point, Rect, Scene, Shape};
+use scene::{Item, Point, Rect, Scene, Shape, Target};
 use std::collections::BTreeSet;
 
 fn entry(id: &str) -> &'static Entry {
@@ -42,7 +42,9 @@ fn is_there(figure: &mut dyn Figure, target: &str) -> bool {
         Some(("verdict", id)) => figure.report().verdicts.iter().any(|verdict| verdict.id == id),
         Some(("readout", id)) => figure.report().readout.iter().any(|reading| reading.id == id),
         Some(("control", id)) => figure.entry().specs.iter().any(|spec| spec.id == id),
-        _ => views(figure).iter().any(|scene| scene.hits.iter().any(|hit| hit.is(target))),
+        _ => views(figure)
+            .iter()
+            .any(|scene| scene.hits.iter().any(|hit| hit.is(&Target::parse(target)))),
     }
 }
 

@@ -9,10 +9,18 @@ use diagrams::kit::history::{self, Bar, Fate};
 use figure::{Standing, TextAlternative};
 use machine::Time;
 use scene::layout::Lanes;
-use scene::{Font, Hit, Lettering, Point, Rect, Scene, Style, Token, metrics};
+use scene::{Font, Hit, Lettering, Point, Rect, Scene, Style, Token, metrics, targets};
 use serde::Serialize;
 use std::collections::BTreeSet;
 use svg::Coloring;
+
+targets! {
+    /// The parts of the picture of an imported history.
+    enum ImportedTarget {
+        /// An operation, by the number of its event in the history.
+        Operation(usize) = "op",
+    }
+}
 
 /// How many events are drawn at a time where bars have room for words, and at most.
 const WINDOW: usize = 200;
@@ -236,7 +244,7 @@ impl<'a> Window<'a> {
                 draw_state(scene, state, rect);
             }
             scene.add_hit(Hit {
-                target: format!("op:{}", op.event),
+                target: ImportedTarget::Operation(op.event).into(),
                 label: self.found.row(op).join(", ").trim_end_matches(", ").to_owned(),
                 rect,
                 line: None,

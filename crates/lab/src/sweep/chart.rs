@@ -6,7 +6,7 @@ use check::analysis::measure::{Values, wilson};
 use figure::Chart;
 use params::{Kind, Link, Scale, Spec};
 use scene::chart::{Axis, Cell, Heat, Lines, Sample, Series, Trace, short};
-use scene::{Scene, Shape, Token};
+use scene::{Address, Scene, Shape, Token};
 
 /// What the title of an axis says of its scale.
 const LOG: &str = "log scale";
@@ -124,7 +124,8 @@ impl<'a> Line<'a> {
         for (at, row) in rows.iter().enumerate() {
             let measured = self.quantity.measured(row);
             let (y, x_at) = (measured.as_ref().map(|measured| measured.middle), places[at]);
-            let target = row.worst.as_ref().filter(|_| !expected).map(|worst| worst.link.clone());
+            let target =
+                row.worst.as_ref().filter(|_| !expected).map(|worst| Address(&worst.link).into());
             samples.push(Sample {
                 x: x_at,
                 y,
@@ -219,8 +220,11 @@ impl<'a> Quantity<'a> {
         };
         let Column { label, unit, .. } = self.column;
         let unit = if unit.is_empty() { "" } else { &format!(" {unit}") };
-        let band = band.map(|(low, high)| format!(", 95 % confidence interval {} to {}", short(low), short(high)));
-        let found = row.worst.as_ref().map(|worst| format!("; opens the worst run, {}", worst.what));
+        let band = band.map(|(low, high)| {
+            format!(", 95 % confidence interval {} to {}", short(low), short(high))
+        });
+        let found =
+            row.worst.as_ref().map(|worst| format!("; opens the worst run, {}", worst.what));
         format!(
             "{place}: {label} {}{unit}{}, {n} runs{}",
             short(middle),
@@ -350,7 +354,7 @@ fn heat(scene: &mut Scene, drawn: &Drawn<'_>, across: &Swept<'_>, width: f32) {
             row: i,
             value: quantity.measured(row).map(|measured| measured.middle),
             label: quantity.words(row, &place),
-            target: row.worst.as_ref().map(|worst| worst.link.clone()).unwrap_or_default(),
+            target: row.worst.as_ref().map(|worst| Address(&worst.link).into()).unwrap_or_default(),
         });
     }
     let note = if quantity.is_verdict { "share of the runs" } else { "mean of the runs" };
@@ -393,9 +397,9 @@ mod tests {
                 for width in [300.0, 900.0] {
                     let scene = plot(&plan, &rows, Plot { of: id, width }).expect("a plot");
                     assert_eq!(scene.validate(), Ok(()), "{vary:?} {id} {width}");
-                    let named = |hit: &&Hit| !hit.target.starts_with("key:");
+                    let named = |hit: &&Hit| !hit.target.as_str().starts_with("key:");
                     let points: Vec<_> = scene.hits.iter().filter(named).collect();
-                    let links = points.iter().all(|hit| hit.target.starts_with("cap?"));
+                    let links = points.iter().all(|hit| hit.target.as_str().starts_with("cap?"));
                     assert!(links && points.len() <= plan.settings.len(), "{vary:?} {id}");
                 }
             }
@@ -409,7 +413,7 @@ mod tests {
         let rows = shown.rows(&plan, &outcomes).expect("rows");
         let scene = plot(&plan, &rows, Plot { of: "p99", width: 600.0 }).expect("a plot");
         let worst = rows[0].worst.as_ref().expect("a worst run");
-        let hit = scene.hits.iter().find(|hit| hit.target == worst.link).expect("a point");
+        let hit = scene.hits.iter().find(|hit| hit.target.as_str() == worst.link).expect("a point");
         assert!(
             hit.label.starts_with("latency 5 ms: ") && hit.label.contains("4 runs"),
             "{}",
@@ -429,7 +433,7 @@ mod tests {
         let rows = shown.rows(&plan, &outcomes).expect("rows");
         let scene = plot(&plan, &rows, Plot { of, width: 600.0 }).expect("a plot");
         assert_eq!(scene.validate(), Ok(()));
-        let keys = scene.hits.iter().filter(|hit| hit.target.starts_with("key:"));
+        let keys = scene.hits.iter().filter(|hit| hit.target.as_str().starts_with("key:"));
         keys.map(|hit| hit.label.split(':').next().unwrap_or_default().to_owned()).collect()
     }
 
@@ -496,9 +500,10 @@ mod tests {
             for width in [300.0, 900.0] {
                 let scene = plot(&plan, &rows, Plot { of, width }).expect("a plot");
                 assert_eq!(scene.validate(), Ok(()), "{link} {of} {width}");
-                let keys = scene.hits.iter().filter(|hit| hit.target.starts_with("key:"));
+                let keys = scene.hits.iter().filter(|hit| hit.target.as_str().starts_with("key:"));
                 assert_eq!(keys.count(), 2 + closed, "{link} {of}");
-                let points = scene.hits.iter().filter(|hit| hit.target.starts_with("hol?"));
+                let points =
+                    scene.hits.iter().filter(|hit| hit.target.as_str().starts_with("hol?"));
                 assert_eq!(points.count(), 2 * 2, "{link} {of}");
             }
         }

@@ -5,6 +5,7 @@ use super::plane::{Along, Plane};
 use super::{Axis, HEAD, SMALL, short};
 use crate::item::{Hit, Point, Rect, Scene, Style, Token};
 use crate::metrics::{ellipsize, text_width};
+use crate::target::Target;
 use plotters::element::Rectangle;
 use plotters::style::text_anchor::VPos;
 
@@ -34,7 +35,7 @@ pub struct Cell {
     /// What it is, for people.
     pub label: String,
     /// What it is, for whoever is pointed at it; empty if it leads nowhere.
-    pub target: String,
+    pub target: Target,
 }
 
 /// Height of a row.
@@ -169,7 +170,7 @@ impl Cell {
         let number = ellipsize(&number, SMALL.font, rect.w - 2.0 * GAP);
         write(scene, rect.center(), &number, (how, VPos::Center));
         if !self.target.is_empty() {
-            scene.add_hit(Hit::new(&*self.target, &*self.label, rect));
+            scene.add_hit(Hit::new(self.target.clone(), &*self.label, rect));
         }
     }
 }
@@ -197,7 +198,7 @@ mod tests {
             row: at / 3,
             value: *value,
             label: format!("cell {at}"),
-            target: format!("c:{at}"),
+            target: Target::parse(&format!("c:{at}")),
         };
         let cells: Vec<_> = values.iter().enumerate().map(cell).collect();
         let (title, note) = ("p99, ms", "mean of 40 runs");

@@ -5,6 +5,7 @@ use super::{Axis, SMALL};
 use crate::builder::Lettering;
 use crate::item::{Hit, Point, Rect, Scene, Shape, Style, Token};
 use crate::metrics::{ellipsize, text_width};
+use crate::target::Target;
 
 /// Rows under each other, all over one axis.
 pub struct Rows<'a> {
@@ -20,7 +21,7 @@ pub struct Row {
     /// What it is called.
     pub name: String,
     /// As something to point at: see [`Hit::target`].
-    pub target: String,
+    pub target: Target,
     /// What it is, in full.
     pub label: String,
     /// Whether it is the one that is looked at.

@@ -3,6 +3,7 @@
 use super::ink::{pen, units};
 use super::plane::Plane;
 use crate::item::{Hit, Point, Rect, Scene, Shape, Style, Token};
+use crate::target::Target;
 use plotters::element::{Circle, ErrorBar, PathElement, Polygon};
 use plotters::series::{LineSeries, PointSeries};
 use plotters::style::ShapeStyle;
@@ -66,7 +67,7 @@ pub struct Sample {
     /// What it is, for people.
     pub label: String,
     /// What it is, for whoever is pointed at it; empty if it leads nowhere.
-    pub target: String,
+    pub target: Target,
 }
 
 impl Sample {
@@ -134,7 +135,7 @@ impl Drawn<'_> {
                 let at = self.place(sample);
                 let (across, along) = reach(at, targets);
                 let rect = inside(Rect::around(at, across, along), scene.bounds());
-                scene.add_hit(Hit::new(&*sample.target, &*sample.label, rect));
+                scene.add_hit(Hit::new(sample.target.clone(), &*sample.label, rect));
             }
         }
     }

@@ -3,6 +3,7 @@
 use super::{Axis, Cell, Heat, Lines, Rule, Sample, Series, Trace};
 use crate::item::{Item, Rect, Scene, SeriesId, Shape, Token};
 use crate::metrics::text_width;
+use crate::target::Target;
 
 fn samples(ys: &[Option<f64>]) -> Vec<Sample> {
     let sample = |(at, y): (usize, &Option<f64>)| Sample {
@@ -10,7 +11,7 @@ fn samples(ys: &[Option<f64>]) -> Vec<Sample> {
         y: *y,
         band: y.map(|y| (y - 1.0, y + 2.0)),
         label: format!("point {at}"),
-        target: format!("p:{at}"),
+        target: Target::parse(&format!("p:{at}")),
     };
     ys.iter().enumerate().map(sample).collect()
 }
@@ -105,8 +106,11 @@ fn compared(width: f32) -> Scene {
     let of = |name: &str, trace, shape, times: f64| {
         let sample = |(at, x): (usize, f64)| {
             let y = times * 200.0 / x.sqrt();
-            let target =
-                if trace == Trace::Points { format!("{name}:{at}") } else { String::new() };
+            let target = if trace == Trace::Points {
+                Target::parse(&format!("{name}:{at}"))
+            } else {
+                Target::default()
+            };
             Sample { x, y: Some(y), band: None, label: format!("{name} at {x} %"), target }
         };
         let samples = [0.5, 2.0, 8.0].into_iter().enumerate().map(sample).collect();
@@ -157,7 +161,10 @@ fn a_series_steps_back_while_another_of_its_chart_is_pointed_at() {
     scene.pointed = SeriesId::of(&scene.hits[1].target);
     let back = |chart, series| scene.steps_back(SeriesId { chart, series });
     assert_eq!([back(0, 0), back(0, 1), back(0, 2), back(1, 0)], [true, false, true, false]);
-    assert_eq!([SeriesId::of("p:1"), SeriesId::of("key:x:1")], [None, None]);
+    assert_eq!(
+        [SeriesId::of(&Target::parse("p:1")), SeriesId::of(&Target::parse("key:x:1"))],
+        [None, None]
+    );
     assert_eq!(scene.next_chart(), 1);
 }
 
@@ -341,7 +348,7 @@ fn heat_cells_cover_the_map_without_overlapping() {
         row: at / 3,
         value: [Some(f64::from(at as u32)), None][usize::from(at == 4)],
         label: format!("cell {at}"),
-        target: format!("c:{at}"),
+        target: Target::parse(&format!("c:{at}")),
     };
     let cells: Vec<_> = (0..6).map(cell).collect();
     for width in [160.0, 390.0, 900.0] {

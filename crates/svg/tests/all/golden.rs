@@ -4,7 +4,7 @@ use std::path::Path;
 use std::{env, fs};
 
 use scene::chart::{Axis, Cell, Heat, Lines, Rule, Sample, Series, Trace};
-use scene::{Anchor, Hit, Lettering, Point, Rect, Scene, Shape, Style, Token};
+use scene::{Anchor, Hit, Lettering, Point, Rect, Scene, Shape, Style, Target, Token};
 use svg::{Coloring, Options, to_svg};
 
 #[test]
@@ -38,7 +38,7 @@ fn a_line_chart() {
         y: Some(mean),
         band: Some((mean - half, mean + half)),
         label: format!("election timeout {x} ms"),
-        target: format!("et={x}ms"),
+        target: Target::parse(&format!("et={x}ms")),
     });
     let closed = Series {
         name: "what is expected".to_owned(),
@@ -71,7 +71,7 @@ fn a_heat_map() {
         row: at / 3,
         value,
         label: format!("cell {at}"),
-        target: format!("c:{at}"),
+        target: Target::parse(&format!("c:{at}")),
     };
     let cells: Vec<_> = values.into_iter().enumerate().map(cell).collect();
     let (title, note) = ("p99, ms", "mean of the runs");
@@ -131,12 +131,16 @@ fn sample() -> Scene {
         scene.circle(at, 23.0, node);
         scene.text_middle(at, name, Lettering::new(16.0).bold().middle());
         scene.add_hit(Hit::new(
-            ["n:", name].concat(),
+            Target::parse(&["n:", name].concat()),
             ["Replica ", name].concat(),
             Rect::around(at, 23.0, 23.0),
         ));
     }
-    scene.add_hit(Hit::pointer("m:1", "A vote", Rect::around(a.lerp(b, 0.4), 6.0, 6.0)));
+    scene.add_hit(Hit::pointer(
+        Target::parse("m:1"),
+        "A vote",
+        Rect::around(a.lerp(b, 0.4), 6.0, 6.0),
+    ));
     scene
         .path()
         .smooth(&[Point::new(150.0, 20.0), Point::new(165.0, 80.0), Point::new(155.0, 140.0)])

@@ -1,6 +1,7 @@
 //! The chapter's marks for valencies, each with a shape and a sign of its own.
 
 use crate::bivalence::snapshot::Stand;
+use crate::bivalence::target::BivalenceTarget;
 use crate::bivalence::words;
 use explore::valency::Valency;
 use scene::{Hit, Lettering, Point, Rect, Scene, Shape, Style, Token, tokens};
@@ -23,8 +24,11 @@ pub fn draw(scene: &mut Scene, at: Point, stand: Stand, (size, alpha): (f32, u8)
     let (shape, token, sign) = of(stand.valency);
     let reach = if stand.decided == 0 { size } else { size + 4.5 };
     let sign_id = sign_of(stand);
-    let hit =
-        Hit::pointer(format!("v:{sign_id}"), words::stand(stand), Rect::around(at, reach, reach));
+    let hit = Hit::pointer(
+        BivalenceTarget::Valency(sign_id),
+        words::stand(stand),
+        Rect::around(at, reach, reach),
+    );
     scene.add_hit(hit.sign(sign_id));
     if stand.decided != 0 {
         let ring = Style::fill(Token::Yellow).outlined(Token::Ink, 1.25).alpha(alpha);

@@ -3,6 +3,7 @@
 use super::ground::View;
 use super::{Picture, glyph, heading};
 use crate::bivalence::snapshot::Stand;
+use crate::bivalence::target::BivalenceTarget;
 use crate::bivalence::words;
 use explore::valency::Valency;
 use scene::{Hit, Lettering, Point, Rect, Scene, Style, Token, metrics, number};
@@ -33,7 +34,7 @@ pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) -> View {
     let view = picture.sight.view(body, present.unwrap_or(Point::new(0.5, 0.5)));
     let place = |state| Some(view.at(part(state)?));
     let label = "All configurations that any schedule can reach, the first at the top, each a mark; a red line is this run";
-    scene.add_hit(Hit::pointer("graph", label, view.seen()));
+    scene.add_hit(Hit::pointer(BivalenceTarget::Graph, label, view.seen()));
     scene.clip(view.seen(), |scene| draw_graph(picture, scene, view, &place));
     draw_zoom(picture, scene, area);
     let mut at = Point::new(area.x + 16.0, body.bottom() + LINE);
@@ -67,7 +68,8 @@ fn draw_graph(
                 if view.zoom > 1.0 || !named {
                     named = true;
                     let rect = Rect::around(at, size + 3.0, size + 3.0);
-                    let hit = Hit::pointer(format!("c:{state}"), words::reach(valency), rect);
+                    let hit =
+                        Hit::pointer(BivalenceTarget::State(*state), words::reach(valency), rect);
                     scene.add_hit(hit.sign(glyph::sign_of(Stand { valency, decided: 0 })));
                 }
                 glyph::dot(
@@ -91,7 +93,7 @@ fn draw_zoom(picture: &Picture<'_>, scene: &mut Scene, area: Rect) {
             let ring = Rect::around(at, 10.0, 10.0);
             scene.rect(ring, 5.0, Style::stroke(Token::Line, 1.0));
             scene.text_middle(at, sign, Lettering::new(13.0).middle());
-            scene.add_hit(Hit::new(format!("zoom:{way}"), label, ring));
+            scene.add_hit(Hit::new(BivalenceTarget::Zoom(way), label, ring));
             at = at.offset(-26.0, 0.0);
         }
     }

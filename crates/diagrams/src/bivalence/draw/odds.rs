@@ -3,6 +3,7 @@
 use super::why::draw_words;
 use super::{Picture, heading};
 use crate::bivalence::odds::{After, Odds};
+use crate::bivalence::target::BivalenceTarget;
 use crate::bivalence::words;
 use check::analysis::measure::wilson;
 use scene::chart::{Axis, Lines, Sample, Series, Trace};
@@ -52,7 +53,7 @@ fn measured(odds: &Odds) -> Series {
         Sample {
             band: Some((100.0 * low, 100.0 * high)),
             label: odds.row(at).join(", "),
-            target: format!("odds:{at}"),
+            target: BivalenceTarget::Odds(at).into(),
             ..Sample::at(at as f64, 100.0 * count as f64 / runs as f64)
         }
     };

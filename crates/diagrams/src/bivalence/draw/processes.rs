@@ -3,6 +3,8 @@
 use super::{Picture, heading};
 use crate::bivalence::game::{event, name};
 use crate::bivalence::live::Face;
+use crate::bivalence::target::BivalenceTarget;
+use figure::RunTarget;
 use machine::NodeId;
 use scene::{Font, Hit, Lettering, Point, Rect, Scene, Shape, Style, Token, metrics};
 
@@ -37,7 +39,11 @@ fn draw_card(scene: &mut Scene, card: Rect, (index, face): (u8, &Face), wait: Op
         scene.mark(Point::new(x + 6.0, middle), Shape::Cross, 5.0, Style::stroke(Token::Gray, 2.0));
         let text = "crashed before its first step";
         scene.text_middle(Point::new(x + 18.0, middle), text, Lettering::new(12.0).muted());
-        scene.add_hit(Hit::pointer(format!("p:{index}"), format!("{own} has crashed"), card));
+        scene.add_hit(Hit::pointer(
+            BivalenceTarget::Process(index),
+            format!("{own} has crashed"),
+            card,
+        ));
         return;
     }
     let right = card.right() - 10.0;
@@ -61,7 +67,7 @@ fn draw_card(scene: &mut Scene, card: Rect, (index, face): (u8, &Face), wait: Op
         draw_wait(scene, Point::new(right, second), wait);
     }
     let label = format!("{own}: {}, {}", face.phase, waited(wait));
-    scene.add_hit(Hit::pointer(format!("p:{index}"), label, card));
+    scene.add_hit(Hit::pointer(BivalenceTarget::Process(index), label, card));
 }
 
 /// How long a process has not moved, as a bar that is full when it is long.
@@ -127,7 +133,7 @@ fn draw_letters(picture: &Picture<'_>, scene: &mut Scene, area: Rect) {
         let label = format!("Message of {} to {}", name(letter.from), name(letter.to));
         let rect = Rect::new(at.x - 4.0, at.y - 8.5, wide - 8.0, 17.0);
         let sign = if letter.now { "ready" } else { "later" };
-        scene.add_hit(Hit::pointer(format!("m:{}", letter.id), label, rect).sign(sign));
+        scene.add_hit(Hit::pointer(RunTarget::Message(letter.id), label, rect).sign(sign));
     }
 }
 

@@ -2,10 +2,12 @@
 
 use super::{Picture, glyph, heading};
 use crate::bivalence::game::event;
-use crate::bivalence::play::{self, By, Choice};
+use crate::bivalence::play::{Act, By, Choice};
 use crate::bivalence::snapshot::{Branch, Level};
+use crate::bivalence::target::{BivalenceTarget, Deliverable};
 use crate::bivalence::words;
 use explore::valency::Valency;
+use figure::RunTarget;
 use scene::{Hit, Lettering, Point, Rect, Scene, Style, Token, metrics};
 
 /// How the name of what happened is written.
@@ -98,7 +100,7 @@ fn draw_before(picture: &Picture<'_>, scene: &mut Scene, first: Point, size: f32
         if hidden == 1 { "1 delivery before".to_owned() } else { format!("{hidden} before") };
     scene.text_middle(top.offset(10.0, 2.0), text, Lettering::new(11.0).muted());
     let rect = Rect::around(top.offset(30.0, 0.0), 44.0, 11.0);
-    let target = format!("at:{}", hidden - 1);
+    let target = BivalenceTarget::Configuration(hidden - 1);
     scene.add_hit(Hit::new(target, format!("Back to delivery {}", hidden - 1), rect));
 }
 
@@ -120,7 +122,7 @@ fn draw_level(picture: &Picture<'_>, scene: &mut Scene, plan: &Plan, at: (usize,
         label_taken(scene, plan, (place, to), (&level.branches[chosen], by));
         let sign = if by == By::Chance { "drawn" } else { "taken" };
         let hit = Hit::pointer(
-            format!("turn:{}", level.step + 1),
+            BivalenceTarget::Turn(level.step + 1),
             taken_name(&level.branches[chosen]),
             Rect::around(tip, 4.0, 4.0),
         );
@@ -130,11 +132,15 @@ fn draw_level(picture: &Picture<'_>, scene: &mut Scene, plan: &Plan, at: (usize,
     if current {
         let reach = plan.large * 1.2 + 7.0;
         scene.circle(place, reach, Style::stroke(Token::Ink, 1.75));
-        let hit = Hit::pointer("now", "Here the run stands.", Rect::around(place, reach, reach));
+        let hit = Hit::pointer(
+            RunTarget::Playhead,
+            "Here the run stands.",
+            Rect::around(place, reach, reach),
+        );
         scene.add_hit(hit.sign("now"));
     }
     glyph::draw(scene, place, level.stand, (plan.large, 255));
-    let target = format!("at:{}", level.step);
+    let target = BivalenceTarget::Configuration(level.step);
     let label = format!("After {}: {}", words::deliveries(level.step), words::stand(level.stand));
     scene.add_hit(Hit::new(target, label, Rect::around(place, plan.large + 4.0, plan.large + 4.0)));
 }
@@ -174,7 +180,7 @@ fn draw_sibling(
     let alpha = if branch.stand.valency == Valency::Bivalent { 255 } else { 130 };
     glyph::draw(scene, to, branch.stand, (plan.small, alpha));
     let (receiver, sender) = branch.pair();
-    let code = play::write(Choice::Deliver(receiver, sender));
+    let act = Act { at: level.step, what: Choice::Deliver(receiver, sender) };
     let label = format!(
         "{} instead of delivery {}: {}",
         event(receiver, sender),
@@ -182,7 +188,7 @@ fn draw_sibling(
         words::stand(branch.stand)
     );
     let rect = Rect::around(to, plan.small + 4.0, plan.small + 4.0);
-    scene.add_hit(Hit::pointer(format!("past:{code}@{}", level.step), label, rect));
+    scene.add_hit(Hit::pointer(BivalenceTarget::Alternative(act), label, rect));
 }
 
 fn draw_pending(
@@ -204,7 +210,7 @@ fn draw_pending(
             scene.circle(to, reach, ring);
             let place = Rect::around(to, reach, reach);
             let label = "The delivery that is explained beside the tree.";
-            scene.add_hit(Hit::pointer("lens", label, place).sign("picked"));
+            scene.add_hit(Hit::pointer(BivalenceTarget::Explained, label, place).sign("picked"));
         }
         glyph::draw(scene, to, branch.stand, (plan.small.max(9.0), 255));
         let (receiver, sender) = branch.pair();
@@ -212,14 +218,14 @@ fn draw_pending(
         let below = to.offset(0.0, plan.small.max(9.0) * 1.2 + 12.0);
         let wide = ((plan.area.w - 24.0) / count as f32).min(82.0);
         draw_name(scene, below, (&name, wide));
-        let code = play::write(Choice::Deliver(receiver, sender));
+        let target = BivalenceTarget::Pending(Deliverable(receiver, sender));
         let label = format!("{name}: {}", words::effect(branch));
         for (from, to) in along(start, end) {
-            let hit = Hit::pointer(format!("e:{code}"), &*label, Rect::around(to, 4.0, 4.0));
+            let hit = Hit::pointer(target, &*label, Rect::around(to, 4.0, 4.0));
             scene.add_hit(hit.sign("pending").along(from, to));
         }
         let rect = Rect::around(to.offset(0.0, 9.0), (wide / 2.0 - 1.0).min(30.0), 26.0);
-        scene.add_hit(Hit::new(format!("e:{code}"), label, rect));
+        scene.add_hit(Hit::new(target, label, rect));
     }
 }
 
@@ -313,6 +319,6 @@ fn draw_meter(picture: &Picture<'_>, scene: &mut Scene, area: Rect) {
         trail.len()
     );
     let rect = Rect::new(at.x - 60.0, at.y - 9.0, right - at.x + 68.0, 18.0);
-    scene.add_hit(Hit::pointer("trail", label, rect));
+    scene.add_hit(Hit::pointer(BivalenceTarget::Trail, label, rect));
     scene.text_middle(at, text, Lettering::new(11.0).muted().end());
 }

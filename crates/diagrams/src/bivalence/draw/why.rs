@@ -3,6 +3,7 @@
 use super::{Lens, Picture, glyph, heading};
 use crate::bivalence::game::event;
 use crate::bivalence::snapshot::{Diamond, Stand, Why};
+use crate::bivalence::target::BivalenceTarget;
 use crate::bivalence::words;
 use explore::valency::Valency;
 use scene::{Font, Hit, Lettering, Point, Rect, Scene, Style, Token, metrics};
@@ -33,7 +34,7 @@ fn draw_tabs(picture: &Picture<'_>, scene: &mut Scene, area: Rect) {
             scene.line(line, line.offset(width, 0.0), Style::stroke(Token::Ink, 1.5));
         }
         let rect = Rect::new(x - 6.0, area.y + 1.0, width + 12.0, 26.0);
-        scene.add_hit(Hit::new(format!("lens:{code}"), format!("Why: {label}"), rect));
+        scene.add_hit(Hit::new(BivalenceTarget::Lens(code), format!("Why: {label}"), rect));
         x += width + 16.0;
     }
 }
@@ -213,7 +214,7 @@ fn draw_inputs(picture: &Picture<'_>, scene: &mut Scene, area: Rect) {
         scene.text_middle(below, digits.clone(), Lettering::new(11.0).middle());
         let label = format!("Inputs {}: {}", words::inputs(start), words::reach(valency(at)));
         let rect = Rect::around(place.offset(0.0, 8.0), (step / 2.0 - 1.0).min(22.0), 26.0);
-        scene.add_hit(Hit::new(format!("in:{digits}"), label, rect));
+        scene.add_hit(Hit::new(BivalenceTarget::Inputs(&digits), label, rect));
     }
     draw_words(scene, area, words::chain(&CHAIN, inputs, turning));
 }

@@ -2,6 +2,7 @@
 //! evidence is now.
 
 use super::{Picture, State, bar, say};
+use crate::evidence::target::EvidenceTarget;
 use crate::kit::parts::signs::arrow;
 use machine::Time;
 use scene::{Hit, Lettering, Point, Rect, Scene, Style, Token, number};
@@ -109,7 +110,7 @@ fn draw_state(scene: &mut Scene, rect: Rect, state: State, &Tally { count, time,
         counted = format!("{counted}, {}", number::duration(time.as_us()));
     }
     scene.add_hit(
-        Hit::pointer(format!("stage:{name}"), format!("{name}: {counted}"), rect).sign("stage"),
+        Hit::pointer(EvidenceTarget::Stage(name), format!("{name}: {counted}"), rect).sign("stage"),
     );
     scene.text(Point::new(rect.x + 18.0, rect.y + 13.0), name, lettering);
     scene.text(Point::new(rect.x + 18.0, rect.y + 27.0), counted, plain.muted());

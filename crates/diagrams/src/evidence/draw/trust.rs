@@ -2,8 +2,10 @@
 
 use super::{Picture, Plot, State, bar, say};
 use crate::evidence::diagram::Store;
+use crate::evidence::target::EvidenceTarget;
 use crate::kit::cluster::{Kind, Watched};
 use check::analysis::evidence::Evidence;
+use figure::Server;
 use machine::{NodeId, Time};
 use protocols::store::client::Wire;
 use scene::{Hit, Rect, Scene, Token};
@@ -98,7 +100,7 @@ impl Plot<'_> {
                     trust.by, trust.of, trust.beats, trust.last
                 );
                 scene.add_hit(
-                    Hit::pointer(format!("heard:{}", trust.by), label, rect)
+                    Hit::pointer(EvidenceTarget::Heard(Server(trust.by)), label, rect)
                         .sign(say::state(state)),
                 );
             }

@@ -3,6 +3,7 @@
 use super::{EDGE, Picture, glyph, inside};
 use crate::flp_triangle::claim::{Assumption, Witness};
 use crate::flp_triangle::params::Params;
+use crate::flp_triangle::target::TriangleTarget;
 use scene::{Hit, Lettering, Point, Rect, Scene, Style, Token, metrics};
 
 /// The knob's radius.
@@ -181,7 +182,7 @@ impl Drawing<'_> {
             let foot = Point::new(top.x, ground);
             if self.keeps(prop) {
                 scene.line(top, foot, Style::stroke(Token::Ink, 4.0));
-                let target = format!("a:{}", prop.id());
+                let target = TriangleTarget::Assumption(prop);
                 let hit = Hit::pointer(target, prop.label(), Rect::around(top, 3.0, 3.0));
                 scene.add_hit(hit.along(top, foot).sign("assumed"));
             } else {
@@ -216,7 +217,9 @@ impl Drawing<'_> {
         let sign = if impossible { "impossible" } else { "possible" };
         let [top, left, right] = self.corners;
         let core = Rect::around(self.middle(), (right.x - left.x) * 0.15, (left.y - top.y) * 0.15);
-        scene.add_hit(Hit::pointer("claim", self.witness().claim().title, core).sign(sign));
+        scene.add_hit(
+            Hit::pointer(TriangleTarget::Claim, self.witness().claim().title, core).sign(sign),
+        );
         for missing in 0..3 {
             self.draw_edge(scene, missing);
         }
@@ -236,7 +239,8 @@ impl Drawing<'_> {
         scene.line(a, b, style);
         let spot = Spot(0b111 ^ 1 << missing);
         let at = a.lerp(b, 0.5);
-        let hit = Hit::pointer(format!("s:{}", spot.0), spot.label(), Rect::around(at, 3.0, 3.0));
+        let hit =
+            Hit::pointer(TriangleTarget::Spot(spot.0), spot.label(), Rect::around(at, 3.0, 3.0));
         scene.add_hit(hit.along(a, b).sign("edge"));
         let lettering = Lettering::new(11.0).muted();
         match missing {
@@ -286,7 +290,7 @@ impl Drawing<'_> {
         let demand = matches!(assumption, Assumption::Safety | Assumption::Liveness);
         let word = if on && demand { "demanded" } else { state };
         let label = format!("{}, {}: {word}", assumption.label(), assumption.sense());
-        let target = format!("a:{}", assumption.id());
+        let target = TriangleTarget::Assumption(assumption);
         scene.add_hit(Hit::new(target, label, Rect::around(at, 14.0, 14.0)).sign(state));
     }
 
@@ -296,7 +300,7 @@ impl Drawing<'_> {
         for (spot, at) in plate.spots.iter().filter(|(spot, _)| *spot != here) {
             glyph::spot(scene, *at);
             let rect = Rect::around(*at, 14.0, 14.0);
-            let target = format!("s:{}", spot.0);
+            let target = TriangleTarget::Spot(spot.0);
             let hit = if spot.0.count_ones() == 2 || spot.0 == 7 {
                 Hit::new(target, spot.label(), rect)
             } else {
@@ -330,7 +334,9 @@ impl Drawing<'_> {
         }
         glyph::knob(scene, at, (KNOB, impossible));
         let label = "The knob: drag it to what is to be kept";
-        scene.add_hit(Hit::pointer("knob", label, Rect::around(at, KNOB, KNOB)).sign("knob"));
+        scene.add_hit(
+            Hit::pointer(TriangleTarget::Knob, label, Rect::around(at, KNOB, KNOB)).sign("knob"),
+        );
     }
 
     /// The places for the knob, and of the nearest what would be true there.

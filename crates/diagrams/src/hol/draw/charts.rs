@@ -2,7 +2,7 @@
 
 use super::Picture;
 use crate::hol::report::TRANSPORTS;
-use crate::hol::target::code;
+use crate::hol::target::{HolTarget, LaneId, code};
 use machine::Time;
 use scene::chart::{Axis, Lines, Rule, Sample, Series, Trace, short};
 use scene::number::duration;
@@ -41,7 +41,7 @@ impl Picture<'_> {
                     stream + 1,
                     duration(stall.as_us())
                 ),
-                target: code('s', index, stream as u32),
+                target: code(HolTarget::Stream, index, stream as u32),
                 ..Sample::at(stream as f64, stall.as_ms_f64())
             };
             let samples = measured.stalls.iter().enumerate().map(sample).collect();
@@ -59,14 +59,15 @@ impl Picture<'_> {
         let size = |frame: u32| self.load.frame(frame).len() as u32;
         let sample = |(at, bytes): (Time, u32)| Sample::at(at.as_s_f64(), f64::from(bytes) / 1e3);
         let mut series = Vec::new();
-        for ((lane, name), look) in self.lanes.iter().zip(TRANSPORTS).zip(LOOKS) {
+        for (index, (lane, look)) in self.lanes.iter().zip(LOOKS).enumerate() {
+            let name = TRANSPORTS[index];
             let counts = self.counts(lane.order.iter().map(|(at, frame)| (*at, size(*frame))));
             let seen = counts.into_iter().take_while(|(at, _)| *at <= self.now);
             let mut samples: Vec<Sample> = seen.map(sample).collect();
             if let Some(last) = samples.last_mut() {
                 let kilobytes = short(last.y.unwrap_or_default());
                 last.label = format!("{name}: {kilobytes} kB delivered by {} s", self.now);
-                last.target = format!("c:{name}");
+                last.target = HolTarget::Curve(LaneId(index)).into();
             }
             series.push(named(name, Trace::Curve, look, samples));
         }

@@ -4,10 +4,10 @@ use super::{HITS, PACKETS_PLAIN, Picture, hue, some};
 use crate::hol::bars::{Bar, bars};
 use crate::hol::report::TRANSPORTS;
 use crate::hol::run::{Lane, Sending};
-use crate::hol::target::code;
+use crate::hol::target::{HolTarget, Numbered, code};
 use machine::Time;
 use scene::layout::Lanes;
-use scene::{Hit, Lettering, Point, Rect, Scene, Style, Token};
+use scene::{Hit, LegendTarget, Lettering, Point, Rect, Scene, Style, Token};
 
 /// What has not come in time.
 pub const MISSING: Style = Style::fill(Token::Red);
@@ -69,7 +69,7 @@ impl Plot<'_> {
             scene.rect(Rect::new(x, area.y + 11.0, 12.0, 9.0), 0.0, style);
             scene.text(Point::new(x + 17.0, area.y + 20.0), text, small);
             let hit = Rect::new(x, area.y + 9.0, 66.0, 13.0);
-            scene.add_hit(Hit::pointer(format!("sign:{id}"), text, hit));
+            scene.add_hit(Hit::pointer(LegendTarget::Symbol(id), text, hit));
             x += 74.0;
         }
     }
@@ -93,7 +93,7 @@ impl Plot<'_> {
                 scene.text_middle(at, number, Lettering::new(11.0).middle().muted());
             }
             let rect = Rect::new(swatch.x, y, area.right() - swatch.x, self.row);
-            let target = code('s', self.index, stream);
+            let target = code(HolTarget::Stream, self.index, stream);
             scene.add_hit(Hit::pointer(target, label, rect).sign("stream"));
         }
     }
@@ -110,9 +110,10 @@ impl Plot<'_> {
             waiting.extend(waits.into_iter().map(|bar| place(bar, 1.0)));
             missing.extend(holes.into_iter().map(|bar| place(bar, 0.5)));
         }
-        for (bars, style, kind, sign) in
-            [(waiting, WAITING, 'w', "waits"), (missing, MISSING, 'm', "missing")]
-        {
+        for (bars, style, kind, sign) in [
+            (waiting, WAITING, HolTarget::Waiting as Numbered, "waits"),
+            (missing, MISSING, HolTarget::Missing, "missing"),
+        ] {
             bars.iter().for_each(|(_, rect)| scene.rect(*rect, 0.0, style));
             for (bar, rect) in some(&bars) {
                 let label = format!("Stream {}: {sign}", load.stream(bar.frame) + 1);
@@ -170,7 +171,7 @@ impl Plot<'_> {
         }
         for given in some(&all) {
             let label = format!("Stream {}: handed over", given.stream + 1);
-            let target = code('d', self.index, given.frame);
+            let target = code(HolTarget::Delivered, self.index, given.frame);
             scene.add_hit(Hit::pointer(target, label, place(given)).sign("given"));
         }
     }

@@ -3,7 +3,7 @@
 use super::plot::Plot;
 use super::{PACKETS_PLAIN, hue, some};
 use crate::hol::run::Sending;
-use crate::hol::target::code;
+use crate::hol::target::{HolTarget, code};
 use crate::hol::words;
 use crate::kit::parts::signs;
 use scene::{Hit, Point, Rect, Scene, Style, Token};
@@ -130,6 +130,6 @@ impl Plot<'_> {
 
     fn hit(&self, place: u32, sending: &Sending, rect: Rect) -> Hit {
         let label = words::packet(&self.picture.load, sending);
-        Hit::pointer(code('p', self.index, place), label, rect)
+        Hit::pointer(code(HolTarget::Packet, self.index, place), label, rect)
     }
 }

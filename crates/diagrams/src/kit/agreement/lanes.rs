@@ -3,9 +3,11 @@
 use super::record::{Moment, What};
 use super::{Shown, Story, glyph};
 use crate::kit::lanes::{self, HAIR, Look, SpaceTime, Way};
+use crate::kit::target::AgreementTarget;
+use figure::RunTarget;
 use machine::{NodeId, NodeSet, Time};
 use protocols::consensus::Note;
-use scene::{Hit, Lettering, Point, Rect, Scene, Shape, Style, Token, layout, metrics};
+use scene::{Hit, Lettering, Point, Rect, Scene, Shape, Style, Target, Token, layout, metrics};
 
 /// The time without a bound.
 pub const UNBOUNDED: Style = Style::fill(Token::Red).alpha(16);
@@ -113,7 +115,7 @@ impl<'a, P: Shown> View<'a, P> {
             let (from, to) = (Point::new(rect.x, y), Point::new(rect.right(), y));
             scene.line(from, to, HAIR);
             let name = node.to_string();
-            let target = format!("n:{name}");
+            let target = Target::from(RunTarget::Process(&name));
             let words = self.of.story.process(node);
             let along = Hit::pointer(target.clone(), words.clone(), Rect::around(from, 3.0, 3.0));
             scene.add_hit(along.along(from, to).sign("process"));
@@ -176,7 +178,8 @@ impl<'a, P: Shown> View<'a, P> {
             scene.text(Point::new(left + 4.0, band.y + 11.0), label, Lettering::new(11.0).muted());
         }
         scene.add_hit(
-            Hit::pointer(format!("band:{round}"), name, Rect { h: 14.0, ..band }).sign("band"),
+            Hit::pointer(AgreementTarget::Round(round), name, Rect { h: 14.0, ..band })
+                .sign("band"),
         );
     }
 
@@ -188,7 +191,9 @@ impl<'a, P: Shown> View<'a, P> {
         if x > rect.x {
             let before = Rect::new(rect.x, rect.y, x - rect.x, rect.h);
             scene.rect(before, 0.0, UNBOUNDED);
-            scene.add_hit(Hit::pointer("gst", "before GST", before).sign("gst"));
+            scene.add_hit(
+                Hit::pointer(AgreementTarget::BeforeGst, "before GST", before).sign("gst"),
+            );
         }
         if x > rect.x && x < rect.right() - 30.0 {
             let top = Point::new(x, rect.y);
@@ -267,8 +272,11 @@ impl<'a, P: Shown> View<'a, P> {
         self.plot.draw_absence(scene, node, span);
         let places = (self.plot.place(node, span.0), self.plot.place(node, span.1));
         if let (Some(from), Some(to)) = places {
-            let hit =
-                Hit::pointer(format!("n:{node}"), "has crashed", Rect::around(from, 3.0, 3.0));
+            let hit = Hit::pointer(
+                RunTarget::Process(&node.to_string()),
+                "has crashed",
+                Rect::around(from, 3.0, 3.0),
+            );
             scene.add_hit(hit.along(from, to).sign("crashed"));
         }
     }
@@ -309,7 +317,7 @@ impl<'a, P: Shown> View<'a, P> {
             _ => return,
         };
         let label = self.of.story.what(moment.node, &moment.what);
-        let hit = Hit::pointer(format!("x:{index}"), label, Rect::around(at, 6.0, 8.0));
+        let hit = Hit::pointer(AgreementTarget::Event(index), label, Rect::around(at, 6.0, 8.0));
         scene.add_hit(hit.sign(sign));
     }
 
@@ -324,7 +332,8 @@ impl<'a, P: Shown> View<'a, P> {
             let value = self.of.story.valued.then_some(value);
             glyph::decided(scene, at, (value, size));
             let label = self.of.story.what(moment.node, &moment.what);
-            let hit = Hit::pointer(format!("x:{index}"), label, Rect::around(at, 12.0, 12.0));
+            let hit =
+                Hit::pointer(AgreementTarget::Event(index), label, Rect::around(at, 12.0, 12.0));
             scene.add_hit(hit.sign("decided"));
         }
     }

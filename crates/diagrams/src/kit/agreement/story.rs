@@ -2,10 +2,12 @@
 
 use super::record::{Moment, What};
 use super::{Ran, Record, Shown};
-use figure::FeedLine;
+use crate::kit::target::AgreementTarget;
 use figure::diagram::{self, went};
+use figure::{FeedLine, RunTarget};
 use machine::{NodeId, NodeSet, Time};
 use protocols::consensus::{Bit, Note};
+use scene::Target;
 
 /// That a process decides, for [`Story::decides`].
 pub const DECIDES: [&str; 2] = ["decides", "decided"];
@@ -119,13 +121,12 @@ impl<'a, P: Shown> Story<'a, P> {
     }
 
     /// The message of a number.
-    pub fn message(self, id: &str) -> Option<Found<'a, P>> {
-        let id: u32 = id.parse().ok()?;
+    pub fn message(self, id: u32) -> Option<Found<'a, P>> {
         self.messages().find(|found| found.id == id)
     }
 
-    fn moment(self, index: &str) -> Option<&'a Moment> {
-        self.record().moments.get(index.parse::<usize>().ok()?)
+    fn moment(self, index: usize) -> Option<&'a Moment> {
+        self.record().moments.get(index)
     }
 
     /// The process of a name.
@@ -162,29 +163,30 @@ impl<'a, P: Shown> Story<'a, P> {
     }
 
     /// A message, an event or a process in full.
-    pub fn describe(self, target: &str) -> Option<String> {
-        let (kind, id) = target.split_once(':')?;
-        match kind {
-            "m" => self.message(id).map(|Found { id, ends, sent, until, fate, msg }| {
-                let (what, [sent, until]) = (P::message(msg), [sent, until].map(self.says));
-                let (from, to) = ends;
-                format!("{from} to {to}, #{id}: {what}. Sent at {sent}, {fate} at {until}.")
-            }),
-            "x" => self.moment(id).map(|moment| {
+    pub fn describe(self, target: &Target) -> Option<String> {
+        match (target.decode(), target.decode()) {
+            (Some(RunTarget::Message(id)), _) => {
+                self.message(id).map(|Found { id, ends, sent, until, fate, msg }| {
+                    let (what, [sent, until]) = (P::message(msg), [sent, until].map(self.says));
+                    let (from, to) = ends;
+                    format!("{from} to {to}, #{id}: {what}. Sent at {sent}, {fate} at {until}.")
+                })
+            }
+            (_, Some(AgreementTarget::Event(id))) => self.moment(id).map(|moment| {
                 format!("{}, at {}", self.what(moment.node, &moment.what), (self.says)(moment.at))
             }),
-            "n" => self.node(id).map(|node| self.process(node)),
+            (Some(RunTarget::Process(name)), _) => self.node(name).map(|node| self.process(node)),
             _ => None,
         }
     }
 
     /// When it happened.
-    pub fn moments(self, target: &str) -> Vec<diagram::Moment> {
-        match target.split_once(':') {
-            Some(("m", id)) => {
+    pub fn moments(self, target: &Target) -> Vec<diagram::Moment> {
+        match (target.decode(), target.decode()) {
+            (Some(RunTarget::Message(id)), _) => {
                 self.message(id).map_or_else(Vec::new, |found| went((found.sent, found.until)))
             }
-            Some(("x", id)) => {
+            (_, Some(AgreementTarget::Event(id))) => {
                 self.moment(id).map(|moment| (moment.at, "Go there")).into_iter().collect()
             }
             _ => Vec::new(),
@@ -192,22 +194,23 @@ impl<'a, P: Shown> Story<'a, P> {
     }
 
     /// What belongs to a target: what a message set off, the message that set off an event.
-    pub fn related(self, target: &str) -> Vec<String> {
-        let Some((kind, id)) = target.split_once(':') else { return Vec::new() };
-        match kind {
-            "m" => self.message(id).map_or_else(Vec::new, |found| {
+    pub fn related(self, target: &Target) -> Vec<Target> {
+        match (target.decode(), target.decode()) {
+            (Some(RunTarget::Message(id)), _) => self.message(id).map_or_else(Vec::new, |found| {
                 let moments = self.record().moments.iter().enumerate();
                 let set_off = moments
                     .filter(|(_, moment)| moment.at == found.until && moment.node == found.ends.1)
-                    .map(|(index, _)| format!("x:{index}"));
+                    .map(|(index, _)| AgreementTarget::Event(index).into());
                 set_off.collect()
             }),
-            "x" => self.moment(id).map_or_else(Vec::new, |moment| {
-                let its = self
-                    .messages()
-                    .filter(|found| found.until == moment.at && found.ends.1 == moment.node);
-                its.map(|found| format!("m:{}", found.id)).collect()
-            }),
+            (_, Some(AgreementTarget::Event(id))) => {
+                self.moment(id).map_or_else(Vec::new, |moment| {
+                    let its = self
+                        .messages()
+                        .filter(|found| found.until == moment.at && found.ends.1 == moment.node);
+                    its.map(|found| RunTarget::Message(found.id).into()).collect()
+                })
+            }
             _ => Vec::new(),
         }
     }

@@ -11,9 +11,9 @@ use super::record::Record;
 use super::snapshot::{Node, Snapshot, Up};
 use super::store::{Kind, Role};
 use crate::kit::lanes::Look;
-use figure::Frame;
+use figure::{Frame, RunTarget};
 use machine::{NodeId, NodeSet, Time};
-use scene::{Lettering, Point, Rect, Scene, Shape, Style, Token};
+use scene::{Lettering, Point, Rect, Scene, Shape, Style, Target, Token};
 use sim::Names;
 
 pub use cluster::Layout;
@@ -198,6 +198,6 @@ fn cut_shade(picture: &Picture<'_>, scene: &mut Scene, rect: Rect, x: impl Fn(Ti
 }
 
 /// A process as a target of clicks: `n:A`.
-fn target(names: Names, node: NodeId) -> String {
-    format!("n:{}", names.name(node))
+fn target(names: Names, node: NodeId) -> Target {
+    RunTarget::Process(&names.name(node)).into()
 }

@@ -3,21 +3,23 @@
 use super::design::{self, Run};
 use super::store::Watched;
 use crate::kit::parts::menu;
+use figure::RunTarget;
 use figure::action::{Action, Choice};
 use machine::{NodeId, NodeSet, Time};
 use protocols::store::client::Key;
+use scene::Target;
 use sim::{Intervention, MsgId, Names};
 
 /// What can be done to a target: a process `n:A`, a link `l:AB`, a message `m:4711`, or the whole
 /// network, which is the empty target; nothing to any other.
-pub fn choices<S: Watched>(run: &Run<S>, picked: NodeSet, target: &str) -> Vec<Choice> {
+pub fn choices<S: Watched>(run: &Run<S>, picked: NodeSet, target: &Target) -> Vec<Choice> {
     let menu = Menu { run, names: design::names(run), picked };
-    match target.split_once(':') {
-        Some(("n", name)) => {
+    match target.decode() {
+        Some(RunTarget::Process(name)) => {
             menu::process_named(menu.names, name).map_or_else(Vec::new, |node| menu.of_node(node))
         }
-        Some(("l", pair)) => menu.all(&menu::of_link(run.playhead(), menu.names, pair)),
-        Some(("m", id)) => id.parse().map_or_else(|_| Vec::new(), |id| menu.of_message(MsgId(id))),
+        Some(RunTarget::Link(pair)) => menu.all(&menu::of_link(run.playhead(), menu.names, pair)),
+        Some(RunTarget::Message(id)) => menu.of_message(MsgId(id)),
         None if target.is_empty() => menu.of_network(),
         _ => Vec::new(),
     }

@@ -16,7 +16,7 @@ use machine::{NodeSet, Time};
 use params::{Declared, Issue};
 use protocols::store::client::Server;
 use protocols::store::client::{ClientNote, Op, Outcome};
-use scene::{Point, Scene};
+use scene::{Point, Scene, Target};
 use sim::{Input, Intervention, Names};
 
 /// What is particular to a diagram of one replicated store. The value itself holds what is measured
@@ -108,26 +108,26 @@ pub trait Clustered: Default + 'static {
         &self,
         params: &Self::Params,
         run: &Run<Self::Store>,
-        target: &str,
+        target: &Target,
     ) -> Option<String> {
         let _ = (params, run, target);
         None
     }
 
     /// What lights up together with a target of its own.
-    fn related(&self, known: &Known<'_>, target: &str) -> Vec<String> {
+    fn related(&self, known: &Known<'_>, target: &Target) -> Vec<Target> {
         let _ = (known, target);
         Vec::new()
     }
 
     /// When what a target of its own shows happened: see [`Diagram::moments`].
-    fn moments(&self, target: &str) -> Vec<Moment> {
+    fn moments(&self, target: &Target) -> Vec<Moment> {
         let _ = target;
         Vec::new()
     }
 
     /// What can be done with a target of its own.
-    fn menu(&self, params: &Self::Params, target: &str) -> Vec<Choice> {
+    fn menu(&self, params: &Self::Params, target: &Target) -> Vec<Choice> {
         let _ = (params, target);
         Vec::new()
     }
@@ -267,24 +267,24 @@ impl<C: Clustered> Diagram for Over<C> {
         self.watch.tell_all(at.run, between)
     }
 
-    fn describe(&self, at: At<'_, Self>, target: &str) -> Option<String> {
+    fn describe(&self, at: At<'_, Self>, target: &Target) -> Option<String> {
         let own = self.own.describe(at.params, at.run, target);
         own.or_else(|| self.watch.describe(at.run, target))
     }
 
-    fn related(&self, at: At<'_, Self>, target: &str) -> Vec<String> {
+    fn related(&self, at: At<'_, Self>, target: &Target) -> Vec<Target> {
         let mut related = self.own.related(&self.known(at), target);
         related.extend(self.watch.related(at.run, target));
         related
     }
 
-    fn moments(&self, at: At<'_, Self>, target: &str) -> Vec<Moment> {
+    fn moments(&self, at: At<'_, Self>, target: &Target) -> Vec<Moment> {
         let mut moments = self.own.moments(target);
         moments.extend(self.watch.moments(at.run, target));
         moments
     }
 
-    fn menu(&self, at: At<'_, Self>, target: &str) -> Vec<Choice> {
+    fn menu(&self, at: At<'_, Self>, target: &Target) -> Vec<Choice> {
         let mut choices = self.own.menu(at.params, target);
         choices.extend(self.watch.menu(at.run, target));
         choices

@@ -10,10 +10,10 @@ use super::store::{Msg, Watched};
 use super::{menu, words};
 use figure::diagram::{Moment as Event, went};
 use figure::run::Run as _;
-use figure::{Action, Choice, FeedLine, Frame, TextAlternative, View};
+use figure::{Action, Choice, FeedLine, Frame, RunTarget, TextAlternative, View};
 use machine::{NodeId, NodeSet, Time};
 use protocols::store::client::{ClientNote, Pace, Wire};
-use scene::{Point, Rect, Scene, number};
+use scene::{Point, Rect, Scene, Target, number};
 use sim::Names;
 
 /// The views of a cluster: its ring, the messages between its processes, what clients saw.
@@ -148,8 +148,9 @@ impl Watch {
     }
 
     /// The operation that a target stands for.
-    fn asked(&self, target: &str) -> Option<&Asked> {
-        self.judgement.asked().get(target.strip_prefix("o:")?.parse::<usize>().ok()?)
+    fn asked(&self, target: &Target) -> Option<&Asked> {
+        let RunTarget::Operation(index) = target.decode()? else { return None };
+        self.judgement.asked().get(index)
     }
 
     /// What happened after the first moment, up to the second.
@@ -193,15 +194,13 @@ impl Watch {
     }
 
     /// What a target is, in full.
-    pub fn describe<S: Watched>(&self, run: &Run<S>, target: &str) -> Option<String> {
+    pub fn describe<S: Watched>(&self, run: &Run<S>, target: &Target) -> Option<String> {
         let names = names(run);
-        let (kind, id) = target.split_once(':')?;
-        if kind == "n" {
-            return self.process(run, crate::kit::parts::menu::process_named(names, id)?);
-        }
-        let id: u32 = id.parse().ok()?;
-        match kind {
-            "m" => message(run, id).map(|found| {
+        match target.decode()? {
+            RunTarget::Process(name) => {
+                self.process(run, crate::kit::parts::menu::process_named(names, name)?)
+            }
+            RunTarget::Message(id) => message(run, id).map(|found| {
                 let of = words::operation::<S>(found.msg);
                 let asked = self.judgement.asked().iter().rfind(|asked| Some(asked.id) == of);
                 let of = asked.map_or_else(String::new, |asked| {
@@ -209,8 +208,8 @@ impl Watch {
                 });
                 found.in_words(names) + &of
             }),
-            "o" => {
-                let asked = self.judgement.asked().get(id as usize)?;
+            RunTarget::Operation(index) => {
+                let asked = self.judgement.asked().get(index)?;
                 Some(words::asked(&names.name(asked.id.client), asked, self.snapshot.at))
             }
             _ => None,
@@ -230,45 +229,39 @@ impl Watch {
     }
 
     /// A message's operation, an operation's messages.
-    pub fn related<S: Watched>(&self, run: &Run<S>, target: &str) -> Vec<String> {
+    pub fn related<S: Watched>(&self, run: &Run<S>, target: &Target) -> Vec<Target> {
         let asked = self.judgement.asked();
-        let Some((kind, Ok(id))) =
-            target.split_once(':').map(|(kind, id)| (kind, id.parse::<u32>()))
-        else {
-            return Vec::new();
-        };
-        match kind {
-            "m" => {
+        match target.decode() {
+            Some(RunTarget::Message(id)) => {
                 let of = message(run, id).and_then(|found| words::operation::<S>(found.msg));
                 let index = of.and_then(|of| asked.iter().position(|one| one.id == of));
-                index.map(|index| format!("o:{index}")).into_iter().collect()
+                index.map(|index| RunTarget::Operation(index).into()).into_iter().collect()
             }
-            "o" => {
-                let Some(of) = asked.get(id as usize).map(|one| one.id) else { return Vec::new() };
+            Some(RunTarget::Operation(index)) => {
+                let Some(of) = asked.get(index).map(|one| one.id) else { return Vec::new() };
                 let flights = run.playhead().flights().map(|one| (one.id, &one.msg));
                 let crossings = run.trail().crossings().map(|one| (one.id, &one.msg));
                 let its = flights
                     .chain(crossings)
                     .filter(|(_, msg)| words::operation::<S>(msg) == Some(of));
-                its.map(|(id, _)| format!("m:{}", id.0)).collect()
+                its.map(|(id, _)| RunTarget::Message(id.0).into()).collect()
             }
             _ => Vec::new(),
         }
     }
 
     /// When an operation was called and returned, a message left and ended its way.
-    pub fn moments<S: Watched>(&self, run: &Run<S>, target: &str) -> Vec<Event> {
+    pub fn moments<S: Watched>(&self, run: &Run<S>, target: &Target) -> Vec<Event> {
         if let Some(asked) = self.asked(target) {
             let returned = asked.ended.map(|ended| (ended, "Go to its return"));
             return [(asked.invoked, "Go to its call")].into_iter().chain(returned).collect();
         }
-        let id = target.strip_prefix("m:").and_then(|id| id.parse().ok());
-        let found = id.and_then(|id| message(run, id));
-        found.map_or_else(Vec::new, |found| went(found.times))
+        let Some(RunTarget::Message(id)) = target.decode() else { return Vec::new() };
+        message(run, id).map_or_else(Vec::new, |found| went(found.times))
     }
 
     /// What can be done with a target.
-    pub fn menu<S: Watched>(&self, run: &Run<S>, target: &str) -> Vec<Choice> {
+    pub fn menu<S: Watched>(&self, run: &Run<S>, target: &Target) -> Vec<Choice> {
         menu::choices(run, self.picked, target)
     }
 

@@ -1,11 +1,13 @@
 //! The regions that a reader picks, and the network between them.
 
 use crate::kit::cluster::Travel;
-use figure::{Action, Choice};
+use crate::kit::target::MapTarget;
+use figure::{Action, Choice, RunTarget};
 use geo::{Matrix, Medium, Region, Topology};
 use machine::{NodeId, Ratio, Time};
 use params::{Issue, Text, Texts, choice};
 use protocols::latency::Latency;
+use scene::Target;
 use scene::number;
 use sim::{Delay, Network};
 
@@ -334,10 +336,10 @@ impl Sites {
     }
 
     /// The region that a target stands for: one by itself (`r:4`), or that of a replica (`n:B`).
-    fn region(&self, target: &str) -> Option<usize> {
-        match target.split_once(':')? {
-            ("r", region) => region.parse().ok().filter(|at| *at < self.matrix.regions().len()),
-            ("n", name) => {
+    fn region(&self, target: &Target) -> Option<usize> {
+        match (target.decode(), target.decode()) {
+            (Some(MapTarget::Region(at)), _) => (at < self.matrix.regions().len()).then_some(at),
+            (_, Some(RunTarget::Process(name))) => {
                 let letter = name.bytes().next()?.checked_sub(b'A')?;
                 self.servers.get(usize::from(letter)).copied().filter(|_| name.len() == 1)
             }
@@ -346,7 +348,7 @@ impl Sites {
     }
 
     /// What a region is, in full.
-    pub fn describe(&self, target: &str) -> Option<String> {
+    pub fn describe(&self, target: &Target) -> Option<String> {
         let region = self.region(target)?;
         let far = self.matrix.round_trip(self.clients[self.from], region).as_us();
         let (far, from) = (number::duration(far), self.own_name());
@@ -354,7 +356,7 @@ impl Sites {
     }
 
     /// What can be done with a region.
-    pub fn menu(&self, target: &str) -> Vec<Choice> {
+    pub fn menu(&self, target: &Target) -> Vec<Choice> {
         let Some(region) = self.region(target) else { return Vec::new() };
         let Region { id, name, .. } = &self.matrix.regions()[region];
         let offer = |query, label| Choice::offered(Action::Set(query), label);

@@ -3,8 +3,9 @@
 use super::{Chart, Map, Sites};
 use crate::kit::cluster::{Asked, Crossing, Flight, Run, Watch, Watched, cut, look, process_name};
 use crate::kit::parts::signs::MIDDLE;
+use crate::kit::target::{ClusterTarget, MapTarget};
 use figure::reading::us;
-use figure::{Sign, words};
+use figure::{RunTarget, Sign, words};
 use geo::Place;
 use machine::{NodeId, Time};
 use protocols::store::client::Op;
@@ -134,24 +135,26 @@ impl<S: Watched> World<'_, S> {
                 let at = chart.along(ends, 0.5);
                 cut(scene, at);
                 let words = "Messages between these regions are lost.";
-                scene.add_hit(Hit::pointer("cut", words, Rect::around(at, 6.0, 8.0)).sign("cut"));
+                scene.add_hit(
+                    Hit::pointer(ClusterTarget::Partition, words, Rect::around(at, 6.0, 8.0))
+                        .sign("cut"),
+                );
             }
         }
     }
 
     fn draw_way(&self, chart: &Chart, ends: (Place, Place), sign: &'static str, scene: &mut Scene) {
-        let (style, label) = if sign == "waited" {
-            (WAITED, "The last answer waited for this message")
+        let (target, style, label) = if sign == "waited" {
+            (MapTarget::AwaitedRoute, WAITED, "The last answer waited for this message")
         } else {
-            (SPARED, "The last answer did not wait for this message")
+            (MapTarget::OtherRoute, SPARED, "The last answer did not wait for this message")
         };
         for part in chart.draw_way(scene, ends, style) {
             let Some((first, last)) = part.first().zip(part.last()) else { continue };
             let middle = part[part.len() / 2];
             let bounds = scene.bounds();
             if [first, last, &middle].iter().all(|at| bounds.contains(**at)) {
-                let hit =
-                    Hit::pointer(format!("way-{sign}"), label, Rect::around(middle, 4.0, 4.0));
+                let hit = Hit::pointer(target, label, Rect::around(middle, 4.0, 4.0));
                 scene.add_hit(hit.sign(sign));
             }
         }
@@ -167,7 +170,7 @@ impl<S: Watched> World<'_, S> {
         scene.mark(at, shape, size * 1.4, style);
         if bounds.inset(6.0, 6.0).contains(at) {
             let place = Rect::around(at, 6.0, 6.0);
-            let hit = Hit::pointer(format!("m:{}", flight.id), "message", place);
+            let hit = Hit::pointer(RunTarget::Message(flight.id), "message", place);
             scene.add_hit(hit.sign(look.sign));
         }
     }
@@ -181,7 +184,7 @@ impl<S: Watched> World<'_, S> {
                 scene.mark(at(region), shape, size, style);
                 let label = format!("{}: no replica", it.name);
                 let hit =
-                    Hit::new(format!("r:{region}"), label, Rect::around(at(region), 7.0, 7.0));
+                    Hit::new(MapTarget::Region(region), label, Rect::around(at(region), 7.0, 7.0));
                 scene.add_hit(hit.sign("region"));
             }
         }
@@ -195,7 +198,7 @@ impl<S: Watched> World<'_, S> {
         let client = sites.own_client();
         let name = process_name(self.run, client);
         let hit = Hit::new(
-            format!("n:{name}"),
+            RunTarget::Process(&name),
             format!("You: client {name}"),
             Rect::around(own, 14.0, 8.0),
         );

@@ -1,6 +1,7 @@
 //! What can be done to a process or a link of a simulated system.
 
 use super::words;
+use figure::ServerPair;
 use figure::action::{Action, Choice};
 use machine::{Machine, NodeId};
 use sim::{Intervention, Names, World};
@@ -25,9 +26,9 @@ pub fn of_process<M: Machine>(world: &World<M>, node: NodeId) -> [Intervention; 
     }
 }
 
-/// What can be done to the link between two processes, given as a pair of names (`AB`).
-pub fn of_link<M: Machine>(world: &World<M>, names: Names, pair: &str) -> Vec<Intervention> {
-    let Ok(Intervention::CutLink(a, b)) = names.read(&format!("k{pair}")) else {
+/// What can be done to the link between two servers.
+pub fn of_link<M: Machine>(world: &World<M>, names: Names, pair: ServerPair) -> Vec<Intervention> {
+    let Some((a, b)) = pair.among(names.servers) else {
         return Vec::new();
     };
     let (forth, back) = (world.cuts().cut(a, b), world.cuts().cut(b, a));

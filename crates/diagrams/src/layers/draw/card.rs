@@ -1,6 +1,7 @@
 //! The card of a place: its assumptions, its sentence and source, and where it leads.
 
 use super::{Map, ROW, button, chip, chip_width};
+use crate::layers::target::LayersTarget;
 use crate::layers::way::{applies, assumptions};
 use chapter::layers::Relation;
 use scene::metrics::{text_width, wrap};
@@ -58,17 +59,17 @@ impl Map<'_> {
                 button(scene, cell, target, label);
             }
         };
-        offer(format!("choice:{}:0", place.id), "Run it");
+        offer(LayersTarget::Choice(place.id, 0), "Run it");
         for edge in place.edges().filter(|_| alone) {
             let verb = if edge.relation == Relation::Escapes {
                 "escaped by"
             } else {
                 edge.relation.verb()
             };
-            offer(format!("place:{}", edge.to().id), &format!("{verb} {}", edge.to().name));
+            offer(LayersTarget::Place(edge.to().id), &format!("{verb} {}", edge.to().name));
         }
         for (at, row) in (1..).zip(place.mentions()) {
-            offer(format!("choice:{}:{at}", place.id), &row.label());
+            offer(LayersTarget::Choice(place.id, at), &row.label());
         }
     }
 }

@@ -5,6 +5,8 @@ use super::bar;
 use crate::kit::cluster::{Stage, server};
 use crate::kit::parts::signs::kept;
 use crate::modes::diagram::{Operation, long};
+use crate::modes::target::ModesTarget;
+use figure::{RunTarget, ServerPair};
 use machine::{NodeId, Time};
 use protocols::store::{client, modes};
 use scene::{Hit, Lettering, Point, Rect, Scene, Style, Token};
@@ -53,7 +55,7 @@ fn draw_news(
     let left = ends.map_or(Time::ZERO, |ends| ends.saturating_sub(world.now()));
     gauge(scene, rect, left.as_us() as f32 / stage.params.patience.as_us() as f32);
     let words = format!("{me} trusts its last news of {of} for {} more", long(left));
-    scene.add_hit(Hit::pointer(format!("news:{me}{of}"), words, rect).sign("news"));
+    scene.add_hit(Hit::pointer(ModesTarget::News(ServerPair(me, of)), words, rect).sign("news"));
 }
 
 fn draw_status(stage: &Stage<'_, Operation>, me: NodeId, at: Point, scene: &mut Scene) {
@@ -68,7 +70,11 @@ fn draw_status(stage: &Stage<'_, Operation>, me: NodeId, at: Point, scene: &mut 
     scene.text_middle(at.offset(72.0, 0.0), mode, SMALL);
     let place = Rect::new(at.x - 4.0, at.y - 12.0, STATUS, 24.0);
     scene.add_hit(
-        Hit::new(format!("n:{me}"), format!("{me} hears {heard} of {all}: {mode}"), place)
-            .sign(mode),
+        Hit::new(
+            RunTarget::Process(&me.to_string()),
+            format!("{me} hears {heard} of {all}: {mode}"),
+            place,
+        )
+        .sign(mode),
     );
 }

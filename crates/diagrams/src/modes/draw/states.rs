@@ -2,6 +2,7 @@
 
 use super::{NAMES, Span, bar};
 use crate::kit::parts::signs::arrow;
+use crate::modes::target::ModesTarget;
 use machine::{NodeSet, Time};
 use scene::metrics::ellipsize;
 use scene::{Hit, Lettering, Point, Rect, Scene, Style, Token};
@@ -55,5 +56,6 @@ fn draw_mode(scene: &mut Scene, rect: Rect, mode: usize, who: NodeSet) {
         ellipsize(&who, plain.font, rect.w - 20.0),
         plain.muted(),
     );
-    scene.add_hit(Hit::pointer(format!("state:{name}"), format!("{name}: {who}"), rect).sign(name));
+    scene
+        .add_hit(Hit::pointer(ModesTarget::State(name), format!("{name}: {who}"), rect).sign(name));
 }

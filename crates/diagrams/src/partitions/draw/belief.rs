@@ -2,6 +2,7 @@
 
 use super::Picture;
 use crate::partitions::belief::{half_life, up_after};
+use crate::partitions::target::DetectorTarget;
 use scene::chart::{Axis, Lines, Sample, Series, Trace, short};
 use scene::{Rect, Scene, Shape, Token, number};
 
@@ -20,7 +21,7 @@ pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
         samples: (0..=BEATS)
             .map(|beats| Sample {
                 label: format!("up with {} % after {beats} missed", short(100.0 * value(beats))),
-                target: format!("b:{beats}"),
+                target: DetectorTarget::Belief(beats).into(),
                 ..Sample::at(f64::from(beats), 100.0 * value(beats))
             })
             .collect(),

@@ -2,7 +2,9 @@
 
 use super::Picture;
 use crate::partitions::cluster::Msg;
+use crate::partitions::target::DetectorTarget;
 use crate::partitions::truth::{self, Line};
+use figure::{RunTarget, ServerPair};
 use machine::NodeId;
 use protocols::detector::watch;
 use protocols::store::raft::Role;
@@ -66,7 +68,7 @@ impl Board<'_> {
             let label = format!("Link {a} to {b}: {}, back: {}", forth.word(), back.word());
             // The worse direction is what one looks for.
             let sign = if forth as u8 > back as u8 { forth } else { back }.sign();
-            let hit = Hit::pointer(format!("l:{a}{b}"), label, rect).sign(sign);
+            let hit = Hit::pointer(RunTarget::Link(ServerPair(a, b)), label, rect).sign(sign);
             let reach = self.ring.radius + 2.0;
             scene.add_hit(hit.along(from.toward(to, reach), to.toward(from, reach)));
         }
@@ -83,7 +85,7 @@ impl Board<'_> {
             let (sign, shape, size, style) = kind(&flight.msg);
             scene.mark(at, shape, size, style);
             let label = format!("Message of {} to {}", flight.from, flight.to);
-            let target = format!("m:{}", flight.id.0);
+            let target = RunTarget::Message(flight.id.0);
             scene.add_hit(Hit::pointer(target, label, Rect::around(at, 4.0, 4.0)).sign(sign));
         }
     }
@@ -111,7 +113,7 @@ impl Board<'_> {
                 let at = place.at.offset(radius * 0.8, -radius * 0.8);
                 badge(scene, at, by);
                 let hit = Hit::pointer(
-                    format!("n:{node}"),
+                    RunTarget::Process(&node.to_string()),
                     format!("{by} suspect {node}"),
                     Rect::around(at, 8.0, 8.0),
                 );
@@ -134,7 +136,9 @@ impl Board<'_> {
             };
             let label = format!("{node}, {state}, suspected by {by}{term}");
             let rect = Rect::around(place.at, radius.max(14.0), radius.max(14.0));
-            scene.add_hit(Hit::new(format!("n:{node}"), label, rect).sign(disc.sign()));
+            scene.add_hit(
+                Hit::new(RunTarget::Process(&node.to_string()), label, rect).sign(disc.sign()),
+            );
         }
     }
 }
@@ -267,7 +271,7 @@ fn kinds(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
         let lettering = if here { lettering.bold() } else { lettering.muted() };
         scene.text_middle(at.offset(9.0, 0.0), one.label(), lettering);
         let rect = Rect::new(at.x - 8.0, y - 10.0, width + 6.0, 20.0);
-        scene.add_hit(Hit::pointer(format!("k:{}", one.label()), one.label(), rect));
+        scene.add_hit(Hit::pointer(DetectorTarget::Fault(one.label()), one.label(), rect));
         x += width + gap;
     }
 }

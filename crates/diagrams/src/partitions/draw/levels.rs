@@ -4,9 +4,11 @@
 use super::{Picture, look};
 use crate::partitions::record::Levels;
 use crate::partitions::run;
+use crate::partitions::target::DetectorTarget;
 use crate::partitions::truth::Line;
 use crate::partitions::words;
 use check::analysis::quality;
+use figure::ServerPair;
 use machine::Time;
 use protocols::detector::estimate::Method;
 use scene::chart::{Axis, Lines, Rule, Sample, Series, Trace};
@@ -75,7 +77,7 @@ fn curve(picture: &Picture<'_>, method: Method, window: &Range<Time>) -> Series 
         if peaks || place + 1 == shown.len() {
             free = here.at + part(PEAKS);
             sample.label = format!("{words}: {level:.0} % of its threshold at {} s", here.at);
-            sample.target = format!("d:{}", method as usize);
+            sample.target = DetectorTarget::Detector(method as usize).into();
         }
         samples.push(sample);
     }
@@ -157,7 +159,10 @@ impl Rows<'_> {
             scene.rect(rect, 0.0, style);
         }
         let label = format!("The way from {of} to {by}, over time");
-        scene.add_hit(Hit::pointer(format!("s:{by}{of}"), label, bar).sign("state"));
+        scene.add_hit(
+            Hit::pointer(DetectorTarget::Connectivity(ServerPair(by, of)), label, bar)
+                .sign("state"),
+        );
     }
 
     /// When a detector suspected: red while that was wrong, gray when it was right.
@@ -177,13 +182,15 @@ impl Rows<'_> {
             let rect = Rect::new(self.x(at), bar.y, self.x(until) - self.x(at), bar.h);
             suspicion(scene, rect, token);
             let label = format!("{}: {by} suspects {of} from {at} s on", words::method(method));
-            scene.add_hit(Hit::pointer(format!("d:{}", method as usize), label, rect).sign(sign));
+            scene.add_hit(
+                Hit::pointer(DetectorTarget::Detector(method as usize), label, rect).sign(sign),
+            );
         }
         let verb = if quality::suspected(&outputs, now) { "suspects" } else { "trusts" };
         let label = format!("{}: {by} {verb} {of}", words::method(method));
         let x = bar.x - INDENT - 36.0;
         let whole = Rect::new(x, bar.y - 2.0, self.rect.right() - x, ROW - 1.0);
-        scene.add_hit(Hit::new(format!("d:{}", method as usize), label, whole));
+        scene.add_hit(Hit::new(DetectorTarget::Detector(method as usize), label, whole));
     }
 
     /// A row's name and glyph; a box round those of the detector that is looked at.

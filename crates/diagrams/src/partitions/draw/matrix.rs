@@ -1,8 +1,10 @@
 //! Who suspects whom, beside the truth.
 
 use super::{Picture, glyph};
+use crate::partitions::target::DetectorTarget;
 use crate::partitions::truth::{Line, Worth};
 use crate::partitions::words;
+use figure::{RunTarget, ServerPair};
 use machine::{NodeId, NodeSet};
 use scene::{Hit, Lettering, Point, Rect, Scene, Shape, Style, Token, metrics};
 
@@ -87,7 +89,7 @@ impl Grid<'_> {
                 scene.rect(rect.inset(2.0, 2.0), 3.0, Style::stroke(Token::Ink, 1.5));
             }
             let label = format!("{b} of {o}: {}", worth.word());
-            let hit = Hit::new(format!("c:{b}{o}"), label, rect);
+            let hit = Hit::new(DetectorTarget::Suspicion(ServerPair(b, o)), label, rect);
             scene.add_hit(match line {
                 Line::Good => hit,
                 Line::Dead => hit.sign("unheard"),
@@ -114,7 +116,11 @@ impl Grid<'_> {
                 scene.mark(at, shape, 4.0, Style::stroke(Token::Muted, 1.5));
             }
             let rect = Rect::around(at, self.side / 2.0, 9.0);
-            scene.add_hit(Hit::pointer(format!("n:{node}"), format!("{node} is {word}"), rect));
+            scene.add_hit(Hit::pointer(
+                RunTarget::Process(&node.to_string()),
+                format!("{node} is {word}"),
+                rect,
+            ));
         }
     }
 }
@@ -149,6 +155,6 @@ fn key(at: Point, area: Rect, scene: &mut Scene) {
         let width = metrics::text_width(&text, lettering.font);
         scene.text_middle(at.offset(17.0, 0.0), text, lettering);
         let row = Rect::new(at.x - 4.0, at.y - 9.0, width + 22.0, 18.0);
-        scene.add_hit(Hit::pointer(format!("w:{}", worth as u8), worth.word(), row));
+        scene.add_hit(Hit::pointer(DetectorTarget::Worth(worth as usize), worth.word(), row));
     }
 }

@@ -2,6 +2,7 @@
 
 use super::Picture;
 use crate::partitions::table::{Cell, Row, note};
+use crate::partitions::target::DetectorTarget;
 use crate::partitions::words;
 use protocols::detector::estimate::Method;
 use scene::chart::short;
@@ -27,7 +28,7 @@ pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
         let line = Rect::new(area.x + 8.0, y, area.w - 16.0, height);
         head(row, line, names - 8.0, scene);
         let name = Rect::new(line.x, y, names - 8.0, height);
-        scene.add_hit(Hit::pointer(format!("r:{index}"), row.label(), name));
+        scene.add_hit(Hit::pointer(DetectorTarget::Row(index), row.label(), name));
         let Some((_, cells)) = picture.table.rows.get(index) else {
             let at = Point::new(rect.x + 8.0, y + height / 2.0);
             scene.text_middle(at, "to be run", Lettering::new(11.0).muted());
@@ -37,7 +38,7 @@ pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
             let place = Rect::new(rect.x + column as f32 * width, y, width, height);
             draw_cell(row, cell, place, scene);
             let label = format!("{}, {}", row.label(), words::short(Method::ALL[column]));
-            scene.add_hit(Hit::pointer(format!("r:{index}:{column}"), label, place));
+            scene.add_hit(Hit::pointer(DetectorTarget::Cell(index, column), label, place));
         }
     }
 }

@@ -9,6 +9,8 @@ use crate::kit::cluster::store::{Kind, Role};
 use crate::kit::cluster::words;
 use crate::kit::lanes::HAIR;
 use crate::kit::parts::words::nodes;
+use crate::kit::target::ClusterTarget;
+use figure::{RunTarget, ServerPair};
 use machine::{NodeId, NodeSet, Time};
 use scene::layout::{Place, Ring, ring};
 use scene::{Anchor, Hit, Lettering, Point, Rect, Scene, Shape, Style, Token, metrics, number};
@@ -220,7 +222,7 @@ impl Board<'_> {
         for (a, b) in (0..servers).flat_map(|b| (0..b).map(move |a| (a, b))) {
             let ends = (NodeId(a as u8), NodeId(b as u8));
             let (from, to) = (self.places[a], self.places[b]);
-            let pair = format!("{}{}", names.name(ends.0), names.name(ends.1));
+            let link = RunTarget::Link(ServerPair(ends.0, ends.1));
             let label = format!("Link {} to {}", names.name(ends.0), names.name(ends.1));
             // Off the middle, where many links meet.
             let rect = Rect::around(from.lerp(to, 0.42), 10.0, 10.0);
@@ -230,7 +232,7 @@ impl Board<'_> {
                 (true, true) => "cut",
                 _ => "one-way",
             };
-            let hit = Hit::pointer(format!("l:{pair}"), label, rect).sign(sign);
+            let hit = Hit::pointer(link, label, rect).sign(sign);
             let reach = self.ring.radius + 2.0;
             let mut hit = hit.along(from.toward(to, reach), to.toward(from, reach));
             hit.focusable = self.is_picked(ends);
@@ -274,7 +276,7 @@ impl Board<'_> {
             let rect = Rect::around(self.flight_place(flight), 9.0, 9.0);
             let (from, to) = (names.name(flight.ends.0), names.name(flight.ends.1));
             let label = format!("Message from {from} to {to}");
-            let hit = Hit::pointer(format!("m:{}", flight.id), label, rect);
+            let hit = Hit::pointer(RunTarget::Message(flight.id), label, rect);
             let mut hit = hit.sign(super::sign(flight.kind));
             hit.focusable = self.is_picked(flight.ends);
             scene.add_hit(hit);
@@ -301,7 +303,7 @@ impl Board<'_> {
             let at = from.lerp(to, 0.5);
             scene.mark(at, Shape::Cross, 4.0, Style::stroke(Token::Red, 2.0));
             let place = Rect::around(at, 7.0, 7.0);
-            let hit = Hit::pointer(format!("m:{}", crossing.id), "message lost", place);
+            let hit = Hit::pointer(RunTarget::Message(crossing.id), "message lost", place);
             scene.add_hit(hit.sign(crate::kit::lanes::LOST));
         }
     }
@@ -318,7 +320,7 @@ impl Board<'_> {
                 super::countdown(scene, place.at, reach, left);
                 let label = "The time until it stands for election, unless it hears a leader.";
                 let top = Rect::around(place.at.offset(0.0, -reach), 4.0, 3.0);
-                scene.add_hit(Hit::pointer("timer", label, top).sign("timer"));
+                scene.add_hit(Hit::pointer(ClusterTarget::Timer, label, top).sign("timer"));
             }
             let labelled = self.ring.radius >= 9.0 || index.is_multiple_of(self.ring.label_every);
             if labelled && self.picture.snapshot.servers <= 24 {
@@ -365,7 +367,7 @@ impl Board<'_> {
             };
             scene.mark(mark, Shape::TriangleDown, 3.5, Style::fill(Token::Red));
             let label = "A newer value has been acknowledged to a client.";
-            let hit = Hit::pointer("behind", label, Rect::around(mark, 6.0, 6.0));
+            let hit = Hit::pointer(ClusterTarget::Behind, label, Rect::around(mark, 6.0, 6.0));
             scene.add_hit(hit.sign("behind"));
         }
         let width = metrics::text_width(&value, lettering.font);
@@ -373,7 +375,7 @@ impl Board<'_> {
             let at = nudge(first, width);
             let rect = Rect::new(at.x - before(width), at.y - 11.0, width, 13.0);
             let label = if face.value == 0 { "nothing stored" } else { "stored" };
-            let hit = Hit::pointer("value", format!("{value}: {label}"), rect);
+            let hit = Hit::pointer(ClusterTarget::Value, format!("{value}: {label}"), rect);
             scene.add_hit(hit.sign("version"));
             scene.text(at, value, lettering);
         }
@@ -384,7 +386,7 @@ impl Board<'_> {
             scene.text(at, face.version.clone(), small);
             let rect = Rect::new(at.x - before(width), at.y - 10.0, width, 12.0);
             let label = format!("{}: {}", face.version, face.about);
-            scene.add_hit(Hit::pointer("version", label, rect).sign("version"));
+            scene.add_hit(Hit::pointer(ClusterTarget::Version, label, rect).sign("version"));
         }
         if let Some(log) = node.log {
             let width = super::LOG.0;
@@ -392,7 +394,7 @@ impl Board<'_> {
             let rect = Rect::new(at.x, at.y, width, super::LOG.1);
             super::log(scene, rect, log);
             let label = format!("The end of its log: {} entries, {} committed", log.0, log.1);
-            scene.add_hit(Hit::pointer("log", label, rect).sign("log"));
+            scene.add_hit(Hit::pointer(ClusterTarget::Log, label, rect).sign("log"));
         }
     }
 
@@ -430,7 +432,7 @@ impl Board<'_> {
             super::cut(scene, mark);
             let place = Rect::new(mark.x - 6.0, at.y - 12.0, width + 15.0, 16.0);
             let label = "Messages between the sides of the cut are lost.";
-            scene.add_hit(Hit::pointer("cut", label, place).sign("cut"));
+            scene.add_hit(Hit::pointer(ClusterTarget::Partition, label, place).sign("cut"));
             scene.text(at, text, Lettering::new(12.0).bold().end());
         }
         let mut columns: Vec<(i32, &Zone)> = self
@@ -460,7 +462,7 @@ impl Board<'_> {
         let place = Rect::new(at.x, at.y - 12.0, (width - 8.0).max(12.0), 30.0);
         let [detail, short] = &zone.details;
         let label = format!("{}: {detail}", zone.title);
-        scene.add_hit(Hit::pointer(format!("z:{index}"), label, place).sign("side"));
+        scene.add_hit(Hit::pointer(ClusterTarget::Side(index), label, place).sign("side"));
         let font = scene::Font { size: 12.5, bold: true };
         let fits = metrics::text_width(&zone.title, font) <= width - 22.0;
         // "AP: answers, stale" or, where many sides share the width, "AP".

@@ -4,6 +4,8 @@ use super::{Picture, cut_shade};
 use crate::kit::cluster::judge::Asked;
 use crate::kit::cluster::words;
 use crate::kit::history::{self, Bar, Fate};
+use crate::kit::target::HistoryTarget;
+use figure::RunTarget;
 use machine::{NodeId, Time};
 use protocols::store::client::{Op, Outcome};
 use scene::layout::Lanes;
@@ -83,7 +85,9 @@ fn draw_bars(picture: &Picture<'_>, scene: &mut Scene, lanes: &Lanes, witness: &
             let place = Rect::new(at - 3.0, rect.bottom(), 6.0, 7.0);
             let label = "It can have taken effect at this moment.";
             if lanes.rect.x <= place.x && place.bottom() <= scene.height {
-                scene.add_hit(Hit::pointer("point", label, place).sign("point"));
+                scene.add_hit(
+                    Hit::pointer(HistoryTarget::LinearizationPoint, label, place).sign("point"),
+                );
             }
         }
     }
@@ -99,7 +103,7 @@ fn add_hit(
 ) {
     let (left, right) = (rect.x.max(lanes.rect.x), rect.right().min(lanes.rect.right()));
     let place = Rect { x: left, w: (right - left).max(1.0), ..rect };
-    scene.add_hit(Hit::pointer(format!("o:{index}"), text, place).sign(sign));
+    scene.add_hit(Hit::pointer(RunTarget::Operation(index), text, place).sign(sign));
 }
 
 /// What the bar of an operation is drawn as.
@@ -165,7 +169,7 @@ fn draw_reason(scene: &mut Scene, area: Rect, (why, lines): (&str, &[String])) {
     let at = Point::new(area.x + 22.0, area.bottom() + 1.0 - height);
     scene.mark(at, Shape::Cross, 4.0, Style::stroke(Token::Red, 2.0));
     let place = Rect::new(at.x - 7.0, at.y - 9.0, area.w - 30.0, height + 2.0);
-    scene.add_hit(Hit::pointer("why", why, place).sign("witness"));
+    scene.add_hit(Hit::pointer(HistoryTarget::Explanation, why, place).sign("witness"));
     for (line, text) in lines.iter().enumerate() {
         scene.text_middle(at.offset(12.0, 15.0 * line as f32), text.as_str(), REASON);
     }

@@ -4,6 +4,7 @@ use super::{Picture, cut_shade, look};
 use crate::kit::cluster::record::What;
 use crate::kit::cluster::words;
 use crate::kit::lanes::{self, HAIR, SpaceTime, Way};
+use crate::kit::target::ClusterTarget;
 use machine::{NodeId, Time};
 use scene::layout::Lanes;
 use scene::{Hit, Lettering, Point, Rect, Scene, Shape, Style, Token, metrics};
@@ -151,7 +152,7 @@ impl<'a> Plot<'a> {
         };
         let add = |sign, scene: &mut Scene| {
             let label = words::what(self.picture.names, node, what);
-            let hit = Hit::pointer("moment", label, Rect::around(at, 7.0, 7.0));
+            let hit = Hit::pointer(ClusterTarget::Event, label, Rect::around(at, 7.0, 7.0));
             scene.add_hit(hit.sign(sign));
         };
         match what {

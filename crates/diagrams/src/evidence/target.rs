@@ -1,0 +1,23 @@
+//! The targets of this diagram.
+
+use figure::Server;
+use scene::targets;
+
+targets! {
+    /// The parts of the picture that only this diagram has.
+    #[derive(Copy)]
+    pub enum EvidenceTarget<'a> {
+        /// A lease or other evidence, by its index in the ledger.
+        Lease(usize) = "lease",
+        /// An action that relied on evidence, by its index in the ledger.
+        Act(usize) = "act",
+        /// Evidence that never expires.
+        Stored = "stored",
+        /// A request that the storage refused because of its fencing token.
+        Refused = "refused",
+        /// A stage in the life cycle of evidence, by name.
+        Stage(&'a str) = "stage",
+        /// The heartbeats that a server has received.
+        Heard(Server) = "heard",
+    }
+}

@@ -1,0 +1,16 @@
+//! The targets of this diagram.
+
+use scene::targets;
+
+targets! {
+    /// The parts of the picture that only this diagram has.
+    #[derive(Copy)]
+    pub enum CostTarget<'a> {
+        /// A measured point, by kind of evidence and lifetime in milliseconds.
+        Cost(&'a str, u64) = "cost",
+        /// The setting of a real system, by name.
+        InUse(&'a str) = "used",
+        /// The point of the current parameters.
+        Yours = "yours",
+    }
+}

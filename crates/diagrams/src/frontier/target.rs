@@ -1,0 +1,22 @@
+//! The targets of this diagram.
+
+use scene::targets;
+
+targets! {
+    /// The parts of the picture that only this diagram has.
+    #[derive(Copy)]
+    pub enum FrontierTarget {
+        /// A measured design, by number.
+        Design(usize) = "design",
+        /// The cloud of all measured designs.
+        Designs = "designs",
+        /// The design of the current parameters.
+        Yours = "yours",
+        /// The area that uncertain message delays rule out.
+        UncertaintyBound = "unsure",
+        /// The area that the speed of light rules out.
+        LightBound = "light",
+        /// The area that another theorem rules out.
+        ProvedBound = "proved",
+    }
+}

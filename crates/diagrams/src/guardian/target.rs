@@ -1,0 +1,19 @@
+//! The targets of this diagram.
+
+use scene::{Target, targets};
+
+targets! {
+    /// The parts of the picture that only this diagram has.
+    pub enum GuardianTarget {
+        /// The step that the guard prevented.
+        Stopped = "stopped",
+        /// The verdict of the run with the guard.
+        VerdictWith = "said:with",
+        /// The verdict of the run without the guard.
+        VerdictWithout = "said:without",
+        /// A link of the chain that leads to the action, by index.
+        Chain(usize) = "chain",
+        /// A target in the picture of the control run.
+        Twin(Target) = "twin",
+    }
+}

@@ -1,0 +1,57 @@
+//! The targets of the views that several diagrams share.
+
+use scene::targets;
+
+targets! {
+    /// The parts of the views of a cluster.
+    #[derive(Copy)]
+    pub enum ClusterTarget {
+        /// The election timer of a replica.
+        Timer = "timer",
+        /// The mark on a replica that is out of date.
+        Behind = "behind",
+        /// The value that a replica stores.
+        Value = "value",
+        /// The version of a stored value.
+        Version = "version",
+        /// The log of a replica.
+        Log = "log",
+        /// The border of a network partition.
+        Partition = "cut",
+        /// One side of a partition, by index.
+        Side(usize) = "z",
+        /// An event on the lane of a process.
+        Event = "moment",
+    }
+
+    /// The parts of the view of a client history.
+    #[derive(Copy)]
+    pub enum HistoryTarget {
+        /// The time at which an operation takes effect.
+        LinearizationPoint = "point",
+        /// The explanation of a consistency violation.
+        Explanation = "why",
+    }
+
+    /// The parts of the world map.
+    #[derive(Copy)]
+    pub enum MapTarget {
+        /// A region without a replica, by its index in the latency matrix.
+        Region(usize) = "r",
+        /// The route of a message that the last response waited for.
+        AwaitedRoute = "way-waited",
+        /// The route of a message that the last response did not wait for.
+        OtherRoute = "way-spared",
+    }
+
+    /// The parts of the lanes of a consensus run.
+    #[derive(Copy)]
+    pub enum AgreementTarget {
+        /// An event at a process, by its index in the record.
+        Event(usize) = "x",
+        /// The band behind a round.
+        Round(u32) = "band",
+        /// The period before the global stabilization time.
+        BeforeGst = "gst",
+    }
+}

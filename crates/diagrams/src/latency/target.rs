@@ -1,0 +1,12 @@
+//! The targets of this diagram.
+
+use scene::targets;
+
+targets! {
+    /// The parts of the picture that only this diagram has.
+    #[derive(Copy)]
+    pub enum LatencyTarget<'a> {
+        /// The row of a read or write strategy, by id.
+        Way(&'a str) = "way",
+    }
+}

@@ -1,0 +1,20 @@
+//! The targets of this diagram.
+
+use scene::targets;
+
+targets! {
+    /// The parts of the picture that only this diagram has.
+    #[derive(Copy)]
+    pub enum LayersTarget<'a> {
+        /// The tab of a layer, by index.
+        Layer(usize) = "layer",
+        /// A node of the map, by id.
+        Place(&'a str) = "place",
+        /// An edge of the map, by index.
+        Edge(usize) = "edge",
+        /// A button on the card of a node, by node id and index.
+        Choice(&'a str, usize) = "choice",
+        /// An assumption that a node needs, by its label.
+        Assumption(&'a str) = "needs",
+    }
+}

@@ -1,0 +1,25 @@
+//! The targets of this diagram.
+
+use figure::{Server, ServerPair};
+use scene::targets;
+
+targets! {
+    /// The parts of the picture that only this diagram has.
+    #[derive(Copy)]
+    pub enum ModesTarget<'a> {
+        /// A period of one caller, by server, caller and start in microseconds.
+        Call(Server, u8, u64) = "call",
+        /// A change of mode, by server and horizontal position in pixels.
+        Change(Server, u32) = "mode",
+        /// A period in one mode, by server and start in microseconds.
+        Span(Server, u64) = "span",
+        /// The actual connectivity during such a period.
+        Truth(Server, u64) = "truth",
+        /// The guarantee of a mode, by the name of the mode.
+        Promise(&'a str) = "promise",
+        /// A mode in the state diagram, by name.
+        State(&'a str) = "state",
+        /// The age of the last heartbeat that the first server has from the second.
+        News(ServerPair) = "news",
+    }
+}

@@ -1,0 +1,34 @@
+//! The targets of this diagram.
+
+use super::leaves::Leaf;
+use scene::targets;
+
+targets! {
+    /// The parts of the picture that only this diagram has.
+    #[derive(Copy)]
+    pub enum PacelcTarget<'a> {
+        /// A store, by id.
+        Store(&'a str) = "store",
+        /// A branching point of the decision tree.
+        Question = "question",
+        /// The class that always chooses consistency.
+        PcEc = "PC/EC",
+        /// The class that chooses consistency in a partition and low latency otherwise.
+        PcEl = "PC/EL",
+        /// The class that chooses availability in a partition and consistency otherwise.
+        PaEc = "PA/EC",
+        /// The class that chooses availability in a partition and low latency otherwise.
+        PaEl = "PA/EL",
+    }
+}
+
+impl From<Leaf> for PacelcTarget<'_> {
+    fn from(leaf: Leaf) -> Self {
+        match leaf {
+            (true, true) => Self::PcEc,
+            (true, false) => Self::PcEl,
+            (false, true) => Self::PaEc,
+            (false, false) => Self::PaEl,
+        }
+    }
+}
