@@ -1,5 +1,7 @@
-//! Prints what exploring costs: `cargo run --release -p models --example explore_bench`, of all
-//! models below or of those that are named: `-- "ben-or n=5 f=2" paxos`.
+//! Measures the speed and memory use of the model checker.
+//!
+//! Run `cargo run --release -p models --example explore_bench` for a default set of models. To
+//! choose the models, append their specifications: `-- "ben-or n=5 f=2" paxos`.
 
 use explore::valency::Valencies;
 use explore::{Limits, Search};

@@ -1,25 +1,26 @@
-//! Ben-Or's protocol as a model: facts the explorer needs to find it finite.
+//! A model of Ben-Or's protocol, with the reductions that make its state graph finite.
 //!
-//! A configuration counts by each process's phase and value and by the messages that somebody may
-//! still read; rounds count from the slowest process on. Then the reachable configurations are few:
-//! two processes that hear each other decide within two rounds, so nobody gets far ahead.
+//! A configuration consists of each process's phase and value, and of the messages that can still
+//! be read. Round numbers are relative to the slowest process. Few configurations are then
+//! reachable: two processes that hear from each other decide within two rounds, so no process gets
+//! far ahead.
 
 use crate::{consensus, inputs};
 use explore::{Fate, Process, Property, System, View};
 use machine::NodeId;
 use protocols::consensus::ben_or::{BenOr, Coin, Msg, Phase, State, stage};
 
-/// What the explorer is told.
+/// The model checker's view of Ben-Or's protocol: its reductions, properties and event labels.
 #[derive(Clone, Debug)]
 pub struct BenOrView {
     machine: BenOr,
 }
 
-/// Ben-Or's protocol as the explorer sees it.
+/// Ben-Or's protocol as a transition system for the model checker.
 pub type BenOrSystem = System<BenOr, BenOrView>;
 
-/// The system of `n` processes from every vector of inputs, in the order of the numbers that they
-/// are in binary: initial state 5 of three processes has the inputs 1, 0, 1.
+/// Returns the system of `n` processes, with one initial state for each input vector. The states
+/// are in binary order: for three processes, initial state 5 has the inputs 1, 0, 1.
 #[must_use]
 pub fn system(n: u8, f: u8, coin: Coin) -> BenOrSystem {
     let starts = inputs(n).into_iter().map(|inputs| BenOr::new(inputs, f, coin));
@@ -73,11 +74,15 @@ impl View<BenOr> for BenOrView {
         msg.round -= rounds;
     }
 
-    /// With these coins two processes may go on without an end while the third sleeps: they keep
-    /// different values, each proposes nothing, and the coin leaves them as they are. What the third
-    /// will read is who reported 0 and who 1, and no proposals. Its value may then stay, or become
-    /// what the coin gives: doing that once more, after twice, reaches nothing new, since a map of
-    /// two values that is not their exchange is idempotent from its second power on.
+    /// Returns the round and phase of a message if the coin lets a process fall arbitrarily far
+    /// behind.
+    ///
+    /// With these coins, two processes can run forever while the third takes no step. They keep
+    /// different values, neither proposes a value, and the coin leaves their values unchanged. In
+    /// each such round, the third process will read one report of 0, one report of 1 and no
+    /// proposal. Its value then stays or becomes the coin's result. After two such rounds, another
+    /// reaches no new state, because a map on two values that does not swap them is idempotent from
+    /// its second power on.
     fn place(&self, msg: &Msg) -> Option<(u32, u32)> {
         let unbounded = matches!(self.machine.coin, Coin::Own | Coin::Pid | Coin::Local);
         let (round, phase) = stage(msg);

@@ -1,4 +1,5 @@
-//! Reliable broadcast by a liar, as a model: every order of all that it says and of what others make of it.
+//! A model of reliable broadcast with an equivocating sender. It covers every delivery order of the
+//! sender's messages and of the messages that they cause.
 
 use crate::exploration::{Inputs, Model};
 use crate::keys::{Broadcast, Votes};
@@ -15,7 +16,7 @@ static PROPERTIES: [Property; 2] = [
     Property { name: "all deliver, or nobody", kind: Kind::Possible },
 ];
 
-/// What is looked at: honest processes.
+/// The view that checks the properties on the honest processes only.
 #[derive(Clone)]
 struct Honest {
     liars: NodeSet,
@@ -34,7 +35,7 @@ impl View<Among<ReliableBroadcast>> for Honest {
         ReliableBroadcast::decision(state).filter(|_| !self.liars.contains(me))
     }
 
-    /// A liar may leave all without a value.
+    /// Allows a run to end in any state, because a Byzantine sender can prevent all delivery.
     fn may_end(&self, _: NodeId, _: &State) -> bool {
         true
     }
@@ -59,7 +60,8 @@ impl View<Among<ReliableBroadcast>> for Honest {
     }
 }
 
-/// The first process sends, and lies; with a second liar it is the last.
+/// Builds the model. The first process is the sender. The sender is Byzantine if `f` is at least 1,
+/// and the last process is also Byzantine if `f` is 2.
 pub fn model(given: &Broadcast) -> Model {
     let nodes = given.processes as usize;
     // Only the sender has a value. If it lies, either may be delivered.

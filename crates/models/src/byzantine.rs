@@ -1,4 +1,5 @@
-//! The models of `liars`, as their keys ask for them.
+//! The models `pbft`, `hotstuff` and `bracha`, built from their keys and from the rules in
+//! `byzantine_rules`.
 
 use crate::exploration::{Inputs, Model, reduced};
 use crate::keys::{Echoed, Symmetry, Viewed, Votes};
@@ -23,7 +24,7 @@ const VIEWS: &str = "Any f processes are Byzantine and may send any message that
 const SENDER: &str = "Any f processes are Byzantine and may send any message to any process. \
                       Messages may be duplicated. If honest, A broadcasts 1.";
 
-/// PBFT, set up for one liar.
+/// Builds the model of PBFT, configured to tolerate one Byzantine process.
 pub fn pbft(given: &Viewed) -> Model {
     let quorum = quorum(given.processes, given.votes);
     let machine = Pbft { quorum, tolerated: 1, ..Pbft::new(inputs(given.processes), PATIENCE) };
@@ -31,7 +32,7 @@ pub fn pbft(given: &Viewed) -> Model {
     model(rules, [given.processes, given.liars], given.symmetry, VIEWS)
 }
 
-/// Basic HotStuff, set up for one liar.
+/// Builds the model of basic HotStuff, configured to tolerate one Byzantine process.
 pub fn hotstuff(given: &Viewed) -> Model {
     let quorum = quorum(given.processes, given.votes);
     let machine = HotStuff { quorum, ..HotStuff::new(inputs(given.processes), PATIENCE) };
@@ -39,7 +40,7 @@ pub fn hotstuff(given: &Viewed) -> Model {
     model(rules, [given.processes, given.liars], given.symmetry, VIEWS)
 }
 
-/// Bracha's broadcast, set up for one liar.
+/// Builds the model of Bracha's broadcast, configured to tolerate one Byzantine process.
 pub fn bracha(given: &Echoed) -> Model {
     let (inputs, quorum) = (inputs(given.processes), quorum(given.processes, given.votes));
     let rules = Bracha(ReliableBroadcast { inputs, quorum, tolerated: 1 });

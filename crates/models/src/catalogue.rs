@@ -1,4 +1,4 @@
-//! The models by name.
+//! The catalogue of models, and the parser for model specifications such as `paxos n=3`.
 
 use crate::consensus::{Plain, model};
 use crate::exploration::{Exploration, Model};
@@ -20,16 +20,16 @@ use protocols::consensus::paxos::{Paxos, Proposers};
 use serde::Serialize;
 use std::fmt;
 
-/// A model of the catalogue.
+/// A model in the catalogue.
 pub struct Entry {
-    /// Its name.
+    /// The name that selects the model.
     pub name: &'static str,
-    /// What it is, in a sentence.
+    /// A short description for users.
     pub about: &'static str,
-    /// What can be set.
+    /// The model's keys.
     pub specs: &'static [Spec],
-    /// Makes it of the values of its specs, or says what is wrong with the combination of values that are
-    /// right by themselves.
+    /// The constructor, which takes one value for each key. It returns an error message if the
+    /// values are valid separately but not in combination.
     make: fn(&[u64]) -> Result<What, &'static str>,
 }
 
@@ -38,22 +38,22 @@ enum What {
     Count(Box<dyn crate::exploration::Count>),
 }
 
-/// A model that cannot be made as it was asked for.
+/// An error in a model specification. Every variant but `Model` starts with the model's name.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum BadSpec {
-    /// There is no model of that name.
+    /// No model has this name.
     Model(String),
-    /// The model has no such key.
+    /// The model has no key with this name.
     Key(&'static str, String),
-    /// The key cannot have that value.
+    /// The value is not valid for the key.
     Value(&'static str, &'static Spec, String),
-    /// The key is there twice.
+    /// The key is given twice.
     Twice(&'static str, &'static str),
-    /// The values do not go together.
+    /// The values are not valid in combination, for the given reason.
     Together(&'static str, &'static str),
 }
 
-/// What a key may be: `3..7`, or `no|yes`.
+/// Returns the allowed values of a key as text, such as `3..7` or `no|yes`.
 #[must_use]
 pub fn values(spec: &Spec) -> String {
     match words(spec) {
@@ -93,10 +93,11 @@ impl fmt::Display for BadSpec {
 
 impl std::error::Error for BadSpec {}
 
-/// Starts to explore a model, given as `NAME key=value ...`, with a budget of states or executions.
+/// Starts an exploration of the model that `spec` describes in the form `NAME key=value ...`.
+/// `budget` limits the number of states, or of executions for a synchronous protocol.
 ///
 /// # Errors
-/// There is no such model, or it cannot have that.
+/// Fails if the model or a key is unknown, a key is repeated, or the values are not valid.
 pub fn start(spec: &str, budget: u32) -> Result<Exploration, BadSpec> {
     let mut words = spec.split_whitespace();
     let name = words.next().unwrap_or_default();
@@ -124,7 +125,7 @@ pub fn start(spec: &str, budget: u32) -> Result<Exploration, BadSpec> {
     })
 }
 
-/// A model and its keys, as a page and `bivalent explore --list --json` list it.
+/// A model and its keys, as listed by a page and by `bivalent explore --list --json`.
 #[derive(Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct ListedModel {
@@ -133,22 +134,22 @@ pub struct ListedModel {
     keys: Vec<ListedKey>,
 }
 
-/// Something that can be set.
+/// A key of a [`ListedModel`].
 #[derive(Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct ListedKey {
     name: &'static str,
     about: &'static str,
-    /// What it may be, in words.
+    /// The allowed values as text, such as `3..7` or `no|yes`.
     values: String,
-    /// What it may be, if it is one of some words.
+    /// The ids of the options, if the key is a choice.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "types", ts(optional))]
     words: Option<Vec<&'static str>>,
     default: String,
 }
 
-/// The models with their keys.
+/// Returns a serializable list of all models and their keys.
 #[must_use]
 pub fn catalogue() -> Vec<ListedModel> {
     let key = |spec: &Spec| ListedKey {
@@ -182,7 +183,7 @@ fn given<P: Declared>(values: &[u64]) -> P {
     given
 }
 
-/// Every model.
+/// All models, in the order in which they are listed.
 pub static MODELS: &[Entry] = &[
     Entry {
         name: "ben-or",

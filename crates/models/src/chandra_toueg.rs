@@ -1,13 +1,14 @@
-//! Chandra and Toueg's consensus as a model, with an adversary for a failure detector.
+//! A model of Chandra and Toueg's consensus in which an adversary controls the failure detector.
 //!
-//! A suspicion does nothing but make a process that waits for its coordinator's proposal give the
-//! coordinator up. So all that a detector can do, however wrong and for however long, is a choice at
-//! each moment of such a wait. The choice is a timer here: it may run out at any time, and while it
-//! does not, nobody is suspected.
+//! A suspicion has only one effect: a process that waits for its coordinator's proposal stops
+//! waiting. Every behaviour of a detector therefore reduces to a choice at each point of such a
+//! wait. The model represents this choice as a timer that may fire at any time. Until the timer
+//! fires, the process suspects no other process.
 //!
-//! ◇S is right in the end: some correct process is suspected by nobody any more, and who has crashed
-//! is. Here that is so from one round on, for all; what a detector does that errs for longer is not
-//! searched. With it every run is finite, and so is the graph.
+//! A detector of class ◇S eventually suspects every crashed process, and eventually stops
+//! suspecting some correct process. In this model, the detector is accurate about all processes
+//! from a fixed round on. This makes every run and the state graph finite. The search does not
+//! cover detectors that make mistakes for longer.
 
 use crate::consensus;
 use explore::{Fate, Process, Property, System, View};
@@ -17,12 +18,12 @@ use protocols::consensus::{Bit, Consensus, Crashed, Note};
 use protocols::detector::{Detector, suspect, trust};
 use std::cmp::Ordering;
 
-/// The protocol with an adversary's whims instead of a failure detector.
+/// Chandra and Toueg's protocol, with suspicions chosen by an adversary.
 #[derive(Clone)]
 pub struct Suspecting(ChandraToueg);
 
 impl Suspecting {
-    /// From these inputs.
+    /// Creates the protocol with one input for each process.
     #[must_use]
     pub fn new(inputs: Vec<Bit>) -> Self {
         Self(ChandraToueg { inputs, detector: Detector::Commanded })
@@ -100,16 +101,17 @@ impl Consensus for Suspecting {
     }
 }
 
-/// What the explorer is told.
+/// The model checker's view of the protocol, which limits false suspicions to the first rounds.
 #[derive(Clone)]
 pub struct SuspectingView {
-    /// The protocol, for whose turn it is.
+    /// The protocol, which determines the coordinator of each round.
     pub machine: Suspecting,
-    /// The last round in which anybody may be suspected; in later ones it must have crashed.
+    /// The last round with false suspicions. Later, only a crashed coordinator is suspected.
     pub unrest: Round,
 }
 
-/// The system from several vectors of inputs.
+/// Returns the system with one initial state for each machine in `starts`. False suspicions are
+/// possible up to round `unrest`.
 #[must_use]
 pub fn system(starts: Vec<Suspecting>, unrest: Round) -> System<Suspecting, SuspectingView> {
     let (machine, nodes) = (starts[0].clone(), starts[0].inputs().len());
@@ -132,8 +134,8 @@ impl View<Suspecting> for SuspectingView {
         state.round() <= self.unrest || all[coordinator.index()].state().is_none()
     }
 
-    /// What comes early may as well come later: a batch leads nowhere that its first messages in
-    /// some order do not.
+    /// Postpones a message that arrives early. Handling buffered messages as a batch reaches no
+    /// state that delivering them one by one in some order does not reach.
     fn fate(&self, _me: NodeId, state: &State, _from: NodeId, msg: &Message) -> Fate {
         match state.when(msg) {
             Ordering::Less => Fate::Never,

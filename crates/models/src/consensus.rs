@@ -1,4 +1,4 @@
-//! What all consensus machines have in common as models.
+//! The properties and the default view that the consensus models share.
 
 use crate::exploration::{Inputs, Model};
 use explore::{Fate, Faults, Kind, Process, Property, System, View};
@@ -6,28 +6,30 @@ use machine::NodeId;
 use protocols::consensus::{Bit, Consensus};
 use std::fmt::Display;
 
-/// Agreement in every configuration, and in which sense there is an end. In the order of their bits.
+/// The properties of consensus, in the order of their bits: agreement and two forms of termination.
 pub static PROPERTIES: [Property; 3] = [
     Property { name: "agreement", kind: Kind::Always },
     Property { name: "a decision stays possible", kind: Kind::Possible },
     Property { name: "every fair run decides", kind: Kind::Eventually },
 ];
 
-/// Which properties hold where these values were decided, and whether this is an end.
+/// Returns the bit mask of [`PROPERTIES`] that a state satisfies. `decided` is the mask of decided
+/// values, and `is_end` is true for a valid final state.
 #[must_use]
 pub fn holds(decided: u8, is_end: bool) -> u8 {
     u8::from(decided != 3) | if is_end { 6 } else { 0 }
 }
 
-/// A machine that needs no further explanation: every message counts until its receiver is deaf.
+/// The default view of a consensus protocol. Every message can be delivered until its receiver
+/// stops reacting to messages.
 #[derive(Clone)]
 pub struct Plain<M: Consensus> {
-    /// Whether nothing that arrives at a process changes anything any more.
+    /// A predicate that is true if no message can change the process's state any more.
     pub is_deaf: fn(&M::State) -> bool,
-    /// Whether a process reads its input after its start.
+    /// True if a process reads its input after it has started.
     pub reads_input: bool,
-    /// What of [`PROPERTIES`] is asked: so many of the first. If it is agreement alone, a run may
-    /// end without a decision.
+    /// The number of leading [`PROPERTIES`] to check. If only agreement is checked, a run may end
+    /// without a decision.
     pub asked: usize,
 }
 
@@ -64,7 +66,8 @@ where
     }
 }
 
-/// A system from several vectors of inputs, with crashes, as a model of the catalogue.
+/// Builds a model with one initial state for each machine in `starts`. With `until_decided`, a run
+/// ends at the first decision.
 pub fn model<M: Consensus + 'static>(
     starts: Vec<M>,
     view: Plain<M>,

@@ -1,4 +1,5 @@
-//! Protocols of synchronous rounds: all their executions, counted.
+//! Models of protocols that run in synchronous rounds. These models enumerate and check every
+//! execution instead of searching a state graph.
 
 use crate::exploration::{Count, Counted};
 use crate::witness::{Name, Witness};
@@ -12,33 +13,37 @@ use protocols::consensus::rounds::census::{Census, Fault};
 use protocols::consensus::{Bit, Broken};
 use std::fmt::Display;
 
-/// FloodSet with every pattern of at most `f` crashes, from all inputs.
+/// Enumerates the executions of FloodSet for all inputs and every pattern of at most `f` crashes.
 pub fn flood_set(n: u32, f: u32, rounds: u32) -> Box<dyn Count> {
     let with = move |inputs| FloodSet { inputs, rounds };
     Box::new(Census::new(n as usize, Fault::Crash, f, with))
 }
 
-/// FloodMin with every pattern of at most `f` crashes, from all inputs of k + 1 values.
+/// Enumerates the executions of FloodMin for all inputs over k + 1 values and every pattern of at
+/// most `f` crashes.
 pub fn flood_min(n: u32, f: u32, (k, rounds, early): (u8, u32, bool)) -> Box<dyn Count> {
     let with = move |inputs| FloodMin { inputs, k, rounds, early };
     Box::new(Census::new(n as usize, Fault::Crash, f, with))
 }
 
-/// Oral messages with `f` liars, whatever they say, from both orders.
+/// Enumerates the executions of the oral messages algorithm for both orders of the commander and
+/// every behaviour of `f` Byzantine processes.
 pub fn oral_messages(n: u32, f: u32, rounds: u32) -> Box<dyn Count> {
     let processes = n as usize;
     let with = move |order: Vec<Bit>| OralMessages { order: [order[0]], processes, rounds };
     Box::new(Census::new(1, Fault::Byzantine, f, with))
 }
 
-/// Dolev and Strong's broadcast with `f` liars, whatever they can sign, of both values.
+/// Enumerates the executions of Dolev-Strong broadcast for both values and all messages that `f`
+/// Byzantine processes can sign.
 pub fn dolev_strong(n: u32, f: u32, rounds: u32) -> Box<dyn Count> {
     let processes = n as usize;
     let with = move |value: Vec<Bit>| DolevStrong { value: [value[0]], processes, rounds };
     Box::new(Census::new(1, Fault::Byzantine, f, with))
 }
 
-/// Phase king with `f` liars, whatever they say, from all inputs.
+/// Enumerates the executions of phase king for all inputs and every behaviour of `f` Byzantine
+/// processes.
 pub fn phase_king(n: u32, f: u32, phases: u32) -> Box<dyn Count> {
     let with = move |inputs| PhaseKing { inputs, f, phases };
     Box::new(Census::new(n as usize, Fault::Byzantine, f, with))

@@ -6,7 +6,7 @@ use protocols::crdt::list::List;
 use protocols::crdt::{Counts, Data};
 
 choice! {
-    /// What is replicated.
+    /// A replicated data type.
     pub enum Type {
         /// A number that is added to, and taken from (PN-counter).
         Counter "counter" => "counter",

@@ -1,4 +1,4 @@
-//! A search or a count, worked on in slices.
+//! An exploration: a state-space search or an enumeration of executions, advanced in slices.
 
 use crate::keys::Symmetry;
 use crate::report::Report;
@@ -10,19 +10,19 @@ use machine::Progress;
 use protocols::consensus::{Bit, Broken};
 use serde::Serialize;
 
-/// What there is to explore.
+/// A transition system to search, with the details that its report needs.
 pub struct Model {
-    /// To be searched.
+    /// The transition system.
     pub search: Box<dyn Shared>,
-    /// What its initial states are called, in order.
+    /// The inputs of the initial states, in the order of those states.
     pub inputs: Inputs,
-    /// Whether it decides between 0 and 1, so that valencies mean something.
+    /// True if the protocol decides between 0 and 1, so that its states have a valency.
     pub valency: bool,
-    /// What the model leaves out of what it stands for, in a sentence; empty if nothing.
+    /// A note for the report on behaviour that the model does not cover. Empty if there is none.
     pub leaves_out: String,
 }
 
-/// The model, with or without symmetry reduction.
+/// Boxes the model, with symmetry reduction if `symmetry` is on.
 pub(super) fn reduced(model: impl Symmetric + 'static, symmetry: Symmetry) -> Box<dyn Shared> {
     match symmetry {
         Symmetry::On => Box::new(Reduced(model)),
@@ -30,17 +30,17 @@ pub(super) fn reduced(model: impl Symmetric + 'static, symmetry: Symmetry) -> Bo
     }
 }
 
-/// The initial states by their inputs.
+/// The inputs of a model's initial states.
 #[derive(Clone, Debug, Default)]
 pub struct Inputs {
-    /// What each is called: `110`.
+    /// The label of each initial state, such as `110`.
     pub labels: Vec<String>,
-    /// What may be decided from each, as bits.
+    /// The valid decisions for each initial state, as a mask. Bit `v` is set if `v` is valid.
     pub allowed: Vec<u8>,
 }
 
 impl Inputs {
-    /// Where what is decided must be somebody's input.
+    /// Labels each input vector, and allows a decision only if it is the input of some process.
     #[must_use]
     pub fn of(inputs: &[Vec<Bit>]) -> Self {
         let label = |inputs: &Vec<Bit>| inputs.iter().map(|bit| char::from(b'0' + bit)).collect();
@@ -52,58 +52,58 @@ impl Inputs {
     }
 }
 
-/// A count of executions, in slices.
+/// An enumeration of a synchronous protocol's executions that is advanced in slices.
 pub trait Count: Send {
-    /// Judges at most so many executions more; true when there are no others.
+    /// Checks at most `most` further executions. Returns true if none remain.
     fn advance(&mut self, most: u64) -> bool;
-    /// What was counted so far.
+    /// Returns the counts so far.
     fn counted(&self) -> Counted;
-    /// The first execution that breaks a property, if one was found.
+    /// Returns the first execution that violates the given property, if one was found.
     fn first(&self, broken: Broken, name: Name) -> Option<Witness>;
 }
 
-/// What was counted.
+/// The numbers of executions that were checked and that violate a property.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Counted {
-    /// Executions.
+    /// All executions checked.
     pub executions: u64,
-    /// Those in which two correct processes decided differently.
+    /// Executions in which correct processes violate agreement.
     pub disagreements: u64,
-    /// Those in which a value was decided that was not proposed.
+    /// Executions that violate validity: a value was decided that was not proposed.
     pub invalid: u64,
-    /// Those in which either happened.
+    /// Executions that violate agreement, validity or both.
     pub wrong: u64,
 }
 
-/// How far an exploration has got.
+/// The progress counters of an exploration.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Far {
-    /// States found.
+    /// The number of states found.
     pub states: u32,
-    /// Edges found.
+    /// The number of transitions found.
     pub edges: u64,
-    /// How many actions the farthest state is away from an initial one.
+    /// The distance from the initial states to the farthest state found, in actions.
     pub depth: u32,
-    /// States found and not yet expanded.
+    /// The number of states found but not yet expanded.
     pub frontier: u32,
-    /// Executions counted.
+    /// The number of executions checked.
     pub executions: u64,
-    /// The most memory taken so far.
+    /// The peak memory use so far, in bytes.
     pub bytes: usize,
 }
 
-/// How far a slice of work has got.
+/// The status of an exploration after a slice of work.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Worked {
-    /// How far the exploration is.
+    /// The progress counters.
     pub far: Far,
-    /// Whether it is done, or at its budget.
+    /// True if the exploration is complete or has reached its budget.
     pub done: bool,
 }
 
-/// An exploration under way.
+/// An exploration in progress. [`start`](crate::start) creates one.
 pub struct Exploration {
     pub(super) spec: String,
     pub(super) budget: u32,
@@ -138,13 +138,14 @@ impl Exploration {
         Self { spec, budget, what: What::Count { count, is_done: false }, name: letter }
     }
 
-    /// With its processes called as a diagram calls them; otherwise they are A, B, C and so on.
+    /// Sets the function that names processes in counterexamples, so that the names match a
+    /// diagram's. The default names are A, B, C and so on.
     #[must_use]
     pub fn naming(self, name: Name) -> Self {
         Self { name, ..self }
     }
 
-    /// Works on: expands so many states, or judges so many executions.
+    /// Expands up to `steps` states, or checks up to `steps` executions.
     pub fn work(&mut self, steps: u32) -> Progress {
         match &mut self.what {
             What::Search { search, .. } => search.work(steps),
@@ -157,7 +158,8 @@ impl Exploration {
         }
     }
 
-    /// The same on several threads, with the same result. Executions are counted on one.
+    /// Does the same as [`Self::work`] on several threads, with the same result. An enumeration of
+    /// executions always uses one thread.
     pub fn work_on(&mut self, steps: u32, threads: Threads<'_>) -> Progress {
         match &mut self.what {
             What::Search { search, .. } => search.work_on(steps, threads),
@@ -165,7 +167,7 @@ impl Exploration {
         }
     }
 
-    /// How far it has got.
+    /// Returns the progress counters.
     #[must_use]
     pub fn far(&self) -> Far {
         match &self.what {
@@ -183,7 +185,7 @@ impl Exploration {
         }
     }
 
-    /// What is known so far; it may take as long as a tenth of the search.
+    /// Returns a report of the results so far. This can take up to a tenth of the search's time.
     #[must_use]
     pub fn report(&mut self) -> Report {
         Report::of(self)
@@ -195,7 +197,7 @@ fn letter(node: NodeId) -> String {
     node.to_string()
 }
 
-/// A valency by its name.
+/// Returns the lower-case name of a valency.
 #[must_use]
 pub fn word(valency: Valency) -> &'static str {
     match valency {

@@ -1,4 +1,5 @@
-//! Replicated data types as a model: every order of updates and joins, and every choice of whom to tell.
+//! A model of state-based CRDTs. It covers every order of updates and merges, and every choice of
+//! gossip partner.
 
 use crate::exploration::{Inputs, Model};
 use crate::keys::{Gossiped, Merge};
@@ -13,7 +14,7 @@ static PROPERTIES: [Property; 2] = [
     Property { name: "same metadata", kind: Kind::Always },
 ];
 
-/// Checks that replicas with the same updates have the same data.
+/// The view that checks convergence: replicas with the same updates must have the same data.
 struct Converging;
 
 impl View<Replicated> for Converging {
@@ -48,7 +49,8 @@ impl View<Replicated> for Converging {
     }
 }
 
-/// In each round a replica makes an update, while it has some left, and sends its state to any other one.
+/// Builds the model. In each round, a replica applies an update if it has one left, and sends its
+/// state to any one other replica.
 pub fn model(given: &Gossiped) -> Model {
     let nodes = given.replicas as usize;
     let machine = Replicated {

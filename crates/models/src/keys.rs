@@ -1,51 +1,51 @@
-//! What can be set of each model.
+//! The keys of each model: its parameters, with their ranges and defaults.
 
 use crate::Type;
 use crate::two_phase_commit;
 use params::{choice, params};
 
 choice! {
-    /// Whether processes crash.
+    /// The choice to allow or forbid crashes.
     pub enum Crash {
-        /// Nobody does.
+        /// No process crashes.
         No "no" => "no",
-        /// As many as are allowed may.
+        /// Processes may crash, up to the model's limit.
         Yes "yes" => "yes",
     }
 }
 
 choice! {
-    /// What a process takes that saw no proposal.
+    /// The coin: the value that a process adopts if it saw no proposal.
     pub enum Toss {
-        /// 0.
+        /// Always 0.
         Zero "zero" => "zero",
-        /// The round's number modulo 2.
+        /// The round number modulo 2.
         Parity "parity" => "parity",
-        /// The value it has.
+        /// The process's current value.
         Own "own" => "own",
-        /// Its own number modulo 2.
+        /// The process's id modulo 2.
         Pid "pid" => "pid",
-        /// A random bit for each.
+        /// An independent random bit for each process.
         Local "local" => "local",
-        /// One random bit for all.
+        /// One random bit that all processes share.
         Common "common" => "common",
-        /// The same, before proposals are bound.
+        /// A shared random bit that is revealed before the proposals are fixed.
         CommonEarly "common-early" => "common-early",
     }
 }
 
 choice! {
-    /// What a run ends with.
+    /// The event that ends a run.
     pub enum Until {
         /// The first decision.
         First "first" => "first",
-        /// The last.
+        /// The last decision.
         All "all" => "all",
     }
 }
 
 params! {
-    /// Ben-Or's consensus.
+    /// The keys of Ben-Or's consensus.
     pub struct BenOr {
         /// number of processes
         "n" processes: Count("") = 3, in 3..=7;
@@ -61,7 +61,7 @@ params! {
 }
 
 params! {
-    /// A protocol that must fail.
+    /// The keys of the deliberately flawed consensus protocols.
     pub struct Simple {
         /// number of processes
         "n" processes: Count("") = 3, in 2..=7;
@@ -71,7 +71,7 @@ params! {
 }
 
 params! {
-    /// Single-decree Paxos.
+    /// The keys of single-decree Paxos.
     pub struct Duel {
         /// number of processes; every process is an acceptor
         "n" processes: Count("") = 3, in 2..=5;
@@ -89,7 +89,7 @@ params! {
 }
 
 params! {
-    /// Consensus with a rotating coordinator.
+    /// The keys of Chandra and Toueg's consensus with a rotating coordinator.
     pub struct Rotating {
         /// number of processes
         "n" processes: Count("") = 3, in 2..=5;
@@ -101,7 +101,7 @@ params! {
 }
 
 params! {
-    /// Two-phase commit.
+    /// The keys of two-phase commit.
     pub struct Commit {
         /// number of resource managers
         "rms" managers: Count("") = 3, in 1..=two_phase_commit::MANAGERS_MAX as u64;
@@ -111,19 +111,19 @@ params! {
 }
 
 choice! {
-    /// When a read stores what it has read.
+    /// The rule for writing a value back before a read returns it.
     pub enum Back {
-        /// Unless a write quorum holds it.
+        /// Write back unless a write quorum already holds the value.
         Unstored "unstored" => "unstored",
-        /// Always.
+        /// Always write back.
         Always "always" => "always",
-        /// Never.
+        /// Never write back.
         Never "never" => "never",
     }
 }
 
 params! {
-    /// A register over quorums.
+    /// The keys of the quorum register.
     pub struct Register {
         /// number of servers
         "n" servers: Count("") = 3, in 2..=5;
@@ -141,21 +141,22 @@ params! {
 }
 
 choice! {
-    /// What a store's reads are to promise.
+    /// The guarantee that a store's reads are checked against.
     pub enum Promise {
-        /// Whoever asks after an answer sees no less, whoever got it.
+        /// A read is at least as new as the result of any operation that ended before it began.
         Linearizable "linearizable" => "linearizable",
-        /// Who has written reads that, at whichever server.
+        /// A client reads its own writes at any server.
         OwnWrites "read-your-writes" => "read your writes",
-        /// Who has read reads nothing older after it, at whichever server.
+        /// A client never reads an older value than it has read before, at any server.
         MonotonicReads "monotonic-reads" => "monotonic reads",
-        /// Who has seen an effect sees its causes.
+        /// A client that has seen an effect also sees its causes.
         Causal "causal" => "causal",
     }
 }
 
 impl Promise {
-    /// Whether what a client got, who wrote or read, obliges later reads.
+    /// Returns true if this guarantee makes a completed operation constrain later reads. `wrote` is
+    /// true for a write and false for a read.
     #[must_use]
     pub fn counts(self, wrote: bool) -> bool {
         match self {
@@ -167,37 +168,37 @@ impl Promise {
 }
 
 choice! {
-    /// The level at which a store answers reads. Those that rest on clocks are not here.
+    /// The consistency level at which a store serves reads. Levels that rely on clocks are omitted.
     pub enum Answers {
-        /// What a replica has.
+        /// Any replica responds with its current value.
         Eventual "eventual" => "eventual",
-        /// Not before the replica is where the client's reads were.
+        /// A replica responds once it has caught up with the client's earlier reads.
         MonotonicReads "monotonic-reads" => "monotonic reads",
-        /// Not before it is where the client's writes are.
+        /// A replica responds once it has caught up with the client's writes.
         OwnWrites "read-your-writes" => "read your writes",
-        /// Not before it is where the client was.
+        /// A replica responds once it has caught up with the client's reads and writes.
         Causal "causal" => "causal",
-        /// What the server says that takes itself for the leader.
+        /// A server responds if it believes that it is the leader.
         Primary "primary" => "primary",
-        /// The leader, after a majority has confirmed it.
+        /// The leader responds after a majority has confirmed its leadership.
         ReadIndex "read-index" => "ReadIndex",
-        /// The leader, through its log.
+        /// The leader responds after committing the read to its log.
         Log "log" => "through the log",
     }
 }
 
 choice! {
-    /// When a write is acknowledged.
+    /// The servers that must store a write before it is acknowledged.
     pub enum Acknowledges {
-        /// When a majority has it.
+        /// A majority of the servers.
         Majority "majority" => "majority",
-        /// When the leader has it.
+        /// The leader alone.
         Leader "leader" => "leader",
     }
 }
 
 params! {
-    /// One replicated store at one of its levels.
+    /// The keys of the replicated log with consistency levels.
     pub struct Levelled {
         /// consistency level at which the store serves reads
         "level" level: Choice(Answers) = Answers::ReadIndex;
@@ -211,7 +212,7 @@ params! {
 }
 
 params! {
-    /// Egalitarian Paxos.
+    /// The keys of Egalitarian Paxos.
     pub struct Egalitarian {
         /// number of servers
         "n" servers: Count("") = 3, in 2..=5;
@@ -227,11 +228,11 @@ params! {
 }
 
 choice! {
-    /// What goes wrong, once.
+    /// A fault that may occur once in a run.
     pub enum Trouble {
-        /// Nothing.
+        /// No fault.
         None "none" => "none",
-        /// A server crashes, and comes back.
+        /// A server crashes and recovers.
         Crash "crash" => "crash",
         /// A message is lost.
         Loss "loss" => "loss",
@@ -239,7 +240,7 @@ choice! {
 }
 
 params! {
-    /// Records with a master each, which move.
+    /// The keys of PNUTS.
     pub struct Moving {
         /// number of writes by each of the two clients
         "writes" writes: Count("") = 1, in 1..=2;
@@ -249,23 +250,23 @@ params! {
 }
 
 choice! {
-    /// What two transactions do, each over a key of either shard.
+    /// The workload of two transactions that use one key on each shard.
     pub enum Meeting {
-        /// Both append to both, in opposite order.
+        /// Both transactions append to both keys, in opposite order.
         Writes "writes" => "both write",
-        /// One appends to both, the other reads both under locks.
+        /// One transaction appends to both keys, and the other reads both under locks.
         Reads "reads" => "one reads",
-        /// One appends to both, the other reads a snapshot of both.
+        /// One transaction appends to both keys, and the other reads a snapshot of both.
         Snapshot "snapshot" => "one reads a snapshot",
-        /// Each reads what the other appends to.
+        /// Each transaction reads the key that the other appends to.
         Skew "skew" => "each reads what the other writes",
-        /// Only one is there and appends to both; the coordinator may crash, once, and come back.
+        /// A single transaction appends to both keys. Its coordinator may crash once and recover.
         Crash "crash" => "one alone, and its coordinator crashes",
     }
 }
 
 params! {
-    /// Transactions over two shards.
+    /// The keys of transactions over two shards.
     pub struct Sharded {
         /// workload of the two transactions, which use one key on each shard
         "do" meeting: Choice(Meeting) = Meeting::Skew;
@@ -273,7 +274,7 @@ params! {
 }
 
 params! {
-    /// A protocol of synchronous rounds.
+    /// The keys of a protocol that runs in synchronous rounds.
     pub struct Rounds {
         /// number of processes
         "n" processes: Count("") = 4, in 2..=16;
@@ -285,17 +286,17 @@ params! {
 }
 
 choice! {
-    /// When processes decide.
+    /// The choice to allow or forbid early decisions.
     pub enum Early {
-        /// After the last round.
+        /// Processes decide after the last round.
         No "no" => "no",
-        /// As soon as they can.
+        /// Processes decide as early as they can.
         Yes "yes" => "yes",
     }
 }
 
 params! {
-    /// Agreement on a few values.
+    /// The keys of FloodMin, which solves k-set agreement.
     pub struct Sets {
         /// number of processes
         "n" processes: Count("") = 5, in 2..=9;
@@ -311,7 +312,7 @@ params! {
 }
 
 params! {
-    /// Phase king.
+    /// The keys of phase king.
     pub struct Kings {
         /// number of processes
         "n" processes: Count("") = 5, in 2..=9;
@@ -323,17 +324,17 @@ params! {
 }
 
 choice! {
-    /// How many echoes make a process ready.
+    /// The number of votes or echoes that a process waits for.
     pub enum Votes {
-        /// Of 3f + 1 processes 2f + 1.
+        /// A full quorum: 2f + 1 of 3f + 1 processes.
         Enough "enough" => "enough",
-        /// One fewer.
+        /// One fewer than a full quorum.
         Small "small" => "small",
     }
 }
 
 params! {
-    /// Reliable broadcast.
+    /// The keys of reliable broadcast with an equivocating sender.
     pub struct Broadcast {
         /// number of processes; the first is the sender
         "n" processes: Count("") = 4, in 4..=5;
@@ -345,17 +346,17 @@ params! {
 }
 
 choice! {
-    /// Whether states that differ only in the names of processes count as one.
+    /// The switch for symmetry reduction, which merges states that differ only in process names.
     pub enum Symmetry {
-        /// They do.
+        /// Symmetric states count as one state.
         On "on" => "on",
-        /// Each is searched.
+        /// Every state is searched.
         Off "off" => "off",
     }
 }
 
 params! {
-    /// Agreement among liars, in views with a leader each.
+    /// The keys of PBFT and HotStuff.
     pub struct Viewed {
         /// number of processes; the protocol is configured for one Byzantine process
         "n" processes: Count("") = 4, in 3..=5;
@@ -371,7 +372,7 @@ params! {
 }
 
 params! {
-    /// Reliable broadcast among liars that send anything.
+    /// The keys of Bracha's broadcast with arbitrary Byzantine behaviour.
     pub struct Echoed {
         /// number of processes; the protocol is configured for one Byzantine process
         "n" processes: Count("") = 4, in 3..=5;
@@ -385,17 +386,17 @@ params! {
 }
 
 choice! {
-    /// What a replica does with a state that it receives.
+    /// The rule by which a replica merges a received state.
     pub enum Merge {
-        /// It takes the least upper bound.
+        /// The replica takes the least upper bound.
         Join "join" => "join",
-        /// It adds up, overwrites, or inserts by position.
+        /// The replica adds, overwrites or inserts by position, depending on the data type.
         Naive "naive" => "naive",
     }
 }
 
 params! {
-    /// A replicated data type.
+    /// The keys of the CRDT model.
     pub struct Gossiped {
         /// replicated data type
         "type" data: Choice(Type) = Type::Set;

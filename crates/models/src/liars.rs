@@ -1,7 +1,10 @@
-//! PBFT, HotStuff and Bracha's broadcast among liars that send whatever they can sign.
+//! The rules for model checking PBFT, HotStuff and Bracha's broadcast with Byzantine processes,
+//! which may send any message that they can sign.
 //!
-//! Signatures are ideal: a liar can show a certificate exactly if the honest votes for it that were ever sent, and
-//! those of all liars, make a quorum. Everything else is offered, valid or not; the machines have to refuse it.
+//! Signatures cannot be forged. A Byzantine process can present a certificate exactly if the
+//! matching votes that honest processes have sent, plus the votes of all Byzantine processes, form
+//! a quorum. All other messages are offered even if they are invalid, so the protocol must reject
+//! them.
 
 use explore::Rules;
 use machine::{NodeId, NodeSet};
@@ -11,12 +14,12 @@ use protocols::byzantine::reliable_broadcast as bracha;
 use protocols::byzantine::reliable_broadcast::ReliableBroadcast;
 use protocols::consensus::{Bit, Consensus};
 
-/// A protocol up to a view.
+/// The rules for a leader-based protocol whose search stops at a given view.
 #[derive(Clone)]
 pub struct Bounded<M> {
-    /// What honest processes run.
+    /// The protocol that honest processes run.
     pub machine: M,
-    /// The last view: 0 or 1.
+    /// The last view to search: 0 or 1.
     pub last: u32,
 }
 
@@ -158,7 +161,8 @@ impl Rules for Bounded<HotStuff> {
         self.last as usize + 1
     }
 
-    /// A certificate that is passed on was shown to all by its view's leader, or made by liars.
+    /// Treats a forwarded certificate as redundant. Either the leader of its view has already sent
+    /// it to all processes, or the Byzantine processes created it.
     fn is_redundant(&self, from: NodeId, msg: &Self::Msg) -> bool {
         matches!(msg, hotstuff::Message::Certified(it) if it.view != u32::from(from.0))
     }
@@ -225,7 +229,7 @@ impl Rules for Bounded<HotStuff> {
     }
 }
 
-/// Bracha's broadcast, in which nothing is signed.
+/// The rules for Bracha's reliable broadcast, which uses no signatures.
 #[derive(Clone)]
 pub struct Bracha(pub ReliableBroadcast);
 

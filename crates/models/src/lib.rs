@@ -1,8 +1,12 @@
-//! The protocols as models: what the explorer has to be told about each, and a catalogue of them.
+//! The named models that the model checker explores, and their catalogue.
 //!
-//! [`start`] takes a model's name and its keys as they are typed (`ben-or coin=parity crash=yes`)
-//! and gives an [`Exploration`], which is worked on in slices and says at any time how far it is. It
-//! touches no clock and no file: a command, a page and a Web Worker run the same one.
+//! A model combines a protocol with its initial states, its faults and the properties to check.
+//! [`start`] takes a model's name and keys as a user types them (`ben-or coin=parity crash=yes`)
+//! and returns an [`Exploration`]. The caller advances the exploration in slices and can read its
+//! progress at any time.
+//!
+//! This crate never reads a clock or a file, and never depends on a diagram. The command line, a
+//! page and a Web Worker therefore all run the same exploration.
 //!
 //! ```
 //! use machine::Progress;
@@ -44,7 +48,7 @@ pub use witness::{Name, Witness};
 
 use protocols::consensus::Bit;
 
-/// Every vector of `n` inputs, in the order of the numbers that they are in binary.
+/// Returns every vector of `n` input bits, in ascending order as binary numbers.
 #[must_use]
 pub fn inputs(n: u8) -> Vec<Vec<Bit>> {
     let digits = |at: u32| (0..n).rev().map(move |digit| (at >> digit & 1) as Bit).collect();

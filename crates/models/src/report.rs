@@ -1,4 +1,4 @@
-//! What an exploration has found.
+//! The report of an exploration, and its JSON form.
 
 use crate::exploration::{Count, Exploration, Inputs, What};
 use crate::witness::{Name, Witness};
@@ -7,56 +7,57 @@ use explore::{Outcome, Search};
 use protocols::consensus::Broken;
 use serde::{Serialize, Serializer};
 
-/// What an exploration has found.
+/// The results of an exploration.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Report {
-    /// The model with all its keys.
+    /// The model's name and the values of all its keys.
     pub model: String,
-    /// States found.
+    /// The number of states found.
     pub states: u32,
-    /// Edges found.
+    /// The number of transitions found.
     pub edges: u64,
-    /// How many actions the farthest state is away from an initial one.
+    /// The distance from the initial states to the farthest state found, in actions.
     pub depth: u32,
-    /// In how many states a value is decided.
+    /// The number of states in which a value has been decided.
     pub decided: u32,
-    /// How many states have which valency, where that means something.
+    /// The number of states of each valency, if the model has valencies.
     pub valency: Option<Counts>,
-    /// The valency of each vector of inputs.
+    /// The valency of each input vector.
     pub initial: Vec<(String, Valency)>,
-    /// What is violated.
+    /// The violated properties.
     pub violations: Vec<Violation>,
-    /// What was looked for and not found: it holds, or is unknown if the search was cut.
+    /// The properties for which no violation was found. They hold if the search is complete, and
+    /// are unknown otherwise.
     pub others: Vec<String>,
-    /// States in which nothing can happen though it is not the end.
+    /// The number of deadlocks: states that enable no action and are not valid final states.
     pub deadlocks: u32,
-    /// How many executions were counted, and in how many something is violated.
+    /// The numbers of all executions checked and of violating executions, for an enumeration.
     pub executions: Option<(u64, u64)>,
-    /// Whether the budget ended it.
+    /// True if the exploration is incomplete, because it reached its budget or was interrupted.
     pub is_cut: bool,
-    /// What can be concluded from it, and what cannot.
+    /// Notes for the user on the scope and limits of the results.
     pub conclusions: Vec<String>,
 }
 
-/// Something that is violated.
+/// A violated property and its counterexample.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Violation {
-    /// What.
+    /// The name of the property.
     pub property: String,
-    /// In how many states, or executions.
+    /// The number of states or executions that violate the property.
     pub count: u64,
-    /// A shortest run that shows it, in words.
+    /// A shortest counterexample, as lines of text.
     pub witness: Vec<String>,
-    /// The line of it from which on it goes on for ever, if it is endless.
+    /// The index of the line at which the cycle starts, if the counterexample is infinite.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "types", ts(optional))]
     pub cycle: Option<usize>,
-    /// The link that replays it, if a diagram runs this model.
+    /// A link that replays the counterexample, if a diagram runs this model.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "types", ts(optional))]
     pub link: Option<String>,
-    /// The same run, to be drawn.
+    /// The counterexample as structured events, for drawing.
     #[serde(skip)]
     pub run: Witness,
 }
@@ -222,7 +223,7 @@ fn validity(
     report.violations.push(Violation::new(name, found.len() as u64, run));
 }
 
-/// A report as a page takes it and `bivalent explore --json` documents it.
+/// The JSON form of a report, which pages receive and `bivalent explore --json` prints.
 #[derive(Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Explored<'a> {
@@ -238,11 +239,11 @@ pub struct Explored<'a> {
     #[cfg_attr(feature = "types", ts(type = "Record<string, Valency>"))]
     initial: &'a [(String, Valency)],
     violations: &'a [Violation],
-    /// What holds; absent if the search was cut.
+    /// The properties that hold. Absent if the search is incomplete.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "types", ts(optional))]
     holds: Option<&'a [String]>,
-    /// What a search that was cut did not find violated.
+    /// The properties for which an incomplete search found no violation.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "types", ts(optional))]
     unknown: Option<&'a [String]>,
@@ -255,12 +256,12 @@ pub struct Explored<'a> {
     violating: Option<u64>,
     complete: bool,
     conclusions: &'a [String],
-    /// How long it took.
+    /// The duration of the exploration, in seconds.
     seconds: f64,
 }
 
 impl Report {
-    /// The report with the seconds it took, to a thousandth.
+    /// Returns the JSON form of the report, with the duration `seconds` rounded to milliseconds.
     #[must_use]
     pub fn explored(&self, seconds: f64) -> Explored<'_> {
         Explored {

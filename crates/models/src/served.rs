@@ -1,11 +1,13 @@
-//! A replicated store as a model: servers, each with a client beside it that asks once, at any time.
+//! A generic model of a replicated store. Each server has a local client, which issues at most one
+//! operation at an arbitrary time.
 //!
-//! Clients tell each other what they got. With a single write an execution is linearizable just when
-//! no client reads the old value though it had been told of the new one: whatever ended before an
-//! operation began can also have been told before it began.
+//! Clients notify each other of their results. With a single write, an execution is linearizable
+//! exactly if no client reads the old value after a notice of the new value. The notices capture
+//! real-time order: if one operation ends before another begins, its notice can also arrive before
+//! the other begins.
 //!
-//! What a store promises to each client alone is asked of one that moves from server to server: then they
-//! also hand over what the store gave them to carry ([`client::Session`](protocols::store::client::Session)).
+//! Session guarantees apply to a single client that moves between servers. To model that client, a
+//! notice also carries the session token ([`client::Session`](protocols::store::client::Session)).
 
 use crate::exploration::{Inputs, Model};
 use crate::keys::Promise;
@@ -18,47 +20,47 @@ use std::ops::RangeInclusive;
 /// What is written; before, the register holds 0.
 const NEW: Value = 1;
 
-/// A store whose first server's client writes while the next few read.
+/// A store and its clients. The first server's client writes, and the next `readers` clients read.
 #[derive(Clone)]
 pub struct Served<S> {
-    /// The store.
+    /// The protocol that the servers run.
     pub store: S,
-    /// How many servers it has.
+    /// The number of servers.
     pub servers: u8,
-    /// How many clients read.
+    /// The number of clients that read.
     pub readers: u8,
-    /// Whose timers run; those of the others never run out.
+    /// The servers whose timers can fire.
     pub timed: NodeSet,
-    /// What is asked of its reads.
+    /// The guarantee that reads are checked against.
     pub promise: Promise,
-    /// The number of the first client, where a store tells clients from servers by their numbers; else each
-    /// has its server's.
+    /// The node id of the first client, for a store that distinguishes clients from servers by id.
+    /// With 0, each client has the id of its server.
     pub clients_from: u8,
 }
 
-/// What the explorer is told of a store.
+/// The model checker's view of a store: ignored messages, enabled timers and properties.
 pub struct Told<S: Server> {
-    /// Whether a message changes nothing at a server, now or ever.
+    /// A predicate that is true if a message can never again change the server's state.
     pub ignores: fn(&S::State, &S::Peer) -> bool,
-    /// Whether a client may ask this server now, or a timer of it run out.
+    /// A predicate that is true if the server's client may start, or its timer may fire, now.
     pub may_happen: fn(NodeId, &S::State, Timer<S::Timer>) -> bool,
-    /// A run ends when the clients of so many servers, from the second on, have read; 0 if it goes on.
+    /// The number of readers that must have a result for a run to end. With 0, runs continue.
     pub until_read: u8,
-    /// What is asked of reads, and the store's invariants in the order of their bits.
+    /// The read guarantee, followed by the store's invariants in the order of their bits.
     pub properties: Vec<Property>,
-    /// Which of the invariants hold for these servers.
+    /// A function that returns a bit mask of the invariants that hold for the given servers.
     pub holds: fn(&[Option<&S::State>]) -> u8,
 }
 
 impl<S: Server> Told<S> {
-    /// Of a store of which only this is asked.
+    /// Creates a view that checks only the given read guarantee.
     #[must_use]
     pub fn new(promise: Promise, ignores: fn(&S::State, &S::Peer) -> bool) -> Self {
         let properties = vec![Property { name: promise.label(), kind: Kind::Always }];
         Self { ignores, may_happen: |_, _, _| true, until_read: 0, properties, holds: |_| 0 }
     }
 
-    /// With these invariants too.
+    /// Adds the named invariants. `holds` returns one bit for each name, in the same order.
     #[must_use]
     pub fn with(mut self, names: &[&'static str], holds: fn(&[Option<&S::State>]) -> u8) -> Self {
         self.properties.extend(names.iter().map(|&name| Property { name, kind: Kind::Always }));
@@ -71,7 +73,7 @@ where
     System<Self, Told<S>>: Send + Sync,
     S::Peer: Display,
 {
-    /// The store as a model of the catalogue.
+    /// Builds the model. `leaves_out` is appended to the note on the limits of the search.
     #[must_use]
     pub fn model(self, told: Told<S>, faults: Faults, leaves_out: &str) -> Model {
         let nodes = usize::from(self.servers);
@@ -82,42 +84,42 @@ where
     }
 }
 
-/// A server and its client.
+/// The combined state of a server and its local client.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Pair<T, C> {
     server: T,
     client: Client<C>,
 }
 
-/// A client.
+/// The state of a client.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Client<C> {
-    /// Whether it has begun its operation, or has none.
+    /// True if the client has started its operation or has no operation.
     asked: bool,
-    /// The newest value it was told of before that.
+    /// The newest value that the client was notified of before it started.
     told: Value,
-    /// What it carries for the store.
+    /// The client's session token.
     seen: C,
-    /// What it got.
+    /// The value that the client read or wrote, once its operation has ended.
     got: Option<Value>,
 }
 
-/// What is sent.
+/// A message between servers or between clients.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Message<P, C> {
-    /// Between servers.
+    /// A message of the store's protocol.
     Peer(P),
-    /// Between clients: my operation has ended, and the register held this. And what I carry, if it is to be
-    /// handed over.
+    /// A notice that the sender's operation has ended, with the value that it read or wrote. The
+    /// notice carries the sender's session token if a session guarantee is checked.
     Told(Value, C),
 }
 
-/// What may happen at any time.
+/// A timer, which the model checker may fire at any time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Timer<T> {
-    /// The client asks.
+    /// The start of the client's operation.
     Ask,
-    /// A timer of the server's runs out.
+    /// A timer of the server.
     Server(T),
 }
 
@@ -157,7 +159,7 @@ impl<S: Server> Served<S> {
     }
 }
 
-/// Takes in what a server does, and keeps its answer for the client beside it.
+/// An adapter that forwards a server's effects and keeps its response for the local client.
 struct Beside<'a, S: Server> {
     out: &'a mut Effects<Served<S>>,
     timed: bool,
@@ -197,7 +199,7 @@ impl<S: Server> Machine for Served<S> {
     type Timer = Timer<S::Timer>;
     type Note = ();
 
-    /// Who crashed while it was asking asks no more.
+    /// Starts a server and its client. A client that crashed during its operation does not retry.
     fn boot(&self, me: NodeId, (disk, client): Self::Disk, out: &mut Effects<Self>) -> Self::State {
         if self.op(me).is_some() && !client.asked {
             out.set_timer(Timer::Ask, Time::ZERO..=Time::ZERO);
@@ -279,7 +281,8 @@ where
         self.until_read > 0 && processes[1..=usize::from(self.until_read)].iter().all(answered)
     }
 
-    /// A client may wait for ever: its server or a quorum may have crashed.
+    /// Allows a run to end in any state, because a client waits forever if its server or a quorum
+    /// has crashed.
     fn may_end(&self, _me: NodeId, _pair: &Pair<S::State, S::Session>) -> bool {
         true
     }

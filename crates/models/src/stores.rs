@@ -1,4 +1,4 @@
-//! Replicated stores as models, as the catalogue's keys say.
+//! The models `register`, `epaxos` and `levels`, built from their keys.
 
 use crate::catalogue::faults;
 use crate::exploration::Model;
@@ -15,7 +15,7 @@ use protocols::store::raft::invariants::{
 };
 use protocols::store::register::{Abd, WriteBack};
 
-/// Attiya, Bar-Noy and Dolev's register.
+/// Builds the model of the quorum register of Attiya, Bar-Noy and Dolev.
 pub fn register(given: &Register) -> Result<Model, &'static str> {
     let n = given.servers;
     if given.reads.max(given.writes) > n {
@@ -51,7 +51,7 @@ pub fn register(given: &Register) -> Result<Model, &'static str> {
     Ok(store.model(told, faults, ""))
 }
 
-/// Egalitarian Paxos.
+/// Builds the model of Egalitarian Paxos.
 pub fn epaxos(given: &Egalitarian) -> Result<Model, &'static str> {
     let n = given.servers;
     if given.readers >= n {
@@ -86,7 +86,7 @@ pub fn epaxos(given: &Egalitarian) -> Result<Model, &'static str> {
     Ok(store.model(told, faults, leaves_out))
 }
 
-/// A replicated log with a leader that answers at a level.
+/// Builds the model of a leader-based replicated log that serves reads at a consistency level.
 pub fn levels(given: &Levelled) -> Result<Model, &'static str> {
     if given.promise == Promise::MonotonicReads && given.readers < 2 {
         return Err("monotonic reads need two readers; add readers=2");

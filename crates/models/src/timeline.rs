@@ -1,4 +1,5 @@
-//! Records that move between masters as a model: all orders in which messages of a few writes can arrive.
+//! A model of PNUTS, in which a record's master moves between servers. It covers every delivery
+//! order of the messages of a few writes.
 
 use crate::exploration::{Inputs, Model};
 use crate::keys::{Moving, Trouble};
@@ -15,8 +16,9 @@ static PROPERTIES: [Property; 2] = [
     Property { name: "one timeline", kind: Kind::Always },
 ];
 
-/// Each client begins so many writes, and asks again if it waits as long as it may. Servers exchange no
-/// versions: that would never end.
+/// The model checker's view of PNUTS. Each client starts `each` writes, and retries after a timeout
+/// if `retries` is set. Background synchronization between servers is disabled, because it would
+/// never end.
 #[derive(Clone)]
 struct Writes {
     each: u32,
@@ -63,7 +65,8 @@ impl View<Machine> for Writes {
     }
 }
 
-/// Writes through two servers of a record that begins at the third and moves with every write.
+/// Builds the model. Two clients write one record through two servers. The record's master starts
+/// at the remaining server and moves with every write.
 pub fn model(given: &Moving) -> Model {
     let server = Timeline { moves_after: 1, ..Timeline::new(SERVERS, Time::ms(100), Read::Any) };
     let workload = Workload {

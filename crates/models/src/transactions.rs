@@ -1,7 +1,8 @@
-//! Transactions over two shards as a model: all orders in which messages about two of them can arrive.
+//! A model of transactions over two shards. It covers every delivery order of the messages of two
+//! transactions.
 //!
-//! All clocks stand still. So timestamps only count, as Lamport's do, and what rests on how wrong clocks are
-//! is not searched.
+//! Clocks do not advance, so timestamps act as Lamport clocks. The search does not cover behaviour
+//! that depends on clock error.
 
 use crate::exploration::{Inputs, Model};
 use crate::keys::{Meeting, Sharded};
@@ -30,24 +31,24 @@ static PROPERTIES: [Property; 4] = [
     Property { name: "an end stays possible", kind: Kind::Possible },
 ];
 
-/// The protocol, with clients that each have one transaction to do.
+/// The transaction protocol, with clients that each run at most one transaction.
 #[derive(Clone)]
 struct Once {
     all: Transactions,
-    /// By client, as [`Transactions`] takes it.
+    /// Each client's transaction, encoded as a command for [`Transactions`]; 0 for none.
     codes: [u32; 2],
 }
 
-/// A process, and what its client has come to.
+/// The state of a process, with its latest transaction if it is a client.
 #[derive(Clone, PartialEq, Eq, Hash)]
 struct State {
     process: txn::State,
     last: Last,
-    /// How often it has said again what was not answered.
+    /// The number of times that the process has resent unanswered messages.
     again: u8,
 }
 
-/// A client's last transaction, and how it ended.
+/// A client's latest transaction, and its outcome once it has ended.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 struct Last(Option<(Ops, Option<Outcome>)>);
 
@@ -84,7 +85,7 @@ impl Machine for Once {
     type Timer = Timer;
     type Note = ();
 
-    /// A server leads its group of one from the start.
+    /// Starts a process. A server immediately becomes the leader of its one-server Raft group.
     fn boot(&self, me: NodeId, (disk, mut last): Self::Disk, out: &mut Effects<Self>) -> State {
         let mut inner = Effects::default();
         let mut process = self.all.boot(me, disk, &mut inner);
@@ -119,7 +120,7 @@ impl Machine for Once {
     }
 }
 
-/// What the explorer is told.
+/// The model checker's view of the protocol: enabled timeouts, properties and event labels.
 struct Told;
 
 impl Told {
@@ -217,7 +218,7 @@ fn steps(ops: &Ops, reads: &[Vec<u32>]) -> Vec<Step> {
     ops.iter().map(step).collect()
 }
 
-/// Two transactions over a key of either shard.
+/// Returns the model of two transactions that use one key on each shard.
 pub fn model(given: &Sharded) -> Model {
     let mut all = Transactions::new(SHARDS, 1, Time::ms(100));
     all.clocks = Clocks::Hybrid;

@@ -1,4 +1,5 @@
-//! Two-phase commit as Gray and Lamport specify it: messages are a set that only grows.
+//! A model of two-phase commit that follows Gray and Lamport's specification. The sent messages
+//! form a set that only grows.
 
 use crate::exploration::{Inputs, Model, reduced};
 use crate::keys::Symmetry;
@@ -6,7 +7,7 @@ use explore::{By, Kind, Look, Property, Shared, Successors, Symmetric};
 use protocols::consensus::two_phase_commit::Phase;
 use protocols::consensus::two_phase_commit::spec::{Action, State};
 
-/// The most resource managers.
+/// The maximum number of resource managers.
 pub const MANAGERS_MAX: u32 = 9;
 
 /// The property `TCConsistent`.
@@ -16,7 +17,7 @@ static PROPERTIES: [Property; 1] = [Property { name: "agreement", kind: Kind::Al
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Spec<const N: usize>;
 
-/// The model with so many resource managers, 1 to [`MANAGERS_MAX`].
+/// Builds the model with `managers` resource managers, from 1 to [`MANAGERS_MAX`].
 #[must_use]
 pub(super) fn model(managers: u32, symmetry: Symmetry) -> Model {
     let search = match managers {
@@ -92,7 +93,7 @@ impl<const N: usize> explore::Model for Spec<N> {
     }
 }
 
-/// Resource managers are interchangeable: the canonical form has them sorted.
+/// Resource managers are interchangeable, so the canonical form sorts them.
 impl<const N: usize> Symmetric for Spec<N> {
     fn canonical(&self, words: &mut [u32]) {
         let mut state = decode::<N>(words);

@@ -1,4 +1,4 @@
-//! Runs that violate something, in words and so that they can be drawn.
+//! Counterexamples, both as text and as events that can be drawn.
 
 use crate::exploration::Inputs;
 use explore::{Event, Happening, Letter, Schedule, Search, Shared};
@@ -8,28 +8,28 @@ use protocols::consensus::rounds::census::{Census, Execution};
 use protocols::consensus::rounds::{Faults, Rounds, Synchronous};
 use std::fmt::Display;
 
-/// What processes are called.
+/// A function that returns the display name of a process.
 pub type Name = fn(NodeId) -> String;
 
-/// A run that violates something.
+/// A counterexample: a run that violates a property.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Witness {
-    /// What each process is called.
+    /// The display name of each process.
     pub names: Vec<String>,
-    /// What each of them begins with; empty where that is not told.
+    /// The label of the inputs, such as `110`. Empty if the model does not label its inputs.
     pub inputs: String,
-    /// Who lies, or crashes in synchronous rounds.
+    /// The Byzantine processes, or the processes that crash in a synchronous protocol.
     pub faulty: NodeSet,
-    /// What happens, each event with its moment: its number, or the round; 0 is the start.
+    /// The events, each with its step number or round. Step 0 is the initial state.
     pub events: Vec<(usize, Event)>,
-    /// The start in words, and each moment.
+    /// The run as text: one line for the initial state, then one for each step or round.
     pub lines: Vec<String>,
-    /// The moment that begins what goes on for ever, if the run is endless.
+    /// The step at which the cycle starts, if the run is infinite.
     pub cycle: Option<usize>,
 }
 
 impl Witness {
-    /// A way through the graph of a search.
+    /// Builds a counterexample from a path through the state graph.
     pub(super) fn of_schedule<M: Shared>(
         search: &mut Search<M>,
         way: &Schedule,
@@ -60,7 +60,7 @@ impl Witness {
         }
     }
 
-    /// An execution in synchronous rounds.
+    /// Builds a counterexample from an execution in synchronous rounds.
     pub(super) fn of_execution<P: Synchronous, With: Fn(Vec<u8>) -> P>(
         census: &Census<P, With>,
         execution: &Execution,

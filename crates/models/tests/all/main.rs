@@ -1,4 +1,4 @@
-//! The tests of the models, in one program.
+//! The integration tests of `models`, built as one program.
 
 mod stores;
 mod valency;

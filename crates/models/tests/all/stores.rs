@@ -1,4 +1,4 @@
-//! Replicated stores on whole graphs: every order in which messages can arrive.
+//! Exhaustive checks of the replicated stores, over every order of message delivery.
 
 use models::Report;
 

@@ -1,5 +1,6 @@
-//! Fischer, Lynch and Paterson's theorem on whole graphs: exact counts, each lemma at every
-//! configuration, and a second, naive method beside the first.
+//! Checks of the theorem of Fischer, Lynch and Paterson on complete state graphs. The tests verify
+//! exact counts, check each lemma in every configuration, and compare the results with a naive
+//! second implementation.
 
 use explore::valency::{Counts, Scheduler, Valencies, Valency};
 use explore::{Graph, Limits, Outcome, Search, Step};
