@@ -1,4 +1,5 @@
-//! The declaring macros. They only glue: what they glue are ordinary functions over `&[Spec]`.
+//! The macros that declare parameters, and the trait that they implement. The macros generate only
+//! glue code. The logic is in ordinary functions over `&[Spec]`.
 
 /// Declares a struct of parameters.
 ///
@@ -40,20 +41,23 @@
 /// assert_eq!((store.replicas, u64::from(store.loss), issues.len()), (5, 5_000, 0));
 /// ```
 ///
-/// A line reads: id, field, kind, default, then options in any order, each a method of
-/// [`Spec`](crate::Spec): `in RANGE`, `link MAX`, `step STEP`, `log`, `label TEXT`, `more`,
-/// `when (ID, VALUE)`, `group TEXT`, `fault`. [`check`](crate::check) refuses mistakes at compile time.
+/// Each line has an id, a field, a kind and a default, followed by options in any order. Each
+/// option is a method of [`Spec`](crate::Spec): `in RANGE`, `link MAX`, `step STEP`, `log`,
+/// `label TEXT`, `more`, `when (ID, VALUE)`, `group TEXT`, `fault`. [`check`](crate::check) rejects
+/// an invalid declaration at compile time.
 ///
-/// The kinds are those of [`Kind`](crate::Kind). A field is a `u64`, a `bool` for `Switch`, the
-/// enum for `Choice`; for `Duration` and `Share` it is the `Time` and the `Ratio` in scope, which
-/// convert from and into a `u64` of microseconds and of parts per million.
+/// The kinds are the variants of [`Kind`](crate::Kind). A `Switch` field is a `bool`, and a
+/// `Choice` field is the given enum. `Duration` and `Share` fields use the types `Time` and `Ratio`
+/// that are in scope. These types must convert from and into a `u64` of microseconds and of parts
+/// per million, respectively. Every other field is a `u64`.
 ///
 /// # Groups
 ///
-/// Parameters that several structs share are declared once, as a struct of their own, and embedded
-/// with `field: Group(Struct)`. In braces stand the lines that differ here: another default,
-/// another range, another label, or `hide` for what is not offered and keeps its value. Options
-/// after the braces hold for all lines. Ids are flat: a link has `lat=5ms`.
+/// Parameters that several structs share are declared once in a separate struct, and embedded with
+/// `field: Group(Struct)`. Lines in braces override a parameter's default, range or label. The
+/// option `hide` removes a parameter from controls and links, so that it keeps its value. Options
+/// after the braces apply to every parameter of the group. Ids have no group prefix: a link
+/// contains `lat=5ms`.
 ///
 /// ```
 /// # #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -236,20 +240,20 @@ macro_rules! params {
                 )
             ),*];
 
-            /// What is known of each parameter, in declaration order.
+            /// The specs of the parameters, in declaration order.
             pub const SPECS: &'static [$crate::Spec] = {
                 const SPECS: [$crate::Spec; $crate::shown($name::LINES)] =
                     $crate::join($name::LINES);
                 &SPECS
             };
 
-            /// The value of parameter number `index`; 0 past the last.
+            /// Returns the value of the parameter at `index`, or 0 if `index` is out of range.
             #[must_use]
             pub fn get(&self, index: usize) -> u64 {
                 $crate::Declared::get(self, index)
             }
 
-            /// Sets parameter number `index` to the allowed value nearest to `value`.
+            /// Sets the parameter at `index` to the allowed value nearest to `value`.
             pub fn set(&mut self, index: usize, value: u64) {
                 $crate::Declared::set(self, index, value);
             }
@@ -276,10 +280,10 @@ macro_rules! params {
     };
 }
 
-/// Declares an enum that a parameter of kind `Choice` ranges over: variant, id, label.
+/// Declares the enum of a `Choice` parameter. Each option has a variant, an id and a label.
 ///
-/// See [`params!`](crate::params!) for an example. Give at least one option; its doc comment is
-/// its help.
+/// The enum needs at least one option. An option's doc comment becomes its help text. See
+/// [`params!`](crate::params!) for an example.
 #[macro_export]
 macro_rules! choice {
     (
@@ -300,26 +304,26 @@ macro_rules! choice {
         impl $name {
             /// Every value, in declaration order.
             pub const ALL: &'static [Self] = &[$(Self::$variant),+];
-            /// What is known of each.
+            /// The id, label and help text of each option.
             pub const OPTIONS: &'static [$crate::Opt] = &[$($crate::Opt {
                 id: $id,
                 label: $label,
                 help: $crate::help(concat!($($doc),*)),
             }),+];
 
-            /// As in a link.
+            /// Returns the id that links use.
             #[must_use]
             pub const fn id(self) -> &'static str {
                 Self::OPTIONS[self as usize].id
             }
 
-            /// For people.
+            /// Returns the display name.
             #[must_use]
             pub const fn label(self) -> &'static str {
                 Self::OPTIONS[self as usize].label
             }
 
-            /// The option number `index`, the last past it.
+            /// Returns the option at `index`, or the last option if `index` is out of range.
             #[must_use]
             pub fn nearest(index: u64) -> Self {
                 let last = Self::ALL.len() - 1;
@@ -329,24 +333,25 @@ macro_rules! choice {
     };
 }
 
-/// A struct that [`params!`](crate::params!) declared.
+/// A set of parameters, usually a struct declared with [`params!`](crate::params!).
 pub trait Declared: Clone + Default + PartialEq {
-    /// What is known of each parameter, in declaration order.
+    /// The specs of the parameters, in declaration order.
     const SPECS: &'static [crate::Spec];
-    /// Where the value of each stands among those of all lines, hidden ones included.
+    /// The position of each parameter among all declared parameters, including hidden ones.
     #[doc(hidden)]
     const PLACES: &'static [usize];
-    /// The texts beside them: see [`With`](crate::With).
+    /// The text parameters. See [`WithTexts`](crate::WithTexts).
     const TEXTS: &'static [crate::Text] = &[];
 
-    /// The value at a place; 0 past the last.
+    /// Returns the value at position `place`, or 0 if the position is out of range.
     #[doc(hidden)]
     fn read(&self, place: usize) -> u64;
-    /// Puts a value, which its spec allows, at a place.
+    /// Stores `value` at position `place`. The caller must ensure that the value is allowed.
     #[doc(hidden)]
     fn write(&mut self, place: usize, value: u64);
 
-    /// Sets parameter number `index` to a value that the struct around this one allows.
+    /// Sets the parameter at `index` without clamping, because an embedding struct may allow a
+    /// different range.
     #[doc(hidden)]
     fn put(&mut self, index: usize, value: u64) {
         if let Some(&place) = Self::PLACES.get(index) {
@@ -354,19 +359,19 @@ pub trait Declared: Clone + Default + PartialEq {
         }
     }
 
-    /// The value of parameter number `index`; 0 past the last.
+    /// Returns the value of the parameter at `index`, or 0 if `index` is out of range.
     fn get(&self, index: usize) -> u64 {
         Self::PLACES.get(index).map_or(0, |&place| self.read(place))
     }
 
-    /// Sets parameter number `index` to the allowed value nearest to `value`.
+    /// Sets the parameter at `index` to the allowed value nearest to `value`.
     fn set(&mut self, index: usize, value: u64) {
         if let Some(spec) = Self::SPECS.get(index) {
             self.put(index, spec.clamp(value));
         }
     }
 
-    /// The defaults changed as the pairs of a link say, and what could not be taken as it stood.
+    /// Applies the pairs of a link to the defaults, and returns warnings for invalid pairs.
     #[must_use]
     fn from_pairs(pairs: &[(String, String)]) -> (Self, Vec<crate::Issue>) {
         let (values, issues) = crate::from_pairs(Self::SPECS, pairs);
@@ -377,13 +382,13 @@ pub trait Declared: Clone + Default + PartialEq {
         (this, issues)
     }
 
-    /// The pairs of a link: what differs from the defaults, in declaration order.
+    /// Returns the link pairs of the values that differ from their defaults, in declaration order.
     #[must_use]
     fn to_pairs(&self) -> Vec<(String, String)> {
         crate::to_pairs(Self::SPECS, &|index| self.get(index))
     }
 
-    /// The pairs in which `self` differs from `before`, as a link's query.
+    /// Returns a query string with the values of `self` that differ from `before`.
     #[must_use]
     fn change_from(&self, before: &Self) -> String {
         let changed = (0..Self::SPECS.len()).filter(|at| self.get(*at) != before.get(*at));
@@ -394,10 +399,11 @@ pub trait Declared: Clone + Default + PartialEq {
         crate::Link { pairs: changed.map(pair).collect(), ..crate::Link::default() }.query()
     }
 
-    /// Sets the parameter `id` to what was typed, or to the allowed value nearest to it.
+    /// Parses `text` and sets the parameter `id` to the nearest allowed value.
     ///
     /// # Errors
-    /// Which other value was taken, or why nothing was changed.
+    /// Returns a warning if the value was adjusted, or if `id` or `text` is invalid and nothing was
+    /// changed.
     fn set_text(&mut self, id: &str, text: &str) -> Result<(), crate::Issue> {
         let index = crate::find(Self::SPECS, id)?;
         let (value, issue) = Self::SPECS[index].parse(text, self.get(index));
@@ -405,7 +411,8 @@ pub trait Declared: Clone + Default + PartialEq {
         issue.map_or(Ok(()), Err)
     }
 
-    /// The value of the parameter `id`, written as in a link.
+    /// Returns the value of the parameter `id` in link form, or `None` if it has no value or does
+    /// not exist.
     #[must_use]
     fn text(&self, id: &str) -> Option<String> {
         let index = crate::find(Self::SPECS, id).ok()?;

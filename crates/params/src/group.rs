@@ -1,9 +1,9 @@
-//! Groups of parameters: specs of a struct within another, put together at compile time.
+//! Compile-time helpers that let `params!` embed one struct of parameters in another as a group.
 
 use crate::spec::same;
 use crate::{Kind, Spec};
 
-/// The specs of a group, under its heading where they have none.
+/// Copies the specs of a group, and gives the heading `group` to each spec that has no heading.
 #[doc(hidden)]
 #[must_use]
 pub const fn grouped<const N: usize>(specs: &[Spec], group: &'static str) -> [Spec; N] {
@@ -19,10 +19,10 @@ pub const fn grouped<const N: usize>(specs: &[Spec], group: &'static str) -> [Sp
     out
 }
 
-/// The index of the spec with this id.
+/// Returns the index of the spec with this id.
 ///
 /// # Panics
-/// When there is none: at compile time, at the line of the group.
+/// Panics if there is no such spec. The compiler reports this at the line that embeds the group.
 #[doc(hidden)]
 #[must_use]
 pub const fn place(specs: &[Spec], id: &str) -> usize {
@@ -36,7 +36,7 @@ pub const fn place(specs: &[Spec], id: &str) -> usize {
     panic!("the group has no parameter with this id")
 }
 
-/// How many specs of all lines are offered.
+/// Returns the number of specs that are not hidden, over all lines of a declaration.
 #[doc(hidden)]
 #[must_use]
 pub const fn shown(lines: &[&[Spec]]) -> usize {
@@ -52,7 +52,7 @@ pub const fn shown(lines: &[&[Spec]]) -> usize {
     count
 }
 
-/// The specs that are offered.
+/// Returns the specs that are not hidden, in declaration order.
 #[doc(hidden)]
 #[must_use]
 pub const fn join<const N: usize>(lines: &[&[Spec]]) -> [Spec; N] {
@@ -72,7 +72,7 @@ pub const fn join<const N: usize>(lines: &[&[Spec]]) -> [Spec; N] {
     out
 }
 
-/// Where each spec that is offered stands among all.
+/// Returns the position of each visible spec among all specs, including the hidden specs.
 #[doc(hidden)]
 #[must_use]
 pub const fn places<const N: usize>(lines: &[&[Spec]]) -> [usize; N] {

@@ -1,9 +1,12 @@
-//! Parameters, declared once: their controls, links, flags, reference table and tests follow.
+//! Parameter declarations, and the encoding of their values in links.
 //!
-//! It knows no diagram and no protocol, and never fails on input: it clamps and says so.
-//! Reading order: [`Spec`] is what is known of one parameter, [`params!`] declares them, also in
-//! groups that several structs share, [`With`] puts texts beside them, [`Link`] carries their values. All numbers are integers, and
-//! none is above [`LARGEST`].
+//! A parameter is declared once. Its control, link key, flag, reference entry and tests derive from
+//! that declaration. This crate never depends on a diagram or a protocol. It never rejects a link:
+//! it clamps or ignores an invalid value and returns a [`Warning`].
+//!
+//! A [`Spec`] describes one parameter. The macro [`params!`] declares a struct of parameters, which
+//! other structs can embed as a group. [`WithTexts`] adds text parameters to such a struct, and a
+//! [`Link`] carries the values. All numbers are integers, and none exceeds [`LARGEST`].
 
 mod declare;
 mod group;
@@ -30,22 +33,22 @@ pub use with::{Text, Texts, With};
 
 use serde::Serialize;
 
-/// Whether what parameters mean is kept: everywhere but in the modules of live figures.
+/// True if help texts are compiled in. The WebAssembly modules of live figures omit them.
 pub(crate) const HELP: bool = cfg!(any(feature = "help", not(target_arch = "wasm32")));
 
-/// What a doc comment says, where that is kept.
+/// Returns a trimmed doc comment as help text, or an empty string if this build omits help texts.
 #[doc(hidden)]
 #[must_use]
 pub const fn help(doc: &'static str) -> &'static str {
     if HELP { doc.trim_ascii() } else { "" }
 }
 
-/// Something in a link or a control that could not be taken as it stood.
+/// A warning that a value from a link or a control was adjusted or ignored.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Issue {
-    /// The key it is about.
+    /// The key that the warning is about.
     pub key: String,
-    /// What was asked, and what was done instead: a sentence for the reader.
+    /// A message for the user that names the problem and the action taken.
     pub message: String,
 }

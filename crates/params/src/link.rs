@@ -12,22 +12,22 @@ use percent_encoding::{percent_decode_str, percent_encode_byte};
 use crate::text::{decimal, duration, plain, quote, switch};
 use crate::{Issue, LARGEST};
 
-/// A run and a moment of it, as readers share them.
+/// A shareable link that identifies a run and, optionally, a time in that run.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Link {
     /// The diagram's id; empty if the link names none.
     pub diagram: String,
-    /// Parameters as they were written, in order; no key is one of the link's own.
+    /// The parameters as written, in order. Reserved keys such as `v` and `t` are excluded.
     pub pairs: Vec<(String, String)>,
     /// The reader's interventions, in the diagram's own notation.
     pub ev: String,
-    /// The moment to show, in microseconds of virtual time, at most [`LARGEST`].
+    /// The time to show, in microseconds of virtual time. It is at most [`LARGEST`].
     pub moment: Option<u64>,
-    /// Whether it plays at once, if the link says so.
+    /// The autoplay setting, if the link has one.
     pub play: Option<bool>,
     /// The id of the view to show alone.
     pub view: Option<String>,
-    /// The fingerprint that the sender's run had. An edited link has none.
+    /// The fingerprint of the run when the link was shared. An edited link has none.
     pub fingerprint: Option<ShortHash>,
 }
 
@@ -55,8 +55,8 @@ const IN_KEY: &[u8] = b"._~-,:;@!*()'/?$";
 const IN_VALUE: &[u8] = b"._~-,:;@!*()'/?$=";
 
 impl Link {
-    /// Reads a link: a whole address, `cap?n=5`, `/x/cap/?n=5#part`, `?n=5`, `n=5`, `cap` or nothing.
-    /// It always gives a link, and says what of the text could not be taken as it stood.
+    /// Parses a link: a full URL, `cap?n=5`, `/x/cap/?n=5#part`, `?n=5`, `n=5`, `cap` or an empty
+    /// string. Parsing never fails. Invalid parts are reported in the returned warnings.
     #[must_use]
     pub fn parse(text: &str) -> (Self, Vec<Issue>) {
         let mut issues = Vec::new();
@@ -106,9 +106,9 @@ impl Link {
         fp
     }
 
-    /// The part after the question mark; empty if there is nothing to say.
+    /// Returns the query string without the question mark, or an empty string if nothing is set.
     ///
-    /// It escapes only what must be, so that a link can be read and edited by hand.
+    /// Only characters that need escaping are escaped, so that users can read and edit the link.
     #[must_use]
     pub fn query(&self) -> String {
         const VERSION: &str = "v=1";
@@ -191,7 +191,8 @@ impl Link {
 }
 
 impl Link {
-    /// Whether a page plays it at once: where it says nothing, unless it names a moment.
+    /// Returns true if a page should start playback immediately. Without a `play` key, playback
+    /// starts unless the link names a time.
     #[must_use]
     pub fn plays(&self) -> bool {
         self.play.unwrap_or(self.moment.is_none())

@@ -2,7 +2,7 @@
 
 use crate::{Kind, Spec};
 
-/// A Markdown table of the parameters, in declaration order.
+/// Returns a Markdown table of the parameters, in declaration order.
 #[must_use]
 pub fn reference(specs: &[Spec]) -> String {
     let mut out = String::from("| id | label | unit | range | default | help |\n");

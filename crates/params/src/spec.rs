@@ -1,64 +1,68 @@
-//! What is known of one parameter, and what a sound declaration is.
+//! The description of a parameter, and the compile-time checks of declarations.
 
 use serde::Serialize;
 use std::ops::RangeInclusive;
 
-/// The largest value of any parameter, 2^53 - 1: a page's numbers are doubles and hold no more.
+/// The largest value of any parameter, 2^53 - 1. JavaScript numbers are doubles, which cannot
+/// represent every larger integer.
 pub const LARGEST: u64 = (1 << 53) - 1;
 
-/// All that is known of one parameter.
+/// The description of one parameter.
 ///
-/// Values are `u64` in the unit of the [`Kind`]. [`crate::params!`] writes specs; the methods that
-/// return `Self` are the options of its grammar.
+/// Values are `u64` in the unit of the [`Kind`]. [`crate::params!`] generates specs. The methods
+/// that return `Self` implement the options of that macro.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Spec {
-    /// Its key in a link: stable for ever, of `a-z`, `0-9` and `-`.
+    /// The key in a link. It consists of `a-z`, `0-9` and `-`, and never changes.
     pub id: &'static str,
-    /// Its name for people, free to change.
+    /// The display name, which may change.
     pub label: &'static str,
-    /// What it means, with the source: the doc comment of its field.
+    /// The help text and its source, taken from the field's doc comment.
     pub help: &'static str,
-    /// What its values are.
+    /// The type of the values.
     pub kind: Kind,
-    /// Its value where nothing is said.
+    /// The default value.
     pub default: u64,
     /// The smallest value.
     pub min: u64,
     /// The largest value that the control offers.
     pub max: u64,
-    /// The largest value that a link or typed text may ask for, at least `max`.
+    /// The largest value that a link or typed text may set. It is at least `max`.
     pub link_max: u64,
-    /// How far a key moves the control on a linear scale; other values are allowed all the same.
+    /// The increment of one key press on a linear control. Values between steps are also valid.
     pub step: u64,
-    /// How the control's length maps to values.
+    /// The mapping from the control's position to values.
     pub scale: Scale,
-    /// Shown at once, not under "More".
+    /// True if the control is shown directly, and false if it is under "More".
     pub primary: bool,
-    /// Shown only while the parameter of this id has this value, written as in a link, or one of several: `pbft|hotstuff`.
+    /// The condition for showing the control: another parameter's id and its required value in link
+    /// form. Alternative values are separated by `|`, as in `pbft|hotstuff`.
     pub when: Option<(&'static str, &'static str)>,
-    /// The heading that it stands under with others; empty for the diagram's own.
+    /// The heading that the control appears under. Empty for the diagram's own parameters.
     pub group: &'static str,
-    /// Not offered where its group is embedded: it has no key, and keeps its value.
+    /// True if the struct that embeds the group hides this parameter. A hidden parameter has no
+    /// link key and keeps its value.
     pub hidden: bool,
-    /// A kind of fault: its smallest value, or first option, switches it off.
+    /// True if the parameter injects a fault. Its smallest value or first option disables the
+    /// fault.
     pub fault: bool,
 }
 
-/// What the values of a parameter are.
+/// The type and unit of a parameter's values.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Kind {
     /// A number of things.
     Count {
-        /// What is counted, a plural formed with `s` or `ies` ("servers", "copies").
+        /// The counted noun, as a plural that ends in `s` or `ies` ("servers", "retries").
         unit: &'static str,
     },
     /// Microseconds. Written `250us`, `20ms`, `1.5s`, `2min`; a bare number is milliseconds.
     Duration,
     /// Parts per million. Written in percent: `0.5%`; a bare number is percent.
     Share,
-    /// Thousandths of something per something else. Written `0.5`.
+    /// A rate in thousandths of its unit. Written `0.5`.
     Rate {
-        /// What per what: "operations/s".
+        /// The unit, such as "operations/s".
         unit: &'static str,
     },
     /// 0 or 1. Written `off` and `on`.
@@ -73,28 +77,29 @@ pub enum Kind {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Opt {
-    /// As in a link: stable for ever.
+    /// The value in a link, which never changes.
     pub id: &'static str,
-    /// For people.
+    /// The display name.
     pub label: &'static str,
-    /// What it means: the doc comment of the variant.
+    /// The help text, taken from the variant's doc comment.
     #[serde(skip)]
     pub help: &'static str,
 }
 
-/// How a control's length maps to values.
+/// The mapping from a control's position to values.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "lowercase")]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub enum Scale {
-    /// Equal lengths are equal differences.
+    /// Equal distances correspond to equal differences.
     Linear,
-    /// Equal lengths are equal ratios.
+    /// Equal distances correspond to equal ratios.
     Log,
 }
 
 impl Spec {
-    /// A parameter with the widest range of its kind, which counts, durations and rates must narrow.
+    /// Creates a spec with the widest range of its kind. A count, duration or rate must then be
+    /// given a narrower range.
     #[must_use]
     pub const fn new(id: &'static str, help: &'static str, kind: Kind, default: u64) -> Self {
         let (max, step) = match kind {
@@ -129,7 +134,8 @@ impl Spec {
         }
     }
 
-    /// `in 3..=9`: the control's range, and the link's if `link` does not widen it.
+    /// Sets the control's range (`in 3..=9`). The range also applies to links unless `link` widens
+    /// it.
     #[must_use]
     pub const fn range(mut self, range: RangeInclusive<u64>) -> Self {
         if self.link_max == self.max {
@@ -140,117 +146,117 @@ impl Spec {
         self
     }
 
-    /// `link 101`: the largest value that a link may ask for.
+    /// Sets the largest value that a link may set (`link 101`).
     #[must_use]
     pub const fn link(mut self, max: u64) -> Self {
         self.link_max = max;
         self
     }
 
-    /// `step 2`: how far a key moves the control.
+    /// Sets the increment of one key press (`step 2`).
     #[must_use]
     pub const fn step(mut self, step: u64) -> Self {
         self.step = step;
         self
     }
 
-    /// `log`: a logarithmic control.
+    /// Makes the control logarithmic (`log`).
     #[must_use]
     pub const fn log(mut self) -> Self {
         self.scale = Scale::Log;
         self
     }
 
-    /// `label "read quorum"`: its name for people, otherwise the field's.
+    /// Sets the display name (`label "read quorum"`). The macro's default is the field's name.
     #[must_use]
     pub const fn label(mut self, label: &'static str) -> Self {
         self.label = label;
         self
     }
 
-    /// `more`: stands under "More".
+    /// Moves the control under "More" (`more`).
     #[must_use]
     pub const fn more(mut self) -> Self {
         self.primary = false;
         self
     }
 
-    /// `when ("mode", "ap")`: shown only while that parameter has that value.
+    /// Shows the control only while another parameter has a given value (`when ("mode", "ap")`).
     #[must_use]
     pub const fn when(mut self, condition: (&'static str, &'static str)) -> Self {
         self.when = Some(condition);
         self
     }
 
-    /// `group "Network"`: the heading that it stands under.
+    /// Sets the heading that the control appears under (`group "Network"`).
     #[must_use]
     pub const fn group(mut self, group: &'static str) -> Self {
         self.group = group;
         self
     }
 
-    /// `hide`: not offered where a group is embedded.
+    /// Hides a parameter of an embedded group (`hide`).
     #[must_use]
     pub const fn hide(mut self) -> Self {
         self.hidden = true;
         self
     }
 
-    /// `fault`: it makes something go wrong, unless it has its smallest value or first option.
+    /// Marks the parameter as a fault, which its smallest value or first option disables (`fault`).
     #[must_use]
     pub const fn fault(mut self) -> Self {
         self.fault = true;
         self
     }
 
-    /// `= VALUE` of a group's line: another default.
+    /// Overrides the default of a parameter in an embedded group (`= VALUE`).
     #[must_use]
     pub const fn preset(mut self, default: u64) -> Self {
         self.default = default;
         self
     }
 
-    /// The nearest allowed value.
+    /// Returns the allowed value nearest to `value`.
     #[must_use]
     pub fn clamp(&self, value: u64) -> u64 {
         value.max(self.min).min(self.link_max)
     }
 }
 
-/// Microseconds, for a duration.
+/// Returns the duration value for `count` microseconds.
 #[must_use]
 pub const fn us(count: u64) -> u64 {
     count
 }
 
-/// Milliseconds, for a duration.
+/// Returns the duration value for `count` milliseconds.
 #[must_use]
 pub const fn ms(count: u64) -> u64 {
     count.saturating_mul(1_000)
 }
 
-/// Seconds, for a duration.
+/// Returns the duration value for `count` seconds.
 #[must_use]
 pub const fn secs(count: u64) -> u64 {
     count.saturating_mul(1_000_000)
 }
 
-/// Percent, for a share.
+/// Returns the share value for `count` percent.
 #[must_use]
 pub const fn percent(count: u64) -> u64 {
     count.saturating_mul(10_000)
 }
 
-/// A whole number per unit, for a rate.
+/// Returns the rate value for `count` whole units.
 #[must_use]
 pub const fn rate(count: u64) -> u64 {
     count.saturating_mul(1_000)
 }
 
-/// Refuses an unsound declaration. [`crate::params!`] calls it at compile time.
+/// Validates a declaration. [`crate::params!`] calls this function at compile time.
 ///
 /// # Panics
-/// When something is wrong, with what: the compiler shows it at the declaration.
+/// Panics if the declaration is invalid. The compiler shows the reason at the declaration.
 pub const fn check(specs: &[Spec]) {
     let mut at = 0;
     while at < specs.len() {
@@ -287,10 +293,10 @@ pub const fn check(specs: &[Spec]) {
     }
 }
 
-/// Refuses unsound options. [`crate::choice!`] calls it at compile time.
+/// Validates the options of a choice. [`crate::choice!`] calls this function at compile time.
 ///
 /// # Panics
-/// When something is wrong, with what: the compiler shows it at the declaration.
+/// Panics if an id is malformed or repeated. The compiler shows the reason at the declaration.
 pub const fn check_options(options: &[Opt]) {
     let mut at = 0;
     while at < options.len() {
@@ -366,7 +372,7 @@ const fn is_id(text: &str) -> bool {
     !bytes.is_empty()
 }
 
-/// `==` of strings, which cannot be used at compile time yet.
+/// Compares two strings, because `==` on strings is not yet available at compile time.
 pub(crate) const fn same(left: &str, right: &str) -> bool {
     let (left, right) = (left.as_bytes(), right.as_bytes());
     if left.len() != right.len() {

@@ -1,12 +1,13 @@
-//! Values as text: what a link holds, what people type, what people read. Integers throughout.
+//! Parsing and formatting of values for links, typed input and display, using only integers.
 
 use crate::{Issue, Kind, LARGEST, Spec};
 
 impl Spec {
-    /// The value that a text stands for, as a link holds it or somebody types it.
+    /// Parses a value from a link or from typed text.
     ///
-    /// Spaces and case do not matter, `2e3` is 2000, and a comma is a decimal point, but in `1,000`. A value that is not allowed
-    /// becomes the nearest that is, a text that means nothing becomes `now`, both with an issue.
+    /// Spaces and case are ignored, and `2e3` means 2000. A comma is a decimal point unless it
+    /// separates thousands, as in `1,000`. A value that is not allowed becomes the nearest allowed
+    /// value, and unparsable text yields `now`. Both cases also return a warning.
     #[must_use]
     pub fn parse(&self, text: &str, now: u64) -> (u64, Option<Issue>) {
         let Some(number) = self.number(&plain(text)) else {
@@ -26,7 +27,7 @@ impl Spec {
         (value, Some(self.issue(text, &format!("{done}{}.", self.display(value)))))
     }
 
-    /// A value as a link holds it: [`Spec::parse`] reads it back exactly.
+    /// Formats a value for a link. [`Spec::parse`] reads the result back exactly.
     #[must_use]
     pub fn text(&self, value: u64) -> String {
         match self.kind {
@@ -44,7 +45,8 @@ impl Spec {
         }
     }
 
-    /// A value for people: "20 ms", "2 %", "5 servers". [`Spec::parse`] reads it back, too.
+    /// Formats a value for display: "20 ms", "2 %", "5 servers". [`Spec::parse`] also accepts this
+    /// form.
     #[must_use]
     pub fn display(&self, value: u64) -> String {
         match self.kind {
@@ -65,7 +67,7 @@ impl Spec {
         }
     }
 
-    /// The unit of a bare number, empty if there is none.
+    /// Returns the unit that a bare number is read in, or an empty string if there is none.
     #[must_use]
     pub const fn unit(&self) -> &'static str {
         match self.kind {
@@ -113,11 +115,11 @@ impl Spec {
     }
 }
 
-/// The microseconds in a command's duration: `250us`, `20ms`, `1.5s`, `2min`, or a bare number of
-/// seconds.
+/// Parses a command-line duration and returns it in microseconds. The accepted forms are `250us`,
+/// `20ms`, `1.5s`, `2min` and a bare number of seconds.
 ///
 /// # Errors
-/// The text is not a duration.
+/// Fails if the text is not a duration, is negative, or exceeds [`LARGEST`] microseconds.
 pub fn duration_in_seconds(text: &str) -> Result<u64, String> {
     duration(&plain(text), 6)
         .filter(|number| !number.negative && number.value <= LARGEST)
@@ -125,12 +127,12 @@ pub fn duration_in_seconds(text: &str) -> Result<u64, String> {
         .ok_or_else(|| "expected a duration such as 20s, 1.5s, 200ms or 2min".to_owned())
 }
 
-/// A decimal number as it was read.
+/// A parsed decimal number.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Number {
-    /// In the smallest unit; 0 if negative, `u64::MAX` if larger than that.
+    /// The value in the smallest unit. It is 0 for a negative number and saturates at `u64::MAX`.
     pub(crate) value: u64,
-    /// Below 0.
+    /// True if the number was negative.
     pub(crate) negative: bool,
     /// False if digits beyond the smallest unit were rounded away.
     pub(crate) exact: bool,

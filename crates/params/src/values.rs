@@ -1,10 +1,10 @@
-//! Pairs of a link to values and back, for any list of specs.
+//! Conversion between the key-value pairs of a link and parameter values, for any list of specs.
 
 use crate::text::{plain, quote};
 use crate::{Issue, Spec};
 
-/// The value of every parameter as the pairs say, and what could not be taken as it stood. Of a
-/// key given twice the last counts.
+/// Parses `pairs` into one value for each spec, and returns warnings for invalid pairs. A missing
+/// key gets its default. If a key is repeated, its last value is used.
 #[must_use]
 pub fn from_pairs(specs: &[Spec], pairs: &[(String, String)]) -> (Vec<u64>, Vec<Issue>) {
     let mut values: Vec<u64> = specs.iter().map(|spec| spec.default).collect();
@@ -30,7 +30,7 @@ pub fn from_pairs(specs: &[Spec], pairs: &[(String, String)]) -> (Vec<u64>, Vec<
     (values, issues)
 }
 
-/// What differs from the defaults, written as in a link, in declaration order.
+/// Returns the link pairs of the values that differ from their defaults, in declaration order.
 #[must_use]
 pub fn to_pairs(specs: &[Spec], value: &dyn Fn(usize) -> u64) -> Vec<(String, String)> {
     let mut pairs = Vec::new();
@@ -43,10 +43,10 @@ pub fn to_pairs(specs: &[Spec], value: &dyn Fn(usize) -> u64) -> Vec<(String, St
     pairs
 }
 
-/// The index of the parameter that a key names; case and spaces do not matter.
+/// Returns the index of the parameter whose id is `key`, ignoring case and spaces.
 ///
 /// # Errors
-/// That there is none, and which one may have been meant.
+/// Fails if there is no such parameter. The warning suggests a similar id if there is one.
 pub fn find(specs: &[Spec], key: &str) -> Result<usize, Issue> {
     let plain = plain(key);
     specs.iter().position(|spec| spec.id == plain).ok_or_else(|| {

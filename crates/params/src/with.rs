@@ -1,37 +1,37 @@
-//! Texts beside the numbers: what a reader brings along that no number can say.
+//! Text parameters, for user input that a number cannot express.
 
 use crate::{Declared, Issue, Link, Spec};
 
-/// A text that a link may hold.
+/// The description of one text parameter.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Text {
-    /// Its key in a link: stable for ever, unlike the id of any parameter beside it.
+    /// The key in a link. It never changes, and must differ from the ids of the other parameters.
     pub id: &'static str,
-    /// What it holds, with an example.
+    /// The help text, with an example.
     pub help: &'static str,
 }
 
-/// Texts, read: the round-trip times between a reader's regions, her quorums.
+/// The parsed values of text parameters, such as a user's own round-trip times or quorums.
 pub trait Texts: Clone + Default + PartialEq {
-    /// What is known of each.
+    /// The descriptions of the text parameters.
     const ALL: &'static [Text];
 
-    /// Text number `index` as a link holds it; none where nothing was said.
+    /// Returns the parameter at `index` in link form, or `None` if it is not set.
     fn text(&self, index: usize) -> Option<String>;
 
-    /// Takes text number `index` as far as it can be read.
+    /// Sets the parameter at `index` from as much of `text` as can be parsed.
     ///
     /// # Errors
-    /// What was left out, or why nothing was taken.
+    /// Returns a message that names the ignored part, or explains why the whole text was rejected.
     fn take(&mut self, index: usize, text: &str) -> Result<(), String>;
 }
 
-/// Parameters with texts beside them.
+/// A set of numeric parameters combined with text parameters.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct With<P, T> {
-    /// The parameters.
+    /// The numeric parameters.
     pub set: P,
-    /// The texts.
+    /// The text parameters.
     pub told: T,
 }
 

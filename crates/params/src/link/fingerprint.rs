@@ -1,8 +1,9 @@
-//! The link key `fp`: four characters that check the settings, then four of the run's fingerprint.
+//! The link key `fp`: a four-character checksum of the settings, then four characters of the run's
+//! fingerprint.
 //!
-//! The settings check tells an edited link from a link that replays differently. It hashes the
-//! link's own text, not the parameters that a release reads from that text, so it stays valid when
-//! a release reads a value differently. Shared links store both halves: never change this encoding.
+//! The checksum distinguishes an edited link from a link that replays differently. It hashes the
+//! link's text and not the parsed parameters, so it stays valid when a release parses a value
+//! differently. Shared links store both halves, so this encoding must never change.
 
 use super::Link;
 use xxhash_rust::xxh64::Xxh64;
@@ -15,20 +16,20 @@ const DIGITS: &[u8; 32] = b"0123456789abcdefghjkmnpqrstvwxyz";
 pub struct ShortHash([u8; 4]);
 
 impl ShortHash {
-    /// The lowest 20 bits of `hash`.
+    /// Keeps the lowest 20 bits of `hash`.
     #[must_use]
     pub fn of(hash: u64) -> Self {
         Self([15, 10, 5, 0].map(|shift| DIGITS[(hash >> shift & 31) as usize]))
     }
 }
 
-/// The value of `fp` for this link and the fingerprint of its run.
+/// Returns the value of `fp` for this link and the fingerprint of its run.
 pub(super) fn write(link: &Link, run: ShortHash) -> String {
     settings_check(link).0.into_iter().chain(run.0).map(char::from).collect()
 }
 
-/// The run's fingerprint in a value of `fp`. Returns `None` if the link's settings were edited after
-/// it was shared, or if the value is malformed.
+/// Extracts the run's fingerprint from a value of `fp`. Returns `None` if the link's settings were
+/// edited after it was shared, or if the value is malformed.
 pub(super) fn read(link: &Link, value: &str) -> Option<ShortHash> {
     let value = value.trim().to_ascii_lowercase();
     let run: [u8; 4] = value.as_bytes().strip_prefix(&settings_check(link).0)?.try_into().ok()?;

@@ -19,8 +19,8 @@ fn value(piece: &str) -> Option<&str> {
     (super::after_ampersand(key) == KEY).then_some(value)
 }
 
-/// The query with its compressed part written out. If that part is missing or damaged, the rest of
-/// the query is returned and `issues` says so.
+/// Returns the query with its compressed part expanded. If that part is missing or damaged, returns
+/// the rest of the query and adds a warning to `issues`.
 pub(super) fn expanded(query: &str, fragment: &str, issues: &mut Vec<Issue>) -> String {
     let Some(data) = query.split('&').chain(fragment.split('&')).rev().find_map(value) else {
         return query.to_owned();

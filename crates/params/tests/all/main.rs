@@ -1,4 +1,4 @@
-//! What `params` promises, by example, by property and by a flood of bad links.
+//! The integration tests of `params`: examples, property tests and a large set of malformed links.
 
 mod declared;
 mod flood;
