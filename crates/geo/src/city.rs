@@ -1,17 +1,17 @@
-//! Cities that regions of clouds are named after.
+//! The cities that host cloud regions, with their coordinates.
 
 use crate::Place;
 
-/// A city where some provider has a region. Its coordinates are the city's, not a data centre's.
+/// A city in which a cloud provider has a region.
 #[derive(Debug, PartialEq)]
 pub struct City {
-    /// Its airport's or its own IATA code, as in links: `sin`.
+    /// The IATA code of the city or its airport, as used in links: `sin`.
     pub id: &'static str,
-    /// For people.
+    /// The display name.
     pub name: &'static str,
-    /// Where it is.
+    /// The coordinates of the city, not of a data centre.
     pub place: Place,
-    /// What providers call their regions there, parted by `|`, in small letters.
+    /// The providers' names for their regions in this city, in lower case and separated by `|`.
     regions: &'static str,
 }
 
@@ -19,7 +19,7 @@ const fn city(id: &'static str, name: &'static str, at: (f64, f64), regions: &'s
     City { id, name, place: Place::new(at.0, at.1), regions }
 }
 
-/// Every city that is known, west to east within a continent.
+/// All known cities, grouped by continent and ordered roughly from west to east.
 pub static CITIES: &[City] = &[
     city("sea", "Seattle", (47.6062, -122.3321), "west us 2|westus2"),
     city("sfo", "San Francisco", (37.7749, -122.4194), "west us|westus|us-west-1"),
@@ -82,7 +82,7 @@ pub static CITIES: &[City] = &[
 ];
 
 impl City {
-    /// The city of this id or name, or in which some provider has the region of this name.
+    /// Returns the city that has this id or name, or that hosts the cloud region with this name.
     #[must_use]
     pub fn find(name: &str) -> Option<&'static Self> {
         let name = name.trim().to_ascii_lowercase();

@@ -1,8 +1,8 @@
-//! A matrix in a link: `Virginia,Dublin,74,Singapore,229,166`.
+//! The encoding of a matrix in a link: `Virginia,Dublin,74,Singapore,229,166`.
 //!
-//! Each region's name is followed by its round trips from the regions before it, in milliseconds;
-//! `74/76` gives both directions. A name such as `Oslo:0.4` has its own region's round trip with it.
-//! Spaces are written `_`, so that nothing in a link need be escaped.
+//! Each region's name is followed by the round-trip times from all earlier regions, in
+//! milliseconds. `74/76` gives different times for the two directions. `Oslo:0.4` gives the
+//! round-trip time within the region. Spaces are written as `_`, so that they need no escaping.
 
 use crate::Matrix;
 use crate::matrix::IN_REGION;
@@ -11,7 +11,7 @@ use crate::table::name;
 use std::fmt::Write;
 
 impl Matrix {
-    /// The matrix as a link holds it.
+    /// Encodes the matrix for a link.
     #[must_use]
     pub fn to_link(&self) -> String {
         let mut out = String::new();
@@ -34,7 +34,8 @@ impl Matrix {
         out
     }
 
-    /// Reads what [`Matrix::to_link`] wrote, or somebody by hand, and says what could not be taken.
+    /// Parses the output of [`Matrix::to_link`], or text written manually in the same form. Returns
+    /// the matrix, if the text is usable, and warnings about the parts that were ignored.
     #[must_use]
     pub fn from_link(text: &str) -> (Option<Self>, Vec<String>) {
         let mut issues = Vec::new();

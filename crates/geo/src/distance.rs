@@ -1,23 +1,23 @@
-//! Distances on the earth, and how long light takes for them.
+//! Distances on the earth, and the time that light needs to travel them.
 
 use crate::OneWay;
 use libm::{asin, atan, atan2, cos, hypot, sin, tan};
 
-/// A place on the earth, in degrees.
+/// A point on the earth, in degrees.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Place {
-    /// North is positive.
+    /// The latitude. North is positive.
     pub latitude: f64,
-    /// East is positive.
+    /// The longitude. East is positive.
     pub longitude: f64,
 }
 
-/// What light goes through.
+/// The medium that light travels through.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Medium {
-    /// Nothing: no signal is faster.
+    /// A vacuum, which gives the lower bound for any signal.
     Vacuum,
-    /// Optical fibre of refractive index 1.468, laid straight: no cable is.
+    /// Optical fibre with refractive index 1.468 along the shortest path. Real cables are longer.
     Fibre,
 }
 
@@ -34,7 +34,7 @@ const FLATTENING: f64 = 1.0 / 298.257_223_563;
 const MEAN_KM: f64 = 6_371.008_8;
 
 impl Medium {
-    /// How long light takes at least from one place to another.
+    /// Returns the time that light needs in this medium along the geodesic between two points.
     #[must_use]
     pub fn floor(self, from: Place, to: Place) -> OneWay {
         let index = match self {
@@ -46,22 +46,23 @@ impl Medium {
 }
 
 impl Place {
-    /// A place by its latitude and longitude in degrees.
+    /// Creates a point from its latitude and longitude in degrees.
     #[must_use]
     pub const fn new(latitude: f64, longitude: f64) -> Self {
         Self { latitude, longitude }
     }
 
-    /// Kilometres along the geodesic of WGS-84. [Vincenty 1975]
+    /// Returns the geodesic distance on the WGS-84 ellipsoid, in kilometres. [Vincenty 1975]
     ///
-    /// Between places almost opposite each other Vincenty's iteration does not converge: there it is
-    /// the distance on a sphere, less than 0.6 % off.
+    /// Vincenty's iteration does not converge for nearly antipodal points. The result is then the
+    /// distance on a sphere, with an error below 0.6 %.
     #[must_use]
     pub fn km_to(self, to: Self) -> f64 {
         vincenty(self, to).unwrap_or_else(|| self.angle_to(to) * MEAN_KM)
     }
 
-    /// The great circle to another place: gives the place after a share (0 to 1) of it.
+    /// Returns a function that maps a fraction (0 to 1) to the point that far along the great
+    /// circle to `to`.
     pub fn toward(self, to: Self) -> impl Fn(f64) -> Self {
         let angle = self.angle_to(to);
         let (sine, from, to) = (sin(angle), self.vector(), to.vector());
@@ -90,7 +91,7 @@ impl Place {
     }
 }
 
-/// What one round of Vincenty's iteration knows, in his names.
+/// The intermediate values of one step of Vincenty's iteration, named as in his paper.
 struct Arc {
     sin_sigma: f64,
     cos_sigma: f64,

@@ -1,8 +1,8 @@
-//! Regions, the round-trip times between them, and how fast light is.
+//! Regions, the round-trip times between them, and speed-of-light lower bounds on latency.
 //!
-//! A [`Matrix`] holds measured, illustrative or pasted round-trip times in whole microseconds; a
-//! run may be made from it. Distances are floats and are for display. This crate sees no protocol,
-//! reads no file and measures nothing.
+//! A [`Matrix`] holds measured, illustrative or pasted round-trip times in whole microseconds, so a
+//! simulation can use it. Distances are floating-point numbers and are meant for display. This
+//! crate never depends on a protocol, reads a file at run time or measures a network.
 
 mod city;
 mod distance;

@@ -2,42 +2,43 @@
 
 use crate::{City, Medium, OneWay, Place, Rtt};
 
-/// The round-trip times between some regions, and where they come from.
+/// The round-trip times between a set of regions, and the source of those times.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Matrix {
     regions: Vec<Region>,
-    /// Row after row; in row `i` stand the round trips begun in region `i`.
+    /// The times in row-major order. Row `i` holds the round trips that start in region `i`.
     rtts: Vec<Rtt>,
     source: Source,
 }
 
-/// A place where replicas and clients may stand.
+/// A location that can host replicas and clients.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Region {
-    /// Its name in small letters with `-` between words; a measured region's is its city's: `dub`.
+    /// The name in lower case with `-` between words. A measured region has its city's id: `dub`.
     pub id: String,
-    /// For people.
+    /// The display name.
     pub name: String,
-    /// The coordinates of its city, if it is known.
+    /// The coordinates of the region's city, if known.
     pub place: Option<Place>,
 }
 
-/// Where the round-trip times of a matrix come from.
+/// The origin of a matrix's round-trip times.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Source {
-    /// Between the regions of one provider.
+    /// Measurements between the regions of one cloud provider.
     Measured,
-    /// Of the usual size, and measured nowhere.
+    /// Typical values that were not measured.
     Illustrative,
-    /// The reader's own.
+    /// Values that the user provided.
     Pasted,
 }
 
-/// The round trip between two machines of one region where nothing else is said: illustrative.
+/// The default round-trip time between two machines in one region. The value is illustrative.
 pub(crate) const IN_REGION: Rtt = Rtt::us(1_000);
 
 impl Source {
-    /// What was measured, which percentile, when, and under which licence it is shown.
+    /// Returns the attribution to show with the times. For measurements, it names the provider,
+    /// percentile, date and licence.
     #[must_use]
     pub const fn text(self) -> &'static str {
         match self {
@@ -53,13 +54,13 @@ impl Source {
 }
 
 impl Region {
-    /// A region that is named after a city.
+    /// Creates a region that is named after a city.
     pub(crate) fn of(city: &City) -> Self {
         let (id, name) = (city.id.to_owned(), city.name.to_owned());
         Self { id, name, place: Some(city.place) }
     }
 
-    /// A region of any name; it has a place if the name is that of a known city or region.
+    /// Creates a region with any name. It has coordinates if the name is a known city or region.
     pub(crate) fn named(name: &str) -> Self {
         let mut id = String::new();
         for letter in name.chars() {
@@ -75,7 +76,7 @@ impl Region {
 }
 
 impl Matrix {
-    /// A matrix from the round trip of each ordered pair, those within a region included.
+    /// Creates a matrix by calling `rtt` for every ordered pair of regions, including the diagonal.
     pub(crate) fn new(
         regions: Vec<Region>,
         source: Source,
@@ -86,19 +87,19 @@ impl Matrix {
         Self { regions, rtts, source }
     }
 
-    /// The regions; everything else is asked by their places in this list.
+    /// Returns the regions. The other methods identify a region by its index in this list.
     #[must_use]
     pub fn regions(&self) -> &[Region] {
         &self.regions
     }
 
-    /// Where the round-trip times come from.
+    /// Returns the origin of the round-trip times.
     #[must_use]
     pub const fn source(&self) -> Source {
         self.source
     }
 
-    /// The region of this id or name, or one in the city of this name.
+    /// Returns the index of the region with this id or name, or else of a region in the named city.
     #[must_use]
     pub fn find(&self, name: &str) -> Option<usize> {
         let name = name.trim();
@@ -111,28 +112,30 @@ impl Matrix {
         })
     }
 
-    /// The round trip begun in `from`, as it was measured or given. The one begun in `to` may differ.
+    /// Returns the measured or given time of a round trip that starts in `from`. A round trip that
+    /// starts in `to` may take a different time.
     #[must_use]
     pub fn rtt(&self, from: usize, to: usize) -> Rtt {
         self.rtts[from * self.regions.len() + to]
     }
 
-    /// The delay of one message: half the round trip begun where it is sent.
+    /// Returns the delay of one message: half the time of a round trip that starts in `from`.
     #[must_use]
     pub fn one_way(&self, from: usize, to: usize) -> OneWay {
         self.rtt(from, to).one_way()
     }
 
-    /// What a request and its answer take in a run: one way there, and one way back.
+    /// Returns the time that a request and its response take in a simulation: the sum of the
+    /// one-way delays in both directions.
     #[must_use]
     pub fn round_trip(&self, from: usize, to: usize) -> Rtt {
         let both = self.one_way(from, to).as_us() + self.one_way(to, from).as_us();
         Rtt::us(both as u32)
     }
 
-    /// The regions of `to` with the shortest round trip from `from` first; equals keep their order.
+    /// Returns the regions in `to`, sorted by round-trip time from `from`. The sort is stable.
     ///
-    /// A region may be listed more than once, as when two replicas stand in it.
+    /// A region may appear more than once, for example if it hosts two replicas.
     #[must_use]
     pub fn nearest(&self, from: usize, to: &[usize]) -> Vec<usize> {
         let mut sorted = Vec::with_capacity(to.len());
@@ -144,26 +147,28 @@ impl Matrix {
         sorted
     }
 
-    /// The least one-way delay that physics allows; none if a region's place is not known.
+    /// Returns the one-way delay of light in `medium` between two regions, or `None` if either
+    /// region has no coordinates.
     #[must_use]
     pub fn floor(&self, from: usize, to: usize, medium: Medium) -> Option<OneWay> {
         Some(medium.floor(self.regions[from].place?, self.regions[to].place?))
     }
 
-    /// The same regions, as near to each other as physics allows; none if a region's place is not known.
+    /// Returns a matrix of the same regions with the round-trip times of light in `medium`, or
+    /// `None` if any region has no coordinates.
     #[must_use]
     pub fn floors(&self, medium: Medium) -> Option<Self> {
         let floor = |from, to| self.floor(from, to, medium).map_or(Rtt::us(0), OneWay::rtt);
         self.has_places().then(|| Self::new(self.regions.clone(), self.source, floor))
     }
 
-    /// Whether every region can be put on a map.
+    /// Returns true if every region has coordinates and can therefore be drawn on a map.
     #[must_use]
     pub fn has_places(&self) -> bool {
         self.regions.iter().all(|region| region.place.is_some())
     }
 
-    /// These regions alone, in this order.
+    /// Returns the submatrix of the regions in `keep`, in that order.
     #[must_use]
     pub fn only(&self, keep: &[usize]) -> Self {
         let regions = keep.iter().map(|&at| self.regions[at].clone()).collect();

@@ -1,10 +1,10 @@
-//! A matrix of the reader's own, from a pasted or dropped table.
+//! Conversion of a table that the user pasted or dropped into a matrix of round-trip times.
 
 use crate::matrix::IN_REGION;
 use crate::table::Table;
 use crate::{Matrix, Medium, Region, Rtt, Source};
 
-/// The most regions of a pasted matrix.
+/// The maximum number of regions in a matrix that the user provides.
 pub const REGIONS_MAX: usize = 15;
 
 /// More problems are counted, not told.
@@ -12,19 +12,19 @@ const TOLD_MAX: usize = 8;
 /// Longer round trips are taken for mistakes.
 const RTT_MAX_MS: u32 = 60_000;
 
-/// Names, and the round trip of each ordered pair that was given.
+/// An incomplete matrix: the region names, and the round-trip times that the input provided.
 pub(crate) struct Pairs {
     pub names: Vec<String>,
     pub rtts: Vec<Vec<Option<Rtt>>>,
 }
 
 impl Matrix {
-    /// Reads a square table of round-trip times in milliseconds, with the names of 2 to 15 regions in
-    /// its first row and column; rows are where a round trip begins.
+    /// Parses a square table of round-trip times in milliseconds. The first row and the first
+    /// column name 2 to 15 regions. Each row holds the round trips that start in its region.
     ///
-    /// Cells are parted by tabs, semicolons, commas or spaces. A direction that is missing is taken
-    /// from the other one, so a triangle is enough. Beside the matrix stands what could not be taken
-    /// as it was, each a sentence that names row and column.
+    /// Cells are separated by tabs, semicolons, commas or spaces. A missing direction is copied
+    /// from the opposite direction, so a triangular table is enough. Returns the matrix, if the
+    /// table is usable, and a list of warnings. A warning about a cell names its row and column.
     #[must_use]
     pub fn paste(text: &str) -> (Option<Self>, Vec<String>) {
         let (matrix, mut issues) = Self::read(text);
@@ -39,7 +39,8 @@ impl Matrix {
         (matrix, issues)
     }
 
-    /// Reads the same, and believes what it says.
+    /// Parses a table like [`Matrix::from_table`], without the speed-of-light check and without a
+    /// limit on the number of warnings.
     pub(crate) fn read(text: &str) -> (Option<Self>, Vec<String>) {
         let Some(table) = Table::read(text) else {
             let what = "This is not a table of round-trip times: the first row and the first \
@@ -109,8 +110,8 @@ fn pairs(table: &Table, issues: &mut Vec<String>) -> Pairs {
 }
 
 impl Pairs {
-    /// The matrix, with missing directions taken from the other one, and without the regions that
-    /// pairs in neither direction leave incomplete.
+    /// Builds the matrix, copying each missing direction from the opposite direction. Regions are
+    /// dropped until every pair has a time. Returns `None` if fewer than two regions remain.
     pub fn complete(mut self, issues: &mut Vec<String>) -> Option<Matrix> {
         while let Some((at, other)) = self.least_known() {
             let [out, other] = [at, other].map(|at| self.names[at].clone());
@@ -144,8 +145,8 @@ impl Pairs {
     }
 }
 
-/// The round trip that a cell gives in milliseconds, with a point or a comma; none if it is empty, a
-/// dash or 0, as in the other half of a triangle.
+/// Parses a cell as a round-trip time in milliseconds, with a decimal point or comma. Returns
+/// `None` for an empty cell, a dash, `n/a` or 0, which fill the unused half of a triangular table.
 pub(crate) fn milliseconds(cell: &str) -> Result<Option<Rtt>, &'static str> {
     let number = cell.trim();
     let number = number.strip_suffix("ms").unwrap_or(number).trim_end();

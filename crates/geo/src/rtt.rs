@@ -1,8 +1,8 @@
-//! Delays of two kinds, which no sum can mix up.
+//! Round-trip times and one-way delays, as separate types so that they cannot be confused.
 
 use std::fmt;
 
-/// A round-trip time: there and back, in microseconds.
+/// A round-trip time, in microseconds.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Rtt(u32);
 
@@ -11,20 +11,20 @@ pub struct Rtt(u32);
 pub struct OneWay(u32);
 
 impl Rtt {
-    /// So many microseconds, there and back.
+    /// Creates a round-trip time of `us` microseconds.
     #[must_use]
     pub const fn us(us: u32) -> Self {
         Self(us)
     }
 
-    /// In microseconds.
+    /// Returns the time in microseconds.
     #[must_use]
     pub const fn as_us(self) -> u64 {
         self.0 as u64
     }
 
-    /// Half of it, rounded down to microseconds: nobody can measure the two ways apart without
-    /// synchronized clocks, so they are taken as equal.
+    /// Returns half of the round-trip time, rounded down to microseconds. The two directions are
+    /// assumed equal, because measuring them separately needs synchronized clocks.
     #[must_use]
     pub const fn one_way(self) -> OneWay {
         OneWay(self.0 / 2)
@@ -32,26 +32,26 @@ impl Rtt {
 }
 
 impl OneWay {
-    /// So many microseconds, one way.
+    /// Creates a one-way delay of `us` microseconds.
     #[must_use]
     pub const fn us(us: u32) -> Self {
         Self(us)
     }
 
-    /// In microseconds.
+    /// Returns the delay in microseconds.
     #[must_use]
     pub const fn as_us(self) -> u64 {
         self.0 as u64
     }
 
-    /// Twice as much: there and back.
+    /// Returns the round-trip time, which is twice the delay.
     #[must_use]
     pub const fn rtt(self) -> Rtt {
         Rtt(self.0.saturating_mul(2))
     }
 }
 
-/// Milliseconds with at most three decimals, without the unit: `67`, `0.25`.
+/// Formats the time in milliseconds, with at most three decimals and no unit: `67`, `0.25`.
 impl fmt::Display for Rtt {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let (whole, part) = (self.0 / 1_000, self.0 % 1_000);

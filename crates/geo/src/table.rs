@@ -1,6 +1,6 @@
-//! A table as people paste it: which character parts its cells, and which line is its head.
+//! Parsing of a pasted table, with automatic detection of its separator and header line.
 
-/// The cells of a table under the names in its first row and column.
+/// A table whose columns and rows are named by its first row and first column.
 pub(crate) struct Table {
     pub columns: Vec<String>,
     pub rows: Vec<(String, Vec<String>)>,
@@ -14,8 +14,8 @@ const HEAD_LINES: usize = 5;
 const LINES_MAX: usize = 64;
 
 impl Table {
-    /// Reads a table by whichever separator, tabs, semicolons, commas or spaces, and whichever head
-    /// names the most rows; none if no head names any.
+    /// Parses a table. It tries tabs, semicolons, commas and spaces, and picks the separator and
+    /// header line that name the most rows. Returns `None` if no header line names any row.
     pub fn read(text: &str) -> Option<Self> {
         let text = text.trim_start_matches('\u{feff}');
         let mut best: Option<(usize, usize, Vec<Vec<String>>, char)> = None;
@@ -68,7 +68,8 @@ fn names(column: &str, row: &str) -> bool {
     !column.is_empty() && name(column).eq_ignore_ascii_case(&name(row))
 }
 
-/// A name without what parts names in links.
+/// Normalizes a region name: replaces the separators that links use with spaces, and truncates the
+/// result.
 pub(crate) fn name(text: &str) -> String {
     let parts = text
         .split(|c: char| c.is_whitespace() || c.is_control() || matches!(c, '_' | ',' | ':' | '/'));

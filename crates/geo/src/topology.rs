@@ -1,18 +1,18 @@
-//! Where replicas may stand, from one zone to the planet.
+//! The built-in topologies, from a single zone to the whole planet.
 
 use crate::matrix::IN_REGION;
 use crate::{City, Matrix, Region, Rtt, Source};
 
-/// A matrix that is at hand without measuring.
+/// A built-in set of regions with known round-trip times.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Topology {
-    /// Five racks of one zone, 0.3 ms apart: illustrative.
+    /// Five racks in one zone, with an illustrative round-trip time of 0.3 ms.
     Zone,
-    /// Three zones of one region, 1 ms apart: illustrative.
+    /// Three zones in one region, with an illustrative round-trip time of 1 ms.
     Region,
     /// Dublin, London and Frankfurt.
     Continent,
-    /// Three places in Europe and two in North America.
+    /// Three regions in Europe and two in North America.
     Continents,
     /// Eleven regions on six continents.
     Planet,
@@ -22,11 +22,11 @@ pub enum Topology {
 const MEASURED: &str = include_str!("../../../static/rtt/azure-p50-2024-04-09.csv");
 
 impl Topology {
-    /// Every topology, the smallest first.
+    /// All topologies, from the smallest area to the largest.
     pub const ALL: [Self; 5] =
         [Self::Zone, Self::Region, Self::Continent, Self::Continents, Self::Planet];
 
-    /// Its regions and their round-trip times.
+    /// Returns the topology's regions and round-trip times.
     #[must_use]
     pub fn matrix(self) -> Matrix {
         match self {

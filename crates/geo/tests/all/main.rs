@@ -1,3 +1,3 @@
-//! Pasted tables of round-trip times.
+//! The integration tests of `geo`, built as one program.
 
 mod paste;

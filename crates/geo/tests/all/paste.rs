@@ -1,4 +1,4 @@
-//! Matrices as people paste them.
+//! Tests of parsing round-trip time tables in the formats that users paste.
 
 use geo::{Matrix, Rtt};
 
