@@ -1,29 +1,29 @@
-//! One block: its link and options, the run they mean, and whether it keeps its promise.
+//! Parsing of a `bivalent` code block, and checking of its run against the expected verdicts.
 
 use diagrams::ENTRIES;
 use figure::Standing;
 use figure::{Figure, still};
 use params::Link;
 
-/// What stands in a block.
+/// The parsed contents of a `bivalent` code block.
 #[derive(Debug, Default, PartialEq, Eq)]
 pub struct Block {
-    /// The run.
+    /// The link that identifies the run.
     pub link: String,
-    /// Under the figure.
+    /// The caption below the figure. Empty if the block has none.
     pub caption: String,
-    /// Further attributes of the element, with their values.
+    /// Further attributes of the `<bivalent-figure>` element, with their values.
     pub attributes: Vec<(&'static str, String)>,
-    /// Claims, with the lines they stand on.
+    /// The `expect` options, each with its line number.
     expect: Vec<(usize, String)>,
 }
 
-/// What is wrong, and where.
+/// An error in a block, with its position in the chapter.
 #[derive(Debug, PartialEq, Eq)]
 pub struct Wrong {
-    /// Counted from 1.
+    /// The line number, starting at 1.
     pub line: usize,
-    /// What is wrong.
+    /// The error message.
     pub message: String,
 }
 
@@ -40,10 +40,10 @@ const NAMED: [&str; 8] =
     ["against", "view", "verdicts", "params", "transport", "actions", "steps", "clock"];
 
 impl Block {
-    /// Reads a block whose first line is number `first`.
+    /// Parses a block whose body starts at line number `first`.
     ///
     /// # Errors
-    /// A link is missing, or an option is not one.
+    /// Fails if the link is missing, or if an option is unknown, repeated or malformed.
     pub fn read(body: &str, first: usize) -> Result<Self, Wrong> {
         let mut block = Self::default();
         let lines = body.lines().enumerate().map(|(at, line)| (first + at, line.trim()));
@@ -98,11 +98,12 @@ impl Block {
         Ok(())
     }
 
-    /// Makes the run, and holds it against what is expected of it; the playhead is where the still
-    /// is to be taken.
+    /// Simulates the run and checks the expected verdicts. Returns the figure, positioned at the
+    /// time that the static image should show.
     ///
     /// # Errors
-    /// The link is not one of this version's, or a claim does not hold.
+    /// Fails if the link names an unknown diagram or causes a warning, or if an expectation is not
+    /// met.
     pub fn run(&self, first: usize) -> Result<Box<dyn Figure>, Wrong> {
         let at_link = |message: String| Wrong { line: first, message };
         let (link, mut issues) = Link::parse(&self.link);
@@ -128,7 +129,7 @@ impl Block {
         Ok(figure)
     }
 
-    /// The block of the run that it stands beside, if it names one.
+    /// Returns a block for the comparison run that the `against` option names, if there is one.
     pub fn against(&self) -> Option<Self> {
         let (_, link) = self.attributes.iter().find(|(name, _)| *name == "against")?;
         Some(Self { link: bare(link), ..Self::default() })

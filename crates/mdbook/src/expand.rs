@@ -1,4 +1,4 @@
-//! A chapter with its blocks replaced.
+//! Replacement of the `bivalent` code blocks in a chapter with figures.
 
 use crate::block::{Block, Wrong};
 use crate::reference::Parts;
@@ -11,32 +11,32 @@ use pulldown_cmark::{CodeBlockKind, Event, Options, Parser, Tag, TagEnd};
 use std::ops::Range;
 use svg::Coloring;
 
-/// What the book is made into.
+/// The output target of a book: its format, and the site that its figures refer to.
 #[derive(Clone, Copy)]
 pub struct Book<'a> {
-    /// HTML takes live figures; all other forms stills.
+    /// True for HTML, which gets live figures. Every other format gets static images.
     pub html: bool,
-    /// Where the atlas is, with a slash at its end.
+    /// The URL of the Bivalent site, with a trailing slash.
     pub base: Option<&'a str>,
 }
 
 /// A still's size, in CSS pixels.
 const STILL: (f32, f32) = (640.0, 360.0);
 
-/// The chapter for such a book.
+/// Returns the chapter with every `bivalent` block replaced.
 ///
 /// # Errors
-/// All blocks that are wrong.
+/// Returns one error for each invalid block.
 pub fn expand(chapter: &str, book: Book<'_>) -> Result<String, Vec<Wrong>> {
     let mut writer = Writer { book, parts: Parts::new(book), script: true };
     Ok(expand_with(chapter, &mut writer)? + &writer.parts.answers())
 }
 
-/// What the blocks of one chapter share.
+/// The state that the blocks of one chapter share.
 struct Writer<'a> {
     book: Book<'a>,
     parts: Parts<'a>,
-    /// Whether the element's script is still to be named.
+    /// True until the `<script>` tag that loads the custom element has been written.
     script: bool,
 }
 
@@ -72,11 +72,11 @@ fn expand_with(chapter: &str, writer: &mut Writer<'_>) -> Result<String, Vec<Wro
     if wrong.is_empty() { Ok(out) } else { Err(wrong) }
 }
 
-/// The blank lines round a replacement. A fence ends the paragraph before it and needs none; the line of
-/// HTML, or the picture, that takes its place would swallow what stands next to it.
+/// The blank lines and line prefixes around a block's replacement. A code fence needs no blank
+/// lines around it, but the HTML or image that replaces it would merge with the adjacent text.
 struct Room {
     before: String,
-    /// What ends a line of the replacement and begins the next.
+    /// The separator between lines of the replacement: a newline and any list or quotation prefix.
     between: String,
     after: String,
 }
@@ -216,7 +216,7 @@ fn plate(link: &Link, caption: &str, picture: &str, base: Option<&str>) -> Strin
     format!("![{plain}]({picture})  \n[*{plain}*](<{base}{}/?{}>)", link.diagram, link.query())
 }
 
-/// Text that Markdown takes as it stands: no emphasis, no link, no HTML.
+/// Escapes text so that Markdown renders it literally, without emphasis, links or HTML.
 pub fn literal(text: &str) -> String {
     let mut out = String::new();
     for char in text.chars() {

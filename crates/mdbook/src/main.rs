@@ -1,4 +1,6 @@
-//! `mdbook-bivalent`: the preprocessor that mdBook calls. A block
+//! `mdbook-bivalent`, an mdBook preprocessor that turns `bivalent` code blocks into figures.
+//!
+//! A block such as
 //!
 //! ````text
 //! ```bivalent
@@ -8,7 +10,8 @@
 //! ```
 //! ````
 //!
-//! becomes a live figure in HTML, and a static image with a caption and a link elsewhere.
+//! becomes a live figure in HTML output. In every other format, it becomes a static image with a
+//! caption and a link. The preprocessor never writes a file: it embeds images as data URLs.
 
 mod block;
 mod expand;

@@ -1,5 +1,6 @@
-//! Blocks that name a part of the chapter's reference, such as `table results`. Each becomes Markdown,
-//! in which a run is an ordinary block again.
+//! Blocks that name a part of the reference material in the `chapter` crate, such as
+//! `table results`. Each block expands to Markdown, in which figures are ordinary `bivalent`
+//! blocks.
 
 use crate::expand::{Book, literal};
 use chapter::reference::tours::{self, DISTANCES, QUIZ, Question, Stop, TOURS, Tour};
@@ -7,20 +8,21 @@ use chapter::reference::{
     DEBUGGING, DUALITIES, Duality, INSIGHTS, Insight, Row, Run, Source, TABLES, Table,
 };
 
-/// Writes the parts of one chapter.
+/// A writer that renders reference material as Markdown for one chapter of a book.
 pub struct Parts<'a> {
     book: Book<'a>,
-    /// The answers so far.
+    /// The answers collected so far, which are listed at the end of the chapter.
     answers: Vec<String>,
 }
 
 impl<'a> Parts<'a> {
-    /// For such a book.
+    /// Creates a writer for the given output target.
     pub fn new(book: Book<'a>) -> Self {
         Self { book, answers: Vec::new() }
     }
 
-    /// The part that a block names; none if the block is a link. An error lists the parts of its kind.
+    /// Renders the part that a block names, or returns `None` if the block is a link. If the id is
+    /// unknown, the error lists the valid ids of that kind.
     pub fn named(&mut self, body: &str) -> Option<Result<String, String>> {
         let (kind, id) = body.trim().split_once(char::is_whitespace).unwrap_or((body.trim(), ""));
         let asked = (kind, id.trim());
@@ -36,7 +38,8 @@ impl<'a> Parts<'a> {
         })
     }
 
-    /// What ends the chapter: its answers.
+    /// Returns the "Answers" section that ends the chapter, or an empty string if there are no
+    /// answers.
     pub fn answers(self) -> String {
         let line = |(number, answer)| format!("{number}. {answer}\n");
         let lines: String = (1..).zip(self.answers).map(line).collect();
