@@ -24,6 +24,7 @@ pub mod paxos;
 pub mod rounds;
 pub mod two_phase_commit;
 
+use crate::detector::SuspicionChange;
 use machine::{Machine, NodeId};
 use std::collections::BTreeSet;
 use std::fmt::{Display, Formatter, Result};
@@ -57,6 +58,15 @@ pub enum Note {
     Stable(u32),
     /// The process makes its final decision.
     Decided(Bit),
+}
+
+impl From<SuspicionChange> for Note {
+    fn from(change: SuspicionChange) -> Self {
+        match change {
+            SuspicionChange::Suspects(node) => Self::Suspects(node),
+            SuspicionChange::Trusts(node) => Self::Trusts(node),
+        }
+    }
 }
 
 impl Display for Note {

@@ -21,7 +21,6 @@ pub mod estimate;
 pub mod swim;
 pub mod watch;
 
-use crate::consensus::Note;
 use machine::{Effects, Machine, NodeId, NodeSet, Time};
 use std::fmt::{Display, Formatter, Result};
 
@@ -107,9 +106,18 @@ impl Display for Suspicions {
     }
 }
 
+/// A change in a detector's suspicions. The embedding machine turns it into a note.
+#[derive(Clone, Copy)]
+pub(crate) enum SuspicionChange {
+    /// The detector starts to suspect a process.
+    Suspects(NodeId),
+    /// The detector stops suspecting a process.
+    Trusts(NodeId),
+}
+
 /// A state machine that embeds a failure detector.
 pub(crate) trait Detects:
-    Machine<Note = Note, Msg: From<Alive>, Timer: From<Timer>>
+    Machine<Note: From<SuspicionChange>, Msg: From<Alive>, Timer: From<Timer>>
 {
     /// Returns the number of processes.
     fn processes(&self) -> usize;
@@ -139,7 +147,7 @@ impl Detector {
             Timer::Patience(node) => {
                 debug_assert!(node != me, "nobody suspects itself");
                 now.suspected.insert(node);
-                out.note(Note::Suspects(node));
+                out.note(SuspicionChange::Suspects(node).into());
             }
         }
     }
@@ -155,7 +163,7 @@ impl Detector {
             now.suspected.remove(node);
             debug_assert!(!now.suspected.contains(node));
             now.wrong[node.index()] += 1;
-            out.note(Note::Trusts(node));
+            out.note(SuspicionChange::Trusts(node).into());
         }
         self.wait(now, node, out);
     }
@@ -175,11 +183,11 @@ impl Detector {
         }
         if trusts {
             now.suspected.remove(node);
-            out.note(Note::Trusts(node));
+            out.note(SuspicionChange::Trusts(node).into());
             self.wait(now, node, out);
         } else {
             now.suspected.insert(node);
-            out.note(Note::Suspects(node));
+            out.note(SuspicionChange::Suspects(node).into());
         }
         true
     }

@@ -1,6 +1,6 @@
 //! The browser engines in which the site is tested, and their detection.
 
-use crate::tools::which;
+use crate::tool_path::which;
 use std::env;
 use std::fs;
 use std::path::PathBuf;

@@ -11,6 +11,7 @@ pub mod engine;
 pub mod fresh;
 pub mod server;
 pub mod site;
+pub mod tool_path;
 pub mod tools;
 
 /// Returns the workspace root: the nearest folder at or above the current one that holds

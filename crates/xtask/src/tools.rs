@@ -2,9 +2,8 @@
 //! cache.
 
 use crate::engine::Engine;
+use crate::tool_path::{cache, path, which};
 use anyhow::{Context, Result, bail, ensure};
-use std::env;
-use std::ffi::OsString;
 use std::fs;
 use std::num::NonZero;
 use std::path::{Path, PathBuf};
@@ -159,31 +158,10 @@ pub fn side_by_side<T: Sync>(all: &[T], work: impl Fn(&T) -> Result<()> + Sync) 
     })
 }
 
-/// Returns the tool cache. Cargo installs into its `bin`, and npm into its `npm/node_modules`.
-#[must_use]
-pub fn cache() -> PathBuf {
-    let home = || PathBuf::from(env::var_os("HOME").unwrap_or_default()).join(".cache");
-    let base = env::var_os("XDG_CACHE_HOME").filter(|dir| !dir.is_empty());
-    base.map_or_else(home, PathBuf::from).join("bivalent").join("tools")
-}
-
 /// Returns the path of a file in an installed npm package.
 #[must_use]
 pub fn npm_file(package: &str, file: &str) -> PathBuf {
     cache().join("npm/node_modules").join(package).join(file)
-}
-
-/// Returns the first program with this name in the tool cache or on the `PATH`.
-#[must_use]
-pub fn which(name: &str) -> Option<PathBuf> {
-    env::split_paths(&path()).map(|dir| dir.join(name)).find(|file| file.is_file())
-}
-
-fn path() -> OsString {
-    let own = [cache().join("bin"), cache().join("npm/node_modules/.bin")];
-    let system = env::var_os("PATH").unwrap_or_default();
-    let all = own.into_iter().chain(env::split_paths(&system));
-    env::join_paths(all).unwrap_or(system)
 }
 
 fn wasm_target() -> Result<()> {
@@ -338,7 +316,7 @@ mod tests {
 
     #[test]
     fn own_tools_come_first_on_the_path() {
-        let first = env::split_paths(&path()).next();
+        let first = std::env::split_paths(&path()).next();
         assert_eq!(first, Some(cache().join("bin")));
     }
 
