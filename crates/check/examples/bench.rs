@@ -1,5 +1,7 @@
-//! Prints what judging costs: `cargo run --release -p check --example bench`. The figures that
-//! `cargo xtask bench` holds against goals are JSON objects, a line each.
+//! Prints the cost of checking histories: `cargo run --release -p check --example bench`.
+//!
+//! The measurements that `cargo xtask bench` compares with its goals are printed as JSON objects,
+//! one per line.
 
 use check::history::model::{Answers, KeyValue, KeyValueOp};
 use check::{History, Judge, LiveCheck, Register, RegisterOp, Standing};
@@ -8,7 +10,7 @@ use machine::Time;
 use std::rc::Rc;
 use std::time::Instant;
 
-/// splitmix64 (Steele, Lea and Flood 2014).
+/// The splitmix64 generator (Steele, Lea and Flood 2014).
 struct Rng(u64);
 
 impl Rng {
@@ -20,16 +22,17 @@ impl Rng {
     }
 }
 
-/// A kind of history.
+/// The parameters of a generated history.
 #[derive(Clone, Copy)]
 struct Load {
     ops: u32,
     clients: u64,
-    /// In a hundred.
+    /// The percentage of operations that are reads.
     reads: u64,
-    /// In a thousand operations: never answered.
+    /// The number of operations per thousand that never get a response.
     lost: u64,
-    /// In a thousand reads, in the last tenth: answered with a stale value.
+    /// The number of reads per thousand that return a stale value, in the last tenth of the
+    /// history.
     stale: u64,
     cas: bool,
 }
@@ -146,7 +149,8 @@ fn live(name: &str, load: Load) {
     );
 }
 
-/// What a client of a store is doing: its operation, the key, and when that takes effect and returns.
+/// A client's pending operation: its id, key and request, the time at which it takes effect, and
+/// the time at which it returns.
 type Asked = (u32, usize, KeyValueOp, u64, u64);
 
 /// Clients of a key-value store with ten keys, after a well-known exercise: each gets, puts and appends

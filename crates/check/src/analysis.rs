@@ -1,4 +1,4 @@
-//! Measurements and closed forms that do not need a search of a history.
+//! Measurements and closed-form results that need no search over a history.
 
 pub mod clocks;
 pub mod convergence;

@@ -1,4 +1,6 @@
-//! Operations of processes, each with its invocation and its end, if it had one.
+//! Histories of operations, and the checkers for them.
+//!
+//! An operation has an invocation and, unless it is pending, a completion.
 
 pub mod judge;
 pub mod linear;
@@ -13,63 +15,66 @@ mod text;
 
 use machine::Time;
 
-/// How an operation ended. The words and their meaning are Jepsen's.
+/// The status of an operation. The outcomes have the meaning of Jepsen's `ok`, `fail` and `info`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum End {
-    /// It has not: it may take effect at any moment after its invocation, or never.
+    /// The operation has not completed. It may take effect at any time after its invocation, or
+    /// never.
     Pending,
-    /// It took effect between its invocation and its return.
+    /// The operation took effect between its invocation and its return.
     Ok,
-    /// It certainly did not take effect.
+    /// The operation certainly did not take effect.
     Failed,
-    /// Nobody knows: it may take effect at any moment after its invocation, or never.
+    /// The outcome is unknown. The operation may take effect at any time after its invocation, or
+    /// never.
     Unknown,
 }
 
-/// One operation of one process on one key; `I` is the model's operation, with its result.
+/// One operation of one process on one key. `I` is the model's operation type, which includes the
+/// result.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Op<I> {
-    /// Who asked.
+    /// The process that invoked the operation.
     pub process: u32,
-    /// The object it is about. Objects are judged apart: linearizability is local
-    /// (Herlihy and Wing 1990, Theorem 1).
+    /// The object that the operation accesses. Objects are checked separately, because
+    /// linearizability is local (Herlihy and Wing 1990, Theorem 1).
     pub key: u32,
-    /// What was asked and, once it is [`End::Ok`], what was answered.
+    /// The request and, once the status is [`OpStatus::Ok`], its result.
     pub what: I,
-    /// How it ended.
+    /// The status of the operation.
     pub end: End,
-    /// When it was invoked.
+    /// The time of the invocation.
     pub invoked: Time,
-    /// When it ended, in whichever way.
+    /// The time of the completion, whatever the outcome.
     pub ended: Option<Time>,
-    /// The place of its invocation among all events of its history: the order that counts, since
-    /// several events may fall into one microsecond.
+    /// The index of the invocation among all events of the history. The checkers use this order
+    /// rather than the times, because several events may occur in the same microsecond.
     pub call: u32,
-    /// The place of its return, or [`NEVER`] unless it is [`End::Ok`].
+    /// The index of the return, or [`NEVER`] if the status is not [`OpStatus::Ok`].
     pub ret: u32,
 }
 
 impl<I> Op<I> {
-    /// Whether it had returned before `other` began.
+    /// Returns true if this operation returned before `other` was invoked.
     #[must_use]
     pub fn precedes(&self, other: &Self) -> bool {
         self.ret < other.call
     }
 }
 
-/// The return of an operation that has none.
+/// The value of [`Op::ret`] for an operation that has not returned.
 pub const NEVER: u32 = u32::MAX;
 
-/// An invocation or an end, in the order in which they happened.
+/// An invocation or a completion in the log of a history.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Event {
-    /// Index of the operation.
+    /// The index of the operation.
     pub op: u32,
-    /// Its end; otherwise its invocation.
+    /// True for a completion, and false for an invocation.
     pub end: bool,
 }
 
-/// What processes asked of an object and what they were answered, in order of time.
+/// The requests that processes made and the responses that they received, in chronological order.
 ///
 /// ```
 /// use check::{History, RegisterOp::{Read, Write}};
@@ -94,9 +99,10 @@ impl<I> Default for History<I> {
 }
 
 impl<I> History<I> {
-    /// An operation begins; the number that comes back names it from now on, counted from 0.
+    /// Records an invocation and returns the id of the new operation. Ids count from 0.
     ///
-    /// Events come in order of time: an earlier time than the last one counts as the last one.
+    /// Events must arrive in chronological order. A time earlier than that of the previous event is
+    /// raised to that time.
     pub fn invoke(&mut self, at: Time, process: u32, key: u32, what: I) -> u32 {
         let op = self.ops.len() as u32;
         let (invoked, call) = (at.max(self.last()), self.log.len() as u32);
@@ -107,7 +113,7 @@ impl<I> History<I> {
         op
     }
 
-    /// It returned; `what` is the operation with its result.
+    /// Records that an operation returned. `what` is the operation with its result.
     pub fn ok(&mut self, op: u32, at: Time, what: I) {
         debug_assert!((op as usize) < self.ops.len(), "no operation {op}");
         self.ops[op as usize].ret = self.log.len() as u32;
@@ -115,12 +121,12 @@ impl<I> History<I> {
         self.end(op, at, End::Ok);
     }
 
-    /// It certainly did not happen.
+    /// Records that an operation certainly did not take effect.
     pub fn fail(&mut self, op: u32, at: Time) {
         self.end(op, at, End::Failed);
     }
 
-    /// Its process gave up on it: it may still happen.
+    /// Records that the process gave up on an operation, which may still take effect.
     pub fn info(&mut self, op: u32, at: Time) {
         self.end(op, at, End::Unknown);
     }
@@ -135,7 +141,7 @@ impl<I> History<I> {
         self.log.push(Event { op, end: true });
     }
 
-    /// Nothing will be added: what is pending now will never be answered.
+    /// Ends the history by marking the outcome of every pending operation as unknown.
     pub fn close(&mut self) {
         let at = self.last();
         for op in 0..self.ops.len() {
@@ -146,25 +152,25 @@ impl<I> History<I> {
         debug_assert!(self.log.len() == 2 * self.ops.len(), "every operation ends once");
     }
 
-    /// Its operations, in order of invocation.
+    /// Returns the operations in order of invocation.
     #[must_use]
     pub fn ops(&self) -> &[Op<I>] {
         &self.ops
     }
 
-    /// One of them.
+    /// Returns the operation with the given id.
     #[must_use]
     pub fn op(&self, op: u32) -> &Op<I> {
         &self.ops[op as usize]
     }
 
-    /// Its events, in order.
+    /// Returns the events in order.
     #[must_use]
     pub fn log(&self) -> &[Event] {
         &self.log
     }
 
-    /// When event number `event` happened.
+    /// Returns the time of the event with index `event`.
     #[must_use]
     pub fn time(&self, event: usize) -> Time {
         let Event { op, end } = self.log[event];
@@ -172,7 +178,7 @@ impl<I> History<I> {
         if end { op.ended.unwrap_or(op.invoked) } else { op.invoked }
     }
 
-    /// When the last event happened.
+    /// Returns the time of the last event, or zero if the history is empty.
     #[must_use]
     pub fn last(&self) -> Time {
         self.log.len().checked_sub(1).map_or(Time::ZERO, |last| self.time(last))

@@ -1,6 +1,7 @@
-//! Histories made elsewhere: Jepsen's operation maps and log lines, a JSON form, a table in CSV.
+//! Imports histories from Jepsen's operation maps and log lines, from JSON and from CSV.
 //!
-//! The JSON form is an array of events, or one event a line, in the order in which they happened:
+//! The JSON format is an array of events, or one event per line, in the order in which the events
+//! happened:
 //!
 //! ```json
 //! {"process": 0, "type": "invoke", "f": "write", "key": "x", "value": 3, "time": 12}
@@ -9,25 +10,36 @@
 //! {"process": 1, "type": "ok",     "f": "read",  "key": "x", "value": 3, "time": 25}
 //! ```
 //!
-//! - `process`: a number; events of Jepsen's nemesis are skipped.
-//! - `type`: `invoke`; then `ok` (it happened), `fail` (it certainly did not) or `info` (nobody
-//!   knows). After `info` a process may go on with its next operation.
-//! - `f`: register: `read`, `write`; cas-register: also `cas` with the value `[old, new]`;
-//!   multi-register and rw-register: `txn` with the value `[["r", "x", 1], ["w", "y", 2]]`;
-//!   list-append: `txn` with `[["r", "x", [1, 2]], ["append", "y", 3]]`; kv: `get`, `put`, `append` of
-//!   strings; mutex: `acquire`, `release`; fifo-queue: `enqueue`, `dequeue`; set: `add`, `read`.
-//! - `key`: which register or key, if there are several; left away there is one. Objects of a
-//!   `txn` are named in its value.
-//! - `value`: what was written, or read (at the `ok`); `null` stands for nothing written yet, or, where an
-//!   initial value is given, for a result that is not known. Numbers are compared by value, `:a`, `a` and
-//!   `"a"` as one word.
-//! - `time`: microseconds, for display; the order of lines is what counts. Left away, events are
-//!   numbered.
+//! - `process` is a number. Events of Jepsen's nemesis are skipped.
+//! - `type` is `invoke`, followed by `ok` (the operation took effect), `fail` (it certainly did
+//!   not) or `info` (the outcome is unknown). After `info`, a process may continue with its next
+//!   operation.
+//! - `f` is the name of the operation. The names for each model are listed below.
+//! - `key` names the register or key. If it is omitted, there is a single object. A `txn` names its
+//!   objects in its value.
+//! - `value` is the value written or, in the `ok` event, the value read. `null` means that nothing
+//!   has been written yet. If an initial value is given, `null` means that the result is unknown.
+//!   Numbers are compared by value, and `:a`, `a` and `"a"` are equal.
+//! - `time` is in microseconds and is used only for display. The check uses the order of the lines.
+//!   If `time` is omitted, the events are numbered.
 //!
-//! In Jepsen's forms times are nanoseconds, and a key may also come as `[key value]` in `:value`.
+//! The models have these operations:
 //!
-//! A table in CSV has a head that names its columns, of which `process`, `type` and `f` must be
-//! there: `time_us,process,type,f,key,value`, say. An empty cell is nothing.
+//! - register: `read` and `write`.
+//! - cas-register: also `cas`, with the value `[old, new]`.
+//! - multi-register and rw-register: `txn`, with a value such as `[["r", "x", 1], ["w", "y", 2]]`.
+//! - list-append: `txn`, with a value such as `[["r", "x", [1, 2]], ["append", "y", 3]]`.
+//! - kv: `get`, `put` and `append`, on strings.
+//! - mutex: `acquire` and `release`.
+//! - fifo-queue: `enqueue` and `dequeue`.
+//! - set: `add` and `read`.
+//!
+//! In Jepsen's formats, times are in nanoseconds, and a key may also be given as `[key value]` in
+//! `:value`.
+//!
+//! A CSV file starts with a header that names its columns, such as
+//! `time_us,process,type,f,key,value`. The columns `process`, `type` and `f` are required. An empty
+//! cell is nil.
 //!
 //! ```
 //! use check::import::{judge, parse, Format, ModelName, Question};
@@ -53,14 +65,14 @@ pub use event::{Format, Kind, RawEvent, Said, parse};
 pub use load::{Judgement, Judging, ModelName, Named, NamedAnomaly, Question, judge};
 pub use state::states;
 
-/// What is wrong with a history, and where.
+/// An error in an imported history, with its position.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("line {line}, column {column}: {message}")]
 pub struct ParseError {
-    /// Counted from 1.
+    /// The line, counted from 1.
     pub line: usize,
-    /// Counted from 1, in characters.
+    /// The column in characters, counted from 1.
     pub column: usize,
-    /// What was expected, and what was found.
+    /// A description of the expected input and the actual input.
     pub message: String,
 }

@@ -1,10 +1,15 @@
-//! Judges what was done, and searches all that could be.
+//! Consistency checkers for histories, and measurements of runs.
 //!
-//! A history is a list of operations with the moments of their invocation and return: this crate
-//! decides whether it is linearizable, shows why not, and measures how stale its reads were. Of a
-//! machine it searches every schedule ([`explore`]) and tells what each configuration can still
-//! decide ([`valency`]). Of a failure detector it measures how good it was ([`quality`]), of a
-//! quorum system what it gives ([`quorum`]), of a lease whether it was used after its end ([`evidence`]). It never sees a protocol, reads no clock and draws no numbers.
+//! A history is a list of operations with their invocation and return times.
+//!
+//! - [`history`] checks a history for linearizability, session guarantees and transaction
+//!   isolation. For each violation it reports the operations that prove it.
+//! - `import` reads histories from Jepsen, JSON and CSV files. It needs the `import` feature.
+//! - [`analysis`] measures the staleness of reads, the quality of a failure detector, the
+//!   resilience and load of a quorum system, and the use of a lease after its expiry. It also has
+//!   statistics and closed-form results.
+//!
+//! This crate never depends on a protocol, reads a clock or generates random numbers.
 
 pub mod analysis;
 

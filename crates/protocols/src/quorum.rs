@@ -1,13 +1,13 @@
-//! Quorum systems: which sets of nodes are enough.
+//! Quorum systems, which define the sets of nodes that form a quorum.
 //!
-//! Every system here is a monotone expression over nodes, built of one kind of gate: so many votes of
-//! those inside it. `a*b` needs all votes, `a+b` needs one, `2 of (a, b, c)` needs two. Whoever is
-//! added to a quorum, it stays one.
+//! Every system is a monotone expression over nodes, built from weighted threshold gates. `a*b`
+//! needs both votes, `a+b` needs one, and `2 of (a, b, c)` needs two. Any superset of a quorum is
+//! also a quorum.
 //!
-//! A store is safe if every read quorum meets every write quorum, and for consensus every quorum of
-//! phase 1 every one of phase 2 (Flexible Paxos: Howard, Malkhi and Spiegelman, OPODIS 2016). With
-//! thresholds that is `q1 + q2 > n`; in general the least demanding partner of a system is its
-//! [`dual`](Quorums::dual).
+//! A store is safe if every read quorum intersects every write quorum. Consensus is safe if every
+//! phase 1 quorum intersects every phase 2 quorum (Flexible Paxos: Howard, Malkhi and Spiegelman,
+//! OPODIS 2016). For thresholds, the condition is `q1 + q2 > n`. In general, the least demanding
+//! system that intersects a given system is its [`dual`](QuorumSystem::dual).
 
 mod parse;
 mod text;
@@ -16,31 +16,31 @@ pub use parse::BadExpression;
 
 use machine::{NodeId, NodeSet};
 
-/// Which sets of nodes are enough.
+/// A quorum system, represented as a monotone expression over nodes.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Quorums(Gate);
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 enum Gate {
     Node(NodeId),
-    /// So many votes of these, each with its own, at least 1.
+    /// A threshold and a list of weighted inputs. The threshold and every weight are at least 1.
     Votes(u32, Vec<(u32, Gate)>),
 }
 
-/// More minimal quorums are not listed.
+/// The maximum number of minimal quorums that are listed.
 const LISTED_MAX: usize = 25_000;
 
-/// The smallest intersection of a read and a write quorum.
+/// A read quorum and a write quorum, such as the pair with the smallest intersection.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Meeting {
-    /// A read quorum.
+    /// The read quorum.
     pub read: NodeSet,
-    /// The write quorum that shares the fewest nodes with it.
+    /// The write quorum.
     pub write: NodeSet,
 }
 
 impl Meeting {
-    /// The nodes in both; empty if the two quorums miss each other.
+    /// Returns the nodes in both quorums. The set is empty if the quorums are disjoint.
     #[must_use]
     pub fn shared(&self) -> NodeSet {
         self.read.intersection(self.write)
@@ -48,26 +48,28 @@ impl Meeting {
 }
 
 impl Quorums {
-    /// Any `least` of the first `nodes`.
+    /// Returns the system whose quorums are any `least` of the first `nodes` nodes.
     #[must_use]
     pub fn at_least(least: u8, nodes: u8) -> Self {
         Self::votes(u32::from(least), &vec![1; usize::from(nodes)])
     }
 
-    /// More than half of the first `nodes`.
+    /// Returns the system whose quorums are more than half of the first `nodes` nodes.
     #[must_use]
     pub fn majority(nodes: u8) -> Self {
         Self::at_least(nodes / 2 + 1, nodes)
     }
 
-    /// At least `least` votes, of which node `i` has `votes[i]`. [Gifford 1979]
+    /// Returns the weighted voting system in which node `i` has `votes[i]` votes and a quorum needs
+    /// at least `least` votes. [Gifford 1979]
     #[must_use]
     pub fn votes(least: u32, votes: &[u32]) -> Self {
         let node = |(at, votes): (usize, &u32)| (*votes, Gate::Node(NodeId(at as u8)));
         Self(gate(least, votes.iter().enumerate().filter(|(_, votes)| **votes > 0).map(node)))
     }
 
-    /// A whole row and a whole column of a grid, filled row by row. [Cheung 1992, Naor 1998]
+    /// Returns the grid system, in which a quorum is a whole row and a whole column. Nodes fill the
+    /// grid row by row. [Cheung 1992, Naor 1998]
     #[must_use]
     pub fn grid(rows: u8, columns: u8) -> Self {
         let node = |row: u8, column: u8| Gate::Node(NodeId(row * columns + column));
@@ -76,7 +78,8 @@ impl Quorums {
         Self(all([any((0..rows).map(row)), any((0..columns).map(column))]))
     }
 
-    /// A majority within a majority of `groups` groups of `size` nodes each. [Kumar 1991]
+    /// Returns the hierarchical system of `groups` groups with `size` nodes each. A quorum is a
+    /// majority of the nodes in each of a majority of the groups. [Kumar 1991]
     #[must_use]
     pub fn hierarchy(groups: u8, size: u8) -> Self {
         let member = |group: u8, at: u8| (1, Gate::Node(NodeId(group * size + at)));
@@ -84,47 +87,50 @@ impl Quorums {
         Self(gate(u32::from(groups / 2 + 1), (0..groups).map(|at| (1, group(at)))))
     }
 
-    /// For signed values with at most `liars` among the nodes: two quorums share at least one honest
-    /// node. It needs `nodes > 3 * liars`. [Malkhi 1998, dissemination]
+    /// Returns the dissemination system for signed values, with at most `liars` Byzantine nodes.
+    /// Any two quorums share at least one correct node. It requires `nodes > 3 * liars`.
+    /// [Malkhi 1998, dissemination]
     #[must_use]
     pub fn dissemination(nodes: u8, liars: u8) -> Self {
         Self::at_least((nodes + liars + 2) / 2, nodes)
     }
 
-    /// For unsigned values with at most `liars` among the nodes: of the nodes that two quorums share,
-    /// more are honest than lie. It needs `nodes > 4 * liars`. [Malkhi 1998, masking]
+    /// Returns the masking system for unsigned values, with at most `liars` Byzantine nodes. In the
+    /// intersection of any two quorums, correct nodes outnumber Byzantine nodes. It requires
+    /// `nodes > 4 * liars`. [Malkhi 1998, masking]
     #[must_use]
     pub fn masking(nodes: u8, liars: u8) -> Self {
         Self::at_least((nodes + 2 * liars + 2) / 2, nodes)
     }
 
-    /// Whether these nodes are enough.
+    /// Returns true if these nodes form a quorum.
     #[must_use]
     pub fn is_quorum(&self, nodes: NodeSet) -> bool {
         self.0.holds(nodes)
     }
 
-    /// The nodes it speaks of.
+    /// Returns the nodes that appear in the expression.
     #[must_use]
     pub fn nodes(&self) -> NodeSet {
         self.0.nodes()
     }
 
-    /// The quorums that meet every quorum of this system: no system that meets it asks for less.
+    /// Returns the dual system, whose quorums are all sets that intersect every quorum of this
+    /// system. No intersecting system is less demanding.
     #[must_use]
     pub fn dual(&self) -> Self {
         Self(self.0.dual())
     }
 
-    /// The quorums that no node can be taken from, the smallest first; none if there are more than
-    /// 25,000.
+    /// Returns the minimal quorums, smallest first, or `None` if there are more than 25,000. A
+    /// quorum is minimal if no node can be removed from it.
     #[must_use]
     pub fn minimal(&self) -> Option<Vec<NodeSet>> {
         self.0.minimal()
     }
 
-    /// The read quorum and the write quorum that share the fewest nodes; none if there are too many
-    /// to compare.
+    /// Returns the read quorum and the write quorum that share the fewest nodes, or `None` if there
+    /// are too many quorums to compare.
     #[must_use]
     pub fn meeting(reads: &Self, writes: &Self) -> Option<Meeting> {
         let (reads, writes) = (reads.minimal()?, writes.minimal()?);

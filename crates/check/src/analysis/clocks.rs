@@ -1,23 +1,28 @@
-//! What logical clocks can tell of the order of events, measured on a run.
+//! Compares how well logical clocks order the events of a run.
 //!
-//! An event comes before another if it can have caused it (Lamport, "Time, clocks, and the ordering of events in a
-//! distributed system", CACM 21(7), 1978). Vector clocks say exactly that (Fidge 1988; Mattern 1989), so they say
-//! nothing of two events that know nothing of each other. Lamport's timestamps and hybrid logical clocks (Kulkarni et
-//! al., OPODIS 2014) give every effect a higher number than its causes, but not the other way round: they order nearly
-//! all pairs, some of them against time. Hybrid clocks do that only to pairs that are closer than physical clocks are.
+//! An event happens before another if it could have caused it (Lamport, "Time, clocks, and the
+//! ordering of events in a distributed system", CACM 21(7), 1978). Vector clocks capture exactly
+//! this relation (Fidge 1988; Mattern 1989), so they leave concurrent events unordered.
+//!
+//! Lamport timestamps and hybrid logical clocks (Kulkarni et al., OPODIS 2014) give every effect a
+//! higher timestamp than its causes, but a higher timestamp does not imply causality. They order
+//! nearly all pairs, some of them contrary to real time. Hybrid clocks misorder only events that
+//! are closer together than the skew of the physical clocks.
 
 use machine::{NodeId, Stamp, Time};
 use std::cmp::Ordering;
 
-/// A message: from whom to whom, when it was sent, and when it arrived, if it did.
+/// The sender, receiver, send time and arrival time of a message. A message that never arrived has
+/// no arrival time.
 pub type Sent = (NodeId, NodeId, Time, Option<Time>);
 
-/// What a kind of clock tells of the order of pairs of events; of the others it tells nothing.
+/// The numbers of event pairs that one kind of clock orders correctly and incorrectly. The clock
+/// leaves all other pairs unordered.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Told {
-    /// As time had it.
+    /// Pairs ordered as in real time.
     pub rightly: u64,
-    /// The other way round.
+    /// Pairs ordered contrary to real time.
     pub wrongly: u64,
 }
 
@@ -28,20 +33,20 @@ impl Told {
     }
 }
 
-/// How many pairs of events there are, and what clocks tell of them.
+/// The number of event pairs in a run, and how each kind of clock orders them.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Ordered {
-    /// Pairs of events at different processes and moments.
+    /// Pairs of events that occur at different processes and at different times.
     pub pairs: u64,
-    /// By vector clocks: one can have caused the other.
+    /// The counts for vector clocks, which order a pair if one event could have caused the other.
     pub vector: Told,
-    /// By Lamport's timestamps.
+    /// The counts for Lamport timestamps.
     pub lamport: Told,
-    /// By hybrid logical clocks.
+    /// The counts for hybrid logical clocks.
     pub hybrid: Told,
 }
 
-/// What a process's clocks show.
+/// The logical clocks of one process.
 #[derive(Clone, Default)]
 struct Clocks {
     vector: Vec<u32>,
@@ -66,11 +71,12 @@ impl Clocks {
     }
 }
 
-/// An event: when and where, and what clocks show there.
+/// The time and process of an event, and that process's clocks after the event.
 type Event = (Time, NodeId, Clocks);
 
-/// Compares clocks on the sendings and arrivals of these messages among so many processes, whose physical clocks show
-/// what `read` says.
+/// Compares the clocks on the send and receive events of the messages in `sent`.
+///
+/// There are `nodes` processes. `read` returns a process's physical clock at a given real time.
 #[must_use]
 pub fn compare(nodes: usize, sent: &[Sent], read: &dyn Fn(NodeId, Time) -> Time) -> Ordered {
     // In order of time; of one moment a sending comes after the arrivals that it may answer.

@@ -1,6 +1,8 @@
-//! Whether replicas that have had the same updates have the same data (Shapiro et al. 2011).
+//! Strong convergence: replicas that have applied the same updates hold the same data (Shapiro et
+//! al. 2011).
 
-/// The first two replicas, by their places, that have had the same updates and differ.
+/// Returns the indices of the first two replicas that have applied the same updates but hold
+/// different data. Each replica is given as its updates and its data.
 pub fn diverged<U: PartialEq, D: PartialEq>(replicas: &[(U, D)]) -> Option<(usize, usize)> {
     let pairs = (0..replicas.len()).flat_map(|b| (0..b).map(move |a| (a, b)));
     pairs.into_iter().find(|(a, b)| {

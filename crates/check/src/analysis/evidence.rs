@@ -1,10 +1,11 @@
-//! Whether evidence was still good when it was used: judged from true time, which no process has.
+//! Checks that evidence, such as a lease, was still valid when a process used it.
 //!
-//! A process acts on what it believes. A lease says that nobody else may act until it ends, and who holds it
-//! tells the time by a clock of its own. That a majority voted for somebody, or that a write was stored, are facts,
-//! and stay so. The [`Ledger`] puts
-//! what was noted of such evidence ([`Event`]) side by side: what its issuer promised, and what its holder
-//! relied on.
+//! The check uses real time, which no process can observe. A lease guarantees that no other process
+//! may act until it expires, but its holder measures that time with its own clock. In contrast, a
+//! majority vote or a stored write is a fact that stays true.
+//!
+//! The [`Ledger`] takes the recorded [`Event`]s and compares the issuer's promise with the period
+//! in which the holder relied on it.
 
 mod life;
 
@@ -12,190 +13,201 @@ pub use life::{State, Stretch};
 
 use machine::{NodeId, Time};
 
-/// Numbers leases in the order of their grants: a fencing token.
+/// The number of a lease in the order of grants, which serves as a fencing token. For votes, it is
+/// the term.
 pub type Epoch = u32;
 
-/// What is noted of evidence.
+/// A recorded event in the life of a lease or an election.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Event {
-    /// An issuer, named last, promises it to a process, or prolongs its promise: nobody else gets it meanwhile.
+    /// An issuer (the last field) grants a lease to a process, or renews it. No other process gets
+    /// the lease in the meantime.
     Granted(Epoch, NodeId, NodeId),
-    /// The leader just elected asks for a lease, which is good while so many followers promise not to vote.
+    /// A newly elected leader requests a lease. The lease is valid while the given number of
+    /// followers promise not to vote.
     Asked(Epoch, u8),
-    /// A follower promises that.
+    /// A follower promises not to vote.
     Promised(Epoch, NodeId),
-    /// A follower's promise is over.
+    /// A follower's promise expires.
     Released(NodeId),
-    /// A leader has learnt that a majority prolonged its lease.
+    /// A leader learns that a majority has renewed its lease.
     Renewed(Epoch),
-    /// The promise is over.
+    /// The lease expires.
     Ended(Epoch),
-    /// The promise is over before its time: its holder gave it back when asked to.
+    /// The lease ends early, because its holder returned it on request.
     Returned(Epoch),
-    /// Its holder relies on it from now on.
+    /// The holder starts to rely on the lease.
     Relies(Epoch),
-    /// And does so no more.
+    /// The holder stops relying on the lease.
     Stops(Epoch),
-    /// Something took effect that only it allows.
+    /// An action that requires the lease takes effect.
     Acted(Epoch, Act),
-    /// A resource refused something, since it had seen later evidence.
+    /// A resource rejects an action, because it has seen a later epoch.
     Refused(Epoch),
-    /// A process crashed or gave way to another, and relies on nothing.
+    /// A process crashes or steps down, and no longer relies on any evidence.
     Resigned(NodeId),
-    /// A majority has voted for a process in the term of this number: nobody else will ever lead in it.
+    /// A majority has voted for a process in the given term. No other process can ever lead in that
+    /// term.
     Elected(Epoch, NodeId),
-    /// A majority has answered that it stored what the process that leads had written.
+    /// A majority has acknowledged that it stored a write of the given leader.
     Stored(NodeId),
-    /// A process has heard no sign of life from who leads for too long, and relies on it no more.
+    /// A process has not heard from the leader within its timeout, and stops trusting it.
     Doubted(NodeId),
 }
 
-/// Something that was done on evidence.
+/// An action that a process took on the basis of evidence.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Act {
-    /// What.
+    /// The kind of action.
     pub kind: Kind,
-    /// The number of the client's operation that it was done for, if it was for one, and the client.
+    /// The client and the number of the operation that the action served, if any.
     pub of: Option<(NodeId, u32)>,
-    /// Whether it was done at the resource that all holders share, and not by the holder alone.
+    /// True if the action took place at the resource that all holders share, and false if it was
+    /// local to the holder.
     pub shared: bool,
 }
 
-/// Kinds of acts.
+/// The kind of an [`Action`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Kind {
-    /// All was read that is stored.
+    /// The holder loaded all stored data.
     Load,
-    /// A read was answered.
+    /// The holder answered a read.
     Read,
-    /// A write was stored. That it was is evidence too, which never ends.
+    /// A write was stored. This fact is evidence too, and it never expires.
     Write,
 }
 
-/// Kinds of evidence.
+/// The kind of a piece of [`Evidence`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Basis {
-    /// A lease of a lock service, with its fencing token.
+    /// A lease from a lock service, with its fencing token.
     Lock,
     /// The votes of a majority. They do not expire; a later term supersedes them.
     Votes,
-    /// Votes, and the promise of a majority not to vote again for a time. [Ongaro 2014, sec. 6.4.1]
+    /// Votes, together with a majority's promise not to vote again for some time.
+    /// [Ongaro 2014, sec. 6.4.1]
     LeaderLease,
 }
 
-/// What lets a process act, as it was in true time.
+/// A lease or an election result that entitles a process to act. All times are real times.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Evidence {
-    /// What it is.
+    /// The kind of evidence.
     pub kind: Basis,
-    /// Its holder.
+    /// The holder.
     pub about: NodeId,
-    /// Its issuer; none if that is a majority.
+    /// The issuer, or `None` if the issuer is a majority.
     pub by: Option<NodeId>,
-    /// Its token or term.
+    /// The fencing token or term.
     pub epoch: Epoch,
-    /// When it was granted.
+    /// The time of the grant.
     pub made: Time,
-    /// When it was last prolonged.
+    /// The time of the last renewal, or of the grant if there was no renewal.
     pub renewed: Time,
-    /// When it ended, and in which state.
+    /// The end time and the final state, if the evidence has ended.
     pub ends: Option<(Time, State)>,
-    /// Whether a third party can check it, as a resource does a fencing token. Unsigned votes convince only
-    /// the process that counted them.
+    /// True if a third party can verify the evidence, as a resource verifies a fencing token.
+    /// Unsigned votes convince only the process that counted them.
     pub transferable: bool,
 }
 
 const _: () = assert!(size_of::<Evidence>() <= 48 && size_of::<(Time, Event)>() <= 48);
 
 impl Evidence {
-    /// When it ended.
+    /// Returns the time at which the evidence ended, if it has ended.
     #[must_use]
     pub fn ended(&self) -> Option<Time> {
         self.ends.map(|(at, _)| at)
     }
 }
 
-/// A time in which a holder relied on evidence. There are several if it had given that up too early.
+/// An interval in which a holder relied on a piece of evidence. One piece has several intervals if
+/// its holder stopped relying on it too early and then resumed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Reliance {
-    /// On which, by its index in [`Ledger::evidence`].
+    /// The index of the evidence in [`Ledger::evidence`].
     pub on: usize,
-    /// From when.
+    /// The start of the interval.
     pub from: Time,
-    /// When it first acted; [`Time::MAX`] until then.
+    /// The time of the holder's first action, or [`Time::MAX`] if it has not acted.
     pub used: Time,
-    /// Until when; [`Time::MAX`] while it lasts.
+    /// The end of the interval, or [`Time::MAX`] while the interval lasts.
     pub until: Time,
 }
 
-/// An act, and what became of the evidence that it was done on.
+/// An action, together with the validity of its evidence at that time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Acted {
-    /// When it took effect.
+    /// The time at which the action took effect.
     pub at: Time,
-    /// On which evidence, by its index in [`Ledger::evidence`].
+    /// The index of the evidence in [`Ledger::evidence`].
     pub on: usize,
-    /// What.
+    /// The action.
     pub act: Act,
-    /// For how long that had been over; none if it was good, or if a majority certified the act.
+    /// The time since the evidence ended. It is `None` if the evidence was still valid, or if a
+    /// majority certified the action.
     pub late: Option<Time>,
 }
 
-/// All evidence of a run up to a moment.
+/// All evidence of a run up to some point in time, and its use.
 #[derive(Clone, Debug, Default)]
 pub struct Ledger {
-    /// Leases and votes, in the order of their grants.
+    /// Leases and votes, in the order in which they were granted.
     pub evidence: Vec<Evidence>,
-    /// When their holders relied on them.
+    /// The intervals in which holders relied on evidence.
     pub relied: Vec<Reliance>,
-    /// When a lease was prolonged, and which.
+    /// The time of each renewal, and the index of the renewed lease.
     pub renewals: Vec<(Time, usize)>,
-    /// What was done on them, in order of time.
+    /// The actions, in chronological order.
     pub acts: Vec<Acted>,
-    /// What a resource refused, and on which lease it was tried.
+    /// The time and epoch of each action that a resource rejected.
     pub refused: Vec<(Time, Epoch)>,
-    /// When two processes relied on leases at once for the first time, and on which.
+    /// The first time at which two processes relied on leases at once, and the two leases.
     pub both: Option<(Time, [Evidence; 2])>,
-    /// When the shared resource did something on a lease after it had on a later one, and on which.
+    /// The first time at which the shared resource accepted an action under an older lease after
+    /// one under a newer lease. The epochs are the newer one, then the older one.
     pub backwards: Option<(Time, [Epoch; 2])>,
-    /// The longest time in which nobody relied on a lease, after the first.
+    /// The longest gap between two intervals in which some process relied on a lease.
     pub nobody: Time,
-    /// Who stopped trusting whoever led, and when.
+    /// The times at which processes stopped trusting the leader, with those processes.
     pub doubts: Vec<(Time, NodeId)>,
     free_since: Option<Time>,
     highest: Epoch,
-    /// The promises of followers that are in force, and how many a leader's lease takes.
+    /// The followers' promises that are in force. A leader lease requires `needed` of them.
     promises: Vec<(Epoch, NodeId)>,
     needed: usize,
 }
 
 impl Ledger {
-    /// What these events, in order of time, came to.
+    /// Builds a ledger from events in chronological order.
     pub fn of<'a>(events: impl IntoIterator<Item = &'a (Time, Event)>) -> Self {
         let mut ledger = Self::default();
         events.into_iter().for_each(|(at, event)| ledger.note(*at, *event));
         ledger
     }
 
-    /// What was done on a lease that was over.
+    /// Returns the actions that took effect after their lease had ended.
     pub fn late(&self) -> impl Iterator<Item = &Acted> {
         self.acts.iter().filter(|acted| acted.late.is_some())
     }
 
-    /// How many acts of a kind took effect.
+    /// Returns the number of actions of this kind that took effect.
     #[must_use]
     pub fn count(&self, kind: Kind) -> usize {
         self.acts.iter().filter(|acted| acted.act.kind == kind).count()
     }
 
-    /// What an act on good evidence would have taken into account: how many writes later holders had stored.
+    /// Returns the number of writes that later holders had stored by the time of an action. An
+    /// action under valid evidence would have taken these writes into account.
     #[must_use]
     pub fn missed(&self, acted: &Acted) -> usize {
         let before = self.acts.iter().take_while(|other| other.at <= acted.at);
         before.filter(|other| other.act.kind == Kind::Write && other.on > acted.on).count()
     }
 
-    /// For how long holders had relied on this evidence, or on any, by a moment: while it was good, and after.
+    /// Returns how long holders had relied on evidence up to `now`: first while it was valid, then
+    /// after it had ended. `on` selects one piece of evidence, and `None` selects all.
     #[must_use]
     pub fn relied_by(&self, on: Option<usize>, now: Time) -> (Time, Time) {
         let mut sum = (Time::ZERO, Time::ZERO);
@@ -208,7 +220,7 @@ impl Ledger {
         sum
     }
 
-    /// Takes in what happened next.
+    /// Records the next event.
     pub fn note(&mut self, at: Time, event: Event) {
         debug_assert!(self.acts.last().is_none_or(|last| last.at <= at), "events are in order");
         match event {

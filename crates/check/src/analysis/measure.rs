@@ -1,4 +1,4 @@
-//! Statistics, once for all that measures: means, intervals, percentiles, and the staleness of reads.
+//! Shared statistics: means, confidence intervals, percentiles, and the staleness of reads.
 
 mod stale;
 mod statistics;

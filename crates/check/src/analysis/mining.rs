@@ -1,28 +1,35 @@
-//! Closed forms for proof of work. The attacker has a share `q` of all power, and messages take no time.
+//! Closed-form results for proof of work. The attacker has the fraction `q` of all mining power,
+//! and messages arrive instantly.
 
-/// The chance of a double spend after `depth` confirmations, exactly: the attacker's progress by then has a negative
-/// binomial distribution. (M. Rosenfeld, "Analysis of hashrate-based double-spending", 2012, equation 1)
+/// Returns the exact probability of a double spend after `depth` confirmations.
+///
+/// The attacker's progress by then has a negative binomial distribution (M. Rosenfeld, "Analysis of
+/// hashrate-based double-spending", 2012, equation 1).
 #[must_use]
 pub fn rosenfeld(q: f64, depth: u32) -> f64 {
     catches_up(q, depth, power(1.0 - q, depth), &|found| q * f64::from(depth + found))
 }
 
-/// The same, approximately: as if the confirmations took exactly their mean time, so that the attacker's progress has a
-/// Poisson distribution. (S. Nakamoto, "Bitcoin", 2008, section 11)
+/// Returns the approximate probability of a double spend after `depth` confirmations.
+///
+/// The approximation assumes that the confirmations take exactly their mean time, so that the
+/// attacker's progress has a Poisson distribution (S. Nakamoto, "Bitcoin", 2008, section 11).
 #[must_use]
 pub fn nakamoto(q: f64, depth: u32) -> f64 {
     let mean = f64::from(depth) * q / (1.0 - q);
     catches_up(q, depth, libm::exp(-mean), &|_| mean)
 }
 
-/// The chance that at least `depth` blocks are found in a time in which `mean` are expected.
+/// Returns the probability that at least `depth` blocks are found in a period in which `mean`
+/// blocks are expected.
 #[must_use]
 pub fn confirmed(mean: f64, depth: u32) -> f64 {
     catches_up(0.0, depth, libm::exp(-mean), &|_| mean)
 }
 
-/// The share of the chain that a selfish miner gets if honest miners never take its side in a tie. (I. Eyal and
-/// E. G. Sirer, "Majority is not enough", FC 2014, equation 8 with gamma = 0)
+/// Returns the fraction of the chain that a selfish miner gets if honest miners never take its side
+/// in a tie (I. Eyal and E. G. Sirer, "Majority is not enough", FC 2014, equation 8 with gamma =
+/// 0).
 #[must_use]
 pub fn selfish(q: f64) -> f64 {
     let (q, p) = (q.min(0.5), 1.0 - q.min(0.5));

@@ -1,22 +1,25 @@
-//! Probabilistically bounded staleness: how often a read of a quorum store misses the last write.
+//! Probabilistically bounded staleness: the probability that a read from a quorum store misses the
+//! last write.
 //!
-//! After P. Bailis et al. (PVLDB 5(8), 2012). N replicas, reads wait for R answers and writes for W;
-//! no read repair, no failures, one write. The delays are drawn by the caller.
+//! The model follows P. Bailis et al. (PVLDB 5(8), 2012). There are N replicas. A read waits for R
+//! responses and a write waits for W acknowledgements. The model has a single write, no read repair
+//! and no failures. The caller samples the delays.
 
-/// How many replicas there are, and how many of them an operation waits for.
+/// The number of replicas, and the sizes of the read and write quorums.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Sizes {
-    /// Replicas.
+    /// The number of replicas.
     pub n: u32,
-    /// Answers that a read waits for.
+    /// The number of responses that a read waits for.
     pub r: u32,
-    /// Acknowledgements that a write waits for.
+    /// The number of acknowledgements that a write waits for.
     pub w: u32,
 }
 
 impl Sizes {
-    /// The probability that a read misses all of the last `versions` writes if each stays on the W
-    /// replicas that acknowledged it: an upper bound for a store that goes on spreading them.
+    /// Returns the probability that a read misses all of the last `versions` writes, if each write
+    /// stays on the W replicas that acknowledged it. This is an upper bound for a store that keeps
+    /// propagating writes.
     #[must_use]
     pub fn frozen(self, versions: u32) -> f64 {
         let Self { n, r, w } = self;
@@ -26,31 +29,33 @@ impl Sizes {
     }
 }
 
-/// The one-way delays between a replica and the coordinators of a write and a read, in
-/// milliseconds: the paper's W, A, R and S.
+/// The one-way delays between one replica and the coordinators of a write and a read, in
+/// milliseconds. The paper calls them W, A, R and S.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct Legs {
-    /// The write, to the replica.
+    /// The delay of the write request to the replica.
     pub write: f64,
-    /// Its acknowledgement.
+    /// The delay of the write's acknowledgement.
     pub acknowledge: f64,
-    /// The read's question, to the replica.
+    /// The delay of the read request to the replica.
     pub read: f64,
-    /// Its answer.
+    /// The delay of the read's response.
     pub respond: f64,
 }
 
-/// Many trials of one write and one read after it.
+/// The results of a Monte Carlo simulation. Each trial is one write followed by one read.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Trials {
-    /// How long after the write's end each read had to begin to see it, the shortest first.
+    /// For each trial, the shortest wait after the write completes that lets the read see it, in
+    /// ascending order.
     fresh_after: Vec<f32>,
     reads: Vec<f32>,
     writes: Vec<f32>,
 }
 
 impl Trials {
-    /// Makes `count` trials, at least 1. `draw` fills in the delays of all replicas for each.
+    /// Runs `count` trials, which must be at least 1. For each trial, `draw` fills in the delays of
+    /// all replicas.
     pub fn run(sizes: Sizes, count: usize, draw: &mut dyn FnMut(&mut [Legs])) -> Self {
         let (r, w) = (sizes.r as usize, sizes.w as usize);
         let mut legs = vec![Legs::default(); sizes.n as usize];
@@ -69,26 +74,28 @@ impl Trials {
         Self { fresh_after, reads, writes }
     }
 
-    /// The share of reads that see the write if they begin `after_ms` after its end.
+    /// Returns the fraction of reads that see the write if they begin `after_ms` milliseconds after
+    /// it completes.
     #[must_use]
     pub fn fresh(&self, after_ms: f64) -> f64 {
         let fresh = self.fresh_after.partition_point(|&needed| f64::from(needed) <= after_ms);
         fresh as f64 / self.fresh_after.len() as f64
     }
 
-    /// How long after a write's end this share of reads see it, in milliseconds: t-visibility.
+    /// Returns the t-visibility in milliseconds: the time after a write completes at which the
+    /// fraction `share` of reads see it.
     #[must_use]
     pub fn visible_after(&self, share: f64) -> f64 {
         rank(&self.fresh_after, share)
     }
 
-    /// The latency in milliseconds that this share of reads do not exceed.
+    /// Returns the latency in milliseconds that the fraction `share` of reads do not exceed.
     #[must_use]
     pub fn read_latency(&self, share: f64) -> f64 {
         rank(&self.reads, share)
     }
 
-    /// The latency in milliseconds that this share of writes do not exceed.
+    /// Returns the latency in milliseconds that the fraction `share` of writes do not exceed.
     #[must_use]
     pub fn write_latency(&self, share: f64) -> f64 {
         rank(&self.writes, share)
@@ -134,21 +141,22 @@ fn rank(sorted: &[f32], share: f64) -> f64 {
     sorted[nearest.clamp(1, sorted.len()) - 1].into()
 }
 
-/// Delays as they were fitted to what stores in use were measured to have (table 3 of the paper).
+/// A latency distribution fitted to measurements of a production store (table 3 of the paper).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Fit {
     /// LinkedIn's Voldemort on solid-state disks.
     LnkdSsd,
-    /// The same on spinning disks.
+    /// LinkedIn's Voldemort on spinning disks.
     LnkdDisk,
-    /// Yammer's Riak. The paper's text gives the tail of writes 3.35; only 3.5, as in its authors' code,
-    /// gives their results.
+    /// Yammer's Riak. The paper's text gives 3.35 as the tail index of writes, but only 3.5, the
+    /// value in the authors' code, reproduces their results.
     Ymmr,
-    /// LinkedIn's disks in places 75 ms apart, each way, with clients in all of them.
+    /// LinkedIn's spinning disks in data centers that are 75 ms apart in each direction, with
+    /// clients in every data center.
     Wan,
 }
 
-/// A share of delays after Pareto, the rest exponential.
+/// A mixture of a Pareto distribution, with weight `share`, and an exponential distribution.
 #[derive(Clone, Copy)]
 struct Mixture {
     share: f64,
@@ -177,10 +185,10 @@ impl Mixture {
     }
 }
 
-/// Ways that a delay can come out, all equally likely.
+/// The number of equally likely values in a table of delays.
 const OUTCOMES: usize = 1 << 16;
 
-/// The delays of a [`Fit`], ready to be drawn.
+/// A sampler for the delays of a [`LatencyFit`].
 pub struct Delays {
     fit: Fit,
     write: Vec<f64>,
@@ -188,7 +196,7 @@ pub struct Delays {
 }
 
 impl Delays {
-    /// Works out the delays of a fit once: drawing them is then a look into a table.
+    /// Precomputes the delays of a fit, so that each sample is a table lookup.
     #[must_use]
     pub fn new(fit: Fit) -> Self {
         let (write, rest) = match fit {
@@ -202,7 +210,8 @@ impl Delays {
         Self { fit, write, rest }
     }
 
-    /// Draws the delays of all replicas for one trial; `bits` is uniform over 32 bits.
+    /// Samples the delays of all replicas for one trial. `bits` must return 32 uniformly random
+    /// bits.
     pub fn draw(&self, legs: &mut [Legs], bits: &mut dyn FnMut() -> u32) {
         let mut draw = |from: &[f64]| from[(bits() >> 16) as usize];
         for legs in &mut *legs {

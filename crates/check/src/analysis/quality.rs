@@ -1,42 +1,45 @@
-//! The quality of service of a failure detector, measured from what it said.
+//! Measures the quality of service of a failure detector from its output.
 //!
-//! After W. Chen, S. Toueg and M. K. Aguilera, "On the Quality of Service of Failure Detectors" (IEEE
-//! Transactions on Computers 51(5), 2002), section 2.3. An S-transition is from trust to suspicion, a
-//! T-transition back. While the watched process is up every suspicion of it is a mistake.
+//! The metrics follow W. Chen, S. Toueg and M. K. Aguilera, "On the Quality of Service of Failure
+//! Detectors" (IEEE Transactions on Computers 51(5), 2002), section 2.3. An S-transition goes from
+//! trust to suspicion, and a T-transition goes back to trust. Any suspicion of a process that is up
+//! is a mistake.
 
 use machine::Time;
 
-/// What one process said of one other, and what was true.
+/// The output of one process's detector about one monitored process, with the ground truth.
 #[derive(Clone, Copy, Debug)]
 pub struct Watched<'a> {
-    /// When its output changed, and whether it suspected then; at first it trusts.
+    /// The time of each change of output, and true if the new output is suspicion. The initial
+    /// output is trust.
     pub flips: &'a [(Time, bool)],
-    /// When the other was up: from when, and when it crashed, if it did.
+    /// The intervals in which the monitored process was up: a start time and, if it crashed, a
+    /// crash time.
     pub lives: &'a [(Time, Option<Time>)],
-    /// Until when it was watched.
+    /// The end of the observation.
     pub until: Time,
 }
 
-/// How good a detector was, over any number of pairs.
+/// The quality-of-service metrics of a detector, accumulated over any number of process pairs.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Quality {
-    /// Mistakes: S-transitions about a process that is up.
+    /// The number of mistakes, which are S-transitions about a process that is up.
     pub mistakes: u32,
-    /// T_M, mistake durations: from a mistake to the T-transition that mends it.
+    /// The mistake durations T_M: the time from each mistake to the T-transition that corrects it.
     pub durations: Vec<Time>,
-    /// T_D, detection times: from a crash to the S-transition that is final; 0 where a mistake was
-    /// overtaken by a crash.
+    /// The detection times T_D: the time from each crash to the final S-transition. The time is 0
+    /// if the process was already wrongly suspected when it crashed.
     pub detections: Vec<Time>,
-    /// Crashes that were not suspected at the end.
+    /// The number of crashes that were not suspected in the end.
     pub missed: u32,
-    /// How long processes were up and watched, of all pairs together.
+    /// The total time for which monitored processes were up, summed over all pairs.
     pub watched: Time,
-    /// For how much of that they were suspected.
+    /// The part of `watched` for which the processes were suspected.
     pub wrong: Time,
 }
 
 impl Quality {
-    /// Adds one pair.
+    /// Adds the trace of one pair of processes.
     pub fn add(&mut self, pair: &Watched<'_>) {
         for (place, &(from, crash)) in pair.lives.iter().enumerate() {
             if from >= pair.until {
@@ -87,33 +90,38 @@ impl Quality {
         }
     }
 
-    /// λ_M, the mistake rate: mistakes a minute, of one pair.
+    /// Returns the mistake rate λ_M, in mistakes per minute for one pair. Returns `None` if no time
+    /// was observed.
     #[must_use]
     pub fn rate(&self) -> Option<f64> {
         let watched = self.watched.as_s_f64() / 60.0;
         (watched > 0.0).then(|| f64::from(self.mistakes) / watched)
     }
 
-    /// E(T_MR), the mean time from one mistake to the next, in microseconds; none without a mistake.
+    /// Returns the mean mistake recurrence time E(T_MR) in microseconds, or `None` if there was no
+    /// mistake.
     ///
-    /// It is 1/λ_M (theorem 1 of the paper). The mean of the intervals that were seen whole would
-    /// be too short where mistakes are rare: no interval longer than the run is among them.
+    /// The result is 1/λ_M (theorem 1 of the paper). The mean of the fully observed intervals would
+    /// be too short when mistakes are rare, because it excludes every interval longer than the run.
     #[must_use]
     pub fn recurrence(&self) -> Option<f64> {
         let mistakes = f64::from(self.mistakes);
         (self.mistakes > 0).then(|| self.watched.as_us() as f64 / mistakes)
     }
 
-    /// P_A, query accuracy: the chance that a process that is up is trusted when somebody asks, as
-    /// the time that processes were trusted and the time that they were up and watched, in
-    /// microseconds.
+    /// Returns the query accuracy P_A, the probability that a process that is up is trusted at a
+    /// random time.
+    ///
+    /// The numerator is the time for which processes were up and trusted. The denominator is the
+    /// time for which they were up and monitored. Both are in microseconds.
     #[must_use]
     pub fn trusted(&self) -> (u64, u64) {
         (self.watched.saturating_sub(self.wrong).as_us(), self.watched.as_us())
     }
 }
 
-/// Whether it suspects at `at`, changes at that moment included.
+/// Returns true if the detector's output is suspicion at time `at`. Changes at exactly that time
+/// are included.
 #[must_use]
 pub fn suspected(flips: &[(Time, bool)], at: Time) -> bool {
     flips.iter().rev().find(|(when, _)| *when <= at).is_some_and(|(_, suspects)| *suspects)

@@ -1,9 +1,9 @@
-//! What a quorum system gives: how many failures it survives, how often it answers, how its load is
-//! spread, how fast it is. All from the list of its minimal quorums.
+//! Computes the resilience, availability, load and latency of a quorum system from its minimal
+//! quorums.
 //!
-//! Load after M. Naor and A. Wool (SIAM J. Comput. 27(2), 1998), for reads and writes together and
-//! with capacities after M. Whittaker et al. ("Read-Write Quorum Systems Made Practical", PaPoC
-//! 2021).
+//! Load follows M. Naor and A. Wool (SIAM J. Comput. 27(2), 1998). The extension to mixed reads and
+//! writes and to node capacities follows M. Whittaker et al. ("Read-Write Quorum Systems Made
+//! Practical", PaPoC 2021).
 
 mod load;
 mod simplex;
@@ -12,18 +12,19 @@ pub use load::{Capacity, Load, load};
 
 use machine::{NodeId, NodeSet};
 
-/// With more nodes not every set of them is looked at.
+/// The maximum number of nodes in an [`Availability`] table, which enumerates all their subsets.
 pub const NODES_MAX: usize = 20;
 
-/// For every set of nodes whether a quorum is left when only these are up.
+/// A table that records, for every set of live nodes, whether the set contains a quorum.
 pub struct Survival {
     nodes: Vec<NodeId>,
-    /// By the set's number: bit `i` stands for `nodes[i]`.
+    /// The table, indexed by a bit set in which bit `i` represents `nodes[i]`.
     answers: Vec<bool>,
 }
 
 impl Survival {
-    /// Of these quorums over these nodes; none if there are more than [`NODES_MAX`] nodes.
+    /// Builds the table for these quorums over these nodes. Returns `None` if there are more than
+    /// [`NODES_MAX`] nodes.
     #[must_use]
     pub fn of(quorums: &[NodeSet], nodes: NodeSet) -> Option<Self> {
         let nodes: Vec<_> = nodes.iter().collect();
@@ -45,7 +46,8 @@ impl Survival {
         Some(Self { nodes, answers })
     }
 
-    /// How many nodes may fail, whichever they are, with a quorum left.
+    /// Returns the largest number of nodes that can fail, in any combination, and still leave a
+    /// quorum.
     #[must_use]
     pub fn resilience(&self) -> u32 {
         let silent = (0..self.answers.len()).filter(|&set| !self.answers[set]);
@@ -53,8 +55,8 @@ impl Survival {
         (self.nodes.len() as u32 - most).saturating_sub(1)
     }
 
-    /// The probability that no quorum is up, when nodes fail independently of each other, each with
-    /// its own probability.
+    /// Returns the probability that no quorum is up. Nodes fail independently, each with the
+    /// probability that `fails` returns for it.
     #[must_use]
     pub fn no_quorum(&self, fails: impl Fn(NodeId) -> f64) -> f64 {
         let silent = self.answers.iter().map(|answers| f64::from(u8::from(!answers)));
@@ -71,7 +73,7 @@ impl Survival {
     }
 }
 
-/// The quorum whose farthest node is nearest, and how far that is.
+/// Returns the quorum whose farthest node is nearest, and the distance to that node.
 #[must_use]
 pub fn fastest(quorums: &[NodeSet], distance: impl Fn(NodeId) -> u64) -> Option<(NodeSet, u64)> {
     let farthest = |quorum: &NodeSet| quorum.iter().map(&distance).max().unwrap_or(0);

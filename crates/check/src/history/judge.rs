@@ -1,4 +1,4 @@
-//! Judges a history of several objects, key by key, while it grows.
+//! An incremental linearizability checker for histories with several keys.
 
 use crate::history::linear::Search;
 use crate::history::model::{Model, Register};
@@ -8,12 +8,14 @@ use crate::history::{End, History, Op};
 use machine::Time;
 use machine::{Limit, Progress};
 
-/// Judges the registers of a live run.
+/// The linearizability checker for registers, as used in a live run.
 pub type LiveCheck = Judge<Register>;
 
-/// Judges a history object by object (Herlihy and Wing 1990, Theorem 1), as it grows.
+/// A linearizability checker that follows a growing history. It checks each object separately
+/// (Herlihy and Wing 1990, Theorem 1).
 ///
-/// Nothing is judged when an event is pushed: that is for [`Judge::advance`], a slice at a time.
+/// Recording an event does not check it. [`LinearizabilityChecker::advance`] does that work, a
+/// bounded number of steps at a time.
 ///
 /// ```
 /// use check::{LiveCheck, Standing};
@@ -35,15 +37,15 @@ pub type LiveCheck = Judge<Register>;
 pub struct Judge<M: Model> {
     model: M,
     budget: Budget,
-    /// Ascending by key.
+    /// The checker of each key, in ascending order of key.
     parts: Vec<Part<M>>,
-    /// For each operation its key and its number there.
+    /// For each operation, its key and its id within that key's history.
     ops: Vec<(u32, u32)>,
     last: Time,
-    /// Whose turn it is, by its place, and how many steps a turn has.
+    /// The index of the key whose turn is next. A turn has `share` steps.
     turn: usize,
     share: u64,
-    /// Bytes that the searches of all keys take.
+    /// The total memory of the searches of all keys, in bytes.
     bytes: usize,
 }
 
@@ -51,33 +53,34 @@ pub struct Judge<M: Model> {
 struct Part<M: Model> {
     key: u32,
     search: Search<M>,
-    /// The numbers of its operations in the whole history.
+    /// The ids of this key's operations in the whole history.
     ids: Vec<u32>,
     shrink: Option<Shrink<M>>,
-    /// Steps of reductions that found nothing.
+    /// The steps spent on shrinking attempts that found no contradiction.
     vain: u64,
-    /// How many events the search had taken in when a reduction last found nothing.
+    /// The number of events that the search had consumed when shrinking last found no
+    /// contradiction.
     cleared: usize,
 }
 
-/// Steps that a search may take on one event before a contradiction is looked for directly: a
-/// search that fails has to try all orders since the beginning, but most contradictions are about
-/// the recent past.
+/// The number of steps that a search may spend on one event before the checker looks for a
+/// contradiction directly. A failing search must try all orders from the beginning, but most
+/// contradictions involve only recent operations.
 const STEPS_ON_EVENT_MAX: u64 = 4_000;
 
-/// Steps of a key's first turn.
+/// The number of steps in a key's first turn.
 const SHARE_MIN: u64 = 1_000;
-/// And of its longest: much more than a key that is not hard takes in all.
+/// The number of steps in the longest turn, which is far more than an easy key needs in total.
 const SHARE_MAX: u64 = 1 << 20;
 
-/// How a history stands.
+/// The current result of checking a history against a consistency model.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Standing {
-    /// All that was pushed is judged, and linearizable.
+    /// All recorded events were checked, and the history satisfies the model.
     Holds,
-    /// It is not linearizable.
+    /// The history violates the model.
     Violated,
-    /// It is not judged to the end.
+    /// The check has not finished, because of the given limit.
     Unknown(Limit),
 }
 
@@ -86,7 +89,7 @@ pub enum Standing {
 pub struct Violation {
     /// The key.
     pub key: u32,
-    /// Why, with operations numbered as in the whole history.
+    /// The proof of the violation. Its operation ids refer to the whole history.
     pub witness: Witness,
 }
 
@@ -97,7 +100,7 @@ impl Default for LiveCheck {
 }
 
 impl<M: Model> Judge<M> {
-    /// Of a history that is still empty.
+    /// Creates a checker with an empty history.
     pub fn new(model: M) -> Self {
         let budget = Budget::default();
         Self {
@@ -112,7 +115,7 @@ impl<M: Model> Judge<M> {
         }
     }
 
-    /// Of a whole history to which nothing will be added.
+    /// Creates a checker for a complete history. Pending operations get an unknown outcome.
     pub fn of(model: M, mut history: History<M::Op>) -> Self {
         history.close();
         let mut judge = Self::new(model);
@@ -128,7 +131,7 @@ impl<M: Model> Judge<M> {
         judge
     }
 
-    /// With this budget for each key.
+    /// Sets the budget. The step limit applies to each key.
     #[must_use]
     pub fn with_budget(mut self, budget: Budget) -> Self {
         self.budget = budget;
@@ -138,7 +141,7 @@ impl<M: Model> Judge<M> {
         self
     }
 
-    /// As [`History::invoke`].
+    /// Records an invocation, like [`History::invoke`].
     pub fn invoke(&mut self, at: Time, process: u32, key: u32, what: M::Op) -> u32 {
         let at = self.clock(at);
         let id = self.ops.len() as u32;
@@ -160,37 +163,37 @@ impl<M: Model> Judge<M> {
         id
     }
 
-    /// As [`History::ok`].
+    /// Records a return, like [`History::ok`].
     pub fn ok(&mut self, op: u32, at: Time, what: M::Op) {
         let at = self.clock(at);
         let (search, op) = self.part_of(op);
         search.ok(op, at, what);
     }
 
-    /// As [`History::fail`].
+    /// Records a failure, like [`History::fail`].
     pub fn fail(&mut self, op: u32, at: Time) {
         let at = self.clock(at);
         let (search, op) = self.part_of(op);
         search.fail(op, at);
     }
 
-    /// As [`History::info`].
+    /// Records an unknown outcome, like [`History::info`].
     pub fn info(&mut self, op: u32, at: Time) {
         let at = self.clock(at);
         let (search, op) = self.part_of(op);
         search.info(op, at);
     }
 
-    /// Judges on, for about so many steps.
+    /// Continues the check for about `steps` steps.
     ///
-    /// The keys take turns, which grow from round to round: one that is hard hides none that is
-    /// refuted soon.
+    /// The keys take turns, and the turns grow longer in each round. A key that is hard to check
+    /// therefore cannot hide a violation that is easy to find in another key.
     pub fn advance(&mut self, steps: u64) -> Progress {
         self.take_turns(steps, false)
     }
 
-    /// As [`Judge::advance`], but the first key that is refuted ends the question, once what
-    /// contradicts itself there is as small as it will be.
+    /// Continues the check like [`LinearizabilityChecker::advance`], but stops at the first key
+    /// with a violation, once its witness is fully shrunk.
     pub fn refute(&mut self, steps: u64) -> Progress {
         let refuted = |part: &&mut Part<M>| part.search.turned_at().is_some();
         if let Some(part) = self.parts.iter_mut().find(refuted) {
@@ -243,7 +246,7 @@ impl<M: Model> Judge<M> {
         }
     }
 
-    /// How the history stands.
+    /// Returns the current status of the whole history.
     #[must_use]
     pub fn standing(&self) -> Standing {
         if self.parts.iter().any(|part| part.search.turned_at().is_some()) {
@@ -256,28 +259,32 @@ impl<M: Model> Judge<M> {
         }
     }
 
-    /// How each key stands, ascending by key.
+    /// Returns the status of each key, in ascending order of key.
     pub fn standings(&self) -> impl Iterator<Item = (u32, Standing)> {
         self.parts.iter().map(|part| (part.key, part.standing()))
     }
 
-    /// What made the search of some key give up, if one did, however the others stand.
+    /// Returns the limit that stopped the search of some key, if any, regardless of the status of
+    /// the other keys.
     #[must_use]
     pub fn limit(&self) -> Option<Limit> {
         self.parts.iter().find_map(|part| part.search.limit())
     }
 
-    /// Up to when every key is judged; [`Time::MAX`] if that is all there is.
+    /// Returns the time up to which every key has been checked, or [`Time::MAX`] if nothing is left
+    /// to check.
     ///
-    /// A key that is found not to be linearizable is not judged further.
+    /// A key with a violation is not checked further.
     #[must_use]
     pub fn judged(&self) -> Time {
         let open = self.parts.iter().filter(|part| !part.search.is_settled());
         open.map(|part| part.search.judged()).min().unwrap_or(Time::MAX)
     }
 
-    /// The keys that are not linearizable, the first to turn first. A witness is the whole
-    /// violating prefix until its reduction is under way, and minimal when it says so.
+    /// Returns the keys that are not linearizable, ordered by the time of the violation.
+    ///
+    /// A witness is the whole violating prefix until shrinking starts. [`Witness::minimal`] is set
+    /// once it is minimal.
     #[must_use]
     pub fn violations(&self) -> Vec<Violation> {
         let mut found: Vec<Violation> = self.parts.iter().filter_map(Part::violation).collect();
@@ -285,9 +292,11 @@ impl<M: Model> Judge<M> {
         found
     }
 
-    /// Of the first key that was refuted: an order of the operations of its witness but for the last to
-    /// return, with others that it needs, and that one at the end, which fits nowhere in the order. Empty
-    /// unless the witness is minimal.
+    /// Returns a partial linearization for the key with the earliest violation.
+    ///
+    /// The result orders the operations of the witness, except the last to return, along with any
+    /// others that they need. That last operation fits nowhere in the order and is appended at the
+    /// end. The result is empty unless the witness is minimal.
     #[must_use]
     pub fn attempt(&self) -> Vec<u32> {
         let refuted = self.parts.iter().filter(|part| part.search.turned_at().is_some());
@@ -299,7 +308,8 @@ impl<M: Model> Judge<M> {
         shrink.attempt().into_iter().map(|op| part.ids[op as usize]).collect()
     }
 
-    /// A linearization of each key that has not been found to have none, key by key.
+    /// Returns the linearization points found so far, grouped by key. They form a linearization of
+    /// each key that has no known violation.
     #[must_use]
     pub fn points(&self) -> Vec<Point> {
         let of_part = |part: &Part<M>| -> Vec<Point> {
@@ -309,7 +319,8 @@ impl<M: Model> Judge<M> {
         self.parts.iter().flat_map(of_part).collect()
     }
 
-    /// What was found: the first violation, or the linearization points in order of time.
+    /// Returns the verdict so far, with the earliest violation or with the linearization points in
+    /// chronological order.
     #[must_use]
     pub fn verdict(&self) -> Verdict {
         match self.standing() {
@@ -329,37 +340,38 @@ impl<M: Model> Judge<M> {
         }
     }
 
-    /// An operation; its `call` and `ret` count the events of its key only.
+    /// Returns the operation with the given id. Its `call` and `ret` count only the events of its
+    /// key.
     #[must_use]
     pub fn op(&self, op: u32) -> &Op<M::Op> {
         let (key, local) = self.ops[op as usize];
         self.parts[self.index(key)].search.history().op(local)
     }
 
-    /// All operations in order of invocation; see [`Judge::op`].
+    /// Returns all operations in order of invocation. See [`LinearizabilityChecker::op`].
     pub fn ops(&self) -> impl Iterator<Item = &Op<M::Op>> {
         (0..self.ops.len() as u32).map(|op| self.op(op))
     }
 
-    /// How many operations there are.
+    /// Returns the number of operations.
     #[must_use]
     pub fn len(&self) -> usize {
         self.ops.len()
     }
 
-    /// Whether there are none.
+    /// Returns true if there are no operations.
     #[must_use]
     pub fn is_empty(&self) -> bool {
         self.ops.is_empty()
     }
 
-    /// How many steps were taken.
+    /// Returns the number of steps taken so far.
     #[must_use]
     pub fn steps(&self) -> u64 {
         self.parts.iter().map(Part::steps).sum()
     }
 
-    /// Bytes of memory that the searches take, beside the history.
+    /// Returns the memory that the searches use, in bytes, excluding the history.
     #[must_use]
     pub fn bytes(&self) -> usize {
         self.bytes
@@ -445,7 +457,8 @@ impl<M: Model> Part<M> {
     }
 }
 
-/// Judges a whole history, to the end of its budget.
+/// Checks a complete history for linearizability. It runs until there is a verdict or the budget is
+/// exhausted.
 ///
 /// ```
 /// use check::judge;

@@ -1,12 +1,13 @@
-//! The search for a linearization.
+//! The search for a linearization of one object.
 //!
-//! Wing and Gong's search (1993) with Lowe's memoisation (2017): try the operations that may come
-//! next one by one, remember each configuration (which operations are in, and the state they
-//! lead to), never enter one twice. Returns are taken in one at a time, and the search goes on
-//! only until all that have returned are in (Lowe's just-in-time linearization). So it can
-//! follow a growing history: a configuration from which the shorter history could not be
-//! completed cannot complete the longer one either. And the return at which nothing is left to
-//! try ends the shortest violating prefix.
+//! This is Wing and Gong's search (1993) with Lowe's memoization (2017). It tries, one by one, the
+//! operations that may come next. It remembers each configuration (the set of linearized operations
+//! and the resulting state) and never visits one twice.
+//!
+//! The search consumes returns one at a time, and continues only until every returned operation is
+//! linearized (Lowe's just-in-time linearization). It can therefore follow a growing history: a
+//! configuration that was a dead end for the shorter history is also a dead end for the longer one.
+//! The return at which no choice remains is the end of the shortest violating prefix.
 
 mod room;
 
@@ -17,39 +18,40 @@ use crate::history::{End, History, NEVER};
 use machine::Time;
 use machine::{Limit, Progress};
 
-/// Where an operation that is not in the linearization waits.
+/// The list in which an operation waits while it is not in the linearization.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Home {
-    /// Nowhere: it failed, or it is a read whose result is not known.
+    /// No list: the operation failed, or it is a read whose result is unknown.
     Nowhere,
-    /// Among those that may take effect.
+    /// The list of operations that may take effect.
     Open,
-    /// Among those that must, since they have returned.
+    /// The list of operations that must take effect, because they have returned.
     Todo,
 }
 
 #[derive(Clone, Copy)]
 struct Slot {
     home: Home,
-    /// In the linearization.
+    /// True if the operation is in the linearization.
     done: bool,
-    /// An equal operation that began before, where neither need be in: it goes first.
+    /// An equal operation that was invoked earlier, if both have an unknown outcome. The earlier
+    /// one must be linearized first.
     twin: Option<u32>,
 }
 
-/// How many of the last operations that need not be in are looked through for an equal one.
+/// The number of recent operations with an unknown outcome that are searched for an equal one.
 const TWINS: usize = 32;
 
-/// One operation of the linearization so far, and how to take it back.
+/// One operation of the current linearization, with the data needed to undo it.
 #[derive(Clone)]
 struct Frame<S> {
     op: u32,
-    /// The state before it.
+    /// The state before the operation.
     before: S,
-    /// Where to go on among the candidates, as long as no event has been taken in since.
+    /// The next candidate to try. It is valid only if no event has been consumed since.
     next: usize,
     fed: usize,
-    /// No other choice needs to be tried in its place.
+    /// True if no alternative to this operation needs to be tried.
     forced: bool,
 }
 
@@ -59,11 +61,11 @@ enum Stop {
     Limit(Limit),
 }
 
-/// A search on one object, which may still be in use.
+/// A search for a linearization of one object, whose history may still grow.
 ///
-/// Of an operation that is pending, only a read may learn its result later: all others must be
-/// given at their return as they were at their invocation. (A history that is complete when the
-/// search begins is free of this: results are known from the start.)
+/// Among pending operations, only a read may get its result later. Any other operation must be the
+/// same at its return as at its invocation. This restriction does not apply to a history that is
+/// complete when the search begins, because all its results are known from the start.
 ///
 /// ```
 /// use check::{History, Register, Search};
@@ -85,28 +87,29 @@ pub struct Search<M: Model> {
     budget: Budget,
     fed: usize,
     slots: Vec<Slot>,
-    /// Descending, so that the earliest is at the end and a deep retreat moves little.
+    /// The returned operations that wait to be linearized. They are in descending order, so that
+    /// the earliest is last and deep backtracking moves few elements.
     todo: Vec<u32>,
-    /// Ascending.
+    /// The waiting operations that may take effect, in ascending order.
     open: Vec<u32>,
     stack: Vec<Frame<M::State>>,
     state: M::State,
     /// The fingerprint of the set of operations on the stack.
     set: u128,
     next: usize,
-    /// What the candidates expect to find: scratch space.
+    /// Scratch space for the values that the candidates expect.
     expected: Vec<u32>,
     seen: Seen,
-    /// Bytes of the stack's states beyond their own size.
+    /// The heap memory of the states on the stack, in bytes.
     heap: usize,
     steps: u64,
-    /// Steps when the last event was taken in.
+    /// The value of `steps` when the last event was consumed.
     steps_fed: u64,
     stop: Option<Stop>,
 }
 
 impl<M: Model> Search<M> {
-    /// A search on `history`, whose operations are all taken to be on one key.
+    /// Creates a search on `history`. All operations are treated as operations on one key.
     pub fn new(model: M, history: History<M::Op>) -> Self {
         let state = model.init();
         Self {
@@ -130,39 +133,39 @@ impl<M: Model> Search<M> {
         }
     }
 
-    /// With this budget for the whole search.
+    /// Sets the budget for the whole search.
     #[must_use]
     pub fn with_budget(mut self, budget: Budget) -> Self {
         self.budget = budget;
         self
     }
 
-    /// Changes the budget; a limit that was reached stays reached.
+    /// Changes the budget. A search that has already reached a limit stays stopped.
     pub fn set_budget(&mut self, budget: Budget) {
         self.budget = budget;
     }
 
-    /// As [`History::invoke`].
+    /// Records an invocation, like [`History::invoke`].
     pub fn invoke(&mut self, at: Time, process: u32, key: u32, what: M::Op) -> u32 {
         self.history.invoke(at, process, key, what)
     }
 
-    /// As [`History::ok`].
+    /// Records a return, like [`History::ok`].
     pub fn ok(&mut self, op: u32, at: Time, what: M::Op) {
         self.history.ok(op, at, what);
     }
 
-    /// As [`History::fail`].
+    /// Records a failure, like [`History::fail`].
     pub fn fail(&mut self, op: u32, at: Time) {
         self.history.fail(op, at);
     }
 
-    /// As [`History::info`].
+    /// Records an unknown outcome, like [`History::info`].
     pub fn info(&mut self, op: u32, at: Time) {
         self.history.info(op, at);
     }
 
-    /// Goes on for at most so many steps.
+    /// Continues the search for about `steps` steps.
     pub fn advance(&mut self, steps: u64) -> Progress {
         let until = self.steps.saturating_add(steps);
         while self.stop.is_none() {
@@ -189,7 +192,8 @@ impl<M: Model> Search<M> {
         Progress::Done
     }
 
-    /// What is known so far; a violation names the whole violating prefix, not a minimal set.
+    /// Returns the verdict so far. The witness of a violation is the whole violating prefix, not a
+    /// minimal set.
     #[must_use]
     pub fn verdict(&self) -> Verdict {
         match self.stop {
@@ -206,66 +210,67 @@ impl<M: Model> Search<M> {
         }
     }
 
-    /// The return that ends the shortest violating prefix, if the search found one.
+    /// Returns the time of the return that ends the shortest violating prefix, if the search found
+    /// a violation.
     #[must_use]
     pub fn turned_at(&self) -> Option<Time> {
         (self.stop == Some(Stop::Violated)).then(|| self.judged())
     }
 
-    /// The limit that stopped the search, if one did.
+    /// Returns the limit that stopped the search, if any.
     #[must_use]
     pub fn limit(&self) -> Option<Limit> {
         if let Some(Stop::Limit(limit)) = self.stop { Some(limit) } else { None }
     }
 
-    /// Whether there is nothing left to do.
+    /// Returns true if no work is left.
     #[must_use]
     pub fn is_settled(&self) -> bool {
         self.stop.is_some() || self.todo.is_empty() && self.fed == self.history.log().len()
     }
 
-    /// How many operations have begun in what was taken in.
+    /// Returns the number of invocations among the consumed events.
     #[must_use]
     pub fn begun(&self) -> usize {
         self.slots.len()
     }
 
-    /// The last event taken in.
+    /// Returns the time of the last consumed event.
     #[must_use]
     pub fn judged(&self) -> Time {
         self.fed.checked_sub(1).map_or(Time::ZERO, |last| self.history.time(last))
     }
 
-    /// How many events have been taken in.
+    /// Returns the number of consumed events.
     #[must_use]
     pub fn fed(&self) -> usize {
         self.fed
     }
 
-    /// How many steps were taken since the last event was taken in.
+    /// Returns the number of steps taken since the last event was consumed.
     pub(crate) fn steps_on_event(&self) -> u64 {
         self.steps - self.steps_fed
     }
 
-    /// Ends the search: somebody has found a contradiction in what was taken in.
+    /// Stops the search with a violation that the caller has found in the consumed events.
     pub(crate) fn convict(&mut self) {
         debug_assert!(self.turned_at().is_some() || self.stop.is_none(), "a verdict is final");
         self.stop = Some(Stop::Violated);
     }
 
-    /// How many steps were taken.
+    /// Returns the number of steps taken so far.
     #[must_use]
     pub fn steps(&self) -> u64 {
         self.steps
     }
 
-    /// The history it judges.
+    /// Returns the history being checked.
     #[must_use]
     pub fn history(&self) -> &History<M::Op> {
         &self.history
     }
 
-    /// The model it judges by.
+    /// Returns the model that the history is checked against.
     #[must_use]
     pub fn model(&self) -> &M {
         &self.model

@@ -1,55 +1,59 @@
-//! What an object is: its states, and what each operation does to them.
+//! Sequential specifications of objects: their states, and the effect of each operation.
 
 pub use crate::history::text::{Answers, Text};
 use std::hash::Hash;
 use std::rc::Rc;
 
-/// A sequential object.
+/// The sequential specification of an object.
 pub trait Model: Clone {
-    /// How often the operations that may come next are gone through: with 2 those that lead to a vain
-    /// state ([`Model::is_vain`]) come last.
+    /// The number of passes over the operations that may come next. With 2 passes, operations that
+    /// lead to an unobservable state ([`Model::is_unobservable`]) are tried last.
     const PASSES: usize = 1;
-    /// Its state.
+    /// The state of the object.
     type State: Clone + Eq + Hash;
     /// An operation together with its result.
     type Op: Clone + PartialEq;
 
-    /// Before the first operation.
+    /// Returns the state before the first operation.
     fn init(&self) -> Self::State;
-    /// After `op`, or `None` if `op` could not have had this result in `state`.
+    /// Returns the state after `op`, or `None` if `op` could not have had its result in `state`.
     fn step(&self, state: &Self::State, op: &Self::Op) -> Option<Self::State>;
-    /// Whether `op` never changes the state.
+    /// Returns true if `op` never changes the state.
     fn is_read(&self, op: &Self::Op) -> bool;
-    /// The one value after `op`, if there is only one. A model that says so also says what each
-    /// operation expects: those that expect nothing do the same in every state.
+    /// Returns the value of the object after `op`, if only one value is possible.
+    ///
+    /// A model that implements this method must also implement [`Model::expected_value`]. An
+    /// operation without an expected value must behave the same in every state.
     fn leaves(&self, _op: &Self::Op) -> Option<u32> {
         None
     }
-    /// The one value that `op` can have found, if there is only one.
+    /// Returns the value that `op` must have found, if only one value is possible.
     fn expects(&self, _op: &Self::Op) -> Option<u32> {
         None
     }
-    /// Whether an operation that need not have happened may as well not have, if it leads to `state`.
+    /// Returns true if no result can depend on `state`. The search skips an operation with an
+    /// unknown outcome that leads to such a state.
     fn is_vain(&self, _state: &Self::State) -> bool {
         false
     }
-    /// The one thing that `op` is about, if what is done to others makes no difference to it: an order
-    /// is still one without all that is about some thing.
+    /// Returns the one element that `op` concerns, if operations on other elements do not affect
+    /// it. A valid order must stay valid when all operations on one element are removed.
     fn about(&self, _op: &Self::Op) -> Option<u32> {
         None
     }
-    /// The same object in each state that it can be in; none if there are too many to try.
+    /// Returns one copy of the model for each possible state, with that state as the initial one.
+    /// The result is empty if there are too many states to try.
     fn starts(&self) -> Vec<Self> {
         Vec::new()
     }
-    /// The same object where only these operations return.
+    /// Returns the model specialized to a history in which only these operations return.
     fn narrowed<'a>(&self, _ops: impl Iterator<Item = &'a Self::Op>) -> Self
     where
         Self::Op: 'a,
     {
         self.clone()
     }
-    /// Bytes that a state holds beyond its own size.
+    /// Returns the heap memory that a state owns, in bytes.
     fn heap(&self, _state: &Self::State) -> usize {
         0
     }
@@ -57,7 +61,7 @@ pub trait Model: Clone {
 
 /// A register, with or without compare-and-set.
 ///
-/// Values are numbers; 0 stands for nil, the initial value unless another is set.
+/// Values are numbers. The number 0 represents nil, which is the default initial value.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Register {
     /// The initial value.
@@ -67,11 +71,11 @@ pub struct Register {
 /// An operation on a [`Register`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum RegisterOp {
-    /// Read this value.
+    /// A read that returned this value.
     Read(u32),
-    /// Wrote this value.
+    /// A write of this value.
     Write(u32),
-    /// Found the first value and put the second in its place.
+    /// A compare-and-set that found the first value and replaced it with the second.
     Cas(u32, u32),
 }
 
@@ -111,19 +115,19 @@ impl Model for Register {
     }
 }
 
-/// A lock that knows whether it is held, not by whom.
+/// A lock that records whether it is held, but not by which process.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Mutex {
-    /// Whether it is held at first.
+    /// True if the lock is held initially.
     pub held: bool,
 }
 
 /// An operation on a [`Mutex`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum MutexOp {
-    /// Took the free lock.
+    /// An acquisition of the free lock.
     Acquire,
-    /// Freed the held lock.
+    /// A release of the held lock.
     Release,
 }
 
@@ -151,19 +155,20 @@ impl Model for Mutex {
     }
 }
 
-/// Several registers that one operation reads and writes together; it cannot be split by key.
+/// Several registers that one operation reads and writes atomically. Its history cannot be split by
+/// key.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct MultiRegister {
-    /// The initial values; registers beyond are nil (0).
+    /// The initial values. Registers past the end of the list are nil (0).
     pub init: Vec<u32>,
 }
 
-/// One step of a transaction over a [`MultiRegister`]; an operation is a list of them.
+/// One step of a transaction on a [`MultiRegister`]. An operation is a list of such steps.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Micro {
-    /// This register held this value.
+    /// A read of a register (first field) that returned a value (second field).
     Read(u32, u32),
-    /// This register was given this value.
+    /// A write to a register (first field) of a value (second field).
     Write(u32, u32),
 }
 
@@ -214,24 +219,25 @@ fn trim(values: &mut Vec<u32>) {
     }
 }
 
-/// One key of a key-value store of texts.
+/// One key of a key-value store whose values are strings.
 #[derive(Clone, Debug, Default)]
 pub struct KeyValue {
     /// The initial value of every key.
     pub init: Text,
-    /// All answers, if they are known: of a whole history. Values that none begins with are as good as
-    /// one, since no answer can tell them apart.
+    /// The prefixes of all results of gets, if the history is complete and they are known. Values
+    /// that are not such a prefix are merged into one state, because no result can distinguish
+    /// them.
     pub answers: Option<Rc<Answers>>,
 }
 
 /// An operation on one key of a [`KeyValue`] store.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum KeyValueOp {
-    /// Found this value.
+    /// A get that returned this value.
     Get(Text),
-    /// Replaced the value.
+    /// A put that replaced the value.
     Put(Text),
-    /// Added to the end of the value.
+    /// An append to the end of the value.
     Append(Text),
 }
 
@@ -276,16 +282,16 @@ impl Model for KeyValue {
     }
 }
 
-/// A queue: first in, first out.
+/// A first-in, first-out queue.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Queue;
 
 /// An operation on a [`Queue`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum QueueOp {
-    /// Put this value at the end.
+    /// An enqueue of this value at the back.
     Enqueue(u32),
-    /// Took this value from the front; 0 if the queue was empty.
+    /// A dequeue of this value from the front. The value is 0 if the queue was empty.
     Dequeue(u32),
 }
 
@@ -309,7 +315,7 @@ impl Model for Queue {
         matches!(op, QueueOp::Dequeue(0))
     }
 
-    /// The value: what is left of a queue without one is a queue.
+    /// Returns the value, because a queue's history stays valid when one value is removed from it.
     fn about(&self, op: &QueueOp) -> Option<u32> {
         match *op {
             QueueOp::Enqueue(value) | QueueOp::Dequeue(value) => (value != 0).then_some(value),
@@ -317,16 +323,16 @@ impl Model for Queue {
     }
 }
 
-/// A set that grows.
+/// A grow-only set.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Set;
 
 /// An operation on a [`Set`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum SetOp {
-    /// Put this element in.
+    /// An insertion of this element.
     Add(u32),
-    /// Found these elements, in ascending order.
+    /// A read that returned these elements, in ascending order.
     Read(Vec<u32>),
 }
 

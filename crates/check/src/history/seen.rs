@@ -1,12 +1,12 @@
-//! The set of configurations that a search has been in.
+//! The set of configurations that a search has visited.
 
 use std::hash::{Hash, Hasher};
 
-/// A set of 128-bit fingerprints, in an open-addressing table.
+/// A set of 128-bit fingerprints in an open-addressing hash table.
 ///
-/// A configuration is remembered by its fingerprint alone (hash compaction: Stern and Dill 1995),
-/// so that a step costs the same in a long history as in a short one. Among a million
-/// configurations two share one with a chance below 10^-26.
+/// Only the fingerprint of a configuration is stored (hash compaction: Stern and Dill 1995), so a
+/// step costs the same in a long history as in a short one. Among a million configurations, the
+/// probability of a collision is below 10^-26.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Seen {
     slots: Vec<u128>,
@@ -14,7 +14,7 @@ pub(crate) struct Seen {
 }
 
 impl Seen {
-    /// Adds a fingerprint; true if it is new.
+    /// Adds a fingerprint, and returns true if it is new.
     pub(crate) fn insert(&mut self, print: u128) -> bool {
         if self.is_full() {
             self.grow();
@@ -27,22 +27,23 @@ impl Seen {
         new
     }
 
-    /// Whether it holds a fingerprint.
+    /// Returns true if the set contains the fingerprint.
     pub(crate) fn contains(&self, print: u128) -> bool {
         !self.slots.is_empty() && self.slots[place(&self.slots, print.max(1))] != 0
     }
 
-    /// How many it holds.
+    /// Returns the number of fingerprints.
     pub(crate) fn len(&self) -> usize {
         self.len
     }
 
-    /// Bytes that it takes.
+    /// Returns the size of the table in bytes.
     pub(crate) fn bytes(&self) -> usize {
         self.slots.len() * size_of::<u128>()
     }
 
-    /// Bytes that the next fingerprint takes: a table that grows stands beside the old one.
+    /// Returns the peak memory of the next insertion in bytes. While the table grows, the old and
+    /// the new table both exist.
     pub(crate) fn bytes_next(&self) -> usize {
         if self.is_full() { 3 * self.bytes() } else { self.bytes() }
     }
@@ -72,21 +73,24 @@ fn place(slots: &[u128], print: u128) -> usize {
     at
 }
 
-/// The fingerprint of operation `op` in a set; that of the set is the sum of its members'.
+/// Returns the fingerprint of an operation. The fingerprint of a set of operations is the sum of
+/// those of its members.
 pub(crate) fn of_op(op: u32) -> u128 {
     let mut mixer = Mixer::default();
     mixer.write_u32(op);
     mixer.print()
 }
 
-/// The fingerprint of a configuration: a state, and the sum over the operations that led to it.
+/// Returns the fingerprint of a configuration, given its state and the fingerprint of the
+/// operations that led to it.
 pub(crate) fn of_config<S: Hash>(state: &S, ops: u128) -> u128 {
     let mut mixer = Mixer(ops as u64, (ops >> 64) as u64);
     state.hash(&mut mixer);
     mixer.print()
 }
 
-/// Two lanes of the splitmix64 finaliser (Steele, Lea and Flood 2014) with different constants.
+/// A hasher made of two lanes of the splitmix64 finalizer (Steele, Lea and Flood 2014) with
+/// different constants.
 #[derive(Default)]
 struct Mixer(u64, u64);
 

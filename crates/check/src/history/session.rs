@@ -1,15 +1,17 @@
-//! What sessions may rely on: the four session guarantees, causal consistency, consistent prefix and
-//! bounded staleness, judged from what clients of registers saw.
+//! Checks register histories for the four session guarantees, causal consistency, consistent prefix
+//! and bounded staleness.
 //!
-//! Every guarantee says which writes an operation comes after. It is broken where the operation is
-//! older than one of them: a read that returned an older value, or a write that the store put before
-//! one it had to follow. Terry et al. 1994 have four of them, for reads and writes, after what the same
-//! session wrote and after what it read; causal consistency has all four at once, through any number
-//! of sessions (Bouajjani et al. 2017, section 3, with the order of writes known).
+//! Each guarantee defines the writes that an operation must follow. The guarantee is violated if
+//! the operation is older than one of those writes: a read returned an older value, or the store
+//! ordered a write before one that it had to follow.
 //!
-//! Which of two writes is older is what the store says ([`Sessions::with_versions`]); without that, one
-//! that had returned, or had been read, before the other began. A store that orders writes by clocks
-//! which disagree with real time has to say.
+//! Terry et al. 1994 define four guarantees: reads or writes must follow the session's earlier
+//! writes or earlier reads. Causal consistency requires all four, transitively through any number
+//! of sessions (Bouajjani et al. 2017, section 3, with a known order of writes).
+//!
+//! The store can supply the order of writes through [`SessionChecker::with_versions`]. Otherwise a
+//! write is older than another if it returned, or was read, before the other began. A store that
+//! orders writes by clocks that disagree with real time must supply its order.
 //!
 //! ```
 //! use check::history::session::{Guarantee, Sessions, Verdict};
@@ -38,71 +40,73 @@ use machine::Limit;
 use machine::Time;
 use order::{ByBegin, Source, Span, Step, Steps, sources, spans};
 
-/// What a session may rely on.
+/// A consistency guarantee that a session can rely on.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Guarantee {
-    /// A read returns nothing older than what its session had written. [Terry et al. 1994]
+    /// A read returns no value older than one that its session has written. [Terry et al. 1994]
     ReadYourWrites,
-    /// A read returns nothing older than what its session had read. [Terry et al. 1994]
+    /// A read returns no value older than one that its session has read. [Terry et al. 1994]
     MonotonicReads,
-    /// A session's writes are ordered as it made them, and who has read one reads nothing older than
-    /// those before it. [Terry et al. 1994]
+    /// A session's writes are ordered as it issued them. A session that has read one of them reads
+    /// no value older than the preceding ones. [Terry et al. 1994]
     MonotonicWrites,
-    /// A write comes after what its session had read, and who has read it reads nothing older than
-    /// that. [Terry et al. 1994]
+    /// A write is ordered after the values that its session has read. A session that has read the
+    /// write reads nothing older than those values. [Terry et al. 1994]
     WritesFollowReads,
-    /// No operation is older than anything that happened before it: all four above, through any
-    /// number of sessions. [Ahamad et al. 1995; Bouajjani et al. 2017]
+    /// No operation is older than any operation that happened before it. This combines the four
+    /// guarantees above, through any number of sessions. [Ahamad et al. 1995; Bouajjani et al.
+    /// 2017]
     Causal,
-    /// What a session reads, of all keys, are ever longer prefixes of one order of all writes. Versions
-    /// have to be comparable between keys. [Terry 2013]
+    /// A session's reads, across all keys, observe growing prefixes of one order of all writes.
+    /// Versions must be comparable between keys. [Terry 2013]
     ConsistentPrefix,
-    /// Of so many operations in a row of a session, all reads, of all keys, are from one state: they are a
-    /// reading transaction under snapshot isolation. [Berenson et al. 1995]
+    /// Within each group of N consecutive operations of a session, the reads of all keys observe
+    /// one state. They form a read-only transaction under snapshot isolation.
+    /// [Berenson et al. 1995]
     Snapshot(u32),
-    /// No read returns a value for which a newer one had been acknowledged longer than this before the
+    /// No read returns a value if a newer value was acknowledged more than this long before the
     /// read began.
     StaleFor(Time),
-    /// No read returns a value for which more newer ones than this had been acknowledged before the
-    /// read began.
+    /// No read returns a value if more than this number of newer values were acknowledged before
+    /// the read began.
     StaleBy(u32),
 }
 
-/// Whether a guarantee was kept.
+/// The result of checking one guarantee.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Verdict {
-    /// No operation contradicts it.
+    /// No operation violates the guarantee.
     Holds,
-    /// These do; the last of them is the first that does in the history.
+    /// The guarantee is violated. The witness proves the earliest violation in the history.
     Violated(Witness),
-    /// The history is too large to be judged.
+    /// The history is too large to check.
     Unknown(Limit),
 }
 
-/// A history of registers, each of whose values was written once, ready to be judged.
+/// A checker of session guarantees for a register history in which each value is written once.
 ///
-/// Initially every register has the value 0. A compare-and-set counts as the write it is. What was
-/// read of a value that was written twice is not judged, except for its staleness.
+/// Every register initially has the value 0. A compare-and-set counts as a write. A read of a value
+/// that was written twice is checked only for staleness.
 pub struct Sessions<'a> {
     ops: Vec<&'a Op<RegisterOp>>,
-    /// Of each operation whose session it is, counted from 0; and how many there are.
+    /// The session of each operation, numbered from 0. There are `sessions` sessions.
     session: Vec<u32>,
     sessions: usize,
-    /// Of each operation the value it stands for.
+    /// The source of each operation's value.
     source: Vec<Source>,
-    /// Of each write its place in the order of writes.
+    /// The position of each write in the order of writes.
     span: Vec<Span>,
     wrote: Steps,
     read: Steps,
-    /// As `read`, of all keys together.
+    /// The same accesses as in `read`, with all keys treated as one.
     read_any: Steps,
 }
 
-/// Larger tables of who had seen what are not made, in entries of four bytes.
+/// The maximum size of the table of causal views, in entries of four bytes.
 const VIEWS_MAX: usize = 1 << 26;
 
 impl<'a> Sessions<'a> {
-    /// Of operations in order of invocation; each process is a session.
+    /// Creates a checker for operations in order of invocation. Each process is one session.
     pub fn new(ops: impl IntoIterator<Item = &'a Op<RegisterOp>>) -> Self {
         let ops: Vec<&Op<RegisterOp>> = ops.into_iter().collect();
         debug_assert!(ops.is_sorted_by_key(|op| op.call), "in order of invocation");
@@ -123,7 +127,7 @@ impl<'a> Sessions<'a> {
         new.with_sessions(&|process| process)
     }
 
-    /// With the session that each process belongs to.
+    /// Assigns processes to sessions. `session` returns the session of a process.
     #[must_use]
     pub fn with_sessions(mut self, session: &dyn Fn(u32) -> u32) -> Self {
         let mut names: Vec<u32> = self.ops.iter().map(|op| session(op.process)).collect();
@@ -137,8 +141,11 @@ impl<'a> Sessions<'a> {
         self
     }
 
-    /// With the place that the store gave each write, by its number among the operations; none if it
-    /// never got one. Places have to be comparable between the writes of one key.
+    /// Uses the store's own order of writes.
+    ///
+    /// `version` takes the index of an operation and returns the version that the store gave to
+    /// that write, or `None` if it got none. Versions must be comparable between writes to the same
+    /// key.
     #[must_use]
     pub fn with_versions(mut self, version: &dyn Fn(usize) -> Option<u64>) -> Self {
         for (op, span) in self.span.iter_mut().enumerate() {
@@ -165,7 +172,7 @@ impl<'a> Sessions<'a> {
             (steps(false, false), steps(true, false), steps(true, true));
     }
 
-    /// Whether this guarantee was kept.
+    /// Checks the history against one guarantee.
     #[must_use]
     pub fn judge(&self, guarantee: Guarantee) -> Verdict {
         let found = match guarantee {

@@ -1,13 +1,14 @@
-//! Texts that are compared and put together, and never read again.
+//! Fingerprints of strings that are only compared and concatenated, and never read back.
 
 use crate::history::seen::Seen;
 use std::rc::Rc;
 
-/// A text by its fingerprint: however long it is, an append costs a few multiplications and a state 32
-/// bytes.
+/// The fingerprint of a string. It takes 32 bytes, and an append costs a few multiplications,
+/// whatever the length of the string.
 ///
-/// The fingerprint is a polynomial in two bases modulo the prime 2^61 - 1 (Karp and Rabin 1987). Two
-/// texts of n bytes share one with a chance of about (n / 2^61)^2, below 10^-24 for a megabyte.
+/// The fingerprint is a polynomial evaluated at two bases modulo the prime 2^61 - 1 (Karp and Rabin
+/// 1987). Two strings of n bytes collide with a probability of about (n / 2^61)^2, which is below
+/// 10^-24 for a megabyte.
 ///
 /// ```
 /// use check::history::model::Text;
@@ -15,9 +16,9 @@ use std::rc::Rc;
 /// ```
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Text {
-    /// The polynomial's values.
+    /// The values of the polynomial at the two bases.
     prints: [u64; 2],
-    /// Each base to the power of the length.
+    /// Each base raised to the length of the string.
     powers: [u64; 2],
 }
 
@@ -25,7 +26,7 @@ const PRIME: u64 = (1 << 61) - 1;
 const BASES: [u64; 2] = [0x0b4e_c1d5_61f3_7a29, 0x1473_9d2e_88c4_05b7];
 
 impl Default for Text {
-    /// The empty text.
+    /// Returns the fingerprint of the empty string.
     fn default() -> Self {
         Self { prints: [0; 2], powers: [1; 2] }
     }
@@ -45,7 +46,7 @@ impl Text {
         u128::from(self.prints[0]) << 64 | u128::from(self.prints[1])
     }
 
-    /// This text with another one at its end.
+    /// Returns the fingerprint of this string followed by `more`.
     #[must_use]
     pub fn with(&self, more: &Self) -> Self {
         let lane = |lane: usize| times(self.prints[lane], more.powers[lane], more.prints[lane]);
@@ -60,16 +61,16 @@ impl From<&str> for Text {
     }
 }
 
-/// Texts, and all that they begin with.
+/// A set of strings, with the fingerprints of all their prefixes.
 #[derive(Clone, Debug, Default)]
 pub struct Answers {
-    /// Ascending by fingerprint.
+    /// The strings, in ascending order of fingerprint.
     texts: Vec<(u128, Rc<str>)>,
     prefixes: Seen,
 }
 
 impl Answers {
-    /// Of these texts, which may have at most so many different prefixes.
+    /// Builds the set from `texts`. Returns `None` if they have more than `most` distinct prefixes.
     pub fn of<'a>(texts: impl Iterator<Item = &'a str>, most: usize) -> Option<Self> {
         let mut answers = Self::default();
         for text in texts {
@@ -84,7 +85,7 @@ impl Answers {
         Some(answers)
     }
 
-    /// Those of the texts that are named.
+    /// Returns the prefixes of only those strings whose fingerprints are in `texts`.
     pub(crate) fn only<'a>(&self, texts: impl Iterator<Item = &'a Text>) -> Self {
         let mut answers = Self::default();
         for text in texts {
@@ -106,7 +107,7 @@ impl Answers {
         read.print()
     }
 
-    /// Whether one of the texts begins with this one.
+    /// Returns true if `text` is a prefix of one of the strings.
     #[must_use]
     pub fn begin_with(&self, text: &Text) -> bool {
         self.prefixes.contains(text.print())

@@ -1,12 +1,13 @@
-//! Judges histories of transactions: which isolation they had, and which anomalies show that they had
-//! no more.
+//! Checks which isolation levels a history of transactions satisfies, and finds the anomalies that
+//! rule out the others.
 //!
-//! Transactions append to lists and read them whole, or write and read registers; every value is
-//! written once. Who read what, and lists by their very content, tell much of the order in which the
-//! versions of each key came to be (Kingsbury and Alvaro 2020, Elle). From that follows which
-//! transaction depends on which, and a cycle of dependencies is an anomaly (Adya 1999). What the
-//! history leaves open is searched: a model is violated only if no order of versions explains the
-//! history, and holds only if one does.
+//! Transactions append to lists and read whole lists, or they write and read registers. Each value
+//! is written once. The values read, and especially the contents of lists, reveal much of the
+//! version order of each key (Kingsbury and Alvaro 2020, Elle). The version order determines the
+//! dependencies between transactions, and a cycle of dependencies is an anomaly (Adya 1999).
+//!
+//! Where the history leaves the version order open, the checker searches. A level holds only if
+//! some version order explains the history, and it is violated only if none does.
 //!
 //! ```
 //! use check::history::transactions::{Model, Transactions};
@@ -43,23 +44,24 @@ use graph::{Cycle, Edge, Overwritten, Rule};
 use machine::{Limit, Progress};
 use std::collections::VecDeque;
 
-/// One step of a transaction: of a key, and with its result once the transaction has returned.
+/// One step of a transaction. The first field is the key. A read includes its result once the
+/// transaction has returned.
 ///
-/// Values are numbers from 1; 0 is what a register holds at first.
+/// Values are numbered from 1, and 0 is the initial value of a register.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Step {
-    /// Added this element to the end of a list.
+    /// An append of this element to a list.
     Append(u32, u32),
-    /// Read a whole list.
+    /// A read of a whole list.
     List(u32, Vec<u32>),
-    /// Wrote this value into a register.
+    /// A write of this value to a register.
     Write(u32, u32),
-    /// Read this value from a register.
+    /// A read of this value from a register.
     Read(u32, u32),
 }
 
 impl Step {
-    /// What it is about.
+    /// Returns the key that the step accesses.
     #[must_use]
     pub fn key(&self) -> u32 {
         match *self {
@@ -86,34 +88,38 @@ impl Step {
     }
 }
 
-/// How isolated transactions are, from weak to strong; each model has all that the one before it has,
-/// except that [`Model::StrongSessionSnapshotIsolation`] and [`Model::Serializable`] do not compare.
+/// An isolation level. The variants go from weak to strong, and each implies the ones before it.
+/// The exception is that [`IsolationLevel::StrongSessionSnapshotIsolation`] and
+/// [`IsolationLevel::Serializable`] are incomparable.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Model {
-    /// No cycle of writes and reads of what was written, and none of what was not committed.
+    /// There is no cycle of write and read dependencies, and no transaction reads uncommitted data.
     /// [Adya 1999, PL-2]
     ReadCommitted,
-    /// Who sees one write of a transaction sees all. [Cerone et al. 2015]
+    /// A transaction that sees one write of another transaction sees all of its writes.
+    /// [Cerone et al. 2015]
     ReadAtomic,
-    /// Who sees a transaction sees what that had seen. [Cerone et al. 2015]
+    /// A transaction that sees another also sees everything that the other saw.
+    /// [Cerone et al. 2015]
     Causal,
-    /// Nobody misses an update of what he then writes himself. [Sovran et al. 2011]
+    /// A transaction misses no earlier update to a key that it writes. [Sovran et al. 2011]
     ParallelSnapshotIsolation,
-    /// All reads are from one moment, and of two at once who write a key one gives up. Snapshots may
-    /// be old. [Berenson et al. 1995; Cerone and Gotsman 2016]
+    /// Each transaction reads from one snapshot, which may be old. If two concurrent transactions
+    /// write the same key, one of them aborts. [Berenson et al. 1995; Cerone and Gotsman 2016]
     SnapshotIsolation,
-    /// Besides, a snapshot has all that its session did. [Daudjee and Salem 2006]
+    /// Snapshot isolation in which a snapshot includes all earlier transactions of its session.
+    /// [Daudjee and Salem 2006]
     StrongSessionSnapshotIsolation,
-    /// As if one after another. [Papadimitriou 1979]
+    /// The transactions appear to run one after another. [Papadimitriou 1979]
     Serializable,
-    /// Besides, those of a session in their order. [Daudjee and Salem 2004]
+    /// Serializability that preserves the order of each session. [Daudjee and Salem 2004]
     StrongSessionSerializable,
-    /// Besides, in the order of real time. [Papadimitriou 1979; Herlihy and Wing 1990]
+    /// Serializability that preserves real-time order. [Papadimitriou 1979; Herlihy and Wing 1990]
     StrictSerializable,
 }
 
 impl Model {
-    /// All of them, from weak to strong.
+    /// All levels, from weak to strong.
     pub const ALL: [Self; 9] = [
         Self::ReadCommitted,
         Self::ReadAtomic,
@@ -126,7 +132,7 @@ impl Model {
         Self::StrictSerializable,
     ];
 
-    /// Its name in Elle and on the command line.
+    /// Returns the level's name in Elle and on the command line.
     #[must_use]
     pub const fn name(self) -> &'static str {
         match self {
@@ -151,7 +157,7 @@ impl Model {
         }
     }
 
-    /// Whether what satisfies this model satisfies `other`.
+    /// Returns true if every history that satisfies this level also satisfies `other`.
     #[must_use]
     pub fn implies(self, other: Self) -> bool {
         let is_apart = self == Self::Serializable && other == Self::StrongSessionSnapshotIsolation;
@@ -159,42 +165,42 @@ impl Model {
     }
 }
 
-/// Transactions that show that a history is not as isolated as it could be.
+/// A set of transactions that proves that a history violates an isolation level.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Anomaly {
-    /// As Adya and Elle name it, with `-process` or `-realtime` if the order of a process or of real
-    /// time is needed for it.
+    /// The anomaly's name in Adya's and Elle's terms. It ends in `-process` or `-realtime` if the
+    /// anomaly depends on process order or real-time order.
     pub name: &'static str,
-    /// They, each with why it comes before the next, the last before the first; those of an anomaly
-    /// that is no cycle without.
+    /// The transactions. In a cycle, each has a dependency that orders it before the next, and the
+    /// last precedes the first. Other anomalies have no dependencies.
     pub cycle: Vec<Link>,
-    /// Whether it is there whatever the order of versions was. Otherwise each order has one like it, and
-    /// this is of the likeliest.
+    /// True if the anomaly exists in every version order. Otherwise every order has a similar
+    /// anomaly, and this one comes from the most likely order.
     pub is_certain: bool,
 }
 
-/// A transaction of an anomaly.
+/// One transaction of an anomaly.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Link {
-    /// Its number in the history.
+    /// The id of the transaction in the history.
     pub op: u32,
-    /// Why it comes before the next.
+    /// The dependency that orders this transaction before the next.
     pub why: Option<Why>,
 }
 
-/// Why a transaction comes before another.
+/// The reason that one transaction precedes another.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Why {
-    /// What it is.
+    /// The kind of dependency.
     pub kind: Kind,
-    /// Of a dependency the key.
+    /// The key of a data dependency.
     pub key: u32,
-    /// And the value that the second wrote or read.
+    /// The value that the second transaction wrote or read, for a data dependency.
     pub value: u32,
 }
 
 impl Anomaly {
-    /// The weakest model that has none like it.
+    /// Returns the weakest isolation level that forbids this kind of anomaly.
     #[must_use]
     pub fn rules_out(&self) -> Model {
         let has = |part: &str| self.name.contains(part);
@@ -211,54 +217,57 @@ impl Anomaly {
     }
 }
 
-/// The version that a store gave a value of a register: of two versions of a key the greater is newer.
+/// A register value with the version that the store gave it. Of two versions of a key, the greater
+/// is newer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Versioned {
     /// The key.
     pub key: u32,
     /// The value.
     pub value: u32,
-    /// Its version.
+    /// The version of the value.
     pub version: u64,
 }
 
-/// A value that two steps wrote, so that nobody can tell whose it is where it is read.
+/// The error for a value that was written to the same key twice. A read of that value cannot be
+/// attributed to one write.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("value {value} was written to key {key} twice")]
 pub struct Twice {
-    /// To which key.
+    /// The key.
     pub key: u32,
     /// The value.
     pub value: u32,
-    /// By which operations.
+    /// The two operations that wrote the value.
     pub ops: [u32; 2],
 }
 
-/// Judges a whole history by all models.
+/// A checker that tests a complete history against all isolation levels.
 pub struct Transactions {
     history: History<Vec<Step>>,
     facts: Facts,
     time: Vec<Edge>,
     standings: [Standing; Model::ALL.len()],
     anomalies: Vec<Anomaly>,
-    /// Whose turn it is first.
+    /// The unfinished searches, in the order of their turns.
     searches: VecDeque<Search>,
     steps: u64,
 }
 
 impl Transactions {
-    /// Of a history to which nothing will be added.
+    /// Creates a checker for a complete history.
     ///
     /// # Errors
-    /// A value was written to a key twice.
+    /// Returns an error if a value was written to the same key twice.
     pub fn new(history: History<Vec<Step>>) -> Result<Self, Twice> {
         Self::with_versions(history, &[])
     }
 
-    /// Of a history that tells the versions of some values of registers.
+    /// Creates a checker for a complete history in which the versions of some register values are
+    /// known.
     ///
     /// # Errors
-    /// A value was written to a key twice.
+    /// Returns an error if a value was written to the same key twice.
     pub fn with_versions(
         mut history: History<Vec<Step>>,
         versions: &[Versioned],
@@ -279,31 +288,31 @@ impl Transactions {
         Ok(new)
     }
 
-    /// How the history stands by a model.
+    /// Returns the current status of the history for one isolation level.
     #[must_use]
     pub fn standing(&self, model: Model) -> Standing {
         self.standings[model as usize]
     }
 
-    /// Of each kind of anomaly the shortest that was found.
+    /// Returns the shortest anomaly found of each kind.
     #[must_use]
     pub fn anomalies(&self) -> &[Anomaly] {
         &self.anomalies
     }
 
-    /// What was judged.
+    /// Returns the history being checked.
     #[must_use]
     pub fn history(&self) -> &History<Vec<Step>> {
         &self.history
     }
 
-    /// How many steps were taken.
+    /// Returns the number of steps taken so far.
     #[must_use]
     pub fn steps(&self) -> u64 {
         self.steps
     }
 
-    /// Judges on, for about so many steps; one order of versions may take more.
+    /// Continues the check for about `steps` steps. Trying a single version order may take more.
     pub fn advance(&mut self, steps: u64) -> Progress {
         let until = self.steps.saturating_add(steps);
         if self.steps == 0 {
@@ -404,7 +413,7 @@ impl Transactions {
     }
 }
 
-/// Steps that a search for the shortest cycle of a kind may take.
+/// The maximum number of steps in a search for the shortest cycle of one kind.
 const SHORTEST_STEPS_MAX: u64 = 10_000_000;
 
 /// What a cycle is called (Adya 1999; Berenson et al. 1995 for the lost update).

@@ -1,59 +1,61 @@
-//! What a judgement says, and what it may cost.
+//! The result and the budget of a linearizability check.
 
 use machine::{Limit, Time};
 
-/// What a judgement found.
+/// The result of a linearizability check.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Verdict {
-    /// There is an order that explains every result.
+    /// Some order of the operations explains every result.
     Linearizable {
-        /// The operations in such an order, each with a moment at which it can have taken effect.
+        /// The operations in such an order, each with a time at which it can have taken effect.
         points: Vec<Point>,
     },
-    /// There is none.
+    /// No order explains every result.
     NotLinearizable {
-        /// Why not.
+        /// The operations that prove the violation.
         witness: Witness,
     },
-    /// The search was not finished.
+    /// The search did not finish.
     Unknown {
-        /// What stopped it.
+        /// The limit that stopped the search.
         limit: Limit,
     },
 }
 
-/// When an operation can have taken effect.
+/// A time at which an operation can have taken effect.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Point {
-    /// The operation.
+    /// The id of the operation.
     pub op: u32,
-    /// A moment between its invocation and its return.
+    /// A time between the operation's invocation and its return.
     pub at: Time,
 }
 
 /// A set of operations that no order explains.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Witness {
-    /// They, in order of invocation.
+    /// The ids of the operations, in order of invocation.
     pub ops: Vec<u32>,
-    /// The return with which the history stopped being linearizable.
+    /// The time of the return at which the history stopped being linearizable.
     pub turned_at: Time,
-    /// Whether each of them is needed: false only if the budget for trying that ran out.
+    /// True if every operation is known to be necessary for the contradiction. It is false if
+    /// shrinking has not finished or ran out of budget.
     pub minimal: bool,
 }
 
-/// How much a judgement may cost.
+/// The limits on the cost of a check.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Budget {
-    /// Steps of the search of one key: operations tried and events taken in.
+    /// The maximum number of steps in the search of one key. A step tries an operation or consumes
+    /// an event.
     pub steps: u64,
-    /// Bytes of memory for the searches of all keys together, beside the history itself. One key gets
-    /// half of them at most.
+    /// The maximum memory for the searches of all keys together, in bytes, excluding the history.
+    /// One key gets at most half of it.
     pub bytes: usize,
 }
 
 impl Default for Budget {
-    /// Some seconds, and 250 MB.
+    /// Returns a budget of a few seconds of search and 250 MB.
     fn default() -> Self {
         Self { steps: 50_000_000, bytes: 250_000_000 }
     }

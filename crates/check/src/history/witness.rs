@@ -1,4 +1,4 @@
-//! Why a history is not linearizable: as few operations as contradict each other, and in words.
+//! Shrinks a linearizability violation to a minimal set of operations, and explains it as text.
 
 use crate::history::linear::Search;
 use crate::history::model::Model;
@@ -7,38 +7,40 @@ use crate::history::{End, History, NEVER, Op};
 use machine::Progress;
 use machine::Time;
 
-/// Steps that one trial may take before the operations in question are kept.
+/// The maximum number of steps in one trial. If a trial reaches it, the operations under test are
+/// kept.
 const TRIAL_STEPS_MAX: u64 = 500_000;
 
-/// How many of the last operations are tried when it is not known that there is a contradiction.
+/// The maximum number of recent operations to try when no contradiction is known yet.
 const TAIL_MAX: usize = 128;
 
-/// Reduces a violating prefix to a minimal contradiction, a slice at a time.
+/// An incremental reduction of a violating prefix to a minimal contradiction.
 ///
-/// An operation that is not needed is relaxed rather than deleted: a read is dropped, anything
-/// else may take effect at any moment, or never. So a deleted write never turns the reads of its
-/// value into a contradiction of their own. What is left is minimal: relax any one operation more,
-/// and the rest is linearizable. Since relaxing more never brings a contradiction back, one pass
-/// that tries each operation once is enough; trying large blocks first (Zeller and Hildebrandt's
-/// ddmin, 2002) makes it short.
+/// An unnecessary operation is relaxed rather than deleted. A relaxed read is dropped, and any
+/// other relaxed operation may take effect at any time, or never. Removing a write therefore never
+/// turns the reads of its value into a new contradiction.
 ///
-/// Two things keep the witness of a long history short. Where operations are about things of their own
-/// ([`Model::about`]), whole things are left out first. And where few states are possible
-/// ([`Model::starts`]), what had ended before the first operation that is kept is cut off: the rest has
-/// to contradict itself from every state.
+/// The result is minimal: relaxing any one more operation makes it linearizable. Further relaxation
+/// never brings a contradiction back, so one pass that tries each operation once is enough. Trying
+/// large blocks first (Zeller and Hildebrandt's ddmin, 2002) shortens that pass.
+///
+/// Two techniques keep the witness of a long history short. If operations concern independent
+/// elements ([`Model::element`]), whole elements are removed first. If the model has few states
+/// ([`Model::possible_starts`]), operations that ended before the first kept operation are
+/// discarded, and the rest must be contradictory from every initial state.
 #[derive(Clone)]
 pub struct Shrink<M: Model> {
     model: M,
-    /// What may still make a difference, and its numbers in the history.
+    /// The operations that may still matter. `ids` holds their ids in the history.
     ops: Vec<Op<M::Op>>,
     ids: Vec<u32>,
-    /// Indices into `ops`, ascending.
+    /// The operations of the current witness, as ascending indices into `ops`.
     kept: Vec<u32>,
     phase: Phase,
     trial: Option<Trial<M>>,
-    /// Whether something was cut off before `ops`.
+    /// True if earlier operations were discarded from the front of `ops`.
     cut: bool,
-    /// Whether something was left out since the last single operations were tried.
+    /// True if the witness has shrunk since the last pass over single operations.
     moved: bool,
     proven: bool,
     minimal: bool,
@@ -47,9 +49,9 @@ pub struct Shrink<M: Model> {
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Phase {
-    /// Keep only so many of the last operations: contradictions are mostly about the recent past.
+    /// Keep only the last N operations, because most contradictions involve recent operations.
     Tail(usize),
-    /// Relax blocks of so many things or operations, from this place on.
+    /// Relax blocks of `len` elements or operations, starting at index `at`.
     Block {
         things: bool,
         len: usize,
@@ -62,13 +64,16 @@ enum Phase {
 struct Trial<M: Model> {
     kept: Vec<u32>,
     cut: bool,
-    /// One from each state that may be the first: there is a contradiction if all of them find one.
+    /// One search from each possible initial state. The trial is contradictory if all of them find
+    /// a violation.
     searches: Vec<Search<M>>,
 }
 
 impl<M: Model> Shrink<M> {
-    /// Of a search that found a violation, or is at a loss: then this may find one first, since
-    /// what is relaxed and still contradicts itself is no more linearizable than the whole.
+    /// Creates a shrinker from a search that has found a violation or is making no progress.
+    ///
+    /// In the second case the shrinker may find the violation first: if a relaxed history is not
+    /// linearizable, neither is the original.
     pub fn new(search: &Search<M>) -> Self {
         let mut ops = search.history().ops()[..search.begun()].to_vec();
         // What ended later had not ended then.
@@ -90,32 +95,34 @@ impl<M: Model> Shrink<M> {
         Self { model, ops, ids, kept, phase, trial, cut, moved, proven, minimal, steps }
     }
 
-    /// The operations of the contradiction, in order of invocation; minimal once done.
+    /// Returns the operations of the contradiction, in order of invocation. The set is minimal once
+    /// shrinking has finished.
     #[must_use]
     pub fn kept(&self) -> Vec<u32> {
         self.kept.iter().map(|&op| self.ids[op as usize]).collect()
     }
 
-    /// Whether there is a contradiction at all.
+    /// Returns true if a contradiction is known to exist.
     #[must_use]
     pub fn is_proven(&self) -> bool {
         self.proven
     }
 
-    /// Whether each is known to be needed.
+    /// Returns true if every kept operation is known to be necessary.
     #[must_use]
     pub fn is_minimal(&self) -> bool {
         self.proven && self.minimal && self.phase == Phase::Done
     }
 
-    /// How many steps were taken.
+    /// Returns the number of steps taken so far.
     #[must_use]
     pub fn steps(&self) -> u64 {
         self.steps
     }
 
-    /// An order of what is kept but for the last operation to return, with others that it needs, and that
-    /// one at the end, which fits nowhere in it; empty unless all that is kept is known to be needed.
+    /// Returns an order of the kept operations, except the last to return, along with any others
+    /// that they need. That last operation fits nowhere in the order and is appended at the end.
+    /// The result is empty unless the witness is minimal.
     pub(crate) fn attempt(&self) -> Vec<u32> {
         let returned = self.kept.iter().copied().filter(|&op| self.ops[op as usize].ret != NEVER);
         let last = returned.max_by_key(|&op| self.ops[op as usize].ret);
@@ -135,7 +142,7 @@ impl<M: Model> Shrink<M> {
         Vec::new()
     }
 
-    /// Goes on for about so many steps.
+    /// Continues shrinking for about `steps` steps.
     pub fn advance(&mut self, steps: u64) -> Progress {
         let until = self.steps.saturating_add(steps);
         while self.phase != Phase::Done {
@@ -385,11 +392,14 @@ fn replay<'a, I: Clone + 'a>(ops: impl Iterator<Item = &'a Op<I>>, into: &mut Hi
     into.close();
 }
 
-/// The most operations whose contradiction is put in words: of more, nobody would follow it.
+/// The maximum number of operations whose contradiction is explained as text. A longer explanation
+/// would be too hard to follow.
 pub const EXPLAINED_MAX: usize = 12;
 
-/// Why the operations of a witness contradict each other, in words: which began only after which
-/// had returned; nothing of no witness. `describe` names an operation, as in "r x=4".
+/// Explains a witness by listing the operations that began only after others had returned. Returns
+/// an empty string for an empty witness.
+///
+/// `describe` returns the name of an operation, such as "r x=4".
 pub fn explain<I>(witness: &[&Op<I>], describe: &dyn Fn(&Op<I>) -> String) -> String {
     match witness.len() {
         0 => return String::new(),

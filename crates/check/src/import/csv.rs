@@ -1,15 +1,15 @@
-//! A table of events: a head that names the columns, then a line for each event.
+//! Parses the CSV format: a header that names the columns, then one line per event.
 
 use super::datum::{Datum, Reader};
 use super::event::{self, Fields};
 use super::{ParseError, RawEvent};
 use csv::{ReaderBuilder, StringRecord};
 
-/// What the head of a table may name; the first three it must. Other columns are left out, as other fields
-/// of maps are.
+/// The recognized columns, of which the first three are required. Other columns are ignored, like
+/// unknown fields of maps.
 const COLUMNS: [&str; 6] = ["process", "type", "f", "key", "value", "time_us"];
 
-/// Whether a text begins with the head of a table of events.
+/// Returns true if the text begins with the header of a CSV history.
 pub(super) fn is_head(text: &str) -> bool {
     let head = text.lines().find(|line| !line.trim().is_empty()).unwrap_or_default();
     // Some programs put every cell in quotes.

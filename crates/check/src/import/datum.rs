@@ -1,15 +1,15 @@
-//! A reader of EDN and JSON values.
+//! A parser for EDN and JSON values.
 
 use super::ParseError;
 use std::fmt;
 
-/// How deep values may be nested.
+/// The maximum nesting depth of a value.
 const DEPTH_MAX: usize = 64;
 
-/// A value as read.
+/// A parsed EDN or JSON value.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Datum {
-    /// `nil`, `null`.
+    /// `nil` or `null`.
     Nil,
     /// A string.
     Text(String),
@@ -24,7 +24,8 @@ pub enum Datum {
 }
 
 impl Datum {
-    /// The word that a keyword, a symbol or a string says: `:write`, `write` and `"write"` are one.
+    /// Returns the text of a keyword, symbol or string. `:write`, `write` and `"write"` give the
+    /// same text.
     #[must_use]
     pub fn word(&self) -> Option<&str> {
         match self {
@@ -33,8 +34,8 @@ impl Datum {
         }
     }
 
-    /// A value as those are compared that mean the same: `:a`, `a` and `"a"`, and numbers however they are
-    /// written.
+    /// Returns a canonical form for comparing values. `:a`, `a` and `"a"` have the same form, and
+    /// so do all notations of one number.
     pub(super) fn meaning(&self) -> String {
         match self {
             Self::Symbol(word) => number(word).unwrap_or_else(|| word.clone()),
@@ -42,7 +43,7 @@ impl Datum {
         }
     }
 
-    /// What a map holds under `key`.
+    /// Returns the value under `key`, if this is a map that has the key.
     #[must_use]
     pub fn get(&self, key: &str) -> Option<&Self> {
         let Self::Map(pairs) = self else { return None };
@@ -101,7 +102,7 @@ fn is_character(name: &str) -> bool {
         || name.strip_prefix('u').is_some_and(code)
 }
 
-/// In EDN.
+/// Formats the value as EDN.
 impl fmt::Display for Datum {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
@@ -121,7 +122,7 @@ impl fmt::Display for Datum {
     }
 }
 
-/// Reads values one after another.
+/// A parser that reads one value after another.
 pub(super) struct Reader<'a> {
     rest: std::str::Chars<'a>,
     json: bool,
@@ -155,7 +156,7 @@ impl<'a> Reader<'a> {
         Some(char)
     }
 
-    /// Skips blanks, commas, comments and values that are discarded by `#_`.
+    /// Skips whitespace, commas, comments and values discarded by `#_`.
     pub(super) fn skip(&mut self) -> Result<(), ParseError> {
         while let Some(char) = self.peek() {
             if char == ';' && !self.json {
@@ -175,7 +176,7 @@ impl<'a> Reader<'a> {
         Ok(())
     }
 
-    /// The next value.
+    /// Reads the next value.
     pub(super) fn read(&mut self) -> Result<Datum, ParseError> {
         self.skip()?;
         self.deeper(Self::read_any)

@@ -1,34 +1,34 @@
-//! The events of a history, in any of the formats.
+//! Parses the events of a history from any supported format.
 
 use super::datum::{Datum, Reader};
 use super::{ParseError, csv, packed};
 
-/// How a history is written.
+/// The file format of a history.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Format {
-    /// Found out from its first characters.
+    /// The format is detected from the start of the text.
     Auto,
-    /// Jepsen's operation maps: `{:type :invoke, :f :read, :value nil, :process 0}`, one after
-    /// another or in a vector.
+    /// Jepsen's operation maps, such as `{:type :invoke, :f :read, :value nil, :process 0}`, one
+    /// after another or in a vector.
     JepsenEdn,
-    /// Jepsen's log lines: `... jepsen.util: 0 :invoke :read nil`; other lines are skipped.
+    /// Jepsen's log lines, such as `... jepsen.util: 0 :invoke :read nil`. Other lines are skipped.
     JepsenLog,
-    /// The JSON form.
+    /// The JSON format.
     Json,
-    /// A table of events, with a head that names its columns.
+    /// CSV with a header that names the columns.
     Csv,
 }
 
-/// What an event says of its operation.
+/// The `type` field of an event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Kind {
-    /// It begins.
+    /// The operation begins.
     Invoke,
-    /// It happened.
+    /// The operation took effect.
     Ok,
-    /// It certainly did not happen.
+    /// The operation certainly did not take effect.
     Fail,
-    /// Nobody knows.
+    /// The outcome of the operation is unknown.
     Info,
 }
 
@@ -44,27 +44,27 @@ impl Kind {
     }
 }
 
-/// One event as read. What it says is kept in few bytes.
+/// One parsed event. Its operation is stored in a compact encoding.
 #[derive(Clone, Debug, PartialEq)]
 pub struct RawEvent {
-    /// Whose.
+    /// The process that ran the operation.
     pub process: u32,
-    /// What it says.
+    /// The type of the event.
     pub kind: Kind,
-    /// In microseconds, if it is given.
+    /// The time in microseconds, if the file gives one.
     pub time_us: Option<u64>,
-    /// Where it stands, counted from 1.
+    /// The line of the event in the file, counted from 1.
     pub line: usize,
     /// The operation's name, key and value, packed.
     what: Box<[u8]>,
 }
 
-/// An operation as an event says it.
+/// An operation as it appears in an event, before a model interprets it.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Said {
     /// The operation's name.
     pub f: String,
-    /// The key, if it is named apart from the value.
+    /// The key, if it is given separately from the value.
     pub key: Option<Datum>,
     /// The operation's value.
     pub value: Datum,
@@ -79,13 +79,13 @@ impl RawEvent {
         Self { process, kind, time_us, line, what: what.into() }
     }
 
-    /// The operation's name.
+    /// Returns the operation's name.
     #[must_use]
     pub fn f(&self) -> &str {
         packed::unpack_word(&mut &*self.what)
     }
 
-    /// The operation.
+    /// Decodes and returns the operation.
     #[must_use]
     pub fn said(&self) -> Said {
         let mut rest = &*self.what;
@@ -95,10 +95,11 @@ impl RawEvent {
     }
 }
 
-/// Reads the events of processes; those of the nemesis are left out.
+/// Parses the events of a history. Events of Jepsen's nemesis are skipped.
 ///
 /// # Errors
-/// Where the text is not in the format, and what was expected there.
+/// Returns the position at which the text does not match the format, and the input that was
+/// expected there.
 pub fn parse(text: &str, format: Format) -> Result<Vec<RawEvent>, ParseError> {
     let text = text.strip_prefix('\u{feff}').unwrap_or(text);
     match format {
@@ -201,7 +202,7 @@ fn of_map(map: &Datum, json: bool, line: usize) -> Result<Option<RawEvent>, Stri
     of_fields(fields, line)
 }
 
-/// What an event says, before it is known to be one.
+/// The fields of an event before validation.
 pub(super) struct Fields {
     pub(super) process: Option<Datum>,
     pub(super) kind: Option<Datum>,
@@ -211,7 +212,8 @@ pub(super) struct Fields {
     pub(super) time_us: Option<u64>,
 }
 
-/// The event that they say; none if it is not a process's.
+/// Validates the fields and builds the event. Returns `None` if the event does not belong to a
+/// client process.
 pub(super) fn of_fields(fields: Fields, line: usize) -> Result<Option<RawEvent>, String> {
     let given = |field: Option<Datum>, name| field.ok_or_else(|| format!("{name:?} is missing"));
     let Some(process) = process_of(&given(fields.process, "process")?)? else { return Ok(None) };

@@ -1,4 +1,4 @@
-//! Histories of transactions over lists and registers, judged by their isolation.
+//! Checks the isolation of imported transactions on lists and registers.
 
 use super::load::{Ends, Loaded, Pair, Told, at, backwards, tell};
 use super::names::spell;
@@ -14,15 +14,16 @@ use crate::history::transactions::{
 use machine::Progress;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Numbers below this are values as they are, but for 0; others are names, in order of appearance.
+/// The first id for named values, which are numbered in order of appearance. Below it, 0 is nil and
+/// the id `n + 1` is the number `n`.
 const NUMBERS: u32 = 1 << 31;
 
-/// Numbers for keys and values; nil is the value 0.
+/// The numeric ids of keys and values. Nil has the value id 0.
 #[derive(Default)]
 struct Names {
     keys: BTreeMap<String, u32>,
     values: BTreeMap<String, u32>,
-    /// Versions of registers that the history tells.
+    /// The versions of register values that the history reports.
     versions: Vec<Versioned>,
 }
 
@@ -116,7 +117,7 @@ fn txn(pair: &Pair, model: ModelName, names: &mut Names) -> Loaded<Vec<Step>> {
     Ok((0, steps.collect::<Result<_, _>>()?, text.join(", ")))
 }
 
-/// More elements of a list are not written out.
+/// The maximum number of list elements that are printed.
 const SHOWN_MAX: usize = 5;
 
 /// A step in words: `r x [1 2]`.
@@ -134,12 +135,12 @@ fn said(step: &Datum, has_returned: bool) -> String {
     words.collect::<Vec<_>>().join(" ")
 }
 
-/// A history of transactions under judgement.
+/// An isolation check in progress on an imported history.
 pub(super) struct Case {
     judge: Transactions,
     isolation: Model,
     named: Vec<Named>,
-    /// The names of keys and of values that are no numbers, by their numbers.
+    /// The names of the keys, indexed by id. `values` holds the names of the non-numeric values.
     keys: Vec<String>,
     values: Vec<String>,
     notes: Vec<String>,
@@ -174,8 +175,11 @@ pub(super) fn load(
     })
 }
 
-/// What transactions are about: lists if one is appended to or read; registers, of which isolation can
-/// be told if no value is written twice.
+/// Detects the model of a history of transactions.
+///
+/// The model is list-append if a list is appended to or read. Otherwise it is rw-register, unless a
+/// value is written to the same key twice. In that case isolation cannot be checked, and the model
+/// is multi-register.
 pub(super) fn model_of(events: &[RawEvent]) -> ModelName {
     let mut written = BTreeSet::new();
     for event in events.iter().filter(|event| event.kind != EventKind::Fail) {

@@ -1,4 +1,4 @@
-//! From events to the history of a model, and its judgement.
+//! Converts parsed events into the history of a model, and checks that history.
 
 use super::datum::Reader;
 use super::names::{Names, keyed};
@@ -14,10 +14,10 @@ use machine::Progress;
 use machine::Time;
 use std::collections::BTreeMap;
 
-/// What a history is a history of.
+/// The model that an imported history is checked against.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ModelName {
-    /// The model that has the history's operations.
+    /// The model is detected from the history's operations.
     Auto,
     /// Registers with `read` and `write`.
     Register,
@@ -33,14 +33,14 @@ pub enum ModelName {
     FifoQueue,
     /// Sets with `add` and `read`.
     Set,
-    /// Transactions (`txn`) that append to lists and read them, judged by their isolation.
+    /// Transactions (`txn`) that append to lists and read them. They are checked for isolation.
     ListAppend,
-    /// Transactions (`txn`) that write and read registers, judged by their isolation.
+    /// Transactions (`txn`) that write and read registers. They are checked for isolation.
     RwRegister,
 }
 
 impl ModelName {
-    /// All of them, by their names on the command line.
+    /// All models, with their names on the command line.
     pub const ALL: [(&str, Self); 10] = [
         ("auto", Self::Auto),
         ("register", Self::Register),
@@ -54,7 +54,7 @@ impl ModelName {
         ("rw-register", Self::RwRegister),
     ];
 
-    /// The model that has the operations of `events`.
+    /// Detects the model from the operations in `events`. The default is a register.
     #[must_use]
     pub fn of(events: &[RawEvent]) -> Self {
         let of = |event: &RawEvent| match event.f() {
@@ -82,37 +82,42 @@ impl std::str::FromStr for ModelName {
     }
 }
 
-/// A judgement under way.
+/// A check in progress on an imported history.
 pub trait Judging {
-    /// As [`Judge::refute`].
+    /// Continues the check for about `steps` steps. A linearizability check stops at the first
+    /// violation, like [`LinearizabilityChecker::advance_until_violation`].
     fn advance(&mut self, steps: u64) -> Progress;
-    /// How many steps were taken.
+    /// Returns the number of steps taken so far.
     fn steps(&self) -> u64;
-    /// What is known so far.
+    /// Returns the result so far.
     fn report(&self) -> Judgement;
-    /// All operations, in order of invocation.
+    /// Returns all operations in order of invocation.
     fn named(&self) -> &[Named];
-    /// If the history holds: its operations in an order that explains them. If it does not: as far as an
-    /// order of those that contradict each other goes, and the one that fits nowhere in it at the end.
+    /// Returns a linearization if the history is linearizable.
+    ///
+    /// After a violation, it returns a partial linearization of the witness, followed by the
+    /// operation that fits nowhere in it. An isolation check returns an empty list.
     fn order(&self) -> Vec<Named>;
 }
 
-/// What is asked of a history.
+/// The options for checking an imported history.
 #[derive(Clone, Copy, Debug)]
 pub struct Question<'a> {
-    /// What it is a history of.
+    /// The model to check against.
     pub model: ModelName,
-    /// What was there at first, in EDN or JSON: a value for registers, a map from names to values for
-    /// several, a string for kv, `free` or `held` for a mutex; nothing for the others.
+    /// The initial state, in EDN or JSON. It is a value for a register, a map from names to values
+    /// for a multi-register, a string for kv, and `free` or `held` for a mutex. The other models
+    /// accept none.
     pub init: Option<&'a str>,
-    /// How isolated transactions are to be.
+    /// The isolation level that transactions must satisfy.
     pub isolation: Isolation,
-    /// What the search of one key may cost.
+    /// The budget of a linearizability check.
     pub budget: Budget,
 }
 
 impl Question<'_> {
-    /// Whether a history is one of a model, without more.
+    /// Returns the default options for a model: no initial state, strict serializability and the
+    /// default budget.
     #[must_use]
     pub fn of(model: ModelName) -> Self {
         let isolation = Isolation::StrictSerializable;
@@ -120,56 +125,59 @@ impl Question<'_> {
     }
 }
 
-/// What was found.
+/// The result of checking an imported history.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Judgement {
     /// The verdict.
     pub standing: Standing,
-    /// How many operations were judged.
+    /// The number of operations in the history.
     pub operations: usize,
-    /// How many steps it took.
+    /// The number of steps that the check took.
     pub steps: u64,
-    /// On a violation: operations that contradict each other.
+    /// The operations that contradict each other, if there is a violation.
     pub witness: Vec<Named>,
-    /// Whether each of them is needed.
+    /// True if every operation of the witness is necessary.
     pub minimal: bool,
-    /// The line of the return with which the history stopped being linearizable.
+    /// The line of the return at which the history stopped being linearizable.
     pub turned_line: Option<usize>,
-    /// In words, empty unless there is a violation.
+    /// The explanation of the violation, or an empty string if there is none.
     pub why: String,
-    /// What a reader should know of the history besides, in sentences.
+    /// Further remarks about the history, as sentences for the user.
     pub notes: Vec<String>,
-    /// How each key stands, by its name, in order of appearance; what is not named is one key.
+    /// The name and status of each key, in order of appearance. All operations without a key share
+    /// one entry.
     pub keys: Vec<(String, Standing)>,
-    /// Of transactions how the history stands by each model, from weak to strong.
+    /// For transactions, the status for each isolation level, from weak to strong.
     pub models: Vec<(Isolation, Standing)>,
-    /// And the anomalies; first the gravest of those that rule out what is asked for.
+    /// For transactions, the anomalies. The most severe anomaly that violates the requested level
+    /// comes first.
     pub anomalies: Vec<NamedAnomaly>,
 }
 
-/// An anomaly in words.
+/// An anomaly described as text.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct NamedAnomaly {
-    /// What it is called.
+    /// The name of the anomaly.
     pub name: &'static str,
-    /// Its transactions, of a cycle each before the next, and the last before the first.
+    /// The transactions. In a cycle, each precedes the next, and the last precedes the first.
     pub ops: Vec<Named>,
-    /// Of each why it comes before the next; of an anomaly that is no cycle the first says what it is.
+    /// For each transaction, the reason that it precedes the next. An anomaly that is not a cycle
+    /// has a single entry that describes it.
     pub whys: Vec<String>,
 }
 
-/// An operation in words.
+/// An operation described as text, with its position in the file.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Named {
-    /// Whose.
+    /// The process that ran the operation.
     pub process: u32,
-    /// What, with its result: `read x 3`.
+    /// The operation and its result, such as `read x 3`.
     pub text: String,
-    /// The index of its invocation among the events.
+    /// The index of the invocation among the events.
     pub event: usize,
-    /// The line of its invocation.
+    /// The line of the invocation.
     pub line: usize,
-    /// The line of its end, if it has one.
+    /// The line of the completion, if there is one.
     pub end_line: Option<usize>,
 }
 
@@ -179,11 +187,12 @@ impl std::fmt::Display for Named {
     }
 }
 
-/// Begins to judge events.
+/// Builds a history from `events` and returns a checker for it.
 ///
 /// # Errors
-/// Events that make no history (a return without invocation, a process that does two things at
-/// once), and operations or values that the model does not have.
+/// Returns an error if the events do not form a history, for example if a return has no invocation
+/// or a process runs two operations at once. Also returns an error for an operation or a value that
+/// the model does not support.
 pub fn judge(events: &[RawEvent], question: &Question<'_>) -> Result<Box<dyn Judging>, ParseError> {
     let init = question.init.map_or(Ok(Datum::Nil), initial)?;
     let has_value = init != Datum::Nil;
@@ -244,17 +253,17 @@ fn in_init(message: &str) -> ParseError {
     ParseError { line: 1, column: 1, message: format!("invalid initial value: {message}") }
 }
 
-/// An operation's events.
+/// The invocation and completion events of one operation.
 pub(super) struct Ends<'a> {
     invoke: &'a RawEvent,
     end: Option<&'a RawEvent>,
-    /// Whether its end says nothing of its result: a read of nil where there is a value from the start.
-    /// (Knossos takes every such read so.)
+    /// True if the completion carries no result: a read returned nil although the register has an
+    /// initial value. Knossos treats every read of nil this way.
     is_blank: bool,
 }
 
 impl<'a> Ends<'a> {
-    /// The return, if it says what came of the operation.
+    /// Returns the `ok` event, if it carries the operation's result.
     pub(super) fn ok(&self) -> Option<&'a RawEvent> {
         self.end.filter(|end| end.kind == Kind::Ok && !self.is_blank)
     }
@@ -264,14 +273,14 @@ impl<'a> Ends<'a> {
     }
 }
 
-/// What an operation's events say.
+/// The decoded invocation and result of one operation.
 pub(super) struct Pair {
     pub(super) invoke: Said,
     ok: Option<Said>,
 }
 
 impl Pair {
-    /// What came of the operation, if that is known.
+    /// Returns the operation with its result, if the result is known.
     pub(super) fn ok(&self) -> Option<&Said> {
         self.ok.as_ref()
     }
@@ -320,7 +329,7 @@ fn pair<'a>(
     Ok(pairs)
 }
 
-/// An operation's key, itself and its text, or what is wrong with it.
+/// The key, the model's operation and the description of an operation, or an error message.
 pub(super) type Loaded<I> = Result<(u32, I, String), String>;
 
 fn load<M: Model + 'static>(
@@ -336,14 +345,14 @@ fn load<M: Model + 'static>(
     Ok(Box::new(Case { model, judge, named, keys, notes }))
 }
 
-/// A history, its operations in words, and the names of its keys.
+/// A history, with the descriptions of its operations and the names of its keys.
 pub(super) struct Told<I> {
     pub(super) history: History<I>,
     pub(super) named: Vec<Named>,
     keys: BTreeMap<u32, String>,
 }
 
-/// The history that events make, each operation as `op` reads it.
+/// Builds the history from the events. `op` converts each operation for the model.
 pub(super) fn tell<I: Clone>(
     events: &[RawEvent],
     pairs: &[Ends<'_>],
@@ -381,7 +390,8 @@ pub(super) fn tell<I: Clone>(
     Ok(Told { history, named, keys })
 }
 
-/// Says how often and how far times go back: the order of the lines is judged, and may be wrong.
+/// Returns a note on how often and how far the times go backward, if they do. The check uses the
+/// order of the lines, which may then be wrong.
 pub(super) fn backwards(events: &[RawEvent]) -> Option<String> {
     let (mut last, mut count, mut most) = (0, 0, 0);
     for at in events.iter().filter_map(|event| event.time_us) {
@@ -404,7 +414,7 @@ struct Case<M: Model> {
     model: M,
     judge: Judge<M>,
     named: Vec<Named>,
-    /// The names of keys.
+    /// The names of the keys, by id.
     keys: BTreeMap<u32, String>,
     notes: Vec<String>,
 }

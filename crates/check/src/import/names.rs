@@ -1,14 +1,14 @@
-//! Keys and values of a history as numbers.
+//! Assigns numeric ids to the keys and values of a history.
 
 use super::{Datum, Said};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Numbers for keys and values, in order of appearance; nil is the value 0.
+/// The numeric ids of keys and values, assigned in order of appearance. Nil has the value id 0.
 #[derive(Default)]
 pub(super) struct Names {
     keys: BTreeMap<String, u32>,
     values: BTreeMap<String, u32>,
-    /// Registers that hold a value from the start.
+    /// The registers that have an initial value.
     pub(super) given: BTreeSet<u32>,
 }
 
@@ -32,7 +32,7 @@ impl Names {
         }
     }
 
-    /// The initial values of several registers.
+    /// Returns the initial values of a multi-register, given a map from names to values.
     pub(super) fn values(&mut self, map: &Datum) -> Result<Vec<u32>, String> {
         let pairs = match map {
             Datum::Nil => return Ok(Vec::new()),
@@ -53,13 +53,15 @@ impl Names {
     }
 }
 
-/// A key is the same whether it is a keyword, a symbol or a string.
+/// Returns the name of a key, which is the same for a keyword, a symbol and a string.
 pub(super) fn spell(key: &Datum) -> String {
     key.word().map_or_else(|| key.to_string(), String::from)
 }
 
-/// The key, and the value without it: a key may stand before the value in a pair. The pair of a
-/// `cas` is not one, unless its second part is a pair again.
+/// Splits an operation into its key and its value.
+///
+/// The value may be a pair `[key value]`. The pair of a `cas` is read this way only if its second
+/// element is also a sequence.
 pub(super) fn keyed(said: &Said) -> (Option<&Datum>, &Datum) {
     let nested = |value: &Datum| matches!(value, Datum::Seq(_));
     match (&said.key, &said.value) {

@@ -1,4 +1,4 @@
-//! The operations of each model, as events say them.
+//! Converts the operations in events into the operations of each model.
 
 use super::load::{Ends, Loaded, Pair};
 use super::names::{Names, keyed, spell};
@@ -79,10 +79,11 @@ pub(super) fn text(value: &Datum) -> Result<Text, String> {
     }
 }
 
-/// More prefixes of answers are not kept, of about 40 bytes each: a search does without.
+/// The maximum number of prefixes of results to store, at about 40 bytes each. Above this limit,
+/// the search runs without them.
 const PREFIXES_MAX: usize = 4_000_000;
 
-/// All answers of gets.
+/// Returns the prefixes of the results of all gets, or `None` if there are too many.
 pub(super) fn answers(pairs: &[Ends<'_>]) -> Option<Rc<Answers>> {
     let gets: Vec<Said> = pairs.iter().filter_map(Ends::ok).map(RawEvent::said).collect();
     let texts = gets.iter().filter(|said| said.f == "get").filter_map(|get| keyed(get).1.word());

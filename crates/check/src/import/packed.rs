@@ -1,8 +1,8 @@
-//! Values in few bytes: a long history is kept as it was read.
+//! A compact binary encoding of values, which keeps a long parsed history small in memory.
 
 use super::Datum;
 
-/// What a packed value begins with.
+/// The tag byte at the start of a packed value.
 mod tag {
     pub(super) const NIL: u8 = 0;
     pub(super) const TEXT: u8 = 1;
@@ -10,13 +10,13 @@ mod tag {
     pub(super) const SYMBOL: u8 = 3;
     pub(super) const SEQ: u8 = 4;
     pub(super) const MAP: u8 = 5;
-    /// A symbol that is a whole number, as it is usually written.
+    /// A symbol that is an unsigned integer in its usual notation.
     pub(super) const NUMBER: u8 = 6;
-    /// A sequence of such numbers, of each by how much it differs from the one before.
+    /// A sequence of such integers, each stored as the difference from the previous one.
     pub(super) const NUMBERS: u8 = 7;
 }
 
-/// Adds a value at the end of `into`.
+/// Appends the encoding of a value to `into`.
 pub(super) fn pack(datum: &Datum, into: &mut Vec<u8>) {
     let mut tagged = |tag: u8, number: u32| {
         into.push(tag);
@@ -56,7 +56,7 @@ pub(super) fn pack(datum: &Datum, into: &mut Vec<u8>) {
     }
 }
 
-/// Takes the value at the beginning of `from`, which [`pack`] has put there.
+/// Decodes the value that [`pack`] wrote at the start of `from`, and advances `from` past it.
 pub(super) fn unpack(from: &mut &[u8]) -> Datum {
     let Some((&first, rest)) = from.split_first() else { return Datum::Nil };
     *from = rest;

@@ -1,16 +1,19 @@
-//! What is there after each operation of an order, in words.
+//! Describes the state of an object after each operation of a linearization.
 
 use super::load::initial;
 use super::names::{keyed, spell};
 use super::{Datum, Named, RawEvent};
 use std::collections::BTreeMap;
 
-/// More elements of a list or a set are not written out, nor longer texts.
+/// The maximum number of elements printed for a list or a set. `TEXT_MAX` limits the characters of
+/// a string.
 const ELEMENTS_MAX: usize = 6;
 const TEXT_MAX: usize = 24;
 
-/// What the object of each operation holds after it, if they take effect one after another: `x = 3`.
-/// `init` is what is there at first, as in [`super::Question::init`].
+/// Applies the operations in `order` one after another, and describes the state of the accessed
+/// object after each, such as `x = 3`.
+///
+/// `init` is the initial state, as in [`super::CheckOptions::init`].
 #[must_use]
 pub fn states(events: &[RawEvent], init: Option<&str>, order: &[Named]) -> Vec<String> {
     let init = init.and_then(|init| initial(init).ok()).unwrap_or(Datum::Nil);

@@ -1,4 +1,4 @@
-//! The small search for cycles against the complete checker of transactions.
+//! Tests the bounded cycle search against the complete isolation checker.
 
 use check::history::session::{Serial, Sessions};
 use check::history::transactions::{Model, Step, Transactions};

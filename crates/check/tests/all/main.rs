@@ -1,4 +1,4 @@
-//! The checkers, against oracles and example histories.
+//! Tests the checkers against oracles and example histories.
 
 mod cycle;
 mod oracle;

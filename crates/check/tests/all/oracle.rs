@@ -1,4 +1,5 @@
-//! The checker against brute force: all orders that respect real time, on small random histories.
+//! Tests the linearizability checker on small random histories, against a brute-force search of all
+//! orders that respect real time.
 
 use check::history::NEVER;
 use check::history::model::{Answers, KeyValue, KeyValueOp, Micro, MultiRegister, Mutex, MutexOp};

@@ -1,4 +1,4 @@
-//! Histories from files, with what is known of them.
+//! Tests imported histories whose verdicts are known.
 
 use check::Standing;
 use check::history::transactions::Model as Isolation;

@@ -1,4 +1,4 @@
-//! Session guarantees against their definitions, on small random histories.
+//! Tests the session guarantees against their definitions, on small random histories.
 
 use check::RegisterOp::{Read, Write};
 use check::history::session::{Guarantee, Sessions, Verdict};

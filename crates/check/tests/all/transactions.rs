@@ -1,5 +1,5 @@
-//! Isolation against its definitions by visibility and arbitration, on small random histories, and
-//! each anomaly by an example.
+//! Tests the isolation levels against their definitions by visibility and arbitration, on small
+//! random histories. Also tests one example of each anomaly.
 
 use check::history::transactions::Step::{Append, List, Read, Write};
 use check::history::transactions::{Model, Step, Transactions};

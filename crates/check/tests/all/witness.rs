@@ -1,4 +1,4 @@
-//! Witnesses of long histories: only the operations that matter are left of thousands.
+//! Tests that shrinking reduces thousands of operations to the few that prove a violation.
 
 use check::history::model::{Mutex, MutexOp, Queue, QueueOp};
 use check::judge;

@@ -1,4 +1,4 @@
-//! Quorum systems from expressions that people type.
+//! Parses quorum systems from expressions with this grammar:
 //!
 //! ```text
 //! sum     = product { "+" product }                 any of them
@@ -11,12 +11,12 @@ use super::{Gate, Quorums, all, any, gate, total};
 use machine::NodeId;
 use std::fmt;
 
-/// Why an expression is no quorum system.
+/// An error in a quorum expression, with its position.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct BadExpression {
-    /// Where, in characters from 1.
+    /// The column in characters, counted from 1.
     pub column: usize,
-    /// What is wrong there.
+    /// A description of the error.
     pub message: String,
 }
 
@@ -28,22 +28,24 @@ impl fmt::Display for BadExpression {
 
 impl std::error::Error for BadExpression {}
 
-/// Deeper parentheses are refused.
+/// The maximum nesting depth of parentheses.
 const DEPTH_MAX: u32 = 24;
-/// More votes than this are refused.
+/// The maximum value of a threshold or a weight.
 const VOTES_MAX: u32 = 1_000;
 
-/// Finds the node that a name means, or says why there is none.
+/// A function that returns the node with a given name, or an error message.
 type Names<'a> = &'a mut dyn FnMut(&str) -> Result<NodeId, String>;
 
 impl Quorums {
-    /// Reads `a*b + c*d`, `majority(a, b, c)`, `2 of (a, b, c)`, or with votes `3 of (2 a, b, c)`.
+    /// Parses an expression such as `a*b + c*d`, `majority(a, b, c)`, `2 of (a, b, c)` or, with
+    /// weights, `3 of (2 a, b, c)`.
     ///
-    /// `names` says which node a name means. Names begin with a letter and may hold digits and
+    /// `names` resolves each name to a node. A name begins with a letter and may contain digits and
     /// `- _ . : /`.
     ///
     /// # Errors
-    /// What is wrong, and in which column.
+    /// Returns the column and a description of the first error if the expression is invalid or
+    /// `names` rejects a name.
     pub fn parse(text: &str, names: Names<'_>) -> Result<Self, BadExpression> {
         let mut parser = Parser { text, at: 0, depth: 0, names };
         let sum = parser.sum()?;
@@ -57,7 +59,7 @@ impl Quorums {
 
 struct Parser<'a, 'b> {
     text: &'a str,
-    /// The byte that is read next.
+    /// The byte offset of the next character.
     at: usize,
     depth: u32,
     names: Names<'b>,

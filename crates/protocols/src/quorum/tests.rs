@@ -1,4 +1,4 @@
-//! Quorum systems against their definitions.
+//! Tests quorum systems against their definitions.
 
 use super::*;
 use proptest::prelude::*;

@@ -1,9 +1,9 @@
-//! Quorum systems as people write them.
+//! Formats quorum systems as expressions.
 
 use super::{Gate, Quorums, total};
 use std::fmt::{Display, Formatter, Result};
 
-/// As [`Quorums::parse`] reads it, with nodes called A, B and so on.
+/// Formats the system in the syntax of [`QuorumSystem::parse`], with nodes named A, B and so on.
 impl Display for Quorums {
     fn fmt(&self, f: &mut Formatter<'_>) -> Result {
         self.0.write(f, false)

@@ -1,35 +1,39 @@
-//! The states that evidence goes through.
+//! The lifecycle of a piece of evidence.
 
 use super::Ledger;
 use machine::Time;
 
-/// A state of evidence. The last three are ends, each reached from evidence that was still good.
+/// A state in the lifecycle of evidence. The last three states are final, and each is reached from
+/// evidence that was still valid.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum State {
-    /// Issued; its holder does not rely on it yet.
+    /// The evidence was issued, but its holder does not rely on it yet.
     Made,
-    /// Its holder has found it good, and has not acted on it yet.
+    /// The holder has validated the evidence, but has not acted on it yet.
     Checked,
-    /// Its holder acts on it.
+    /// The holder acts on the evidence.
     Active,
-    /// A warning: still good, and not renewed for most of its life.
+    /// A warning state: the evidence is still valid, but most of its duration has passed without a
+    /// renewal.
     Expiring,
-    /// Prolonged, which takes no time: it is active again.
+    /// The evidence was renewed. This state has no duration, and the evidence becomes active again.
     Renewed,
-    /// Its time has run out.
+    /// The evidence has expired.
     Expired,
-    /// Its issuer has recalled it, and its holder has given it back.
+    /// The issuer has recalled the evidence, and the holder has returned it.
     Revoked,
     /// A later term has begun.
     Superseded,
 }
 
-/// A state, from when, and until when.
+/// A state with its start time and end time.
 pub type Stretch = (State, Time, Time);
 
 impl Ledger {
-    /// The states of evidence number `on` up to `now`, in order; it is expiring `warning` after a renewal. An end
-    /// lasts while holder and issuer disagree about it.
+    /// Returns the states of the evidence with index `on` up to `now`, in order.
+    ///
+    /// The evidence counts as expiring once `warning` has passed since its last renewal. A final
+    /// state lasts as long as the holder and the issuer disagree about it.
     #[must_use]
     pub fn life(&self, on: usize, warning: Time, now: Time) -> Vec<Stretch> {
         let it = &self.evidence[on];

@@ -1,27 +1,28 @@
-//! Staleness of a history's reads.
+//! Measures the staleness of the reads in a history.
 
 use crate::history::model::RegisterOp;
 use crate::history::{End, Op};
 use machine::Time;
 
-/// How stale the value of a read was.
+/// The staleness of the value that one read returned.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Stale {
-    /// The read: an index into the operations given.
+    /// The index of the read among the given operations.
     pub read: usize,
-    /// Newer acknowledged writes: those of its key that returned before the read began and began
-    /// after the write of the value read had returned. None: 0, the read was fresh.
+    /// The number of newer acknowledged writes, which is 0 for a fresh read. A write to the same
+    /// key counts if it began after the write of the value read had returned, and returned before
+    /// the read began.
     pub versions: u32,
-    /// How long the first of these had been acknowledged when the read began.
+    /// The time from the acknowledgement of the first newer write to the start of the read.
     pub behind: Time,
 }
 
-/// The staleness of each answered read, in order of invocation.
+/// Returns the staleness of each successful read, in order of invocation.
 ///
-/// The operations come in order of invocation. A value counts from its last write that began
-/// before the read returned; one that no such write gave, such as the initial value, is older than
-/// all writes. One whose write never returned is newer than all that can be told apart from it.
-/// `call` and `ret` need to be comparable only between operations on one key.
+/// The operations must be in order of invocation. A value is attributed to its last write that
+/// began before the read returned. A value without such a write, such as the initial value, is
+/// older than all writes. A value whose write never returned is never stale. `call` and `ret` need
+/// to be comparable only between operations on the same key.
 ///
 /// ```
 /// use check::analysis::measure::staleness;
@@ -54,11 +55,11 @@ pub fn staleness<'a>(ops: impl IntoIterator<Item = &'a Op<RegisterOp>>) -> Vec<S
         .collect()
 }
 
-/// The writes of a history, sorted for look-up.
+/// The writes of a history, sorted for binary search.
 struct Writes<'a> {
-    /// By key, then by return; those that returned only.
+    /// The writes that returned, sorted by key and then by return.
     returned: Vec<&'a Op<RegisterOp>>,
-    /// With their value, by key, value and invocation.
+    /// The key, value and operation of each write, sorted by key, value and invocation.
     by_value: Vec<(u32, u32, &'a Op<RegisterOp>)>,
 }
 

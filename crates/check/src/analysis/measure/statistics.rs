@@ -2,33 +2,33 @@
 
 use machine::Ratio;
 
-/// Values of many runs, summed up.
+/// A summary of one measurement over many runs.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Summary {
-    /// Runs in which there was something to measure.
+    /// The number of runs that produced a value.
     pub n: usize,
-    /// Runs in which there was not.
+    /// The number of runs that produced no value.
     pub skipped: usize,
-    /// Mean and percentiles; none if `n` is 0.
+    /// The mean and percentiles, or `None` if `n` is 0.
     pub of: Option<Values>,
 }
 
-/// At least one value, summed up, in the unit of the values.
+/// Statistics of a non-empty sample, in the unit of its values.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Values {
     /// The arithmetic mean.
     pub mean: f64,
-    /// Half the width of the mean's 95 % confidence interval by Student's distribution; none of a
-    /// single value.
+    /// The half-width of the 95% confidence interval of the mean, by Student's t-distribution. It
+    /// is `None` for a single value.
     pub ci95: Option<f64>,
-    /// The median, of the nearest rank.
+    /// The nearest-rank median.
     pub p50: f64,
-    /// The 99th percentile, of the nearest rank.
+    /// The nearest-rank 99th percentile.
     pub p99: f64,
 }
 
 impl Summary {
-    /// Sums up finite values. Their order does not matter, to the last bit.
+    /// Summarizes finite values. The result is bit for bit the same for any order of the values.
     #[must_use]
     pub fn of(values: &[Option<f64>]) -> Self {
         let mut known: Vec<f64> = values.iter().copied().flatten().collect();
@@ -50,14 +50,16 @@ fn order(value: f64) -> i64 {
     if bits < 0 { bits ^ i64::MAX } else { bits }
 }
 
-/// The arithmetic mean; none of nothing.
+/// Returns the arithmetic mean, or `None` if there are no values.
 #[must_use]
 pub fn mean(values: &[f64]) -> Option<f64> {
     (!values.is_empty()).then(|| values.iter().sum::<f64>() / values.len() as f64)
 }
 
-/// The smallest of `sorted` that at least the share `rank` of them do not exceed: the nearest-rank
-/// percentile, which is one of the values; none if there are none.
+/// Returns the nearest-rank percentile of `sorted`, or `None` if it is empty.
+///
+/// This is the smallest element that is greater than or equal to at least the fraction `rank` of
+/// all elements.
 ///
 /// ```
 /// use check::analysis::measure::percentile;
@@ -80,14 +82,14 @@ fn half_interval(values: &[f64], mean: f64) -> Option<f64> {
     deviation.map(|deviation| student(n - 1) * deviation / (n as f64).sqrt())
 }
 
-/// The 97.5th percentile of the normal distribution.
+/// The 97.5th percentile of the standard normal distribution.
 const Z: f64 = 1.959_964;
 
-/// The 97.5th percentile of Student's distribution with `freedom` degrees of freedom, at least 1,
-/// right to a thousandth.
+/// Returns the 97.5th percentile of Student's t-distribution, accurate to 0.001. `freedom` is the
+/// number of degrees of freedom, at least 1.
 ///
-/// Up to ten from the table of Abramowitz and Stegun 1964 (26.10), beyond by their expansion around
-/// the normal distribution (26.7.5).
+/// Up to ten degrees of freedom, the value comes from table 26.10 of Abramowitz and Stegun 1964.
+/// Above ten, it comes from their expansion around the normal distribution (26.7.5).
 #[must_use]
 pub fn student(freedom: usize) -> f64 {
     const FEW: [f64; 10] = [12.706, 4.303, 3.182, 2.776, 2.571, 2.447, 2.365, 2.306, 2.262, 2.228];
@@ -102,8 +104,8 @@ pub fn student(freedom: usize) -> f64 {
     z + first + second + third
 }
 
-/// The ends of the 95 % confidence interval of a share that was `count` of `n`, at least 1, between
-/// 0 and 1: the score interval of Wilson 1927.
+/// Returns the 95% confidence interval of the proportion `count / n`, as bounds between 0 and 1.
+/// `n` must be at least 1. This is the score interval of Wilson 1927.
 #[must_use]
 pub fn wilson(count: usize, n: usize) -> (f64, f64) {
     let n = n as f64;

@@ -1,48 +1,50 @@
-//! How a quorum system's work can be spread best.
+//! Finds the access strategy that minimizes the load of a quorum system.
 
 use super::simplex::Program;
 use machine::{NodeId, NodeSet};
 
-/// How many operations a second a node can do.
+/// The throughput of a node, in operations per second.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Capacity {
-    /// If it did nothing but answer reads.
+    /// The throughput if the node serves only reads.
     pub reads: f64,
-    /// If it did nothing but store writes.
+    /// The throughput if the node serves only writes.
     pub writes: f64,
 }
 
 impl Default for Capacity {
-    /// One a second: then load is the busiest node's share of all operations.
+    /// Returns one operation per second. With this capacity, the load is the fraction of all
+    /// operations that reach the busiest node.
     fn default() -> Self {
         Self { reads: 1.0, writes: 1.0 }
     }
 }
 
-/// The best way to spread operations over quorums.
+/// An optimal distribution of operations over quorums, and the resulting load.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Load {
-    /// How busy the busiest node is at one operation a second.
+    /// The utilization of the busiest node when the system serves one operation per second.
     pub load: f64,
-    /// Read quorums with how often each should be used, where that is above 0.
+    /// The read quorums that are used, each with the probability of choosing it.
     pub reads: Vec<(NodeSet, f64)>,
-    /// Write quorums likewise.
+    /// The write quorums that are used, each with the probability of choosing it.
     pub writes: Vec<(NodeSet, f64)>,
 }
 
 impl Load {
-    /// Operations a second at which the busiest node has no rest.
+    /// Returns the number of operations per second at which the busiest node is saturated.
     #[must_use]
     pub fn capacity(&self) -> f64 {
         1.0 / self.load
     }
 }
 
-/// The least load of a system where this share (0 to 1) of operations are reads.
+/// Returns the strategy with the lowest load when the fraction `share` (0 to 1) of operations are
+/// reads.
 ///
-/// The linear program: as many operations `t` a second as possible, so that no node is busy for more
-/// than the whole of it, and the operations of the read quorums come to the reads' share of `t`,
-/// those of the write quorums to the rest.
+/// The linear program maximizes the throughput `t` in operations per second. No node's utilization
+/// may exceed 1. The read quorums together must serve `share * t` operations, and the write quorums
+/// the rest.
 #[must_use]
 pub fn load(
     reads: &[NodeSet],

@@ -1,21 +1,24 @@
-//! A small linear program, solved by the simplex method.
+//! A simplex solver for small linear programs.
 //!
-//! Few constraints and many variables, as the load of a quorum system has: the table is dense, and
-//! a tenth of the code that a general solver would bring into a page.
+//! The load of a quorum system gives few constraints and many variables, so the tableau is dense.
+//! The solver adds a tenth of the code that a general solver would add to a web page.
 
-/// Maximise `gain * x` where `rows * x <= bounds` and `x >= 0`. Bounds must not be negative.
+/// The problem of maximizing `gain * x` subject to `rows * x <= bounds` and `x >= 0`. The bounds
+/// must not be negative.
 pub(super) struct Program {
-    /// One row for each constraint: its factors, and its bound at the end. The last is the gain.
+    /// One row for each constraint: its coefficients, followed by its bound. The last row is the
+    /// objective, `gain`.
     pub rows: Vec<Vec<f64>>,
 }
 
-/// What is smaller counts as 0.
+/// The tolerance below which a number counts as 0.
 const EPSILON: f64 = 1e-10;
-/// Steps that gain nothing before the choice becomes the slow one that cannot go in circles.
+/// The number of degenerate pivots in a row after which the solver switches to Bland's rule, which
+/// is slower but cannot cycle.
 const PATIENCE: u32 = 50;
 
 impl Program {
-    /// The best `x`. The program must have one: something has to bound every gain.
+    /// Returns the optimal `x`. The objective must be bounded.
     pub fn solve(mut self) -> Vec<f64> {
         let (constraints, variables) = (self.rows.len() - 1, self.rows[0].len() - 1);
         // Which variable each column and each row stands for; from `variables` on they are slack.

@@ -1,4 +1,4 @@
-//! Measures against the papers, and against what was computed elsewhere.
+//! Tests the quorum measures against published results and independently computed values.
 
 use super::*;
 

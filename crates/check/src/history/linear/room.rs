@@ -1,4 +1,4 @@
-//! What a search has found so far, and the memory that this takes.
+//! The linearization points of a search, and the accounting of its memory.
 
 use super::{Frame, Search, Stop};
 use crate::history::NEVER;
@@ -9,8 +9,8 @@ use machine::Limit;
 use machine::Time;
 
 impl<M: Model> Search<M> {
-    /// A linearization of what has been judged, each operation half-way between the earliest and
-    /// the latest moment that this order leaves it.
+    /// Returns a linearization of the events checked so far. Each point is halfway between the
+    /// earliest and the latest time that the order allows for the operation.
     #[must_use]
     pub fn points(&self) -> Vec<Point> {
         let ops = || self.stack.iter().map(|frame| frame.op);
@@ -34,13 +34,13 @@ impl<M: Model> Search<M> {
         points
     }
 
-    /// Bytes that [`Search::make_room`] frees.
+    /// Returns the number of bytes that [`Search::make_room`] would free.
     pub(crate) fn spare(&self) -> usize {
         if self.is_settled() { self.seen.bytes() } else { self.bytes() }
     }
 
-    /// Frees memory: what a search that is settled has seen, which is of use only if its history grows;
-    /// any other search gives up.
+    /// Frees memory. A finished search drops its visited set, which it needs only if its history
+    /// grows. An unfinished search gives up.
     pub(crate) fn make_room(&mut self) {
         if !self.is_settled() {
             self.stop = Some(Stop::Limit(Limit::Memory));
@@ -49,7 +49,7 @@ impl<M: Model> Search<M> {
         self.seen = Seen::default();
     }
 
-    /// Bytes of memory that the search takes, without the history.
+    /// Returns the memory that the search uses, in bytes, excluding the history.
     pub(crate) fn bytes(&self) -> usize {
         self.seen.bytes() + self.stack.capacity() * size_of::<Frame<M::State>>() + self.heap
     }

@@ -1,22 +1,24 @@
-//! Cycles of dependencies, which refute that all operations have one order (Adya 1999).
+//! Finds dependency cycles, which prove that the operations have no single total order (Adya 1999).
 //!
-//! This is a small refuter for live figures. A cycle that it finds is real; it misses those that span more than
-//! [`WINDOW`] operations or depend on the order of concurrent writes. [`crate::history::transactions`] decides.
+//! This is a small, incomplete checker for live figures. Every cycle that it finds is real. It
+//! misses cycles that span more than [`WINDOW`] operations or that depend on the order of
+//! concurrent writes. [`crate::history::transactions`] has the complete checker.
 
 use super::order::Source;
 use super::{Sessions, is_read};
 use crate::history::verdict::Witness;
 
-/// How many operations before and after a read are searched for a cycle through it.
+/// The number of operations before and after a read that are searched for a cycle through it.
 const WINDOW: usize = 64;
 
-/// What one order of all operations has to respect, besides the values read.
+/// The constraint that a total order of all operations must satisfy, in addition to explaining the
+/// values read.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Serial {
-    /// The order of each session: sequential consistency. [Lamport 1979]
+    /// The order of each session is preserved: sequential consistency. [Lamport 1979]
     Sessions,
-    /// Read-only transactions, which are the reads among each so many operations of a session:
-    /// serializability. [Papadimitriou 1979]
+    /// The reads in each group of N consecutive operations of a session form a read-only
+    /// transaction: serializability. [Papadimitriou 1979]
     Transactions(u32),
 }
 

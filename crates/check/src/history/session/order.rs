@@ -1,32 +1,33 @@
-//! Where values come from, which write is older, and what is looked up in that order.
+//! The source of each value, the order of writes, and indexes for lookups in that order.
 
 use super::Sessions;
 use crate::history::model::RegisterOp;
 use crate::history::{End, Op};
 
-/// Where the value of an operation comes from.
+/// The source of an operation's value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Source {
-    /// It was there at first.
+    /// The initial value.
     Initial,
-    /// From this write.
+    /// The write with this index.
     Write(u32),
-    /// Nobody had begun to write it.
+    /// No write of the value had begun.
     Nobody,
-    /// It is not known, or the operation did not happen.
+    /// The source is unknown, or the operation did not take effect.
     Unclear,
 }
 
-/// A write's place in the order of writes: it is older than those that begin after its end.
+/// The position of a write in the order of writes. The write is older than every write whose
+/// interval begins after this one ends.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Span {
     pub(super) begin: u64,
     pub(super) end: u64,
-    /// The operation that shows the end: the write itself, or a read of it.
+    /// The operation that determines the end: the write itself, or a read of its value.
     pub(super) shown: u32,
 }
 
-/// Finds where the value of each operation comes from.
+/// Returns the source of each operation's value.
 pub(super) fn sources(ops: &[&Op<RegisterOp>]) -> Vec<Source> {
     let mut writes: Vec<(u32, u32, u32)> = Vec::new();
     for (index, op) in ops.iter().enumerate().filter(|(_, op)| op.end != End::Failed) {
@@ -54,7 +55,8 @@ pub(super) fn sources(ops: &[&Op<RegisterOp>]) -> Vec<Source> {
     ops.iter().enumerate().map(source).collect()
 }
 
-/// When each write was: what was read had taken effect, whether its writer knew or not.
+/// Returns the interval of each write. A write has taken effect once its value is read, even if it
+/// has not returned.
 pub(super) fn spans(ops: &[&Op<RegisterOp>], source: &[Source]) -> Vec<Span> {
     let span = |(op, of): (usize, &&Op<RegisterOp>)| Span {
         begin: of.call.into(),
@@ -73,18 +75,19 @@ pub(super) fn spans(ops: &[&Op<RegisterOp>], source: &[Source]) -> Vec<Span> {
     spans
 }
 
-/// What a session did to a key that is about a known write.
+/// A session's read or write of a key, where the write that produced the value is known.
 #[derive(Clone, Copy)]
 pub(super) struct Step {
     pub(super) session: u32,
     pub(super) key: u32,
     pub(super) ret: u32,
     pub(super) op: u32,
-    /// Where its write begins in the order of writes.
+    /// The start of that write's interval in the order of writes.
     pub(super) begin: u64,
 }
 
-/// Steps by session, key and return, and for each the newest up to it.
+/// Accesses sorted by session, key and return. For each access, the index also stores the newest
+/// one up to that point.
 #[derive(Default)]
 pub(super) struct Steps {
     steps: Vec<Step>,
@@ -106,7 +109,7 @@ impl Steps {
         Self { steps, newest }
     }
 
-    /// The step about the newest write of those that returned before event `until`.
+    /// Returns the access with the newest write among those that returned before event `until`.
     pub(super) fn newest(&self, session: u32, key: u32, until: u32) -> Option<&Step> {
         let end = self
             .steps
@@ -115,7 +118,8 @@ impl Steps {
         ((newest.session, newest.key) == (session, key)).then_some(newest)
     }
 
-    /// Those of a session that returned from one event on and before another, if there is one key.
+    /// Returns a session's accesses that returned at or after event `from` and before event
+    /// `until`. The index must have a single key.
     pub(super) fn between(&self, session: u32, from: u32, until: u32) -> &[Step] {
         let at =
             |event| self.steps.partition_point(|step| (step.session, step.ret) < (session, event));
@@ -123,9 +127,11 @@ impl Steps {
     }
 }
 
-/// The writes of each key by where they begin, and for each the first to end from there on.
+/// The writes of each key, sorted by the start of their interval. Each entry stores the write that
+/// ends first from that entry onward.
 pub(super) struct ByBegin {
-    /// Key, begin, end, operation.
+    /// The key and start of each write, followed by the end and the operation of the first write to
+    /// end.
     writes: Vec<(u32, u64, u64, u32)>,
 }
 
@@ -147,7 +153,7 @@ impl ByBegin {
         Self { writes }
     }
 
-    /// Of the writes of a key that begin after this place, the first to end.
+    /// Returns the write that ends first among the writes to `key` that begin after `after`.
     pub(super) fn first_to_end(&self, key: u32, after: Option<u64>) -> Option<u32> {
         let at = self.writes.partition_point(|&(of, begin, ..)| (of, Some(begin)) <= (key, after));
         self.writes.get(at).filter(|write| write.0 == key).map(|write| write.3)

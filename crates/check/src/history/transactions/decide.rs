@@ -1,4 +1,5 @@
-//! Finds an order of versions with which a model explains a history, or that there is none.
+//! Searches for a version order under which a history satisfies an isolation level, or proves that
+//! none exists.
 
 use super::Model;
 use super::facts::{Facts, NOBODY};
@@ -6,23 +7,25 @@ use super::graph::{Cycle, Edge, Edges, Graph, Kind, Overwritten, Rule};
 use super::schedule::schedule;
 use machine::Limit;
 
-/// Steps that one search for a cycle may take.
+/// The maximum number of steps in one search for a cycle.
 const CYCLE_STEPS_MAX: u64 = 200_000_000;
 
-/// Of a transaction that read a version and itself wrote one of those after it, whose order is not
-/// known, so many edges to others of these are drawn: what they would rule out is found by trying.
+/// The maximum number of anti-dependency edges from a transaction that read a version and wrote one
+/// of its unordered successors. The edges lead to the writers of the other successors. The search
+/// finds any cycles that the omitted edges would reveal.
 const RIVALS_MAX: usize = 64;
 
-/// What the order of versions is known, or taken, to be.
+/// The known or assumed order of versions.
 #[derive(Clone, Copy)]
 pub(super) struct Order<'a> {
-    /// All versions in the places of [`Facts::keys`], if the order is total.
+    /// All versions, laid out in the ranges of [`VersionTable::keys`], if the order is total.
     pub(super) total: Option<&'a [u32]>,
-    /// Versions of which the first is older.
+    /// Pairs of versions in which the first is older.
     pub(super) older: &'a [(u32, u32)],
 }
 
-/// The dependencies that follow from an order of versions, and those in time.
+/// Builds the graph of the dependencies that follow from a version order, plus the process and
+/// real-time edges in `time`.
 pub(super) fn graph(facts: &Facts, time: &[Edge], order: Order<'_>) -> Graph {
     let mut edges = Edges::new(facts.txns.len());
     let writer = |version: u32| facts.versions[version as usize].txn;
@@ -79,7 +82,7 @@ fn tail(facts: &Facts, edges: &mut Edges, (loose, end): (u32, u32)) {
     }
 }
 
-/// The cycles that a model has none of.
+/// Returns the rule for the cycles that an isolation level forbids.
 pub(super) fn rule(model: Model) -> Rule {
     use Kind::{Process, Realtime, Wr, Ww};
     match model {
@@ -96,32 +99,32 @@ pub(super) fn rule(model: Model) -> Rule {
     }
 }
 
-/// A search for an order of versions that a model allows.
+/// A search for a version order that an isolation level allows.
 ///
-/// It completes what is known to a total order and looks for a cycle. If there is one, then one of its
-/// dependencies comes from a pair of versions that may be the other way round: first that is tried,
-/// then that it is not.
+/// The search extends the known order to a total order and looks for a cycle. If a dependency in
+/// the cycle comes from a pair of versions whose order is unknown, the search first tries the
+/// reverse order of that pair, and then the original order.
 pub(super) struct Search {
     pub(super) model: Model,
-    /// What was assumed: the second version of a pair is older, or, once that had failed, the first.
+    /// The assumed pairs of versions, with the older version first.
     assumed: Vec<(u32, u32)>,
-    /// Of each assumption whether its opposite has failed.
+    /// For each assumption, true if its opposite has already been ruled out.
     is_last: Vec<bool>,
     /// A cycle in the first order that was tried.
     shown: Option<Cycle>,
 }
 
-/// How a decision stands.
+/// The result of one step of the search.
 pub(super) enum Found {
-    /// There is more to try.
+    /// More orders remain to be tried.
     Nothing,
     /// An order explains the history.
     Order,
-    /// There is a cycle in every order.
+    /// The same cycle exists in every order.
     Cycle(Cycle),
-    /// There is one in every order, but not the same: this is in the first that was tried.
+    /// Every order has a cycle, but not the same one. This cycle is from the first order tried.
     Cycles(Cycle),
-    /// It takes too long.
+    /// The search reached a limit.
     Limit(Limit),
 }
 
@@ -284,7 +287,8 @@ fn complete(facts: &Facts, known: &Graph, rule: Rule) -> Vec<u32> {
     order
 }
 
-/// The neighbours in an order of versions that make one transaction come before another.
+/// Returns the pairs of adjacent versions in `order` that create a dependency of this kind between
+/// two transactions.
 pub(super) fn adjacent(
     facts: &Facts,
     order: &[u32],

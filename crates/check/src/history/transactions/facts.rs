@@ -1,33 +1,34 @@
-//! What a history says about versions: who wrote each, who read it, and which came first.
+//! Extracts the versions from a history: their writers, their readers and their known order.
 
 use super::graph::{Edge, Kind, edge};
 use super::{Anomaly, Link, Step, Twice, Versioned};
 use crate::history::{End, History, NEVER};
 use std::collections::BTreeMap;
 
-/// The transaction of what nobody wrote, such as the initial version of a key.
+/// The writer of a version that no transaction wrote, such as the initial version of a key.
 pub(super) const NOBODY: u32 = u32::MAX;
 
-/// What a history says. Only transactions that took effect are in it: those that returned, and those
-/// whose writes were read.
+/// The versions of a history, with their writers and readers. The table includes only transactions
+/// that took effect: those that returned, and those whose writes were read.
 #[derive(Default)]
 pub(super) struct Facts {
-    /// Of each transaction its operation, in order of invocation.
+    /// The operation id of each transaction, in order of invocation.
     pub(super) txns: Vec<u32>,
-    /// And the place of its return in the history.
+    /// The index of each transaction's return in the history.
     pub(super) returns: Vec<u32>,
-    /// By key; of each key first the initial version, then those in known order, then the others.
+    /// The versions, grouped by key. Each key has its initial version, then the versions whose
+    /// order is known, then the rest.
     pub(super) versions: Vec<Version>,
     pub(super) keys: Vec<Key>,
-    /// Which version each transaction read from others, by version.
+    /// The reads of other transactions' writes, as sorted pairs of version and reader.
     pub(super) reads: Vec<(u32, u32)>,
-    /// The same by transaction.
+    /// The same reads, as sorted pairs of reader and version.
     read: Vec<(u32, u32)>,
-    /// Of each transaction the keys and versions that it wrote.
+    /// The writes, as sorted triples of transaction, key and version.
     written: Vec<(u32, u32, u32)>,
-    /// Versions of which the first is older, beyond what the keys say.
+    /// Pairs of versions in which the first is older, in addition to the order given by `keys`.
     pub(super) older: Vec<(u32, u32)>,
-    /// What no order of versions could explain.
+    /// The anomalies that no version order can explain.
     pub(super) flaws: Vec<Anomaly>,
 }
 
@@ -38,35 +39,36 @@ pub(super) struct Version {
     pub(super) txn: u32,
 }
 
-/// The places of a key's versions.
+/// The range of one key's versions in the table.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Key {
     pub(super) first: u32,
-    /// Where those begin whose order is not known; they come after all before.
+    /// The start of the versions whose order is unknown. They are newer than all versions before
+    /// this index.
     pub(super) loose: u32,
     pub(super) end: u32,
 }
 
-/// A write, wherever it is.
+/// A write by any operation, including an operation that failed.
 struct Write {
     key: u32,
     value: u32,
     op: u32,
-    /// Whether its transaction wrote the key again.
+    /// True if the same transaction wrote the key again later.
     is_intermediate: bool,
-    /// Whether it leaves a version: of a register only the last write of a transaction does.
+    /// True if the write creates a version. For a register, only a transaction's last write does.
     leaves: bool,
     version: u32,
 }
 
-/// Finds what a history says.
+/// The state needed to build a [`VersionTable`] from a history.
 struct Reader<'a> {
     history: &'a History<Vec<Step>>,
-    /// By key and value.
+    /// The writes, sorted by key and value.
     writes: Vec<Write>,
-    /// Of each operation whether it took effect.
+    /// For each operation, true if it took effect.
     happened: Vec<bool>,
-    /// The longest list that was read of each key, and by whom.
+    /// For each key, the longest list that was read and the operation that read it.
     longest: BTreeMap<u32, (&'a [u32], u32)>,
     facts: Facts,
 }
@@ -90,20 +92,21 @@ impl Facts {
         Ok(facts)
     }
 
-    /// What a transaction read from others, each after the transaction.
+    /// Returns a transaction's reads of other transactions' writes, as pairs of transaction and
+    /// version.
     pub(super) fn read_by(&self, txn: u32) -> &[(u32, u32)] {
         let at = |txn| self.read.partition_point(|&(reader, _)| reader < txn);
         &self.read[at(txn)..at(txn + 1)]
     }
 
-    /// What a transaction wrote: itself, the key and the version.
+    /// Returns a transaction's writes, as triples of transaction, key and version.
     pub(super) fn written_by(&self, txn: u32) -> &[(u32, u32, u32)] {
         let at = |txn| self.written.partition_point(|&(writer, ..)| writer < txn);
         &self.written[at(txn)..at(txn + 1)]
     }
 
-    /// The key by which a transaction comes before another, and the value that the other wrote or read;
-    /// zeros if it is by time.
+    /// Returns the key of a dependency between two transactions, and the value that the second one
+    /// wrote or read. Both are zero for a process or real-time dependency.
     pub(super) fn shared(&self, from: u32, to: u32, kind: Kind) -> (u32, u32) {
         let read = |txn| self.read_by(txn).iter().map(|&(_, version)| version).collect::<Vec<_>>();
         let written =
@@ -128,18 +131,18 @@ impl Facts {
         nearest.map_or((0, 0), |(_, after)| value(after))
     }
 
-    /// The first version of the key of another.
+    /// Returns the initial version of the key that `version` belongs to.
     pub(super) fn first(&self, version: u32) -> u32 {
         self.keys[self.keys.partition_point(|key| key.end <= version)].first
     }
 
-    /// Whether it is not known where a version stands among others of its key.
+    /// Returns true if the position of a version among those of its key is unknown.
     pub(super) fn is_loose(&self, version: u32) -> bool {
         let key = self.keys.partition_point(|key| key.end <= version);
         self.keys[key].loose <= version
     }
 
-    /// Those who read a version from others.
+    /// Returns the transactions that read a version, other than its writer.
     pub(super) fn readers(&self, version: u32) -> impl Iterator<Item = u32> {
         let at = |version| self.reads.partition_point(|&(read, _)| read < version);
         self.reads[at(version)..at(version + 1)].iter().map(|&(_, txn)| txn)
@@ -373,8 +376,8 @@ impl<'a> Reader<'a> {
     }
 }
 
-/// Pairs of which the first had returned before the second began, without those that follow from
-/// others; and the same of each process by itself.
+/// Returns the real-time edges and the process edges. An edge leads from a transaction to one that
+/// began after it returned. Edges that follow by transitivity are omitted.
 pub(super) fn in_time(history: &History<Vec<Step>>, txns: &[u32]) -> Vec<Edge> {
     let mut events: Vec<(u32, u32)> = Vec::with_capacity(2 * txns.len());
     for (txn, &op) in txns.iter().enumerate() {

@@ -1,19 +1,19 @@
-//! The graph of what had to come before what, and the cycles in it.
+//! The dependency graph of transactions, and the search for cycles in it.
 
 use machine::Limit;
 
-/// Why one transaction comes before another (Adya 1999, section 4.2).
+/// The kind of dependency that orders one transaction before another (Adya 1999, section 4.2).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Kind {
-    /// It wrote a version, the other the next one.
+    /// A write dependency: the first wrote a version, and the second wrote the next version.
     Ww,
-    /// It wrote what the other read.
+    /// A read dependency: the second read a version that the first wrote.
     Wr,
-    /// It read a version, the other wrote the next one.
+    /// An anti-dependency: the first read a version, and the second wrote the next version.
     Rw,
-    /// Its process then began the other.
+    /// Process order: the same process ran the first and then the second.
     Process,
-    /// It had returned before the other began.
+    /// Real-time order: the first returned before the second began.
     Realtime,
 }
 
@@ -21,37 +21,40 @@ impl Kind {
     const ALL: [Self; 5] = [Self::Ww, Self::Wr, Self::Rw, Self::Process, Self::Realtime];
 }
 
-/// In an edge from a node that stands for several transactions: how they were reached is what counts.
+/// The kind of an edge that leaves an auxiliary node, which represents several transactions. The
+/// edge into that node determines the dependency.
 const PASS: u32 = 7;
 
-/// How reads of what was then overwritten may stand in a cycle.
+/// The constraint on the anti-dependency edges in a cycle.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Overwritten {
-    /// Not at all.
+    /// The cycle has none.
     Never,
-    /// Exactly once.
+    /// The cycle has exactly one.
     Once,
-    /// Never two in a row.
+    /// No two are adjacent.
     Apart,
-    /// In any way.
+    /// There is no constraint.
     Freely,
 }
 
-/// Which cycles are looked for.
+/// The class of cycles to search for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Rule {
-    /// The kinds of edges besides [`Kind::Rw`], a bit each.
+    /// The allowed kinds of edges other than [`DependencyKind::Rw`], as a bit set.
     kinds: u32,
     rw: Overwritten,
 }
 
 impl Rule {
-    /// Cycles of these edges, and of reads as `rw` has it.
+    /// Creates the rule for cycles made of edges of these kinds, and of the anti-dependencies that
+    /// `rw` allows.
     pub(super) fn new(kinds: &[Kind], rw: Overwritten) -> Self {
         Self { kinds: kinds.iter().map(|&kind| 1 << kind as u32).sum(), rw }
     }
 
-    /// The same without [`Kind::Rw`], where that may not stand anywhere.
+    /// Returns the same rule without anti-dependencies, unless the rule allows them without
+    /// constraint.
     pub(super) fn plain(self) -> Self {
         if self.rw == Overwritten::Freely { self } else { Self { rw: Overwritten::Never, ..self } }
     }
@@ -75,25 +78,27 @@ impl Rule {
     }
 }
 
-/// Edges by their source, each with its kind in the three lowest bits.
+/// A dependency graph as adjacency lists. Each edge stores its kind in the three lowest bits.
 pub(super) struct Graph {
-    /// How many nodes are transactions; others only pass on.
+    /// The number of nodes that are transactions. The remaining nodes are auxiliary.
     txns: u32,
     first: Vec<u32>,
     edges: Vec<u32>,
 }
 
-/// Transactions, each with the kind of its edge to the next, the last to the first.
+/// The transactions of a cycle, each with the kind of its edge to the next. The last edge leads to
+/// the first transaction.
 pub(super) type Cycle = Vec<(u32, Kind)>;
 
-/// An edge: its source, then its target with the kind in the three lowest bits. There are many.
+/// An edge as its source and its target. The kind is packed into the three lowest bits of the
+/// target, because graphs have many edges.
 pub(super) type Edge = (u32, u32);
 
 pub(super) fn edge(from: u32, to: u32, kind: Kind) -> Edge {
     (from, to << 3 | kind as u32)
 }
 
-/// Edges while they are collected.
+/// A list of edges from which a [`Graph`] is built.
 pub(super) struct Edges {
     txns: u32,
     nodes: u32,
@@ -115,7 +120,7 @@ impl Edges {
         self.list.extend(edges);
     }
 
-    /// A node that leads to all of `to`.
+    /// Adds and returns an auxiliary node with an edge to each node in `to`.
     pub(super) fn fan(&mut self, to: impl Iterator<Item = u32>) -> u32 {
         let node = self.nodes;
         self.nodes += 1;
@@ -142,11 +147,12 @@ impl Edges {
     }
 }
 
-/// Which states can reach each other. A state is a node, twice, plus how a walk stands there.
+/// The strongly connected components of the search states. A state is twice a node's index, plus
+/// one bit that tracks the anti-dependencies on the path.
 pub(super) struct Components {
-    /// Of each state its component: those that come later have lower numbers.
+    /// The component of each state. Components later in topological order have lower numbers.
     of: Vec<u32>,
-    /// The states of each component of more than one.
+    /// The states of each component that has more than one state.
     cyclic: Vec<Vec<u32>>,
 }
 
@@ -163,7 +169,7 @@ impl Components {
 }
 
 impl Graph {
-    /// How much a walk through all of it costs, in steps.
+    /// Returns the cost of traversing the whole graph, in steps.
     pub(super) fn size(&self) -> u64 {
         (self.first.len() + self.edges.len()) as u64
     }
@@ -172,14 +178,14 @@ impl Graph {
         self.first.len() - 1
     }
 
-    /// The nodes that an edge leads to which a rule has in some cycle.
+    /// Returns the successors of a node along the edges that the rule allows.
     pub(super) fn successors(&self, node: u32, rule: Rule) -> impl Iterator<Item = u32> {
         let edges = self.edges(2 * node).map(|edge| self.edges[edge as usize]);
         edges.filter(move |edge| rule.next(0, edge & 7).is_some()).map(|edge| edge >> 3)
     }
 
-    /// Of each node the least of its own number in `of` and those of all that come after it; nodes that
-    /// are no transactions have none.
+    /// Returns, for each node, the minimum of `of` over the node and all nodes reachable from it.
+    /// Auxiliary nodes have no entry in `of`.
     pub(super) fn dues(&self, rule: Rule, of: &[u32]) -> Vec<u32> {
         let components = self.components(rule);
         let mut nodes: Vec<u32> = (0..self.nodes() as u32).collect();
@@ -203,7 +209,7 @@ impl Graph {
         rule.next(state % 2, edge & 7).map(|how| (edge >> 3) * 2 + how)
     }
 
-    /// Strongly connected components (Tarjan 1972), without recursion.
+    /// Computes the strongly connected components (Tarjan 1972), without recursion.
     pub(super) fn components(&self, rule: Rule) -> Components {
         const NEW: u32 = u32::MAX;
         let states = 2 * (self.first.len() - 1);
@@ -250,7 +256,7 @@ impl Graph {
         Components { of, cyclic }
     }
 
-    /// The transactions that are in cycles of a rule.
+    /// Returns the transactions that lie on cycles that match the rule.
     pub(super) fn in_cycles(&self, rule: Rule) -> Vec<u32> {
         let components = self.components(rule);
         let nodes = components.cyclic.iter().flatten().map(|state| state / 2);
@@ -260,11 +266,14 @@ impl Graph {
         txns
     }
 
-    /// The shortest cycle of a rule, if there is one. `budget` is in steps, and counts down: when it
-    /// ends, the shortest so far has to do.
+    /// Returns the shortest cycle that matches the rule, if there is one.
+    ///
+    /// The steps taken are subtracted from `budget`. If the budget runs out, the result is the
+    /// shortest cycle found so far.
     ///
     /// # Errors
-    /// The budget ended before it was known whether there is one.
+    /// Returns an error if the budget ran out before the search could determine whether a cycle
+    /// exists.
     pub(super) fn cycle(&self, rule: Rule, budget: &mut u64) -> Result<Option<Cycle>, Limit> {
         let is_once = rule.rw == Overwritten::Once;
         let around = Rule { rw: if is_once { Overwritten::Apart } else { rule.rw }, ..rule };
@@ -306,11 +315,11 @@ impl Graph {
     }
 }
 
-/// Breadth-first walks that share their memory.
+/// The buffers that successive breadth-first searches for a cycle share.
 struct Walk<'a> {
     graph: &'a Graph,
     rule: Rule,
-    /// For each state in which walk it was last met, and from where.
+    /// For each state, the last search that visited it and its predecessor in that search.
     met: Vec<(u32, u32)>,
     walks: u32,
     queue: Vec<u32>,

@@ -1,36 +1,39 @@
-//! Guesses the order in which transactions took effect: as a serial execution that does first what was
-//! seen first.
+//! Guesses the order in which transactions took effect. The guess is a serial execution that runs
+//! first the transactions whose effects were observed first.
 
 use super::facts::{Facts, NOBODY};
 use super::graph::{Graph, Rule};
 use std::cmp::Reverse;
 use std::collections::BinaryHeap;
 
-/// A serial execution under way.
+/// A serial execution in progress.
 struct Schedule<'a> {
     facts: &'a Facts,
     graph: &'a Graph,
     rule: Rule,
-    /// Of each node when its effect was seen at the latest, as a place in the history.
+    /// For each node, its deadline: the index in the history by which its effect had been observed.
     due: Vec<u32>,
-    /// Of each node how many have to come before it.
+    /// For each node, the number of predecessors that have not run yet.
     waits_for: Vec<u32>,
-    /// By their dues.
+    /// The nodes that are ready to run, ordered by deadline.
     ready: BinaryHeap<Reverse<(u32, u32)>>,
-    /// Those of them that would overwrite what others still have to read.
+    /// The ready nodes that would overwrite a version that other transactions still have to read.
     stuck: BinaryHeap<Reverse<(u32, u32)>>,
-    /// Of each key the version it has, in the place of its first.
+    /// The current version of each key, stored at the index of the key's initial version.
     current: Vec<u32>,
-    /// Of each version how many will still read it, and who waits to overwrite it.
+    /// For each version, the number of transactions that have yet to read it. `waiting` lists the
+    /// transactions that wait to overwrite it.
     unread: Vec<u32>,
     waiting: Vec<Vec<u32>>,
-    /// Of each transaction its place.
+    /// The position of each transaction in the execution.
     place: Vec<u32>,
     done: u32,
 }
 
-/// Of each transaction its place in a serial execution. It respects a graph without cycles of a rule;
-/// that reads find what they returned it respects as far as it can.
+/// Returns the position of each transaction in a serial execution.
+///
+/// The execution respects the graph, which must have no cycle that matches the rule. As far as
+/// possible, it also lets each read find the value that it returned.
 pub(super) fn schedule(facts: &Facts, graph: &Graph, rule: Rule) -> Vec<u32> {
     let mut schedule = Schedule::new(facts, graph, rule);
     loop {
