@@ -1,6 +1,6 @@
-//! The run by which speed is measured: five Raft servers under a steady workload.
+//! The simulator's benchmark: five Raft servers under a steady workload.
 //!
-//! Natively and in the page the same; whoever calls it holds the clock.
+//! The same run is used natively and in the browser. The caller measures the elapsed time.
 
 use machine::{NodeSet, Time};
 use protocols::store::client::{Pace, System, Workload};
@@ -18,7 +18,7 @@ fn setup() -> Setup<Cluster> {
     Setup::new(System { server: Raft::new(5), workload }, nodes, 7, network)
 }
 
-/// Counts the messages that arrive.
+/// An observer that counts delivered messages.
 struct Arrivals(u64);
 
 impl Observer<Cluster> for Arrivals {
@@ -27,7 +27,7 @@ impl Observer<Cluster> for Arrivals {
     }
 }
 
-/// The run by itself, without a way back.
+/// The benchmark run without the checkpoints that rewinding needs.
 pub struct Bare {
     setup: Setup<Cluster>,
     world: World<Cluster>,
@@ -41,7 +41,7 @@ impl Default for Bare {
 }
 
 impl Bare {
-    /// Runs on for so many events; how many messages arrived.
+    /// Simulates `events` more events and returns the number of messages delivered by them.
     pub fn run(&mut self, events: u32) -> u64 {
         let mut arrivals = Arrivals(0);
         for _ in 0..events {
@@ -51,7 +51,7 @@ impl Bare {
     }
 }
 
-/// The run with its rewind history.
+/// The benchmark run with checkpoints, so that it can be rewound.
 pub struct Rewindable(Timeline<Cluster, ()>);
 
 impl Default for Rewindable {
@@ -61,30 +61,31 @@ impl Default for Rewindable {
 }
 
 impl Rewindable {
-    /// Runs on for so many events.
+    /// Simulates `events` more events.
     pub fn run(&mut self, events: u32) {
         self.0.work(events);
     }
 
-    /// How much virtual time is computed.
+    /// Returns the virtual time simulated so far.
     #[must_use]
     pub fn computed(&self) -> Time {
         self.0.computed()
     }
 
-    /// How many events are computed.
+    /// Returns the number of events simulated so far.
     #[must_use]
     pub fn events(&self) -> u64 {
         self.0.events()
     }
 
-    /// Moves the playhead to that share of the run, in millionths.
+    /// Moves the playhead to a fraction of the simulated time, given in millionths.
     pub fn seek(&mut self, millionths: u32) {
         let to = u128::from(self.computed().as_us()) * u128::from(millionths) / 1_000_000;
         self.0.seek(Time::us(to as u64));
     }
 
-    /// The servers that are up at the playhead: something to look at.
+    /// Returns the number of processes that are up at the playhead. This gives the benchmark a
+    /// result to read after a seek.
     #[must_use]
     pub fn up(&self) -> usize {
         let world = self.0.playhead();

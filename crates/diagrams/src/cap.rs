@@ -1,7 +1,7 @@
-//! Diagram 3, CAP: replicas and clients through a partition, consistent or available.
+//! Diagram 3, CAP: a store that stays either consistent or available during a network partition.
 //!
-//! The run, its record, its judge and its pictures are those of every diagram over a replicated
-//! store (`crate::kit::cluster`); what is set here is which store, and how.
+//! The shared module `crate::kit::cluster` simulates, records, checks and draws the run. This
+//! diagram chooses the store (Raft or Dynamo) and configures it.
 
 mod diagram;
 mod params;
@@ -10,7 +10,7 @@ use crate::kit::cluster;
 use figure::{Entry, Preset, Step, Task, step, told, words};
 use machine::Time;
 
-/// The diagram's entry.
+/// The diagram's entry in the catalogue.
 pub static ENTRY: Entry = Entry {
     title: "CAP, corrected",
     purpose: words(
@@ -106,7 +106,7 @@ static PRESETS: &[Preset] = &[
     ),
 ];
 
-/// Gilbert and Lynch 2002, Theorem 1, as a run.
+/// A tour that acts out the proof of Theorem 1 in Gilbert and Lynch 2002.
 static PROOF: &[Step] = &[
     step(
         Time::ms(500),
@@ -136,7 +136,7 @@ static PROOF: &[Step] = &[
     ),
 ];
 
-/// The same with a store that keeps its word and loses its answer.
+/// The same scenario with a store that stays consistent and refuses the read.
 static PROOF_CP: &[Step] = &[
     step(
         Time::ms(210),
@@ -170,7 +170,7 @@ static PROOF_CP: &[Step] = &[
     ),
 ];
 
-/// Why overlapping quorums are not enough.
+/// A tour that shows why overlapping quorums do not make a store linearizable.
 static INVERSION: &[Step] = &[
     step(
         Time::ms(3_800),

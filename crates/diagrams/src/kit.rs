@@ -1,4 +1,20 @@
-//! The parts that several diagrams share. Nothing here imports a diagram.
+//! The building blocks that diagrams share. The kit never imports a diagram.
+//!
+//! Three parts each support a family of diagrams:
+//!
+//! - `cluster` simulates, checks and draws a replicated store and its clients. A diagram of a store
+//!   implements `cluster::ClusterDiagram` and gets everything else from this module.
+//! - `agreement` records, describes and draws a run of a consensus protocol.
+//! - `geography` places the replicas of a cluster in regions and draws them on a world map.
+//!
+//! The other parts are smaller:
+//!
+//! - `lanes` draws space-time diagrams, and [`history`] draws client histories.
+//! - `parts` has common legend symbols, menu entries and text.
+//! - `target` names the objects that a reader can point at in the shared views.
+//! - `batch` simulates auxiliary runs, which are measured but not displayed.
+//! - `setups` has store configurations that are modelled on real products.
+//! - `one_of` combines several consensus protocols into one state machine.
 
 pub mod history;
 

@@ -1,7 +1,8 @@
-//! The fifteen diagrams: each a run of real protocols, a scene of it, and a judgement of it.
+//! The fifteen diagrams. Each one runs real protocols, draws the run as a scene, and checks it.
 //!
-//! A diagram is one module and one line in [`ENTRIES`]; gallery, pages, links, controls, element,
-//! command line and smoke tests follow from it. Nothing here touches a browser, a file or a clock.
+//! A diagram is one module and one line in [`ENTRIES`]. The gallery, pages, links, controls, custom
+//! element, command line and smoke tests are derived from that list. Diagrams share code through
+//! [`kit`] and never import each other. This crate never uses a browser, a file or a clock.
 
 pub mod kit;
 
@@ -25,7 +26,7 @@ pub mod quorums;
 pub use bivalence::replay as counterexample_link;
 use figure::Entry;
 
-/// Every diagram, in the chapter's order.
+/// All diagrams, in the order in which the chapter presents them.
 pub static ENTRIES: &[&Entry] = &[
     &flp_triangle::ENTRY,
     &bivalence::ENTRY,

@@ -1,5 +1,5 @@
-//! CAP over a replicated store: which one is run, what must fit together, and what a reader has
-//! achieved.
+//! The CAP diagram's choice of store, the constraints between its parameters, and the conditions
+//! that complete its tasks.
 
 use super::ENTRY;
 use super::params::{Conflict, Mode, Params};
@@ -12,7 +12,7 @@ use protocols::store::dynamo::{self, Dynamo};
 use protocols::store::raft::Raft;
 use scene::number;
 
-/// The diagram.
+/// The CAP diagram. It needs no state beyond that of the shared cluster.
 #[derive(Default)]
 pub struct Cap;
 

@@ -1,4 +1,4 @@
-//! What a reader can set.
+//! The parameters of the CAP diagram.
 
 use machine::Time;
 use params::{choice, ms, params, secs};

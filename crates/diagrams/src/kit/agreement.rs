@@ -1,7 +1,9 @@
-//! Runs of consensus protocols: recorded, told and drawn, the same for every diagram over one.
+//! Recording, describing and drawing runs of consensus protocols.
 //!
-//! A diagram makes its protocols one machine (`one_of`), which is `Shown`. `record` writes down who decided what,
-//! `story` puts it in words and says what belongs together, `lanes` draws it in space and time.
+//! A diagram combines its protocols into one machine with `one_of!` and implements
+//! [`ObservableConsensus`] for it. The module `record` records the decisions of each process,
+//! `narrator` describes the run in text and links related objects, and `lanes` draws a space-time
+//! diagram.
 
 pub mod glyph;
 mod lanes;
@@ -21,37 +23,39 @@ pub use story::{DECIDES, Story};
 #[cfg(feature = "files")]
 pub use trace::Tracer;
 
-/// A consensus protocol as a page shows it.
+/// A consensus protocol that a diagram can record, describe and draw.
 pub trait Shown: Consensus<State: Display, Msg: Display> + 'static {
-    /// What a process does that sees a coin, up to its value.
+    /// The text between a process's name and the value in the log line for a coin flip.
     const COIN: &'static str;
 
-    /// What became of a message that was dropped.
+    /// The text that describes the outcome of a dropped message.
     const DROPPED: &'static str = "not sent any more, as its sender crashed,";
 
-    /// How many signatures a message carries.
+    /// Returns the number of signatures that a message carries.
     fn signatures(&self, msg: &Self::Msg) -> u32 {
         let _ = msg;
         0
     }
 
-    /// Whether a message only says that its sender is alive.
+    /// Returns true if a message only reports that its sender is alive.
     fn is_heartbeat(msg: &Self::Msg) -> bool {
         let _ = msg;
         false
     }
 
-    /// What a message says, in words.
+    /// Describes the content of a message.
     fn message(msg: &Self::Msg) -> String {
         msg.to_string()
     }
 
-    /// What a process that has not decided knows, in words.
+    /// Describes the state of a process that has not decided.
     fn state(state: &Self::State) -> String {
         state.to_string()
     }
 
-    /// The round that all processes have just begun, if it is the same, and a hash of how they stand.
+    /// Returns the round number and a hash of the processes' states, if all processes have just
+    /// begun the same round. The hash must not depend on the round number, because it is used to
+    /// detect a run that repeats itself.
     fn stand(world: &sim::World<Self>) -> Option<(u32, u64)> {
         let _ = world;
         None

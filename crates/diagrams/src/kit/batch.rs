@@ -1,47 +1,47 @@
-//! Many runs beside the one shown: every kind of trouble, the leaves of a tree, with and without a
-//! mechanism.
+//! Auxiliary runs, which a diagram measures but does not display. Examples are one run for each
+//! kind of fault, for each leaf of a tree, or with and without a mechanism.
 //!
-//! Nobody turns them back, so they have no playhead and no checkpoints. The world of a run is made
-//! when its turn comes, and gone once it has ended; what is left of it is its record.
+//! These runs are never rewound, so they have no playhead and no checkpoints. A run's world is
+//! created when the run starts and dropped when it ends. Only its record is kept.
 
 use machine::{Machine, Time};
 use sim::{Observer, Setup, World};
 
-/// A run of a batch.
+/// One run of a batch.
 pub struct Beside<K, M: Machine, R> {
-    /// What it is for.
+    /// The key by which the diagram identifies the run.
     pub key: K,
-    /// What it is made from.
+    /// The configuration of the simulation.
     pub setup: Setup<M>,
-    /// When it ends.
+    /// The virtual time at which the run ends.
     pub end: Time,
-    /// What is written down of it.
+    /// The observer that records the run.
     pub record: R,
 }
 
-/// Runs that are made one after the other, a slice at a time.
+/// A queue of runs that are simulated one after another, in slices of bounded length.
 pub struct Batch<K, M: Machine, R> {
-    /// Those that have not ended, the next one last.
+    /// The unfinished runs in reverse order, so the current run is last.
     waiting: Vec<Beside<K, M, R>>,
-    /// The world of the next one, once it has begun.
+    /// The world of the current run, once that run has started.
     world: Option<World<M>>,
 }
 
 impl<K, M: Machine, R: Observer<M>> Batch<K, M, R> {
-    /// Such runs, none of them begun.
+    /// Creates a batch without starting any run.
     pub fn new(runs: impl IntoIterator<Item = Beside<K, M, R>>) -> Self {
         let mut waiting: Vec<_> = runs.into_iter().collect();
         waiting.reverse();
         Self { waiting, world: None }
     }
 
-    /// How many have not ended.
+    /// Returns the number of unfinished runs.
     pub fn left(&self) -> usize {
         self.waiting.len()
     }
 
-    /// Computes on for at most so many events; returns the run that has come to its end, or to its
-    /// limit of events.
+    /// Simulates at most `events` events of the current run. Returns the run if it has reached its
+    /// end or its event limit.
     pub fn work(&mut self, events: u32) -> Option<Beside<K, M, R>> {
         let Beside { setup, end, record, .. } = self.waiting.last_mut()?;
         let world = self.world.get_or_insert_with(|| World::new(setup, record));
@@ -61,7 +61,7 @@ mod tests {
     use machine::{Effects, Event, NodeId};
     use sim::{Delay, Happening, Network};
 
-    /// Ticks every 10 ms.
+    /// A machine whose timer fires every 10 ms.
     #[derive(Clone, Debug)]
     struct Clock;
 
@@ -83,7 +83,7 @@ mod tests {
         fn crash(&self, (): ()) {}
     }
 
-    /// Counts ticks.
+    /// An observer that counts timeouts.
     struct Ticks(u32);
 
     impl Observer<Clock> for Ticks {

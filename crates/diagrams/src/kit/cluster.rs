@@ -1,9 +1,12 @@
-//! A replicated store and its clients: what diagrams over one share.
+//! The code shared by all diagrams of a replicated store and its clients.
 //!
-//! [`Design`] makes a run of a store, a network, faults and clients ([`groups`] has their parameters);
-//! `record` writes it down, `judge` judges it, `report` measures it, `draw` shows the moment of
-//! `snapshot`. [`entry`] makes a diagram of what is particular to it ([`Clustered`]). All of it is the
-//! same for every store that can be watched ([`store::Watched`]).
+//! A [`ClusterConfig`] combines a store, a network, faults and clients into a run, and
+//! [`param_groups`] declares their parameters. The module `record` records the run, `analysis`
+//! checks its history, and `report` derives verdicts and metrics. `snapshot` copies the state at
+//! the playhead, and `draw` draws that state.
+//!
+//! A diagram implements [`ClusterDiagram`] and passes the type to [`entry`]. All of this works with
+//! any store that implements [`ObservableStore`].
 
 pub mod groups;
 mod store;

@@ -1,4 +1,5 @@
-//! Where replicas stand, and how far apart they are: what diagrams over regions share.
+//! The placement of replicas in regions, the delays between those regions, and the world map that
+//! shows them.
 
 mod map;
 mod panes;

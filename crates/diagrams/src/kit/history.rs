@@ -1,44 +1,46 @@
-//! How the history of clients is drawn, whoever wrote it down: a lane for each client, a bar for
-//! each operation, and a thread through those that contradict each other.
+//! Drawing of simulated and imported client histories. Each client has a lane and each operation a
+//! bar. A curve connects the operations that witness a violation.
 
 use crate::kit::lanes::HAIR;
 use crate::kit::target::HistoryTarget;
 use scene::layout::Lanes;
 use scene::{Font, Hit, Lettering, Point, Rect, Scene, Shape, Style, Token, metrics};
 
-/// What became of an operation.
+/// The status of an operation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Fate {
-    /// It has not ended yet.
+    /// The operation has not ended.
     Open,
-    /// It happened.
+    /// The operation took effect.
     Done,
-    /// It certainly did not happen.
+    /// The operation certainly did not take effect.
     Refused,
-    /// Nobody knows.
+    /// The operation may or may not have taken effect.
     Unknown,
 }
 
-/// An operation to draw.
+/// The bar of one operation.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Bar {
-    /// Where: [`bar_rect`].
+    /// The bar's rectangle, from [`bar_rect`].
     pub rect: Rect,
-    /// What it says: `w x=7`.
+    /// The label, such as `w x=7`.
     pub text: String,
-    /// What it says where that is too wide: `w7`; of this the first letter where it is too wide as well.
+    /// The short label, such as `w7`, for when `text` does not fit. If the short label does not fit
+    /// either, its first letter is used.
     pub brief: String,
-    /// From where to where its lane is free beside it, for what is too wide; before the playhead and after it.
+    /// The free x ranges next to the bar, before and after the playhead. A label that is too wide
+    /// for the bar goes there.
     pub beside: [(f32, f32); 2],
-    /// Whether it changes something.
+    /// True if the operation is a write.
     pub write: bool,
-    /// What became of it.
+    /// The status of the operation.
     pub fate: Fate,
-    /// Whether it is one of those that contradict each other.
+    /// True if the operation is part of the witness of a violation.
     pub witness: bool,
 }
 
-/// The lanes' lines, and their names where there is room.
+/// Draws the line of each lane, and as many lane names as fit.
 pub fn draw_lanes(scene: &mut Scene, lanes: &Lanes, name: &dyn Fn(usize) -> String) {
     let every = (14.0 / lanes.height()).ceil().max(1.0) as usize;
     for lane in 0..lanes.count {
@@ -51,7 +53,7 @@ pub fn draw_lanes(scene: &mut Scene, lanes: &Lanes, name: &dyn Fn(usize) -> Stri
     }
 }
 
-/// The place of an operation in `lane` between two times in microseconds.
+/// Returns the rectangle of an operation in `lane` between two times in microseconds.
 #[must_use]
 pub fn bar_rect(lanes: &Lanes, lane: usize, (from_us, to_us): (u64, u64)) -> Rect {
     let (left, right) = (lanes.x(from_us), lanes.x(to_us));
@@ -59,7 +61,7 @@ pub fn bar_rect(lanes: &Lanes, lane: usize, (from_us, to_us): (u64, u64)) -> Rec
     Rect::new(left, lanes.y(lane) - height / 2.0, (right - left).max(3.0), height)
 }
 
-/// Draws an operation in lanes of which `seen` is in sight.
+/// Draws the bar of an operation. The label is placed within the visible area `seen`.
 pub fn draw_bar(scene: &mut Scene, seen: Rect, bar: Bar) {
     let Bar { rect, text, brief, beside, write, fate, witness } = bar;
     let style = Style::stroke(Token::Ink, 1.25).filled(Token::Surface);
@@ -94,13 +96,13 @@ pub fn draw_bar(scene: &mut Scene, seen: Rect, bar: Bar) {
     }
 }
 
-/// Marks when an operation can have taken effect, under its bar.
+/// Draws an operation's linearization point under its bar.
 pub fn draw_point(scene: &mut Scene, x: f32, bar: Rect) {
     let at = Point::new(x, bar.bottom() + 3.0);
     scene.mark(at, Shape::Tick, 3.5, Style::stroke(Token::Blue, 2.0));
 }
 
-/// Joins the operations that contradict each other.
+/// Draws curves that connect the bars of the operations in a witness.
 pub fn draw_thread(scene: &mut Scene, rects: &[Rect]) {
     for pair in rects.windows(2) {
         let from = Point::new(pair[0].right(), pair[0].center().y);

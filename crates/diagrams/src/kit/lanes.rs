@@ -1,40 +1,41 @@
-//! Space-time lanes, for every diagram that has processes: messages as slanted lines.
+//! Space-time diagrams: a horizontal lane for each process, with messages as slanted lines.
 
 use figure::RunTarget;
 use machine::{NodeId, Time};
 use scene::layout::Lanes;
 use scene::{Hit, Lettering, Point, Rect, Scene, Shape, Style, Token};
 
-/// A message's way.
+/// A message in a space-time diagram.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Way {
-    /// Its number.
+    /// The message id.
     pub id: u32,
-    /// From and to.
+    /// The sender and the receiver.
     pub ends: (NodeId, NodeId),
-    /// When it was sent.
+    /// The send time.
     pub sent: Time,
-    /// When it arrived or died, or will.
+    /// The time of arrival or loss, which may be in the future.
     pub until: Time,
-    /// Whether it died, or will: half-way.
+    /// True if the message was or will be lost. Its line then ends halfway to the receiver.
     pub lost: bool,
-    /// How it is drawn.
+    /// The style of the line.
     pub look: Look,
 }
 
-/// How messages of a kind are drawn: the sign of the legend, the line, and the head where it arrived.
+/// The style of one kind of message: its legend symbol, its line, and the head that marks its
+/// arrival.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Look {
-    /// As in [`scene::Hit::sign`].
+    /// The id of the legend symbol, as in [`scene::Hit::sign`].
     pub sign: &'static str,
-    /// The line.
+    /// The style of the line.
     pub line: Style,
-    /// The head: shape, size, style.
+    /// The shape, size and style of the head.
     pub head: (Shape, f32, Style),
 }
 
 impl Look {
-    /// A sample for a legend.
+    /// Draws a sample for the legend.
     pub fn sample(self, scene: &mut Scene) {
         let (from, to) = (Point::new(2.0, 4.0), Point::new(24.0, 13.0));
         scene.line(from, to, self.line);
@@ -43,18 +44,18 @@ impl Look {
     }
 }
 
-/// The lane of a process that is down.
+/// The style of a lane while its process is down or paused.
 pub const ABSENCE: Style = Style::stroke(Token::Gray, 1.5).dotted();
-/// The playhead.
+/// The style of the playhead.
 pub const PLAYHEAD: Style = Style::stroke(Token::Ink, 1.5).dashed();
 
-/// A lane, and a link between processes: quieter than what happens there, and seen in both themes.
+/// The style of a lane or a link. It is fainter than the events on it, but visible in both themes.
 pub const HAIR: Style = Style { alpha: 110, ..Style::stroke(Token::Muted, 1.25) };
 
-/// The sign of a message that was lost.
+/// The id of the legend symbol for a lost message.
 pub const LOST: &str = "lost";
 
-/// A message as it is drawn.
+/// The line segment that is drawn for a message.
 struct Drawn<'a> {
     way: &'a Way,
     from: Point,
@@ -64,34 +65,35 @@ struct Drawn<'a> {
 /// More lines would be a grey field: of more messages every so manieth is drawn.
 const LINES_MAX: usize = 1_000;
 
-/// What one drawing of the lanes needs at hand.
+/// The layout of one space-time diagram.
 pub struct SpaceTime {
-    /// The lanes and their window of time.
+    /// The lanes and their time window.
     pub lanes: Lanes,
     /// The lane of each process, if it has one.
     pub lane_of: Vec<Option<usize>>,
-    /// The playhead.
+    /// The time of the playhead.
     pub now: Time,
-    /// One message in so many is drawn.
+    /// The sampling interval: only messages whose id is a multiple of this number are drawn.
     pub every: u32,
-    /// Whether seconds stand for steps, which have no unit.
+    /// True if each second represents one step, so that the axis has no unit.
     pub steps: bool,
 }
 
 impl SpaceTime {
-    /// Lanes with so many messages about.
+    /// Creates the layout. `messages` is the number of messages in the window, which determines the
+    /// sampling interval.
     pub fn new(lanes: Lanes, lane_of: Vec<Option<usize>>, now: Time, messages: usize) -> Self {
         let every = messages.div_ceil(LINES_MAX).max(1) as u32;
         Self { lanes, lane_of, now, every, steps: false }
     }
 
-    /// Where a process is at a moment.
+    /// Returns the point on a process's lane at time `at`, if the process has a lane.
     pub fn place(&self, node: NodeId, at: Time) -> Option<Point> {
         let lane = self.lane_of[node.index()]?;
         Some(Point::new(self.lanes.x(at.as_us()), self.lanes.y(lane)))
     }
 
-    /// The ticks of time under the lanes.
+    /// Draws the time axis under the lanes.
     pub fn draw_axis(&self, scene: &mut Scene, area: Rect) {
         let lanes = &self.lanes;
         let step = lanes.rect.w * 0.99e6 / (lanes.to_us - lanes.from_us).max(1) as f32;
@@ -109,7 +111,7 @@ impl SpaceTime {
         }
     }
 
-    /// From where to where a message went; none if it is not drawn.
+    /// Returns the start and end of a message's line, or `None` if the message is not drawn.
     pub fn way(&self, way: &Way) -> Option<(Point, Point)> {
         let start = self.place(way.ends.0, way.sent)?;
         let end = self.place(way.ends.1, way.until)?;
@@ -118,8 +120,7 @@ impl SpaceTime {
         drawn.then_some((start, if way.lost { middle } else { end }))
     }
 
-    /// The ways of messages, those of one look together: of those that have ended, and of those
-    /// that are still on their way as far as they have come.
+    /// Draws the messages, grouped by style. The line of a message in flight ends at the playhead.
     pub fn draw_messages(&self, scene: &mut Scene, ended: &[Way], flying: &[Way]) {
         let ended = ended.iter().filter_map(|way| self.drawn(way, 1.0));
         let ended: Vec<Drawn> = ended.collect();
@@ -155,7 +156,7 @@ impl SpaceTime {
         Some(Drawn { way, from, to: from.lerp(to, part.min(1.0)) })
     }
 
-    /// How much of its way a message has come.
+    /// Returns the fraction of a message's delay that has elapsed at the playhead.
     pub fn share(&self, way: &Way) -> f32 {
         let whole = (way.until.as_us() - way.sent.as_us()).max(1) as f32;
         (self.now.as_us().saturating_sub(way.sent.as_us())) as f32 / whole
@@ -179,7 +180,7 @@ impl SpaceTime {
         scene.add_hit(hit.along(from, one.to));
     }
 
-    /// A process that is down or stands still has no lane.
+    /// Draws a process's lane as a dotted line for a period in which it is down or paused.
     pub fn draw_absence(&self, scene: &mut Scene, node: NodeId, (start, end): (Time, Time)) {
         let (Some(a), Some(b)) = (self.place(node, start), self.place(node, end)) else { return };
         if a.x < b.x {
@@ -189,7 +190,7 @@ impl SpaceTime {
     }
 }
 
-/// The playhead across lanes.
+/// Draws the playhead across the lanes.
 pub fn playhead(scene: &mut Scene, lanes: &Lanes, now: Time) {
     if now > Time::ZERO {
         let (rect, x) = (lanes.rect, lanes.x(now.as_us()));
@@ -201,7 +202,8 @@ pub fn playhead(scene: &mut Scene, lanes: &Lanes, now: Time) {
     }
 }
 
-/// The window of time of `span` that lanes show at `now`: mostly past, a little future.
+/// Returns the time window of length `span` that is visible at `now`. A tenth of the window lies
+/// after `now`, or more at the start of a run.
 pub fn span(now: Time, span: Time) -> (Time, Time) {
     let ahead = Time::us(span.as_us() / 10);
     let to = now.max(Time::us(span.as_us() - ahead.as_us())) + ahead;

@@ -1,17 +1,19 @@
-//! Several protocols as one machine, so that a page carries one simulator, or one explorer.
+//! A macro that combines several consensus protocols into one state machine, so that a page
+//! contains only one instance of the simulator or the model checker.
 
-/// The enum `Protocol` of some machines, with `State`, `Disk`, `Msg` and `Timer`: a machine itself.
+/// Declares an enum `Protocol` of the given machines and implements `Machine` and `Consensus` for
+/// it. Also declares the matching enums `State`, `Disk`, `Msg` and `Timer`.
 macro_rules! one_of {
     ($($name:ident($machine:ty)),+) => {
-        /// A protocol, the same at every process.
+        /// The chosen protocol. All processes run the same one.
         #[derive(Clone)]
         pub enum Protocol { $($name($machine)),+ }
 
-        /// A process that is up.
+        /// The state of a process that is up.
         #[derive(Clone, PartialEq, Eq, Hash)]
         pub enum State { $($name(<$machine as machine::Machine>::State)),+ }
 
-        /// What survives a crash.
+        /// The state that survives a crash.
         #[derive(Clone, PartialEq, Eq, Hash, Default)]
         pub enum Disk {
             /// Nothing was ever written.
@@ -95,7 +97,7 @@ macro_rules! one_of {
             }
         }
 
-        /// A message in a few letters.
+        /// Formats a message in its protocol's short notation.
         impl std::fmt::Display for Msg {
             fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
                 match self {
@@ -104,7 +106,7 @@ macro_rules! one_of {
             }
         }
 
-        /// A process in a few words.
+        /// Formats the state of a process in a few words.
         impl std::fmt::Display for State {
             fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
                 match self {

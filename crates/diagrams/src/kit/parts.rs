@@ -1,4 +1,4 @@
-//! What several diagrams show alike: interventions in words, and what is offered at a target.
+//! The menu entries, legend symbols and text that several diagrams share.
 
 pub mod menu;
 pub mod signs;

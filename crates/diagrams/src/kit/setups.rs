@@ -1,4 +1,4 @@
-//! Ways to set up a replicated store, as products are: for diagrams that compare them.
+//! Store configurations that are modelled on real products, for diagrams that compare them.
 
 use crate::kit::geography::Sites;
 use machine::{NodeId, Time};
@@ -30,25 +30,27 @@ choice! {
     }
 }
 
-/// Any of them.
+/// A store in any of these configurations.
 pub type Any = OneOfThree<Levels, Dynamo, Timeline>;
 
-/// Heartbeats until clients begin: by then there is a leader, and it holds a lease.
+/// The number of heartbeat intervals before clients start. By then a leader is elected and holds a
+/// lease.
 pub const BEGIN_BEATS: u64 = 8;
 
-/// When clients begin to ask stores that stand there.
+/// Returns the time at which clients start, for replicas placed at `sites`.
 pub fn begin(sites: &Sites) -> Time {
     let levels = Levels::new(sites.servers.len() as u8, sites.diameter(), Level::Log);
     levels.raft.heartbeat * BEGIN_BEATS
 }
 
-/// A store over a log, with replicas there.
+/// Returns a log-based store with replicas at `sites`.
 pub fn levels(sites: &Sites, level: Level, acknowledged: Acknowledged) -> Levels {
     let (servers, leader) = (sites.servers.len() as u8, NodeId(sites.leader as u8));
     Levels { leader, acknowledged, ..Levels::new(servers, sites.diameter(), level) }
 }
 
-/// A store without a leader, with replicas there: so many own a key, and so many of them must answer.
+/// Returns a leaderless store with replicas at `sites`. Each key has `owners` replicas, and a read
+/// or write needs `quorum` responses.
 pub fn dynamo(sites: &Sites, timeout: Time, (owners, quorum): (u8, u8), sloppy: bool) -> Dynamo {
     let (servers, far) = (sites.servers.len() as u8, sites.diameter());
     Dynamo {
@@ -67,7 +69,8 @@ pub fn dynamo(sites: &Sites, timeout: Time, (owners, quorum): (u8, u8), sloppy: 
 }
 
 impl Setup {
-    /// The store, with replicas there, whose clients wait so long for an answer.
+    /// Returns the configured store with replicas at `sites`. `timeout` is the clients' request
+    /// timeout.
     pub fn store(self, sites: &Sites, timeout: Time) -> Any {
         let (servers, far) = (sites.servers.len() as u8, sites.diameter());
         let levels = |level, acknowledged| First(levels(sites, level, acknowledged));

@@ -1,12 +1,12 @@
-//! The marks of values and rounds, for pictures and for their legends.
+//! The symbols for values, decisions and rounds, used in the views and in their legends.
 
 use protocols::consensus::Bit;
 use scene::{Lettering, Point, Scene, Shape, Style, Token};
 
-/// The cross of a crash.
+/// The style of the cross that marks a crash.
 pub const CRASHED: Style = Style::stroke(Token::Gray, 2.0);
 
-/// The ground of every other round or view.
+/// The background of every second round or view.
 pub const BAND: Style = Style::fill(Token::Gray).alpha(26);
 
 /// The mark of a value: 0 is a green circle, 1 an orange square, any other a cyan diamond.
@@ -18,7 +18,7 @@ fn of(value: Bit) -> (Shape, Token) {
     }
 }
 
-/// The sign of a value that is held.
+/// Returns the id of the legend symbol for a value that a process holds.
 pub fn sign(value: Bit) -> &'static str {
     match value {
         0 => "zero",
@@ -27,13 +27,13 @@ pub fn sign(value: Bit) -> &'static str {
     }
 }
 
-/// A value that a process takes for its own, small.
+/// Draws a small symbol for a value that a process holds.
 pub fn held(scene: &mut Scene, at: Point, value: Bit) {
     let (shape, token) = of(value);
     scene.mark(at, shape, 5.0, Style::fill(token).outlined(Token::Ink, 1.25));
 }
 
-/// A value by its mark, with its digit.
+/// Draws the symbol of a value, with its digit if the symbol is large enough.
 pub fn value(scene: &mut Scene, at: Point, (value, size): (Bit, f32)) {
     let (shape, token) = of(value);
     scene.mark(at, shape, size, Style::fill(token).outlined(Token::Ink, 1.25));
@@ -46,7 +46,7 @@ pub fn value(scene: &mut Scene, at: Point, (value, size): (Bit, f32)) {
     }
 }
 
-/// That a process has decided, and what, if that is a bit: in a ring in the colour of decisions.
+/// Draws a decision as a yellow ring, with the decided value inside if `bit` is given.
 pub fn decided(scene: &mut Scene, at: Point, (bit, size): (Option<Bit>, f32)) {
     scene.circle(at, size * 1.4, Style::fill(Token::Yellow).outlined(Token::Ink, 1.25));
     if let Some(bit) = bit {
@@ -54,18 +54,18 @@ pub fn decided(scene: &mut Scene, at: Point, (bit, size): (Option<Bit>, f32)) {
     }
 }
 
-/// A stable checkpoint, with its sequence number.
+/// Draws a stable checkpoint with its sequence number.
 pub fn checkpoint(scene: &mut Scene, at: Point, number: u32) {
     scene.mark(at, Shape::Square, 7.5, Style::fill(Token::Surface).outlined(Token::Blue, 1.75));
     scene.text_middle(at, number.to_string(), Lettering::new(11.0).bold().middle());
 }
 
-/// The beginning of a round.
+/// Draws the tick that marks the start of a round.
 pub fn round(scene: &mut Scene, at: Point) {
     scene.mark(at, Shape::Tick, 7.0, Style::stroke(Token::Ink, 1.25));
 }
 
-/// A process that lies.
+/// Draws the cross that marks a Byzantine process.
 pub fn liar(scene: &mut Scene, at: Point, size: f32) {
     scene.mark(at, Shape::Cross, size, Style::stroke(Token::Red, size / 2.0));
 }

@@ -1,4 +1,5 @@
-//! A run in space and time: a lane for each process, its proposal, its messages, its decision.
+//! The space-time diagram of a consensus run. Each process has a lane with its proposal, its
+//! messages and its decision.
 
 use super::record::{Moment, What};
 use super::{Shown, Story, glyph};
@@ -9,9 +10,9 @@ use machine::{NodeId, NodeSet, Time};
 use protocols::consensus::Note;
 use scene::{Hit, Lettering, Point, Rect, Scene, Shape, Style, Target, Token, layout, metrics};
 
-/// The time without a bound.
+/// The shading of the period in which message delays are unbounded.
 pub const UNBOUNDED: Style = Style::fill(Token::Red).alpha(16);
-/// The moment at which it ends: the global stabilization time.
+/// The line at the global stabilization time (GST), which ends that period.
 pub const GST: Style = Style::stroke(Token::Red, 1.5);
 
 /// The words of a message take up about so many square pixels.
@@ -19,23 +20,23 @@ const WORDS: f32 = 650.0;
 /// Where words would take up more than this share of the lanes, there are fewer of them.
 const CROWDED: f32 = 0.14;
 
-/// What is drawn.
+/// The input for drawing the space-time diagram of a consensus run.
 pub struct Lanes<'a, P: Shown> {
-    /// The run, in words.
+    /// The run and the descriptions of its objects.
     pub story: Story<'a, P>,
-    /// How much time is shown.
+    /// The length of the visible time window.
     pub window: Time,
-    /// Whether time is counted in steps, each a second long.
+    /// True if the time axis counts steps. A step lasts one second of virtual time.
     pub steps: bool,
     /// The number of the first round, if rounds are drawn as bands.
     pub bands: Option<u32>,
     /// The heading.
     pub title: &'a str,
-    /// How a message is drawn that takes so long.
+    /// The style of a message, given its content and its delay.
     pub look: &'a dyn Fn(&P::Msg, Time) -> Look,
-    /// From when on messages are on time, if they were not before.
+    /// The global stabilization time, if message delays were unbounded at first.
     pub gst: Option<Time>,
-    /// What a process has, where that is no bit.
+    /// The text for a value that a process holds, if that value is not a bit.
     pub holds: &'a dyn Fn(NodeId) -> Option<String>,
 }
 
@@ -67,7 +68,7 @@ struct View<'a, P: Shown> {
     plot: SpaceTime,
     ended: Vec<Way>,
     flying: Vec<Way>,
-    /// What each message says, with its way; heartbeats say nothing.
+    /// Each visible message with its line, for labelling. Heartbeats are left out.
     words: Vec<(Way, &'a P::Msg)>,
     from: Time,
 }

@@ -1,4 +1,4 @@
-//! The signs of lanes, for the legends of all diagrams that draw them.
+//! The legend symbols of the space-time diagram of a consensus run.
 
 use super::glyph;
 use super::lanes::{GST, UNBOUNDED};
@@ -8,7 +8,7 @@ use crate::kit::parts::signs::{self, MIDDLE};
 use figure::{SAMPLE, Sign, words};
 use scene::{Point, Rect, Scene, Shape, Style};
 
-/// All but those of messages, in the order of a legend.
+/// The symbols in legend order. Each diagram adds symbols for its own kinds of message.
 pub const SIGNS: &[Sign] = &[
     Sign {
         id: "process",
@@ -45,7 +45,7 @@ pub const SIGNS: &[Sign] = &[
     },
 ];
 
-/// A line across a sample.
+/// Draws a horizontal line across a legend sample.
 pub fn across(scene: &mut Scene, style: Style) {
     scene.line(Point::new(3.0, MIDDLE.y), Point::new(SAMPLE.0 - 3.0, MIDDLE.y), style);
 }

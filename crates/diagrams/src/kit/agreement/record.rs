@@ -1,4 +1,4 @@
-//! What a run did, written down once as it is computed.
+//! The record of a consensus run, which is written once while the run is simulated.
 
 use super::Shown;
 use figure::fingerprint::{Fingerprint, Observed};
@@ -8,69 +8,72 @@ use machine::{NodeId, NodeSet, Time};
 use protocols::consensus::{Bit, Note};
 use sim::{Happening, Observer, Recorder, World};
 
-/// That what is decided was proposed.
+/// The validity property: every decided value was proposed.
 pub const VALID: Claim = ("validity", "validity");
-/// That there is an end.
+/// The termination property: every honest process that is up decides.
 pub const DECIDED: Claim = ("termination", "all have decided");
 
-/// A run with its record.
+/// A consensus run together with its record.
 pub type Ran<P> = Timed<P, Writer<P>>;
 
-/// All that judges and pictures need to know of a run, in order of time.
+/// The data that checks and views need from a consensus run, in time order.
 #[derive(Clone, Debug, Default)]
 pub struct Record {
-    /// What each process proposes, if it does.
+    /// The proposal of each process, if it makes one.
     pub proposals: Vec<Option<Bit>>,
-    /// Who lies: what they decide counts for nobody.
+    /// The Byzantine processes. They are not required to decide, and their messages are not
+    /// counted.
     pub liars: NodeSet,
-    /// What happened.
+    /// The events at all processes.
     pub moments: Vec<Moment>,
-    /// When messages arrived, and how long each took.
+    /// The arrival time and the delay of each delivered message, except heartbeats.
     pub arrivals: Vec<(Time, Time)>,
-    /// When honest processes sent messages, each with the number of signatures up to it: see [`Writer::counting`].
+    /// The send time of each message from an honest process, with the running total of signatures.
+    /// See [`RecordWriter::with_message_counts`].
     sent: Vec<(Time, u64)>,
-    /// When all processes stood as they had stood a round before, but for the round's number.
+    /// The first time that all processes began a round in the same states as the previous round,
+    /// apart from the round number.
     pub returned: Option<Return>,
 }
 
-/// A run has come back to where it was.
+/// The return of a run to an earlier state.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Return {
-    /// When.
+    /// The time of the return.
     pub at: Time,
-    /// The two rounds that begin alike.
+    /// The two rounds that begin in the same state.
     pub rounds: (u32, u32),
 }
 
-/// Something that happened.
+/// An event at one process.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Moment {
-    /// When.
+    /// The time of the event.
     pub at: Time,
-    /// To whom.
+    /// The process at which the event happened.
     pub node: NodeId,
-    /// What.
+    /// The kind of event.
     pub what: What,
 }
 
-/// What can happen.
+/// The kinds of recorded event.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum What {
-    /// A process said something.
+    /// The process emitted a note, such as a decision.
     Noted(Note),
-    /// It crashed.
+    /// The process crashed.
     Crashed,
-    /// It came back.
+    /// The process restarted.
     Restarted,
 }
 
 impl Record {
-    /// What happened up to and including `now`.
+    /// Returns the events up to and including `now`.
     pub fn until(&self, now: Time) -> &[Moment] {
         &self.moments[..self.moments.partition_point(|moment| moment.at <= now)]
     }
 
-    /// The decisions up to `now`: when, who, what.
+    /// Returns the time, process and value of each decision up to `now`.
     pub fn decisions(&self, now: Time) -> impl Iterator<Item = (Time, NodeId, Bit)> {
         self.until(now).iter().filter_map(|moment| match moment.what {
             What::Noted(Note::Decided(value)) => Some((moment.at, moment.node, value)),
@@ -78,13 +81,13 @@ impl Record {
         })
     }
 
-    /// The fingerprint of a run with these `messages` and this record's decisions.
+    /// Returns the run's fingerprint: that of its `messages`, extended with the decisions.
     pub fn fingerprint(&self, messages: Fingerprint) -> Fingerprint {
         let decided = |(at, node, value)| (at, Observed::Decided { node, value });
         messages.with(self.decisions(Time::MAX).map(decided))
     }
 
-    /// Who is down at `now`.
+    /// Returns the processes that are down at `now`.
     pub fn down(&self, now: Time) -> NodeSet {
         let mut down = NodeSet::default();
         for moment in self.until(now) {
@@ -97,22 +100,24 @@ impl Record {
         down
     }
 
-    /// The honest processes that are up and have not decided.
+    /// Returns the honest processes that are up at `now` and have not decided.
     pub fn undecided(&self, now: Time) -> NodeSet {
         let decided = self.decisions(now).map(|(_, node, _)| node).collect();
         let honest = NodeSet::first(self.proposals.len()).minus(self.liars);
         honest.minus(self.down(now)).minus(decided)
     }
 
-    /// When the last of those that have to decide did.
+    /// Returns the time of the last decision by a process that is up at `now`, or `None` while an
+    /// honest process that is up has not decided.
     pub fn ended(&self, now: Time) -> Option<Time> {
         let down = self.down(now);
         let counted = self.decisions(now).filter(|(_, node, _)| !down.contains(*node));
         counted.map(|(at, ..)| at).max().filter(|_| self.undecided(now).is_empty())
     }
 
-    /// When the last process that is up had decided, or had crashed or come back: nothing more
-    /// happens in a run that is recorded to its end. None while one is undecided.
+    /// Returns the time of the last decision, crash or restart. In a completely recorded run,
+    /// nothing of interest happens later. Returns `None` while an honest process that is up has not
+    /// decided.
     pub fn settled(&self) -> Option<Time> {
         let counts = |moment: &&Moment| match moment.what {
             What::Noted(note) => matches!(note, Note::Decided(_)),
@@ -122,23 +127,24 @@ impl Record {
         last.filter(|_| self.undecided(Time::MAX).is_empty())
     }
 
-    /// How many crashes there were up to `now`.
+    /// Returns the number of crashes up to `now`.
     pub fn crashes(&self, now: Time) -> usize {
         self.until(now).iter().filter(|moment| moment.what == What::Crashed).count()
     }
 
-    /// The messages that had arrived by `now`.
+    /// Returns the arrival time and delay of each message delivered up to `now`.
     pub fn arrived(&self, now: Time) -> &[(Time, Time)] {
         &self.arrivals[..self.arrivals.partition_point(|(at, _)| *at <= now)]
     }
 
-    /// How many messages honest processes sent before `end`, and how many signatures these carried.
+    /// Returns the number of messages that honest processes sent before `end`, and the number of
+    /// signatures in those messages.
     pub fn cost(&self, end: Time) -> (u64, u64) {
         let sent = &self.sent[..self.sent.partition_point(|(at, _)| *at < end)];
         (sent.len() as u64, sent.last().map_or(0, |last| last.1))
     }
 
-    /// How many rounds (or views, or ballots) the farthest had begun by `now`.
+    /// Returns the highest round (or view, or ballot) that any process had begun by `now`.
     pub fn rounds(&self, now: Time) -> Option<u32> {
         let begun = self.until(now).iter().filter_map(|moment| match moment.what {
             What::Noted(Note::Began(round)) => Some(round),
@@ -147,7 +153,7 @@ impl Record {
         begun.max()
     }
 
-    /// Whether no two have decided differently.
+    /// Checks agreement: no two decisions up to `now` differ.
     pub fn agreement(&self, now: Time) -> Verdict {
         let verdict = |label, standing, why| Verdict::new("agreement", label, standing, why);
         let mut decisions = self.decisions(now);
@@ -166,7 +172,7 @@ impl Record {
         verdict("agreement", Standing::Holds, why)
     }
 
-    /// Whether all that was decided is one of these values.
+    /// Checks validity: every value decided up to `now` is in `proposed`.
     pub fn validity(&self, now: Time, proposed: &[Option<Bit>]) -> Verdict {
         let mut decisions = self.decisions(now);
         if let Some((at, node, value)) = decisions.find(|(.., it)| !proposed.contains(&Some(*it))) {
@@ -178,16 +184,17 @@ impl Record {
     }
 }
 
-/// Writes the record of a run.
+/// The observer that writes the record of a consensus run.
 pub struct Writer<P> {
-    /// What is written so far.
+    /// The record so far.
     pub record: Record,
     pending: Pending,
-    /// The protocol, if its messages are counted.
+    /// The protocol, if its messages and signatures are counted.
     counted: Option<P>,
 }
 
-/// What it keeps in mind: how all stood when the slowest began its present round.
+/// The state that the writer keeps between steps: the last round that all processes began together,
+/// and the hash of their states at that time.
 #[derive(Clone, Default)]
 struct Pending {
     round: u32,
@@ -195,13 +202,13 @@ struct Pending {
 }
 
 impl<P: Shown> Writer<P> {
-    /// An empty record of a run with these proposals and liars.
+    /// Creates a writer with an empty record, given the proposals and the Byzantine processes.
     pub fn new(proposals: Vec<Option<Bit>>, liars: NodeSet) -> Self {
         let record = Record { proposals, liars, ..Record::default() };
         Self { record, pending: Pending::default(), counted: None }
     }
 
-    /// The same writer, which also counts the messages and signatures of this protocol.
+    /// Makes the writer also count the messages and signatures of `protocol`.
     pub fn counting(self, protocol: P) -> Self {
         Self { counted: Some(protocol), ..self }
     }
@@ -229,11 +236,12 @@ impl<P: Shown> Observer<P> for Writer<P> {
         }
     }
 
-    /// Sees whether all stand as they stood when the round before began, their rounds apart.
+    /// Detects a round that begins in the same states as the previous round, apart from the round
+    /// number.
     ///
-    /// Then, as the adversary does the same in the same place, the run goes round for ever. Only
-    /// where all have just begun the same round is it looked at, so what is on its way is what each
-    /// has just reported and one message that is late and is ignored by whoever gets it.
+    /// The adversary acts the same way in the same state, so such a run repeats forever. States are
+    /// compared only when all processes have just begun the same round. The messages in flight are
+    /// then the reports that they have just sent, and one late message that its receiver ignores.
     fn stepped(&mut self, world: &World<P>, _: NodeId) {
         let Some((round, stands)) = P::stand(world) else { return };
         if round == self.pending.round {
@@ -247,7 +255,7 @@ impl<P: Shown> Observer<P> for Writer<P> {
     }
 }
 
-/// A place in a record.
+/// A position in the record, to which the writer can be rewound.
 #[derive(Clone)]
 pub struct Page {
     lengths: [usize; 3],

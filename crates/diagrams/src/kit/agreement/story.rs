@@ -1,4 +1,5 @@
-//! A run in words: what happened, what can be pointed at, and what belongs to it.
+//! The text of a consensus run: its event log, the descriptions of the objects that a reader can
+//! point at, and the relations between those objects.
 
 use super::record::{Moment, What};
 use super::{Ran, Record, Shown};
@@ -9,20 +10,20 @@ use machine::{NodeId, NodeSet, Time};
 use protocols::consensus::{Bit, Note};
 use scene::Target;
 
-/// That a process decides, for [`Story::decides`].
+/// The default verb forms for [`Narrator::decides`].
 pub const DECIDES: [&str; 2] = ["decides", "decided"];
 
-/// A run as it is told.
+/// A consensus run together with the terms that are used to describe it.
 pub struct Story<'a, P: Shown> {
     /// The run, at its playhead.
     pub run: &'a Ran<P>,
-    /// What its rounds are called.
+    /// The protocol's word for a round, such as "view" or "ballot".
     pub step: &'static str,
-    /// What it is to decide, and to have decided.
+    /// The verb for deciding, in the present and the past tense.
     pub decides: [&'static str; 2],
-    /// Whether it matters which value.
+    /// True if descriptions of a decision include the decided value.
     pub valued: bool,
-    /// A length of time in words: `20 ms`.
+    /// The function that formats a time or a duration, for example as `20 ms`.
     pub says: fn(Time) -> String,
 }
 
@@ -34,28 +35,28 @@ impl<P: Shown> Clone for Story<'_, P> {
 
 impl<P: Shown> Copy for Story<'_, P> {}
 
-/// A message that is under way or has ended.
+/// A message that is in flight, delivered or lost.
 pub struct Found<'a, P: Shown> {
-    /// Its number.
+    /// The message id.
     pub id: u32,
-    /// From and to.
+    /// The sender and the receiver.
     pub ends: (NodeId, NodeId),
-    /// When it left.
+    /// The send time.
     pub sent: Time,
-    /// When its way ended, or will.
+    /// The time of arrival or loss, which may be in the future.
     pub until: Time,
     fate: &'static str,
-    /// What it says.
+    /// The content.
     pub msg: &'a P::Msg,
 }
 
 impl<'a, P: Shown> Story<'a, P> {
-    /// What was written down of it.
+    /// Returns the record of the run.
     pub fn record(self) -> &'a Record {
         &self.run.record().record
     }
 
-    /// What happened to `node`.
+    /// Describes an event at `node`.
     pub fn what(self, node: NodeId, what: &What) -> String {
         match what {
             What::Noted(Note::Began(number)) => format!("{node} begins {} {number}", self.step),
@@ -73,7 +74,7 @@ impl<'a, P: Shown> Story<'a, P> {
         if self.valued { format!(" {value}") } else { String::new() }
     }
 
-    /// A process at the playhead: what it proposed, what it knows, what it decided.
+    /// Describes a process at the playhead: its proposal, and its state or decision.
     pub fn process(self, node: NodeId) -> String {
         let (world, record) = (self.run.playhead(), self.record());
         let proposal = record.proposals[node.index()];
@@ -94,7 +95,7 @@ impl<'a, P: Shown> Story<'a, P> {
         }
     }
 
-    /// The messages under way and those that have ended.
+    /// Returns the messages in flight, followed by those that were recently delivered or lost.
     pub fn messages(self) -> impl Iterator<Item = Found<'a, P>> {
         let flying = self.run.playhead().flights().map(|flight| Found {
             id: flight.id.0,
@@ -120,7 +121,7 @@ impl<'a, P: Shown> Story<'a, P> {
         flying.chain(ended)
     }
 
-    /// The message of a number.
+    /// Finds a message by its id.
     pub fn message(self, id: u32) -> Option<Found<'a, P>> {
         self.messages().find(|found| found.id == id)
     }
@@ -135,7 +136,8 @@ impl<'a, P: Shown> Story<'a, P> {
         all.iter().find(|node| node.to_string() == name)
     }
 
-    /// Decisions, crashes and coins; besides them, as minor, rounds and what processes take up.
+    /// Returns the log lines for the events after `from`, up to and including `to`. The start of a
+    /// round and the adoption of a value are marked as minor.
     pub fn tell(self, (from, to): (Time, Time)) -> Vec<FeedLine> {
         let new = self.record().until(to).iter().filter(|moment| moment.at > from);
         let line = |moment: &Moment| {
@@ -148,7 +150,8 @@ impl<'a, P: Shown> Story<'a, P> {
         new.map(line).collect()
     }
 
-    /// Which messages arrived, or were never sent.
+    /// Returns a log line for each message delivered or lost after `from`, up to and including
+    /// `to`.
     pub fn tell_all(self, (from, to): (Time, Time)) -> Vec<FeedLine> {
         let new = self.run.trail().crossings().filter(|one| one.ended > from && one.ended <= to);
         let line = |one: &sim::Crossing<P::Msg>| {
@@ -162,7 +165,7 @@ impl<'a, P: Shown> Story<'a, P> {
         new.map(line).collect()
     }
 
-    /// A message, an event or a process in full.
+    /// Returns the full description of a message, an event or a process.
     pub fn describe(self, target: &Target) -> Option<String> {
         match (target.decode(), target.decode()) {
             (Some(RunTarget::Message(id)), _) => {
@@ -180,7 +183,7 @@ impl<'a, P: Shown> Story<'a, P> {
         }
     }
 
-    /// When it happened.
+    /// Returns the times of a message or an event that the reader can jump to.
     pub fn moments(self, target: &Target) -> Vec<diagram::Moment> {
         match (target.decode(), target.decode()) {
             (Some(RunTarget::Message(id)), _) => {
@@ -193,7 +196,7 @@ impl<'a, P: Shown> Story<'a, P> {
         }
     }
 
-    /// What belongs to a target: what a message set off, the message that set off an event.
+    /// Returns the events that a message caused, or the messages that caused an event.
     pub fn related(self, target: &Target) -> Vec<Target> {
         match (target.decode(), target.decode()) {
             (Some(RunTarget::Message(id)), _) => self.message(id).map_or_else(Vec::new, |found| {

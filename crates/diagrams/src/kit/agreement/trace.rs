@@ -1,4 +1,5 @@
-//! The complete trace of a run: for what is written out, and not compiled into the page.
+//! The complete event trace of a consensus run. It is used only for export and is not compiled into
+//! a diagram's page.
 
 use super::{Shown, Story, What};
 use crate::kit::parts::words as common;
@@ -6,13 +7,13 @@ use figure::{TraceEvent, TraceKind};
 use machine::{NodeId, Time};
 use sim::{Flight, Happening, Names, Observer};
 
-/// Tells every event.
+/// An observer that converts each simulator event to a trace event.
 pub struct Tracer<'a, P: Shown> {
-    /// The run, in words.
+    /// The source of the event descriptions.
     pub story: Story<'a, P>,
-    /// How processes are called.
+    /// The names of the processes.
     pub names: Names,
-    /// Takes each event.
+    /// The callback that receives each trace event.
     pub each: &'a mut dyn FnMut(&TraceEvent),
 }
 

@@ -1,4 +1,4 @@
-//! What servers took to be true of the network, and what was.
+//! Queries that compare the servers' view of failures with the actual state of the network.
 
 use super::judge::wiring_at;
 use super::record::What;
@@ -8,7 +8,8 @@ use protocols::store::modes::Mode;
 use protocols::store::modes::breaker::Fate;
 
 impl Known<'_> {
-    /// Each change of a server's mode by the moment, in order of time, with whom it heard then.
+    /// Returns the servers' mode changes up to `now`, in time order. Each change includes the set
+    /// of servers that the server had recently heard from.
     pub fn modes(&self) -> impl Iterator<Item = (Time, NodeId, Mode, NodeSet)> {
         let moments = self.record.moments.iter().take_while(|one| one.at <= self.now);
         moments.filter_map(|one| match one.what {
@@ -17,7 +18,8 @@ impl Known<'_> {
         })
     }
 
-    /// Each change of a service in front of a server by the moment, in order of time.
+    /// Returns the mode changes of the services in front of the servers up to `now`, in time order.
+    /// Each change includes the index of the service.
     pub fn calls(&self) -> impl Iterator<Item = (Time, NodeId, u8, Mode)> {
         let moments = self.record.moments.iter().take_while(|one| one.at <= self.now);
         moments.filter_map(|one| match one.what {
@@ -26,7 +28,7 @@ impl Known<'_> {
         })
     }
 
-    /// How many calls have had a fate by the moment.
+    /// Returns the number of calls up to `now` that had the given outcome.
     pub fn gated(&self, fate: Fate) -> u64 {
         let moments = self.record.moments.iter().take_while(|one| one.at <= self.now);
         moments
@@ -34,8 +36,8 @@ impl Known<'_> {
             .count() as u64
     }
 
-    /// When somebody could reach others than before: the network was cut or mended, a process crashed or came
-    /// back. In order of time, up to the moment.
+    /// Returns the times up to `now` at which reachability changed, in order. A change is a
+    /// partition, a heal, a crash or a restart.
     pub fn turns(&self) -> impl Iterator<Item = Time> {
         let turned =
             |what: &What| matches!(what, What::Rewired | What::Crashed | What::Restarted(_));
@@ -43,7 +45,8 @@ impl Known<'_> {
         moments.filter(move |one| turned(&one.what)).map(|one| one.at)
     }
 
-    /// The servers that a server can reach at a moment, itself among them; none if it is down.
+    /// Returns the servers that `server` can reach at time `at`, including itself. The set is empty
+    /// if `server` is down.
     pub fn reach(&self, server: NodeId, at: Time) -> NodeSet {
         let mut up = NodeSet::first(self.servers());
         for moment in self.record.moments.iter().take_while(|one| one.at <= at) {
@@ -62,7 +65,8 @@ impl Known<'_> {
         }
     }
 
-    /// The longest time from when a leader crashed or stood still until another server `doubted` it.
+    /// Returns the longest time from a leader's crash or pause until another server suspected the
+    /// leader. `doubted` lists the time of each suspicion and the server that raised it.
     pub fn trusted(&self, doubted: &[(Time, NodeId)]) -> Option<Time> {
         let mut leader = None;
         let mut longest = None;
@@ -80,7 +84,7 @@ impl Known<'_> {
         longest
     }
 
-    /// How many servers there are.
+    /// Returns the number of servers.
     pub fn servers(&self) -> usize {
         self.names.servers.into()
     }

@@ -1,4 +1,4 @@
-//! The run that a store, a network, faults and clients make.
+//! The configuration of a cluster, and the simulator runs that are built from it.
 
 use super::groups::{Clients, Faults, Network as Links, Pace, Partition, Shape};
 use super::record::Writer;
@@ -9,44 +9,44 @@ use machine::{NodeId, NodeSet, Time};
 use protocols::store::client::{self, System, Workload};
 use sim::{Clock, Crashes, Delay, Input, Intervention, Names, Network, Planned, Setup};
 
-/// A run of a store, with what is recorded of it.
+/// A run of a store together with its record.
 pub type Run<S> = Timed<Cluster<S>, Writer<S>>;
 
-/// What a diagram over a replicated store runs.
+/// The configuration of a run: a replicated store, its network, its faults and its clients.
 pub struct Design<'a, S> {
     /// The store.
     pub server: S,
-    /// How many servers it has.
+    /// The number of servers.
     pub servers: u64,
-    /// How messages travel.
+    /// The model of message delays and losses.
     pub network: &'a dyn Travel,
-    /// What goes wrong.
+    /// The scheduled partition and the random crashes.
     pub faults: &'a Faults,
-    /// Who asks, and how often.
+    /// The clients and their workload.
     pub clients: &'a Clients,
-    /// The clock of each process; those after the last are right.
+    /// The clock of each process. Processes beyond the end of the list have accurate clocks.
     pub clocks: Vec<Clock>,
-    /// When clients begin.
+    /// The time at which clients start.
     pub begin: Time,
     /// The length of the run.
     pub length: Time,
-    /// The seed of every draw.
+    /// The seed of all random choices.
     pub seed: u64,
 }
 
-/// How messages travel between the processes of a cluster.
+/// A model of the network between the processes of a cluster.
 pub trait Travel {
-    /// The typical one-way delay between two servers that are not near each other.
+    /// Returns the typical one-way delay between two distant servers.
     fn latency(&self) -> Time;
-    /// The home replica of each client; empty where they are spread evenly.
+    /// Returns the home replica of each client. An empty list spreads the clients evenly.
     fn homes(&self) -> Vec<NodeId> {
         Vec::new()
     }
-    /// The network of so many servers, which come first, and clients.
+    /// Builds the simulator's network. Servers have the lowest process ids, and clients follow.
     fn network(&self, servers: usize, clients: usize) -> Network;
 }
 
-/// Links between servers are of the first kind, those of clients to their homes of the second.
+/// Links between servers use the configured delay. Links of clients take a tenth of the latency.
 impl Travel for Links {
     fn latency(&self) -> Time {
         self.latency
@@ -71,12 +71,12 @@ impl Travel for Links {
     }
 }
 
-/// How many times as much as the lanes show at first is remembered of ended messages, for lanes that
-/// show more.
+/// The number of default time windows for which delivered and lost messages are kept, so that the
+/// reader can zoom out.
 pub const TRAIL_WINDOWS: u64 = 4;
 
 impl<S: Watched> Design<'_, S> {
-    /// The run with these interventions, of at most so many events.
+    /// Builds the run with the interventions `inputs` and a limit of `events` events.
     pub fn run(&self, inputs: Vec<Input>, events: u64) -> Run<S> {
         let servers = NodeSet::first(self.servers as usize);
         let writer = Writer::new(self.server.clone(), servers);
@@ -86,13 +86,13 @@ impl<S: Watched> Design<'_, S> {
         Timed::new(setup, self.length, self.window() * TRAIL_WINDOWS, writer)
     }
 
-    /// The same beside the one shown, until `end`, for what its clients saw alone.
+    /// Builds an auxiliary run that lasts until `end` and records only the client history.
     pub fn trial<K>(&self, key: K, end: Time) -> Trial<K, S> {
         Trial { key, setup: self.setup(), end, record: Heard::default() }
     }
 
-    /// What closed forms are made of: for each client the typical round trip to its home replica, and those
-    /// from there to every replica.
+    /// Returns, for each client, the typical round-trip time to its home replica and the round-trip
+    /// times from that replica to every replica. Closed-form latency estimates use these times.
     pub fn round_trips(&self) -> Vec<(Time, Vec<Time>)> {
         let workload = self.workload();
         let (servers, nodes) = (workload.servers, workload.processes());
@@ -109,7 +109,7 @@ impl<S: Watched> Design<'_, S> {
         (servers..nodes as u8).map(of).collect()
     }
 
-    /// How its processes are called.
+    /// Returns the names of the processes.
     pub fn names(&self) -> Names {
         names_of(self.servers, self.clients.count)
     }
@@ -175,13 +175,13 @@ impl<S: Watched> Design<'_, S> {
     }
 }
 
-/// How the processes of a run are called.
+/// Returns the names of a run's processes.
 pub fn names<S: Watched>(run: &Run<S>) -> Names {
     let workload = &run.setup().machine.workload;
     names_of(workload.servers.into(), workload.clients.into())
 }
 
-/// How one process of a run is called.
+/// Returns the name of one process of a run.
 pub fn process_name<S: Watched>(run: &Run<S>, node: NodeId) -> String {
     names(run).name(node)
 }
@@ -191,7 +191,7 @@ fn names_of(servers: u64, clients: u64) -> Names {
     Names { servers: servers as u8, nodes: (servers + clients) as u8 }
 }
 
-/// The typical one-way delay between two servers that are far from each other.
+/// Returns the typical one-way delay of the slowest link.
 pub fn latency<S: Watched>(run: &Run<S>) -> Time {
     run.setup().network.delays.iter().map(Delay::typical).max().unwrap_or(Time::ZERO)
 }

@@ -1,4 +1,5 @@
-//! The three views of one moment: the cluster, the space-time lanes, the clients' history.
+//! The three views of a cluster: the ring of replicas, the space-time diagram and the client
+//! history.
 
 mod border;
 mod cluster;
@@ -19,26 +20,27 @@ use sim::Names;
 pub use cluster::Layout;
 pub use server::draw_server;
 
-/// All that the views draw.
+/// The data that the views draw.
 pub struct Picture<'a> {
-    /// The moment.
+    /// The state at the playhead.
     pub snapshot: &'a Snapshot,
-    /// The whole run.
+    /// The record of the whole run.
     pub record: &'a Record,
-    /// What is known of it.
+    /// The results of checking the history.
     pub judgement: &'a Judgement,
-    /// The sides of the cut, if there is one.
+    /// The sides of the current partition. The list is empty if there is no partition.
     pub zones: &'a [Zone],
-    /// How processes are called.
+    /// The names of the processes.
     pub names: Names,
-    /// Replicas the reader has picked.
+    /// The replicas that the reader has selected.
     pub picked: NodeSet,
-    /// How much time lanes and history show.
+    /// The length of the time window in the space-time and history views.
     pub window: Time,
 }
 
 impl Picture<'_> {
-    /// Draws one view into a part of the scene: the cluster, the lanes, or the history.
+    /// Draws one view into `area`: the cluster (0), the space-time diagram (1) or the history (2).
+    /// Returns the layout if the view is the cluster.
     pub fn draw_view(&self, view: usize, area: Rect, scene: &mut Scene) -> Option<Layout> {
         match view {
             1 => lanes::draw(self, area, scene),
@@ -48,7 +50,7 @@ impl Picture<'_> {
         None
     }
 
-    /// Draws the views that `frame` asks for; where the replicas stand, if the cluster is drawn.
+    /// Draws the views that `frame` requests. Returns the layout if the cluster was drawn.
     pub fn draw(&self, frame: Frame, scene: &mut Scene) -> Option<Layout> {
         let all = Rect::new(0.0, 0.0, frame.width, frame.height);
         scene.rect(all, 0.0, Style::fill(Token::Surface));
@@ -94,8 +96,10 @@ fn glyph(kind: Kind) -> (Shape, f32, Style) {
     }
 }
 
-/// How messages of a kind are drawn in the lanes: clients' in cyan, heartbeats and gossip pale, what
-/// asks as an unbroken line, what answers dashed; the head is the mark in the cluster.
+/// Returns the style of a kind of message in the space-time diagram.
+///
+/// Client messages are cyan, and heartbeats and gossip are pale. Requests are solid lines, and
+/// responses are dashed. The head of the line is the message's symbol in the cluster view.
 pub fn look(kind: Kind) -> Look {
     let (shape, size, style) = glyph(kind);
     let line = match kind {
@@ -128,7 +132,8 @@ const LOG: (f32, f32) = (47.0, 7.0);
 /// How many entries of it there are.
 const ENTRIES: u32 = 6;
 
-/// The latest entries of a log: those committed are filled, with a line after the last of them.
+/// Draws the latest entries of a log. Committed entries are filled, and a line follows the last
+/// committed entry.
 pub fn log(scene: &mut Scene, rect: Rect, (last, commit): (u32, u32)) {
     let step = rect.w / ENTRIES as f32;
     let first = last.saturating_sub(ENTRIES);
@@ -145,7 +150,7 @@ pub fn log(scene: &mut Scene, rect: Rect, (last, commit): (u32, u32)) {
     }
 }
 
-/// A piece of the boundary between the sides of a cut.
+/// Draws a short piece of a partition's boundary.
 pub fn cut(scene: &mut Scene, at: Point) {
     let red = |width| Style::stroke(Token::Red, width);
     scene.line(at.offset(0.0, -7.0), at.offset(0.0, 7.0), red(2.0));
@@ -154,7 +159,7 @@ pub fn cut(scene: &mut Scene, at: Point) {
     }
 }
 
-/// A ring that runs out clockwise, with so much of it left.
+/// Draws a countdown ring that runs out clockwise. `left` is the remaining fraction.
 pub fn countdown(scene: &mut Scene, at: Point, radius: f32, left: f32) {
     let steps = (24.0 * left) as u32 + 1;
     let point = |step: u32| {

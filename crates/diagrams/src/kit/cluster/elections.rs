@@ -1,27 +1,28 @@
-//! What a run's elections came to.
+//! Statistics of the leader elections in a run.
 
 use super::record::{Record, What};
 use machine::Time;
 
-/// Elections up to some moment.
+/// The election statistics of a run up to some time.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Elections {
-    /// How often a server stood for election.
+    /// The number of times that a server became a candidate.
     pub stood: u64,
-    /// How often one won.
+    /// The number of elections won.
     pub won: u64,
-    /// Terms that somebody stood for.
+    /// The number of terms that had a candidate.
     pub terms: u64,
-    /// Terms that nobody won before a later one began, by a split vote or for want of a majority.
+    /// The number of terms that ended without a leader, because of a split vote or a missing
+    /// majority.
     pub fruitless: u64,
-    /// From the crash of a leader to the next election won, all told.
+    /// The total time from each leader's crash to the next election that was won.
     pub leaderless: Time,
-    /// How many crashes of leaders that is the sum of.
+    /// The number of leader crashes that `leaderless` covers.
     pub crashes: u64,
 }
 
 impl Elections {
-    /// The elections of a run by `now`.
+    /// Computes the statistics of a run up to `now`.
     pub fn of(record: &Record, now: Time) -> Self {
         let mut found = Self::default();
         // By term: 1 if somebody stood for it, 2 if somebody won it.

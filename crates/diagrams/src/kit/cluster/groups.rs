@@ -1,7 +1,7 @@
-//! Groups of parameters that diagrams over a replicated store share.
+//! The parameter groups that all diagrams of a replicated store share.
 //!
-//! A diagram embeds them in its own with `network: Group(Network) { ... }`, where it gives other
-//! defaults, ranges and labels, and hides what it does not offer.
+//! A diagram embeds a group in its own parameters with `network: Group(Network) { ... }`. In the
+//! braces it can override defaults, ranges and labels, and hide parameters.
 
 use machine::{Ratio, Time};
 use params::{choice, ms, params, percent, rate, secs};

@@ -1,4 +1,5 @@
-//! The clients' history for checkers outside, with every read's value as it was judged here.
+//! Export of the client history for external checkers. Each read has the value that the built-in
+//! checker used.
 
 use super::judge::Asked;
 use super::record::Record;
@@ -8,7 +9,8 @@ use machine::Time;
 use protocols::store::client::{ClientNote, Op, Outcome};
 use std::collections::BTreeMap;
 
-/// The events in the order in which they happened; clients come after the `servers`.
+/// Returns the invocations and returns in time order. Clients are numbered from 0, by subtracting
+/// `servers` from their process ids.
 pub fn history(record: &Record, asked: &[Asked], servers: u32) -> Vec<Happened> {
     let by_id: BTreeMap<_, _> = asked.iter().rev().map(|asked| (asked.id, asked)).collect();
     let event = |(at, note): &(Time, ClientNote)| {

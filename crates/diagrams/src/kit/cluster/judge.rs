@@ -1,4 +1,4 @@
-//! What is known of a run: is it linearizable, how stale, how available; judged as it is computed.
+//! Incremental analysis of a run's client history: linearizability, staleness and availability.
 
 use super::record::{Record, Wiring};
 use super::words;
@@ -10,72 +10,73 @@ use machine::{NodeId, NodeSet, Time};
 use protocols::store::client::{ClientNote, Key, Op, OpId, Outcome, Value};
 use scene::{Token, number};
 
-/// One operation of a client, as the client saw it.
+/// One operation, as its client observed it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Asked {
-    /// Which.
+    /// The operation's id.
     pub id: OpId,
-    /// What was asked.
+    /// The requested read or write.
     pub op: Op,
-    /// When.
+    /// The invocation time.
     pub invoked: Time,
-    /// When it ended.
+    /// The time at which the operation ended, if it has ended.
     pub ended: Option<Time>,
-    /// How it ended.
+    /// The outcome, if the operation has ended.
     pub outcome: Option<Outcome>,
-    /// Whether it, or its answer, was lost between client and server: that says nothing of the store.
+    /// True if the request or its response was lost between client and server. Such a loss does not
+    /// count against the store.
     pub astray: bool,
-    /// How old the value was that a read returned, if newer ones had been acknowledged.
+    /// The staleness of the value that a read returned, if a newer write had been acknowledged.
     pub stale: Option<Stale>,
 }
 
 impl Asked {
-    /// How it had ended by `now`, if it had.
+    /// Returns the outcome if the operation had ended by `now`.
     pub fn ended_by(&self, now: Time) -> Option<Outcome> {
         self.outcome.filter(|_| self.ended.is_some_and(|ended| ended <= now))
     }
 
-    /// Whether it had been answered by `now`.
+    /// Returns true if the operation had succeeded by `now`.
     pub fn answered_by(&self, now: Time) -> bool {
         matches!(self.ended_by(now), Some(Outcome::Written | Outcome::Read(..)))
     }
 }
 
-/// Operations that no order explains.
+/// A violation of a consistency guarantee or an invariant, with its witness.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Contradiction {
-    /// When the history stopped being linearizable.
+    /// The time at which the run first violated the property.
     pub turned_at: Time,
-    /// They, as indices into [`Judgement::asked`].
+    /// The operations of the witness, as indices into [`HistoryAnalysis::operations`].
     pub ops: Vec<u32>,
-    /// Which of them began only after which had returned.
+    /// The explanation, such as which operation began only after another had returned.
     pub why: String,
 }
 
-/// One side of a cut, and what was measured on it.
+/// One side of a partition, with the behaviour measured on it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Zone {
-    /// The replicas of the side.
+    /// The replicas on this side.
     pub side: NodeSet,
-    /// The chapter's colour for what it does, once that is seen.
+    /// The chapter's colour for the side's behaviour, once that behaviour has been observed.
     pub token: Option<Token>,
-    /// What it does.
+    /// A summary of the behaviour, such as `CP: refuses`.
     pub title: String,
-    /// The count, and the same in fewer words.
+    /// The count of answered requests, in a long and a short form.
     pub details: [String; 2],
 }
 
-/// The judge, who follows a run as it is computed.
+/// The analysis of a client history, which is updated while the run is simulated.
 #[derive(Default)]
 pub struct Judgement {
     check: LiveCheck,
     asked: Vec<Asked>,
-    /// How many events of the record have been taken in, and of which writing of it.
+    /// The number of history events consumed, and the record's rewrite count when they were read.
     taken: (usize, u32),
     contradiction: Option<Contradiction>,
     points: Vec<Option<Time>>,
     settled: bool,
-    /// How many of the processes are servers.
+    /// The number of servers.
     servers: u32,
 }
 
@@ -83,13 +84,13 @@ pub struct Judgement {
 const SEARCH_STEPS: u64 = 4_000;
 
 impl Judgement {
-    /// Of a run with so many servers, of which nothing is known yet.
+    /// Creates an empty analysis for a run with `servers` servers.
     pub fn new(servers: u32) -> Self {
         Self { servers, ..Self::default() }
     }
 
-    /// Takes in what was recorded since, and judges a slice of it; true if there is more to do.
-    /// While the record is not `complete` it is only now and then that findings are written down.
+    /// Consumes the newly recorded events and does a bounded amount of checking. Returns true if
+    /// work remains. Until the record is `complete`, the results are updated only occasionally.
     pub fn work(&mut self, record: &Record, complete: bool) -> bool {
         if self.taken.1 != record.rewrites {
             *self = Self { taken: (0, record.rewrites), ..Self::new(self.servers) };
@@ -120,12 +121,13 @@ impl Judgement {
         !self.settled
     }
 
-    /// Everything asked so far, in order of invocation.
+    /// Returns all operations so far, in order of invocation.
     pub fn asked(&self) -> &[Asked] {
         &self.asked
     }
 
-    /// What an operation came to, with the value it is judged by where it returned several.
+    /// Returns the outcome as it was checked. For a read that returned several siblings, this has
+    /// the value whose write began last.
     pub fn judged_as(&self, id: OpId, outcome: Outcome) -> Outcome {
         match outcome {
             Outcome::Read(_, siblings) if siblings > 1 => {
@@ -136,27 +138,27 @@ impl Judgement {
         }
     }
 
-    /// For each operation when it can have taken effect, if the whole history is linearizable.
+    /// Returns a linearization point for each operation, if the whole history is linearizable.
     pub fn points(&self) -> &[Option<Time>] {
         &self.points
     }
 
-    /// Up to when the history is judged.
+    /// Returns the time up to which the history has been checked.
     pub fn judged(&self) -> Time {
         if self.settled { Time::MAX } else { self.check.judged() }
     }
 
-    /// What stopped the search of some key for good, if its budget did.
+    /// Returns the limit that ended the search for some key, if the budget was exhausted.
     pub fn limit(&self) -> Option<machine::Limit> {
         self.check.limit().filter(|_| self.settled)
     }
 
-    /// Why the history is not linearizable, if that is known and had happened by `now`.
+    /// Returns the linearizability violation, if one was found and had occurred by `now`.
     pub fn contradiction_at(&self, now: Time) -> Option<&Contradiction> {
         self.contradiction.as_ref().filter(|found| found.turned_at <= now)
     }
 
-    /// What contradicts a guarantee in all that is recorded.
+    /// Returns a violation of a session guarantee in the whole recorded history, if there is one.
     pub fn contradicts(&self, guarantee: Guarantee) -> Option<Contradiction> {
         let history = self.history();
         let Verdict::Violated(found) = Sessions::new(history.ops()).judge(guarantee) else {
@@ -165,7 +167,7 @@ impl Judgement {
         Some(self.explain(found))
     }
 
-    /// A witness from [`Judgement::history`], in words.
+    /// Adds an explanation to a witness that was found in [`HistoryAnalysis::history`].
     pub fn explain(&self, found: check::Witness) -> Contradiction {
         let in_words = |op: &u32| {
             let op = self.check.op(*op);
@@ -175,7 +177,7 @@ impl Judgement {
         Contradiction { turned_at: found.turned_at, ops: found.ops, why }
     }
 
-    /// All operations as one history, in the order of [`Judgement::asked`].
+    /// Returns all operations as one history, in the order of [`HistoryAnalysis::operations`].
     pub fn history(&self) -> History<RegisterOp> {
         let asked = self.asked.iter().enumerate();
         let ends = asked.clone().filter_map(|(op, asked)| Some((asked.ended?, false, op)));
@@ -204,8 +206,8 @@ impl Judgement {
         history
     }
 
-    /// Whether a replica with this value of the first register is behind: a write was acknowledged
-    /// by `now` that began after the value's own had been.
+    /// Returns true if `value` is a stale value of the first register. It is stale if a write that
+    /// began after `value` was acknowledged had itself been acknowledged by `now`.
     pub fn behind(&self, value: Value, now: Time) -> bool {
         let until = self.asked.partition_point(|asked| asked.invoked <= now);
         let asked = self.asked[..until].iter().rev();
@@ -222,8 +224,8 @@ impl Judgement {
         newest > Time::ZERO
     }
 
-    /// The components of the partition at `now`, largest first, each judged by what its clients got
-    /// since.
+    /// Returns the sides of the partition at `now`, largest first. Each side is classified by the
+    /// responses that its clients have received since the connectivity last changed.
     pub fn zones_at(&self, record: &Record, homes: &[NodeId], now: Time) -> Vec<Zone> {
         let wiring = wiring_at(record, now);
         if !wiring.cut {
@@ -250,7 +252,8 @@ impl Judgement {
         wiring.components.iter().zip(&tallies).map(zone).collect()
     }
 
-    /// What the clients at home on `side` asked during `during`, as it had ended by `now`.
+    /// Counts the operations that clients with a home replica in `side` invoked in the period
+    /// `during`, by their outcome at `now`.
     pub fn tally(&self, homes: &[NodeId], side: NodeSet, during: (Time, Time), now: Time) -> Tally {
         let mut tally = Tally::default();
         for asked in &self.asked {
@@ -356,42 +359,43 @@ impl Judgement {
     }
 }
 
-/// The network at `now`.
+/// Returns the connectivity at `now`.
 pub fn wiring_at(record: &Record, now: Time) -> &Wiring {
     let index = record.wirings.partition_point(|wiring| wiring.at <= now);
     &record.wirings[index.max(1) - 1]
 }
 
-/// Since when the network has been cut at `now`, in one way or another.
+/// Returns the time since which some link has been cut without interruption, or `None` if no link
+/// is cut at `now`.
 pub fn cut_since(record: &Record, now: Time) -> Option<Time> {
     let until = record.wirings.partition_point(|wiring| wiring.at <= now);
     let cut = record.wirings[..until].iter().rev().take_while(|wiring| wiring.cut);
     cut.last().map(|wiring| wiring.at)
 }
 
-/// What some clients asked, and what became of it.
+/// Counts of operations by outcome.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Tally {
-    /// Reads answered.
+    /// Successful reads.
     pub reads: u32,
-    /// Writes answered.
+    /// Successful writes.
     pub writes: u32,
-    /// Both.
+    /// Successful reads and writes together.
     pub answered: u32,
-    /// Refused.
+    /// Refused operations.
     pub refused: u32,
-    /// Not answered before the client gave up, though a server had the request.
+    /// Operations that reached a server but timed out at the client.
     pub unanswered: u32,
-    /// Lost, or the answer to them, on the way between client and server.
+    /// Operations whose request or response was lost between client and server.
     pub astray: u32,
-    /// Not ended yet.
+    /// Operations that have not ended.
     pub waiting: u32,
-    /// Reads answered with a value that was old.
+    /// Reads that returned a stale value.
     pub stale: u32,
 }
 
 impl Tally {
-    /// Counts one operation as it had ended by `now`.
+    /// Counts one operation by its outcome at `now`.
     pub fn count(&mut self, asked: &Asked, now: Time) {
         match asked.ended_by(now) {
             None => self.waiting += u32::from(asked.invoked <= now),
@@ -407,7 +411,7 @@ impl Tally {
         }
     }
 
-    /// Both together.
+    /// Returns the sum of two tallies.
     pub fn plus(self, other: &Self) -> Self {
         Self {
             reads: self.reads + other.reads,
@@ -421,7 +425,7 @@ impl Tally {
         }
     }
 
-    /// How many have ended that say something of the store.
+    /// Returns the number of ended operations, except those lost between client and server.
     pub fn ended(&self) -> u32 {
         self.answered + self.refused + self.unanswered
     }

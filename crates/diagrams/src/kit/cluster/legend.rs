@@ -1,4 +1,4 @@
-//! The signs of a cluster's pictures.
+//! The legend of the cluster, space-time and history views.
 
 use super::draw::{self, look};
 use super::store::Kind;
@@ -8,7 +8,7 @@ use crate::kit::parts::signs::{self, MIDDLE};
 use figure::{SAMPLE, Sign, words};
 use scene::{Lettering, Point, Rect, Scene, Shape, Style, Token};
 
-/// All of them, in the order of the legend.
+/// All symbols of these views, in legend order.
 pub const LEGEND: &[Sign] = &[
     Sign { id: "replica", name: words("replica"), draw: signs::process },
     Sign { id: "leader", name: words("leader, or holder of the lock"), draw: signs::leader },

@@ -1,4 +1,4 @@
-//! What can be done to what was pointed at.
+//! The menus of actions for the processes, links and messages of a cluster.
 
 use super::design::{self, Run};
 use super::store::Watched;
@@ -10,8 +10,8 @@ use protocols::store::client::Key;
 use scene::Target;
 use sim::{Intervention, MsgId, Names};
 
-/// What can be done to a target: a process `n:A`, a link `l:AB`, a message `m:4711`, or the whole
-/// network, which is the empty target; nothing to any other.
+/// Returns the actions for a process (`n:A`), a link (`l:AB`), a message (`m:4711`) or the whole
+/// network (the empty target). Other targets have no actions.
 pub fn choices<S: Watched>(run: &Run<S>, picked: NodeSet, target: &Target) -> Vec<Choice> {
     let menu = Menu { run, names: design::names(run), picked };
     match target.decode() {

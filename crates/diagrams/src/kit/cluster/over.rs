@@ -1,4 +1,5 @@
-//! A diagram of one replicated store: what is particular to it, and what all have in common.
+//! The trait that a diagram of one replicated store implements, and the adapter that turns it into
+//! a complete diagram.
 
 use super::design::{Design, Run};
 use super::legend::LEGEND;
@@ -19,91 +20,92 @@ use protocols::store::client::{ClientNote, Op, Outcome};
 use scene::{Point, Scene, Target};
 use sim::{Input, Intervention, Names};
 
-/// What is particular to a diagram of one replicated store. The value itself holds what is measured
-/// beside the run shown.
+/// The parts that are specific to one diagram of a replicated store. The implementing value holds
+/// the diagram's own measurements, such as the results of auxiliary runs.
 pub trait Clustered: Default + 'static {
-    /// Its line in the catalogue.
+    /// The diagram's entry in the catalogue.
     const ENTRY: &'static Entry;
-    /// Its parameters.
+    /// The diagram's parameters.
     type Params: Declared;
-    /// The store that it runs.
+    /// The store that the diagram runs.
     type Store: Watched;
 
-    /// What is run.
+    /// Returns the configuration of the run.
     fn design(params: &Self::Params) -> Design<'_, Self::Store>;
 
-    /// Makes parameters that depend on each other fit, and says what was done.
+    /// Adjusts parameters that conflict with each other, and returns a warning for each change.
     fn settle(params: &mut Self::Params) -> Vec<Issue> {
         let _ = params;
         Vec::new()
     }
 
-    /// What was checked, and what was found.
+    /// Returns the verdicts on the checked properties.
     fn verdicts(&self, params: &Self::Params, known: &Known<'_>) -> Vec<Verdict> {
         let _ = params;
         known.verdicts()
     }
 
-    /// What was measured.
+    /// Returns the metrics.
     fn readout(&self, params: &Self::Params, known: &Known<'_>) -> Vec<Reading> {
         let _ = params;
         known.readout()
     }
 
-    /// Which of [`Entry::tasks`] the run has achieved.
+    /// Returns the id of each of [`Entry::tasks`], with true if the run has completed that task.
     fn tasks(&self, params: &Self::Params, known: &Known<'_>) -> Vec<(&'static str, bool)> {
         let _ = (params, known);
         Vec::new()
     }
 
-    /// What a change of parameters leaves of the run: see [`Diagram::keeps`].
+    /// Returns the part of the run that survives a parameter change. See [`Diagram::keeps`].
     fn keeps(before: &Self::Params, after: &Self::Params) -> Keeps {
         let _ = (before, after);
         Keeps::Inputs
     }
 
-    /// Another run has begun.
+    /// Resets the diagram's own state when a new run begins.
     fn reset(&mut self) {
         *self = Self::default();
     }
 
-    /// The playhead has moved, or what is before it has changed.
+    /// Updates the diagram's own state after the playhead has moved or the run before it has
+    /// changed.
     fn look(&mut self, run: &Run<Self::Store>) {
         let _ = run;
     }
 
-    /// Takes what is known of the whole run once it is judged, and none until then.
+    /// Receives the report on the whole run once checking has finished, and `None` until then.
     fn judged(&mut self, params: &Self::Params, known: Option<&Known<'_>>) {
         let _ = (params, known);
     }
 
-    /// Measures in other runs; true while there is more to do. See [`Diagram::refine`].
+    /// Advances the auxiliary runs, and returns true if work remains. See [`Diagram::refine`].
     fn refine(&mut self, params: &Self::Params, events: u32) -> bool {
         let _ = (params, events);
         false
     }
 
-    /// What of that can be done elsewhere: see [`Diagram::units`].
+    /// Returns the auxiliary work that can be done elsewhere. See [`Diagram::units`].
     fn units(&mut self, params: &Self::Params) -> Option<&mut dyn Units> {
         let _ = params;
         None
     }
 
-    /// Takes what a reader pastes: see [`Diagram::paste`].
+    /// Applies text that the reader has pasted. See [`Diagram::paste`].
     ///
     /// # Errors
-    /// What was left out, or why nothing was taken.
+    /// Returns a message that lists the ignored parts, or explains why nothing was accepted.
     fn paste(params: &mut Self::Params, text: &str) -> Result<String, String> {
         let _ = (params, text);
         Err("Nothing can be pasted here.".to_owned())
     }
 
-    /// Draws the views that `frame` asks for.
+    /// Draws the views that `frame` requests.
     fn draw(&mut self, stage: Stage<'_, Self>, frame: Frame, into: &mut Scene) {
         stage.watch.draw(stage.run, frame, into);
     }
 
-    /// What a target of its own is, in full.
+    /// Returns the full description of one of the diagram's own targets.
     fn describe(
         &self,
         params: &Self::Params,
@@ -114,62 +116,66 @@ pub trait Clustered: Default + 'static {
         None
     }
 
-    /// What lights up together with a target of its own.
+    /// Returns the targets to highlight together with one of the diagram's own targets.
     fn related(&self, known: &Known<'_>, target: &Target) -> Vec<Target> {
         let _ = (known, target);
         Vec::new()
     }
 
-    /// When what a target of its own shows happened: see [`Diagram::moments`].
+    /// Returns the times associated with one of the diagram's own targets. See
+    /// [`Diagram::moments`].
     fn moments(&self, target: &Target) -> Vec<Moment> {
         let _ = target;
         Vec::new()
     }
 
-    /// What can be done with a target of its own.
+    /// Returns the actions for one of the diagram's own targets.
     fn menu(&self, params: &Self::Params, target: &Target) -> Vec<Choice> {
         let _ = (params, target);
         Vec::new()
     }
 
-    /// What a loop drawn round these replicas means, where it is not a partition.
+    /// Returns the action for a loop drawn around the replicas `inside`. With `None`, the loop
+    /// partitions the network.
     fn circled(&self, params: &Self::Params, inside: NodeSet) -> Option<Action> {
         let _ = (params, inside);
         None
     }
 
-    /// What the way of something of its own that was dragged means; of a way of one point, whether something is
-    /// there that can be.
+    /// Returns the action for dragging one of the diagram's own objects along `trail`. For a trail
+    /// of one point, the result shows whether a draggable object is at that point.
     fn dragged(&self, params: &Self::Params, trail: &[Point]) -> Option<Action> {
         let _ = (params, trail);
         None
     }
 
-    /// The picture in words, where it shows more than the cluster.
+    /// Returns the text alternative, if the diagram shows more than the cluster.
     fn text_alternative(&self, params: &Self::Params) -> Option<TextAlternative> {
         let _ = params;
         None
     }
 }
 
-/// What a picture is made from.
+/// The input for drawing a diagram of a replicated store.
 pub struct Stage<'a, C: Clustered> {
-    /// What was set.
+    /// The diagram's parameters.
     pub params: &'a C::Params,
     /// The run.
     pub run: &'a Run<C::Store>,
-    /// The moment of it, and the pictures of every cluster.
+    /// The monitor, which holds the state at the playhead and draws the shared views.
     pub watch: &'a mut Watch,
 }
 
-/// An entry with what all diagrams of one store have; see [`Entry::of`].
+/// Returns a catalogue entry with the views, legend, gesture and properties that all diagrams of a
+/// store share. See [`Entry::of`].
 pub const fn entry<C: Clustered>(id: &'static str, number: u8) -> Entry {
     let plain = Entry::of::<Over<C>>(id, number);
     let plain = Entry { history: true, gesture: Gesture::Loop, claims: &[CONVERGED], ..plain };
     Entry { views: VIEWS, legend: LEGEND, ..plain }
 }
 
-/// The diagram that it makes: the views, menus, gestures and words of every cluster.
+/// The adapter that implements [`Diagram`] for a [`ClusterDiagram`], by adding the shared views,
+/// menus, gestures and text.
 pub struct Over<C> {
     watch: Watch,
     own: C,

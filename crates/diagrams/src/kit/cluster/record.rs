@@ -1,4 +1,4 @@
-//! What a run did, written down once as it is computed.
+//! The record of a cluster's run, which is written once while the run is simulated.
 
 use super::store::{self, Cluster, Watched, World, Write};
 use check::analysis::evidence::{Event, Ledger};
@@ -7,39 +7,40 @@ use protocols::store::client::{ClientNote, Key, Note, Op, OpId, Outcome, Value, 
 use protocols::store::modes::Mode;
 use sim::{Happening, Life, Observer, Recorder};
 
-/// Everything the judge and the pictures need to know of a run, in order of time.
+/// The data that checks and views need from a cluster's run, in time order.
 #[derive(Clone, Debug, Default)]
 pub struct Record {
-    /// What reads were answered with, if with several values.
+    /// The values of each read that returned several siblings.
     pub siblings: Vec<(OpId, [Value; 4])>,
-    /// What clients asked, and what they were told.
+    /// The clients' invocations and returns.
     pub history: Vec<(Time, ClientNote)>,
-    /// What else happened.
+    /// All other events, such as crashes and elections.
     pub moments: Vec<Moment>,
-    /// What was noted of leases, where there are any.
+    /// The events about leases and votes, if the store has any.
     pub evidence: Vec<(Time, Event)>,
-    /// Which replicas could reach each other, from when on.
+    /// The initial connectivity and each change to it.
     pub wirings: Vec<Wiring>,
-    /// After each time of healing, when every replica had caught up.
+    /// The time of each heal, and the time at which all replicas had converged afterwards.
     pub healings: Vec<(Time, Option<Time>)>,
-    /// All acknowledged writes of which nothing is left on any replica, and since when.
+    /// The acknowledged writes that no replica holds any more, with the time of each loss.
     pub lost: Vec<(Time, OpId, Value)>,
-    /// Where in `history` a client gave up a request for which no server owed an answer: it, or its
-    /// answer, was lost on the way.
+    /// The indices in `history` at which a client gave up although no server owed it a response.
+    /// The request or its response was lost in the network.
     pub astray: Vec<u32>,
-    /// The first fall of each invariant.
+    /// The first violation of each invariant.
     pub broken: Vec<(Time, Broken)>,
-    /// Grows when something written is forgotten.
+    /// The number of times that the record was rewound.
     pub rewrites: u32,
 }
 
 impl Record {
-    /// All that was noted of leases by a moment.
+    /// Returns the ledger of the lease and vote events up to `now`.
     pub fn evidence_at(&self, now: Time) -> Ledger {
         Ledger::of(&self.evidence[..self.evidence.partition_point(|(at, _)| *at <= now)])
     }
 
-    /// From when until when, at most this moment, processes stood still or were down; true if they were down.
+    /// Returns the periods in which a process was paused or down, truncated at `now`. The flag is
+    /// true if the process was down.
     pub fn absences(&self, now: Time) -> Vec<(NodeId, (Time, Time), bool)> {
         let mut absences: Vec<(NodeId, (Time, Time), bool)> = Vec::new();
         for moment in self.moments.iter().take_while(|moment| moment.at <= now) {
@@ -59,108 +60,109 @@ impl Record {
     }
 }
 
-/// An invariant has fallen.
+/// A violation of an invariant.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Broken {
-    /// Its id.
+    /// The id of the invariant.
     pub id: &'static str,
-    /// The witness, in words.
+    /// A description of the witness.
     pub why: String,
 }
 
-/// The network from some moment on.
+/// The connectivity of the network from some time on.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Wiring {
-    /// From when.
+    /// The time from which this connectivity applies.
     pub at: Time,
-    /// Whether anything is cut.
+    /// True if any link is cut.
     pub cut: bool,
     /// The groups of servers that can reach each other, largest first.
     pub components: Vec<NodeSet>,
 }
 
-/// Something that happened.
+/// An event at one process.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Moment {
-    /// When.
+    /// The time of the event.
     pub at: Time,
-    /// To whom.
+    /// The process at which the event happened.
     pub node: NodeId,
-    /// What.
+    /// The kind of event.
     pub what: What,
 }
 
-/// What can happen, as far as a reader is told.
+/// The kinds of event that are reported to the reader.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum What {
-    /// It crashed.
+    /// The process crashed.
     Crashed,
-    /// It came back; true if its disk was lost.
+    /// The process restarted. The flag is true if its disk was lost.
     Restarted(bool),
-    /// It stood still.
+    /// The process was paused.
     Paused,
-    /// It went on.
+    /// The process resumed.
     Resumed,
-    /// It stood for election in this term.
+    /// The server became a candidate in this term.
     Stood(u32),
-    /// It won the election of this term.
+    /// The server won the election of this term.
     Led(u32),
-    /// It stopped leading.
+    /// The leader stepped down.
     SteppedDown,
-    /// It answered a read with several values at once.
+    /// The server answered a read with several siblings.
     Siblings(OpId, [Value; 4]),
-    /// The network was cut or mended.
+    /// A link was cut or healed.
     Rewired,
-    /// It changed its mode, on the evidence of whom it had heard lately.
+    /// The server changed its mode, based on the set of servers that it had recently heard from.
     Entered(Mode, NodeSet),
-    /// A service in front of it did, on the evidence of its calls.
+    /// The service with this index in front of the server changed its mode, based on the outcomes
+    /// of its calls.
     Called(u8, Mode),
-    /// Something to say, and not more.
+    /// An event that is only described in the event log.
     Said(String),
-    /// It tended its copies, as it often does.
+    /// A routine event, such as a read repair. It is a minor line in the event log.
     Tended(String),
 }
 
 impl What {
-    /// Whether a reader can do without it.
+    /// Returns true if the event is a minor line in the event log.
     pub fn is_minor(&self) -> bool {
         matches!(self, Self::Siblings(..) | Self::Tended(_))
     }
 }
 
-/// Writes the record of a run, and checks its invariants at every step.
+/// The observer that writes the record of a run and checks the store's invariants after every step.
 pub struct Writer<S: Watched> {
-    /// What is written so far.
+    /// The record so far.
     pub record: Record,
     store: S,
     servers: NodeSet,
     pending: Pending<S>,
 }
 
-/// What the writer keeps in mind between two steps.
+/// The state that the writer keeps between steps.
 #[derive(Clone)]
 struct Pending<S: Watched> {
     ghost: S::Ghost,
     goal: Option<S::Goal>,
-    /// Each client's write that waits for its answer.
+    /// The writes that are waiting for a response, at most one for each client.
     writes: Vec<Write>,
-    /// Acknowledged writes that are looked after.
+    /// The acknowledged writes that are monitored for loss.
     acknowledged: Vec<Kept>,
-    /// Requests that reached a server which has not answered them with a value yet.
+    /// The requests that reached a server and have had no successful response yet.
     owed: Vec<OpId>,
-    /// When the network became whole again, until that is dealt with.
+    /// The time of a heal for which the convergence goal has not been computed yet.
     healed: Option<Time>,
     checked: Time,
 }
 
-/// An acknowledged write, which stands for those of its client to the same key before it: they are lost
-/// with it at the earliest, since it was made knowing them.
+/// An acknowledged write that also represents its client's earlier writes to the same key. It was
+/// made with knowledge of those writes, so they cannot be lost before it is.
 #[derive(Clone, Copy)]
 struct Kept {
     write: Write,
-    /// The number of the first of them.
+    /// The operation number of the earliest write that this one represents.
     since: u32,
-    /// Whether its client has written the key again.
+    /// True if the client has written the key again.
     is_old: bool,
 }
 
@@ -174,7 +176,7 @@ impl Kept {
 const CHECK_EVERY: Time = Time::ms(5);
 
 impl<S: Watched> Writer<S> {
-    /// An empty record of a run of `store` with these servers.
+    /// Creates a writer with an empty record for a run of `store` on `servers`.
     pub fn new(store: S, servers: NodeSet) -> Self {
         let pending = Pending {
             ghost: store.ghost(),
@@ -396,7 +398,8 @@ impl<S: Watched> Observer<Cluster<S>> for Writer<S> {
     }
 }
 
-/// A place in a record: how much of each list there was, and what was in mind.
+/// A position to which the writer can be rewound: the length of each list in the record, and the
+/// writer's own state.
 #[derive(Clone)]
 pub struct Page<S: Watched> {
     lengths: [usize; 9],

@@ -1,4 +1,4 @@
-//! Readout, verdicts, tasks and marks: what is known at the playhead.
+//! The verdicts, metrics, task conditions and timeline marks of a cluster's run.
 
 use super::elections::Elections;
 use super::judge::{Asked, Contradiction, Judgement, Tally, wiring_at};
@@ -16,32 +16,32 @@ use scene::number;
 use sim::Names;
 use std::collections::BinaryHeap;
 
-/// That replicas agree again after a cut.
+/// The convergence property: replicas agree again after a partition heals.
 pub const CONVERGED: Claim = ("converged", "replicas equal again");
 
-/// All that a report is made from.
+/// The results of a run as of one time, from which a diagram derives its verdicts and metrics.
 #[derive(Clone, Copy)]
 pub struct Known<'a> {
-    /// How processes are called.
+    /// The names of the processes.
     pub(super) names: Names,
-    /// For each process the server that it is at home at.
+    /// The home replica of each process.
     pub(super) homes: &'a [NodeId],
     /// The store's invariants.
     pub(super) rules: &'static [Rule],
-    /// Whether the store has leaders, who are elected.
+    /// True if the store elects leaders.
     pub(super) has_leaders: bool,
-    /// Whether it discards one of two concurrent writes by design.
+    /// True if the store discards one of two concurrent writes by design.
     pub(super) discards: bool,
-    /// What it did.
+    /// The record of the run.
     pub(super) record: &'a Record,
-    /// What was found.
+    /// The results of checking the history.
     pub(super) judgement: &'a Judgement,
-    /// The moment that is asked about.
+    /// The time that the report describes.
     pub now: Time,
 }
 
 impl Known<'_> {
-    /// Where a client is at home.
+    /// Returns a client's home replica.
     pub fn home(&self, client: NodeId) -> NodeId {
         self.homes[client.index()]
     }
@@ -53,7 +53,8 @@ impl Known<'_> {
         total
     }
 
-    /// What was checked.
+    /// Returns the standard verdicts: linearizability, availability, the store's invariants,
+    /// durability and convergence.
     pub fn verdicts(&self) -> Vec<Verdict> {
         let mut verdicts = vec![self.linearizable(), self.answered()];
         verdicts.extend(self.invariants());
@@ -67,7 +68,7 @@ impl Known<'_> {
         verdicts
     }
 
-    /// Whether one order explains all that clients saw.
+    /// Returns the verdict on the linearizability of the client history.
     pub fn linearizable(&self) -> Verdict {
         let id = "linearizable";
         if let Some(found) = self.judgement.contradiction_at(self.now) {
@@ -100,8 +101,8 @@ impl Known<'_> {
         Verdict::new(id, "linearizable", standing, why)
     }
 
-    /// CAP's availability: every request that a replica receives which does not fail gets an answer.
-    /// (Gilbert & Lynch 2002, sec. 2)
+    /// Returns the verdict on availability as CAP defines it: every request that a non-failing
+    /// replica receives gets a response (Gilbert & Lynch 2002, sec. 2).
     pub fn answered(&self) -> Verdict {
         let id = "available";
         let is_fault = |it: &&Moment| matches!(it.what, What::Crashed | What::Restarted(_));
@@ -155,7 +156,7 @@ impl Known<'_> {
         relevant.any(|fault| matches!(fault.what, What::Crashed))
     }
 
-    /// Whether each of the store's invariants has held.
+    /// Returns a verdict for each of the store's invariants.
     pub fn invariants(&self) -> impl Iterator<Item = Verdict> {
         self.rules.iter().map(|rule| self.rule(rule))
     }
@@ -186,13 +187,13 @@ impl Known<'_> {
         }
     }
 
-    /// Whether a process was paused or crashed by the moment.
+    /// Returns true if a process had crashed or been paused by `now`.
     pub fn has_stopped(&self) -> bool {
         let stopped = |what: &What| matches!(what, What::Paused | What::Crashed);
         self.record.moments.iter().any(|one| one.at <= self.now && stopped(&one.what))
     }
 
-    /// All that was noted of leases by the moment.
+    /// Returns the ledger of the lease and vote events up to `now`.
     pub fn evidence(&self) -> Ledger {
         self.record.evidence_at(self.now)
     }
@@ -202,7 +203,7 @@ impl Known<'_> {
         &self.record.lost[..self.record.lost.partition_point(|(at, ..)| *at <= self.now)]
     }
 
-    /// Whether acknowledged writes are still there.
+    /// Returns the verdict on durability: no acknowledged write has been lost.
     pub fn kept(&self) -> Verdict {
         let id = "no-lost-write";
         let lost = self.lost();
@@ -261,7 +262,7 @@ impl Known<'_> {
         }
     }
 
-    /// What was measured.
+    /// Returns the standard metrics: availability, staleness, latency, elections and convergence.
     pub fn readout(&self) -> Vec<Reading> {
         let total = self.total();
         let sides = self.sides();
@@ -326,12 +327,14 @@ impl Known<'_> {
         readout.push(Reading::ms("converge", "time to converge", took));
     }
 
-    /// How long the answered operations that are chosen took, ascending.
+    /// Returns the latencies of the successful operations that `chosen` selects, in ascending
+    /// order.
     pub fn waits(&self, chosen: impl Fn(NodeId, Op) -> bool) -> Vec<Time> {
         self.times(chosen, |asked| asked.ended.map(|ended| ended - asked.invoked))
     }
 
-    /// A time of each answered operation that is chosen, ascending.
+    /// Applies `time` to each successful operation that `chosen` selects, and returns the results
+    /// in ascending order.
     pub fn times(
         &self,
         chosen: impl Fn(NodeId, Op) -> bool,
@@ -343,33 +346,33 @@ impl Known<'_> {
         chosen.filter_map(time).collect::<BinaryHeap<Time>>().into_sorted_vec()
     }
 
-    /// What contradicts a guarantee, if that is known and had happened by the moment.
+    /// Returns a violation of a session guarantee, if one had occurred by `now`.
     pub fn contradicts(&self, guarantee: Guarantee) -> Option<Contradiction> {
         self.judgement.contradicts(guarantee).filter(|found| found.turned_at <= self.now)
     }
 
-    /// All operations of the run, for further checkers.
+    /// Returns the history of the whole run, for other checkers.
     pub fn history(&self) -> check::History<check::RegisterOp> {
         self.judgement.history()
     }
 
-    /// A witness that one of them found, in words.
+    /// Adds an explanation to a witness that another checker found in that history.
     pub fn explain(&self, witness: check::Witness) -> Contradiction {
         self.judgement.explain(witness)
     }
 
-    /// What contradicts linearizability by the moment.
+    /// Returns the linearizability violation, if one had occurred by `now`.
     pub fn contradiction(&self) -> Option<&Contradiction> {
         self.judgement.contradiction_at(self.now)
     }
 
-    /// The first violation of an invariant in the run.
+    /// Returns the first violation of the invariant `id` in the whole run.
     pub fn broken(&self, id: &str) -> Option<Contradiction> {
         let (at, broken) = self.record.broken.iter().find(|(_, broken)| broken.id == id)?;
         Some(Contradiction { turned_at: *at, ops: Vec::new(), why: broken.why.clone() })
     }
 
-    /// Whether the network is cut at any time of the run.
+    /// Returns true if a link is cut at any time in the run.
     pub fn was_cut(&self) -> bool {
         self.record.wirings.iter().any(|wiring| wiring.cut)
     }
@@ -391,29 +394,31 @@ impl Known<'_> {
         tallies
     }
 
-    /// Whether a read was answered with a value older than one that had been acknowledged.
+    /// Returns true if, by `now`, a read had returned a value older than an acknowledged write.
     pub fn has_stale_read(&self) -> bool {
         let mut asked = self.judgement.asked().iter();
         asked.any(|asked| asked.answered_by(self.now) && asked.stale.is_some())
     }
 
-    /// What clients asked.
+    /// Returns all client operations of the run, in order of invocation.
     pub fn asked(&self) -> &[Asked] {
         self.judgement.asked()
     }
 
-    /// Whether the history is not linearizable.
+    /// Returns true if the history had violated linearizability by `now`.
     pub fn is_contradicted(&self) -> bool {
         self.judgement.contradiction_at(self.now).is_some()
     }
 
-    /// During one cut the smaller side refused and the larger one answered.
+    /// Returns true if, during one partition, the largest side answered a request while another
+    /// side refused one or left one unanswered.
     pub fn refused_while_others_went_on(&self) -> bool {
         let refused = |tally: &Tally| tally.refused + tally.unanswered > 0;
         self.sides().iter().any(|(larger, others)| larger.answered > 0 && refused(others))
     }
 
-    /// A leader crashed after a write was acknowledged, another was elected, and nothing was lost.
+    /// Returns true if a leader crashed after a write was acknowledged, a new leader was elected,
+    /// and no acknowledged write was lost.
     pub fn survived_a_leader(&self) -> bool {
         let (mut leader, mut crashed) = (None, None);
         let written = |by: Time| {
@@ -434,7 +439,7 @@ impl Known<'_> {
         survived && self.lost().is_empty()
     }
 
-    /// Cuts, crashes and elections of the run.
+    /// Returns the timeline marks for the run's partitions, heals, crashes, restarts and elections.
     pub fn marks(&self) -> Vec<Mark> {
         let mut marks = Vec::new();
         for pair in self.record.wirings.windows(2) {

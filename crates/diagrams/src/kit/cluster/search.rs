@@ -1,10 +1,10 @@
-//! A search through short runs for those that go wrong.
+//! A search through short runs for histories that are not linearizable.
 
 use super::store::{Cluster, Watched};
 use super::trial::{Heard, Trial};
 use crate::kit::batch::{Batch, Beside};
 
-/// Runs under way, and those among them whose history was not linearizable.
+/// A batch of runs, with the keys of the finished runs and of those that were not linearizable.
 pub struct Search<K, S: Watched> {
     batch: Batch<K, Cluster<S>, Heard>,
     tried: Vec<K>,
@@ -12,12 +12,13 @@ pub struct Search<K, S: Watched> {
 }
 
 impl<K: Copy, S: Watched> Search<K, S> {
-    /// None of them begun.
+    /// Creates a search without starting any run.
     pub fn of(runs: impl IntoIterator<Item = Trial<K, S>>) -> Self {
         Self { batch: Batch::new(runs), tried: Vec::new(), found: Vec::new() }
     }
 
-    /// Searches on, for about so many events; true while there is more to do.
+    /// Simulates at most `events` events, and checks the current run if it ends. Returns true if
+    /// runs remain.
     pub fn work(&mut self, events: u32) -> bool {
         if let Some(Beside { key, record, .. }) = self.batch.work(events) {
             self.found.extend(record.contradicted_at().map(|_| key));
@@ -26,12 +27,13 @@ impl<K: Copy, S: Watched> Search<K, S> {
         self.batch.left() > 0
     }
 
-    /// Whether all are known.
+    /// Returns true if all runs have been checked.
     pub fn is_done(&self) -> bool {
         self.batch.left() == 0
     }
 
-    /// How many of those chosen went wrong, of how many.
+    /// Counts the finished runs that `chosen` selects. Returns the number that were not
+    /// linearizable, and the total.
     pub fn wrong(&self, chosen: impl Fn(K) -> bool) -> (u64, u64) {
         let wrong = self.found.iter().filter(|key| chosen(**key)).count();
         (wrong as u64, self.tried.iter().filter(|key| chosen(**key)).count() as u64)

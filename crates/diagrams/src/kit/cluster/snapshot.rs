@@ -1,4 +1,5 @@
-//! One moment of a run, as plain data for the pictures: they are drawn without knowing the store.
+//! The state of a run at one time, as plain data. The views draw this data and so do not depend on
+//! the type of the store.
 
 use super::design::Run;
 use super::store::{self, Face, Kind, Role, Watched};
@@ -6,19 +7,19 @@ use machine::{NodeId, NodeSet, Time};
 use protocols::store::client::{Op, Process, Timer};
 use sim::{Cuts, Life};
 
-/// One moment.
+/// The state of a cluster at one time.
 pub struct Snapshot {
-    /// When.
+    /// The time of the snapshot.
     pub at: Time,
-    /// How many of the processes are servers; they come first.
+    /// The number of servers. Servers come first in `nodes`.
     pub servers: usize,
     /// All processes.
     pub nodes: Vec<Node>,
-    /// What is cut.
+    /// The links that are cut.
     pub cuts: Cuts,
-    /// Messages on their way, in no particular order.
+    /// The messages in flight, in no particular order.
     pub flights: Vec<Flight>,
-    /// Messages whose way ended within the window behind the moment.
+    /// The messages that were recently delivered or lost.
     pub crossings: Vec<Crossing>,
 }
 
@@ -36,7 +37,7 @@ impl Default for Snapshot {
 }
 
 impl Snapshot {
-    /// Copies what the pictures show at a run's playhead.
+    /// Copies the state at the run's playhead into this snapshot.
     pub fn take<S: Watched>(&mut self, run: &Run<S>) {
         let world = run.playhead();
         self.at = world.now();
@@ -64,71 +65,71 @@ impl Snapshot {
         }));
     }
 
-    /// All servers.
+    /// Returns the set of all servers.
     pub fn all_servers(&self) -> NodeSet {
         NodeSet::first(self.servers)
     }
 }
 
-/// Whether a process runs.
+/// The status of a process.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Up {
-    /// It does.
+    /// The process is running.
     Running,
-    /// It stands still.
+    /// The process is paused.
     Paused,
-    /// It has crashed.
+    /// The process has crashed.
     Crashed,
 }
 
-/// A process.
+/// The displayed state of a server or a client.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Node {
-    /// Whether it runs.
+    /// The status of the process.
     pub up: Up,
-    /// What a server shows.
+    /// A server's role, value and version.
     pub face: Face,
-    /// How many entries a server's log has, and how many of them are committed.
+    /// The number of entries in a server's log, and the number that are committed.
     pub log: Option<(u32, u32)>,
-    /// How much is left of the time until it stands for election, of the longest there is.
+    /// The time left on a server's election timer, as a fraction of the longest election timeout.
     pub alarm: Option<f32>,
-    /// What a client waits for.
+    /// The operation that a client is waiting for.
     pub asks: Option<Op>,
-    /// The server it is at home at: itself, if it is one.
+    /// The home replica of a client. A server is its own home.
     pub home: NodeId,
 }
 
-/// A message on its way.
+/// A message in flight.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Flight {
-    /// Its number.
+    /// The message id.
     pub id: u32,
-    /// From and to.
+    /// The sender and the receiver.
     pub ends: (NodeId, NodeId),
-    /// When it was sent.
+    /// The send time.
     pub sent: Time,
-    /// When it arrives, or dies half-way.
+    /// The time at which the message will arrive, or be lost halfway.
     pub due: Time,
-    /// Whether it will die.
+    /// True if the message will be lost.
     pub doomed: bool,
-    /// Its kind.
+    /// The kind of message.
     pub kind: Kind,
 }
 
-/// A message whose way has ended.
+/// A message that was delivered or lost.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Crossing {
-    /// Its number.
+    /// The message id.
     pub id: u32,
-    /// From and to.
+    /// The sender and the receiver.
     pub ends: (NodeId, NodeId),
-    /// When it was sent.
+    /// The send time.
     pub sent: Time,
-    /// When it arrived, or died.
+    /// The time of arrival or loss.
     pub ended: Time,
-    /// Whether it died.
+    /// True if the message was lost.
     pub lost: bool,
-    /// Its kind.
+    /// The kind of message.
     pub kind: Kind,
 }
 

@@ -1,4 +1,5 @@
-//! What diagrams over a cluster ask of a replicated store, whichever it is.
+//! The interface through which diagrams observe a replicated store. Each submodule implements it
+//! for one store or wrapper.
 
 mod around;
 mod dynamo;
@@ -19,23 +20,26 @@ use protocols::invariant::Invariant;
 use protocols::store::client::{Key, Op, OpId, Process, ProcessDisk, Server, System, Value, Wire};
 use sim::Life;
 
-/// A write: its operation, its key, its value.
+/// A write, as its operation id, key and value.
 pub type Write = (OpId, Key, Value);
 
-/// A store that can be watched: what its servers look like, say and hold, and what must be true of them.
+/// A replicated store that a diagram can display and check. The trait describes the store's servers
+/// and messages, and defines its invariants, convergence and durability.
 pub trait Watched: Server + 'static {
-    /// History variables of the invariants; bounded, and cloned with every checkpoint.
+    /// The history (ghost) variables of the invariants. They must be bounded in size, because every
+    /// checkpoint clones them.
     type Ghost: Clone;
-    /// What all replicas must have reached to have converged.
+    /// The state that all replicas must reach to have converged.
     type Goal: Clone;
 
-    /// The invariants, in the order of their paper.
+    /// Returns the invariants, in the order of the paper that defines them.
     fn rules(&self) -> &'static [Rule] {
         &[]
     }
-    /// No history yet.
+    /// Returns the initial history variables.
     fn ghost(&self) -> Self::Ghost;
-    /// Checks the invariants after a step of `node`: all that are broken now.
+    /// Updates the history variables after a step of `node`, and returns all invariants that are
+    /// now violated.
     fn observe(
         &self,
         ghost: &mut Self::Ghost,
@@ -43,111 +47,113 @@ pub trait Watched: Server + 'static {
         node: NodeId,
     ) -> Vec<Broken>;
 
-    /// What everybody must reach from here.
+    /// Returns the goal that replicas must reach to converge from their current states.
     fn goal(&self, servers: &Servers<'_, Self>) -> Self::Goal;
-    /// Whether everybody has.
+    /// Returns true if the replicas have reached `goal`.
     fn reached(&self, goal: &Self::Goal, servers: &Servers<'_, Self>) -> bool;
-    /// Whether a server still holds that write, or one that has replaced it knowingly.
+    /// Returns true if a server still holds `write`, or a later write that was made with knowledge
+    /// of it.
     fn holds(ghost: &Self::Ghost, kept: Kept<'_, Self>, write: Write) -> bool;
 
-    /// Whether servers elect leaders.
+    /// Returns true if the servers elect leaders.
     fn has_leaders(&self) -> bool {
         false
     }
-    /// Who leads, if anybody does.
+    /// Returns the current leader, if there is one.
     fn leader(&self, servers: &Servers<'_, Self>) -> Option<NodeId> {
         let _ = servers;
         None
     }
-    /// Whether it discards one of two concurrent writes by design.
+    /// Returns true if the store discards one of two concurrent writes by design.
     fn discards(&self) -> bool {
         false
     }
-    /// The timer that runs out while a server hears of no leader, and the longest it is set for.
+    /// Returns the timer that expires when a server hears from no leader, and its longest timeout.
     fn alarm(&self) -> Option<(Self::Timer, Time)> {
         None
     }
 
-    /// What a server looks like.
+    /// Returns the displayed state of a server.
     fn face(state: &Self::State) -> Face;
-    /// How many entries its log has, and how many of them are committed, if it keeps one.
+    /// Returns the number of entries in a server's log and the number that are committed, if the
+    /// server keeps a log.
     fn log(state: &Self::State) -> Option<(u32, u32)> {
         let _ = state;
         None
     }
-    /// What else it knows, in sentences; it may be nothing.
+    /// Describes the rest of a server's state in sentences. The text may be empty.
     fn detail(state: &Self::State) -> String {
         let _ = state;
         String::new()
     }
-    /// What a server's note says of leases or votes, if anything.
+    /// Converts a server's note to a lease or vote event, if it is one.
     fn evidence(node: NodeId, note: &Self::Note) -> Option<Event> {
         let _ = (node, note);
         None
     }
-    /// What a server's note means to a reader, if anything.
+    /// Converts a server's note to an event for the record, or returns `None` to ignore it.
     fn tell(note: &Self::Note) -> Option<What>;
-    /// The kind of a message between servers.
+    /// Returns the kind of a message between servers.
     fn kind(peer: &Self::Peer) -> Kind;
-    /// What it says, in a few words.
+    /// Describes a message between servers in a few words.
     fn describe(peer: &Self::Peer) -> String;
-    /// The client's operation that it is for, if it is for one alone.
+    /// Returns the client operation that a message serves, if it serves exactly one.
     fn operation(peer: &Self::Peer) -> Option<OpId> {
         let _ = peer;
         None
     }
 }
 
-/// The servers of one moment: the state of each that is up.
+/// A function that returns the current state of a server, or `None` if the server is down.
 pub type Servers<'a, S> = dyn Fn(NodeId) -> Option<&'a <S as Server>::State> + 'a;
 
-/// What a server holds.
+/// The data that a server holds.
 pub enum Kept<'a, S: Server> {
-    /// It is up.
+    /// The state of a server that is up.
     Up(&'a S::State),
-    /// It is down: its disk.
+    /// The disk of a server that is down.
     Down(&'a S::Disk),
 }
 
-/// A part a server plays.
+/// The role of a server.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Role {
-    /// A peer among peers.
+    /// A server without a special role.
     #[default]
     Peer,
-    /// It follows a leader.
+    /// A follower of a leader.
     Follower,
-    /// It stands for election.
+    /// A candidate in an election.
     Candidate,
-    /// It leads.
+    /// A leader.
     Leader,
 }
 
-/// Kinds of message, each with a mark of its own.
+/// The kinds of message. Each kind has its own symbol.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Kind {
-    /// A client's read, or a read of a copy.
+    /// A client's read, or a read from a replica.
     Read,
-    /// A client's write, or a write of a copy.
+    /// A client's write, or a write to a replica.
     Write,
-    /// The answer to either.
+    /// The response to a read or a write.
     Answer,
-    /// A request for a vote.
+    /// A request for a vote, or a similar query.
     Ask,
-    /// A vote, or a refusal.
+    /// A vote or a refusal.
     Vote,
-    /// New entries of the log.
+    /// New log entries or values for a replica.
     Append,
-    /// Their acknowledgement.
+    /// The acknowledgement of new entries or values.
     Ack,
-    /// A sign of life.
+    /// A heartbeat.
     Heartbeat,
-    /// Replicas comparing notes behind the clients' backs.
+    /// Background synchronization between replicas (anti-entropy).
     Gossip,
 }
 
 impl Kind {
-    /// All of them.
+    /// All kinds, in drawing order.
     pub const ALL: [Self; 9] = [
         Self::Heartbeat,
         Self::Gossip,
@@ -161,33 +167,33 @@ impl Kind {
     ];
 }
 
-/// A server as the picture shows it.
+/// The displayed state of a server.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Face {
-    /// The part it plays.
+    /// The server's role.
     pub role: Role,
-    /// Whether it holds a copy of the first register at all.
+    /// True if the server holds a copy of the first register.
     pub holds: bool,
-    /// The value of the first register, 0 if never written.
+    /// The value of the first register, or 0 if it was never written.
     pub value: Value,
-    /// How many values it holds at once.
+    /// The number of concurrent values (siblings) that the server holds.
     pub siblings: u8,
-    /// Its version, in the protocol's own notation.
+    /// The version of the value, in the protocol's own notation.
     pub version: String,
-    /// What that stands for.
+    /// An explanation of that notation.
     pub about: &'static str,
-    /// What a server is that is no replica.
+    /// The function of a server that is not a replica, such as "lock service". Empty for a replica.
     pub apart: &'static str,
 }
 
-/// An invariant, as its chip shows it.
+/// The id and the text of an invariant, as its verdict shows them.
 #[derive(Clone, Copy, Debug)]
 pub struct Rule {
-    /// Stable id.
+    /// The stable id.
     pub id: &'static str,
-    /// Its name in its paper.
+    /// The name of the invariant in its paper.
     pub name: &'static str,
-    /// What it says.
+    /// The statement of the invariant.
     pub sentence: &'static str,
 }
 
@@ -197,14 +203,14 @@ impl Rule {
     }
 }
 
-/// What such a diagram runs: a store and its clients.
+/// The simulated system: a store and its clients.
 pub type Cluster<S> = System<S>;
-/// A moment of its run.
+/// The simulator's state for a cluster.
 pub type World<S> = sim::World<Cluster<S>>;
-/// A message of its run.
+/// A message in a cluster.
 pub type Msg<S> = <Cluster<S> as Machine>::Msg;
 
-/// The state of a server of `world`, if it is up.
+/// Returns the state of server `at`, if it is up.
 pub fn server<S: Server>(world: &World<S>, at: NodeId) -> Option<&S::State> {
     match world.state(at) {
         Some(Process::Server(state)) => Some(state),
@@ -212,7 +218,8 @@ pub fn server<S: Server>(world: &World<S>, at: NodeId) -> Option<&S::State> {
     }
 }
 
-/// Whether a server, up or down, still holds that write or one that has replaced it knowingly.
+/// Returns true if a server, up or down, still holds `write` or a later write that was made with
+/// knowledge of it.
 pub fn holds<S: Watched>(ghost: &S::Ghost, life: &Life<Cluster<S>>, write: Write) -> bool {
     match life {
         Life::Up(Process::Server(state)) => S::holds(ghost, Kept::Up(state), write),
@@ -221,7 +228,7 @@ pub fn holds<S: Watched>(ghost: &S::Ghost, life: &Life<Cluster<S>>, write: Write
     }
 }
 
-/// The kind of any message of a system.
+/// Returns the kind of any message in a cluster.
 pub fn kind<S: Watched>(msg: &Msg<S>) -> Kind {
     match msg {
         Wire::Request(_, Op::Read(_), _) => Kind::Read,

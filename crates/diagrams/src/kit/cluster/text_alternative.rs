@@ -1,4 +1,4 @@
-//! The picture in words.
+//! The text alternative of the cluster view.
 
 use super::judge::{Judgement, wiring_at};
 use super::record::Record;
@@ -9,7 +9,8 @@ use figure::TextAlternative;
 use machine::NodeId;
 use sim::Names;
 
-/// A row for each process: what it is, what it holds or waits for, whom it can reach.
+/// Returns a table with a row for each process: its role, its value or pending operation, and the
+/// servers that it can reach.
 pub fn text_alternative(
     snapshot: &Snapshot,
     judgement: &Judgement,
@@ -47,7 +48,7 @@ pub fn text_alternative(
     }
 }
 
-/// The part a process plays.
+/// Returns the word for a process's role, or for its status if it is not running.
 pub fn part(server: bool, node: &Node) -> &'static str {
     match (node.up, node.face.role) {
         (Up::Crashed, _) => "crashed",

@@ -1,4 +1,5 @@
-//! The complete trace of a run: for what is written out, and not compiled into the page.
+//! The complete event trace of a cluster's run. It is used only for export and is not compiled into
+//! a diagram's page.
 
 use super::store::{Cluster, Msg, Watched};
 use super::words;
@@ -7,11 +8,11 @@ use machine::{NodeId, Time};
 use protocols::store::client::{self, ClientNote};
 use sim::{Happening, Names, Observer};
 
-/// Tells every event.
+/// An observer that converts each simulator event to a trace event.
 pub struct Tracer<'a> {
-    /// How processes are called.
+    /// The names of the processes.
     pub names: Names,
-    /// Takes each event.
+    /// The callback that receives each trace event.
     pub each: &'a mut dyn FnMut(&TraceEvent),
 }
 

@@ -1,5 +1,5 @@
-//! Runs beside the one shown, for what their clients saw: how long they waited, and what they could
-//! rely on.
+//! Auxiliary runs of a cluster that record only the client history, to measure latency and check
+//! consistency.
 
 use super::store::{Cluster, Watched};
 use crate::kit::batch::Beside;
@@ -10,40 +10,42 @@ use protocols::store::client::{ClientNote, Note, Op, OpId, Outcome};
 use sim::{Happening, Observer};
 use std::collections::BinaryHeap;
 
-/// A run whose clients are listened to.
+/// An auxiliary run that records the client history.
 pub type Trial<K, S> = Beside<K, Cluster<S>, Heard>;
 
-/// What clients asked and were told.
+/// An observer that records the clients' invocations and returns.
 #[derive(Default)]
 pub struct Heard {
-    /// All of it; each client is a process.
+    /// The history, in which each client is one process.
     pub history: History<RegisterOp>,
-    /// The operation that each client waits for, and its number.
+    /// The pending operation of each client, with its index in the history.
     open: Vec<(OpId, Op, u32)>,
 }
 
 impl Heard {
-    /// When the history stopped being linearizable, if it did.
+    /// Returns the time at which the history stopped being linearizable, if it did.
     pub fn contradicted_at(self) -> Option<Time> {
         let mut judge = Judge::of(Register::default(), self.history);
         while judge.advance(u64::MAX) == Progress::Working {}
         judge.violations().first().map(|found| found.witness.turned_at)
     }
 
-    /// How long the answered operations that are chosen took, ascending.
+    /// Returns the latencies of the successful operations that `chosen` selects, in ascending
+    /// order.
     pub fn waits(&self, chosen: impl Fn(&Asked<RegisterOp>) -> bool) -> Vec<Time> {
         let answered = self.history.ops().iter().filter(|op| op.end == End::Ok && chosen(op));
         let took = answered.filter_map(|op| op.ended.map(|ended| ended - op.invoked));
         took.collect::<BinaryHeap<Time>>().into_sorted_vec()
     }
 
-    /// Whether a client still waits for an operation, which it now tries again under this name.
+    /// Treats `id` and `op` as a retry of the client's pending operation. Returns false if the
+    /// client has no pending operation.
     pub fn goes_on(&mut self, id: OpId, op: Op) -> bool {
         let open = self.open.iter_mut().find(|open| open.0.client == id.client);
         open.map(|open| (open.0, open.1) = (id, op)).is_some()
     }
 
-    /// Takes in what a client notes.
+    /// Records a client's invocation or return.
     pub fn hear(&mut self, at: Time, note: ClientNote) {
         match note {
             ClientNote::Invoked(id, op) => {

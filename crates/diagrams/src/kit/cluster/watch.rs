@@ -1,4 +1,5 @@
-//! What a diagram keeps beside the run of a store, and what its shell asks of that.
+//! The state that a diagram keeps alongside a cluster's run, and the shared implementation of its
+//! event log, descriptions, menus and views.
 
 use super::design::{self, Run, names};
 use super::draw::{Layout, Picture, draw_server};
@@ -16,14 +17,14 @@ use protocols::store::client::{ClientNote, Pace, Wire};
 use scene::{Point, Rect, Scene, Target, number};
 use sim::Names;
 
-/// The views of a cluster: its ring, the messages between its processes, what clients saw.
+/// The views of a cluster: the ring of replicas, the space-time diagram and the client history.
 pub const VIEWS: &[View] = &[
     View { id: "cluster", label: "Cluster" },
     View { id: "lanes", label: "Space-time" },
     View { id: "history", label: "History" },
 ];
 
-/// A message that is under way or has ended.
+/// A message that is in flight, delivered or lost.
 struct Found<'a, S: Watched> {
     id: u32,
     ends: (NodeId, NodeId),
@@ -68,7 +69,7 @@ fn zoomed<S: Watched>(run: &Run<S>, zoom: f32) -> Time {
     Time::us(wanted.max(1_000))
 }
 
-/// By how much the views of a run are zoomed where they show so much time.
+/// Returns the zoom factor at which the views of a run show `window` of time.
 pub fn zoom_to<S: Watched>(run: &Run<S>, window: Time) -> f32 {
     let own = run.trail().span().as_us() / design::TRAIL_WINDOWS;
     window.as_us() as f32 / own.max(1) as f32
@@ -95,7 +96,8 @@ fn latest<T>(all: &[T], at: impl Fn(&T) -> Time, (from, to): (Time, Time)) -> &[
     &all[first.max(last.saturating_sub(TOLD_MAX)).min(last)..last]
 }
 
-/// A judge who follows the run, the moment last looked at, and what the reader has picked.
+/// The state that accompanies a cluster's run: the analysis of its history, the snapshot at the
+/// playhead, the last layout and the reader's selection.
 pub struct Watch {
     judgement: Judgement,
     snapshot: Snapshot,
@@ -104,7 +106,7 @@ pub struct Watch {
 }
 
 impl Watch {
-    /// Of a run with so many servers that has just begun.
+    /// Creates the monitor for a new run with `servers` servers.
     pub fn new(servers: u64) -> Self {
         Self {
             judgement: Judgement::new(servers as u32),
@@ -114,20 +116,21 @@ impl Watch {
         }
     }
 
-    /// Copies the moment at the playhead.
+    /// Takes a snapshot of the state at the playhead.
     pub fn look<S: Watched>(&mut self, run: &Run<S>) {
         self.snapshot.take(run);
     }
 
-    /// Judges what was recorded since; true while there is more to do.
+    /// Checks a slice of the newly recorded history. Returns true if work remains.
     pub fn follow<S: Watched>(&mut self, run: &Run<S>, complete: bool) -> bool {
         self.judgement.work(&run.record().record, complete)
     }
 
-    /// Picks a process or lets go of it, by the code `pick:A`; lets go of all, by `clear`.
+    /// Changes the selection. The code `pick:A` selects or deselects process A, and `clear`
+    /// deselects all processes.
     ///
     /// # Errors
-    /// There is no such process.
+    /// Returns a message if the code names no process.
     pub fn pick<S: Watched>(&mut self, run: &Run<S>, code: &str) -> Result<(), String> {
         if code == "clear" {
             self.let_go();
@@ -142,7 +145,7 @@ impl Watch {
         Ok(())
     }
 
-    /// Lets go of all that is picked.
+    /// Deselects all processes.
     pub fn let_go(&mut self) {
         self.picked = NodeSet::default();
     }
@@ -153,7 +156,7 @@ impl Watch {
         self.judgement.asked().get(index)
     }
 
-    /// What happened after the first moment, up to the second.
+    /// Returns the log lines for the events and responses after `from`, up to and including `to`.
     pub fn tell<S: Watched>(&self, run: &Run<S>, (from, to): (Time, Time)) -> Vec<FeedLine> {
         let (names, record) = (names(run), &run.record().record);
         let moments = latest(&record.moments, |moment| moment.at, (from, to)).iter();
@@ -175,7 +178,8 @@ impl Watch {
         lines
     }
 
-    /// Which messages arrived or were lost after the first moment, up to the second.
+    /// Returns a log line for each message delivered or lost after `from`, up to and including
+    /// `to`.
     pub fn tell_all<S: Watched>(&self, run: &Run<S>, (from, to): (Time, Time)) -> Vec<FeedLine> {
         let names = names(run);
         let new = run.trail().crossings().filter(|one| one.ended > from && one.ended <= to);
@@ -193,7 +197,7 @@ impl Watch {
         .collect()
     }
 
-    /// What a target is, in full.
+    /// Returns the full description of a server, a message or an operation.
     pub fn describe<S: Watched>(&self, run: &Run<S>, target: &Target) -> Option<String> {
         let names = names(run);
         match target.decode()? {
@@ -228,7 +232,7 @@ impl Watch {
         })
     }
 
-    /// A message's operation, an operation's messages.
+    /// Returns the operation that a message serves, or the messages of an operation.
     pub fn related<S: Watched>(&self, run: &Run<S>, target: &Target) -> Vec<Target> {
         let asked = self.judgement.asked();
         match target.decode() {
@@ -250,7 +254,8 @@ impl Watch {
         }
     }
 
-    /// When an operation was called and returned, a message left and ended its way.
+    /// Returns the times that the reader can jump to: an operation's invocation and return, or a
+    /// message's sending and its arrival or loss.
     pub fn moments<S: Watched>(&self, run: &Run<S>, target: &Target) -> Vec<Event> {
         if let Some(asked) = self.asked(target) {
             let returned = asked.ended.map(|ended| (ended, "Go to its return"));
@@ -260,22 +265,24 @@ impl Watch {
         message(run, id).map_or_else(Vec::new, |found| went(found.times))
     }
 
-    /// What can be done with a target.
+    /// Returns the actions for a target.
     pub fn menu<S: Watched>(&self, run: &Run<S>, target: &Target) -> Vec<Choice> {
         menu::choices(run, self.picked, target)
     }
 
-    /// The replicas inside a loop, in the cluster last drawn.
+    /// Returns the replicas inside a loop, using the most recently drawn cluster view.
     pub fn inside(&self, trail: &[Point]) -> NodeSet {
         self.layout.inside(self.snapshot.servers, trail)
     }
 
-    /// Where the replicas stand in the cluster last drawn, and their radius.
+    /// Returns the positions and the radius of the replicas in the most recently drawn cluster
+    /// view.
     pub fn ring(&self) -> (&[Point], f32) {
         self.layout.ring(self.snapshot.servers)
     }
 
-    /// The partition that a loop round some of the replicas draws.
+    /// Returns the partition that separates the replicas inside a loop from the others, if both
+    /// groups are non-empty.
     pub fn gesture<S: Watched>(&self, run: &Run<S>, trail: &[Point]) -> Option<Action> {
         let inside = self.inside(trail);
         let others = self.snapshot.all_servers().minus(inside);
@@ -284,14 +291,14 @@ impl Watch {
         parts.then(|| Action::Intervene(code()))
     }
 
-    /// Draws the views that `frame` asks for.
+    /// Draws the views that `frame` requests.
     pub fn draw<S: Watched>(&mut self, run: &Run<S>, frame: Frame, into: &mut Scene) {
         if let Some(layout) = self.picture(run, frame.zoom, |it| it.draw(frame, into)) {
             self.layout = layout;
         }
     }
 
-    /// Draws one of [`VIEWS`] into a part of the scene.
+    /// Draws one of [`VIEWS`] into `area`.
     pub fn draw_view<S: Watched>(
         &mut self,
         run: &Run<S>,
@@ -303,7 +310,7 @@ impl Watch {
         }
     }
 
-    /// Draws the replicas at places of a diagram's own.
+    /// Draws the replicas at positions that the diagram chooses.
     pub fn draw_servers<S: Watched>(&self, run: &Run<S>, places: &[Point], into: &mut Scene) {
         let apart = |(at, place): (usize, &Point)| {
             places[..at].iter().map(|other| other.distance(*place)).fold(24.0, f32::min)
@@ -335,19 +342,20 @@ impl Watch {
         })
     }
 
-    /// The moment last looked at.
+    /// Returns the latest snapshot.
     pub fn snapshot(&self) -> &Snapshot {
         &self.snapshot
     }
 
-    /// The operation of a client that was answered last, by the moment looked at.
+    /// Returns a client's last successful operation as of the latest snapshot.
     pub fn last_of(&self, client: NodeId) -> Option<&Asked> {
         let mut asked = self.judgement.asked().iter().rev();
         asked.find(|asked| asked.id.client == client && asked.answered_by(self.snapshot.at))
     }
 
-    /// The messages that the answer to an operation waited for, the first first: each left when the one
-    /// before it arrived. Empty if they are forgotten.
+    /// Returns the chain of messages that an operation's response waited for, in time order. Each
+    /// message was sent when the previous one arrived. The chain is empty if the run no longer
+    /// keeps those messages.
     pub fn waited_for<S: Watched>(&self, run: &Run<S>, asked: &Asked) -> Vec<Crossing> {
         let answer = run.trail().crossings().find(
             |one| matches!(one.msg, Wire::Response(id, ..) if id == asked.id && one.lost.is_none()),
@@ -366,7 +374,7 @@ impl Watch {
         way
     }
 
-    /// What is known of a run at a moment.
+    /// Returns the report on a run as of `now`.
     pub fn known<'a, S: Watched>(&'a self, run: &'a Run<S>, now: Time) -> Known<'a> {
         let store = &run.setup().machine.server;
         Known {
@@ -381,7 +389,7 @@ impl Watch {
         }
     }
 
-    /// The picture in words.
+    /// Returns the text alternative of the cluster view.
     pub fn text_alternative<S: Watched>(&self, run: &Run<S>) -> TextAlternative {
         super::text_alternative::text_alternative(
             &self.snapshot,
@@ -391,7 +399,7 @@ impl Watch {
         )
     }
 
-    /// What clients asked and were told.
+    /// Returns the client history for export.
     #[cfg(feature = "files")]
     pub fn history<S: Watched>(&self, run: &Run<S>) -> Vec<figure::Happened> {
         let servers = u32::from(run.setup().machine.workload.servers);
@@ -399,7 +407,7 @@ impl Watch {
     }
 }
 
-/// Tells every event of a run.
+/// Replays a run and passes every event to `each`.
 #[cfg(feature = "files")]
 pub fn trace<S: Watched>(run: &Run<S>, each: &mut dyn FnMut(&figure::TraceEvent)) {
     run.replay(&mut super::trace::Tracer { names: names(run), each });

@@ -1,4 +1,5 @@
-//! What happens, in words: the narrator, the trace and the lists speak the same.
+//! The text for a cluster's operations, messages and events. The event log, the trace and the
+//! tables share it so that their wording agrees.
 
 use super::judge::Asked;
 use super::record::{What, Wiring};
@@ -12,7 +13,7 @@ use sim::{Loss, Names};
 use crate::kit::parts::words::nodes;
 pub use crate::kit::parts::words::{key, register};
 
-/// What a client asks: `r x` or `w x=7`.
+/// Formats an operation: `r x` or `w x=7`.
 pub fn op(op: Op) -> String {
     match op {
         Op::Read(name) => format!("r {}", key(name)),
@@ -20,7 +21,7 @@ pub fn op(op: Op) -> String {
     }
 }
 
-/// What a client was told, aloud: `c1 reads 7`.
+/// Describes the response that a client received: `c1 reads 7`.
 pub fn told(client: &str, outcome: Outcome) -> String {
     match outcome {
         Outcome::Written => format!("{client}'s write is acknowledged"),
@@ -34,7 +35,7 @@ pub fn told(client: &str, outcome: Outcome) -> String {
     }
 }
 
-/// What happened to `node`.
+/// Describes an event at `node`.
 pub fn what(names: Names, node: NodeId, what: &What) -> String {
     let name = names.name(node);
     match what {
@@ -69,7 +70,7 @@ pub fn what(names: Names, node: NodeId, what: &What) -> String {
     }
 }
 
-/// A message in a few words.
+/// Describes a message in a few words.
 pub fn message<S: Watched>(msg: &Msg<S>) -> String {
     match msg {
         Wire::Request(_, what, _) => op(*what),
@@ -78,7 +79,7 @@ pub fn message<S: Watched>(msg: &Msg<S>) -> String {
     }
 }
 
-/// The operation of a client that a message asks for or answers.
+/// Returns the client operation that a message requests, serves or answers.
 pub fn operation<S: Watched>(msg: &Msg<S>) -> Option<OpId> {
     match msg {
         Wire::Request(id, ..) | Wire::Response(id, ..) => Some(*id),
@@ -86,7 +87,7 @@ pub fn operation<S: Watched>(msg: &Msg<S>) -> Option<OpId> {
     }
 }
 
-/// Why a message died.
+/// Returns the text for the reason that a message was lost.
 pub fn loss(loss: Loss) -> &'static str {
     match loss {
         Loss::Chance => "by chance",
@@ -98,7 +99,7 @@ pub fn loss(loss: Loss) -> &'static str {
     }
 }
 
-/// What a client is told.
+/// Formats the outcome of an operation.
 pub fn outcome(outcome: Outcome) -> String {
     match outcome {
         Outcome::Written => "written".to_owned(),
@@ -110,7 +111,7 @@ pub fn outcome(outcome: Outcome) -> String {
     }
 }
 
-/// The network from now on: `the network is cut: D E from A B C`.
+/// Describes the connectivity: `the network is cut: D E from A B C`.
 pub fn wiring(names: Names, wiring: &Wiring) -> String {
     if !wiring.cut {
         return "the network is whole".to_owned();
@@ -123,7 +124,7 @@ pub fn wiring(names: Names, wiring: &Wiring) -> String {
     format!("the network is cut: {}", sides.join(" from "))
 }
 
-/// An operation and what came of it by now.
+/// Describes an operation and its outcome as of `now`.
 pub fn asked(client: &str, asked: &Asked, now: Time) -> String {
     let at = |time: Time| number::seconds(time.as_us(), 3);
     let verb = match asked.op {

@@ -1,4 +1,4 @@
-//! The map: land, and great circles between places.
+//! The world map: coastlines, their projection, and great-circle routes between places.
 
 use geo::Place;
 use scene::{Point, Rect, Scene, Style, Token};
@@ -21,7 +21,7 @@ const SQUEEZE: f32 = 0.8;
 /// The least part of the earth that is shown, in degrees of latitude.
 const DEGREES_MIN: f32 = 14.0;
 
-/// The land, in degrees east of [`WEST`] and south of [`NORTH`].
+/// The coastlines, in degrees east of [`WEST`] and south of [`NORTH`].
 pub struct Map {
     coasts: Vec<Vec<Point>>,
 }
@@ -46,13 +46,13 @@ fn coast(path: &str) -> Vec<Point> {
     numbers.chunks_exact(2).map(step).collect()
 }
 
-/// A part of the map that is drawn somewhere.
+/// The projection of a part of the map onto a rectangle of the scene.
 #[derive(Clone, Copy, Debug)]
 pub struct Chart {
     area: Rect,
-    /// What of the map is in its upper left corner.
+    /// The map coordinates of the rectangle's upper left corner.
     corner: Point,
-    /// Pixels in a degree of latitude.
+    /// Pixels per degree of latitude.
     scale: f32,
 }
 
@@ -68,7 +68,7 @@ fn on_map(place: Place) -> Point {
 }
 
 impl Chart {
-    /// The part of the map with all these places, as large as it fits into `area`.
+    /// Returns the largest projection that shows all `places` within `area`.
     pub fn of(places: &[Place], area: Rect) -> Self {
         let points: Vec<Point> = places.iter().map(|place| on_map(*place)).collect();
         let range = |of: fn(&Point) -> f32| {
@@ -87,7 +87,7 @@ impl Chart {
         Point::new(self.area.x + x * self.scale * SQUEEZE, self.area.y + y * self.scale)
     }
 
-    /// Where a place is drawn.
+    /// Returns the position of a place in the scene.
     pub fn point(&self, place: Place) -> Point {
         self.place(on_map(place))
     }
@@ -107,12 +107,13 @@ impl Chart {
         path.draw(Style::fill(Token::Line).alpha(120));
     }
 
-    /// The point after a share of the way between two places.
+    /// Returns the point at the fraction `share` of the route between two places.
     pub fn along(&self, ends: (Place, Place), share: f32) -> Point {
         self.place(course(ends)(share))
     }
 
-    /// The way between two places; where it leaves the map in the west it goes on in the east.
+    /// Returns the route between two places as polylines. A route that leaves one edge of the map
+    /// continues from the opposite edge in a new polyline.
     pub fn way(&self, ends: (Place, Place)) -> Vec<Vec<Point>> {
         let (mut parts, mut last) = (vec![Vec::new()], on_map(ends.0));
         for at in shares().map(course(ends)) {
@@ -127,7 +128,7 @@ impl Chart {
         parts
     }
 
-    /// Draws such a way, and returns it.
+    /// Draws the route between two places and returns its polylines.
     pub fn draw_way(
         &self,
         scene: &mut Scene,

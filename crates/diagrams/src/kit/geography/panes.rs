@@ -1,4 +1,4 @@
-//! A diagram's own chart, beside the map and the cluster that it is about.
+//! The layout that puts a diagram's own chart next to the world map and a view of the cluster.
 
 use super::{Map, Regions, Spread, World};
 use crate::kit::cluster::{Clustered, Stage};
@@ -6,16 +6,17 @@ use figure::Frame;
 use params::With;
 use scene::{Point, Rect, Scene, Style, Token};
 
-/// Where the chart stands when all views are shown.
+/// The position of the chart when all views are shown.
 #[derive(Clone, Copy)]
 pub enum Side {
-    /// On the left, with this share of the width; the map stands over the lanes.
+    /// On the left, with this fraction of the width. The map is above the space-time view.
     Left(f32),
-    /// Above, with this share of the height; the map stands beside the history.
+    /// At the top, with this fraction of the height. The map is next to the history view.
     Above(f32),
 }
 
-/// Draws the views that `frame` asks for: first the chart, then the map, then those of every cluster.
+/// Draws the views that `frame` requests. View 0 is the chart, view 1 is the map, and the cluster's
+/// space-time and history views follow.
 pub fn draw_views<S, C: Clustered<Params = With<S, Regions>>>(
     stage: Stage<'_, C>,
     map: &Map,
@@ -60,10 +61,10 @@ pub fn draw_views<S, C: Clustered<Params = With<S, Regions>>>(
     }
 }
 
-/// Takes pasted round trips, and has the diagram run between their regions.
+/// Reads pasted round-trip times and switches the diagram to their regions.
 ///
 /// # Errors
-/// What was left out, or why nothing was taken.
+/// Returns a message that lists the ignored parts, or explains why nothing was accepted.
 pub fn paste<S, C: Clustered<Params = With<S, Regions>>>(
     params: &mut With<S, Regions>,
     text: &str,

@@ -1,4 +1,4 @@
-//! The regions that a reader picks, and the network between them.
+//! The regions that the reader chooses, and the network between them.
 
 use crate::kit::cluster::Travel;
 use crate::kit::target::MapTarget;
@@ -35,12 +35,12 @@ const SERVERS_MAX: usize = 7;
 /// Where the replicas stand at first on the planet.
 const USUAL: [&str; 3] = ["iad", "dub", "sin"];
 
-/// Regions as a link names them, and what they came to.
+/// The region parameters of a link, and the placement that results from them.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Regions {
     own: Option<Matrix>,
-    /// Where replicas stand, who leads, from where the reader asks, and from where all users do; empty
-    /// where nothing was said.
+    /// The region ids for the replicas, the leader, the reader's client and all clients. A string
+    /// is empty if the link does not set it.
     named: [String; 4],
     sites: Sites,
 }
@@ -86,20 +86,20 @@ impl Texts for Regions {
 }
 
 impl Regions {
-    /// What they came to.
+    /// Returns the resulting placement.
     pub fn sites(&self) -> &Sites {
         &self.sites
     }
 
-    /// Whether there are round-trip times of the reader's own.
+    /// Returns true if the reader has supplied round-trip times.
     pub fn has_own(&self) -> bool {
         self.own.is_some()
     }
 
-    /// Takes round-trip times that a reader pastes, and says what of them was taken.
+    /// Reads pasted round-trip times and returns a message with the number of regions accepted.
     ///
     /// # Errors
-    /// What was left out, or why nothing was taken.
+    /// Returns a message that lists the ignored parts, or explains why nothing was accepted.
     pub fn paste(&mut self, text: &str) -> Result<String, String> {
         let (own, issues) = Matrix::paste(text);
         let Some(own) = own else { return Err(issues.join(" ")) };
@@ -110,7 +110,8 @@ impl Regions {
         if issues.is_empty() { Ok(taken) } else { Err(format!("{} {taken}", issues.join(" "))) }
     }
 
-    /// Finds what is named among the regions that there are, and says what is not there.
+    /// Resolves the region ids against the available regions and computes the placement. Returns a
+    /// warning for each value that cannot be used.
     pub fn settle(&mut self, spread: Spread, jitter: Ratio, users: Users) -> Vec<Issue> {
         let mut issues = Vec::new();
         let mut issue = |at: usize, message| {
@@ -175,29 +176,30 @@ impl Regions {
     }
 }
 
-/// Where users are if nothing is said of them.
+/// The placement of clients when the link does not specify one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Users {
-    /// Beside the replicas.
+    /// In the regions of the replicas.
     Beside,
-    /// In the usual regions, wherever the replicas are.
+    /// In the default regions, regardless of where the replicas are.
     Usual,
 }
 
-/// Replicas in regions, one each, a client beside every one, and one wherever else the reader asks from.
+/// The placement of replicas and clients in regions. By default a region has at most one replica,
+/// each replica has a client next to it, and the reader's client may be in another region.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Sites {
-    /// All regions that there are.
+    /// The available regions and the round-trip times between them.
     pub matrix: Matrix,
     /// The region of each replica.
     pub servers: Vec<usize>,
-    /// The replica that leads first.
+    /// The initial leader, as an index into `servers`.
     pub leader: usize,
     /// The region of each client.
     pub clients: Vec<usize>,
-    /// The client that is the reader's.
+    /// The reader's client, as an index into `clients`.
     pub from: usize,
-    /// How far delays spread, as a share of each.
+    /// The jitter, as a fraction of each delay.
     jitter: Ratio,
 }
 
@@ -213,8 +215,8 @@ impl Sites {
         sites
     }
 
-    /// So many replicas in the regions of a matrix, one in each, and then one more in each; and so many
-    /// clients, spread over them.
+    /// Places `servers` replicas in the matrix's regions in round-robin order, and spreads
+    /// `clients` clients evenly over the replicas.
     pub fn filled(matrix: Matrix, (servers, clients): (usize, usize), jitter: Ratio) -> Self {
         let regions = matrix.regions().len();
         let clients = (0..clients).map(|client| client * servers / clients % regions).collect();
@@ -229,7 +231,7 @@ impl Sites {
         self.servers = servers;
     }
 
-    /// Puts the replicas into other regions, the first of which leads; users stay where they are.
+    /// Moves the replicas to `regions`, and makes the first one the leader. Clients do not move.
     pub fn stand_in(&mut self, regions: &[usize]) {
         self.leader = 0;
         self.servers = regions.to_vec();
@@ -244,14 +246,15 @@ impl Sites {
         }
     }
 
-    /// The replica that a client is at home at: the nearest.
+    /// Returns a client's home replica, which is the nearest one.
     pub fn home(&self, client: usize) -> NodeId {
         let nearest = self.matrix.nearest(self.clients[client], &self.servers)[0];
         let server = self.servers.iter().position(|server| *server == nearest);
         NodeId(server.unwrap_or_default() as u8)
     }
 
-    /// How long a client's operations take by a closed form for clients beside their home replica.
+    /// Returns a client's read and write latency. `of` is a closed form for a client next to its
+    /// home replica, and the result is corrected for the client's actual distance.
     pub fn latency(&self, client: usize, of: impl Fn(NodeId) -> Latency) -> Latency {
         let home = self.home(client);
         let beside = self.round_trip(home, home);
@@ -259,13 +262,13 @@ impl Sites {
         Latency { read: read - beside + way, write: write - beside + way }
     }
 
-    /// How long a client's request to a replica and the answer take.
+    /// Returns the round-trip time between a client and a replica.
     pub fn way(&self, client: usize, server: NodeId) -> Time {
         let regions = (self.clients[client], self.servers[server.index()]);
         Time::us(self.matrix.round_trip(regions.0, regions.1).as_us())
     }
 
-    /// The process that is the reader's client.
+    /// Returns the process id of the reader's client.
     pub fn own_client(&self) -> NodeId {
         NodeId((self.servers.len() + self.from) as u8)
     }
@@ -293,42 +296,44 @@ impl Sites {
         ]
     }
 
-    /// The name of a replica's region.
+    /// Returns the name of a replica's region.
     pub fn name(&self, server: usize) -> &str {
         &self.matrix.regions()[self.servers[server]].name
     }
 
-    /// The name of the region that the reader asks from.
+    /// Returns the name of the region of the reader's client.
     pub fn own_name(&self) -> &str {
         &self.matrix.regions()[self.clients[self.from]].name
     }
 
-    /// How long a request and its answer take between two replicas, or between one and its client.
+    /// Returns the round-trip time between two replicas. If `a` equals `b`, this is the time
+    /// between the replica and a client in its region.
     pub fn round_trip(&self, a: NodeId, b: NodeId) -> Time {
         let [a, b] = [a, b].map(|node| self.servers[node.index()]);
         Time::us(self.matrix.round_trip(a, b).as_us())
     }
 
-    /// The longest of them.
+    /// Returns the longest round-trip time between replicas.
     pub fn diameter(&self) -> Time {
         let all = || (0..self.servers.len() as u8).map(NodeId);
         all().flat_map(|a| all().map(move |b| self.round_trip(a, b))).max().unwrap_or(Time::ZERO)
     }
 
-    /// How long a message takes between the two users who are farthest apart.
+    /// Returns the one-way delay between the two clients that are farthest apart.
     pub fn users_apart(&self) -> Time {
         let ways = self.clients.iter().flat_map(|a| self.clients.iter().map(move |b| (*a, *b)));
         let delays = ways.map(|(a, b)| Time::us(self.matrix.one_way(a, b).as_us()));
         delays.max().unwrap_or(Time::ZERO)
     }
 
-    /// The same where messages travel as light in fibre, if all places are known.
+    /// Returns the same placement with messages travelling at the speed of light in fibre, if all
+    /// regions have coordinates.
     pub fn at_light(&self) -> Option<Self> {
         Some(Self { matrix: self.matrix.floors(Medium::Fibre)?, ..self.clone() })
     }
 
-    /// How long light in fibre takes from the reader's client to the leader and back, where both cities are
-    /// known.
+    /// Returns the round-trip time of light in fibre between the reader's client and the leader, if
+    /// both regions have coordinates.
     pub fn light(&self) -> Option<Time> {
         let (from, leader) = (self.clients[self.from], self.servers[self.leader]);
         let one_way = self.matrix.floor(from, leader, Medium::Fibre)?;
@@ -347,7 +352,7 @@ impl Sites {
         }
     }
 
-    /// What a region is, in full.
+    /// Describes a region and its round-trip time from the reader's client.
     pub fn describe(&self, target: &Target) -> Option<String> {
         let region = self.region(target)?;
         let far = self.matrix.round_trip(self.clients[self.from], region).as_us();
@@ -355,7 +360,7 @@ impl Sites {
         Some(format!("{}: {far} from {from} and back", self.matrix.regions()[region].name))
     }
 
-    /// What can be done with a region.
+    /// Returns the actions for a region.
     pub fn menu(&self, target: &Target) -> Vec<Choice> {
         let Some(region) = self.region(target) else { return Vec::new() };
         let Region { id, name, .. } = &self.matrix.regions()[region];

@@ -1,4 +1,5 @@
-//! The map of a run: who stands where, what is under way, and what the last answer waited for.
+//! The map view of a run: the replicas in their regions, the messages in flight, and the messages
+//! that the last response waited for.
 
 use super::{Chart, Map, Sites};
 use crate::kit::cluster::{Asked, Crossing, Flight, Run, Watch, Watched, cut, look, process_name};
@@ -12,7 +13,7 @@ use protocols::store::client::Op;
 use scene::layout::{Wish, place_labels};
 use scene::{Hit, Lettering, Point, Rect, Scene, Shape, Style, Token, number};
 
-/// What the map draws besides the signs of every cluster.
+/// The legend symbols that the map adds to those of the cluster views.
 pub const SIGNS: &[Sign] = &[
     Sign {
         id: "region",
@@ -36,20 +37,20 @@ const REGION: (Shape, f32, Style) =
 const WAITED: Style = Style::stroke(Token::Ink, 2.25);
 const SPARED: Style = Style::stroke(Token::Muted, 1.0).alpha(110);
 
-/// What a map is drawn from.
+/// The input for drawing the map view.
 pub struct World<'a, S: Watched> {
-    /// Where the replicas stand.
+    /// The placement of replicas and clients.
     pub sites: &'a Sites,
     /// The run.
     pub run: &'a Run<S>,
-    /// The moment of it.
+    /// The monitor, which holds the state at the playhead.
     pub watch: &'a Watch,
-    /// The land.
+    /// The coastlines.
     pub map: &'a Map,
 }
 
 impl<S: Watched> World<'_, S> {
-    /// Draws it into a part of the scene; false if some region has no place on a map.
+    /// Draws the map into `area`. Returns false, and draws nothing, if a region has no coordinates.
     pub fn draw(&self, area: Rect, scene: &mut Scene) -> bool {
         let regions = self.sites.matrix.regions();
         let places: Vec<Place> = regions.iter().filter_map(|region| region.place).collect();

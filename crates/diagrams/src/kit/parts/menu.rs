@@ -1,4 +1,4 @@
-//! What can be done to a process or a link of a simulated system.
+//! The interventions that menus offer for a process or a link of a simulated system.
 
 use super::words;
 use figure::ServerPair;
@@ -6,18 +6,18 @@ use figure::action::{Action, Choice};
 use machine::{Machine, NodeId};
 use sim::{Intervention, Names, World};
 
-/// The process of that name.
+/// Finds a process by its name.
 pub fn process_named(names: Names, name: &str) -> Option<NodeId> {
     (0..names.nodes).map(NodeId).find(|node| names.name(*node) == name)
 }
 
-/// An intervention, offered in its words.
+/// Returns the menu entry for an intervention.
 pub fn offer(names: Names, what: &Intervention) -> Choice {
     let label = words::capital(&words::intervention(names, what));
     Choice::offered(Action::Intervene(names.write(what)), label)
 }
 
-/// What can be done to a process as it stands.
+/// Returns the interventions that apply to a process in its current state.
 pub fn of_process<M: Machine>(world: &World<M>, node: NodeId) -> [Intervention; 2] {
     match world.state(node) {
         None => [false, true].map(|wiped| Intervention::Restart { node, wiped }),
@@ -26,7 +26,7 @@ pub fn of_process<M: Machine>(world: &World<M>, node: NodeId) -> [Intervention; 
     }
 }
 
-/// What can be done to the link between two servers.
+/// Returns the interventions that apply to the link between two servers.
 pub fn of_link<M: Machine>(world: &World<M>, names: Names, pair: ServerPair) -> Vec<Intervention> {
     let Some((a, b)) = pair.among(names.servers) else {
         return Vec::new();

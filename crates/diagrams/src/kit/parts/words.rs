@@ -1,10 +1,11 @@
-//! Processes, registers and interventions in words: narration, menus and lists speak the same.
+//! The text for processes, registers and interventions. Event logs, menus and tables share it so
+//! that their wording agrees.
 
 use machine::NodeSet;
 use protocols::store::client::{Key, Value};
 use sim::{Intervention, Names};
 
-/// A register's name: x, y, z, u, v, w, then k6, k7, ...
+/// Returns a register's name: x, y, z, u, v, w, then k6, k7 and so on.
 pub fn key(key: Key) -> String {
     match b"xyzuvw".get(usize::from(key)) {
         Some(letter) => char::from(*letter).to_string(),
@@ -12,12 +13,13 @@ pub fn key(key: Key) -> String {
     }
 }
 
-/// `x=7`, or `x=–` if it was never written.
+/// Formats a register and its value: `x=7`, or `x=–` if it was never written.
 pub fn register(name: Key, value: Value) -> String {
     if value == 0 { format!("{}=\u{2013}", key(name)) } else { format!("{}={value}", key(name)) }
 }
 
-/// An intervention: `crash A`. Commands are those of clients of registers.
+/// Describes an intervention: `crash A`. A command to a client is described as a read or a write of
+/// a register.
 pub fn intervention(names: Names, what: &Intervention) -> String {
     let name = |node: &_| names.name(*node);
     match what {
@@ -60,14 +62,14 @@ fn parted(names: Names, groups: &[NodeSet]) -> String {
     groups.iter().map(|group| nodes(names, *group)).collect::<Vec<_>>().join(" | ")
 }
 
-/// With a capital letter, as a button has it.
+/// Capitalizes the first letter, as in the label of a button.
 pub fn capital(text: &str) -> String {
     let mut letters = text.chars();
     let first = letters.next().map(|letter| letter.to_ascii_uppercase());
     first.into_iter().chain(letters).collect()
 }
 
-/// The names of some processes: `A B C`.
+/// Returns the names of a set of processes: `A B C`.
 pub fn nodes(names: Names, set: NodeSet) -> String {
     let mut all = String::new();
     for node in set.iter() {

@@ -3,7 +3,7 @@
 use scene::layout::Ring;
 use scene::{Point, Rect, Scene, Style, Token};
 
-/// The boundary that cuts the run of neighbours `first..=last` off the ring.
+/// The boundary that separates the adjacent replicas `first..=last` from the rest of the ring.
 pub struct Border {
     ends: [Point; 2],
     bends: [Point; 2],
@@ -11,7 +11,7 @@ pub struct Border {
 }
 
 impl Border {
-    /// Around `ring`, which is drawn within `field`.
+    /// Computes the boundary for a `ring` that is drawn within `field`.
     pub fn new(ring: &Ring, field: Rect, first: usize, last: usize) -> Self {
         let count = ring.places.len();
         let angle = |slot: f32| slot * std::f32::consts::TAU / count as f32;
@@ -58,7 +58,7 @@ impl Border {
         center.offset(sin * reach, -cos * reach)
     }
 
-    /// Fills what it cuts off.
+    /// Fills the area that the boundary separates.
     pub fn area(&self, scene: &mut Scene, style: Style) {
         let [a, b] = self.ends;
         let mut path = scene.path().move_to(a).cubic_to(self.bends[0], self.bends[1], b);
@@ -68,7 +68,7 @@ impl Border {
         path.close().draw(style);
     }
 
-    /// The line, and short strokes across it as on a map.
+    /// Draws the boundary as a hatched line, like a border on a map.
     pub fn line(&self, scene: &mut Scene) {
         let [a, b] = self.ends;
         let curve = scene.path().move_to(a).cubic_to(self.bends[0], self.bends[1], b);

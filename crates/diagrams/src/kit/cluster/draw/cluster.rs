@@ -1,4 +1,5 @@
-//! The cluster: replicas on a ring, clients outside it, messages between them, the cut across it.
+//! The cluster view: replicas on a ring, clients outside it, the messages in flight, and the
+//! boundary of a partition.
 
 use super::border::Border;
 use super::server::draw_server;
@@ -15,7 +16,7 @@ use machine::{NodeId, NodeSet, Time};
 use scene::layout::{Place, Ring, ring};
 use scene::{Anchor, Hit, Lettering, Point, Rect, Scene, Shape, Style, Token, metrics, number};
 
-/// Where the processes stand in the scene last drawn.
+/// The positions of the processes in the most recently drawn cluster view.
 #[derive(Clone, Debug, Default)]
 pub struct Layout {
     places: Vec<Point>,
@@ -23,12 +24,12 @@ pub struct Layout {
 }
 
 impl Layout {
-    /// The places of the servers, and their radius.
+    /// Returns the positions of the servers and the radius of a server's circle.
     pub fn ring(&self, servers: usize) -> (&[Point], f32) {
         (&self.places[..servers.min(self.places.len())], self.radius)
     }
 
-    /// The servers inside a closed curve. (Even-odd rule.)
+    /// Returns the servers inside a closed curve, by the even-odd rule.
     pub fn inside(&self, servers: usize, curve: &[Point]) -> NodeSet {
         let crosses = |at: Point, a: Point, b: Point| {
             (a.y > at.y) != (b.y > at.y) && at.x < (b.x - a.x) * (at.y - a.y) / (b.y - a.y) + a.x
@@ -45,16 +46,16 @@ impl Layout {
 /// Of more messages none can be told from others.
 const HITS_MAX: usize = 400;
 
-/// What one drawing of the cluster needs at hand.
+/// The input and layout for one drawing of the cluster view.
 struct Board<'a> {
     picture: &'a Picture<'a>,
     area: Rect,
     ring: Ring,
-    /// Of servers, then of clients.
+    /// The positions of the servers, followed by those of the clients.
     places: Vec<Point>,
 }
 
-/// Draws the cluster into `area`.
+/// Draws the cluster view into `area` and returns its layout.
 pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) -> Layout {
     let field = Rect { y: area.y + 40.0, h: area.h - 86.0, ..area };
     let servers = picture.snapshot.servers;

@@ -1,4 +1,5 @@
-//! The clients' history: a bar for each operation, and why no order fits them if none does.
+//! The client history view: a bar for each operation, and an explanation if the history is not
+//! linearizable.
 
 use super::{Picture, cut_shade};
 use crate::kit::cluster::judge::Asked;

@@ -1,4 +1,4 @@
-//! Space-time lanes: one for each process, messages as slanted lines.
+//! The space-time view of a cluster: a lane for each process, with messages as slanted lines.
 
 use super::{Picture, cut_shade, look};
 use crate::kit::cluster::record::What;
@@ -31,11 +31,11 @@ pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
 /// With more processes, clients have no lanes of their own.
 const LANES_MAX: usize = 16;
 
-/// What one drawing of the lanes needs at hand.
+/// The input and layout for one drawing of the space-time view.
 struct Plot<'a> {
     picture: &'a Picture<'a>,
     lines: SpaceTime,
-    /// The process of each lane: replicas in order, each client under its home.
+    /// The process of each lane. Replicas are in order, and each client follows its home replica.
     order: Vec<NodeId>,
 }
 

@@ -1,4 +1,4 @@
-//! A replica, wherever it stands.
+//! The symbol of a replica, which is used on the ring and on the world map.
 
 use super::{Picture, state_sign, target};
 use crate::kit::cluster::snapshot::{Node, Up};
@@ -7,7 +7,7 @@ use crate::kit::cluster::words;
 use machine::NodeId;
 use scene::{Hit, Lettering, Point, Rect, Scene, Shape, Style, Token};
 
-/// Draws a replica with its letter, somewhere.
+/// Draws a replica with its name and role at the given position.
 pub fn draw_server(
     picture: &Picture<'_>,
     scene: &mut Scene,

@@ -1,4 +1,4 @@
-//! Servers with modes around another store, as a store that can be watched.
+//! `ObservableStore` for the wrapper that adds operating modes to another store.
 
 use super::{Broken, Face, Kept, Kind, Rule, Servers, Watched, What, Write};
 use check::analysis::evidence::Event;

@@ -1,4 +1,4 @@
-//! Dynamo, as a store that can be watched.
+//! `ObservableStore` for Dynamo.
 
 use super::{Broken, Face, Kept, Kind, Role, Servers, Watched, What, Write};
 use crate::kit::cluster::words;
@@ -8,16 +8,18 @@ use protocols::store::dynamo::{
     Conflict, Disk, Dot, Dynamo, Note, Peer, State, VersionVector, Versions,
 };
 
-/// Which write got which dot, and which value it replaced where it was made.
+/// The history variables that detect lost writes: the dot of each write, and the value that the
+/// write replaced on the server that created it.
 #[derive(Clone, Default)]
 pub struct Lineage {
     born: Vec<Born>,
-    /// Their values in order, and all their dots: so a new write is known as new without a search.
+    /// The sorted values of those writes. With `dots`, they identify a new write without a linear
+    /// search.
     values: Vec<Value>,
     dots: VersionVector,
-    /// Dots that name two writes, since a server lost its disk and counted anew.
+    /// The dots that identify two writes, because a server lost its disk and restarted its counter.
     twins: Vec<(Key, Dot)>,
-    /// The value that each server held last.
+    /// The value that each server last held for each key.
     last: Vec<(NodeId, Key, Value)>,
 }
 
@@ -70,7 +72,8 @@ impl Lineage {
         self.born.iter().rev().find(|born| born.value == value).copied()
     }
 
-    /// Whether the disk still holds the write, or one that has replaced it knowingly.
+    /// Returns true if the disk still holds the write, or a later write that was made with
+    /// knowledge of it.
     pub fn held(&self, disk: &Disk, (_, key, value): Write) -> bool {
         let Some(write) = self.born(value) else { return true };
         disk.kept(key).any(|versions| self.kept(versions, write))
@@ -107,7 +110,8 @@ impl Lineage {
     }
 }
 
-/// For each key what was met anywhere when the network was whole again, and the live values.
+/// The convergence goal: for each key, the join of the versions on all servers that were up when
+/// the network healed.
 #[derive(Clone)]
 pub struct Goal(Vec<(Key, Versions)>);
 

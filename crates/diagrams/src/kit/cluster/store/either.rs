@@ -1,4 +1,5 @@
-//! One of several stores, as one that can be watched: for a diagram that runs any of them.
+//! `ObservableStore` for the enums of several stores, so that a diagram can offer a choice of
+//! store.
 
 use super::{Broken, Face, Kept, Kind, Rule, Servers, Watched, What, Write};
 use check::analysis::evidence::Event;

@@ -1,4 +1,4 @@
-//! Lazy replication, as a store that can be watched.
+//! `ObservableStore` for lazy replication.
 
 use super::{Broken, Face, Kept, Kind, Role, Rule, Servers, Watched, What, Write};
 use crate::kit::cluster::words;
@@ -42,7 +42,8 @@ impl Watched for Lazy {
         all.all(|state| goal.iter().all(|one| has(state, one)))
     }
 
-    /// A later timestamp replaces it by design; that these are right is an invariant.
+    /// Always returns true. A later timestamp replaces a write by design, and the invariants check
+    /// the timestamps.
     fn holds(_: &Ghost, _: Kept<'_, Self>, _: Write) -> bool {
         true
     }

@@ -1,4 +1,4 @@
-//! The store that answers at the level asked for, as one that can be watched: Raft, and what it adds.
+//! `ObservableStore` for the Raft-based store with selectable consistency levels.
 
 use super::{Broken, Face, Kept, Kind, Rule, Servers, Watched, What, Write};
 use crate::kit::cluster::words;

@@ -1,4 +1,5 @@
-//! Replicas that serve under a lock, as a store that can be watched: what is noted of leases, and who is what.
+//! `ObservableStore` for replicas that serve requests under a leased lock. The servers are the
+//! replicas, the lock service and the storage.
 
 use super::{Broken, Face, Kept, Kind, Role, Servers, Watched, What, Write};
 use crate::kit::cluster::words;
@@ -28,12 +29,12 @@ impl Watched for Lock {
 
     fn goal(&self, _: &Servers<'_, Self>) {}
 
-    /// There is one storage, which need not catch up with anybody.
+    /// Always returns true, because the single storage server has no replica to catch up with.
     fn reached(&self, (): &(), _: &Servers<'_, Self>) -> bool {
         true
     }
 
-    /// The storage has carried it out, whatever it was overwritten with.
+    /// Returns true if the storage has executed the write, even if it was overwritten later.
     fn holds((): &(), kept: Kept<'_, Self>, (id, ..): Write) -> bool {
         match kept {
             Kept::Up(State::Storage(storage)) | Kept::Down(Disk::Storage(storage)) => {

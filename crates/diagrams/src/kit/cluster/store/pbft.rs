@@ -1,4 +1,4 @@
-//! PBFT among liars, as servers that can be watched.
+//! `ObservableStore` for PBFT with Byzantine replicas.
 
 use super::{Broken, Face, Kept, Kind, Rule, Servers, Watched, What, Write};
 use machine::NodeId;
@@ -50,7 +50,7 @@ impl Watched for Decider<Among<Pbft>> {
         true
     }
 
-    /// No write is acknowledged.
+    /// Always returns true, because this system acknowledges no writes.
     fn holds(_: &Self::Ghost, _: Kept<'_, Self>, _: Write) -> bool {
         true
     }

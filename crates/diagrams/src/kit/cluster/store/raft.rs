@@ -1,4 +1,4 @@
-//! Raft, as a store that can be watched.
+//! `ObservableStore` for Raft.
 
 use super::{Broken, Face, Kept, Kind, Role, Rule, Servers, Watched, What, Write};
 use crate::kit::cluster::words::{self, register};
@@ -8,7 +8,7 @@ use protocols::store::client::{Op, OpId};
 use protocols::store::raft::invariants::{self, Ghost};
 use protocols::store::raft::{self, Entry, Message, Note, Raft, State};
 
-/// The servers, as the invariants want to see them.
+/// The servers and their count, adapted to the interface that Raft's invariants use.
 struct Seen<'a, 'b>(&'a Servers<'b, Raft>, u8);
 
 impl invariants::Servers for Seen<'_, '_> {

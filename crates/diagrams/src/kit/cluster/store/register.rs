@@ -1,4 +1,4 @@
-//! The register of Attiya, Bar-Noy and Dolev, as a store that can be watched.
+//! `ObservableStore` for the register of Attiya, Bar-Noy and Dolev (ABD).
 
 use super::{Broken, Face, Kept, Kind, Role, Rule, Servers, Watched, What, Write};
 use crate::kit::cluster::words;
@@ -43,7 +43,7 @@ fn newest(abd: &Abd, servers: &Servers<'_, Abd>) -> Vec<(Key, Copy)> {
 }
 
 impl Watched for Abd {
-    /// Which version each value has.
+    /// The version of each recently written value.
     type Ghost = Vec<(Key, Copy)>;
     type Goal = Vec<(Key, Copy)>;
 

@@ -1,4 +1,5 @@
-//! A graph of services as a store that can be watched. Replicas show its first store; all are checked.
+//! `ObservableStore` for a graph of services. The views show the first store, but all stores are
+//! checked.
 
 use super::{Broken, Face, Kept, Kind, Rule, Servers, Watched, What, Write};
 use crate::kit::cluster::words;
@@ -19,7 +20,7 @@ macro_rules! store {
 #[derive(Clone, Default)]
 pub struct Ghost {
     raft: <Levels as Watched>::Ghost,
-    /// How much of the committed log has been read.
+    /// The index up to which the committed log has been read.
     read: Index,
     /// The last idempotency key that was executed, by client.
     executed: Vec<u32>,

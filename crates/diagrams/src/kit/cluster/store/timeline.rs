@@ -1,4 +1,4 @@
-//! A timeline a record (PNUTS), as a store that can be watched.
+//! `ObservableStore` for PNUTS, which provides per-record timeline consistency.
 
 use super::{Broken, Face, Kept, Kind, Role, Servers, Watched, What, Write};
 use crate::kit::cluster::words;
@@ -6,7 +6,7 @@ use machine::{NodeId, NodeSet};
 use protocols::store::client::{Key, Op, OpId};
 use protocols::store::pnuts::{Disk, Note, Peer, State, Timeline, Version};
 
-/// The version of each record that everybody must reach.
+/// The version of each record that all replicas must reach.
 type Versions = Vec<(Key, Version)>;
 
 /// Records that are looked at.
@@ -38,7 +38,8 @@ impl Watched for Timeline {
         all.all(|state| goal.iter().all(|(key, wanted)| version(state.disk(), *key) >= *wanted))
     }
 
-    /// A later version of the record was written knowing it: its master orders all writes.
+    /// Returns true if the record includes the write. The record's master orders all writes, so
+    /// every later version was written with knowledge of it.
     fn holds((): &(), kept: Kept<'_, Self>, (id, key, _): Write) -> bool {
         let disk = match kept {
             Kept::Up(state) => state.disk(),
