@@ -1,8 +1,17 @@
-//! Diagram 5, evidence: what lets a server act, how long it lasts, and what is done after its end.
+//! Diagram 5, evidence: the leases and votes that allow a server to act, and what goes wrong when
+//! it acts after they expire.
 //!
-//! Replicas serve clients under a lock with leases (`protocols::store::lock`), or by the votes of a majority
-//! (`protocols::store::levels`). The lanes show what was promised, what the holder believed, and what it did on that;
-//! `check::analysis::evidence` judges it by true time.
+//! Replicas serve clients either under a lock with leases (`protocols::store::lock`) or under a
+//! leader elected by a majority (`protocols::store::levels`). A lane per server shows each lease as
+//! granted, the period in which its holder relied on it, and the holder's actions.
+//! `check::analysis::evidence` checks those actions against real time.
+//!
+//! - This file holds the diagram's entry, its examples and their tours.
+//! - `diagram` configures the run and computes the verdicts and metrics.
+//! - `params` declares the parameters.
+//! - `draw` draws the lanes and the life cycle of evidence.
+//! - `text` describes leases and actions in sentences.
+//! - `target` lists the objects that a user can point at.
 
 mod diagram;
 mod draw;

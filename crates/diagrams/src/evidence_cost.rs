@@ -1,7 +1,16 @@
-//! Diagram 13, what evidence costs: heartbeats, probes and leases, by how long they last.
+//! Diagram 13, the cost of evidence: how the lifetime of heartbeats, probes, leases and
+//! certificates trades message traffic against the time to detect a crash.
 //!
-//! The run shown is of replicas under a lock with a lease. Beside it every kind of evidence is measured in runs
-//! of its own (`costs`): what it costs while its subject lives, and how long it is believed after it has crashed.
+//! The main run shows replicas under a lock with a lease. Auxiliary runs measure each kind of
+//! evidence: its message rate while the monitored process is up, and how long it is still trusted
+//! after that process crashes.
+//!
+//! - This file holds the diagram's entry, its examples and their tours.
+//! - `diagram` configures the main run and computes the metrics.
+//! - `costs` performs the auxiliary runs and converts their results into yearly costs.
+//! - `params` declares the parameters.
+//! - `draw` draws the two charts.
+//! - `target` lists the objects that a user can point at.
 
 mod costs;
 mod diagram;

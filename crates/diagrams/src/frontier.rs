@@ -1,8 +1,19 @@
-//! Diagram 15, the frontier: thousands of designs, each run, and those that no other beats.
+//! Diagram 15, the frontier: about two thousand store designs, each measured by simulation, and the
+//! Pareto frontier of those that no other design beats.
 //!
-//! A design is a set-up of a store (`store`) with replicas in some regions (`plans`). Each is measured in runs
-//! of its own (`trials`), which a page's workers make: `designs`. The reader's own also runs in full, as any
-//! store does.
+//! A design is a store configuration together with the regions of its replicas. Each design is
+//! measured in auxiliary runs, which a web page distributes over its workers. The user's design is
+//! also the main run.
+//!
+//! - This file holds the diagram's entry, its examples and their tours.
+//! - `diagram` configures the main run and computes the verdicts and metrics.
+//! - `params` declares the parameters, and `store` the store configurations.
+//! - `plans` enumerates the designs.
+//! - `trials` measures one design, and `load` counts the messages per replica.
+//! - `designs` schedules the measurements and computes the frontier.
+//! - `draw` draws the chart, and `bounds` shades the regions that theorems rule out.
+//! - `text_alternative` presents the chart as a table.
+//! - `target` lists the objects that a user can point at.
 
 mod store;
 

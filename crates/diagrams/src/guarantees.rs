@@ -1,7 +1,18 @@
-//! Diagram 6, guarantees composed: what is left of the stores' promises behind other services.
+//! Diagram 6, composed guarantees: which of a store's guarantees still reach the clients through
+//! caches, gateways and routers.
 //!
-//! A reader connects services (`chain`, `edit`), which run as `protocols::store::services`. Their vectors ([`lattice`])
-//! give a ceiling and a composed vector (`compose`), and checkers test both against the run (`judge`).
+//! The user connects services into a graph, which runs as `protocols::store::services`. Each
+//! service has a vector of guarantees. The diagram computes an upper bound for the whole graph and
+//! the vector that the graph really provides, and checks both against the run.
+//!
+//! - `diagram` configures the run and computes the verdicts and metrics.
+//! - `params` declares the parameters, and `chain` parses and prints the graph.
+//! - `edit` changes the graph in response to menus and drags.
+//! - [`lattice`] defines guarantee vectors, and `compose` combines them over a graph.
+//! - `violations` checks a run against a vector.
+//! - `draw` lays out the views and draws the table of guarantees. `canvas` draws the graph.
+//! - `target` lists the objects that a user can point at, and `text` writes their tooltips.
+//! - `presets` holds the examples and their tours.
 
 pub mod lattice;
 

@@ -1,8 +1,19 @@
-//! Diagram 9, guardians: what keeps each promise of a distributed system, and what becomes of it without.
+//! Diagram 9, guardians: the mechanism that protects each invariant of a distributed system, and
+//! the failure that occurs without it.
 //!
-//! A mechanism of a real protocol is left out of the run shown, and in place in the run beside it, or the other
-//! way round (`twin`); all else is the same. Many short runs are searched for the smallest that goes wrong
-//! (`hunt`), and of a run that does, the step is named that the mechanism would have stopped (`blame`).
+//! Two runs of a real protocol differ only in whether one mechanism is enabled. The user controls
+//! the main run, and the other is the control run.
+//!
+//! - This file holds the diagram's entry, its examples and their tours.
+//! - `diagram` builds the protocol for each mechanism and computes the verdicts and metrics.
+//! - `params` declares the parameters, including the list of mechanisms.
+//! - `chain` describes each mechanism: its threat, invariant, evidence and action.
+//! - `control_run` holds the control run.
+//! - `seed_search` searches many short runs for a small counterexample, and `nemesis` injects the
+//!   faults into those runs.
+//! - `bisection` finds the step that the mechanism would have prevented.
+//! - `probe` executes one auxiliary run for the search or the bisection.
+//! - `draw` draws the views, and `target` lists the objects that a user can point at.
 
 mod blame;
 mod chain;

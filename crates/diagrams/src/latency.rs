@@ -1,8 +1,17 @@
-//! Diagram 8, latency against consistency: what each guarantee costs between real regions.
+//! Diagram 8, latency and consistency: how long reads and writes take at each consistency level
+//! when the replicas are in real cloud regions.
 //!
-//! One store runs at the level that the reader picks (`protocols::store::levels`), on a network made of measured
-//! round trips (`crate::kit::geography`). Beside it every level is measured in a run of its own (`costs`), and so are
-//! transactions over two shards (`transactions`); each stands beside its closed form.
+//! The main run is a store at the selected level (`protocols::store::levels`), on a network built
+//! from measured round-trip times (`crate::kit::geography`). Auxiliary runs measure every level,
+//! and each result appears next to its closed-form prediction.
+//!
+//! - This file holds the diagram's entry, its examples and their tours.
+//! - `diagram` configures the main run and computes the verdicts and metrics.
+//! - `params` declares the parameters.
+//! - `costs` measures every way of reading and writing, and checks its guarantee.
+//! - `transactions` sets up the run for transactions over two shards.
+//! - `draw` draws the chart, and `text_alternative` presents it as a table.
+//! - `target` lists the objects that a user can point at.
 
 mod costs;
 mod diagram;

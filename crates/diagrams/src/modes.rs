@@ -1,7 +1,16 @@
-//! Diagram 7, modes of operation: what replicas believe of a cut, when, and what they promise meanwhile.
+//! Diagram 7, modes of operation: when each replica notices a partition, which mode it enters, and
+//! what each mode guarantees to clients.
 //!
-//! Around Raft, or around a leaderless store, each replica counts whom it hears (`protocols::store::modes`). Its lane has
-//! what it believed beside what was true; a table has what each mode promised and did.
+//! The replicas run Raft or a leaderless store, and each picks its mode from the heartbeats that it
+//! has recently received (`protocols::store::modes`). A lane per replica compares its mode with its
+//! actual connectivity. A table compares each mode's guarantee with the responses that clients got.
+//!
+//! - This file holds the diagram's entry, its examples and their tours.
+//! - `diagram` configures the run and computes the verdicts and metrics.
+//! - `params` declares the parameters.
+//! - `periods` divides the run into periods per mode and counts the responses in each mode.
+//! - `draw` draws the lanes, the table, the state diagram and the operator's dashboard.
+//! - `target` lists the objects that a user can point at.
 
 mod believed;
 mod diagram;

@@ -1,7 +1,15 @@
-//! Diagram 4, PACELC: cut off, refuse or answer; otherwise, wait or not. Eight ways to set up a store run
-//! under the same clients and the same cut, and what they did decides where they stand.
+//! Diagram 4, PACELC: during a partition a store chooses between availability and consistency, and
+//! otherwise between latency and consistency.
 //!
-//! The stores are real protocols (`diagram::store`); each is measured in a run of its own (`leaves`).
+//! Eight store configurations (`crate::kit::setups`) run real protocols under the same workload and
+//! the same partition. The measured behaviour of each decides its leaf in a decision tree.
+//!
+//! - This file holds the diagram's entry, its examples and their tours.
+//! - `diagram` configures the main run and computes the verdicts and metrics.
+//! - `params` declares the parameters.
+//! - `measurements` runs every configuration, classifies it and computes its yearly cost.
+//! - `draw` draws the decision tree, and `text_alternative` presents it as a table.
+//! - `target` lists the objects that a user can point at.
 
 mod diagram;
 mod draw;

@@ -1,10 +1,20 @@
-//! Diagram 12, kinds of partition: links in trouble of every kind, and the detectors that watch.
+//! Diagram 12, partitions: how failure detectors react to different kinds of network fault.
 //!
-//! In each process all detectors run side by side, over the same heartbeats
-//! (`protocols::detector::watch`), so that they differ only in how long they wait. Trouble is a fault
-//! window on some directions of links (`sim::FaultWindow`). `record` writes down what the detectors say, `truth`
-//! is what no process can see, `report` compares the two (`check::analysis::quality`), `table` runs every kind of
-//! trouble for every detector, and `belief` is what a silence proves.
+//! Links can lose or delay messages, in one direction or both, permanently or intermittently
+//! (`sim::FaultWindow`). Every process runs all six detectors side by side
+//! (`protocols::detector::watch`). Those that use heartbeats see the same ones, so they differ only
+//! in how long they wait. Raft can run over the same links.
+//!
+//! - `diagram` connects the diagram to the figure shell, and `params` declares its parameters.
+//! - `cluster` combines the detectors and Raft into one state machine, and `run` sets up its run.
+//! - `record` stores the detectors' output, and `ground_truth` gives the actual state of the links
+//!   and processes. `report` compares the two (`check::analysis::quality`).
+//! - `table` measures every detector under every kind of fault.
+//! - `belief` computes the probability that a silent process is up.
+//! - `latency_samples` parses the latencies that a user pastes.
+//! - `draw`, `legend` and `target` hold the views, the legend symbols and the tooltips.
+//! - `text`, `text_alternative`, `summary` and `trace` produce the textual output.
+//! - `presets` holds the examples and their tours.
 
 mod belief;
 mod cluster;

@@ -1,9 +1,16 @@
-//! Diagram 10, quorums: which sets of replicas are enough, over a live register.
+//! Diagram 10, quorums: how the choice of read and write quorums affects the consistency, fault
+//! tolerance and load of a replicated register.
 //!
-//! The register of Attiya, Bar-Noy and Dolev runs over the quorums that the reader picks, types or
-//! draws (`system`); two of them that have the fewest replicas in common are outlined. Beside it
-//! stand other runs of the same quorums without write-back (`inversions`), and how soon a read sees a
-//! write where quorums need not meet (`staleness`).
+//! The register of Attiya, Bar-Noy and Dolev runs over the quorums that the user selects, types or
+//! draws. The cluster view outlines a read quorum and a write quorum to show where they overlap.
+//!
+//! - This file holds the diagram's entry, its examples and their tours.
+//! - `diagram` configures the register and computes the verdicts and metrics.
+//! - `params` declares the parameters.
+//! - `system` builds the quorums and computes their overlap, resilience, availability and load.
+//! - `inversions` counts new-old inversions, and searches for them in runs without write-back.
+//! - `staleness` estimates how soon a read sees a write when quorums need not overlap.
+//! - `draw` draws the views, and `target` lists the objects that a user can point at.
 
 mod diagram;
 mod draw;

@@ -1,4 +1,4 @@
-//! Leases over a replicated service: what is run, what a reader changes, and what it came to.
+//! Configures the replicated service, and provides its menus, verdicts, metrics and tasks.
 
 use super::draw::Picture;
 use super::params::{Checks, Params};
@@ -23,13 +23,13 @@ use sim::{Clock, Intervention};
 /// That nothing was done on a lease that was over.
 pub const IN_TIME: Claim = ("in-time", "nothing done on expired evidence");
 
-/// Replicas under a lock, or a majority of them that elects a leader.
+/// The simulated store: replicas under a lock, or replicas that elect a leader by majority.
 pub type Store = Either<Lock, Levels>;
 
-/// The diagram.
+/// The evidence diagram.
 #[derive(Default)]
 pub struct Evidence {
-    /// What was noted by the moment that is looked at.
+    /// The evidence and actions recorded up to the playhead.
     ledger: Ledger,
     now: Time,
 }

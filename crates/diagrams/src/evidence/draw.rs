@@ -1,4 +1,4 @@
-//! Leases as bars in the lanes of who holds them, and what was done on them as marks on these bars.
+//! Lays out the views, and draws each lease as a bar in its holder's lane, with a mark per action.
 
 mod life;
 mod trust;
@@ -136,13 +136,13 @@ fn lasting(scene: &mut Scene, rect: Rect, label: &str) {
     scene.add_hit(Hit::pointer(EvidenceTarget::Stored, label, rect).sign("lasting"));
 }
 
-/// All that is drawn.
+/// The data that the views draw.
 pub struct Picture<'a> {
-    /// The run and its pictures.
+    /// The run and the views that all cluster diagrams share.
     pub stage: Stage<'a, Evidence>,
-    /// What was noted of leases.
+    /// The recorded evidence and actions.
     pub ledger: &'a Ledger,
-    /// The moment.
+    /// The time at the playhead.
     pub now: Time,
 }
 
@@ -232,7 +232,7 @@ impl Picture<'_> {
     }
 }
 
-/// What one drawing of the lanes needs at hand.
+/// The data and geometry for drawing the lanes.
 struct Plot<'a> {
     picture: &'a Picture<'a>,
     lanes: Lanes,

@@ -1,4 +1,4 @@
-//! What a reader can set.
+//! The diagram's parameters.
 
 use crate::kit::cluster::Travel;
 use crate::kit::cluster::groups::{Clients, Faults, Network};

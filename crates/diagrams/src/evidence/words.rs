@@ -1,4 +1,4 @@
-//! Leases, and what was done on them, in words.
+//! Descriptions of leases and of the actions that relied on them, and the text alternative.
 
 use check::analysis::evidence::{Acted, Basis, Evidence, Kind, Ledger, State};
 use figure::TextAlternative;

@@ -1,5 +1,5 @@
-//! What each kind of evidence costs while its subject lives, and how long it is believed after the subject
-//! has crashed: measured in runs of their own.
+//! Measures each kind of evidence in auxiliary runs: its message rate while the monitored process
+//! is up, and how long it is still trusted after that process crashes.
 
 use super::diagram::design;
 use super::params::{Kind, Params};
@@ -29,16 +29,16 @@ impl Kind {
     }
 }
 
-/// What evidence of a kind came to that lasts so long.
+/// The measured cost of one kind of evidence at one lifetime.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Cost {
-    /// Of which kind.
+    /// The kind of evidence.
     pub kind: Kind,
-    /// How long it lasts.
+    /// The lifetime of the evidence.
     pub life: Time,
-    /// Messages a second, of all together, while the subject lives.
+    /// Messages per second, summed over all processes, while the monitored process is up.
     pub rate: f64,
-    /// How long it was believed after the subject had crashed.
+    /// The time for which the evidence was still trusted after the crash.
     pub dead: Option<Time>,
 }
 
@@ -46,15 +46,15 @@ pub struct Cost {
 const LIVES: [Time; 6] =
     [Time::ms(100), Time::ms(300), Time::s(1), Time::s(3), Time::s(10), Time::s(30)];
 
-/// The costs, as far as they are measured.
+/// The measurements for all kinds and lifetimes, which are computed incrementally.
 #[derive(Default)]
 pub struct Costs {
-    /// What they are of: everything but prices.
+    /// The parameters of the measurements, with the prices and the selected kind normalized.
     of: Option<Params>,
     beats: Option<Batch<(Spread, Time), Watch, Silence>>,
     leases: Option<Batch<Time, Cluster<Lock>, Grants>>,
     quorums: Option<Batch<(Kind, Time), Attest, Silence>>,
-    /// What came of them.
+    /// The finished measurements.
     pub all: Vec<Cost>,
 }
 
@@ -169,8 +169,8 @@ fn crashing<K, M: Machine>(
     Beside { key, setup, end: at + life * 8, record }
 }
 
-/// Messages until the crash, and when the last process suspected the one that had crashed: by heartbeats, and
-/// by SWIM.
+/// An observer that counts the messages sent before the crash, and records when the last process
+/// suspected the crashed one. Index 1 of each array is for SWIM, and index 0 for the other kinds.
 struct Silence {
     until: Time,
     sent: [u32; 2],
@@ -230,7 +230,8 @@ fn lease(params: &Params, life: Time) -> Beside<Time, Cluster<Lock>, Grants> {
     Beside { key, setup, end, record: Grants { until: at, sent: 0, ended: None } }
 }
 
-/// Messages about leases until the crash, and how long after it nobody could act.
+/// An observer that counts the lease messages sent before the crash, and measures the time from the
+/// crash until another replica relies on a lease.
 struct Grants {
     until: Time,
     sent: u32,

@@ -1,4 +1,4 @@
-//! What is run, and what the reader's lease costs her.
+//! Configures the main run, and reports the cost of the evidence that the user selected.
 
 use super::ENTRY;
 use super::costs::{self, Cost, Costs};
@@ -13,11 +13,11 @@ use machine::{Ratio, Time};
 use protocols::store::lock::Lock;
 use scene::{Point, Scene, Target, number};
 
-/// The diagram.
+/// The diagram of the cost of evidence.
 #[derive(Default)]
 pub struct EvidenceCost {
     costs: Costs,
-    /// Where the reader's own point stands, to be dragged.
+    /// The draggable point for the user's settings, as last drawn.
     scale: Option<Scale>,
 }
 

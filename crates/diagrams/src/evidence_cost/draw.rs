@@ -1,4 +1,5 @@
-//! Two charts over how long evidence lasts: what it costs, and how long it is believed after its subject is gone.
+//! Draws two charts against the lifetime of evidence: its message rate, and how long it is still
+//! trusted after a crash.
 
 use super::costs::{self, Costs};
 use super::diagram::EvidenceCost;
@@ -64,10 +65,10 @@ const IN_USE: [(&str, f64, f64, &str); 6] = [
     ),
 ];
 
-/// Where the reader's own point stands, and how its place changes with its lifetime.
+/// The position of the user's draggable point, and the scale that converts a drag into a lifetime.
 pub struct Scale {
     at: Point,
-    /// Where a lifetime of a second stands, and one ten times as long.
+    /// The x coordinate of a lifetime of 1 s. `ten` is that of 10 s.
     second: f32,
     ten: f32,
 }
@@ -119,11 +120,11 @@ fn draw_in_use(
     }
 }
 
-/// All that is drawn.
+/// The data that the views draw.
 pub struct Charts<'a> {
-    /// What was measured.
+    /// The measurements.
     pub costs: &'a Costs,
-    /// The run and its pictures.
+    /// The run and the views that all cluster diagrams share.
     pub stage: Stage<'a, EvidenceCost>,
 }
 

@@ -1,4 +1,4 @@
-//! What is proved impossible for a linearizable store, shaded behind the designs.
+//! Shades the regions of the chart in which no linearizable store can exist.
 
 use super::diagram::least;
 use super::params::{Axis, Params};
@@ -6,17 +6,17 @@ use super::target::FrontierTarget;
 use scene::{Hit, Lettering, Point, Rect, Scene, Style, Token};
 use std::ops::Range;
 
-/// The ground of a chart of designs.
+/// The background of the chart: the regions that impossibility results rule out.
 pub struct Ground<'a> {
-    /// What was set.
+    /// The parameters.
     pub params: &'a Params,
-    /// From where to where both axes go.
+    /// The ranges of the x and y axes.
     pub ranges: [Range<f64>; 2],
-    /// Where two values stand.
+    /// The mapping from a pair of values to a point in the chart.
     pub place: &'a dyn Fn(f64, f64) -> Point,
 }
 
-/// Why nothing can be somewhere: its target, and in words.
+/// An impossibility result: the target of its region and the tooltip that states it.
 type Reason = (FrontierTarget, &'static str);
 
 const UNSURE: Reason = (

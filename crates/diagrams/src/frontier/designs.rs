@@ -1,4 +1,4 @@
-//! All designs, each measured in runs of its own, and those that no other beats.
+//! Schedules the measurement of all designs, and computes their Pareto frontier.
 
 use super::params::{Axis, Params, Settings};
 use super::plans::{self, NAMED, Plan};
@@ -7,22 +7,22 @@ use super::trials::{Measured, Trials};
 use figure::units::Units;
 use machine::Time;
 
-/// All designs, as far as they are measured.
+/// All designs and their measurements, which are computed incrementally.
 #[derive(Default)]
 pub struct Designs {
-    /// What they were made for.
+    /// The parameters for which the designs were generated.
     params: Option<Params>,
-    /// Every design. Its place here is its number, and that of its unit of work.
+    /// Every design. The index is both the design's number and that of its work item.
     plans: Vec<Plan>,
-    /// How many of them are tried whatever the reader's own is: the first.
+    /// The number of designs, at the start of `plans`, that do not depend on the user's design.
     tried: usize,
-    /// The reader's own, and those after known products, by number.
+    /// The numbers of the user's design and of the designs modelled on real products.
     asked: Vec<usize>,
-    /// What each came to.
+    /// The measurement of each design, once it is available.
     measured: Vec<Option<Measured>>,
-    /// The one that has its turn after those that were asked for.
+    /// The next design to measure after those in `asked`.
     turn: usize,
-    /// The one whose runs are under way here.
+    /// The design that is being measured locally, with its runs.
     now: Option<(usize, Trials)>,
 }
 

@@ -1,4 +1,4 @@
-//! The frontier of designs: the reader's own runs as a store does, beside it all others.
+//! Runs the user's design as the main run, and compares it with all other designs.
 
 use super::ENTRY;
 use super::designs::Designs;
@@ -21,7 +21,7 @@ use scene::{Scene, Target};
 /// That no other design is better.
 pub const FOUND: Claim = ("frontier", "on the frontier");
 
-/// The diagram.
+/// The frontier diagram.
 #[derive(Default)]
 pub struct Frontier {
     designs: Designs,

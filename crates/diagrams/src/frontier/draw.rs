@@ -1,4 +1,4 @@
-//! All designs as points, and the frontier through those that no other beats.
+//! Draws all designs as a scatter plot, and highlights those on the Pareto frontier.
 
 use super::bounds::{Ground, draw_label};
 use super::designs::Designs;
@@ -49,7 +49,7 @@ fn own(scene: &mut Scene, at: Point) {
 
 /// The chart of all designs.
 pub struct Chart<'a> {
-    /// What was set.
+    /// The parameters.
     pub params: &'a Params,
     /// The designs.
     pub designs: &'a Designs,

@@ -1,22 +1,23 @@
-//! How much a request costs the busiest replica.
+//! Measures the load on the busiest replica, in messages per request.
 
 use crate::kit::cluster::{Cluster, Watched};
 use machine::{NodeId, Time};
 use protocols::store::client::Wire;
 use sim::{Happening, MsgId, Observer};
 
-/// Counts the messages that each replica receives and sends because clients ask: requests, answers, and all
-/// that is sent in a step which such a message began. Heartbeats, elections and what replicas compare by
-/// themselves begin with a timer, and are left out.
+/// An observer that counts the messages each replica sends and receives on behalf of clients.
+///
+/// It counts requests, responses and every message sent while a counted message is handled.
+/// Heartbeats, elections and anti-entropy start from a timer, so they are not counted.
 pub struct Load {
-    /// When it stops counting.
+    /// The time at which counting stops.
     until: Time,
-    /// Those that are under way.
+    /// The counted messages that are in flight.
     under_way: Vec<MsgId>,
-    /// Whether the step under way began with one of them.
+    /// True if a counted message triggered the current step.
     caused: bool,
     requests: u32,
-    /// By process.
+    /// The number of messages sent and received by each server.
     handled: Vec<u32>,
 }
 

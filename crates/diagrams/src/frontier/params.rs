@@ -1,4 +1,4 @@
-//! What a reader can set.
+//! The diagram's parameters.
 
 use super::store::Store;
 use crate::kit::cluster::groups::{Clients, Faults};
@@ -73,5 +73,5 @@ params! {
     }
 }
 
-/// What a reader can set, and the regions that she names.
+/// The settings together with the regions that the user selects.
 pub type Params = With<Settings, Regions>;

@@ -1,16 +1,17 @@
-//! Which designs there are: a set-up of a store, with replicas in some regions.
+//! Enumerates the designs. Each is a store configuration with replicas in particular regions.
 
 use super::params::Params;
 use super::store::Store;
 use crate::kit::geography::Sites;
 use geo::Matrix;
 
-/// A way to set up and place a store.
+/// The definition of one design: a store configuration and the placement of its replicas.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Plan {
-    /// How it is set up.
+    /// The store configuration.
     pub store: Store,
-    /// The region of each replica, the leader's first, the others in the order of the regions.
+    /// The region of each replica. The leader's comes first, if there is one, and the rest are
+    /// sorted.
     pub regions: Vec<usize>,
 }
 

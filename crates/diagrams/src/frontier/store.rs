@@ -1,4 +1,4 @@
-//! The ways to set up a store that designs differ in.
+//! The store configurations that a design can use, and the protocol that implements each.
 
 use crate::kit::geography::Sites;
 use crate::kit::setups::{dynamo, levels};
@@ -36,17 +36,17 @@ choice! {
     }
 }
 
-/// Any of them.
+/// A store that runs any of the three protocols that designs use.
 pub type Any = OneOfThree<Levels, Dynamo, Abd>;
 
-/// What share of its replicas a design rests on.
+/// The fractions of its replicas that a design depends on.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Needs {
-    /// Those that hold a write before it is acknowledged.
+    /// The fraction that must store a write before it is acknowledged.
     pub writes: f64,
-    /// Those that a read asks, or a new leader before it answers reads.
+    /// The fraction that a read contacts, or that a new leader needs before it serves reads.
     pub reads: f64,
-    /// Those that must be honest.
+    /// The fraction that must be honest.
     pub honest: f64,
 }
 

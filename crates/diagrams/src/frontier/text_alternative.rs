@@ -1,5 +1,5 @@
-//! The picture in words: the designs that no other beats, the reader's own, and those after
-//! known products.
+//! The text alternative of the chart: a table of the user's design, the designs modelled on real
+//! products, and the designs on the frontier.
 
 use super::designs::Designs;
 use super::params::{Axis, Params};

@@ -1,4 +1,4 @@
-//! The runs of one design, and what they came to.
+//! Measures one design in several auxiliary runs.
 
 use super::load::Load;
 use super::params::{Axis, Params};
@@ -16,14 +16,15 @@ use sim::{Happening, Input, Intervention, Observer};
 /// How many axes there are.
 const AXES: usize = Axis::ALL.len();
 
-/// What a design came to.
+/// The measured results of one design.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Measured {
-    /// Which.
+    /// The design.
     pub plan: Plan,
-    /// By [`Axis`]: the mean over its runs, and half of the 95 % confidence interval around it.
+    /// For each [`Axis`], the mean over the runs and the half-width of its 95 % confidence
+    /// interval.
     pub values: [(f32, f32); AXES],
-    /// Whether it promises to be linearizable, and one order explained all that users saw in every run.
+    /// True if the design promises linearizability and the history of every run was linearizable.
     pub linearizable: bool,
 }
 
@@ -67,7 +68,7 @@ impl Measured {
     }
 }
 
-/// The runs of one design, by their seeds.
+/// The auxiliary runs of one design, one per seed.
 pub struct Trials {
     plan: Plan,
     runs: Batch<u64, Cluster<Any>, Witness>,
@@ -110,7 +111,7 @@ impl Trials {
     }
 }
 
-/// What is written down of a run: what its users saw, and what it cost the replicas.
+/// An observer that records the clients' history and the load on the replicas.
 struct Witness {
     heard: Heard,
     load: Load,

@@ -1,4 +1,4 @@
-//! The graph of services, with the tools that change it.
+//! Draws the graph of services and the tools that edit it.
 
 use super::chain::Kind;
 use super::compose::{Composed, Graph};
@@ -35,7 +35,7 @@ pub fn capsule(scene: &mut Scene, at: Point, token: Token, busy: bool) {
     }
 }
 
-/// What the view is drawn from.
+/// The data from which the graph of services is drawn.
 pub struct Canvas<'a> {
     pub graph: &'a Graph,
     pub composed: &'a [Composed],

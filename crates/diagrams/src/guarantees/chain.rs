@@ -1,4 +1,5 @@
-//! The graph of services as a link writes it: `cache:token,router:3:4,causal,causal:99.9%`.
+//! Parses and prints the graph of services in the form that links use, such as
+//! `cache:token,router:3:4,causal,causal:99.9%`.
 
 use machine::{Ratio, Time};
 use params::{Spec, Text, Texts, help, percent, secs};
@@ -71,11 +72,11 @@ impl Kind {
     }
 }
 
-/// A service as it is written.
+/// A service as a link specifies it.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Part {
     pub kind: Kind,
-    /// A cache's lifetime or a store's bound, where it is given.
+    /// The cache's lifetime or the store's staleness bound, if the link gives one.
     pub age: Option<Time>,
     pub up: Ratio,
     pub flags: u8,
@@ -125,7 +126,7 @@ impl Part {
     }
 }
 
-/// Services, of which clients call the first. Empty where the link gives none.
+/// The services of a graph. Clients call the first. The list is empty if the link gives no graph.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Chain(pub Vec<Part>);
 

@@ -1,6 +1,7 @@
-//! What a graph of services guarantees, computed from its parts.
+//! Computes the guarantees of a graph of services from those of its parts.
 //!
-//! The meet of the parts is a ceiling. Each rule that lowers it names the example that shows why.
+//! The meet of the parts' vectors is an upper bound. Each rule that lowers the result below this
+//! bound names the example that demonstrates the loss.
 
 use super::chain::{Chain, Kind};
 use super::lattice::Axis::{
@@ -18,27 +19,28 @@ use protocols::store::services::{Flag, KEYS, Role, Service, Services};
 /// The reads among so many operations of a client are one read-only transaction.
 pub const TRANSACTION_OPS: u32 = 2;
 
-/// The graph that parameters describe.
+/// The graph of services that the parameters describe.
 pub struct Graph {
-    /// As it is written and edited.
+    /// The graph in the form that links and edits use.
     pub(super) chain: Chain,
-    /// As it runs.
+    /// The graph in the form that the simulator runs.
     pub(super) services: Services,
-    /// The kind of each service, with parameters filled in, and its own vector.
+    /// Each service's kind, with the parameters filled in, and its own guarantee vector.
     pub(super) own: Vec<(Kind, Vector)>,
     pub(super) keys: Key,
 }
 
-/// What a service guarantees together with all that it calls.
+/// The guarantees of a service together with all the services that it calls.
 #[derive(Clone, Copy, Debug)]
 pub struct Composed {
-    /// The join of the stores: what there is to lose.
+    /// The join of the stores' vectors: the guarantees that composition can lose.
     pub offered: Vector,
-    /// The meet of the services. For availability, those in parallel count as one.
+    /// The upper bound: the meet of the services' vectors. For availability, parallel services
+    /// count as one.
     pub ceiling: Vector,
-    /// What the rules of composition leave.
+    /// The guarantees that remain after the composition rules are applied.
     pub vector: Vector,
-    /// For each axis below the ceiling, the id of the preset with the counterexample.
+    /// For each axis below the upper bound, the id of the preset with the counterexample.
     pub examples: [Option<&'static str>; 7],
 }
 

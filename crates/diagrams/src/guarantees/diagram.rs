@@ -1,4 +1,4 @@
-//! The diagram: what runs, what is reported, and what a reader can do.
+//! Configures the run, and provides its menus, drag handling, verdicts, metrics and tasks.
 
 use super::canvas::Canvas;
 use super::chain::Kind;
@@ -27,14 +27,14 @@ pub const COMPOSED: Claim = ("composed", "composed vector kept");
 /// That no client missed a write of its own.
 pub const OWN_WRITES: Claim = ("own-writes", "read your writes");
 
-/// The diagram.
+/// The diagram of composed guarantees.
 #[derive(Default)]
 pub struct Guarantees {
-    /// The graph, and each service composed with all that it calls.
+    /// The graph and the composition of each of its services, computed on first use.
     computed: OnceCell<(Graph, Vec<Composed>)>,
-    /// None while the run is being computed or judged.
+    /// The violations in the run, or `None` while the run is being computed or checked.
     pub findings: Option<Findings>,
-    /// Where the tools, and after them the services, were last drawn.
+    /// The rectangles of the tools, followed by those of the services, as last drawn.
     places: Vec<Rect>,
 }
 

@@ -1,4 +1,5 @@
-//! The views side by side, and the table of the vector: ceiling, composed, measured.
+//! Lays out the views, and draws the table of guarantees with the upper bound, the composed value
+//! and the measured value of each axis.
 
 use super::canvas::{self, Canvas};
 use super::compose::Composed;
@@ -54,7 +55,7 @@ pub const SIGNS: &[Sign] = &[
 
 const BOX: Rect = Rect { x: 2.0, y: 2.0, w: SAMPLE.0 - 4.0, h: SAMPLE.1 - 4.0 };
 
-/// What composition does to a guarantee of the stores.
+/// The effect of composition on one of the stores' guarantees.
 #[derive(Clone, Copy)]
 enum Fate {
     Preserved,

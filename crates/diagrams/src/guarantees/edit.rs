@@ -1,11 +1,11 @@
-//! Changes of the graph. Menus and drags make the same ones, and each sets the parameter `chain`.
+//! Edits of the graph. Menus and drags make the same edits, and each sets the parameter `chain`.
 
 use super::chain::{Chain, FLAGS, KINDS, Kind, Part, UP};
 use super::compose::Graph;
 use figure::{Action, Choice};
 use machine::Ratio;
 
-/// What is applied to a service.
+/// An editing tool that the user applies to a service.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Tool {
     Cache,

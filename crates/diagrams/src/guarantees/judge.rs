@@ -1,4 +1,4 @@
-//! What the checkers find against a vector, in the history of the clients and the logs of the stores.
+//! Finds violations of a guarantee vector in the clients' history and the stores' logs.
 
 use super::compose::{Composed, TRANSACTION_OPS};
 use super::lattice::{Axis, CAUSAL, FRESH, LINEARIZABLE, Vector};
@@ -7,10 +7,11 @@ use check::history::session::{Guarantee, Serial, Sessions, Verdict};
 use machine::{Ratio, Time};
 use scene::number;
 
-/// The first contradiction of each component of a vector.
+/// The first violation of each axis of a vector, if there is one.
 pub type Refuted = [Option<Contradiction>; 7];
 
-/// What was found in a whole run.
+/// The violations in a complete run: of the upper bound, of the composed vector, and of
+/// read-your-writes.
 pub struct Findings {
     pub ceiling: Refuted,
     pub composed: Refuted,
@@ -32,7 +33,7 @@ impl Findings {
 struct Judge<'a> {
     known: &'a Known<'a>,
     sessions: Sessions<'a>,
-    /// Whether availability is judged.
+    /// True if availability is checked.
     failures: bool,
 }
 

@@ -4,22 +4,23 @@ use machine::{Ratio, Time};
 use scene::number;
 use std::ops::{Index, IndexMut};
 
-/// A component of a vector. Its values are numbers, and 0 promises nothing.
+/// A component of a guarantee vector. Its values are numbers, and 0 is the weakest.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Axis {
-    /// What order and visibility extend over: an object, [`RANGE`], [`TRANSACTION`], [`GLOBAL`].
+    /// The extent of order and visibility: one object, [`RANGE`], [`TRANSACTION`] or [`GLOBAL`].
     Scope,
-    /// None, [`CAUSAL`], [`SEQUENTIAL`], [`LINEARIZABLE`]: a chain for operations on single objects.
+    /// The ordering of operations on single objects. From weakest to strongest: none, [`CAUSAL`],
+    /// [`SEQUENTIAL`], [`LINEARIZABLE`].
     Order,
-    /// Fractured, or 1: read-only transactions are serializable.
+    /// 0 if reads can be fractured, or 1 if read-only transactions are serializable.
     Visibility,
-    /// Eventual, or [`FRESH`] minus the bound on staleness in microseconds.
+    /// 0 for eventual consistency, or [`FRESH`] minus the staleness bound in microseconds.
     Recency,
     /// 1 if a repeated write is executed once.
     Idempotence,
-    /// 1 if stores know whose request they execute.
+    /// 1 if the stores know the identity of the client whose request they execute.
     Auth,
-    /// The chance of an answer, in parts per million.
+    /// The probability that a request succeeds, in parts per million.
     Availability,
 }
 
@@ -87,7 +88,7 @@ impl Axis {
     }
 }
 
-/// What a service, or a graph of services, guarantees.
+/// The guarantees of a service or of a graph of services, with one value per [`Axis`].
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Vector(pub [u32; 7]);
 

@@ -1,4 +1,4 @@
-//! What a reader can set.
+//! The diagram's parameters.
 
 use super::chain::{Chain, Kind, Part};
 use crate::kit::cluster::groups::{Clients, Faults, Network};
@@ -53,7 +53,7 @@ params! {
     }
 }
 
-/// What a reader can set, and the services that she connects.
+/// The settings together with the graph of services that the user builds.
 pub type Params = With<Settings, Chain>;
 
 /// The link's chain, or else a store behind those of the two caches that have a lifetime.

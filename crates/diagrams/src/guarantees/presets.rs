@@ -1,4 +1,4 @@
-//! The examples: counterexamples to composition, and what repairs them.
+//! The examples and their tours: graphs that lose a guarantee, and changes that restore it.
 
 use figure::{Preset, Step, step};
 use machine::Time;

@@ -1,4 +1,4 @@
-//! Services and the capsules between them, in sentences.
+//! Tooltips for services and for context capsules, the metadata that a call carries.
 
 use super::chain::Kind;
 use super::compose::{Composed, Graph};

@@ -1,7 +1,8 @@
-//! The step that a mechanism would have stopped, found by experiment.
+//! Finds by experiment the step that a mechanism would have prevented.
 //!
-//! The run is made again and again, and the mechanism is switched on after some of its events. Bisection finds an
-//! event such that the run is correct if the mechanism comes just before it, and wrong if it comes just after.
+//! The run is repeated with the mechanism enabled after different numbers of events. Bisection
+//! finds an event such that the run is correct if the mechanism is enabled just before it, and
+//! incorrect if it is enabled just after.
 
 use super::diagram::{Store, design};
 use super::params::Params;
@@ -10,13 +11,14 @@ use crate::kit::cluster;
 use machine::Time;
 use sim::{Happening, Input, Names};
 
-/// A bisection under way.
+/// The state of a bisection.
 #[derive(Default)]
 pub struct Blame {
-    /// After so many events the mechanism is known to come in time, and too late.
+    /// The highest event count at which enabling the mechanism is known to keep the run correct.
+    /// `too_late` is the lowest at which it is known not to.
     in_time: Option<u64>,
     too_late: Option<u64>,
-    /// The last event before it comes too late.
+    /// The time and description of the last event before enabling the mechanism is too late.
     step: (Time, String),
 }
 

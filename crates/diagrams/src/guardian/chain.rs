@@ -1,27 +1,29 @@
-//! The chain from a threat to the action that a mechanism allows, for each mechanism.
+//! For each mechanism, the chain of reasoning from a threat to the action that the mechanism
+//! allows, and the settings for finding a counterexample.
 
 use super::nemesis::{Cue, Fault, Nemesis};
 use super::params::Guard;
 
-/// A chain, and where it breaks without its mechanism.
+/// A mechanism's chain of reasoning, and the conditions under which runs fail without it.
 pub struct Chain {
-    /// The mechanism.
+    /// The mechanism that this chain describes.
     of: Guard,
-    /// What happens in any distributed system.
+    /// The fault or hazard, which can occur in any distributed system.
     pub threat: &'static str,
-    /// What must be true all the same.
+    /// The property that must hold despite the threat.
     pub invariant: &'static str,
-    /// What keeps it true.
+    /// The description of the mechanism that maintains the invariant.
     pub mechanism: &'static str,
-    /// What the mechanism has a process know.
+    /// The knowledge that the mechanism gives a process.
     pub evidence: &'static str,
-    /// What it may do then.
+    /// The action that this knowledge allows.
     pub action: &'static str,
-    /// Settings under which runs without the mechanism soon go wrong.
+    /// Settings, as a link query, under which runs without the mechanism soon fail.
     pub harsh: &'static str,
-    /// The faults of these runs.
+    /// The faults that are injected into those runs.
     pub nemesis: Nemesis,
-    /// No violating run has fewer faults, and none has fewer requests, whatever its delays.
+    /// Lower bounds on the number of faults and the number of requests in any counterexample,
+    /// whatever its message delays.
     pub least: super::hunt::Size,
 }
 

@@ -1,4 +1,4 @@
-//! A store with a mechanism or without it: what is run, beside what, and what it came to.
+//! Builds a store with or without a mechanism, drives the auxiliary runs, and reports the results.
 
 use super::ENTRY;
 use super::chain;
@@ -26,7 +26,7 @@ use protocols::store::register::{Abd, WriteBack};
 use scene::{Scene, Target};
 use sim::{Clock, Input};
 
-/// What the mechanisms belong to.
+/// A store that runs any of the five protocols that the mechanisms belong to.
 pub type Store = OneOfFive<Raft, Lock, Abd, Lazy, Decider<Among<Pbft>>>;
 
 /// By how much clocks are wrong where leases are at stake, and by how much their holders think.
@@ -52,10 +52,10 @@ static NO_CLIENTS: Clients = Clients {
 /// Seeds of the longer search that a page offers.
 const MANY_SEEDS: u64 = 2_000;
 
-/// The diagram.
+/// The guardians diagram.
 #[derive(Default)]
 pub struct Guardian {
-    /// The interventions in the run shown, and its playhead.
+    /// The interventions in the main run.
     inputs: Vec<Input>,
     now: Time,
     twin: Option<Twin>,

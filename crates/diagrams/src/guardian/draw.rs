@@ -1,4 +1,5 @@
-//! The chain from threat to action, the cluster, and what clients saw with the mechanism and without.
+//! Draws the chain from threat to action, the cluster, and the clients' histories with and without
+//! the mechanism.
 
 use super::chain::{self, Chain};
 use super::diagram::{Guardian, at_stake};
@@ -43,13 +44,13 @@ fn stopped(scene: &mut Scene, at: Point) {
     scene.mark(at, Shape::Triangle, 5.0, Style::fill(Token::Red));
 }
 
-/// All that is drawn.
+/// The data that the views draw.
 pub struct Picture<'a> {
-    /// The run and its pictures.
+    /// The main run and the views that all cluster diagrams share.
     pub stage: Stage<'a, Guardian>,
-    /// The other run, once it is known.
+    /// The control run, once it is available.
     pub twin: Option<&'a mut Twin>,
-    /// The moment.
+    /// The time at the playhead.
     pub now: Time,
 }
 

@@ -1,4 +1,5 @@
-//! The search: runs under attack with a mechanism and without, and the smallest that goes wrong.
+//! Searches for a small counterexample by running many seeds with injected faults, each with and
+//! without the mechanism.
 //!
 //! The first violating runs are shrunk by delta debugging. [Zeller & Hildebrandt 2002, sec. 3]
 
@@ -12,7 +13,7 @@ use sim::{Input, Intervention};
 /// How many violating runs are shrunk: each ends in a local minimum, and the least of these is kept.
 const SHRUNK: u64 = 16;
 
-/// The faults of a run, then the requests of its clients.
+/// The size of a run: the number of faults, then the number of client requests.
 pub type Size = (usize, usize);
 
 /// The size of a run in which all is done by these interventions. Repairs count for nothing.
@@ -25,13 +26,13 @@ pub fn size(inputs: &[Input]) -> Size {
     })
 }
 
-/// A run that goes wrong.
+/// A run that violates an invariant or linearizability.
 pub struct Witness {
-    /// Its seed.
+    /// The seed of the run.
     pub seed: u64,
-    /// All that is done to it.
+    /// The interventions: all faults, repairs and client requests.
     pub inputs: Vec<Input>,
-    /// When it goes wrong.
+    /// The time of the violation.
     pub at: Time,
 }
 
@@ -46,22 +47,23 @@ impl Witness {
     }
 }
 
-/// A run that is being shrunk: `count` interventions from number `from` on are left out next.
+/// The state of shrinking one counterexample. The next attempt removes `count` interventions,
+/// starting at index `from`.
 struct Shrinking {
     witness: Witness,
     from: usize,
     count: usize,
-    /// Whether this pass has left some out.
+    /// True if the current pass has removed an intervention.
     gained: bool,
 }
 
-/// A search under way.
+/// The state of a search over seeds.
 pub struct Hunt {
-    /// The settings of its runs.
+    /// The parameters of the runs, chosen to make violations likely.
     pub harsh: Params,
-    /// How many seeds were tried, each both ways.
+    /// The number of seeds tried, each with and without the mechanism.
     pub tried: u64,
-    /// How many of them went wrong without the mechanism, and with it.
+    /// The number of violating runs without the mechanism, and the number with it.
     pub wrong: [u64; 2],
     shrinking: Option<Shrinking>,
     best: Option<Witness>,

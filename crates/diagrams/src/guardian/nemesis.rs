@@ -1,7 +1,8 @@
-//! The adversary of the search: it watches a run and injects faults where the threat of a chain is.
+//! The fault injector of the search. It observes a run and injects faults at the moments that
+//! threaten the invariant.
 //!
-//! All that it does, the requests of clients included, are interventions. So a link replays what it found, and
-//! each part can be left out.
+//! All its actions, including client requests, are interventions. A link can therefore replay a
+//! counterexample, and shrinking can remove any action.
 
 use super::chain;
 use super::diagram::{Store, design};
@@ -13,33 +14,34 @@ use protocols::store::client::{ClientNote, Note, Server};
 use protocols::store::raft::Note::{BecameLeader, Committed, Voted};
 use sim::{Happening, Input, Intervention, Rng};
 
-/// When it strikes, and whom.
+/// The event that triggers a fault, which also determines the affected server.
 #[derive(Clone, Copy)]
 pub enum Cue {
-    /// Never: delays, clocks or liars are the threat.
+    /// No trigger: the threat comes from delays, clocks or Byzantine replicas.
     Never,
     /// A server has voted.
     Vote,
     /// A server has won an election, or committed an entry.
     Lead,
-    /// A client asks: any replica.
+    /// A client sends a request. The fault affects a random replica.
     Request,
 }
 
-/// What it does then.
+/// The fault to inject.
 #[derive(Clone, Copy)]
 pub enum Fault {
-    /// Cuts the server off, and heals what was cut before.
+    /// Partitions the server from all others, after healing any earlier partition.
     Isolate,
-    /// Cuts its link to the next one.
+    /// Disconnects the link between the server and the next server.
     Cut,
-    /// Crashes it.
+    /// Crashes the server.
     Crash,
     /// Crashes all servers.
     Outage,
 }
 
-/// A cue, one in how many is taken, the fault, and for how many milliseconds it lasts.
+/// A fault injection strategy: the trigger, a number N such that one trigger in N fires on average,
+/// the fault, and its duration in milliseconds.
 #[derive(Clone, Copy)]
 pub struct Nemesis(pub Cue, pub u32, pub Fault, pub u16);
 

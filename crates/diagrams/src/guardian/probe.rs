@@ -1,4 +1,4 @@
-//! One run beside the one shown, made event by event until an invariant falls.
+//! An auxiliary run that executes one event at a time and stops when an invariant is violated.
 
 use super::diagram::{Store, design};
 use super::params::Params;
@@ -6,32 +6,32 @@ use crate::kit::cluster::{self, Cluster, Heard, Watched};
 use machine::{NodeId, Time};
 use sim::{Happening, Input, Observer, Setup, World};
 
-/// An event of such a run.
+/// A simulator event in a [`Probe`].
 pub type Event<'a> = Happening<'a, Cluster<Store>>;
 
 /// A run is made in one go, within a frame or two: it ends after so many events.
 pub const EVENTS_MAX: u64 = 32_768;
 
-/// A run under way. Its set-up may change between two events.
+/// An auxiliary run in progress. The caller may change its configuration between events.
 pub struct Probe {
-    /// What it is made from.
+    /// The configuration of the run.
     pub setup: Setup<Cluster<Store>>,
-    /// Where it is.
+    /// The current state of the simulation.
     pub world: World<Cluster<Store>>,
     end: Time,
-    /// Whether its history is to be linearizable.
+    /// True if the history must be linearizable.
     linear: bool,
     seen: Seen,
 }
 
-/// What is written down of it.
+/// The clients' history, the invariants' auxiliary state, and the time of a violation.
 struct Seen {
     heard: Heard,
     ghost: <Store as Watched>::Ghost,
     fallen: Option<Time>,
 }
 
-/// Writes that down, and shows each event to the caller.
+/// An observer that updates the [`Observations`] and passes each event to a callback.
 struct Watcher<'a>(&'a Store, &'a mut Seen, &'a mut dyn FnMut(&Event<'_>));
 
 impl Observer<Cluster<Store>> for Watcher<'_> {

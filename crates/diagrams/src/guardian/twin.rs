@@ -1,4 +1,4 @@
-//! The same run the other way: with the mechanism if the one shown is without, and without if it is with.
+//! The control run: the same as the main run, but with the mechanism toggled.
 
 use super::blame::Blame;
 use super::diagram::{Store, at_stake, design};
@@ -10,12 +10,12 @@ use machine::Time;
 use scene::{Rect, Scene, Target};
 use sim::Input;
 
-/// The other run.
+/// The control run, with its views and checks.
 pub struct Twin {
     of: (Params, Vec<Input>),
     run: Run<Store>,
     watch: Watch,
-    /// The step that the mechanism would have stopped, in whichever run is without it.
+    /// The search for the step that the mechanism would have prevented in the run that lacks it.
     pub blame: Blame,
 }
 

@@ -1,5 +1,5 @@
-//! What each level of consistency costs: every one measured in a run of its own, beside its closed
-//! form, and judged by what it promises.
+//! Measures the latency of each consistency level in an auxiliary run, computes its closed-form
+//! prediction, and checks that the run kept the level's guarantee.
 
 use super::diagram::{self, Store};
 use super::params::{Acknowledge, Params, Promise, Settings};
@@ -18,18 +18,18 @@ use machine::{Ratio, Time};
 use protocols::store::client::System;
 use protocols::store::txn::Transactions;
 
-/// A way of reading or writing.
+/// A way of reading or writing whose latency is measured.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Way {
-    /// Reading at a level.
+    /// A read at a consistency level.
     Read(Promise),
-    /// Writing through a leader.
+    /// A write through a leader.
     Write(Acknowledge),
-    /// Writing to [`Promise::Register`], which has none.
+    /// A write to [`ConsistencyLevel::Register`], which has no leader.
     WriteRegister,
-    /// Reading two keys of two shards in a transaction, or writing both.
+    /// A transaction that reads or writes two keys in two shards.
     Transaction {
-        /// Whether it writes.
+        /// True if the transaction writes.
         writes: bool,
     },
 }
@@ -127,27 +127,28 @@ impl Way {
     }
 }
 
-/// How long clients waited, and whether what they were promised was kept.
+/// The latency of one strategy, and the result of checking its guarantee.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Cost {
-    /// For what.
+    /// The strategy.
     pub way: Way,
-    /// Half of the reader's own operations took at most this long, and 99 of 100.
+    /// The 50th and 99th percentiles of the latency at the user's client.
     pub own: Option<(Time, Time)>,
-    /// The median of the client that waits least, and of the one that waits most.
+    /// The lowest and the highest median latency among all clients.
     pub others: Option<(Time, Time)>,
-    /// What the closed form says of the reader's own.
+    /// The closed-form prediction for the user's client.
     pub form: Time,
-    /// The same if messages travelled as light in fibre, where all places are known.
+    /// The same prediction for messages that travel at the speed of light in fibre, if the
+    /// locations of all regions are known.
     pub floor: Option<Time>,
-    /// Whether its promise was kept, and what was checked.
+    /// The result of checking the guarantee, and a description of the check.
     pub kept: (Standing, String),
 }
 
-/// The costs, as far as they are measured.
+/// The measurements of all strategies, which are computed incrementally.
 #[derive(Default)]
 pub struct Costs {
-    /// What they are of, whatever run is shown.
+    /// The settings and regions of the measurements, with the selected level normalized.
     of: Option<(Settings, Sites)>,
     stores: Option<Batch<Way, System<Store>, Heard>>,
     transactions: Option<Batch<Way, Transactions, Pairs>>,

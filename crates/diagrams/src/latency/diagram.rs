@@ -1,4 +1,4 @@
-//! Latency over a replicated store: what is run, what a reader places where, and what it came to.
+//! Configures the replicated store and its regions, and provides its verdicts, metrics and tasks.
 
 use super::ENTRY;
 use super::costs::{self, Costs, Way};
@@ -22,17 +22,17 @@ use protocols::store::levels::{Acknowledged, Level, Levels};
 use protocols::store::register::Abd;
 use scene::{Scene, Target};
 
-/// The diagram.
+/// The latency diagram.
 #[derive(Default)]
 pub struct Latency {
     costs: Costs,
     map: Map,
 }
 
-/// What it runs: one store at the level that is asked for, or a register without leaders.
+/// The simulated store: a leader-based store at the selected level, or a leaderless register.
 pub type Store = Either<Levels, Abd>;
 
-/// How many operations read one state with [`Promise::Snapshot`].
+/// How many operations read one state with [`ConsistencyLevel::Snapshot`].
 pub const TRANSACTION: u8 = 4;
 
 /// The store of some settings.

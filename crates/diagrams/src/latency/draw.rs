@@ -1,4 +1,4 @@
-//! What every level costs, in rows.
+//! Draws the latency chart, with one row for each way of reading or writing.
 
 use super::costs::{Cost, Costs, Way};
 use super::params::Params;
@@ -64,11 +64,11 @@ fn sample(scene: &mut Scene, (shape, size, style): Look) {
     scene.mark(MIDDLE, shape, size, style);
 }
 
-/// The chart of what every level costs.
+/// The data for the latency chart.
 pub struct Chart<'a> {
-    /// What was set.
+    /// The parameters.
     pub params: &'a Params,
-    /// What each level costs.
+    /// The measurements.
     pub costs: &'a Costs,
 }
 

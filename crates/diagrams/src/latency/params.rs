@@ -1,4 +1,4 @@
-//! What a reader can set.
+//! The diagram's parameters.
 
 use crate::kit::cluster::groups::{Clients, Faults};
 use crate::kit::geography::{Regions, Spread};
@@ -89,5 +89,5 @@ params! {
     }
 }
 
-/// What a reader can set, and the regions that she names.
+/// The settings together with the regions that the user selects.
 pub type Params = With<Settings, Regions>;

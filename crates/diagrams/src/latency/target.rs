@@ -1,4 +1,4 @@
-//! The targets of this diagram.
+//! The objects in this diagram that a user can point at.
 
 use scene::targets;
 

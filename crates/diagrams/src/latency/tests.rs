@@ -1,4 +1,5 @@
-//! What each way costs, beside its closed form, and transactions judged once more by another checker.
+//! Compares each strategy's latency with its closed form, and verifies the transactions with a
+//! second checker.
 
 use super::costs::{self, Cost, Costs, Way};
 use super::diagram::Latency;

@@ -1,4 +1,4 @@
-//! The picture in words: what each level costs.
+//! The text alternative of the latency chart, as a table.
 
 use super::costs::{Cost, Costs, Way};
 use super::params::Params;

@@ -1,8 +1,10 @@
-//! Transactions over two shards, run beside the store that is shown: what strict serializability costs.
+//! An auxiliary run of transactions over two shards, which measures the latency of strict
+//! serializability.
 //!
-//! Each reads or writes a pair of keys, one in either shard. Nothing else touches a pair, so that its
-//! transactions are strictly serializable exactly if the pair behaves as one linearizable register, and they
-//! are judged as that (Herlihy and Wing 1990, theorem 1: objects can be judged one by one).
+//! Each transaction reads or writes a pair of keys, one in each shard. Nothing else accesses a
+//! pair, so its transactions are strictly serializable exactly if the pair behaves as one
+//! linearizable register. Each pair is checked as such a register (Herlihy and Wing 1990, theorem
+//! 1: objects can be checked one at a time).
 
 use super::params::Params;
 use crate::kit::batch::Beside;
@@ -15,12 +17,13 @@ use protocols::store::txn::latency::{self, Shard};
 use protocols::store::txn::{self, Note, Reads, Transactions, Workload};
 use sim::{Clock, Happening, Input, Intervention, Network, Observer, Setup};
 
-/// What clients saw of the pairs.
+/// An observer that records the clients' transactions as a history of register operations.
 #[derive(Default)]
 pub struct Pairs {
-    /// Each pair as a register. Clients have the numbers that they have in a store with one shard.
+    /// The history, with each pair as one register. Clients are numbered as in a store with one
+    /// shard.
     pub heard: Heard,
-    /// How many servers a shard has.
+    /// The number of servers per shard.
     servers: u8,
 }
 

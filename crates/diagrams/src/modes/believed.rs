@@ -1,22 +1,23 @@
-//! What each replica believed, beside what was true, and what its clients were told meanwhile.
+//! Divides a run into periods by each replica's mode and actual connectivity, and counts the
+//! responses that clients got in each mode.
 
 use crate::kit::cluster::Known;
 use machine::{NodeId, Time};
 use protocols::store::client::Outcome;
 use protocols::store::modes::Mode;
 
-/// For some time a replica believed one thing, and one thing was true.
+/// A period in which a replica's mode and its ability to reach a majority stay the same.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Span {
-    /// Who.
+    /// The replica.
     pub server: NodeId,
-    /// From when to when.
+    /// The start and end of the period.
     pub times: (Time, Time),
-    /// What it believed.
+    /// The replica's mode.
     pub mode: Mode,
-    /// Whether it could in fact reach a majority; none while it was down.
+    /// True if the replica could actually reach a majority, or `None` if it was down.
     pub majority: Option<bool>,
-    /// Whether it was in the minority mode while no replica at all could reach one.
+    /// True if the replica was in the minority mode while no replica at all could reach a majority.
     pub floor: bool,
 }
 
@@ -69,7 +70,8 @@ pub fn spans(known: &Known<'_>) -> Vec<Span> {
     spans
 }
 
-/// How long a service in front of a server was in a mode: whose, its place, from when to when, and which.
+/// A period in which the circuit breaker of a calling service stays in one mode: the server behind
+/// the service, the service's index, the start and end, and the mode.
 pub type Call = (NodeId, u8, (Time, Time), Mode);
 
 /// The times of all services by the moment.
@@ -91,16 +93,16 @@ fn is_same(one: &Span, next: &Span) -> bool {
     (one.server, one.shown(), one.majority) == (next.server, next.shown(), next.majority)
 }
 
-/// What clients were told by replicas in a mode.
+/// The outcomes of the requests that reached replicas in one mode.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Told {
-    /// Answered.
+    /// The number of successful requests.
     pub answered: u32,
-    /// Of these with an old value.
+    /// The number of successful requests that returned a stale value.
     pub stale: u32,
-    /// Refused.
+    /// The number of refused requests.
     pub refused: u32,
-    /// Not answered in time.
+    /// The number of requests that timed out.
     pub unanswered: u32,
 }
 

@@ -1,4 +1,4 @@
-//! Replicas that know modes: what is run, what they believed, and what it came to.
+//! Configures the replicas and their modes, and checks that each mode keeps its guarantee.
 
 use super::ENTRY;
 use super::believed::{self, NAMES, Span, Told};
@@ -17,7 +17,7 @@ use scene::{Scene, number};
 /// That every mode kept what it promises.
 pub const KEPT: Claim = ("contract", "every mode kept its promise");
 
-/// The diagram.
+/// The diagram of modes of operation.
 #[derive(Default)]
 pub struct Operation;
 

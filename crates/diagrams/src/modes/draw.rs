@@ -1,5 +1,7 @@
-//! A lane for each replica: what it believed as a bar, what was true as a line under it; and what each mode
-//! promised, with what its clients were told.
+//! Lays out the views, and draws the lanes and the table of modes.
+//!
+//! Each replica's lane shows its mode as a bar, with a line underneath while it can actually reach
+//! a majority. The table shows each mode's guarantee and the responses that clients got.
 
 mod board;
 mod states;
@@ -96,7 +98,7 @@ fn changed(scene: &mut Scene, at: Point) {
     scene.mark(at, Shape::Circle, 3.0, Style::fill(Token::Surface).outlined(Token::Ink, 1.25));
 }
 
-/// All that is drawn.
+/// The data that the views draw.
 pub struct Picture<'a> {
     stage: Stage<'a, Operation>,
     spans: Vec<Span>,

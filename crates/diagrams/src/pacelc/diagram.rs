@@ -1,4 +1,4 @@
-//! PACELC over a replicated store: which one is run, where, and what came of it.
+//! Configures the selected store and its regions, and provides its verdicts, metrics and tasks.
 
 use super::ENTRY;
 use super::draw::Tree;
@@ -14,7 +14,7 @@ use figure::{Action, Choice, Entry, Frame, Reading, Standing, TextAlternative, V
 use params::Issue;
 use scene::{Scene, Target};
 
-/// The diagram.
+/// The PACELC diagram.
 #[derive(Default)]
 pub struct Pacelc {
     leaves: Leaves,

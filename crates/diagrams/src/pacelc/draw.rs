@@ -1,4 +1,4 @@
-//! The tree of two questions, its leaves with the stores that behaved so.
+//! Draws the PACELC decision tree, with each store in the leaf that matches its behaviour.
 
 use super::leaves::{self, Found, LEAVES, Leaf, Leaves};
 use super::params::Settings;
@@ -49,11 +49,11 @@ fn mark(scene: &mut Scene, at: Point, standing: Standing) {
     scene.mark(at, shape, size, style);
 }
 
-/// The tree of two questions.
+/// The data for the decision tree.
 pub struct Tree<'a> {
-    /// What was set.
+    /// The settings.
     pub set: &'a Settings,
-    /// What each store did.
+    /// The measured behaviour of each store.
     pub leaves: &'a Leaves,
 }
 

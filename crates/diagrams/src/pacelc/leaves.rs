@@ -1,4 +1,5 @@
-//! Every store under the same clients and the same cut: what it did decides the leaf that it hangs on.
+//! Runs every store under the same workload and partition, and derives its PACELC class from the
+//! results.
 
 use super::diagram;
 use super::params::{Params, Settings};
@@ -13,32 +14,32 @@ use figure::Standing;
 use machine::{NodeId, Ratio, Time};
 use protocols::store::client::System;
 
-/// What a store did, measured in a run of its own.
+/// The behaviour of one store in an auxiliary run.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Found {
-    /// Which.
+    /// The store configuration.
     pub store: Setup,
-    /// While the network was whole: half of the answers took at most this long, 99 of 100, and the mean.
+    /// The median, 99th percentile and mean of the latency outside the partition.
     pub waits: Option<[Time; 3]>,
-    /// Whether half of the reads took longer than a client's way to its own replica.
+    /// True if the median read took more than twice a round trip within a region.
     pub waits_for_others: bool,
-    /// During the cut, of the requests on the larger side and on the smaller: how many were not
-    /// answered, how many were, and how many of these with an old value.
+    /// The outcomes of the requests made during the partition, on the larger and on the smaller
+    /// side.
     pub sides: [Tally; 2],
-    /// Whether the writes on the smaller side were mostly refused.
+    /// True if most writes on the smaller side failed.
     pub refuses: bool,
-    /// Whether one order explains all that clients saw.
+    /// The result of checking the history for linearizability.
     pub linearizable: Standing,
 }
 
-/// What became of requests.
+/// The outcomes of a set of requests.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Tally {
-    /// Refused, or not answered in time.
+    /// The number of requests that were refused or timed out.
     pub failed: u32,
-    /// Answered.
+    /// The number of successful requests.
     pub answered: u32,
-    /// Answered with an old value.
+    /// The number of successful requests that returned a stale value.
     pub stale: u32,
 }
 
@@ -59,7 +60,9 @@ impl Tally {
 /// What judging one history may take.
 const BUDGET: Budget = Budget { steps: 1_000_000, bytes: 16 << 20 };
 
-/// A leaf of the tree: whether it refuses when cut off, and whether it waits for others otherwise.
+/// A PACELC class, which is a leaf of the decision tree. The first flag is true if the store
+/// refuses writes during a partition (PC). The second is true if it waits for other replicas
+/// otherwise (EC).
 pub type Leaf = (bool, bool);
 
 /// The leaves, from left to right.
@@ -94,13 +97,13 @@ impl Found {
     }
 }
 
-/// The stores, as far as they are measured.
+/// The measurements of all stores, which are computed incrementally.
 #[derive(Default)]
 pub struct Leaves {
-    /// What they are of, whichever is shown.
+    /// The settings and regions of the measurements, with the selected store and prices normalized.
     of: Option<(Settings, Sites)>,
     batch: Option<Batch<Setup, System<Any>, Heard>>,
-    /// One for each of [`Setup::ALL`], in that order.
+    /// The finished measurements, in the order of [`Setup::ALL`].
     pub found: Vec<Found>,
 }
 

@@ -1,4 +1,4 @@
-//! The picture in words: what each store did.
+//! The text alternative of the decision tree: a table of each store's behaviour.
 
 use super::leaves::{self, Found, Leaves};
 use super::params::Params;

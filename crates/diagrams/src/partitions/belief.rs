@@ -1,4 +1,4 @@
-//! What a silence proves: the chance that a process is up whose heartbeats were missed.
+//! The probability that a process is up, given the number of its heartbeats that were missed.
 
 /// The chance that it is up after `missed` beats in a row, by Bayes: before them it was up with
 /// chance `up`, and each beat is lost with chance `loss`. (facts: P(crashed) = (1 - q) / ((1 - q) + q p^k).)

@@ -1,4 +1,4 @@
-//! The detectors and Raft as one machine, so that both meet the same links.
+//! The failure detectors and Raft combined into one state machine, so that both use the same links.
 
 use machine::{Effects, Event, Machine, NodeId};
 use protocols::detector::watch::{self, Watch};
@@ -8,21 +8,21 @@ use std::fmt::{Display, Formatter, Result};
 
 type Servers = System<Raft>;
 
-/// What every process runs.
+/// The state machine that every process runs.
 #[derive(Clone)]
 pub struct Cluster {
-    /// The detectors.
+    /// The failure detectors.
     pub watch: Watch,
-    /// Raft, if it is underneath.
+    /// Raft, if it is enabled.
     pub raft: Option<Servers>,
 }
 
-/// A process that is up.
+/// The state of a process that is up.
 #[derive(Clone, PartialEq, Eq, Hash)]
 pub struct State {
-    /// What its detectors know.
+    /// The state of its failure detectors.
     pub watch: watch::State,
-    /// What Raft knows.
+    /// The state of Raft, if it is enabled.
     pub raft: Option<<Servers as Machine>::State>,
 }
 
@@ -36,12 +36,12 @@ impl State {
     }
 }
 
-/// A message.
+/// A message of either protocol.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Msg {
-    /// Between detectors.
+    /// A message between failure detectors.
     Watch(watch::Msg),
-    /// Raft's.
+    /// A Raft message.
     Raft(client::Wire<raft::Message>),
 }
 
@@ -56,21 +56,21 @@ impl Display for Msg {
     }
 }
 
-/// A timer.
+/// A timer of either protocol.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Timer {
-    /// The detectors' clock.
+    /// The periodic tick of the failure detectors.
     Watch(watch::Tick),
-    /// Raft's.
+    /// A Raft timer.
     Raft(<Servers as Machine>::Timer),
 }
 
-/// What a process says about itself.
+/// An event that a process reports to observers.
 #[derive(Clone, Copy)]
 pub enum Note {
-    /// A detector changed its mind.
+    /// A detector started or stopped suspecting a process.
     Watch(watch::Note),
-    /// Raft's server said something.
+    /// An event of the Raft server.
     Raft(raft::Note),
 }
 

@@ -1,4 +1,4 @@
-//! Partitions in their shell: what a reader does to links and processes, and how she looks at them.
+//! Connects the diagram to the figure shell: its run, menus, event log, views and verdicts.
 
 use super::ENTRY;
 use super::cluster::Msg;
@@ -23,7 +23,7 @@ use protocols::detector::estimate::Method;
 use scene::{Scene, Target, number};
 use sim::{Input, Intervention, Names};
 
-/// What is kept beside the run.
+/// The partitions diagram. Its only state outside the run is the table of faults.
 #[derive(Default)]
 pub struct Partitions {
     table: Table,

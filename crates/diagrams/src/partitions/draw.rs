@@ -1,4 +1,4 @@
-//! The views of one moment: the cluster, who suspects whom, and what the detectors make of it.
+//! Lays out the three views: the cluster, the suspicion matrix and the detector panel.
 
 mod belief;
 mod cluster;
@@ -18,15 +18,15 @@ pub use matrix::tint;
 use protocols::detector::estimate::Method;
 use scene::{Point, Rect, Scene, Shape, Style, Token};
 
-/// All that the views draw.
+/// The data that the views draw.
 pub struct Picture<'a> {
-    /// What was set.
+    /// The parameters.
     pub params: &'a Params,
-    /// The run, at its playhead.
+    /// The run, positioned at the playhead.
     pub run: &'a Run,
-    /// What is true of it.
+    /// The actual state of the links and processes.
     pub truth: Truth<'a>,
-    /// The runs of each kind of trouble.
+    /// The measurements for each kind of fault.
     pub table: &'a Table,
 }
 

@@ -1,4 +1,4 @@
-//! The signs of the pictures.
+//! The legend symbols of this diagram.
 
 use super::draw::{self, Disc};
 use super::truth::Line;

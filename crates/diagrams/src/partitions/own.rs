@@ -1,15 +1,15 @@
-//! The reader's own latencies: a list of samples, to the two percentiles that the links follow.
+//! Parses the user's latency samples and computes the two percentiles that define link delays.
 
 use machine::Time;
 
-/// What a list came to.
+/// The result of parsing a list of latency samples.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Fit {
-    /// Half of the samples are no longer, and 99 of 100, by nearest rank; none without a sample.
+    /// The 50th and 99th percentiles by nearest rank, or `None` if there is no sample.
     pub percentiles: Option<(Time, Time)>,
-    /// How many samples there were.
+    /// The number of valid samples.
     pub samples: usize,
-    /// What was left out, by line.
+    /// Warnings about skipped input, with line numbers.
     pub issues: Vec<String>,
 }
 

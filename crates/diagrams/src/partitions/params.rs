@@ -1,4 +1,4 @@
-//! What a reader can set.
+//! The diagram's parameters, and the network, detector and Raft configurations derived from them.
 
 use machine::{NodeId, NodeSet, Ratio, Time};
 use params::{choice, ms, params, percent, rate, secs};

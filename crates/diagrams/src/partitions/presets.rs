@@ -1,4 +1,5 @@
-//! Examples: a one-way cut first, then the other kinds of trouble, Raft, and what is known.
+//! The examples and their tours: a one-way partition, the other kinds of fault, Raft, the table of
+//! faults, and the probability that a silent process is up.
 
 use figure::{Preset, Step, step};
 use machine::Time;

@@ -1,4 +1,4 @@
-//! What a run did, written down once as it is computed.
+//! The record of a run, written once while the run is computed.
 
 use super::cluster::{Cluster, Msg, Note, Timer};
 use super::truth::{Line, Truth};
@@ -9,82 +9,84 @@ use protocols::detector::watch::{self, Watch};
 use protocols::store::raft;
 use sim::{Cuts, Happening, Network, Observer, Recorder, World};
 
-/// All that judges and pictures need to know of a run, in order of time.
+/// The data about a run that the verdicts and views need, in chronological order.
 #[derive(Clone, Default)]
 pub struct Record {
-    /// Detectors that changed their mind.
+    /// Every change in a detector's output.
     pub flips: Vec<Flip>,
-    /// Which of them are of each method, watcher and watched.
+    /// Indices into `flips` for each combination of detector, monitoring process and monitored
+    /// process.
     by: Vec<Vec<u32>>,
-    /// Who is down, from when on.
+    /// The set of crashed processes after each change, with the time of the change.
     downs: Vec<(Time, NodeSet)>,
-    /// When each method first suspected a process that was up, over a link without trouble.
+    /// For each detector, the first time it suspected a live process over a healthy link.
     pub wrong: [Option<Time>; 6],
-    /// What else happened.
+    /// Crashes, restarts, pauses and Raft elections.
     pub moments: Vec<Moment>,
-    /// How sure each method was of the pair that is looked at: a few times a beat, and at each peak.
+    /// The suspicion levels for the selected pair, sampled a few times per heartbeat and at each
+    /// peak.
     pub levels: Vec<Levels>,
-    /// What was cut by hand, from when on.
+    /// The manually disconnected links after each change, with the time of the change.
     pub cuts: Vec<(Time, Cuts)>,
-    /// Messages sent in each [`SLOT`]: heartbeats, SWIM's, Raft's.
+    /// The number of heartbeats, SWIM messages and Raft messages sent in each [`SLOT`].
     pub sent: Vec<[u32; 3]>,
 }
 
 /// How finely messages are counted.
 pub const SLOT: Time = Time::ms(100);
 
-/// How sure each method is at a moment.
+/// The suspicion level of each detector at one point in time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Levels {
-    /// When.
+    /// The time of the sample.
     pub at: Time,
-    /// In thousandths of its threshold, in the order of [`Method::ALL`].
+    /// The levels in thousandths of each detector's threshold, in the order of [`Method::ALL`].
     pub of: [u16; 6],
 }
 
 /// Of so many ticks of the watcher one is kept, where levels rise.
 const KEPT: u32 = 8;
 
-/// A detector changed its mind.
+/// A change in a detector's output: it started or stopped suspecting a process.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Flip {
-    /// When.
+    /// The time of the change.
     pub at: Time,
-    /// Whose.
+    /// The process that runs the detector.
     pub by: NodeId,
-    /// Which, about whom, and what it thinks now.
+    /// The detector, the monitored process and the new output.
     pub note: watch::Note,
-    /// Whether it crashed and has forgotten.
+    /// True if the suspicion ended only because the monitoring process crashed.
     pub forgot: bool,
 }
 
-/// Something that happened.
+/// An event at one process.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Moment {
-    /// When.
+    /// The time of the event.
     pub at: Time,
-    /// To whom.
+    /// The affected process.
     pub node: NodeId,
-    /// What.
+    /// The kind of event.
     pub what: What,
 }
 
-/// What can happen.
+/// The kind of a [`ProcessEvent`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum What {
-    /// It crashed.
+    /// The process crashed.
     Crashed,
-    /// It came back.
+    /// The process restarted.
     Restarted,
-    /// It stood still.
+    /// The process was paused.
     Paused,
-    /// It went on.
+    /// The process resumed.
     Resumed,
-    /// It stands for election in this term.
+    /// The process started an election in this term.
     Stood(raft::Term),
-    /// It leads this term.
+    /// The process became the leader of this term.
     Led(raft::Term),
-    /// It led, and does no more.
+    /// The process stepped down as leader.
     SteppedDown,
 }
 
@@ -232,16 +234,16 @@ impl Record {
     }
 }
 
-/// Writes the record of a run.
+/// An observer that writes the [`Record`] of a run.
 pub struct Writer {
-    /// What is written so far.
+    /// The record so far.
     pub record: Record,
     watch: Watch,
     network: Network,
-    /// Whose suspicion of whom is sampled.
+    /// The monitoring and the monitored process whose suspicion levels are sampled.
     pair: (NodeId, NodeId),
     ticked: bool,
-    /// The tick before, and how many ticks ago one was kept.
+    /// The levels at the previous tick, and the number of ticks since a sample was last stored.
     before: Option<(Levels, u32)>,
 }
 
@@ -334,12 +336,12 @@ impl Observer<Cluster> for Writer {
     }
 }
 
-/// A place in a record.
+/// A position in a [`Record`], to which the writer can rewind.
 #[derive(Clone)]
 pub struct Page {
     lengths: [usize; 6],
     wrong: [Option<Time>; 6],
-    /// The slot that was being counted.
+    /// The message counts of the slot that was being filled.
     slot: Option<[u32; 3]>,
     before: Option<(Levels, u32)>,
 }

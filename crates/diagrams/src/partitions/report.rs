@@ -1,4 +1,4 @@
-//! Verdicts, measurements and tasks at the playhead.
+//! Computes the verdicts, metrics and task results at the playhead, and the timeline marks.
 
 use super::params::Params;
 use super::record::{Record, What};
@@ -15,15 +15,15 @@ pub const COMPLETE: Claim = ("complete", "every crash is suspected");
 /// That leaders need not change.
 pub const LED: Claim = ("leader", "one leader kept");
 
-/// What is known at a moment.
+/// The data from which verdicts and metrics are computed.
 pub struct Known<'a> {
     /// The parameters.
     pub params: &'a Params,
-    /// What the run did.
+    /// The record of the run.
     pub record: &'a Record,
-    /// What is true.
+    /// The actual state of the links and processes.
     pub truth: Truth<'a>,
-    /// The playhead.
+    /// The time at the playhead.
     pub now: Time,
 }
 

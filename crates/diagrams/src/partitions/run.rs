@@ -1,4 +1,4 @@
-//! The run that parameters and interventions make.
+//! Builds the simulated run from the parameters and the user's interventions.
 
 use super::cluster::Cluster;
 use super::params::Params;

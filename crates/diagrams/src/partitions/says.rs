@@ -1,4 +1,4 @@
-//! What many runs came to, in a sentence.
+//! Summarizes the false suspicion rate and detection time of many runs in one sentence.
 
 use check::analysis::measure::Summary;
 use scene::number;

@@ -1,4 +1,4 @@
-//! Every kind of trouble for every detector, each measured from a run of its own.
+//! Measures every detector under every kind of fault, with one auxiliary run per kind.
 
 use super::cluster::Cluster;
 use super::params::{Beats, Params, Place, Way};
@@ -11,22 +11,22 @@ use protocols::detector::estimate::Method;
 use scene::{Shape, Token};
 use sim::{Input, Intervention, Limits};
 
-/// A row: what happens to A in the run.
+/// The fault that affects process A in one row of the table.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Row {
-    /// Nothing.
+    /// No fault.
     Healthy,
-    /// One message in ten is lost on A's links, and the others are late.
+    /// A's links lose one message in ten and delay the others.
     Degraded,
-    /// A's links come and go.
+    /// A's links alternate between failing and working.
     Flapping,
-    /// Nothing reaches A.
+    /// No message reaches A.
     Deaf,
-    /// Nothing of what A sends arrives.
+    /// No message from A arrives.
     Mute,
-    /// Both.
+    /// A's links fail in both directions.
     Full,
-    /// No trouble: A crashes.
+    /// The links work, but A crashes.
     Crash,
 }
 
@@ -106,17 +106,17 @@ impl Row {
     }
 }
 
-/// A run for the table.
+/// An auxiliary run for one row of the table.
 type Run = Beside<Row, Cluster, Writer>;
 
-/// What one process makes of one other.
+/// One process's opinion of another over a period.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Sees {
-    /// It trusts it.
+    /// The other process is trusted.
     Up,
-    /// It suspects it.
+    /// The other process is suspected.
     Down,
-    /// It changes its mind.
+    /// The opinion changes more than once.
     Both,
 }
 
@@ -127,27 +127,27 @@ impl Sees {
     }
 }
 
-/// What a detector made of a kind of trouble.
+/// The behaviour of one detector under one kind of fault.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Cell {
-    /// How long after its beginning the first suspicion across A's links was.
+    /// The time from the start of the fault to the first suspicion across A's links.
     pub noticed: Option<Time>,
-    /// False suspicions a minute, of all processes together, in thousandths.
+    /// False suspicions per minute, summed over all processes, in thousandths.
     pub false_milli: u64,
-    /// What B makes of A, and A of B, in the second half of the trouble.
+    /// B's opinion of A and A's opinion of B during the second half of the fault.
     pub sees: (Sees, Sees),
-    /// Whether B alone could tell: no other kind looks to it as this does.
+    /// True if B alone can identify the fault, because no other fault gives it the same opinion.
     pub told: bool,
-    /// Whether B and A together could, had they a way to talk.
+    /// True if B and A together could identify the fault, given a way to communicate.
     pub told_by_both: bool,
 }
 
-/// The table, as far as it is computed.
+/// The table of faults, which is computed incrementally.
 #[derive(Default)]
 pub struct Table {
-    /// The runs to be made.
+    /// The auxiliary runs.
     batch: Option<Batch<Row, Cluster, Writer>>,
-    /// What came of them: a row of one cell for each of [`Method::ALL`].
+    /// The finished rows, each with one cell per entry of [`Method::ALL`].
     pub rows: Vec<(Row, [Cell; 6])>,
 }
 

@@ -1,4 +1,4 @@
-//! What can be pointed at, in full, and what belongs to it.
+//! The objects that a user can point at, their tooltips, and the objects highlighted with them.
 
 use super::draw::Picture;
 use super::params::Params;
@@ -27,7 +27,7 @@ targets! {
         Row(usize) = "r",
         /// A cell in the table of faults, by row and column.
         Cell(usize, usize) = "r",
-        /// A class of right or wrong suspicions, by its index in [`Worth::ALL`].
+        /// A class of right or wrong suspicions, by its index in [`DetectionOutcome::ALL`].
         Worth(usize) = "w",
         /// A sample of the belief curve, by number of missed heartbeats.
         Belief(u32) = "b",

@@ -1,4 +1,4 @@
-//! What the chapter says of each kind of trouble, in runs.
+//! Checks the chapter's statements about each kind of fault against simulated runs.
 
 use super::ENTRY;
 use figure::reading::Amount;

@@ -1,4 +1,4 @@
-//! The picture in words.
+//! The text alternative of the views, as a table.
 
 use super::belief::{half_life, up_after};
 use super::draw::Picture;

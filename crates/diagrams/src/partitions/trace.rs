@@ -1,4 +1,4 @@
-//! The complete trace of a run: for what is written out, and not compiled into the page.
+//! The complete event trace of a run. Only exports use it, so it is not compiled into the web page.
 
 use super::cluster::{Cluster, Msg, Note};
 use super::record::{Flip, What};
@@ -10,13 +10,13 @@ use protocols::detector::estimate::Method;
 use protocols::store::raft;
 use sim::{Flight, Happening, Names, Observer};
 
-/// Tells every event.
+/// An observer that converts simulator events into trace events.
 pub struct Tracer<'a> {
-    /// How processes are called.
+    /// The naming scheme for processes.
     pub names: Names,
-    /// The detector whose suspicions are told: the one that verdicts and readings are about.
+    /// The detector whose suspicions are traced. The verdicts and metrics use the same one.
     pub method: Method,
-    /// Takes each event.
+    /// The callback that receives each trace event.
     pub each: &'a mut dyn FnMut(&TraceEvent),
 }
 

@@ -1,4 +1,4 @@
-//! What is true of links and processes, which no process can see.
+//! The actual state of the links and processes, which no process can observe.
 
 use super::params::{Params, Place, Way};
 use super::record::Record;
@@ -6,18 +6,18 @@ use machine::{NodeId, NodeSet, Ratio, Time};
 use scene::{Shape, Token};
 use sim::Network;
 
-/// A kind of trouble, in the chapter's order and colours.
+/// A kind of network fault, in the chapter's order and colours.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Kind {
-    /// Nothing is wrong.
+    /// No fault.
     Healthy,
     /// Messages are late, and some are lost.
     Degraded,
-    /// It comes and goes.
+    /// The links alternate between failing and working.
     Flapping,
-    /// One direction works.
+    /// Only one direction works.
     Asymmetric,
-    /// Nothing passes.
+    /// No message arrives in either direction.
     Full,
 }
 
@@ -89,13 +89,13 @@ impl Kind {
 /// The state of one direction of a link.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Line {
-    /// As on any day.
+    /// The link has no fault.
     Good,
-    /// There is trouble, but messages pass.
+    /// The link loses or delays messages, but some arrive.
     Poor,
-    /// There is trouble that comes and goes, and it is away at the moment.
+    /// The link is flapping and currently works.
     Resting,
-    /// Nothing passes.
+    /// No message arrives.
     Dead,
 }
 
@@ -121,12 +121,12 @@ impl Line {
     }
 }
 
-/// All that decides what is true.
+/// The data that determines the actual state of the links and processes.
 #[derive(Clone, Copy)]
 pub struct Truth<'a> {
-    /// Who talks to whom, and how well.
+    /// The network, including its scheduled faults.
     pub network: &'a Network,
-    /// What was done by hand.
+    /// The record of the run, which holds the crashes and the manually disconnected links.
     pub record: &'a Record,
 }
 
@@ -156,18 +156,18 @@ impl Truth<'_> {
     }
 }
 
-/// What a suspicion, or its absence, is worth.
+/// A detector's opinion of a process, compared with the actual state of that process.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Worth {
-    /// Trusted, and up.
+    /// The process is trusted and is up.
     Right,
-    /// Suspected, and crashed.
+    /// The process is suspected and has crashed.
     Found,
-    /// Suspected and up, but nothing came from there.
+    /// The process is suspected and is up, but none of its messages arrive.
     CutOff,
-    /// Suspected, up, and the link works.
+    /// The process is suspected, although it is up and its messages arrive.
     Wrong,
-    /// Trusted, and crashed.
+    /// The process is trusted but has crashed.
     Missed,
 }
 

@@ -1,4 +1,4 @@
-//! What happens, in words.
+//! Names and descriptions of detectors, events and messages.
 
 use super::cluster::Msg;
 use super::record::{Flip, What};

@@ -1,4 +1,4 @@
-//! The register over quorums: what is run, what a reader changes, and what it came to.
+//! Configures the quorum register, and provides its menus, verdicts, metrics and tasks.
 
 use super::ENTRY;
 use super::draw::Picture;
@@ -19,7 +19,7 @@ use scene::{Scene, Target};
 /// That no read can miss a write.
 pub const MEET: Claim = ("meet", "every read meets every write");
 
-/// The diagram.
+/// The quorums diagram.
 #[derive(Default)]
 pub struct Register {
     staleness: Staleness,

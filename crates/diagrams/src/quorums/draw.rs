@@ -1,4 +1,7 @@
-//! The cluster with two quorums round its replicas: those that have the fewest in common.
+//! Lays out the views, and outlines a read quorum and a write quorum in the cluster view.
+//!
+//! These are the quorums of the latest read and the write before it. If there is no recent such
+//! pair, they are two quorums with the smallest overlap.
 
 use super::diagram::Register;
 use super::params::System;
@@ -48,11 +51,11 @@ fn verdict(scene: &mut Scene, at: Point, meets: bool) {
     }
 }
 
-/// All that is drawn.
+/// The data that the views draw.
 pub struct Picture<'a> {
-    /// The run and its pictures.
+    /// The run and the views that all cluster diagrams share.
     pub stage: Stage<'a, Register>,
-    /// How soon reads see a write.
+    /// The estimate of how soon reads see a write.
     pub staleness: &'a Staleness,
 }
 

@@ -1,4 +1,6 @@
-//! Reads that go back in time: counted in the run shown, and searched for in others.
+//! New-old inversions, in which a read returns an older value than an earlier read did.
+//!
+//! This module counts them in the main run and searches for them in auxiliary runs.
 
 use super::diagram::design;
 use super::params::{Params, System};
@@ -21,10 +23,10 @@ const STILL: &str = "wb=never&net=even&part=none&loss=0%&liars=0&single=off&shap
 /// Runs that are searched.
 const RUNS: u64 = 100;
 
-/// Looks through many short runs of the same quorums without write-back.
+/// A search for inversions in many short runs that use the same quorums without write-back.
 #[derive(Default)]
 pub struct Inversions {
-    /// What the reader has set, and what of it the runs have.
+    /// The user's latest parameters. `of` holds the search parameters derived from them.
     seen: Option<Params>,
     of: Option<Params>,
     search: Option<Search<u64, Abd>>,
@@ -103,12 +105,12 @@ fn harsh(params: &Params) -> Params {
     harsh
 }
 
-/// What a client read, with what is known of the write of it.
+/// A completed read, with the times of the write whose value it returned.
 struct Read {
     began: Time,
     ended: Time,
     value: Value,
-    /// When its write began and ended.
+    /// The start and end of that write.
     write: (Time, Time),
 }
 

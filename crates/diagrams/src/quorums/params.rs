@@ -1,4 +1,4 @@
-//! What a reader can set.
+//! The diagram's parameters.
 
 use super::system::Typed;
 use crate::kit::cluster::groups::{Clients, Faults, Network};
@@ -117,5 +117,5 @@ params! {
     }
 }
 
-/// What a reader can set, and the quorums that she types.
+/// The settings together with the quorums that the user types or draws.
 pub type Params = With<Settings, Typed>;

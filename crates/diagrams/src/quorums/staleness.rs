@@ -1,5 +1,6 @@
-//! How soon a read sees a write where quorums need not meet: by closed form, and by trials over the
-//! delays of stores in use.
+//! Estimates how soon a read sees a write when quorums need not overlap.
+//!
+//! It uses both a closed form and Monte Carlo trials over the delays of production stores.
 
 use super::params::{Fitted, Settings, System};
 use super::target::{Frozen, QuorumTarget};
@@ -15,7 +16,7 @@ const TRIALS: usize = 20_000;
 /// Points of a curve.
 const POINTS: u32 = 24;
 
-/// The trials of some settings.
+/// The Monte Carlo trials, cached with the quorum sizes, delay profile and seed that produced them.
 #[derive(Default)]
 pub struct Staleness {
     of: Option<(Sizes, Fitted, u64)>,

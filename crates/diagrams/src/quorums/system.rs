@@ -1,4 +1,5 @@
-//! The quorums of some settings, and what they give.
+//! Builds the quorum system from the parameters, and computes its overlap, resilience, availability
+//! and load.
 
 use super::params::{Drawn, Params, Settings, Spread, System};
 use crate::kit::geography::Sites;
@@ -11,7 +12,7 @@ use protocols::quorum::{Meeting, Quorums};
 /// The most replicas that a link may ask for.
 const REPLICAS_MAX: u8 = 12;
 
-/// Quorums that a reader types, and what all settings came to.
+/// The quorums that the user types or draws, and the analysis of the current quorum system.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Typed {
     reads: Option<Quorums>,
@@ -26,22 +27,23 @@ impl Default for Typed {
     }
 }
 
-/// What some settings came to.
+/// The quorum system of the current parameters, and its properties.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Found {
     /// The read quorums.
     pub reads: Quorums,
     /// The write quorums.
     pub writes: Quorums,
-    /// Where the replicas stand, if not evenly apart.
+    /// The regions of the replicas, or `None` if all replicas are equally far apart.
     pub sites: Option<Sites>,
-    /// A read quorum and the write quorum with the fewest nodes in common.
+    /// A read quorum and a write quorum with the smallest overlap.
     pub meeting: Option<Meeting>,
-    /// How many failures reads and writes survive.
+    /// The number of failures that reads tolerate, and the number that writes tolerate.
     pub resilience: [u32; 2],
-    /// The probability that a read and a write find a quorum.
+    /// The probability that a read finds a quorum, and the probability that a write does.
     pub availability: [f64; 2],
-    /// The busiest replica's share: of reads alone, and of reads and writes as clients ask them.
+    /// The busiest replica's share of the requests: for reads alone, and for the clients' mix of
+    /// reads and writes.
     pub load: [f64; 2],
 }
 

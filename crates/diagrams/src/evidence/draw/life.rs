@@ -1,5 +1,7 @@
-//! The life of evidence as a state machine: how often each state was reached and for how long, lit where
-//! evidence is now.
+//! Draws the life cycle of evidence as a state diagram.
+//!
+//! Each state shows how often it was entered and the total time spent in it. Current states are
+//! highlighted.
 
 use super::{Picture, State, bar, say};
 use crate::evidence::target::EvidenceTarget;
@@ -35,7 +37,7 @@ const ARROWS: [(State, State); 9] = [
     (State::Active, State::Superseded),
 ];
 
-/// What is known of a state.
+/// The statistics of one state: the number of visits, their total time, and the highlight flag.
 #[derive(Clone, Copy, Default)]
 struct Tally {
     count: usize,

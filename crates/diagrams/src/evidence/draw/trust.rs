@@ -1,4 +1,5 @@
-//! Heartbeats as evidence: how long each follower trusts who leads, and how long it does so in vain.
+//! Draws heartbeats as evidence: the periods in which each follower trusts a leader, including the
+//! time after that leader has failed or been replaced.
 
 use super::{Picture, Plot, State, bar, say};
 use crate::evidence::diagram::Store;
@@ -10,7 +11,7 @@ use machine::{NodeId, Time};
 use protocols::store::client::Wire;
 use scene::{Hit, Rect, Scene, Token};
 
-/// A stretch of time in which a follower trusts one that leads, since it hears from it.
+/// A period in which a follower trusts a leader because it receives the leader's heartbeats.
 struct Trust {
     by: NodeId,
     of: NodeId,

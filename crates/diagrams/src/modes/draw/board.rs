@@ -1,5 +1,7 @@
-//! The operator's board: for each replica how fresh its evidence of the others is, whether that makes a
-//! quorum, and its mode. It shows only what the replicas know themselves.
+//! Draws the operator's dashboard, which shows only what the replicas themselves know.
+//!
+//! Each replica's row shows how recently it heard from the others, whether they form a quorum, and
+//! its mode.
 
 use super::bar;
 use crate::kit::cluster::{Stage, server};

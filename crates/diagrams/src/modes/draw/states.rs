@@ -1,4 +1,4 @@
-//! The modes as a state diagram, with the replicas that are in each.
+//! Draws the modes as a state diagram, with the replicas that are currently in each mode.
 
 use super::{NAMES, Span, bar};
 use crate::kit::parts::signs::arrow;

@@ -1,4 +1,4 @@
-//! What a silence proves: the chance that the other is up after so many missed beats.
+//! Draws the probability that a process is up against the number of missed heartbeats.
 
 use super::Picture;
 use crate::partitions::belief::{half_life, up_after};

@@ -1,4 +1,4 @@
-//! The cluster: processes on a ring, both directions of every link, and what is on its way.
+//! Draws the cluster: processes on a ring, both directions of every link, and messages in flight.
 
 use super::Picture;
 use crate::partitions::cluster::Msg;
@@ -143,14 +143,14 @@ impl Board<'_> {
     }
 }
 
-/// How a process looks.
+/// The appearance of a process.
 #[derive(Clone, Copy)]
 pub struct Disc {
-    /// Whether it has crashed.
+    /// True if the process has crashed.
     pub crashed: bool,
-    /// Whether it is paused.
+    /// True if the process is paused.
     pub paused: bool,
-    /// What it is in Raft, if that runs.
+    /// The process's Raft role, if Raft is enabled.
     pub role: Option<Role>,
 }
 
@@ -220,7 +220,7 @@ pub fn link(scene: &mut Scene, (from, to): (Point, Point), line: Line) {
     }
 }
 
-/// A kind of message: its sign in the legend, and its mark.
+/// The appearance of a kind of message: its legend symbol id, shape, size and style.
 pub type Kind = (&'static str, Shape, f32, Style);
 
 /// A heartbeat.

@@ -1,5 +1,7 @@
-//! How sure each detector of one process is that one other has crashed, over time: a chart, and
-//! under it when the link was well and when each of them suspected.
+//! Draws one process's suspicion of another over time.
+//!
+//! A chart shows the suspicion level of each detector. The rows below it show the state of the link
+//! and the periods in which each detector suspected the other process.
 
 use super::{Picture, look};
 use crate::partitions::record::Levels;
@@ -117,7 +119,7 @@ pub fn suspicion(scene: &mut Scene, rect: Rect, token: Token) {
     scene.rect(Rect { h: 3.0, ..rect }, 0.0, Style::fill(token));
 }
 
-/// What is drawn under the chart, over the same time.
+/// The rows below the chart, which share its time axis.
 struct Rows<'a> {
     picture: &'a Picture<'a>,
     chart: &'a Lines<'a>,

@@ -1,4 +1,4 @@
-//! Who suspects whom, beside the truth.
+//! Draws the matrix of which process suspects which, with a last row for their actual state.
 
 use super::{Picture, glyph};
 use crate::partitions::target::DetectorTarget;

@@ -1,4 +1,4 @@
-//! Every kind of trouble for every detector.
+//! Draws the table that compares every detector under every kind of fault.
 
 use super::Picture;
 use crate::partitions::table::{Cell, Row, note};
