@@ -2,8 +2,8 @@
 //!
 //! Links can lose or delay messages, in one direction or both, permanently or intermittently
 //! (`sim::FaultWindow`). Every process runs all six detectors side by side
-//! (`protocols::detector::watch`). Those that use heartbeats see the same ones, so they differ only
-//! in how long they wait. Raft can run over the same links.
+//! (`protocols::detector::monitor`). Those that use heartbeats see the same ones, so they differ
+//! only in how long they wait. Raft can run over the same links.
 //!
 //! - `diagram` connects the diagram to the figure shell, and `params` declares its parameters.
 //! - `cluster` combines the detectors and Raft into one state machine, and `run` sets up its run.
