@@ -1,10 +1,26 @@
-//! Diagram 2, the undecided run: who picks the next message keeps a protocol from ever deciding.
+//! Diagram 2, the undecided run. It shows the argument of the FLP proof: a scheduler that picks the
+//! next message can keep a consensus protocol undecided forever, without any crash or message loss.
+//! The scheduler does so by staying in *bivalent* configurations, from which both 0 and 1 can still
+//! be decided.
 //!
-//! It has no simulator: `game` is a graph from the explorer, searched whole, with the valency of each
-//! configuration (`map`). A run is a schedule in it, made by a hand, an adversary or chance (`play`), and
-//! also happens on the machines themselves (`protocol`); `schedule` is what the shell drives. `rotating`
-//! is the one game with a graph of its own: there a failure detector makes moves. `odds` computes on the
-//! graph how likely a run stays undecided, and measures it; sweeps leave that out.
+//! This diagram does not use the simulator. The model checker searches the protocol's state graph,
+//! and a run is a path through that graph.
+//!
+//! - `protocol` combines the protocols into one state machine. `fault_model` adds an initial crash
+//!   and clocks to it.
+//! - `game` defines the deliveries that a scheduler can choose from. `detector_game` does the same
+//!   for Chandra and Toueg's protocol, where false suspicions are moves too.
+//! - `state_graph` holds the graph and the valency of each configuration. `layers` lays it out.
+//! - `play` builds a run from the choices of the user, an adversary or a random scheduler.
+//!   `execution` repeats each delivery on the real state machines. `schedule` adds the playhead.
+//! - `probability` computes and measures how likely a run is to stay undecided. Sweeps skip this.
+//! - `snapshot` collects the data at the playhead, `draw` draws it, and `legend` lists the symbols.
+//! - `report` produces verdicts, metrics and timeline marks. `tasks` checks the exercises.
+//! - `target` and `menu` provide tooltips and menus. `text`, `text_alternative` and `trace`
+//!   describe the run as text.
+//! - `replay` turns a counterexample from the model checker into a link to this diagram.
+//! - `params` and `presets` declare the parameters and examples. `diagram` implements the `Diagram`
+//!   trait.
 
 mod params;
 mod silent;
@@ -39,7 +55,7 @@ pub use replay::replay;
 
 use figure::{Clock, Entry, Gesture, Task, View, told, words};
 
-/// The diagram's entry.
+/// The diagram's catalogue entry: its title, tasks, examples, legend and views.
 pub static ENTRY: Entry = Entry {
     title: "The undecided run",
     purpose: words(

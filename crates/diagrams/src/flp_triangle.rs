@@ -1,9 +1,19 @@
-//! Diagram 1, the FLP triangle: five assumptions, and a run that shows what each set of them means.
+//! Diagram 1, the FLP triangle. No consensus protocol is safe, live and deterministic in an
+//! asynchronous system where one process may crash. The user switches these five assumptions on and
+//! off. The diagram states the known result for that combination and runs a protocol that
+//! demonstrates it, called the *witness*.
 //!
-//! `claim` says what is true of a set of assumptions and names the protocol that is its witness; `run`
-//! runs it, with the protocols of `protocol` as one machine, so that the page carries one simulator. The
-//! adversary is part of the set-up: interventions decided by what is seen. The run is recorded and told by
-//! `agreement`; `report` judges it, `draw` shows the triangle and the run.
+//! - `claim` defines the assumptions, and gives the result and the witness for each combination.
+//! - `protocol` combines the witnesses into one state machine, so that the page needs only one copy
+//!   of the simulator.
+//! - `run` configures the simulation: the network, the crash and the adversary. The adversary is a
+//!   list of planned interventions that inspect the messages in flight.
+//! - `report` produces verdicts, metrics, task results and timeline marks from the record that
+//!   `kit::agreement` keeps of the run.
+//! - `draw` draws the triangle and the run, and `legend` lists the symbols.
+//! - `target` provides tooltips. `text` and `text_alternative` describe the run as text.
+//! - `params` and `presets` declare the parameters and examples. `diagram` implements the `Diagram`
+//!   trait.
 
 mod claim;
 mod params;
@@ -23,7 +33,7 @@ mod words;
 use crate::kit::agreement::{DECIDED, VALID};
 use figure::{Entry, Gesture, Task, View, told, words};
 
-/// The diagram's entry.
+/// The diagram's catalogue entry: its title, tasks, examples, legend and views.
 pub static ENTRY: Entry = Entry {
     title: "The FLP triangle, corrected",
     purpose: words(

@@ -1,7 +1,16 @@
-//! Diagram 11, head-of-line blocking: one load over TCP and over QUIC, with the same losses.
+//! Diagram 11, head-of-line blocking. It sends the same streams over TCP and over QUIC, and loses
+//! the same packets in both. Over TCP, one lost packet stalls every stream. Over QUIC, it stalls
+//! only the streams whose data it carried.
 //!
-//! Both transports run to their end (`run`); the record is measured at the playhead (`measure`,
-//! `closed`, `report`) and drawn (`draw`). `figure` holds it together.
+//! - `run` simulates both transports to the end and records every packet and frame. The record of
+//!   one transport is a *lane*. `paired_run` adds the playhead and the packets that the user drops.
+//! - `measure` computes delays and stalls up to the playhead. `closed_form` predicts them.
+//! - `report` produces verdicts, metrics, task results and timeline marks.
+//! - `bars` finds the intervals in which a stream's data was missing or blocked.
+//! - `draw` draws the lanes and the charts, and `legend` lists the symbols.
+//! - `target` provides tooltips. `text` and `trace` describe the run as text.
+//! - `params` and `presets` declare the parameters and examples. `diagram` implements the `Diagram`
+//!   trait.
 
 mod params;
 mod run;
@@ -26,7 +35,7 @@ mod tests;
 
 use figure::{Chart, Curve, Entry, Task, View, told, words};
 
-/// The diagram's entry.
+/// The diagram's catalogue entry: its title, tasks, examples, legend, views and charts.
 pub static ENTRY: Entry = Entry {
     title: "Head-of-line blocking",
     purpose: words(

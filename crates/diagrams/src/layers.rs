@@ -1,9 +1,27 @@
-//! Diagram 14, three layers: which truths apply under which assumptions, the designs that live with them, and the
-//! protocols that run.
+//! Diagram 14, from truth to code. It shows a map with three layers: *truths* (theorems, physical
+//! limits and definitions), the designs that cope with them, and the protocols that implement those
+//! designs. The user changes the assumptions and sees which nodes of the map still apply.
 //!
-//! The map itself is data (`chapter::layers`). A way leads from a truth to what runs, a place a step (`way`); every
-//! place opens a run that shows it. Protocols that have no page of their own run here (`setup` makes them, `bench` shows
-//! them).
+//! Every node links to a run that demonstrates it. Protocols without a diagram of their own, such
+//! as PBFT and HotStuff, run here in a second view, the *workbench*. The map's content is in
+//! `chapter::layers`.
+//!
+//! The map:
+//!
+//! - `route` determines which nodes apply, and the route from a truth to its implementations.
+//! - `focus` holds the selected node and the search text. `navigation` handles clicks and tasks.
+//! - `draw` draws the map and lists the legend symbols. `target` names its clickable parts.
+//!
+//! The workbench:
+//!
+//! - `protocol` combines the protocols into one state machine.
+//! - `normalize` corrects incompatible parameters. `setup` builds the simulation, and `schedule`
+//!   adds the network, the adversaries and the crashes.
+//! - `workbench` draws, checks and measures the run. `pbft_log` adds the checks for PBFT with
+//!   several requests, and `attacks` measures many attacks on the longest chain.
+//!
+//! For both views, `params` and `presets` declare the parameters and examples, `run` holds either
+//! kind of run, and `diagram` implements the `Diagram` trait.
 
 mod attacks;
 mod bench;
@@ -26,7 +44,7 @@ use crate::kit::agreement;
 use figure::{Clock, Entry, Sign, Task, View, signs, told, words};
 use presets::PRESETS;
 
-/// The diagram's entry.
+/// The diagram's catalogue entry: its title, tasks, examples, legend and views.
 pub static ENTRY: Entry = Entry {
     title: "From truth to code",
     purpose: words(

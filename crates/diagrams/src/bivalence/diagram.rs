@@ -1,4 +1,4 @@
-//! The undecided run in its shell: what the reader chooses, and how she looks at it.
+//! The `Diagram` implementation of the undecided run, and its view state.
 
 use super::ENTRY;
 use super::draw::{Ground, Lens, Picture, Sight};
@@ -24,22 +24,22 @@ const RUN_EVENTS: u32 = 500;
 /// How many levels of the path are shown at first.
 const LEVELS: u32 = 5;
 
-/// What is kept beside the run.
+/// The diagram's state apart from the run: the current snapshot and the view settings.
 pub struct Bivalence {
     snapshot: Snapshot,
     view: View,
     ground: Ground,
 }
 
-/// How the reader looks at the run.
+/// View settings that the user can change without changing the run.
 #[derive(Clone, Copy)]
 struct View {
     levels: u32,
     siblings: bool,
-    /// None was chosen: the figure chooses.
+    /// The selected explanation tab. With `None`, the diagram picks one.
     lens: Option<Lens>,
     sight: Sight,
-    /// The event that is asked about, before the delivery at which it is.
+    /// The delivery that the user asked to have explained, with the step at which it is pending.
     picked: Option<(u32, Pair)>,
 }
 

@@ -1,4 +1,4 @@
-//! The four views of one moment: the path, the processes, the reasons, the graph.
+//! Draws the four views: the schedule tree, the processes, the explanation and the state graph.
 
 pub mod glyph;
 mod graph;
@@ -19,43 +19,43 @@ pub use tree::{PENDING, taken};
 use figure::Frame;
 use scene::{Font, Lettering, Point, Rect, Scene, Style, Token, metrics};
 
-/// All that the views draw.
+/// The data that the views draw.
 pub struct Picture<'a> {
-    /// The moment.
+    /// The state of the run at the playhead.
     pub snapshot: &'a Snapshot,
-    /// How likely runs are undecided, once that is known.
+    /// The probability that a run is still undecided, once it has been computed.
     pub odds: Option<&'a Odds>,
-    /// Whether they are told by rounds, or never.
+    /// True if the protocol has rounds. Without rounds, no probabilities are computed.
     pub has_rounds: bool,
-    /// The game's graph.
+    /// The protocol's state graph.
     pub map: &'a Map,
-    /// The part of it that the run is in.
+    /// The layout of the states that are reachable from the run's initial state.
     pub layers: &'a Layers,
-    /// Which reason is shown.
+    /// The explanation tab to show.
     pub lens: Lens,
-    /// How near the graph is, and which part of it is in sight.
+    /// The zoom and centre of the graph view.
     pub sight: Sight,
-    /// Whether what did not happen is shown as well.
+    /// True if the tree also shows the deliveries that were not chosen.
     pub siblings: bool,
-    /// Whether it is the reader's turn.
+    /// True if the user chooses the next delivery.
     pub hand: bool,
 }
 
-/// A reason that can be looked at.
+/// A tab of the explanation view.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Lens {
-    /// Which event must wait, and what goes first: Lemma 3.
+    /// Lemma 3: the delivery that must be delayed, and the deliveries that go before it.
     Waits,
     /// Two events at different processes commute.
     Diamond,
-    /// Some initial configuration is bivalent: Lemma 2.
+    /// Lemma 2: some initial configuration is bivalent.
     Inputs,
-    /// How likely a run is still undecided.
+    /// The probability that a run is still undecided.
     Odds,
 }
 
 impl Lens {
-    /// All, in reading order, with their names in codes and on their tabs.
+    /// All tabs in display order, each with its id in view commands and its label.
     pub const ALL: [(Self, &'static str, &'static str); 4] = [
         (Self::Waits, "waits", "waits"),
         (Self::Diamond, "diamond", "commutes"),

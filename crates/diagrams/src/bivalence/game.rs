@@ -1,4 +1,4 @@
-//! The protocols as games: who can be given which message next.
+//! The protocols as scheduling games, in which each move delivers one pending message.
 
 use super::live::Live;
 use super::params::{self, Crashed, Params, Toss};
@@ -11,7 +11,7 @@ use models::ben_or;
 use protocols::consensus::ben_or::{BenOr, Coin};
 use protocols::consensus::naive::{Naive, Rule};
 
-/// How many processes there are to decide.
+/// The number of processes that try to agree.
 pub const PROCESSES: u8 = 3;
 
 /// In place of a sender: the receiver's own failure detector, which makes it suspect `whom`.
@@ -26,33 +26,37 @@ pub fn suspected(from: NodeId) -> Option<NodeId> {
     from.0.checked_sub(PROCESSES + 1).map(NodeId)
 }
 
-/// A protocol that is played.
+/// A model of a protocol whose actions a scheduler can choose one at a time.
 pub trait Game: Model {
-    /// What an action delivers.
+    /// Returns the delivery that `action` performs in the state encoded by `words`.
     fn delivery(&mut self, words: &[u32], action: u32) -> Delivery;
 
-    /// How many rounds nobody is in any more in a configuration, beyond what the graph counts.
+    /// Returns the number of rounds that all processes have completed in a configuration, not
+    /// counting rounds that the graph has already subtracted.
     fn ended(&mut self, words: &[u32]) -> u32;
-    /// How many rounds a process may be ahead of the slowest, if not all schedules are played.
+    /// Returns the number of rounds by which a process may lead the slowest one, or `None` if the
+    /// game includes all schedules.
     fn ahead(&self) -> Option<u32>;
-    /// What can be trusted after a while, if anything.
+    /// Returns the name of the mechanism that eventually becomes reliable, for use in sentences:
+    /// the clocks or the failure detectors.
     fn helped_by(&self) -> String {
         "clocks".to_owned()
     }
-    /// The machines at the beginning, with the inputs of a number.
+    /// Starts the state machines. The bits of `inputs` are the input values of the processes.
     fn start(&self, inputs: u32) -> Live;
 }
 
-/// A message that is delivered.
+/// One move of a game: a message delivery, a suspicion, or a clock that becomes reliable.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Delivery {
-    /// To whom.
+    /// The receiver.
     pub to: NodeId,
-    /// Whose; for a suspicion the receiver's [`detector`].
+    /// The sender. For a suspicion, the pseudo-sender that [`detector`] returns.
     pub from: NodeId,
-    /// Which of the coin's sides then shows.
+    /// The outcome of the coin toss, if the delivery causes one.
     pub outcome: u32,
-    /// What it says, rounds counted as in the graph; of a suspicion, whether it is wrong.
+    /// The message as text, with rounds numbered as in the graph. For a suspicion, the text states
+    /// whether the suspected process has crashed.
     pub says: String,
 }
 
@@ -153,10 +157,10 @@ fn unbounded(toss: Toss) -> bool {
 /// every delivery is one of the machines' cannot be, since by any number of them one may be behind.
 const AHEAD: u32 = 1;
 
-/// A machine as a game.
+/// A game derived from a protocol's state machine by the model checker's `System`.
 struct Played {
     system: System<Silent<Protocol>, SilentView<ProtocolView>>,
-    /// How many rounds a process may be ahead of the slowest, if that is bounded.
+    /// The number of rounds by which a process may lead the slowest one, if there is a bound.
     ahead: Option<u32>,
     starts: Vec<Silent<Protocol>>,
     nodes: usize,

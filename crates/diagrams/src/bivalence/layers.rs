@@ -1,18 +1,18 @@
-//! The graph that a run is in, laid out: a layer for each distance from its beginning.
+//! The layout of the state graph, with one layer for each distance from the initial state.
 
 use super::map::Map;
 use explore::valency::Valency;
 
-/// The states that can be reached from one, by distance.
+/// The states that are reachable from one state, grouped by distance.
 pub struct Layers {
-    /// In each layer the states: those that lead to 0 alone, those that leave both, those that lead to
-    /// 1 alone.
+    /// The states of each layer: first the 0-valent states, then the bivalent and undecidable
+    /// states, then the 1-valent states.
     pub layers: Vec<Vec<u32>>,
-    /// Where each state of the graph is: its layer and its place there.
+    /// The layer of each reachable state, and its index in that layer.
     place: Vec<Option<(u32, u32)>>,
-    /// Edges that lead back to an earlier layer.
+    /// The number of edges that lead to an earlier layer.
     pub back: u32,
-    /// All edges.
+    /// The total number of edges.
     pub edges: u32,
 }
 

@@ -1,4 +1,4 @@
-//! The signs of the pictures.
+//! The legend symbols of the undecided run.
 
 use super::draw::{self, glyph};
 use super::play::By;
@@ -8,7 +8,7 @@ use explore::valency::Valency;
 use figure::{SAMPLE, Sign, words};
 use scene::{Point, Scene, Style, Token};
 
-/// All of them, in the order of the legend.
+/// The symbols, in legend order.
 pub const LEGEND: &[Sign] = &[
     Sign {
         id: "both",

@@ -1,4 +1,7 @@
-//! The machines of a run themselves, beside their configurations in the graph.
+//! Executes a run on the real state machines.
+//!
+//! The state graph merges equivalent configurations and renumbers rounds. The process states and
+//! messages that the user sees therefore come from this execution.
 
 use super::game::{Delivery, PROCESSES, suspected};
 use super::protocol::{Disk, Msg, Protocol, ProtocolView};
@@ -8,46 +11,47 @@ use machine::{Effect, Effects, Event, Machine, NodeId};
 use protocols::consensus::{Consensus, Note, letter};
 use std::hash::{Hash, Hasher};
 
-/// How a process stands.
+/// The state of a process, formatted for display.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Face {
-    /// `round 3, report`.
+    /// The current phase, such as `round 3, report`.
     pub phase: String,
-    /// `R(3, 1)`.
+    /// The last message sent, such as `R(3, 1)`.
     pub sent: String,
-    /// `x = 1`.
+    /// The current value, such as `x = 1`.
     pub value: String,
-    /// What it decided.
+    /// The decided value, if any.
     pub decided: Option<u8>,
-    /// Whether it has crashed.
+    /// True if the process has crashed.
     pub dead: bool,
 }
 
-/// A message on its way.
+/// A message that has been sent but not yet delivered.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Letter {
-    /// How many were sent before it.
+    /// The message's number in the order of sending, from 0.
     pub id: u32,
-    /// Whose.
+    /// The sender.
     pub from: NodeId,
-    /// To whom.
+    /// The receiver.
     pub to: NodeId,
-    /// What it says.
+    /// The message as text.
     pub says: String,
-    /// The delivery with which it was sent.
+    /// The step at which the message was sent.
     pub since: u32,
-    /// Whether it would be read now.
+    /// True if the receiver would process the message now rather than in a later phase.
     pub now: bool,
 }
 
-/// The machines of a run, and the messages between them.
+/// The states of all processes and the messages in flight, at one step of a run.
 #[derive(Clone)]
 pub struct Live {
     machine: Silent<Protocol>,
     view: SilentView<ProtocolView>,
     states: Vec<Life<Protocol>>,
     sent: Vec<Option<Msg>>,
-    /// Sender, receiver, message, and its [`Letter::since`] and [`Letter::id`].
+    /// The messages in flight, as sender, receiver, message and `(since, id)`. See
+    /// [`PendingMessage::since`] and [`PendingMessage::id`].
     letters: Vec<(NodeId, NodeId, Msg, (u32, u32))>,
     count: u32,
     notes: Vec<(NodeId, Note)>,

@@ -1,4 +1,4 @@
-//! Where a run can go: the whole graph of a game, and what can be decided from each of its states.
+//! The state graph of a game, with the values that can still be decided from each state.
 
 use super::game::{Delivery, Game};
 use explore::valency::{Scheduler, Valencies, Valency, Waits};
@@ -11,24 +11,25 @@ const STATES_MAX: u32 = 400_000;
 /// How far ahead the adversary looks where coins are tossed, in deliveries.
 const AHEAD: u32 = 48;
 
-/// A game's graph, once it is complete.
+/// A game's state graph and its valencies, which are computed once the search is complete.
 pub struct Map {
     search: Search<Box<dyn Game>>,
     valencies: Option<Valencies>,
-    /// Where there are clocks: what can be decided while they stay as they are, as bits.
+    /// For games with clocks: the values that deliveries alone can lead to from each state, as a
+    /// bit set.
     reach: Vec<u8>,
-    /// Where coins are tossed: how likely each state is still undecided far ahead. Otherwise, where
-    /// there are clocks: for how many deliveries at most, up to [`AHEAD`], as long as they stay as
-    /// they are.
+    /// The adversary's score for each state. With coins, it is the probability of being undecided
+    /// [`AHEAD`] deliveries later. With clocks and no coins, it is the largest number of
+    /// deliveries, up to [`AHEAD`], for which the run can stay undecided while no clock changes.
     chances: Vec<f64>,
 }
 
-/// A delivery that can happen.
+/// A delivery that is possible in a state, with its successor states.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Move {
-    /// The message.
+    /// The delivery.
     pub what: Delivery,
-    /// Where it leads, by the coin's outcome: one place if no coin is tossed.
+    /// One edge for each outcome of the coin, or a single edge if no coin is tossed.
     pub edges: Vec<Edge>,
 }
 

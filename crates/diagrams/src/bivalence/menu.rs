@@ -1,4 +1,4 @@
-//! What can be done with what is pointed at.
+//! The menu entries for each target and for the run as a whole.
 
 use super::play::{self, Act};
 use super::snapshot::Snapshot;

@@ -1,4 +1,4 @@
-//! How likely a run is still undecided: exactly, and as measured over many runs.
+//! The probability that a run is still undecided, computed exactly and measured over many runs.
 
 use super::layers::Layers;
 use super::map::Map;
@@ -8,7 +8,7 @@ use super::words;
 use explore::valency::Scheduler;
 use machine::stable_hash;
 
-/// Over so many runs it is measured.
+/// The number of random runs that are measured.
 pub const RUNS: usize = 400;
 /// So many rounds it is followed.
 const ROUNDS: u32 = 8;
@@ -17,26 +17,28 @@ const LENGTH: u64 = 200;
 /// Whatever can be trusted, nothing takes so many deliveries then.
 const SETTLED_MAX: u32 = 200;
 
-/// The shares of runs that are undecided after 0, 1, 2 and so on of something.
+/// The probability that a run is undecided after 0, 1, 2, ... rounds or deliveries.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Odds {
-    /// Of what.
+    /// The unit that indexes the curves.
     pub after: After,
-    /// If chance picks each delivery, exactly.
+    /// The exact probabilities under a random scheduler.
     pub chance: Vec<f64>,
-    /// If an adversary does who sees everything, coins included, and whose one aim is delay.
+    /// The exact probabilities under an adversary that sees everything, including coin tosses, and
+    /// only tries to delay the decision.
     pub adversary: Vec<f64>,
-    /// For each run in which chance picked, after how many it had first decided.
+    /// For each random run, the round or delivery of its first decision, or `u32::MAX` if it had
+    /// none.
     measured: Vec<u32>,
 }
 
-/// What is counted.
+/// The unit on the horizontal axis of the probability curves.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum After {
-    /// Rounds of the slowest process, from the beginning.
+    /// Rounds of the slowest process, counted from the start.
     Rounds,
-    /// Deliveries after clocks, or detectors, came to be trusted; in the adversary's runs in
-    /// whichever configuration is best for it.
+    /// Deliveries since the clocks or failure detectors became reliable. The adversary's curve
+    /// assumes that this happens in the configuration that suits the adversary best.
     Settled,
 }
 
@@ -104,7 +106,7 @@ impl Odds {
     }
 }
 
-/// Chance's and the adversary's shares.
+/// The exact curves for the random scheduler and for the adversary, in that order.
 type Shares = (Vec<f64>, Vec<f64>);
 
 fn by_rounds(map: &mut Map, start: u32) -> Option<Shares> {
@@ -140,7 +142,7 @@ fn since_settled(map: &Map, (layers, start): (&Layers, u32), gst: u32) -> Option
     Some((chance, adversary))
 }
 
-/// How likely a run is in each state, if chance picks.
+/// The probability of each state under a random scheduler.
 struct Spread<'a> {
     map: &'a Map,
     shares: Vec<f64>,

@@ -1,4 +1,4 @@
-//! What a reader can set.
+//! The parameters of the undecided run.
 
 use params::{choice, params};
 

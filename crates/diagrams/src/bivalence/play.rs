@@ -1,4 +1,5 @@
-//! A run: who delivered what, and where it led.
+//! Builds a run, one delivery at a time, from the choices of the user, the adversary or a random
+//! scheduler. Also reads and writes the user's choices in links.
 
 use super::game::{Delivery, PROCESSES, event};
 use super::live::Live;
@@ -9,74 +10,75 @@ use explore::{Schedule, Step};
 use machine::{NodeId, stable_hash};
 use std::collections::VecDeque;
 
-/// No run is longer.
+/// The maximum number of deliveries in a run.
 pub const TURNS_MAX: u32 = 5_000;
 
-/// What the reader chose, and before which delivery: they are counted from 0.
+/// A choice of the user, with the step at which it applies.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Act {
-    /// How many deliveries there were before.
+    /// The number of deliveries before the choice.
     pub at: u32,
-    /// What was chosen.
+    /// The choice.
     pub what: Choice,
 }
 
-/// What a reader can choose.
+/// An action that the user can take at a step of the run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Choice {
-    /// To deliver the message of one process to another; `12` in a link delivers to p1 from p2, and
-    /// `25` makes p2 suspect p1, `36` p3 p2.
-    /// After it the choice is the reader's again.
+    /// Delivers a message, given as receiver and sender. The user also chooses the next delivery.
+    ///
+    /// In a link, `12` delivers to p1 from p2. `25` makes p2 suspect p1, and `36` makes p3 suspect
+    /// p2.
     Deliver(NodeId, NodeId),
-    /// Who plays on: `a`, `c` or `h`.
+    /// Hands the run to a scheduler: `a` (adversary), `c` (random) or `h` (the user) in a link.
     Play(Player),
-    /// The shortest way to a decision: `d0` or `d1`.
+    /// Follows the shortest schedule that decides this value: `d0` or `d1` in a link.
     Decide(u8),
 }
 
-/// A delivery that happened.
+/// One step of a run.
 #[derive(Clone)]
 pub struct Turn {
-    /// What could have happened instead, it among them.
+    /// The delivery.
     pub what: Delivery,
-    /// Who chose it.
+    /// The scheduler that chose the delivery.
     pub by: By,
-    /// The state it led to.
+    /// The state after the delivery.
     pub to: u32,
-    /// Whether from then on clocks, or detectors, can be trusted.
+    /// True if the clocks or failure detectors become reliable at this step.
     pub settled: bool,
-    /// By how many rounds the graph counts less than the machines, afterwards.
+    /// The difference between the machines' round numbers and the graph's, after this step.
     pub shift: u32,
 }
 
-/// Who chose a delivery.
+/// The scheduler that chose a delivery.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum By {
-    /// The reader.
+    /// The user.
     Hand,
     /// The adversary.
     Adversary,
-    /// Chance.
+    /// The random scheduler.
     Chance,
-    /// The reader, who asked for the shortest way to a decision.
+    /// The shortest schedule to a decision, which the user asked for.
     Shortcut,
 }
 
-/// A run as far as it goes.
+/// A run: a path through the state graph, with the execution at each step.
 pub struct Run {
-    /// What the processes started with, as a number.
+    /// The input values of the processes, one bit each.
     pub inputs: u32,
     /// The initial state.
     pub start: u32,
-    /// What was delivered.
+    /// The deliveries, in order.
     pub turns: Vec<Turn>,
-    /// The machines before the first delivery and after each.
+    /// The execution before the first delivery and after each delivery.
     pub lives: Vec<Live>,
-    /// How many of the reader's choices were made; the next one was not possible.
+    /// The number of the user's choices that were applied. The next choice, if any, was impossible.
     pub made: usize,
-    /// Why the first choice that was not made could not be.
+    /// The reason why that choice was impossible.
     pub refused: Option<String>,
-    /// Whose turn it is at the end.
+    /// The scheduler that is in control at the end of the run.
     pub turn: Player,
 }
 
@@ -165,16 +167,16 @@ pub fn play(map: &mut Map, params: &Params, acts: &[Act]) -> Run {
     table.run
 }
 
-/// A run being played.
+/// A run under construction.
 struct Table<'a> {
     run: Run,
     map: &'a mut Map,
     seed: u64,
-    /// After how many deliveries clocks, or detectors, can be trusted.
+    /// The number of deliveries after which the clocks or failure detectors are reliable.
     gst: Option<u32>,
-    /// What is to be delivered next, and why.
+    /// The deliveries planned next, each with the scheduler that planned it.
     plan: VecDeque<(Step, By)>,
-    /// So long adversary and chance play.
+    /// The run length at which automatic scheduling stops.
     until: u32,
 }
 

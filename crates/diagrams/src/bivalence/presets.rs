@@ -1,9 +1,10 @@
-//! Examples: the adversary first, then a turn of one's own, the ways out, and what others give up.
+//! The examples: the adversary's run, a run for the user to schedule, the ways around the theorem,
+//! and simple protocols that give up a property.
 
 use figure::{Preset, Step, step};
 use machine::Time;
 
-/// All of them.
+/// The examples, in menu order.
 pub static PRESETS: &[Preset] = &[
     Preset::new("adversary", "An adversary keeps three undecided", "len=30", ADVERSARY).asks(
         4,

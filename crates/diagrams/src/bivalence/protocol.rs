@@ -1,4 +1,5 @@
-//! The protocols that are played as one machine, and what the explorer is told about them.
+//! Combines the diagram's protocols into one state machine, and describes them to the model
+//! checker.
 
 use super::game::name;
 use crate::kit::one_of::one_of;
@@ -65,14 +66,14 @@ impl State {
     }
 }
 
-/// What the explorer is told.
+/// The model checker's view of each protocol, which determines when a message can be processed.
 #[derive(Clone)]
 pub enum ProtocolView {
-    /// Of the simple rules: every message counts until its receiver has decided.
+    /// The simple rules. A message can be processed until its receiver has decided.
     Naive,
-    /// As in the model.
+    /// Ben-Or's protocol, with the same view as its model in the `models` crate.
     BenOr(BenOrView),
-    /// A message counts in its phase.
+    /// Chandra and Toueg's protocol. A message can be processed only in its own phase.
     ChandraToueg,
 }
 

@@ -1,4 +1,4 @@
-//! Runs that the explorer found (`models`), as links to this diagram.
+//! Converts a counterexample from the model checker into a link to this diagram.
 
 use super::ENTRY;
 use super::game::PROCESSES;
@@ -7,8 +7,11 @@ use explore::Happening;
 use models::Witness;
 use params::Link;
 
-/// The link that replays a run of `model`, a name and its keys; none if it cannot happen here. This
-/// diagram has three processes, of which one may have been dead from the start, and draws for itself.
+/// Returns a link that replays `run`, or `None` if this diagram cannot show it. `model` is the
+/// model's name followed by its `key=value` settings.
+///
+/// The diagram has exactly three processes, of which one may have crashed before its first step. It
+/// tosses its own coins.
 pub fn replay(model: &str, run: &Witness) -> Option<String> {
     let (protocol, keys) = model.split_once(' ')?;
     let coin = keys.split(' ').find_map(|key| key.strip_prefix("coin=")).unwrap_or("zero");

@@ -1,4 +1,4 @@
-//! Verdicts, readings, tasks and marks: what is known at the playhead.
+//! The verdicts, metrics and timeline marks of a run.
 
 use super::game::{PROCESSES, name, suspected};
 use super::map::Map;
@@ -15,19 +15,19 @@ use protocols::consensus::Note;
 /// Who waits longer is not treated fairly so far.
 const PATIENCE: u32 = 12;
 
-/// All that a report is made from.
+/// The data from which verdicts, metrics and marks are computed.
 pub struct Known<'a> {
-    /// The game's graph.
+    /// The protocol's state graph.
     pub map: &'a Map,
-    /// What was set.
+    /// The parameters.
     pub params: &'a Params,
     /// The run.
     pub run: &'a Run,
-    /// How likely runs are undecided.
+    /// The probability that a run is still undecided, once it has been computed.
     pub odds: Option<&'a Odds>,
-    /// The moment.
+    /// The state of the run at the playhead.
     pub snapshot: &'a Snapshot,
-    /// It, in deliveries.
+    /// The playhead, in deliveries.
     pub now: u32,
 }
 

@@ -1,12 +1,13 @@
-//! Chandra and Toueg's protocol with a failure detector of class ◇S, as a game: who picks the next
-//! message also says when a process gives up the coordinator that it waits for.
+//! Chandra and Toueg's rotating-coordinator protocol with a ◇S failure detector, as a game. The
+//! scheduler picks the next message, and also decides when a process suspects its coordinator.
 //!
-//! A process asks its detector only while it waits for a proposal, so all that a detector can do is
-//! to make it give up then. Until it is accurate it may do so to anybody at any time. From then on one
-//! process that has not crashed, the first, is given up by nobody, and that is all that ◇S promises
-//! (Chandra and Toueg 1996, section 2.4: strong completeness, eventual weak accuracy).
+//! A process consults its detector only while it waits for a proposal, so a suspicion can only make
+//! it abandon the current coordinator. Until the detector is accurate, any coordinator can be
+//! suspected at any time. From then on, the first process that has not crashed is never suspected.
+//! ◇S promises no more than that (Chandra and Toueg 1996, section 2.4: strong completeness,
+//! eventual weak accuracy).
 //!
-//! Configurations are kept as they were found, and numbered by what of them counts: see [`key`].
+//! Configurations are stored as first found, and identified by a canonical key: see [`key`].
 
 use super::game::{Delivery, Game, PROCESSES, detector, name};
 use super::live::Live;
@@ -25,7 +26,7 @@ use std::collections::BTreeMap;
 /// can in all schedules (a test in this file). Of two alone nobody gets far ahead.
 const AHEAD: u32 = 1;
 
-/// The protocol as a game.
+/// The game for Chandra and Toueg's protocol, whose moves are deliveries and suspicions.
 pub struct Rotating {
     starts: Vec<Silent<ChandraToueg>>,
     dead: Option<NodeId>,
@@ -33,25 +34,25 @@ pub struct Rotating {
     found: BTreeMap<Vec<u32>, Config>,
 }
 
-/// Who has sent what to whom.
+/// A message in flight, as sender, receiver and message.
 type Sent = (NodeId, NodeId, Message);
 
-/// A configuration.
+/// A configuration: the states of the processes, the messages in flight and the detector's phase.
 #[derive(Clone)]
 struct Config {
     processes: Vec<Life<ChandraToueg>>,
-    /// What somebody may still read, in order.
+    /// The messages that can still be processed, sorted.
     letters: Vec<Sent>,
-    /// Whether the detector is accurate.
+    /// True once the failure detector is accurate.
     accurate: bool,
 }
 
-/// What can happen to a process.
+/// An event at one process.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Happens {
     /// A message arrives.
     Arrives(Sent),
-    /// It gives the coordinator up.
+    /// The process suspects its coordinator.
     GivesUp(NodeId),
 }
 

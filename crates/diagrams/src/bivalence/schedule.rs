@@ -1,4 +1,5 @@
-//! The run of a game: its graph, searched once, and a schedule in it that the reader may change.
+//! The run as the figure drives it: a state graph that is searched once, a schedule that the user
+//! can change, and a playhead.
 
 use super::game;
 use super::layers::Layers;
@@ -16,9 +17,9 @@ use std::hash::{Hash, Hasher};
 /// States searched before the first picture: all of a game without coins.
 const AT_ONCE: u32 = 12_000;
 
-/// A run, and what it is a run of. Its playhead counts deliveries, one a second.
+/// A run with its state graph and its playhead. One second of playback is one delivery.
 pub struct Schedule {
-    /// The graph.
+    /// The protocol's state graph.
     pub map: Map,
     params: Params,
     acts: Vec<Act>,
@@ -26,13 +27,14 @@ pub struct Schedule {
     at: Time,
 }
 
-/// What is there once the graph is complete.
+/// The run and its derived data, which exist once the search is complete.
 pub struct Known {
-    /// What was delivered.
+    /// The run.
     pub run: Run,
-    /// Where the graph's states stand in its picture.
+    /// The layout of the state graph.
     pub layers: Layers,
-    /// Worked out after the first picture.
+    /// The probability that a run is still undecided. It is computed after the first frame is
+    /// drawn.
     pub odds: Option<Odds>,
 }
 
@@ -238,7 +240,8 @@ impl Driven for Schedule {
     }
 }
 
-/// How choices are written: `12@3`, to p1 from p2 before delivery 3.
+/// The notation for the user's choices in a link. `12@3` delivers to p1 from p2 after three
+/// deliveries.
 pub struct Acts;
 
 impl Notation for Acts {

@@ -1,29 +1,32 @@
-//! A machine of which one process may have crashed before its first step, and all may have clocks.
+//! Wraps a state machine so that one process can crash before its first step, and so that processes
+//! can have clocks that eventually become reliable.
 
 use explore::{Fate, View};
 use machine::{Effect, Effects, Event, Machine, NodeId, Time};
 
-/// Any machine; the `dead` process never takes a step.
+/// A state machine with an optional initial crash and optional clocks. The `dead` process never
+/// takes a step.
 #[derive(Clone)]
 pub struct Silent<M> {
-    /// What the others run.
+    /// The state machine that the other processes run.
     pub inner: M,
-    /// What they run once they can trust their clocks, if they have any: from then on they can wait
-    /// for everybody, since who is not heard in time has crashed.
+    /// The state machine that a process runs once its clock is reliable, or `None` without clocks.
+    /// It can wait for every correct process, because a missed deadline then proves a crash.
     ///
-    /// Before that a timeout may come as early as the adversary likes, which is as if nobody waited
-    /// (Dwork, Lynch and Stockmeyer 1988: after the global stabilization time messages are timely).
+    /// Until then, the adversary can make a timeout expire arbitrarily early, which is the same as
+    /// not waiting (Dwork, Lynch and Stockmeyer 1988: messages are timely after the global
+    /// stabilization time).
     pub patient: Option<M>,
-    /// Who has crashed.
+    /// The process that has crashed, if any.
     pub dead: Option<NodeId>,
 }
 
-/// A process that has not crashed.
+/// The state of a process that has not crashed.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Alive<S> {
-    /// Whether it can trust its clock.
+    /// True once the process's clock is reliable.
     pub patient: bool,
-    /// What it knows.
+    /// The state of the wrapped machine.
     pub state: S,
 }
 
@@ -42,11 +45,11 @@ impl<M: Machine> Silent<M> {
 }
 
 impl<M: Machine> Machine for Silent<M> {
-    /// None for who is dead.
+    /// `None` for the crashed process.
     type State = Option<Alive<M::State>>;
     type Disk = M::Disk;
     type Msg = M::Msg;
-    /// It runs out when the clock can be trusted.
+    /// The only timer. It expires when the clock becomes reliable.
     type Timer = ();
     type Note = M::Note;
 
@@ -91,7 +94,8 @@ impl<M: Machine> Machine for Silent<M> {
     }
 }
 
-/// The view of the inner machine; who is dead reads nothing and decides nothing.
+/// The wrapped machine's view for the model checker. The crashed process receives nothing and
+/// decides nothing.
 #[derive(Clone)]
 pub struct SilentView<V>(pub V);
 
@@ -135,5 +139,5 @@ impl<M: Machine, V: View<M>> View<Silent<M>> for SilentView<V> {
     }
 }
 
-/// The state of a process.
+/// The state of a process, or `None` if it has crashed.
 pub type Life<M> = Option<Alive<<M as Machine>::State>>;

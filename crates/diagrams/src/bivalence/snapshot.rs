@@ -1,4 +1,4 @@
-//! What the pictures show of one moment.
+//! Collects the data that the views show for one step of a run.
 
 use super::game::{Delivery, PROCESSES};
 use super::live::{Face, Letter};
@@ -7,68 +7,69 @@ use super::play::{By, Run};
 use explore::valency::Valency;
 use machine::NodeId;
 
-/// A delivery by receiver and sender.
+/// The receiver and the sender of a delivery, in that order.
 pub type Pair = (NodeId, NodeId);
 
-/// One moment.
+/// The state of a run at one step, prepared for display.
 #[derive(Clone, Debug, Default)]
 pub struct Snapshot {
-    /// How many deliveries there were.
+    /// The number of deliveries so far.
     pub step: u32,
-    /// The latest levels of the path, oldest first; the last is the present.
+    /// The most recent configurations of the run, oldest first. The last is the current one.
     pub levels: Vec<Level>,
-    /// How every configuration so far stood, the initial one first.
+    /// The valency of every configuration so far, starting with the initial one.
     pub trail: Vec<Valency>,
-    /// The processes.
+    /// The state of each process.
     pub faces: Vec<Face>,
-    /// The messages that are still of use, oldest first.
+    /// The messages that can still be processed, oldest first.
     pub letters: Vec<Letter>,
-    /// For how many deliveries each process has not moved.
+    /// For each process, the number of deliveries since its last step.
     pub waits: [u32; PROCESSES as usize],
-    /// The pending delivery that is looked into.
+    /// The explanation of the selected pending delivery.
     pub why: Option<Why>,
     /// Two deliveries that commute.
     pub diamond: Option<Diamond>,
-    /// What can be decided from each of the eight inputs.
+    /// The valency of each of the eight initial configurations.
     pub inputs: Vec<Valency>,
-    /// The inputs of the run, as a number.
+    /// The input values of this run, one bit for each process.
     pub start: u32,
-    /// If the run can go on for ever from here, bivalent and fair: how many deliveries lead round.
+    /// The length in deliveries of a fair cycle of bivalent configurations, if one is reachable.
+    /// Such a cycle lets the run continue forever.
     pub endless: Option<u32>,
 }
 
-/// A configuration of the path, and what could happen in it.
+/// One row of the schedule tree: a configuration of the run and the deliveries possible in it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Level {
-    /// After how many deliveries.
+    /// The number of deliveries before this configuration.
     pub step: u32,
     /// The state in the graph.
     pub state: u32,
-    /// How it stands.
+    /// The configuration's valency and decisions.
     pub stand: Stand,
-    /// What could be delivered.
+    /// The possible deliveries.
     pub branches: Vec<Branch>,
-    /// Which of that was, and who chose it.
+    /// The index of the branch that the run took, and the scheduler that chose it.
     pub taken: Option<(usize, By)>,
 }
 
-/// How a configuration stands.
+/// The valency of a configuration and the decisions made in it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Stand {
-    /// What can be decided.
+    /// The values that can still be decided.
     pub valency: Valency,
-    /// What was decided, as bits.
+    /// The values already decided, as a bit set.
     pub decided: u8,
 }
 
-/// A delivery that could happen.
+/// A possible delivery and its result.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Branch {
-    /// It.
+    /// The delivery.
     pub what: Delivery,
-    /// How things stand after it.
+    /// The status of the configuration after the delivery.
     pub stand: Stand,
-    /// Whether a coin is tossed in it.
+    /// True if the delivery causes a coin toss.
     pub tossed: bool,
 }
 
@@ -80,30 +81,30 @@ impl Branch {
     }
 }
 
-/// Why an event may have to wait.
+/// The reason why a delivery may have to be delayed to keep the run bivalent (Lemma 3).
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Why {
-    /// The event.
+    /// The delivery.
     pub pair: Pair,
-    /// How things would stand if it happened now.
+    /// The status that would result from delivering it now.
     pub now: Stand,
-    /// What goes first, each with how things then stand. If the event itself is not late, it is the
-    /// last of them.
+    /// The deliveries that keep the run bivalent, each with the resulting status. Unless `late` is
+    /// set, the explained delivery is the last of them.
     pub way: Vec<(Pair, Stand)>,
-    /// Whether the event then comes too late to be read.
+    /// True if the delayed message arrives too late to be processed.
     pub late: bool,
 }
 
-/// Two events at different processes: in either order they lead to the same configuration.
+/// Two events at different processes. They commute: both orders lead to the same configuration.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Diamond {
     /// The events.
     pub events: [Pair; 2],
-    /// After the first alone, and after the second alone.
+    /// The status after only the first event, and after only the second.
     pub sides: [Stand; 2],
-    /// After both.
+    /// The status after both events.
     pub end: Stand,
-    /// Whether the two ways were found to lead to the same state of the graph.
+    /// True if both orders did lead to the same state of the graph.
     pub same: bool,
 }
 

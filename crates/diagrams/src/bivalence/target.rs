@@ -1,4 +1,4 @@
-//! What can be pointed at, in full, and what belongs to it.
+//! The targets that the user can point at, with their descriptions and related targets.
 
 use super::game::{event, name};
 use super::live::Letter;
@@ -73,13 +73,13 @@ impl Field<'_> for Act {
     }
 }
 
-/// What targets are looked up in.
+/// The data needed to describe a target.
 pub struct Known<'a> {
-    /// The game's graph.
+    /// The protocol's state graph.
     pub map: &'a Map,
     /// The run.
     pub run: &'a Run,
-    /// The moment.
+    /// The state of the run at the playhead.
     pub snapshot: &'a Snapshot,
 }
 

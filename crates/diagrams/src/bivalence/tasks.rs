@@ -1,4 +1,4 @@
-//! What a reader can achieve, judged from the run.
+//! Checks which of the diagram's tasks the user has completed in a run.
 
 use super::game::PROCESSES;
 use super::map::Map;
@@ -9,15 +9,15 @@ use explore::valency::Valency;
 /// So many deliveries of the reader's own without a decision.
 const OWN: usize = 12;
 
-/// A run up to a moment.
+/// Checks the tasks against a run up to the playhead.
 pub struct Tasks<'a> {
-    /// The game's graph.
+    /// The protocol's state graph.
     pub map: &'a Map,
-    /// What was set.
+    /// The parameters.
     pub params: &'a Params,
     /// The run.
     pub run: &'a Run,
-    /// How far it is looked at.
+    /// The playhead, in deliveries.
     pub now: u32,
 }
 

@@ -1,4 +1,4 @@
-//! The picture in words.
+//! The diagram's text alternative: a table of possible deliveries, processes and probabilities.
 
 use super::game::{event, name};
 use super::odds::Odds;

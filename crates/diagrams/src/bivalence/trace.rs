@@ -1,4 +1,4 @@
-//! The complete trace of a run, for files.
+//! The complete event trace of a run, for export to a file.
 
 use super::game;
 use super::live::Letter;

@@ -1,4 +1,5 @@
-//! What happens and how things stand, in words: narrator, picture and lists speak the same.
+//! The phrases for deliveries, valencies and explanations. The event log, the drawing and the
+//! tables share them, so that they use the same terms.
 
 use super::game::{event, name, suspected};
 use super::map::Map;

@@ -1,18 +1,18 @@
-//! The five assumptions, and what is true of every set of them.
+//! The five assumptions, and the known result for each combination of them.
 //!
-//! Fischer, Lynch and Paterson (JACM 1985) show that no protocol keeps all five. Without any one of
-//! them there is a protocol, which is run here: the witness.
+//! Fischer, Lynch and Paterson (JACM 1985) show that no protocol satisfies all five. If any one is
+//! dropped, a protocol exists. The diagram runs that protocol as the *witness*.
 
 use super::params::{Lost, Params, Timing};
 
-/// An assumption: of the world, of the protocol, or of what it must do.
+/// An assumption about the system or the protocol, or a requirement on the protocol.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Assumption {
-    /// No bounds on time.
+    /// Message delays and process speeds are unbounded.
     Asynchrony,
     /// One process may crash.
     Crash,
-    /// No coins.
+    /// The protocol uses no randomness.
     Determinism,
     /// Agreement and validity.
     Safety,
@@ -21,7 +21,7 @@ pub enum Assumption {
 }
 
 impl Assumption {
-    /// All five.
+    /// All five assumptions.
     pub const ALL: [Self; 5] =
         [Self::Safety, Self::Liveness, Self::Asynchrony, Self::Crash, Self::Determinism];
 
@@ -109,36 +109,38 @@ impl Assumption {
     }
 }
 
-/// What is run for a set of assumptions.
+/// The protocol and run that demonstrate the result for a combination of assumptions.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Witness {
-    /// A coin for each process.
+    /// Without determinism: Ben-Or's protocol, with a local coin for each process.
     Coin,
-    /// Messages are on time after a while.
+    /// With partial synchrony: Paxos, with timely messages after the global stabilization time.
     AfterGst,
-    /// Messages are always on time.
+    /// With synchrony: FloodSet, in synchronous rounds.
     Rounds,
-    /// Nobody crashes.
+    /// Without crashes: each process waits for all inputs.
     WaitAll,
-    /// Nobody need decide.
+    /// Without liveness: Ben-Or's protocol without a coin, which an adversary keeps undecided.
     Undecided,
-    /// Two may decide differently.
+    /// Without agreement: each process waits for one other input, so two may decide differently.
     WaitOne,
-    /// What is decided need not have been proposed.
+    /// Without validity: every process decides 0, even if no process proposed it.
     AlwaysZero,
-    /// All five are asked for.
+    /// All five assumptions, in the middle of the triangle. No protocol exists, and the run is the
+    /// same as for `Undecided`.
     Middle,
 }
 
-/// What the figure says of a witness.
+/// The result that the diagram states for a witness.
 pub struct Claim {
-    /// The protocol.
+    /// The headline, which names the protocol if one exists.
     pub title: &'static str,
-    /// What is true, in a sentence or two.
+    /// The result, in a sentence or two.
     pub sentence: &'static str,
-    /// Who showed it.
+    /// The citation for the result.
     pub source: &'static str,
-    /// Whether agreement, validity and termination hold in the witness's run.
+    /// The expected outcome of the witness's run: true for each of agreement, validity and
+    /// termination that holds.
     pub run: [bool; 3],
 }
 

@@ -1,4 +1,5 @@
-//! The triangle in its shell: what a reader does to the five assumptions and to a run of the witness.
+//! The `Diagram` implementation of the FLP triangle. It handles changes to the assumptions,
+//! dragging of the knob, and crashes and restarts.
 
 use super::claim::Assumption;
 use super::draw::{Picture, Plate, Spot};
@@ -23,11 +24,11 @@ use sim::{Input, Intervention, Names};
 /// How far from the handle's middle it can be taken hold of.
 const GRIP: f32 = 28.0;
 
-/// What is kept beside the run.
+/// The diagram's state apart from the run: the last layout and the drag in progress.
 #[derive(Default)]
 pub struct Triangle {
     plate: Plate,
-    /// Where the knob is held, while it is dragged.
+    /// The position of the knob while it is being dragged.
     held: Option<Point>,
 }
 

@@ -1,4 +1,4 @@
-//! The two views of one moment: the plate with the triangle, and the run in space and time.
+//! Draws the two views: the triangle, and the space-time diagram of the run.
 
 pub mod glyph;
 mod plate;
@@ -16,24 +16,24 @@ use scene::{Point, Rect, Scene, Shape, Style, Token};
 
 pub use plate::{Plate, Spot};
 
-/// How messages are drawn.
+/// The style of an ordinary message.
 pub const MESSAGE: Look = Look {
     sign: "message",
     line: Style { alpha: 150, ..Style::stroke(Token::Ink, 1.0) },
     head: (Shape::Circle, 1.8, Style::fill(Token::Ink)),
 };
 
-/// How those are drawn that the adversary makes late.
+/// The style of a message that the adversary delays.
 pub const LATE: Look = Look { sign: "late", line: Style::stroke(Token::Red, 1.5), ..MESSAGE };
 
-/// How heartbeats are drawn.
+/// The style of a heartbeat.
 pub const HEARTBEAT: Look = Look {
     sign: "heartbeat",
     line: Style { alpha: 110, ..Style::stroke(Token::Muted, 1.0).dotted() },
     head: (Shape::Circle, 1.2, Style::fill(Token::Muted)),
 };
 
-/// An edge of the triangle that is whole.
+/// The style of a triangle edge when both of its corners are kept.
 pub const EDGE: Style = Style::stroke(Token::Ink, 1.25);
 
 /// The triangle's inside, where no protocol can do what is asked for, or where one can.
@@ -42,15 +42,15 @@ pub fn inside(impossible: bool) -> Style {
     Style::fill(token).alpha(alpha)
 }
 
-/// All that the views draw.
+/// The data that the views draw.
 pub struct Picture<'a> {
-    /// What was set.
+    /// The parameters.
     pub params: &'a Params,
-    /// The run, at its playhead.
+    /// The run and its playhead.
     pub run: &'a Run,
-    /// How much time the lanes show.
+    /// The length of time that the space-time diagram shows.
     pub window: Time,
-    /// Where the knob is held, while it is dragged.
+    /// The position of the knob while it is being dragged.
     pub held: Option<Point>,
 }
 

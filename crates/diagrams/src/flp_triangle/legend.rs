@@ -1,4 +1,4 @@
-//! The signs of the plate and of the run.
+//! The legend symbols of the triangle and of the run.
 
 use super::draw::{self, glyph};
 use crate::kit::agreement;
@@ -6,7 +6,7 @@ use crate::kit::parts::signs::MIDDLE;
 use figure::{Sign, signs, words};
 use scene::{Scene, Token};
 
-/// All of them, in the order of the legend.
+/// The symbols, in legend order.
 pub static LEGEND: [Sign; OWN.len() + agreement::SIGNS.len()] = signs(OWN, agreement::SIGNS);
 
 const OWN: &[Sign] = &[

@@ -1,4 +1,4 @@
-//! What a reader can set.
+//! The parameters of the FLP triangle.
 
 use machine::{Ratio, Time};
 use params::{choice, ms, params, percent, secs};

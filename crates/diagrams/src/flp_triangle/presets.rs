@@ -1,9 +1,9 @@
-//! Examples: the middle, and one for each way out.
+//! The examples: all five assumptions together, and each way around the theorem.
 
 use figure::{Preset, Step, step};
 use machine::Time;
 
-/// All of them.
+/// The examples, in menu order.
 pub static PRESETS: &[Preset] = &[
     Preset::new("middle", "Nobody crashes, nobody decides", "len=800ms", MIDDLE).asks(
         2,

@@ -1,4 +1,5 @@
-//! The protocols that run here as one machine.
+//! Combines the witness protocols into one state machine, and describes their messages and states
+//! as text.
 
 use crate::kit::agreement::Shown;
 use crate::kit::one_of::one_of;

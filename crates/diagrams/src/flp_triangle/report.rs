@@ -1,4 +1,4 @@
-//! Verdicts, readout, tasks and marks: what is known at the playhead.
+//! The verdicts, metrics, task results and timeline marks of a run.
 
 use super::claim::{Assumption, Witness};
 use super::params::Params;
@@ -10,13 +10,13 @@ use figure::run::Run as _;
 use figure::{Mark, MarkKind, Reading, Standing, Verdict};
 use machine::Time;
 
-/// All that a report is made from.
+/// The data from which verdicts, metrics, task results and marks are computed.
 pub struct Known<'a> {
-    /// What was set.
+    /// The parameters.
     pub params: &'a Params,
     /// The run.
     pub run: &'a Run,
-    /// The playhead, or a later moment that is asked about.
+    /// The time to report on: the playhead or a later time.
     pub now: Time,
 }
 

@@ -1,4 +1,4 @@
-//! The run of a witness: its protocol, its network, its crash, and its adversary.
+//! Configures the simulation of a witness: its protocol, network, crash and adversary.
 
 use super::claim::Witness;
 use super::params::{Params, Victim};
@@ -15,7 +15,7 @@ use protocols::consensus::rounds::Rounds;
 use protocols::detector::Detector;
 use sim::{Delay, Flight, Input, Intervention, Network, Planned, Setup, Unstable, World};
 
-/// A run with its playhead.
+/// A simulated run of a witness, with its playhead.
 pub type Run = Ran<Protocol>;
 
 /// The run that these parameters and inputs make.

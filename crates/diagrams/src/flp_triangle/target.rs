@@ -1,4 +1,4 @@
-//! What can be pointed at: described, and what belongs to it.
+//! The targets that the user can point at, and their descriptions.
 
 use super::claim::{Assumption, Witness};
 use super::draw::Spot;

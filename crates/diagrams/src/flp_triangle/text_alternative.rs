@@ -1,4 +1,4 @@
-//! The picture in words.
+//! The diagram's text alternative: the result, and a table of assumptions and processes.
 
 use super::claim::{Assumption, Witness};
 use super::params::Params;

@@ -1,4 +1,4 @@
-//! The run of a witness in words.
+//! The terms and the time format that the event log and the tooltips use for a run.
 
 use super::claim::Witness;
 use super::params::Params;

@@ -1,17 +1,18 @@
-//! When a stream's bytes were missing at the receiver, and when they lay there and waited.
+//! The intervals in which a stream's data was missing at the receiver, or had arrived but was
+//! blocked in the buffer.
 
 use super::run::Lane;
 use machine::Time;
 use protocols::transport::Transport;
 
-/// A time during which some of a stream's frames were missing, or waited.
+/// An interval in which some frames of a stream were missing or blocked.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Bar {
-    /// From.
+    /// The start of the interval.
     pub from: Time,
-    /// To, or up to now.
+    /// The end of the interval, or the playhead if the interval has not ended.
     pub to: Time,
-    /// The first of the frames.
+    /// The first frame affected.
     pub frame: u32,
 }
 

@@ -1,4 +1,5 @@
-//! A load over both transports as one run: computed at once, with a playhead over its packets.
+//! Presents the TCP and QUIC simulations as one run with one playhead. Both are computed in full
+//! when the run is opened.
 
 use super::params::Params;
 use super::run::{END, Lane, Lossy, run};
@@ -8,16 +9,16 @@ use params::Issue;
 use protocols::transport::Transport;
 use sim::{Input, Intervention, MsgId, Names};
 
-/// The run over TCP, and that over QUIC.
+/// The TCP and QUIC runs of the same workload, with a shared playhead.
 pub struct Both {
-    /// The load.
+    /// The workload and the transport settings.
     pub load: Transport,
-    /// What happened over each.
+    /// The records of TCP and QUIC, in that order.
     pub lanes: [Lane; 2],
     lossy: Lossy,
-    /// How long the link takes for a packet.
+    /// The packet-time: the time that the link takes to transmit one packet.
     every: Time,
-    /// The packets that are dropped by hand.
+    /// The user's interventions, each of which drops one packet.
     drops: Vec<Input>,
     now: Time,
 }

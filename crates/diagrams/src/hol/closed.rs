@@ -1,34 +1,37 @@
-//! The closed forms: how many frames are late, and by how much, when packets are lost independently
-//! with chance p and sent again d packet-times later.
+//! Closed-form predictions of how many frames are late, and by how much. They assume that each
+//! packet is lost independently with probability p and retransmitted d packet-times later.
 //!
-//! A frame is late by d - l packet-times if the nearest lost packet that it has to wait for was sent
-//! l packet-times before its own. Over TCP that can be any packet, over QUIC any that carries its
-//! stream. So of m packets in the last d that can hold it up a share 1 - (1-p)^m is late: m = d over
-//! TCP and d/k over QUIC with one frame in a packet. A frame is there with the last of its packets, and
-//! waits for its others as for those before it.
+//! A frame is late by d - l packet-times if the nearest lost packet that it depends on was sent l
+//! packet-times before its own. Over TCP, a frame depends on every earlier packet. Over QUIC, it
+//! depends only on packets that carry its stream.
+//!
+//! If m of the last d packets can block a frame, the fraction of late frames is 1 - (1-p)^m. With
+//! one frame per packet and k streams, m = d over TCP and m = d/k over QUIC. A frame that spans
+//! several packets is due with the last of them, and depends on the others as on earlier packets.
 
 use super::params::Params;
 use machine::Time;
 use protocols::transport::{Control, Pace, Transport};
 use std::iter::successors;
 
-/// What is to be expected of one transport.
+/// The expected frame delays over one transport.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct Expected {
-    /// The share of frames that are late.
+    /// The fraction of frames that are late.
     pub stalled: f64,
-    /// By how many packet-times, on average over all frames.
+    /// The mean delay over all frames, in packet-times.
     pub late: f64,
 }
 
-/// What closed forms say of a run, where there are any.
+/// The closed-form predictions for a run. A field is `None` if no formula applies.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct Said {
-    /// Of the frames of TCP and QUIC, in the ideal model.
+    /// The frame delays over TCP and QUIC, in the ideal model.
     pub frames: Option<[Expected; 2]>,
-    /// When all has arrived, in microseconds, in the ideal model.
+    /// The time at which all data has arrived in the ideal model, in microseconds.
     pub done: Option<f64>,
-    /// NewReno's goodput in bytes a second, after Mathis, where losses decide it and not the link.
+    /// NewReno's goodput by the Mathis formula, in bytes per second. It applies only when loss, not
+    /// the link rate, limits the goodput.
     pub goodput: Option<f64>,
 }
 

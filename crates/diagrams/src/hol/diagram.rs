@@ -1,4 +1,5 @@
-//! Head-of-line blocking in its shell: what a reader drops, and what that cost each transport.
+//! The `Diagram` implementation of head-of-line blocking. It offers packets to drop and caches the
+//! measurements.
 
 use super::ENTRY;
 use super::both::{Both, dropped};
@@ -18,13 +19,13 @@ use machine::Time;
 use scene::{Scene, Target};
 use sim::{Input, Intervention, MsgId, Names};
 
-/// What is kept beside the run.
+/// The diagram's state apart from the run: cached predictions and measurements.
 #[derive(Default)]
 pub struct Hol {
     said: Said,
-    /// What the lanes have cost at the playhead, and when that is.
+    /// The measurements of both lanes at the playhead, with the playhead's time.
     measured: ([Measured; 2], Time),
-    /// What they cost in the end, and the hash of the run that they are of.
+    /// The measurements at the end of the run, with the hash of the run that they belong to.
     whole: ([Measured; 2], Option<u64>),
 }
 

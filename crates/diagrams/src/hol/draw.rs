@@ -1,4 +1,5 @@
-//! Two lanes over one time axis: sender, wire, the receiver's buffer, and its application.
+//! Draws the TCP and QUIC lanes on one time axis. Each lane shows the sender, the wire, the receive
+//! buffer and the application.
 
 use super::measure::Measured;
 use super::run::Lane;
@@ -20,21 +21,21 @@ pub use ways::{AGAIN, WAY};
 
 use plot::Plot;
 
-/// All that is drawn.
+/// The data that the views draw.
 pub struct Picture<'a> {
-    /// The load.
+    /// The workload and the transport settings.
     pub load: Transport,
-    /// What happened over TCP and QUIC.
+    /// The records of TCP and QUIC.
     pub lanes: &'a [Lane; 2],
-    /// What that had cost by the playhead.
+    /// The measurements of both lanes at the playhead.
     pub measured: &'a [Measured; 2],
     /// The playhead.
     pub now: Time,
-    /// How much time is shown.
+    /// The length of time that the lanes show.
     pub span: Time,
-    /// A packet-time.
+    /// The packet-time: the time that the link takes to transmit one packet.
     pub every: Time,
-    /// Where the run ends.
+    /// The end time of the run.
     pub end: Time,
 }
 
@@ -48,7 +49,7 @@ const GUTTER: f32 = 98.0;
 const PACKETS_PLAIN: usize = 400;
 /// Of so many of a kind in a lane each can be pointed at; of more, every so manieth.
 const HITS: usize = 100;
-/// The playhead.
+/// The line style of the playhead.
 pub const PLAYHEAD: Style = Style::stroke(Token::Ink, 1.5).dashed();
 /// The parts of a lane, from the sender down.
 const PARTS: [(HolTarget, &str, &str); 4] = [

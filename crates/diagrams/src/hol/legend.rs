@@ -1,11 +1,11 @@
-//! The signs of the pictures.
+//! The legend symbols of head-of-line blocking.
 
 use super::draw::{AGAIN, MISSING, PLAYHEAD, WAITING, WAY, fill_of_stream};
 use crate::kit::parts::signs::{self, MIDDLE};
 use figure::{Sign, words};
 use scene::{Point, Rect, Scene, Style};
 
-/// All of them, in the order of the legend.
+/// The symbols, in legend order.
 pub const LEGEND: &[Sign] = &[
     Sign { id: "stream", name: words("stream: its colour, its row"), draw: streams },
     Sign { id: "packet", name: words("packet, when sent"), draw: |scene| packet(MIDDLE, scene) },

@@ -1,4 +1,4 @@
-//! What a lane had cost by some moment.
+//! Measures the delays, stalls and losses of one transport up to a given time.
 
 use super::run::{Lane, Sending};
 use super::words;
@@ -7,43 +7,46 @@ use figure::reading::us;
 use machine::{Ratio, Time};
 use protocols::transport::Transport;
 
-/// A stream that waited for another's bytes.
+/// A frame that had to wait for another stream's data.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Held {
-    /// The frame that its own stream would have let through.
+    /// The frame. It and all earlier frames of its stream had arrived.
     pub frame: u32,
-    /// Since when.
+    /// The time from which the frame could have been delivered.
     pub since: Time,
-    /// Until when; it may be waiting still.
+    /// The time of its delivery, or `None` if it is never delivered.
     pub until: Option<Time>,
-    /// The packet that was missing, as people count.
+    /// The number of the missing packet, counted from 1.
     pub packet: u32,
 }
 
-/// What was seen up to a moment.
+/// The measurements of one transport up to a given time.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Measured {
     /// Frames delivered.
     pub frames: u32,
     /// Bytes delivered.
     pub bytes: u32,
-    /// Of every frame that is due, how late it was, or is so far if it waits still; ascending.
+    /// The delay of every frame that is due, in ascending order. An undelivered frame counts with
+    /// its delay so far.
     pub late: Vec<Time>,
-    /// How many are late at all.
+    /// The number of late frames.
     pub stalled: u32,
-    /// Of each stream, how long a frame of it was due and had not been delivered.
+    /// For each stream, the total time in which one of its frames was due but not delivered.
     pub stalls: Vec<Time>,
-    /// Packets sent again.
+    /// Packets retransmitted.
     pub again: u32,
     /// Packets lost.
     pub lost: u32,
-    /// How many frames waited for bytes of other streams only, and the first of them.
+    /// The number of frames that waited only for other streams' data.
     pub held: u32,
-    /// The first of them.
+    /// The first frame that waited only for other streams' data.
     pub first_held: Option<Held>,
-    /// The first frame out of order, twice, or before it arrived.
+    /// The time and number of the first frame that was delivered out of order, twice, or before it
+    /// arrived.
     pub wrong: Option<(Time, u32)>,
-    /// Whether all late frames were in lost packets themselves.
+    /// True if no late frame had arrived on time, so that no frame was late only because it was
+    /// blocked.
     pub only_lost_late: bool,
 }
 

@@ -1,4 +1,4 @@
-//! What a reader can set.
+//! The parameters of head-of-line blocking, and the transport and link settings derived from them.
 
 use super::run::{BYTES, Lossy};
 use machine::{Ratio, Time};
@@ -114,5 +114,5 @@ impl Params {
     }
 }
 
-/// How the two processes are called in codes.
+/// The names of the sender and the receiver in intervention codes.
 pub const NAMES: sim::Names = sim::Names { servers: 2, nodes: 2 };

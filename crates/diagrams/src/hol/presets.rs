@@ -1,9 +1,10 @@
-//! Examples: one loss, then what makes losses better or worse for either transport.
+//! The examples: a single loss, then the conditions that make losses more or less costly for each
+//! transport.
 
 use figure::{Preset, Step, step};
 use machine::Time;
 
-/// All of them.
+/// The examples, in menu order.
 pub static PRESETS: &[Preset] = &[
     Preset::new("one", "One lost packet, four streams", "loss=0%&ev=d20@0", ONE).asks(
         1,

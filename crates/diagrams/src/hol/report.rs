@@ -1,4 +1,4 @@
-//! Verdicts, measurements and tasks at the playhead.
+//! The verdicts, metrics, task results and timeline marks of a run.
 
 use super::closed::Said;
 use super::measure::Measured;
@@ -11,23 +11,23 @@ use machine::Time;
 use protocols::transport::Transport;
 use scene::number;
 
-/// What the two lanes are called.
+/// The names of the two transports, in lane order.
 pub const TRANSPORTS: [&str; 2] = ["TCP", "QUIC"];
 
 /// The ids of each lane's verdicts.
 pub const VERDICTS: [[&str; 2]; 2] = [["tcp-order", "tcp-held"], ["quic-order", "quic-held"]];
 
-/// What is known at a moment.
+/// The data from which verdicts, metrics, task results and marks are computed.
 pub struct Known<'a> {
     /// The parameters.
     pub params: &'a Params,
-    /// The load.
+    /// The workload and the transport settings.
     pub load: Transport,
-    /// What closed forms say.
+    /// The closed-form predictions.
     pub said: Said,
-    /// TCP's lane and QUIC's.
+    /// The records of TCP and QUIC.
     pub lanes: &'a [Lane; 2],
-    /// What they had cost by then.
+    /// The measurements of both lanes at `now`.
     pub measured: &'a [Measured; 2],
     /// The playhead.
     pub now: Time,

@@ -1,4 +1,5 @@
-//! One load over both transports, on equal links, and what became of each packet and frame.
+//! Simulates one workload over TCP and over QUIC on identical links, and records the outcome of
+//! each packet and frame.
 
 use figure::fingerprint::{Fingerprint, Observed};
 use machine::{Machine, Ratio, Time};
@@ -13,44 +14,45 @@ use std::collections::BTreeSet;
 use std::iter::once;
 use std::ops::Range;
 
-/// Bytes of data in a full packet.
+/// The payload size of a full packet, in bytes.
 pub const BYTES: u32 = 1_200;
-/// A run that is not over by then ends there.
+/// The time limit of a run.
 pub const END: Time = Time::s(300);
 
-/// What the link does to packets on their way to the receiver.
+/// The delay, capacity, loss and reordering of the link from sender to receiver.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Lossy {
-    /// Time of flight.
+    /// The one-way propagation delay.
     pub one_way: Time,
-    /// How long a packet occupies the link, if it does.
+    /// The time to transmit one packet, or `None` if the link rate is unlimited.
     pub every: Option<Time>,
-    /// Packets that may wait before it.
+    /// The capacity of the link's queue, in packets.
     pub queue: u32,
-    /// What is lost by chance.
+    /// The model of random packet loss.
     pub losses: Losses,
-    /// The chance that a packet falls behind, and by how much.
+    /// The probability that a packet is reordered, and its extra delay.
     pub behind: (Ratio, Time),
-    /// The seed.
+    /// The random seed.
     pub seed: u64,
 }
 
-/// A packet's way, as far as it went.
+/// The record of one transmission of a data packet.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Sending {
-    /// The message that it is.
+    /// The simulator's id for the packet.
     pub id: MsgId,
-    /// Its number on the link, if the link may lose it.
+    /// The packet's number on the link, or `None` if the link cannot lose it. The ideal model never
+    /// loses a retransmission.
     pub number: Option<u32>,
-    /// Which bytes of the load it carries.
+    /// The byte ranges of the workload that the packet carries.
     pub data: Spans,
-    /// Whether some of them have been sent before.
+    /// True if some of these bytes were sent before.
     pub again: bool,
-    /// When it was sent.
+    /// The send time.
     pub sent: Time,
-    /// When it arrived, or died.
+    /// The time of arrival or loss.
     pub ended: Time,
-    /// Why it did not arrive.
+    /// The reason for the loss, if the packet was lost.
     pub lost: Option<Loss>,
 }
 
@@ -61,20 +63,21 @@ impl Sending {
     }
 }
 
-/// All that happened over one transport.
+/// The record of the run over one transport.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Lane {
     /// Packets in the order of sending.
     pub sendings: Vec<Sending>,
-    /// When each frame would have arrived, had the first packets with its bytes not been lost.
+    /// For each frame, the time at which it would have arrived if no packet with its bytes had been
+    /// lost.
     pub due: Vec<Option<Time>>,
-    /// When each frame had arrived whole.
+    /// For each frame, the time at which all its bytes had arrived.
     pub arrived: Vec<Option<Time>>,
-    /// When each frame was handed to the application.
+    /// For each frame, the time at which it was delivered to the application.
     pub delivered: Vec<Option<Time>>,
-    /// The frames in the order in which they were.
+    /// The deliveries in order, each as time and frame.
     pub order: Vec<(Time, u32)>,
-    /// How many events the run took.
+    /// The number of simulated events.
     pub events: u64,
     /// The run's hash.
     pub hash: u64,
@@ -89,15 +92,17 @@ impl Lane {
     }
 }
 
-/// A transport, to a recorder.
+/// A transport whose messages the recorder and the link can inspect.
 trait Carrier: Machine<Note = Note> {
-    /// The bytes of the load that a message carries, and whether some have been sent before.
+    /// Returns the byte ranges that a message carries and whether some were sent before, or `None`
+    /// for an acknowledgement.
     fn data(msg: &Self::Msg) -> Option<(Spans, bool)>;
-    /// What an ideal link sees of it.
+    /// Describes a message to the ideal link: it has full size, and a retransmission cannot be
+    /// lost.
     fn ideal(msg: &Self::Msg) -> Parcel {
         Parcel { bytes: BYTES, sure: Self::data(msg).is_some_and(|(_, again)| again) }
     }
-    /// What a link sees of it.
+    /// Describes a message to the congestion-controlled link: it has its real size and can be lost.
     fn parcel(msg: &Self::Msg) -> Parcel {
         Parcel { bytes: Self::data(msg).map_or(0, |(data, _)| data.count()), sure: false }
     }
@@ -128,7 +133,7 @@ struct Recorder {
     load: Transport,
     one_way: Time,
     counted: u32,
-    /// The bytes that have been sent, and those that have arrived.
+    /// The bytes sent so far. `arrived` holds the bytes received so far.
     sent: Spans,
     arrived: Spans,
 }

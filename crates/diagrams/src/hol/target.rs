@@ -1,4 +1,4 @@
-//! What can be pointed at, what it is in full, and what belongs to it.
+//! The targets that the user can point at, with their descriptions and related targets.
 
 use self::HolTarget::{Delivered, Missing, Packet, Stream, Waiting};
 use super::bars::{Bar, bars};
@@ -73,14 +73,14 @@ pub struct Resolved<'a> {
     known: Known<'a>,
 }
 
-/// What descriptions are made from.
+/// The data needed to describe a target.
 #[derive(Clone, Copy)]
 pub struct Known<'a> {
-    /// The load.
+    /// The workload and the transport settings.
     pub load: &'a Transport,
-    /// What happened over TCP and QUIC.
+    /// The records of TCP and QUIC.
     pub lanes: &'a [Lane; 2],
-    /// What that had cost.
+    /// The measurements of both lanes at the playhead.
     pub measured: &'a [Measured; 2],
     /// The playhead.
     pub now: Time,

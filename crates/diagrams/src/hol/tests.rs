@@ -1,4 +1,5 @@
-//! The model against its closed forms, and both transports against whatever a link does.
+//! Checks the ideal model against the closed forms, and both transports under arbitrary link
+//! behaviour.
 
 use super::closed::{Expected, completion, expected};
 use super::measure::measure;

@@ -1,4 +1,4 @@
-//! The complete trace of both runs, for files.
+//! The complete event trace of both runs, for export to a file.
 
 use super::both::{Both, dropped};
 use super::report::{TRANSPORTS, VERDICTS};

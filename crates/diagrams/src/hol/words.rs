@@ -1,4 +1,4 @@
-//! The run in words: what is said aloud, and the table.
+//! The run as text: packet names, event log lines and the text alternative.
 
 use super::bars::bars;
 use super::measure::{Measured, awaited};

@@ -1,6 +1,8 @@
-//! Many attacks on the longest chain beside the one shown, to hold against the closed forms.
+//! Simulates many attacks on the longest chain in the background, for comparison with the
+//! closed-form results.
 //!
-//! They assume what those do: messages take no time, so the honest mine as one.
+//! Like the closed forms, these runs assume that messages take no time. The honest miners therefore
+//! act as a single miner.
 
 use super::params::{Mining, Params, Show};
 use super::protocol::{Protocol, State};
@@ -19,10 +21,11 @@ const BLOCKS: u32 = 1_000;
 /// An attacker gives up when its chance to catch up has fallen by this factor.
 const HOPELESS: f64 = 1_000.0;
 
-/// The attacks of one setting.
+/// The attack trials for one set of parameters, divided into work items.
 pub struct Attacks {
     params: Params,
-    /// For each unit the share of attempts that succeeded, or of blocks that the selfish miner got.
+    /// The result of each finished work item: the fraction of double spends that succeeded, or the
+    /// selfish miner's fraction of the blocks.
     shares: [Option<f32>; UNITS],
     next: usize,
 }

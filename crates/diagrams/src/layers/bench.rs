@@ -1,4 +1,6 @@
-//! The workbench: a protocol at work among liars. Time is counted in steps, of which no message takes more than one.
+//! The workbench: the view that shows a protocol running, often with Byzantine processes.
+//!
+//! Time is counted in steps. A step is the longest time that a timely message takes.
 
 mod monitors;
 mod readout;
@@ -21,38 +23,38 @@ pub use monitors::{CLOSENESS, CONVERGENCE, COVERED, TOTALITY};
 /// For how many steps a message is held back by hand.
 const HOLD: u64 = 5;
 
-/// How a proposal is drawn.
+/// The style of a proposal.
 pub const PROPOSAL: Look = Look {
     sign: "proposal",
     line: Style::stroke(Token::Ink, 2.0),
     head: (Shape::Circle, 2.4, Style::fill(Token::Ink)),
 };
 
-/// How a vote is drawn.
+/// The style of a vote.
 pub const VOTE: Look = Look {
     sign: "vote",
     line: Style { alpha: 170, ..Style::stroke(Token::Muted, 1.0) },
     head: (Shape::Circle, 1.6, Style::fill(Token::Muted)),
 };
 
-/// How it is drawn when votes are shown to others.
+/// The style of a message that forwards collected votes as proof.
 pub const PROOF: Look = Look {
     sign: "proof",
     line: Style::stroke(Token::Blue, 1.75),
     head: (Shape::Square, 2.2, Style::fill(Token::Blue)),
 };
 
-/// How all other messages are drawn.
+/// The style of all other messages.
 pub const OTHER: Look = Look { sign: "ask", line: Style::stroke(Token::Ink, 1.0).dotted(), ..VOTE };
 
-/// The run at a moment, with what was set.
+/// A protocol run at one time, ready to be drawn, checked and measured.
 #[derive(Clone, Copy)]
 pub struct Bench<'a> {
-    /// What was set.
+    /// The parameters.
     pub params: &'a Params,
     /// The run.
     pub run: &'a Ran<Protocol>,
-    /// The playhead, or a later moment that is asked about.
+    /// The time to show or report on: the playhead or a later time.
     pub now: Time,
 }
 

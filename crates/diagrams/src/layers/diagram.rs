@@ -1,4 +1,5 @@
-//! The map as a diagram: what applies, what is possible, and where a click leads; and a protocol at work.
+//! The `Diagram` implementation, which delegates to the map or the workbench. It also computes the
+//! map's verdicts and metrics.
 
 use super::ENTRY;
 use super::attacks::Attacks;
@@ -24,7 +25,7 @@ use params::Issue;
 use scene::{Rect, Scene, Style, Target, Token};
 use sim::{Input, Intervention, Names};
 
-/// What is so where a verdict holds.
+/// The id of each verdict, with the statement that is true when the verdict holds.
 pub const CLAIMS: &[Claim] = &[
     ("possible", "agreement can be had"),
     ("flp", "FLP does not apply"),
@@ -37,17 +38,17 @@ pub const CLAIMS: &[Claim] = &[
     ("agreement", "agreement"),
 ];
 
-/// The diagram.
+/// The diagram's state apart from the run: the user's navigation and the attack trials.
 pub struct Layers {
     visit: Visit,
     attacks: Option<Attacks>,
 }
 
-/// What the playhead moves over, with what is known of it.
+/// The view that the parameters select, with its data.
 enum Seen<'a> {
-    /// The map, and how far the way has come.
+    /// The map, with the current position on the route.
     Map(Map<'a>),
-    /// A protocol at work.
+    /// The workbench, with a protocol run.
     Bench(Bench<'a>),
 }
 

@@ -1,4 +1,5 @@
-//! The map: three layers side by side with their edges, or a list of one layer where room is short.
+//! Draws the map as three layers side by side with their edges. A small frame shows one layer at a
+//! time as a list.
 
 mod card;
 
@@ -14,7 +15,7 @@ use machine::Time;
 use scene::metrics::{ellipsize, text_width, wrap};
 use scene::{Hit, Lettering, Point, Rect, Scene, Style, Token};
 
-/// The signs of the map, and of a protocol's messages and liars.
+/// The legend symbols of the map, and of the workbench's messages and Byzantine processes.
 pub const SIGNS: &[Sign] = &[
     Sign {
         id: "truth",
@@ -140,13 +141,13 @@ fn cells(area: Rect, layer: usize, columns: usize) -> impl Iterator<Item = (&'st
     })
 }
 
-/// The map at a moment of the way.
+/// The data needed to draw the map at one step of the route.
 pub struct Map<'a> {
-    /// What is assumed, selected and searched for.
+    /// The assumptions, the selected node and the search text.
     pub params: &'a Settings,
-    /// The way.
+    /// The route through the map.
     pub way: &'a Way,
-    /// How far along it is.
+    /// The playhead, which advances one node per second.
     pub now: Time,
 }
 

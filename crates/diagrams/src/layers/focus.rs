@@ -1,21 +1,21 @@
-//! What a reader looks for on the map: the selected place, and a search.
+//! The selected node and the search text, which a link stores along with the parameters.
 
 use super::params::{Params, Truth};
 use chapter::layers::{PLACES, Place};
 use figure::words;
 use params::{Text, Texts, With};
 
-/// All that a link sets.
+/// All settings in a link: the parameters, the selection and the search text.
 pub type Settings = With<Params, Focus>;
 
-/// The texts of a link.
+/// The selected node and the search text.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Focus {
-    /// The selected place, as an index of [`PLACES`].
+    /// The selected node, as an index into [`PLACES`].
     at: Option<usize>,
-    /// Where the way began when it was selected.
+    /// The start of the route at the time of the selection.
     from: Option<Truth>,
-    /// What is searched for.
+    /// The search text.
     pub find: String,
 }
 

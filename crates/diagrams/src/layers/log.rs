@@ -1,4 +1,5 @@
-//! PBFT over several requests on the workbench: whether the logs agree, and how much of them is kept.
+//! PBFT with several requests on the workbench: the check that logs agree, the checkpoint metrics,
+//! and an example.
 
 use super::bench::Bench;
 use super::params::{Params, Show};
@@ -9,7 +10,7 @@ use machine::{NodeSet, Time};
 use protocols::byzantine::pbft::log::PERIOD;
 use protocols::consensus::Note;
 
-/// The most requests that a run orders.
+/// The maximum number of requests in a run.
 pub const REQUESTS_MAX: u64 = 12;
 
 /// The example that shows checkpoints.

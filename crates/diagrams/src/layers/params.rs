@@ -1,4 +1,4 @@
-//! What a reader can set: what the map assumes, and the run on the workbench.
+//! The parameters: the assumptions of the map, and the configuration of the workbench.
 
 use chapter::layers::Assumption;
 use machine::Ratio;

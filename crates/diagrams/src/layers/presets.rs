@@ -1,10 +1,10 @@
-//! Examples, and what is told of them.
+//! The examples for the map and the workbench. Their narration is in `steps`.
 
 mod steps;
 
 use figure::Preset;
 
-/// In the order in which they are offered.
+/// The examples, in menu order.
 pub static PRESETS: &[Preset] = &[
     Preset::new("cap", "From CAP to Raft, and to Dynamo", "async=off&from=cap", steps::CAP).asks(
         0,

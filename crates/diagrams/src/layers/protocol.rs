@@ -1,4 +1,4 @@
-//! The protocols that run among liars here, as one machine.
+//! Combines the workbench's protocols into one state machine, and describes their messages as text.
 
 use crate::kit::agreement::Shown;
 use crate::kit::one_of::one_of;

@@ -1,4 +1,4 @@
-//! What the playhead moves over: the way on the map, or a protocol at work.
+//! The diagram's run, which is either a route through the map or a protocol simulation.
 
 use super::focus::Settings;
 use super::params::Show;
@@ -11,11 +11,11 @@ use machine::Time;
 use params::Issue;
 use sim::{Input, Names};
 
-/// Either of the two.
+/// The sequence that the playhead moves through.
 pub enum Run {
-    /// From a truth to what runs, a place a step.
+    /// A route through the map from a truth to its implementations, one node per step.
     Way(Way),
-    /// A protocol among liars.
+    /// A simulated protocol on the workbench.
     Live(Box<Ran<Protocol>>),
 }
 

@@ -1,4 +1,4 @@
-//! The network of the workbench, and what adversaries and crashes do to a run.
+//! The workbench's network, and the planned interventions of adversaries and crashes.
 
 use super::params::{How, Params, Scheduler, Show};
 use super::protocol::{Msg, Protocol, State};

@@ -1,4 +1,5 @@
-//! Settings of the workbench that do not go together: what is taken instead, and why.
+//! Corrects workbench parameters that are incompatible, and explains each correction in a warning.
+//! Too many Byzantine processes only cause a warning, so that the user can see the protocol fail.
 
 use super::params::{How, Params, Scheduler, Show};
 use params::Issue;

@@ -1,4 +1,4 @@
-//! The runs of the workbench, as parameters ask for them.
+//! Builds a workbench simulation from the parameters.
 
 use super::params::{How, Meet, Mining, Params, Pays, Quorum, Sends, Show, Views};
 use super::protocol::Protocol;
@@ -24,10 +24,10 @@ use protocols::crdt::escrow::{Bank, Rule};
 use protocols::crdt::operations::ByOperations;
 use sim::{Clock, Input, Setup};
 
-/// The longest time that a message takes once messages are on time.
+/// One step: the longest time that a timely message takes.
 pub const STEP: Time = Time::s(1);
 
-/// A synchronous round: longer than a message takes.
+/// The length of a synchronous round, which exceeds the longest message delay.
 pub const ROUND: Time = Time::ms(1_250);
 
 /// The opening balance of the bank, for each branch.

@@ -1,4 +1,4 @@
-//! The targets of this diagram.
+//! The targets that the user can point at on the map.
 
 use scene::targets;
 

@@ -1,4 +1,4 @@
-//! A reader on the map: what a tap does, and which tasks the taps so far have achieved.
+//! Handles clicks on the map, and tracks which tasks the user has completed with them.
 
 use super::focus::Settings;
 use super::params::{Show, Truth};
@@ -12,14 +12,14 @@ use scene::Target;
 /// The most results of a search that are offered.
 const RESULTS: usize = 4;
 
-/// What a reader has done since the figure opened.
+/// The user's navigation state since the figure was opened.
 #[derive(Default)]
 pub struct Visit {
-    /// The layer that was chosen for the list.
+    /// The layer selected in the list view.
     pub tab: Option<usize>,
-    /// The last places selected, the newest last.
+    /// The last three selections, oldest first.
     selected: [Option<&'static Place>; 3],
-    /// Which of the four ways have each made FLP disappear by itself.
+    /// For each of the four ways around FLP, true once the user has applied it alone.
     escapes: [bool; 4],
 }
 

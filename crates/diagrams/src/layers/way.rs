@@ -1,4 +1,5 @@
-//! The way from a truth to what runs, a place a step.
+//! Determines which nodes of the map apply under the assumptions, and builds the route from a truth
+//! to its implementations.
 
 use super::focus::Settings;
 use super::params::in_words;
@@ -45,9 +46,9 @@ pub fn applies(params: &Settings, place: &Place) -> bool {
     missing(params, place).is_empty()
 }
 
-/// The places on the way, in order, and the one under way.
+/// A route through the map, with a playhead that advances one node per step.
 pub struct Way {
-    /// The truth, the designs that live with it, and what runs by these.
+    /// The nodes in order: the truth, the designs that cope with it, and their implementations.
     pub places: Vec<&'static Place>,
     now: Time,
 }

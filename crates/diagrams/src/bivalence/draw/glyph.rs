@@ -1,4 +1,4 @@
-//! The chapter's marks for valencies, each with a shape and a sign of its own.
+//! The symbols for valencies, as in the chapter. Each valency has a shape, a colour and a label.
 
 use crate::bivalence::snapshot::Stand;
 use crate::bivalence::target::BivalenceTarget;

@@ -1,4 +1,4 @@
-//! The whole graph that the run is in, by layers.
+//! The graph view: all configurations reachable from the run's initial state, in layers.
 
 use super::ground::View;
 use super::{Picture, glyph, heading};

@@ -1,4 +1,5 @@
-//! What a hand can move: the path, row by row, and the graph, once it is nearer.
+//! Dragging and zooming. The schedule tree scrolls by rows, and the graph pans when it is zoomed
+//! in.
 
 use scene::{Point, Rect};
 
@@ -8,12 +9,13 @@ const NEAREST: u8 = 16;
 /// How far a mark at the edge of the graph's place reaches.
 const EDGE: f32 = 8.0;
 
-/// How the graph is looked at.
+/// The zoom and centre that the user has chosen for the graph view.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Sight {
-    /// How many times as large as the whole of it in its place.
+    /// The zoom factor. At 1, the whole graph fits the view.
     pub zoom: u8,
-    /// What is in the middle, in parts of its width and height; the present unless it was moved.
+    /// The centre of the view, in fractions of the graph's width and height. With `None`, the view
+    /// follows the current configuration.
     pub middle: Option<Point>,
 }
 
@@ -43,12 +45,12 @@ impl Sight {
     }
 }
 
-/// A part of the graph in its place on the plate.
+/// The mapping from graph coordinates to the rectangle in which the graph is drawn.
 #[derive(Clone, Copy, Debug)]
 pub struct View {
-    /// The place.
+    /// The rectangle in which the graph is drawn.
     pub body: Rect,
-    /// How near it is.
+    /// The zoom factor.
     pub zoom: f32,
     middle: Point,
 }
@@ -69,12 +71,12 @@ impl View {
     }
 }
 
-/// Where the views are that a hand can move.
+/// The positions of the views that the user can drag, as last drawn.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Ground {
-    /// The path, and how high its rows are.
+    /// The area of the schedule tree, and its row height.
     pub tree: Option<(Rect, f32)>,
-    /// The graph.
+    /// The viewport of the graph.
     pub graph: Option<View>,
 }
 

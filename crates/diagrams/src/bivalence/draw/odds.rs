@@ -1,4 +1,4 @@
-//! How likely a run is still undecided: worked out, and beside that as measured.
+//! The chart of the probability that a run is still undecided, with exact and measured values.
 
 use super::why::draw_words;
 use super::{Picture, heading};

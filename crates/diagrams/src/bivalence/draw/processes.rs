@@ -1,4 +1,4 @@
-//! What each process knows, how long it has not moved, and the messages on their way.
+//! The process view: each process's state, the time since its last step, and the pending messages.
 
 use super::{Picture, heading};
 use crate::bivalence::game::{event, name};

@@ -1,4 +1,5 @@
-//! The path through the tree of schedules, with what could have happened beside it.
+//! The schedule view: the run's path through the tree of schedules, with the alternatives at each
+//! step.
 
 use super::{Picture, glyph, heading};
 use crate::bivalence::game::event;
@@ -13,7 +14,7 @@ use scene::{Hit, Lettering, Point, Rect, Scene, Style, Token, metrics};
 /// How the name of what happened is written.
 const NAME: Lettering = Lettering::new(11.5).bold();
 
-/// The way to what can happen next.
+/// The line style of a delivery that can happen next.
 pub const PENDING: Style = Style::stroke(Token::Gray, 1.25).dashed();
 
 /// The way that was taken, by whom it was chosen.
@@ -21,15 +22,15 @@ pub fn taken(by: By) -> Style {
     Style::stroke(if by == By::Chance { Token::Gray } else { Token::Red }, 2.25)
 }
 
-/// Where the levels stand.
+/// The positions and sizes of the tree's rows.
 struct Plan {
     area: Rect,
     top: f32,
     row: f32,
-    /// How far a configuration of the path reaches, and one beside it.
+    /// The radius of a configuration on the path. `small` is the radius of an alternative.
     large: f32,
     small: f32,
-    /// How much room the names of what happened take at the sides.
+    /// The total width reserved at both sides for the labels of deliveries.
     names: f32,
 }
 

@@ -1,4 +1,5 @@
-//! Why it always works: what must wait, what commutes, and where to begin.
+//! The explanation view, which illustrates the steps of the proof: a delivery that must be delayed,
+//! two deliveries that commute, and the bivalent initial configurations.
 
 use super::{Lens, Picture, glyph, heading};
 use crate::bivalence::game::event;

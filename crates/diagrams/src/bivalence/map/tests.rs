@@ -1,4 +1,5 @@
-//! The graph beside the explorer's, which has all schedules; and beside the machines themselves.
+//! Compares the state graph with the model checker's graph of all schedules, and with executions of
+//! the real state machines.
 
 use super::*;
 use crate::bivalence::game::{self, PROCESSES, detector};

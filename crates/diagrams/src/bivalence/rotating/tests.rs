@@ -1,4 +1,4 @@
-//! What a key leaves out, and what the bound on rounds leaves out, never counts.
+//! Checks that neither the canonical key nor the bound on rounds changes what can be decided.
 
 use super::*;
 use explore::valency::{Valencies, Valency};

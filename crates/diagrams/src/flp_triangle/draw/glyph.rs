@@ -1,4 +1,4 @@
-//! The marks of the plate, for the picture and for its legend.
+//! The symbols that the triangle and its legend share.
 
 use scene::{Point, Scene, Shape, Style, Token, tokens};
 

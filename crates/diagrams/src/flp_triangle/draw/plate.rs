@@ -1,4 +1,5 @@
-//! The plate: the chapter's triangle, on the two assumptions that it leaves unsaid.
+//! The triangle view. It draws the chapter's triangle of safety, liveness and asynchrony on two
+//! supports, which are the assumptions that the chapter leaves implicit: one crash and determinism.
 
 use super::{EDGE, Picture, glyph, inside};
 use crate::flp_triangle::claim::{Assumption, Witness};
@@ -12,16 +13,16 @@ const KNOB: f32 = 14.0;
 /// From farther the knob goes back to where it was.
 const REACH: f32 = 56.0;
 
-/// Where things are on the plate last drawn.
+/// The positions of the knob and of its possible destinations, as last drawn.
 #[derive(Clone, Default)]
 pub struct Plate {
-    /// Where the handle can be put.
+    /// Each position that the knob can take, with its coordinates.
     pub spots: Vec<(Spot, Point)>,
-    /// Where it is.
+    /// The coordinates of the knob.
     pub handle: Point,
 }
 
-/// Which of the three corners are kept, as bits in the order of [`CORNERS`].
+/// A position of the knob: the set of corners that are kept, as bits in the order of [`CORNERS`].
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Spot(pub u8);
 
@@ -130,7 +131,7 @@ fn claim_lines(params: &Params, width: f32) -> Vec<(String, f32, Lettering)> {
 
 struct Drawing<'a> {
     picture: &'a Picture<'a>,
-    /// In the order of [`CORNERS`].
+    /// The coordinates of the corners, in the order of [`CORNERS`].
     corners: [Point; 3],
     area: Rect,
 }

@@ -1,4 +1,5 @@
-//! What the run shown cost: how long each stream stalled, and what was delivered when.
+//! The two charts of the current run: the stall time of each stream, and the data delivered over
+//! time.
 
 use super::Picture;
 use crate::hol::report::TRANSPORTS;

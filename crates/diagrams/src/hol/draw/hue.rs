@@ -1,4 +1,4 @@
-//! Each stream's colour and pattern, so that no colour speaks alone.
+//! The colour and pattern of each stream. Patterns keep streams distinguishable without colour.
 
 use scene::{Point, Rect, Scene, Style, Token, tokens};
 
@@ -6,7 +6,7 @@ use scene::{Point, Rect, Scene, Style, Token, tokens};
 const HUES: [Token; 6] =
     [Token::Blue, Token::Green, Token::Orange, Token::Purple, Token::Cyan, Token::Gray];
 
-/// Lines across a box from one of its places to another, in shares of its sides.
+/// A fill pattern: line segments whose coordinates are fractions of a box's width and height.
 type Lines = &'static [[(f32, f32); 2]];
 
 const PATTERNS: [Lines; 6] = [

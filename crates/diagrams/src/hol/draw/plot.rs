@@ -1,4 +1,5 @@
-//! A lane: the rows of the receiver's buffer and of its application. The packets above are `ways`.
+//! Draws a lane's heading, receive buffer and application rows. `packets` draws the sender and
+//! wire.
 
 use super::{HITS, PACKETS_PLAIN, Picture, hue, some};
 use crate::hol::bars::{Bar, bars};
@@ -9,32 +10,32 @@ use machine::Time;
 use scene::layout::Lanes;
 use scene::{Hit, LegendTarget, Lettering, Point, Rect, Scene, Style, Token};
 
-/// What has not come in time.
+/// The style of data that is overdue.
 pub const MISSING: Style = Style::fill(Token::Red);
-/// What has arrived, and waits for what is missing.
+/// The style of data that has arrived but is blocked by missing data.
 pub const WAITING: Style = Style::fill(Token::Yellow).outlined(Token::Ink, 1.0);
 
-/// What one drawing of a lane needs at hand.
+/// The data and geometry needed to draw one lane.
 pub struct Plot<'a> {
-    /// The whole.
+    /// The data of the whole picture.
     pub picture: &'a Picture<'a>,
-    /// Which transport.
+    /// The transport: 0 for TCP, 1 for QUIC.
     pub index: usize,
-    /// What happened over it.
+    /// The transport's record.
     pub lane: &'a Lane,
-    /// The window of time.
+    /// The visible time window and its mapping to x coordinates.
     pub window: Lanes,
     /// The height of a stream's row.
     pub row: f32,
-    /// The packets in sight, up to the playhead, with their places in the order of sending.
+    /// The visible packets up to the playhead, each with its index in the order of sending.
     pub shown: Vec<(u32, &'a Sending)>,
 }
 
-/// What the application was given of a stream at one moment.
+/// The frames of one stream that were delivered to the application at the same time.
 struct Given {
     stream: u32,
     at: Time,
-    /// The first of the frames.
+    /// The first frame of the batch.
     frame: u32,
     count: u32,
 }

@@ -1,4 +1,4 @@
-//! A lane's packets: at the sender, and on their ways over the wire.
+//! Draws a lane's packets, as boxes at the sender and as lines across the wire.
 
 use super::plot::Plot;
 use super::{PACKETS_PLAIN, hue, some};
@@ -8,9 +8,9 @@ use crate::hol::words;
 use crate::kit::parts::signs;
 use scene::{Hit, Point, Rect, Scene, Style, Token};
 
-/// A packet's way.
+/// The line style of a packet on the wire.
 pub const WAY: Style = Style::stroke(Token::Ink, 1.0).alpha(130);
-/// That of a packet sent again, and the outline of its box.
+/// The line style of a retransmitted packet, and the outline of its box.
 pub const AGAIN: Style = Style::stroke(Token::Ink, 2.0);
 /// Lines nearer to each other than this at both ends, in pixels, look like one.
 const APART: f32 = 0.5;

@@ -1,4 +1,4 @@
-//! What is checked of a run on the workbench.
+//! The properties that are checked in a workbench run, and their verdicts.
 
 use super::Bench;
 use crate::kit::agreement::{DECIDED, VALID};
@@ -11,13 +11,13 @@ use machine::{NodeId, NodeSet};
 use protocols::byzantine::approximate::CLOSE;
 use scene::number;
 
-/// That replicas of data agree.
+/// The claim that replicas with the same updates hold the same data.
 pub const CONVERGENCE: Claim = ("convergence", "same updates, same data");
-/// That values come close.
+/// The claim that the final values of approximate agreement are within 1 of each other.
 pub const CLOSENESS: Claim = ("close", "all within 1 of each other");
-/// That a broadcast reaches all or none.
+/// The claim that either all honest processes deliver a broadcast or none does.
 pub const TOTALITY: Claim = ("totality", "totality");
-/// That the bank's balance is not negative.
+/// The claim that the bank's balance is not negative.
 pub const COVERED: Claim = ("covered", "not overdrawn");
 
 impl Bench<'_> {

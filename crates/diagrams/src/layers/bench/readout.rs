@@ -1,4 +1,5 @@
-//! What is measured of a run on the workbench, beside bounds and the figures of the papers.
+//! The metrics of a workbench run, with the lower bounds and published figures to compare them
+//! with.
 
 use super::Bench;
 use crate::layers::params::{Mining, Show};

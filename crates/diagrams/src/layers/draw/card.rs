@@ -1,4 +1,4 @@
-//! The card of a place: its assumptions, its sentence and source, and where it leads.
+//! The card for the current node: its assumptions, statement, source and links.
 
 use super::{Map, ROW, button, chip, chip_width};
 use crate::layers::target::LayersTarget;
@@ -7,7 +7,7 @@ use chapter::layers::Relation;
 use scene::metrics::{text_width, wrap};
 use scene::{Lettering, Point, Rect, Scene};
 
-/// Lays out boxes from left to right, in lines.
+/// A layout that places boxes from left to right and wraps them into rows.
 struct Flow {
     area: Rect,
     last: Rect,

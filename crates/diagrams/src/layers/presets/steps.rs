@@ -1,4 +1,4 @@
-//! The narrations of the examples.
+//! The narration steps of the examples.
 
 use figure::{Step, step};
 use machine::Time;
