@@ -57,7 +57,8 @@ pub trait Clustered: Default + 'static {
         Vec::new()
     }
 
-    /// Returns the part of the run that survives a parameter change. See [`Diagram::keeps`].
+    /// Returns the part of the run that survives a parameter change.
+    /// See [`Diagram::preserved_on_change`].
     fn keeps(before: &Self::Params, after: &Self::Params) -> Keeps {
         let _ = (before, after);
         Keeps::Inputs
@@ -79,19 +80,20 @@ pub trait Clustered: Default + 'static {
         let _ = (params, known);
     }
 
-    /// Advances the auxiliary runs, and returns true if work remains. See [`Diagram::refine`].
+    /// Advances the auxiliary runs, and returns true if work remains.
+    /// See [`Diagram::work_auxiliary`].
     fn refine(&mut self, params: &Self::Params, events: u32) -> bool {
         let _ = (params, events);
         false
     }
 
-    /// Returns the auxiliary work that can be done elsewhere. See [`Diagram::units`].
+    /// Returns the auxiliary work that can be done elsewhere. See [`Diagram::work_items`].
     fn units(&mut self, params: &Self::Params) -> Option<&mut dyn Units> {
         let _ = params;
         None
     }
 
-    /// Applies text that the reader has pasted. See [`Diagram::paste`].
+    /// Applies text that the reader has pasted. See [`Diagram::paste_samples`].
     ///
     /// # Errors
     /// Returns a message that lists the ignored parts, or explains why nothing was accepted.
@@ -123,7 +125,7 @@ pub trait Clustered: Default + 'static {
     }
 
     /// Returns the times associated with one of the diagram's own targets. See
-    /// [`Diagram::moments`].
+    /// [`Diagram::time_jumps`].
     fn moments(&self, target: &Target) -> Vec<Moment> {
         let _ = target;
         Vec::new()
