@@ -1,48 +1,48 @@
-//! The run that speed is measured by, for `cargo xtask bench` to call in a browser.
+//! The benchmark runs that `cargo xtask bench` measures in a browser.
 
 use diagrams::bench::{Bare, Rewindable};
 use wasm_bindgen::prelude::*;
 
-/// Five Raft servers without a way back.
+/// A run of five Raft servers that cannot be rewound.
 #[wasm_bindgen]
 #[derive(Default)]
 pub struct BareRun(Bare);
 
 #[wasm_bindgen]
 impl BareRun {
-    /// At its start.
+    /// Creates the run in its initial state.
     #[wasm_bindgen(constructor)]
     #[must_use]
     pub fn new() -> Self {
         Self::default()
     }
 
-    /// Runs on for so many events; how many messages arrived.
+    /// Runs `events` more events, and returns the number of messages that arrived.
     pub fn run(&mut self, events: u32) -> f64 {
         self.0.run(events) as f64
     }
 }
 
-/// The same run with its rewind history.
+/// The same run as [`BareRun`], with the history that rewinding needs.
 #[wasm_bindgen]
 #[derive(Default)]
 pub struct RewindableRun(Rewindable);
 
 #[wasm_bindgen]
 impl RewindableRun {
-    /// At its start.
+    /// Creates the run in its initial state.
     #[wasm_bindgen(constructor)]
     #[must_use]
     pub fn new() -> Self {
         Self::default()
     }
 
-    /// Runs on for so many events.
+    /// Runs `events` more events.
     pub fn run(&mut self, events: u32) {
         self.0.run(events);
     }
 
-    /// Moves the playhead to that share of the run, in millionths.
+    /// Moves the playhead to a fraction of the run, given in millionths.
     pub fn seek(&mut self, millionths: u32) {
         self.0.seek(millionths);
     }

@@ -1,4 +1,4 @@
-//! What a page's scripts are given: Rust values as theirs.
+//! Conversion of Rust values to JavaScript values.
 
 use serde::Serialize;
 use serde_wasm_bindgen::Serializer;

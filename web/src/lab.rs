@@ -1,5 +1,5 @@
-//! What a worker does, one object a worker: times are microseconds, answers are values or a file's
-//! text.
+//! The classes that a page's workers use, with one object per worker. Times are microseconds, and
+//! results are JavaScript values or the contents of files.
 
 mod compare;
 mod explore;

@@ -1,7 +1,9 @@
-//! The edge to the browser: the [`Player`] class that the page drives, and the canvas painter.
+//! The browser bindings: the [`Player`] class that a page drives, the classes that its workers use,
+//! and the canvas painter.
 //!
-//! The only crate that knows a browser. It holds no protocol, no layout and no text of its own:
-//! it hands calls on to a [`figure::Figure`] and what that says back as values of the page's scripts.
+//! This is the only crate that uses browser APIs. It contains no protocols, layouts or lesson
+//! texts. It forwards calls to a [`figure::Figure`] or to the crate `lab`, and converts the results
+//! to JavaScript values.
 
 #[cfg(feature = "bench")]
 mod bench;

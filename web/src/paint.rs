@@ -9,9 +9,11 @@ use scene::tokens::{self, Theme};
 use scene::{Anchor, Dash, Font, Item, Point, Pose, Rect, Scene, Segment, Shape, Style, Token};
 use web_sys::CanvasRenderingContext2d;
 
-/// Paints `scene` from the canvas's top left corner, over whatever was there, in the colours of
-/// `theme`. `dpr` is how many pixels of the canvas a CSS pixel has; the canvas keeps its size. The
-/// scene's ground is left out: that is the page's.
+/// Paints `scene` at the top left corner of the canvas in the colours of `theme`, replacing the
+/// previous picture.
+///
+/// `dpr` is the number of canvas pixels per CSS pixel. The canvas keeps its size. The scene's
+/// background is omitted, because the page provides it.
 pub fn paint(ctx: &CanvasRenderingContext2d, scene: &Scene, theme: Theme, dpr: f64) {
     let mut pen = Pen::new(ctx, theme, dpr);
     // One unit of the canvas is one CSS pixel from here on.
@@ -33,21 +35,21 @@ const MARKS_A_PATH: usize = 16;
 /// Radius in pixels of the canvas up to which a disc is drawn as a box: 1.3 ms for 4,000, not 6.
 const DOT_RADIUS_MAX: f64 = 2.25;
 
-/// A context, and what was last told to it: a property is set when it changes, since setting a
-/// colour or a font for every item costs more than drawing them.
+/// A canvas context and its cached state. A property is set only when it changes, because setting a
+/// colour or font for every item costs more than drawing the items.
 struct Pen<'a> {
     ctx: &'a CanvasRenderingContext2d,
     dpr: f64,
     palette: [String; tokens::COUNT],
     fonts: Vec<(Font, String)>,
     state: State,
-    /// States to return to at the end of each open clip.
+    /// The states to restore at the end of each open clip.
     saved: Vec<State>,
-    /// Whether what is drawn is of a series that steps back.
+    /// True while the items belong to a dimmed series.
     back: bool,
 }
 
-/// What the context was last told; nothing is known of a new one.
+/// The last value set for each property of the context, or `None` if it is unknown.
 #[derive(Clone, Copy, Default)]
 struct State {
     fill: Option<Token>,
@@ -66,7 +68,7 @@ impl<'a> Pen<'a> {
         Self { ctx, dpr, palette, fonts, state, saved, back: false }
     }
 
-    /// Draws a run as [`Scene::runs`] gives it: its items differ in place alone.
+    /// Draws one batch from [`Scene::batches`]. Its items differ only in position.
     fn draw(&mut self, scene: &Scene, run: &[Item]) {
         match &run[0] {
             Item::Rect { rect, radius, style } => self.rect(*rect, *radius, *style),

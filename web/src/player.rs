@@ -1,4 +1,5 @@
-//! One live figure, as the page sees it: times are microseconds, answers are the types of [`wire`].
+//! The JavaScript interface to one live figure. Times are microseconds, and results have the types
+//! of [`wire`].
 
 use crate::js::{given, given_if};
 use figure::wire;
@@ -16,8 +17,10 @@ thread_local! {
     static ENTRIES: RefCell<Vec<&'static Entry>> = const { RefCell::new(Vec::new()) };
 }
 
-/// Makes this module one of these diagrams, whose program calls it once, when it is loaded. What no
-/// program names is not in its module. A panic is printed with its place, and becomes an error that
+/// Registers the diagrams of this WebAssembly module. Each program calls it once, on loading.
+/// Diagrams that a program does not list are left out of its module.
+///
+/// It also installs a panic hook, which logs the panic with its location and throws an error that
 /// the page can catch and show.
 pub fn run(entries: Vec<&'static Entry>) {
     std::panic::set_hook(Box::new(|info| {
@@ -27,10 +30,10 @@ pub fn run(entries: Vec<&'static Entry>) {
     ENTRIES.set(entries);
 }
 
-/// The hash of a link's run, in sixteen hexadecimal digits: the same as natively.
+/// Returns the hash of a link's run as 16 hexadecimal digits. Native builds give the same hash.
 ///
 /// # Errors
-/// That there is no such diagram.
+/// Fails if this module does not contain the diagram.
 #[wasm_bindgen]
 pub fn run_hash(link: &str) -> Result<String, JsError> {
     let (link, _) = Link::parse(link);
@@ -38,13 +41,13 @@ pub fn run_hash(link: &str) -> Result<String, JsError> {
     Ok(format!("{:016x}", figure.hash()))
 }
 
-/// A run, a playhead on it, and the scene last drawn.
+/// A live figure and its most recently drawn scene.
 #[wasm_bindgen]
 pub struct Player {
     figure: Box<dyn Figure>,
-    /// What is wrong with the link before any figure sees it.
+    /// The warnings from parsing the link.
     issues: Vec<Issue>,
-    /// Whether the link wants it to play at once, and whether it names a moment.
+    /// Two flags of the link: playback starts at once, and the link names a time.
     opened: (bool, bool),
     scene: Scene,
     frame: Frame,
@@ -52,7 +55,7 @@ pub struct Player {
     told: Told,
 }
 
-/// What the page knows already.
+/// The values last sent to the page, which are not sent again while they stay the same.
 #[derive(Default)]
 struct Told {
     report: Option<Report>,
@@ -64,7 +67,7 @@ impl Player {
     /// Opens a link.
     ///
     /// # Errors
-    /// That there is no such diagram.
+    /// Fails if this module does not contain the diagram.
     #[wasm_bindgen(constructor)]
     pub fn new(link: &str) -> Result<Player, JsError> {
         let (link, issues) = Link::parse(link);
@@ -75,58 +78,58 @@ impl Player {
         Ok(Self { figure, issues, opened, scene, frame, ratio: 1.0, told })
     }
 
-    /// All that is fixed about its diagram.
+    /// Returns the static description of the diagram.
     #[must_use]
     #[wasm_bindgen(unchecked_return_type = "wire.Schema")]
     pub fn schema(&self) -> JsValue {
         given(&wire::Schema::of(self.figure.entry()))
     }
 
-    /// What the link asked for and did not get, and which limits the run has met.
+    /// Returns the warnings about invalid link values and about limits that the run has hit.
     #[must_use]
     #[wasm_bindgen(unchecked_return_type = "wire.Issue[]")]
     pub fn issues(&self) -> JsValue {
         given(&[&self.issues, self.figure.issues()].concat())
     }
 
-    /// Whether its link wants it to play at once.
+    /// Returns true if the link asks for playback to start at once.
     #[must_use]
     pub fn plays(&self) -> bool {
         self.opened.0
     }
 
-    /// Whether its link names a moment.
+    /// Returns true if the link names a playhead time.
     #[must_use]
     pub fn has_moment(&self) -> bool {
         self.opened.1
     }
 
-    /// Its parameters' values, in the schema's order.
+    /// Returns the values of all parameters, in the schema's order.
     #[must_use]
     #[wasm_bindgen(unchecked_return_type = "wire.Value[]")]
     pub fn values(&self) -> JsValue {
         given(&wire::values(self.figure.as_ref()))
     }
 
-    /// The value of one, written as in a link.
+    /// Returns the value of one parameter in link syntax.
     #[must_use]
     pub fn value(&self, id: &str) -> Option<String> {
         self.figure.value(id)
     }
 
-    /// Sets a parameter and runs anew; answers with the issue, if there is one.
+    /// Sets a parameter and recomputes the run. Returns a warning if there is one.
     #[wasm_bindgen(unchecked_return_type = "wire.Issue | undefined")]
     pub fn set(&mut self, id: &str, text: &str) -> JsValue {
         given_if(self.figure.set(id, text).err().as_ref())
     }
 
-    /// The link to this run; with the moment if asked for.
+    /// Returns the link to this run. With `with_moment`, it includes the playhead time.
     #[must_use]
     pub fn link(&self, with_moment: bool) -> String {
         self.figure.link(with_moment).to_string()
     }
 
-    /// The link to share. It carries the run's fingerprint once the run is computed.
+    /// Returns the link to share. It carries the run's fingerprint once the run is computed.
     #[must_use]
     pub fn permalink(&self, with_moment: bool) -> String {
         self.figure.permalink(with_moment).to_string()
@@ -144,12 +147,12 @@ impl Player {
         self.figure.fits_in_link()
     }
 
-    /// Computes on, for about so many events; false when all is done.
+    /// Computes about `events` more events, then auxiliary runs. Returns true while work remains.
     pub fn work(&mut self, events: u32) -> bool {
         self.figure.work(events) || self.figure.refine(events)
     }
 
-    /// Takes the results of units of its work that workers have run, and names so many others.
+    /// Stores the results of work items from workers, and returns up to `count` pending items.
     pub fn share(&mut self, results: &[f32], count: usize) -> Vec<usize> {
         let units = self.figure.units().map(|units| {
             units.take(results);
@@ -158,30 +161,31 @@ impl Player {
         units.unwrap_or_default()
     }
 
-    /// Runs units in a worker, for [`Player::share`] of the page's player with the same link.
+    /// Runs work items in a worker. Pass the results to [`Player::share`] on the page's player for
+    /// the same link.
     pub fn run_units(&mut self, units: &[usize]) -> Vec<f32> {
         self.figure.units().map(|work| work.run(units)).unwrap_or_default()
     }
 
-    /// The playhead.
+    /// Returns the time of the playhead.
     #[must_use]
     pub fn now(&self) -> f64 {
         from_time(self.figure.now())
     }
 
-    /// Where the run ends.
+    /// Returns the end time of the run.
     #[must_use]
     pub fn end(&self) -> f64 {
         from_time(self.figure.end())
     }
 
-    /// How far it is computed.
+    /// Returns the time up to which the run is computed.
     #[must_use]
     pub fn computed(&self) -> f64 {
         from_time(self.figure.computed())
     }
 
-    /// How many events the run has so far.
+    /// Returns the number of events computed so far.
     #[must_use]
     pub fn events(&self) -> f64 {
         self.figure.events() as f64
@@ -197,40 +201,39 @@ impl Player {
         self.figure.step(forward);
     }
 
-    /// Does what a choice's action says, given as its kind and its code; answers with the issue, if
-    /// there is one.
+    /// Applies an action, given its kind and its code. Returns a warning if there is one.
     #[wasm_bindgen(unchecked_return_type = "wire.Issue | undefined")]
     pub fn act(&mut self, kind: &str, code: &str) -> JsValue {
         let done = Action::of(kind, code).map(|action| self.figure.act(&action));
         given_if(done.and_then(Result::err).as_ref())
     }
 
-    /// Takes a pasted list of samples, and says what of it was taken or left out.
+    /// Imports a pasted list of samples, and reports which were imported or skipped.
     #[wasm_bindgen(unchecked_return_type = "wire.Pasted")]
     pub fn paste(&mut self, text: &str) -> JsValue {
         given(&wire::Pasted::of(self.figure.paste(text)))
     }
 
-    /// The interventions so far.
+    /// Returns the run's interventions in time order.
     #[must_use]
     #[wasm_bindgen(unchecked_return_type = "wire.Intervened[]")]
     pub fn interventions(&self) -> JsValue {
         given(&self.figure.interventions())
     }
 
-    /// Takes an intervention back.
+    /// Removes the intervention at `index`.
     pub fn forget(&mut self, index: usize) {
         self.figure.forget(index);
     }
 
-    /// What can be done with a target, or with the figure as a whole (`""`).
+    /// Returns the actions available on a target, or on the whole figure (`""`).
     #[must_use]
     #[wasm_bindgen(unchecked_return_type = "wire.Choice[]")]
     pub fn menu(&self, target: &str) -> JsValue {
         given(&self.figure.menu(&Target::parse(target)))
     }
 
-    /// The action that a trail in the picture means, given as x and y in turn.
+    /// Returns the action for a pointer trail, given as alternating x and y coordinates.
     #[must_use]
     #[wasm_bindgen(unchecked_return_type = "wire.Action | undefined")]
     pub fn drawn(&self, trail: &[f32]) -> JsValue {
@@ -239,15 +242,15 @@ impl Player {
         given_if(self.figure.drawn(&points).as_ref())
     }
 
-    /// How large it is drawn, in CSS pixels and device pixels each; one view by its index, or all
-    /// for a negative one.
+    /// Sets the size in CSS pixels, the device pixel ratio and the index of the view. A negative
+    /// index shows all views.
     pub fn frame(&mut self, width: f32, height: f32, ratio: f64, view: i32) {
         let Frame { zoom, .. } = self.frame;
         self.frame = Frame { width, height, view: usize::try_from(view).ok(), zoom };
         self.ratio = ratio;
     }
 
-    /// How much more time it shows than by itself.
+    /// Sets the visible time span, as a multiple of the default span.
     pub fn zoom(&mut self, zoom: f32) {
         self.frame.zoom = zoom;
     }
@@ -258,8 +261,8 @@ impl Player {
         crate::paint(context, &self.scene, theme(dark), self.ratio);
     }
 
-    /// What in the picture last drawn takes part in keyboard order; nothing if it is
-    /// as it was.
+    /// Returns the focusable hit regions of the last drawn picture, or `undefined` if they have not
+    /// changed.
     #[wasm_bindgen(unchecked_return_type = "wire.Hit[] | undefined")]
     pub fn hits(&mut self) -> JsValue {
         // What several marks stand for is one button.
@@ -277,15 +280,15 @@ impl Player {
         answer
     }
 
-    /// Lights up targets, with what is related to them, or all of a sign (`sign:ID`); of a chart's
-    /// series, the others step back.
+    /// Highlights targets and their related targets. `sign:ID` selects everything drawn with that
+    /// legend symbol. Highlighting a chart series dims the other series.
     pub fn light(&mut self, targets: Vec<String>) {
         let targets = parse_targets(targets);
         self.scene.pointed = targets.iter().find_map(SeriesId::of);
         self.figure.light(targets);
     }
 
-    /// A view by its index in which one of these targets is drawn, `first` if it is there.
+    /// Returns the index of a view that shows one of the targets, preferring the view `first`.
     pub fn view_of(&mut self, targets: Vec<String>, first: usize) -> Option<usize> {
         let targets = parse_targets(targets);
         let mut scene = Scene::default();
@@ -296,13 +299,13 @@ impl Player {
         })
     }
 
-    /// What a hit's target is, in full.
+    /// Returns a full description of a target.
     #[must_use]
     pub fn describe(&self, target: &str) -> Option<String> {
         self.figure.describe(&Target::parse(target))
     }
 
-    /// The signs in the picture last drawn, by their places in the legend.
+    /// Returns the indices of the legend symbols that appear in the last drawn picture.
     #[must_use]
     pub fn signs(&self) -> Vec<usize> {
         let signs = self.figure.entry().legend.iter().enumerate();
@@ -310,7 +313,7 @@ impl Player {
         signs.filter(|(_, sign)| is_drawn(sign.id)).map(|(index, _)| index).collect()
     }
 
-    /// Draws a sample of a sign of the legend.
+    /// Draws a sample of the legend symbol at `index`.
     pub fn sample(&self, context: &CanvasRenderingContext2d, index: usize, ratio: f64, dark: bool) {
         let mut scene = Scene::default();
         scene.clear(SAMPLE.0, SAMPLE.1);
@@ -320,7 +323,7 @@ impl Player {
         crate::paint(context, &scene, theme(dark), ratio);
     }
 
-    /// What is at a place of the picture last drawn; a finger reaches farther.
+    /// Returns the hit region at a point of the last drawn picture. Touch has a larger tolerance.
     #[must_use]
     #[wasm_bindgen(unchecked_return_type = "wire.Hit | undefined")]
     pub fn hit(&self, x: f32, y: f32, touch: bool) -> JsValue {
@@ -328,7 +331,7 @@ impl Player {
         given_if(self.scene.hit(Point { x, y }, reach).map(wire::Hit::of).as_ref())
     }
 
-    /// What is known at the playhead; nothing if it is as it was.
+    /// Returns the report at the playhead, or `undefined` if it has not changed.
     #[wasm_bindgen(unchecked_return_type = "wire.Report | undefined")]
     pub fn report(&mut self) -> JsValue {
         let report = self.figure.report();
@@ -338,20 +341,21 @@ impl Player {
         given(self.told.report.insert(report))
     }
 
-    /// What has happened since the last call, oldest first; after a step, every event.
+    /// Returns the event log lines since the previous call, oldest first. After a forward step, the
+    /// lines also cover routine events.
     #[wasm_bindgen(unchecked_return_type = "wire.FeedLine[]")]
     pub fn say(&mut self) -> JsValue {
         given(&self.figure.say())
     }
 
-    /// The picture in words.
+    /// Returns the content of the picture as a table.
     #[must_use]
     #[wasm_bindgen(unchecked_return_type = "wire.TextAlternative")]
     pub fn text_alternative(&self) -> JsValue {
         given(&self.figure.text_alternative())
     }
 
-    /// The hash of the run, in sixteen hexadecimal digits. Computes what is missing.
+    /// Computes the rest of the run and returns its hash as 16 hexadecimal digits.
     pub fn hash(&mut self) -> String {
         format!("{:016x}", self.figure.hash())
     }

@@ -1,28 +1,29 @@
-//! What a reader does to a figure.
+//! The actions that a reader can take on a figure.
 
 use machine::Time;
 use serde::Serialize;
 
-/// Something that a reader can do, to the run or to how it is looked at.
+/// A reader's action, which changes either the run or the view of it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(tag = "kind", content = "code", rename_all = "lowercase")]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub enum Action {
-    /// Intervenes in the run at the playhead: a code as in a link's `ev`, without its time.
+    /// An intervention at the playhead. The code is an item of a link's `ev`, without its time.
     Intervene(String),
-    /// Sets parameters, and runs anew: pairs as in a link's query, `n=5&loss=2%`. With an `ev`, these are the
-    /// interventions from then on; with an empty one there are none.
+    /// A change of parameters, as the pairs of a link's query: `n=5&loss=2%`. An `ev` pair replaces
+    /// all interventions, so an empty `ev` removes them.
     Set(String),
-    /// Changes what the picture shows, and nothing of the run: a code of the diagram's own.
+    /// A change of the view that leaves the run unchanged. Each diagram defines its own codes.
     Look(String),
-    /// Moves the playhead: a moment in microseconds.
+    /// A move of the playhead to a time in microseconds.
     Seek(String),
-    /// Opens another run, perhaps of another diagram: its link. The page does that.
+    /// A link to another run, possibly of another diagram. The page opens it.
     Open(String),
 }
 
 impl Action {
-    /// The action of a kind by its name, in lower case, and its code or query.
+    /// Builds an action from the lower-case name of its kind and its code or query. Returns `None`
+    /// for an unknown kind.
     #[must_use]
     pub fn of(kind: &str, code: &str) -> Option<Self> {
         let code = code.to_owned();
@@ -37,41 +38,41 @@ impl Action {
     }
 }
 
-/// Something that can be done to a target in the picture.
+/// An action that is available on a target in the picture.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Choice {
-    /// What it does.
+    /// The action to apply.
     pub action: Action,
-    /// On its button.
+    /// The text of the button.
     pub label: String,
-    /// Whether pointing at the target alone does it; the others are offered in a menu.
+    /// True if a click on the target applies the action at once. Other items appear in a menu.
     pub direct: bool,
 }
 
 impl Choice {
-    /// A choice that a menu offers.
+    /// Creates an item that appears in the target's menu.
     #[must_use]
     pub fn offered(action: Action, label: impl Into<String>) -> Self {
         Self { action, label: label.into(), direct: false }
     }
 
-    /// A choice that is taken by pointing at its target.
+    /// Creates an item that a click on the target applies at once.
     #[must_use]
     pub fn direct(action: Action, label: impl Into<String>) -> Self {
         Self { action, label: label.into(), direct: true }
     }
 }
 
-/// An intervention that was made.
+/// An intervention in a run, as the page lists it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Intervened {
-    /// When.
+    /// The time of the intervention.
     #[cfg_attr(feature = "types", ts(type = "number"))]
     pub at: Time,
-    /// As in a link.
+    /// The code of the intervention in link syntax.
     pub code: String,
-    /// In words.
+    /// A description for the reader.
     pub label: String,
 }

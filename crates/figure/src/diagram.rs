@@ -1,4 +1,4 @@
-//! What is particular to a diagram.
+//! The [`Diagram`] trait, which each diagram implements, and the types that its methods take.
 
 use crate::action::{Action, Choice};
 use crate::entry::Entry;
@@ -12,139 +12,146 @@ use machine::Time;
 use params::{Declared, Issue};
 use scene::{Point, Scene, Target};
 
-/// A moment to go to, and the words on its button.
+/// A time that the reader can jump to, and the label of its button.
 pub type Moment = (Time, &'static str);
 
-/// The two of a message: when it left, and when its way ended.
+/// Returns the jumps to a message's send time and to its arrival (or loss) time.
 pub fn went((sent, ended): (Time, Time)) -> Vec<Moment> {
     vec![(sent, "Go to when it was sent"), (ended, "Go to when it arrived")]
 }
 
-/// What is particular to a diagram. The value itself holds what is kept beside the run: a judge,
-/// the moment last looked at, what the reader has picked.
+/// The behaviour that is specific to one diagram: building, checking, describing and drawing runs.
+///
+/// [`LiveFigure`](crate::live::LiveFigure) owns the parameters and the run, and calls these
+/// methods. The implementing value holds any other state, such as a checker, values cached for the
+/// playhead, or the reader's selection.
 pub trait Diagram: Sized + 'static {
-    /// Its line in the catalogue.
+    /// The diagram's catalogue entry.
     const ENTRY: &'static Entry;
-    /// Its parameters.
+    /// The diagram's parameters.
     type Params: Declared;
-    /// What it runs.
+    /// The kind of run that the diagram shows.
     type Run: Run;
 
-    /// How interventions are written in a run of these parameters.
+    /// Returns the notation for interventions in a run with these parameters.
     fn notation(params: &Self::Params) -> NotationOf<Self>;
-    /// The run that a plan makes.
+    /// Builds a run from a plan.
     fn run(plan: Plan<'_, Self>) -> Self::Run;
-    /// Puts the run of another plan in the place of one, of which it may keep what is the same.
+    /// Replaces `run` with the run of a new plan. An implementation may reuse unchanged parts.
     fn rerun(plan: Plan<'_, Self>, run: &mut Self::Run) {
         *run = Self::run(plan);
     }
-    /// The diagram beside a run that has just begun.
+    /// Creates the diagram's state for a new figure.
     fn new(params: &Self::Params) -> Self;
 
-    /// The fingerprint of a run's messages and results, as far as the run is computed.
+    /// Returns the fingerprint of the messages and results in the computed part of a run.
     fn fingerprint(params: &Self::Params, run: &Self::Run) -> Fingerprint;
 
-    /// Makes parameters that depend on each other fit, and says what was done.
+    /// Adjusts parameters that constrain each other, and returns a warning for each adjustment.
     fn settle(params: &mut Self::Params) -> Vec<Issue> {
         let _ = params;
         Vec::new()
     }
 
-    /// Whether an intervention can be done at all in a run of these parameters.
+    /// Checks that an intervention is valid at all in a run with these parameters.
     ///
     /// # Errors
-    /// Why not.
+    /// Returns the reason why the intervention is not allowed.
     fn allows(params: &Self::Params, input: &InputOf<Self::Run>) -> Result<(), String> {
         let _ = (params, input);
         Ok(())
     }
 
-    /// What a change of parameters leaves of the run.
+    /// Returns how much of the run survives a change of parameters from `before` to `after`.
     fn keeps(before: &Self::Params, after: &Self::Params) -> Keeps {
         let _ = (before, after);
         Keeps::Inputs
     }
 
-    /// Another run has begun.
+    /// Resets the diagram's state after the run has been rebuilt.
     fn reset(&mut self, params: &Self::Params) {
         let _ = params;
     }
 
-    /// The playhead has moved, or what is before it has changed.
+    /// Updates the diagram's state after the playhead has moved or the run before it has changed.
     fn look(&mut self, params: &Self::Params, run: &mut Self::Run) {
         let _ = (params, run);
     }
 
-    /// Judges what was computed since, for about a slice; true while there is more to do. `complete`
-    /// says that nothing more will be computed.
+    /// Checks about one slice of the newly computed events. Returns true while work remains.
+    /// `complete` is true if the run will produce no more events.
     fn follow(&mut self, at: At<'_, Self>, complete: bool) -> bool {
         let _ = (at, complete);
         false
     }
 
-    /// Measures on what is shown beside a run that is known; true while there is more to do.
+    /// Advances the auxiliary runs, whose measurements appear next to the main run, by about
+    /// `events` events. Returns true while work remains.
     fn refine(&mut self, params: &Self::Params, run: &mut Self::Run, events: u32) -> bool {
         let _ = (params, run, events);
         false
     }
 
-    /// What of that can be done elsewhere, in units.
+    /// Returns the auxiliary work as items that workers can compute, if it can be divided.
     fn units(&mut self, params: &Self::Params) -> Option<&mut dyn Units> {
         let _ = params;
         None
     }
 
-    /// Changes what the picture shows, by a code of its own; it may move the playhead.
+    /// Changes the view according to a code that the diagram defines. It may move the playhead.
     ///
     /// # Errors
-    /// What is wrong with the code.
+    /// Returns a message if the code is invalid.
     fn turn(&mut self, run: &mut Self::Run, code: &str) -> Result<(), String> {
         let _ = run;
         Err(format!("There is no {code}."))
     }
 
-    /// The reader has intervened in the run.
+    /// Updates the diagram's state after the reader has intervened in the run.
     fn acted(&mut self) {}
 
-    /// Takes a pasted list of samples (see [`Entry::samples`]) into the parameters, and says what was
-    /// taken.
+    /// Imports a pasted list of samples (see [`Entry::samples`]) into the parameters, and returns a
+    /// summary of it.
     ///
     /// # Errors
-    /// What was left out, or why nothing was taken.
+    /// Returns a message that names the skipped samples, or explains why none was imported.
     fn paste(params: &mut Self::Params, text: &str) -> Result<String, String> {
         let _ = (params, text);
         Err("Nothing can be pasted here.".to_owned())
     }
 
-    /// When what a target shows happened, such as when a message left and when it arrived: a reader can go
-    /// there, by these words.
+    /// Returns the times that the reader can jump to from a target, such as a message's send time
+    /// and arrival time.
     fn moments(&self, at: At<'_, Self>, target: &Target) -> Vec<Moment> {
         let _ = (at, target);
         Vec::new()
     }
 
-    /// An intervention in words: `crash A`.
+    /// Returns a short description of an intervention, such as `crash A`.
     fn label(params: &Self::Params, input: &InputOf<Self::Run>) -> String;
-    /// What happened after the first moment, up to the second, that a reader of the feed looks for.
+    /// Returns the event log lines for notable events after `between.0`, up to and including
+    /// `between.1`.
     fn tell(&self, at: At<'_, Self>, between: (Time, Time)) -> Vec<FeedLine>;
-    /// What else happened in so short a time that every event can be told: messages that arrived.
+    /// Returns the log lines for routine events, such as message arrivals. They are requested only
+    /// for the short interval of a single step.
     fn tell_all(&self, at: At<'_, Self>, between: (Time, Time)) -> Vec<FeedLine> {
         let _ = (at, between);
         Vec::new()
     }
-    /// What a hit's target is, in full.
+    /// Returns a full description of a target, if it has one.
     fn describe(&self, at: At<'_, Self>, target: &Target) -> Option<String> {
         let _ = (at, target);
         None
     }
-    /// The targets that light up with another: an operation's messages, a message's operation.
+    /// Returns the targets to highlight together with `target`, such as an operation's messages or
+    /// a message's operation.
     fn related(&self, at: At<'_, Self>, target: &Target) -> Vec<Target> {
         let _ = (at, target);
         Vec::new()
     }
-    /// What can be done with a hit's target; the empty target is the figure as a whole.
+    /// Returns the actions available on a target. The empty target means the whole figure.
     fn menu(&self, at: At<'_, Self>, target: &Target) -> Vec<Choice>;
-    /// What a trail drawn in the scene last drawn means.
+    /// Returns the action for a pointer trail over the most recently drawn scene, if any.
     fn gesture(&self, at: At<'_, Self>, trail: &[Point]) -> Option<Action> {
         let _ = (at, trail);
         None
@@ -152,21 +159,22 @@ pub trait Diagram: Sized + 'static {
 
     /// Draws the run at the playhead into an empty scene of the frame's size.
     fn draw(&mut self, at: At<'_, Self>, frame: Frame, into: &mut Scene);
-    /// What was checked, and what was found up to a moment.
+    /// Returns the verdict of each checked property, up to `at.now`.
     fn verdicts(&self, at: At<'_, Self>) -> Vec<Verdict>;
-    /// What was measured up to a moment.
+    /// Returns the metrics measured up to `at.now`.
     fn readout(&self, at: At<'_, Self>) -> Vec<Reading>;
-    /// Which of [`Entry::tasks`] the run has achieved by a moment.
+    /// Returns ids from [`Entry::tasks`], each with true if the run has completed that task by
+    /// `at.now`.
     fn tasks(&self, at: At<'_, Self>) -> Vec<(&'static str, bool)> {
         let _ = at;
         Vec::new()
     }
-    /// What is marked on the timeline besides interventions and verdicts that turn.
+    /// Returns the timeline marks, except those for interventions and violated verdicts.
     fn marks(&self, at: At<'_, Self>) -> Vec<Mark> {
         let _ = at;
         Vec::new()
     }
-    /// The marks of the reader's interventions.
+    /// Returns the timeline marks for the reader's interventions.
     fn marks_of_inputs(&self, at: At<'_, Self>) -> Vec<Mark> {
         let notation = Self::notation(at.params);
         let mark = |input: &InputOf<Self::Run>| {
@@ -175,13 +183,13 @@ pub trait Diagram: Sized + 'static {
         };
         at.run.inputs().iter().map(mark).collect()
     }
-    /// The picture in words.
+    /// Returns the content of the picture as a table, for assistive technology.
     fn text_alternative(&self, at: At<'_, Self>) -> TextAlternative;
 
-    /// The complete trace, event by event.
+    /// Calls `each` for every event of the trace, in order.
     #[cfg(feature = "files")]
     fn trace(&self, at: At<'_, Self>, each: &mut dyn FnMut(&TraceEvent));
-    /// What clients asked of registers and were told.
+    /// Returns the clients' register history in order.
     #[cfg(feature = "files")]
     fn history(&self, at: At<'_, Self>) -> Vec<Happened> {
         let _ = at;
@@ -189,26 +197,26 @@ pub trait Diagram: Sized + 'static {
     }
 }
 
-/// How a diagram's interventions are written.
+/// The notation for a diagram's interventions.
 pub type NotationOf<D> = <<D as Diagram>::Run as Run>::Notation;
 
-/// What a run is made from.
+/// The inputs from which a run is built.
 pub struct Plan<'a, D: Diagram> {
-    /// What was set.
+    /// The parameter values.
     pub params: &'a D::Params,
-    /// What the reader does, in order of time.
+    /// The reader's interventions in time order.
     pub inputs: Vec<InputOf<D::Run>>,
-    /// The most events that it may have.
+    /// The maximum number of events in the run.
     pub events: u64,
 }
 
-/// A diagram's parameters, its run, and a moment of it.
+/// A run and its parameters, viewed at one point in time.
 pub struct At<'a, D: Diagram> {
-    /// What was set.
+    /// The parameter values.
     pub params: &'a D::Params,
     /// The run.
     pub run: &'a D::Run,
-    /// The playhead, or for what is known of the whole run the end of what is computed.
+    /// The playhead time. In a query about the whole run, it is the end of the computed part.
     pub now: Time,
 }
 
@@ -220,13 +228,13 @@ impl<D: Diagram> Clone for At<'_, D> {
 
 impl<D: Diagram> Copy for At<'_, D> {}
 
-/// What a change of parameters leaves of a run.
+/// The part of a run that survives a change of parameters.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Keeps {
-    /// All of it: only what is looked at has changed.
+    /// The whole run, because only the view has changed.
     Run,
-    /// The reader's interventions, and the moment.
+    /// The reader's interventions and the playhead time.
     Inputs,
-    /// Nothing.
+    /// Nothing: the run restarts without interventions.
     Nothing,
 }

@@ -1,4 +1,4 @@
-//! What is fixed about a diagram: its texts, parameters, views and examples.
+//! The static description of a diagram: its texts, parameters, views and examples.
 
 use crate::Figure;
 use crate::diagram::Diagram;
@@ -9,63 +9,64 @@ use params::{Declared, Issue, Kind, Link, Spec};
 use scene::Scene;
 use serde::Serialize;
 
-/// A diagram in the catalogue.
+/// The catalogue entry of a diagram.
 pub struct Entry {
-    /// Stable for ever: the link's first word, the page's folder, the site's module.
+    /// The permanent id. It is the first word of a link, and names the page's folder and module.
     pub id: &'static str,
-    /// The chapter's number, 1 to 15.
+    /// The diagram's number in the chapter, from 1 to 15.
     pub number: u8,
-    /// Heading.
+    /// The title.
     pub title: &'static str,
-    /// One line under it.
+    /// A one-line summary that appears under the title.
     pub purpose: &'static str,
     /// The Socratic prompt.
     pub prompt: &'static str,
-    /// What a reader can try, ticked off by the run; ids as in [`Report::tasks`](crate::report::Report::tasks).
+    /// Exercises that a run can complete. Their ids appear in
+    /// [`Report::tasks`](crate::report::Report::tasks).
     pub tasks: &'static [Task],
-    /// Its parameters.
+    /// The parameters.
     pub specs: &'static [Spec],
-    /// The texts that its links may hold beside them.
+    /// The free-text values that a link may hold in addition to the parameters.
     pub texts: &'static [params::Text],
-    /// The parameter that the page is about, by its id: its control stands above the picture.
+    /// The id of the main parameter, whose control appears above the picture.
     pub choice: Option<&'static str>,
-    /// Examples; a page without a link of its own opens with the first.
+    /// The examples. A page that is opened without a link shows the first.
     pub presets: &'static [Preset],
-    /// The signs of its pictures, in the order of the legend: every [`scene::Hit`] that is drawn names
-    /// one of them.
+    /// The legend symbols, in order. Every drawn [`scene::Hit`] names one of them.
     pub legend: &'static [Sign],
-    /// What its playhead counts.
+    /// The unit in which the playhead moves.
     pub clock: Clock,
-    /// Its views, in reading order.
+    /// The views, in reading order.
     pub views: &'static [View],
-    /// Whether clients use registers in it: its runs have a history to write out, and a history
-    /// from elsewhere can be judged and drawn as theirs are.
+    /// True if clients use registers. Runs then have a history to export, and an imported history
+    /// can be checked and drawn in the same way.
     pub history: bool,
     /// The kinds of target whose causal past a reader can ask for, besides verdicts.
     pub causal: &'static [&'static str],
-    /// What to do in the picture, said under it.
+    /// Usage instructions that appear under the picture.
     pub hint: &'static str,
     /// The drag gesture that the picture supports.
     pub gesture: Gesture,
-    /// The models of [`models`] that its page offers to explore, by name.
+    /// The names of the models that the page offers for model checking.
     pub models: &'static [&'static str],
-    /// What processes are called there, as in its pictures.
+    /// The function that names processes in those models as the pictures do.
     pub process: fn(NodeId) -> String,
-    /// What a verdict says where it holds, by its id: of those that say something else as a run begins. A
-    /// sweep counts the runs in which it is so.
+    /// The label of a verdict when it holds, for each verdict that has a different label at the
+    /// start of a run. A sweep uses it to name the count of runs in which the verdict holds.
     pub claims: &'static [Claim],
-    /// What a sweep over many of its runs is drawn as first.
+    /// The charts that a sweep offers first.
     pub charts: &'static [Chart],
-    /// What many of its runs came to, in a sentence, where it has one to say.
+    /// The function that summarizes a sweep in a sentence, if the diagram has one.
     pub says: Option<Says>,
-    /// What a reader can paste, and an example of it or its form: [`Figure::paste`].
+    /// A description of the samples that a reader can paste, and an example or their format. See
+    /// [`Figure::paste_samples`].
     pub samples: Option<(&'static str, &'static str)>,
-    /// Opens a link on a run of at most so many events: see [`Entry::open`].
+    /// The function that opens a link with a limit on the number of events. See [`Entry::open`].
     pub start: fn(&Link, u64) -> Box<dyn Figure>,
 }
 
 impl Entry {
-    /// An entry without texts, and without what most diagrams do without. Others are made from it, as
+    /// Creates an entry with empty texts and no optional features. Use it as a base:
     /// `Entry { title: "...", ..Entry::of::<Cap>("cap", 3) }`.
     #[must_use]
     pub const fn of<D: Diagram>(id: &'static str, number: u8) -> Self {
@@ -97,16 +98,16 @@ impl Entry {
         }
     }
 
-    /// The parameter that chance is drawn from; a diagram without any has no runs to sweep.
+    /// Returns the seed parameter. A diagram without one has no randomness and cannot be swept.
     #[must_use]
     pub fn seed(&self) -> Option<&'static Spec> {
         self.specs.iter().find(|spec| spec.kind == Kind::Seed)
     }
 
-    /// The index of the view that a link names, if it names one.
+    /// Returns the index of the view that a link names, if it names one.
     ///
     /// # Errors
-    /// This diagram has no such view.
+    /// Returns a warning if the diagram has no such view.
     pub fn linked_view(&self, link: &Link) -> Result<Option<usize>, Issue> {
         let Some(id) = &link.view else { return Ok(None) };
         self.views.iter().position(|view| view.id == id).map(Some).ok_or_else(|| {
@@ -116,83 +117,84 @@ impl Entry {
         })
     }
 
-    /// Opens a link; what could not be taken as it stood is in [`Figure::issues`].
+    /// Opens a link. Invalid link values are reported in [`Figure::warnings`].
     #[must_use]
     pub fn open(&self, link: &Link) -> Box<dyn Figure> {
         self.open_within(sim::Limits::default().events, link)
     }
 
-    /// Opens a link on a run that stops after so many events.
+    /// Opens a link, and limits the run to `events` events.
     #[must_use]
     pub fn open_within(&self, events: u64, link: &Link) -> Box<dyn Figure> {
         (self.start)(link, events)
     }
 }
 
-/// A verdict's id, and its words where it holds.
+/// A verdict's id and its label when it holds.
 pub type Claim = (&'static str, &'static str);
 
-/// Makes a sentence of what many runs came to: of each readout, by its id, the summary.
+/// A function that summarizes many runs in a sentence. Its argument looks up the statistics of a
+/// metric by id.
 pub type Says = fn(&dyn Fn(&str) -> Option<Summary>) -> Option<String>;
 
-/// The drag gesture that a picture supports; see [`Figure::drawn`].
+/// The drag gesture that a picture supports. See [`Figure::gesture_action`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "lowercase")]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub enum Gesture {
-    /// Nothing.
+    /// No gesture.
     Idle,
-    /// A loop is drawn round some of the things in it.
+    /// Drawing a loop around objects in the picture.
     Loop,
-    /// A thing is dragged to another place.
+    /// Dragging an object to another position.
     Drag,
-    /// What is shown moves with the hand, code by code.
+    /// Panning the view. Each move of the pointer gives one action.
     Pan,
 }
 
-/// What a playhead counts.
+/// The unit in which a playhead moves.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Clock {
     /// Virtual time.
     Time,
-    /// Nothing: there is no run to move over.
+    /// No unit: the diagram is static and has no playhead.
     Still,
-    /// Steps of this name, such as "delivery": the n-th is done from second n of the run on.
+    /// Discrete steps with this name, such as "delivery". Step n takes effect at second n.
     Steps(&'static str),
 }
 
-/// Something to try.
+/// An exercise for the reader.
 #[derive(Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Task {
     /// Stable id.
     pub id: &'static str,
-    /// What is to be achieved.
+    /// The goal.
     pub words: &'static str,
-    /// What helps, from a nudge to the way itself.
+    /// Two hints: a small nudge, then the solution.
     pub hints: [&'static str; 2],
 }
 
-/// An example: a run worth opening, and what it shows, step by step.
+/// An example run with a step-by-step narration.
 #[derive(Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Preset {
     /// Stable id.
     pub id: &'static str,
-    /// On its button: what will be seen.
+    /// The button text, which describes what the run shows.
     pub label: &'static str,
     /// The link's query, without `v`.
     pub query: &'static str,
-    /// A narration, in order of time; the run waits for the reader at each step.
+    /// The narration in time order. Playback pauses at each step.
     pub steps: &'static [Step],
-    /// What the reader is asked before the run shows it.
+    /// A question that asks the reader to predict what the run will do.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "types", ts(optional))]
     pub question: Option<Question>,
 }
 
 impl Preset {
-    /// An example that asks nothing.
+    /// Creates an example without a question.
     #[must_use]
     pub const fn new(
         id: &'static str,
@@ -203,7 +205,7 @@ impl Preset {
         Self { id, label: words(label), query, steps, question: None }
     }
 
-    /// The example, with a question: see [`Question`].
+    /// Adds a [`Question`] to the example.
     #[must_use]
     pub const fn asks(
         mut self,
@@ -222,13 +224,13 @@ impl Preset {
 #[derive(Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Step {
-    /// When.
+    /// The time at which playback pauses.
     #[cfg_attr(feature = "types", ts(type = "number"))]
     pub at: Time,
-    /// What happens, and where to look.
+    /// The narration text.
     pub words: &'static str,
-    /// What to look at, lit meanwhile: targets of hits (`n:A`, `o:3`), or parts of the page: `verdict:ID`,
-    /// `readout:ID`, `control:ID`.
+    /// The items to highlight during the step: targets in the picture (`n:A`, `o:3`) or parts of
+    /// the page (`verdict:ID`, `readout:ID`, `control:ID`).
     pub see: &'static [&'static str],
 }
 
@@ -254,32 +256,32 @@ pub const fn told<T>(all: &'static [T]) -> &'static [T] {
     if TELLS { all } else { &[] }
 }
 
-/// A prediction: asked at a step, answered by what the run tells up to the next one.
+/// A prediction question. It is asked at one step, and the run answers it before the next step.
 #[derive(Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Question {
-    /// The step that it is asked at, by its index; the next one reveals the answer.
+    /// The index of the step at which the question is asked. The next step reveals the answer.
     pub step: usize,
     /// The question.
     pub words: &'static str,
-    /// The answers offered: on the button, and what a line of the feed between the two steps contains
-    /// where this is the right one.
+    /// The possible answers, each as a button label and a search text. An answer is correct if an
+    /// event log line between the two steps contains its search text.
     #[cfg_attr(feature = "types", ts(type = "Array<[string, string]>"))]
     pub answers: &'static [(&'static str, &'static str)],
 }
 
-/// A sign of the pictures: what a mark, line or shape stands for.
+/// A legend symbol: a mark, line or shape, and its meaning.
 #[derive(Clone, Copy)]
 pub struct Sign {
-    /// As in [`scene::Hit::sign`].
+    /// The id that hit regions refer to in their field `sign`.
     pub id: &'static str,
-    /// What it stands for, in a few words.
+    /// The meaning, in a few words.
     pub name: &'static str,
-    /// Draws a sample of it into a scene of the size of [`SAMPLE`], as the pictures draw it.
+    /// The function that draws a sample of the symbol into a scene of size [`SAMPLE`].
     pub draw: fn(&mut Scene),
 }
 
-/// The signs of one legend and of another, as many as there are in both.
+/// Concatenates two legends. `N` must be the sum of their lengths.
 #[must_use]
 pub const fn signs<const N: usize>(first: &[Sign], second: &[Sign]) -> [Sign; N] {
     assert!(first.len() + second.len() == N, "a sign is missing, or too many");
@@ -295,37 +297,37 @@ pub const fn signs<const N: usize>(first: &[Sign], second: &[Sign]) -> [Sign; N]
 /// The size of a sample in a legend, in CSS pixels.
 pub const SAMPLE: (f32, f32) = (30.0, 18.0);
 
-/// A chart of many runs: some readouts over a parameter.
+/// A chart for sweeps, which plots metrics against a parameter.
 pub struct Chart {
-    /// Stable id, unlike any readout's or verdict's.
+    /// Stable id. It differs from every metric id and verdict id.
     pub id: &'static str,
-    /// What is measured.
+    /// The name of the measured quantity.
     pub label: &'static str,
-    /// The parameter, and values of it to begin with.
+    /// The id of the varied parameter, and its suggested values.
     pub over: (&'static str, &'static str),
-    /// Whether equal lengths of both axes are equal ratios.
+    /// True if both axes are logarithmic.
     pub log: bool,
-    /// The readouts, all in one unit.
+    /// The plotted metrics, which all have the same unit.
     pub curves: &'static [Curve],
 }
 
-/// A readout in a chart.
+/// A metric in a chart.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Curve {
-    /// The readout's id. Runs need not have it.
+    /// The metric's id. A run may lack this metric.
     pub of: &'static str,
-    /// What it is called in the legend.
+    /// The name in the legend.
     pub name: &'static str,
-    /// Whether it is what a closed form says, the same in every run.
+    /// True if the value comes from a closed-form formula, so that it is the same in every run.
     pub closed: bool,
 }
 
-/// One way to look at a run.
+/// One view of a run.
 #[derive(Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct View {
     /// Stable id.
     pub id: &'static str,
-    /// On its tab.
+    /// The text of the view's tab.
     pub label: &'static str,
 }

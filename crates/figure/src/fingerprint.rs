@@ -67,7 +67,7 @@ impl Observed {
 }
 
 impl Fingerprint {
-    /// The fingerprint as a number.
+    /// Returns the fingerprint as a number.
     #[must_use]
     pub fn bits(self) -> u64 {
         self.0
@@ -108,7 +108,7 @@ impl Fingerprint {
         self.add(at, observed);
     }
 
-    /// The fingerprint with more events added.
+    /// Returns the fingerprint with more events added.
     #[must_use]
     pub fn with(mut self, events: impl IntoIterator<Item = (Time, Observed)>) -> Self {
         for (at, event) in events {
@@ -117,7 +117,7 @@ impl Fingerprint {
         self
     }
 
-    /// The fingerprint of two independent runs that a diagram shows together.
+    /// Returns the fingerprint of two independent runs that a diagram shows together.
     #[must_use]
     pub fn beside(self, other: Self) -> Self {
         Self(self.0.wrapping_add(other.0.rotate_left(1)))

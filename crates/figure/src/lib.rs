@@ -1,4 +1,10 @@
-//! What every diagram offers to a page, a command line or a test.
+//! The interface between a diagram and its users: a page, the command line or a test.
+//!
+//! Callers drive a [`Figure`]. Each diagram implements [`diagram::Diagram`] on top of a
+//! [`run::Run`], and [`live::LiveFigure`] turns that implementation into a figure. An [`Entry`]
+//! holds a diagram's static description and opens links to it.
+//!
+//! This crate never depends on a protocol or on a particular diagram, and it does no I/O.
 
 pub mod action;
 pub mod diagram;
@@ -35,41 +41,44 @@ pub use crate::units::Units;
 #[cfg(feature = "files")]
 pub use crate::written::{Access, Carried, Happened, Told, TraceEvent, TraceKind};
 
-/// What to draw, and how large, in CSS pixels.
+/// The size of a picture and the views that it shows.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Frame {
-    /// Width.
+    /// The width in CSS pixels.
     pub width: f32,
-    /// Height.
+    /// The height in CSS pixels.
     pub height: f32,
-    /// An index into [`Entry::views`], or all of them side by side.
+    /// An index into [`Entry::views`], or `None` to draw all views together.
     pub view: Option<usize>,
-    /// How much time views with an axis of time show, as a multiple of what they show by themselves.
+    /// The time span of views with a time axis, as a multiple of their default span.
     pub zoom: f32,
 }
 
-/// One live instance of a diagram: a run, a playhead on it, and what can be done to it.
+/// A running instance of a diagram: its parameters, its run and a playhead on that run.
 ///
-/// The whole run is computed ahead of the playhead, a slice at a time ([`Figure::work`]); the
-/// playhead moves over it freely. An intervention at the playhead runs the future anew.
+/// The run is computed ahead of the playhead, one slice at a time ([`Figure::work`]). The playhead
+/// moves freely over the computed part. An intervention, such as a crash, happens at the playhead,
+/// and everything after it is computed again.
 pub trait Figure {
-    /// The diagram it is an instance of.
+    /// Returns the catalogue entry of the diagram.
     fn entry(&self) -> &'static Entry;
-    /// The value of the parameter `id`, written as in a link.
+    /// Returns the value of the parameter `id` in link syntax, or `None` for an unknown id.
     fn value(&self, id: &str) -> Option<String>;
-    /// Sets one parameter and runs anew; a bad value changes nothing.
+    /// Sets one parameter from text in link syntax and recomputes the run. Unreadable text changes
+    /// nothing.
     ///
     /// # Errors
-    /// What is wrong with the value, or the nearest one taken instead.
+    /// Returns a warning if the value is invalid or was replaced by the nearest valid value.
     fn set(&mut self, id: &str, text: &str) -> Result<(), Issue>;
-    /// Takes a pasted list of samples (see [`Entry::samples`]), and says what of it was taken.
+    /// Imports a pasted list of samples (see [`Entry::samples`]) and returns a summary of it.
     ///
     /// # Errors
-    /// What was left out, or why nothing was taken.
+    /// Returns a warning that names the skipped samples, or explains why none was imported.
     fn paste(&mut self, text: &str) -> Result<String, Issue>;
-    /// The link to this run: parameters and interventions; with the moment if asked for.
+    /// Returns the link to this run, which holds its parameters and interventions. With
+    /// `with_moment`, it also holds the playhead time.
     fn link(&self, with_moment: bool) -> Link;
-    /// The link to share. It carries the run's fingerprint once the run is computed.
+    /// Returns the link to share. It carries the run's fingerprint once the run is computed.
     fn permalink(&self, with_moment: bool) -> Link {
         let fingerprint = self.fingerprint().map(|run| ShortHash::of(run.bits()));
         Link { fingerprint, ..self.link(with_moment) }
@@ -77,72 +86,79 @@ pub trait Figure {
     /// Returns true if the link's text reads back as the same settings. Only a link that exceeds a
     /// limit does not.
     fn fits_in_link(&self) -> bool;
-    /// The warning that the computed run differs from the fingerprint in its link, if it does.
+    /// Returns the warning that the computed run differs from its link's fingerprint, if any.
     fn replay_warning(&self) -> Option<&Issue> {
         self.issues().iter().find(|issue| issue.key == fingerprint::KEY)
     }
-    /// What the link that was opened asked for and did not get.
+    /// Returns the warnings about the opened link, followed by those about the run.
     fn issues(&self) -> &[Issue];
 
-    /// Computes and judges on, for about so many events; false when the run is known.
+    /// Computes and checks about `events` more events. Returns true while work remains.
     fn work(&mut self, events: u32) -> bool;
-    /// Measures on what is shown beside a run that is known, in other runs; false when all is done. A
-    /// sweep does without.
+    /// Advances the auxiliary runs, whose measurements appear next to the main run, by about
+    /// `events` events. Returns true while work remains.
+    ///
+    /// Call this after [`Figure::work`] has finished. Sweeps skip it.
     fn refine(&mut self, events: u32) -> bool;
-    /// What of that others can do as well, knowing the link alone.
+    /// Returns the auxiliary work as items that workers can compute from the link alone. Returns
+    /// `None` if there is no such work, or if the settings do not fit in a link.
     fn units(&mut self) -> Option<&mut dyn Units>;
-    /// The playhead.
+    /// Returns the time of the playhead.
     fn now(&self) -> Time;
-    /// Where the run ends.
+    /// Returns the end time of the run, or the playhead time while the end is unknown.
     fn end(&self) -> Time;
-    /// How far it is computed.
+    /// Returns the time up to which the run is computed.
     fn computed(&self) -> Time;
-    /// Moves the playhead, at most to [`Figure::computed`].
+    /// Moves the playhead to `to`, but not past [`Figure::computed_until`].
     fn seek(&mut self, to: Time);
-    /// Moves the playhead by one event.
+    /// Moves the playhead forward or backward by one event.
     fn step(&mut self, forward: bool);
-    /// The run's hash: equal for equal runs, on every machine. Computes what is missing.
+    /// Computes the rest of the run and returns its hash, which is the same on every machine.
     fn hash(&mut self) -> u64;
-    /// The fingerprint of the whole run, once [`Figure::work`] has computed all of it.
+    /// Returns the fingerprint of the whole run, once [`Figure::work`] has computed all of it.
     fn fingerprint(&self) -> Option<Fingerprint>;
-    /// How many events the whole run has so far.
+    /// Returns the number of events computed so far.
     fn events(&self) -> u64;
 
-    /// Does what a reader asks for, at the playhead.
+    /// Applies a reader's action at the playhead.
     ///
     /// # Errors
-    /// Why an intervention cannot be done now, and nothing is changed then; or what is wrong with a
-    /// value, as from [`Figure::set`].
+    /// Returns a warning, and changes nothing, if an intervention is not possible now. Also returns
+    /// a warning for an invalid view code, or for a value as in [`Figure::set_param`].
     fn act(&mut self, action: &Action) -> Result<(), Issue>;
-    /// The interventions so far, in order of time.
+    /// Returns the run's interventions in time order.
     fn interventions(&self) -> Vec<Intervened>;
-    /// Takes intervention number `index` back.
+    /// Removes the intervention at `index` and recomputes the run without it.
     fn forget(&mut self, index: usize);
-    /// What a hit's target is, in full: what a message carries, and for which operation.
+    /// Returns a full description of a target, such as a message's content and its operation.
     fn describe(&self, target: &Target) -> Option<String>;
-    /// Lights up these targets in the scenes drawn from now on, with what is related to them; also
-    /// all of a sign (`sign:ID`). Where some are named as `past:TARGET`, all but these is pale.
+    /// Sets the targets to highlight in later scenes. Related targets are highlighted too.
+    ///
+    /// The target `sign:ID` selects everything drawn with that legend symbol. If any target has the
+    /// form `past:TARGET`, everything except those targets is dimmed.
     fn light(&mut self, targets: Vec<Target>);
-    /// What can be done with a hit's target.
+    /// Returns the actions that a reader can take on a target.
     fn menu(&self, target: &Target) -> Vec<Choice>;
-    /// What a trail drawn in the scene last drawn means: a loop round replicas, or the way of what
-    /// was dragged, or the last move of that way ([`Gesture::Pan`]). A finger holds what a trail of one
-    /// point means something for.
+    /// Returns the action for a pointer trail over the most recently drawn scene, if any.
+    ///
+    /// The trail is a loop around replicas, the path of a drag, or the latest move of a pan
+    /// ([`Gesture::Pan`]). If a trail of a single point gives an action, a touch at that point
+    /// grabs the object under it.
     fn drawn(&self, trail: &[Point]) -> Option<Action>;
 
-    /// Draws the run at the playhead.
+    /// Clears `into` and draws the run at the playhead.
     fn scene(&mut self, frame: Frame, into: &mut Scene);
-    /// What is known at the playhead.
+    /// Returns the verdicts, metrics and task progress at the playhead, and the timeline marks.
     fn report(&self) -> Report;
-    /// What has happened since the last call, oldest first; every event of it after a
-    /// [`step`](Figure::step).
+    /// Returns the event log lines since the previous call, oldest first. After a forward
+    /// [`step`](Figure::step), the lines also cover routine events such as message arrivals.
     fn say(&mut self) -> Vec<FeedLine>;
-    /// The picture in words: rows of cells under a header.
+    /// Returns the content of the picture as a table, for assistive technology.
     fn text_alternative(&self) -> TextAlternative;
-    /// The complete trace, event by event, handed out in order. The page has no use for it.
+    /// Calls `each` for every event of the trace, in order. Live figures in a page do not use it.
     #[cfg(feature = "files")]
     fn trace(&self, each: &mut dyn FnMut(&TraceEvent));
-    /// What clients asked of registers and were told, in order. Empty where none are used.
+    /// Returns the clients' register history in order. It is empty if the diagram has no registers.
     #[cfg(feature = "files")]
     fn history(&self) -> Vec<Happened>;
 }

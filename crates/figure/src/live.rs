@@ -1,6 +1,7 @@
-//! The shell that every diagram has in common: a link opened, a run driven, a reader answered.
+//! The implementation of [`Figure`] that all diagrams share.
 //!
-//! [`Diagram`] says what is particular to a diagram; [`Live`] does the rest, once.
+//! A [`Diagram`] supplies the behaviour that is specific to it. [`LiveFigure`] does the rest: it
+//! opens the link, drives the run and applies the reader's actions.
 
 use crate::action::{Action, Choice, Intervened};
 use crate::diagram::{At, Diagram, Keeps, Moment, Plan};
@@ -27,37 +28,37 @@ fn at<'a, D: Diagram>(params: &'a D::Params, run: &'a D::Run) -> At<'a, D> {
     At { params, run, now: run.now() }
 }
 
-/// One live instance of a diagram.
+/// A running instance of the diagram `D`.
 pub struct Live<D: Diagram> {
     params: D::Params,
-    /// What could not be read of its link, and then what became clear of the run.
+    /// The warnings about the link, followed by those about the run.
     issues: Vec<Issue>,
-    /// How many of them are the link's.
+    /// The number of warnings that concern the link.
     link_issues: usize,
     run: D::Run,
-    /// The most events that a run may have.
+    /// The maximum number of events in a run.
     events: u64,
     diagram: D,
-    /// Up to when all has been told.
+    /// The time up to which event log lines have been returned.
     said: Time,
-    /// Where a step began that led here, and what had happened at that very moment: every event since is told.
+    /// The start time of the last forward step, and the routine log lines that preceded the step.
     stepped: Option<(Time, Vec<FeedLine>)>,
-    /// The targets that are lit.
+    /// The highlighted targets.
     lit: Vec<Target>,
-    /// The moment that the playhead is to be at as soon as it is computed.
+    /// The time that the playhead moves to as soon as the run is computed that far.
     wanted: Option<Time>,
-    /// Whether the link names that moment, so that it is said where it is after the end of the run.
+    /// True if the link named that time, so that a time after the end causes a warning.
     named: bool,
-    /// Whether what was asked for after the end of this run has been said.
+    /// True once the warnings about times after the end of the run have been added.
     bounded: bool,
-    /// Whether this run is computed to its end, and what became clear of it has been said.
+    /// True once the run is fully computed and its warnings have been added.
     complete: bool,
     /// The fingerprint in the link, until the reader changes the run.
     shared: Option<ShortHash>,
 }
 
 impl<D: Diagram> Live<D> {
-    /// Opens a link on a run of at most so many events: [`Entry::start`].
+    /// Opens a link, and limits the run to `events` events. See [`Entry::start`].
     #[must_use]
     pub fn start(link: &Link, events: u64) -> Box<dyn Figure> {
         let (mut params, mut issues) = D::Params::from_pairs(&link.pairs);

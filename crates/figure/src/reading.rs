@@ -1,4 +1,4 @@
-//! A measurement: a number with a unit. Its text is made where it is shown.
+//! Metrics: measured numbers with units. A value is rounded only when it is formatted.
 
 use machine::Time;
 use scene::number;
@@ -6,19 +6,19 @@ use serde::{Serialize, Serializer};
 use std::cmp::Ordering;
 use std::fmt::{Display, Formatter, Result};
 
-/// A finite number. There is no NaN among amounts and one zero, so they are equal and ordered.
+/// A finite number. It is never NaN or negative zero, so amounts have a total order.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Amount(f64);
 
 impl Amount {
-    /// None of a number that is not finite.
+    /// Creates an amount, or returns `None` if `value` is not finite.
     #[must_use]
     pub fn new(value: f64) -> Option<Self> {
         // Adding zero makes the negative zero the other one.
         value.is_finite().then_some(Self(value + 0.0))
     }
 
-    /// The number.
+    /// Returns the number.
     #[must_use]
     pub fn get(self) -> f64 {
         self.0
@@ -39,7 +39,7 @@ impl Ord for Amount {
     }
 }
 
-/// A whole number as an integer, so that a count is written `7`.
+/// Writes a whole number as an integer, so that a count appears as `7`.
 impl Serialize for Amount {
     fn serialize<S: Serializer>(&self, to: S) -> std::result::Result<S::Ok, S::Error> {
         /// Beyond, not every integer is a number of its own.
@@ -52,47 +52,47 @@ impl Serialize for Amount {
     }
 }
 
-/// The shortest decimal number that reads back as this one, without an exponent.
+/// Writes the shortest decimal that parses back to the same number, without an exponent.
 impl Display for Amount {
     fn fmt(&self, f: &mut Formatter<'_>) -> Result {
         self.0.fmt(f)
     }
 }
 
-/// One measurement.
+/// A measured quantity of a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Reading {
     /// Stable id.
     pub id: &'static str,
-    /// What was measured.
+    /// The name of the quantity.
     pub label: &'static str,
-    /// What was found, unrounded, in `unit`; none where there was nothing to measure.
+    /// The unrounded value in `unit`, or `None` if there was nothing to measure.
     pub amount: Option<Amount>,
-    /// The unit; empty of what is counted.
+    /// The unit. It is empty for counts.
     pub unit: &'static str,
-    /// What it is out of ("of 52") or how it is known ("exact"); may be empty.
+    /// A qualifier, such as a total ("of 52") or a method ("exact"). It may be empty.
     pub note: String,
-    /// Decimal places of its text, at most 6.
+    /// The number of decimal places to display, at most 6.
     pub decimals: u32,
-    /// Whether it was measured in other runs, beside the one that it stands with.
+    /// True if the value was measured in auxiliary runs instead of the displayed run.
     pub beside: bool,
 }
 
 impl Reading {
-    /// A number without a unit, shown without decimals.
+    /// Creates a metric without a unit, displayed without decimals.
     #[must_use]
     pub fn new(id: &'static str, label: &'static str, value: Option<f64>) -> Self {
         let amount = value.and_then(Amount::new);
         Self { id, label, amount, unit: "", note: String::new(), decimals: 0, beside: false }
     }
 
-    /// So many.
+    /// Creates a metric for a count.
     #[must_use]
     pub fn count(id: &'static str, label: &'static str, count: u64) -> Self {
         Self::new(id, label, Some(count as f64))
     }
 
-    /// The share `part` of `of`, in percent; nothing is measured where `of` is 0.
+    /// Creates a metric for `part` as a percentage of `of`. It has no value if `of` is 0.
     #[must_use]
     pub fn share(id: &'static str, label: &'static str, (part, of): (u64, u64)) -> Self {
         // Multiplied first: 29 of 100 is 29 % to the last bit.
@@ -100,50 +100,50 @@ impl Reading {
         Self::new(id, label, Some(percent)).unit("%")
     }
 
-    /// A length of time, given in microseconds, in milliseconds.
+    /// Creates a metric in milliseconds from a duration in microseconds.
     #[must_use]
     pub fn ms(id: &'static str, label: &'static str, us: Option<f64>) -> Self {
         Self::new(id, label, us.map(|us| us / 1e3)).unit("ms")
     }
 
-    /// A length of time, or a moment, in seconds.
+    /// Creates a metric in seconds from a duration or a point in time.
     #[must_use]
     pub fn s(id: &'static str, label: &'static str, time: Option<Time>) -> Self {
         Self::new(id, label, time.map(Time::as_s_f64)).unit("s")
     }
 
-    /// In this unit.
+    /// Sets the unit.
     #[must_use]
     pub fn unit(self, unit: &'static str) -> Self {
         Self { unit, ..self }
     }
 
-    /// Measured in runs beside the one shown: a sweep, which makes many runs, does without.
+    /// Marks the metric as measured in auxiliary runs. Sweeps omit such metrics.
     #[must_use]
     pub fn beside(self) -> Self {
         Self { beside: true, ..self }
     }
 
-    /// Shown with so many decimal places, at most 6.
+    /// Sets the number of decimal places to display, at most 6.
     #[must_use]
     pub fn decimals(self, decimals: u32) -> Self {
         Self { decimals, ..self }
     }
 
-    /// Out of so many, or known in this way.
+    /// Sets the qualifier, such as a total or a method.
     #[must_use]
     pub fn note(self, note: impl Into<String>) -> Self {
         Self { note: note.into(), ..self }
     }
 
-    /// The amount for people, rounded; a dash where there was nothing to measure.
+    /// Returns the rounded value for display, or a dash if there was nothing to measure.
     #[must_use]
     pub fn text(&self) -> String {
         let text = |amount: Amount| number::decimal(amount.get(), self.decimals);
         self.amount.map_or_else(|| "\u{2013}".to_owned(), text)
     }
 
-    /// Its unit and note for people.
+    /// Returns the unit and the qualifier for display.
     #[must_use]
     pub fn unit_text(&self) -> String {
         let space = if self.unit.is_empty() || self.note.is_empty() { "" } else { " " };
@@ -156,22 +156,22 @@ impl Reading {
     }
 }
 
-/// A reading as it is written: [`Reading::amount`] with its text beside it.
+/// The serialized form of a metric, which has both the exact value and the display text.
 #[derive(Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "Reading"))]
 pub struct Written<'a> {
     /// Stable id.
     id: &'a str,
-    /// What was measured.
+    /// The name of the quantity.
     label: &'a str,
-    /// The amount, unrounded, in `unit`; null where there was nothing to measure.
+    /// The unrounded value in `unit`, or null if there was nothing to measure.
     #[cfg_attr(feature = "types", ts(type = "number | null"))]
     value: Option<Amount>,
-    /// The amount's unit; may be empty.
+    /// The unit. It may be empty.
     unit: &'a str,
-    /// What it is out of, or how it is known; may be empty.
+    /// A qualifier, such as a total or a method. It may be empty.
     note: &'a str,
-    /// The amount rounded for people, or a dash.
+    /// The rounded value for display, or a dash.
     text: String,
 }
 
@@ -182,7 +182,7 @@ impl Serialize for Reading {
     }
 }
 
-/// A length of time in microseconds, as [`Reading::ms`] takes it.
+/// Converts a duration to microseconds, as [`Metric::ms`] expects.
 #[must_use]
 pub fn us(time: Time) -> f64 {
     time.as_us() as f64

@@ -1,24 +1,24 @@
-//! What is known of a run at a moment: verdicts, measurements, marks, and the picture in words.
+//! The results of a run at one time: verdicts, metrics, log lines, marks and the text alternative.
 
 pub use crate::reading::{Amount, Reading};
 use machine::Time;
 use serde::Serialize;
 
-/// Three-valued, always: what was searched, not what was hoped.
+/// The result of checking a property. An unfinished check is `Unknown`, never `Holds`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "lowercase")]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub enum Standing {
-    /// It was checked and holds.
+    /// The property was checked and holds.
     Holds,
-    /// It was checked and does not.
+    /// The property was checked and is violated.
     Violated,
-    /// It was not, or not to the end.
+    /// The property was not checked, or the check did not finish.
     Unknown,
 }
 
 impl Standing {
-    /// By its name: `holds`, `violated`, `unknown`.
+    /// Returns `holds`, `violated` or `unknown`.
     #[must_use]
     pub const fn word(self) -> &'static str {
         match self {
@@ -29,28 +29,28 @@ impl Standing {
     }
 }
 
-/// One verdict chip.
+/// The result of checking one property, with an explanation. The page shows it as a chip.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Verdict {
     /// Stable id.
     pub id: &'static str,
-    /// A few words: "not linearizable".
+    /// A short label, such as "not linearizable".
     pub label: String,
-    /// The verdict.
+    /// The status of the property.
     pub standing: Standing,
-    /// What was checked, and what was found: a sentence, with the witness.
+    /// A sentence that explains the check and its result, including the witness.
     pub why: String,
-    /// When it turned, if it did.
+    /// The time at which the status changed, if it did.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "types", ts(optional, type = "number"))]
     pub since: Option<Time>,
-    /// Whether the run was to have it: what was given up on purpose is no fault.
+    /// True if the configuration promises the property. Otherwise a violation is expected.
     pub asked: bool,
 }
 
 impl Verdict {
-    /// Of something that did not turn at a moment of its own.
+    /// Creates a verdict for a promised property, without a time of change.
     pub fn new(
         id: &'static str,
         label: impl Into<String>,
@@ -61,7 +61,7 @@ impl Verdict {
         Self { id, label, standing, why, since: None, asked: true }
     }
 
-    /// The verdict, with when it turned, if it did.
+    /// Sets the time at which the status changed.
     #[must_use]
     pub fn since(mut self, at: Option<Time>) -> Self {
         self.since = at;
@@ -69,49 +69,49 @@ impl Verdict {
     }
 }
 
-/// A line of the feed: something that happened.
+/// A line of the event log.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct FeedLine {
-    /// When.
+    /// The time of the event.
     #[cfg_attr(feature = "types", ts(type = "number"))]
     pub at: Time,
-    /// What: a sentence without its full stop.
+    /// The description of the event: a sentence without its full stop.
     pub words: String,
-    /// Whether it is one of many, such as a message that arrives: the feed can do without it.
+    /// True for a routine event, such as a message arrival, which the log may omit.
     pub minor: bool,
 }
 
 impl FeedLine {
-    /// Something that a reader should not miss.
+    /// Creates a line for a notable event.
     pub fn new(at: Time, words: impl Into<String>) -> Self {
         Self { at, words: words.into(), minor: false }
     }
 
-    /// One of many of its kind.
+    /// Creates a line for a routine event.
     pub fn minor(at: Time, words: impl Into<String>) -> Self {
         Self { at, words: words.into(), minor: true }
     }
 }
 
-/// What a timeline mark stands for; each has a shape of its own.
+/// The kind of a timeline mark. Each kind has its own shape.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "lowercase")]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub enum MarkKind {
-    /// The network was cut; ends with `Heal`.
+    /// A network partition began. It lasts until `Heal`.
     Cut,
-    /// It was healed.
+    /// The partition healed.
     Heal,
     /// A process crashed.
     Crash,
-    /// It came back.
+    /// A process restarted.
     Restart,
     /// A leader was elected.
     Election,
-    /// A verdict turned.
+    /// The status of a verdict changed.
     Verdict,
-    /// The reader did something else.
+    /// The reader made another kind of intervention.
     Act,
 }
 
@@ -119,38 +119,38 @@ pub enum MarkKind {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Mark {
-    /// When.
+    /// The time of the event.
     #[cfg_attr(feature = "types", ts(type = "number"))]
     pub at: Time,
-    /// What.
+    /// The kind of event.
     pub kind: MarkKind,
-    /// In words.
+    /// A description for the reader.
     pub label: String,
 }
 
-/// All that is known at the playhead.
+/// The results of a run at the playhead.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Report {
-    /// The chips.
+    /// The verdicts.
     pub verdicts: Vec<Verdict>,
-    /// The measurements.
+    /// The metrics.
     #[cfg_attr(feature = "types", ts(as = "Vec<crate::reading::Written<'static>>"))]
     pub readout: Vec<Reading>,
-    /// Which of [`Entry::tasks`](crate::Entry::tasks) the run has achieved.
+    /// Ids from [`Entry::tasks`](crate::Entry::tasks), each with true if the task is completed.
     pub tasks: Vec<(&'static str, bool)>,
-    /// Marks of the whole run, as far as computed.
+    /// The timeline marks for the whole computed part of the run.
     pub marks: Vec<Mark>,
 }
 
-/// A table that says what the picture shows.
+/// A table with the same content as the picture, for assistive technology.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct TextAlternative {
-    /// What it is a table of.
+    /// The caption.
     pub caption: String,
-    /// Column heads.
+    /// The column headers.
     pub head: Vec<String>,
-    /// Rows of as many cells.
+    /// The rows, each with one cell per column.
     pub rows: Vec<Vec<String>>,
 }

@@ -1,4 +1,4 @@
-//! What the shell needs of a run, and the run of a simulated system.
+//! The [`Run`] trait, and [`SimRun`], which implements it for a simulated system.
 
 use crate::fingerprint::Fingerprint;
 use machine::{Machine, Time};
@@ -8,72 +8,75 @@ use sim::{
 };
 use std::ops::Deref;
 
-/// A run, computed ahead up to a frontier, and a playhead on it.
+/// An execution that is computed incrementally, with a playhead on the computed part.
 pub trait Run {
-    /// How interventions in it are written.
+    /// The link notation for the run's interventions.
     type Notation: Notation;
-    /// Whether its own [`Run::issues`] cover the interventions after its end.
+    /// Returns true if [`Run::warnings`] already covers interventions after the end of the run.
     fn reports_late(&self) -> bool {
         false
     }
 
-    /// Computes on, for about so many events; false when it is complete or will not go on.
+    /// Computes about `events` more events. Returns false once the run is complete or has hit a
+    /// limit.
     fn work(&mut self, events: u32) -> bool;
-    /// The playhead.
+    /// Returns the time of the playhead.
     fn now(&self) -> Time;
-    /// Where it ends; none while that is not known.
+    /// Returns the end time, or `None` while it is unknown.
     fn known_end(&self) -> Option<Time>;
-    /// How far it is computed.
+    /// Returns the time up to which the run is computed.
     fn computed(&self) -> Time;
-    /// How many events that took.
+    /// Returns the number of events computed so far.
     fn events(&self) -> u64;
-    /// Whether it was stopped before its end.
+    /// Returns true if a limit stopped the run before its end.
     fn stopped(&self) -> bool {
         false
     }
-    /// Moves the playhead, at most to [`Run::computed`].
+    /// Moves the playhead to `to`, but not past [`Run::computed_until`].
     fn seek(&mut self, to: Time);
-    /// Moves the playhead by one event that can be seen.
+    /// Moves the playhead forward or backward by one visible event.
     fn step(&mut self, forward: bool);
-    /// The hash of all that is computed.
+    /// Returns the hash of the computed part.
     fn hash(&self) -> u64;
-    /// The interventions, in order of time.
+    /// Returns the interventions in time order.
     fn inputs(&self) -> &[InputOf<Self>];
-    /// Intervenes at the playhead; what comes after it is to be computed anew.
+    /// Adds an intervention at the playhead. Everything after it must be computed again.
     ///
     /// # Errors
-    /// Why it cannot be done now; nothing is changed then.
+    /// Returns the reason why the intervention is not possible now. The run is then unchanged.
     fn intervene(&mut self, input: InputOf<Self>) -> Result<(), String>;
-    /// Takes intervention number `index` back.
+    /// Removes the intervention at `index`.
     fn forget(&mut self, index: usize);
-    /// What became clear as it was computed: interventions that did nothing, limits that were met.
+    /// Returns the warnings that arose during the computation: interventions that had no effect,
+    /// and limits that were hit.
     fn issues(&self, notation: &Self::Notation) -> Vec<Issue>;
-    /// The interventions that did nothing, and when.
+    /// Returns the interventions that had no effect, with their times.
     fn missed(&self) -> &[InputOf<Self>] {
         &[]
     }
 }
 
-/// An intervention in a run of this kind, with its moment.
+/// A timed intervention in a run of type `R`.
 pub type InputOf<R> = <<R as Run>::Notation as Notation>::Input;
 
-/// How the interventions in a run are written in a link's `ev`.
+/// The text form of a run's interventions in the link key `ev`.
 pub trait Notation {
-    /// An intervention with its moment.
+    /// An intervention and its time.
     type Input: Clone;
 
-    /// Reads an `ev`: what could be read, in order of time, and what is wrong with the rest.
+    /// Parses an `ev` value. Returns the valid interventions in time order, and an error message
+    /// for each invalid code.
     fn read_all(&self, ev: &str) -> (Vec<Self::Input>, Vec<String>);
-    /// Writes an `ev`.
+    /// Formats interventions as an `ev` value.
     fn write_all(&self, inputs: &[Self::Input]) -> String;
-    /// Reads one code, to be done at `now`.
+    /// Parses one code as an intervention at time `now`.
     ///
     /// # Errors
-    /// What is wrong with it.
+    /// Returns a message if the code is invalid.
     fn read(&self, code: &str, now: Time) -> Result<Self::Input, String>;
-    /// Writes one code, without its moment.
+    /// Formats one intervention as a code, without its time.
     fn write(&self, input: &Self::Input) -> String;
-    /// When it is done.
+    /// Returns the time of an intervention.
     fn at(&self, input: &Self::Input) -> Time;
 }
 
@@ -103,46 +106,47 @@ impl Notation for Names {
     }
 }
 
-/// The run of a simulated system, with what its diagram records.
+/// A run of a simulated system, together with the diagram's record of it.
 pub struct Timed<M: Machine, R: Recorder<M>> {
     timeline: Timeline<M, Logged<R>>,
-    /// What a step stops at; without it, at every event.
+    /// The filter for events at which a step stops. Without a filter, it stops at every event.
     stops: Option<fn(&Happening<'_, M>) -> bool>,
     ends: Option<Ends<R>>,
 }
 
-/// When nothing more happens in a run that is recorded to its end, and how much longer it is shown.
+/// The rule that ends a run early: the time at which activity stops, plus a tail.
 struct Ends<R> {
     settled: fn(&R) -> Option<Time>,
     tail: Time,
 }
 
 impl<M: Machine, R: Recorder<M>> Timed<M, R> {
-    /// The run of `setup` until `end`; the trail behind the playhead is `trail` long.
+    /// Creates a run of `setup` that ends at `end`. `trail` is the length of the recent history
+    /// that is kept behind the playhead.
     pub fn new(setup: Setup<M>, end: Time, trail: Time, record: R) -> Self {
         let logged = Logged { record, missed: Vec::new(), messages: Fingerprint::default() };
         Self { timeline: Timeline::new(setup, end, trail, logged), stops: None, ends: None }
     }
 
-    /// The same run, whose steps stop only at what is `seen`.
+    /// Makes steps stop only at events for which `seen` returns true.
     #[must_use]
     pub fn stopping_at(self, seen: fn(&Happening<'_, M>) -> bool) -> Self {
         Self { stops: Some(seen), ..self }
     }
 
-    /// The same run, which ends for its readers `tail` after it has `settled`, and after the last
-    /// intervention. It is computed to its whole length all the same.
+    /// Makes the visible run end `tail` after the time that `settled` returns, or `tail` after the
+    /// last intervention if that is later. The run is still computed to its full length.
     #[must_use]
     pub fn ending(self, tail: Time, settled: fn(&R) -> Option<Time>) -> Self {
         Self { ends: Some(Ends { settled, tail }), ..self }
     }
 
-    /// What the diagram recorded.
+    /// Returns the diagram's record.
     pub fn record(&self) -> &R {
         &self.timeline.record().record
     }
 
-    /// The fingerprint of the messages so far.
+    /// Returns the fingerprint of the messages so far.
     pub fn messages(&self) -> Fingerprint {
         self.timeline.record().messages
     }

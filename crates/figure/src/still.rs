@@ -1,5 +1,6 @@
-//! Stills: a run computed to its end, and its picture as a file. Not for the page, which has a
-//! painter of its own and computes a slice a frame.
+//! Static images: computing a run to its end and rendering it as an SVG file.
+//!
+//! Live figures do not use this module. They compute one slice per frame and paint on a canvas.
 
 use crate::Figure;
 use crate::Frame;
@@ -9,10 +10,11 @@ use scene::metrics::{ellipsize, text_width};
 use scene::{Address, Hit, Lettering, Point, Scene};
 use svg::Coloring;
 
-/// Events computed at a time.
+/// The number of events to compute in one call.
 pub const SLICE: u32 = 65_536;
 
-/// Computes and judges the whole run; what is handed back is said if its limits end it early.
+/// Computes and checks the whole run, including auxiliary runs. Returns a warning if a limit ends
+/// the run early.
 pub fn complete(figure: &mut dyn Figure) -> Option<Issue> {
     while figure.work(SLICE) || figure.refine(SLICE) {}
     let (computed, end, events) = (figure.computed(), figure.end(), figure.events());
@@ -22,21 +24,22 @@ pub fn complete(figure: &mut dyn Figure) -> Option<Issue> {
     })
 }
 
-/// A moment worth a picture: past the middle of a run something has gone wrong, and not
-/// everything is right again.
+/// Returns a good time for a static image: 55% of the way through the run. At that point a fault
+/// has usually occurred and recovery is not yet complete.
 #[must_use]
 pub fn telling(figure: &dyn Figure) -> Time {
     Time::us(figure.end().as_us() / 100 * 55)
 }
 
-/// The run at the playhead as a file of its own.
+/// Renders the run at the playhead as a standalone SVG file.
 pub fn picture(figure: &mut dyn Figure, frame: Frame, theme: Coloring) -> String {
     let mut scene = Scene::default();
     figure.scene(frame, &mut scene);
     written(figure, &scene, theme, "")
 }
 
-/// The same, as large, with the `address` that replays it in small letters under the picture.
+/// Renders a standalone SVG file of the frame's size, with the replay URL `address` in small print
+/// under the picture.
 pub fn signed(figure: &mut dyn Figure, frame: Frame, theme: Coloring, address: &str) -> String {
     let lines = lines(address, frame.width - 2.0 * MARGIN);
     let foot = LINE * lines.len() as f32;
@@ -54,8 +57,8 @@ pub fn signed(figure: &mut dyn Figure, frame: Frame, theme: Coloring, address: &
     written(figure, &scene, theme, address)
 }
 
-/// Where the run at the playhead is replayed: on the site that the link `opened` is an address of, or
-/// by its bare link.
+/// Returns the URL that replays the run at the playhead, on the same site as the URL `opened`.
+/// Returns a bare link if `opened` is not a URL.
 #[must_use]
 pub fn address(figure: &dyn Figure, opened: &str) -> String {
     let link = figure.permalink(true).to_string();

@@ -1,13 +1,14 @@
-//! Long work beside a run, in units that anyone can run: a page's workers do.
+//! Long auxiliary computations, divided into items that a page's workers can run.
 //!
-//! What a unit comes to depends on the link alone, never on who ran it or when.
+//! The result of an item depends only on the link, never on where or when the item ran.
 
-/// Work in numbered units.
+/// A computation that is divided into numbered, independent items.
 pub trait Units {
-    /// So many units without a result, in turn: one whose result never comes is named again.
+    /// Returns up to `count` items that have no result yet, in round-robin order. An item whose
+    /// result never arrives is returned again later.
     fn next(&mut self, count: usize) -> Vec<usize>;
-    /// Runs units, and returns their results one after the other, for [`Units::take`].
+    /// Runs the given items and returns their concatenated results, for [`WorkItems::add_results`].
     fn run(&mut self, units: &[usize]) -> Vec<f32>;
-    /// Takes the results of units that were run elsewhere, of the same link.
+    /// Stores the results of items that a worker ran for the same link.
     fn take(&mut self, results: &[f32]);
 }

@@ -1,8 +1,9 @@
-//! What a page is told of a diagram where that differs from how it is kept: its schema, its
-//! parameters' values, its hit regions.
+//! The serialized forms that a page receives, where they differ from the internal types: a
+//! diagram's schema, parameter values and hit regions.
 //!
-//! Times are integers of microseconds. A serializer stands at the edge; nothing here runs once a
-//! frame. TypeScript declarations are made from these types (`web/types/wire.d.ts`).
+//! Times are integer microseconds. The caller supplies the serializer, and nothing here runs on
+//! every frame. The TypeScript declarations in `web/types/wire.d.ts` are generated from these
+//! types.
 
 use crate::{Clock, Entry, Figure, Gesture, Preset, Task, View};
 use chapter::Erratum;
@@ -10,22 +11,22 @@ use params::{Issue, Kind, Opt, Scale, Spec};
 use serde::Serialize;
 use std::collections::BTreeMap;
 
-/// What a gallery shows of a diagram.
+/// The summary of a diagram in a gallery.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Listed {
-    /// Its id.
+    /// The diagram's id.
     pub id: &'static str,
-    /// The chapter's number.
+    /// The diagram's number in the chapter.
     pub number: u8,
-    /// Heading.
+    /// The title.
     pub title: &'static str,
-    /// One line under it.
+    /// A one-line summary that appears under the title.
     pub purpose: &'static str,
 }
 
 impl Listed {
-    /// What is listed of a diagram.
+    /// Returns the summary of a diagram.
     #[must_use]
     pub fn of(entry: &Entry) -> Self {
         let Entry { id, number, title, purpose, .. } = *entry;
@@ -33,63 +34,63 @@ impl Listed {
     }
 }
 
-/// What a site has: `catalogue.json`.
+/// The index of a site's contents: `catalogue.json`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Catalogue {
-    /// Its diagrams, in the chapter's order.
+    /// The diagrams, in the chapter's order.
     pub figures: Vec<Listed>,
-    /// What each module weighs with its script, in bytes as `gzip -9` makes them, by its name.
+    /// The size of each module and its script in bytes after `gzip -9`, by module name.
     #[cfg_attr(feature = "types", ts(type = "Record<string, number>"))]
     pub weights: BTreeMap<String, usize>,
-    /// The stills of its examples, by the links of their runs.
+    /// The static images of the examples, by link.
     #[cfg_attr(feature = "types", ts(type = "Record<string, string>"))]
     pub stills: BTreeMap<String, String>,
     /// The version of the release.
     pub version: &'static str,
-    /// The folder of this release's unchanging copy, such as `v/0.2.0/`, if the site has one.
+    /// The folder of this release's immutable copy, such as `v/0.2.0/`, if the site has one.
     pub pinned: Option<String>,
 }
 
-/// A diagram, whole, as a page needs it to build its controls and texts.
+/// The description of a diagram from which a page builds its controls.
 #[derive(Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Schema {
     id: &'static str,
     number: u8,
     title: &'static str,
-    /// The parameter whose control stands above the picture.
+    /// The id of the parameter whose control appears above the picture.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "types", ts(optional))]
     choice: Option<&'static str>,
     specs: Vec<Parameter>,
-    /// Its examples, without their words.
+    /// The examples, without their narration texts.
     presets: &'static [Preset],
-    /// What a step of the playhead is; absent where it counts virtual time.
+    /// The name of one playhead step. It is absent if the playhead counts virtual time.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "types", ts(optional))]
     clock: Option<&'static str>,
-    /// Whether it has no playhead.
+    /// True if the diagram has no playhead.
     still: bool,
-    /// What to do in the picture.
+    /// Usage instructions for the picture.
     hint: &'static str,
     /// The drag gesture the picture supports.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "types", ts(optional))]
     gesture: Option<Gesture>,
     views: &'static [View],
-    /// Whether its runs have a client history.
+    /// True if runs have a client history.
     history: bool,
     /// Models that can be explored, by name.
     models: &'static [&'static str],
-    /// What can be pasted, and an example of it or its form.
+    /// A description of the samples that a reader can paste, and an example or their format.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "types", ts(optional))]
     samples: Option<(&'static str, &'static str)>,
 }
 
 impl Schema {
-    /// The schema of a diagram.
+    /// Returns the schema of a diagram.
     #[must_use]
     pub fn of(entry: &Entry) -> Self {
         let clock = match entry.clock {
@@ -115,7 +116,7 @@ impl Schema {
     }
 }
 
-/// The id of the text that a diagram is searched by, if it has one: its page then has a search field.
+/// The id of the link text that holds a search query. A diagram with this text has a search field.
 pub const SEARCH: &str = "find";
 
 /// What a page reads of a diagram after its figure is live: `texts.json`.
@@ -165,18 +166,18 @@ impl Texts {
     }
 }
 
-/// What came of a pasted list of samples.
+/// The result of importing a pasted list of samples.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Pasted {
-    /// Whether all of it was taken.
+    /// True if all samples were imported.
     whole: bool,
-    /// What was taken, and what was left out.
+    /// A message that describes the imported and skipped samples.
     said: String,
 }
 
 impl Pasted {
-    /// What a figure answered.
+    /// Converts the result of [`Figure::paste_samples`].
     #[must_use]
     pub fn of(answer: Result<String, Issue>) -> Self {
         match answer {
@@ -186,7 +187,7 @@ impl Pasted {
     }
 }
 
-/// A parameter, as a page needs it for its control.
+/// The description of a parameter from which a page builds its control.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Parameter {
@@ -194,17 +195,17 @@ pub struct Parameter {
     label: &'static str,
     kind: KindName,
     unit: &'static str,
-    /// As in a link.
+    /// The default value in link syntax.
     default: String,
     min: u64,
     max: u64,
     step: u64,
     scale: Scale,
-    /// Shown at once, not under "More".
+    /// True if the control is always visible instead of under "More".
     primary: bool,
-    /// The heading that it stands under with others.
+    /// The heading of the parameter's group.
     group: &'static str,
-    /// The parameter and the value of it, as in a link, under which it is shown.
+    /// The condition for showing the control: a parameter's id and its value in link syntax.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "types", ts(optional))]
     when: Option<(&'static str, &'static str)>,
@@ -239,7 +240,7 @@ impl Parameter {
     }
 }
 
-/// A parameter's [`Kind`] by its name.
+/// The name of a parameter's [`Kind`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "lowercase")]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
@@ -268,7 +269,7 @@ impl KindName {
     }
 }
 
-/// The value of a parameter: raw, as in a link, and for people.
+/// The value of a parameter in three forms: raw, in link syntax, and for display.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Value {
@@ -277,7 +278,7 @@ pub struct Value {
     display: String,
 }
 
-/// The values of all parameters, in the schema's order.
+/// Returns the values of all parameters, in the schema's order.
 #[must_use]
 pub fn values(figure: &dyn Figure) -> Vec<Value> {
     let value = |spec: &Spec| {
@@ -288,7 +289,7 @@ pub fn values(figure: &dyn Figure) -> Vec<Value> {
     figure.entry().specs.iter().map(value).collect()
 }
 
-/// A hit region, its rectangle in whole CSS pixels.
+/// A hit region, with its rectangle in whole CSS pixels.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Hit<'a> {
@@ -301,7 +302,7 @@ pub struct Hit<'a> {
 }
 
 impl<'a> Hit<'a> {
-    /// A hit of a scene.
+    /// Converts a hit region of a scene.
     #[must_use]
     pub fn of(hit: &'a scene::Hit) -> Self {
         let scene::Hit { target, label, rect, .. } = hit;

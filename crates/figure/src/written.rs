@@ -1,43 +1,43 @@
-//! What is written out of a run: its trace, and the history that its clients saw.
+//! The data that a run exports: its trace and its client history.
 
 use machine::Time;
 use scene::Target;
 use serde::Serialize;
 
-/// An event of a run.
+/// An event in the trace of a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct TraceEvent {
-    /// When.
+    /// The time of the event.
     pub at: Time,
-    /// What.
+    /// The kind of event.
     pub kind: TraceKind,
-    /// The process that did it or that it was done to; none for what happened in the network.
+    /// The process at which the event happened, or `None` for an event in the network.
     pub process: Option<String>,
-    /// The message it is about.
+    /// The message that the event concerns.
     pub message: Option<Carried>,
-    /// In words, as a line of the plain trace has it after the time.
+    /// The description that follows the time in a plain-text trace.
     pub text: String,
-    /// The targets that show it, besides `n:NAME` of its process and `m:ID` of its message.
+    /// The targets that show the event, besides its process (`n:NAME`) and its message (`m:ID`).
     pub targets: Vec<Target>,
-    /// Of a timeout: when its timer was set.
+    /// For a timeout, the time at which its timer was set.
     pub set: Option<Time>,
 }
 
 impl TraceEvent {
-    /// An event without a message, a timer or targets of its own.
+    /// Creates an event without a message, a timer or extra targets.
     #[must_use]
     pub fn new(at: Time, kind: TraceKind, process: Option<String>, text: String) -> Self {
         Self { at, kind, process, message: None, text, targets: Vec::new(), set: None }
     }
 
-    /// A timer that was `set` earlier runs out.
+    /// Creates the event for the expiry of a timer that was set at time `set`.
     #[must_use]
     pub fn timeout(at: Time, process: String, set: Time) -> Self {
         let text = format!("timeout {process}");
         Self { set: Some(set), ..Self::new(at, TraceKind::Timeout, Some(process), text) }
     }
 
-    /// What happened to a message between processes that are called by their letters.
+    /// Creates an event about a message. The processes get their default names: `A`, `B` and so on.
     #[must_use]
     pub fn of_message<M: std::fmt::Display>(
         at: Time,
@@ -56,10 +56,10 @@ impl TraceEvent {
     }
 }
 
-/// A message on its way, as an event of a trace names it.
+/// The message that a trace event refers to.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Carried {
-    /// Its number: the same where it is sent, arrives or is lost.
+    /// The message id, which is the same in its send, arrival and loss events.
     pub id: u64,
     /// The sender.
     pub from: String,
@@ -67,73 +67,73 @@ pub struct Carried {
     pub to: String,
 }
 
-/// What an event of a trace is.
+/// The kind of a trace event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "lowercase")]
 pub enum TraceKind {
     /// A message was sent.
     Sent,
-    /// It arrived, or is held for a process that is paused.
+    /// A message arrived, or was queued for a paused process.
     Arrived,
-    /// It was lost.
+    /// A message was lost.
     Lost,
-    /// A timer ran out.
+    /// A timer expired.
     Timeout,
-    /// A failure detector suspects a process, or a move of the adversary made it.
+    /// A failure detector began to suspect a process, possibly because the adversary forced it to.
     Suspected,
-    /// A failure detector suspects it no longer.
+    /// A failure detector stopped suspecting a process.
     Trusted,
-    /// A client asked or was told something.
+    /// A client invoked an operation or received a response.
     Client,
-    /// A server noted something.
+    /// A server logged an event.
     Server,
     /// A process crashed.
     Crash,
-    /// It came back.
+    /// A process restarted.
     Restart,
-    /// It stood still.
+    /// A process was paused.
     Pause,
-    /// It went on.
+    /// A process resumed.
     Resume,
-    /// The network was cut or healed.
+    /// The network was partitioned or healed.
     Network,
-    /// An intervention could not be done.
+    /// An intervention was not possible.
     Impossible,
 }
 
-/// An event of a client's history, as checkers take it.
+/// An event in a client history, in the form that consistency checkers read.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Happened {
-    /// When.
+    /// The time of the event.
     pub at: Time,
-    /// Which client, counted from 0.
+    /// The index of the client, from 0.
     pub process: u32,
-    /// What it says of its operation.
+    /// The kind of event: an invocation or one of three completions.
     pub told: Told,
-    /// Which operation.
+    /// The kind of operation.
     pub f: Access,
-    /// Which register.
+    /// The name of the register.
     pub key: String,
-    /// What was to be written, or was read; nothing where that is not known or not there.
+    /// The value to write or the value that was read. It is `None` if unknown or absent.
     pub value: Option<u32>,
 }
 
-/// What an event says of its operation.
+/// The kind of a history event, as in Jepsen's `:type` field.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "lowercase")]
 pub enum Told {
-    /// It begins.
+    /// The operation begins.
     Invoke,
-    /// It happened.
+    /// The operation took effect.
     Ok,
-    /// It certainly did not.
+    /// The operation definitely did not take effect.
     Fail,
-    /// Nobody knows.
+    /// The outcome of the operation is unknown.
     Info,
 }
 
 impl Told {
-    /// As histories name it.
+    /// Returns the name used in history files.
     #[must_use]
     pub fn word(self) -> &'static str {
         match self {
@@ -145,18 +145,18 @@ impl Told {
     }
 }
 
-/// What is done to a register.
+/// The kind of an operation on a register.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "lowercase")]
 pub enum Access {
-    /// It is read.
+    /// A read.
     Read,
-    /// It is written.
+    /// A write.
     Write,
 }
 
 impl Access {
-    /// As histories name it.
+    /// Returns the name used in history files.
     #[must_use]
     pub fn word(self) -> &'static str {
         match self {

@@ -1,11 +1,12 @@
-//! A link as a QR code, for those who sit too far away to copy it.
+//! QR codes for links, so that an audience can open a run from a projected page.
 
 use qrcodegen::{QrCode, QrCodeEcc};
 
 /// The light border that readers need, in modules (ISO/IEC 18004).
 const QUIET: i32 = 4;
 
-/// A QR code of a text as SVG, dark on light in either theme; none if the text is too long for one.
+/// Renders `text` as a QR code in SVG, dark on light in both themes. Returns `None` if the text is
+/// too long.
 #[must_use]
 pub fn svg(text: &str) -> Option<String> {
     let code = QrCode::encode_text(text, QrCodeEcc::Medium).ok()?;

@@ -1,4 +1,4 @@
-//! Two runs of one diagram beside each other: what differs, and where they part.
+//! Comparison of two runs of one diagram: their differences and the point where they diverge.
 
 use crate::open::{self, NoDiagram};
 use crate::why;
@@ -9,52 +9,52 @@ use params::{Issue, Scale, Spec};
 use serde::Serialize;
 use std::collections::BTreeSet;
 
-/// Why there is nothing to compare.
+/// The reason why two links cannot be compared.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum Error {
-    /// A link means no run.
+    /// A link names no known diagram.
     #[error(transparent)]
     NoDiagram(#[from] NoDiagram),
-    /// They are of two diagrams.
+    /// The links name different diagrams.
     #[error("{0} and {1} are different diagrams; both runs must use the same diagram")]
     Apart(&'static str, &'static str),
 }
 
-/// The first event that one run has and the other has not, in this place.
+/// The first position at which the traces of two runs differ.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Parting {
-    /// The earlier moment of the two, in microseconds.
+    /// The earlier of the two events' times, in microseconds.
     pub at: u64,
-    /// What happened in each run, and when; nothing where it had ended.
+    /// The time and description of the event in each run. It is empty if that run has ended.
     pub events: [String; 2],
 }
 
-/// The values between two links that differ in one parameter.
+/// The intermediate values between two links that differ in one parameter.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Between {
-    /// The parameter.
+    /// The parameter's id.
     pub id: &'static str,
-    /// Its label.
+    /// The parameter's label.
     pub label: &'static str,
-    /// From the first link's value to the second's: as in a link, and for people.
+    /// The values from the first link's to the second's, each in link syntax and for display.
     pub values: Vec<(String, String)>,
 }
 
 /// Into how many steps the way between two values is divided, at most.
 const STEPS: u32 = 12;
 
-/// Two runs, on their way to their ends.
+/// A comparison of two runs, which computes them incrementally.
 pub struct Compare {
     runs: [Box<dyn Figure>; 2],
 }
 
 impl Compare {
-    /// Opens both links; with what of them could not be taken as it stood.
+    /// Opens both links. Also returns the warnings about invalid link values.
     ///
     /// # Errors
-    /// They cannot be compared.
+    /// Fails if a link names no known diagram, or if the links name different diagrams.
     pub fn new(links: [&str; 2]) -> Result<(Self, Vec<Issue>), Error> {
         let [(one, mut issues), (other, more)] = [open::link(links[0])?, open::link(links[1])?];
         let ids = [&one, &other].map(|run| run.entry().id);
@@ -65,7 +65,8 @@ impl Compare {
         Ok((Self { runs: [one, other] }, issues))
     }
 
-    /// Computes on; false when both are computed and judged, and stand at their ends.
+    /// Computes one more slice. Returns false once both runs are computed and checked, with their
+    /// playheads at the end.
     pub fn work(&mut self) -> bool {
         let working = self.runs.iter_mut().any(|run| run.work(still::SLICE));
         if !working {
@@ -74,12 +75,12 @@ impl Compare {
         working
     }
 
-    /// A warning for each computed run that differs from the fingerprint in its link.
+    /// Returns a warning for each computed run that differs from the fingerprint in its link.
     pub fn replay_warnings(&self) -> impl Iterator<Item = &Issue> {
         self.runs.iter().filter_map(|run| run.replay_warning())
     }
 
-    /// Where they part; nowhere if all that is written of both is the same.
+    /// Returns the first difference between the traces, or `None` if they are identical.
     #[must_use]
     pub fn parting(&self) -> Option<Parting> {
         let [one, other] = &self.runs;
@@ -114,7 +115,7 @@ impl Compare {
         (verdict.id, format!("{} {}{since}", crate::glyph(verdict.standing), verdict.label))
     }
 
-    /// The way from one link to the other, if they differ in a single parameter.
+    /// Returns the intermediate values between the links, if they differ in exactly one parameter.
     #[must_use]
     pub fn between(&self) -> Option<Between> {
         let ends = |spec: &Spec| {
@@ -127,7 +128,7 @@ impl Compare {
         Some(Between { id: spec.id, label: spec.label, values: values.collect() })
     }
 
-    /// The parameters, verdicts and readings that differ.
+    /// Returns a table of the parameters, interventions, verdicts and metrics that differ.
     #[must_use]
     pub fn differences(&self) -> TextAlternative {
         let mut rows = self.parameters();

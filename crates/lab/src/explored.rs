@@ -1,4 +1,4 @@
-//! A run that an explorer found, drawn: a lane for each process, and what happens in its order.
+//! Draws a run that the model checker found as a space-time diagram, with one lane per process.
 
 use explore::{Happening, Letter};
 use machine::NodeId;
@@ -26,14 +26,14 @@ const ROUND: f32 = 180.0;
 /// What messages say.
 const SMALL: Lettering = Lettering::new(11.0).middle();
 
-/// The run as SVG, to be put into a page. What can be pointed at are its moments: `step:3`.
+/// Renders the run as inline SVG. Each step is a hit region with a target such as `step:3`.
 #[must_use]
 pub fn picture(run: &Witness) -> String {
     let options = svg::Options { theme: Coloring::Auto, ..svg::Options::default() };
     svg::to_svg(&scene(run), &options)
 }
 
-/// The run as a scene.
+/// Draws the run as a scene.
 #[must_use]
 pub fn scene(run: &Witness) -> Scene {
     let moments = run.lines.len();

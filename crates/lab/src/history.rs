@@ -1,28 +1,28 @@
-//! A run's history in the forms that checkers read: Jepsen's EDN, the JSON form, CSV.
+//! Exports a run's client history as Jepsen EDN, JSON or CSV.
 
 use crate::{csv, json};
 use figure::{Access, Happened, Told};
 use machine::Time;
 use serde::Serialize;
 
-/// How a history is written.
+/// A file format for a history.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Form {
-    /// Jepsen's operation maps, a line each; times in nanoseconds.
+    /// One Jepsen operation map per line, with times in nanoseconds.
     Edn,
-    /// The form that `bivalent judge` describes, an event a line.
+    /// One JSON object per line, in the format that `bivalent judge` reads.
     Json,
-    /// A table with a head, for spreadsheets.
+    /// A table with a header row, for spreadsheets.
     Csv,
 }
 
-/// The names of the forms, as typed.
+/// The formats, by the names that users type.
 pub const FORMS: [(&str, Form); 3] = [("edn", Form::Edn), ("json", Form::Json), ("csv", Form::Csv)];
 
 /// The columns of the table.
 const COLUMNS: [&str; 6] = ["time_us", "process", "type", "f", "key", "value"];
 
-/// An event as the JSON form has it.
+/// An event in the JSON format.
 #[derive(Serialize)]
 struct Line<'a> {
     process: u32,
@@ -33,7 +33,7 @@ struct Line<'a> {
     time: Time,
 }
 
-/// Hands out lines for the events, in the order in which they happened.
+/// Formats the events in order, and calls `line` for each output line.
 pub fn write(events: &[Happened], form: Form, line: &mut dyn FnMut(&str)) {
     if form == Form::Csv {
         line(&csv(COLUMNS));

@@ -1,7 +1,9 @@
-//! What is done with whole runs, for the command line and for a page's worker alike.
+//! Analyses of whole runs: sweeps, comparison, shrinking, causal pasts and exports. It also checks
+//! imported histories and draws counterexamples.
 //!
-//! A live figure computes a slice a frame; what stands here takes a link and computes all of it. It
-//! never touches a file, a thread or a clock: whoever calls it holds those.
+//! The command line and a page's workers share this code. A live figure computes one slice per
+//! frame, whereas these functions take a link and compute its whole run. This crate never uses
+//! files, threads or clocks. Those belong to the caller.
 
 pub mod code;
 pub mod compare;
@@ -22,7 +24,7 @@ pub use outside::Outside;
 use figure::Standing;
 use serde::Serialize;
 
-/// As on the page's chips.
+/// Returns the symbol that the page's verdict chips show for a status.
 #[must_use]
 pub fn glyph(standing: Standing) -> char {
     match standing {
@@ -32,7 +34,7 @@ pub fn glyph(standing: Standing) -> char {
     }
 }
 
-/// The lines that are handed out, as one text.
+/// Collects the lines that `hand_out` emits into one string, each followed by a newline.
 pub fn text(hand_out: impl FnOnce(&mut dyn FnMut(&str))) -> String {
     let mut text = String::new();
     hand_out(&mut |line| {
@@ -42,14 +44,14 @@ pub fn text(hand_out: impl FnOnce(&mut dyn FnMut(&str))) -> String {
     text
 }
 
-/// A value as JSON, compactly.
+/// Serializes a value as compact JSON.
 #[must_use]
 pub fn json(value: &impl Serialize) -> String {
     // It fails only on keys that are no texts, and no type of this crate has such.
     serde_json::to_string(value).unwrap_or_default()
 }
 
-/// A row of CSV, without the end of its line.
+/// Formats one CSV row, without a line terminator.
 #[must_use]
 pub fn csv(cells: impl IntoIterator<Item = impl AsRef<[u8]>>) -> String {
     let mut out =

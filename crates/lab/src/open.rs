@@ -1,24 +1,24 @@
-//! From a link to the run it means.
+//! Opens a link by looking up its diagram in the catalogue.
 
 use diagrams::ENTRIES;
 use figure::{Entry, Figure};
 use params::{Issue, Link};
 
-/// A link that names no diagram there is.
+/// The error for a link that names no known diagram.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum NoDiagram {
-    /// It names none.
+    /// The link has no diagram id. The field is a valid id, for the message's example.
     #[error("the link names no diagram; expected a link such as {0}?seed=7")]
     Empty(&'static str),
-    /// It names one that there is not.
+    /// No diagram has this id.
     #[error("unknown diagram {0:?}")]
     Unknown(String),
 }
 
-/// Opens a link; with what of it could not be taken as it stood.
+/// Opens a link. Also returns the warnings about invalid link values.
 ///
 /// # Errors
-/// It names no diagram that there is.
+/// Fails if the link names no known diagram.
 pub fn link(typed: &str) -> Result<(Box<dyn Figure>, Vec<Issue>), NoDiagram> {
     let (link, mut issues) = Link::parse(typed);
     let figure = entry(&link.diagram)?.open(&link);
@@ -26,10 +26,10 @@ pub fn link(typed: &str) -> Result<(Box<dyn Figure>, Vec<Issue>), NoDiagram> {
     Ok((figure, issues))
 }
 
-/// The diagram of this id.
+/// Returns the catalogue entry of the diagram with this id.
 ///
 /// # Errors
-/// There is none.
+/// Fails if the id is empty or unknown.
 pub fn entry(id: &str) -> Result<&'static Entry, NoDiagram> {
     let found = ENTRIES.iter().find(|entry| entry.id == id).copied();
     let none = || match ENTRIES.first() {

@@ -1,4 +1,4 @@
-//! A history that somebody else wrote down: judged in slices, told and drawn.
+//! Imported histories: checking them incrementally, reporting the result and drawing them.
 
 mod cycle;
 mod draw;
@@ -15,11 +15,11 @@ use check::import::{
 use machine::{Limit, Progress};
 use std::collections::BTreeMap;
 
-/// Whether the initial value of a question is one of its model's; of [`ModelName::Auto`] only the
-/// history says.
+/// Checks that the question's initial value is valid for its model. With [`ModelName::Auto`], the
+/// model depends on the history, so this check always passes.
 ///
 /// # Errors
-/// What would have been one.
+/// Returns a message that describes the expected value.
 pub fn check(question: &Question<'_>) -> Result<(), Unjudged> {
     if question.model == ModelName::Auto {
         return Ok(());
@@ -27,35 +27,36 @@ pub fn check(question: &Question<'_>) -> Result<(), Unjudged> {
     import::judge(&[], question).map(drop).map_err(|error| Unjudged::Init(error.message))
 }
 
-/// Why a history is not judged.
+/// The reason why a history cannot be checked.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum Unjudged {
-    /// The initial value is none of the model's.
+    /// The initial value is invalid for the model.
     #[error("{0}")]
     Init(String),
-    /// It is malformed, or not of this model.
+    /// The history is malformed or does not match the model.
     #[error("{0}")]
     At(#[from] ParseError),
 }
 
-/// A history under judgement.
+/// An imported history and the state of its check.
 pub struct Outside {
     model: ModelName,
-    /// How isolated transactions are to be.
+    /// The isolation level that transactions must satisfy.
     isolation: Isolation,
-    /// What was there at first, as it was given.
+    /// The initial value, as the user gave it.
     init: Option<String>,
     judging: Box<dyn Judging>,
     events: Vec<RawEvent>,
-    /// For each event that begins an operation, which one ends it.
+    /// For each invocation event, the index of its completion event.
     ends: Vec<Option<usize>>,
 }
 
 impl Outside {
-    /// Reads a history.
+    /// Parses a history and prepares its check.
     ///
     /// # Errors
-    /// It is none, or none of the model: what is wrong, and in which line.
+    /// Fails if the initial value is invalid, or if the history is malformed or does not match the
+    /// model. An error in the history names its line.
     pub fn read(text: &str, format: Format, question: &Question<'_>) -> Result<Self, Unjudged> {
         check(question)?;
         let events = import::parse(text, format)?;
@@ -75,18 +76,18 @@ impl Outside {
         self.events.is_empty()
     }
 
-    /// How many steps the search has taken.
+    /// Returns the number of search steps taken so far.
     #[must_use]
     pub fn steps(&self) -> u64 {
         self.judging.steps()
     }
 
-    /// Searches on, for about so many steps.
+    /// Continues the search for about `steps` steps.
     pub fn advance(&mut self, steps: u64) -> Progress {
         self.judging.advance(steps)
     }
 
-    /// What is known so far.
+    /// Returns the result of the check so far.
     #[must_use]
     pub fn found(&self) -> Found<'_> {
         let (mut judged, order) = (self.judging.report(), self.judging.order());
@@ -118,19 +119,19 @@ fn ends(events: &[RawEvent]) -> Vec<Option<usize>> {
     ends
 }
 
-/// What was found, and what it was found in.
+/// The result of a check, together with the history that it refers to.
 pub struct Found<'a> {
     outside: &'a Outside,
-    /// The judgement.
+    /// The checker's report.
     pub judged: Judgement,
-    /// As [`Judging::order`] has it.
+    /// The order of operations that the checker found.
     order: Vec<Named>,
-    /// What is there after each of these, but for one that fits nowhere.
+    /// The state after each operation of `order`, except for an operation that cannot be placed.
     states: Vec<String>,
 }
 
 impl Found<'_> {
-    /// The verdict as JSON names it.
+    /// Returns the verdict's name in JSON output.
     #[must_use]
     pub fn verdict(&self) -> &'static str {
         if self.judged.models.is_empty() {
@@ -140,8 +141,8 @@ impl Found<'_> {
         }
     }
 
-    /// What it is judged by: of transactions over several objects linearizability is strict
-    /// serializability (Herlihy and Wing 1990, sec. 3.3).
+    /// Returns the name of the checked property. For transactions over several objects,
+    /// linearizability is strict serializability (Herlihy and Wing 1990, sec. 3.3).
     #[must_use]
     pub fn criterion(&self) -> &'static str {
         match self.outside.model {
@@ -151,7 +152,8 @@ impl Found<'_> {
         }
     }
 
-    /// The reason for an unknown verdict: `memory`, `time`, or `empty` for a history without operations.
+    /// Returns the reason for an unknown verdict: `memory`, `time`, or `empty` for a history
+    /// without operations.
     #[must_use]
     pub fn limit(&self) -> Option<&'static str> {
         match self.judged.standing {

@@ -1,7 +1,9 @@
-//! The smallest run that still has a verdict: fewer kinds of fault, fewer interventions, a shorter run.
+//! Shrinks a run to a minimal counterexample: fewer fault types, fewer interventions and a shorter
+//! length, with the same verdict still violated.
 //!
-//! Interventions are left out by delta debugging: half of them first, then ever smaller parts, until each that
-//! is left is needed. [Zeller & Hildebrandt 2002, "Simplifying and isolating failure-inducing input", sec. 3]
+//! Interventions are removed by delta debugging. It removes half of them first and then ever
+//! smaller groups, until each remaining intervention is necessary (Zeller and Hildebrandt 2002,
+//! "Simplifying and isolating failure-inducing input", sec. 3).
 
 use crate::open::{self, NoDiagram};
 use figure::{Clock, Standing, TraceKind, Verdict};
@@ -19,24 +21,24 @@ const HARDLY: u64 = 1;
 /// A run ends with the first of these after its verdict has fallen, in microseconds.
 const TENTH: u64 = 100_000;
 
-/// Why there is nothing to shrink.
+/// The reason why a run cannot be shrunk.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum Error {
-    /// The link means no run.
+    /// The link names no known diagram.
     #[error(transparent)]
     NoDiagram(#[from] NoDiagram),
-    /// All is as it should be.
+    /// No verdict is violated.
     #[error("no verdict is violated in this run")]
     Sound,
-    /// The one that was asked for is not violated, others are.
+    /// The requested verdict is not violated, but others are.
     #[error("the verdict {0:?} is not violated in this run; violated verdicts: {1}")]
     Other(String, String),
 }
 
-/// A run to its end, in which the verdict is violated.
+/// A fully computed run in which the verdict is violated.
 struct Run {
     figure: Box<dyn Figure>,
-    /// Since when.
+    /// The time of the violation.
     since: Time,
 }
 
@@ -54,29 +56,31 @@ impl Run {
     }
 }
 
-/// What a run has less of, the smaller it is.
+/// The measures of a run that shrinking reduces.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Size {
-    /// Kinds of fault that are switched on.
+    /// The number of enabled fault types.
     pub faults: usize,
-    /// What was done to it by hand.
+    /// The number of interventions.
     pub interventions: usize,
-    /// How long it is.
+    /// The duration of the run.
     pub length: Time,
 }
 
-/// What is tried next.
+/// The next reduction to try.
 enum Step {
-    /// To switch kind of fault number `kind` off, with seed number `seed`; 0 is the run's own. All are gone
-    /// through again if that did for one of them: `less`.
+    /// Disabling the fault type at index `kind`, in attempt number `seed`. Attempt 0 uses the run's
+    /// own seed. `less` is true if this pass has disabled a fault type, so that another pass
+    /// follows.
     Fault { kind: usize, seed: u64, less: bool },
-    /// To leave out `count` interventions from number `from` on; `less` if that did for some of this size.
+    /// Removing `count` interventions, starting at index `from`. `less` is true if removing a group
+    /// of this size has already succeeded.
     Leave { from: usize, count: usize, less: bool },
-    /// Nothing.
+    /// No reduction is left.
     Done,
 }
 
-/// A search for the smallest run, under way.
+/// An incremental search for a minimal counterexample.
 pub struct Shrink {
     verdict: &'static str,
     faults: Vec<&'static Spec>,
@@ -87,11 +91,11 @@ pub struct Shrink {
 }
 
 impl Shrink {
-    /// Begins with a link's run and a verdict that is violated in it: the first, if none is named. With what
-    /// of the link could not be taken as it stood.
+    /// Starts from a link's run and the id of a violated verdict, by default the first. Also
+    /// returns the warnings about the link.
     ///
     /// # Errors
-    /// There is no such run, or nothing is violated in it.
+    /// Fails if the link names no known diagram, or if the verdict is not violated.
     pub fn new(link: &str, verdict: Option<&str>) -> Result<(Self, Vec<Issue>), Error> {
         let (mut figure, mut issues) = open::link(link)?;
         let ids: Vec<_> = violated(figure.as_mut()).iter().map(|verdict| verdict.id).collect();
@@ -109,7 +113,7 @@ impl Shrink {
         Ok((shrink, issues))
     }
 
-    /// Tries one more run, or two; false when there is none left to try.
+    /// Tries the next reduction, which takes a few runs at most. Returns false if none is left.
     pub fn work(&mut self) -> bool {
         match self.step {
             Step::Fault { kind, seed, less } => self.switch_off(kind, seed, less),
@@ -119,25 +123,25 @@ impl Shrink {
         true
     }
 
-    /// The link to the smallest run so far.
+    /// Returns the link to the smallest counterexample so far.
     #[must_use]
     pub fn link(&self) -> Link {
         self.best.figure.link(false)
     }
 
-    /// How many runs were tried.
+    /// Returns the number of runs tried.
     #[must_use]
     pub fn tried(&self) -> u32 {
         self.tried
     }
 
-    /// How small the first run was, and the smallest is.
+    /// Returns the size of the original run and of the smallest counterexample so far.
     #[must_use]
     pub fn sizes(&self) -> [Size; 2] {
         [self.first, self.best.size()]
     }
 
-    /// What was gained.
+    /// Returns a text that compares the smallest counterexample with the original run.
     #[must_use]
     pub fn in_words(&self) -> String {
         let [was, is] = self.sizes();

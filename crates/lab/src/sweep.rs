@@ -1,7 +1,7 @@
-//! A sweep: one link under many seeds and settings, measured.
+//! Sweeps: running one link under many seeds and parameter values, and summarizing the results.
 //!
-//! A [`Plan`] says which runs there are, [`run`] makes one of them, [`Shown`] sums all of them up.
-//! Whoever calls decides who makes which, and where: the result depends on the runs alone.
+//! A [`Plan`] lists the runs, [`run`] computes one of them, and [`ResultOptions`] summarizes their
+//! outcomes. The caller distributes the runs, and the result does not depend on that distribution.
 
 mod chart;
 mod offer;
@@ -22,73 +22,73 @@ pub use summary::{Found, Worst, exact, rounded};
 
 use crate::NoDiagram;
 
-/// What cannot be swept, or not be shown.
+/// An error in planning a sweep or in presenting its result.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum Error {
-    /// The link is not one of this program's.
+    /// The link names no known diagram.
     #[error(transparent)]
     NoDiagram(#[from] NoDiagram),
-    /// All runs of the diagram are one.
+    /// The diagram has no seed, so all its runs are identical.
     #[error("this diagram has no randomness, so there are no seeds to sweep")]
     NoSeed,
-    /// A parameter that there is not.
+    /// The diagram has no such parameter.
     #[error("{diagram} has no parameter {key:?}")]
     NoParameter {
-        /// Where it is not.
+        /// The diagram's id.
         diagram: &'static str,
-        /// What was asked for.
+        /// The requested parameter.
         key: String,
     },
-    /// The seed is varied by itself.
+    /// The seed was listed among the varied parameters.
     #[error("the seed cannot be varied like a parameter: every setting uses the same seeds")]
     VariesSeed,
-    /// A value that cannot be taken.
+    /// A value is invalid.
     #[error("{key}: {wrong}")]
     Value {
         /// The parameter's id.
         key: &'static str,
-        /// What is wrong with it.
+        /// A description of the problem.
         wrong: String,
     },
     /// A parameter is varied twice.
     #[error("{0} is given twice")]
     Twice(&'static str),
-    /// None, or more than can be kept.
+    /// The sweep has no runs, or more runs than fit in memory.
     #[error("this sweep has {runs} runs; the allowed range is 1 to {most}")]
     Runs {
-        /// So many it has.
+        /// The requested number of runs.
         runs: u64,
-        /// So many it can have.
+        /// The maximum number of runs.
         most: u64,
     },
-    /// There is nothing to sum up.
+    /// The runs have no metrics.
     #[error("{0} has no metrics to measure")]
     NothingToMeasure(String),
-    /// A readout that there is not.
+    /// The runs have no metric with this id.
     #[error("these runs have no metric {id:?}")]
     NoReadout {
-        /// What was asked for.
+        /// The requested id.
         id: String,
-        /// What there is.
+        /// The available ids.
         there: Vec<String>,
     },
-    /// Nothing that can be the worst.
+    /// The runs have no verdict or metric with this id.
     #[error("these runs have no verdict or metric {id:?}")]
     NoWorst {
-        /// What was asked for.
+        /// The requested id.
         id: String,
-        /// What there is.
+        /// The available ids.
         there: Vec<String>,
     },
-    /// A verdict is no number.
+    /// The minimum of a verdict was requested, but a verdict is not a number.
     #[error("a verdict has no minimum; expected a metric such as {first}")]
     LeastVerdict {
-        /// The verdict.
+        /// The verdict's id.
         id: String,
-        /// A readout.
+        /// The id of a metric to suggest instead.
         first: String,
     },
-    /// More parameters than a picture has directions, or none.
+    /// A plot was requested, but the number of varied parameters is not one or two.
     #[error("a plot needs one or two varied parameters; this sweep varies {0}")]
     Directions(usize),
 }

@@ -1,11 +1,12 @@
-//! The complete trace of a run: as plain text, as JSON lines, and as a log for ShiViz.
+//! Exports the complete trace of a run as plain text, JSON lines or a ShiViz log.
 //!
 //! ShiViz (Beschastnikh, Wang, Brun and Ernst, CACM 2016) draws logs that carry vector clocks
-//! (Fidge 1988, Mattern 1989). Every event of a process counts its own entry up by one, a message
-//! carries the clock of its sender's event, and what arrives takes the larger of both in every
-//! entry. ShiViz orders by causality alone, so what happens at no process is left out there: losses,
-//! and what is done to the network. A message that arrives at a paused process counts from then on,
-//! although it is handled only later.
+//! (Fidge 1988, Mattern 1989). Each event increments its process's own entry. A message carries the
+//! clock of its send event, and the receiver takes the element-wise maximum.
+//!
+//! ShiViz orders events by causality alone. Its log therefore omits events that belong to no
+//! process, namely message losses and network changes. A message for a paused process counts from
+//! its arrival, although the process handles it later.
 
 use crate::json;
 use figure::Figure;
@@ -14,25 +15,26 @@ use machine::Time;
 use serde::Serialize;
 use std::collections::BTreeMap;
 
-/// How a trace is written.
+/// A file format for a trace.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Form {
-    /// A line an event: its time in seconds, and what happened.
+    /// One line per event, with its time in seconds and its description.
     Text,
-    /// An object a line.
+    /// One JSON object per line.
     Json,
-    /// ShiViz's parser, an empty line, then two lines an event: host and clock, and what happened.
+    /// The ShiViz parser expression and an empty line, followed by two lines per event. The first
+    /// has the host and its clock, and the second describes the event.
     Shiviz,
 }
 
-/// The names of the forms, as typed.
+/// The formats, by the names that users type.
 pub const FORMS: [(&str, Form); 3] =
     [("text", Form::Text), ("json", Form::Json), ("shiviz", Form::Shiviz)];
 
-/// What ShiViz is to read its log with; it takes it from the first line of a file.
+/// The regular expression that parses the log. ShiViz reads it from the first line of the file.
 pub const SHIVIZ_PARSER: &str = r"(?<host>\S*) (?<clock>{.*})\n(?<event>.*)";
 
-/// Hands out the lines of a run's trace.
+/// Formats a run's trace, and calls `line` for each output line.
 pub fn write(figure: &dyn Figure, form: Form, line: &mut dyn FnMut(&str)) {
     match form {
         Form::Text => figure.trace(&mut |event| line(&format!("{} {}", event.at, event.text))),
@@ -81,10 +83,10 @@ fn object(event: &TraceEvent) -> String {
     })
 }
 
-/// A vector clock: how many events of each process are known.
+/// A vector clock: the number of known events of each process.
 type Clock = BTreeMap<String, u64>;
 
-/// The clocks of all processes, and of the messages on their way.
+/// The vector clocks of all processes and of the messages in flight.
 #[derive(Default)]
 struct Clocks {
     of: BTreeMap<String, Clock>,

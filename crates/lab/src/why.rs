@@ -1,7 +1,7 @@
-//! The causal past of an event: all that happened before it (Lamport, CACM 21(7), 1978).
+//! The causal past of an event: all events that happened before it (Lamport, CACM 21(7), 1978).
 //!
-//! It is read from a run's trace, so it knows no diagram. As in [`crate::trace`], a message that
-//! arrives at a paused process counts from its arrival.
+//! The past is computed from a run's trace, so this module works for any diagram. As in
+//! [`crate::trace`], a message for a paused process counts from its arrival.
 
 use figure::{Figure, still};
 use figure::{RunTarget, Told, TraceEvent, TraceKind, Verdict};
@@ -10,27 +10,28 @@ use scene::Target;
 use serde::Serialize;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Why a question has no answer.
+/// The reason why a causal past cannot be computed.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum Error {
-    /// The question cannot be read.
+    /// The query is malformed.
     #[error("invalid target {0:?}; expected a target and a time in seconds, such as o:3@1.5")]
     Unreadable(String),
-    /// The run has no such event by that moment.
+    /// The run has no event for the target up to that time.
     #[error("this run has no event for {0} up to {1} s")]
     NoEvent(String, Time),
-    /// The verdict of this label rests on no event yet.
+    /// No event has caused the verdict with this label yet.
     #[error("no event has caused {0:?} so far; it follows from the settings")]
     NoCause(String),
 }
 
-/// The answer to "why?".
+/// The causal past of an event.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Past {
-    /// How many events happened before the event.
+    /// The number of events that happened before the event.
     pub events: usize,
-    /// The targets of their processes, operations and messages, each with its first moment in microseconds.
+    /// The targets of their processes, operations and messages, each with its earliest time in
+    /// microseconds.
     pub targets: Vec<(u64, String)>,
     /// The event, the event that triggered it, and so on back to the first cause.
     pub path: Vec<Cause>,
@@ -40,19 +41,21 @@ pub struct Past {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Cause {
-    /// When, in microseconds.
+    /// The time in microseconds.
     pub at: u64,
-    /// What happened.
+    /// The description of the event.
     pub words: String,
-    /// The target of its message, operation or process.
+    /// The target of the event's message, operation or process.
     pub target: String,
 }
 
-/// Answers a question such as `o:3@1.5`: a target, and the moment at which it is looked at. Targets are
-/// messages (`m:ID`), operations (`o:INDEX`), the state of a process (`n:NAME`) and `verdict:ID`.
+/// Returns the causal past for a query such as `o:3@1.5`, which is a target and a time in seconds.
+///
+/// The target is a message (`m:ID`), an operation (`o:INDEX`), the state of a process (`n:NAME`) or
+/// a verdict (`verdict:ID`).
 ///
 /// # Errors
-/// The question is unreadable, or names nothing that has happened by its moment.
+/// Fails if the query is malformed, or if its target has no event up to that time.
 pub fn past(figure: &mut dyn Figure, question: &str) -> Result<Past, Error> {
     let (target, moment) = read(question).ok_or_else(|| Error::Unreadable(question.to_owned()))?;
     let target = &target;
@@ -91,15 +94,15 @@ struct Event {
     process: Target,
     /// The target of its message or operation.
     about: Option<Target>,
-    /// What else shows it.
+    /// Other targets that show the event.
     targets: Vec<Target>,
-    /// Whether a client calls an operation here, which nothing in the run triggers.
+    /// True for a client's invocation, which no other event triggers.
     is_call: bool,
-    /// The event before it at its process.
+    /// The previous event at the same process.
     previous: Option<usize>,
-    /// Of an arrival: the event that sent the message.
+    /// For an arrival, the event that sent the message.
     sent: Option<usize>,
-    /// Of a timeout: when its timer was set.
+    /// For a timeout, the time at which its timer was set.
     set: Option<Time>,
 }
 
@@ -110,7 +113,7 @@ impl Event {
     }
 }
 
-/// Happened-before as a graph; an event stands after its predecessors.
+/// The happened-before relation as a graph. Each event comes after its predecessors in the list.
 struct Order(Vec<Event>);
 
 impl Order {

@@ -1,4 +1,4 @@
-//! Putting items into a scene.
+//! Methods that add items and hit regions to a scene, and builders for their styles.
 
 use crate::item::{
     Anchor, Dash, Font, Hit, Item, Path, Point, Rect, Scene, Segment, SeriesId, Shape, Style, Token,
@@ -7,8 +7,8 @@ use crate::metrics::ellipsize;
 use crate::target::{LegendTarget, Target};
 
 impl Scene {
-    /// Empties the scene and gives it a size; the buffers stay, so that a frame allocates little, and
-    /// so does what is pointed at.
+    /// Empties the scene and sets its size. It keeps the buffers, so that a frame allocates little,
+    /// and it keeps [`Scene::pointed`].
     pub fn clear(&mut self, width: f32, height: f32) {
         self.width = width;
         self.height = height;
@@ -17,7 +17,7 @@ impl Scene {
         self.hits.clear();
     }
 
-    /// The whole scene as a rectangle.
+    /// Returns the rectangle of the whole scene.
     #[must_use]
     pub fn bounds(&self) -> Rect {
         Rect::new(0.0, 0.0, self.width, self.height)
@@ -50,7 +50,7 @@ impl Scene {
         self.items.push(Item::Text { at, text: text.into(), font, anchor, token });
     }
 
-    /// Adds one line of text with the middle of its capitals at the height of `at`.
+    /// Adds one line of text, with its capital letters vertically centred on `at`.
     pub fn text_middle(&mut self, at: Point, text: impl Into<String>, lettering: Lettering) {
         let at = Point::new(at.x, at.y + lettering.font.drop());
         self.text(at, text, lettering);
@@ -63,33 +63,33 @@ impl Scene {
         self.text(Point::new(area.x + 16.0, area.y + 25.0), text, lettering);
     }
 
-    /// Adds a glyph that reaches `size` pixels from `at` to each side.
+    /// Adds a glyph that extends `size` pixels from `at` in each direction.
     pub fn mark(&mut self, at: Point, shape: Shape, size: f32, style: Style) {
         self.items.push(Item::Mark { at, shape, size, turn: 0.0, style });
     }
 
-    /// Adds an arrow head with its tip at `tip`, seen as coming from `from`.
+    /// Adds an arrowhead with its tip at `tip`, pointing away from `from`.
     pub fn arrow_head(&mut self, from: Point, tip: Point, size: f32, style: Style) {
         let turn = libm::atan2f(tip.y - from.y, tip.x - from.x);
         let at = tip.toward(from, size);
         self.items.push(Item::Mark { at, shape: Shape::Arrow, size, turn, style });
     }
 
-    /// Keeps everything that `draw` adds inside `rect`.
+    /// Clips everything that `draw` adds to `rect`.
     pub fn clip(&mut self, rect: Rect, draw: impl FnOnce(&mut Scene)) {
         self.items.push(Item::Clip(rect));
         draw(self);
         self.items.push(Item::EndClip);
     }
 
-    /// Makes everything that `draw` adds a part of a series.
+    /// Assigns everything that `draw` adds to a chart series.
     pub fn series(&mut self, id: SeriesId, draw: impl FnOnce(&mut Scene)) {
         self.items.push(Item::Series(id));
         draw(self);
         self.items.push(Item::EndSeries);
     }
 
-    /// Whether a series steps back for another that is pointed at.
+    /// Returns true if the series is dimmed because the reader points at another in its chart.
     #[must_use]
     pub fn steps_back(&self, id: SeriesId) -> bool {
         self.pointed.is_some_and(|pointed| pointed.chart == id.chart && pointed != id)
@@ -104,12 +104,13 @@ impl Scene {
         last.unwrap_or_default()
     }
 
-    /// Adds something to point at, above what was added before.
+    /// Adds a hit region on top of the existing ones.
     pub fn add_hit(&mut self, hit: Hit) {
         self.hits.push(hit);
     }
 
-    /// Makes all pale but what `kept` chooses: a veil with a hole for each thing, and each line in ink.
+    /// Dims everything except the hit regions that `kept` selects. A translucent overlay has a hole
+    /// for each selected rectangle, and each selected line is redrawn on top.
     pub fn pale_but(&mut self, kept: impl Fn(&Hit) -> bool) {
         let (mut holes, mut lines) = (Vec::new(), Vec::new());
         for hit in self.hits.iter().filter(|hit| kept(hit)) {
@@ -130,9 +131,10 @@ impl Scene {
         self.items.append(&mut lines);
     }
 
-    /// Lights up what can be pointed at and is chosen by `lit`, as a highlighter does: a line along
-    /// both its sides, so that its own colour and dashes stay to be seen; anything else by a frame, one
-    /// for all that lie side by side.
+    /// Highlights the hit regions that `lit` selects.
+    ///
+    /// A line gets a stripe on each side, so that its own colour and dashes stay visible. Any other
+    /// region gets a frame, and adjacent regions share one frame.
     pub fn light(&mut self, lit: impl Fn(&Hit) -> bool) {
         let mut frames: Vec<Rect> = Vec::new();
         let mut items = Vec::new();
@@ -173,7 +175,7 @@ fn join(rects: &mut Vec<Rect>, mut rect: Rect) {
     rects.push(rect);
 }
 
-/// A path being drawn into a scene: `scene.path().move_to(a).line_to(b).draw(style)`.
+/// A builder for a path in a scene: `scene.path().move_to(a).line_to(b).draw(style)`.
 #[must_use = "a path is added by `draw`"]
 pub struct PathBuilder<'a> {
     scene: &'a mut Scene,
@@ -181,12 +183,12 @@ pub struct PathBuilder<'a> {
 }
 
 impl PathBuilder<'_> {
-    /// Lifts the pen and sets it down at `to`.
+    /// Starts a new subpath at `to`.
     pub fn move_to(self, to: Point) -> Self {
         self.push(Segment::Move(to))
     }
 
-    /// Draws straight to `to`.
+    /// Draws a straight line to `to`.
     pub fn line_to(self, to: Point) -> Self {
         self.push(Segment::Line(to))
     }
@@ -196,12 +198,12 @@ impl PathBuilder<'_> {
         self.push(Segment::Cubic(a, b, to))
     }
 
-    /// Draws straight back to where the pen was set down.
+    /// Draws a straight line back to the start of the subpath.
     pub fn close(self) -> Self {
         self.push(Segment::Close)
     }
 
-    /// Sets the pen down at the first of `points` and draws straight through the others.
+    /// Starts a subpath at the first of `points` and draws straight lines through the others.
     pub fn polyline(mut self, points: impl IntoIterator<Item = Point>) -> Self {
         for (index, point) in points.into_iter().enumerate() {
             self = if index == 0 { self.move_to(point) } else { self.line_to(point) };
@@ -239,58 +241,59 @@ impl PathBuilder<'_> {
     }
 }
 
-/// How a text is set: `Lettering::new(12.0).bold().middle().token(Token::Muted)`.
+/// The font, anchor and colour of a text: `TextStyle::new(12.0).bold().middle()`.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Lettering {
     /// Size and weight.
     pub font: Font,
-    /// Where the text stands relative to its point.
+    /// The position of the text relative to its point.
     pub anchor: Anchor,
     /// Colour.
     pub token: Token,
 }
 
 impl Lettering {
-    /// Regular ink, `size` pixels high, to the right of its point.
+    /// Creates a style for regular text in the ink colour, `size` pixels high, starting at its
+    /// point.
     #[must_use]
     pub const fn new(size: f32) -> Self {
         Self { font: Font { size, bold: false }, anchor: Anchor::Start, token: Token::Ink }
     }
 
-    /// In semibold.
+    /// Makes the text semibold.
     #[must_use]
     pub const fn bold(mut self) -> Self {
         self.font.bold = true;
         self
     }
 
-    /// Anchored so.
+    /// Sets the anchor.
     #[must_use]
     pub const fn anchor(mut self, anchor: Anchor) -> Self {
         self.anchor = anchor;
         self
     }
 
-    /// Centred on its point.
+    /// Centres the text on its point.
     #[must_use]
     pub const fn middle(self) -> Self {
         self.anchor(Anchor::Middle)
     }
 
-    /// To the left of its point.
+    /// Makes the text end at its point.
     #[must_use]
     pub const fn end(self) -> Self {
         self.anchor(Anchor::End)
     }
 
-    /// In this colour; text tokens are ink, muted, surface and, for short labels, the others.
+    /// Sets the colour. Use ink, muted or surface for text, and other tokens only for short labels.
     #[must_use]
     pub const fn token(mut self, token: Token) -> Self {
         self.token = token;
         self
     }
 
-    /// In the colour of secondary text.
+    /// Uses the colour for secondary text.
     #[must_use]
     pub const fn muted(self) -> Self {
         self.token(Token::Muted)
@@ -298,26 +301,27 @@ impl Lettering {
 }
 
 impl Style {
-    /// Filled, without an outline.
+    /// Creates a style with a fill and no outline.
     #[must_use]
     pub const fn fill(token: Token) -> Self {
         Self { fill: Some(token), stroke: None, width: 0.0, dash: Dash::Solid, alpha: 255 }
     }
 
-    /// An outline `width` pixels wide, not filled. Hairlines are 1.25, emphasis is 2.
+    /// Creates a style with an outline `width` pixels wide and no fill. Use 1.25 for hairlines and
+    /// 2 for emphasis.
     #[must_use]
     pub const fn stroke(token: Token, width: f32) -> Self {
         Self { fill: None, stroke: Some(token), width, dash: Dash::Solid, alpha: 255 }
     }
 
-    /// Filled as well.
+    /// Adds a fill.
     #[must_use]
     pub const fn filled(mut self, token: Token) -> Self {
         self.fill = Some(token);
         self
     }
 
-    /// Outlined as well.
+    /// Adds an outline.
     #[must_use]
     pub const fn outlined(mut self, token: Token, width: f32) -> Self {
         self.stroke = Some(token);
@@ -325,21 +329,21 @@ impl Style {
         self
     }
 
-    /// With this opacity, of 255.
+    /// Sets the opacity, from 0 to 255.
     #[must_use]
     pub const fn alpha(mut self, alpha: u8) -> Self {
         self.alpha = alpha;
         self
     }
 
-    /// With a dashed outline.
+    /// Makes the outline dashed.
     #[must_use]
     pub const fn dashed(mut self) -> Self {
         self.dash = Dash::Dashed;
         self
     }
 
-    /// With a dotted outline.
+    /// Makes the outline dotted.
     #[must_use]
     pub const fn dotted(mut self) -> Self {
         self.dash = Dash::Dotted;
@@ -348,8 +352,8 @@ impl Style {
 }
 
 impl Font {
-    /// How far the baseline stands under the middle of capitals and digits: half their height,
-    /// 0.716 em in Arial and its metric equals.
+    /// Returns the distance from the middle of capitals and digits down to the baseline. That is
+    /// half their height, which is 0.716 em in Arial and metric-compatible fonts.
     #[must_use]
     pub fn drop(self) -> f32 {
         self.size * 0.358
@@ -357,13 +361,13 @@ impl Font {
 }
 
 impl SeriesId {
-    /// What its place in a legend is called as a target: `key:0:1`.
+    /// Returns the target of the series' legend entry, such as `key:0:1`.
     #[must_use]
     pub fn target(self) -> Target {
         LegendTarget::Series(self.chart, self.series).into()
     }
 
-    /// The series whose place in a legend a target is.
+    /// Returns the series if `target` is the legend entry of a series.
     #[must_use]
     pub fn of(target: &Target) -> Option<Self> {
         let LegendTarget::Series(chart, series) = target.decode()? else { return None };
@@ -372,7 +376,7 @@ impl SeriesId {
 }
 
 impl Hit {
-    /// Something that takes part in keyboard order.
+    /// Creates a hit region that can receive keyboard focus.
     pub fn new(target: impl Into<Target>, label: impl Into<String>, rect: Rect) -> Self {
         Self {
             target: target.into(),
@@ -384,27 +388,27 @@ impl Hit {
         }
     }
 
-    /// The hit, of something that is drawn as this sign.
+    /// Sets the id of the legend symbol that the object is drawn with.
     #[must_use]
     pub fn sign(mut self, sign: &'static str) -> Self {
         self.sign = sign;
         self
     }
 
-    /// Whether a target means it: its own, or `sign:` with its sign.
+    /// Returns true if `target` is this region's target, or names its legend symbol (`sign:ID`).
     #[must_use]
     pub fn is(&self, target: &Target) -> bool {
         self.target == *target || target.decode() == Some(LegendTarget::Symbol(self.sign))
     }
 
-    /// The hit of a line.
+    /// Makes the region a line from `from` to `to`.
     #[must_use]
     pub fn along(mut self, from: Point, to: Point) -> Self {
         self.line = Some((from, to));
         self
     }
 
-    /// Something for the pointer alone, such as a message in flight.
+    /// Creates a hit region without keyboard focus, for objects such as a message in flight.
     pub fn pointer(target: impl Into<Target>, label: impl Into<String>, rect: Rect) -> Self {
         Self { focusable: false, ..Self::new(target, label, rect) }
     }

@@ -2,7 +2,7 @@
 
 use crate::item::{Point, Rect};
 
-/// Sine and cosine of an angle in radians, the same natively and in WebAssembly.
+/// Returns the sine and cosine of an angle in radians, identically in native code and WebAssembly.
 #[must_use]
 pub fn sin_cos(angle: f32) -> (f32, f32) {
     let (sin, cos) = libm::sincos(angle.into());
@@ -10,39 +10,39 @@ pub fn sin_cos(angle: f32) -> (f32, f32) {
 }
 
 impl Point {
-    /// The point at `x`, `y`.
+    /// Creates the point at `x`, `y`.
     #[must_use]
     pub const fn new(x: f32, y: f32) -> Self {
         Self { x, y }
     }
 
-    /// Moved by `dx`, `dy`.
+    /// Returns the point moved by `dx`, `dy`.
     #[must_use]
     pub fn offset(self, dx: f32, dy: f32) -> Self {
         Self::new(self.x + dx, self.y + dy)
     }
 
-    /// The point a share `t` of the way to `to`.
+    /// Returns the point at fraction `t` of the way to `to`.
     #[must_use]
     pub fn lerp(self, to: Self, t: f32) -> Self {
         Self::new(self.x + (to.x - self.x) * t, self.y + (to.y - self.y) * t)
     }
 
-    /// How far `to` is.
+    /// Returns the distance to `to`.
     #[must_use]
     pub fn distance(self, to: Self) -> f32 {
         let (dx, dy) = (to.x - self.x, to.y - self.y);
         (dx * dx + dy * dy).sqrt()
     }
 
-    /// The point `by` pixels on the way to `to`; the point itself if they are one.
+    /// Returns the point `by` pixels toward `to`, or this point if the two coincide.
     #[must_use]
     pub fn toward(self, to: Self, by: f32) -> Self {
         let distance = self.distance(to);
         if distance > 0.0 { self.lerp(to, by / distance) } else { self }
     }
 
-    /// How far it is from the line between two points.
+    /// Returns the distance to the line segment between two points.
     #[must_use]
     pub fn distance_to_line(self, from: Self, to: Self) -> f32 {
         let (dx, dy) = (to.x - from.x, to.y - from.y);
@@ -53,64 +53,65 @@ impl Point {
 }
 
 impl Rect {
-    /// The rectangle with its top left corner at `x`, `y`.
+    /// Creates a rectangle with its top left corner at `x`, `y`.
     #[must_use]
     pub const fn new(x: f32, y: f32, w: f32, h: f32) -> Self {
         Self { x, y, w, h }
     }
 
-    /// The rectangle that reaches `dx` and `dy` from `center` to each side.
+    /// Creates a rectangle that extends `dx` and `dy` to each side of `center`.
     #[must_use]
     pub fn around(center: Point, dx: f32, dy: f32) -> Self {
         Self::new(center.x - dx, center.y - dy, 2.0 * dx, 2.0 * dy)
     }
 
-    /// Right side.
+    /// Returns the x coordinate of the right edge.
     #[must_use]
     pub fn right(self) -> f32 {
         self.x + self.w
     }
 
-    /// Bottom side.
+    /// Returns the y coordinate of the bottom edge.
     #[must_use]
     pub fn bottom(self) -> f32 {
         self.y + self.h
     }
 
-    /// The middle.
+    /// Returns the centre.
     #[must_use]
     pub fn center(self) -> Point {
         Point::new(self.x + self.w / 2.0, self.y + self.h / 2.0)
     }
 
-    /// Smaller by `dx` at left and right, by `dy` at top and bottom; never less than nothing.
+    /// Shrinks the rectangle by `dx` on the left and right, and by `dy` at the top and bottom. The
+    /// size never becomes negative.
     #[must_use]
     pub fn inset(self, dx: f32, dy: f32) -> Self {
         let (dx, dy) = (dx.min(self.w / 2.0), dy.min(self.h / 2.0));
         Self::new(self.x + dx, self.y + dy, self.w - 2.0 * dx, self.h - 2.0 * dy)
     }
 
-    /// Cuts the top `h` pixels off: they, and the rest.
+    /// Splits the rectangle into its top `h` pixels and the rest.
     #[must_use]
     pub fn split_top(self, h: f32) -> (Self, Self) {
         let h = h.min(self.h);
         (Self { h, ..self }, Self { y: self.y + h, h: self.h - h, ..self })
     }
 
-    /// Cuts the left `w` pixels off: they, and the rest.
+    /// Splits the rectangle into its left `w` pixels and the rest.
     #[must_use]
     pub fn split_left(self, w: f32) -> (Self, Self) {
         let w = w.min(self.w);
         (Self { w, ..self }, Self { x: self.x + w, w: self.w - w, ..self })
     }
 
-    /// Whether `point` is inside or on a side.
+    /// Returns true if `point` is inside or on an edge.
     #[must_use]
     pub fn contains(self, point: Point) -> bool {
         self.distance(point) <= 0.0
     }
 
-    /// Whether all of `other` is inside.
+    /// Returns true if `other` is entirely inside.
     #[must_use]
     pub fn covers(self, other: Self) -> bool {
         other.x >= self.x
@@ -119,7 +120,7 @@ impl Rect {
             && other.bottom() <= self.bottom()
     }
 
-    /// Whether they share more than a side.
+    /// Returns true if the rectangles share more than an edge.
     #[must_use]
     pub fn overlaps(self, other: Self) -> bool {
         self.x < other.right()
@@ -128,7 +129,7 @@ impl Rect {
             && other.y < self.bottom()
     }
 
-    /// The smallest rectangle that both are in.
+    /// Returns the smallest rectangle that contains both.
     #[must_use]
     pub fn with(self, other: Self) -> Self {
         let (x, y) = (self.x.min(other.x), self.y.min(other.y));
@@ -136,13 +137,13 @@ impl Rect {
         Self::new(x, y, right - x, bottom - y)
     }
 
-    /// The point inside that is nearest to `point`.
+    /// Returns the point in the rectangle that is nearest to `point`.
     #[must_use]
     pub fn nearest(self, point: Point) -> Point {
         Point::new(point.x.max(self.x).min(self.right()), point.y.max(self.y).min(self.bottom()))
     }
 
-    /// How far `point` is outside; 0 inside.
+    /// Returns the distance to `point`, which is 0 for a point inside.
     #[must_use]
     pub fn distance(self, point: Point) -> f32 {
         point.distance(self.nearest(point))

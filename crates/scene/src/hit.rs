@@ -1,15 +1,15 @@
-//! Finding what was pointed at.
+//! Hit testing: finding the object under the pointer.
 
 use crate::item::{Hit, Point, Scene};
 
-/// How far beside a thing a mouse may point, in CSS pixels.
+/// The hit tolerance for a mouse, in CSS pixels.
 pub const REACH_MOUSE: f32 = 4.0;
-/// How far beside a thing a finger may point: half of a 44 px target (WCAG 2.5.5).
+/// The hit tolerance for touch, in CSS pixels: half of a 44 px target (WCAG 2.5.5).
 pub const REACH_TOUCH: f32 = 22.0;
 
 impl Scene {
-    /// What is at `at`: the topmost hit there, or else the nearest thing, or else the nearest
-    /// line, within `reach` pixels.
+    /// Returns the topmost rectangular hit region that contains `at`. Otherwise returns the nearest
+    /// rectangle within `reach` pixels, or else the nearest line within that distance.
     #[must_use]
     pub fn hit(&self, at: Point, reach: f32) -> Option<&Hit> {
         let (mut thing, mut line) = ((reach, None), (reach, None));

@@ -2,16 +2,16 @@
 
 use crate::target::Target;
 
-/// A place in the scene, in CSS pixels from its top left corner.
+/// A position in CSS pixels from the top left corner of the scene.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct Point {
-    /// To the right.
+    /// The distance from the left edge.
     pub x: f32,
-    /// Downwards.
+    /// The distance from the top edge.
     pub y: f32,
 }
 
-/// A rectangle with its sides along the axes.
+/// An axis-aligned rectangle.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct Rect {
     /// Left side.
@@ -24,13 +24,13 @@ pub struct Rect {
     pub h: f32,
 }
 
-/// A colour's meaning; each theme gives it a value (design tokens).
+/// A design token: a colour named by its role. Each theme gives it a value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 #[repr(u8)]
 pub enum Token {
-    /// The page.
+    /// The page background.
     Ground,
-    /// Panels.
+    /// The background of panels.
     Surface,
     /// Text.
     Ink,
@@ -54,11 +54,11 @@ pub enum Token {
     Cyan,
     /// Mechanism, absent, crashed.
     Gray,
-    /// Text on green, orange and yellow: dark in both themes (see `tokens::on`).
+    /// Text on green, orange and yellow. It is dark in both themes (see `tokens::text_on`).
     Night,
 }
 
-/// How a line is broken.
+/// The dash pattern of a line.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Dash {
     /// Unbroken.
@@ -70,25 +70,25 @@ pub enum Dash {
     Dotted,
 }
 
-/// Fill and stroke. `alpha` counts for both, 255 is opaque.
+/// A fill and a stroke. `alpha` applies to both.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Style {
-    /// Inside.
+    /// The fill colour.
     pub fill: Option<Token>,
-    /// Outline.
+    /// The outline colour.
     pub stroke: Option<Token>,
     /// Width of the outline.
     pub width: f32,
-    /// How the outline is broken.
+    /// The dash pattern of the outline.
     pub dash: Dash,
-    /// Opacity.
+    /// The opacity, where 255 is opaque.
     pub alpha: u8,
 }
 
-/// The shape of a mark, so that no colour speaks alone.
+/// The shape of a mark. Shapes ensure that colour is never the only cue.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Shape {
-    /// A disc or ring, by its style.
+    /// A disc or a ring, depending on the style.
     Circle,
     /// A square.
     Square,
@@ -100,26 +100,26 @@ pub enum Shape {
     TriangleDown,
     /// An x.
     Cross,
-    /// Two upright bars.
+    /// Two vertical bars.
     Bars,
-    /// A tick: valid.
+    /// A check mark, which means valid.
     Check,
-    /// A short upright line.
+    /// A short vertical line.
     Tick,
-    /// An arrow head pointing right; `Item::Mark` turns it.
+    /// An arrowhead pointing right. `Item::Mark` can rotate it.
     Arrow,
 }
 
-/// A piece of a path.
+/// A segment of a path.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Segment {
-    /// Lift the pen.
+    /// The start of a new subpath.
     Move(Point),
-    /// Straight.
+    /// A straight line.
     Line(Point),
     /// A cubic curve through two control points.
     Cubic(Point, Point, Point),
-    /// Back to the last `Move`.
+    /// A straight line back to the last `Move`.
     Close,
 }
 
@@ -132,24 +132,24 @@ pub struct Path {
     pub end: u32,
 }
 
-/// Where a text stands relative to its point.
+/// The horizontal position of a text relative to its point.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Anchor {
-    /// To the right of it.
+    /// The text starts at the point.
     #[default]
     Start,
-    /// Centred on it.
+    /// The text is centred on the point.
     Middle,
-    /// To the left of it.
+    /// The text ends at the point.
     End,
 }
 
-/// A font: one sans family, in sizes and two weights.
+/// A font size and weight. All text uses one sans-serif family.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Font {
     /// Height in CSS pixels, never under 11.
     pub size: f32,
-    /// Semibold.
+    /// True for semibold.
     pub bold: bool,
 }
 
@@ -158,98 +158,98 @@ pub struct Font {
 pub enum Item {
     /// A rectangle.
     Rect {
-        /// Its sides.
+        /// The position and size.
         rect: Rect,
-        /// How round its corners are.
+        /// The corner radius.
         radius: f32,
         /// Fill and stroke.
         style: Style,
     },
     /// A circle.
     Circle {
-        /// Its middle.
+        /// The centre.
         center: Point,
-        /// Its radius.
+        /// The radius.
         radius: f32,
         /// Fill and stroke.
         style: Style,
     },
     /// A straight line.
     Line {
-        /// Where it starts.
+        /// The start point.
         from: Point,
-        /// Where it ends.
+        /// The end point.
         to: Point,
-        /// Its stroke; a fill means nothing.
+        /// The stroke. The fill is ignored.
         style: Style,
     },
     /// A path.
     Path {
-        /// Its pieces.
+        /// The segments.
         path: Path,
         /// Fill (non-zero winding) and stroke.
         style: Style,
     },
     /// One line of text.
     Text {
-        /// A point on its baseline.
+        /// The anchor point on the baseline.
         at: Point,
-        /// What it says.
+        /// The text.
         text: String,
         /// Size and weight.
         font: Font,
-        /// Where the text stands relative to `at`.
+        /// The position of the text relative to `at`.
         anchor: Anchor,
-        /// Its colour.
+        /// The colour.
         token: Token,
     },
-    /// A small glyph: painters draw runs of the same shape, size and style in one go.
+    /// A small glyph. Painters batch consecutive marks of the same shape, size and style.
     Mark {
-        /// Its middle.
+        /// The centre.
         at: Point,
-        /// Which glyph.
+        /// The shape.
         shape: Shape,
-        /// How far it reaches from `at` to each side.
+        /// The distance from `at` to each side.
         size: f32,
-        /// How far it is turned clockwise, in radians.
+        /// The clockwise rotation in radians.
         turn: f32,
         /// Fill and stroke.
         style: Style,
     },
-    /// Everything up to the matching `EndClip` stays inside.
+    /// The start of a clip. Items up to the matching `EndClip` are clipped to the rectangle.
     Clip(Rect),
-    /// Ends a clip.
+    /// The end of a clip.
     EndClip,
-    /// Everything up to the matching `EndSeries` is of this series of a chart: it steps back while
-    /// another of the same chart is pointed at.
+    /// The start of a chart series. Items up to the matching `EndSeries` are dimmed while the
+    /// reader points at another series of the same chart.
     Series(SeriesId),
-    /// Ends a series.
+    /// The end of a series.
     EndSeries,
 }
 
-/// A series of a chart, by their numbers in the scene and in the chart.
+/// The identity of a chart series within a scene.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct SeriesId {
-    /// Which chart.
+    /// The index of the chart in the scene.
     pub chart: u8,
-    /// Which of its series.
+    /// The index of the series in the chart.
     pub series: u8,
 }
 
-/// Something that can be pointed at, and its name for assistive technology.
+/// A hit region: an area that the reader can point at, with its accessible name.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Hit {
-    /// What it is, for the figure: `n:A`, `l:AB`, `m:4711`.
+    /// The identity of the object, such as `n:A`, `l:AB` or `m:4711`.
     pub target: Target,
-    /// What it is, for people.
+    /// The accessible name.
     pub label: String,
-    /// Where it is; of a line, where its button stands.
+    /// The area of the region. For a line, it is the area of the line's button.
     pub rect: Rect,
-    /// The line it is, if it is one.
+    /// The endpoints, if the region is a line.
     pub line: Option<(Point, Point)>,
-    /// Whether it takes part in keyboard order (a message in flight does not).
+    /// True if the region can receive keyboard focus. A message in flight cannot.
     pub focusable: bool,
-    /// Which sign of the picture it is, as in its legend; empty for a button, which is none.
+    /// The id of the object's legend symbol. It is empty for a button.
     pub sign: &'static str,
 }
 
@@ -260,12 +260,12 @@ pub struct Scene {
     pub width: f32,
     /// Height in CSS pixels.
     pub height: f32,
-    /// In painting order.
+    /// The items in painting order.
     pub items: Vec<Item>,
-    /// The pieces of all paths.
+    /// The segments of all paths.
     pub segments: Vec<Segment>,
-    /// What can be pointed at, topmost last.
+    /// The hit regions, topmost last.
     pub hits: Vec<Hit>,
-    /// The series that is pointed at, if one is.
+    /// The chart series that the reader points at, if any.
     pub pointed: Option<SeriesId>,
 }

@@ -1,7 +1,7 @@
-//! A display list: what a painter draws, in tokens instead of colours.
+//! Scenes: display lists that use colour tokens instead of colours.
 //!
-//! Layouts and charts put items in; painters (SVG, canvas) read them out. Nothing here knows a
-//! painter, a protocol or a parameter, and no layout asks a browser how wide a text is.
+//! Layouts and charts add items to a scene, and the SVG and canvas painters read them. This crate
+//! never depends on a painter, a protocol or a parameter. It never asks a browser to measure text.
 
 mod builder;
 pub mod chart;

@@ -1,19 +1,19 @@
-//! How wide a text is, the same natively and in the page.
+//! Text measurement from built-in tables, with the same results in native code and in the page.
 //!
-//! No layout asks a browser: it would answer differently on each machine, and a run's picture
-//! would depend on it.
+//! A browser would measure text differently on each machine, and a run's picture would then depend
+//! on the machine.
 
 use crate::item::Font;
 
-/// The width of `text` in pixels; kerning is not counted.
+/// Returns the width of `text` in pixels, ignoring kerning.
 #[must_use]
 pub fn text_width(text: &str, font: Font) -> f32 {
     let thousandths: u32 = text.chars().map(|c| u32::from(advance(c, font.bold))).sum();
     thousandths as f32 * font.size / 1000.0
 }
 
-/// `text`, cut and ended with an ellipsis if it is wider than `max` pixels; empty if not even the
-/// ellipsis and one letter fit.
+/// Returns `text`, truncated with an ellipsis if it is wider than `max` pixels. The result is empty
+/// if one character and the ellipsis do not fit.
 #[must_use]
 pub fn ellipsize(text: &str, font: Font, max: f32) -> String {
     if text_width(text, font) <= max {
@@ -104,8 +104,8 @@ const OTHERS: [(char, u16, u16); 30] = [
     ('⟩', 390, 457),
 ];
 
-/// The lines of a text that is broken between words so that none is wider than `max`; a word that
-/// is wider by itself has a line of its own.
+/// Breaks `text` between words into lines of at most `max` pixels. A word that is wider than `max`
+/// gets its own line.
 #[must_use]
 pub fn wrap(text: &str, font: Font, max: f32) -> Vec<String> {
     let mut lines: Vec<String> = Vec::new();

@@ -1,24 +1,24 @@
-//! Numbers as text, written from integers: Rust's float formatting is 20 KB of page.
+//! Number formatting with integer arithmetic. Rust's float formatting would add 20 KB to a page.
 
-/// Between thousands: a thin space that never breaks a line (ISO 80000-1, 7.3.1).
+/// The thousands separator: a thin non-breaking space (ISO 80000-1, 7.3.1).
 pub const THIN_SPACE: char = '\u{202f}';
 
-/// `value` with its thousands apart from 10 000 on: `9876`, `12 345`.
+/// Formats an integer, with thousands separators from 10 000 upward: `9876`, `12 345`.
 #[must_use]
 pub fn integer(value: i64) -> String {
     fixed_of(value, 0, 0)
 }
 
-/// A number given in thousandths, rounded half away from zero to `decimals` places (at most 3).
+/// Formats a number given in thousandths, rounded half away from zero to `decimals` places (at most
+/// 3).
 #[must_use]
 pub fn fixed(thousandths: i64, decimals: u32) -> String {
     fixed_of(thousandths, 3, decimals)
 }
 
-/// A finite number, rounded half away from zero to `decimals` places (at most 6).
+/// Formats a finite number, rounded half away from zero to `decimals` places (at most 6).
 ///
-/// What is a half but for the last bits of its representation counts as one: 12.45 is 12.5 to one
-/// place.
+/// A value within floating-point error of a half counts as a half, so 12.45 rounds to 12.5.
 #[must_use]
 pub fn decimal(value: f64, decimals: u32) -> String {
     let scaled = value.abs() * 10_u64.pow(decimals) as f64;
@@ -26,13 +26,13 @@ pub fn decimal(value: f64, decimals: u32) -> String {
     fixed_of(if value < 0.0 { -nearest } else { nearest }, decimals, decimals)
 }
 
-/// A time of `us` microseconds in seconds, with `decimals` places (at most 6): `12.480`.
+/// Formats `us` microseconds as seconds, with `decimals` places (at most 6): `12.480`.
 #[must_use]
 pub fn seconds(us: u64, decimals: u32) -> String {
     fixed_of(i64::try_from(us).unwrap_or(i64::MAX), 6, decimals)
 }
 
-/// A length of time with its unit and three or so digits: `640 µs`, `38 ms`, `1.5 s`, `120 s`.
+/// Formats a duration with a unit and about three digits: `640 µs`, `38 ms`, `1.5 s`, `120 s`.
 #[must_use]
 pub fn duration(us: u64) -> String {
     let value = i64::try_from(us).unwrap_or(i64::MAX);
@@ -53,7 +53,7 @@ pub fn duration(us: u64) -> String {
     out
 }
 
-/// Writes a length in pixels with at most two decimals and nothing superfluous: `-.5`, `12`, `3.25`.
+/// Appends a length in pixels in its shortest form, with at most two decimals: `-.5`, `12`, `3.25`.
 pub fn push_pixels(out: &mut String, value: f32) {
     // Casting saturates, so a stray infinity is a far point and NaN is 0.
     let hundredths = (f64::from(value) * 100.0).round() as i64;

@@ -1,10 +1,11 @@
-//! Runs of items that a painter draws in one go.
+//! Batches of items that a painter can draw together.
 
 use crate::item::{Item, Scene};
 
 impl Scene {
-    /// The items in painting order, in runs: lines of one style that follow each other, marks of
-    /// one shape, size and style, and every other item by itself. No run is empty.
+    /// Returns the items in painting order, grouped into non-empty batches. Consecutive lines of
+    /// one style form a batch, and so do marks of one shape, size and style. Every other item is
+    /// alone.
     pub fn runs(&self) -> impl Iterator<Item = &[Item]> {
         self.items.chunk_by(is_run)
     }

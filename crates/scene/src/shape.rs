@@ -1,10 +1,10 @@
-//! The outlines of marks, one set for all painters.
+//! The outlines of marks, which all painters share.
 
 use crate::geometry::sin_cos;
 use crate::item::{Point, Shape};
 
 impl Shape {
-    /// All shapes, in the order of their numbers.
+    /// All shapes, in declaration order.
     pub const ALL: [Self; 10] = [
         Shape::Circle,
         Shape::Square,
@@ -18,8 +18,9 @@ impl Shape {
         Shape::Arrow,
     ];
 
-    /// Its outline as polylines about the origin, for size 1; none for the circle, which painters
-    /// draw as such. Sizes are balanced by eye: a diamond reaches farther than a square.
+    /// Returns the outline at size 1, as polylines around the origin. It is empty for the circle,
+    /// which painters draw directly. The shapes are sized to look equally large, so a diamond
+    /// extends farther than a square.
     #[must_use]
     pub fn outline(self) -> &'static [&'static [(f32, f32)]] {
         match self {
@@ -36,14 +37,14 @@ impl Shape {
         }
     }
 
-    /// Whether its polylines return to their start.
+    /// Returns true if the outline's polylines are closed.
     #[must_use]
     pub fn is_closed(self) -> bool {
         matches!(self, Shape::Square | Shape::Diamond | Shape::Triangle | Shape::TriangleDown)
     }
 }
 
-/// Where a mark is and how it lies: takes points of an outline to the scene.
+/// The position, size and rotation of a mark, which map its outline into the scene.
 #[derive(Clone, Copy, Debug)]
 pub struct Pose {
     at: Point,
@@ -52,7 +53,7 @@ pub struct Pose {
 }
 
 impl Pose {
-    /// The pose of a mark of `size`, turned clockwise by `turn` radians.
+    /// Creates the pose of a mark of `size` at `at`, rotated clockwise by `turn` radians.
     #[must_use]
     pub fn new(at: Point, size: f32, turn: f32) -> Self {
         // Nearly all marks are upright, and there are thousands of them in a frame.
@@ -60,7 +61,7 @@ impl Pose {
         Self { at, cos: cos * size, sin: sin * size }
     }
 
-    /// Where a point of the outline is in the scene.
+    /// Maps a point of an outline to scene coordinates.
     #[must_use]
     pub fn place(self, (x, y): (f32, f32)) -> Point {
         self.at.offset(x * self.cos - y * self.sin, x * self.sin + y * self.cos)

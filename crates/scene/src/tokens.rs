@@ -1,16 +1,16 @@
-//! The token table: what each colour's meaning looks like in each theme.
+//! The token table, which gives the colour of each token in each theme.
 //!
-//! Painters and style sheets both read it; no colour is written anywhere else.
+//! Painters and style sheets both read this table. No colour is defined anywhere else.
 
 use crate::item::Token;
 
-/// Which of its two values a token takes.
+/// A colour theme.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Theme {
-    /// Ink on paper.
+    /// Dark text on a light background.
     #[default]
     Light,
-    /// Paper on ink.
+    /// Light text on a dark background.
     Dark,
 }
 
@@ -18,7 +18,7 @@ pub enum Theme {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Rgb(pub u8, pub u8, pub u8);
 
-/// The value of `token` in `theme`.
+/// Returns the colour of `token` in `theme`.
 #[must_use]
 pub fn color(token: Token, theme: Theme) -> Rgb {
     let (_, light, dark) = TABLE[token as usize];
@@ -29,13 +29,14 @@ pub fn color(token: Token, theme: Theme) -> Rgb {
     Rgb((value >> 16) as u8, (value >> 8) as u8, value as u8)
 }
 
-/// Its CSS custom property, without the two dashes.
+/// Returns the name of the token's CSS custom property, without the leading dashes.
 #[must_use]
 pub fn name(token: Token) -> &'static str {
     TABLE[token as usize].0
 }
 
-/// The token for text on a ground of `token`, at 4.5:1 or better in both themes.
+/// Returns the token for text on a background of `token`. The contrast is at least 4.5:1 in both
+/// themes.
 #[must_use]
 pub fn on(token: Token) -> Token {
     match token {
@@ -63,15 +64,15 @@ pub const ALL: [Token; COUNT] = [
     Token::Night,
 ];
 
-/// How many tokens there are.
+/// The number of tokens.
 pub const COUNT: usize = 14;
 
-/// The family of all text in pictures. Widths are measured as Arial's ([`crate::metrics`]), so a system's own
-/// sans, which may be wider, comes after those that are as wide.
+/// The font family of all text in pictures. Text is measured with Arial's widths
+/// ([`crate::metrics`]), so the system font, which may be wider, comes after the fonts that match.
 pub const FAMILY: &str = "\"Liberation Sans\",Arial,Helvetica,system-ui,sans-serif";
 
-/// The table as CSS custom properties: light, dark where the reader's system asks for it, and
-/// either where `data-theme` on the root says so.
+/// Returns the table as CSS custom properties. The default is light, or dark if the reader's system
+/// prefers it. A `data-theme` attribute on the root element overrides the default.
 #[must_use]
 pub fn css() -> String {
     let mut out = String::from(":root{");
@@ -85,7 +86,7 @@ pub fn css() -> String {
 }
 
 impl Rgb {
-    /// As in CSS: `#1b1f24`.
+    /// Returns the colour in CSS notation, such as `#1b1f24`.
     #[must_use]
     pub fn hex(self) -> String {
         let mut out = String::with_capacity(7);

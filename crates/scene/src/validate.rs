@@ -1,15 +1,17 @@
-//! What a scene must be, for tests of figures.
+//! Scene validation, for the tests of figures.
 
 use crate::item::{Anchor, Font, Item, Point, Rect, Scene, Segment, Style};
 use crate::metrics::text_width;
 
 impl Scene {
-    /// Checks that every number is finite, text is at least 11 pixels high, says something and is
-    /// not cut off at a side, paths start with a move, clips and series end, and what can be pointed at has a
-    /// name and is inside.
+    /// Checks that the scene is well formed.
+    ///
+    /// Numbers must be finite. Text must be non-empty, at least 11 pixels high and not cut off at
+    /// an edge. Paths must start with a move, and clips and series must be closed. Hit regions must
+    /// be named and lie inside the scene.
     ///
     /// # Errors
-    /// All that is wrong, a line each.
+    /// Returns all problems, one per line.
     pub fn validate(&self) -> Result<(), String> {
         let mut wrong = Vec::new();
         let (mut clips, mut series) = (0_i32, 0_i32);

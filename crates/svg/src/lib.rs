@@ -1,7 +1,7 @@
-//! A scene as SVG text, for posters, print and the command line.
+//! Renders a scene as SVG text, for static images, print and the command line.
 //!
-//! The same scene and options always give the same text. Nothing here lays out or chooses a
-//! colour: it writes what the scene says, in the values of the token table.
+//! The same scene and options always give the same text. This crate never computes a layout or
+//! chooses a colour. It writes the scene's items with the colours of the token table.
 
 mod sheet;
 mod write;
@@ -12,29 +12,29 @@ use scene::{Hit, Scene, Style, Token};
 use sheet::Sheet;
 use write::{Body, push_attribute, push_escaped};
 
-/// Where the colours come from.
+/// The source of a picture's colours.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Coloring {
     /// The light theme's values.
     Light,
     /// The dark theme's values.
     Dark,
-    /// CSS custom properties: the page's own, or in a standalone picture both themes' values,
-    /// chosen by the reader's system.
+    /// CSS custom properties. An inline picture uses those of the page. A standalone picture
+    /// defines both themes and follows the reader's system setting.
     #[default]
     Auto,
 }
 
-/// What to write.
+/// The options for SVG output.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Options<'a> {
-    /// Where the colours come from.
+    /// The source of the colours.
     pub theme: Coloring,
-    /// Its name for assistive technology; none is written if empty.
+    /// The accessible name. It is omitted if empty.
     pub title: &'a str,
-    /// What it shows, in a sentence or more; none is written if empty.
+    /// The accessible description. It is omitted if empty.
     pub description: &'a str,
-    /// A file of its own, with a namespace and a ground; otherwise to be put into a page's HTML.
+    /// True for a separate file, with an XML namespace and a background. False for inline HTML.
     pub standalone: bool,
 }
 
@@ -103,7 +103,7 @@ fn push_properties(out: &mut String, sheet: &Sheet) {
     }
 }
 
-/// Whether a hit's target is the address of a page: it is a link then.
+/// Returns true if a target is an HTTP or HTTPS URL. Its hit region then becomes a link.
 #[must_use]
 pub fn is_address(target: &str) -> bool {
     target.starts_with("https://") || target.starts_with("http://")

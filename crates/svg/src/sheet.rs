@@ -1,7 +1,7 @@
-//! The style sheet of a picture: one class for each style that it uses.
+//! The style sheet of a picture, with one CSS class for each style that it uses.
 //!
-//! A class is named after what it means (`f7a24`: fill number 7, alpha 24) and applies under the
-//! root's class alone, so that pictures in one page cannot restyle each other.
+//! A class name encodes its style: `f7a24` is fill token 7 with alpha 24. Every rule is scoped to
+//! the root element's class, so that pictures in one page cannot restyle each other.
 
 use scene::number::push_pixels;
 use scene::tokens::{self, Theme};

@@ -1,4 +1,4 @@
-//! Items as elements.
+//! Conversion of scene items to SVG elements.
 
 use scene::metrics::text_width;
 use scene::number::push_pixels;

@@ -1,4 +1,4 @@
-//! The module with all diagrams, for pages with figures of many.
+//! The WebAssembly module with all diagrams, for pages that show several of them.
 
 fn main() {
     bivalent_web::run(diagrams::ENTRIES.to_vec());

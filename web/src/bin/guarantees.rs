@@ -1,4 +1,4 @@
-//! The module of one diagram.
+//! The WebAssembly module for the diagram `guarantees`.
 
 fn main() {
     bivalent_web::run(vec![&diagrams::guarantees::ENTRY]);

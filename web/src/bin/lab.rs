@@ -1,5 +1,5 @@
-//! The module that workers load, to work on whole runs of any diagram. In a draft site it is the only
-//! module, and runs the live figures too.
+//! The WebAssembly module that workers load to analyse whole runs of any diagram. A draft site has
+//! only this module, and uses it for live figures too.
 
 fn main() {
     bivalent_web::run(diagrams::ENTRIES.to_vec());

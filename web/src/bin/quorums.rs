@@ -1,4 +1,4 @@
-//! The module of one diagram.
+//! The WebAssembly module for the diagram `quorums`.
 
 fn main() {
     bivalent_web::run(vec![&diagrams::quorums::ENTRY]);

@@ -1,9 +1,9 @@
-//! Two runs of one diagram, compared.
+//! Bindings for comparing two runs of one diagram.
 
 use crate::js::{given, given_if};
 use wasm_bindgen::prelude::*;
 
-/// Two runs, on their way to their ends.
+/// A comparison of two runs, which computes them incrementally.
 #[wasm_bindgen]
 pub struct Compare(lab::compare::Compare);
 
@@ -12,32 +12,32 @@ impl Compare {
     /// Opens two links.
     ///
     /// # Errors
-    /// Their runs cannot be compared.
+    /// Fails if a link names no known diagram, or if the links name different diagrams.
     #[wasm_bindgen(constructor)]
     pub fn new(one: &str, other: &str) -> Result<Compare, JsError> {
         Ok(Self(lab::compare::Compare::new([one, other])?.0))
     }
 
-    /// Computes on; false when both are done.
+    /// Computes one more slice. Returns false once both runs are complete.
     pub fn work(&mut self) -> bool {
         self.0.work()
     }
 
-    /// The values between both links, if they differ in one parameter.
+    /// Returns the intermediate values between the links, if they differ in exactly one parameter.
     #[must_use]
     #[wasm_bindgen(unchecked_return_type = "wire.Between | undefined")]
     pub fn between(&self) -> JsValue {
         given_if(self.0.between().as_ref())
     }
 
-    /// The first event that differs.
+    /// Returns the first difference between the traces, if there is one.
     #[must_use]
     #[wasm_bindgen(unchecked_return_type = "wire.Parting | undefined")]
     pub fn parting(&self) -> JsValue {
         given_if(self.0.parting().as_ref())
     }
 
-    /// The parameters, verdicts and readings that differ.
+    /// Returns a table of the parameters, interventions, verdicts and metrics that differ.
     #[must_use]
     #[wasm_bindgen(unchecked_return_type = "wire.TextAlternative")]
     pub fn differences(&self) -> JsValue {

@@ -1,4 +1,4 @@
-//! Every schedule of a model.
+//! Bindings for the model checker, which explores every schedule of a model.
 
 use crate::js::given;
 use machine::Progress;
@@ -9,36 +9,37 @@ use wasm_bindgen::prelude::*;
 /// terminal.
 const BUDGET_MAX: u32 = 5_000_000;
 
-/// A search of a model, or a count of its executions, under way.
+/// An incremental search of a model's states, or an incremental count of its executions.
 #[wasm_bindgen]
 #[derive(Default)]
 pub struct Exploring {
     exploration: Option<Exploration>,
-    /// What was reported last as violated.
+    /// The violations in the latest report.
     violations: Vec<Violation>,
 }
 
 #[wasm_bindgen]
 impl Exploring {
-    /// Of no model yet.
+    /// Creates an explorer without a model.
     #[wasm_bindgen(constructor)]
     #[must_use]
     pub fn new() -> Exploring {
         Self::default()
     }
 
-    /// The models, as `bivalent explore --list --json` writes them.
+    /// Returns the models, as `bivalent explore --list --json` prints them.
     #[must_use]
     #[wasm_bindgen(unchecked_return_type = "wire.ListedModel[]")]
     pub fn models(&self) -> JsValue {
         given(&models::catalogue())
     }
 
-    /// Begins with a model, given as on the command line, and forgets the one before. Processes are called
-    /// as in the pictures of a diagram, given by its id.
+    /// Starts to explore a model and discards the previous one. `spec` has the command line's
+    /// syntax. Processes are named as in the diagram with the id `diagram`.
     ///
     /// # Errors
-    /// What is wrong, after the name of its key, or `budget`, and a colon where it is one field's.
+    /// Fails if an argument is invalid. If one field is at fault, the message starts with its key
+    /// (or `budget`) and a colon.
     pub fn begin(&mut self, spec: &str, budget: &str, diagram: &str) -> Result<(), JsError> {
         *self = Self::default();
         let count = budget.trim().parse().ok().filter(|count| (1..=BUDGET_MAX).contains(count));
@@ -51,10 +52,10 @@ impl Exploring {
         Ok(())
     }
 
-    /// Works on: expands so many states, or judges so many executions. How far it is then.
+    /// Expands `steps` more states, or checks that many executions. Returns the progress.
     ///
     /// # Errors
-    /// Nothing was begun.
+    /// Fails if no exploration has been started.
     #[wasm_bindgen(unchecked_return_type = "wire.Worked")]
     pub fn work(&mut self, steps: u32) -> Result<JsValue, JsError> {
         let exploration = self.under_way()?;
@@ -62,10 +63,11 @@ impl Exploring {
         Ok(given(&Worked { far: exploration.far(), done }))
     }
 
-    /// What was found so far, as `bivalent explore --json` writes it, with the seconds it took.
+    /// Returns the results so far, as `bivalent explore --json` prints them. `seconds` is the
+    /// elapsed time to report.
     ///
     /// # Errors
-    /// Nothing was begun.
+    /// Fails if no exploration has been started.
     #[wasm_bindgen(unchecked_return_type = "wire.Explored")]
     pub fn report(&mut self, seconds: f64) -> Result<JsValue, JsError> {
         let report = self.under_way()?.report().with_links(diagrams::counterexample_link);
@@ -74,10 +76,10 @@ impl Exploring {
         Ok(explored)
     }
 
-    /// The run of a violation that was reported, by its place, drawn as SVG to be put into a page.
+    /// Renders the counterexample of the reported violation at index `at` as inline SVG.
     ///
     /// # Errors
-    /// There is no such violation.
+    /// Fails if there is no such violation.
     pub fn picture(&self, at: usize) -> Result<String, JsError> {
         let violation = self.violations.get(at).ok_or_else(|| JsError::new("no such violation"))?;
         Ok(lab::explored::picture(&violation.run))

@@ -1,4 +1,4 @@
-//! A history from elsewhere, judged and drawn.
+//! Bindings for checking and drawing an imported history.
 
 use crate::js::given;
 use check::Budget;
@@ -13,20 +13,22 @@ const BYTES_MAX: usize = 400_000_000;
 /// What is searched between two answers takes about as long, in milliseconds.
 const SLICE: f64 = 20.0;
 
-/// A history that somebody else wrote down, under judgement.
+/// An imported history and the state of its check.
 #[wasm_bindgen]
 pub struct Outside {
     outside: lab::Outside,
-    /// Steps of the next slice: what one costs depends on the history.
+    /// The number of steps in the next slice. It adapts, because a step's cost depends on the
+    /// history.
     steps: u64,
 }
 
 #[wasm_bindgen]
 impl Outside {
-    /// Reads a history of `model`, with what was there at first, or nothing.
+    /// Parses a history for `model`. `init` is the initial value, and may be empty.
     ///
     /// # Errors
-    /// It is none: what is wrong, and in which line.
+    /// Fails if `model` or `init` is invalid, or if the history is empty or malformed. An error in
+    /// the history names its line.
     #[wasm_bindgen(constructor)]
     pub fn new(text: &str, model: &str, init: &str) -> Result<Outside, JsError> {
         let model: ModelName = model.parse().map_err(|error: String| JsError::new(&error))?;
@@ -42,7 +44,8 @@ impl Outside {
         Ok(Self { outside, steps: 1_000 })
     }
 
-    /// Searches on; the steps taken so far, or nothing when it is decided or has given up.
+    /// Continues the search. Returns the number of steps so far, or `undefined` once the search has
+    /// reached a verdict or a limit.
     pub fn advance(&mut self) -> Option<f64> {
         let start = js_sys::Date::now();
         let working = self.outside.advance(self.steps) == Progress::Working;
@@ -51,22 +54,22 @@ impl Outside {
         working.then(|| self.outside.steps() as f64)
     }
 
-    /// What is known.
+    /// Returns the result of the check so far.
     #[must_use]
     #[wasm_bindgen(unchecked_return_type = "wire.Told")]
     pub fn told(&self) -> JsValue {
         given(&self.outside.found().told())
     }
 
-    /// The picture of a window of events, so many CSS pixels from each other, or with 0 as far as their
-    /// words need.
+    /// Draws the window that starts at event `first`, with events `step` CSS pixels apart. A `step`
+    /// of 0 fits the spacing to the labels.
     #[must_use]
     #[wasm_bindgen(unchecked_return_type = "wire.Drawing")]
     pub fn draw(&self, first: usize, step: f32) -> JsValue {
         given(&self.outside.found().draw(first, step))
     }
 
-    /// The same picture as an SVG file.
+    /// Renders the same window as a standalone SVG file.
     #[must_use]
     pub fn picture(&self, first: usize, step: f32, dark: bool) -> String {
         let theme = if dark { Coloring::Dark } else { Coloring::Light };

@@ -1,23 +1,23 @@
-//! The smallest run that still has a verdict.
+//! Bindings for shrinking a run to a minimal counterexample.
 
 use wasm_bindgen::prelude::*;
 
-/// A search for it, under way.
+/// An incremental search for a minimal counterexample.
 #[wasm_bindgen]
 pub struct Shrink(lab::shrink::Shrink);
 
 #[wasm_bindgen]
 impl Shrink {
-    /// Begins with a link's run and a verdict that is violated in it.
+    /// Starts from a link's run and the id of a violated verdict.
     ///
     /// # Errors
-    /// It is not.
+    /// Fails if the link names no known diagram, or if the verdict is not violated.
     #[wasm_bindgen(constructor)]
     pub fn new(link: &str, verdict: &str) -> Result<Shrink, JsError> {
         Ok(Self(lab::shrink::Shrink::new(link, Some(verdict))?.0))
     }
 
-    /// Tries more runs, for about so many milliseconds; false when there is none left to try.
+    /// Tries reductions for about `milliseconds`. Returns false if none is left.
     pub fn work(&mut self, milliseconds: f64) -> bool {
         let start = js_sys::Date::now();
         while js_sys::Date::now() - start < milliseconds {
@@ -28,13 +28,13 @@ impl Shrink {
         true
     }
 
-    /// The link to the smallest run so far.
+    /// Returns the link to the smallest counterexample so far.
     #[must_use]
     pub fn link(&self) -> String {
         self.0.link().to_string()
     }
 
-    /// What was gained so far.
+    /// Returns a text that compares the smallest counterexample with the original run.
     #[must_use]
     pub fn says(&self) -> String {
         self.0.in_words()

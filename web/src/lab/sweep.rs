@@ -1,4 +1,5 @@
-//! A sweep in a page's workers: one object plans and sums up, others make runs in turn.
+//! Bindings for sweeps. One object plans the sweep and summarizes it, while objects in other
+//! workers compute the runs.
 
 use crate::js::given;
 use figure::reading::Amount;
@@ -10,7 +11,7 @@ use wasm_bindgen::prelude::*;
 /// More runs a page does not offer to make: it would be at it for hours.
 const RUNS_MAX: u64 = 100_000;
 
-/// What is to be run, and what came of it so far.
+/// The plan of a sweep and its outcomes so far.
 #[wasm_bindgen]
 #[derive(Default)]
 pub struct Sweep {
@@ -21,18 +22,19 @@ pub struct Sweep {
 
 #[wasm_bindgen]
 impl Sweep {
-    /// Without a plan.
+    /// Creates a sweep without a plan.
     #[wasm_bindgen(constructor)]
     #[must_use]
     pub fn new() -> Sweep {
         Self::default()
     }
 
-    /// The parameters of a link's diagram that can be varied, each with values to begin with. Those
-    /// that mean nothing in this run are left out; that of the diagram's first chart comes first.
+    /// Returns the parameters that can be varied, each with suggested values. Parameters that do
+    /// not apply to the link's run are omitted. The parameter of the diagram's first chart comes
+    /// first.
     ///
     /// # Errors
-    /// That there is no such diagram.
+    /// Fails if the link names no known diagram.
     #[wasm_bindgen(unchecked_return_type = "wire.Offer[]")]
     pub fn parameters(&self, link: &str) -> Result<JsValue, JsError> {
         let (figure, issues) = lab::open::link(link)?;
@@ -63,11 +65,12 @@ impl Sweep {
         Ok(given(&offers))
     }
 
-    /// Plans: so many seeds, from 0, for every combination of the values in `vary`, which are
-    /// written as for `bivalent sweep --vary`. What was run is forgotten.
+    /// Plans a sweep and discards earlier outcomes. Every combination of the values in `vary` runs
+    /// with `seeds` seeds, from 0. `vary` has the syntax of `bivalent sweep --vary`.
     ///
     /// # Errors
-    /// What is wrong, after the id of its parameter, or `seeds`, and a colon.
+    /// Fails if the sweep is invalid. If one field is at fault, the message starts with its
+    /// parameter id (or `seeds`) and a colon.
     // Scripts give what they hand over.
     #[expect(clippy::needless_pass_by_value)]
     #[wasm_bindgen(unchecked_return_type = "wire.Planned")]
@@ -87,12 +90,12 @@ impl Sweep {
         Ok(given(&plan.planned()))
     }
 
-    /// Makes `count` runs, beginning with the one that is made as number `from`. Of each: its
-    /// number, whether it was computed to its end, its amounts (NaN where nothing was measured), its
-    /// verdicts.
+    /// Computes `count` runs, starting at position `from` of the execution order. For each run, the
+    /// result holds its index, a flag for reaching its end, its values (NaN if nothing was
+    /// measured) and its verdict codes.
     ///
     /// # Errors
-    /// Nothing is planned.
+    /// Fails if there is no plan.
     pub fn run(&self, from: u32, count: u32) -> Result<Vec<f64>, JsError> {
         let plan = self.planned()?;
         let mut out = Vec::new();
@@ -106,10 +109,10 @@ impl Sweep {
         Ok(out)
     }
 
-    /// Takes what [`Sweep::run`] gave, of the same plan.
+    /// Stores outcomes that [`Sweep::run`] returned for the same plan.
     ///
     /// # Errors
-    /// Nothing is planned, or it is of another plan.
+    /// Fails if there is no plan, or if the outcomes do not fit the plan.
     pub fn take(&mut self, mut runs: &[f64]) -> Result<(), JsError> {
         while let [index, complete, rest @ ..] = runs {
             let plan = self.plan.as_ref().ok_or_else(unplanned)?;
@@ -135,42 +138,42 @@ impl Sweep {
         Ok(())
     }
 
-    /// How many of the runs taken were too large to be computed to their end.
+    /// Returns the number of stored runs that a limit stopped before their end.
     #[must_use]
     pub fn incomplete(&self) -> u32 {
         self.incomplete
     }
 
-    /// What came of it, as `bivalent sweep --json` says it; `worst` as for its option.
+    /// Returns the result, as `bivalent sweep --json` prints it. `worst` has the syntax of
+    /// `--worst`.
     ///
     /// # Errors
-    /// Nothing is planned, or no run has such a readout.
+    /// Fails if there is no plan, or if `worst` is invalid for these runs.
     #[wasm_bindgen(unchecked_return_type = "wire.Swept")]
     pub fn rows(&self, worst: &str) -> Result<JsValue, JsError> {
         self.shown(worst, |shown, plan, rows| Ok(given(&shown.swept(plan, rows))))
     }
 
-    /// The same as a table, as `bivalent sweep --csv` writes it.
+    /// Returns the result, as `bivalent sweep --csv` prints it.
     ///
     /// # Errors
-    /// As [`Sweep::rows`].
+    /// Fails in the same cases as [`Sweep::rows`].
     pub fn csv(&self, worst: &str) -> Result<String, JsError> {
         self.shown(worst, |shown, plan, rows| Ok(shown.csv(plan, rows)))
     }
 
-    /// The command that does the same.
+    /// Returns the command line that runs this sweep.
     ///
     /// # Errors
-    /// Nothing is planned.
+    /// Fails if there is no plan.
     pub fn command(&self, worst: &str) -> Result<String, JsError> {
         Ok(format!("{} --worst {worst}", self.planned()?.command()))
     }
 
-    /// The chart of a readout's mean, or of the share of runs in which a verdict holds, as SVG to be
-    /// put into a page.
+    /// Plots a metric's mean, or the share of runs in which a verdict holds, as inline SVG.
     ///
     /// # Errors
-    /// As [`Sweep::rows`].
+    /// Fails in the same cases as [`Sweep::rows`], or if `of` cannot be plotted.
     pub fn plot(&self, of: &str, worst: &str, width: f32) -> Result<String, JsError> {
         self.shown(worst, |_, plan, rows| {
             let scene = sweep::plot(plan, rows, Plot { of, width })?;
@@ -179,10 +182,10 @@ impl Sweep {
         })
     }
 
-    /// The same as a file of its own, in light or dark.
+    /// Renders the same plot as a standalone SVG file, in the light or dark theme.
     ///
     /// # Errors
-    /// As [`Sweep::rows`].
+    /// Fails in the same cases as [`Sweep::plot`].
     pub fn picture(
         &self,
         of: &str,

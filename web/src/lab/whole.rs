@@ -1,4 +1,4 @@
-//! A link's whole run, written out.
+//! Bindings for exporting a whole run: its picture, history, trace and causal pasts.
 
 use crate::js::given;
 use figure::Figure;
@@ -14,22 +14,22 @@ use web_sys::Blob;
 /// A file is handed to the browser in parts of about so many bytes: no text can hold a long trace.
 const PART: usize = 4 << 20;
 
-/// A link's whole run, to be written out.
+/// A link's run, computed to its end for export.
 #[wasm_bindgen]
 pub struct Whole {
     figure: Box<dyn Figure>,
-    /// The link as it was opened: an address, where the run's page has one.
+    /// The link as it was given, which is a full URL if the run's page has one.
     opened: String,
-    /// The link's moment.
+    /// The playhead time in the link.
     now: Time,
 }
 
 #[wasm_bindgen]
 impl Whole {
-    /// Opens a link; its run is computed by [`Whole::work`].
+    /// Opens a link. [`Whole::work`] then computes its run.
     ///
     /// # Errors
-    /// That there is no such diagram.
+    /// Fails if the link names no known diagram.
     #[wasm_bindgen(constructor)]
     pub fn new(link: &str) -> Result<Whole, JsError> {
         let (figure, _) = lab::open::link(link)?;
@@ -37,7 +37,7 @@ impl Whole {
         Ok(Self { figure, opened: link.to_owned(), now })
     }
 
-    /// Computes on; how much of the run is computed, up to 1, which says that all is done.
+    /// Computes one more slice and returns the progress, from 0 to 1. Only a finished run gives 1.
     pub fn work(&mut self) -> f64 {
         if self.figure.work(still::SLICE) {
             let (computed, end) = (self.figure.computed().as_us(), self.figure.end().as_us());
@@ -48,7 +48,7 @@ impl Whole {
         1.0
     }
 
-    /// The picture at the link's moment as an SVG file.
+    /// Renders the picture at the link's playhead time as a standalone SVG file.
     pub fn svg(&mut self, width: f32, height: f32, dark: bool) -> String {
         let theme = if dark { Coloring::Dark } else { Coloring::Light };
         let address = still::address(self.figure.as_ref(), &self.opened);
@@ -56,36 +56,36 @@ impl Whole {
         still::signed(self.figure.as_mut(), frame, theme, &address)
     }
 
-    /// The causal past of a target at a moment, as in `o:3@1.5`.
+    /// Returns the causal past for a target and a time, such as `o:3@1.5`.
     ///
     /// # Errors
-    /// Why there is none.
+    /// Fails if the query is malformed, or if its target has no event up to that time.
     #[wasm_bindgen(unchecked_return_type = "wire.Past")]
     pub fn why(&mut self, question: &str) -> Result<JsValue, JsError> {
         Ok(given(&lab::why::past(self.figure.as_mut(), question)?))
     }
 
-    /// A link as a QR code, in SVG.
+    /// Renders a link as a QR code in SVG.
     ///
     /// # Errors
-    /// It is too long for one.
+    /// Fails if the link is too long for a QR code.
     pub fn code(&self, link: &str) -> Result<String, JsError> {
         lab::code::svg(link).ok_or_else(|| JsError::new("the link is too long for a QR code"))
     }
 
-    /// What clients asked and were told, as `edn`, `json` or `csv`.
+    /// Exports the client history as `edn`, `json` or `csv`.
     ///
     /// # Errors
-    /// There is no such form, or the browser has no room for the file.
+    /// Fails if the format is unknown, or if the browser cannot allocate the file.
     pub fn history(&self, form: &str) -> Result<Blob, JsError> {
         let form = named(&history::FORMS, form)?;
         file(|line| history::write(&self.figure.history(), form, line))
     }
 
-    /// Every event, as `text`, `json` or `shiviz`.
+    /// Exports the trace as `text`, `json` or `shiviz`.
     ///
     /// # Errors
-    /// There is no such form, or the browser has no room for the file.
+    /// Fails if the format is unknown, or if the browser cannot allocate the file.
     pub fn trace(&self, form: &str) -> Result<Blob, JsError> {
         let form = named(&trace::FORMS, form)?;
         file(|line| trace::write(self.figure.as_ref(), form, line))

@@ -1,4 +1,4 @@
-//! A cycle of transactions: one below the other, with why each comes before the next.
+//! Draws a dependency cycle as a column of transactions, with the reason for each edge.
 
 use super::Found;
 use check::import::{Named, NamedAnomaly};

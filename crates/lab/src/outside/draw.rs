@@ -1,7 +1,7 @@
-//! A history from elsewhere as a figure's history view draws it, a window of its events at a time.
+//! Draws a window of an imported history in the style of a figure's history view.
 //!
-//! Events stand at equal distances, in their order: that order is what is judged, and it shows
-//! bursts and pauses alike. When they happened is written over them.
+//! Events are evenly spaced in history order. The checker uses only that order, and even spacing
+//! keeps both bursts and pauses readable. Labels above the lanes give the real times.
 
 use super::Found;
 use check::import::{Kind, Named};
@@ -49,45 +49,45 @@ const BOLD: Font = Font { size: 11.5, bold: true };
 /// Positions between two events, so that what lies between them can be drawn.
 const GRAIN: u64 = 10;
 
-/// What is drawn at a time.
+/// The picture of one window of a history, and its layout.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Drawing {
-    /// The picture; it takes its colours from the page around it.
+    /// The picture as inline SVG, which takes its colours from the page.
     pub svg: String,
-    /// The same in words.
+    /// The same content as a table.
     pub alternative: TextAlternative,
-    /// The names of the lanes, from the top.
+    /// The names of the lanes, from top to bottom.
     pub lanes: Vec<String>,
-    /// How high a lane is, and the axis over them, in CSS pixels.
+    /// The height of a lane and of the axis above the lanes, in CSS pixels.
     pub height: u32,
-    /// Where the first event stands from the left, and how far the next is from it, in CSS pixels.
+    /// The x coordinate of the first event, in CSS pixels.
     pub left: f32,
-    /// See [`Drawing::left`].
+    /// The distance between consecutive events, in CSS pixels.
     pub step: f32,
-    /// The first and the last event of what matters: the contradiction, or the whole history.
+    /// The first and last event of the witness, or of the whole history if there is no witness.
     pub matter: [usize; 2],
-    /// The first event that is drawn.
+    /// The index of the first event in the window.
     pub first: usize,
-    /// The first that is not.
+    /// The index after the last event in the window.
     pub last: usize,
-    /// How many events there are.
+    /// The number of events in the history.
     pub events: usize,
-    /// Where the contradiction begins, from the left, in CSS pixels.
+    /// The x coordinate at which the witness begins, in CSS pixels.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "types", ts(optional))]
     pub focus: Option<u32>,
 }
 
 impl Found<'_> {
-    /// How many events there are.
+    /// Returns the number of events in the history.
     #[must_use]
     pub fn events(&self) -> usize {
         self.outside.events.len()
     }
 
-    /// The event that a picture should begin with: just before the contradiction, or so that its end
-    /// is in the picture.
+    /// Returns the event at which the first window should start. That is just before the witness,
+    /// or later if the end of the witness would otherwise be out of view.
     #[must_use]
     pub fn start(&self) -> usize {
         let witness = &self.judged.witness;
@@ -107,8 +107,8 @@ impl Found<'_> {
         }
     }
 
-    /// Draws the events from `first` on, each `step` CSS pixels from the next; 0 leaves as much room as
-    /// their words need.
+    /// Draws the window that starts at event `first`, with events `step` CSS pixels apart. A `step`
+    /// of 0 fits the spacing to the labels.
     #[must_use]
     pub fn draw(&self, first: usize, step: f32) -> Drawing {
         let window = Window::new(self, first, step);
@@ -124,7 +124,7 @@ impl Found<'_> {
         Drawing { svg, alternative, lanes, height, left, step, matter, first, last, events, focus }
     }
 
-    /// The same picture as a file of its own.
+    /// Renders the same window as [`Self::draw`] as a standalone SVG file.
     #[must_use]
     pub fn picture(&self, first: usize, step: f32, theme: Coloring) -> String {
         let window = Window::new(self, first, step);
@@ -142,11 +142,11 @@ struct Window<'a> {
     found: &'a Found<'a>,
     first: usize,
     last: usize,
-    /// Between two events, in CSS pixels.
+    /// The distance between consecutive events, in CSS pixels.
     step: f32,
-    /// The operations that are in it, at least in part.
+    /// The operations that lie at least partly in the window.
     ops: Vec<&'a Named>,
-    /// Whose lanes there are, from the top.
+    /// The process of each lane, from top to bottom.
     processes: Vec<u32>,
     lanes: Lanes,
 }

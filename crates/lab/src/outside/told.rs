@@ -1,4 +1,4 @@
-//! What was found of a history, in words and as typed values.
+//! Reports the result of checking an imported history, as text and as serializable values.
 
 use super::{Found, kind, verdict};
 use check::history::transactions::Model as Isolation;
@@ -8,7 +8,7 @@ use machine::Time;
 use serde::Serialize;
 use std::collections::BTreeMap;
 
-/// A judgement, for programs.
+/// The result of a check, as `bivalent judge --json` prints it.
 #[derive(Serialize)]
 pub struct Judged<'a> {
     verdict: &'static str,
@@ -44,7 +44,7 @@ struct JudgedKey {
     verdict: &'static str,
 }
 
-/// An operation, its times in microseconds.
+/// An operation in the JSON report, with times in microseconds.
 #[derive(Serialize)]
 struct Operation<'a> {
     process: u32,
@@ -65,33 +65,33 @@ struct Operation<'a> {
     state: Option<&'a str>,
 }
 
-/// A judgement as a page shows it.
+/// The result of a check, as a page shows it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Told {
     standing: Standing,
     label: String,
-    /// What ended the search before it was decided; empty if nothing did.
+    /// The reason for an unknown verdict. It is empty if the verdict is known.
     limit: &'static str,
     operations: usize,
     steps: u64,
-    /// The event that a picture should begin with.
+    /// The event at which the first window of the picture should start.
     start: usize,
-    /// A sentence that the witness ends; empty if there is none.
+    /// The sentence that introduces the witness. It is empty if there is no witness.
     heading: String,
-    /// Of each operation of the witness whose it is, what, where it stands, and when it was.
+    /// The process, text, line numbers and times of each operation in the witness.
     witness: Vec<[String; 4]>,
-    /// Why, and what else a reader should know, in sentences.
+    /// The explanation and further notes, as sentences.
     why: Vec<String>,
-    /// What the list below is a list of; empty if there is none.
+    /// The heading for `keys`. It is empty if that list is empty.
     parts: &'static str,
-    /// How each key stands, where there are several, or the history by each model of isolation.
+    /// The status of each key if there are several, or of the history under each isolation level.
     keys: Vec<ToldKey>,
-    /// A picture of the dependencies that contradict each other; empty if there are none.
+    /// An SVG picture of the dependency cycle. It is empty if there is no cycle.
     cycle: String,
 }
 
-/// How a key of a history stands, or the history by a model of isolation.
+/// The status of one key of a history, or of the history under one isolation level.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct ToldKey {
@@ -101,13 +101,13 @@ pub struct ToldKey {
 }
 
 impl Found<'_> {
-    /// How the history stands, as verdicts of figures do.
+    /// Returns the status of the history as a verdict status.
     #[must_use]
     pub fn standing(&self) -> Standing {
         standing(self.judged.standing)
     }
 
-    /// The verdict in words.
+    /// Returns the verdict as text, such as "not linearizable".
     #[must_use]
     pub fn label(&self) -> String {
         self.in_words(self.judged.standing)
@@ -121,8 +121,8 @@ impl Found<'_> {
         }
     }
 
-    /// What else a reader should know, in sentences: up to where all is well, and what is odd about the
-    /// history.
+    /// Returns further notes as sentences: the attempted order, the extent of the valid prefix, and
+    /// any oddities in the history.
     #[must_use]
     pub fn notes(&self) -> Vec<String> {
         let Judgement { turned_line, keys, notes, .. } = &self.judged;
@@ -152,7 +152,7 @@ impl Found<'_> {
         }
     }
 
-    /// What the operations of the witness are, as a sentence that their list ends; if there are any.
+    /// Returns the sentence that introduces the operations of the witness, if there is a witness.
     #[must_use]
     pub fn heading(&self) -> Option<String> {
         let Judgement { witness, minimal, .. } = &self.judged;
@@ -164,8 +164,8 @@ impl Found<'_> {
         })
     }
 
-    /// Which of the witness began only after which had returned; of many operations it says no more
-    /// than the heading.
+    /// Returns the explanation of the witness, such as which operation began after which had
+    /// returned. Returns `None` if there is no explanation, or if the witness is too long for one.
     #[must_use]
     pub fn why(&self) -> Option<&str> {
         let Judgement { witness, why, .. } = &self.judged;
@@ -173,7 +173,7 @@ impl Found<'_> {
         Some(why.as_str()).filter(|why| short && !why.is_empty())
     }
 
-    /// Whose an operation is, what, where it stands, and when it was.
+    /// Returns an operation's process, text, line numbers and times, for display.
     #[must_use]
     pub fn row(&self, op: &Named) -> [String; 4] {
         let (invoke, end) = self.events_of(op);
@@ -190,7 +190,7 @@ impl Found<'_> {
         [format!("process {}", op.process), op.text.clone(), lines, times.unwrap_or_default()]
     }
 
-    /// The judgement in the form that docs/reference.md describes.
+    /// Returns the result in the documented JSON format.
     #[must_use]
     pub fn judged(&self) -> Judged<'_> {
         let Judgement {
@@ -249,7 +249,7 @@ impl Found<'_> {
         }
     }
 
-    /// The judgement as a page shows it.
+    /// Returns the result as a page shows it.
     #[must_use]
     pub fn told(&self) -> Told {
         let Judgement { operations, steps, witness, keys, models, .. } = &self.judged;
@@ -343,7 +343,7 @@ pub(super) fn word(standing: check::Standing) -> &'static str {
     }
 }
 
-/// A standing as verdicts of figures have it.
+/// Converts a checker's status to a verdict status.
 #[must_use]
 pub fn standing(standing: check::Standing) -> Standing {
     match standing {

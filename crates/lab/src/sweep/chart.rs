@@ -1,4 +1,4 @@
-//! A sweep as a chart: a line over one parameter, a heat map over two.
+//! Plots a sweep: a line chart for one varied parameter, or a heat map for two.
 
 use super::{Column, Error, Plan, Row};
 use crate::open;
@@ -11,20 +11,20 @@ use scene::{Address, Scene, Shape, Token};
 /// What the title of an axis says of its scale.
 const LOG: &str = "log scale";
 
-/// What is drawn.
+/// The quantity to plot and the width of the plot.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Plot<'a> {
-    /// A readout's id, of which it is the mean; or a verdict's, of which it is the share of runs in
-    /// which it holds; or that of a chart of the diagram.
+    /// The id of a metric, a verdict or one of the diagram's charts. A metric is plotted as its
+    /// mean, and a verdict as the share of runs in which it holds.
     pub of: &'a str,
-    /// How wide it is, in CSS pixels; a heat map with many columns becomes wider.
+    /// The width in CSS pixels. A heat map with many columns becomes wider.
     pub width: f32,
 }
 
-/// The chart of a result's rows. Each point can be pointed at: its target is its worst run's link.
+/// Plots the rows of a result. The target of each point is the link to its worst run.
 ///
 /// # Errors
-/// There is no such readout or verdict, or the sweep is not over one parameter or two.
+/// Fails if the id is unknown, or if the sweep does not vary one or two parameters.
 pub fn plot(plan: &Plan, rows: &[Row<'_>], plot: Plot<'_>) -> Result<Scene, Error> {
     let (link, _) = Link::parse(&plan.link);
     let entry = open::entry(&link.diagram)?;
@@ -49,16 +49,16 @@ pub fn plot(plan: &Plan, rows: &[Row<'_>], plot: Plot<'_>) -> Result<Scene, Erro
     Ok(scene)
 }
 
-/// What is drawn over what.
+/// The curves, the varied parameter and the result rows of a plot.
 struct Drawn<'a> {
-    /// At least one.
+    /// The curves, of which there is at least one.
     curves: Vec<Line<'a>>,
     chart: Option<&'static Chart>,
     x: Swept<'a>,
     rows: &'a [Row<'a>],
 }
 
-/// A quantity, and how it is drawn.
+/// A quantity and its drawing style.
 struct Line<'a> {
     quantity: Quantity<'a>,
     name: &'static str,
@@ -146,14 +146,14 @@ fn in_order(mut samples: Vec<Sample>) -> Vec<Sample> {
     samples
 }
 
-/// What is measured.
+/// The metric or verdict that a curve shows.
 struct Quantity<'a> {
     column: &'a Column,
     is_verdict: bool,
 }
 
-/// What is drawn beside the mean of a readout: its name, of how many runs one can lie beyond it, how it is
-/// drawn, and what it is.
+/// A percentile that is drawn with a metric's mean: its name, the minimum number of runs that it
+/// needs, its style, and the function that reads it.
 type Percentile = (&'static str, usize, Trace, fn(&Values) -> f64);
 
 const PERCENTILES: [Percentile; 2] = [
@@ -161,7 +161,7 @@ const PERCENTILES: [Percentile; 2] = [
     ("99th percentile", 100, Trace::Expected, |values| values.p99),
 ];
 
-/// What it came to in a setting: its middle and the ends of the 95 % confidence interval.
+/// The estimate of a quantity in one setting, with its 95% confidence interval.
 struct Measured {
     middle: f64,
     band: Option<(f64, f64)>,
@@ -234,7 +234,7 @@ impl<'a> Quantity<'a> {
     }
 }
 
-/// A parameter that is varied.
+/// A varied parameter and its raw values.
 struct Swept<'a> {
     spec: &'a Spec,
     raw: Vec<u64>,

@@ -1,19 +1,19 @@
-//! Values worth sweeping over.
+//! Suggested parameter values for a sweep.
 
 use params::{Kind, Scale, Spec};
 use serde::Serialize;
 
-/// A parameter that can be varied, with values to begin with.
+/// A parameter that can be varied, with suggested values.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Offer {
     /// The parameter's id.
     pub id: &'static str,
-    /// Its name.
+    /// The parameter's label.
     pub label: &'static str,
-    /// Its unit.
+    /// The parameter's unit.
     pub unit: &'static str,
-    /// Values, separated by commas.
+    /// The suggested values, separated by commas.
     pub values: String,
 }
 
@@ -23,8 +23,8 @@ const VALUES: u64 = 5;
 /// Of a range with no more steps, every value is offered.
 const STEPS: u64 = 8;
 
-/// A parameter's values to begin with, as a link writes them: of a choice or a short range all, of any
-/// other range five spread over the scale of its control.
+/// Returns suggested values for a parameter, in link syntax. A choice or a short range gives all
+/// its values. Any other range gives up to five values, spread over the scale of its control.
 #[must_use]
 pub fn offered(spec: &Spec) -> Vec<String> {
     let raw: Vec<u64> = match spec.kind {

@@ -1,4 +1,4 @@
-//! What a sweep runs: a grid of settings, each under the same seeds.
+//! The plan of a sweep: a grid of settings, each of which runs with the same seeds.
 
 use super::{Error, Shard};
 use crate::open;
@@ -8,23 +8,23 @@ use params::{Issue, Kind, Link, Spec};
 use serde::Serialize;
 use std::ops::Range;
 
-/// What is asked for, around a figure's own setting.
+/// The seeds and parameter values to sweep. All other values come from the base figure.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Asked {
-    /// Every setting is to be run under each of them.
+    /// The seeds that every setting runs with.
     pub seeds: Range<u64>,
-    /// Parameters and their values, as they are typed.
+    /// The varied parameters and their values, as the user typed them.
     pub vary: Vec<(String, Vec<String>)>,
-    /// More runs are not made in one sweep: their outcomes are kept in memory.
+    /// The maximum number of runs. The limit exists because all outcomes stay in memory.
     pub runs_max: u64,
 }
 
 impl Asked {
-    /// As many runs as are ever made in one sweep.
+    /// The upper bound on the number of runs in any sweep.
     pub const RUNS_MAX: u64 = 1_000_000;
 
-    /// A parameter and its values as they are typed: `et=100ms,150ms`. None where no parameter is
-    /// named.
+    /// Parses a parameter and its values, such as `et=100ms,150ms`. Returns `None` if the text has
+    /// no `=`.
     #[must_use]
     pub fn vary(typed: &str) -> Option<(String, Vec<String>)> {
         let (key, values) = typed.split_once('=')?;
@@ -32,51 +32,51 @@ impl Asked {
     }
 }
 
-/// All that is to be run.
+/// The complete list of a sweep's settings and seeds.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Plan {
-    /// The link that was given, without a seed.
+    /// The base link, without a seed.
     pub link: String,
-    /// Every setting is run under each of them.
+    /// The seeds that every setting runs with.
     pub seeds: Range<u64>,
     /// The parameters that differ between settings, and their values.
     pub vary: Vec<(String, Vec<String>)>,
-    /// Every combination of these values, the last parameter's changing first.
+    /// Every combination of those values. The last parameter varies fastest.
     pub settings: Vec<Setting>,
-    /// What of the settings could not be taken as it stood.
+    /// The warnings from opening the settings' links.
     pub issues: Vec<Issue>,
 }
 
-/// One row of the result.
+/// One combination of parameter values, which gives one row of the result.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Setting {
-    /// The value of each parameter that is varied.
+    /// The value of each varied parameter.
     pub values: Vec<String>,
     /// The link, without a seed.
     pub link: String,
-    /// What is measured.
+    /// The metrics.
     pub readout: Vec<Column>,
-    /// What is checked. The amount is the share of runs in which it holds.
+    /// The verdicts. Each is measured as the share of runs in which it holds.
     pub verdicts: Vec<Column>,
 }
 
-/// A readout or a verdict that every run of a setting has.
+/// A metric or a verdict that every run of a setting has.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Column {
-    /// Its id.
+    /// The id of the metric or verdict.
     pub id: String,
-    /// What is measured; of a verdict what is so where it holds.
+    /// The name of the metric, or the label that the verdict has when it holds.
     pub label: String,
-    /// Its unit; empty of what is counted.
+    /// The unit. It is empty for counts.
     pub unit: String,
 }
 
-/// A plan as a page shows it before it runs.
+/// The summary of a plan that a page shows before the sweep starts.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Planned<'a> {
-    /// How many runs there are.
+    /// The number of runs.
     runs: usize,
     charts: Vec<PlannedChart<'a>>,
     readout: Vec<&'a Column>,
@@ -84,19 +84,19 @@ pub struct Planned<'a> {
     issues: Vec<&'a str>,
 }
 
-/// A chart that these runs can be drawn as.
+/// A chart that is available for a sweep.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct PlannedChart<'a> {
     id: &'a str,
     label: &'a str,
     unit: &'a str,
-    /// The ids of its readouts that these runs have.
+    /// The ids of the chart's metrics that the runs have.
     of: Vec<&'a str>,
 }
 
 impl Plan {
-    /// The plan as a page shows it.
+    /// Returns the summary that a page shows.
     #[must_use]
     pub fn planned(&self) -> Planned<'_> {
         Planned {
@@ -108,10 +108,11 @@ impl Plan {
         }
     }
 
-    /// Lays the grid around a figure's own setting.
+    /// Builds the grid of settings, with `figure` as the base.
     ///
     /// # Errors
-    /// A parameter or a value that there is not, nothing to measure, or too many runs.
+    /// Fails if a parameter or value is invalid, the diagram has no seed or no metrics, or the
+    /// number of runs is out of range.
     pub fn new(figure: &dyn Figure, asked: Asked) -> Result<Self, Error> {
         let mut vary: Vec<(String, Vec<String>)> = Vec::new();
         for (key, values) in &asked.vary {
@@ -137,7 +138,8 @@ impl Plan {
         Ok(plan)
     }
 
-    /// The diagram's charts of what these runs measure, and the readouts of each that they have.
+    /// Returns the diagram's charts that apply to this sweep, each with the metrics that the runs
+    /// have.
     #[must_use]
     pub fn charts(&self) -> Vec<(&'static Chart, Vec<&Column>)> {
         let (link, _) = Link::parse(&self.link);
@@ -151,10 +153,10 @@ impl Plan {
         charts.iter().filter_map(of).collect()
     }
 
-    /// Whether seeds and values are so few that all runs can be made.
+    /// Checks that the number of runs is within range.
     ///
     /// # Errors
-    /// They are none, or more than `most`.
+    /// Fails if there are no runs, or more than `most`.
     pub fn check(&self, most: u64) -> Result<(), Error> {
         let grid = self.vary.iter().map(|(_, values)| values.len() as u64);
         let seeds = self.seeds.end.saturating_sub(self.seeds.start);
@@ -162,7 +164,7 @@ impl Plan {
         if runs == 0 || runs > most { Err(Error::Runs { runs, most }) } else { Ok(()) }
     }
 
-    /// The combinations of the values that are varied.
+    /// Returns all combinations of the varied values.
     pub fn grid(&self) -> Vec<Vec<String>> {
         let mut grid = vec![Vec::new()];
         for (_, values) in &self.vary {
@@ -206,39 +208,41 @@ impl Plan {
         })
     }
 
-    /// How many runs each setting has.
+    /// Returns the number of seeds, which is the number of runs per setting.
     pub fn seeds_each(&self) -> usize {
         (self.seeds.end - self.seeds.start) as usize
     }
 
-    /// How many runs there are.
+    /// Returns the total number of runs.
     pub fn runs(&self) -> usize {
         self.settings.len() * self.seeds_each()
     }
 
-    /// The runs of one part. Neighbours go to different parts, so that all parts take as long.
+    /// Returns the indices of a shard's runs. Consecutive runs go to different shards, so that all
+    /// shards take about the same time.
     pub fn part(&self, shard: Shard) -> Vec<usize> {
         (shard.index..self.runs()).step_by(shard.of).collect()
     }
 
-    /// The run that is made as number `turn`: every setting's first seed, then every second, so
-    /// that whenever a sweep ends its settings have as many runs.
+    /// Returns the index of the run at position `turn` of the execution order. That order covers
+    /// the first seed of every setting, then the second, and so on. An interrupted sweep therefore
+    /// has about the same number of runs for each setting.
     pub fn in_turn(&self, turn: usize) -> usize {
         let settings = self.settings.len();
         turn % settings * self.seeds_each() + turn / settings
     }
 
-    /// The readouts of all settings, each once; of one that has two units, the first.
+    /// Returns the distinct metrics of all settings. If an id has several units, the first is used.
     pub fn columns(&self) -> Vec<&Column> {
         each_once(self.settings.iter().flat_map(|setting| &setting.readout))
     }
 
-    /// The verdicts of all settings, each once.
+    /// Returns the distinct verdicts of all settings.
     pub fn verdicts(&self) -> Vec<&Column> {
         each_once(self.settings.iter().flat_map(|setting| &setting.verdicts))
     }
 
-    /// What this is called on a command line.
+    /// Returns the command line that runs this sweep.
     pub fn command(&self) -> String {
         let mut out = format!(
             "bivalent sweep '{}' --seeds {}..{}",
@@ -250,7 +254,7 @@ impl Plan {
         out
     }
 
-    /// The setting and the seed of a run.
+    /// Returns the setting and the seed of the run at `index`.
     pub fn run(&self, index: usize) -> (&Setting, u64) {
         let each = self.seeds_each();
         (&self.settings[index / each], self.seeds.start + (index % each) as u64)
@@ -266,10 +270,10 @@ impl<'a> PlannedChart<'a> {
 }
 
 impl Setting {
-    /// The run under this seed.
+    /// Opens the setting's run with this seed.
     ///
     /// # Errors
-    /// The link is not one of this program's.
+    /// Fails if the link names no known diagram, or a diagram without a seed.
     pub fn open(&self, seed: u64) -> Result<Box<dyn Figure>, Error> {
         let (mut link, _) = Link::parse(&self.link);
         let entry = open::entry(&link.diagram)?;

@@ -1,28 +1,28 @@
-//! One run, and what it came to.
+//! Computes one run of a sweep and records its outcome.
 
 use super::{Error, Plan};
 use figure::reading::Amount;
 use figure::still;
 use figure::{Report, Standing};
 
-/// What one run came to.
+/// The metrics and verdicts at the end of one run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Outcome {
-    /// In the order of the setting's readout; none where nothing was measured.
+    /// The values in the order of the setting's metrics, with `None` if nothing was measured.
     pub values: Vec<Option<Amount>>,
-    /// In the order of the setting's verdicts.
+    /// The statuses in the order of the setting's verdicts.
     pub verdicts: Vec<Standing>,
-    /// Whether it was computed to its end; one that is too large is not.
+    /// True if the run reached its end. A run that exceeds a limit stops early.
     pub complete: bool,
 }
 
-/// By the run's number; none where a run was not made here.
+/// The outcomes by run index, with `None` for runs that have not been computed here.
 pub type Outcomes = Vec<Option<Outcome>>;
 
-/// Makes one run, by its number.
+/// Computes the run at `index` of the plan.
 ///
 /// # Errors
-/// The link is not one of this program's.
+/// Fails if the link names no known diagram, or a diagram without a seed.
 pub fn run(plan: &Plan, index: usize) -> Result<Outcome, Error> {
     let (setting, seed) = plan.run(index);
     let mut figure = setting.open(seed)?;

@@ -1,4 +1,4 @@
-//! A part of a sweep as a file: every value of every run, so that parts make one sweep again.
+//! Shard files, which store every value of their runs, and the merging of shards into one sweep.
 
 mod first_form;
 
@@ -9,17 +9,17 @@ use figure::reading::Amount;
 use serde::Serialize;
 use serde_json::Value;
 
-/// One part of so many, counted from 0.
+/// One of several parts into which a sweep is divided.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Shard {
-    /// Which.
+    /// The index of the shard, from 0.
     pub index: usize,
-    /// Of how many.
+    /// The number of shards.
     pub of: usize,
 }
 
 impl Shard {
-    /// All of it.
+    /// The single shard that holds the whole sweep.
     pub const WHOLE: Self = Self { index: 0, of: 1 };
 }
 
@@ -29,7 +29,7 @@ const VERSION: &str = env!("CARGO_PKG_VERSION");
 /// Larger amounts no run measures, and they could not be added up.
 const AMOUNT_MAX: f64 = 1e100;
 
-/// A part, as a file has it.
+/// The contents of a shard file, without the checksum.
 #[derive(Serialize)]
 struct Part<'a> {
     bivalent: &'static str,
@@ -38,7 +38,7 @@ struct Part<'a> {
     runs: Vec<Run<'a>>,
 }
 
-/// A run's number, its amounts to the last bit, and its verdicts: 0 holds, 1 violated, 2 unknown.
+/// A run's index, its exact values, and its verdicts (0 holds, 1 violated, 2 unknown).
 type Run<'a> = (usize, &'a [Option<Amount>], Vec<u64>);
 
 #[derive(Serialize)]
@@ -58,7 +58,7 @@ struct Varied<'a> {
 #[derive(Serialize)]
 struct Settled<'a> {
     link: &'a str,
-    /// Of each verdict and readout its id, its label and its unit.
+    /// The id, label and unit of each verdict. `readout` has the same for each metric.
     verdicts: Vec<[&'a str; 3]>,
     readout: Vec<[&'a str; 3]>,
 }
@@ -76,7 +76,7 @@ fn is_whole(text: &str) -> bool {
     parts.is_some_and(|(before, found)| found == sum(before))
 }
 
-/// A part, as a file.
+/// Returns the text of a shard file, including its checksum.
 #[must_use]
 pub fn written(plan: &Plan, shard: Shard, outcomes: &Outcomes) -> String {
     let runs = outcomes.iter().enumerate().filter_map(|(index, outcome)| {
@@ -109,7 +109,7 @@ impl<'a> Sweep<'a> {
     }
 }
 
-/// A verdict as a number.
+/// Encodes a status as a number: 0 holds, 1 violated, 2 unknown.
 #[must_use]
 pub fn code(standing: Standing) -> u64 {
     match standing {
@@ -119,7 +119,7 @@ pub fn code(standing: Standing) -> u64 {
     }
 }
 
-/// The verdict of such a number, if there is one.
+/// Decodes a number from [`status_code`]. Returns `None` for an invalid number.
 #[must_use]
 pub fn standing_of(code: i64) -> Option<Standing> {
     STANDINGS
@@ -128,16 +128,16 @@ pub fn standing_of(code: i64) -> Option<Standing> {
         .find_map(|(standing, number)| (number == code).then_some(standing))
 }
 
-/// Why parts do not make a sweep.
+/// The reason why shards cannot be merged.
 #[derive(Debug, thiserror::Error)]
 pub enum MergeError {
     /// A file is not JSON.
     #[error("{0}: not a sweep shard: {1}")]
     NoPart(String, serde_json::Error),
-    /// It is JSON of something else.
+    /// A file is JSON, but not a shard.
     #[error("{0}: not a shard file; expected the output of `bivalent sweep --shard`")]
     Unsigned(String),
-    /// A later release wrote it, perhaps in a form that this release cannot read.
+    /// A later release wrote the file, possibly in a format that this release cannot read.
     #[error(
         "{name} was written by bivalent {version}, and this is {VERSION}: merge it with that release or a later one"
     )]
@@ -147,7 +147,7 @@ pub enum MergeError {
         /// The release that wrote it.
         version: String,
     },
-    /// Two versions wrote the parts, so their metrics may not be comparable.
+    /// Different versions wrote the shards, so their metrics may not be comparable.
     #[error(
         "{name} was written by {writer}, but {first} by {first_writer}: shards of mixed versions \
          cannot be merged, so run all shards with one version"
@@ -162,7 +162,7 @@ pub enum MergeError {
         /// The version that wrote the first file.
         first_writer: String,
     },
-    /// It is of another sweep.
+    /// A file belongs to a different sweep.
     #[error("{name} and {first} belong to different sweeps")]
     OtherSweep {
         /// The file.
@@ -170,60 +170,60 @@ pub enum MergeError {
         /// The first of the files.
         first: String,
     },
-    /// It is not as this program writes it.
+    /// The contents of a file are invalid.
     #[error("{0}: {1}")]
     Wrong(String, Fault),
-    /// Two files have the same run.
+    /// Two files contain the same run.
     #[error("{name}: seed {seed} of {link} also appears in another shard")]
     Twice {
-        /// The second of them.
+        /// The second file.
         name: String,
         /// The run's seed.
         seed: u64,
         /// The setting's link.
         link: String,
     },
-    /// Nothing is given.
+    /// No files were given.
     #[error("no shard files were given")]
     Nothing,
-    /// Not all runs are there.
+    /// Some runs are in none of the shards.
     #[error(
         "{missing} of {of} runs are missing from the shards; the first is seed {seed} of {link}"
     )]
     Missing {
-        /// So many are not.
+        /// The number of missing runs.
         missing: usize,
-        /// Of so many.
+        /// The total number of runs.
         of: usize,
-        /// The seed of the first of them.
+        /// The seed of the first missing run.
         seed: u64,
-        /// Its setting's link.
+        /// The link of that run's setting.
         link: String,
     },
 }
 
-/// What is wrong within a part.
+/// A defect in the contents of a shard file.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum Fault {
-    /// Something does not stand in a part that this program wrote, and does in this.
+    /// The file does not have the expected structure or values.
     #[error("this shard is corrupt")]
     Garbled,
-    /// Its fingerprint is of another text.
+    /// The checksum is missing or does not match.
     #[error("this shard was modified after it was written: its checksum is missing or wrong")]
     Changed,
-    /// Its sweep cannot be.
+    /// The file describes an invalid sweep.
     #[error(transparent)]
     Sweep(#[from] Error),
 }
 
-/// Parts becoming one sweep.
+/// An accumulator that merges shard files into one sweep.
 #[derive(Default)]
 pub struct Merge {
     whole: Option<Whole>,
 }
 
 struct Whole {
-    /// The file that was taken first.
+    /// The name of the first file.
     first: String,
     /// The version that wrote it.
     writer: String,
@@ -233,10 +233,11 @@ struct Whole {
 }
 
 impl Merge {
-    /// Takes a part, the text of the file `name`.
+    /// Adds a shard, given the name and the text of its file.
     ///
     /// # Errors
-    /// It is no part, or of another sweep, or has a run that is there already.
+    /// Fails if the text is not a valid shard, comes from another sweep or version, or repeats a
+    /// run.
     pub fn add(&mut self, name: &str, text: &str) -> Result<(), MergeError> {
         let name = || name.to_owned();
         let wrong = |fault| MergeError::Wrong(name(), fault);
@@ -268,17 +269,17 @@ impl Merge {
         Ok(())
     }
 
-    /// The version that wrote the parts, if it is earlier than this one.
+    /// Returns the version that wrote the shards, if it is earlier than this one.
     #[must_use]
     pub fn earlier_writer(&self) -> Option<&str> {
         let writer = self.whole.as_ref()?.writer.as_str();
         (writer.strip_prefix("bivalent ") != Some(VERSION)).then_some(writer)
     }
 
-    /// The sweep.
+    /// Returns the plan and the outcomes of the merged sweep.
     ///
     /// # Errors
-    /// A run is missing.
+    /// Fails if no shard was added or a run is missing.
     pub fn finish(self) -> Result<(Plan, Outcomes), MergeError> {
         let Whole { plan, outcomes, .. } = self.whole.ok_or(MergeError::Nothing)?;
         let missing = outcomes.iter().filter(|outcome| outcome.is_none()).count();

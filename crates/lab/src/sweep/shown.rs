@@ -1,4 +1,4 @@
-//! The result of a sweep: a row a setting, and its forms for programs.
+//! The result of a sweep, with one row per setting, and its JSON and CSV forms.
 
 use super::{Column, Error, Found, Outcomes, Plan, Worst, exact};
 use crate::{csv, open};
@@ -8,39 +8,39 @@ use figure::reading::Amount;
 use params::Link;
 use serde::{Serialize, Serializer};
 
-/// What of a sweep is shown.
+/// The options for presenting a sweep's result.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Shown {
-    /// These readouts only.
+    /// The ids of the metrics to include, or `None` for all.
     pub readout: Option<Vec<String>>,
-    /// What makes a run the worst; without it, the diagram's own question.
+    /// The criterion for the worst run. The default is the setting's first verdict.
     pub worst: Option<Worst>,
 }
 
-/// The standings, in the order in which they are counted.
+/// The verdict statuses, in the order of their counts in a row.
 pub const STANDINGS: [Standing; 3] = [Standing::Holds, Standing::Violated, Standing::Unknown];
 
-/// A setting's result.
+/// The result of one setting.
 pub struct Row<'a> {
-    /// The value of each parameter that is varied.
+    /// The value of each varied parameter.
     pub values: &'a [String],
     /// The setting's link, without a seed.
     pub link: &'a str,
-    /// How many runs it had.
+    /// The number of runs.
     pub n: usize,
-    /// Of each readout, what it came to.
+    /// The statistics of each metric.
     pub readout: Vec<(&'a Column, Summary)>,
-    /// Of each verdict, how many runs have each of [`STANDINGS`].
+    /// For each verdict, the number of runs with each status of [`STANDINGS`].
     pub verdicts: Vec<(&'a Column, [usize; 3])>,
     /// The worst run, if anything was measured.
     pub worst: Option<Found>,
 }
 
 impl Shown {
-    /// Whether the plan has what is to be shown.
+    /// Checks that the plan has the metrics and verdicts that these options name.
     ///
     /// # Errors
-    /// What it has not.
+    /// Fails if an id is unknown, or if the options ask for the minimum of a verdict.
     pub fn check(&self, plan: &Plan) -> Result<(), Error> {
         let ids = |all: Vec<&Column>| all.into_iter().map(|column| column.id.clone()).collect();
         let readout: Vec<String> = ids(plan.columns());
@@ -59,15 +59,16 @@ impl Shown {
         if there.contains(id) { Ok(()) } else { Err(Error::NoWorst { id: id.clone(), there }) }
     }
 
-    /// The result.
+    /// Summarizes the outcomes, with one row per setting.
     ///
     /// # Errors
-    /// A link in the plan is not one of this program's.
+    /// Fails if a link in the plan names no known diagram, or a diagram without a seed.
     pub fn rows<'a>(&self, plan: &'a Plan, outcomes: &Outcomes) -> Result<Vec<Row<'a>>, Error> {
         (0..plan.settings.len()).map(|row| self.row(plan, row, outcomes)).collect()
     }
 
-    /// What makes a run of a setting the worst: what was asked for, or its first verdict.
+    /// Returns the criterion for a setting's worst run: the requested one, or else its first
+    /// verdict.
     #[must_use]
     pub fn worst_of(&self, plan: &Plan, row: usize) -> Worst {
         let first = || plan.settings[row].verdicts.first().map(|column| column.id.clone());
@@ -104,7 +105,7 @@ impl Shown {
         self.readout.as_ref().is_none_or(|ids| ids.contains(readout))
     }
 
-    /// The result as docs/reference.md describes it.
+    /// Returns the result in the documented JSON format.
     #[must_use]
     pub fn swept<'a>(&self, plan: &'a Plan, rows: &'a [Row<'a>]) -> Swept<'a> {
         Swept {
@@ -115,7 +116,7 @@ impl Shown {
         }
     }
 
-    /// The result as a table, a line a setting under a line of heads.
+    /// Returns the result as CSV, with a header line and one line per setting.
     #[must_use]
     pub fn csv(&self, plan: &Plan, rows: &[Row<'_>]) -> String {
         let readout = plan.columns().into_iter().filter(|column| self.has(&column.id));
@@ -137,7 +138,7 @@ impl Shown {
 }
 
 impl Row<'_> {
-    /// What it came to in words, where its diagram has a sentence for that.
+    /// Returns a sentence that summarizes the row, if the diagram provides one.
     #[must_use]
     pub fn says(&self) -> Option<String> {
         let (link, _) = Link::parse(self.link);
@@ -173,14 +174,14 @@ impl Row<'_> {
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Swept<'a> {
     link: &'a str,
-    /// The first, and the one after the last.
+    /// The first seed, and the seed after the last.
     seeds: [u64; 2],
-    /// The verdict or readout by which runs are the worst.
+    /// The id of the verdict or metric that determines the worst run.
     worst: String,
     rows: Vec<SweptRow<'a>>,
 }
 
-/// A setting's result.
+/// The result of one setting.
 #[derive(Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct SweptRow<'a> {
@@ -199,7 +200,7 @@ pub struct SweptRow<'a> {
     worst: Option<&'a Found>,
 }
 
-/// A readout over the runs of a setting.
+/// The statistics of a metric over the runs of a setting.
 #[derive(Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct SweptReading<'a> {
@@ -218,7 +219,7 @@ pub struct SweptReading<'a> {
     p99: Option<Amount>,
 }
 
-/// How many runs of a setting have each standing.
+/// The number of a setting's runs with each status of a verdict.
 #[derive(Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct SweptVerdict<'a> {

@@ -1,4 +1,4 @@
-//! The worst run of a setting, and numbers as they are written.
+//! Selection of a setting's worst run, and formatting of statistics.
 
 use super::{Error, Outcome, Plan};
 use check::analysis::measure::Values;
@@ -6,17 +6,17 @@ use figure::Standing;
 use figure::reading::Amount;
 use serde::Serialize;
 
-/// What makes a run the worst of its setting.
+/// The criterion that selects the worst run of a setting.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Worst {
-    /// A verdict's or a readout's id.
+    /// The id of a verdict or a metric.
     pub id: String,
-    /// Of a readout the smallest value, not the largest.
+    /// True if the smallest value of the metric is the worst, instead of the largest.
     pub least: bool,
 }
 
 impl Worst {
-    /// As it is typed: an id, and `:min` where the smallest value is the worst.
+    /// Parses an id, followed by `:min` if the smallest value is the worst.
     #[must_use]
     pub fn typed(text: &str) -> Self {
         match text.strip_suffix(":min") {
@@ -25,11 +25,11 @@ impl Worst {
         }
     }
 
-    /// The worst run of a setting, and what it was; of equals the one with the smallest seed.
-    /// `runs` has a place for every seed.
+    /// Returns the worst run of a setting. Ties go to the smallest seed. `runs` has one element for
+    /// each seed.
     ///
     /// # Errors
-    /// The link is not one of this program's.
+    /// Fails if the link names no known diagram, or a diagram without a seed.
     pub fn find(
         &self,
         plan: &Plan,
@@ -63,18 +63,18 @@ impl Worst {
     }
 }
 
-/// A worst run.
+/// The worst run of a setting.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Found {
-    /// Its seed.
+    /// The run's seed.
     pub seed: u64,
-    /// Its link.
+    /// The link to the run.
     pub link: String,
-    /// Its verdict, or its value to the nearest thousandth.
+    /// The status of the verdict, or the value of the metric rounded to three decimals.
     #[serde(rename = "found")]
     pub what: String,
-    /// Its value, where a readout makes it the worst.
+    /// The exact value, if the criterion is a metric.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "types", ts(optional, type = "number"))]
     pub value: Option<Amount>,
@@ -89,14 +89,15 @@ fn badness(standing: Standing) -> f64 {
     }
 }
 
-/// Mean, confidence interval and percentiles to their last bit; empty where there are none.
+/// Formats the mean, confidence interval, median and 99th percentile at full precision. Missing
+/// values are empty.
 #[must_use]
 pub fn exact(of: Option<Values>) -> [String; 4] {
     each(of, |number| number.to_string())
 }
 
-/// Mean, confidence interval and percentiles for people, each to the nearest thousandth; empty where
-/// there are none.
+/// Formats the mean, confidence interval, median and 99th percentile, rounded to three decimals.
+/// Missing values are empty.
 #[must_use]
 pub fn rounded(of: Option<Values>) -> [String; 4] {
     each(of, thousandths)

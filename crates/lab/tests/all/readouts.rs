@@ -1,4 +1,4 @@
-//! A readout is a number wherever programs read it, and not what people are shown of it.
+//! Exported metrics are exact numbers, not the rounded text that readers see.
 
 use diagrams::ENTRIES;
 use figure::reading::Amount;

@@ -1,4 +1,4 @@
-//! The smallest run has less of everything, and still the same verdict.
+//! A minimal counterexample is smaller than the original run and violates the same verdict.
 
 use figure::Standing;
 use lab::open;

@@ -1,5 +1,5 @@
-//! What leaves a run comes back as it was: histories are judged as in the run, clocks agree with
-//! the messages.
+//! Exports are faithful: an exported history gets the same verdict as its run, and vector clocks
+//! agree with the messages.
 
 use check::import::{Format, ModelName, Question};
 use figure::{Figure, still};

@@ -1,4 +1,4 @@
-//! Axes: which value stands where, and what is written there.
+//! Chart axes: their scales, ranges and ticks.
 
 use crate::number::fixed;
 use plotters::coord::combinators::{IntoLogRange, LogCoord};
@@ -6,9 +6,9 @@ use plotters::coord::ranged1d::{BoldPoints, Ranged};
 use plotters::coord::types::RangedCoordf64;
 use std::ops::Range;
 
-/// An axis, to be laid along any length.
+/// A chart axis, independent of its length on screen.
 pub struct Axis {
-    /// What is measured, with its unit.
+    /// The name of the quantity, with its unit.
     pub title: String,
     scale: Scale,
     low: f64,
@@ -16,22 +16,22 @@ pub struct Axis {
     ticks: Vec<Tick>,
 }
 
-/// Something written beside an axis.
+/// A labelled position on an axis.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Tick {
-    /// The value that it stands at.
+    /// The value at the tick.
     pub value: f64,
-    /// What is written.
+    /// The text of the label.
     pub label: String,
 }
 
-/// What equal lengths are, by the coordinates of plotters.
+/// The scale of an axis, as a plotters coordinate type.
 enum Scale {
-    /// Equal differences.
+    /// A linear scale.
     Linear(RangedCoordf64),
-    /// Equal ratios.
+    /// A logarithmic scale.
     Log(LogCoord<f64>),
-    /// One place for each name.
+    /// A categorical scale, with one position for each name.
     Named(RangedCoordf64),
 }
 
@@ -43,7 +43,7 @@ const LOG_MIN: f64 = 1e-9;
 const MOST: f64 = 1e12;
 
 impl Axis {
-    /// Equal lengths are equal differences, from one round number to another.
+    /// Creates a linear axis whose range is extended to round numbers.
     #[must_use]
     pub fn linear(title: impl Into<String>, range: (f64, f64), ticks_max: usize) -> Self {
         let (low, high) = proper(range);
@@ -53,14 +53,14 @@ impl Axis {
         Self::even(title.into(), (first * step, last * step), ticks(step, first, last))
     }
 
-    /// Equal lengths are equal differences, from `low` to `high` themselves: for a window that moves.
+    /// Creates a linear axis over exactly `range`, for a moving window.
     #[must_use]
     pub fn window(title: impl Into<String>, range: (f64, f64), ticks_max: usize) -> Self {
         let range = proper(range);
         Self::even(title.into(), range, ticks_within(range, ticks_max))
     }
 
-    /// Equal lengths are equal ratios; all values are above 0.
+    /// Creates a logarithmic axis. All values must be positive.
     #[must_use]
     pub fn log(title: impl Into<String>, (low, high): (f64, f64), ticks_max: usize) -> Self {
         let low = if low.is_finite() { low.clamp(LOG_MIN, MOST) } else { 1.0 };
@@ -74,7 +74,7 @@ impl Axis {
         Self { title: title.into(), scale, low, high, ticks }
     }
 
-    /// Each name has a place of its own: the value of the first is 0, of the second 1.
+    /// Creates a categorical axis. The names have the values 0, 1, 2 and so on.
     #[must_use]
     pub fn named(title: impl Into<String>, names: impl IntoIterator<Item = String>) -> Self {
         let names = names.into_iter().enumerate();
@@ -87,7 +87,7 @@ impl Axis {
         Self { title, scale: Scale::Linear((low..high).into()), low, high, ticks }
     }
 
-    /// Has its ticks at these values, if there is room for as many: where something was measured.
+    /// Moves the ticks to `values`, such as the measured points, if there is room for all of them.
     #[must_use]
     pub fn at(mut self, values: &[f64], ticks_max: usize) -> Self {
         const ALONG: i32 = 1000;
@@ -102,19 +102,19 @@ impl Axis {
         self
     }
 
-    /// Whether it has names and not numbers.
+    /// Returns true for a categorical axis.
     #[must_use]
     pub fn is_named(&self) -> bool {
         matches!(self.scale, Scale::Named(_))
     }
 
-    /// What is written along it, in order.
+    /// Returns the ticks in order.
     #[must_use]
     pub fn ticks(&self) -> &[Tick] {
         &self.ticks
     }
 
-    /// From where to where it goes.
+    /// Returns the range of values.
     #[must_use]
     pub fn range(&self) -> Range<f64> {
         self.low..self.high
@@ -130,7 +130,7 @@ impl Axis {
     }
 }
 
-/// A number with three digits or so, without zeros that say nothing.
+/// Formats a number with about three digits and no trailing zeros after the decimal point.
 #[must_use]
 pub fn short(value: f64) -> String {
     let decimals = match value.abs() {

@@ -1,4 +1,4 @@
-//! Heat maps: a number for every pair of names, on a ground that is darker the larger it is.
+//! Heat maps: a grid of numbers in which a larger number has a stronger background colour.
 
 use super::ink::{pen, units, write};
 use super::plane::{Along, Plane};
@@ -11,30 +11,30 @@ use plotters::style::text_anchor::VPos;
 
 /// A heat map.
 pub struct Heat<'a> {
-    /// What is measured, with its unit.
+    /// The name of the quantity, with its unit.
     pub title: &'a str,
-    /// What the numbers are.
+    /// A subtitle that explains the numbers.
     pub note: &'a str,
-    /// Named, from left to right.
+    /// The categorical axis of the columns, from left to right.
     pub columns: &'a Axis,
-    /// Named, downwards.
+    /// The categorical axis of the rows, from top to bottom.
     pub rows: &'a Axis,
-    /// What stands where.
+    /// The cells.
     pub cells: &'a [Cell],
 }
 
 /// A cell of a heat map.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Cell {
-    /// Its place among the columns.
+    /// The column index.
     pub column: usize,
-    /// Its place among the rows.
+    /// The row index.
     pub row: usize,
-    /// Its number, if it has one.
+    /// The value, if there is one.
     pub value: Option<f64>,
-    /// What it is, for people.
+    /// The accessible name.
     pub label: String,
-    /// What it is, for whoever is pointed at it; empty if it leads nowhere.
+    /// The target of the cell's hit region. A cell with an empty target has no hit region.
     pub target: Target,
 }
 
@@ -52,14 +52,14 @@ const ALPHA_MAX: f32 = 138.0;
 const ALPHA_MIN: f32 = 14.0;
 
 impl Heat<'_> {
-    /// How high it is if it is so wide.
+    /// Returns the height that the heat map needs at the given width.
     #[must_use]
     pub fn height(&self, width: f32) -> f32 {
         let (_, lines) = self.legend(width);
         ABOVE + lines * LINE + self.rows.ticks().len() as f32 * ROW + BELOW
     }
 
-    /// Draws it into a part of the scene.
+    /// Draws the heat map into `rect`.
     pub fn draw(&self, scene: &mut Scene, rect: Rect) {
         let head = Point::new(rect.x, rect.y + HEAD.font.size);
         scene.text(head, ellipsize(self.title, HEAD.font, rect.w), HEAD);

@@ -1,8 +1,9 @@
-//! The backend of plotters: what it draws becomes items of a scene.
+//! A plotters backend that draws into a scene.
 //!
-//! plotters counts in whole units and in colours; a scene has fractions of pixels and tokens. A
-//! unit is a twentieth of a pixel, so that hairlines of 1.25 px are whole, and a colour's red is the
-//! number of a token, its green that of a dash, its blue that of a glyph: no colour is written here.
+//! Plotters uses integer coordinates and colours, whereas a scene uses fractional pixels and
+//! tokens. One plotters unit is a twentieth of a pixel, so a 1.25 px hairline is a whole number of
+//! units. A plotters colour carries indices: the token in red, the dash pattern in green and the
+//! glyph in blue. No real colour appears here.
 
 use crate::builder::Lettering;
 use crate::item::{Anchor, Dash, Font, Point, Rect, Scene, Shape, Style, Token};
@@ -21,24 +22,24 @@ const UNITS: f32 = 20.0;
 /// How round the corners of rectangles are.
 const CORNER: f32 = 2.0;
 
-/// A scene that plotters draws into.
+/// A plotters backend that adds items to a scene.
 pub struct Ink<'a>(pub &'a mut Scene);
 
-/// What drawing into a scene comes to: it cannot fail.
+/// The result of drawing into a scene, which cannot fail.
 pub type Drawn = Result<(), DrawingErrorKind<Infallible>>;
 
-/// A length in whole units.
+/// Converts pixels to plotters units.
 pub fn units(pixels: f32) -> i32 {
     (pixels * UNITS).round() as i32
 }
 
-/// A place in pixels.
+/// Converts plotters coordinates to a point in pixels.
 pub fn point((x, y): BackendCoord) -> Point {
     Point::new(x as f32 / UNITS, y as f32 / UNITS)
 }
 
-/// A style as plotters carries it, and the glyph of what it calls circles; without one these are
-/// not drawn.
+/// Encodes a style for plotters. `glyph` is the shape that replaces plotters' circles. Without a
+/// glyph, circles are not drawn.
 pub fn pen(style: Style, glyph: Option<Shape>) -> ShapeStyle {
     let token = style.fill.or(style.stroke).map_or(0, |token| token as u8);
     let glyph = glyph.map_or(0, |shape| shape as u8 + 1);
@@ -47,14 +48,14 @@ pub fn pen(style: Style, glyph: Option<Shape>) -> ShapeStyle {
     ShapeStyle { color, filled: style.fill.is_some(), stroke_width }
 }
 
-/// Writes a text at a place of the scene, which it stands under, beside or over.
+/// Draws text at `at` with the given style and vertical alignment.
 pub fn write(scene: &mut Scene, at: Point, text: &str, (how, v_pos): (Lettering, VPos)) {
     let style = lettered(how, v_pos);
     let sheet = Ink(scene).into_drawing_area();
     done(&sheet.draw_text(text, &style, (units(at.x), units(at.y))));
 }
 
-/// Takes note that a scene took what was drawn, as it always does.
+/// Consumes a drawing result, and asserts in debug builds that it is a success.
 pub fn done(drawn: &Result<(), DrawingAreaErrorKind<Infallible>>) {
     debug_assert!(drawn.is_ok(), "a scene takes all that is drawn");
 }
@@ -190,7 +191,8 @@ impl DrawingBackend for Ink<'_> {
         Ok(())
     }
 
-    /// By the scene's own table: what plotters does by itself asks a page's document.
+    /// Measures text with this crate's tables. The default implementation would query the page's
+    /// document.
     fn estimate_text_size<T: BackendTextStyle>(
         &self,
         text: &str,

@@ -1,18 +1,17 @@
-//! A chart's legend: what each series is. While one is pointed at, or has the focus, the others step
-//! back.
+//! The legend of a chart. Pointing at an entry, or focusing it, dims the other series.
 
 use super::series::{Sample, Series};
 use super::{SMALL, glyph, short};
 use crate::item::{Hit, Point, Rect, Scene, SeriesId};
 use crate::metrics::{ellipsize, text_width};
 
-/// A series of a legend.
+/// The legend entry of one series.
 pub struct Key<'a> {
-    /// Which it is.
+    /// The identity of the series.
     pub id: SeriesId,
     /// The series.
     pub series: &'a Series,
-    /// What is measured, with its unit.
+    /// The name of the quantity, with its unit.
     pub unit: &'a str,
 }
 
@@ -21,7 +20,7 @@ const LINE: f32 = 24.0;
 /// Width of a series' line and glyph.
 const SAMPLE: f32 = 26.0;
 
-/// How high the legend is if it is so wide.
+/// Returns the height that the legend needs at the given width.
 pub fn height(width: f32, keys: &[Key<'_>]) -> f32 {
     places(width, keys).last().map_or(0.0, |last| last.bottom())
 }
@@ -41,7 +40,7 @@ fn places(width: f32, keys: &[Key<'_>]) -> Vec<Rect> {
     keys.iter().map(place).collect()
 }
 
-/// Draws it from its top left corner.
+/// Draws the legend with its top left corner at `from`.
 pub fn draw(scene: &mut Scene, from: Point, width: f32, keys: &[Key<'_>]) {
     for (key, place) in keys.iter().zip(places(width, keys)) {
         let rect = Rect { x: from.x + place.x, y: from.y + place.y, ..place };

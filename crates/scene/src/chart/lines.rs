@@ -1,4 +1,4 @@
-//! Lines over an axis, with bands of confidence, and beside them what a closed form says.
+//! Line charts, with confidence bands and theoretical curves.
 
 use super::ink::{pen, point, units, write};
 use super::legend::{self, Key};
@@ -15,24 +15,24 @@ const GAP: f32 = 4.0;
 
 /// A line chart.
 pub struct Lines<'a> {
-    /// To the right.
+    /// The horizontal axis.
     pub x: &'a Axis,
-    /// Upwards; its title is the chart's.
+    /// The vertical axis. Its title is the title of the chart.
     pub y: &'a Axis,
-    /// What points and bands are.
+    /// A subtitle that explains the points and bands.
     pub note: &'a str,
-    /// What is shown.
+    /// The series to draw.
     pub series: &'a [Series],
-    /// Values that are marked across the chart.
+    /// The reference lines.
     pub rules: &'a [Rule],
 }
 
-/// A value that is marked across a chart.
+/// A labelled reference line across a chart.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Rule {
-    /// A value of the upward axis, and what is written at it.
+    /// A horizontal line at a y value, and its label.
     Level(f64, String),
-    /// A value of the axis to the right, and what is written at it.
+    /// A vertical line at an x value, and its label.
     Moment(f64, String),
 }
 
@@ -44,7 +44,7 @@ const BESIDE: f32 = 12.0;
 const TICK: f32 = 5.0;
 
 impl Lines<'_> {
-    /// Draws the chart into a part of the scene.
+    /// Draws the chart into `rect`.
     pub fn draw(&self, scene: &mut Scene, rect: Rect) {
         let area = self.area(rect);
         let head = Point::new(rect.x, rect.y + HEAD.font.size);
@@ -71,7 +71,8 @@ impl Lines<'_> {
         }
     }
 
-    /// Draws the chart with points for a pointer alone: a table beside it has the same for a keyboard.
+    /// Draws the chart without keyboard focus on its points. Use this when a table next to the
+    /// chart gives keyboard access to the same data.
     pub fn draw_beside_a_table(&self, scene: &mut Scene, rect: Rect) {
         let hits = scene.hits.len();
         self.draw(scene, rect);
@@ -80,7 +81,7 @@ impl Lines<'_> {
         points.for_each(|hit| hit.focusable = false);
     }
 
-    /// Where a value stands in the chart that is drawn into `rect`: for what is drawn beside it.
+    /// Returns the position of a data point when the chart is drawn into `rect`, for annotations.
     #[must_use]
     pub fn point(&self, rect: Rect, x: f64, y: f64) -> Point {
         self.plane(self.area(rect), &[vec![], vec![]]).point(x, y)

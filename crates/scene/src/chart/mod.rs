@@ -1,11 +1,11 @@
-//! Charts: numbers to items. Axes with round ticks, lines with bands and what closed forms say
-//! beside them, a legend, heat maps.
+//! Charts as scene items: line charts with confidence bands, row charts, heat maps and legends.
 //!
-//! plotters places values, finds ticks and draws meshes, series and cells; its backend (`ink`) is
-//! the scene. Glyphs, tokens, legends, and what can be pointed at are the scene's own.
+//! The plotters library maps values to positions, chooses ticks and draws grids, series and cells.
+//! The module `backend` turns its output into scene items. Glyphs, tokens, legends and hit regions
+//! come from this crate.
 //!
-//! Axis titles say what is measured and in which unit. No colour speaks alone: series have glyphs,
-//! and the cells of a heat map their numbers.
+//! Axis titles name the quantity and its unit. Colour is never the only cue: series have glyphs,
+//! and the cells of a heat map show their numbers.
 
 mod axis;
 mod lines;

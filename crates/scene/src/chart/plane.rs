@@ -1,4 +1,4 @@
-//! Where values stand: the coordinates, the mesh and the elements of plotters in a part of a scene.
+//! The plot area: a plotters coordinate system over a rectangle of a scene.
 
 use super::Axis;
 use super::ink::{self, Drawn, Ink, done, units};
@@ -10,18 +10,18 @@ use plotters::drawing::{DrawingArea, IntoDrawingArea};
 use plotters::element::{Drawable, PointCollection};
 use std::ops::Range;
 
-/// An axis that is laid along a side.
+/// An axis as a plotters coordinate along one side of the plot area.
 #[derive(Clone, Copy)]
 pub struct Along<'a> {
     axis: &'a Axis,
-    /// How far the ends of the axis stay from those of the side, in units.
+    /// The margin between each end of the axis and the end of the side, in plotters units.
     inset: i32,
-    /// Values that are marked besides the ticks.
+    /// The values of the reference lines.
     marked: &'a [f64],
 }
 
 impl<'a> Along<'a> {
-    /// The axis along a side, its ends `inset` pixels inside, with values that are marked.
+    /// Creates a coordinate with margins of `inset` pixels and reference lines at `marked`.
     pub fn new(axis: &'a Axis, inset: f32, marked: &'a [f64]) -> Self {
         Self { axis, inset: units(inset), marked }
     }
@@ -36,7 +36,7 @@ impl Ranged for Along<'_> {
         self.axis.map(*value, (from + inset, to - inset))
     }
 
-    /// The ticks; for a fine mesh the values that are marked.
+    /// Returns the ticks, or the values of the reference lines for a fine mesh.
     fn key_points<Hint: KeyPointHint>(&self, hint: Hint) -> Vec<f64> {
         match hint.weight() {
             KeyPointWeight::Bold => self.axis.ticks().iter().map(|tick| tick.value).collect(),
@@ -49,12 +49,12 @@ impl Ranged for Along<'_> {
     }
 }
 
-/// Which lines a mesh has.
+/// The set of grid lines to draw.
 #[derive(Clone, Copy)]
 pub enum Mesh {
-    /// Those of the ticks.
+    /// The lines at the ticks.
     Ticks,
-    /// Those of the values that are marked.
+    /// The reference lines.
     Marked,
 }
 
@@ -71,10 +71,10 @@ impl KeyPointHint for Mesh {
     }
 }
 
-/// A line of a mesh, from the foot or from the left.
+/// A grid line, which starts at the bottom edge or the left edge.
 pub type MeshLine<'v, 'a> = cartesian::MeshLine<'v, Along<'a>, Along<'a>>;
 
-/// Two axes over a part of a scene.
+/// A plot area: two axes over a rectangle of a scene.
 pub struct Plane<'a> {
     rect: Rect,
     coordinates: Coordinates<'a>,
@@ -83,23 +83,23 @@ pub struct Plane<'a> {
 type Coordinates<'a> = Cartesian2d<Along<'a>, Along<'a>>;
 
 impl<'a> Plane<'a> {
-    /// The plane over `rect`, with the second axis upwards.
+    /// Creates a plot area over `rect` whose y axis points up.
     pub fn upwards(rect: Rect, x: Along<'a>, y: Along<'a>) -> Self {
         let (across, down) = sides(rect);
         Self { rect, coordinates: Cartesian2d::new(x, y, (across, down.end..down.start)) }
     }
 
-    /// The plane over `rect`, with the second axis downwards.
+    /// Creates a plot area over `rect` whose y axis points down.
     pub fn downwards(rect: Rect, x: Along<'a>, y: Along<'a>) -> Self {
         Self { rect, coordinates: Cartesian2d::new(x, y, sides(rect)) }
     }
 
-    /// Where two values stand.
+    /// Returns the position of a data point.
     pub fn point(&self, x: f64, y: f64) -> Point {
         ink::point(self.coordinates.translate(&(x, y)))
     }
 
-    /// Draws elements of plotters, which are a series if there are many.
+    /// Draws plotters elements, such as the points of a series.
     pub fn draw<'s, E>(&self, scene: &'s mut Scene, elements: impl IntoIterator<Item = E>)
     where
         E: Drawable<Ink<'s>>,
@@ -111,7 +111,7 @@ impl<'a> Plane<'a> {
         }
     }
 
-    /// Hands each line of a mesh to `draw`: those of the first axis, then those of the second.
+    /// Calls `draw` for each grid line, first for the x axis and then for the y axis.
     pub fn mesh(
         &self,
         scene: &mut Scene,

@@ -1,4 +1,4 @@
-//! Values in named rows over one axis: what each way of doing a thing takes.
+//! Row charts, which compare named alternatives on one horizontal axis.
 
 use super::plane::{Along, Plane};
 use super::{Axis, SMALL};
@@ -7,56 +7,56 @@ use crate::item::{Hit, Point, Rect, Scene, Shape, Style, Token};
 use crate::metrics::{ellipsize, text_width};
 use crate::target::Target;
 
-/// Rows under each other, all over one axis.
+/// A chart of stacked rows that share one horizontal axis.
 pub struct Rows<'a> {
-    /// What is measured, to the right.
+    /// The horizontal axis.
     pub x: &'a Axis,
-    /// What each way takes.
+    /// The rows, from top to bottom.
     pub rows: &'a [Row],
 }
 
-/// One way of doing a thing.
+/// One alternative in a row chart.
 #[derive(Clone, Debug, Default)]
 pub struct Row {
-    /// What it is called.
+    /// The name at the left of the row.
     pub name: String,
-    /// As something to point at: see [`Hit::target`].
+    /// The target of the row's hit regions. See [`Hit::target`].
     pub target: Target,
-    /// What it is, in full.
+    /// The accessible name.
     pub label: String,
-    /// Whether it is the one that is looked at.
+    /// True if the row is selected.
     pub chosen: bool,
-    /// A heading above it.
+    /// A heading above the row. It may be empty.
     pub heading: &'static str,
-    /// From where to where its values lie.
+    /// The range of the row's values.
     pub span: Option<Span>,
-    /// What is marked on it.
+    /// The markers on the row.
     pub marks: Vec<Spot>,
-    /// What is marked at its end, whatever its value.
+    /// A marker at the right end of the row. Its value is ignored.
     pub badge: Option<Spot>,
 }
 
-/// From where to where values lie.
+/// A range of values, drawn as a line.
 #[derive(Clone, Debug)]
 pub struct Span {
-    /// The least and the greatest.
+    /// The minimum and the maximum.
     pub ends: (f64, f64),
-    /// Its sign in the legend.
+    /// The id of the legend symbol.
     pub sign: &'static str,
-    /// What it is, for whoever points at it.
+    /// The tooltip text.
     pub label: String,
 }
 
-/// A value on a row.
+/// A marker for one value on a row.
 #[derive(Clone, Debug)]
 pub struct Spot {
     /// The value.
     pub at: f64,
-    /// Its sign in the legend.
+    /// The id of the legend symbol.
     pub sign: &'static str,
-    /// What it is, for whoever points at it.
+    /// The tooltip text.
     pub label: String,
-    /// How it is drawn.
+    /// The shape, size and style.
     pub look: (Shape, f32, Style),
 }
 
@@ -70,7 +70,7 @@ const GAP: f32 = 10.0;
 const BADGE: f32 = 22.0;
 
 impl Rows<'_> {
-    /// Draws the rows into a part of the scene.
+    /// Draws the chart into `rect`.
     pub fn draw(&self, scene: &mut Scene, rect: Rect) {
         let widths = self.rows.iter().map(|row| text_width(&row.name, SMALL.bold().font));
         let names = widths.fold(0.0, f32::max).min(rect.w * 0.42) + GAP;

@@ -1,4 +1,4 @@
-//! A series: its line and band, its glyphs, and where its points can be pointed at.
+//! Chart series: their lines, bands, glyphs and hit regions.
 
 use super::ink::{pen, units};
 use super::plane::Plane;
@@ -8,33 +8,33 @@ use plotters::element::{Circle, ErrorBar, PathElement, Polygon};
 use plotters::series::{LineSeries, PointSeries};
 use plotters::style::ShapeStyle;
 
-/// Points that belong together.
+/// A series of data points.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Series {
-    /// Its name in the legend; a series without one has no place there.
+    /// The name in the legend. A series with an empty name has no legend entry.
     pub name: String,
-    /// How it is drawn.
+    /// The drawing style.
     pub trace: Trace,
-    /// The glyph of its points.
+    /// The glyph for the points.
     pub shape: Shape,
-    /// Its colour.
+    /// The colour.
     pub token: Token,
-    /// Its points, from left to right.
+    /// The points, from left to right.
     pub samples: Vec<Sample>,
 }
 
-/// How a series is drawn.
+/// The drawing style of a series.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Trace {
-    /// Measurements: a glyph for each, with bands, and a line where the axis has numbers.
+    /// Measurements: a glyph for each point, with bands, joined by a line on a numeric axis.
     Points,
-    /// Measurements of things that have no order: a glyph for each.
+    /// Unordered measurements: a glyph for each point and no line.
     Cloud,
-    /// What is known everywhere: a line with one glyph, at its end.
+    /// A continuous function: a line with one glyph at its end.
     Curve,
-    /// What else is known of measurements, such as their median: a thin line.
+    /// A secondary statistic, such as the median: a thin line.
     Thin,
-    /// What is to be expected, such as what a closed form says, or a bound: a broken line.
+    /// A theoretical value, such as a closed-form result or a bound: a dashed line.
     Expected,
 }
 
@@ -58,20 +58,20 @@ impl Trace {
 /// A point of a series.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Sample {
-    /// Where it is along the axis.
+    /// The x value.
     pub x: f64,
-    /// Its value, if it has one: a line breaks where there is none.
+    /// The y value. A missing value breaks the line.
     pub y: Option<f64>,
-    /// The ends of its interval, if it has one.
+    /// The bounds of the point's interval, if it has one.
     pub band: Option<(f64, f64)>,
-    /// What it is, for people.
+    /// The accessible name.
     pub label: String,
-    /// What it is, for whoever is pointed at it; empty if it leads nowhere.
+    /// The target of the point's hit region. A point with an empty target has no hit region.
     pub target: Target,
 }
 
 impl Sample {
-    /// A point that cannot be pointed at.
+    /// Creates a point without a hit region.
     #[must_use]
     pub fn at(x: f64, y: f64) -> Self {
         Self { x, y: Some(y), ..Self::default() }
@@ -79,7 +79,7 @@ impl Sample {
 }
 
 impl Series {
-    /// Measurements without a name.
+    /// Creates an unnamed series of measurements.
     #[must_use]
     pub fn points(samples: Vec<Sample>) -> Self {
         let (shape, token) = (Shape::Circle, Token::Blue);
@@ -99,28 +99,28 @@ impl Sample {
     }
 }
 
-/// A series on its way into a scene.
+/// A series that is positioned in a plot area and ready to draw.
 pub struct Drawn<'a> {
     /// The series.
     pub series: &'a Series,
-    /// Where its values stand.
+    /// The plot area.
     pub plane: &'a Plane<'a>,
-    /// How far it is moved along the first axis: at a name, series stand side by side.
+    /// The x offset, which puts series side by side on a categorical axis.
     pub beside: f64,
-    /// Whether its points stand by themselves, as they do at names.
+    /// True if no line joins the points, as on a categorical axis.
     pub apart: bool,
-    /// Whether the second axis begins at nothing.
+    /// True if the y axis starts at zero.
     pub grounded: bool,
 }
 
 impl Drawn<'_> {
-    /// Where all its points are that can be pointed at.
+    /// Returns the positions of the points that have hit regions.
     pub fn targets(&self) -> impl Iterator<Item = Point> {
         let known = self.series.samples.iter().filter(|sample| sample.value().is_some());
         known.filter(|sample| !sample.target.is_empty()).map(|sample| self.place(sample))
     }
 
-    /// Draws it; `targets` are the places of all points of the chart that can be pointed at.
+    /// Draws the series. `targets` holds the positions of all the chart's points with hit regions.
     pub fn draw(&self, scene: &mut Scene, targets: &[Point]) {
         let samples = &self.series.samples;
         let line = self.series.trace.line(self.series.token).filter(|_| !self.apart);

@@ -1,4 +1,4 @@
-//! Line charts and heat maps as a reader sees them.
+//! Tests of the scenes that line charts and heat maps produce.
 
 use super::{Axis, Cell, Heat, Lines, Rule, Sample, Series, Trace};
 use crate::item::{Item, Rect, Scene, SeriesId, Shape, Token};

@@ -1,17 +1,17 @@
-//! Labels that stay inside and apart.
+//! Label placement that keeps labels inside the picture and prevents overlaps.
 
 use crate::geometry::sin_cos;
 use crate::item::{Font, Point, Rect};
 use crate::metrics::text_width;
 
-/// A label that wants a place near a thing.
+/// A request to place a label near an object.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Wish {
-    /// The middle of the thing.
+    /// The centre of the object.
     pub at: Point,
-    /// How far from there the label must stay.
+    /// The minimum distance between the label and that centre.
     pub gap: f32,
-    /// The direction it would like best, as a step of one pixel.
+    /// The preferred direction from the object, as a unit vector.
     pub toward: Point,
     /// Width of the label.
     pub width: f32,
@@ -20,14 +20,14 @@ pub struct Wish {
 }
 
 impl Wish {
-    /// The wish of one line of text.
+    /// Creates a request for one line of text.
     #[must_use]
     pub fn of_text(text: &str, font: Font, at: Point) -> Self {
         let (width, height) = (text_width(text, font), font.size * LINE_HEIGHT);
         Self { at, gap: 4.0, toward: Point::new(0.0, -1.0), width, height }
     }
 
-    /// Outside of `gap` pixels, best in the direction `toward`.
+    /// Sets the minimum distance in pixels and the preferred direction.
     #[must_use]
     pub fn beyond(self, gap: f32, toward: Point) -> Self {
         Self { gap, toward, ..self }
@@ -45,9 +45,11 @@ impl Wish {
     }
 }
 
-/// Gives each label the first place that is inside `bounds`, off `taken` and off the labels before
-/// it: in the direction it wishes, then round its thing, then the same once farther out. A label
-/// without such a place gets none. Write it with `text_middle` at the rectangle's centre.
+/// Places each label inside `bounds`, clear of `taken` and of the earlier labels.
+///
+/// The search tries the preferred direction, then the other directions, and then all of them
+/// farther out. A label that fits nowhere gets `None`. Draw a label with `text_middle` at the
+/// centre of its rectangle.
 #[must_use]
 pub fn place_labels(bounds: Rect, wishes: &[Wish], taken: &[Rect]) -> Vec<Option<Rect>> {
     let mut taken = taken.to_vec();

@@ -1,14 +1,14 @@
-//! Lanes over a window of time.
+//! The layout of a space-time diagram: horizontal lanes over a window of time.
 
 use crate::item::Rect;
 use crate::number;
 
-/// Lanes one under the other, time to the right.
+/// A stack of horizontal lanes, with time running to the right.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Lanes {
-    /// Where they are.
+    /// The area that the lanes fill.
     pub rect: Rect,
-    /// How many.
+    /// The number of lanes.
     pub count: usize,
     /// Time at the left side, in microseconds.
     pub from_us: u64,
@@ -19,35 +19,35 @@ pub struct Lanes {
 /// A tick of the time axis.
 #[derive(Clone, Debug, PartialEq)]
 pub struct TimeTick {
-    /// When, in microseconds.
+    /// The time in microseconds.
     pub at_us: u64,
-    /// Where.
+    /// The x coordinate.
     pub x: f32,
-    /// With its unit: `12.4 s`, `250 ms`.
+    /// The label with its unit, such as `12.4 s` or `250 ms`.
     pub label: String,
 }
 
 impl Lanes {
-    /// The height of one lane.
+    /// Returns the height of one lane.
     #[must_use]
     pub fn height(&self) -> f32 {
         self.rect.h / self.count.max(1) as f32
     }
 
-    /// The middle of lane number `lane`, from the top, counted from 0.
+    /// Returns the y coordinate of the middle of a lane. Lane 0 is at the top.
     #[must_use]
     pub fn y(&self, lane: usize) -> f32 {
         self.rect.y + (lane as f32 + 0.5) * self.height()
     }
 
-    /// Where a moment is; moments outside the window are outside the rectangle.
+    /// Returns the x coordinate of a time. Times outside the window fall outside the rectangle.
     #[must_use]
     pub fn x(&self, at_us: u64) -> f32 {
         let share = (at_us as f64 - self.from_us as f64) / self.span_us();
         (f64::from(self.rect.x) + share * f64::from(self.rect.w)) as f32
     }
 
-    /// The moment at `x`, kept within the window.
+    /// Returns the time at `x`, clamped to the window.
     #[must_use]
     pub fn time_at(&self, x: f32) -> u64 {
         let share = f64::from(x - self.rect.x) / f64::from(self.rect.w.max(1.0));
@@ -55,15 +55,15 @@ impl Lanes {
         (at_us.round() as u64).clamp(self.from_us, self.to_us.max(self.from_us))
     }
 
-    /// The lane at height `y`, if there is one.
+    /// Returns the lane at height `y`, if there is one.
     #[must_use]
     pub fn lane_at(&self, y: f32) -> Option<usize> {
         let lane = (y - self.rect.y) / self.height();
         (lane >= 0.0 && lane < self.count as f32).then_some(lane as usize)
     }
 
-    /// Ticks at whole steps of 1, 2 or 5 times a power of ten, at least `apart` pixels from each
-    /// other.
+    /// Returns ticks that are at least `apart` pixels apart. Their interval is 1, 2 or 5 times a
+    /// power of ten.
     #[must_use]
     pub fn ticks(&self, apart: f32) -> Vec<TimeTick> {
         let step =

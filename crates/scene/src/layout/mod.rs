@@ -1,4 +1,4 @@
-//! Where things stand: rings of nodes, lanes over time, labels that keep apart.
+//! Layouts: rings of nodes, lanes over time, and non-overlapping labels.
 
 mod labels;
 mod lanes;

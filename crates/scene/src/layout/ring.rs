@@ -1,34 +1,34 @@
-//! Nodes on a ring.
+//! The layout of nodes on a ring.
 
 use core::f32::consts::{PI, TAU};
 
 use crate::geometry::sin_cos;
 use crate::item::{Anchor, Point, Rect};
 
-/// Nodes evenly round an ellipse, the first at the top, clockwise.
+/// Nodes spaced evenly around an ellipse, clockwise from the top.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Ring {
-    /// One place a node.
+    /// The position of each node.
     pub places: Vec<Place>,
-    /// Radius of a node in pixels: as large as looks well, smaller where they are many.
+    /// The radius of a node in pixels. It shrinks as the number of nodes grows.
     pub radius: f32,
-    /// Label every so manieth node, so that labels 14 pixels high do not meet.
+    /// The interval between labelled nodes that keeps labels 14 pixels high from overlapping.
     pub label_every: usize,
 }
 
-/// A node's place.
+/// The position of a node on a ring.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Place {
-    /// Its centre.
+    /// The centre of the node.
     pub at: Point,
-    /// One pixel outwards from there: where a label or a client goes.
+    /// The outward unit vector, which points to where a label or a client goes.
     pub out: Point,
-    /// How a label out there is anchored.
+    /// The anchor for a label in that direction.
     pub anchor: Anchor,
 }
 
-/// Places `count` nodes on a ring; all of every node is inside `rect`. Leave room for labels by
-/// insetting `rect`.
+/// Places `count` nodes on a ring, entirely inside `rect`. To leave room for labels, inset `rect`
+/// first.
 #[must_use]
 pub fn ring(rect: Rect, count: usize) -> Ring {
     let center = rect.center();

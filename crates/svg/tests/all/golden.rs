@@ -1,4 +1,4 @@
-//! A scene with every item, as SVG, against the files in `tests/golden`. `UPDATE=1` rewrites them.
+//! Compares SVG output with the files in `tests/golden`. `UPDATE=1` rewrites them.
 
 use std::path::Path;
 use std::{env, fs};

@@ -1,7 +1,7 @@
-//! Migrates sweep parts of the first form, which commit 5b3ff4b wrote, to the current form.
+//! Migrates shard files from the first format, which commit 5b3ff4b wrote, to the current format.
 //!
-//! The first form has no checksum, names each verdict by its id alone, and writes amounts as
-//! integer millionths. Both forms carry the version 0.1.0, so only their shape tells them apart.
+//! The first format has no checksum, names each verdict by its id alone, and writes amounts as
+//! integer millionths. Both formats carry the version 0.1.0, so only their shape tells them apart.
 
 use serde_json::{Value, json};
 
