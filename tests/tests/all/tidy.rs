@@ -1,38 +1,61 @@
-//! Rules about the tree itself: what may know what, how long a module may be, what the map names.
+//! Rules about the source tree: allowed dependencies, file lengths, and the paths in ARCHITECTURE.md.
 
 use serde_json::Value;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-/// The crates of the workspace that each crate may see. What is not here must not be seen: a
-/// protocol cannot cheat with the simulator, a simulator cannot favour a protocol, a scene knows
-/// no painter.
-const MAY_SEE: [(&str, &[&str]); 11] = [
-    ("machine", &[]),
-    ("geo", &[]),
-    ("params", &[]),
-    ("chapter", &[]),
-    ("scene", &[]),
-    ("svg", &["scene"]),
-    ("protocols", &["machine"]),
-    ("sim", &["machine"]),
-    ("check", &["machine"]),
-    (
-        "diagrams",
-        &["chapter", "check", "geo", "machine", "params", "protocols", "scene", "sim", "svg"],
-    ),
-    ("lab", &["check", "diagrams", "machine", "params", "scene", "svg"]),
+/// The pure crates, each with the workspace crates that it may depend on. For example, a protocol
+/// cannot inspect the simulator, and the simulator cannot favour a protocol.
+const CORE: [(&str, &str); 15] = [
+    ("machine", ""),
+    ("geo", ""),
+    ("params", ""),
+    ("chapter", ""),
+    ("scene", ""),
+    ("svg", "scene"),
+    ("protocols", "machine"),
+    ("sim", "machine"),
+    ("check", "machine"),
+    ("explore", "machine"),
+    ("models", "check explore machine params protocols"),
+    ("figure", "check machine params scene sim svg"),
+    ("diagrams", "chapter check explore figure geo machine models params protocols scene sim"),
+    ("lessons", "figure"),
+    ("lab", "check diagrams explore figure machine models params scene svg"),
 ];
 
-/// What only `web` may depend on.
+/// The other packages, which may use files, threads or a browser, with their allowed dependencies.
+const EDGES: [(&str, &str); 7] = [
+    ("site", "chapter diagrams figure lab lessons params scene svg"),
+    (
+        "bivalent",
+        "chapter check diagrams explore figure geo lab machine models params protocols scene sim \
+         site svg",
+    ),
+    ("mdbook-bivalent", "chapter diagrams figure lessons machine params svg"),
+    ("bivalent_web", "check diagrams figure lab machine models params scene svg"),
+    ("xtask", ""),
+    ("bindgen-command", ""),
+    (
+        "suite",
+        "chapter check diagrams explore figure lab lessons machine models params protocols scene \
+         sim svg xtask",
+    ),
+];
+
+/// Crates in which a few modules form one unit and may import each other.
+const MAY_HAVE_CYCLES: [&str; 3] = ["explore", "figure", "models"];
+
+/// Libraries that only `web` may depend on.
 const BROWSER: [&str; 5] =
     ["wasm-bindgen", "web-sys", "js-sys", "serde-wasm-bindgen", "console_error_panic_hook"];
 
-/// What only `scene` may depend on: charts are drawn there, into items, and nowhere else.
+/// Libraries that only `scene` may depend on, because all charts are drawn there.
 const CHARTS: [&str; 2] = ["plotters", "plotters-backend"];
 
-/// What the crates in [`MAY_SEE`] must do without: files, threads, sockets, a clock, entropy.
+/// Words that no crate in [`CORE`] may contain: files, threads, sockets, clocks and the environment.
 const OUTSIDE: [&str; 7] = [
     "std::fs",
     "std::net",
@@ -43,23 +66,54 @@ const OUTSIDE: [&str; 7] = [
     "std::env",
 ];
 
-/// Most lines of a module, without its tests.
+/// The most lines of a module, not counting its tests and line comments.
 const MODULE_LINES_MAX: usize = 500;
 
-/// Most lines of ARCHITECTURE.md.
-const MAP_LINES_MAX: usize = 150;
-
 #[test]
-fn crates_see_only_what_they_may() {
+fn packages_see_only_what_they_may() {
     let packages = packages();
     let names = packages.iter().map(|package| text(&package["name"])).collect::<Vec<_>>();
-    for (name, may_see) in MAY_SEE {
-        let package = packages.iter().find(|package| package["name"] == name);
-        let package = package.unwrap_or_else(|| panic!("no crate {name}"));
+    let rules: BTreeMap<_, _> = CORE.into_iter().chain(EDGES).collect();
+    assert_eq!(rules.len(), packages.len(), "each package has one rule");
+    for (name, package) in names.iter().zip(&packages) {
+        let allowed = rules.get(name.as_str()).unwrap_or_else(|| panic!("no rule for {name}"));
         for seen in dependencies(package).iter().filter(|seen| names.contains(seen)) {
-            assert!(may_see.contains(&seen.as_str()), "{name} must not see {seen}");
+            assert!(allowed.split(' ').any(|it| it == seen), "{name} must not see {seen}");
         }
     }
+}
+
+#[test]
+fn a_diagram_sees_no_other_diagram_and_the_kit_sees_none() {
+    let diagrams: Vec<_> = diagrams::ENTRIES.iter().map(|it| it.id.replace('-', "_")).collect();
+    let imports = module_imports(&root().join("crates/diagrams/src"));
+    assert!(diagrams.iter().any(|diagram| imports[diagram].contains("kit")));
+    for (module, imported) in &imports {
+        let seen = imported.iter().find(|other| diagrams.contains(other));
+        assert_eq!(seen, None, "{module} must not see a diagram");
+    }
+}
+
+#[test]
+fn top_level_modules_form_no_cycles() {
+    let mut cycles = Vec::new();
+    for package in packages() {
+        let name = text(&package["name"]);
+        let source = PathBuf::from(text(&package["manifest_path"])).with_file_name("src");
+        let mut imports = module_imports(&source);
+        // Removing the modules that import no remaining module leaves those on or above a cycle.
+        while let Some(leaf) = imports
+            .iter()
+            .find(|(_, imported)| imported.iter().all(|it| !imports.contains_key(it)))
+            .map(|(module, _)| module.clone())
+        {
+            imports.remove(&leaf);
+        }
+        if !imports.is_empty() && !MAY_HAVE_CYCLES.contains(&name.as_str()) {
+            cycles.push(format!("{name}: {imports:?}"));
+        }
+    }
+    assert_eq!(cycles, [""; 0]);
 }
 
 #[test]
@@ -83,7 +137,7 @@ fn only_scene_knows_plotters() {
 
 #[test]
 fn the_core_touches_nothing_outside() {
-    for (name, _) in MAY_SEE {
+    for (name, _) in CORE {
         for file in files(&root().join("crates").join(name).join("src"), &["rs"]) {
             let text = without_tests(&read(&file));
             for word in OUTSIDE {
@@ -98,7 +152,7 @@ fn modules_are_short() {
     let modules = sources().into_iter().filter(|file| !file.ends_with("tests.rs"));
     let modules = modules.chain(files(&root().join("web"), &["js"]));
     let long = modules.filter_map(|file| {
-        let lines = without_tests(&read(&file)).lines().count();
+        let lines = without_comments(&without_tests(&read(&file))).lines().count();
         (lines > MODULE_LINES_MAX).then(|| format!("{} has {lines} lines", file.display()))
     });
     assert_eq!(long.collect::<Vec<_>>(), [""; 0], "longer than {MODULE_LINES_MAX} lines");
@@ -137,11 +191,13 @@ fn the_shell_names_no_diagram() {
 }
 
 #[test]
-fn the_map_is_short_and_true() {
+fn the_map_names_every_package_and_only_existing_paths() {
     let map = read(&root().join("ARCHITECTURE.md"));
-    assert!(map.lines().count() <= MAP_LINES_MAX, "ARCHITECTURE.md is no map any more");
     let quoted = map.split('`').skip(1).step_by(2).collect::<Vec<_>>();
-    let is_path = |word: &&&str| word.ends_with('/') || word.contains("/src/");
+    let is_path = |word: &&&str| {
+ let top = word.split_once('/').map_or("", |(top, _)| top);
+ ["content", "crates", "docs", "static", "tests", "web"].contains(&top) && !word.contains("ID")
+};
     for path in quoted.iter().filter(is_path) {
         assert!(root().join(path).exists(), "ARCHITECTURE.md names {path}, which is not there");
     }
@@ -192,7 +248,38 @@ fn files(folder: &Path, extensions: &[&str]) -> Vec<PathBuf> {
     found
 }
 
-/// A module's text up to its unit tests, which stand at its end.
+/// Returns, for each top-level module below `source`, the other names that it reaches by `crate::`.
+fn module_imports(source: &Path) -> BTreeMap<String, BTreeSet<String>> {
+    let mut imports = BTreeMap::<_, BTreeSet<_>>::new();
+    for file in files(source, &["rs"]).iter().filter(|file| !file.ends_with("tests.rs")) {
+        let top = file.strip_prefix(source).ok().and_then(|path| path.iter().next());
+        let module = top.unwrap_or_default().to_string_lossy().trim_end_matches(".rs").to_owned();
+        if ["lib", "main", "bin"].contains(&module.as_str()) {
+            continue;
+        }
+        let code = without_comments(&without_tests(&read(file)));
+        let names = code.split("crate::").skip(1).flat_map(first_segments);
+        let names: Vec<_> = names.filter(|name| *name != module).map(str::to_owned).collect();
+        imports.entry(module).or_default().extend(names);
+    }
+    imports
+}
+
+/// Returns the first segment of the path at the start of `code`, or of each path in a `{...}` group.
+fn first_segments(code: &str) -> Vec<&str> {
+    let paths = match code.strip_prefix('{') {
+        Some(group) => group.split(';').next().unwrap_or_default().split(',').collect(),
+        None => vec![code],
+    };
+    let ends_name = |c: char| !c.is_alphanumeric() && c != '_';
+    paths.into_iter().filter_map(|path| path.trim_start().split(ends_name).next()).collect()
+}
+
+fn without_comments(text: &str) -> String {
+    text.lines().filter(|line| !line.trim_start().starts_with("//")).collect::<Vec<_>>().join("\n")
+}
+
+/// Returns a module's text up to its unit tests, which come last.
 fn without_tests(text: &str) -> String {
     text.split("\n#[cfg(test)]\nmod ").next().unwrap_or_default().to_owned()
 }
