@@ -11,10 +11,8 @@ mod run;
 
 mod compare;
 mod merge;
-mod offline;
 mod shrink;
 mod sweep;
-mod weigh;
 
 mod capsule;
 mod explore;
@@ -23,17 +21,8 @@ mod quorum;
 mod render;
 
 mod docs;
-mod frame;
-mod reference;
-mod search;
 mod site;
-mod tours;
 
-mod card;
-mod machines;
-mod raster;
-
-mod files;
 mod open;
 mod stop;
 mod text;

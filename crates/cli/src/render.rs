@@ -1,11 +1,12 @@
 //! `bivalent render`: a moment of a run as a picture.
 
-use crate::{Status, files, open, raster, text};
+use crate::{Status, open, text};
 use anyhow::{Result, anyhow, bail};
 use figure::Entry;
 use figure::Frame;
 use figure::still;
 use machine::Time;
+use site::{files, raster};
 use std::io::Write;
 use std::path::Path;
 use svg::Coloring;
