@@ -48,7 +48,7 @@ mod ops;
 mod packed;
 mod state;
 
-pub use datum::Datum;
+pub use datum::{DEPTH_MAX, Datum};
 pub use event::{Format, Kind, RawEvent, Said, parse};
 pub use load::{Judgement, Judging, ModelName, Named, NamedAnomaly, Question, judge};
 pub use state::states;

@@ -35,6 +35,7 @@ mod target;
 mod text_alternative;
 mod words;
 
+pub use play::TURNS_MAX;
 pub use replay::replay;
 
 use figure::{Clock, Entry, Gesture, Task, View, told, words};

@@ -18,6 +18,7 @@ mod presets;
 mod words;
 
 pub use self::params::Params;
+pub use chain::PATHS_MAX;
 pub use compose::{Composed, Graph};
 
 use crate::kit::cluster::{self, LEGEND};

@@ -14,6 +14,8 @@ mod params;
 mod probe;
 mod twin;
 
+pub use probe::EVENTS_MAX;
+
 use crate::kit::cluster::{self, LEGEND};
 use figure::{Entry, Preset, Sign, Step, Task, View, signs, step, told, words};
 use machine::Time;

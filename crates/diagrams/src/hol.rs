@@ -24,6 +24,8 @@ mod words;
 #[cfg(test)]
 mod tests;
 
+pub use run::END;
+
 use figure::{Chart, Curve, Entry, Task, View, told, words};
 
 /// The diagram's entry.

@@ -10,3 +10,6 @@ pub(crate) mod lanes;
 pub(crate) mod one_of;
 pub(crate) mod parts;
 pub(crate) mod setups;
+
+pub use cluster::HISTORY_MAX;
+pub use geography::SERVERS_MAX;

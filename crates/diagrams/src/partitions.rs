@@ -30,6 +30,8 @@ mod words;
 #[cfg(test)]
 mod tests;
 
+pub use own::{LONGEST, SAMPLES_MAX};
+
 use figure::{Chart, Curve, Entry, Task, View, told, words};
 
 /// The diagram's entry.

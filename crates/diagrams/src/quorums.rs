@@ -12,6 +12,8 @@ mod params;
 mod staleness;
 mod system;
 
+pub use system::REPLICAS_MAX;
+
 use crate::kit::cluster::{self, LEGEND};
 use figure::{Chart, Curve, Entry, Preset, Sign, Step, Task, View, signs, step, told, words};
 use machine::Time;

@@ -17,6 +17,7 @@ mod topology;
 pub use city::{CITIES, City};
 pub use distance::{Medium, Place};
 pub use matrix::{Matrix, Region, Source};
-pub use paste::REGIONS_MAX;
+pub use paste::{REGIONS_MAX, RTT_MAX_MS};
 pub use rtt::{OneWay, Rtt};
+pub use table::{HEAD_LINES, LINES_MAX, NAME_MAX};
 pub use topology::Topology;

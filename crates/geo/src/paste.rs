@@ -10,7 +10,7 @@ pub const REGIONS_MAX: usize = 15;
 /// More problems are counted, not told.
 const TOLD_MAX: usize = 8;
 /// Longer round trips are taken for mistakes.
-const RTT_MAX_MS: u32 = 60_000;
+pub const RTT_MAX_MS: u32 = 60_000;
 
 /// Names, and the round trip of each ordered pair that was given.
 pub(crate) struct Pairs {

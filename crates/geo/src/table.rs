@@ -7,11 +7,11 @@ pub(crate) struct Table {
 }
 
 /// Longer names are cut, in letters.
-const NAME_MAX: usize = 24;
+pub const NAME_MAX: usize = 24;
 /// Lines in which the head is looked for: titles may stand above it.
-const HEAD_LINES: usize = 5;
+pub const HEAD_LINES: usize = 5;
 /// Lines that are read at most.
-const LINES_MAX: usize = 64;
+pub const LINES_MAX: usize = 64;
 
 impl Table {
     /// Reads a table by whichever separator, tabs, semicolons, commas or spaces, and whichever head

@@ -4,7 +4,7 @@ mod cycle;
 mod draw;
 mod told;
 
-pub use draw::Drawing;
+pub use draw::{Drawing, WINDOW_MAX};
 pub use told::{Judged, Told, ToldKey, standing};
 
 use check::Standing;

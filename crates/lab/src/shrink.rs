@@ -11,7 +11,7 @@ use params::{Issue, Kind, Link, Spec};
 use std::collections::BTreeMap;
 
 /// Seeds that are tried for a run without a kind of fault that chance has made so far.
-const SEEDS: u64 = 40;
+pub const SEEDS: u64 = 40;
 
 /// The least chance of a loss there is, in millionths: as good as none.
 const HARDLY: u64 = 1;

@@ -341,7 +341,7 @@ pub static MODELS: &[Entry] = &[
 ];
 
 /// Most ways by which an order may come through all rounds: what one execution costs.
-const PATHS_MAX: u64 = 100_000;
+pub const PATHS_MAX: u64 = 100_000;
 
 fn oral_messages(given: &Rounds) -> Result<What, &'static str> {
     // In each round everybody tells on what came on a way without him.

@@ -36,7 +36,9 @@ mod timeline;
 mod transactions;
 pub mod two_phase_commit;
 
-pub use catalogue::{BadSpec, Entry, ListedKey, ListedModel, MODELS, catalogue, start, values};
+pub use catalogue::{
+    BadSpec, Entry, ListedKey, ListedModel, MODELS, PATHS_MAX, catalogue, start, values,
+};
 pub use data_type::Type;
 pub use exploration::{Counted, Exploration, Far, Inputs, Model, Worked, word};
 pub use report::{Explored, Report, Violation};

@@ -18,7 +18,7 @@ mod with;
 pub use declare::Declared;
 #[doc(hidden)]
 pub use group::{grouped, join, place, places, shown};
-pub use link::{Link, ShortHash};
+pub use link::{LENGTH, Link, PAIRS, ShortHash};
 #[cfg(not(target_arch = "wasm32"))]
 pub use reference::reference;
 pub use spec::{

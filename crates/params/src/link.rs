@@ -45,9 +45,9 @@ const CAMPAIGN: &str = "utm_";
 const AMPERSAND: &str = "amp;";
 
 /// More of a link is not read, in bytes.
-const LENGTH: usize = 64 * 1024;
+pub const LENGTH: usize = 64 * 1024;
 /// More pairs are not read.
-const PAIRS: usize = 256;
+pub const PAIRS: usize = 256;
 
 /// What stays as it is in a path, a key and a value, beside letters and digits.
 const IN_PATH: &[u8] = b"._~-";

@@ -12,7 +12,7 @@
 mod parse;
 mod text;
 
-pub use parse::BadExpression;
+pub use parse::{BadExpression, DEPTH_MAX, VOTES_MAX};
 
 use machine::{NodeId, NodeSet};
 
@@ -28,7 +28,7 @@ enum Gate {
 }
 
 /// More minimal quorums are not listed.
-const LISTED_MAX: usize = 25_000;
+pub const LISTED_MAX: usize = 25_000;
 
 /// The smallest intersection of a read and a write quorum.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

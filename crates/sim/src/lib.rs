@@ -18,7 +18,7 @@ mod setup;
 pub use bottleneck::{Bottleneck, Losses, Parcel};
 pub use clock::Clock;
 pub use intervention::{BadCode, INPUTS_MAX, Input, Intervention, Names};
-pub use network::{Cuts, Delay, FaultWindow, Loss, Network, Unstable};
+pub use network::{Cuts, DELAY_MAX, Delay, FaultWindow, Loss, Network, Unstable};
 pub use queue::{Flight, MsgId};
 pub use rng::Rng;
 pub use setup::{Crashes, Limits, Planned, Setup};

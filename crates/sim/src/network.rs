@@ -30,7 +30,7 @@ pub enum Delay {
 }
 
 /// A drawn delay is never longer: a run has an end.
-const DELAY_MAX: Time = Time::s(3_600);
+pub const DELAY_MAX: Time = Time::s(3_600);
 
 impl Delay {
     /// One delay. Later messages may overtake earlier ones: that is what reorders.

@@ -37,6 +37,7 @@ mod schedule;
 use crate::history::History;
 use crate::history::judge::Standing;
 use decide::{Found, Order, Search};
+pub use decide::CYCLE_STEPS_MAX;
 use facts::Facts;
 pub use graph::Kind;
 use graph::{Cycle, Edge, Overwritten, Rule};
@@ -405,7 +406,7 @@ impl Transactions {
 }
 
 /// Steps that a search for the shortest cycle of a kind may take.
-const SHORTEST_STEPS_MAX: u64 = 10_000_000;
+pub const SHORTEST_STEPS_MAX: u64 = 10_000_000;
 
 /// What a cycle is called (Adya 1999; Berenson et al. 1995 for the lost update).
 ///

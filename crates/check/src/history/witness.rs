@@ -8,7 +8,7 @@ use machine::Progress;
 use machine::Time;
 
 /// Steps that one trial may take before the operations in question are kept.
-const TRIAL_STEPS_MAX: u64 = 500_000;
+pub const TRIAL_STEPS_MAX: u64 = 500_000;
 
 /// How many of the last operations are tried when it is not known that there is a contradiction.
 const TAIL_MAX: usize = 128;

@@ -4,7 +4,7 @@ use super::ParseError;
 use std::fmt;
 
 /// How deep values may be nested.
-const DEPTH_MAX: usize = 64;
+pub const DEPTH_MAX: usize = 64;
 
 /// A value as read.
 #[derive(Clone, Debug, PartialEq)]

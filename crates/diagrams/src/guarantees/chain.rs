@@ -50,7 +50,7 @@ pub const UP: Spec = Spec::new("chain", "", params::Kind::Share, percent(100)).s
 /// Reads and writes a lifetime or a bound on staleness.
 const AGE: Spec = Spec::new("chain", "", params::Kind::Duration, secs(1)).range(10_000..=secs(60));
 /// The most ways from the clients to a store: a request may take all at once.
-const PATHS_MAX: u32 = 32;
+pub const PATHS_MAX: u32 = 32;
 
 impl Kind {
     pub fn word(self) -> &'static str {

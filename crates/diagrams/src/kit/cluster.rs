@@ -36,6 +36,7 @@ pub use draw::{cut, look};
 pub use judge::{Asked, Contradiction};
 pub use legend::LEGEND;
 pub use over::{Clustered, Stage, entry};
+pub use record::HISTORY_MAX;
 pub use report::{CONVERGED, Known};
 pub use search::Search;
 pub use snapshot::{Crossing, Flight};

@@ -7,7 +7,7 @@ mod world;
 
 pub use map::Map;
 pub use panes::{Side, draw_views, paste};
-pub use sites::{Regions, Sites, Spread, Users};
+pub use sites::{Regions, SERVERS_MAX, Sites, Spread, Users};
 pub use world::{SIGNS, World};
 
 use map::Chart;

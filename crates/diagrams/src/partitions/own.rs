@@ -18,7 +18,7 @@ pub const SAMPLES_MAX: usize = 100_000;
 /// Of more lines that are left out only the number is said.
 const ISSUES_MAX: usize = 5;
 /// No sample is longer, in microseconds.
-const LONGEST: u64 = 60_000_000;
+pub const LONGEST: u64 = 60_000_000;
 
 /// Reads samples in milliseconds, or with `us`, `ms` or `s`; several on a line are parted by commas,
 /// semicolons or spaces. What is no sample is left out and said.

@@ -9,7 +9,7 @@ use params::{Issue, Text, Texts};
 use protocols::quorum::{Meeting, Quorums};
 
 /// The most replicas that a link may ask for.
-const REPLICAS_MAX: u8 = 12;
+pub const REPLICAS_MAX: u8 = 12;
 
 /// Quorums that a reader types, and what all settings came to.
 #[derive(Clone, Debug, PartialEq)]

@@ -16,7 +16,8 @@ use svg::Coloring;
 
 /// How many events are drawn at a time where bars have room for words, and at most.
 const WINDOW: usize = 200;
-const WINDOW_MAX: usize = 4_000;
+/// The largest number of events that are drawn at a time.
+pub const WINDOW_MAX: usize = 4_000;
 
 /// Between two events, in CSS pixels: at least, and at most, to have room for what bars say.
 const STEP: (f32, f32) = (44.0, 96.0);

@@ -29,9 +29,9 @@ impl fmt::Display for BadExpression {
 impl std::error::Error for BadExpression {}
 
 /// Deeper parentheses are refused.
-const DEPTH_MAX: u32 = 24;
+pub const DEPTH_MAX: u32 = 24;
 /// More votes than this are refused.
-const VOTES_MAX: u32 = 1_000;
+pub const VOTES_MAX: u32 = 1_000;
 
 /// Finds the node that a name means, or says why there is none.
 type Names<'a> = &'a mut dyn FnMut(&str) -> Result<NodeId, String>;

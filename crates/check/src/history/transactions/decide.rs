@@ -7,7 +7,7 @@ use super::schedule::schedule;
 use machine::Limit;
 
 /// Steps that one search for a cycle may take.
-const CYCLE_STEPS_MAX: u64 = 200_000_000;
+pub const CYCLE_STEPS_MAX: u64 = 200_000_000;
 
 /// Of a transaction that read a version and itself wrote one of those after it, whose order is not
 /// known, so many edges to others of these are drawn: what they would rule out is found by trying.

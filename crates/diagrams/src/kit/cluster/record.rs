@@ -405,7 +405,7 @@ pub struct Page<S: Watched> {
 }
 
 /// Invocations and returns in a record: with the judge's own notes about 200 MB.
-const HISTORY_MAX: usize = 1_000_000;
+pub const HISTORY_MAX: usize = 1_000_000;
 
 impl<S: Watched> Recorder<Cluster<S>> for Writer<S> {
     type Page = Page<S>;

@@ -28,7 +28,7 @@ choice! {
 }
 
 /// Most replicas that a reader can place.
-const SERVERS_MAX: usize = 7;
+pub const SERVERS_MAX: usize = 7;
 
 /// Where the replicas stand at first on the planet.
 const USUAL: [&str; 3] = ["iad", "dub", "sin"];
