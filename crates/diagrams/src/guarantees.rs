@@ -30,6 +30,7 @@ mod target;
 mod words;
 
 pub use self::params::Params;
+pub use chain::PATHS_MAX;
 pub use compose::{Composed, Graph};
 
 use crate::kit::cluster::{self, LEGEND};

@@ -26,6 +26,8 @@ mod probe;
 mod target;
 mod twin;
 
+pub use probe::EVENTS_MAX;
+
 use crate::kit::cluster::{self, LEGEND};
 use figure::{Entry, Preset, Sign, Step, Task, View, signs, step, told, words};
 use machine::Time;

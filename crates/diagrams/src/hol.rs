@@ -33,6 +33,8 @@ mod words;
 #[cfg(test)]
 mod tests;
 
+pub use run::END;
+
 use figure::{Chart, Curve, Entry, Task, View, told, words};
 
 /// The diagram's catalogue entry: its title, tasks, examples, legend, views and charts.

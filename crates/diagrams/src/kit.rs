@@ -27,3 +27,6 @@ pub(crate) mod one_of;
 pub(crate) mod parts;
 pub(crate) mod setups;
 pub(crate) mod target;
+
+pub use cluster::HISTORY_MAX;
+pub use geography::SERVERS_MAX;

@@ -20,6 +20,8 @@ mod staleness;
 mod system;
 mod target;
 
+pub use system::REPLICAS_MAX;
+
 use crate::kit::cluster::{self, LEGEND};
 use figure::{Chart, Curve, Entry, Preset, Sign, Step, Task, View, signs, step, told, words};
 use machine::Time;

@@ -12,7 +12,7 @@
 mod parse;
 mod text;
 
-pub use parse::BadExpression;
+pub use parse::{BadExpression, DEPTH_MAX, VOTES_MAX};
 
 use machine::{NodeId, NodeSet};
 
@@ -28,7 +28,7 @@ enum Gate {
 }
 
 /// The maximum number of minimal quorums that are listed.
-const LISTED_MAX: usize = 25_000;
+pub const LISTED_MAX: usize = 25_000;
 
 /// A read quorum and a write quorum, such as the pair with the smallest intersection.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -30,7 +30,7 @@ pub enum Delay {
 }
 
 /// The upper bound on a drawn delay.
-const DELAY_MAX: Time = Time::s(3_600);
+pub const DELAY_MAX: Time = Time::s(3_600);
 
 impl Delay {
     /// Draws one delay. Messages are reordered when a later message draws a short enough delay.

@@ -9,7 +9,7 @@ use machine::Time;
 
 /// The maximum number of steps in one trial. If a trial reaches it, the operations under test are
 /// kept.
-const TRIAL_STEPS_MAX: u64 = 500_000;
+pub const TRIAL_STEPS_MAX: u64 = 500_000;
 
 /// The maximum number of recent operations to try when no contradiction is known yet.
 const TAIL_MAX: usize = 128;

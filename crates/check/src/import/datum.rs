@@ -4,7 +4,7 @@ use super::ParseError;
 use std::fmt;
 
 /// The maximum nesting depth of a value.
-const DEPTH_MAX: usize = 64;
+pub const DEPTH_MAX: usize = 64;
 
 /// A parsed EDN or JSON value.
 #[derive(Clone, Debug, PartialEq)]

@@ -10,7 +10,7 @@ use params::{Issue, Text, Texts};
 use protocols::quorum::{Meeting, Quorums};
 
 /// The most replicas that a link may ask for.
-const REPLICAS_MAX: u8 = 12;
+pub const REPLICAS_MAX: u8 = 12;
 
 /// The quorums that the user types or draws, and the analysis of the current quorum system.
 #[derive(Clone, Debug, PartialEq)]

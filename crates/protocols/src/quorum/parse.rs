@@ -29,9 +29,9 @@ impl fmt::Display for BadExpression {
 impl std::error::Error for BadExpression {}
 
 /// The maximum nesting depth of parentheses.
-const DEPTH_MAX: u32 = 24;
+pub const DEPTH_MAX: u32 = 24;
 /// The maximum value of a threshold or a weight.
-const VOTES_MAX: u32 = 1_000;
+pub const VOTES_MAX: u32 = 1_000;
 
 /// A function that returns the node with a given name, or an error message.
 type Names<'a> = &'a mut dyn FnMut(&str) -> Result<NodeId, String>;

@@ -8,7 +8,7 @@ use super::schedule::schedule;
 use machine::Limit;
 
 /// The maximum number of steps in one search for a cycle.
-const CYCLE_STEPS_MAX: u64 = 200_000_000;
+pub const CYCLE_STEPS_MAX: u64 = 200_000_000;
 
 /// The maximum number of anti-dependency edges from a transaction that read a version and wrote one
 /// of its unordered successors. The edges lead to the writers of the other successors. The search
