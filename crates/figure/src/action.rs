@@ -40,7 +40,7 @@ impl Action {
 
 /// An action that is available on a target in the picture.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+#[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "Choice"))]
 pub struct Choice {
     /// The action to apply.
     pub action: Action,
@@ -66,7 +66,7 @@ impl Choice {
 
 /// An intervention in a run, as the page lists it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+#[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "Intervened"))]
 pub struct Intervened {
     /// The time of the intervention.
     #[cfg_attr(feature = "types", ts(type = "number"))]

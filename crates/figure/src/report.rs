@@ -7,7 +7,7 @@ use serde::Serialize;
 /// The result of checking a property. An unfinished check is `Unknown`, never `Holds`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "lowercase")]
-#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+#[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "Standing"))]
 pub enum Standing {
     /// The property was checked and holds.
     Holds,
@@ -71,7 +71,7 @@ impl Verdict {
 
 /// A line of the event log.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+#[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "FeedLine"))]
 pub struct FeedLine {
     /// The time of the event.
     #[cfg_attr(feature = "types", ts(type = "number"))]

@@ -13,7 +13,7 @@ use std::collections::BTreeMap;
 
 /// The summary of a diagram in a gallery.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+#[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "Listed"))]
 pub struct Listed {
     /// The diagram's id.
     pub id: &'static str,
@@ -168,7 +168,7 @@ impl Texts {
 
 /// The result of importing a pasted list of samples.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+#[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "Pasted"))]
 pub struct Pasted {
     /// True if all samples were imported.
     whole: bool,

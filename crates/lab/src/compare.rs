@@ -22,7 +22,7 @@ pub enum Error {
 
 /// The first position at which the traces of two runs differ.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+#[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "Parting"))]
 pub struct Parting {
     /// The earlier of the two events' times, in microseconds.
     pub at: u64,
@@ -32,7 +32,7 @@ pub struct Parting {
 
 /// The intermediate values between two links that differ in one parameter.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+#[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "Between"))]
 pub struct Between {
     /// The parameter's id.
     pub id: &'static str,

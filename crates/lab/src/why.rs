@@ -26,7 +26,7 @@ pub enum Error {
 
 /// The causal past of an event.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+#[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "Past"))]
 pub struct Past {
     /// The number of events that happened before the event.
     pub events: usize,

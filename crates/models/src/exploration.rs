@@ -77,7 +77,7 @@ pub struct Counted {
 
 /// The progress counters of an exploration.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
-#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+#[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "Far"))]
 pub struct Far {
     /// The number of states found.
     pub states: u32,
@@ -95,7 +95,7 @@ pub struct Far {
 
 /// The status of an exploration after a slice of work.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+#[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "Worked"))]
 pub struct Worked {
     /// The progress counters.
     pub far: Far,

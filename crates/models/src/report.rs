@@ -225,7 +225,7 @@ fn validity(
 
 /// The JSON form of a report, which pages receive and `bivalent explore --json` prints.
 #[derive(Serialize)]
-#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+#[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "Explored"))]
 pub struct Explored<'a> {
     model: &'a str,
     states: u32,

@@ -45,7 +45,7 @@ pub const fn help(doc: &'static str) -> &'static str {
 
 /// A warning that a value from a link or a control was adjusted or ignored.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+#[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "Issue"))]
 pub struct Issue {
     /// The key that the warning is about.
     pub key: String,

@@ -52,7 +52,7 @@ const GRAIN: u64 = 10;
 
 /// The picture of one window of a history, and its layout.
 #[derive(Clone, Debug, PartialEq, Serialize)]
-#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+#[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "Drawing"))]
 pub struct Drawing {
     /// The picture as inline SVG, which takes its colours from the page.
     pub svg: String,

@@ -67,7 +67,7 @@ struct Operation<'a> {
 
 /// The result of a check, as a page shows it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+#[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "Told"))]
 pub struct Told {
     standing: Standing,
     label: String,
@@ -93,7 +93,7 @@ pub struct Told {
 
 /// The status of one key of a history, or of the history under one isolation level.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+#[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "ToldKey"))]
 pub struct ToldKey {
     key: String,
     standing: Standing,

@@ -5,7 +5,7 @@ use serde::Serialize;
 
 /// A parameter that can be varied, with suggested values.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+#[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "Offer"))]
 pub struct Offer {
     /// The parameter's id.
     pub id: &'static str,

@@ -74,7 +74,7 @@ pub struct Column {
 
 /// The summary of a plan that a page shows before the sweep starts.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+#[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "Planned"))]
 pub struct Planned<'a> {
     /// The number of runs.
     runs: usize,
@@ -86,7 +86,7 @@ pub struct Planned<'a> {
 
 /// A chart that is available for a sweep.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+#[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "PlannedChart"))]
 pub struct PlannedChart<'a> {
     id: &'a str,
     label: &'a str,

@@ -171,7 +171,7 @@ impl Row<'_> {
 
 /// A sweep's result, for the page and `bivalent sweep --json`.
 #[derive(Serialize)]
-#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+#[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "Swept"))]
 pub struct Swept<'a> {
     link: &'a str,
     /// The first seed, and the seed after the last.
@@ -183,7 +183,7 @@ pub struct Swept<'a> {
 
 /// The result of one setting.
 #[derive(Serialize)]
-#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+#[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "SweptRow"))]
 pub struct SweptRow<'a> {
     #[serde(serialize_with = "as_object")]
     #[cfg_attr(feature = "types", ts(type = "Record<string, string>"))]
@@ -202,7 +202,7 @@ pub struct SweptRow<'a> {
 
 /// The statistics of a metric over the runs of a setting.
 #[derive(Serialize)]
-#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+#[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "SweptReading"))]
 pub struct SweptReading<'a> {
     id: &'a str,
     label: &'a str,
@@ -221,7 +221,7 @@ pub struct SweptReading<'a> {
 
 /// The number of a setting's runs with each status of a verdict.
 #[derive(Serialize)]
-#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+#[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "SweptVerdict"))]
 pub struct SweptVerdict<'a> {
     id: &'a str,
     holds: usize,

@@ -65,7 +65,7 @@ impl Worst {
 
 /// The worst run of a setting.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+#[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "Found"))]
 pub struct Found {
     /// The run's seed.
     pub seed: u64,

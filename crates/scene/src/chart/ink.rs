@@ -11,7 +11,7 @@ use crate::metrics::text_width;
 use crate::tokens;
 use plotters::drawing::{DrawingAreaErrorKind, IntoDrawingArea};
 use plotters::style::text_anchor::{HPos, Pos, VPos};
-use plotters::style::{FontDesc, FontFamily, FontStyle, RGBAColor, ShapeStyle, TextStyle};
+use plotters::style::{FontDesc, FontFamily, FontStyle, RGBAColor, ShapeStyle, TextStyle as PlottersTextStyle};
 use plotters_backend::{
     BackendColor, BackendCoord, BackendStyle, BackendTextStyle, DrawingBackend, DrawingErrorKind,
 };
@@ -61,7 +61,7 @@ pub fn done(drawn: &Result<(), DrawingAreaErrorKind<Infallible>>) {
 }
 
 /// A text's style as plotters carries it.
-fn lettered(lettering: Lettering, v_pos: VPos) -> TextStyle<'static> {
+fn lettered(lettering: Lettering, v_pos: VPos) -> PlottersTextStyle<'static> {
     let h_pos = match lettering.anchor {
         Anchor::Start => HPos::Left,
         Anchor::Middle => HPos::Center,
@@ -71,7 +71,7 @@ fn lettered(lettering: Lettering, v_pos: VPos) -> TextStyle<'static> {
     let size = f64::from(lettering.font.size * UNITS);
     let color = BackendColor { rgb: (lettering.token as u8, 0, 0), alpha: 1.0 };
     let font = FontDesc::new(FontFamily::SansSerif, size, style);
-    TextStyle { font, color, pos: Pos { h_pos, v_pos } }
+    PlottersTextStyle { font, color, pos: Pos { h_pos, v_pos } }
 }
 
 fn token(color: BackendColor) -> Token {
