@@ -56,7 +56,7 @@ enum Task {
     Shots { pages: Vec<String> },
     /// Build the site into dist/ as it is published
     Build,
-    /// Pack a release into target/dist/: the site, the npm package and checksums
+    /// Pack a release into target/dist/: the site, the source code, the npm package and checksums
     Dist {
         /// Also add the release to this hosted folder, keeping the releases that are there
         #[arg(long, value_name = "DIR")]

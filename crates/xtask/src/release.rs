@@ -1,4 +1,4 @@
-//! The files of a release: the site as an archive, the element as an npm package, and their checksums.
+//! Packs a release: archives of the site and the source code, an npm package, and their checksums.
 
 use anyhow::{Context, Result, ensure};
 use serde_json::json;
@@ -13,6 +13,34 @@ const VERSION: &str = env!("CARGO_PKG_VERSION");
 
 /// The npm package's name.
 const PACKAGE: &str = "bivalent-figure";
+
+/// The README of the site's archive and of the npm package.
+const README: &str = "crates/xtask/release-readme.md";
+
+/// The files and folders of the source archive. They are listed here so that packing needs no Git
+/// checkout, and leaves out other files at the top level.
+const SOURCES: &[&str] = &[
+    ".cargo",
+    ".ci",
+    ".gitignore",
+    "ARCHITECTURE.md",
+    "CHANGELOG.md",
+    "Cargo.lock",
+    "Cargo.toml",
+    "LICENSE-APACHE",
+    "LICENSE-MIT",
+    "README.md",
+    "Trunk.toml",
+    "clippy.toml",
+    "crates",
+    "deny.toml",
+    "docs",
+    "rust-toolchain.toml",
+    "rustfmt.toml",
+    "static",
+    "tests",
+    "web",
+];
 
 /// The folder of the packed release.
 fn out() -> PathBuf {
@@ -30,10 +58,10 @@ pub(crate) fn dist(hosted: Option<&Path>) -> Result<()> {
     hosted.map_or(Ok(()), |hosted| add_to(hosted, &out().join(name())))
 }
 
-/// Packs the built site into target/dist, unless it is packed already.
+/// Packs the built site and the source code into target/dist, unless neither has changed.
 pub(crate) fn pack() -> Result<()> {
     let root = xtask::root();
-    let sources = ["dist", "CHANGELOG.md", "docs/release.md"].map(|it| root.join(it)).into();
+    let sources = SOURCES.iter().chain(&["dist"]).map(|path| root.join(path)).collect();
     let file = root.join("target/dist.stamp");
     Stamp { file, sources, output: &out(), ways: &[VERSION] }.build(|| pack_into(&out()))
 }
@@ -61,14 +89,8 @@ fn pack_into(out: &Path) -> Result<()> {
     let (site, archive) = (out.join(name()), format!("{}.tar.gz", name()));
     copy(&xtask::site::dist(), &site)?;
     run(command("cp").args(["CHANGELOG.md", "LICENSE-APACHE", "LICENSE-MIT"]).arg(&site))?;
-    run(command("cp").arg("docs/release.md").arg(site.join("README.md")))?;
-    fs::write(
-        site.join("VERSION"),
-        format!(
-            "{VERSION}
-"
-        ),
-    )?;
+    run(command("cp").arg(README).arg(site.join("README.md")))?;
+    fs::write(site.join("VERSION"), format!("{VERSION}\n"))?;
     let (npm, pinned) = (out.join(PACKAGE), out.join(VERSION));
     copy(&site, &npm)?;
     package(&npm)?;
@@ -82,14 +104,30 @@ fn pack_into(out: &Path) -> Result<()> {
     run(command("tar").current_dir(out).args(["-czf", &archive, &name()]))?;
     let sum =
         |file: String| Ok(format!("{:x}  {file}\n", Sha256::digest(fs::read(out.join(&file))?)));
-    let files = [archive, format!("{PACKAGE}-{VERSION}.tgz")];
+    let files = [archive, pack_source(out)?, format!("{PACKAGE}-{VERSION}.tgz")];
     let sums = files.into_iter().map(sum).collect::<Result<String>>()?;
     print!("in {}:\n{sums}", out.display());
     Ok(fs::write(out.join("SHA256SUMS"), sums)?)
 }
 
-/// Packs a copy of the site into the folder above it. The element loads what stands beside it, and links
-/// to the pages there, so the package has all of the site.
+/// Packs the source code into the folder `out`, and returns the archive's file name.
+fn pack_source(out: &Path) -> Result<String> {
+    let folder = format!("{}-source", name());
+    let (copy, archive) = (out.join(&folder), format!("{folder}.tar.gz"));
+    fs::create_dir(&copy).with_context(|| copy.display().to_string())?;
+    run(command("cp").arg("-R").args(SOURCES).arg(&copy))?;
+    run(command("tar").current_dir(out).args([
+        "--exclude=node_modules",
+        "-czf",
+        &archive,
+        &folder,
+    ]))?;
+    fs::remove_dir_all(&copy)?;
+    Ok(archive)
+}
+
+/// Packs a copy of the site as an npm package, into the folder above the copy. The package holds
+/// the whole site, because the element loads the site's modules and links to its pages.
 fn package(site: &Path) -> Result<()> {
     let manifest = json!({
         "name": PACKAGE,
@@ -108,6 +146,29 @@ fn package(site: &Path) -> Result<()> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    fn stdout(command: &mut std::process::Command) -> String {
+        let output = command.output().map(|output| output.stdout).unwrap_or_default();
+        String::from_utf8_lossy(&output).into_owned()
+    }
+
+    #[test]
+    fn the_source_archive_has_every_tracked_file() {
+        let out = std::env::temp_dir().join(format!("bivalent-source-{}", std::process::id()));
+        fs::create_dir_all(&out).expect("a folder");
+        let archive = out.join(pack_source(&out).expect("an archive"));
+        let listing = stdout(command("tar").arg("-tzf").arg(archive));
+        fs::remove_dir_all(&out).expect("the folder");
+
+        let folder = format!("bivalent-{VERSION}-source/");
+        let packed: Vec<_> = listing.lines().filter_map(|it| it.strip_prefix(&folder)).collect();
+        assert!(packed.contains(&"Cargo.lock") && packed.contains(&"crates/cli/Cargo.toml"));
+        // Outside a Git checkout, this list is empty.
+        let tracked = stdout(command("git").arg("ls-files"));
+        for file in tracked.lines().filter(|file| xtask::root().join(file).exists()) {
+            assert!(packed.contains(&file), "{file} is not packed: add it to SOURCES");
+        }
+    }
 
     #[test]
     fn a_hosted_folder_keeps_earlier_releases_and_refuses_to_change_one() {
