@@ -94,10 +94,10 @@ const FORMATS: [(&str, Format); 5] = [
 ];
 
 /// Memory for the search, in bytes; steps are bounded by the clock alone.
-const BYTES_MAX: usize = 1 << 30;
+pub const BYTES_MAX: usize = 1 << 30;
 
 /// More operations of a witness are not printed for people.
-const SHOWN_MAX: usize = 50;
+pub const SHOWN_MAX: usize = 50;
 
 /// What is searched between two looks at the clock takes about as long.
 const SLICE: Duration = Duration::from_millis(20);

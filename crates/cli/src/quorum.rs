@@ -259,7 +259,7 @@ fn share(typed: &str) -> Result<f64, String> {
 }
 
 /// Quorums that people are shown at most.
-const SHOWN_MAX: usize = 12;
+pub const SHOWN_MAX: usize = 12;
 
 fn words(found: &Found) -> String {
     let quorums = |name: &str, of: &[Vec<String>]| {

@@ -54,16 +54,16 @@ const THEMES: [(&str, Coloring); 3] =
     [("light", Coloring::Light), ("dark", Coloring::Dark), ("auto", Coloring::Auto)];
 
 /// Smallest and largest width and height, in CSS pixels.
-const SIZES: [(u32, u32); 2] = [(160, 8192), (120, 8192)];
+pub const SIZES: [(u32, u32); 2] = [(160, 8192), (120, 8192)];
 
 /// Smallest and largest number of pixels to a CSS pixel.
-const SCALES: (f32, f32) = (0.1, 10.0);
+pub const SCALES: (f32, f32) = (0.1, 10.0);
 
 /// Most pixels of a PNG's side.
-const SIDE_MAX: f32 = 16384.0;
+pub const SIDE_MAX: f32 = 16384.0;
 
 /// Most pixels of a PNG; each takes about 8 bytes of memory.
-const AREA_MAX: f32 = 8192.0 * 8192.0;
+pub const AREA_MAX: f32 = 8192.0 * 8192.0;
 
 /// Draws a moment.
 pub fn run(asked: &Asked, out: &mut dyn Write) -> Result<Status> {

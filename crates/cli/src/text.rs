@@ -8,7 +8,7 @@ use std::fs::File;
 use std::io::{self, Read, Write};
 
 /// Larger files are refused, in bytes.
-const FILE_MAX: u64 = 256 << 20;
+pub const FILE_MAX: u64 = 256 << 20;
 
 /// Writes to standard error, if that is possible. Control characters of links and histories, which are
 /// others' texts, never reach a terminal.

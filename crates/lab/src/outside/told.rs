@@ -190,7 +190,7 @@ impl Found<'_> {
         [format!("process {}", op.process), op.text.clone(), lines, times.unwrap_or_default()]
     }
 
-    /// The judgement in the form that docs/reference.md describes.
+    /// The judgement in the form that docs/output-formats.md describes.
     #[must_use]
     pub fn judged(&self) -> Judged<'_> {
         let Judgement {

@@ -104,7 +104,7 @@ impl Shown {
         self.readout.as_ref().is_none_or(|ids| ids.contains(readout))
     }
 
-    /// The result as docs/reference.md describes it.
+    /// The result as docs/output-formats.md describes it.
     #[must_use]
     pub fn swept<'a>(&self, plan: &'a Plan, rows: &'a [Row<'a>]) -> Swept<'a> {
         Swept {

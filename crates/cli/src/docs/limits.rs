@@ -1,0 +1,110 @@
+//! The values in `docs/limits.md`, taken from the constants that enforce them.
+
+use crate::{judge, quorum, render, text};
+use check::history::{transactions, witness};
+use machine::Time;
+use protocols::store::{client, services};
+use std::fmt::Display;
+
+/// Returns the formatted value of the limit with this region name.
+pub fn value(name: &str) -> Option<String> {
+    links_and_runs(name).or_else(|| in_diagrams(name)).or_else(|| in_commands(name))
+}
+
+fn links_and_runs(name: &str) -> Option<String> {
+    let run = sim::Limits::default();
+    Some(match name {
+        "link-size" => size(params::LENGTH as u64),
+        "link-parameters" => count(params::PAIRS),
+        "parameter-value" => count(params::LARGEST),
+        "interventions" => count(sim::INPUTS_MAX),
+        "processes" => count(machine::NODES_MAX),
+        "run-events" => count(run.events),
+        "run-history" => count(diagrams::kit::HISTORY_MAX),
+        "messages-in-flight" => count(run.in_flight),
+        "paused-backlog" => count(run.backlog),
+        "message-delay" => seconds(sim::DELAY_MAX),
+        "client-queue" => count(client::QUEUE_MAX),
+        _ => return None,
+    })
+}
+
+fn in_diagrams(name: &str) -> Option<String> {
+    Some(match name {
+        "bivalence-steps" => count(diagrams::bivalence::TURNS_MAX),
+        "hol-length" => seconds(diagrams::hol::END),
+        "guardian-events" => count(diagrams::guardian::EVENTS_MAX),
+        "quorums-replicas" => count(diagrams::quorums::REPLICAS_MAX),
+        "services" => count(services::SERVICES_MAX),
+        "stores" => count(services::STORES_MAX),
+        "service-paths" => count(diagrams::guarantees::PATHS_MAX),
+        "placed-regions" => count(diagrams::kit::SERVERS_MAX),
+        "latency-samples" => count(diagrams::partitions::SAMPLES_MAX),
+        "latency-sample" => seconds(Time::us(diagrams::partitions::LONGEST)),
+        "table-regions" => count(geo::REGIONS_MAX),
+        "table-lines" => count(geo::LINES_MAX),
+        "table-header" => count(geo::HEAD_LINES),
+        "region-name" => count(geo::NAME_MAX),
+        "round-trip" => seconds(Time::ms(geo::RTT_MAX_MS.into())),
+        _ => return None,
+    })
+}
+
+fn in_commands(name: &str) -> Option<String> {
+    let [width, height] = render::SIZES;
+    Some(match name {
+        "file-size" => size(text::FILE_MAX),
+        "history-nesting" => count(check::import::DEPTH_MAX),
+        "judge-time" => default_of("judge", "budget")?,
+        "judge-memory" => size(judge::BYTES_MAX as u64),
+        "cycle-steps" => count(transactions::CYCLE_STEPS_MAX),
+        "shortest-cycle-steps" => count(transactions::SHORTEST_STEPS_MAX),
+        "witness-steps" => count(witness::TRIAL_STEPS_MAX),
+        "witness-explained" => count(witness::EXPLAINED_MAX),
+        "witness-printed" => count(judge::SHOWN_MAX),
+        "history-drawn" => count(lab::outside::WINDOW_MAX),
+        "sweep-runs" => count(lab::sweep::Asked::RUNS_MAX),
+        "shrink-seeds" => count(lab::shrink::SEEDS),
+        "explore-states" => count(default_of("explore", "budget")?),
+        "explore-paths" => count(models::PATHS_MAX),
+        "quorum-nodes" => count(check::analysis::quorum::NODES_MAX),
+        "quorum-count" => count(protocols::quorum::LISTED_MAX),
+        "quorum-nesting" => count(protocols::quorum::DEPTH_MAX),
+        "quorum-votes" => count(protocols::quorum::VOTES_MAX),
+        "quorum-printed" => count(quorum::SHOWN_MAX),
+        "picture-size" => format!("{}x{} to {}x{}", width.0, height.0, width.1, height.1),
+        "picture-scale" => format!("{} to {}", render::SCALES.0, render::SCALES.1),
+        "png-side" => count(render::SIDE_MAX as u64),
+        "png-area" => count(render::AREA_MAX as u64),
+        _ => return None,
+    })
+}
+
+/// Returns the default value of a command's option.
+fn default_of(command: &str, option: &str) -> Option<String> {
+    let all = crate::command();
+    let mut options = all.find_subcommand(command)?.get_arguments();
+    let option = options.find(|argument| argument.get_long() == Some(option))?;
+    Some(option.get_default_values().first()?.to_str()?.to_owned())
+}
+
+/// Formats a whole number with a comma between groups of three digits.
+fn count(number: impl Display) -> String {
+    let mut text = number.to_string();
+    for place in (1..text.len()).rev().skip(2).step_by(3) {
+        text.insert(place, ',');
+    }
+    text
+}
+
+/// Formats a size in the largest binary unit that divides it.
+fn size(bytes: u64) -> String {
+    let units = [(30, "GiB"), (20, "MiB"), (10, "KiB")];
+    let unit = units.into_iter().find(|(shift, _)| bytes.trailing_zeros() >= *shift);
+    let (shift, unit) = unit.unwrap_or((0, "bytes"));
+    format!("{} {unit}", count(bytes >> shift))
+}
+
+fn seconds(time: Time) -> String {
+    format!("{time} s")
+}
