@@ -1,0 +1,191 @@
+//! Checks the README and the pages in `docs/`: their generated regions, links and limits.
+
+use crate::call::{call, folder, root};
+use std::fs;
+use std::path::{Path, PathBuf};
+
+/// The largest size of the README, in bytes.
+const README_MAX: usize = 7_000;
+
+/// Returns the text of a file, given its path from the top of the repository.
+pub fn read(path: &str) -> String {
+    fs::read_to_string(root().join(path)).expect(path)
+}
+
+/// Returns the paths of the manual's pages, such as `docs/links.md`.
+pub fn pages() -> Vec<String> {
+    let entries = fs::read_dir(root().join("docs")).expect("docs/");
+    let names = entries.map(|entry| entry.expect("an entry").file_name());
+    let paths = names.map(|name| format!("docs/{}", name.display()));
+    let mut pages: Vec<_> = paths.filter(|path| path.ends_with(".md")).collect();
+    pages.sort();
+    pages
+}
+
+/// A fenced code block of a Markdown file.
+pub struct CodeBlock<'a> {
+    /// The text after the opening fence, such as `sh`.
+    pub info: &'a str,
+    pub lines: Vec<&'a str>,
+}
+
+/// Splits Markdown into the lines of prose and the fenced code blocks.
+pub fn split(markdown: &str) -> (Vec<&str>, Vec<CodeBlock<'_>>) {
+    let (mut prose, mut blocks) = (Vec::new(), Vec::new());
+    let mut lines = markdown.lines();
+    while let Some(line) = lines.next() {
+        if line.starts_with("```") {
+            let info = line.trim_start_matches('`');
+            let fence = &line[..line.len() - info.len()];
+            let lines = lines.by_ref().take_while(|line| *line != fence).collect();
+            blocks.push(CodeBlock { info, lines });
+        } else {
+            prose.push(line);
+        }
+    }
+    (prose, blocks)
+}
+
+/// Returns each piece of `text` that lies between `open` and the next `close`.
+pub fn between<'a>(text: &'a str, open: &str, close: &str) -> Vec<&'a str> {
+    text.split(open).skip(1).filter_map(|rest| Some(rest.split_once(close)?.0)).collect()
+}
+
+/// Returns the text from the heading `## HEADING` to the next heading of that level.
+fn section<'a>(markdown: &'a str, heading: &str) -> &'a str {
+    let (_, rest) = markdown.split_once(&format!("\n## {heading}\n")).expect(heading);
+    rest.split_once("\n## ").map_or(rest, |(section, _)| section)
+}
+
+fn write_manual(dir: &Path) {
+    let called = call(&["docs", dir.to_str().expect("a path in UTF-8")], b"");
+    assert_eq!(called.status, 0, "{}", called.err);
+}
+
+#[test]
+#[ignore = "slow: cargo xtask test"]
+fn generated_regions_are_current() {
+    if std::env::var_os("UPDATE").is_some() {
+        write_manual(&root().join("docs"));
+    }
+    let dir = folder("manual-current");
+    write_manual(&dir.join("docs"));
+    for page in pages() {
+        let generated = fs::read_to_string(dir.join(&page)).expect("`bivalent docs` writes it");
+        assert!(read(&page) == generated, "{page} is out of date: run this test with UPDATE=1");
+    }
+}
+
+#[test]
+fn an_existing_page_keeps_its_prose() {
+    let dir = folder("manual-existing");
+    let page = |value| format!("Mine: <!-- generated: link-size -->{value}<!-- end -->.\n");
+    fs::write(dir.join("limits.md"), page("old")).expect("a file");
+    fs::write(dir.join("glossary.md"), "<!-- Written by `bivalent docs` -->").expect("a file");
+    fs::write(dir.join("diagrams.md"), "No regions.").expect("a file");
+    write_manual(&dir);
+    let written = |name| fs::read_to_string(dir.join(name)).expect("a page");
+    assert_eq!(written("limits.md"), page("64 KiB"));
+    assert_eq!(written("diagrams.md"), "No regions.");
+    assert!(written("glossary.md").starts_with("# Glossary"), "a glossary of 0.1.0 is replaced");
+}
+
+#[test]
+fn a_damaged_region_is_an_error() {
+    let dir = folder("manual-damaged");
+    for page in ["<!-- generated: nothing --><!-- end -->", "<!-- generated: help --> My text"] {
+        fs::write(dir.join("getting-started.md"), page).expect("a file");
+        let called = call(&["docs", dir.to_str().expect("a path in UTF-8")], b"");
+        assert_eq!(called.status, 3, "{page}");
+        assert_eq!(fs::read_to_string(dir.join("getting-started.md")).expect("the file"), page);
+    }
+}
+
+#[test]
+fn the_readme_is_short_and_lists_every_page() {
+    let readme = read("README.md");
+    assert!(readme.len() <= README_MAX, "the README has {} bytes", readme.len());
+    let table = section(&readme, "Documentation");
+    for page in pages() {
+        assert!(table.contains(&format!("]({page}) |")), "the README's table lacks {page}");
+        assert!(read(&page).starts_with("# "), "{page} must start with its title");
+    }
+}
+
+/// Returns the fragment that GitHub gives each heading.
+fn anchors(markdown: &str) -> Vec<String> {
+    let anchor = |heading: &str| {
+        let words = heading.trim_start_matches('#').trim().to_lowercase().replace(' ', "-");
+        words.chars().filter(|c| c.is_alphanumeric() || "-_".contains(*c)).collect()
+    };
+    split(markdown).0.into_iter().filter(|line| line.starts_with('#')).map(anchor).collect()
+}
+
+#[test]
+fn relative_links_resolve() {
+    let others = ["README.md", "CHANGELOG.md", "ARCHITECTURE.md", "static/README.md"];
+    for page in pages().into_iter().chain(others.map(str::to_owned)) {
+        let prose = split(&read(&page)).0.join("\n");
+        for link in between(&prose, "](", ")").into_iter().filter(|link| !link.contains("://")) {
+            let (file, fragment) = link.split_once('#').unwrap_or((link, ""));
+            let source = root().join(&page);
+            let target = if file.is_empty() { source } else { source.with_file_name(file) };
+            assert!(target.exists(), "{page}: {link} names no file");
+            if !fragment.is_empty() {
+                let anchors = anchors(&fs::read_to_string(target).expect(link));
+                assert!(anchors.iter().any(|it| it == fragment), "{page}: {link} names no heading");
+            }
+        }
+    }
+}
+
+fn files_below(path: PathBuf) -> Vec<PathBuf> {
+    let Ok(entries) = fs::read_dir(&path) else { return vec![path] };
+    entries.flat_map(|entry| files_below(entry.expect("an entry").path())).collect()
+}
+
+/// A limit that the command cannot read has a comment `<!-- source: FOLDER DECLARATION -->`.
+#[test]
+fn quoted_limits_match_their_source() {
+    let limits = read("docs/limits.md");
+    let quotes = between(&limits, "<!-- source: ", " -->");
+    assert!(!quotes.is_empty());
+    for quote in quotes {
+        let (dir, declaration) = quote.split_once(' ').expect(quote);
+        let has_it = |file| fs::read_to_string(file).is_ok_and(|it| it.contains(declaration));
+        assert!(
+            files_below(root().join(dir)).into_iter().any(has_it),
+            "{dir} no longer has `{declaration}`: update the limit in docs/limits.md"
+        );
+    }
+}
+
+#[test]
+fn every_documented_intervention_code_parses() {
+    let links = read("docs/links.md");
+    let codes = between(section(&links, "Interventions"), "\n| `", "`");
+    assert!(!codes.is_empty());
+    let names = sim::Names { servers: 5, nodes: 8 };
+    for code in codes {
+        assert_eq!(names.read(code).map(|it| names.write(&it)).as_deref(), Ok(code));
+    }
+}
+
+/// `bivalent docs` finds the ids in short runs. The corpus has the ids of complete runs.
+#[test]
+fn every_verdict_of_the_link_corpus_is_documented() {
+    let (page, corpus) = (read("docs/diagrams.md"), read("tests/compatibility/links-0.1.0.tsv"));
+    let log_invariants = between(&page, "<!-- generated: log-invariants -->", "<!-- end -->")[0];
+    for line in corpus.lines() {
+        let [link, _, verdicts] = line.split('\t').collect::<Vec<_>>()[..] else {
+            panic!("a line of the corpus has three columns: {line}");
+        };
+        let diagram = params::Link::parse(link).0.diagram;
+        let listed = between(section(&page, &format!("`{diagram}`")), "**Verdicts:**", "\n")[0];
+        for (id, _) in verdicts.split(' ').filter_map(|verdict| verdict.split_once('=')) {
+            let is_listed =
+                [listed, log_invariants].iter().any(|it| it.contains(&format!("`{id}`")));
+            assert!(is_listed, "docs/diagrams.md lacks {id} of {link}");
+        }
+    }
+}
