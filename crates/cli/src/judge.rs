@@ -98,10 +98,10 @@ const FORMATS: [(&str, Format); 5] = [
 ];
 
 /// Memory limit of the search, in bytes. Only the time limit bounds the number of steps.
-const BYTES_MAX: usize = 1 << 30;
+pub const BYTES_MAX: usize = 1 << 30;
 
 /// Maximum number of counterexample operations in the text output.
-const SHOWN_MAX: usize = 50;
+pub const SHOWN_MAX: usize = 50;
 
 /// Target duration of the work between two checks of the time limit.
 const SLICE: Duration = Duration::from_millis(20);

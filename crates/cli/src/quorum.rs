@@ -265,7 +265,7 @@ fn share(typed: &str) -> Result<f64, String> {
 }
 
 /// Maximum number of quorums in each list of the text output.
-const SHOWN_MAX: usize = 12;
+pub const SHOWN_MAX: usize = 12;
 
 fn format_analysis(found: &Analysis) -> String {
     let quorums = |name: &str, of: &[Vec<String>]| {

@@ -8,7 +8,7 @@ use std::fs::File;
 use std::io::{self, Read, Write};
 
 /// Maximum size of an input file, in bytes.
-const FILE_MAX: u64 = 256 << 20;
+pub const FILE_MAX: u64 = 256 << 20;
 
 /// Writes to standard error and ignores write errors. Control characters are replaced, because
 /// messages may quote untrusted links and histories.

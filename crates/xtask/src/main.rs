@@ -58,7 +58,7 @@ enum Task {
     Shots { pages: Vec<String> },
     /// Build the production site into dist/
     Build,
-    /// Pack a release into target/dist/: the site, the npm package and checksums
+    /// Pack a release into target/dist/: the site, the source code, the npm package and checksums
     Dist {
         /// Also add the release to this hosting folder, keeping the releases that it already holds
         #[arg(long, value_name = "DIR")]
