@@ -1,4 +1,4 @@
-//! `bivalent site`: a page and a picture for every diagram.
+//! `bivalent site`: the command line of the static site generator.
 
 use crate::{Status, open, text};
 use anyhow::{Result, bail};
@@ -6,20 +6,19 @@ use diagrams::ENTRIES;
 use std::io::Write;
 use std::path::PathBuf;
 
-/// Write a page and its pictures for every diagram
+/// Write the site's pages, images and manual
 #[derive(clap::Args)]
 #[command(after_help = NOTES)]
 pub struct Asked {
-    /// The folder of the built site; all pages are made from its index.html
+    /// The folder of a built site or of an unpacked release
     dir: PathBuf,
-    /// Where the site will be found: addresses become absolute, as most
-    /// previews and search engines want them, and DIR/sitemap.xml is
-    /// written, and DIR/404.html, which most hosts show for a page that is
-    /// not there; without it the site can be put anywhere
-    #[arg(long, value_name = "URL", verbatim_doc_comment, value_parser = address)]
+    /// The public URL of the site. Link previews and search engines need it.
+    /// Also writes DIR/sitemap.xml and DIR/404.html. Without this option,
+    /// all addresses are relative and the site works at any URL
+    #[arg(long, value_name = "URL", verbatim_doc_comment, value_parser = parse_base)]
     base: Option<String>,
-    /// For a quick draft: finish the pictures of this diagram alone. The
-    /// others get a page and a rough poster
+    /// Draw all images for this diagram only, to save time in a draft.
+    /// The other diagrams get a page and a rough poster
     #[arg(long, value_name = "ID", verbatim_doc_comment)]
     only: Option<String>,
     /// Update only the catalogue and the service worker's lists
@@ -28,58 +27,68 @@ pub struct Asked {
 }
 
 const NOTES: &str = "\
-Writes for every diagram
+The site's build runs this command as its last step. You can run it again, for example to set
+--base. It replaces the files that it wrote before.
 
-  DIR/ID/index.html   the page, with its own title, text and picture, and what machines read
-  DIR/ID/poster.svg   a still of the bare link's run
-  DIR/ID/stills/      a still of each example's run, for pages of others
-  DIR/ID/cover.svg    its title, which stands until another run is live
-  DIR/ID/card.png     what a chat shows of a link to the page, 1200 by 630 pixels
-  DIR/ID/texts.json   what the page says about the figure once it is live
-  DIR/ID/oembed.json  what a program is told that embeds the page
+Files for each diagram:
+  DIR/ID/index.html   The diagram's page
+  DIR/ID/poster.svg   A static image of the default run
+  DIR/ID/stills/      A static image of each example, shown while an embedded figure loads
+  DIR/ID/cover.svg    A placeholder with the title, for runs that have no static image
+  DIR/ID/card.png     The link preview image, 1200 by 630 pixels
+  DIR/ID/texts.json   The explanatory texts that the page loads
+  DIR/ID/oembed.json  The oEmbed response
 
-and DIR/chapter/index.html, the tables, insights and sources, DIR/tours/ and DIR/compare/,
-DIR/search.json, what the gallery finds, DIR/tokens.css, the colours of both
-themes, DIR/glossary.json, what words mean, and DIR/catalogue.json, what there is and what each
-module weighs. If there is a DIR/sw.js, it is given the lists of all files, so that readers have
-every page offline after their first visit.
+Files for the whole site:
+  DIR/index.html      The gallery
+  DIR/chapter/        The tables, insights and sources
+  DIR/tours/          The guided tours
+  DIR/compare/        The page that compares two runs
+  DIR/docs/           The manual
+  DIR/card.png        The site's link preview image
+  DIR/catalogue.json  The list of diagrams and the size of each module
+  DIR/glossary.json   The glossary
+  DIR/search.json     The gallery's search index
+  DIR/tokens.css      The colours of the light and dark themes
 
-The build of the site calls this last; it can be called again.
+If the service worker DIR/sw.js exists, the command updates its list of files to cache. After one
+visit, all pages except the manual then work offline.
 
 Examples:
   bivalent site dist
   bivalent site dist --base https://example.org/bivalent";
 
-/// Writes the site's pages.
-pub fn run(asked: &Asked, out: &mut dyn Write) -> Result<Status> {
-    let Asked { dir, base, only, lists_only } = asked;
-    if *lists_only {
+/// Generates the site and prints the folder of each diagram.
+pub fn run(args: &Asked, out: &mut dyn Write) -> Result<Status> {
+    let (dir, base, only) = (&args.dir, args.base.as_deref(), args.only.as_deref());
+    if args.lists_only {
         return site::update_lists(dir).map(|()| Status::Holds);
     }
     if let Some(id) = only {
         lab::open::entry(id).map_err(|error| open::explained(&error, Some(&error)))?;
     }
-    site::build(dir, base.as_deref(), only.as_deref())?;
+    let warn = |message: &str| text::say(&format!("note: {message}\n"));
+    site::build(dir, site::Options { base, only, warn: &warn })?;
     for entry in ENTRIES {
         writeln!(out, "{}", dir.join(entry.id).display())?;
     }
     if base.is_some() && !dir.join("sw.js").exists() {
-        let dir = dir.display();
-        text::say(&format!(
-            "note: {dir} has no sw.js, so this site cannot be read offline: it is a draft. \
-             `cargo xtask build` makes the site to publish.\n"
+        warn(&format!(
+            "{} has no sw.js, so the site will not work offline. Run `cargo xtask build` to \
+             build a complete site.",
+            dir.display()
         ));
     }
     Ok(Status::Holds)
 }
 
-/// The site's address as typed, without slashes at its end.
-fn address(typed: &str) -> Result<String> {
-    let host = ["https://", "http://"].iter().find_map(|scheme| typed.strip_prefix(scheme));
-    let plain = |byte: u8| byte.is_ascii_alphanumeric() || b"-._~%/:[]".contains(&byte);
-    let good = host.is_some_and(|host| !host.starts_with('/') && host.bytes().all(plain));
-    if !good || host == Some("") {
-        bail!("not an address like https://example.org/bivalent");
+/// Validates the site's URL and removes its final slashes.
+fn parse_base(url: &str) -> Result<String> {
+    let host = ["https://", "http://"].iter().find_map(|scheme| url.strip_prefix(scheme));
+    let is_allowed = |byte: u8| byte.is_ascii_alphanumeric() || b"-._~%/:[]".contains(&byte);
+    let valid = host.is_some_and(|host| !host.starts_with('/') && host.bytes().all(is_allowed));
+    if !valid || host == Some("") {
+        bail!("expected a URL such as https://example.org/bivalent");
     }
-    Ok(typed.trim_end_matches('/').to_owned())
+    Ok(url.trim_end_matches('/').to_owned())
 }

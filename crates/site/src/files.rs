@@ -1,21 +1,21 @@
-//! Files that are written whole or not at all.
+//! Atomic file writes.
 
 use anyhow::{Context, Result};
 use std::ffi::OsStr;
 use std::fs;
 use std::path::Path;
 
-/// Writes a file beside its place, and moves it there.
+/// Writes a temporary file in the same folder and renames it to `path`.
 ///
 /// # Errors
-/// It cannot be written; what stood there before still does.
+/// Fails if the file cannot be written. An existing file at `path` is then unchanged.
 pub fn write(path: &Path, bytes: impl AsRef<[u8]>) -> Result<()> {
     let name = path.file_name().unwrap_or(OsStr::new("")).to_string_lossy();
-    let beside = path.with_file_name(format!(".{name}.{}", std::process::id()));
-    let written = fs::write(&beside, bytes).and_then(|()| fs::rename(&beside, path));
+    let temporary = path.with_file_name(format!(".{name}.{}", std::process::id()));
+    let written = fs::write(&temporary, bytes).and_then(|()| fs::rename(&temporary, path));
     if written.is_err() {
-        // It may not be there at all.
-        _ = fs::remove_file(&beside);
+        // The temporary file may not exist.
+        _ = fs::remove_file(&temporary);
     }
     written.with_context(|| path.display().to_string())
 }

@@ -1,15 +1,21 @@
 //! The static site generator.
+//!
+//! Trunk compiles the scripts, style sheets and WebAssembly modules into a folder. [`build`] then
+//! adds the pages, images and data files. All HTML comes from the templates in `templates/`, and
+//! every page extends `base.html`.
 
-mod card;
+mod catalogue;
 pub mod files;
-mod frame;
-mod machines;
+mod generate;
+mod images;
+mod markdown;
+mod metadata;
+mod modules;
 mod offline;
+mod pages;
 pub mod raster;
-mod reference;
 mod search;
-mod site;
-mod tours;
-mod weigh;
+mod social_card;
+mod templates;
 
-pub use site::{build, update_lists};
+pub use generate::{Options, build, update_lists};

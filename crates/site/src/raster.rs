@@ -1,4 +1,4 @@
-//! SVG text as PNG, with letters of our own: no machine's fonts are asked for.
+//! Converts SVG to PNG. It uses only embedded fonts, so the result is the same on every machine.
 
 use anyhow::{Context, Result};
 use resvg::tiny_skia::{Pixmap, Transform};
@@ -6,20 +6,21 @@ use resvg::usvg::fontdb::Database;
 use resvg::usvg::{Options, Tree};
 use std::sync::Arc;
 
-/// The family that stands for any sans: Liberation Sans, which texts are measured by.
+/// The family used for all sans-serif text. It derives from Liberation Sans, whose metrics the
+/// scenes use for layout.
 const FAMILY: &str = "Bivalent Sans";
 
-/// What static/fonts/README.md tells of: the family in two weights, and the symbols that it lacks.
+/// The family in two weights, and a font for the symbols that it lacks. See static/fonts/README.md.
 const FONTS: [&[u8]; 3] = [
     include_bytes!("../../../static/fonts/BivalentSans-Regular.ttf"),
     include_bytes!("../../../static/fonts/BivalentSans-Bold.ttf"),
     include_bytes!("../../../static/fonts/BivalentSymbols-Regular.ttf"),
 ];
 
-/// The picture with `scale` pixels to a CSS pixel, and in the file what it shows.
+/// Renders `svg` with `scale` pixels per CSS pixel, and stores `description` in the PNG's metadata.
 ///
 /// # Errors
-/// It is no SVG, or too large for the memory.
+/// Fails if `svg` is invalid or the image is too large to allocate.
 pub fn png(svg: &str, scale: f32, description: &str) -> Result<Vec<u8>> {
     let mut fonts = Database::new();
     FONTS.iter().for_each(|font| fonts.load_font_data(font.to_vec()));
@@ -30,7 +31,7 @@ pub fn png(svg: &str, scale: f32, description: &str) -> Result<Vec<u8>> {
     let pixels = |length: f32| (length * scale).round() as u32;
     let (width, height) = (pixels(tree.size().width()), pixels(tree.size().height()));
     let mut pixmap = Pixmap::new(width, height)
-        .with_context(|| format!("a picture of {width} by {height} pixels cannot be made"))?;
+        .with_context(|| format!("cannot allocate an image of {width} by {height} pixels"))?;
     resvg::render(&tree, Transform::from_scale(scale, scale), &mut pixmap.as_mut());
     let mut file = Vec::new();
     let mut encoder = png::Encoder::new(&mut file, width, height);

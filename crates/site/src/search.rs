@@ -1,20 +1,21 @@
 //! The index that the gallery's search reads.
 
-use crate::frame::COMPARE;
-use crate::reference::{PARTS, slug};
+use crate::catalogue;
+use crate::pages::compare;
+use crate::pages::reference::{SECTIONS, row_id, slug};
 use chapter::reference::tours::{QUIZ, Stop, TOURS};
 use chapter::reference::{DEBUGGING, DUALITIES, INSIGHTS, TABLES};
 use chapter::{atlas, glossary};
 use diagrams::ENTRIES;
 
-/// Something to find: its title, what it is, its address relative to the site, and more words that find it.
+/// A search entry: its title, its kind, its address within the site, and extra keywords.
 type Item = [String; 4];
 
 fn item(title: &str, kind: &str, address: String, words: &str) -> Item {
     [title.to_owned(), kind.to_owned(), address, words.to_owned()]
 }
 
-/// All that can be found, the more important first.
+/// Returns all search entries, with the most important first.
 pub fn index() -> Vec<Item> {
     let figures = ENTRIES.iter().map(|it| {
         let question = atlas::plate_of(it.id).map_or("", |plate| plate.question);
@@ -30,7 +31,7 @@ pub fn index() -> Vec<Item> {
 }
 
 fn examples() -> impl Iterator<Item = Item> {
-    crate::site::examples().map(|(entry, preset)| {
+    catalogue::examples().map(|(entry, preset)| {
         let address = format!("{}/?{}", entry.id, preset.query.replace('%', "%25"));
         item(preset.label, &format!("Example in {}", entry.title), address, "")
     })
@@ -38,11 +39,11 @@ fn examples() -> impl Iterator<Item = Item> {
 
 fn reference() -> Vec<Item> {
     let mut all =
-        PARTS.map(|(id, title, _)| item(title, "Reference", format!("chapter/#{id}"), "")).to_vec();
+        SECTIONS.map(|(id, title)| item(title, "Reference", format!("chapter/#{id}"), "")).to_vec();
     for table in TABLES.iter().chain([&DEBUGGING]) {
         all.push(item(table.title, "Table", format!("chapter/#{}", table.id), ""));
         all.extend(table.rows.iter().map(|row| {
-            let address = format!("chapter/#{}-{}", table.id, row.id);
+            let address = format!("chapter/#{}", row_id(table, row));
             item(
                 row.cells[0],
                 &format!("Row in {}", table.title),
@@ -65,7 +66,8 @@ fn reference() -> Vec<Item> {
     for place in chapter::layers::PLACES {
         all.push(item(place.name, "On the map", format!("layers/?at={}", place.id), place.kind));
     }
-    all.push(item(COMPARE.title, "Compare", format!("{}/", COMPARE.folder), COMPARE.about));
+    let page = compare::PAGE;
+    all.push(item(page.title, "Compare", page.path.to_owned(), page.description));
     for source in chapter::reference::cited() {
         all.push(item(
             source.name,
@@ -80,10 +82,11 @@ fn reference() -> Vec<Item> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::pages::{self, Site};
     use flate2::{Compression, write::GzEncoder};
 
     #[test]
-    fn it_weighs_at_most_30_kb() {
+    fn the_gzipped_index_is_at_most_30_kb() {
         let mut packed = GzEncoder::new(Vec::new(), Compression::best());
         serde_json::to_writer(&mut packed, &index()).expect("JSON");
         let bytes = packed.finish().expect("gzip").len();
@@ -91,10 +94,11 @@ mod tests {
     }
 
     #[test]
-    fn every_anchor_that_is_found_or_linked_to_is_there_once() {
+    fn every_indexed_or_linked_anchor_exists_once() {
+        let site = Site::new(None, String::new(), false).expect("valid templates");
         let pages = [
-            ("chapter/#", crate::reference::page("", None)),
-            ("tours/#", crate::tours::page("", None)),
+            ("chapter/#", pages::reference::render(&site).expect("a page")),
+            ("tours/#", pages::tours::render(&site).expect("a page")),
         ];
         let index = index();
         for (folder, page) in &pages {

@@ -132,7 +132,7 @@ fn previews() -> Result<Value> {
     tools::run(command("cargo").args(build).arg(&target))?;
     let dir = target.join("bench-site");
     fs::create_dir_all(&dir)?;
-    fs::copy(xtask::site::dist().join("index.html"), dir.join("index.html"))?;
+    fs::copy(xtask::site::dist().join("unready.js"), dir.join("unready.js"))?;
     let program = target.join("release/bivalent").display().to_string();
     let start = Instant::now();
     tools::run(command(&program).arg("site").arg(&dir))?;

@@ -18,15 +18,9 @@ use std::path::{Path, PathBuf};
 use std::sync::{Arc, Mutex};
 use std::thread;
 
-/// The page that all others are made from.
-const TEMPLATE: &str = include_str!("../../../web/index.html");
-
-/// The policy that the site's pages put in force themselves: their own scripts and styles, none inline,
-/// and no text taken for a script.
-fn content_security_policy() -> &'static str {
-    let policy = TEMPLATE.split_once("data-policy=\"").and_then(|(_, rest)| rest.split_once('"'));
-    policy.map_or("default-src 'none'", |(policy, _)| policy)
-}
+/// The content security policy that the site's pages also apply themselves. It allows only the
+/// site's own scripts and styles, none of them inline, and requires trusted types.
+const POLICY: &str = include_str!("../../site/content-security-policy.txt").trim_ascii_end();
 
 /// How many ports are tried from the wanted one on.
 const PORTS_TRIED: u16 = 50;
@@ -126,10 +120,7 @@ impl Site {
         // In a sandboxed frame WebKit does not take 'self' for the site: its address goes with it.
         let own = format!("'self' http://{}", self.address);
         let head = Response::builder()
-            .header(
-                header::CONTENT_SECURITY_POLICY,
-                content_security_policy().replace("'self'", &own),
-            )
+            .header(header::CONTENT_SECURITY_POLICY, POLICY.replace("'self'", &own))
             .header(header::X_CONTENT_TYPE_OPTIONS, "nosniff")
             .header(header::ACCESS_CONTROL_ALLOW_ORIGIN, "*")
             .header(header::CACHE_CONTROL, "no-cache");

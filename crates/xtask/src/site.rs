@@ -18,12 +18,13 @@ use std::process::{Command, Stdio};
 const SMALL: &[&str] = &["-Oz", "--reorder-functions-by-name", "--strip-producers"];
 
 /// What the site is built from.
-pub const SOURCES: [&str; 8] = [
+pub const SOURCES: [&str; 9] = [
     ".cargo",
     "Cargo.lock",
     "Cargo.toml",
     "Trunk.toml",
     "crates",
+    "docs",
     "rust-toolchain.toml",
     "static",
     "web",

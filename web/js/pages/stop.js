@@ -1,5 +1,5 @@
 // A stop of a tour or of the quiz: a prediction first, then the live run, then what it measured.
-// The page holds all words, with the answers at its end: see crates/site/src/tours.rs.
+// The page holds all words, with the answers at its end: see crates/site/templates/step_macros.html.
 
 import { button, h, stored } from "../figure/dom.js";
 import { later } from "../figure/modules.js";

@@ -1,4 +1,4 @@
-//! The compiled modules of a built site, and what each weighs over the wire.
+//! The WebAssembly modules of a built site and their download sizes.
 
 use anyhow::{Context, Result};
 use flate2::{Compression, write::GzEncoder};
@@ -6,14 +6,19 @@ use std::fs;
 use std::io::Write;
 use std::path::Path;
 
-/// What a compiled module's file name ends with.
+/// The suffix of a compiled module's file name.
 const WASM: &str = "_bg.wasm";
 
-/// The names of the modules in `dir`, in order.
-///
-/// # Errors
-/// A folder that cannot be read.
-pub fn modules(dir: &Path) -> Result<Vec<String>> {
+/// The module in which all diagrams of a draft site run.
+pub const DRAFT_MODULE: &str = "lab";
+
+/// Returns true if the site in `dir` is a draft.
+pub fn is_draft(dir: &Path) -> bool {
+    names(dir).is_ok_and(|names| names == [DRAFT_MODULE])
+}
+
+/// Returns the sorted names of the modules in `dir`.
+pub fn names(dir: &Path) -> Result<Vec<String>> {
     let files = fs::read_dir(dir).with_context(|| dir.display().to_string())?;
     let names = files.flatten().map(|entry| entry.file_name().to_string_lossy().into_owned());
     let mut modules: Vec<String> =
@@ -22,17 +27,13 @@ pub fn modules(dir: &Path) -> Result<Vec<String>> {
     Ok(modules)
 }
 
-/// The files of a module: what scripts load, and what that loads.
-#[must_use]
+/// Returns the two files of a module: its JavaScript loader and its WebAssembly code.
 pub fn files(module: &str) -> [String; 2] {
     [format!("{module}.js"), format!("{module}{WASM}")]
 }
 
-/// The bytes of both, each as `gzip -9` makes it.
-///
-/// # Errors
-/// A file that cannot be read.
-pub fn weight(dir: &Path, module: &str) -> Result<usize> {
+/// Returns the total size in bytes of a module's files after `gzip -9`.
+pub fn gzipped_size(dir: &Path, module: &str) -> Result<usize> {
     files(module).iter().try_fold(0, |sum, file| {
         let path = dir.join(file);
         let bytes = fs::read(&path).with_context(|| path.display().to_string())?;

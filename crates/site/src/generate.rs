@@ -1,0 +1,166 @@
+//! The steps of a site build, in order.
+
+use crate::files::write;
+use crate::pages::{self, Site, manual};
+use crate::{catalogue, images, metadata, modules, offline, search, social_card};
+use anyhow::{Context, Result, ensure};
+use chapter::glossary;
+use chapter::reference::tours;
+use diagrams::ENTRIES;
+use figure::wire::Texts;
+use figure::{Entry, Figure, still};
+use params::Link;
+use scene::tokens;
+use std::fs;
+use std::path::Path;
+
+/// A script that every page loads. A folder without it is not a site, so its `index.html` must not
+/// be overwritten.
+const REQUIRED_SCRIPT: &str = "unready.js";
+
+/// The settings of a site build.
+#[derive(Clone, Copy)]
+pub struct Options<'a> {
+    /// The site's public URL, without a final slash. If it is `None`, all addresses are relative.
+    pub base: Option<&'a str>,
+    /// The id of the only diagram that gets all its images. The others get a page and a rough
+    /// poster.
+    pub only: Option<&'a str>,
+    /// Receives each warning about a run, for example that an event limit ended it early.
+    pub warn: &'a (dyn Fn(&str) + Sync),
+}
+
+/// Writes the pages, images and data files into `dir`, which holds the compiled scripts and
+/// modules. Files from an earlier build are replaced.
+///
+/// # Errors
+/// Fails if `dir` does not hold the site's scripts, or if a file cannot be read or written.
+pub fn build(dir: &Path, options: Options<'_>) -> Result<()> {
+    ensure!(
+        dir.join(REQUIRED_SCRIPT).is_file(),
+        "{} is not a built site: it has no {REQUIRED_SCRIPT}. Use an unpacked release, or the \
+         folder dist that `cargo xtask build` writes.",
+        dir.display()
+    );
+    write(&dir.join("tokens.css"), tokens::css())?;
+    catalogue::write(dir)?;
+    write(&dir.join("glossary.json"), serde_json::to_string(glossary::TERMS)?)?;
+    write(&dir.join("search.json"), serde_json::to_string(&search::index())?)?;
+    let site = Site::new(options.base, offline::version(dir)?, modules::is_draft(dir))?;
+    let builder = Builder { dir, options, site };
+    in_parallel(ENTRIES, |entry| builder.write_diagram(entry))?;
+    builder.write_static_images()?;
+    builder.write_other_pages()?;
+    // This step is last because it lists all the other files.
+    offline::write_lists(dir)
+}
+
+/// Updates only the catalogue and the service worker's file lists.
+///
+/// # Errors
+/// Fails if a file cannot be read or written.
+pub fn update_lists(dir: &Path) -> Result<()> {
+    catalogue::write(dir)?;
+    offline::write_lists(dir)
+}
+
+struct Builder<'a> {
+    dir: &'a Path,
+    options: Options<'a>,
+    site: Site<'a>,
+}
+
+impl Builder<'_> {
+    /// Writes the file at `path` within the site, and creates its folder if necessary.
+    fn write(&self, path: &str, bytes: impl AsRef<[u8]>) -> Result<()> {
+        let file = self.dir.join(path);
+        let folder = file.with_file_name("");
+        fs::create_dir_all(&folder).with_context(|| folder.display().to_string())?;
+        write(&file, bytes)
+    }
+
+    fn wants_all_images(&self, entry: &Entry) -> bool {
+        self.options.only.is_none_or(|id| id == entry.id)
+    }
+
+    /// Computes the whole run of a link and seeks to a representative time.
+    fn complete_run(&self, entry: &Entry, link: &str) -> Box<dyn Figure> {
+        let mut figure = entry.open(&Link::parse(link).0);
+        let ended_early = still::complete(figure.as_mut());
+        for warning in ended_early.iter().chain(figure.replay_warning()) {
+            (self.options.warn)(&warning.message);
+        }
+        figure.seek(still::telling(figure.as_ref()));
+        figure
+    }
+
+    /// Writes a diagram's page and the files next to it. For a diagram that `only` excludes, it
+    /// skips the slow parts: the social card and the auxiliary runs behind the charts.
+    fn write_diagram(&self, entry: &Entry) -> Result<()> {
+        let file = |name: &str| format!("{}/{name}", entry.id);
+        let complete = self.wants_all_images(entry);
+        let mut figure = if complete { self.complete_run(entry, "") } else { main_run(entry) };
+        let page = pages::diagram::render(&self.site, entry, &figure.text_alternative())?;
+        self.write(&file("index.html"), page)?;
+        self.write(&file("poster.svg"), images::poster(figure.as_mut(), None))?;
+        self.write(&file("cover.svg"), images::cover(entry))?;
+        if complete {
+            self.write(&file("card.png"), social_card::for_diagram(figure.as_mut())?)?;
+        }
+        self.write(&file("texts.json"), serde_json::to_string(&Texts::of(entry))?)?;
+        self.write(&file("oembed.json"), metadata::oembed(&self.site, entry)?)
+    }
+
+    /// Writes a static image of every example and every tour step.
+    fn write_static_images(&self) -> Result<()> {
+        let examples = catalogue::examples().map(|(entry, preset)| {
+            (images::example_path(entry, preset), format!("{}?{}", entry.id, preset.query), None)
+        });
+        let steps = tours::stops()
+            .map(|step| (images::step_path(step), step.run.link.to_owned(), step.run.view));
+        in_parallel(&examples.chain(steps).collect::<Vec<_>>(), |(path, link, view)| {
+            let entry = lab::open::entry(&Link::parse(link).0.diagram)?;
+            if !self.wants_all_images(entry) {
+                return Ok(());
+            }
+            self.write(path, images::poster(self.complete_run(entry, link).as_mut(), *view))
+        })
+    }
+
+    /// Writes the pages that do not belong to one diagram, and their images.
+    fn write_other_pages(&self) -> Result<()> {
+        let site = &self.site;
+        self.write("index.html", pages::gallery::render(site)?)?;
+        self.write("card.png", social_card::for_site(self.complete_run(ENTRIES[0], "").as_mut())?)?;
+        self.write(&pages::reference::PAGE.file(), pages::reference::render(site)?)?;
+        self.write(&pages::tours::PAGE.file(), pages::tours::render(site)?)?;
+        self.write(&pages::compare::PAGE.file(), pages::compare::render(site)?)?;
+        for (path, bytes) in manual::files(site)? {
+            self.write(&path, bytes)?;
+        }
+        if let Some(base) = site.base {
+            self.write("sitemap.xml", metadata::sitemap(site, base)?)?;
+            self.write("404.html", pages::not_found::render(site, base)?)?;
+        }
+        Ok(())
+    }
+}
+
+/// Computes a diagram's default run without its auxiliary runs.
+fn main_run(entry: &Entry) -> Box<dyn Figure> {
+    let mut figure = entry.open(&Link::default());
+    while figure.work(still::SLICE) {}
+    figure.seek(still::telling(figure.as_ref()));
+    figure
+}
+
+/// Calls `work` for each item on all cores. Returns the error of the first item that failed.
+fn in_parallel<T: Sync>(items: &[T], work: impl Fn(&T) -> Result<()> + Sync) -> Result<()> {
+    let mut results: Vec<Result<()>> = items.iter().map(|_| Ok(())).collect();
+    rayon_core::scope(|scope| {
+        for (item, result) in items.iter().zip(&mut results) {
+            scope.spawn(|_| *result = work(item));
+        }
+    });
+    results.into_iter().collect()
+}

@@ -1,0 +1,40 @@
+//! The site's static SVG images and their paths.
+
+use chapter::reference::tours::Stop;
+use figure::still::picture;
+use figure::{Entry, Figure, Frame, Preset};
+use scene::{Lettering, Scene};
+use svg::Coloring;
+
+/// The width and height of a static image, in CSS pixels.
+pub const POSTER_SIZE: (u16, u16) = (640, 360);
+
+/// The name of the folders that hold the images of examples and tour steps.
+pub const FOLDER: &str = "stills";
+
+/// Returns the path of an example's image within the site.
+pub fn example_path(entry: &Entry, preset: &Preset) -> String {
+    format!("{}/{FOLDER}/{}.svg", entry.id, preset.id)
+}
+
+/// Returns the path of a tour step's image within the site.
+pub fn step_path(step: &Stop) -> String {
+    format!("tours/{FOLDER}/{}.svg", step.id)
+}
+
+/// Draws one view of a run at its playhead. The default is the first view, because the image is
+/// too small for all views side by side.
+pub fn poster(figure: &mut dyn Figure, view: Option<&str>) -> String {
+    let (width, height) = (POSTER_SIZE.0.into(), POSTER_SIZE.1.into());
+    let view = figure.entry().views.iter().position(|it| Some(it.id) == view).or(Some(0));
+    picture(figure, Frame { width, height, view, zoom: 1.0 }, Coloring::Auto)
+}
+
+/// Draws the diagram's title, as a placeholder for runs that have no static image.
+pub fn cover(Entry { title, purpose, .. }: &Entry) -> String {
+    let mut scene = Scene::default();
+    scene.clear(POSTER_SIZE.0.into(), POSTER_SIZE.1.into());
+    scene.text(scene.bounds().center(), *title, Lettering::new(34.0).bold().middle());
+    let theme = Coloring::Auto;
+    svg::to_svg(&scene, &svg::Options { theme, title, description: purpose, standalone: true })
+}

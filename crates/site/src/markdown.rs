@@ -1,0 +1,187 @@
+//! Converts a Markdown page of the manual to HTML.
+
+use anyhow::{Context, Result, bail};
+use pulldown_cmark::{
+    Alignment, Event, HeadingLevel, LinkType, Options, Parser, Tag, TagEnd, html,
+};
+use std::collections::BTreeSet;
+
+/// A converted page.
+pub struct Document {
+    /// The text of the first top-level heading.
+    pub title: String,
+    /// The second-level headings.
+    pub sections: Vec<Section>,
+    /// The whole page as an HTML fragment.
+    pub html: String,
+}
+
+/// A second-level heading.
+pub struct Section {
+    /// The heading's HTML id.
+    pub id: String,
+    /// The heading as plain text.
+    pub title: String,
+}
+
+/// The destination of a link or the source of an image.
+#[derive(Debug, PartialEq, Eq)]
+pub enum Target {
+    /// An address that works on the site.
+    Url(String),
+    /// The path of a repository file that the site does not serve.
+    RepositoryFile(String),
+}
+
+/// Converts a page. `resolve` maps each link in the source to its target. A link to a repository
+/// file becomes plain text that names the file.
+pub fn convert(source: &str, resolve: impl Fn(&str) -> Target) -> Result<Document> {
+    let mut events: Vec<Event<'_>> = Parser::new_ext(source, Options::ENABLE_TABLES).collect();
+    let is_title =
+        |it: &Event<'_>| matches!(it, Event::Start(Tag::Heading { level: HeadingLevel::H1, .. }));
+    let start = events.iter().position(is_title).context("the page has no top-level heading")?;
+    let title = plain_text(&events[start..]);
+    let sections = assign_heading_ids(&mut events);
+    for event in &mut events {
+        // Alignment would become a style attribute, which the content security policy blocks.
+        if let Event::Start(Tag::Table(columns)) = event {
+            columns.fill(Alignment::None);
+        }
+    }
+    let mut html = String::new();
+    html::push_html(&mut html, rewrite_links(&events, resolve)?.into_iter());
+    Ok(Document { title, sections, html })
+}
+
+/// Returns the text of the element that starts at the first event.
+fn plain_text(events: &[Event<'_>]) -> String {
+    let (mut text, mut depth) = (String::new(), 0);
+    for event in events {
+        match event {
+            Event::Start(_) => depth += 1,
+            Event::End(_) => depth -= 1,
+            Event::Text(part) | Event::Code(part) => text.push_str(part),
+            Event::SoftBreak | Event::HardBreak => text.push(' '),
+            _ => {}
+        }
+        if depth == 0 {
+            break;
+        }
+    }
+    text
+}
+
+/// Gives each heading the id that GitHub gives it, so that the same links work in both places.
+/// Returns the second-level headings.
+fn assign_heading_ids(events: &mut [Event<'_>]) -> Vec<Section> {
+    let (mut used, mut sections) = (BTreeSet::new(), Vec::new());
+    for start in 0..events.len() {
+        let Event::Start(Tag::Heading { level, .. }) = events[start] else { continue };
+        let title = plain_text(&events[start..]);
+        let slug = github_slug(&title);
+        let (mut id, mut repeats) = (slug.clone(), 0);
+        while !used.insert(id.clone()) {
+            repeats += 1;
+            id = format!("{slug}-{repeats}");
+        }
+        if let Event::Start(Tag::Heading { id: attribute, .. }) = &mut events[start] {
+            *attribute = Some(id.clone().into());
+        }
+        if level == HeadingLevel::H2 {
+            sections.push(Section { id, title });
+        }
+    }
+    sections
+}
+
+fn github_slug(heading: &str) -> String {
+    let is_kept = |letter: &char| letter.is_alphanumeric() || matches!(letter, ' ' | '-' | '_');
+    heading.to_lowercase().chars().filter(is_kept).collect::<String>().replace(' ', "-")
+}
+
+fn rewrite_links<'a>(
+    events: &[Event<'a>],
+    resolve: impl Fn(&str) -> Target,
+) -> Result<Vec<Event<'a>>> {
+    let mut rewritten = Vec::new();
+    // The events that replace the end tag of a removed link. Links cannot be nested.
+    let mut link_end: Option<Vec<Event<'a>>> = None;
+    for (index, event) in events.iter().enumerate() {
+        let mut event = event.clone();
+        match &mut event {
+            Event::Start(Tag::Link { link_type: LinkType::Email, .. }) => {}
+            Event::Start(Tag::Link { dest_url, .. }) => match resolve(dest_url) {
+                Target::Url(url) => *dest_url = url.into(),
+                Target::RepositoryFile(path) => {
+                    link_end = Some(file_note(&plain_text(&events[index..]), path));
+                    continue;
+                }
+            },
+            Event::Start(Tag::Image { dest_url, .. }) => match resolve(dest_url) {
+                Target::Url(url) => *dest_url = url.into(),
+                Target::RepositoryFile(path) => {
+                    bail!("the image {path} is not in the manual's list of embedded images")
+                }
+            },
+            Event::End(TagEnd::Link) => {
+                if let Some(note) = link_end.take() {
+                    rewritten.extend(note);
+                    continue;
+                }
+            }
+            _ => {}
+        }
+        rewritten.push(event);
+    }
+    Ok(rewritten)
+}
+
+/// Returns a note that names a repository file, unless the link's text already names it.
+fn file_note(link_text: &str, path: String) -> Vec<Event<'static>> {
+    if link_text.contains(path.trim_end_matches('/')) {
+        return Vec::new();
+    }
+    let text = |text: &'static str| Event::Text(text.into());
+    vec![text(" ("), Event::Code(path.into()), text(" in the repository)")]
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn converted(source: &str) -> Result<Document> {
+        convert(source, |link| match link.strip_prefix("../") {
+            Some(path) => Target::RepositoryFile(path.to_owned()),
+            None => Target::Url(format!("to/{link}")),
+        })
+    }
+
+    #[test]
+    fn headings_get_the_ids_that_github_gives_them() {
+        let source = "# Links\n\n## `run --json`\n\n## CAP, again\n\n## Links";
+        let Document { title, sections, html } = converted(source).unwrap();
+        assert_eq!(title, "Links");
+        let ids: Vec<_> = sections.iter().map(|section| &section.id).collect();
+        assert_eq!(ids, ["run---json", "cap-again", "links-1"]);
+        assert!(html.contains("<h2 id=\"links-1\">"), "{html}");
+    }
+
+    #[test]
+    fn links_to_repository_files_become_text() {
+        let html = converted("# T\n\n[a](../x.rs), [x.rs](../x.rs), [b](y)").unwrap().html;
+        let expected = "a (<code>x.rs</code> in the repository), x.rs, <a href=\"to/y\">b</a>";
+        assert!(html.contains(expected), "{html}");
+    }
+
+    #[test]
+    fn tables_have_no_inline_style() {
+        let html = converted("# T\n\n| a |\n|--:|\n| 1 |").unwrap().html;
+        assert!(html.contains("<td>1</td>"), "{html}");
+    }
+
+    #[test]
+    fn a_missing_title_or_image_is_an_error() {
+        assert!(converted("text").is_err());
+        assert!(converted("# T\n\n![a](../a.png)").is_err());
+    }
+}

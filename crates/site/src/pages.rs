@@ -1,0 +1,75 @@
+//! The site's pages. Each submodule collects the variables for one template.
+
+pub mod compare;
+pub mod diagram;
+pub mod gallery;
+pub mod manual;
+pub mod not_found;
+pub mod reference;
+pub mod tours;
+mod variables;
+
+use crate::templates::Templates;
+use anyhow::Result;
+use minijinja::{Value, context};
+
+/// The settings that all pages of one build share.
+pub struct Site<'a> {
+    /// The compiled templates.
+    pub templates: Templates,
+    /// The site's public URL without a final slash, if it is known.
+    pub base: Option<&'a str>,
+    /// A digest that distinguishes this build from others.
+    version: String,
+    /// True if all diagrams run in the draft's single module.
+    is_draft: bool,
+}
+
+/// The data that the base layout needs about a page.
+pub struct Page<'a> {
+    /// The name of the page's template.
+    pub template: &'a str,
+    /// The page's folder within the site, with a final slash. It is empty for the gallery.
+    pub path: &'a str,
+    /// The page's title, without the site's name.
+    pub title: &'a str,
+    /// A summary for search engines and link previews.
+    pub description: &'a str,
+}
+
+impl Page<'_> {
+    /// Returns the path of the page's file within the site.
+    pub fn file(&self) -> String {
+        format!("{}index.html", self.path)
+    }
+}
+
+impl<'a> Site<'a> {
+    /// Compiles the templates for one build.
+    pub fn new(base: Option<&'a str>, version: String, is_draft: bool) -> Result<Self> {
+        Ok(Self { templates: Templates::new()?, base, version, is_draft })
+    }
+
+    /// Renders a page that refers to the site's other files by relative addresses.
+    fn render(&self, page: &Page<'_>, content: Value) -> Result<String> {
+        let depth = page.path.matches('/').count();
+        let root = if depth == 0 { "./".to_owned() } else { "../".repeat(depth) };
+        self.render_with_root(page, &root, content)
+    }
+
+    /// Renders a page whose addresses start with `root`.
+    fn render_with_root(&self, page: &Page<'_>, root: &str, content: Value) -> Result<String> {
+        let variables = context! {
+            root,
+            public_root => self.base.map_or_else(|| root.to_owned(), |base| format!("{base}/")),
+            absolute => self.base.is_some(),
+            version => &self.version,
+            path => page.path,
+            title => page.title,
+            description => page.description,
+            reference_title => reference::PAGE.title,
+            ..content
+        };
+        self.templates.render(page.template, variables)
+    }
+}

@@ -1,0 +1,41 @@
+//! The page of one diagram.
+
+use super::{Page, Site, variables};
+use crate::templates::{list, strings};
+use anyhow::Result;
+use chapter::atlas;
+use diagrams::ENTRIES;
+use figure::{Entry, TextAlternative};
+use minijinja::context;
+
+/// Renders the page. Readers without JavaScript see the poster and `table` instead of the figure.
+pub fn render(site: &Site<'_>, entry: &Entry, table: &TextAlternative) -> Result<String> {
+    let position = ENTRIES.iter().position(|other| other.id == entry.id);
+    let neighbour = |offset: isize| {
+        let other = ENTRIES.get(position?.checked_add_signed(offset)?)?;
+        Some(variables::diagram(other))
+    };
+    let related = atlas::plate_of(entry.id).map_or(&[][..], |plate| plate.related);
+    let related = related.iter().filter_map(|id| lab::open::entry(id).ok());
+    let content = context! {
+        page_id => entry.id,
+        live => variables::live_figure(site, entry),
+        number => entry.number,
+        prompt => entry.prompt,
+        table => context! {
+            caption => &table.caption,
+            columns => strings(&table.head),
+            rows => list(&table.rows, |row| strings(row)),
+        },
+        previous => neighbour(-1),
+        next => neighbour(1),
+        related => list(related, variables::diagram),
+    };
+    let page = Page {
+        template: "diagram.html",
+        path: &format!("{}/", entry.id),
+        title: entry.title,
+        description: entry.purpose,
+    };
+    site.render(&page, content)
+}

@@ -1,0 +1,139 @@
+//! The manual. Its Markdown files are embedded, so the installed command needs no checkout.
+
+use super::{Page, Site};
+use crate::markdown::{self, Document, Target};
+use crate::templates::list;
+use anyhow::{Context, Result};
+use minijinja::{Value, context};
+
+/// The manual's folder, both in the repository and in the site.
+pub const FOLDER: &str = "docs";
+
+/// A page of the manual.
+struct Topic {
+    /// The file name without `.md`, which is also the page's folder.
+    name: &'static str,
+    /// One line for the index and for search engines.
+    summary: &'static str,
+    markdown: &'static str,
+}
+
+macro_rules! topics {
+    ($($name:literal: $summary:literal),* $(,)?) => {
+        &[$(Topic {
+            name: $name,
+            summary: $summary,
+            markdown: include_str!(concat!("../../../../docs/", $name, ".md")),
+        }),*]
+    };
+}
+
+/// The pages, in reading order.
+const TOPICS: &[Topic] = topics![
+    "getting-started": "Run the site, install the command and make a first run.",
+    "diagrams": "The parameters, views and verdicts of each diagram.",
+    "links": "How a link describes a run.",
+    "command-line": "Every command, with its options and exit statuses.",
+    "histories": "Check a history that you recorded from your own system.",
+    "sweeps": "Run a diagram with many seeds and parameter values.",
+    "model-checking": "Explore every schedule of a small model.",
+    "embedding": "Put a live figure in a web page.",
+    "books": "Put figures in books, documentation sites and notebooks.",
+    "deploying": "Build the site and publish it on a static host.",
+    "output-formats": "The fields of the output that is meant for programs.",
+    "limits": "The limits on size, nesting and count.",
+    "performance": "Measured speeds and sizes, with the commands that measure them.",
+    "compatibility": "The links and interfaces that stay stable between releases.",
+    "contributing": "The development commands, tests and conventions.",
+    "glossary": "Definitions of the technical terms.",
+];
+
+/// The images that the pages can show.
+const IMAGES: &[(&str, &[u8])] = &[("cap.png", include_bytes!("../../../../docs/cap.png"))];
+
+const INDEX: Page<'_> = Page {
+    template: "manual_index.html",
+    path: "docs/",
+    title: "Manual",
+    description: "This manual explains how to use Bivalent's diagrams, run its command and embed \
+                  figures in your own pages.",
+};
+
+/// Returns the folders of the index and of all pages.
+pub fn paths() -> impl Iterator<Item = String> {
+    [INDEX.path.to_owned()].into_iter().chain(TOPICS.iter().map(|topic| path(topic.name)))
+}
+
+fn path(name: &str) -> String {
+    format!("{FOLDER}/{name}/")
+}
+
+/// Returns the path and content of every file of the manual.
+pub fn files(site: &Site<'_>) -> Result<Vec<(String, Vec<u8>)>> {
+    let convert = |topic: &'static Topic| {
+        let document = markdown::convert(topic.markdown, resolve);
+        Ok((topic, document.with_context(|| format!("{FOLDER}/{}.md", topic.name))?))
+    };
+    let documents: Vec<(&Topic, Document)> = TOPICS.iter().map(convert).collect::<Result<_>>()?;
+    let pages = list(&documents, |(topic, document)| {
+        context! { name => topic.name, title => &document.title, summary => topic.summary }
+    });
+    let mut files = vec![(INDEX.file(), site.render(&INDEX, context! { pages => &pages })?.into())];
+    for (&Topic { name, summary, .. }, Document { title, sections, html }) in documents {
+        let page = Page {
+            template: "manual_page.html",
+            path: &path(name),
+            title: &title,
+            description: summary,
+        };
+        let content = context! {
+            name,
+            pages => &pages,
+            sections => list(sections, |it| context! { id => it.id, title => it.title }),
+            html => Value::from_safe_string(html),
+        };
+        files.push((page.file(), site.render(&page, content)?.into()));
+    }
+    files.extend(IMAGES.iter().map(|(name, bytes)| (format!("{FOLDER}/{name}"), bytes.to_vec())));
+    Ok(files)
+}
+
+/// Maps a link in `docs/NAME.md` to its target as seen from the page `docs/NAME/`.
+fn resolve(link: &str) -> Target {
+    let (file, fragment) = link.split_at(link.find('#').unwrap_or(link.len()));
+    if file.is_empty() || file.contains(':') {
+        return Target::Url(link.to_owned());
+    }
+    let file = file.trim_start_matches("./");
+    let page = file.strip_suffix(".md").filter(|page| TOPICS.iter().any(|it| it.name == *page));
+    if let Some(page) = page {
+        Target::Url(format!("../{page}/{fragment}"))
+    } else if IMAGES.iter().any(|(name, _)| *name == file) {
+        Target::Url(format!("../{file}"))
+    } else if let Some(path) = file.strip_prefix("../") {
+        Target::RepositoryFile(path.to_owned())
+    } else {
+        Target::RepositoryFile(format!("{FOLDER}/{file}"))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn links_are_mapped_to_the_site() {
+        for (link, url) in [
+            ("#fields", "#fields"),
+            ("links.md", "../links/"),
+            ("./links.md#fields", "../links/#fields"),
+            ("cap.png", "../cap.png"),
+            ("https://example.org/links.md", "https://example.org/links.md"),
+        ] {
+            assert_eq!(resolve(link), Target::Url(url.to_owned()));
+        }
+        for (link, path) in [("../README.md#limits", "README.md"), ("book/", "docs/book/")] {
+            assert_eq!(resolve(link), Target::RepositoryFile(path.to_owned()));
+        }
+    }
+}

@@ -1,0 +1,20 @@
+//! `404.html`, which lists all diagrams.
+
+use super::{Page, Site, variables};
+use crate::templates::list;
+use anyhow::Result;
+use diagrams::ENTRIES;
+use minijinja::context;
+
+const PAGE: Page<'_> = Page {
+    template: "not_found.html",
+    path: "",
+    title: "No such figure",
+    description: "There is no figure at this address",
+};
+
+/// Renders the page. A host can serve it at any address, so its links start with `base`.
+pub fn render(site: &Site<'_>, base: &str) -> Result<String> {
+    let diagrams = list(ENTRIES.iter().copied(), variables::diagram);
+    site.render_with_root(&PAGE, &format!("{base}/"), context! { diagrams })
+}

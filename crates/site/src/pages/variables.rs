@@ -1,0 +1,88 @@
+//! Template variables that several pages use.
+
+use super::Site;
+use crate::images;
+use crate::modules::DRAFT_MODULE;
+use crate::templates::{list, strings};
+use chapter::reference::tours::{DISTANCES, Question, Stop, Tour};
+use chapter::reference::{Run, Shows, Source};
+use figure::Entry;
+use minijinja::{Value, context};
+
+/// Converts a name to an HTML id.
+pub fn slug(name: &str) -> String {
+    let words =
+        name.split(|letter: char| !letter.is_alphanumeric()).filter(|word| !word.is_empty());
+    words.collect::<Vec<_>>().join("-").to_lowercase()
+}
+
+/// Describes a diagram for a link to its page.
+pub fn diagram(&Entry { id, number, title, purpose, .. }: &Entry) -> Value {
+    context! { id, number, title, purpose }
+}
+
+/// Describes the figure that runs in a page. It opens with the diagram's first example.
+pub fn live_figure(site: &Site<'_>, entry: &Entry) -> Value {
+    let example = entry.presets.first();
+    context! {
+        id => entry.id,
+        module => if site.is_draft { DRAFT_MODULE } else { entry.id },
+        query => example.map_or("", |it| it.query),
+        caption => example.and_then(|it| it.steps.first()).map_or("", |step| step.words),
+    }
+}
+
+/// Describes a link to a run.
+pub fn run(run: &Run) -> Value {
+    context! { page => run.page(), sentence => run.sentence() }
+}
+
+/// Describes a cited publication.
+pub fn source(source: &Source) -> Value {
+    context! {
+        id => slug(source.name),
+        name => source.name,
+        title => source.title,
+        venue => source.place,
+        address => source.address(),
+    }
+}
+
+/// Describes a tour with its steps and transfer tests.
+pub fn tour(tour: &Tour) -> Value {
+    let test = |(distance, question): (&str, &Question)| {
+        context! { distance, question => question.words, answer => question.answer }
+    };
+    context! {
+        id => tour.id,
+        title => tour.title,
+        about => tour.about,
+        stops => list(tour.stops, step),
+        transfer => list(DISTANCES.into_iter().zip(&tour.transfer), test),
+    }
+}
+
+/// Describes a step of a tour or of the quiz.
+pub fn step(step: &Stop) -> Value {
+    let (verdict, metric) = match step.run.shows {
+        Shows::Holds(id) | Shows::Violated(id) | Shows::Says(id, _) => (Some(id), None),
+        Shows::Reads(id, _) => (None, Some(id)),
+    };
+    context! {
+        id => step.id,
+        title => step.title,
+        story => step.story,
+        predict => step.predict,
+        choices => strings(step.choices),
+        right => step.right,
+        link => step.run.link,
+        run => run(&step.run),
+        verdict,
+        metric,
+        image => images::step_path(step),
+        lesson => step.lesson,
+        source => source(&step.source),
+        question => step.question.words,
+        answer => step.question.answer,
+    }
+}

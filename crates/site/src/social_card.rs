@@ -1,0 +1,115 @@
+//! Social cards: the preview images that chat apps and social networks show for a link.
+
+use crate::raster;
+use anyhow::Result;
+use figure::Figure;
+use figure::{Frame, Standing};
+use scene::metrics::wrap;
+use scene::{Lettering, Point, Rect, Scene, Style, Token};
+use svg::{Coloring, Options};
+
+/// The width and height in pixels that Open Graph consumers recommend.
+pub const SIZE: (u16, u16) = (1200, 630);
+
+/// The left edge and the width of the text column.
+const COLUMN: (f32, f32) = (56.0, 416.0);
+
+/// The left edge and the zoom of the figure. It is enlarged because previews are shown at half
+/// size.
+const FIGURE: (f32, f32) = (512.0, 1.5);
+
+/// The distance between baselines, as a multiple of the font size.
+const LINE_HEIGHT: f32 = 1.3;
+
+/// Returns a diagram's card as PNG: its title, purpose and verdict next to the figure.
+pub fn for_diagram(figure: &mut dyn Figure) -> Result<Vec<u8>> {
+    let mut panel = text_panel();
+    draw_summary(figure, &mut panel);
+    compose(&panel, figure)
+}
+
+/// Returns the site's card as PNG: its headline next to the figure.
+pub fn for_site(figure: &mut dyn Figure) -> Result<Vec<u8>> {
+    let mut panel = text_panel();
+    let bottom = paragraph(&mut panel, 108.0, ABOUT.0, Lettering::new(54.0).bold());
+    paragraph(&mut panel, bottom + 12.0, ABOUT.1, Lettering::new(27.0).token(Token::Muted));
+    compose(&panel, figure)
+}
+
+/// The headline and subtitle of the site's card.
+const ABOUT: (&str, &str) = (
+    "What distributed systems cannot do",
+    "An atlas of real protocols that run in your browser, and of what goes wrong.",
+);
+
+/// Draws the background of the text column and the site's name.
+fn text_panel() -> Scene {
+    let (width, height) = (f32::from(SIZE.0), f32::from(SIZE.1));
+    let mut panel = Scene::default();
+    panel.clear(width, height);
+    panel.rect(Rect::new(0.0, 0.0, FIGURE.0, height), 0.0, Style::fill(Token::Ground));
+    let name = Lettering::new(26.0).bold().token(Token::Blue);
+    panel.text(Point::new(COLUMN.0, height - 48.0), "Bivalent", name);
+    panel
+}
+
+/// Places the figure next to the text panel and returns the PNG.
+fn compose(panel: &Scene, figure: &mut dyn Figure) -> Result<Vec<u8>> {
+    let (width, height) = (f32::from(SIZE.0), f32::from(SIZE.1));
+    let (left, zoom) = FIGURE;
+    let mut still = Scene::default();
+    let frame =
+        Frame { width: (width - left) / zoom, height: height / zoom, view: Some(0), zoom: 1.0 };
+    figure.scene(frame, &mut still);
+    let options = Options { theme: Coloring::Light, ..Options::default() };
+    let still = svg::to_svg(&still, &options);
+    let panel = svg::to_svg(panel, &Options { standalone: true, ..options });
+    let panel = panel.trim_end().trim_end_matches("</svg>");
+    let card =
+        format!("{panel}<g transform=\"translate({left} 0) scale({zoom})\">{still}</g></svg>");
+    raster::png(&card, 1.0, figure.entry().title)
+}
+
+/// Draws the diagram's title, purpose and verdict.
+fn draw_summary(figure: &dyn Figure, panel: &mut Scene) {
+    let entry = figure.entry();
+    let title = Lettering::new(54.0).bold();
+    let bottom = paragraph(panel, 108.0, entry.title, title);
+    let purpose = Lettering::new(27.0).token(Token::Muted);
+    let max_lines = if bottom > 250.0 { 4 } else { 5 };
+    let summary = sentences(entry.purpose, max_lines, purpose);
+    let bottom = paragraph(panel, bottom + 12.0, summary, purpose);
+    let verdicts = figure.report().verdicts;
+    // A violated property is more informative than one that holds.
+    let worst = verdicts.iter().find(|verdict| verdict.standing == Standing::Violated);
+    if let Some(verdict) = worst.or(verdicts.first()) {
+        let token = match verdict.standing {
+            Standing::Holds => Token::Blue,
+            Standing::Violated => Token::Red,
+            Standing::Unknown => Token::Muted,
+        };
+        let label = format!("{} {}", lab::glyph(verdict.standing), verdict.label);
+        paragraph(panel, bottom + 30.0, &label, Lettering::new(30.0).bold().token(token));
+    }
+}
+
+/// Returns the leading sentences that fit into `max_lines`, and always at least one.
+fn sentences(text: &str, max_lines: usize, lettering: Lettering) -> &str {
+    let mut text = text;
+    while wrap(text, lettering.font, COLUMN.1).len() > max_lines {
+        let Some(end) = text.trim_end_matches('.').rfind(". ") else { break };
+        text = &text[..=end];
+    }
+    text
+}
+
+/// Draws wrapped text with its first baseline at `y`. Returns the next free baseline.
+fn paragraph(panel: &mut Scene, y: f32, text: &str, lettering: Lettering) -> f32 {
+    let (left, width) = COLUMN;
+    let mut baseline = y;
+    for line in wrap(text, lettering.font, width) {
+        panel.text(Point::new(left, baseline), line, lettering);
+        baseline += lettering.font.size * LINE_HEIGHT;
+    }
+    baseline
+}

@@ -1,0 +1,111 @@
+//! The embedded templates and the engine that renders them.
+
+use crate::images::POSTER_SIZE;
+use crate::social_card;
+use anyhow::{Context, Result};
+use minijinja::syntax::SyntaxConfig;
+use minijinja::{Environment, Error, HtmlEscape, Output, State, UndefinedBehavior, Value, context};
+
+/// The content security policy of every page. The development server sends the same file as a
+/// header.
+pub const POLICY: &str = include_str!("../content-security-policy.txt").trim_ascii_end();
+
+macro_rules! embed {
+    ($($name:literal),* $(,)?) => {
+        &[$(($name, include_str!(concat!("../templates/", $name)))),*]
+    };
+}
+
+/// The name and source of each template.
+const SOURCES: &[(&str, &str)] = embed![
+    "base.html",
+    "compare.html",
+    "diagram.html",
+    "figure_page.html",
+    "gallery.html",
+    "manual_index.html",
+    "manual_layout.html",
+    "manual_page.html",
+    "not_found.html",
+    "oembed_frame.html",
+    "reference.html",
+    "reference_macros.html",
+    "sitemap.xml",
+    "step_macros.html",
+    "text_page.html",
+    "tours.html",
+];
+
+/// The compiled templates. They escape every value, and an undefined variable is an error.
+pub struct Templates(Environment<'static>);
+
+impl Templates {
+    /// Compiles the templates.
+    pub fn new() -> Result<Self> {
+        let mut engine = Environment::new();
+        let mut syntax = SyntaxConfig::builder();
+        syntax.trim_blocks(true).lstrip_blocks(true).keep_trailing_newline(true);
+        engine.set_syntax(syntax.build()?);
+        engine.set_undefined_behavior(UndefinedBehavior::Strict);
+        engine.set_formatter(write_value);
+        engine.add_global("policy", POLICY);
+        engine.add_global("release", env!("CARGO_PKG_VERSION"));
+        let size = |(width, height): (u16, u16)| context! { width, height };
+        engine.add_global("poster_size", size(POSTER_SIZE));
+        engine.add_global("card_size", size(social_card::SIZE));
+        for (name, source) in SOURCES {
+            engine.add_template(name, source)?;
+        }
+        Ok(Self(engine))
+    }
+
+    /// Renders the template `name` with the given variables.
+    pub fn render(&self, name: &str, variables: Value) -> Result<String> {
+        let rendered = self.0.get_template(name).and_then(|template| template.render(variables));
+        rendered.with_context(|| format!("cannot render the template {name}"))
+    }
+}
+
+/// Escapes like the default formatter, but leaves slashes and apostrophes readable. Both are safe
+/// in text and in double-quoted attributes, and tools such as the size check search the pages for
+/// file paths.
+fn write_value(out: &mut Output, state: &mut State, value: &Value) -> Result<(), Error> {
+    match value.as_str() {
+        Some(text) if !value.is_safe() => {
+            let escaped = HtmlEscape(text).to_string();
+            Ok(out.write_str(&escaped.replace("&#x2f;", "/").replace("&#x27;", "'"))?)
+        }
+        _ => minijinja::escape_formatter(out, state, value),
+    }
+}
+
+/// Converts each item to a template value and returns the list.
+pub fn list<T, V: Into<Value>>(
+    items: impl IntoIterator<Item = T>,
+    convert: impl FnMut(T) -> V,
+) -> Value {
+    items.into_iter().map(convert).collect()
+}
+
+/// Returns the strings as a template list.
+pub fn strings(items: &[impl AsRef<str>]) -> Value {
+    list(items, AsRef::as_ref)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn values_are_escaped() {
+        let variables = context! { page => "a/", width => 1, height => 2, title => "<\"&#x2f;'>" };
+        let frame = Templates::new().unwrap().render("oembed_frame.html", variables).unwrap();
+        assert!(frame.contains("src=\"a/?embed\""), "{frame}");
+        assert!(frame.contains("title=\"&lt;&quot;&amp;#x2f;'&gt;\""), "{frame}");
+    }
+
+    #[test]
+    fn an_undefined_variable_is_an_error() {
+        assert!(Templates::new().unwrap().render("oembed_frame.html", context! {}).is_err());
+    }
+}
