@@ -122,17 +122,26 @@ fn fits(browser: &Browser, page: &str) {
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
-fn a_page_has_a_policy_of_its_own_beside_its_hosts() {
-    let browser = Browser::start(Screen::DESKTOP, Theme::Light);
-    browser.open(&format!("{}cap/?t=1", site::url()));
-    live(&browser);
-    // What both refuse is told once for each.
-    let refused = "const refused = []; \
-         document.addEventListener('securitypolicyviolation', (event) => refused.push(event.originalPolicy)); \
+fn every_kind_of_page_applies_the_policy_itself() {
+    // The server sends the policy too, so a blocked request is reported once for each copy.
+    let blocked_twice = "const policies = []; \
+         document.addEventListener('securitypolicyviolation', (event) => { \
+           if (event.blockedURI.startsWith('http://localhost:9')) \
+             policies.push(event.originalPolicy); \
+         }); \
          new Image().src = 'http://localhost:9/elsewhere.png'; \
-         while (refused.length < 2) await new Promise(requestAnimationFrame); \
-         return refused.every((policy) => policy.includes(\"script-src 'self'\"))";
-    assert_eq!(browser.run_async(refused, &[]), true);
+         const deadline = performance.now() + 10000; \
+         while (policies.length < 2 && performance.now() < deadline) \
+           await new Promise((done) => setTimeout(done, 20)); \
+         return policies.filter((policy) => policy.includes(\"script-src 'self'\")).length >= 2";
+    // Each page's script labels the theme button, which shows that the policy lets the script run.
+    let script_ran = "return document.querySelector('.top [aria-label^=Theme]') !== null";
+    let browser = Browser::start(Screen::DESKTOP, Theme::Light);
+    for page in ["", "cap/?t=1", "chapter/", "tours/", "compare/", "docs/", "docs/links/"] {
+        browser.open(&format!("{}{page}", site::url()));
+        browser.wait_for(&format!("the script of /{page}"), script_ran);
+        assert_eq!(browser.run_async(blocked_twice, &[]), true, "/{page}");
+    }
 }
 
 #[test]

@@ -2,12 +2,8 @@
 
 use crate::call::{bivalent, call, folder, root};
 use expect_test::{Expect, expect, expect_file};
-use figure::Frame;
-use figure::still;
 use serde_json::Value;
-use std::collections::BTreeSet;
 use std::fs;
-use std::ops::Range;
 use std::path::Path;
 use std::process::{Command, Stdio};
 
@@ -332,8 +328,10 @@ fn a_sweep_that_is_interrupted_tells_what_is_done() {
 
 #[test]
 fn no_help_shows_an_escape() {
-    let reference = fs::read_to_string(root().join("docs/reference.md")).expect("it is there");
-    assert!(!reference.contains("\\u{"), "an escape in a doc comment is not interpreted");
+    for page in ["docs/command-line.md", "docs/diagrams.md", "docs/model-checking.md"] {
+        let text = fs::read_to_string(root().join(page)).expect(page);
+        assert!(!text.contains("\\u{"), "{page}: an escape in a doc comment is not interpreted");
+    }
 }
 
 #[test]
@@ -450,202 +448,9 @@ fn a_history_is_judged_outside_as_it_was_in_the_run() {
     }
 }
 
-/// The page that Trunk leaves: the template without the links that are Trunk's.
-fn template() -> String {
-    let page = fs::read_to_string(root().join("web/index.html")).expect("the template");
-    let lines = page.lines().filter(|line| !line.contains("data-trunk"));
-    lines.map(|line| format!("{line}\n")).collect()
-}
-
-#[test]
-#[ignore = "slow: cargo xtask test"]
-fn a_site_has_a_page_and_a_poster_for_every_diagram() {
-    let dir = folder("site");
-    fs::write(dir.join("index.html"), template()).expect("written");
-    fs::write(dir.join("sw.js"), "listen();\n").expect("written");
-    let site = || call(&["site", dir.to_str().expect("text")], b"");
-    assert_eq!(site().status, 0);
-    let worker = fs::read_to_string(dir.join("sw.js")).expect("the service worker");
-    for entry in diagrams::ENTRIES {
-        let read = |name: &str| fs::read_to_string(dir.join(entry.id).join(name)).expect(name);
-        let (page, poster) = (read("index.html"), read("poster.svg"));
-        let head = page.split("<body").next().expect("a head");
-        assert!(head.contains(&format!("<title>{} · Bivalent</title>", entry.title)), "{head}");
-        let id = entry.id;
-        let first = entry.presets[0].query.replace('&', "&amp;");
-        let data = format!("data-page=\"{id}\" data-live=\"{id}\" data-first=\"{first}\"");
-        assert!(page.contains(&data), "{page}");
-        assert!(page.contains("<nav class=\"way\""), "{page}");
-        let texts: Value = serde_json::from_str(&read("texts.json")).expect("JSON");
-        assert!(texts["errata"][0]["said"].is_string(), "{texts}");
-        assert!(head.contains(&format!("href=\"../{id}_bg.wasm\"")), "its module is late: {head}");
-        for words in [entry.purpose, entry.prompt, "./poster.svg", "<caption>"] {
-            assert!(page.contains(words), "{words} is not in {page}");
-        }
-        // The strict policy: scripts are files, styles are files; all of them one folder up.
-        for inline in ["<style", "style=", "<script>", "javascript:", " onclick", "href=\"./"] {
-            assert!(!page.contains(inline), "{inline} in {page}");
-        }
-        assert!(!page.contains("<!-- "), "the template's remark about itself");
-        assert!(page.contains("<script type=\"module\" src=\"../page.js\">"), "{page}");
-        assert!(poster.contains("@media (prefers-color-scheme:dark)"), "one file, both themes");
-        assert!(poster.contains("<desc>"), "{poster}");
-        assert!(worker.contains(&format!("\"{id}/poster.svg\"")), "not kept: {worker}");
-    }
-    assert!(!worker.contains("/stills/"), "no page of the site needs them: {worker}");
-    assert_eq!(site().status, 0);
-    let again = fs::read_to_string(dir.join("sw.js")).expect("the service worker");
-    assert_eq!(again, worker, "all is written anew as it was");
-    // The gallery has a card, and a plate for every diagram, once.
-    let gallery = fs::read_to_string(dir.join("index.html")).expect("the gallery");
-    assert_eq!(content(&gallery, "property=\"og:title\""), "Bivalent");
-    for entry in diagrams::ENTRIES {
-        assert!(dir.join(content(&gallery, "og:image\"")).is_file(), "{gallery}");
-        let plate = format!("<img src=\"./{}/poster.svg\"", entry.id);
-        assert_eq!(gallery.matches(&plate).count(), 1, "{gallery}");
-    }
-    let tokens = fs::read_to_string(dir.join("tokens.css")).expect("tokens.css");
-    assert_eq!(tokens, scene::tokens::css());
-    has_a_still_of_every_example(&dir);
-    has_the_reference(&dir);
-    has_cards_with_words_beside_a_still(&dir);
-    speaks_to_machines(&dir, None);
-    assert!(worker.contains("\"chapter/\""), "not kept: {worker}");
-    for absolute in ["sitemap.xml", "404.html"] {
-        assert!(!dir.join(absolute).exists(), "{absolute} needs the site's address");
-    }
-}
-
-/// A page that needs no script, on which every link leads somewhere.
-fn has_the_reference(dir: &Path) {
-    let page = fs::read_to_string(dir.join("chapter/index.html")).expect("the page");
-    for inline in ["<style", "style=", "<script>", "javascript:", " onclick", "href=\"./"] {
-        assert!(!page.contains(inline), "{inline} in {page}");
-    }
-    let values = |name: &str| {
-        let parts = page.split(name).skip(1).map(|rest| rest.split('"').next().expect("a value"));
-        parts.map(str::to_owned).collect::<Vec<_>>()
-    };
-    let ids = values(" id=\"");
-    assert_eq!(ids.iter().collect::<BTreeSet<_>>().len(), ids.len(), "an id stands twice");
-    for link in values(" href=\"") {
-        if let Some(id) = link.strip_prefix('#') {
-            assert!(ids.iter().any(|known| known == id), "{link} leads nowhere");
-        } else if let Some((folder, _)) = link.split_once("/?") {
-            assert!(dir.join("chapter").join(folder).join("index.html").is_file(), "{link}");
-        }
-    }
-    for from in ["index.html", "cap/index.html"] {
-        let from = fs::read_to_string(dir.join(from)).expect(from);
-        assert!(from.contains("/chapter/\">"), "nothing leads to it: {from}");
-    }
-}
-
-/// Each by the link of its run, of which it is a still.
-fn has_a_still_of_every_example(dir: &Path) {
-    let catalogue = fs::read_to_string(dir.join("catalogue.json")).expect("what there is");
-    let catalogue: Value = serde_json::from_str(&catalogue).expect("JSON");
-    let stills = catalogue["stills"].as_object().expect("stills");
-    for entry in diagrams::ENTRIES {
-        let of = |link: &&String| link.split('?').next() == Some(entry.id);
-        assert_eq!(stills.keys().filter(of).count(), entry.presets.len(), "{}", entry.id);
-    }
-    for (link, file) in stills {
-        let file = fs::read_to_string(dir.join(file.as_str().expect("a file"))).expect(link);
-        if link.starts_with("cap?") {
-            let (mut figure, _) = lab::open::link(link).expect(link);
-            still::complete(figure.as_mut());
-            figure.seek(still::telling(figure.as_ref()));
-            let frame = Frame { width: 640.0, height: 360.0, view: Some(0), zoom: 1.0 };
-            let drawn = still::picture(figure.as_mut(), frame, svg::Coloring::Auto);
-            assert!(file == drawn, "{link} has another run's still");
-        }
-    }
-}
-
-/// The content of the first tag of `page` that has these words in it before its content.
-fn content<'a>(page: &'a str, words: &str) -> &'a str {
-    let (_, rest) = page.split_once(words).expect(words);
-    rest.split('"').nth(1).expect("a value")
-}
-
-/// Every page says to machines what it is, by addresses below `base` or relative ones.
-fn speaks_to_machines(dir: &Path, base: Option<&str>) {
-    let site = base.unwrap_or("..");
-    for entry in diagrams::ENTRIES {
-        let read = |name: &str| fs::read_to_string(dir.join(entry.id).join(name)).expect(name);
-        let page = read("index.html");
-        let here = format!("{site}/{}/", entry.id);
-        let canonical = page.contains("canonical").then(|| content(&page, "rel=\"canonical\""));
-        assert_eq!(canonical, base.map(|_| &*here));
-        assert_eq!(content(&page, "property=\"og:title\""), entry.title);
-        assert_eq!(content(&page, "property=\"og:image\""), here.clone() + "card.png");
-        assert_eq!(content(&page, "json+oembed\""), here.clone() + "oembed.json");
-        assert_eq!(page.contains("og:url"), base.is_some());
-        assert!(page.contains(concat!("content=\"Bivalent ", env!("CARGO_PKG_VERSION"), "+")));
-
-        let data = page.split("<script type=\"application/ld+json\">").nth(1).expect("data");
-        let data = data.split("</script>").next().expect("its end");
-        let data: Value = serde_json::from_str(data).expect("JSON");
-        assert_eq!((&data["name"], &data["url"]), (&entry.title.into(), &here.clone().into()));
-
-        let oembed: Value = serde_json::from_str(&read("oembed.json")).expect("JSON");
-        assert_eq!((&oembed["version"], &oembed["title"]), (&"1.0".into(), &entry.title.into()));
-        let frame = oembed["html"].as_str().unwrap_or_default();
-        assert_eq!(frame.contains(&format!("<iframe src=\"{here}?embed\"")), base.is_some());
-        assert_eq!(oembed["type"], if base.is_some() { "rich" } else { "link" });
-    }
-}
-
-#[test]
-#[ignore = "slow: cargo xtask test"]
-fn a_site_that_knows_its_address_tells_it_to_machines() {
-    let dir = folder("machines");
-    fs::write(dir.join("index.html"), template()).expect("written");
-    let words = ["site", dir.to_str().expect("text"), "--base", "https://example.org/atlas/"];
-    assert_eq!(call(&words, b"").status, 0);
-    speaks_to_machines(&dir, Some("https://example.org/atlas"));
-    // For a page that is not there, those that are, from whichever folder it is shown in.
-    let missing = fs::read_to_string(dir.join("404.html")).expect("a page");
-    assert!(missing.contains("<a href=\"https://example.org/atlas/cap/\">"), "{missing}");
-    assert!(!missing.contains("\"./"), "{missing}");
-    let map = fs::read_to_string(dir.join("sitemap.xml")).expect("a sitemap");
-    for page in ["".to_owned(), "chapter/".to_owned()]
-        .into_iter()
-        .chain(diagrams::ENTRIES.iter().map(|entry| format!("{}/", entry.id)))
-    {
-        assert!(map.contains(&format!("<loc>https://example.org/atlas/{page}</loc>")), "{map}");
-    }
-}
-
-fn has_cards_with_words_beside_a_still(dir: &Path) {
-    for entry in diagrams::ENTRIES {
-        let card = pixels(&dir.join(entry.id).join("card.png"));
-        assert_eq!((card.width(), card.height()), (1200, 630));
-        // Each half has a ground of its own, as its corner shows.
-        let inked = |columns: Range<u32>| {
-            let ground = card.pixel(columns.start, 0);
-            let all = columns.flat_map(|x| (0..630).map(move |y| (x, y)));
-            all.filter(|&(x, y)| card.pixel(x, y) != ground).count()
-        };
-        assert!(inked(0..512) > 1000, "{}: the title's letters", entry.id);
-        assert!(inked(512..1200) > 1000, "{}: the still", entry.id);
-    }
-}
-
 /// A PNG's pixels.
 fn pixels(file: &Path) -> resvg::tiny_skia::Pixmap {
     resvg::tiny_skia::Pixmap::load_png(file).expect("a PNG")
-}
-
-#[test]
-fn a_page_that_is_no_template_is_refused() {
-    let dir = folder("no-template");
-    fs::write(dir.join("index.html"), "<title>x</title>").expect("written");
-    let refused = call(&["site", dir.to_str().expect("text")], b"");
-    assert_eq!(refused.status, 3);
-    let said = "index.html: there is no description in it";
-    assert!(refused.err.contains(said), "{}", refused.err);
 }
 
 #[test]

@@ -1,0 +1,271 @@
+//! Tests of `bivalent site`.
+
+use crate::call::{call, folder, root};
+use figure::{Frame, still};
+use resvg::tiny_skia::Pixmap;
+use serde_json::Value;
+use std::collections::BTreeSet;
+use std::fs;
+use std::ops::Range;
+use std::path::{Path, PathBuf};
+
+/// Creates a folder that the command accepts as a built site.
+fn site_folder(name: &str) -> PathBuf {
+    let dir = folder(name);
+    fs::write(dir.join("unready.js"), "").expect("written");
+    dir
+}
+
+#[test]
+#[ignore = "slow: cargo xtask test"]
+fn a_site_has_a_page_and_a_poster_for_every_diagram() {
+    let dir = site_folder("site");
+    fs::write(dir.join("sw.js"), "listen();\n").expect("written");
+    let site = || call(&["site", dir.to_str().expect("text")], b"");
+    assert_eq!(site().status, 0);
+    let worker = fs::read_to_string(dir.join("sw.js")).expect("the service worker");
+    for entry in diagrams::ENTRIES {
+        let read = |name: &str| fs::read_to_string(dir.join(entry.id).join(name)).expect(name);
+        let (page, poster) = (read("index.html"), read("poster.svg"));
+        let head = page.split("<body").next().expect("a head");
+        assert!(head.contains(&format!("<title>{} · Bivalent</title>", entry.title)), "{head}");
+        let id = entry.id;
+        let first = entry.presets[0].query.replace('&', "&amp;");
+        let data = format!("data-page=\"{id}\" data-live=\"{id}\" data-first=\"{first}\"");
+        assert!(page.contains(&data), "{page}");
+        assert!(page.contains("<nav class=\"way\""), "{page}");
+        let texts: Value = serde_json::from_str(&read("texts.json")).expect("JSON");
+        assert!(texts["errata"][0]["said"].is_string(), "{texts}");
+        assert!(head.contains(&format!("href=\"../{id}_bg.wasm\"")), "its module is late: {head}");
+        for words in [entry.purpose, entry.prompt, "./poster.svg", "<caption>"] {
+            assert!(page.contains(words), "{words} is not in {page}");
+        }
+        // The policy forbids inline scripts and styles. Their files are one folder up.
+        for inline in ["<style", "style=", "<script>", "javascript:", " onclick", "href=\"./"] {
+            assert!(!page.contains(inline), "{inline} in {page}");
+        }
+        assert!(page.contains("<script type=\"module\" src=\"../page.js\">"), "{page}");
+        assert!(poster.contains("@media (prefers-color-scheme:dark)"), "one file, both themes");
+        assert!(poster.contains("<desc>"), "{poster}");
+        assert!(worker.contains(&format!("\"{id}/poster.svg\"")), "not kept: {worker}");
+    }
+    assert!(!worker.contains("/stills/"), "no page of the site needs them: {worker}");
+    assert!(!worker.contains("docs"), "the manual is not cached: {worker}");
+    assert_eq!(site().status, 0);
+    let again = fs::read_to_string(dir.join("sw.js")).expect("the service worker");
+    assert_eq!(again, worker, "a second run writes the same files");
+    // The gallery has a social card, and shows each diagram once.
+    let gallery = fs::read_to_string(dir.join("index.html")).expect("the gallery");
+    assert_eq!(content(&gallery, "property=\"og:title\""), "Bivalent");
+    for entry in diagrams::ENTRIES {
+        assert!(dir.join(content(&gallery, "og:image\"")).is_file(), "{gallery}");
+        let plate = format!("<img src=\"./{}/poster.svg\"", entry.id);
+        assert_eq!(gallery.matches(&plate).count(), 1, "{gallery}");
+    }
+    let tokens = fs::read_to_string(dir.join("tokens.css")).expect("tokens.css");
+    assert_eq!(tokens, scene::tokens::css());
+    has_a_still_of_every_example(&dir);
+    has_the_reference(&dir);
+    has_cards_with_words_beside_a_still(&dir);
+    has_metadata(&dir, None);
+    assert!(worker.contains("\"chapter/\""), "not kept: {worker}");
+    for absolute in ["sitemap.xml", "404.html"] {
+        assert!(!dir.join(absolute).exists(), "{absolute} needs the site's address");
+    }
+}
+
+/// Checks that the reference page has no inline code and no broken links.
+fn has_the_reference(dir: &Path) {
+    let page = fs::read_to_string(dir.join("chapter/index.html")).expect("the page");
+    for inline in ["<style", "style=", "<script>", "javascript:", " onclick", "href=\"./"] {
+        assert!(!page.contains(inline), "{inline} in {page}");
+    }
+    let values = |name: &str| {
+        let parts = page.split(name).skip(1).map(|rest| rest.split('"').next().expect("a value"));
+        parts.map(str::to_owned).collect::<Vec<_>>()
+    };
+    let ids = values(" id=\"");
+    assert_eq!(ids.iter().collect::<BTreeSet<_>>().len(), ids.len(), "an id is used twice");
+    for link in values(" href=\"") {
+        if let Some(id) = link.strip_prefix('#') {
+            assert!(ids.iter().any(|known| known == id), "{link} leads nowhere");
+        } else if let Some((folder, _)) = link.split_once("/?") {
+            assert!(dir.join("chapter").join(folder).join("index.html").is_file(), "{link}");
+        }
+    }
+    for from in ["index.html", "cap/index.html"] {
+        let from = fs::read_to_string(dir.join(from)).expect(from);
+        assert!(from.contains("/chapter/\">"), "nothing leads to it: {from}");
+    }
+}
+
+/// Checks that the catalogue maps each example's link to an image of that run.
+fn has_a_still_of_every_example(dir: &Path) {
+    let catalogue = fs::read_to_string(dir.join("catalogue.json")).expect("what there is");
+    let catalogue: Value = serde_json::from_str(&catalogue).expect("JSON");
+    let stills = catalogue["stills"].as_object().expect("stills");
+    for entry in diagrams::ENTRIES {
+        let of = |link: &&String| link.split('?').next() == Some(entry.id);
+        assert_eq!(stills.keys().filter(of).count(), entry.presets.len(), "{}", entry.id);
+    }
+    for (link, file) in stills {
+        let file = fs::read_to_string(dir.join(file.as_str().expect("a file"))).expect(link);
+        if link.starts_with("cap?") {
+            let (mut figure, _) = lab::open::link(link).expect(link);
+            still::complete(figure.as_mut());
+            figure.seek(still::telling(figure.as_ref()));
+            let frame = Frame { width: 640.0, height: 360.0, view: Some(0), zoom: 1.0 };
+            let drawn = still::picture(figure.as_mut(), frame, svg::Coloring::Auto);
+            assert!(file == drawn, "{link} has another run's still");
+        }
+    }
+}
+
+/// Returns the first attribute value that follows `words` in `page`.
+fn content<'a>(page: &'a str, words: &str) -> &'a str {
+    let (_, rest) = page.split_once(words).expect(words);
+    rest.split('"').nth(1).expect("a value")
+}
+
+/// Checks each diagram's metadata. Its addresses start with `base`, or are relative.
+fn has_metadata(dir: &Path, base: Option<&str>) {
+    let site = base.unwrap_or("..");
+    for entry in diagrams::ENTRIES {
+        let read = |name: &str| fs::read_to_string(dir.join(entry.id).join(name)).expect(name);
+        let page = read("index.html");
+        let here = format!("{site}/{}/", entry.id);
+        let canonical = page.contains("canonical").then(|| content(&page, "rel=\"canonical\""));
+        assert_eq!(canonical, base.map(|_| &*here));
+        assert_eq!(content(&page, "property=\"og:title\""), entry.title);
+        assert_eq!(content(&page, "property=\"og:image\""), here.clone() + "card.png");
+        assert_eq!(content(&page, "json+oembed\""), here.clone() + "oembed.json");
+        assert_eq!(page.contains("og:url"), base.is_some());
+        assert!(page.contains(concat!("content=\"Bivalent ", env!("CARGO_PKG_VERSION"), "+")));
+
+        let data = page.split("<script type=\"application/ld+json\">").nth(1).expect("data");
+        let data = data.split("</script>").next().expect("its end");
+        let data: Value = serde_json::from_str(data).expect("JSON");
+        assert_eq!((&data["name"], &data["url"]), (&entry.title.into(), &here.clone().into()));
+
+        let oembed: Value = serde_json::from_str(&read("oembed.json")).expect("JSON");
+        assert_eq!((&oembed["version"], &oembed["title"]), (&"1.0".into(), &entry.title.into()));
+        let frame = oembed["html"].as_str().unwrap_or_default();
+        assert_eq!(frame.contains(&format!("<iframe src=\"{here}?embed\"")), base.is_some());
+        assert_eq!(oembed["type"], if base.is_some() { "rich" } else { "link" });
+    }
+}
+
+#[test]
+#[ignore = "slow: cargo xtask test"]
+fn a_base_url_makes_the_metadata_absolute() {
+    let dir = site_folder("machines");
+    let words = ["site", dir.to_str().expect("text"), "--base", "https://example.org/atlas/"];
+    assert_eq!(call(&words, b"").status, 0);
+    has_metadata(&dir, Some("https://example.org/atlas"));
+    // A host can serve 404.html in any folder, so its links must be absolute.
+    let missing = fs::read_to_string(dir.join("404.html")).expect("a page");
+    assert!(missing.contains("<a href=\"https://example.org/atlas/cap/\">"), "{missing}");
+    assert!(!missing.contains("\"./"), "{missing}");
+    let map = fs::read_to_string(dir.join("sitemap.xml")).expect("a sitemap");
+    for page in ["", "chapter/", "docs/", "docs/links/"]
+        .map(str::to_owned)
+        .into_iter()
+        .chain(diagrams::ENTRIES.iter().map(|entry| format!("{}/", entry.id)))
+    {
+        assert!(map.contains(&format!("<loc>https://example.org/atlas/{page}</loc>")), "{map}");
+    }
+}
+
+fn has_cards_with_words_beside_a_still(dir: &Path) {
+    for entry in diagrams::ENTRIES {
+        let card = Pixmap::load_png(dir.join(entry.id).join("card.png")).expect("a PNG");
+        assert_eq!((card.width(), card.height()), (1200, 630));
+        // Each half has its own background colour, which its top left pixel shows.
+        let inked = |columns: Range<u32>| {
+            let ground = card.pixel(columns.start, 0);
+            let all = columns.flat_map(|x| (0..630).map(move |y| (x, y)));
+            all.filter(|&(x, y)| card.pixel(x, y) != ground).count()
+        };
+        assert!(inked(0..512) > 1000, "{}: the title's letters", entry.id);
+        assert!(inked(512..1200) > 1000, "{}: the still", entry.id);
+    }
+}
+
+#[test]
+fn a_folder_that_is_not_a_site_is_left_unchanged() {
+    let dir = folder("not-a-site");
+    fs::write(dir.join("index.html"), "<title>x</title>").expect("written");
+    let refused = call(&["site", dir.to_str().expect("text")], b"");
+    assert_eq!(refused.status, 3);
+    assert!(refused.err.contains("is not a built site"), "{}", refused.err);
+    assert_eq!(fs::read_to_string(dir.join("index.html")).expect("kept"), "<title>x</title>");
+}
+
+#[test]
+#[ignore = "slow: cargo xtask test"]
+fn every_page_has_the_policy_and_the_manual_has_no_broken_links() {
+    let dir = site_folder("policy");
+    let path = dir.to_str().expect("text");
+    let built = call(&["site", path, "--only", "cap", "--base", "https://example.org"], b"");
+    assert_eq!(built.status, 0, "{}", built.err);
+    let pages = html_files(&dir);
+    for expected in ["404.html", "compare/index.html", "docs/links/index.html"] {
+        assert!(pages.contains(&dir.join(expected)), "{expected} is missing");
+    }
+    for page in &pages {
+        assert_applies_the_policy(page);
+        if page.starts_with(dir.join("docs")) {
+            assert_links_resolve(page);
+        }
+    }
+}
+
+fn html_files(dir: &Path) -> Vec<PathBuf> {
+    let paths = fs::read_dir(dir).expect("a folder").map(|entry| entry.expect("an entry").path());
+    let files = paths.flat_map(|path| if path.is_dir() { html_files(&path) } else { vec![path] });
+    files.filter(|file| file.extension().is_some_and(|extension| extension == "html")).collect()
+}
+
+/// Returns the opening tags of a page, without their angle brackets.
+fn tags(html: &str) -> impl Iterator<Item = &str> {
+    html.split('<').filter_map(|rest| Some(rest.split_once('>')?.0))
+}
+
+fn attribute<'a>(tag: &'a str, name: &str) -> Option<&'a str> {
+    tag.split_once(&format!(" {name}=\""))?.1.split('"').next()
+}
+
+/// Checks that the page's first script applies the policy, and that the page has no inline code.
+fn assert_applies_the_policy(page: &Path) {
+    let policy = root().join("crates/site/content-security-policy.txt");
+    let policy = fs::read_to_string(policy).expect("the policy");
+    let (html, name) = (fs::read_to_string(page).expect("a page"), page.display());
+    let first = tags(&html).find(|tag| tag.starts_with("script")).unwrap_or_default();
+    assert!(attribute(first, "src").is_some_and(|src| src.ends_with("/unready.js")), "{name}");
+    assert_eq!(attribute(first, "data-policy"), Some(policy.trim_end()), "{name}");
+    for tag in tags(&html) {
+        let is_script = tag.starts_with("script") && !tag.contains("application/ld+json");
+        assert!(!is_script || attribute(tag, "src").is_some(), "{name}: <{tag}>");
+        assert!(!tag.starts_with("style") && attribute(tag, "style").is_none(), "{name}: <{tag}>");
+    }
+}
+
+/// Checks that each relative link and image of the page names an existing file and fragment.
+fn assert_links_resolve(page: &Path) {
+    let (html, name) = (fs::read_to_string(page).expect("a page"), page.display());
+    let links = tags(&html).filter_map(|tag| match tag.split_whitespace().next() {
+        Some("a") => attribute(tag, "href"),
+        Some("img") => attribute(tag, "src"),
+        _ => None,
+    });
+    for link in links.filter(|link| !link.contains(':')) {
+        let (path, fragment) = link.split_once('#').unwrap_or((link, ""));
+        let target = page.with_file_name("").join(path);
+        let target = if target.is_dir() { target.join("index.html") } else { target };
+        assert!(target.is_file(), "{name}: {link} is broken");
+        if !fragment.is_empty() {
+            let html = fs::read_to_string(&target).expect("a page");
+            assert!(html.contains(&format!(" id=\"{fragment}\"")), "{name}: {link} is broken");
+        }
+    }
+}
