@@ -5,7 +5,7 @@ use flate2::{Compression, read::GzEncoder};
 use serde_json::{Value, json};
 use std::fs;
 use std::io;
-use suite::book::{Made, VISIT};
+use suite::book::{BuiltBook, VISIT};
 use suite::browser::{Browser, Screen, Theme};
 use suite::site;
 use xtask::server::Server;
@@ -65,7 +65,7 @@ fn main() {
 /// What the sample chapter on one page fetches of the atlas, and what its figures cost in a frame, played in turn.
 fn sample(browser: &Browser) {
     let server = Server::start(&xtask::site::dist(), 0).expect("a free port");
-    browser.open(&Made::sample(&server.url()).whole());
+    browser.open(&BuiltBook::sample(&server.url()).whole());
     browser.run_async(VISIT, &[]);
     let weigh = |file| {
         io::copy(&mut GzEncoder::new(fs::File::open(file)?, Compression::best()), &mut io::sink())

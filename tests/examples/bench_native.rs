@@ -1,17 +1,17 @@
 //! Native benchmarks for `cargo xtask bench`. Prints one JSON object per line.
 
-use check::analysis::pbs::{Delays, Fit, Sizes, Trials};
-use check::analysis::quorum::{Capacity, load};
-use check::history::session::{Guarantee, Sessions};
-use check::import::{Format, ModelName, Question};
-use check::{Budget, History, Judge, Register, RegisterOp};
-use diagrams::bench::{Bare, Rewindable};
+use check::analysis::pbs::{DelaySampler, LatencyFit, QuorumSizes, Trials};
+use check::analysis::quorum::{Capacity, optimal_strategy};
+use check::history::session::{Guarantee, SessionChecker};
+use check::import::{CheckOptions, Format, ModelName};
+use check::{Budget, History, LinearizabilityChecker, Register, RegisterOp};
+use diagrams::bench::{PlainBenchmark, RewindableBenchmark};
 use figure::Frame;
 
-use lab::sweep::{Asked, Plan, run};
+use lab::sweep::{Plan, SweepRequest, run};
 use machine::Progress;
 use machine::Time;
-use protocols::quorum::Quorums;
+use protocols::quorum::QuorumSystem;
 use scene::{Item, Scene};
 use sim::Rng;
 use std::time::Instant;
@@ -19,13 +19,13 @@ use std::time::Instant;
 const EVENTS: u32 = 2_000_000;
 
 fn main() {
-    let mut bare = Bare::default();
+    let mut bare = PlainBenchmark::default();
     bare.run(EVENTS / 10);
     let (arrived, seconds) = timed(|| bare.run(EVENTS));
     print("deliveries, native", arrived as f64 / seconds, "messages/s");
 
     let before = resident();
-    let mut rewindable = Rewindable::default();
+    let mut rewindable = RewindableBenchmark::default();
     let ((), seconds) = timed(|| rewindable.run(EVENTS));
     let share = arrived as f64 / f64::from(EVENTS);
     print("deliveries with rewind, native", f64::from(EVENTS) * share / seconds, "messages/s");
@@ -51,7 +51,7 @@ fn main() {
 fn compared() {
     for link in ["latency", "pacelc"] {
         let mut figure = lab::open::link(link).expect("a link").0;
-        let ((), seconds) = timed(|| while figure.refine(50_000) {});
+        let ((), seconds) = timed(|| while figure.work_auxiliary(50_000) {});
         print(&format!("runs beside {link}, native, a core"), seconds * 1e3, "ms");
     }
 }
@@ -59,21 +59,21 @@ fn compared() {
 /// How long two cores take for 2,000 designs of the frontier with five runs each: every tenth is run.
 fn designs() {
     let (mut figure, _) = lab::open::link("frontier?runs=5").expect("a link");
-    let units = figure.units().expect("units");
-    let some: Vec<usize> = units.next(usize::MAX).into_iter().step_by(10).collect();
+    let units = figure.work_items().expect("units");
+    let some: Vec<usize> = units.next_pending(usize::MAX).into_iter().step_by(10).collect();
     let seconds = timed(|| units.run(&some)).1;
     print("2,000 designs, native", seconds / some.len() as f64 * 2_000.0 / 2.0, "s");
 }
 
 /// The load of a 4 x 4 grid, and trials of probabilistically bounded staleness.
 fn quorums() {
-    let grid = Quorums::grid(4, 4).minimal().expect("few quorums");
-    let spread = || load(&grid, &grid, 0.5, |_| Capacity::default());
+    let grid = QuorumSystem::grid(4, 4).minimal_quorums().expect("few quorums");
+    let spread = || optimal_strategy(&grid, &grid, 0.5, |_| Capacity::default());
     print("load of 16 nodes", timed(spread).1 * 1e3, "ms");
     let mut rng = Rng::new(1);
     let trials = || {
-        let delays = Delays::new(Fit::Ymmr);
-        Trials::run(Sizes { n: 3, r: 1, w: 1 }, 100_000, &mut |legs| {
+        let delays = DelaySampler::new(LatencyFit::Ymmr);
+        Trials::run(QuorumSizes { n: 3, r: 1, w: 1 }, 100_000, &mut |legs| {
             delays.draw(legs, &mut || rng.bits() as u32);
         })
     };
@@ -88,7 +88,7 @@ fn explored() {
         while exploration.work(1 << 16) == Progress::Working {}
         exploration
     });
-    let far = exploration.far();
+    let far = exploration.stats();
     print("explored, native", f64::from(far.states) / seconds, "states/s");
     print("explored, bytes", far.bytes as f64 / f64::from(far.states), "bytes/state");
 }
@@ -98,7 +98,7 @@ fn explored_together() {
     let (far, seconds) = timed(|| {
         let mut exploration = models::start("hotstuff n=5", 5_000_000).expect("a model");
         suite::threads::finish(&mut exploration, 2);
-        exploration.far()
+        exploration.stats()
     });
     print("explored with symmetry, two cores", f64::from(far.states) / seconds, "states/s");
     print("explored with symmetry, bytes", far.bytes as f64 / f64::from(far.states), "bytes/state");
@@ -116,13 +116,14 @@ fn transported() {
         "ms",
     );
 
-    let asked = Asked {
+    let asked = SweepRequest {
         seeds: 0..1_000,
-        vary: Asked::vary("loss=0.5%,1%,2%,4%,8%").into_iter().collect(),
-        runs_max: Asked::RUNS_MAX,
+        vary: SweepRequest::parse_vary("loss=0.5%,1%,2%,4%,8%").into_iter().collect(),
+        runs_max: SweepRequest::RUNS_MAX,
     };
     let plan = Plan::new(open("hol").as_ref(), asked).expect("a plan");
-    let (made, seconds) = timed(|| (0..plan.runs()).filter_map(|at| run(&plan, at).ok()).count());
+    let (made, seconds) =
+        timed(|| (0..plan.run_count()).filter_map(|at| run(&plan, at).ok()).count());
     print("small runs of a sweep, native, a core", made as f64 / seconds, "runs/s");
 
     let mut crowd = open("hol?mode=window&loss=0%&rtt=990ms&n=4000&pt=1ms&queue=500");
@@ -130,7 +131,7 @@ fn transported() {
     let frame = |index: u64| {
         crowd.seek(Time::ms(9_000 + 10 * index));
         let frame = Frame { width: 968.0, height: 640.0, view: None, zoom: 1.0 };
-        let took = timed(|| (crowd.scene(frame, &mut scene), crowd.report())).1 * 1e3;
+        let took = timed(|| (crowd.draw(frame, &mut scene), crowd.report())).1 * 1e3;
         let line = |item: &&Item| matches!(item, Item::Line { style, .. } if style.alpha == 130);
         packets = packets.max(scene.items.iter().filter(line).count());
         took
@@ -161,11 +162,11 @@ fn resident() -> u64 {
 }
 
 /// The 95th percentile of 200 seeks to random moments, in milliseconds.
-fn seek_p95(rewindable: &mut Rewindable) -> f64 {
+fn seek_p95(rewindable: &mut RewindableBenchmark) -> f64 {
     let mut rng = Rng::new(1);
     let mut took: Vec<f64> =
         (0..200).map(|_| timed(|| rewindable.seek(rng.below(1_000_000))).1 * 1e3).collect();
-    assert!(rewindable.up() > 0);
+    assert!(rewindable.running_processes() > 0);
     p95(&mut took)
 }
 
@@ -183,7 +184,7 @@ fn sessions() {
             history.ok(new, at, what);
         }
     }
-    let (_, seconds) = timed(|| Sessions::new(history.ops()).judge(Guarantee::Causal));
+    let (_, seconds) = timed(|| SessionChecker::new(history.ops()).check(Guarantee::Causal));
     print("judge 2000 operations of sessions", seconds * 1e3, "ms");
 }
 
@@ -192,15 +193,16 @@ fn sessions() {
 fn transactions(txns: u32, name: &str) {
     let text = lists(txns);
     let before = resident();
-    let question = Question::of(ModelName::ListAppend);
+    let question = CheckOptions::new(ModelName::ListAppend);
     let (outside, seconds) = timed(|| {
-        let mut outside = lab::Outside::read(&text, Format::Auto, &question).expect("a history");
+        let mut outside =
+            lab::ImportedHistory::read(&text, Format::Auto, &question).expect("a history");
         while outside.advance(1_000_000) == Progress::Working {}
         outside
     });
     print(name, seconds, "s");
     let kept = resident().saturating_sub(before) as f64 / 1024.0;
-    assert_eq!(outside.found().label(), "strict-serializable");
+    assert_eq!(outside.result().label(), "strict-serializable");
     print(&format!("{name}, memory"), kept / f64::from(txns), "KB each");
 }
 
@@ -255,10 +257,10 @@ fn judged_in() -> f64 {
         .map(|seed| {
             let history = history(seed);
             timed(|| {
-                let mut judge =
-                    Judge::of(Register::default(), history).with_budget(Budget::default());
+                let mut judge = LinearizabilityChecker::from_history(Register::default(), history)
+                    .with_budget(Budget::default());
                 while judge.advance(1_000_000) == Progress::Working {}
-                assert_eq!(judge.standing(), check::Standing::Holds);
+                assert_eq!(judge.status(), check::Status::Holds);
             })
             .1 * 1e3
         })

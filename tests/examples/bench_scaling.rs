@@ -44,7 +44,7 @@ fn seconds(link: &str) -> f64 {
     let start = Instant::now();
     let (mut figure, warnings) = lab::open::link(link).expect("a diagram");
     assert_eq!(warnings, [], "{link}");
-    while figure.work(figure::still::SLICE) {}
+    while figure.work(figure::image::SLICE) {}
     figure.seek(figure.end());
     std::hint::black_box((figure.report(), figure.history()));
     start.elapsed().as_secs_f64()

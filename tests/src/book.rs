@@ -16,14 +16,14 @@ pub const VISIT: &str = "
     }";
 
 /// A book that a test has built. Its folder also holds the preprocessor's messages.
-pub struct Made {
+pub struct BuiltBook {
     /// The output folder.
     pub dir: PathBuf,
     /// True if the build succeeded.
     pub done: bool,
 }
 
-impl Made {
+impl BuiltBook {
     /// Builds the book at `root` as HTML and as Markdown, with the atlas at `base`.
     pub fn of(name: &str, root: &Path, base: &str) -> Self {
         let dir = folder(name);

@@ -25,7 +25,7 @@ mod driver;
 mod engines;
 
 use driver::Driver;
-pub use engines::Means;
+pub use engines::Capability;
 
 /// The timeout for anything that a test waits for in a page.
 const PATIENCE: Duration = Duration::from_secs(240);
@@ -94,7 +94,7 @@ impl Theme {
 
 /// The configuration with which a browser starts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Setting {
+pub struct BrowserConfig {
     /// The screen.
     pub screen: Screen,
     /// The theme that the system prefers.
@@ -107,7 +107,7 @@ pub struct Setting {
     pub wasm: bool,
 }
 
-impl Setting {
+impl BrowserConfig {
     /// Returns a configuration with JavaScript, WebAssembly and animations enabled.
     #[must_use]
     pub fn new(screen: Screen, theme: Theme) -> Self {
@@ -140,7 +140,7 @@ struct Session {
 static IDLE: Mutex<Vec<Arc<Session>>> = Mutex::new(Vec::new());
 
 impl Session {
-    fn start(engine: Engine, setting: &Setting) -> Self {
+    fn start(engine: Engine, setting: &BrowserConfig) -> Self {
         let driver = Driver::start(engine, setting);
         let runtime = runtime::Builder::new_current_thread().enable_all().build();
         let runtime = runtime.expect("what waits for answers");
@@ -162,7 +162,7 @@ impl Browser {
     /// Panics if the browser or its driver does not start.
     #[must_use]
     pub fn start(screen: Screen, theme: Theme) -> Self {
-        Self::start_in(&Setting::new(screen, theme))
+        Self::start_in(&BrowserConfig::new(screen, theme))
     }
 
     /// Starts a browser with this configuration.
@@ -170,8 +170,8 @@ impl Browser {
     /// # Panics
     /// Panics if the browser or its driver does not start.
     #[must_use]
-    pub fn start_in(setting: &Setting) -> Self {
-        let engine = Engine::chosen();
+    pub fn start_in(setting: &BrowserConfig) -> Self {
+        let engine = Engine::selected();
         let idle = IDLE.lock().expect("the idle sessions").pop();
         let session = idle.unwrap_or_else(|| Arc::new(Session::start(engine, setting)));
         let mut browser = Self { engine, client: session.client.clone(), session, context: None };

@@ -1,8 +1,8 @@
 //! Records the operations of a store's clients as a history, and checks that history.
 
-use check::history::session::{Guarantee, Sessions, Verdict};
-use check::history::transactions::{Model, Step, Transactions};
-use check::{Budget, End, History, Register, RegisterOp, Standing};
+use check::history::session::{Guarantee, SessionChecker, Verdict};
+use check::history::transactions::{IsolationChecker, IsolationLevel, Step};
+use check::{Budget, History, OpStatus, Register, RegisterOp, Status};
 use machine::Progress;
 use machine::Time;
 use protocols::store::client::{ClientNote, Op, OpId, Outcome};
@@ -10,14 +10,14 @@ use std::collections::BTreeMap;
 
 /// A history that is built from the notes of clients.
 #[derive(Default)]
-pub struct Clients {
+pub struct ClientHistory {
     /// The history.
     pub history: History<RegisterOp>,
     /// The id and request of each operation, indexed by its number in the history.
     ids: Vec<(OpId, Op)>,
 }
 
-impl Clients {
+impl ClientHistory {
     /// Records a client's note.
     ///
     /// # Panics
@@ -61,7 +61,7 @@ impl Clients {
     #[must_use]
     pub fn keep(&self, guarantee: Guarantee, place: &dyn Fn(OpId, Op) -> Option<u64>) -> bool {
         let place = |op: usize| place(self.ids[op].0, self.ids[op].1);
-        match Sessions::new(self.history.ops()).with_versions(&place).judge(guarantee) {
+        match SessionChecker::new(self.history.ops()).with_versions(&place).check(guarantee) {
             Verdict::Holds => true,
             Verdict::Violated(_) => false,
             Verdict::Unknown(limit) => panic!("{limit:?}"),
@@ -74,7 +74,11 @@ impl Clients {
     /// Panics if the history is too large to check.
     #[must_use]
     pub fn are_linearizable(&self) -> bool {
-        match check::judge(Register::default(), self.history.clone(), Budget::default()) {
+        match check::check_linearizability(
+            Register::default(),
+            self.history.clone(),
+            Budget::default(),
+        ) {
             check::Verdict::Linearizable { .. } => true,
             check::Verdict::NotLinearizable { .. } => false,
             check::Verdict::Unknown { limit } => panic!("{limit:?}"),
@@ -87,7 +91,7 @@ impl Clients {
     /// # Panics
     /// Panics if a value was written twice.
     #[must_use]
-    pub fn are_serializable(&self, operations: u32) -> Standing {
+    pub fn are_serializable(&self, operations: u32) -> Status {
         let mut transactions = BTreeMap::<_, Vec<usize>>::new();
         for (number, (id, op)) in self.ids.iter().enumerate() {
             let write = matches!(op, Op::Write(..)).then_some(id.number);
@@ -98,8 +102,8 @@ impl Clients {
         for (process, ops) in (0..).zip(transactions.values()) {
             let ops = ops.iter().map(|&number| self.history.op(number as u32));
             let is_told = |op: &&check::Op<RegisterOp>| match op.what {
-                RegisterOp::Read(_) => op.end == End::Ok,
-                _ => op.end != End::Failed,
+                RegisterOp::Read(_) => op.end == OpStatus::Ok,
+                _ => op.end != OpStatus::Failed,
             };
             let done = ops.filter(is_told).collect::<Vec<_>>();
             let steps = done.iter().map(|op| match op.what {
@@ -117,26 +121,26 @@ impl Clients {
         for (at, process, steps, end) in events {
             match end {
                 None => _ = numbers.insert(process, history.invoke(at, process, 0, steps)),
-                Some(End::Ok) => history.ok(numbers[&process], at, steps),
+                Some(OpStatus::Ok) => history.ok(numbers[&process], at, steps),
                 Some(_) => history.info(numbers[&process], at),
             }
         }
-        let mut judge = Transactions::new(history).expect("values are written once");
+        let mut judge = IsolationChecker::new(history).expect("values are written once");
         while judge.advance(100_000) == Progress::Working {}
-        judge.standing(Model::Serializable)
+        judge.status(IsolationLevel::Serializable)
     }
 
     /// Returns the number of operations that completed successfully.
     #[must_use]
     pub fn answered(&self) -> usize {
-        self.history.ops().iter().filter(|op| op.end == End::Ok).count()
+        self.history.ops().iter().filter(|op| op.end == OpStatus::Ok).count()
     }
 
     /// Iterates over the acknowledged writes.
     pub fn acknowledged(&self) -> impl Iterator<Item = (OpId, Op)> {
         let ops = self.history.ops().iter().zip(&self.ids);
         let written =
-            ops.filter(|(op, _)| op.end == End::Ok && matches!(op.what, RegisterOp::Write(_)));
+            ops.filter(|(op, _)| op.end == OpStatus::Ok && matches!(op.what, RegisterOp::Write(_)));
         written.map(|(_, &id)| id)
     }
 }

@@ -5,10 +5,10 @@
 
 pub mod book;
 pub mod browser;
+pub mod byzantine_support;
 pub mod clients;
 pub mod faults;
 pub mod interface;
-pub mod liars;
 pub mod regions;
 pub mod runs;
 pub mod script;

@@ -2,7 +2,7 @@
 
 use machine::{NodeId, Time};
 use protocols::store::client::{ClientNote, Note, Op, Outcome, Server, System, Workload};
-use sim::{Delay, Happening, Input, Intervention, Network, Observer, Setup, World};
+use sim::{Delay, Input, Intervention, Network, Observer, Setup, SimEvent, World};
 
 /// Approximate measured round-trip times between Virginia, Dublin, Singapore, Tokyo and São Paulo,
 /// in ms.
@@ -22,7 +22,7 @@ pub fn round_trips(home: usize) -> [Time; 5] {
 
 /// A completed operation.
 #[derive(Clone, Copy, Debug)]
-pub struct Ended {
+pub struct CompletedOp {
     /// The client's region.
     pub home: usize,
     /// The request.
@@ -34,20 +34,20 @@ pub struct Ended {
 }
 
 #[derive(Default)]
-struct Watch {
+struct OpRecorder {
     begun: [Option<(Time, Op)>; 5],
-    ended: Vec<Ended>,
+    ended: Vec<CompletedOp>,
 }
 
-impl<S: Server> Observer<System<S>> for Watch {
-    fn see(&mut self, at: Time, what: &Happening<'_, System<S>>) {
-        let Happening::Noted(client, Note::Client(note)) = what else { return };
+impl<S: Server> Observer<System<S>> for OpRecorder {
+    fn on_event(&mut self, at: Time, what: &SimEvent<'_, System<S>>) {
+        let SimEvent::Noted(client, Note::Client(note)) = what else { return };
         let home = client.index() - 5;
         match note {
             ClientNote::Invoked(_, op) => self.begun[home] = Some((at, *op)),
             ClientNote::Returned(_, outcome) => {
                 let (begun, op) = self.begun[home].take().expect("it was invoked");
-                self.ended.push(Ended { home, op, outcome: *outcome, took: at - begun });
+                self.ended.push(CompletedOp { home, op, outcome: *outcome, took: at - begun });
             }
         }
     }
@@ -56,7 +56,7 @@ impl<S: Server> Observer<System<S>> for Watch {
 /// Runs the commands and returns the completed operations. Each command is a region, a command code
 /// and a time in ms. Each region has one client next to its server.
 #[must_use]
-pub fn run<S: Server>(store: S, commands: &[(u8, u32, u64)]) -> Vec<Ended> {
+pub fn run<S: Server>(store: S, commands: &[(u8, u32, u64)]) -> Vec<CompletedOp> {
     let workload = Workload { timeout: Time::s(9), attempts: 1, ..Workload::new(5, 5) };
     let delay = |link: usize| {
         let (from, to) = (link / 10 % 5, link % 10 % 5);
@@ -70,7 +70,7 @@ pub fn run<S: Server>(store: S, commands: &[(u8, u32, u64)]) -> Vec<Ended> {
         what: Intervention::Command { node: NodeId(5 + home), code },
     };
     setup.inputs = commands.iter().map(input).collect();
-    let mut watch = Watch::default();
+    let mut watch = OpRecorder::default();
     World::new(&setup, &mut watch).run(&setup, Time::s(20), &mut watch);
     watch.ended
 }

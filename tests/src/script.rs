@@ -21,12 +21,12 @@
 //! | `show`, `show A` | Prints the state of all processes, or of one. |
 //! | `flying` | Prints the messages in flight. |
 
-use machine::{Effect, Effects, Event, Machine, NodeId, NodeSet, Reading, Time};
+use machine::{ClockReading, Effect, Effects, Event, Machine, NodeId, NodeSet, Time};
 use std::fmt::Write;
 use std::path::Path;
 
 /// The adapter that configures one kind of machine from a script and formats its trace.
-pub trait Voice: Sized {
+pub trait ScriptAdapter: Sized {
     /// The machine.
     type M: Machine;
     /// Parses the arguments of `new`. Returns the adapter, the machine, the number of servers and
@@ -68,7 +68,7 @@ macro_rules! scripts {
 ///
 /// # Panics
 /// Panics if the traces differ. The message names the file and the line.
-pub fn check<V: Voice>(name: &str) {
+pub fn check<V: ScriptAdapter>(name: &str) {
     let path = &Path::new(env!("CARGO_MANIFEST_DIR")).join(format!("scripts/{name}.txt"));
     let old = std::fs::read_to_string(path).unwrap_or_else(|e| panic!("{}: {e}", path.display()));
     let new = rerun::<V>(&old);
@@ -92,7 +92,7 @@ pub fn check<V: Voice>(name: &str) {
 
 /// Runs a script and returns its text with the current traces.
 #[must_use]
-pub fn rerun<V: Voice>(script: &str) -> String {
+pub fn rerun<V: ScriptAdapter>(script: &str) -> String {
     let mut run: Option<Run<V>> = None;
     let mut out = String::new();
     for block in script.split("\n\n").map(str::trim).filter(|block| !block.is_empty()) {
@@ -115,7 +115,7 @@ pub fn rerun<V: Voice>(script: &str) -> String {
     out
 }
 
-fn obey<V: Voice>(
+fn obey<V: ScriptAdapter>(
     run: &mut Option<Run<V>>,
     words: &[&str],
     trace: &mut String,
@@ -132,12 +132,12 @@ fn obey<V: Voice>(
 }
 
 /// The state of a machine's processes while a script runs.
-struct Run<V: Voice> {
+struct Run<V: ScriptAdapter> {
     voice: V,
     machine: V::M,
     servers: u8,
     nodes: Vec<Node<V::M>>,
-    flying: Vec<Flying<V::M>>,
+    flying: Vec<PendingMessage<V::M>>,
     cut: NodeSet,
     out: Effects<V::M>,
     trace: String,
@@ -146,23 +146,23 @@ struct Run<V: Voice> {
 struct Node<M: Machine> {
     life: Result<M::State, M::Disk>,
     timers: Vec<M::Timer>,
-    clock: Reading,
+    clock: ClockReading,
 }
 
 #[derive(Clone)]
-struct Flying<M: Machine> {
+struct PendingMessage<M: Machine> {
     from: NodeId,
     to: NodeId,
     msg: M::Msg,
 }
 
-impl<V: Voice> Run<V> {
+impl<V: ScriptAdapter> Run<V> {
     fn start(words: &[&str], trace: &mut String) -> Result<Self, String> {
         let (voice, machine, servers, count) = V::new(words)?;
         let new = || Node {
             life: Err(<V::M as Machine>::Disk::default()),
             timers: Vec::new(),
-            clock: Reading::default(),
+            clock: ClockReading::default(),
         };
         let nodes = (0..count).map(|_| new()).collect();
         let (out, cut) = (Effects::default(), NodeSet::default());
@@ -232,7 +232,12 @@ impl<V: Voice> Run<V> {
         Err("does not settle".into())
     }
 
-    fn take(&mut self, from: &str, to: &str, which: &[&str]) -> Result<Vec<Flying<V::M>>, String> {
+    fn take(
+        &mut self,
+        from: &str,
+        to: &str,
+        which: &[&str],
+    ) -> Result<Vec<PendingMessage<V::M>>, String> {
         let all = which == ["all"];
         let mut taken = vec![self.flying.remove(self.find(from, to, which == ["last"])?)];
         while let (true, Ok(at)) = (all, self.find(from, to, false)) {
@@ -243,7 +248,7 @@ impl<V: Voice> Run<V> {
 
     fn find(&self, from: &str, to: &str, last: bool) -> Result<usize, String> {
         let (from, to) = (self.node(from)?, self.node(to)?);
-        let is = |flying: &Flying<V::M>| flying.from == from && flying.to == to;
+        let is = |flying: &PendingMessage<V::M>| flying.from == from && flying.to == to;
         let at =
             if last { self.flying.iter().rposition(is) } else { self.flying.iter().position(is) };
         at.ok_or_else(|| "no such message".into())
@@ -255,7 +260,7 @@ impl<V: Voice> Run<V> {
         let of: NodeSet = which.iter().map(|at| self.node(at)).collect::<Result<_, _>>()?;
         for (at, node) in self.nodes.iter_mut().enumerate() {
             if of.is_empty() || of.contains(NodeId(at as u8)) {
-                node.clock = Reading { time, uncertainty };
+                node.clock = ClockReading { time, uncertainty };
             }
         }
         Ok(())
@@ -298,8 +303,8 @@ impl<V: Voice> Run<V> {
         self.perform(at);
     }
 
-    fn arrive(&mut self, flying: Flying<V::M>) {
-        let Flying { from, to, .. } = flying;
+    fn arrive(&mut self, flying: PendingMessage<V::M>) {
+        let PendingMessage { from, to, .. } = flying;
         let cut = self.cut.contains(from) != self.cut.contains(to);
         if cut || self.nodes[to.index()].life.is_err() {
             return self.tell(&flying, "-/");
@@ -319,7 +324,7 @@ impl<V: Voice> Run<V> {
     fn perform(&mut self, at: NodeId) {
         for effect in self.out.drain().collect::<Vec<_>>() {
             match effect {
-                Effect::Send { to, msg } => self.flying.push(Flying { from: at, to, msg }),
+                Effect::Send { to, msg } => self.flying.push(PendingMessage { from: at, to, msg }),
                 Effect::SetTimer(timer, _) => {
                     let timers = &mut self.nodes[at.index()].timers;
                     timers.retain(|&running| running != timer);
@@ -358,7 +363,7 @@ impl<V: Voice> Run<V> {
         Ok(())
     }
 
-    fn tell(&mut self, flying: &Flying<V::M>, how: &str) {
+    fn tell(&mut self, flying: &PendingMessage<V::M>, how: &str) {
         let (from, to) = (self.name(flying.from), self.name(flying.to));
         self.line(&format!("{from} {how} {to}: {}", self.voice.message(&flying.msg)));
     }

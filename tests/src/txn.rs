@@ -1,20 +1,20 @@
 //! Runs sharded transactions in the simulator and checks their correctness.
 
-use check::history::transactions::{Model, Step, Transactions as Judge};
-use check::{History, Standing};
+use check::history::transactions::{IsolationChecker as Judge, IsolationLevel, Step};
+use check::{History, Status};
 use machine::Progress;
 use machine::{NodeId, Time};
 use protocols::store::client::{Op, OpId};
 use protocols::store::txn::invariants::{self, ExternalConsistency};
 use protocols::store::txn::{
-    Decision, Note, Ops, Outcome, Reads, Server, Stamp, State, Transactions,
+    Decision, Note, Ops, Outcome, Reads, Server, State, Timestamp, Transactions,
 };
-use sim::{Delay, Happening, Network, Observer, Setup, World};
+use sim::{Delay, Network, Observer, Setup, SimEvent, World};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The observations from a run of transactions.
 #[derive(Default)]
-pub struct Watch {
+pub struct TxnRecorder {
     /// True if the keys are registers, and false if they are lists.
     pub registers: bool,
     /// The first violated invariant, with the reason.
@@ -38,8 +38,8 @@ pub struct Watch {
 
 /// Runs `setup` until `end`.
 #[must_use]
-pub fn run(setup: &Setup<Transactions>, end: Time) -> (World<Transactions>, Watch) {
-    let mut watch = Watch { registers: !setup.machine.lists, ..Watch::default() };
+pub fn run(setup: &Setup<Transactions>, end: Time) -> (World<Transactions>, TxnRecorder) {
+    let mut watch = TxnRecorder { registers: !setup.machine.lists, ..TxnRecorder::default() };
     let mut world = World::new(setup, &mut watch);
     world.run(setup, end, &mut watch);
     (world, watch)
@@ -69,23 +69,23 @@ pub fn servers(world: &World<Transactions>) -> Vec<&Server> {
     all.collect()
 }
 
-impl Watch {
+impl TxnRecorder {
     /// Checks the history against an isolation model.
     ///
     /// # Panics
     /// Panics if a value was written twice.
     #[must_use]
-    pub fn standing(&self, model: Model) -> Standing {
+    pub fn standing(&self, model: IsolationLevel) -> Status {
         let mut judge = Judge::new(self.history.clone()).expect("values are written once");
         while judge.advance(100_000) == Progress::Working {}
-        judge.standing(model)
+        judge.status(model)
     }
 
     /// Replays the committed transactions serially in timestamp order. Describes the first
     /// transaction whose reads differ from the replay, if any.
     #[must_use]
     pub fn replay(&self, world: &World<Transactions>) -> Option<String> {
-        let mut serial: BTreeMap<(Stamp, bool, OpId), Option<&Reads>> = BTreeMap::new();
+        let mut serial: BTreeMap<(Timestamp, bool, OpId), Option<&Reads>> = BTreeMap::new();
         for (id, (_, outcome)) in &self.ended {
             if let Outcome::Committed(at, reads) = outcome {
                 serial.insert((*at, self.reads_only(*id), *id), Some(reads));
@@ -167,9 +167,9 @@ impl Watch {
     }
 }
 
-impl Observer<Transactions> for Watch {
-    fn see(&mut self, at: Time, what: &Happening<'_, Transactions>) {
-        let Happening::Noted(node, note) = what else { return };
+impl Observer<Transactions> for TxnRecorder {
+    fn on_event(&mut self, at: Time, what: &SimEvent<'_, Transactions>) {
+        let SimEvent::Noted(node, note) = what else { return };
         match note {
             Note::Invoked { id, ops, snapshot } => {
                 let number = self.history.invoke(at, u32::from(node.0), 0, self.steps(ops, None));
@@ -187,7 +187,7 @@ impl Observer<Transactions> for Watch {
         }
     }
 
-    fn stepped(&mut self, world: &World<Transactions>, node: NodeId) {
+    fn on_step(&mut self, world: &World<Transactions>, node: NodeId) {
         let Some(State::Server(server)) = world.state(node) else { return };
         self.applied.resize(world.size(), 0);
         let applied = &mut self.applied[node.index()];

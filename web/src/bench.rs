@@ -1,12 +1,12 @@
 //! The benchmark runs that `cargo xtask bench` measures in a browser.
 
-use diagrams::bench::{Bare, Rewindable};
+use diagrams::bench::{PlainBenchmark, RewindableBenchmark};
 use wasm_bindgen::prelude::*;
 
 /// A run of five Raft servers that cannot be rewound.
 #[wasm_bindgen]
 #[derive(Default)]
-pub struct BareRun(Bare);
+pub struct BareRun(PlainBenchmark);
 
 #[wasm_bindgen]
 impl BareRun {
@@ -26,7 +26,7 @@ impl BareRun {
 /// The same run as [`BareRun`], with the history that rewinding needs.
 #[wasm_bindgen]
 #[derive(Default)]
-pub struct RewindableRun(Rewindable);
+pub struct RewindableRun(RewindableBenchmark);
 
 #[wasm_bindgen]
 impl RewindableRun {

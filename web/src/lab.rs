@@ -3,14 +3,14 @@
 
 mod compare;
 mod explore;
-mod outside;
+mod export;
+mod import;
 mod shrink;
 mod sweep;
-mod whole;
 
 pub use compare::Compare;
 pub use explore::Exploring;
-pub use outside::Outside;
+pub use export::Whole;
+pub use import::Outside;
 pub use shrink::Shrink;
 pub use sweep::Sweep;
-pub use whole::Whole;

@@ -22,7 +22,7 @@ pub fn paint(ctx: &CanvasRenderingContext2d, scene: &Scene, theme: Theme, dpr: f
     ctx.set_line_join("round");
     let is_ground =
         |item: &Item| matches!(item, Item::Rect { rect, .. } if *rect == scene.bounds());
-    for run in scene.runs().filter(|run| !is_ground(&run[0])) {
+    for run in scene.batches().filter(|run| !is_ground(&run[0])) {
         pen.draw(scene, run);
     }
 }
@@ -104,7 +104,7 @@ impl<'a> Pen<'a> {
                     self.state = state;
                 }
             }
-            Item::Series(id) => self.back = scene.steps_back(*id),
+            Item::Series(id) => self.back = scene.is_dimmed(*id),
             Item::EndSeries => self.back = false,
         }
     }
@@ -195,9 +195,9 @@ impl<'a> Pen<'a> {
 
     fn polylines(&self, shape: Shape, pose: Pose, style: Style) {
         for line in shape.outline() {
-            self.move_to(pose.place(line[0]));
+            self.move_to(pose.transform(line[0]));
             for &point in &line[1..] {
-                self.line_to(pose.place(point));
+                self.line_to(pose.transform(point));
             }
             // A fill closes by itself, and Chromium's closePath is slow in a path of many pieces.
             if shape.is_closed() && style.stroke.is_some() {

@@ -5,7 +5,7 @@ use crate::js::{given, given_if};
 use figure::wire;
 use figure::{Action, Entry, Figure, Frame, Report, SAMPLE};
 use machine::Time;
-use params::{Issue, Link};
+use params::{Link, Warning};
 use scene::tokens::Theme;
 use scene::{Hit, Point, Scene, SeriesId, Target};
 use std::cell::RefCell;
@@ -46,18 +46,18 @@ pub fn run_hash(link: &str) -> Result<String, JsError> {
 pub struct Player {
     figure: Box<dyn Figure>,
     /// The warnings from parsing the link.
-    issues: Vec<Issue>,
+    issues: Vec<Warning>,
     /// Two flags of the link: playback starts at once, and the link names a time.
     opened: (bool, bool),
     scene: Scene,
     frame: Frame,
     ratio: f64,
-    told: Told,
+    told: LastSent,
 }
 
 /// The values last sent to the page, which are not sent again while they stay the same.
 #[derive(Default)]
-struct Told {
+struct LastSent {
     report: Option<Report>,
     hits: Option<Vec<Hit>>,
 }
@@ -72,9 +72,9 @@ impl Player {
     pub fn new(link: &str) -> Result<Player, JsError> {
         let (link, issues) = Link::parse(link);
         let figure = entry(&link)?.open(&link);
-        let opened = (link.plays(), link.moment.is_some());
+        let opened = (link.autoplays(), link.moment.is_some());
         let frame = Frame { width: 0.0, height: 0.0, view: None, zoom: 1.0 };
-        let (scene, told) = (Scene::default(), Told::default());
+        let (scene, told) = (Scene::default(), LastSent::default());
         Ok(Self { figure, issues, opened, scene, frame, ratio: 1.0, told })
     }
 
@@ -89,7 +89,7 @@ impl Player {
     #[must_use]
     #[wasm_bindgen(unchecked_return_type = "wire.Issue[]")]
     pub fn issues(&self) -> JsValue {
-        given(&[&self.issues, self.figure.issues()].concat())
+        given(&[&self.issues, self.figure.warnings()].concat())
     }
 
     /// Returns true if the link asks for playback to start at once.
@@ -114,13 +114,13 @@ impl Player {
     /// Returns the value of one parameter in link syntax.
     #[must_use]
     pub fn value(&self, id: &str) -> Option<String> {
-        self.figure.value(id)
+        self.figure.param_value(id)
     }
 
     /// Sets a parameter and recomputes the run. Returns a warning if there is one.
     #[wasm_bindgen(unchecked_return_type = "wire.Issue | undefined")]
     pub fn set(&mut self, id: &str, text: &str) -> JsValue {
-        given_if(self.figure.set(id, text).err().as_ref())
+        given_if(self.figure.set_param(id, text).err().as_ref())
     }
 
     /// Returns the link to this run. With `with_moment`, it includes the playhead time.
@@ -149,14 +149,14 @@ impl Player {
 
     /// Computes about `events` more events, then auxiliary runs. Returns true while work remains.
     pub fn work(&mut self, events: u32) -> bool {
-        self.figure.work(events) || self.figure.refine(events)
+        self.figure.work(events) || self.figure.work_auxiliary(events)
     }
 
     /// Stores the results of work items from workers, and returns up to `count` pending items.
     pub fn share(&mut self, results: &[f32], count: usize) -> Vec<usize> {
-        let units = self.figure.units().map(|units| {
-            units.take(results);
-            units.next(count)
+        let units = self.figure.work_items().map(|units| {
+            units.add_results(results);
+            units.next_pending(count)
         });
         units.unwrap_or_default()
     }
@@ -164,7 +164,7 @@ impl Player {
     /// Runs work items in a worker. Pass the results to [`Player::share`] on the page's player for
     /// the same link.
     pub fn run_units(&mut self, units: &[usize]) -> Vec<f32> {
-        self.figure.units().map(|work| work.run(units)).unwrap_or_default()
+        self.figure.work_items().map(|work| work.run(units)).unwrap_or_default()
     }
 
     /// Returns the time of the playhead.
@@ -182,13 +182,13 @@ impl Player {
     /// Returns the time up to which the run is computed.
     #[must_use]
     pub fn computed(&self) -> f64 {
-        from_time(self.figure.computed())
+        from_time(self.figure.computed_until())
     }
 
     /// Returns the number of events computed so far.
     #[must_use]
     pub fn events(&self) -> f64 {
-        self.figure.events() as f64
+        self.figure.event_count() as f64
     }
 
     /// Moves the playhead.
@@ -204,14 +204,14 @@ impl Player {
     /// Applies an action, given its kind and its code. Returns a warning if there is one.
     #[wasm_bindgen(unchecked_return_type = "wire.Issue | undefined")]
     pub fn act(&mut self, kind: &str, code: &str) -> JsValue {
-        let done = Action::of(kind, code).map(|action| self.figure.act(&action));
+        let done = Action::from_kind(kind, code).map(|action| self.figure.apply_action(&action));
         given_if(done.and_then(Result::err).as_ref())
     }
 
     /// Imports a pasted list of samples, and reports which were imported or skipped.
     #[wasm_bindgen(unchecked_return_type = "wire.Pasted")]
     pub fn paste(&mut self, text: &str) -> JsValue {
-        given(&wire::Pasted::of(self.figure.paste(text)))
+        given(&wire::PasteResult::of(self.figure.paste_samples(text)))
     }
 
     /// Returns the run's interventions in time order.
@@ -223,7 +223,7 @@ impl Player {
 
     /// Removes the intervention at `index`.
     pub fn forget(&mut self, index: usize) {
-        self.figure.forget(index);
+        self.figure.remove_intervention(index);
     }
 
     /// Returns the actions available on a target, or on the whole figure (`""`).
@@ -239,7 +239,7 @@ impl Player {
     pub fn drawn(&self, trail: &[f32]) -> JsValue {
         let (points, _) = trail.as_chunks::<2>();
         let points: Vec<Point> = points.iter().map(|&[x, y]| Point { x, y }).collect();
-        given_if(self.figure.drawn(&points).as_ref())
+        given_if(self.figure.gesture_action(&points).as_ref())
     }
 
     /// Sets the size in CSS pixels, the device pixel ratio and the index of the view. A negative
@@ -257,7 +257,7 @@ impl Player {
 
     /// Draws the run at the playhead.
     pub fn paint(&mut self, context: &CanvasRenderingContext2d, dark: bool) {
-        self.figure.scene(self.frame, &mut self.scene);
+        self.figure.draw(self.frame, &mut self.scene);
         crate::paint(context, &self.scene, theme(dark), self.ratio);
     }
 
@@ -284,8 +284,8 @@ impl Player {
     /// legend symbol. Highlighting a chart series dims the other series.
     pub fn light(&mut self, targets: Vec<String>) {
         let targets = parse_targets(targets);
-        self.scene.pointed = targets.iter().find_map(SeriesId::of);
-        self.figure.light(targets);
+        self.scene.pointed = targets.iter().find_map(SeriesId::from_target);
+        self.figure.set_highlights(targets);
     }
 
     /// Returns the index of a view that shows one of the targets, preferring the view `first`.
@@ -294,8 +294,8 @@ impl Player {
         let mut scene = Scene::default();
         let views = 0..self.figure.entry().views.len();
         [first].into_iter().chain(views).find(|view| {
-            self.figure.scene(Frame { view: Some(*view), ..self.frame }, &mut scene);
-            scene.hits.iter().any(|hit| targets.iter().any(|target| hit.is(target)))
+            self.figure.draw(Frame { view: Some(*view), ..self.frame }, &mut scene);
+            scene.hits.iter().any(|hit| targets.iter().any(|target| hit.matches(target)))
         })
     }
 
@@ -328,7 +328,7 @@ impl Player {
     #[wasm_bindgen(unchecked_return_type = "wire.Hit | undefined")]
     pub fn hit(&self, x: f32, y: f32, touch: bool) -> JsValue {
         let reach = if touch { scene::REACH_TOUCH } else { scene::REACH_MOUSE };
-        given_if(self.scene.hit(Point { x, y }, reach).map(wire::Hit::of).as_ref())
+        given_if(self.scene.hit_test(Point { x, y }, reach).map(wire::Hit::of).as_ref())
     }
 
     /// Returns the report at the playhead, or `undefined` if it has not changed.
@@ -345,7 +345,7 @@ impl Player {
     /// lines also cover routine events.
     #[wasm_bindgen(unchecked_return_type = "wire.FeedLine[]")]
     pub fn say(&mut self) -> JsValue {
-        given(&self.figure.say())
+        given(&self.figure.take_log_lines())
     }
 
     /// Returns the content of the picture as a table.

@@ -6,12 +6,12 @@ pub struct Group {
     /// The heading of the group.
     pub title: &'static str,
     /// The cards of the group, in the chapter's order.
-    pub plates: &'static [Plate],
+    pub plates: &'static [AtlasCard],
 }
 
 /// The card that presents one diagram in the atlas.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Plate {
+pub struct AtlasCard {
     /// The diagram's id.
     pub id: &'static str,
     /// The diagram's number in the chapter.
@@ -27,8 +27,8 @@ const fn plate(
     id: &'static str,
     question: &'static str,
     related: &'static [&'static str],
-) -> Plate {
-    Plate { id, number, question, related }
+) -> AtlasCard {
+    AtlasCard { id, number, question, related }
 }
 
 /// All groups.
@@ -127,7 +127,7 @@ pub const GROUPS: &[Group] = &[
 
 /// Returns the card of the diagram with this id.
 #[must_use]
-pub fn plate_of(id: &str) -> Option<&'static Plate> {
+pub fn card_of(id: &str) -> Option<&'static AtlasCard> {
     GROUPS.iter().flat_map(|group| group.plates).find(|plate| plate.id == id)
 }
 
@@ -141,7 +141,7 @@ mod tests {
         assert!(plates.iter().map(|plate| plate.number).eq(1..=15));
         for plate in plates {
             for id in plate.related {
-                assert!(plate_of(id).is_some() && *id != plate.id, "{}: {id}", plate.id);
+                assert!(card_of(id).is_some() && *id != plate.id, "{}: {id}", plate.id);
             }
         }
     }

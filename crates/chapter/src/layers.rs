@@ -3,11 +3,11 @@
 
 mod edges;
 mod mentions;
-mod places;
+mod nodes;
 
 pub use edges::{EDGES, Edge, Relation};
 pub use mentions::{MENTIONS, Mention};
-pub use places::PLACES;
+pub use nodes::PLACES;
 
 /// An assumption about the processes and their network.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -42,7 +42,7 @@ pub enum Layer {
 }
 
 /// A node of the map.
-pub struct Place {
+pub struct MapNode {
     /// Stable id.
     pub id: &'static str,
     /// The display name.
@@ -62,7 +62,7 @@ pub struct Place {
     pub run: &'static str,
 }
 
-impl Place {
+impl MapNode {
     /// Iterates over the edges from this node to the next layer.
     pub fn edges(&self) -> impl Iterator<Item = &'static Edge> {
         EDGES.iter().filter(|edge| edge.from().id == self.id)
@@ -81,7 +81,7 @@ const fn same(one: &str, other: &str) -> bool {
 
 /// Returns the node with this id.
 #[must_use]
-pub fn place(id: &str) -> Option<&'static Place> {
+pub fn map_node(id: &str) -> Option<&'static MapNode> {
     PLACES.iter().find(|place| place.id == id)
 }
 
@@ -92,7 +92,7 @@ mod tests {
     #[test]
     fn every_way_leads_one_layer_on_and_every_place_can_be_reached() {
         for edge in EDGES {
-            assert_eq!(edge.to().layer as u8, edge.from().layer as u8 + 1, "{}", edge.words());
+            assert_eq!(edge.to().layer as u8, edge.from().layer as u8 + 1, "{}", edge.sentence());
         }
         for one in PLACES {
             assert_eq!(one.edges().next().is_none(), one.layer == Layer::Running, "{}", one.id);
@@ -111,7 +111,7 @@ mod tests {
             }
         }
         for id in MENTIONS.iter().flat_map(|row| row.places) {
-            assert!(place(id).is_some(), "{id}");
+            assert!(map_node(id).is_some(), "{id}");
         }
     }
 }

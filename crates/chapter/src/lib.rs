@@ -9,7 +9,7 @@ pub mod glossary;
 pub mod layers;
 pub mod measures;
 pub mod reference;
-pub mod simplified;
+pub mod simplifications;
 
 use serde::Serialize;
 

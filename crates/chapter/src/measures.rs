@@ -8,7 +8,7 @@ use stores::{
 };
 
 /// A list of definitions, each with the id of a metric or verdict and its text.
-pub type Defined = &'static [(&'static str, &'static str)];
+pub type Definitions = &'static [(&'static str, &'static str)];
 
 /// Returns the definitions of the metrics and verdicts of the diagram with this id. A diagram of a
 /// replicated store also gets the definitions that all stores share.
@@ -36,7 +36,7 @@ pub fn of(id: &str) -> Vec<(&'static str, &'static str)> {
 }
 
 /// Diagram 1, the FLP triangle.
-const FLP_TRIANGLE: Defined = &[
+const FLP_TRIANGLE: Definitions = &[
     (
         "agreement",
         "No two processes decide differently, one that crashes later included. (Fischer, Lynch & Paterson 1985)",
@@ -70,7 +70,7 @@ const FLP_TRIANGLE: Defined = &[
 ];
 
 /// Diagram 2, the undecided run.
-const BIVALENCE: Defined = &[
+const BIVALENCE: Definitions = &[
     (
         "decided",
         "Whether some process has decided. A run that goes round a cycle of undecided configurations can go on for ever.",
@@ -113,7 +113,7 @@ const BIVALENCE: Defined = &[
 ];
 
 /// A replicated store.
-const STORE: Defined = &[
+const STORE: Definitions = &[
     (
         "linearizable",
         "Whether all operations of the clients can be put in one order in which each read returns the last write before it, and which respects real time: what returned before another began comes first. (Herlihy & Wing 1990)",
@@ -180,7 +180,7 @@ const STORE: Defined = &[
 ];
 
 /// Diagram 11, head-of-line blocking.
-const HOL: Defined = &[
+const HOL: Definitions = &[
     (
         "tcp-order",
         "Whether each frame reached the application once, and after all before it on its stream.",
@@ -239,7 +239,7 @@ const HOL: Defined = &[
 ];
 
 /// Diagram 12, kinds of partition.
-const PARTITIONS: Defined = &[
+const PARTITIONS: Definitions = &[
     (
         "complete",
         "Whether every process that has crashed is suspected by every process that is up. (Chandra & Toueg 1996, sec. 2.2)",

@@ -7,7 +7,7 @@ mod agreement;
 mod debugging;
 mod dualities;
 mod evidence;
-mod further;
+mod further_sources;
 mod insights;
 mod results;
 mod runs;
@@ -43,7 +43,7 @@ impl Source {
     /// Returns the URL of the paper, RFC or vendor documentation, or else the URL of a search for
     /// the title.
     #[must_use]
-    pub fn address(&self) -> String {
+    pub fn url(&self) -> String {
         if let Some(page) = self.page {
             return page.to_owned();
         }
@@ -67,7 +67,7 @@ pub struct Run {
     /// The link that opens the run.
     pub link: &'static str,
     /// The result that the run must have for the description to be true.
-    pub shows: Shows,
+    pub shows: Expectation,
     /// The id of the view to open, if it is not the diagram's first view.
     pub view: Option<&'static str>,
 }
@@ -81,8 +81,10 @@ impl Run {
     #[must_use]
     pub fn sentence(&self) -> String {
         match self.shows {
-            Shows::Says(_, text) | Shows::Reads(_, text) => format!("{}: {text}", self.words),
-            Shows::Holds(_) | Shows::Violated(_) => self.words.to_owned(),
+            Expectation::Says(_, text) | Expectation::Reads(_, text) => {
+                format!("{}: {text}", self.words)
+            }
+            Expectation::Holds(_) | Expectation::Violated(_) => self.words.to_owned(),
         }
     }
 
@@ -96,7 +98,7 @@ impl Run {
 
 /// The expected result of a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Shows {
+pub enum Expectation {
     /// The verdict with this id holds.
     Holds(&'static str),
     /// The verdict with this id is violated.
@@ -223,7 +225,7 @@ pub const TABLES: &[Table] = &[
 pub fn cited() -> BTreeSet<&'static Source> {
     let rows = TABLES.iter().chain([&DEBUGGING]).flat_map(|table| table.rows);
     let all = rows.flat_map(|row| row.sources).chain(INSIGHTS.iter().flat_map(|it| it.sources));
-    all.chain(tours::stops().map(|stop| &stop.source)).chain(further::SOURCES).collect()
+    all.chain(tours::all_steps().map(|stop| &stop.source)).chain(further_sources::SOURCES).collect()
 }
 
 #[cfg(test)]

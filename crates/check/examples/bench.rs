@@ -3,8 +3,8 @@
 //! The measurements that `cargo xtask bench` compares with its goals are printed as JSON objects,
 //! one per line.
 
-use check::history::model::{Answers, KeyValue, KeyValueOp};
-use check::{History, Judge, LiveCheck, Register, RegisterOp, Standing};
+use check::history::model::{KeyValue, KeyValueOp, PrefixSet};
+use check::{History, LinearizabilityChecker, Register, RegisterChecker, RegisterOp, Status};
 use machine::Progress;
 use machine::Time;
 use std::rc::Rc;
@@ -24,7 +24,7 @@ impl Rng {
 
 /// The parameters of a generated history.
 #[derive(Clone, Copy)]
-struct Load {
+struct Workload {
     ops: u32,
     clients: u64,
     /// The percentage of operations that are reads.
@@ -37,16 +37,17 @@ struct Load {
     cas: bool,
 }
 
-const STEADY: Load = Load { ops: 1_000, clients: 10, reads: 50, lost: 0, stale: 0, cas: false };
+const STEADY: Workload =
+    Workload { ops: 1_000, clients: 10, reads: 50, lost: 0, stale: 0, cas: false };
 
-enum Push {
+enum HistoryEvent {
     Invoke(Time, u32, RegisterOp),
     Ok(Time, u32, RegisterOp),
     Info(Time, u32),
 }
 
 /// A history of one register that takes effect half-way through each operation.
-fn run(load: Load, seed: u64) -> Vec<Push> {
+fn run(load: Workload, seed: u64) -> Vec<HistoryEvent> {
     let mut rng = Rng(seed);
     let mut pushes = Vec::new();
     // What each client is doing: its operation, and when it takes effect and returns.
@@ -64,7 +65,7 @@ fn run(load: Load, seed: u64) -> Vec<Push> {
                         _ if load.cas => RegisterOp::Cas(register, begun + 1),
                         _ => RegisterOp::Write(begun + 1),
                     };
-                    pushes.push(Push::Invoke(Time(now), client as u32, op));
+                    pushes.push(HistoryEvent::Invoke(Time(now), client as u32, op));
                     *slot = Some((begun, op, effect, effect + 1 + rng.below(8)));
                     begun += 1;
                 }
@@ -82,9 +83,9 @@ fn run(load: Load, seed: u64) -> Vec<Push> {
                 Some((id, op, _, back)) if *back == now => {
                     let lost = rng.below(1_000) < load.lost;
                     let end = if lost {
-                        Push::Info(Time(now), *id)
+                        HistoryEvent::Info(Time(now), *id)
                     } else {
-                        Push::Ok(Time(now), *id, *op)
+                        HistoryEvent::Ok(Time(now), *id, *op)
                     };
                     pushes.push(end);
                     *slot = None;
@@ -96,29 +97,29 @@ fn run(load: Load, seed: u64) -> Vec<Push> {
     pushes
 }
 
-fn push(check: &mut Judge<Register>, push: &Push) {
+fn push(check: &mut LinearizabilityChecker<Register>, push: &HistoryEvent) {
     match *push {
-        Push::Invoke(at, process, op) => _ = check.invoke(at, process, 0, op),
-        Push::Ok(at, id, op) => check.ok(id, at, op),
-        Push::Info(at, id) => check.info(id, at),
+        HistoryEvent::Invoke(at, process, op) => _ = check.invoke(at, process, 0, op),
+        HistoryEvent::Ok(at, id, op) => check.ok(id, at, op),
+        HistoryEvent::Info(at, id) => check.info(id, at),
     }
 }
 
-fn batch(name: &str, load: Load) {
+fn batch(name: &str, load: Workload) {
     let (mut times, mut steps, mut found) = (Vec::new(), 0, [0; 3]);
     let mut witness = 0;
     for seed in 0..20 {
         let pushes = run(load, seed);
         let start = Instant::now();
-        let mut check = LiveCheck::default();
+        let mut check = RegisterChecker::default();
         pushes.iter().for_each(|event| push(&mut check, event));
         while check.advance(u64::MAX) == Progress::Working {}
         times.push(start.elapsed().as_secs_f64() * 1e3);
         steps = steps.max(check.steps());
-        let standing = check.standing();
+        let standing = check.status();
         found[match standing {
-            Standing::Holds => 0,
-            Standing::Violated => 1,
+            Status::Holds => 0,
+            Status::Violated => 1,
             _ => 2,
         }] += 1;
         witness = witness.max(check.violations().first().map_or(0, |v| v.witness.ops.len()));
@@ -132,9 +133,9 @@ fn batch(name: &str, load: Load) {
     );
 }
 
-fn live(name: &str, load: Load) {
+fn live(name: &str, load: Workload) {
     let pushes = run(load, 1);
-    let mut check = LiveCheck::default();
+    let mut check = RegisterChecker::default();
     let (start, mut longest) = (Instant::now(), 0.0_f64);
     for event in &pushes {
         push(&mut check, event);
@@ -145,13 +146,13 @@ fn live(name: &str, load: Load) {
     let each = start.elapsed().as_secs_f64() * 1e6 / f64::from(load.ops);
     println!(
         "{name:34} {each:8.3} us an operation, longest slice {longest:.0} us, {:?}",
-        check.standing()
+        check.status()
     );
 }
 
 /// A client's pending operation: its id, key and request, the time at which it takes effect, and
 /// the time at which it returns.
-type Asked = (u32, usize, KeyValueOp, u64, u64);
+type PendingOp = (u32, usize, KeyValueOp, u64, u64);
 
 /// Clients of a key-value store with ten keys, after a well-known exercise: each gets, puts and appends
 /// as soon as it has its answer, and some answers take long. If it is not `right`, the store answers one
@@ -160,7 +161,7 @@ fn store(clients: u64, ops: u32, seed: u64, right: bool) -> (KeyValue, History<K
     let mut rng = Rng(seed);
     let mut history = History::default();
     let mut values: Vec<Vec<String>> = vec![vec![String::new()]; 10];
-    let mut busy: Vec<Option<Asked>> = vec![None; clients as usize];
+    let mut busy: Vec<Option<PendingOp>> = vec![None; clients as usize];
     let (mut begun, mut now, mut is_right) = (0, 0, right);
     let (mut writes, mut answers) = (vec![String::new(); clients as usize], Vec::new());
     while begun < ops || busy.iter().any(Option::is_some) {
@@ -208,7 +209,8 @@ fn store(clients: u64, ops: u32, seed: u64, right: bool) -> (KeyValue, History<K
             }
         }
     }
-    let answers = Answers::of(answers.iter().map(String::as_str), usize::MAX).map(Rc::new);
+    let answers =
+        PrefixSet::from_texts(answers.iter().map(String::as_str), usize::MAX).map(Rc::new);
     (KeyValue { answers, ..KeyValue::default() }, history)
 }
 
@@ -218,11 +220,11 @@ fn stores(clients: u64, ops: u32) {
         let right = seed.is_multiple_of(2);
         let (model, history) = store(clients, ops, seed, right);
         let start = Instant::now();
-        let mut judge = Judge::of(model, history);
-        while judge.refute(u64::MAX) == Progress::Working {}
+        let mut judge = LinearizabilityChecker::from_history(model, history);
+        while judge.advance_until_violation(u64::MAX) == Progress::Working {}
         let took = start.elapsed().as_secs_f64() * 1e3;
-        let expected = if right { Standing::Holds } else { Standing::Violated };
-        assert_eq!(judge.standing(), expected, "seed {seed}");
+        let expected = if right { Status::Holds } else { Status::Violated };
+        assert_eq!(judge.status(), expected, "seed {seed}");
         took
     };
     let took = |seed| (0..3).map(|_| once(seed)).fold(f64::INFINITY, f64::min);
@@ -235,20 +237,20 @@ fn main() {
     stores(10, 1_000);
     stores(50, 5_000);
     batch("1,000 ops, 10 clients", STEADY);
-    batch("1,000 ops, 10 clients, a stale read", Load { stale: 100, ..STEADY });
-    batch("1,000 ops, 10 clients, writes", Load { reads: 10, ..STEADY });
-    batch("1,000 ops, 10 clients, writes, stale", Load { reads: 10, stale: 500, ..STEADY });
-    batch("1,000 ops, 10 clients, 2 % lost", Load { lost: 20, ..STEADY });
-    batch("1,000 ops, 10 clients, lost, stale", Load { lost: 20, stale: 100, ..STEADY });
-    batch("1,000 ops, 10 clients, 20 % lost", Load { lost: 200, stale: 0, ..STEADY });
-    batch("1,000 ops, 10 clients, 20 % l, st", Load { lost: 200, stale: 100, ..STEADY });
-    batch("1,000 ops, 30 clients", Load { clients: 30, ..STEADY });
-    batch("1,000 ops, 30 clients, stale", Load { clients: 30, stale: 100, ..STEADY });
-    batch("1,000 ops, cas", Load { cas: true, ..STEADY });
-    batch("1,000 ops, cas, stale", Load { cas: true, stale: 100, ..STEADY });
-    batch("20,000 ops, 10 clients", Load { ops: 20_000, ..STEADY });
-    batch("20,000 ops, 10 clients, stale", Load { ops: 20_000, stale: 100, ..STEADY });
-    live("live, 20,000 ops", Load { ops: 20_000, ..STEADY });
-    live("live, 20,000 ops, 1 % lost", Load { ops: 20_000, lost: 10, ..STEADY });
-    live("live, 20,000 ops, stale", Load { ops: 20_000, stale: 100, ..STEADY });
+    batch("1,000 ops, 10 clients, a stale read", Workload { stale: 100, ..STEADY });
+    batch("1,000 ops, 10 clients, writes", Workload { reads: 10, ..STEADY });
+    batch("1,000 ops, 10 clients, writes, stale", Workload { reads: 10, stale: 500, ..STEADY });
+    batch("1,000 ops, 10 clients, 2 % lost", Workload { lost: 20, ..STEADY });
+    batch("1,000 ops, 10 clients, lost, stale", Workload { lost: 20, stale: 100, ..STEADY });
+    batch("1,000 ops, 10 clients, 20 % lost", Workload { lost: 200, stale: 0, ..STEADY });
+    batch("1,000 ops, 10 clients, 20 % l, st", Workload { lost: 200, stale: 100, ..STEADY });
+    batch("1,000 ops, 30 clients", Workload { clients: 30, ..STEADY });
+    batch("1,000 ops, 30 clients, stale", Workload { clients: 30, stale: 100, ..STEADY });
+    batch("1,000 ops, cas", Workload { cas: true, ..STEADY });
+    batch("1,000 ops, cas, stale", Workload { cas: true, stale: 100, ..STEADY });
+    batch("20,000 ops, 10 clients", Workload { ops: 20_000, ..STEADY });
+    batch("20,000 ops, 10 clients, stale", Workload { ops: 20_000, stale: 100, ..STEADY });
+    live("live, 20,000 ops", Workload { ops: 20_000, ..STEADY });
+    live("live, 20,000 ops, 1 % lost", Workload { ops: 20_000, lost: 10, ..STEADY });
+    live("live, 20,000 ops, stale", Workload { ops: 20_000, stale: 100, ..STEADY });
 }

@@ -2,22 +2,22 @@
 //!
 //! An operation has an invocation and, unless it is pending, a completion.
 
-pub mod judge;
-pub mod linear;
+pub mod checker;
+pub mod linearization;
 pub mod model;
 pub mod session;
 pub mod transactions;
 pub mod verdict;
 pub mod witness;
 
-mod seen;
-mod text;
+mod fingerprint;
+mod visited;
 
 use machine::Time;
 
 /// The status of an operation. The outcomes have the meaning of Jepsen's `ok`, `fail` and `info`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum End {
+pub enum OpStatus {
     /// The operation has not completed. It may take effect at any time after its invocation, or
     /// never.
     Pending,
@@ -42,7 +42,7 @@ pub struct Op<I> {
     /// The request and, once the status is [`OpStatus::Ok`], its result.
     pub what: I,
     /// The status of the operation.
-    pub end: End,
+    pub end: OpStatus,
     /// The time of the invocation.
     pub invoked: Time,
     /// The time of the completion, whatever the outcome.
@@ -106,7 +106,7 @@ impl<I> History<I> {
     pub fn invoke(&mut self, at: Time, process: u32, key: u32, what: I) -> u32 {
         let op = self.ops.len() as u32;
         let (invoked, call) = (at.max(self.last()), self.log.len() as u32);
-        let (end, ended, ret) = (End::Pending, None, NEVER);
+        let (end, ended, ret) = (OpStatus::Pending, None, NEVER);
         self.ops.push(Op { process, key, what, end, invoked, ended, call, ret });
         self.log.push(Event { op, end: false });
         debug_assert_eq!(self.last(), invoked, "a log is in the order of time");
@@ -118,23 +118,23 @@ impl<I> History<I> {
         debug_assert!((op as usize) < self.ops.len(), "no operation {op}");
         self.ops[op as usize].ret = self.log.len() as u32;
         self.ops[op as usize].what = what;
-        self.end(op, at, End::Ok);
+        self.end(op, at, OpStatus::Ok);
     }
 
     /// Records that an operation certainly did not take effect.
     pub fn fail(&mut self, op: u32, at: Time) {
-        self.end(op, at, End::Failed);
+        self.end(op, at, OpStatus::Failed);
     }
 
     /// Records that the process gave up on an operation, which may still take effect.
     pub fn info(&mut self, op: u32, at: Time) {
-        self.end(op, at, End::Unknown);
+        self.end(op, at, OpStatus::Unknown);
     }
 
-    fn end(&mut self, op: u32, at: Time, end: End) {
+    fn end(&mut self, op: u32, at: Time, end: OpStatus) {
         let ended = at.max(self.last());
         let this = &mut self.ops[op as usize];
-        debug_assert_eq!(this.end, End::Pending, "operation {op} ends twice");
+        debug_assert_eq!(this.end, OpStatus::Pending, "operation {op} ends twice");
         this.end = end;
         debug_assert!(ended >= this.invoked, "operation {op} ends before it begins");
         this.ended = Some(ended);
@@ -145,8 +145,8 @@ impl<I> History<I> {
     pub fn close(&mut self) {
         let at = self.last();
         for op in 0..self.ops.len() {
-            if self.ops[op].end == End::Pending {
-                self.end(op as u32, at, End::Unknown);
+            if self.ops[op].end == OpStatus::Pending {
+                self.end(op as u32, at, OpStatus::Unknown);
             }
         }
         debug_assert!(self.log.len() == 2 * self.ops.len(), "every operation ends once");

@@ -53,17 +53,20 @@
 mod csv;
 mod datum;
 mod event;
+mod interner;
 mod isolation;
 mod load;
-mod names;
 mod ops;
 mod packed;
 mod state;
 
 pub use datum::{DEPTH_MAX, Datum};
-pub use event::{Format, Kind, RawEvent, Said, parse};
-pub use load::{Judgement, Judging, ModelName, Named, NamedAnomaly, Question, judge};
-pub use state::states;
+pub use event::{EventType, Format, RawEvent, RawOp, parse};
+pub use load::{
+    AnomalyDescription, CheckOptions, CheckResult, HistoryChecker, ModelName, OpDescription,
+    start_check,
+};
+pub use state::describe_states;
 
 /// An error in an imported history, with its position.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]

@@ -18,8 +18,10 @@ pub mod history;
 #[cfg(feature = "import")]
 pub mod import;
 
-pub use history::judge::{Judge, LiveCheck, Standing, Violation, judge};
-pub use history::linear::Search;
+pub use history::checker::{
+    LinearizabilityChecker, RegisterChecker, Status, Violation, check_linearizability,
+};
+pub use history::linearization::Search;
 pub use history::model::{Model, Register, RegisterOp};
-pub use history::verdict::{Budget, Point, Verdict, Witness};
-pub use history::{End, History, Op};
+pub use history::verdict::{Budget, LinearizationPoint, Verdict, Witness};
+pub use history::{History, Op, OpStatus};

@@ -2,7 +2,7 @@
 
 mod schema;
 
-use crate::Status;
+use crate::ExitStatus;
 use crate::text::read_input;
 use anyhow::{Context, Result};
 use serde_json::Value;
@@ -29,13 +29,13 @@ Examples:
     bivalent capsule -";
 
 /// Checks every capsule in the input file.
-pub fn run(args: &Args, out: &mut dyn Write) -> Result<Status> {
+pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
     let text = read_input(&args.file, &args.file)?;
     check(&text, out).with_context(|| args.file.clone())
 }
 
-fn check(text: &str, out: &mut dyn Write) -> Result<Status> {
-    let (mut count, mut status) = (0, Status::Holds);
+fn check(text: &str, out: &mut dyn Write) -> Result<ExitStatus> {
+    let (mut count, mut status) = (0, ExitStatus::Holds);
     for capsule in serde_json::Deserializer::from_str(text).into_iter::<Value>() {
         count += 1;
         let capsule = capsule.with_context(|| format!("capsule {count} is not valid JSON"))?;
@@ -45,7 +45,7 @@ fn check(text: &str, out: &mut dyn Write) -> Result<Status> {
         }
         for what in &wrong {
             writeln!(out, "✗ capsule {count}: {what}")?;
-            status = Status::Violated;
+            status = ExitStatus::Violated;
         }
         if wrong.is_empty() {
             writeln!(out, "✓ capsule {count}")?;
@@ -81,7 +81,7 @@ mod tests {
     use figure::{Figure, Frame};
     use scene::Scene;
 
-    fn checked(text: &str) -> (Status, String) {
+    fn checked(text: &str) -> (ExitStatus, String) {
         let mut out = Vec::new();
         let status = check(text, &mut out).expect("it is JSON");
         (status, String::from_utf8(out).expect("text"))
@@ -97,12 +97,12 @@ mod tests {
         while figure.work(10_000) {}
         figure.seek(figure.end());
         let mut scene = Scene::default();
-        figure.scene(Frame { width: 900.0, height: 480.0, view: None, zoom: 4.0 }, &mut scene);
+        figure.draw(Frame { width: 900.0, height: 480.0, view: None, zoom: 4.0 }, &mut scene);
         let capsules = scene.hits.iter().filter(|hit| hit.sign == "call");
         let capsules: Vec<&str> = capsules.map(|hit| hit.label.as_ref()).collect();
         assert!(capsules.iter().any(|one| one.contains(r#""mode":"half-open""#)), "{capsules:?}");
         let (status, said) = checked(&capsules.join("\n"));
-        assert_eq!(status, Status::Holds, "{said}");
+        assert_eq!(status, ExitStatus::Holds, "{said}");
     }
 
     #[test]
@@ -111,17 +111,17 @@ mod tests {
         let (status, said) = checked(&format!("{replica}}}"));
         assert_eq!(
             (status, said.contains("\"members\" is a required property")),
-            (Status::Violated, true),
+            (ExitStatus::Violated, true),
             "{said}"
         );
         let (status, said) = checked(&format!("{replica},\"members\":5}}"));
         assert_eq!(
             (status, said.contains("it has heard from 2 of 5 members")),
-            (Status::Violated, true),
+            (ExitStatus::Violated, true),
             "{said}"
         );
-        assert_eq!(checked(&format!("{replica},\"members\":3}}")).0, Status::Holds);
-        assert_eq!(checked(&format!("{replica},\"members\":5.0}}")).0, Status::Violated);
+        assert_eq!(checked(&format!("{replica},\"members\":3}}")).0, ExitStatus::Holds);
+        assert_eq!(checked(&format!("{replica},\"members\":5.0}}")).0, ExitStatus::Violated);
         let nested = format!(r#"{{"service":"D.1","mode":"open","since":1,"calls":{replica}}}}}"#);
         assert!(checked(&nested).1.contains("in /calls"));
         assert!(check("{", &mut Vec::new()).is_err());

@@ -1,9 +1,9 @@
 //! `bivalent compare`: prints the differences between two runs of one diagram.
 
 use crate::text::{Align, table, wrapped};
-use crate::{Status, open};
+use crate::{ExitStatus, open};
 use anyhow::Result;
-use lab::compare::{Compare, Error};
+use lab::compare::{Comparison, Error};
 use std::io::Write;
 
 /// Compare two runs of the same diagram
@@ -25,8 +25,8 @@ Examples:
   bivalent compare 'cap?part=none' 'cap?part=none&ev=xA@0.5'";
 
 /// Computes both runs and prints their differences.
-pub fn run(args: &Args, out: &mut dyn Write) -> Result<Status> {
-    let begun = Compare::new([&args.one, &args.other]).map_err(|error| {
+pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
+    let begun = Comparison::new([&args.one, &args.other]).map_err(|error| {
         let none = if let Error::NoDiagram(none) = &error { Some(none) } else { None };
         open::explained(&error, none)
     });
@@ -34,11 +34,11 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<Status> {
     issues.iter().for_each(open::note);
     while compare.work() {}
     compare.replay_warnings().for_each(open::note);
-    let parting = compare.parting();
+    let parting = compare.divergence();
     let mut differences = compare.differences();
     if parting.is_none() && differences.rows.is_empty() {
         writeln!(out, "The two runs are the same.")?;
-        return Ok(Status::Holds);
+        return Ok(ExitStatus::Holds);
     }
     if let Some(parting) = parting {
         let ended = |event: &str| {
@@ -52,5 +52,5 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<Status> {
     }
     differences.rows.insert(0, differences.head);
     write!(out, "{}", table(&[Align::Left; 3], &differences.rows))?;
-    Ok(Status::Violated)
+    Ok(ExitStatus::Violated)
 }

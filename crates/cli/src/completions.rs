@@ -1,6 +1,6 @@
 //! `bivalent completions`: prints a shell completion script.
 
-use crate::Status;
+use crate::ExitStatus;
 use anyhow::Result;
 use clap_complete::aot::{Generator, Shell};
 use std::io::Write;
@@ -34,12 +34,12 @@ Examples:
   Add-Content $PROFILE 'bivalent completions powershell | Out-String | Invoke-Expression'";
 
 /// Prints the completion script for a shell.
-pub fn run(args: &Args, out: &mut dyn Write) -> Result<Status> {
+pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
     let mut command = crate::command().bin_name("bivalent");
     command.build();
     // Some generators panic on a write error, so the script is built in memory.
     let mut script = Vec::new();
     args.shell.try_generate(&command, &mut script)?;
     out.write_all(&script)?;
-    Ok(Status::Holds)
+    Ok(ExitStatus::Holds)
 }

@@ -7,7 +7,7 @@ mod catalogue;
 mod limits;
 mod verdicts;
 
-use crate::{STATUSES, Status, helps};
+use crate::{ExitStatus, STATUSES, helps};
 use anyhow::{Context, Result};
 use std::fmt::Write as _;
 use std::fs;
@@ -17,7 +17,7 @@ use std::path::{Path, PathBuf};
 /// Write the manual as Markdown files
 #[derive(clap::Args)]
 #[command(after_help = NOTES)]
-pub struct Asked {
+pub struct Args {
     /// The folder for the pages
     #[arg(default_value = "docs")]
     dir: PathBuf,
@@ -50,15 +50,15 @@ const REGION_END: &str = "<!-- end -->";
 const LEGACY_HEADER: &str = "<!-- Written by `bivalent docs`";
 
 /// Writes every page, and prints its path.
-pub fn run(asked: &Asked, out: &mut dyn Write) -> Result<Status> {
-    let dir = &asked.dir;
+pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
+    let dir = &args.dir;
     fs::create_dir_all(dir).with_context(|| dir.display().to_string())?;
     for (name, built_in) in PAGES {
         let path = dir.join(name);
         update(&path, built_in).with_context(|| path.display().to_string())?;
         writeln!(out, "{}", path.display())?;
     }
-    Ok(Status::Holds)
+    Ok(ExitStatus::Holds)
 }
 
 /// Updates the regions of the page at `path`. A missing page starts from the `built_in` text.

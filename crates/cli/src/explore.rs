@@ -1,12 +1,12 @@
 //! `bivalent explore`: the model checker.
 
-use crate::Status;
+use crate::ExitStatus;
 use crate::interrupt::Interrupt;
 use crate::text::{self, Align, say, table, wrapped};
 use anyhow::{Result, anyhow};
 use explore::Job;
 use machine::Progress;
-use models::{BadSpec, Exploration, MODELS, Report, Violation};
+use models::{Exploration, MODELS, Report, SpecError, Violation};
 use params::Spec;
 use std::io::{self, IsTerminal, Write};
 use std::time::{Duration, Instant};
@@ -51,7 +51,7 @@ Examples:
   bivalent explore flood-set n=4 f=2 rounds=2";
 
 /// Checks a model, or lists the models.
-pub fn run(args: &Args, out: &mut dyn Write) -> Result<Status> {
+pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
     if args.list {
         let list = if args.json {
             serde_json::to_string(&models::catalogue())? + "\n"
@@ -59,7 +59,7 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<Status> {
             model_list()
         };
         out.write_all(list.as_bytes())?;
-        return Ok(Status::Holds);
+        return Ok(ExitStatus::Holds);
     }
     let spec = args.model.join(" ");
     let start = Instant::now();
@@ -71,16 +71,16 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<Status> {
     let report = exploration.report().with_links(diagrams::counterexample_link);
     let seconds = start.elapsed().as_secs_f64();
     if args.json {
-        writeln!(out, "{}", serde_json::to_string(&report.explored(seconds))?)?;
+        writeln!(out, "{}", serde_json::to_string(&report.as_json(seconds))?)?;
     } else {
         write!(out, "{}", format_report(&report, &format!("{seconds:.3}")))?;
     }
     Ok(if !report.violations.is_empty() {
-        Status::Violated
+        ExitStatus::Violated
     } else if report.is_cut {
-        Status::Unknown
+        ExitStatus::Unknown
     } else {
-        Status::Holds
+        ExitStatus::Holds
     })
 }
 
@@ -97,7 +97,7 @@ fn search(exploration: &mut Exploration, start: Instant, interrupt: &Interrupt) 
     {
         if shows && said.elapsed() > Duration::from_millis(200) {
             said = Instant::now();
-            let far = exploration.far();
+            let far = exploration.stats();
             let what = if far.executions > 0 {
                 format!("{} executions", far.executions)
             } else {
@@ -113,9 +113,9 @@ fn search(exploration: &mut Exploration, start: Instant, interrupt: &Interrupt) 
 }
 
 /// Adds a suggestion to the error if the model's name is unknown.
-fn with_suggestion(error: BadSpec) -> anyhow::Error {
+fn with_suggestion(error: SpecError) -> anyhow::Error {
     match &error {
-        BadSpec::Model(name) => {
+        SpecError::Model(name) => {
             let names = MODELS.iter().map(|entry| entry.name);
             anyhow!("unknown model {name:?}{}", text::suggestion(name, names))
         }
@@ -145,7 +145,7 @@ fn format_report(report: &Report, seconds: &str) -> String {
         ];
         out.push_str(&format!("\n{}\n", table(&[Align::Left, Align::Right], &rows)));
         for (label, valency) in &report.initial {
-            out.push_str(&format!("{label}  {}\n", models::word(*valency)));
+            out.push_str(&format!("{label}  {}\n", models::valency_name(*valency)));
         }
     }
     out.push('\n');
@@ -183,7 +183,8 @@ fn model_list() -> String {
         let setting = |spec: &Spec| format!("    {}={}  ", spec.id, spec.text(spec.default));
         let indent = entry.specs.iter().map(|spec| setting(spec).len()).max().unwrap_or(0);
         for spec in entry.specs {
-            let help = wrapped(&format!("{} ({})", spec.help, models::values(spec)), indent);
+            let help =
+                wrapped(&format!("{} ({})", spec.help, models::allowed_values(spec)), indent);
             out.push_str(&format!("{:indent$}{}", setting(spec), help.trim_start()));
         }
     }

@@ -1,13 +1,13 @@
 //! `bivalent judge`: checks an imported history.
 
-use crate::Status;
+use crate::ExitStatus;
 use crate::interrupt::Interrupt;
 use crate::text::{self, Align, duration, pluralize, read_input, table, wrapped};
 use anyhow::{Result, anyhow};
-use check::history::transactions::Model as Isolation;
-use check::import::{Format, Judgement, ModelName, Named, Question};
-use check::{Budget, Standing};
-use lab::outside::{self, Found, Outside, Unjudged};
+use check::history::transactions::IsolationLevel as Isolation;
+use check::import::{CheckOptions, CheckResult, Format, ModelName, OpDescription};
+use check::{Budget, Status};
+use lab::import::{self, CheckedHistory, ImportError, ImportedHistory};
 use machine::Progress;
 use machine::Time;
 use std::io::Write;
@@ -107,29 +107,28 @@ pub const SHOWN_MAX: usize = 50;
 const SLICE: Duration = Duration::from_millis(20);
 
 /// Reads a history, checks it and prints the result.
-pub fn run(args: &Args, out: &mut dyn Write) -> Result<Status> {
-    let question = Question {
+pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
+    let question = CheckOptions {
         model: args.model,
         init: args.init.as_deref(),
         isolation: args.isolation,
         budget: Budget { steps: u64::MAX, bytes: BYTES_MAX },
     };
-    outside::check(&question).map_err(|error| anyhow!("--init: {error}"))?;
+    import::check_initial_value(&question).map_err(|error| anyhow!("--init: {error}"))?;
     let file = args.file.as_str();
     let name = if file == "-" { "standard input" } else { file };
-    let mut outside = Outside::read(&read_input(file, name)?, args.format, &question).map_err(
-        |error| match error {
-            Unjudged::At(error) => {
+    let mut outside = ImportedHistory::read(&read_input(file, name)?, args.format, &question)
+        .map_err(|error| match error {
+            ImportError::At(error) => {
                 anyhow!("{name}:{}:{}: {}", error.line, error.column, error.message)
             }
             error => anyhow!("{name}: {error}"),
-        },
-    )?;
+        })?;
     let interrupt = Interrupt::watch()?;
     search(&mut outside, args.budget, &interrupt);
-    let found = outside.found();
+    let found = outside.result();
     if args.json {
-        writeln!(out, "{}", serde_json::to_string(&found.judged())?)?;
+        writeln!(out, "{}", serde_json::to_string(&found.json_report())?)?;
     } else {
         let spent = match interrupt.is_requested() {
             true => "The search was interrupted.".to_owned(),
@@ -138,15 +137,15 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<Status> {
         write!(out, "{}", format_result(&found, &spent))?;
     }
     Ok(match found.judged.standing {
-        Standing::Holds => Status::Holds,
-        Standing::Violated => Status::Violated,
-        Standing::Unknown(_) => Status::Unknown,
+        Status::Holds => ExitStatus::Holds,
+        Status::Violated => ExitStatus::Violated,
+        Status::Unknown(_) => ExitStatus::Unknown,
     })
 }
 
 /// Runs the search until it ends, reaches the time limit or is interrupted. The cost of a step
 /// depends on the history, so the number of steps per slice adapts to the measured time.
-fn search(outside: &mut Outside, budget: Time, interrupt: &Interrupt) {
+fn search(outside: &mut ImportedHistory, budget: Time, interrupt: &Interrupt) {
     let (start, budget) = (Instant::now(), Duration::from_micros(budget.as_us()));
     let mut steps = 1_000;
     while start.elapsed() < budget && !interrupt.is_requested() {
@@ -159,9 +158,9 @@ fn search(outside: &mut Outside, budget: Time, interrupt: &Interrupt) {
 }
 
 /// Formats the result as text. `spent` is the message for a search that was stopped early.
-fn format_result(found: &Found<'_>, spent: &str) -> String {
-    let Judgement { operations, steps, witness, turned_line, keys, .. } = &found.judged;
-    let mut out = format!("{} {}\n", lab::glyph(found.standing()), found.label());
+fn format_result(found: &CheckedHistory<'_>, spent: &str) -> String {
+    let CheckResult { operations, steps, witness, turned_line, keys, .. } = &found.judged;
+    let mut out = format!("{} {}\n", lab::glyph(found.status()), found.label());
     let count = pluralize(*operations as u64, "operation");
     out.push_str(&format!("  {count}, {}\n", pluralize(*steps, "step")));
     match found.limit() {
@@ -172,7 +171,7 @@ fn format_result(found: &Found<'_>, spent: &str) -> String {
         Some(_) => out.push_str(&format!("  {spent}\n")),
         None => {}
     }
-    let bad = keys.iter().filter(|(_, standing)| *standing == Standing::Violated);
+    let bad = keys.iter().filter(|(_, standing)| *standing == Status::Violated);
     let bad = bad.map(|(key, _)| key.as_str()).collect::<Vec<_>>();
     if keys.len() > 1 && !bad.is_empty() {
         let (of, bad) = (keys.len(), bad.join(", "));
@@ -196,7 +195,7 @@ fn format_result(found: &Found<'_>, spent: &str) -> String {
             ));
         }
     }
-    if let Some(why) = found.why() {
+    if let Some(why) = found.explanation() {
         out.push('\n');
         out.push_str(&wrapped(&format!("Why: {why}."), 0));
     }
@@ -209,9 +208,9 @@ fn format_result(found: &Found<'_>, spent: &str) -> String {
 }
 
 /// The counterexample operations that end closest to the line where the violation first appears.
-fn nearest(witness: &[Named], turned: Option<usize>) -> Vec<&Named> {
-    let far = |op: &&Named| turned.unwrap_or(0).abs_diff(op.end_line.unwrap_or(op.line));
-    let mut nearest: Vec<&Named> = witness.iter().collect();
+fn nearest(witness: &[OpDescription], turned: Option<usize>) -> Vec<&OpDescription> {
+    let far = |op: &&OpDescription| turned.unwrap_or(0).abs_diff(op.end_line.unwrap_or(op.line));
+    let mut nearest: Vec<&OpDescription> = witness.iter().collect();
     nearest.sort_by_key(far);
     nearest.truncate(SHOWN_MAX);
     nearest.sort_by_key(|op| op.line);
@@ -219,14 +218,18 @@ fn nearest(witness: &[Named], turned: Option<usize>) -> Vec<&Named> {
 }
 
 /// Formats the result for each isolation level, and the anomalies found.
-fn isolation(found: &Found<'_>) -> String {
-    let Judgement { models, anomalies, .. } = &found.judged;
+fn isolation(found: &CheckedHistory<'_>) -> String {
+    let CheckResult { models, anomalies, .. } = &found.judged;
     if models.is_empty() {
         return String::new();
     }
     let mut out = "\nIsolation:\n".to_owned();
     for &(model, standing) in models {
-        out.push_str(&format!("  {} {}\n", lab::glyph(outside::standing(standing)), model.name()));
+        out.push_str(&format!(
+            "  {} {}\n",
+            lab::glyph(import::verdict_status(standing)),
+            model.name()
+        ));
     }
     if !anomalies.is_empty() {
         let names: Vec<&str> = anomalies.iter().map(|anomaly| anomaly.name).collect();

@@ -1,10 +1,10 @@
 //! `bivalent list`: prints the catalogue of diagrams.
 
-use crate::Status;
+use crate::ExitStatus;
 use crate::text;
 use anyhow::Result;
 use diagrams::ENTRIES;
-use figure::wire::Listed;
+use figure::wire::DiagramSummary;
 use std::io::Write;
 
 /// List the diagrams and their example links
@@ -26,15 +26,15 @@ Examples:
 
 /// The catalogue as JSON.
 pub fn catalogue() -> serde_json::Result<String> {
-    let listed: Vec<_> = ENTRIES.iter().map(|entry| Listed::of(entry)).collect();
+    let listed: Vec<_> = ENTRIES.iter().map(|entry| DiagramSummary::of(entry)).collect();
     serde_json::to_string(&listed)
 }
 
 /// Lists the diagrams.
-pub fn run(args: &Args, out: &mut dyn Write) -> Result<Status> {
+pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
     if args.json {
         writeln!(out, "{}", catalogue()?)?;
-        return Ok(Status::Holds);
+        return Ok(ExitStatus::Holds);
     }
     for entry in ENTRIES {
         writeln!(out, "{:>2}  {}  {}", entry.number, entry.id, entry.title)?;
@@ -43,5 +43,5 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<Status> {
             writeln!(out, "    {}:\n      {}?{}", preset.label, entry.id, preset.query)?;
         }
     }
-    Ok(Status::Holds)
+    Ok(ExitStatus::Holds)
 }

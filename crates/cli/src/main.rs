@@ -37,7 +37,7 @@ use std::process::ExitCode;
 
 /// The exit status of a command.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Status {
+enum ExitStatus {
     /// The checked property holds, or the command checks no property and succeeded.
     Holds = 0,
     /// The checked property is violated.
@@ -74,13 +74,13 @@ enum Command {
     Quorum(quorum::Args),
     Capsule(capsule::Args),
     Render(render::Args),
-    Site(site::Asked),
-    Docs(docs::Asked),
+    Site(site::Args),
+    Docs(docs::Args),
     Completions(completions::Args),
 }
 
 impl Command {
-    fn run(&self, out: &mut dyn Write) -> Result<Status> {
+    fn run(&self, out: &mut dyn Write) -> Result<ExitStatus> {
         match self {
             Self::List(args) => list::run(args, out),
             Self::Run(args) => run::run(args, out),
@@ -117,17 +117,17 @@ fn main() -> ExitCode {
     });
     let status = done.unwrap_or_else(|error| {
         text::say(&format!("bivalent: {error:#}\n"));
-        Status::BadInput
+        ExitStatus::BadInput
     });
     ExitCode::from(status as u8)
 }
 
-fn bivalent(out: &mut dyn Write) -> Result<Status> {
+fn bivalent(out: &mut dyn Write) -> Result<ExitStatus> {
     let matches = match command().try_get_matches() {
         Ok(matches) => matches,
         Err(error) if !error.use_stderr() => {
             write!(out, "{}", error.render())?;
-            return Ok(Status::Holds);
+            return Ok(ExitStatus::Holds);
         }
         Err(error) => bail!("{}", usage_error(&error)),
     };

@@ -1,9 +1,9 @@
 //! `bivalent merge`: combines the shards of a sweep.
 
 use crate::sweep::OutputArgs;
-use crate::{Status, text};
+use crate::{ExitStatus, text};
 use anyhow::{Context, Result};
-use lab::sweep::Merge;
+use lab::sweep::ShardMerger;
 use std::io::Write;
 use std::path::PathBuf;
 
@@ -27,9 +27,9 @@ Example:
   bivalent merge part-*.json --csv > sweep.csv";
 
 /// Merges the shard files and prints the result.
-pub fn run(args: &Args, out: &mut dyn Write) -> Result<Status> {
+pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
     let Args { files, output } = args;
-    let mut merge = Merge::default();
+    let mut merge = ShardMerger::default();
     for file in files {
         let name = file.display().to_string();
         let text = std::fs::read_to_string(file).with_context(|| name.clone())?;
@@ -44,5 +44,5 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<Status> {
     }
     output.check(&plan)?;
     out.write_all(output.format(&plan, &outcomes)?.as_bytes())?;
-    Ok(Status::Holds)
+    Ok(ExitStatus::Holds)
 }

@@ -1,12 +1,14 @@
 //! `bivalent quorum`: analyses a quorum system.
 
-use crate::Status;
+use crate::ExitStatus;
 use crate::text::{Align, pluralize, read_input, say, table};
 use anyhow::{Result, anyhow, bail};
-use check::analysis::quorum::{Capacity, Load, NODES_MAX, Survival, fastest, load};
+use check::analysis::quorum::{
+    AccessStrategy, Availability, Capacity, NODES_MAX, fastest_quorum, optimal_strategy,
+};
 use geo::{Matrix, Topology};
 use machine::{NodeId, NodeSet};
-use protocols::quorum::Quorums;
+use protocols::quorum::QuorumSystem;
 use serde::Serialize;
 use std::io::Write;
 
@@ -105,13 +107,13 @@ struct Nodes {
 }
 
 /// The minimal read quorums and the minimal write quorums.
-struct QuorumSystem {
+struct MinimalQuorums {
     reads: Vec<NodeSet>,
     writes: Vec<NodeSet>,
 }
 
 /// Analyses a quorum system and prints the result.
-pub fn run(args: &Args, out: &mut dyn Write) -> Result<Status> {
+pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
     let mut nodes = Nodes::default();
     let reads = nodes.parse(&args.reads_from).map_err(|error| anyhow!("EXPR, {error}"))?;
     let writes = match &args.writes {
@@ -119,33 +121,34 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<Status> {
         None => reads.dual(),
     };
     let many = || anyhow!("the system is too large: it has more than 25,000 quorums");
-    let meeting = Quorums::meeting(&reads, &writes).ok_or_else(many)?;
-    let system = QuorumSystem {
-        reads: reads.minimal().ok_or_else(many)?,
-        writes: writes.minimal().ok_or_else(many)?,
+    let meeting = QuorumSystem::smallest_intersection(&reads, &writes).ok_or_else(many)?;
+    let system = MinimalQuorums {
+        reads: reads.minimal_quorums().ok_or_else(many)?,
+        writes: writes.minimal_quorums().ok_or_else(many)?,
     };
     let mut found = analyse(args, &nodes, &system)?;
     found.meeting = [meeting.read, meeting.write].map(|set| nodes.of(set));
-    found.intersection = nodes.of(meeting.shared());
+    found.intersection = nodes.of(meeting.intersection());
     if args.json {
         writeln!(out, "{}", serde_json::to_string(&found)?)?;
     } else {
         write!(out, "{}", format_analysis(&found))?;
     }
-    Ok(if found.intersection.is_empty() { Status::Violated } else { Status::Holds })
+    Ok(if found.intersection.is_empty() { ExitStatus::Violated } else { ExitStatus::Holds })
 }
 
-fn analyse(args: &Args, nodes: &Nodes, system: &QuorumSystem) -> Result<Analysis> {
+fn analyse(args: &Args, nodes: &Nodes, system: &MinimalQuorums) -> Result<Analysis> {
     let (share, all) = (args.reads, NodeSet::first(nodes.names.len()));
     let survival = |quorums| {
-        Survival::of(quorums, all)
+        Availability::new(quorums, all)
             .ok_or_else(|| anyhow!("the system has more than {NODES_MAX} nodes"))
     };
     let survivals = [survival(&system.reads)?, survival(&system.writes)?];
-    let [read_resilience, write_resilience] = survivals.each_ref().map(Survival::resilience);
-    let up = survivals.map(|survival| 1.0 - survival.no_quorum(|_| args.p));
+    let [read_resilience, write_resilience] = survivals.each_ref().map(Availability::resilience);
+    let up = survivals.map(|survival| 1.0 - survival.failure_probability(|_| args.p));
     let capacity = |node: NodeId| nodes.capacities[node.index()].unwrap_or_default();
-    let Load { load, reads, writes } = load(&system.reads, &system.writes, share, capacity);
+    let AccessStrategy { load, reads, writes } =
+        optimal_strategy(&system.reads, &system.writes, share, capacity);
     let used = |strategy: Vec<(NodeSet, f64)>| {
         strategy
             .iter()
@@ -173,7 +176,7 @@ fn analyse(args: &Args, nodes: &Nodes, system: &QuorumSystem) -> Result<Analysis
     })
 }
 
-fn latency(args: &Args, nodes: &Nodes, system: &QuorumSystem) -> Result<Option<Latency>> {
+fn latency(args: &Args, nodes: &Nodes, system: &MinimalQuorums) -> Result<Option<Latency>> {
     let Some(from) = &args.from else { return Ok(None) };
     let matrix = match &args.matrix {
         Some(file) => read_matrix(file)?,
@@ -190,7 +193,7 @@ fn latency(args: &Args, nodes: &Nodes, system: &QuorumSystem) -> Result<Option<L
     let places = nodes.names.iter().map(|name| region(name)).collect::<Result<Vec<_>>>()?;
     let far = |node: NodeId| matrix.round_trip(from, places[node.index()]).as_us();
     let (Some((read, read_us)), Some((write, write_us))) =
-        (fastest(&system.reads, far), fastest(&system.writes, far))
+        (fastest_quorum(&system.reads, far), fastest_quorum(&system.writes, far))
     else {
         bail!("the system has no quorums");
     };
@@ -207,15 +210,15 @@ fn latency(args: &Args, nodes: &Nodes, system: &QuorumSystem) -> Result<Option<L
 /// Reads a round-trip matrix from a file. Invalid entries are reported on stderr and skipped.
 fn read_matrix(file: &str) -> Result<Matrix> {
     let name = if file == "-" { "standard input" } else { file };
-    let (matrix, issues) = Matrix::paste(&read_input(file, name)?);
+    let (matrix, issues) = Matrix::from_table(&read_input(file, name)?);
     let Some(matrix) = matrix else { bail!("{name}: {}", issues.join(" ")) };
     issues.iter().for_each(|issue| say(&format!("note: {name}: {issue}\n")));
     Ok(matrix)
 }
 
 impl Nodes {
-    fn parse(&mut self, text: &str) -> Result<Quorums, protocols::quorum::BadExpression> {
-        Quorums::parse(text, &mut |word| self.node(word))
+    fn parse(&mut self, text: &str) -> Result<QuorumSystem, protocols::quorum::ExpressionError> {
+        QuorumSystem::parse(text, &mut |word| self.node(word))
     }
 
     /// Finds or adds the node for a word such as `a` or `a:100/50`.

@@ -1,10 +1,10 @@
 //! `bivalent render`: draws a run at a given time as SVG or PNG.
 
-use crate::{Status, open, text};
+use crate::{ExitStatus, open, text};
 use anyhow::{Result, anyhow, bail};
 use figure::Entry;
 use figure::Frame;
-use figure::still;
+use figure::image;
 use machine::Time;
 use site::{files, raster};
 use std::io::Write;
@@ -66,7 +66,7 @@ pub const SIDE_MAX: f32 = 16384.0;
 pub const AREA_MAX: f32 = 8192.0 * 8192.0;
 
 /// Renders the image and writes it to a file or to standard output.
-pub fn run(args: &Args, out: &mut dyn Write) -> Result<Status> {
+pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
     let png_scale = args.png_scale()?;
     let link = &args.link;
     let (mut figure, _) = open::link(link)?;
@@ -75,16 +75,16 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<Status> {
     let view = view.or(figure.entry().linked_view(&parsed).unwrap_or_default());
     // A run of many events is not at its link's moment before it is computed.
     let moment = parsed.moment.map(|us| Time::us(us).min(figure.end()));
-    let at = args.at.or(moment).unwrap_or_else(|| still::telling(figure.as_ref()));
+    let at = args.at.or(moment).unwrap_or_else(|| image::representative_time(figure.as_ref()));
     if at > figure.end() {
         bail!("--at {at} s is too late: the run ends at {} s", figure.end());
     }
     open::complete(figure.as_mut());
     figure.seek(at);
     let (width, height) = args.size;
-    let address = still::address(figure.as_ref(), link);
+    let address = image::replay_url(figure.as_ref(), link);
     let frame = Frame { width, height, view, zoom: 1.0 };
-    let svg = still::signed(figure.as_mut(), frame, args.coloring(), &address);
+    let svg = image::render_svg_with_url(figure.as_mut(), frame, args.coloring(), &address);
     let picture = match png_scale {
         Some(scale) => raster::png(&svg, scale, &address)?,
         None => svg.into_bytes(),
@@ -94,7 +94,7 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<Status> {
     } else {
         files::write(Path::new(&args.file), picture)?;
     }
-    Ok(Status::Holds)
+    Ok(ExitStatus::Holds)
 }
 
 impl Args {

@@ -1,13 +1,13 @@
 //! `bivalent run`: simulates the run of a link and checks its properties.
 
 use crate::text::{self, Align, RunLength, table, wrapped};
-use crate::{Status, open};
+use crate::{ExitStatus, open};
 use anyhow::{Result, anyhow, bail};
 use figure::Figure;
-use figure::{Clock, Reading, Report, Standing, TextAlternative, Verdict};
+use figure::{Clock, Metric, Report, TextAlternative, Verdict, VerdictStatus};
 use lab::{history, trace};
 use machine::Time;
-use params::Issue;
+use params::Warning;
 use serde::Serialize;
 use std::io::{self, Write};
 
@@ -33,12 +33,12 @@ pub struct Args {
     #[arg(long, group = "form", value_name = "FORM", verbatim_doc_comment, hide_possible_values = true, num_args = 0..=1,
           require_equals = true, default_missing_value = "text",
           value_parser = text::one_of(&trace::FORMS))]
-    trace: Option<trace::Form>,
+    trace: Option<trace::TraceFormat>,
     /// Print the history of client operations as edn (Jepsen), json or csv.
     /// `bivalent judge` reads all three formats
     #[arg(long, group = "form", value_name = "FORM", verbatim_doc_comment,
           hide_possible_values = true, value_parser = text::one_of(&history::FORMS))]
-    history: Option<history::Form>,
+    history: Option<history::HistoryFormat>,
 }
 
 const NOTES: &str = "\
@@ -58,7 +58,7 @@ Examples:
   bivalent run cap --history edn > cap.edn";
 
 /// Simulates the run and prints it in the requested format.
-pub fn run(args: &Args, out: &mut dyn Write) -> Result<Status> {
+pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
     let (mut figure, mut issues) = open::link(&args.link)?;
     let mut until = Time::MAX;
     if let Some(length) = args.until {
@@ -85,7 +85,7 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<Status> {
 
 /// Sets the length of the run through the parameter `len`, if the diagram has that parameter.
 /// Returns the requested end time, and a warning if the length could not be set as requested.
-pub fn set_length(figure: &mut dyn Figure, until: RunLength) -> Result<(Time, Option<Issue>)> {
+pub fn set_length(figure: &mut dyn Figure, until: RunLength) -> Result<(Time, Option<Warning>)> {
     let seconds = |count: u64| Time::s(count.min(u64::from(u32::MAX)));
     let (length, end) = match (figure.entry().clock, until) {
         (Clock::Steps(_), RunLength::Bare(count)) => (count, seconds(count)),
@@ -101,8 +101,8 @@ pub fn set_length(figure: &mut dyn Figure, until: RunLength) -> Result<(Time, Op
         Some(spec) if length > spec.link_max => {
             bail!("--until: the maximum run length is {}", spec.display(spec.link_max));
         }
-        Some(spec) => figure.set("len", &spec.text(length)).err(),
-        None if end > figure.end() => Some(Issue {
+        Some(spec) => figure.set_param("len", &spec.text(length)).err(),
+        None if end > figure.end() => Some(Warning {
             key: "until".to_owned(),
             message: format!("This run ends at {} s.", figure.end()),
         }),
@@ -112,7 +112,7 @@ pub fn set_length(figure: &mut dyn Figure, until: RunLength) -> Result<(Time, Op
     Ok((end, issue))
 }
 
-fn status(report: &Report, about: Option<&str>) -> Result<Status> {
+fn status(report: &Report, about: Option<&str>) -> Result<ExitStatus> {
     let verdicts = &report.verdicts;
     if let Some(id) = about {
         let found = verdicts.iter().find(|verdict| verdict.id == id);
@@ -121,18 +121,18 @@ fn status(report: &Report, about: Option<&str>) -> Result<Status> {
             anyhow!("this run has no verdict {id:?}{}", text::suggestion(id, ids()))
         })?;
         return Ok(match found.standing {
-            Standing::Holds => Status::Holds,
-            Standing::Violated => Status::Violated,
-            Standing::Unknown => Status::Unknown,
+            VerdictStatus::Holds => ExitStatus::Holds,
+            VerdictStatus::Violated => ExitStatus::Violated,
+            VerdictStatus::Unknown => ExitStatus::Unknown,
         });
     }
     let stands = |standing| move |it: &Verdict| it.asked && it.standing == standing;
-    Ok(if verdicts.iter().any(stands(Standing::Violated)) {
-        Status::Violated
-    } else if verdicts.first().is_some_and(stands(Standing::Unknown)) {
-        Status::Unknown
+    Ok(if verdicts.iter().any(stands(VerdictStatus::Violated)) {
+        ExitStatus::Violated
+    } else if verdicts.first().is_some_and(stands(VerdictStatus::Unknown)) {
+        ExitStatus::Unknown
     } else {
-        Status::Holds
+        ExitStatus::Holds
     })
 }
 
@@ -157,15 +157,15 @@ struct RunJson<'a> {
     events: u64,
     until: Time,
     verdicts: Vec<VerdictJson<'a>>,
-    readout: &'a [Reading],
+    readout: &'a [Metric],
     table: TextAlternative,
-    issues: &'a [Issue],
+    issues: &'a [Warning],
 }
 
 #[derive(Serialize)]
 struct VerdictJson<'a> {
     id: &'a str,
-    verdict: Standing,
+    verdict: VerdictStatus,
     label: &'a str,
     why: &'a str,
     witness: &'a str,
@@ -175,13 +175,13 @@ struct VerdictJson<'a> {
 }
 
 impl<'a> RunJson<'a> {
-    fn of(figure: &mut dyn Figure, report: &'a Report, issues: &'a [Issue]) -> Self {
+    fn of(figure: &mut dyn Figure, report: &'a Report, issues: &'a [Warning]) -> Self {
         Self {
             link: figure.link(false).to_string(),
             permalink: figure.permalink(false).to_string(),
             hash: format!("{:016x}", figure.hash()),
             fingerprint: figure.fingerprint().map(|fingerprint| fingerprint.to_string()),
-            events: figure.events(),
+            events: figure.event_count(),
             until: figure.now(),
             verdicts: report.verdicts.iter().map(VerdictJson::of).collect(),
             readout: &report.readout,
@@ -194,7 +194,7 @@ impl<'a> RunJson<'a> {
 impl<'a> VerdictJson<'a> {
     fn of(verdict: &'a Verdict) -> Self {
         let Verdict { id, label, standing, why, since, asked } = verdict;
-        let witness = if *standing == Standing::Violated { why } else { "" };
+        let witness = if *standing == VerdictStatus::Violated { why } else { "" };
         Self { id, verdict: *standing, label, why, witness, since: *since, asked: *asked }
     }
 }
@@ -202,7 +202,7 @@ impl<'a> VerdictJson<'a> {
 /// Formats the run's verdicts and metrics as text.
 fn format_report(figure: &mut dyn Figure, report: &Report) -> String {
     let mut out = format!("{}\n", figure.link(false));
-    let (hash, events, now) = (figure.hash(), figure.events(), figure.now());
+    let (hash, events, now) = (figure.hash(), figure.event_count(), figure.now());
     out.push_str(&format!("{events} events in {now} s, hash {hash:016x}\n\n"));
     for verdict in &report.verdicts {
         let since = verdict.since.map(|at| format!(", since {at} s")).unwrap_or_default();
@@ -210,7 +210,7 @@ fn format_report(figure: &mut dyn Figure, report: &Report) -> String {
         out.push_str(&wrapped(&verdict.why, 4));
     }
     out.push('\n');
-    let row = |reading: &Reading| {
+    let row = |reading: &Metric| {
         // What was not measured has no unit.
         let unit = reading.amount.map(|_| reading.unit_text()).unwrap_or_default();
         vec![reading.label.to_owned(), reading.text(), unit]

@@ -1,9 +1,9 @@
 //! `bivalent shrink`: reduces a run to a minimal counterexample.
 
 use crate::interrupt::Interrupt;
-use crate::{Status, open, text};
+use crate::{ExitStatus, open, text};
 use anyhow::Result;
-use lab::shrink::{Error, Shrink};
+use lab::shrink::{Error, Shrinker};
 use std::io::Write;
 
 /// Reduce a run that violates a property to a minimal counterexample
@@ -31,8 +31,8 @@ Examples:
   bivalent run \"$(bivalent shrink 'cap?mode=ap' --verdict linearizable)\"";
 
 /// Shrinks the run and prints the link of the result.
-pub fn run(args: &Args, out: &mut dyn Write) -> Result<Status> {
-    let begun = Shrink::new(&args.link, args.verdict.as_deref()).map_err(|error| {
+pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
+    let begun = Shrinker::new(&args.link, args.verdict.as_deref()).map_err(|error| {
         let none = if let Error::NoDiagram(none) = &error { Some(none) } else { None };
         open::explained(&error, none)
     });
@@ -48,6 +48,6 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<Status> {
         }
     };
     writeln!(out, "{}", shrink.link())?;
-    text::say(&format!("{}\n", shrink.in_words()));
-    Ok(if done { Status::Holds } else { Status::Unknown })
+    text::say(&format!("{}\n", shrink.summary()));
+    Ok(if done { ExitStatus::Holds } else { ExitStatus::Unknown })
 }

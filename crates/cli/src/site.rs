@@ -1,6 +1,6 @@
 //! `bivalent site`: the command line of the static site generator.
 
-use crate::{Status, open, text};
+use crate::{ExitStatus, open, text};
 use anyhow::{Result, bail};
 use diagrams::ENTRIES;
 use std::io::Write;
@@ -9,7 +9,7 @@ use std::path::PathBuf;
 /// Write the site's pages, images and manual
 #[derive(clap::Args)]
 #[command(after_help = NOTES)]
-pub struct Asked {
+pub struct Args {
     /// The folder of a built site or of an unpacked release
     dir: PathBuf,
     /// The public URL of the site. Link previews and search engines need it.
@@ -59,10 +59,10 @@ Examples:
   bivalent site dist --base https://example.org/bivalent";
 
 /// Generates the site and prints the folder of each diagram.
-pub fn run(args: &Asked, out: &mut dyn Write) -> Result<Status> {
+pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
     let (dir, base, only) = (&args.dir, args.base.as_deref(), args.only.as_deref());
     if args.lists_only {
-        return site::update_lists(dir).map(|()| Status::Holds);
+        return site::update_lists(dir).map(|()| ExitStatus::Holds);
     }
     if let Some(id) = only {
         lab::open::entry(id).map_err(|error| open::explained(&error, Some(&error)))?;
@@ -79,7 +79,7 @@ pub fn run(args: &Asked, out: &mut dyn Write) -> Result<Status> {
             dir.display()
         ));
     }
-    Ok(Status::Holds)
+    Ok(ExitStatus::Holds)
 }
 
 /// Validates the site's URL and removes its final slashes.

@@ -7,7 +7,7 @@ pub use output::OutputArgs;
 
 use crate::interrupt::Interrupt;
 use crate::text::RunLength;
-use crate::{Status, open, run, text};
+use crate::{ExitStatus, open, run, text};
 use anyhow::{Result, anyhow, bail};
 use lab::sweep::{self, Error, Plan, Shard};
 use std::io::Write;
@@ -54,7 +54,7 @@ Examples:
   bivalent sweep cap --seeds 0..100000 --shard 3/8 > part-3.json";
 
 /// Runs the sweep, or one shard of it, and prints the result.
-pub fn run(args: &Args, out: &mut dyn Write) -> Result<Status> {
+pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
     if args.shard.is_some() && !args.output.is_default() {
         bail!(
             "--shard cannot be combined with --readout, --worst, --csv or --json; pass those \
@@ -66,18 +66,18 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<Status> {
         run::set_length(figure.as_mut(), until)?;
     }
     let (seeds, vary) = (args.seeds.clone(), args.vary.clone());
-    let request = sweep::Asked { seeds, vary, runs_max: sweep::Asked::RUNS_MAX };
+    let request = sweep::SweepRequest { seeds, vary, runs_max: sweep::SweepRequest::RUNS_MAX };
     let plan = Plan::new(figure.as_ref(), request).map_err(option_error)?;
     plan.issues.iter().for_each(open::note);
     args.output.check(&plan)?;
     let interrupt = Interrupt::watch()?;
     let outcomes = runner::run_shard(&plan, args.shard.unwrap_or(Shard::WHOLE), &interrupt)?;
     let done = match args.shard {
-        Some(shard) => sweep::written(&plan, shard, &outcomes) + "\n",
+        Some(shard) => sweep::format_shard(&plan, shard, &outcomes) + "\n",
         None => args.output.format(&plan, &outcomes)?,
     };
     out.write_all(done.as_bytes())?;
-    Ok(if interrupt.is_requested() { Status::Unknown } else { Status::Holds })
+    Ok(if interrupt.is_requested() { ExitStatus::Unknown } else { ExitStatus::Holds })
 }
 
 /// Adds the name of the offending option to an error, and a suggestion where possible.
@@ -115,7 +115,7 @@ fn seeds(typed: &str) -> Result<Range<u64>> {
 
 /// Parses a parameter and its values, such as `et=100ms,150ms`.
 fn vary(typed: &str) -> Result<(String, Vec<String>)> {
-    sweep::Asked::vary(typed)
+    sweep::SweepRequest::parse_vary(typed)
         .ok_or_else(|| anyhow!("expected a parameter and its values, such as n=3,5"))
 }
 

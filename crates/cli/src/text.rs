@@ -62,7 +62,7 @@ pub fn until(typed: &str) -> std::result::Result<RunLength, String> {
 /// # Errors
 /// The text is not a duration.
 pub fn duration(typed: &str) -> std::result::Result<Time, String> {
-    params::duration_in_seconds(typed).map(Time::us)
+    params::parse_duration_us(typed).map(Time::us)
 }
 
 /// A clap parser that accepts one of the given words and returns its value.

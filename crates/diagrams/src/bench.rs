@@ -5,7 +5,7 @@
 use machine::{NodeSet, Time};
 use protocols::store::client::{Pace, System, Workload};
 use protocols::store::raft::Raft;
-use sim::{Delay, Happening, Network, Observer, Setup, Timeline, World};
+use sim::{Delay, Network, Observer, Setup, SimEvent, Timeline, World};
 
 type Cluster = System<Raft>;
 
@@ -22,25 +22,25 @@ fn setup() -> Setup<Cluster> {
 struct Arrivals(u64);
 
 impl Observer<Cluster> for Arrivals {
-    fn see(&mut self, _: Time, what: &Happening<'_, Cluster>) {
-        self.0 += u64::from(matches!(what, Happening::Arrived(_)));
+    fn on_event(&mut self, _: Time, what: &SimEvent<'_, Cluster>) {
+        self.0 += u64::from(matches!(what, SimEvent::Arrived(_)));
     }
 }
 
 /// The benchmark run without the checkpoints that rewinding needs.
-pub struct Bare {
+pub struct PlainBenchmark {
     setup: Setup<Cluster>,
     world: World<Cluster>,
 }
 
-impl Default for Bare {
+impl Default for PlainBenchmark {
     fn default() -> Self {
         let setup = setup();
         Self { world: World::new(&setup, &mut ()), setup }
     }
 }
 
-impl Bare {
+impl PlainBenchmark {
     /// Simulates `events` more events and returns the number of messages delivered by them.
     pub fn run(&mut self, events: u32) -> u64 {
         let mut arrivals = Arrivals(0);
@@ -52,15 +52,15 @@ impl Bare {
 }
 
 /// The benchmark run with checkpoints, so that it can be rewound.
-pub struct Rewindable(Timeline<Cluster, ()>);
+pub struct RewindableBenchmark(Timeline<Cluster, ()>);
 
-impl Default for Rewindable {
+impl Default for RewindableBenchmark {
     fn default() -> Self {
         Self(Timeline::new(setup(), Time::MAX, Time::ms(200), ()))
     }
 }
 
-impl Rewindable {
+impl RewindableBenchmark {
     /// Simulates `events` more events.
     pub fn run(&mut self, events: u32) {
         self.0.work(events);
@@ -87,7 +87,7 @@ impl Rewindable {
     /// Returns the number of processes that are up at the playhead. This gives the benchmark a
     /// result to read after a seek.
     #[must_use]
-    pub fn up(&self) -> usize {
+    pub fn running_processes(&self) -> usize {
         let world = self.0.playhead();
         NodeSet::first(world.size()).iter().filter(|node| world.state(*node).is_some()).count()
     }

@@ -22,20 +22,20 @@
 //! - `params` and `presets` declare the parameters and examples. `diagram` implements the `Diagram`
 //!   trait.
 
+mod fault_model;
 mod params;
-mod silent;
 
+mod detector_game;
+mod execution;
 mod game;
 mod layers;
-mod live;
-mod map;
-mod odds;
 mod play;
+mod probability;
 mod protocol;
 mod replay;
-mod rotating;
 mod schedule;
 mod snapshot;
+mod state_graph;
 
 mod report;
 mod tasks;
@@ -48,8 +48,8 @@ mod legend;
 mod menu;
 mod presets;
 mod target;
+mod text;
 mod text_alternative;
-mod words;
 
 pub use play::TURNS_MAX;
 pub use replay::replay;

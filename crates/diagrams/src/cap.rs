@@ -67,7 +67,7 @@ static PRESETS: &[Preset] = &[
          ev=ic1-1@0.45,pCD@0.8,ic1-1@1,ic2-0@1.6,h@2.6",
         PROOF,
     )
-    .asks(
+    .with_question(
         3,
         "Which value will c2 read?",
         &[
@@ -83,7 +83,7 @@ static PRESETS: &[Preset] = &[
          ev=ic1-1@0.45,pCD@0.8,ic1-1@1,ic2-0@1.6,h@2.6",
         PROOF_CP,
     )
-    .asks(
+    .with_question(
         3,
         "What will c2 be told?",
         &[
@@ -99,7 +99,7 @@ static PRESETS: &[Preset] = &[
          shape=exp&jitter=100%&len=10s&seed=3",
         INVERSION,
     )
-    .asks(
+    .with_question(
         1,
         "c2 asks two copies a moment later. What will it read?",
         &[("x=567, as others did", "c2 reads 567"), ("x=556, the older value", "c2 reads 556")],

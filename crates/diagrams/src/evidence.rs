@@ -17,10 +17,12 @@ mod diagram;
 mod draw;
 mod params;
 mod target;
-mod words;
+mod text;
 
 use crate::kit::cluster::{self, LEGEND};
-use figure::{Chart, Curve, Entry, Preset, Sign, Step, Task, View, signs, step, told, words};
+use figure::{
+    Chart, Curve, Entry, LegendSymbol, Preset, Step, Task, View, concat_legends, step, told, words,
+};
 use machine::Time;
 
 /// The diagram's entry.
@@ -90,7 +92,8 @@ const VIEWS: &[View] = &[
     View { id: "history", label: "History" },
 ];
 
-static SIGNS: [Sign; LEGEND.len() + draw::SIGNS.len()] = signs(LEGEND, draw::SIGNS);
+static SIGNS: [LegendSymbol; LEGEND.len() + draw::SIGNS.len()] =
+    concat_legends(LEGEND, draw::SIGNS);
 
 static PRESETS: &[Preset] = &[
     Preset::new(
@@ -99,7 +102,7 @@ static PRESETS: &[Preset] = &[
         "pace=manual&jitter=0%&len=3500ms&ev=ic1-1@0.3,zA@0.8,ic3-1@2,ic1-0@2.5,aA@2.8",
         PAUSED,
     )
-    .asks(3, "A goes on. What will c1 read?", &[
+    .with_question(3, "A goes on. What will c1 read?", &[
             ("x=1, which was replaced", "c1 reads 1"),
             ("x=3, the newest value", "c1 reads 3"),
             ("nothing: A refuses", "c1 is refused"),
@@ -109,14 +112,14 @@ static PRESETS: &[Preset] = &[
         "The same pause, checked by token",
         "check=storage&pace=manual&jitter=0%&len=3500ms&ev=ic1-1@0.3,zA@0.8,ic3-1@2,ic1-0@2.5,aA@2.8",
         FENCED,
-    ).asks(1, "A goes on. What will it tell c1, who wants to read x?", &[("x=1, as before", "c1 reads 1"), ("x=3, which is newer", "c1 reads 3"), ("nothing: c1 is refused", "c1 is refused")]),
+    ).with_question(1, "A goes on. What will it tell c1, who wants to read x?", &[("x=1, as before", "c1 reads 1"), ("x=3, which is newer", "c1 reads 3"), ("nothing: c1 is refused", "c1 is refused")]),
     Preset::new(
         "votes",
         "The same pause, and a majority that votes",
         "check=majority&pace=manual&jitter=0%&len=3500ms&seed=4&ev=ic1-1@0.3,zA@0.8,ic3-1@2,ic1-0@2.5,aA@2.8",
         VOTES,
     )
-    .asks(3, "A goes on. What will c1 read?", &[
+    .with_question(3, "A goes on. What will c1 read?", &[
             ("x=1, as A remembers it", "c1 reads 1"),
             ("x=3, the newest value", "c1 reads 3"),
             ("nothing: A refuses", "c1 is refused"),
@@ -126,21 +129,21 @@ static PRESETS: &[Preset] = &[
         "A paused Raft leader reads by its lease",
         "check=leader&pace=manual&jitter=0%&len=3500ms&ev=ic1-1@0.3,ic1-0@0.4,pA@0.8,zA@0.8,ic3-1@2.3,ic1-0@2.5,aA@2.8",
         LEADER,
-    ).asks(1, "A goes on. What will c1 read?", &[("x=1, which was replaced", "c1 reads 1"), ("x=3, the newest value", "c1 reads 3"), ("nothing: A refuses", "c1 is refused")]),
+    ).with_question(1, "A goes on. What will c1 read?", &[("x=1, which was replaced", "c1 reads 1"), ("x=3, the newest value", "c1 reads 3"), ("nothing: A refuses", "c1 is refused")]),
     Preset::new("revoked", "A lease is revoked before its end", "pace=manual&jitter=0%&lat=60ms&len=2s&ev=iD-0@0.8", REVOKED)
-        .asks(0, "A's lease has most of a second left. Must the next holder wait for that?", &[("yes, until it expires", "lets the lease of token 1 end"), ("no: A gives it back", "has the lock of token 1 back")]),
+        .with_question(0, "A's lease has most of a second left. Must the next holder wait for that?", &[("yes, until it expires", "lets the lease of token 1 end"), ("no: A gives it back", "has the lock of token 1 back")]),
     Preset::new(
         "drift",
         "Clocks wrong by more than assumed",
         "drift=20%&pace=manual&jitter=0%&len=2500ms&ev=ic1-1@0.3,kAD@0.8,ic3-1@1.6,ic1-0@1.7",
         DRIFT,
-    ).asks(2, "c3 writes x=3 at C. Then c1 reads x at A. What will it read?", &[("1", "c1 reads 1"), ("3", "c1 reads 3"), ("nothing: A refuses", "c1 is refused")]),
+    ).with_question(2, "c3 writes x=3 at C. Then c1 reads x at A. What will it read?", &[("1", "c1 reads 1"), ("3", "c1 reads 3"), ("nothing: A refuses", "c1 is refused")]),
     Preset::new(
         "assumed",
         "The same clocks, and a holder that allows for them",
         "rho=20%&drift=20%&pace=manual&jitter=0%&len=2500ms&ev=ic1-1@0.3,kAD@0.8,ic3-1@1.6,ic1-0@1.7",
         ASSUMED,
-    ).asks(0, "A cannot renew its lease any more. Will two replicas have the lock at once?", &[("yes, as before", "two holders at once"), ("no: A gives it up in time", "A gives the lock up")]),
+    ).with_question(0, "A cannot renew its lease any more. Will two replicas have the lock at once?", &[("yes, as before", "two holders at once"), ("no: A gives it up in time", "A gives the lock up")]),
 ];
 
 /// A process that stands still counts no time.

@@ -19,7 +19,7 @@ mod params;
 mod target;
 
 use crate::kit::cluster::{self, LEGEND};
-use figure::{Entry, Preset, Sign, Step, Task, View, signs, step, told, words};
+use figure::{Entry, LegendSymbol, Preset, Step, Task, View, concat_legends, step, told, words};
 use machine::Time;
 
 /// The diagram's entry.
@@ -73,24 +73,26 @@ const VIEWS: &[View] = &[
     View { id: "history", label: "History" },
 ];
 
-static SIGNS: [Sign; LEGEND.len() + draw::SIGNS.len()] = signs(LEGEND, draw::SIGNS);
+static SIGNS: [LegendSymbol; LEGEND.len() + draw::SIGNS.len()] =
+    concat_legends(LEGEND, draw::SIGNS);
 
 static PRESETS: &[Preset] = &[
-    Preset::new("crash", "A holder crashes, and its lease lives on", "ev=xA@1.2", CRASH).asks(
-        1,
-        "A is gone. When will another replica have the lock?",
-        &[
-            ("at once: everybody sees that A is gone", "B has the lock, with token 1"),
-            ("when the lease is over", "has the lock, with token 2"),
-        ],
-    ),
+    Preset::new("crash", "A holder crashes, and its lease lives on", "ev=xA@1.2", CRASH)
+        .with_question(
+            1,
+            "A is gone. When will another replica have the lock?",
+            &[
+                ("at once: everybody sees that A is gone", "B has the lock, with token 1"),
+                ("when the lease is over", "has the lock, with token 2"),
+            ],
+        ),
     Preset::new(
         "short",
         "A tenth of the lifetime, ten times the messages",
         "life=100ms&ev=xA@0.5",
         SHORT,
     )
-    .asks(
+    .with_question(
         0,
         "A will crash. Will the lock find another holder before a second is over?",
         &[("yes", "E has the lock"), ("no", "nobody has the lock")],

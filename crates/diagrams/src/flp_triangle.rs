@@ -27,8 +27,8 @@ mod diagram;
 mod draw;
 mod legend;
 mod target;
+mod text;
 mod text_alternative;
-mod words;
 
 use crate::kit::agreement::{DECIDED, VALID};
 use figure::{Entry, Gesture, Task, View, told, words};

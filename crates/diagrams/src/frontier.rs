@@ -31,7 +31,7 @@ mod text_alternative;
 
 use crate::kit::cluster::{self, LEGEND};
 use crate::kit::geography;
-use figure::{Entry, Preset, Sign, Step, Task, View, signs, step, told, words};
+use figure::{Entry, LegendSymbol, Preset, Step, Task, View, concat_legends, step, told, words};
 use machine::Time;
 
 /// The diagram's entry.
@@ -84,12 +84,12 @@ const VIEWS: &[View] = &[
     View { id: "history", label: "History" },
 ];
 
-const OWN: [Sign; draw::SIGNS.len() + geography::SIGNS.len()] =
-    signs(draw::SIGNS, geography::SIGNS);
-static SIGNS: [Sign; LEGEND.len() + OWN.len()] = signs(LEGEND, &OWN);
+const OWN: [LegendSymbol; draw::SIGNS.len() + geography::SIGNS.len()] =
+    concat_legends(draw::SIGNS, geography::SIGNS);
+static SIGNS: [LegendSymbol; LEGEND.len() + OWN.len()] = concat_legends(LEGEND, &OWN);
 
 static PRESETS: &[Preset] = &[
-    Preset::new("yours", "Where does a usual design stand?", "ev=xA@4", YOURS).asks(
+    Preset::new("yours", "Where does a usual design stand?", "ev=xA@4", YOURS).with_question(
         2,
         "Can the others go on?",
         &[("yes, with another leader", "leads term"), ("no, not before it is back", "A restarts")],
@@ -107,7 +107,7 @@ static PRESETS: &[Preset] = &[
         "store=signed&x=honest&in=iad.sao.lon.dub&users=iad.dub.lon",
         LIARS,
     )
-    .asks(
+    .with_question(
         0,
         "Will readers still find the newest value?",
         &[

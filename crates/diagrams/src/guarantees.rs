@@ -18,8 +18,8 @@ pub mod lattice;
 
 mod chain;
 mod compose;
-mod judge;
 mod params;
+mod violations;
 
 mod canvas;
 mod diagram;
@@ -27,14 +27,14 @@ mod draw;
 mod edit;
 mod presets;
 mod target;
-mod words;
+mod text;
 
 pub use self::params::Params;
 pub use chain::PATHS_MAX;
-pub use compose::{Composed, Graph};
+pub use compose::{Composition, Graph};
 
 use crate::kit::cluster::{self, LEGEND};
-use figure::{Entry, Sign, Task, View, signs, told, words};
+use figure::{Entry, LegendSymbol, Task, View, concat_legends, told, words};
 
 /// The diagram's entry.
 pub static ENTRY: Entry = Entry {
@@ -104,4 +104,5 @@ const VIEWS: &[View] = &[
     View { id: "history", label: "History" },
 ];
 
-static SIGNS: [Sign; LEGEND.len() + draw::SIGNS.len()] = signs(LEGEND, draw::SIGNS);
+static SIGNS: [LegendSymbol; LEGEND.len() + draw::SIGNS.len()] =
+    concat_legends(LEGEND, draw::SIGNS);

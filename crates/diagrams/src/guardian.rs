@@ -15,21 +15,21 @@
 //! - `probe` executes one auxiliary run for the search or the bisection.
 //! - `draw` draws the views, and `target` lists the objects that a user can point at.
 
-mod blame;
+mod bisection;
 mod chain;
+mod control_run;
 mod diagram;
 mod draw;
-mod hunt;
 mod nemesis;
 mod params;
 mod probe;
+mod seed_search;
 mod target;
-mod twin;
 
 pub use probe::EVENTS_MAX;
 
 use crate::kit::cluster::{self, LEGEND};
-use figure::{Entry, Preset, Sign, Step, Task, View, signs, step, told, words};
+use figure::{Entry, LegendSymbol, Preset, Step, Task, View, concat_legends, step, told, words};
 use machine::Time;
 
 /// The diagram's entry.
@@ -97,7 +97,8 @@ const VIEWS: &[View] = &[
     View { id: "twin", label: "The other way" },
 ];
 
-static SIGNS: [Sign; LEGEND.len() + draw::SIGNS.len()] = signs(LEGEND, draw::SIGNS);
+static SIGNS: [LegendSymbol; LEGEND.len() + draw::SIGNS.len()] =
+    concat_legends(LEGEND, draw::SIGNS);
 
 static PRESETS: &[Preset] = &[
     Preset::new(
@@ -106,7 +107,7 @@ static PRESETS: &[Preset] = &[
         "pace=manual&jitter=0%&len=2500ms&ev=ic1-1@0.6,pDE@0.8,ic3-1@1.6,ic1-0@1.9",
         MAJORITY,
     )
-    .asks(3, "On the other side c1 asks for x. What will it read?", &[
+    .with_question(3, "On the other side c1 asks for x. What will it read?", &[
             ("x=1, which was replaced", "c1 reads 1"),
             ("x=3, the newest value", "c1 reads 3"),
             ("nothing: it is refused", "c1 is refused"),
@@ -116,87 +117,87 @@ static PRESETS: &[Preset] = &[
         "A server forgets its vote, and gives it again",
         "guard=vote&n=3&pace=manual&jitter=0%&len=1500ms&ev=xB@0.8,pA@0.97,xC@0.97,rB@0.98,rC@1.1",
         VOTE,
-    ).asks(1, "B is back, and stands for election in term 2 as well. Will C vote for it?", &[("no: it voted for A", "B steps down"), ("yes", "two leaders in a term")]),
+    ).with_question(1, "B is back, and stands for election in term 2 as well. Will C vote for it?", &[("no: it voted for A", "B steps down"), ("yes", "two leaders in a term")]),
     Preset::new(
         "flush",
         "All have the write, and all forget it",
         "guard=flush&n=3&pace=manual&jitter=0%&len=2s&ev=ic1-1@0.6,xA@0.69,xB@0.69,xC@0.69,rA@0.75,rC@0.75,ic3-0@1.4",
         FLUSH,
-    ).asks(2, "What will c3 read?", &[("x=1", "c3 reads 1"), ("nothing", "c3 reads nothing")]),
+    ).with_question(2, "What will c3 read?", &[("x=1", "c3 reads 1"), ("nothing", "c3 reads nothing")]),
     Preset::new(
         "own-term",
         "An entry on a majority is replaced",
         "guard=own-term&n=3&pace=manual&jitter=0%&len=2s&\
          ev=pB@0.59,ic2-1@0.6,xB@0.62,h@0.63,pC@0.81,xC@0.815,rB@0.83,h@0.83,pB@1.175,xB@1.18,rC@1.19,h@1.19",
         OWN_TERM,
-    ).asks(2, "C comes back and stands for election. What becomes of the entry that two of three have?", &[("it stays: a majority has it", "keeps entry 2"), ("it is replaced", "throws away its log from entry 2")]),
+    ).with_question(2, "C comes back and stands for election. What becomes of the entry that two of three have?", &[("it stays: a majority has it", "keeps entry 2"), ("it is replaced", "throws away its log from entry 2")]),
     Preset::new(
         "five-servers",
         "The same among the five servers of Raft's paper",
         "guard=own-term&pace=manual&jitter=0%&len=2s&seed=19&\
          ev=pAB@0.59,ic1-1@0.6,xA@0.63,h@0.802,pE@0.802,xE@0.812,rA@0.812,h@1.122,pAB@1.122,rE@1.122",
         FIVE_SERVERS,
-    ).asks(2, "Four of five have the entry. Can E, which lacks it, still be elected?", &[("no", "C leads"), ("yes", "E leads")]),
+    ).with_question(2, "Four of five have the entry. Can E, which lacks it, still be elected?", &[("no", "C leads"), ("yes", "E leads")]),
     Preset::new(
         "read-index",
         "A leader of yesterday answers a read",
         "guard=read-index&n=3&pace=manual&jitter=0%&len=2500ms&\
          ev=ic1-1@0.6,pB@0.8,zB@0.81,ic3-1@1.5,aB@1.75,ic2-0@1.76",
         READ_INDEX,
-    ).asks(1, "B goes on, and c2 asks it for x. What will c2 be told?", &[("x=3", "c2 reads 3"), ("x=1", "c2 reads 1"), ("nothing: B refuses", "c2 is refused")]),
+    ).with_question(1, "B goes on, and c2 asks it for x. What will c2 be told?", &[("x=3", "c2 reads 3"), ("x=1", "c2 reads 1"), ("nothing: B refuses", "c2 is refused")]),
     Preset::new(
         "dedup",
         "A write that is asked for twice happens twice",
         "guard=dedup&n=3&pace=manual&jitter=0%&len=2s&\
          ev=ic1-1@0.6,kAc1@0.65,ic3-0@0.69,mAc1@0.8,ic2-1@0.81,ic3-0@0.95,ic3-0@1.4",
         SESSION,
-    ).asks(2, "c3 has read 2. What will it read next?", &[("2 again", "c3 reads 2"), ("1, the older value", "c3 reads 1")]),
+    ).with_question(2, "c3 has read 2. What will it read next?", &[("2 again", "c3 reads 2"), ("1, the older value", "c3 reads 1")]),
     Preset::new(
         "dedup-atomic",
         "A crash keeps a write, and loses its record",
         "guard=dedup-atomic&n=3&pace=manual&jitter=0%&timeout=1s&len=2s&\
          ev=ic1-1@0.6,kAc1@0.65,ic3-0@0.69,mAc1@0.8,ic2-1@0.81,xA@1,xB@1,xC@1,rA@1.05,rB@1.05,rC@1.05,ic3-0@1.8",
         STORED_SESSION,
-    ).asks(1, "c1 retries its write, and then c3 reads. What will it get?", &[("2", "c3 reads 2"), ("1, the older value", "c3 reads 1")]),
+    ).with_question(1, "c1 retries its write, and then c3 reads. What will it get?", &[("2", "c3 reads 2"), ("1, the older value", "c3 reads 1")]),
     Preset::new(
         "fencing",
         "A holder wakes up after its lease",
         "guard=fencing&n=3&pace=manual&jitter=0%&len=3500ms&ev=ic1-1@0.3,zA@0.8,ic3-1@2,ic1-0@2.5,aA@2.8",
         FENCING,
-    ).asks(1, "A goes on, and c1 asks it for x. What will c1 be told?", &[("x=3", "c1 reads 3"), ("x=1", "c1 reads 1"), ("nothing: A refuses", "c1 is refused")]),
+    ).with_question(1, "A goes on, and c1 asks it for x. What will c1 be told?", &[("x=3", "c1 reads 3"), ("x=1", "c1 reads 1"), ("nothing: A refuses", "c1 is refused")]),
     Preset::new(
         "write-back",
         "Two reads, the second one older",
         "guard=write-back&n=3&pace=manual&jitter=0%&len=1s&\
          ev=ic1-1@0.05,ic1-1@0.3,kAB@0.345,kAC@0.345,mAB@0.37,kBC@0.37,ic2-0@0.4,mBC@0.5,kAB@0.5,ic3-0@0.55,h@0.7",
         WRITE_BACK,
-    ).asks(1, "c3 reads after c2, from C and B. What will it get?", &[("4, as c2 did", "c3 reads 4"), ("1", "c3 reads 1")]),
+    ).with_question(1, "c3 reads after c2, from C and B. What will it get?", &[("4, as c2 did", "c3 reads 4"), ("1", "c3 reads 1")]),
     Preset::new(
         "masking",
         "One liar is believed",
         "guard=masking&pace=manual&jitter=0%&len=1s&ev=ic1-1@0.05,kAB@0.25,kBC@0.25,ic2-0@0.3",
         MASKING,
-    ).asks(0, "c2 reads, and two of the three who answer are honest. What will it get?", &[("x=1, which two of them say", "c2 reads 1"), ("what the liar says", "c2 reads 999999")]),
+    ).with_question(0, "c2 reads, and two of the three who answer are honest. What will it get?", &[("x=1, which two of them say", "c2 reads 1"), ("what the liar says", "c2 reads 999999")]),
     Preset::new("pbft", "A lying leader gets two values decided", "guard=pbft&n=4&q=2&jitter=0%&len=1s", PBFT)
-        .asks(0, "B will decide 1. What will C decide?", &[("1, as B does", "C decides 1"), ("0", "C decides 0")]),
+        .with_question(0, "B will decide 1. What will C decide?", &[("1, as B does", "C decides 1"), ("0", "C decides 0")]),
     Preset::new(
         "causes",
         "An answer without its question",
         "guard=causes&n=3&keys=2&pace=manual&jitter=0%&len=1s&ev=kAC@0.02,ic1-1@0.05,ic2-0@0.08,ic2-3@0.1,ic3-2@0.14,ic3-0@0.16,h@0.3",
         CAUSES,
-    ).asks(1, "c3 has read y=5. What will it read of x?", &[("x=1, which came before", "c3 reads 1"), ("nothing", "c3 reads nothing")]),
+    ).with_question(1, "c3 has read y=5. What will it read of x?", &[("x=1, which came before", "c3 reads 1"), ("nothing", "c3 reads nothing")]),
     Preset::new(
         "commit-wait",
         "The later write loses",
         "guard=commit-wait&n=3&pace=manual&jitter=0%&len=1s&ev=kAB@0.05,ic1-1@0.1,ic2-1@0.14,ic3-0@0.3,h@0.5",
         WAITS,
-    ).asks(1, "Both writes have reached C. What will c3 read?", &[("x=2, the later one", "c3 reads 2"), ("x=1, the earlier one", "c3 reads 1")]),
+    ).with_question(1, "Both writes have reached C. What will c3 read?", &[("x=2, the later one", "c3 reads 2"), ("x=1, the earlier one", "c3 reads 1")]),
     Preset::new(
         "tombstones",
         "What was deleted comes back",
         "guard=tombstones&n=3&pace=manual&jitter=0%&len=1500ms&ev=ic1-1@0.1,pC@0.3,ic2-0@0.7,h@0.75,ic2-0@1.2",
         TOMBSTONES,
-    ).asks(1, "The network is whole again. What will c2 read?", &[("nothing: x is deleted", "c2 reads nothing"), ("x=1", "c2 reads 1")]),
+    ).with_question(1, "The network is whole again. What will c2 read?", &[("nothing: x is deleted", "c2 reads nothing"), ("x=1", "c2 reads 1")]),
 ];
 
 /// Quorums that share only the liar.

@@ -15,9 +15,9 @@
 mod params;
 mod run;
 
-mod both;
-mod closed;
+mod closed_form;
 mod measure;
+mod paired_run;
 mod report;
 #[cfg(feature = "files")]
 mod trace;
@@ -28,7 +28,7 @@ mod draw;
 mod legend;
 mod presets;
 mod target;
-mod words;
+mod text;
 
 #[cfg(test)]
 mod tests;

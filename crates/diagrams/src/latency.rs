@@ -25,7 +25,7 @@ mod transactions;
 
 use crate::kit::cluster::{self, LEGEND};
 use crate::kit::geography;
-use figure::{Entry, Preset, Sign, Step, Task, View, signs, step, told, words};
+use figure::{Entry, LegendSymbol, Preset, Step, Task, View, concat_legends, step, told, words};
 use machine::Time;
 
 /// The diagram's entry.
@@ -88,9 +88,9 @@ const VIEWS: &[View] = &[
     View { id: "history", label: "History" },
 ];
 
-const OWN: [Sign; draw::SIGNS.len() + geography::SIGNS.len()] =
-    signs(draw::SIGNS, geography::SIGNS);
-static SIGNS: [Sign; LEGEND.len() + OWN.len()] = signs(LEGEND, &OWN);
+const OWN: [LegendSymbol; draw::SIGNS.len() + geography::SIGNS.len()] =
+    concat_legends(draw::SIGNS, geography::SIGNS);
+static SIGNS: [LegendSymbol; LEGEND.len() + OWN.len()] = concat_legends(LEGEND, &OWN);
 
 static PRESETS: &[Preset] = &[
     Preset::new(
@@ -99,7 +99,7 @@ static PRESETS: &[Preset] = &[
         "level=index&pace=manual&len=3s&ev=ic1-1@1,ic3-0@1.1",
         AGREED,
     )
-    .asks(
+    .with_question(
         2,
         "What will the client in Singapore read?",
         &[
@@ -113,7 +113,7 @@ static PRESETS: &[Preset] = &[
         "level=eventual&pace=manual&len=3s&ev=ic1-1@1,ic3-0@1.1",
         NEAR,
     )
-    .asks(
+    .with_question(
         2,
         "What will it read this time?",
         &[
@@ -127,7 +127,7 @@ static PRESETS: &[Preset] = &[
         "level=lease&from=iad&pace=manual&len=3s&ev=ic1-0@1.2,ic3-1@1.5",
         LEASE,
     )
-    .asks(
+    .with_question(
         0,
         "You read x. Whom will the leader ask before it answers?",
         &[("nobody", "c1 reads nothing"), ("a majority", "c1 waits")],

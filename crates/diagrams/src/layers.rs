@@ -24,24 +24,24 @@
 //! kind of run, and `diagram` implements the `Diagram` trait.
 
 mod attacks;
-mod bench;
 mod diagram;
 mod draw;
 mod focus;
-mod log;
+mod navigation;
+mod normalize;
 mod params;
+mod pbft_log;
 mod presets;
 mod protocol;
+mod route;
 mod run;
 mod schedule;
-mod settle;
 mod setup;
 mod target;
-mod visit;
-mod way;
+mod workbench;
 
 use crate::kit::agreement;
-use figure::{Clock, Entry, Sign, Task, View, signs, told, words};
+use figure::{Clock, Entry, LegendSymbol, Task, View, concat_legends, told, words};
 use presets::PRESETS;
 
 /// The diagram's catalogue entry: its title, tasks, examples, legend and views.
@@ -130,8 +130,8 @@ pub static ENTRY: Entry = Entry {
     ..Entry::of::<diagram::Layers>("layers", 14)
 };
 
-static SIGNS: [Sign; draw::SIGNS.len() + agreement::SIGNS.len()] = {
-    let mut all: [Sign; _] = signs(draw::SIGNS, agreement::SIGNS);
+static SIGNS: [LegendSymbol; draw::SIGNS.len() + agreement::SIGNS.len()] = {
+    let mut all: [LegendSymbol; _] = concat_legends(draw::SIGNS, agreement::SIGNS);
     // Messages are lost here in more ways than by a crash.
     let mut at = 0;
     while !all[at].id.eq_ignore_ascii_case(crate::kit::lanes::LOST) {

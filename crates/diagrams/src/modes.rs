@@ -12,14 +12,16 @@
 //! - `draw` draws the lanes, the table, the state diagram and the operator's dashboard.
 //! - `target` lists the objects that a user can point at.
 
-mod believed;
 mod diagram;
 mod draw;
 mod params;
+mod periods;
 mod target;
 
 use crate::kit::cluster::{self, LEGEND};
-use figure::{Chart, Curve, Entry, Preset, Sign, Step, Task, View, signs, step, told, words};
+use figure::{
+    Chart, Curve, Entry, LegendSymbol, Preset, Step, Task, View, concat_legends, step, told, words,
+};
 use machine::Time;
 
 /// The diagram's entry.
@@ -70,7 +72,7 @@ pub static ENTRY: Entry = Entry {
     claims: &[diagram::KEPT],
     views: VIEWS,
     legend: &SIGNS,
-    ..cluster::entry::<diagram::Operation>("modes", 7)
+    ..cluster::entry::<diagram::OperatingModes>("modes", 7)
 };
 
 const CHARTS: &[Chart] = &[Chart {
@@ -94,7 +96,8 @@ const VIEWS: &[View] = &[
     View { id: "board", label: "Board" },
 ];
 
-static SIGNS: [Sign; LEGEND.len() + draw::SIGNS.len()] = signs(LEGEND, draw::SIGNS);
+static SIGNS: [LegendSymbol; LEGEND.len() + draw::SIGNS.len()] =
+    concat_legends(LEGEND, draw::SIGNS);
 
 static PRESETS: &[Preset] = &[
     Preset::new(
@@ -103,7 +106,7 @@ static PRESETS: &[Preset] = &[
         "part=none&pace=manual&jitter=0%&ev=ic1-1@0.7,pDE@1,ic3-0@1.5,h@2.5",
         CUT,
     )
-    .asks(
+    .with_question(
         2,
         "c3 asks D for x. What will it be told?",
         &[
@@ -118,7 +121,7 @@ static PRESETS: &[Preset] = &[
         "mode=ap&part=none&pace=manual&jitter=0%&ev=ic1-1@0.7,pDE@1,ic1-1@1.3,ic3-0@1.6,h@2.5",
         ANSWER,
     )
-    .asks(
+    .with_question(
         0,
         "c1 has written x=4 on the other side, where all copies of x are. What will D tell c3 of x?",
         &[
@@ -133,7 +136,7 @@ static PRESETS: &[Preset] = &[
         "hold=0&part=none&ev=pDE@1,h@1.3,pDE@1.6,h@1.9,pDE@2.2,h@2.5",
         FLAPPING,
     )
-    .asks(
+    .with_question(
         0,
         "The link will fail again. What will D do?",
         &[
@@ -147,7 +150,7 @@ static PRESETS: &[Preset] = &[
         "n=3&wait=20ms&part=none&shape=lognormal&jitter=100%&lat=150ms",
         LATE,
     )
-    .asks(
+    .with_question(
         0,
         "A hears the others again. What will it do?",
         &[
@@ -162,7 +165,7 @@ static PRESETS: &[Preset] = &[
          ev=ic1-1@0.7,pDE@1,ic3-0@1.25,ic3-0@1.3,ic3-0@1.4,ic3-0@1.5,h@1.7,ic3-0@2.01,ic3-0@2.4,ic3-0@2.7",
         CHAIN,
     )
-    .asks(
+    .with_question(
         2,
         "D hears all others, and works as usual. c3 asks again. What will it be told?",
         &[

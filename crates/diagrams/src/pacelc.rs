@@ -13,14 +13,14 @@
 
 mod diagram;
 mod draw;
-mod leaves;
+mod measurements;
 mod params;
 mod target;
 mod text_alternative;
 
 use crate::kit::cluster::{self, LEGEND};
 use crate::kit::geography;
-use figure::{Entry, Preset, Sign, Step, Task, View, signs, step, told, words};
+use figure::{Entry, LegendSymbol, Preset, Step, Task, View, concat_legends, step, told, words};
 use machine::Time;
 
 /// The diagram's entry.
@@ -89,29 +89,29 @@ const VIEWS: &[View] = &[
     View { id: "history", label: "History" },
 ];
 
-const OWN: [Sign; draw::SIGNS.len() + geography::SIGNS.len()] =
-    signs(draw::SIGNS, geography::SIGNS);
-static SIGNS: [Sign; LEGEND.len() + OWN.len()] = signs(LEGEND, &OWN);
+const OWN: [LegendSymbol; draw::SIGNS.len() + geography::SIGNS.len()] =
+    concat_legends(draw::SIGNS, geography::SIGNS);
+static SIGNS: [LegendSymbol; LEGEND.len() + OWN.len()] = concat_legends(LEGEND, &OWN);
 
 static PRESETS: &[Preset] = &[
-    Preset::new("log", "Spanner, CockroachDB, etcd: leader and majority", "store=log", LOG).asks(1, "What will the clients in America be told?", &[("nothing: they are refused", "c4 is refused"), ("old values", "c4 reads")]),
-    Preset::new("one", "Cassandra at ONE: the nearest replica", "store=one", ONE).asks(0, "The ocean will be cut. Will clients in America be answered?", &[("yes, all of them", "the network is cut"), ("no", "not every request answered")]),
-    Preset::new("sloppy", "Dynamo, Riak: whoever answers", "store=sloppy", SLOPPY).asks(0, "The ocean will be cut, and most owners of a key are in Europe. What will happen in America?", &[("others stand in for them", "the network is cut"), ("requests fail", "not every request answered")]),
-    Preset::new("timeline", "PNUTS: a master for each record", "store=timeline", TIMELINE).asks(0, "The ocean will be cut. Can America still write every record?", &[("yes", "all requests are answered"), ("no, only those with a master there", "not every request answered")]),
-    Preset::new("strict", "Cassandra at QUORUM: two of three owners", "store=strict", STRICT).asks(0, "The ocean will be cut. Can America still reach two owners of each key?", &[("yes", "all requests are answered"), ("not of each", "not every request answered")]),
-    Preset::new("follower", "DynamoDB's default reads", "store=follower", FOLLOWER).asks(0, "The ocean will be cut. What can America still do?", &[("read and write", "all requests are answered"), ("read alone", "not every request answered")]),
+    Preset::new("log", "Spanner, CockroachDB, etcd: leader and majority", "store=log", LOG).with_question(1, "What will the clients in America be told?", &[("nothing: they are refused", "c4 is refused"), ("old values", "c4 reads")]),
+    Preset::new("one", "Cassandra at ONE: the nearest replica", "store=one", ONE).with_question(0, "The ocean will be cut. Will clients in America be answered?", &[("yes, all of them", "the network is cut"), ("no", "not every request answered")]),
+    Preset::new("sloppy", "Dynamo, Riak: whoever answers", "store=sloppy", SLOPPY).with_question(0, "The ocean will be cut, and most owners of a key are in Europe. What will happen in America?", &[("others stand in for them", "the network is cut"), ("requests fail", "not every request answered")]),
+    Preset::new("timeline", "PNUTS: a master for each record", "store=timeline", TIMELINE).with_question(0, "The ocean will be cut. Can America still write every record?", &[("yes", "all requests are answered"), ("no, only those with a master there", "not every request answered")]),
+    Preset::new("strict", "Cassandra at QUORUM: two of three owners", "store=strict", STRICT).with_question(0, "The ocean will be cut. Can America still reach two owners of each key?", &[("yes", "all requests are answered"), ("not of each", "not every request answered")]),
+    Preset::new("follower", "DynamoDB's default reads", "store=follower", FOLLOWER).with_question(0, "The ocean will be cut. What can America still do?", &[("read and write", "all requests are answered"), ("read alone", "not every request answered")]),
     Preset::new(
         "session",
         "Cosmos DB's default: what you wrote yourself",
         "store=session",
         SESSION,
-    ).asks(0, "The ocean will be cut. Can America still write?", &[("yes", "all requests are answered"), ("no", "not every request answered")]),
+    ).with_question(0, "The ocean will be cut. Can America still write?", &[("yes", "all requests are answered"), ("no", "not every request answered")]),
     Preset::new(
         "w1",
         "MongoDB with w:1, Kafka with acks=1: the leader alone",
         "store=leader&lead=iad",
         ALONE,
-    ).asks(1, "The ocean will be mended. What becomes of what Virginia alone has stored?", &[("Europe takes it over", "no acknowledged write lost"), ("it is thrown away", "acknowledged writes lost")]),
+    ).with_question(1, "The ocean will be mended. What becomes of what Virginia alone has stored?", &[("Europe takes it over", "no acknowledged write lost"), ("it is thrown away", "acknowledged writes lost")]),
 ];
 
 static LOG: &[Step] = &[

@@ -18,29 +18,29 @@
 
 mod belief;
 mod cluster;
-mod own;
+mod ground_truth;
+mod latency_samples;
 mod params;
 mod presets;
 mod record;
 mod report;
 mod run;
-mod says;
+mod summary;
 mod table;
 #[cfg(feature = "files")]
 mod trace;
-mod truth;
 
 mod diagram;
 mod draw;
 mod legend;
 mod target;
+mod text;
 mod text_alternative;
-mod words;
 
 #[cfg(test)]
 mod tests;
 
-pub use own::{LONGEST, SAMPLES_MAX};
+pub use latency_samples::{LONGEST, SAMPLES_MAX};
 
 use figure::{Chart, Curve, Entry, Task, View, told, words};
 
@@ -90,7 +90,7 @@ pub static ENTRY: Entry = Entry {
     ],
     claims: &[report::COMPLETE, report::LED],
     charts: CHARTS,
-    says: Some(says::says),
+    says: Some(summary::says),
     samples: Some(("Your own latencies", "one a line, in ms")),
     ..Entry::of::<diagram::Partitions>("partitions", 12)
 };

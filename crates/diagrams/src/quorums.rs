@@ -23,7 +23,9 @@ mod target;
 pub use system::REPLICAS_MAX;
 
 use crate::kit::cluster::{self, LEGEND};
-use figure::{Chart, Curve, Entry, Preset, Sign, Step, Task, View, signs, step, told, words};
+use figure::{
+    Chart, Curve, Entry, LegendSymbol, Preset, Step, Task, View, concat_legends, step, told, words,
+};
 use machine::Time;
 
 /// The diagram's entry.
@@ -101,7 +103,8 @@ const VIEWS: &[View] = &[
     View { id: "staleness", label: "Fresh reads" },
 ];
 
-static SIGNS: [Sign; LEGEND.len() + draw::SIGNS.len()] = signs(LEGEND, draw::SIGNS);
+static SIGNS: [LegendSymbol; LEGEND.len() + draw::SIGNS.len()] =
+    concat_legends(LEGEND, draw::SIGNS);
 
 static PRESETS: &[Preset] = &[
     Preset::new(
@@ -111,7 +114,7 @@ static PRESETS: &[Preset] = &[
          ev=ic1-1@0.05,ic1-1@0.3,kAB@0.345,kAC@0.345,mAB@0.37,kBC@0.37,ic2-0@0.4,mBC@0.5,kAB@0.5,ic3-0@0.55,h@0.7",
         INVERSION,
     )
-    .asks(3, "Which value will c3 read?", &[
+    .with_question(3, "Which value will c3 read?", &[
             ("x=4, as c2 did before it", "c3 reads 4"),
             ("x=1, the older value", "c3 reads 1"),
             ("none: it must wait", "c3 gives up"),
@@ -122,19 +125,19 @@ static PRESETS: &[Preset] = &[
         "n=3&r=2&w=2&pace=manual&jitter=0%&len=1s&\
          ev=ic1-1@0.05,ic1-1@0.3,kAB@0.345,kAC@0.345,mAB@0.37,kBC@0.37,ic2-0@0.4,mBC@0.5,kAB@0.5,ic3-0@0.55,h@0.7",
         WRITE_BACK,
-    ).asks(2, "c3 can reach C and B alone. What will it read?", &[("x=4, as c2 did", "c3 reads 4"), ("x=1", "c3 reads 1")]),
+    ).with_question(2, "c3 can reach C and B alone. What will it read?", &[("x=4, as c2 did", "c3 reads 4"), ("x=1", "c3 reads 1")]),
     Preset::new(
         "miss",
         "Two quorums miss each other",
         "r=2&w=2&pace=manual&jitter=0%&len=1s&ev=ic1-1@0.05,pAB@0.3,ic1-1@0.35,ic3-0@0.5,h@0.7",
         MISS,
-    ).asks(1, "c3 reads on the other side. What will it get?", &[("x=4, the new value", "c3 reads 4"), ("x=1, the old one", "c3 reads 1"), ("no answer", "c3 gives up")]),
+    ).with_question(1, "c3 reads on the other side. What will it get?", &[("x=4, the new value", "c3 reads 4"), ("x=1, the old one", "c3 reads 1"), ("no answer", "c3 gives up")]),
     Preset::new(
         "forged",
         "One liar too many",
         "system=masking&liars=2&pace=manual&jitter=0%&len=1s&ev=ic1-1@0.05,kBC@0.25,ic2-0@0.3",
         FORGED,
-    ).asks(1, "Two of the three who answer lie. What will c2 read?", &[("x=1", "c2 reads 1"), ("what the liars say", "c2 reads 999999"), ("nothing", "c2 is refused")]),
+    ).with_question(1, "Two of the three who answer lie. What will c2 read?", &[("x=1", "c2 reads 1"), ("what the liars say", "c2 reads 999999"), ("nothing", "c2 is refused")]),
 ];
 
 /// The new-old inversion that write-back removes.

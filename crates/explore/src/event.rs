@@ -8,21 +8,21 @@ pub struct Event {
     /// The process at which the event happens.
     pub node: NodeId,
     /// The kind of event.
-    pub what: Happening,
+    pub what: EventKind,
     /// The result that the process reaches through this event, as a verb phrase: `decides 0`.
     pub result: Option<String>,
 }
 
 /// The kinds of event in a trace.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Happening {
+pub enum EventKind {
     /// The process has its result from the start, without any event.
     Result,
     /// A message arrives. If the step makes a random choice, the second field is the chosen
     /// outcome.
-    Arrival(Letter, Option<u32>),
+    Arrival(MessageInfo, Option<u32>),
     /// A message to the process is lost.
-    Loss(Letter),
+    Loss(MessageInfo),
     /// A timer expires. The fields are the text before and after the process's name, such as
     /// `the client of` and `reads`.
     Timeout(&'static str, String),
@@ -38,7 +38,7 @@ pub enum Happening {
 
 /// A message in a trace.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Letter {
+pub struct MessageInfo {
     /// The sender.
     pub from: NodeId,
     /// The number of events that had happened when the message was sent. 0 is the start.
@@ -50,24 +50,24 @@ pub struct Letter {
 impl Event {
     /// Describes the event in a sentence, using `name` to name the processes.
     #[must_use]
-    pub fn words(&self, name: fn(NodeId) -> String) -> String {
+    pub fn describe(&self, name: fn(NodeId) -> String) -> String {
         let node = name(self.node);
         let what = match &self.what {
-            Happening::Result => {
+            EventKind::Result => {
                 return format!("{node} {}", self.result.as_deref().unwrap_or_default());
             }
-            Happening::Arrival(Letter { from, says, .. }, drawn) => {
+            EventKind::Arrival(MessageInfo { from, says, .. }, drawn) => {
                 let draws = drawn.map(|drawn| format!(" and draws {drawn}")).unwrap_or_default();
                 format!("{node} receives {says} from {}{draws}", name(*from))
             }
-            Happening::Loss(Letter { from, says, .. }) => {
+            EventKind::Loss(MessageInfo { from, says, .. }) => {
                 format!("{says} from {} to {node} is lost", name(*from))
             }
-            Happening::Timeout(whose, does) => format!("{whose} {node} {does}"),
-            Happening::Crash => format!("{node} crashes"),
-            Happening::Absence => format!("{node} was dead from the start"),
-            Happening::Recovery => format!("{node} comes back"),
-            Happening::Other(words) => words.clone(),
+            EventKind::Timeout(whose, does) => format!("{whose} {node} {does}"),
+            EventKind::Crash => format!("{node} crashes"),
+            EventKind::Absence => format!("{node} was dead from the start"),
+            EventKind::Recovery => format!("{node} comes back"),
+            EventKind::Other(words) => words.clone(),
         };
         match &self.result {
             Some(result) => format!("{what}, and {result}"),

@@ -1,6 +1,6 @@
 //! The state graph that a search builds.
 
-use crate::model::{By, Look};
+use crate::model::{Actor, StateInfo};
 use crate::table::Table;
 
 /// The states found so far and the edges between them. States are numbered in the order of
@@ -17,7 +17,7 @@ pub struct Graph {
     /// The target of each edge. The list is empty if only tree edges are kept, because their
     /// targets are consecutive states.
     targets: Vec<u32>,
-    by: Vec<By>,
+    by: Vec<Actor>,
     /// The action index of each edge, if only tree edges are kept. `omitted` counts the other
     /// edges.
     places: Vec<u16>,
@@ -41,7 +41,7 @@ pub struct Edge {
     /// The index of the action among the actions of its source state.
     pub action: u32,
     /// The actor that takes the action.
-    pub by: By,
+    pub by: Actor,
     /// The target state.
     pub to: u32,
 }
@@ -174,7 +174,7 @@ impl Graph {
 
     /// Stores the information about the first state that has none yet, and returns that state's
     /// number.
-    pub(super) fn note(&mut self, look: Look) -> u32 {
+    pub(super) fn note(&mut self, look: StateInfo) -> u32 {
         push(&mut self.decided, look.decided);
         push(&mut self.holds, look.holds & !MAY_END | if look.end { MAY_END } else { 0 });
         debug_assert!(
@@ -184,14 +184,14 @@ impl Graph {
     }
 
     /// Adds an edge of the state that is being expanded.
-    pub(super) fn link(&mut self, to: u32, by: By) {
+    pub(super) fn link(&mut self, to: u32, by: Actor) {
         push(&mut self.targets, to);
         push(&mut self.by, by);
         debug_assert!(to < self.states() && self.by.len() == self.targets.len());
     }
 
     /// Adds an edge if it is the first to its state, and only counts it otherwise.
-    pub(super) fn link_first(&mut self, to: u32, by: By, action: usize) {
+    pub(super) fn link_first(&mut self, to: u32, by: Actor, action: usize) {
         if to == self.initial + self.by.len() as u32 {
             debug_assert!(action <= usize::from(u16::MAX), "actions are numbered in 16 bits");
             push(&mut self.by, by);

@@ -56,9 +56,9 @@ mod event;
 mod model;
 mod search;
 
-mod fair;
+mod fairness;
+mod findings;
 mod graph;
-mod judge;
 mod path;
 
 mod pool;
@@ -70,15 +70,17 @@ mod intern;
 mod queue;
 mod table;
 
-pub use event::{Event, Happening, Letter};
-pub(crate) use fair::Cycles;
+pub use event::{Event, EventKind, MessageInfo};
+pub(crate) use fairness::FairCycles;
+pub use findings::{Finding, Outcome};
 pub use graph::{Edge, Graph};
-pub use judge::{Finding, Outcome};
-pub use model::{After, By, Kind, Look, Model, Property, Shared, Successors};
+pub use model::{
+    ActionStatus, Actor, Model, Property, PropertyKind, SharedModel, StateInfo, Successors,
+};
 pub use path::{Executions, Schedule, Step};
-pub use pool::{Pool, Rules};
+pub use pool::{ByzantinePool, PoolRules};
 pub use search::parallel::{Job, Threads};
 pub use search::{Limits, Search};
-pub use symmetry::{Reduced, Symmetric};
+pub use symmetry::{Symmetric, SymmetryReduced};
 pub use system::{Action, Faults, Process, System};
-pub use view::{Fate, View};
+pub use view::{Disposition, View};

@@ -1,6 +1,6 @@
 //! The interface between a model and the search.
 
-use crate::event::{Event, Happening};
+use crate::event::{Event, EventKind};
 use machine::{NodeId, NodeSet};
 
 /// A transition system: initial configurations, and the actions that are enabled in each.
@@ -21,7 +21,7 @@ pub trait Model {
     fn expand(&mut self, state: &[u32], out: &mut Successors);
 
     /// Evaluates a configuration. The search calls this once for each configuration.
-    fn look(&mut self, state: &[u32]) -> Look;
+    fn inspect(&mut self, state: &[u32]) -> StateInfo;
 
     /// Returns the number of processes, at most [`Actor::PROCESSES_MAX`].
     fn processes(&self) -> u8;
@@ -36,13 +36,13 @@ pub trait Model {
 
     /// Returns the events of the run that takes `actions` from `state`. The list may begin with
     /// results that hold before the first action.
-    fn tell(&mut self, state: &[u32], actions: &[u32]) -> Vec<Event> {
+    fn trace(&mut self, state: &[u32], actions: &[u32]) -> Vec<Event> {
         let (mut state, mut out) = (state.to_vec(), Successors::default());
         let event = |&action: &u32| {
-            let what = Happening::Other(self.describe(&state, action));
+            let what = EventKind::Other(self.describe(&state, action));
             out.clear();
             self.expand(&state, &mut out);
-            let node = NodeId(out.by(action as usize).mover().unwrap_or_default());
+            let node = NodeId(out.actor(action as usize).mover().unwrap_or_default());
             state = out.state(action as usize).to_vec();
             Event { node, what, result: None }
         };
@@ -50,8 +50,8 @@ pub trait Model {
     }
 
     /// Returns the status of `event` after `taken` has happened first. Both are actions of `state`.
-    fn after(&mut self, _state: &[u32], _taken: u32, _event: u32) -> After {
-        After::Unknown
+    fn action_status(&mut self, _state: &[u32], _taken: u32, _event: u32) -> ActionStatus {
+        ActionStatus::Unknown
     }
 }
 
@@ -59,30 +59,30 @@ pub trait Model {
 ///
 /// The search calls [`Model::inspect`] several expansions late, so that method must not affect the
 /// encoding of later configurations.
-pub trait Shared: Model + Send + Sync {
+pub trait SharedModel: Model + Send + Sync {
     /// Pushes exactly the successors that [`Model::expand`] would push. Returns `None` if a step is
     /// not cached yet, and the caller then ignores everything that was pushed.
-    fn recall(&self, state: &[u32], out: &mut Successors) -> Option<()>;
+    fn expand_cached(&self, state: &[u32], out: &mut Successors) -> Option<()>;
 
     /// Returns the Byzantine processes of a configuration.
-    fn liars(&self, _state: &[u32]) -> NodeSet {
+    fn byzantine_nodes(&self, _state: &[u32]) -> NodeSet {
         NodeSet::default()
     }
 }
 
-impl<M: Shared + ?Sized> Shared for Box<M> {
-    fn recall(&self, state: &[u32], out: &mut Successors) -> Option<()> {
-        (**self).recall(state, out)
+impl<M: SharedModel + ?Sized> SharedModel for Box<M> {
+    fn expand_cached(&self, state: &[u32], out: &mut Successors) -> Option<()> {
+        (**self).expand_cached(state, out)
     }
 
-    fn liars(&self, state: &[u32]) -> NodeSet {
-        (**self).liars(state)
+    fn byzantine_nodes(&self, state: &[u32]) -> NodeSet {
+        (**self).byzantine_nodes(state)
     }
 }
 
 /// The status of an action after another action has happened first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum After {
+pub enum ActionStatus {
     /// The action is still enabled, and now has this index.
     Pending(u32),
     /// The action can still happen but has no effect, because its message is too late to be read.
@@ -100,8 +100,8 @@ impl<M: Model + ?Sized> Model for Box<M> {
         (**self).expand(state, out);
     }
 
-    fn look(&mut self, state: &[u32]) -> Look {
-        (**self).look(state)
+    fn inspect(&mut self, state: &[u32]) -> StateInfo {
+        (**self).inspect(state)
     }
 
     fn processes(&self) -> u8 {
@@ -116,18 +116,18 @@ impl<M: Model + ?Sized> Model for Box<M> {
         (**self).describe(state, action)
     }
 
-    fn tell(&mut self, state: &[u32], actions: &[u32]) -> Vec<Event> {
-        (**self).tell(state, actions)
+    fn trace(&mut self, state: &[u32], actions: &[u32]) -> Vec<Event> {
+        (**self).trace(state, actions)
     }
 
-    fn after(&mut self, state: &[u32], taken: u32, event: u32) -> After {
-        (**self).after(state, taken, event)
+    fn action_status(&mut self, state: &[u32], taken: u32, event: u32) -> ActionStatus {
+        (**self).action_status(state, taken, event)
     }
 }
 
 /// The facts that the search records about a single configuration.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Look {
+pub struct StateInfo {
     /// The bit set of the values (0 to 7) that some process has decided.
     pub decided: u8,
     /// The bit set of the properties that hold, in the order of [`Model::properties`].
@@ -142,12 +142,12 @@ pub struct Property {
     /// The name of the property.
     pub name: &'static str,
     /// The kind of the property.
-    pub kind: Kind,
+    pub kind: PropertyKind,
 }
 
 /// The temporal meaning of a property.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Kind {
+pub enum PropertyKind {
     /// The property must hold in every configuration.
     Always,
     /// A configuration where the property holds must be reachable from every configuration.
@@ -160,9 +160,9 @@ pub enum Kind {
 /// The actor of an action: a process or the environment. The same byte also records the round
 /// shift, and marks alternative outcomes of a random choice.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct By(pub(super) u8);
+pub struct Actor(pub(super) u8);
 
-impl By {
+impl Actor {
     /// The environment, which causes crashes, message loss and the adversary's moves.
     pub const ENVIRONMENT: Self = Self(31);
     /// The maximum number of processes that this type can distinguish.
@@ -178,7 +178,7 @@ impl By {
     /// Marks the action as another outcome of the preceding action. A random choice selects among
     /// such outcomes, and the scheduler has no influence on it.
     #[must_use]
-    pub fn or_else(self) -> Self {
+    pub fn alternative(self) -> Self {
         Self(self.0 | 128)
     }
 
@@ -214,12 +214,12 @@ impl By {
 pub struct Successors {
     words: Vec<u32>,
     ends: Vec<u32>,
-    by: Vec<By>,
+    by: Vec<Actor>,
 }
 
 impl Successors {
     /// Adds a configuration.
-    pub fn push(&mut self, state: &[u32], by: By) {
+    pub fn push(&mut self, state: &[u32], by: Actor) {
         self.words.extend_from_slice(state);
         self.ends.push(self.words.len() as u32);
         self.by.push(by);
@@ -253,7 +253,7 @@ impl Successors {
 
     /// Returns the actor that produced the configuration at `index`.
     #[must_use]
-    pub fn by(&self, index: usize) -> By {
+    pub fn actor(&self, index: usize) -> Actor {
         self.by[index]
     }
 

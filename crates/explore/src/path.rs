@@ -19,7 +19,7 @@ pub struct Step {
     /// The index of the action among the actions of its source state.
     pub action: u32,
     /// The actor that takes the action.
-    pub by: crate::By,
+    pub by: crate::Actor,
     /// The target state.
     pub to: u32,
 }
@@ -56,7 +56,7 @@ pub struct Executions {
 impl Graph {
     /// Returns the path by which `state` was found, which is a shortest path.
     #[must_use]
-    pub fn way_to(&self, state: u32) -> Schedule {
+    pub fn path_to(&self, state: u32) -> Schedule {
         let mut schedule = Schedule { start: state, ..Schedule::default() };
         while let Some(parent) = self.parent(schedule.start) {
             let step = self.actions(parent).find(|edge| edge.to == schedule.start);
@@ -70,7 +70,7 @@ impl Graph {
     /// Returns a shortest path from `from` to a `goal` state through `open` states.
     ///
     /// The path is empty if `from` is a goal.
-    pub fn shortest(
+    pub fn shortest_path(
         &self,
         from: u32,
         open: impl Fn(u32) -> bool,
@@ -79,12 +79,12 @@ impl Graph {
         if goal(from) {
             return Some(Schedule { start: from, ..Schedule::default() });
         }
-        self.shortest_move(from, open, |_, edge| goal(edge.to))
+        self.shortest_path_to_edge(from, open, |_, edge| goal(edge.to))
     }
 
     /// Returns a shortest path from `from` that passes through `open` states and ends with an edge
     /// that satisfies `last`.
-    pub fn shortest_move(
+    pub fn shortest_path_to_edge(
         &self,
         from: u32,
         open: impl Fn(u32) -> bool,
@@ -92,7 +92,7 @@ impl Graph {
     ) -> Option<Schedule> {
         // What was reached, each with the place of its predecessor and the step that led to it.
         let mut reached: Vec<(u32, usize, Option<Step>)> = vec![(from, 0, None)];
-        let mut seen = Bits::new(self.states());
+        let mut seen = StateSet::new(self.states());
         seen.insert(from);
         let mut at = 0;
         while at < reached.len() {
@@ -165,9 +165,9 @@ impl Graph {
 
 /// A bit set of states.
 #[derive(Clone)]
-pub(crate) struct Bits(Vec<u64>);
+pub(crate) struct StateSet(Vec<u64>);
 
-impl Bits {
+impl StateSet {
     pub(crate) fn new(states: u32) -> Self {
         Self(vec![0; states as usize / 64 + 1])
     }

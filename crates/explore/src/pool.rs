@@ -12,18 +12,18 @@
 //! process (R. J. Lipton, "Reduction", CACM 18(12), 1975). After an invisible step, only the same
 //! process moves. The reduced model reaches the same decisions in the same minimal number of steps.
 
-mod mail;
+mod message_set;
 mod orbits;
 mod steps;
 
-use crate::event::{Event, Happening, Letter};
+use crate::event::{Event, EventKind, MessageInfo};
 use crate::intern::{Interner, Memo};
-use crate::model::{By, Kind, Look, Model, Property, Shared, Successors};
+use crate::model::{Actor, Model, Property, PropertyKind, SharedModel, StateInfo, Successors};
 use crate::symmetry::Symmetric;
 use machine::{Machine, NodeId, NodeSet};
-use mail::Mail;
+use message_set::MessageSet;
 use orbits::Orbits;
-use steps::{Facts, Local};
+use steps::{LocalInfo, LocalState};
 
 /// The maximum number of processes. It is small because each word is stored under every
 /// permutation.
@@ -31,13 +31,13 @@ const NODES_MAX: usize = 5;
 
 /// The properties, in the order of their bits.
 static PROPERTIES: [Property; 2] = [
-    Property { name: "agreement", kind: Kind::Always },
-    Property { name: "all deliver, or nobody", kind: Kind::Always },
+    Property { name: "agreement", kind: PropertyKind::Always },
+    Property { name: "all deliver, or nobody", kind: PropertyKind::Always },
 ];
 
 /// The protocol-specific part of a [`ByzantinePool`]. The machine must have one timer and make no
 /// random choices.
-pub trait Rules: Send + Sync {
+pub trait PoolRules: Send + Sync {
     /// The machine that honest processes run.
     type Machine: Machine<State = Self::State, Msg = Self::Msg, Timer = ()>;
     /// The machine's state type.
@@ -67,44 +67,44 @@ pub trait Rules: Send + Sync {
 
     /// Returns every message that the Byzantine processes can send once the honest processes have
     /// signed the messages in `signed`.
-    fn lies(&self, liars: NodeSet, signed: &[(NodeId, Self::Msg)]) -> Vec<Self::Msg>;
+    fn byzantine_messages(&self, liars: NodeSet, signed: &[(NodeId, Self::Msg)]) -> Vec<Self::Msg>;
 
     /// Returns false if the message could just as well arrive later or never. If the sender is
     /// Byzantine, `lying` is the number of Byzantine processes.
-    fn heeds(&self, state: &Self::State, msg: &Self::Msg, lying: Option<usize>) -> bool;
+    fn is_relevant(&self, state: &Self::State, msg: &Self::Msg, lying: Option<usize>) -> bool;
 
     /// Returns true if a running timer may expire in `state`. This bounds the search.
     fn may_time_out(&self, state: &Self::State) -> bool;
 
     /// Removes the data that no later step reads from `state`.
-    fn forget(&self, state: &mut Self::State);
+    fn prune(&self, state: &mut Self::State);
 
     /// Renames each process `i` to `names[i]` in a state.
     fn rename(state: &mut Self::State, names: &[NodeId]);
 
     /// Renames each process `i` to `names[i]` in a message.
-    fn rename_in(_msg: &mut Self::Msg, _names: &[NodeId]) {}
+    fn rename_message(_msg: &mut Self::Msg, _names: &[NodeId]) {}
 
     /// Returns the value (0 to 7) that a process has decided.
     fn decided(state: &Self::State) -> Option<u8>;
 
     /// Describes a message as text. Different messages must have different descriptions.
-    fn say(msg: &Self::Msg) -> String;
+    fn describe_message(msg: &Self::Msg) -> String;
 }
 
 /// The model of a machine among Byzantine processes. It has one initial configuration for each
 /// choice of the Byzantine processes.
-pub struct Pool<R: Rules> {
+pub struct ByzantinePool<R: PoolRules> {
     rules: R,
     nodes: usize,
     faulty: usize,
     orbits: Orbits,
-    locals: Interner<Local<R::State, R::Msg>>,
-    facts: Vec<Facts>,
+    locals: Interner<LocalState<R::State, R::Msg>>,
+    facts: Vec<LocalInfo>,
     /// Messages with their senders.
     letters: Interner<(NodeId, R::Msg)>,
     /// Interned sets of messages.
-    mails: Interner<Mail>,
+    mails: Interner<MessageSet>,
     /// The set of messages that Byzantine processes can send. The key is a fingerprint of their
     /// identities and of the messages that honest processes have signed.
     lies: Memo<u32>,
@@ -112,13 +112,13 @@ pub struct Pool<R: Rules> {
 
 /// A result that must be computed before a configuration can be expanded.
 #[derive(Clone, Copy)]
-enum Missing {
+enum CacheMiss {
     Lies,
     Timeout { word: u32 },
     Moves { node: usize, lies: u32 },
 }
 
-impl<R: Rules> Pool<R> {
+impl<R: PoolRules> ByzantinePool<R> {
     /// Creates a model of `nodes` processes, of which any `faulty` are Byzantine.
     ///
     /// # Panics
@@ -146,7 +146,7 @@ impl<R: Rules> Pool<R> {
         (local.state.as_ref().and_then(R::decided), &local.signed)
     }
 
-    fn facts(&self, word: u32) -> &Facts {
+    fn facts(&self, word: u32) -> &LocalInfo {
         &self.facts[word as usize]
     }
 
@@ -156,9 +156,9 @@ impl<R: Rules> Pool<R> {
 
     /// All that a process can receive.
     #[inline]
-    fn inbox(&self, words: &[u32], node: usize, lies: u32) -> Mail {
+    fn inbox(&self, words: &[u32], node: usize, lies: u32) -> MessageSet {
         let honest = words.iter().map(|word| self.facts(*word).mails[node]);
-        Mail::union(honest.chain(std::iter::once(lies)).map(|mail| self.mails.value(mail)))
+        MessageSet::union(honest.chain(std::iter::once(lies)).map(|mail| self.mails.value(mail)))
     }
 
     /// Visits the actions of a configuration in order: the process, the letter that it reads (none for its timer), and
@@ -167,7 +167,7 @@ impl<R: Rules> Pool<R> {
         &self,
         words: &[u32],
         mut each: impl FnMut(usize, Option<u32>, u32),
-    ) -> Result<(), Missing> {
+    ) -> Result<(), CacheMiss> {
         let (mut is_open, mut busy) = (false, None);
         for (node, word) in words.iter().enumerate() {
             let facts = self.facts(*word);
@@ -178,7 +178,7 @@ impl<R: Rules> Pool<R> {
         if !is_open {
             return Ok(());
         }
-        let lies = self.lies.get(self.lies_key(words)).ok_or(Missing::Lies)?;
+        let lies = self.lies.get(self.lies_key(words)).ok_or(CacheMiss::Lies)?;
         for node in busy.map_or(0..words.len(), |node| node..node + 1) {
             let (word, facts) = (words[node], self.facts(words[node]));
             if facts.lies {
@@ -186,7 +186,7 @@ impl<R: Rules> Pool<R> {
             }
             let inbox = self.inbox(words, node, lies);
             if !facts.tried.covers(&inbox) {
-                return Err(Missing::Moves { node, lies });
+                return Err(CacheMiss::Moves { node, lies });
             }
             let mut last = word;
             for step in &facts.moves {
@@ -196,7 +196,7 @@ impl<R: Rules> Pool<R> {
                 }
             }
             if facts.may_time_out {
-                each(node, None, facts.timed_out.ok_or(Missing::Timeout { word })?);
+                each(node, None, facts.timed_out.ok_or(CacheMiss::Timeout { word })?);
             }
         }
         Ok(())
@@ -207,9 +207,9 @@ impl<R: Rules> Pool<R> {
         debug_assert_eq!(words.len(), self.nodes, "a word a process");
         while let Err(missing) = self.visit(words, |_, _, _| ()) {
             match missing {
-                Missing::Lies => self.work_out_lies(words),
-                Missing::Timeout { word } => self.work_out_timeout(word),
-                Missing::Moves { node, lies } => {
+                CacheMiss::Lies => self.work_out_lies(words),
+                CacheMiss::Timeout { word } => self.work_out_timeout(word),
+                CacheMiss::Moves { node, lies } => {
                     self.work_out_moves(words[node], &self.inbox(words, node, lies));
                 }
             }
@@ -245,11 +245,18 @@ impl<R: Rules> Pool<R> {
             let (from, msg) = self.letters.value(letter);
             let sent = |words: &Vec<u32>| &self.locals.value(words[from.index()]).sent;
             let sent = past.iter().position(|words| sent(words).contains(&(node, msg.clone())));
-            debug_assert_eq!(sent.is_none(), self.liars(&words).contains(*from), "nobody forges");
+            debug_assert_eq!(
+                sent.is_none(),
+                self.byzantine_nodes(&words).contains(*from),
+                "nobody forges"
+            );
             let sent = sent.unwrap_or(past.len() - 1);
-            Happening::Arrival(Letter { from: *from, sent, says: R::say(msg) }, None)
+            EventKind::Arrival(
+                MessageInfo { from: *from, sent, says: R::describe_message(msg) },
+                None,
+            )
         } else {
-            Happening::Timeout("the timer of", "runs out".to_owned())
+            EventKind::Timeout("the timer of", "runs out".to_owned())
         };
         let [was, is] = [words[at], to].map(|word| self.visible(word).0);
         let result = is.filter(|_| was.is_none()).map(|value| format!("decides {value}"));
@@ -258,29 +265,29 @@ impl<R: Rules> Pool<R> {
     }
 }
 
-impl<R: Rules> Model for Pool<R> {
+impl<R: PoolRules> Model for ByzantinePool<R> {
     fn initial(&mut self, out: &mut Successors) {
         let (all, faulty) = (NodeSet::first(self.nodes), self.faulty as u32);
         for bits in (0..1_u32 << self.nodes).filter(|bits| bits.count_ones() == faulty) {
             let liars = all.iter().filter(|node| bits >> node.0 & 1 == 1).collect();
             let words: Vec<u32> = all.iter().map(|node| self.boot(node, liars)).collect();
-            out.push(&words, By::ENVIRONMENT);
+            out.push(&words, Actor::ENVIRONMENT);
         }
     }
 
     fn expand(&mut self, words: &[u32], out: &mut Successors) {
         let before = out.len();
-        while self.recall(words, out).is_none() {
+        while self.expand_cached(words, out).is_none() {
             out.truncate(before);
             self.prepare(words);
         }
     }
 
-    fn look(&mut self, words: &[u32]) -> Look {
+    fn inspect(&mut self, words: &[u32]) -> StateInfo {
         let decided = words.iter().fold(0, |all, word| all | self.facts(*word).decided);
         let is_total = R::TOTALITY && (decided == 0 || self.may_be_total(words));
         let holds = u8::from(decided.count_ones() < 2) | u8::from(is_total) << 1;
-        Look { decided, holds, end: true }
+        StateInfo { decided, holds, end: true }
     }
 
     fn processes(&self) -> u8 {
@@ -292,10 +299,10 @@ impl<R: Rules> Model for Pool<R> {
     }
 
     fn describe(&mut self, words: &[u32], action: u32) -> String {
-        self.event(&[words.to_vec()], action).0.words(|node| node.to_string())
+        self.event(&[words.to_vec()], action).0.describe(|node| node.to_string())
     }
 
-    fn tell(&mut self, start: &[u32], actions: &[u32]) -> Vec<Event> {
+    fn trace(&mut self, start: &[u32], actions: &[u32]) -> Vec<Event> {
         let mut past = vec![start.to_vec()];
         let event = |action: &u32| {
             let (event, next) = self.event(&past, *action);
@@ -306,21 +313,21 @@ impl<R: Rules> Model for Pool<R> {
     }
 }
 
-impl<R: Rules> Shared for Pool<R> {
-    fn recall(&self, words: &[u32], out: &mut Successors) -> Option<()> {
+impl<R: PoolRules> SharedModel for ByzantinePool<R> {
+    fn expand_cached(&self, words: &[u32], out: &mut Successors) -> Option<()> {
         let push = |node: usize, _, to| {
-            out.push(words, By::process(node as u8));
+            out.push(words, Actor::process(node as u8));
             out.state_mut(out.len() - 1)[node] = to;
         };
         self.visit(words, push).ok()
     }
 
-    fn liars(&self, words: &[u32]) -> NodeSet {
+    fn byzantine_nodes(&self, words: &[u32]) -> NodeSet {
         self.locals.value(words[0]).liars
     }
 }
 
-impl<R: Rules> Symmetric for Pool<R> {
+impl<R: PoolRules> Symmetric for ByzantinePool<R> {
     fn canonical(&self, words: &mut [u32]) {
         debug_assert_eq!(words.len(), self.nodes, "a word a process");
         self.orbits.canonical(words);

@@ -1,13 +1,13 @@
 //! The breadth-first search.
 
-mod found;
 pub(super) mod parallel;
+mod state;
 
 use crate::graph::Graph;
-use crate::model::{Kind, Model, Successors};
-use found::{Candidates, Found};
+use crate::model::{Model, PropertyKind, Successors};
 use machine::hash_words;
 use machine::{Limit, Progress};
+use state::{Candidates, SearchState};
 
 /// The budget and storage mode of a search.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -30,7 +30,7 @@ impl Default for Limits {
 impl Limits {
     /// Returns limits that store every configuration, for a small graph that a reader navigates.
     #[must_use]
-    pub fn keeping(states: u32) -> Self {
+    pub fn keeping_states(states: u32) -> Self {
         Self { states, keep: true }
     }
 }
@@ -39,7 +39,7 @@ impl Limits {
 #[derive(Clone)]
 pub struct Search<M> {
     model: M,
-    found: Found,
+    found: SearchState,
     starts: Vec<u32>,
     /// The configuration that is being expanded. `next` holds its successors.
     words: Vec<u32>,
@@ -51,7 +51,8 @@ pub struct Search<M> {
 impl<M: Model> Search<M> {
     /// Creates a search and adds the model's initial configurations to the graph.
     pub fn new(mut model: M, limits: Limits) -> Self {
-        let (mut found, mut next) = (Found { limits, ..Found::default() }, Candidates::default());
+        let (mut found, mut next) =
+            (SearchState { limits, ..SearchState::default() }, Candidates::default());
         model.initial(&mut next.out);
         next.hash();
         found.graph.level();
@@ -73,10 +74,10 @@ impl<M: Model> Search<M> {
     /// ([`PropertyKind::Always`]). These edges suffice for shortest counterexamples. Valencies
     /// cannot be computed from such a graph.
     #[must_use]
-    pub fn lean(mut self) -> Self {
+    pub fn tree_only(mut self) -> Self {
         debug_assert_eq!(self.found.graph.expanded(), 0, "no edge was kept yet");
         self.found.is_tree =
-            self.model.properties().iter().all(|property| property.kind == Kind::Always);
+            self.model.properties().iter().all(|property| property.kind == PropertyKind::Always);
         self
     }
 
@@ -100,7 +101,7 @@ impl<M: Model> Search<M> {
 
     /// Runs the search until it is complete or the budget is spent.
     #[must_use]
-    pub fn finished(mut self) -> Self {
+    pub fn run_to_end(mut self) -> Self {
         while self.work(1 << 16) == Progress::Working {}
         self
     }
@@ -223,9 +224,10 @@ impl<M: Model> Search<M> {
     /// Asks the model what holds in the candidates that were new.
     fn look(&mut self, all: &Candidates) {
         let kinds = self.model.properties().iter().map(|property| property.kind);
-        let always = kinds.rfold(0, |bits, kind| bits << 1 | u8::from(kind == Kind::Always));
+        let always =
+            kinds.rfold(0, |bits, kind| bits << 1 | u8::from(kind == PropertyKind::Always));
         for &at in &all.fresh {
-            let look = self.model.look(all.out.state(at));
+            let look = self.model.inspect(all.out.state(at));
             let number = self.found.graph.note(look);
             debug_assert_eq!(self.found.graph.decided(number), look.decided);
             let mut fallen = always & !look.holds;

@@ -5,19 +5,19 @@
 //! fairness, which depends on the identity of processes.
 
 use crate::event::Event;
-use crate::model::{Kind, Look, Model, Property, Shared, Successors};
+use crate::model::{Model, Property, PropertyKind, SharedModel, StateInfo, Successors};
 use machine::NodeSet;
 
 /// A model whose initial configurations, actions and properties stay the same when some processes swap names.
-pub trait Symmetric: Shared {
+pub trait Symmetric: SharedModel {
     /// Renames the processes so that all renamings of one configuration give the same words.
     fn canonical(&self, state: &mut [u32]);
 }
 
 /// A wrapper that replaces every configuration of a model by its canonical form.
-pub struct Reduced<M>(pub M);
+pub struct SymmetryReduced<M>(pub M);
 
-impl<M: Symmetric> Reduced<M> {
+impl<M: Symmetric> SymmetryReduced<M> {
     fn reduce(&self, out: &mut Successors, first: usize) {
         (first..out.len()).for_each(|at| self.0.canonical(out.state_mut(at)));
     }
@@ -29,9 +29,9 @@ impl<M: Symmetric> Reduced<M> {
     }
 }
 
-impl<M: Symmetric> Model for Reduced<M> {
+impl<M: Symmetric> Model for SymmetryReduced<M> {
     fn initial(&mut self, out: &mut Successors) {
-        let is_fair = |property: &Property| property.kind == Kind::Eventually;
+        let is_fair = |property: &Property| property.kind == PropertyKind::Eventually;
         debug_assert!(!self.properties().iter().any(is_fair), "fairness needs the names");
         let first = out.len();
         self.0.initial(out);
@@ -44,8 +44,8 @@ impl<M: Symmetric> Model for Reduced<M> {
         self.reduce(out, first);
     }
 
-    fn look(&mut self, state: &[u32]) -> Look {
-        self.0.look(state)
+    fn inspect(&mut self, state: &[u32]) -> StateInfo {
+        self.0.inspect(state)
     }
 
     fn processes(&self) -> u8 {
@@ -61,7 +61,7 @@ impl<M: Symmetric> Model for Reduced<M> {
     }
 
     /// Returns the corresponding run of the full model, in which every process keeps its name.
-    fn tell(&mut self, start: &[u32], actions: &[u32]) -> Vec<Event> {
+    fn trace(&mut self, start: &[u32], actions: &[u32]) -> Vec<Event> {
         let (mut canonical, mut real, mut taken) = (start.to_vec(), start.to_vec(), Vec::new());
         for &action in actions {
             canonical = self.successors(&canonical).state(action as usize).to_vec();
@@ -72,22 +72,26 @@ impl<M: Symmetric> Model for Reduced<M> {
             let same = (0..next.len()).find(|at| reduced.state(*at) == canonical);
             let same = same.expect("a renamed configuration has the renamed actions");
             real = next.state(same).to_vec();
-            debug_assert_eq!(self.look(&real), self.look(&canonical), "no property reads names");
+            debug_assert_eq!(
+                self.inspect(&real),
+                self.inspect(&canonical),
+                "no property reads names"
+            );
             taken.push(same as u32);
         }
-        self.0.tell(start, &taken)
+        self.0.trace(start, &taken)
     }
 }
 
-impl<M: Symmetric> Shared for Reduced<M> {
-    fn recall(&self, state: &[u32], out: &mut Successors) -> Option<()> {
+impl<M: Symmetric> SharedModel for SymmetryReduced<M> {
+    fn expand_cached(&self, state: &[u32], out: &mut Successors) -> Option<()> {
         let first = out.len();
-        self.0.recall(state, out)?;
+        self.0.expand_cached(state, out)?;
         self.reduce(out, first);
         Some(())
     }
 
-    fn liars(&self, state: &[u32]) -> NodeSet {
-        self.0.liars(state)
+    fn byzantine_nodes(&self, state: &[u32]) -> NodeSet {
+        self.0.byzantine_nodes(state)
     }
 }

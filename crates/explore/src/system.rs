@@ -1,17 +1,17 @@
 //! Turns a machine into a model.
 
-mod recall;
-mod run;
-mod squeeze;
+mod actions;
+mod cached;
+mod compaction;
 mod steps;
-mod tell;
+mod trace;
 
 use crate::event::Event;
-use crate::model::{After, By, Look, Model, Property, Successors};
-use crate::view::{Fate, View};
+use crate::model::{ActionStatus, Actor, Model, Property, StateInfo, Successors};
+use crate::view::{Disposition, View};
 use machine::{Machine, NodeId, NodeSet};
 use std::hash::{Hash, Hasher};
-use steps::{Envelope, Raw, Steps};
+use steps::{Envelope, RawAction, StepCache};
 
 /// A model of processes that all run one machine and whose messages arrive in any order.
 ///
@@ -21,12 +21,12 @@ use steps::{Envelope, Raw, Steps};
 /// more to search than a small one.
 #[derive(Clone)]
 pub struct System<M: Machine, V> {
-    steps: Steps<M, V>,
+    steps: StepCache<M, V>,
     nodes: usize,
     faults: Faults,
     stop_when_decided: bool,
     /// The actions of the configuration that was expanded last.
-    actions: Vec<Raw>,
+    actions: Vec<RawAction>,
     scratch: Vec<u32>,
     sent: Vec<u32>,
 }
@@ -111,10 +111,10 @@ impl<M: Machine, V: View<M>> System<M, V> {
             !M::READS_CLOCK,
             "every schedule of a machine that reads clocks cannot be searched"
         );
-        assert!((1..=usize::from(By::PROCESSES_MAX)).contains(&nodes), "1 to 31 processes");
+        assert!((1..=usize::from(Actor::PROCESSES_MAX)).contains(&nodes), "1 to 31 processes");
         assert!((1..=255).contains(&starts.len()), "1 to 255 starts");
         Self {
-            steps: Steps::new(starts, view),
+            steps: StepCache::new(starts, view),
             nodes,
             faults: Faults::default(),
             stop_when_decided: false,
@@ -153,7 +153,7 @@ impl<M: Machine, V: View<M>> System<M, V> {
 
     /// Returns the messages in flight in a configuration. Each has its sender, receiver and
     /// payload, and its disposition if it arrived now.
-    pub fn messages(&mut self, words: &[u32]) -> Vec<(NodeId, NodeId, M::Msg, Fate)> {
+    pub fn messages(&mut self, words: &[u32]) -> Vec<(NodeId, NodeId, M::Msg, Disposition)> {
         let list = words[1 + self.nodes..].iter().map(|number| {
             let to = self.steps.envelope(*number).to;
             let fate = self.steps.deliver(words[1 + to.index()], *number).fate;
@@ -171,19 +171,19 @@ impl<M: Machine, V: View<M>> System<M, V> {
         self.told(self.actions[action as usize])
     }
 
-    fn told(&self, raw: Raw) -> Action<M> {
+    fn told(&self, raw: RawAction) -> Action<M> {
         match raw {
-            Raw::Deliver { message, outcome } => {
+            RawAction::Deliver { message, outcome } => {
                 let Envelope { from, to, msg } = self.steps.envelope(message).clone();
                 Action::Deliver { from, to, msg, outcome }
             }
-            Raw::Timeout { node, timer, outcome } => {
+            RawAction::Timeout { node, timer, outcome } => {
                 Action::Timeout { node, timer: self.steps.timer(timer), outcome }
             }
-            Raw::Crash { node } => Action::Crash(node),
-            Raw::Absent { node } => Action::Absent(node),
-            Raw::Recover { node, outcome } => Action::Recover { node, outcome },
-            Raw::Lose { message } => {
+            RawAction::Crash { node } => Action::Crash(node),
+            RawAction::Absent { node } => Action::Absent(node),
+            RawAction::Recover { node, outcome } => Action::Recover { node, outcome },
+            RawAction::Lose { message } => {
                 let Envelope { from, to, msg } = self.steps.envelope(message).clone();
                 Action::Lose { from, to, msg }
             }
@@ -243,7 +243,7 @@ struct Change<'a> {
     process: u32,
     used: Option<usize>,
     sent: &'a [u32],
-    by: By,
+    by: Actor,
 }
 
 impl<M: Machine, V: View<M>> Model for System<M, V> {
@@ -266,7 +266,7 @@ impl<M: Machine, V: View<M>> Model for System<M, V> {
         debug_assert!(self.actions.len() <= out.len(), "each action has its successor");
     }
 
-    fn look(&mut self, words: &[u32]) -> Look {
+    fn inspect(&mut self, words: &[u32]) -> StateInfo {
         let decided = self.decided(words);
         let stopped = self.stop_when_decided && decided != 0;
         let end = stopped || words[1..=self.nodes].iter().all(|at| self.steps.facts(*at).may_end);
@@ -276,7 +276,7 @@ impl<M: Machine, V: View<M>> Model for System<M, V> {
         } else {
             self.view().holds(decided, end, &self.processes(words))
         };
-        Look { decided, holds, end }
+        StateInfo { decided, holds, end }
     }
 
     fn processes(&self) -> u8 {
@@ -288,14 +288,14 @@ impl<M: Machine, V: View<M>> Model for System<M, V> {
     }
 
     fn describe(&mut self, words: &[u32], action: u32) -> String {
-        self.event(words, action, &[]).words(|node| node.to_string())
+        self.event(words, action, &[]).describe(|node| node.to_string())
     }
 
-    fn tell(&mut self, state: &[u32], actions: &[u32]) -> Vec<Event> {
+    fn trace(&mut self, state: &[u32], actions: &[u32]) -> Vec<Event> {
         self.tell_run(state, actions)
     }
 
-    fn after(&mut self, words: &[u32], taken: u32, event: u32) -> After {
+    fn action_status(&mut self, words: &[u32], taken: u32, event: u32) -> ActionStatus {
         self.what_becomes(words, taken, event)
     }
 }

@@ -41,15 +41,15 @@
 //! assert_eq!(valencies.to_decision(graph, 0, 1).map(|way| way.steps.len()), Some(1));
 //! ```
 
-mod chance;
 mod lemma;
+mod probability;
 
-pub use chance::{Scheduler, Undecided};
-pub use lemma::Waits;
+pub use lemma::BivalentExtension;
+pub use probability::{Scheduler, UndecidedProbability};
 
 use serde::Serialize;
 
-use crate::{Cycles, Edge, Graph, Schedule};
+use crate::{Edge, FairCycles, Graph, Schedule};
 
 /// The decision values, 0 and 1, that are still reachable from a configuration.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
@@ -154,16 +154,16 @@ impl Valencies {
         if !can(state) {
             return None;
         }
-        graph.shortest(state, can, |state| graph.decided(state) >> value & 1 == 1)
+        graph.shortest_path(state, can, |state| graph.decided(state) >> value & 1 == 1)
     }
 
     /// Returns a shortest schedule from a bivalent state that ends with a move of `process` and
     /// stays bivalent throughout.
     #[must_use]
-    pub fn moving(&self, graph: &Graph, state: u32, process: u8) -> Option<Schedule> {
+    pub fn bivalent_move(&self, graph: &Graph, state: u32, process: u8) -> Option<Schedule> {
         let moves =
             |_: u32, edge: Edge| edge.by.mover() == Some(process) && self.is_bivalent(edge.to);
-        graph.shortest_move(state, |state| self.is_bivalent(state), moves)
+        graph.shortest_path_to_edge(state, |state| self.is_bivalent(state), moves)
     }
 
     /// Returns an infinite run from `state` that stays bivalent and in which every process moves
@@ -172,11 +172,11 @@ impl Valencies {
     /// A process that moves infinitely often reads one message of each phase. The other messages of
     /// that phase can then arrive without effect, so no message is delayed forever.
     #[must_use]
-    pub fn endless(&self, graph: &Graph, state: u32, processes: u8) -> Option<Schedule> {
-        let cycles = Cycles::new(graph, processes, |state| self.is_bivalent(state));
+    pub fn bivalent_lasso(&self, graph: &Graph, state: u32, processes: u8) -> Option<Schedule> {
+        let cycles = FairCycles::new(graph, processes, |state| self.is_bivalent(state));
         let all = (1u32 << processes) - 1;
         let goal = |state: u32| cycles.movers(state).is_some_and(|movers| movers & all == all);
-        let way = graph.shortest(state, |state| self.is_bivalent(state), goal)?;
+        let way = graph.shortest_path(state, |state| self.is_bivalent(state), goal)?;
         self.is_bivalent(state).then(|| cycles.lasso(way))
     }
 
@@ -188,8 +188,8 @@ impl Valencies {
 
     /// Counts the states that lie on a cycle of bivalent states in which all processes move.
     #[must_use]
-    pub fn endless_states(&self, graph: &Graph, processes: u8) -> u32 {
-        let cycles = Cycles::new(graph, processes, |state| self.is_bivalent(state));
+    pub fn count_fair_cycle_states(&self, graph: &Graph, processes: u8) -> u32 {
+        let cycles = FairCycles::new(graph, processes, |state| self.is_bivalent(state));
         let all = (1u32 << processes) - 1;
         let stays = |state: &u32| cycles.movers(*state).is_some_and(|movers| movers & all == all);
         (0..graph.states()).filter(stays).count() as u32

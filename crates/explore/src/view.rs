@@ -8,8 +8,14 @@ use machine::{Machine, NodeId};
 /// configurations and the properties to check. Every method has a neutral default.
 pub trait View<M: Machine> {
     /// Returns the disposition of a message if it arrived now.
-    fn fate(&self, _me: NodeId, _state: &M::State, _from: NodeId, _msg: &M::Msg) -> Fate {
-        Fate::Now
+    fn disposition(
+        &self,
+        _me: NodeId,
+        _state: &M::State,
+        _from: NodeId,
+        _msg: &M::Msg,
+    ) -> Disposition {
+        Disposition::Now
     }
 
     /// Returns true if this timer may expire, given the state of all processes. By default a timer
@@ -57,7 +63,7 @@ pub trait View<M: Machine> {
     /// not on their senders. A repeated round must have no further effect from its third repetition
     /// on. In the rounds that all other processes have left, the system then sorts the payloads and
     /// limits repetitions to three.
-    fn place(&self, _msg: &M::Msg) -> Option<(u32, u32)> {
+    fn message_slot(&self, _msg: &M::Msg) -> Option<(u32, u32)> {
         None
     }
 
@@ -88,12 +94,12 @@ pub trait View<M: Machine> {
     }
 
     /// Describes a message as text.
-    fn say(&self, _msg: &M::Msg) -> String {
+    fn describe_message(&self, _msg: &M::Msg) -> String {
         "a message".to_owned()
     }
 
     /// Describes a timeout as the text before and after the process's name.
-    fn say_timeout(&self, _node: NodeId, _timer: &M::Timer) -> (&'static str, String) {
+    fn describe_timeout(&self, _node: NodeId, _timer: &M::Timer) -> (&'static str, String) {
         ("a timer of", "runs out".to_owned())
     }
 
@@ -105,7 +111,7 @@ pub trait View<M: Machine> {
 
 /// The way in which a process would treat a message that arrived now.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Fate {
+pub enum Disposition {
     /// The process reads the message.
     Now,
     /// The process would buffer the message until it is ready, so the delivery can be postponed.

@@ -25,7 +25,7 @@ impl Action {
     /// Builds an action from the lower-case name of its kind and its code or query. Returns `None`
     /// for an unknown kind.
     #[must_use]
-    pub fn of(kind: &str, code: &str) -> Option<Self> {
+    pub fn from_kind(kind: &str, code: &str) -> Option<Self> {
         let code = code.to_owned();
         match kind {
             "intervene" => Some(Self::Intervene(code)),
@@ -41,7 +41,7 @@ impl Action {
 /// An action that is available on a target in the picture.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "Choice"))]
-pub struct Choice {
+pub struct MenuItem {
     /// The action to apply.
     pub action: Action,
     /// The text of the button.
@@ -50,10 +50,10 @@ pub struct Choice {
     pub direct: bool,
 }
 
-impl Choice {
+impl MenuItem {
     /// Creates an item that appears in the target's menu.
     #[must_use]
-    pub fn offered(action: Action, label: impl Into<String>) -> Self {
+    pub fn in_menu(action: Action, label: impl Into<String>) -> Self {
         Self { action, label: label.into(), direct: false }
     }
 
@@ -67,7 +67,7 @@ impl Choice {
 /// An intervention in a run, as the page lists it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "Intervened"))]
-pub struct Intervened {
+pub struct InterventionRecord {
     /// The time of the intervention.
     #[cfg_attr(feature = "types", ts(type = "number"))]
     pub at: Time,

@@ -1,22 +1,22 @@
 //! The [`Diagram`] trait, which each diagram implements, and the types that its methods take.
 
-use crate::action::{Action, Choice};
+use crate::action::{Action, MenuItem};
 use crate::entry::Entry;
-use crate::report::{FeedLine, Mark, MarkKind, Reading, TextAlternative, Verdict};
-use crate::run::{InputOf, Notation, Run};
-use crate::units::Units;
 #[cfg(feature = "files")]
-use crate::written::{Happened, TraceEvent};
+use crate::export::{HistoryEvent, TraceEvent};
+use crate::report::{LogLine, Mark, MarkKind, Metric, TextAlternative, Verdict};
+use crate::run::{InputOf, Notation, Run};
+use crate::work_items::WorkItems;
 use crate::{Fingerprint, Frame};
 use machine::Time;
-use params::{Declared, Issue};
+use params::{Parameters, Warning};
 use scene::{Point, Scene, Target};
 
 /// A time that the reader can jump to, and the label of its button.
-pub type Moment = (Time, &'static str);
+pub type TimeJump = (Time, &'static str);
 
 /// Returns the jumps to a message's send time and to its arrival (or loss) time.
-pub fn went((sent, ended): (Time, Time)) -> Vec<Moment> {
+pub fn message_jumps((sent, ended): (Time, Time)) -> Vec<TimeJump> {
     vec![(sent, "Go to when it was sent"), (ended, "Go to when it arrived")]
 }
 
@@ -29,17 +29,17 @@ pub trait Diagram: Sized + 'static {
     /// The diagram's catalogue entry.
     const ENTRY: &'static Entry;
     /// The diagram's parameters.
-    type Params: Declared;
+    type Params: Parameters;
     /// The kind of run that the diagram shows.
     type Run: Run;
 
     /// Returns the notation for interventions in a run with these parameters.
     fn notation(params: &Self::Params) -> NotationOf<Self>;
     /// Builds a run from a plan.
-    fn run(plan: Plan<'_, Self>) -> Self::Run;
+    fn build_run(plan: RunPlan<'_, Self>) -> Self::Run;
     /// Replaces `run` with the run of a new plan. An implementation may reuse unchanged parts.
-    fn rerun(plan: Plan<'_, Self>, run: &mut Self::Run) {
-        *run = Self::run(plan);
+    fn rebuild_run(plan: RunPlan<'_, Self>, run: &mut Self::Run) {
+        *run = Self::build_run(plan);
     }
     /// Creates the diagram's state for a new figure.
     fn new(params: &Self::Params) -> Self;
@@ -48,7 +48,7 @@ pub trait Diagram: Sized + 'static {
     fn fingerprint(params: &Self::Params, run: &Self::Run) -> Fingerprint;
 
     /// Adjusts parameters that constrain each other, and returns a warning for each adjustment.
-    fn settle(params: &mut Self::Params) -> Vec<Issue> {
+    fn normalize(params: &mut Self::Params) -> Vec<Warning> {
         let _ = params;
         Vec::new()
     }
@@ -57,43 +57,43 @@ pub trait Diagram: Sized + 'static {
     ///
     /// # Errors
     /// Returns the reason why the intervention is not allowed.
-    fn allows(params: &Self::Params, input: &InputOf<Self::Run>) -> Result<(), String> {
+    fn check_intervention(params: &Self::Params, input: &InputOf<Self::Run>) -> Result<(), String> {
         let _ = (params, input);
         Ok(())
     }
 
     /// Returns how much of the run survives a change of parameters from `before` to `after`.
-    fn keeps(before: &Self::Params, after: &Self::Params) -> Keeps {
+    fn preserved_on_change(before: &Self::Params, after: &Self::Params) -> Preserved {
         let _ = (before, after);
-        Keeps::Inputs
+        Preserved::Inputs
     }
 
     /// Resets the diagram's state after the run has been rebuilt.
-    fn reset(&mut self, params: &Self::Params) {
+    fn on_new_run(&mut self, params: &Self::Params) {
         let _ = params;
     }
 
     /// Updates the diagram's state after the playhead has moved or the run before it has changed.
-    fn look(&mut self, params: &Self::Params, run: &mut Self::Run) {
+    fn sync_to_playhead(&mut self, params: &Self::Params, run: &mut Self::Run) {
         let _ = (params, run);
     }
 
     /// Checks about one slice of the newly computed events. Returns true while work remains.
     /// `complete` is true if the run will produce no more events.
-    fn follow(&mut self, at: At<'_, Self>, complete: bool) -> bool {
+    fn check_run(&mut self, at: RunAt<'_, Self>, complete: bool) -> bool {
         let _ = (at, complete);
         false
     }
 
     /// Advances the auxiliary runs, whose measurements appear next to the main run, by about
     /// `events` events. Returns true while work remains.
-    fn refine(&mut self, params: &Self::Params, run: &mut Self::Run, events: u32) -> bool {
+    fn work_auxiliary(&mut self, params: &Self::Params, run: &mut Self::Run, events: u32) -> bool {
         let _ = (params, run, events);
         false
     }
 
     /// Returns the auxiliary work as items that workers can compute, if it can be divided.
-    fn units(&mut self, params: &Self::Params) -> Option<&mut dyn Units> {
+    fn work_items(&mut self, params: &Self::Params) -> Option<&mut dyn WorkItems> {
         let _ = params;
         None
     }
@@ -102,96 +102,96 @@ pub trait Diagram: Sized + 'static {
     ///
     /// # Errors
     /// Returns a message if the code is invalid.
-    fn turn(&mut self, run: &mut Self::Run, code: &str) -> Result<(), String> {
+    fn change_view(&mut self, run: &mut Self::Run, code: &str) -> Result<(), String> {
         let _ = run;
         Err(format!("There is no {code}."))
     }
 
     /// Updates the diagram's state after the reader has intervened in the run.
-    fn acted(&mut self) {}
+    fn on_intervention(&mut self) {}
 
     /// Imports a pasted list of samples (see [`Entry::samples`]) into the parameters, and returns a
     /// summary of it.
     ///
     /// # Errors
     /// Returns a message that names the skipped samples, or explains why none was imported.
-    fn paste(params: &mut Self::Params, text: &str) -> Result<String, String> {
+    fn paste_samples(params: &mut Self::Params, text: &str) -> Result<String, String> {
         let _ = (params, text);
         Err("Nothing can be pasted here.".to_owned())
     }
 
     /// Returns the times that the reader can jump to from a target, such as a message's send time
     /// and arrival time.
-    fn moments(&self, at: At<'_, Self>, target: &Target) -> Vec<Moment> {
+    fn time_jumps(&self, at: RunAt<'_, Self>, target: &Target) -> Vec<TimeJump> {
         let _ = (at, target);
         Vec::new()
     }
 
     /// Returns a short description of an intervention, such as `crash A`.
-    fn label(params: &Self::Params, input: &InputOf<Self::Run>) -> String;
+    fn intervention_label(params: &Self::Params, input: &InputOf<Self::Run>) -> String;
     /// Returns the event log lines for notable events after `between.0`, up to and including
     /// `between.1`.
-    fn tell(&self, at: At<'_, Self>, between: (Time, Time)) -> Vec<FeedLine>;
+    fn log_lines(&self, at: RunAt<'_, Self>, between: (Time, Time)) -> Vec<LogLine>;
     /// Returns the log lines for routine events, such as message arrivals. They are requested only
     /// for the short interval of a single step.
-    fn tell_all(&self, at: At<'_, Self>, between: (Time, Time)) -> Vec<FeedLine> {
+    fn detail_log_lines(&self, at: RunAt<'_, Self>, between: (Time, Time)) -> Vec<LogLine> {
         let _ = (at, between);
         Vec::new()
     }
     /// Returns a full description of a target, if it has one.
-    fn describe(&self, at: At<'_, Self>, target: &Target) -> Option<String> {
+    fn describe(&self, at: RunAt<'_, Self>, target: &Target) -> Option<String> {
         let _ = (at, target);
         None
     }
     /// Returns the targets to highlight together with `target`, such as an operation's messages or
     /// a message's operation.
-    fn related(&self, at: At<'_, Self>, target: &Target) -> Vec<Target> {
+    fn related_targets(&self, at: RunAt<'_, Self>, target: &Target) -> Vec<Target> {
         let _ = (at, target);
         Vec::new()
     }
     /// Returns the actions available on a target. The empty target means the whole figure.
-    fn menu(&self, at: At<'_, Self>, target: &Target) -> Vec<Choice>;
+    fn menu(&self, at: RunAt<'_, Self>, target: &Target) -> Vec<MenuItem>;
     /// Returns the action for a pointer trail over the most recently drawn scene, if any.
-    fn gesture(&self, at: At<'_, Self>, trail: &[Point]) -> Option<Action> {
+    fn gesture_action(&self, at: RunAt<'_, Self>, trail: &[Point]) -> Option<Action> {
         let _ = (at, trail);
         None
     }
 
     /// Draws the run at the playhead into an empty scene of the frame's size.
-    fn draw(&mut self, at: At<'_, Self>, frame: Frame, into: &mut Scene);
+    fn draw(&mut self, at: RunAt<'_, Self>, frame: Frame, into: &mut Scene);
     /// Returns the verdict of each checked property, up to `at.now`.
-    fn verdicts(&self, at: At<'_, Self>) -> Vec<Verdict>;
+    fn verdicts(&self, at: RunAt<'_, Self>) -> Vec<Verdict>;
     /// Returns the metrics measured up to `at.now`.
-    fn readout(&self, at: At<'_, Self>) -> Vec<Reading>;
+    fn metrics(&self, at: RunAt<'_, Self>) -> Vec<Metric>;
     /// Returns ids from [`Entry::tasks`], each with true if the run has completed that task by
     /// `at.now`.
-    fn tasks(&self, at: At<'_, Self>) -> Vec<(&'static str, bool)> {
+    fn tasks(&self, at: RunAt<'_, Self>) -> Vec<(&'static str, bool)> {
         let _ = at;
         Vec::new()
     }
     /// Returns the timeline marks, except those for interventions and violated verdicts.
-    fn marks(&self, at: At<'_, Self>) -> Vec<Mark> {
+    fn marks(&self, at: RunAt<'_, Self>) -> Vec<Mark> {
         let _ = at;
         Vec::new()
     }
     /// Returns the timeline marks for the reader's interventions.
-    fn marks_of_inputs(&self, at: At<'_, Self>) -> Vec<Mark> {
+    fn intervention_marks(&self, at: RunAt<'_, Self>) -> Vec<Mark> {
         let notation = Self::notation(at.params);
         let mark = |input: &InputOf<Self::Run>| {
-            let label = Self::label(at.params, input);
-            Mark { at: notation.at(input), kind: MarkKind::Act, label }
+            let label = Self::intervention_label(at.params, input);
+            Mark { at: notation.time_of(input), kind: MarkKind::Act, label }
         };
         at.run.inputs().iter().map(mark).collect()
     }
     /// Returns the content of the picture as a table, for assistive technology.
-    fn text_alternative(&self, at: At<'_, Self>) -> TextAlternative;
+    fn text_alternative(&self, at: RunAt<'_, Self>) -> TextAlternative;
 
     /// Calls `each` for every event of the trace, in order.
     #[cfg(feature = "files")]
-    fn trace(&self, at: At<'_, Self>, each: &mut dyn FnMut(&TraceEvent));
+    fn trace(&self, at: RunAt<'_, Self>, each: &mut dyn FnMut(&TraceEvent));
     /// Returns the clients' register history in order.
     #[cfg(feature = "files")]
-    fn history(&self, at: At<'_, Self>) -> Vec<Happened> {
+    fn history(&self, at: RunAt<'_, Self>) -> Vec<HistoryEvent> {
         let _ = at;
         Vec::new()
     }
@@ -201,7 +201,7 @@ pub trait Diagram: Sized + 'static {
 pub type NotationOf<D> = <<D as Diagram>::Run as Run>::Notation;
 
 /// The inputs from which a run is built.
-pub struct Plan<'a, D: Diagram> {
+pub struct RunPlan<'a, D: Diagram> {
     /// The parameter values.
     pub params: &'a D::Params,
     /// The reader's interventions in time order.
@@ -211,7 +211,7 @@ pub struct Plan<'a, D: Diagram> {
 }
 
 /// A run and its parameters, viewed at one point in time.
-pub struct At<'a, D: Diagram> {
+pub struct RunAt<'a, D: Diagram> {
     /// The parameter values.
     pub params: &'a D::Params,
     /// The run.
@@ -220,17 +220,17 @@ pub struct At<'a, D: Diagram> {
     pub now: Time,
 }
 
-impl<D: Diagram> Clone for At<'_, D> {
+impl<D: Diagram> Clone for RunAt<'_, D> {
     fn clone(&self) -> Self {
         *self
     }
 }
 
-impl<D: Diagram> Copy for At<'_, D> {}
+impl<D: Diagram> Copy for RunAt<'_, D> {}
 
 /// The part of a run that survives a change of parameters.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Keeps {
+pub enum Preserved {
     /// The whole run, because only the view has changed.
     Run,
     /// The reader's interventions and the playhead time.

@@ -2,10 +2,10 @@
 
 use crate::Figure;
 use crate::diagram::Diagram;
-use crate::live::Live;
+use crate::live::LiveFigure;
 use check::analysis::measure::Summary;
 use machine::{NodeId, Time};
-use params::{Declared, Issue, Kind, Link, Spec};
+use params::{Kind, Link, Parameters, Spec, Warning};
 use scene::Scene;
 use serde::Serialize;
 
@@ -27,13 +27,13 @@ pub struct Entry {
     /// The parameters.
     pub specs: &'static [Spec],
     /// The free-text values that a link may hold in addition to the parameters.
-    pub texts: &'static [params::Text],
+    pub texts: &'static [params::TextSpec],
     /// The id of the main parameter, whose control appears above the picture.
     pub choice: Option<&'static str>,
     /// The examples. A page that is opened without a link shows the first.
     pub presets: &'static [Preset],
     /// The legend symbols, in order. Every drawn [`scene::Hit`] names one of them.
-    pub legend: &'static [Sign],
+    pub legend: &'static [LegendSymbol],
     /// The unit in which the playhead moves.
     pub clock: Clock,
     /// The views, in reading order.
@@ -57,7 +57,7 @@ pub struct Entry {
     /// The charts that a sweep offers first.
     pub charts: &'static [Chart],
     /// The function that summarizes a sweep in a sentence, if the diagram has one.
-    pub says: Option<Says>,
+    pub says: Option<SweepSummarizer>,
     /// A description of the samples that a reader can paste, and an example or their format. See
     /// [`Figure::paste_samples`].
     pub samples: Option<(&'static str, &'static str)>,
@@ -94,7 +94,7 @@ impl Entry {
             charts: &[],
             says: None,
             samples: None,
-            start: Live::<D>::start,
+            start: LiveFigure::<D>::start,
         }
     }
 
@@ -108,24 +108,24 @@ impl Entry {
     ///
     /// # Errors
     /// Returns a warning if the diagram has no such view.
-    pub fn linked_view(&self, link: &Link) -> Result<Option<usize>, Issue> {
+    pub fn linked_view(&self, link: &Link) -> Result<Option<usize>, Warning> {
         let Some(id) = &link.view else { return Ok(None) };
         self.views.iter().position(|view| view.id == id).map(Some).ok_or_else(|| {
             let ids = self.views.iter().map(|view| view.id).collect::<Vec<_>>().join(", ");
             let message = format!("The link names an unknown view. The views are: {ids}.");
-            Issue { key: "view".to_owned(), message }
+            Warning { key: "view".to_owned(), message }
         })
     }
 
     /// Opens a link. Invalid link values are reported in [`Figure::warnings`].
     #[must_use]
     pub fn open(&self, link: &Link) -> Box<dyn Figure> {
-        self.open_within(sim::Limits::default().events, link)
+        self.open_with_limit(sim::Limits::default().events, link)
     }
 
     /// Opens a link, and limits the run to `events` events.
     #[must_use]
-    pub fn open_within(&self, events: u64, link: &Link) -> Box<dyn Figure> {
+    pub fn open_with_limit(&self, events: u64, link: &Link) -> Box<dyn Figure> {
         (self.start)(link, events)
     }
 }
@@ -135,7 +135,7 @@ pub type Claim = (&'static str, &'static str);
 
 /// A function that summarizes many runs in a sentence. Its argument looks up the statistics of a
 /// metric by id.
-pub type Says = fn(&dyn Fn(&str) -> Option<Summary>) -> Option<String>;
+pub type SweepSummarizer = fn(&dyn Fn(&str) -> Option<Summary>) -> Option<String>;
 
 /// The drag gesture that a picture supports. See [`Figure::gesture_action`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
@@ -207,7 +207,7 @@ impl Preset {
 
     /// Adds a [`Question`] to the example.
     #[must_use]
-    pub const fn asks(
+    pub const fn with_question(
         mut self,
         step: usize,
         words: &'static str,
@@ -272,7 +272,7 @@ pub struct Question {
 
 /// A legend symbol: a mark, line or shape, and its meaning.
 #[derive(Clone, Copy)]
-pub struct Sign {
+pub struct LegendSymbol {
     /// The id that hit regions refer to in their field `sign`.
     pub id: &'static str,
     /// The meaning, in a few words.
@@ -283,7 +283,10 @@ pub struct Sign {
 
 /// Concatenates two legends. `N` must be the sum of their lengths.
 #[must_use]
-pub const fn signs<const N: usize>(first: &[Sign], second: &[Sign]) -> [Sign; N] {
+pub const fn concat_legends<const N: usize>(
+    first: &[LegendSymbol],
+    second: &[LegendSymbol],
+) -> [LegendSymbol; N] {
     assert!(first.len() + second.len() == N, "a sign is missing, or too many");
     let mut all = [first[0]; N];
     let mut at = 0;

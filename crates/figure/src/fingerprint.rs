@@ -5,8 +5,8 @@
 //! a run's behaviour therefore keeps its fingerprint.
 
 use machine::{Machine, NodeId, Time, hash_words};
-use params::{Issue, ShortHash};
-use sim::Happening;
+use params::{ShortHash, Warning};
+use sim::SimEvent;
 use std::fmt;
 
 /// The link key that carries a fingerprint, and the key of the warning about it.
@@ -19,7 +19,7 @@ pub struct Fingerprint(u64);
 /// An event that a fingerprint covers.
 #[derive(Clone, Copy)]
 #[expect(missing_docs, reason = "each variant's comment covers its fields")]
-pub enum Observed {
+pub enum ObservedEvent {
     /// A message leaves its sender.
     Sent { from: NodeId, to: NodeId },
     /// A message reaches its receiver.
@@ -46,7 +46,7 @@ pub enum Observed {
     Suspicion { by: NodeId, of: NodeId, suspected: bool },
 }
 
-impl Observed {
+impl ObservedEvent {
     /// The kind of event, two small operands and one large operand.
     fn encoded(self) -> (u32, [u8; 2], u64) {
         match self {
@@ -74,8 +74,8 @@ impl Fingerprint {
     }
 
     /// Returns a warning if a link carried another fingerprint than this one.
-    pub(crate) fn compare(self, shared: ShortHash) -> Option<Issue> {
-        (ShortHash::of(self.0) != shared).then(|| Issue {
+    pub(crate) fn compare(self, shared: ShortHash) -> Option<Warning> {
+        (ShortHash::of(self.0) != shared).then(|| Warning {
             key: KEY.to_owned(),
             message:
                 "This link replays differently. It was made with another version of Bivalent, \
@@ -85,7 +85,7 @@ impl Fingerprint {
     }
 
     /// Adds an event that happened at time `at`.
-    pub fn add(&mut self, at: Time, event: Observed) {
+    pub fn add(&mut self, at: Time, event: ObservedEvent) {
         let (kind, [first, second], large) = event.encoded();
         let halves = |number: u64| [number as u32, (number >> 32) as u32];
         let ([at_low, at_high], [low, high]) = (halves(at.as_us()), halves(large));
@@ -94,14 +94,14 @@ impl Fingerprint {
     }
 
     /// Adds a simulator event if it is about a message.
-    pub fn add_message<M: Machine>(&mut self, at: Time, event: &Happening<'_, M>) {
+    pub fn add_message<M: Machine>(&mut self, at: Time, event: &SimEvent<'_, M>) {
         let observed = match event {
-            Happening::Sent(flight) => Observed::Sent { from: flight.from, to: flight.to },
-            Happening::Arrived(flight) => {
-                Observed::Delivered { from: flight.from, to: flight.to, sent: flight.sent }
+            SimEvent::Sent(flight) => ObservedEvent::Sent { from: flight.from, to: flight.to },
+            SimEvent::Arrived(flight) => {
+                ObservedEvent::Delivered { from: flight.from, to: flight.to, sent: flight.sent }
             }
-            Happening::Lost(flight, _) => {
-                Observed::Lost { from: flight.from, to: flight.to, sent: flight.sent }
+            SimEvent::Lost(flight, _) => {
+                ObservedEvent::Lost { from: flight.from, to: flight.to, sent: flight.sent }
             }
             _ => return,
         };
@@ -110,7 +110,7 @@ impl Fingerprint {
 
     /// Returns the fingerprint with more events added.
     #[must_use]
-    pub fn with(mut self, events: impl IntoIterator<Item = (Time, Observed)>) -> Self {
+    pub fn with(mut self, events: impl IntoIterator<Item = (Time, ObservedEvent)>) -> Self {
         for (at, event) in events {
             self.add(at, event);
         }
@@ -119,7 +119,7 @@ impl Fingerprint {
 
     /// Returns the fingerprint of two independent runs that a diagram shows together.
     #[must_use]
-    pub fn beside(self, other: Self) -> Self {
+    pub fn combine(self, other: Self) -> Self {
         Self(self.0.wrapping_add(other.0.rotate_left(1)))
     }
 }
@@ -139,15 +139,15 @@ mod tests {
     fn times_endpoints_fates_and_results_all_count() {
         let (a, b, sent) = (NodeId(0), NodeId(1), Time::ms(1));
         let events = [
-            (Time::ms(5), Observed::Delivered { from: a, to: b, sent }),
-            (Time::ms(6), Observed::Delivered { from: a, to: b, sent }),
-            (Time::ms(5), Observed::Delivered { from: a, to: b, sent: Time::ms(2) }),
-            (Time::ms(5), Observed::Delivered { from: b, to: a, sent }),
-            (Time::ms(5), Observed::Lost { from: a, to: b, sent }),
-            (Time::ms(5), Observed::Read { client: a, value: 1 }),
-            (Time::ms(5), Observed::Read { client: a, value: 2 }),
-            (Time::ms(5), Observed::Refused { client: a }),
-            (Time::ms(5), Observed::Unknown { client: a }),
+            (Time::ms(5), ObservedEvent::Delivered { from: a, to: b, sent }),
+            (Time::ms(6), ObservedEvent::Delivered { from: a, to: b, sent }),
+            (Time::ms(5), ObservedEvent::Delivered { from: a, to: b, sent: Time::ms(2) }),
+            (Time::ms(5), ObservedEvent::Delivered { from: b, to: a, sent }),
+            (Time::ms(5), ObservedEvent::Lost { from: a, to: b, sent }),
+            (Time::ms(5), ObservedEvent::Read { client: a, value: 1 }),
+            (Time::ms(5), ObservedEvent::Read { client: a, value: 2 }),
+            (Time::ms(5), ObservedEvent::Refused { client: a }),
+            (Time::ms(5), ObservedEvent::Unknown { client: a }),
         ];
         let each = events.map(|event| Fingerprint::default().with([event]).bits());
         assert_eq!(BTreeSet::from(each).len(), events.len());

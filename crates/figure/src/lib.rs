@@ -11,35 +11,37 @@ pub mod diagram;
 pub mod entry;
 pub mod fingerprint;
 pub mod live;
-pub mod reading;
+pub mod metric;
 pub mod report;
 pub mod run;
 pub mod target;
-pub mod units;
 pub mod wire;
+pub mod work_items;
 
 #[cfg(feature = "files")]
-pub mod still;
+pub mod export;
 #[cfg(feature = "files")]
-pub mod written;
+pub mod image;
 
 use machine::Time;
-use params::{Issue, Link, ShortHash};
+use params::{Link, ShortHash, Warning};
 use scene::{Point, Scene, Target};
 
-pub use crate::action::{Action, Choice, Intervened};
+pub use crate::action::{Action, InterventionRecord, MenuItem};
 pub use crate::entry::{
-    Chart, Claim, Clock, Curve, Entry, Gesture, Preset, Question, SAMPLE, Sign, Step, Task, View,
-    signs, step, told, words,
+    Chart, Claim, Clock, Curve, Entry, Gesture, LegendSymbol, Preset, Question, SAMPLE, Step, Task,
+    View, concat_legends, step, told, words,
+};
+#[cfg(feature = "files")]
+pub use crate::export::{
+    Access, HistoryEvent, HistoryEventKind, TraceEvent, TraceKind, TraceMessage,
 };
 pub use crate::fingerprint::Fingerprint;
 pub use crate::report::{
-    FeedLine, Mark, MarkKind, Reading, Report, Standing, TextAlternative, Verdict,
+    LogLine, Mark, MarkKind, Metric, Report, TextAlternative, Verdict, VerdictStatus,
 };
 pub use crate::target::{CausalTarget, RunTarget, Server, ServerPair};
-pub use crate::units::Units;
-#[cfg(feature = "files")]
-pub use crate::written::{Access, Carried, Happened, Told, TraceEvent, TraceKind};
+pub use crate::work_items::WorkItems;
 
 /// The size of a picture and the views that it shows.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -63,18 +65,18 @@ pub trait Figure {
     /// Returns the catalogue entry of the diagram.
     fn entry(&self) -> &'static Entry;
     /// Returns the value of the parameter `id` in link syntax, or `None` for an unknown id.
-    fn value(&self, id: &str) -> Option<String>;
+    fn param_value(&self, id: &str) -> Option<String>;
     /// Sets one parameter from text in link syntax and recomputes the run. Unreadable text changes
     /// nothing.
     ///
     /// # Errors
     /// Returns a warning if the value is invalid or was replaced by the nearest valid value.
-    fn set(&mut self, id: &str, text: &str) -> Result<(), Issue>;
+    fn set_param(&mut self, id: &str, text: &str) -> Result<(), Warning>;
     /// Imports a pasted list of samples (see [`Entry::samples`]) and returns a summary of it.
     ///
     /// # Errors
     /// Returns a warning that names the skipped samples, or explains why none was imported.
-    fn paste(&mut self, text: &str) -> Result<String, Issue>;
+    fn paste_samples(&mut self, text: &str) -> Result<String, Warning>;
     /// Returns the link to this run, which holds its parameters and interventions. With
     /// `with_moment`, it also holds the playhead time.
     fn link(&self, with_moment: bool) -> Link;
@@ -87,11 +89,11 @@ pub trait Figure {
     /// limit does not.
     fn fits_in_link(&self) -> bool;
     /// Returns the warning that the computed run differs from its link's fingerprint, if any.
-    fn replay_warning(&self) -> Option<&Issue> {
-        self.issues().iter().find(|issue| issue.key == fingerprint::KEY)
+    fn replay_warning(&self) -> Option<&Warning> {
+        self.warnings().iter().find(|issue| issue.key == fingerprint::KEY)
     }
     /// Returns the warnings about the opened link, followed by those about the run.
-    fn issues(&self) -> &[Issue];
+    fn warnings(&self) -> &[Warning];
 
     /// Computes and checks about `events` more events. Returns true while work remains.
     fn work(&mut self, events: u32) -> bool;
@@ -99,16 +101,16 @@ pub trait Figure {
     /// `events` events. Returns true while work remains.
     ///
     /// Call this after [`Figure::work`] has finished. Sweeps skip it.
-    fn refine(&mut self, events: u32) -> bool;
+    fn work_auxiliary(&mut self, events: u32) -> bool;
     /// Returns the auxiliary work as items that workers can compute from the link alone. Returns
     /// `None` if there is no such work, or if the settings do not fit in a link.
-    fn units(&mut self) -> Option<&mut dyn Units>;
+    fn work_items(&mut self) -> Option<&mut dyn WorkItems>;
     /// Returns the time of the playhead.
     fn now(&self) -> Time;
     /// Returns the end time of the run, or the playhead time while the end is unknown.
     fn end(&self) -> Time;
     /// Returns the time up to which the run is computed.
-    fn computed(&self) -> Time;
+    fn computed_until(&self) -> Time;
     /// Moves the playhead to `to`, but not past [`Figure::computed_until`].
     fn seek(&mut self, to: Time);
     /// Moves the playhead forward or backward by one event.
@@ -118,41 +120,41 @@ pub trait Figure {
     /// Returns the fingerprint of the whole run, once [`Figure::work`] has computed all of it.
     fn fingerprint(&self) -> Option<Fingerprint>;
     /// Returns the number of events computed so far.
-    fn events(&self) -> u64;
+    fn event_count(&self) -> u64;
 
     /// Applies a reader's action at the playhead.
     ///
     /// # Errors
     /// Returns a warning, and changes nothing, if an intervention is not possible now. Also returns
     /// a warning for an invalid view code, or for a value as in [`Figure::set_param`].
-    fn act(&mut self, action: &Action) -> Result<(), Issue>;
+    fn apply_action(&mut self, action: &Action) -> Result<(), Warning>;
     /// Returns the run's interventions in time order.
-    fn interventions(&self) -> Vec<Intervened>;
+    fn interventions(&self) -> Vec<InterventionRecord>;
     /// Removes the intervention at `index` and recomputes the run without it.
-    fn forget(&mut self, index: usize);
+    fn remove_intervention(&mut self, index: usize);
     /// Returns a full description of a target, such as a message's content and its operation.
     fn describe(&self, target: &Target) -> Option<String>;
     /// Sets the targets to highlight in later scenes. Related targets are highlighted too.
     ///
     /// The target `sign:ID` selects everything drawn with that legend symbol. If any target has the
     /// form `past:TARGET`, everything except those targets is dimmed.
-    fn light(&mut self, targets: Vec<Target>);
+    fn set_highlights(&mut self, targets: Vec<Target>);
     /// Returns the actions that a reader can take on a target.
-    fn menu(&self, target: &Target) -> Vec<Choice>;
+    fn menu(&self, target: &Target) -> Vec<MenuItem>;
     /// Returns the action for a pointer trail over the most recently drawn scene, if any.
     ///
     /// The trail is a loop around replicas, the path of a drag, or the latest move of a pan
     /// ([`Gesture::Pan`]). If a trail of a single point gives an action, a touch at that point
     /// grabs the object under it.
-    fn drawn(&self, trail: &[Point]) -> Option<Action>;
+    fn gesture_action(&self, trail: &[Point]) -> Option<Action>;
 
     /// Clears `into` and draws the run at the playhead.
-    fn scene(&mut self, frame: Frame, into: &mut Scene);
+    fn draw(&mut self, frame: Frame, into: &mut Scene);
     /// Returns the verdicts, metrics and task progress at the playhead, and the timeline marks.
     fn report(&self) -> Report;
     /// Returns the event log lines since the previous call, oldest first. After a forward
     /// [`step`](Figure::step), the lines also cover routine events such as message arrivals.
-    fn say(&mut self) -> Vec<FeedLine>;
+    fn take_log_lines(&mut self) -> Vec<LogLine>;
     /// Returns the content of the picture as a table, for assistive technology.
     fn text_alternative(&self) -> TextAlternative;
     /// Calls `each` for every event of the trace, in order. Live figures in a page do not use it.
@@ -160,5 +162,5 @@ pub trait Figure {
     fn trace(&self, each: &mut dyn FnMut(&TraceEvent));
     /// Returns the clients' register history in order. It is empty if the diagram has no registers.
     #[cfg(feature = "files")]
-    fn history(&self) -> Vec<Happened>;
+    fn history(&self) -> Vec<HistoryEvent>;
 }

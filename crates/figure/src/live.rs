@@ -3,18 +3,18 @@
 //! A [`Diagram`] supplies the behaviour that is specific to it. [`LiveFigure`] does the rest: it
 //! opens the link, drives the run and applies the reader's actions.
 
-use crate::action::{Action, Choice, Intervened};
-use crate::diagram::{At, Diagram, Keeps, Moment, Plan};
+use crate::action::{Action, InterventionRecord, MenuItem};
+use crate::diagram::{Diagram, Preserved, RunAt, RunPlan, TimeJump};
 use crate::entry::{Clock, Entry};
-use crate::report::{FeedLine, Mark, MarkKind, Report, Standing, TextAlternative};
+#[cfg(feature = "files")]
+use crate::export::{HistoryEvent, TraceEvent};
+use crate::report::{LogLine, Mark, MarkKind, Report, TextAlternative, VerdictStatus};
 use crate::run::{InputOf, Notation, Run};
 use crate::target::CausalTarget;
-use crate::units::Units;
-#[cfg(feature = "files")]
-use crate::written::{Happened, TraceEvent};
+use crate::work_items::WorkItems;
 use crate::{Figure, Fingerprint, Frame};
 use machine::Time;
-use params::{Declared, Issue, Link, ShortHash};
+use params::{Link, Parameters, ShortHash, Warning};
 use scene::{Point, Scene, Target};
 use sim::INPUTS_MAX;
 
@@ -24,15 +24,15 @@ const SLICE: u32 = 4_096;
 const AT_ONCE: u32 = 25;
 
 /// The moment at the playhead. A function of what it needs, so that the diagram stays free.
-fn at<'a, D: Diagram>(params: &'a D::Params, run: &'a D::Run) -> At<'a, D> {
-    At { params, run, now: run.now() }
+fn at<'a, D: Diagram>(params: &'a D::Params, run: &'a D::Run) -> RunAt<'a, D> {
+    RunAt { params, run, now: run.now() }
 }
 
 /// A running instance of the diagram `D`.
-pub struct Live<D: Diagram> {
+pub struct LiveFigure<D: Diagram> {
     params: D::Params,
     /// The warnings about the link, followed by those about the run.
-    issues: Vec<Issue>,
+    issues: Vec<Warning>,
     /// The number of warnings that concern the link.
     link_issues: usize,
     run: D::Run,
@@ -42,7 +42,7 @@ pub struct Live<D: Diagram> {
     /// The time up to which event log lines have been returned.
     said: Time,
     /// The start time of the last forward step, and the routine log lines that preceded the step.
-    stepped: Option<(Time, Vec<FeedLine>)>,
+    stepped: Option<(Time, Vec<LogLine>)>,
     /// The highlighted targets.
     lit: Vec<Target>,
     /// The time that the playhead moves to as soon as the run is computed that far.
@@ -57,16 +57,16 @@ pub struct Live<D: Diagram> {
     shared: Option<ShortHash>,
 }
 
-impl<D: Diagram> Live<D> {
+impl<D: Diagram> LiveFigure<D> {
     /// Opens a link, and limits the run to `events` events. See [`Entry::start`].
     #[must_use]
     pub fn start(link: &Link, events: u64) -> Box<dyn Figure> {
         let (mut params, mut issues) = D::Params::from_pairs(&link.pairs);
-        issues.extend(D::settle(&mut params));
+        issues.extend(D::normalize(&mut params));
         issues.extend(D::ENTRY.linked_view(link).err());
         let inputs = taken::<D>(&params, &link.ev, &mut issues);
         let mut live = Self {
-            run: D::run(Plan { params: &params, inputs, events }),
+            run: D::build_run(RunPlan { params: &params, inputs, events }),
             events,
             diagram: D::new(&params),
             params,
@@ -86,24 +86,25 @@ impl<D: Diagram> Live<D> {
         Box::new(live)
     }
 
-    fn at(&self) -> At<'_, D> {
+    fn at(&self) -> RunAt<'_, D> {
         at(&self.params, &self.run)
     }
 
     fn look(&mut self) {
-        self.diagram.look(&self.params, &mut self.run);
+        self.diagram.sync_to_playhead(&self.params, &mut self.run);
     }
 
     /// The marks of the whole run, as far as it is computed.
     fn marks(&self) -> Vec<Mark> {
-        let whole = At { now: self.run.computed(), ..self.at() };
+        let whole = RunAt { now: self.run.computed_until(), ..self.at() };
         let mut marks = self.diagram.marks(whole);
         for verdict in self.diagram.verdicts(whole) {
-            if let Some(at) = verdict.since.filter(|_| verdict.standing == Standing::Violated) {
+            if let Some(at) = verdict.since.filter(|_| verdict.standing == VerdictStatus::Violated)
+            {
                 marks.push(Mark { at, kind: MarkKind::Verdict, label: verdict.label });
             }
         }
-        marks.extend(self.diagram.marks_of_inputs(whole));
+        marks.extend(self.diagram.intervention_marks(whole));
         machine::sort_by_key(&mut marks, |mark| mark.at);
         marks
     }
@@ -124,7 +125,7 @@ impl<D: Diagram> Live<D> {
     /// Goes to the wanted moment if it is computed, or if it never will be.
     fn arrive(&mut self) {
         self.bound();
-        let (computed, stopped) = (self.run.computed(), self.run.stopped());
+        let (computed, stopped) = (self.run.computed_until(), self.run.hit_limit());
         let there = |wanted: &Time| self.bounded && (*wanted <= computed || stopped);
         if let Some(wanted) = self.wanted.filter(there) {
             self.wanted = None;
@@ -140,17 +141,19 @@ impl<D: Diagram> Live<D> {
         let Some(end) = self.run.known_end().filter(|_| !self.bounded) else { return };
         self.bounded = true;
         let notation = D::notation(&self.params);
-        let late = |input: &&InputOf<D::Run>| !self.run.reports_late() && notation.at(input) > end;
+        let late = |input: &&InputOf<D::Run>| {
+            !self.run.warns_of_late_inputs() && notation.time_of(input) > end
+        };
         for input in self.run.inputs().iter().filter(late) {
-            let (code, at) = (notation.write(input), notation.at(input));
+            let (code, at) = (notation.write(input), notation.time_of(input));
             let end = aloud::<D>(end);
             let message = format!("{code}@{at} is after the end of the run at {end}.");
-            self.issues.push(Issue { key: "ev".to_owned(), message });
+            self.issues.push(Warning { key: "ev".to_owned(), message });
         }
         if let Some(at) = self.wanted.filter(|at| self.named && *at > end) {
             let (at, end) = (aloud::<D>(at), aloud::<D>(end));
             let message = format!("{at} is after the end of the run: {end} is shown.");
-            self.issues.push(Issue { key: "t".to_owned(), message });
+            self.issues.push(Warning { key: "t".to_owned(), message });
         }
         self.wanted = self.wanted.map(|at| at.min(end));
     }
@@ -167,11 +170,11 @@ impl<D: Diagram> Live<D> {
     fn rerun(&mut self, params: D::Params, ev: Option<String>) {
         let before = std::mem::replace(&mut self.params, params);
         self.shared = None;
-        let keeps = D::keeps(&before, &self.params);
-        if keeps == Keeps::Run && ev.is_none() {
+        let keeps = D::preserved_on_change(&before, &self.params);
+        if keeps == Preserved::Run && ev.is_none() {
             return self.look();
         }
-        let (now, ev) = if keeps == Keeps::Nothing || ev.is_some() {
+        let (now, ev) = if keeps == Preserved::Nothing || ev.is_some() {
             (Time::ZERO, ev.unwrap_or_default())
         } else {
             let ev = D::notation(&before).write_all(self.run.inputs());
@@ -179,23 +182,26 @@ impl<D: Diagram> Live<D> {
         };
         // Processes that are gone take their interventions with them.
         let inputs = taken::<D>(&self.params, &ev, &mut Vec::new());
-        D::rerun(Plan { params: &self.params, inputs, events: self.events }, &mut self.run);
+        D::rebuild_run(
+            RunPlan { params: &self.params, inputs, events: self.events },
+            &mut self.run,
+        );
         self.unsay();
-        self.diagram.reset(&self.params);
+        self.diagram.on_new_run(&self.params);
         self.look();
         self.want(self.run.known_end().map_or(now, |end| now.min(end)));
     }
 
     /// Sets some parameters, in one go, and the interventions if they are given. What is wrong with one keeps no
     /// other from being set.
-    fn change(&mut self, pairs: &[(String, String)], ev: Option<String>) -> Result<(), Issue> {
+    fn change(&mut self, pairs: &[(String, String)], ev: Option<String>) -> Result<(), Warning> {
         let mut params = self.params.clone();
         let mut wrong = None;
         for (id, text) in pairs {
             wrong = wrong.or(params.set_text(id, text).err());
         }
-        let settled = D::settle(&mut params);
-        let unsettled_before = D::settle(&mut self.params.clone());
+        let settled = D::normalize(&mut params);
+        let unsettled_before = D::normalize(&mut self.params.clone());
         let new = settled.into_iter().find(|issue| !unsettled_before.contains(issue));
         if params != self.params || ev.is_some() {
             self.rerun(params, ev);
@@ -206,7 +212,7 @@ impl<D: Diagram> Live<D> {
     fn intervene(&mut self, code: &str) -> Result<(), String> {
         let now = self.run.now();
         let input = D::notation(&self.params).read(code, now).map_err(|bad| format!("{bad}."))?;
-        D::allows(&self.params, &input)?;
+        D::check_intervention(&self.params, &input)?;
         if self.run.inputs().len() >= INPUTS_MAX {
             return Err(format!("A run holds at most {INPUTS_MAX} interventions."));
         }
@@ -214,7 +220,7 @@ impl<D: Diagram> Live<D> {
         self.said = self.said.min(now);
         self.run.intervene(input)?;
         self.unsay();
-        self.diagram.acted();
+        self.diagram.on_intervention();
         self.look();
         self.arrive();
         Ok(())
@@ -226,13 +232,13 @@ impl<D: Diagram> Live<D> {
 fn taken<D: Diagram>(
     params: &D::Params,
     ev: &str,
-    issues: &mut Vec<Issue>,
+    issues: &mut Vec<Warning>,
 ) -> Vec<InputOf<D::Run>> {
     let notation = D::notation(params);
     let (mut inputs, bad) = notation.read_all(ev);
-    let issue = |message| Issue { key: "ev".to_owned(), message };
+    let issue = |message| Warning { key: "ev".to_owned(), message };
     issues.extend(bad.into_iter().map(|bad| issue(format!("{bad}: left out."))));
-    inputs.retain(|input| match D::allows(params, input) {
+    inputs.retain(|input| match D::check_intervention(params, input) {
         Ok(()) => true,
         Err(why) => {
             issues.push(issue(format!("{}: left out. {why}", notation.write(input))));
@@ -258,26 +264,26 @@ fn aloud<D: Diagram>(at: Time) -> String {
     }
 }
 
-impl<D: Diagram> Figure for Live<D> {
+impl<D: Diagram> Figure for LiveFigure<D> {
     fn entry(&self) -> &'static Entry {
         D::ENTRY
     }
 
-    fn value(&self, id: &str) -> Option<String> {
+    fn param_value(&self, id: &str) -> Option<String> {
         self.params.text(id)
     }
 
-    fn set(&mut self, id: &str, text: &str) -> Result<(), Issue> {
+    fn set_param(&mut self, id: &str, text: &str) -> Result<(), Warning> {
         self.change(&[(id.to_owned(), text.to_owned())], None)
     }
 
-    fn paste(&mut self, text: &str) -> Result<String, Issue> {
+    fn paste_samples(&mut self, text: &str) -> Result<String, Warning> {
         let mut params = self.params.clone();
-        let taken = D::paste(&mut params, text);
+        let taken = D::paste_samples(&mut params, text);
         if params != self.params {
             self.rerun(params, None);
         }
-        taken.map_err(|message| Issue { key: "samples".to_owned(), message })
+        taken.map_err(|message| Warning { key: "samples".to_owned(), message })
     }
 
     fn link(&self, with_moment: bool) -> Link {
@@ -293,11 +299,11 @@ impl<D: Diagram> Figure for Live<D> {
     fn fits_in_link(&self) -> bool {
         let (link, issues) = Link::parse(&self.permalink(true).to_string());
         let (mut params, _) = D::Params::from_pairs(&link.pairs);
-        D::settle(&mut params);
+        D::normalize(&mut params);
         issues.is_empty() && params == self.params
     }
 
-    fn issues(&self) -> &[Issue] {
+    fn warnings(&self) -> &[Warning] {
         &self.issues
     }
 
@@ -306,21 +312,21 @@ impl<D: Diagram> Figure for Live<D> {
         self.arrive();
         if !running && !self.complete {
             self.complete = true;
-            self.issues.extend(self.run.issues(&D::notation(&self.params)));
+            self.issues.extend(self.run.warnings(&D::notation(&self.params)));
             let compare = |shared| D::fingerprint(&self.params, &self.run).compare(shared);
             self.issues.extend(self.shared.and_then(compare));
         }
-        self.diagram.follow(at(&self.params, &self.run), !running) || running
+        self.diagram.check_run(at(&self.params, &self.run), !running) || running
     }
 
-    fn refine(&mut self, events: u32) -> bool {
-        self.diagram.refine(&self.params, &mut self.run, events)
+    fn work_auxiliary(&mut self, events: u32) -> bool {
+        self.diagram.work_auxiliary(&self.params, &mut self.run, events)
     }
 
-    fn units(&mut self) -> Option<&mut dyn Units> {
+    fn work_items(&mut self) -> Option<&mut dyn WorkItems> {
         // Workers know only the link. Most diagrams have no units, and skip the check.
-        self.diagram.units(&self.params)?;
-        if self.fits_in_link() { self.diagram.units(&self.params) } else { None }
+        self.diagram.work_items(&self.params)?;
+        if self.fits_in_link() { self.diagram.work_items(&self.params) } else { None }
     }
 
     fn now(&self) -> Time {
@@ -331,8 +337,8 @@ impl<D: Diagram> Figure for Live<D> {
         self.run.known_end().unwrap_or_else(|| self.run.now())
     }
 
-    fn computed(&self) -> Time {
-        self.run.computed()
+    fn computed_until(&self) -> Time {
+        self.run.computed_until()
     }
 
     fn seek(&mut self, to: Time) {
@@ -346,7 +352,7 @@ impl<D: Diagram> Figure for Live<D> {
         self.wanted = None;
         self.stepped = forward.then(|| {
             let before = Time::us(self.now().as_us().saturating_sub(1));
-            (before, self.diagram.tell_all(self.at(), (before, self.now())))
+            (before, self.diagram.detail_log_lines(self.at(), (before, self.now())))
         });
         self.run.step(forward);
         self.said = self.said.min(self.now());
@@ -363,12 +369,12 @@ impl<D: Diagram> Figure for Live<D> {
         self.complete.then(|| D::fingerprint(&self.params, &self.run))
     }
 
-    fn events(&self) -> u64 {
-        self.run.events()
+    fn event_count(&self) -> u64 {
+        self.run.event_count()
     }
 
-    fn act(&mut self, action: &Action) -> Result<(), Issue> {
-        let issue = |message| Issue { key: "ev".to_owned(), message };
+    fn apply_action(&mut self, action: &Action) -> Result<(), Warning> {
+        let issue = |message| Warning { key: "ev".to_owned(), message };
         match action {
             Action::Intervene(code) => self.intervene(code).map_err(issue),
             Action::Set(query) => {
@@ -382,7 +388,7 @@ impl<D: Diagram> Figure for Live<D> {
                 Ok(())
             }
             Action::Look(code) => {
-                let turned = self.diagram.turn(&mut self.run, code);
+                let turned = self.diagram.change_view(&mut self.run, code);
                 self.said = self.said.min(self.now());
                 self.look();
                 turned.map_err(issue)
@@ -390,19 +396,19 @@ impl<D: Diagram> Figure for Live<D> {
         }
     }
 
-    fn interventions(&self) -> Vec<Intervened> {
+    fn interventions(&self) -> Vec<InterventionRecord> {
         let notation = D::notation(&self.params);
-        let one = |input: &InputOf<D::Run>| Intervened {
-            at: notation.at(input),
+        let one = |input: &InputOf<D::Run>| InterventionRecord {
+            at: notation.time_of(input),
             code: notation.write(input),
-            label: D::label(&self.params, input),
+            label: D::intervention_label(&self.params, input),
         };
         self.run.inputs().iter().map(one).collect()
     }
 
-    fn forget(&mut self, index: usize) {
+    fn remove_intervention(&mut self, index: usize) {
         let now = self.wanted.unwrap_or_else(|| self.now());
-        self.run.forget(index);
+        self.run.remove_input(index);
         self.unsay();
         self.look();
         self.want(now);
@@ -412,24 +418,25 @@ impl<D: Diagram> Figure for Live<D> {
         self.diagram.describe(self.at(), target)
     }
 
-    fn light(&mut self, targets: Vec<Target>) {
+    fn set_highlights(&mut self, targets: Vec<Target>) {
         self.lit = targets;
     }
 
-    fn menu(&self, target: &Target) -> Vec<Choice> {
-        let computed = self.run.computed();
-        let moments = self.diagram.moments(self.at(), target).into_iter();
-        let go = |(to, words): Moment| Choice::offered(Action::Seek(to.as_us().to_string()), words);
+    fn menu(&self, target: &Target) -> Vec<MenuItem> {
+        let computed = self.run.computed_until();
+        let moments = self.diagram.time_jumps(self.at(), target).into_iter();
+        let go =
+            |(to, words): TimeJump| MenuItem::in_menu(Action::Seek(to.as_us().to_string()), words);
         let mut choices: Vec<_> = moments.filter(|(to, _)| *to <= computed).map(go).collect();
         choices.extend(self.diagram.menu(self.at(), target));
         choices
     }
 
-    fn drawn(&self, trail: &[Point]) -> Option<Action> {
-        self.diagram.gesture(self.at(), trail)
+    fn gesture_action(&self, trail: &[Point]) -> Option<Action> {
+        self.diagram.gesture_action(self.at(), trail)
     }
 
-    fn scene(&mut self, frame: Frame, into: &mut Scene) {
+    fn draw(&mut self, frame: Frame, into: &mut Scene) {
         into.clear(frame.width, frame.height);
         self.diagram.draw(at(&self.params, &self.run), frame, into);
         if self.lit.is_empty() {
@@ -438,40 +445,43 @@ impl<D: Diagram> Figure for Live<D> {
         let past = self.lit.iter().filter_map(Target::decode);
         let past: Vec<Target> = past.map(|CausalTarget::Past(target)| target).collect();
         if !past.is_empty() {
-            into.pale_but(|hit| past.contains(&hit.target));
+            into.dim_except(|hit| past.contains(&hit.target));
         }
-        let related = |target: &Target| self.diagram.related(self.at(), target);
+        let related = |target: &Target| self.diagram.related_targets(self.at(), target);
         let related: Vec<Target> = self.lit.iter().flat_map(related).collect();
-        into.light(|hit| self.lit.iter().chain(&related).any(|target| hit.is(target)));
+        into.highlight(|hit| self.lit.iter().chain(&related).any(|target| hit.matches(target)));
     }
 
     fn report(&self) -> Report {
         Report {
             verdicts: self.diagram.verdicts(self.at()),
-            readout: self.diagram.readout(self.at()),
+            readout: self.diagram.metrics(self.at()),
             tasks: self.diagram.tasks(self.at()),
             marks: self.marks(),
         }
     }
 
-    fn say(&mut self) -> Vec<FeedLine> {
+    fn take_log_lines(&mut self) -> Vec<LogLine> {
         let between = (self.said, self.now());
         self.said = between.1;
         let new = |at: Time| at > between.0 && at <= between.1;
-        let mut lines = self.diagram.tell(self.at(), between);
+        let mut lines = self.diagram.log_lines(self.at(), between);
         if let Some((from, told)) = self.stepped.take() {
-            let since = self.diagram.tell_all(self.at(), (from, between.1));
+            let since = self.diagram.detail_log_lines(self.at(), (from, between.1));
             lines.extend(since.into_iter().filter(|line| !told.contains(line)));
         }
         let notation = D::notation(&self.params);
-        for input in self.run.missed().iter().filter(|input| new(notation.at(input))) {
-            let label = D::label(&self.params, input);
-            lines.push(FeedLine::new(notation.at(input), format!("not possible then: {label}")));
+        for input in
+            self.run.ineffective_inputs().iter().filter(|input| new(notation.time_of(input)))
+        {
+            let label = D::intervention_label(&self.params, input);
+            lines
+                .push(LogLine::new(notation.time_of(input), format!("not possible then: {label}")));
         }
         if between.0 < between.1 {
             for verdict in self.diagram.verdicts(self.at()) {
                 if let Some(at) = verdict.since.filter(|at| new(*at)) {
-                    lines.push(FeedLine::new(at, format!("{}: {}", verdict.label, verdict.why)));
+                    lines.push(LogLine::new(at, format!("{}: {}", verdict.label, verdict.why)));
                 }
             }
         }
@@ -490,7 +500,7 @@ impl<D: Diagram> Figure for Live<D> {
     }
 
     #[cfg(feature = "files")]
-    fn history(&self) -> Vec<Happened> {
+    fn history(&self) -> Vec<HistoryEvent> {
         self.diagram.history(self.at())
     }
 }

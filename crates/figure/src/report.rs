@@ -1,6 +1,6 @@
 //! The results of a run at one time: verdicts, metrics, log lines, marks and the text alternative.
 
-pub use crate::reading::{Amount, Reading};
+pub use crate::metric::{Amount, Metric};
 use machine::Time;
 use serde::Serialize;
 
@@ -8,7 +8,7 @@ use serde::Serialize;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "lowercase")]
 #[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "Standing"))]
-pub enum Standing {
+pub enum VerdictStatus {
     /// The property was checked and holds.
     Holds,
     /// The property was checked and is violated.
@@ -17,10 +17,10 @@ pub enum Standing {
     Unknown,
 }
 
-impl Standing {
+impl VerdictStatus {
     /// Returns `holds`, `violated` or `unknown`.
     #[must_use]
-    pub const fn word(self) -> &'static str {
+    pub const fn as_str(self) -> &'static str {
         match self {
             Self::Holds => "holds",
             Self::Violated => "violated",
@@ -38,7 +38,7 @@ pub struct Verdict {
     /// A short label, such as "not linearizable".
     pub label: String,
     /// The status of the property.
-    pub standing: Standing,
+    pub standing: VerdictStatus,
     /// A sentence that explains the check and its result, including the witness.
     pub why: String,
     /// The time at which the status changed, if it did.
@@ -54,7 +54,7 @@ impl Verdict {
     pub fn new(
         id: &'static str,
         label: impl Into<String>,
-        standing: Standing,
+        standing: VerdictStatus,
         why: impl Into<String>,
     ) -> Self {
         let (label, why) = (label.into(), why.into());
@@ -72,7 +72,7 @@ impl Verdict {
 /// A line of the event log.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "FeedLine"))]
-pub struct FeedLine {
+pub struct LogLine {
     /// The time of the event.
     #[cfg_attr(feature = "types", ts(type = "number"))]
     pub at: Time,
@@ -82,7 +82,7 @@ pub struct FeedLine {
     pub minor: bool,
 }
 
-impl FeedLine {
+impl LogLine {
     /// Creates a line for a notable event.
     pub fn new(at: Time, words: impl Into<String>) -> Self {
         Self { at, words: words.into(), minor: false }
@@ -135,8 +135,8 @@ pub struct Report {
     /// The verdicts.
     pub verdicts: Vec<Verdict>,
     /// The metrics.
-    #[cfg_attr(feature = "types", ts(as = "Vec<crate::reading::Written<'static>>"))]
-    pub readout: Vec<Reading>,
+    #[cfg_attr(feature = "types", ts(as = "Vec<crate::metric::MetricJson<'static>>"))]
+    pub readout: Vec<Metric>,
     /// Ids from [`Entry::tasks`](crate::Entry::tasks), each with true if the task is completed.
     pub tasks: Vec<(&'static str, bool)>,
     /// The timeline marks for the whole computed part of the run.

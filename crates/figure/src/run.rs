@@ -2,9 +2,9 @@
 
 use crate::fingerprint::Fingerprint;
 use machine::{Machine, Time};
-use params::Issue;
+use params::Warning;
 use sim::{
-    BadCode, Happening, Input, Intervention, Names, Observer, Recorder, Setup, Timeline, World,
+    CodeError, Input, Intervention, NodeNames, Observer, Recorder, Setup, SimEvent, Timeline, World,
 };
 use std::ops::Deref;
 
@@ -13,7 +13,7 @@ pub trait Run {
     /// The link notation for the run's interventions.
     type Notation: Notation;
     /// Returns true if [`Run::warnings`] already covers interventions after the end of the run.
-    fn reports_late(&self) -> bool {
+    fn warns_of_late_inputs(&self) -> bool {
         false
     }
 
@@ -25,11 +25,11 @@ pub trait Run {
     /// Returns the end time, or `None` while it is unknown.
     fn known_end(&self) -> Option<Time>;
     /// Returns the time up to which the run is computed.
-    fn computed(&self) -> Time;
+    fn computed_until(&self) -> Time;
     /// Returns the number of events computed so far.
-    fn events(&self) -> u64;
+    fn event_count(&self) -> u64;
     /// Returns true if a limit stopped the run before its end.
-    fn stopped(&self) -> bool {
+    fn hit_limit(&self) -> bool {
         false
     }
     /// Moves the playhead to `to`, but not past [`Run::computed_until`].
@@ -46,12 +46,12 @@ pub trait Run {
     /// Returns the reason why the intervention is not possible now. The run is then unchanged.
     fn intervene(&mut self, input: InputOf<Self>) -> Result<(), String>;
     /// Removes the intervention at `index`.
-    fn forget(&mut self, index: usize);
+    fn remove_input(&mut self, index: usize);
     /// Returns the warnings that arose during the computation: interventions that had no effect,
     /// and limits that were hit.
-    fn issues(&self, notation: &Self::Notation) -> Vec<Issue>;
+    fn warnings(&self, notation: &Self::Notation) -> Vec<Warning>;
     /// Returns the interventions that had no effect, with their times.
-    fn missed(&self) -> &[InputOf<Self>] {
+    fn ineffective_inputs(&self) -> &[InputOf<Self>] {
         &[]
     }
 }
@@ -77,15 +77,15 @@ pub trait Notation {
     /// Formats one intervention as a code, without its time.
     fn write(&self, input: &Self::Input) -> String;
     /// Returns the time of an intervention.
-    fn at(&self, input: &Self::Input) -> Time;
+    fn time_of(&self, input: &Self::Input) -> Time;
 }
 
-impl Notation for Names {
+impl Notation for NodeNames {
     type Input = Input;
 
     fn read_all(&self, ev: &str) -> (Vec<Input>, Vec<String>) {
         let (inputs, bad) = self.read_inputs(ev);
-        (inputs, bad.iter().map(BadCode::to_string).collect())
+        (inputs, bad.iter().map(CodeError::to_string).collect())
     }
 
     fn write_all(&self, inputs: &[Input]) -> String {
@@ -93,52 +93,52 @@ impl Notation for Names {
     }
 
     fn read(&self, code: &str, now: Time) -> Result<Input, String> {
-        let what = Names::read(*self, code).map_err(|bad| bad.to_string())?;
+        let what = NodeNames::read(*self, code).map_err(|bad| bad.to_string())?;
         Ok(Input { at: now, what })
     }
 
     fn write(&self, input: &Input) -> String {
-        Names::write(*self, &input.what)
+        NodeNames::write(*self, &input.what)
     }
 
-    fn at(&self, input: &Input) -> Time {
+    fn time_of(&self, input: &Input) -> Time {
         input.at
     }
 }
 
 /// A run of a simulated system, together with the diagram's record of it.
-pub struct Timed<M: Machine, R: Recorder<M>> {
-    timeline: Timeline<M, Logged<R>>,
+pub struct SimRun<M: Machine, R: Recorder<M>> {
+    timeline: Timeline<M, RunLog<R>>,
     /// The filter for events at which a step stops. Without a filter, it stops at every event.
-    stops: Option<fn(&Happening<'_, M>) -> bool>,
-    ends: Option<Ends<R>>,
+    stops: Option<fn(&SimEvent<'_, M>) -> bool>,
+    ends: Option<EndRule<R>>,
 }
 
 /// The rule that ends a run early: the time at which activity stops, plus a tail.
-struct Ends<R> {
+struct EndRule<R> {
     settled: fn(&R) -> Option<Time>,
     tail: Time,
 }
 
-impl<M: Machine, R: Recorder<M>> Timed<M, R> {
+impl<M: Machine, R: Recorder<M>> SimRun<M, R> {
     /// Creates a run of `setup` that ends at `end`. `trail` is the length of the recent history
     /// that is kept behind the playhead.
     pub fn new(setup: Setup<M>, end: Time, trail: Time, record: R) -> Self {
-        let logged = Logged { record, missed: Vec::new(), messages: Fingerprint::default() };
+        let logged = RunLog { record, missed: Vec::new(), messages: Fingerprint::default() };
         Self { timeline: Timeline::new(setup, end, trail, logged), stops: None, ends: None }
     }
 
     /// Makes steps stop only at events for which `seen` returns true.
     #[must_use]
-    pub fn stopping_at(self, seen: fn(&Happening<'_, M>) -> bool) -> Self {
+    pub fn stopping_at(self, seen: fn(&SimEvent<'_, M>) -> bool) -> Self {
         Self { stops: Some(seen), ..self }
     }
 
     /// Makes the visible run end `tail` after the time that `settled` returns, or `tail` after the
     /// last intervention if that is later. The run is still computed to its full length.
     #[must_use]
-    pub fn ending(self, tail: Time, settled: fn(&R) -> Option<Time>) -> Self {
-        Self { ends: Some(Ends { settled, tail }), ..self }
+    pub fn ending_after(self, tail: Time, settled: fn(&R) -> Option<Time>) -> Self {
+        Self { ends: Some(EndRule { settled, tail }), ..self }
     }
 
     /// Returns the diagram's record.
@@ -147,7 +147,7 @@ impl<M: Machine, R: Recorder<M>> Timed<M, R> {
     }
 
     /// Returns the fingerprint of the messages so far.
-    pub fn messages(&self) -> Fingerprint {
+    pub fn message_fingerprint(&self) -> Fingerprint {
         self.timeline.record().messages
     }
 
@@ -155,20 +155,20 @@ impl<M: Machine, R: Recorder<M>> Timed<M, R> {
     fn undo(&mut self) {
         let now = self.playhead().now();
         let last = self.setup().inputs.partition_point(|input| input.at <= now);
-        self.timeline.forget(last - 1);
+        self.timeline.remove_input(last - 1);
     }
 }
 
-impl<M: Machine, R: Recorder<M>> Deref for Timed<M, R> {
-    type Target = Timeline<M, Logged<R>>;
+impl<M: Machine, R: Recorder<M>> Deref for SimRun<M, R> {
+    type Target = Timeline<M, RunLog<R>>;
 
     fn deref(&self) -> &Self::Target {
         &self.timeline
     }
 }
 
-impl<M: Machine, R: Recorder<M>> Run for Timed<M, R> {
-    type Notation = Names;
+impl<M: Machine, R: Recorder<M>> Run for SimRun<M, R> {
+    type Notation = NodeNames;
 
     fn work(&mut self, events: u32) -> bool {
         self.timeline.work(events)
@@ -180,8 +180,8 @@ impl<M: Machine, R: Recorder<M>> Run for Timed<M, R> {
 
     fn known_end(&self) -> Option<Time> {
         let whole = self.timeline.end();
-        let Some(Ends { settled, tail }) = &self.ends else { return Some(whole) };
-        if self.timeline.computed() < whole && !self.stopped() {
+        let Some(EndRule { settled, tail }) = &self.ends else { return Some(whole) };
+        if self.timeline.computed() < whole && !self.hit_limit() {
             return None;
         }
         let Some(settled) = settled(self.record()) else { return Some(whole) };
@@ -189,15 +189,15 @@ impl<M: Machine, R: Recorder<M>> Run for Timed<M, R> {
         Some((settled.max(last) + *tail).min(whole))
     }
 
-    fn computed(&self) -> Time {
+    fn computed_until(&self) -> Time {
         self.timeline.computed()
     }
 
-    fn events(&self) -> u64 {
+    fn event_count(&self) -> u64 {
         self.timeline.events()
     }
 
-    fn stopped(&self) -> bool {
+    fn hit_limit(&self) -> bool {
         self.timeline.exhausted()
     }
 
@@ -208,7 +208,7 @@ impl<M: Machine, R: Recorder<M>> Run for Timed<M, R> {
     fn step(&mut self, forward: bool) {
         let event = self.playhead().events();
         match (self.stops, forward) {
-            (Some(seen), true) => self.timeline.step_on(seen),
+            (Some(seen), true) => self.timeline.step_forward(seen),
             (Some(seen), false) => self.timeline.step_back(seen),
             (None, true) => self.timeline.seek_event(event + 1),
             (None, false) => self.timeline.seek_event(event.saturating_sub(1)),
@@ -224,70 +224,71 @@ impl<M: Machine, R: Recorder<M>> Run for Timed<M, R> {
     }
 
     fn intervene(&mut self, input: Input) -> Result<(), String> {
-        let before = input.what.rewires().then(|| self.playhead().cuts().clone());
+        let before =
+            input.what.changes_connectivity().then(|| self.playhead().blocked_links().clone());
         self.timeline.intervene(input.what);
-        if before.is_some_and(|cuts| cuts == *self.playhead().cuts()) {
+        if before.is_some_and(|cuts| cuts == *self.playhead().blocked_links()) {
             self.undo();
             return Err("That is so already: nothing is changed.".to_owned());
         }
         Ok(())
     }
 
-    fn forget(&mut self, index: usize) {
-        self.timeline.forget(index);
+    fn remove_input(&mut self, index: usize) {
+        self.timeline.remove_input(index);
     }
 
-    fn issues(&self, names: &Names) -> Vec<Issue> {
+    fn warnings(&self, names: &NodeNames) -> Vec<Warning> {
         let nothing = |input: &Input| {
             let message =
                 format!("{}@{} did nothing then.", Notation::write(names, input), input.at);
-            Issue { key: "ev".to_owned(), message }
+            Warning { key: "ev".to_owned(), message }
         };
-        let mut issues: Vec<Issue> = self.missed().iter().map(nothing).collect();
-        if self.stopped() {
-            let (at, events) = (self.computed(), self.timeline.events());
+        let mut issues: Vec<Warning> = self.ineffective_inputs().iter().map(nothing).collect();
+        if self.hit_limit() {
+            let (at, events) = (self.computed_until(), self.timeline.events());
             let message =
                 format!("This run is too large: it stops at {at} s, after {events} events.");
-            issues.push(Issue { key: "events".to_owned(), message });
+            issues.push(Warning { key: "events".to_owned(), message });
         }
         issues
     }
 
-    fn missed(&self) -> &[Input] {
+    fn ineffective_inputs(&self) -> &[Input] {
         &self.timeline.record().missed
     }
 }
 
 /// A diagram's record, the interventions that had no effect, and the fingerprint of the messages.
-pub struct Logged<R> {
+pub struct RunLog<R> {
     record: R,
     missed: Vec<Input>,
     messages: Fingerprint,
 }
 
-impl<M: Machine, R: Recorder<M>> Observer<M> for Logged<R> {
-    fn see(&mut self, at: Time, what: &Happening<'_, M>) {
-        if let Happening::Missed(what) = what {
+impl<M: Machine, R: Recorder<M>> Observer<M> for RunLog<R> {
+    fn on_event(&mut self, at: Time, what: &SimEvent<'_, M>) {
+        if let SimEvent::Missed(what) = what {
             self.missed.push(Input { at, what: Intervention::clone(what) });
         }
         self.messages.add_message(at, what);
-        self.record.see(at, what);
+        self.record.on_event(at, what);
     }
 
-    fn stepped(&mut self, world: &World<M>, node: machine::NodeId) {
-        self.record.stepped(world, node);
+    fn on_step(&mut self, world: &World<M>, node: machine::NodeId) {
+        self.record.on_step(world, node);
     }
 }
 
-impl<M: Machine, R: Recorder<M>> Recorder<M> for Logged<R> {
-    type Page = (R::Page, usize, Fingerprint);
+impl<M: Machine, R: Recorder<M>> Recorder<M> for RunLog<R> {
+    type Position = (R::Position, usize, Fingerprint);
 
-    fn page(&self) -> Self::Page {
-        (self.record.page(), self.missed.len(), self.messages)
+    fn position(&self) -> Self::Position {
+        (self.record.position(), self.missed.len(), self.messages)
     }
 
-    fn turn_back(&mut self, (page, missed, messages): &Self::Page) {
-        self.record.turn_back(page);
+    fn rewind_to(&mut self, (page, missed, messages): &Self::Position) {
+        self.record.rewind_to(page);
         self.missed.truncate(*missed);
         self.messages = *messages;
     }

@@ -7,14 +7,14 @@
 
 use crate::{Clock, Entry, Figure, Gesture, Preset, Task, View};
 use chapter::Erratum;
-use params::{Issue, Kind, Opt, Scale, Spec};
+use params::{Kind, Opt, Scale, Spec, Warning};
 use serde::Serialize;
 use std::collections::BTreeMap;
 
 /// The summary of a diagram in a gallery.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "Listed"))]
-pub struct Listed {
+pub struct DiagramSummary {
     /// The diagram's id.
     pub id: &'static str,
     /// The diagram's number in the chapter.
@@ -25,7 +25,7 @@ pub struct Listed {
     pub purpose: &'static str,
 }
 
-impl Listed {
+impl DiagramSummary {
     /// Returns the summary of a diagram.
     #[must_use]
     pub fn of(entry: &Entry) -> Self {
@@ -39,7 +39,7 @@ impl Listed {
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Catalogue {
     /// The diagrams, in the chapter's order.
-    pub figures: Vec<Listed>,
+    pub figures: Vec<DiagramSummary>,
     /// The size of each module and its script in bytes after `gzip -9`, by module name.
     #[cfg_attr(feature = "types", ts(type = "Record<string, number>"))]
     pub weights: BTreeMap<String, usize>,
@@ -158,7 +158,7 @@ impl Texts {
             legend: entry.legend.iter().map(|sign| (sign.id, sign.name)).collect(),
             tasks: entry.tasks,
             errata: chapter::errata::of(entry.id),
-            simplified: chapter::simplified::of(entry.id),
+            simplified: chapter::simplifications::of(entry.id),
             measures: chapter::measures::of(entry.id).into_iter().collect(),
             helps: entry.specs.iter().map(|spec| (spec.id, spec.help)).collect(),
             search: entry.texts.iter().map(|text| text.id).find(|id| *id == SEARCH),
@@ -169,20 +169,20 @@ impl Texts {
 /// The result of importing a pasted list of samples.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "Pasted"))]
-pub struct Pasted {
+pub struct PasteResult {
     /// True if all samples were imported.
     whole: bool,
     /// A message that describes the imported and skipped samples.
     said: String,
 }
 
-impl Pasted {
+impl PasteResult {
     /// Converts the result of [`Figure::paste_samples`].
     #[must_use]
-    pub fn of(answer: Result<String, Issue>) -> Self {
+    pub fn of(answer: Result<String, Warning>) -> Self {
         match answer {
             Ok(said) => Self { whole: true, said },
-            Err(Issue { message, .. }) => Self { whole: false, said: message },
+            Err(Warning { message, .. }) => Self { whole: false, said: message },
         }
     }
 }
@@ -282,7 +282,7 @@ pub struct Value {
 #[must_use]
 pub fn values(figure: &dyn Figure) -> Vec<Value> {
     let value = |spec: &Spec| {
-        let text = figure.value(spec.id).unwrap_or_else(|| spec.text(spec.default));
+        let text = figure.param_value(spec.id).unwrap_or_else(|| spec.text(spec.default));
         let (raw, _) = spec.parse(&text, spec.default);
         Value { raw, text, display: spec.display(raw) }
     };

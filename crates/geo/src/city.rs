@@ -1,6 +1,6 @@
 //! The cities that host cloud regions, with their coordinates.
 
-use crate::Place;
+use crate::Coordinates;
 
 /// A city in which a cloud provider has a region.
 #[derive(Debug, PartialEq)]
@@ -10,13 +10,13 @@ pub struct City {
     /// The display name.
     pub name: &'static str,
     /// The coordinates of the city, not of a data centre.
-    pub place: Place,
+    pub place: Coordinates,
     /// The providers' names for their regions in this city, in lower case and separated by `|`.
     regions: &'static str,
 }
 
 const fn city(id: &'static str, name: &'static str, at: (f64, f64), regions: &'static str) -> City {
-    City { id, name, place: Place::new(at.0, at.1), regions }
+    City { id, name, place: Coordinates::new(at.0, at.1), regions }
 }
 
 /// All known cities, grouped by continent and ordered roughly from west to east.

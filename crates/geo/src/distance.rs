@@ -1,11 +1,11 @@
 //! Distances on the earth, and the time that light needs to travel them.
 
-use crate::OneWay;
+use crate::OneWayDelay;
 use libm::{asin, atan, atan2, cos, hypot, sin, tan};
 
 /// A point on the earth, in degrees.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Place {
+pub struct Coordinates {
     /// The latitude. North is positive.
     pub latitude: f64,
     /// The longitude. East is positive.
@@ -36,16 +36,16 @@ const MEAN_KM: f64 = 6_371.008_8;
 impl Medium {
     /// Returns the time that light needs in this medium along the geodesic between two points.
     #[must_use]
-    pub fn floor(self, from: Place, to: Place) -> OneWay {
+    pub fn min_delay(self, from: Coordinates, to: Coordinates) -> OneWayDelay {
         let index = match self {
             Self::Vacuum => 1.0,
             Self::Fibre => FIBRE_INDEX,
         };
-        OneWay::us((from.km_to(to) * index / LIGHT_KM_S * 1e6) as u32)
+        OneWayDelay::us((from.km_to(to) * index / LIGHT_KM_S * 1e6) as u32)
     }
 }
 
-impl Place {
+impl Coordinates {
     /// Creates a point from its latitude and longitude in degrees.
     #[must_use]
     pub const fn new(latitude: f64, longitude: f64) -> Self {
@@ -63,7 +63,7 @@ impl Place {
 
     /// Returns a function that maps a fraction (0 to 1) to the point that far along the great
     /// circle to `to`.
-    pub fn toward(self, to: Self) -> impl Fn(f64) -> Self {
+    pub fn great_circle_to(self, to: Self) -> impl Fn(f64) -> Self {
         let angle = self.angle_to(to);
         let (sine, from, to) = (sin(angle), self.vector(), to.vector());
         move |share| {
@@ -101,8 +101,8 @@ struct Arc {
 }
 
 /// Vincenty's inverse formula, in kilometres; none if it does not converge.
-fn vincenty(from: Place, to: Place) -> Option<f64> {
-    let reduced = |place: Place| atan((1.0 - FLATTENING) * tan(place.latitude.to_radians()));
+fn vincenty(from: Coordinates, to: Coordinates) -> Option<f64> {
+    let reduced = |place: Coordinates| atan((1.0 - FLATTENING) * tan(place.latitude.to_radians()));
     let (u1, u2) = (reduced(from), reduced(to));
     let difference = (to.longitude - from.longitude).to_radians();
     let mut lambda = difference;
@@ -161,7 +161,7 @@ mod tests {
     use super::*;
     use crate::City;
 
-    fn place(id: &str) -> Place {
+    fn place(id: &str) -> Coordinates {
         City::find(id).unwrap_or_else(|| panic!("no city {id}")).place
     }
 
@@ -194,7 +194,7 @@ mod tests {
             let (a, b) = (place(from), place(to));
             assert!((a.km_to(b) - km).abs() < 1.0, "{from}-{to}: {} km", a.km_to(b));
             for (medium, ms) in [(Medium::Vacuum, vacuum), (Medium::Fibre, fibre)] {
-                let floor = medium.floor(a, b).rtt().as_us() as f64 / 1e3;
+                let floor = medium.min_delay(a, b).rtt().as_us() as f64 / 1e3;
                 assert!((floor - ms).abs() < 0.06, "{from}-{to}, {medium:?}: {floor} ms");
             }
         }
@@ -202,21 +202,21 @@ mod tests {
 
     #[test]
     fn odd_pairs_have_a_distance_too() {
-        let here = Place::new(10.0, 20.0);
+        let here = Coordinates::new(10.0, 20.0);
         assert!(here.km_to(here) < 1e-6);
         // A quarter of the equator, and the way to a pole.
-        let (origin, pole) = (Place::new(0.0, 0.0), Place::new(90.0, 0.0));
-        assert!((origin.km_to(Place::new(0.0, 90.0)) - 10_018.754).abs() < 0.001);
+        let (origin, pole) = (Coordinates::new(0.0, 0.0), Coordinates::new(90.0, 0.0));
+        assert!((origin.km_to(Coordinates::new(0.0, 90.0)) - 10_018.754).abs() < 0.001);
         assert!((origin.km_to(pole) - 10_001.966).abs() < 0.001);
         // The longest geodesic there is has 20,004 km.
-        let opposite = origin.km_to(Place::new(0.5, 179.7));
+        let opposite = origin.km_to(Coordinates::new(0.5, 179.7));
         assert!((opposite / 19_936.3 - 1.0).abs() < 0.006, "{opposite}");
     }
 
     #[test]
     fn half_the_way_is_in_the_middle() {
         let (from, to) = (place("nyc"), place("tyo"));
-        let middle = from.toward(to)(0.5);
+        let middle = from.great_circle_to(to)(0.5);
         assert!((from.angle_to(middle) - middle.angle_to(to)).abs() < 1e-9);
         assert!((2.0 * from.angle_to(middle) - from.angle_to(to)).abs() < 1e-9);
     }

@@ -9,15 +9,15 @@ mod distance;
 mod matrix;
 mod rtt;
 
-mod compact;
+mod link;
 mod paste;
 mod table;
 mod topology;
 
 pub use city::{CITIES, City};
-pub use distance::{Medium, Place};
+pub use distance::{Coordinates, Medium};
 pub use matrix::{Matrix, Region, Source};
 pub use paste::{REGIONS_MAX, RTT_MAX_MS};
-pub use rtt::{OneWay, Rtt};
+pub use rtt::{OneWayDelay, Rtt};
 pub use table::{HEAD_LINES, LINES_MAX, NAME_MAX};
 pub use topology::Topology;

@@ -1,6 +1,6 @@
 //! Round-trip times between regions.
 
-use crate::{City, Medium, OneWay, Place, Rtt};
+use crate::{City, Coordinates, Medium, OneWayDelay, Rtt};
 
 /// The round-trip times between a set of regions, and the source of those times.
 #[derive(Clone, Debug, PartialEq)]
@@ -19,7 +19,7 @@ pub struct Region {
     /// The display name.
     pub name: String,
     /// The coordinates of the region's city, if known.
-    pub place: Option<Place>,
+    pub place: Option<Coordinates>,
 }
 
 /// The origin of a matrix's round-trip times.
@@ -121,7 +121,7 @@ impl Matrix {
 
     /// Returns the delay of one message: half the time of a round trip that starts in `from`.
     #[must_use]
-    pub fn one_way(&self, from: usize, to: usize) -> OneWay {
+    pub fn one_way(&self, from: usize, to: usize) -> OneWayDelay {
         self.rtt(from, to).one_way()
     }
 
@@ -150,21 +150,22 @@ impl Matrix {
     /// Returns the one-way delay of light in `medium` between two regions, or `None` if either
     /// region has no coordinates.
     #[must_use]
-    pub fn floor(&self, from: usize, to: usize, medium: Medium) -> Option<OneWay> {
-        Some(medium.floor(self.regions[from].place?, self.regions[to].place?))
+    pub fn min_delay(&self, from: usize, to: usize, medium: Medium) -> Option<OneWayDelay> {
+        Some(medium.min_delay(self.regions[from].place?, self.regions[to].place?))
     }
 
     /// Returns a matrix of the same regions with the round-trip times of light in `medium`, or
     /// `None` if any region has no coordinates.
     #[must_use]
-    pub fn floors(&self, medium: Medium) -> Option<Self> {
-        let floor = |from, to| self.floor(from, to, medium).map_or(Rtt::us(0), OneWay::rtt);
-        self.has_places().then(|| Self::new(self.regions.clone(), self.source, floor))
+    pub fn at_light_speed(&self, medium: Medium) -> Option<Self> {
+        let floor =
+            |from, to| self.min_delay(from, to, medium).map_or(Rtt::us(0), OneWayDelay::rtt);
+        self.has_coordinates().then(|| Self::new(self.regions.clone(), self.source, floor))
     }
 
     /// Returns true if every region has coordinates and can therefore be drawn on a map.
     #[must_use]
-    pub fn has_places(&self) -> bool {
+    pub fn has_coordinates(&self) -> bool {
         self.regions.iter().all(|region| region.place.is_some())
     }
 

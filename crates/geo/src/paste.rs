@@ -13,7 +13,7 @@ const TOLD_MAX: usize = 8;
 pub const RTT_MAX_MS: u32 = 60_000;
 
 /// An incomplete matrix: the region names, and the round-trip times that the input provided.
-pub(crate) struct Pairs {
+pub(crate) struct PartialMatrix {
     pub names: Vec<String>,
     pub rtts: Vec<Vec<Option<Rtt>>>,
 }
@@ -26,7 +26,7 @@ impl Matrix {
     /// from the opposite direction, so a triangular table is enough. Returns the matrix, if the
     /// table is usable, and a list of warnings. A warning about a cell names its row and column.
     #[must_use]
-    pub fn paste(text: &str) -> (Option<Self>, Vec<String>) {
+    pub fn from_table(text: &str) -> (Option<Self>, Vec<String>) {
         let (matrix, mut issues) = Self::read(text);
         if let Some(matrix) = &matrix {
             issues.extend(matrix.faster_than_light());
@@ -56,7 +56,7 @@ impl Matrix {
     fn faster_than_light(&self) -> Option<String> {
         let count = self.regions().len();
         let pairs = (0..count * count).map(|at| (at / count, at % count));
-        let floor = |from, to| Some(self.floor(from, to, Medium::Vacuum)?.rtt());
+        let floor = |from, to| Some(self.min_delay(from, to, Medium::Vacuum)?.rtt());
         let too_fast = |&(from, to): &(usize, usize)| {
             floor(from, to).is_some_and(|floor| self.rtt(from, to) < floor)
         };
@@ -71,7 +71,7 @@ impl Matrix {
 }
 
 /// The regions of a table: its rows, then columns that are no row.
-fn pairs(table: &Table, issues: &mut Vec<String>) -> Pairs {
+fn pairs(table: &Table, issues: &mut Vec<String>) -> PartialMatrix {
     let mut names: Vec<String> = Vec::new();
     let place = |names: &[String], name: &str| {
         names.iter().position(|known| known.eq_ignore_ascii_case(name))
@@ -106,10 +106,10 @@ fn pairs(table: &Table, issues: &mut Vec<String>) -> Pairs {
             }
         }
     }
-    Pairs { names, rtts }
+    PartialMatrix { names, rtts }
 }
 
-impl Pairs {
+impl PartialMatrix {
     /// Builds the matrix, copying each missing direction from the opposite direction. Regions are
     /// dropped until every pair has a time. Returns `None` if fewer than two regions remain.
     pub fn complete(mut self, issues: &mut Vec<String>) -> Option<Matrix> {

@@ -8,7 +8,7 @@ pub struct Rtt(u32);
 
 /// A one-way delay, in microseconds.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct OneWay(u32);
+pub struct OneWayDelay(u32);
 
 impl Rtt {
     /// Creates a round-trip time of `us` microseconds.
@@ -26,12 +26,12 @@ impl Rtt {
     /// Returns half of the round-trip time, rounded down to microseconds. The two directions are
     /// assumed equal, because measuring them separately needs synchronized clocks.
     #[must_use]
-    pub const fn one_way(self) -> OneWay {
-        OneWay(self.0 / 2)
+    pub const fn one_way(self) -> OneWayDelay {
+        OneWayDelay(self.0 / 2)
     }
 }
 
-impl OneWay {
+impl OneWayDelay {
     /// Creates a one-way delay of `us` microseconds.
     #[must_use]
     pub const fn us(us: u32) -> Self {

@@ -79,10 +79,10 @@ mod tests {
     #[test]
     fn nothing_measured_beats_light_in_fibre() {
         let planet = Topology::Planet.matrix();
-        assert!(planet.has_places());
+        assert!(planet.has_coordinates());
         assert_eq!(planet.regions().len(), 11);
         for (from, to) in (0..121).map(|at| (at / 11, at % 11)).filter(|(from, to)| from != to) {
-            let floor = planet.floor(from, to, Medium::Fibre).expect("places").rtt();
+            let floor = planet.min_delay(from, to, Medium::Fibre).expect("places").rtt();
             assert!(planet.rtt(from, to) > floor, "{from} to {to}: {floor} ms in fibre");
         }
     }

@@ -1,11 +1,11 @@
 //! Comparison of two runs of one diagram: their differences and the point where they diverge.
 
-use crate::open::{self, NoDiagram};
+use crate::open::{self, UnknownDiagram};
 use crate::why;
-use figure::{Clock, Reading, TextAlternative, Verdict};
-use figure::{Figure, still};
+use figure::{Clock, Metric, TextAlternative, Verdict};
+use figure::{Figure, image};
 use machine::{Time, stable_hash};
-use params::{Issue, Scale, Spec};
+use params::{Scale, Spec, Warning};
 use serde::Serialize;
 use std::collections::BTreeSet;
 
@@ -14,7 +14,7 @@ use std::collections::BTreeSet;
 pub enum Error {
     /// A link names no known diagram.
     #[error(transparent)]
-    NoDiagram(#[from] NoDiagram),
+    NoDiagram(#[from] UnknownDiagram),
     /// The links name different diagrams.
     #[error("{0} and {1} are different diagrams; both runs must use the same diagram")]
     Apart(&'static str, &'static str),
@@ -23,7 +23,7 @@ pub enum Error {
 /// The first position at which the traces of two runs differ.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "Parting"))]
-pub struct Parting {
+pub struct Divergence {
     /// The earlier of the two events' times, in microseconds.
     pub at: u64,
     /// The time and description of the event in each run. It is empty if that run has ended.
@@ -33,7 +33,7 @@ pub struct Parting {
 /// The intermediate values between two links that differ in one parameter.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "Between"))]
-pub struct Between {
+pub struct Interpolation {
     /// The parameter's id.
     pub id: &'static str,
     /// The parameter's label.
@@ -46,16 +46,16 @@ pub struct Between {
 const STEPS: u32 = 12;
 
 /// A comparison of two runs, which computes them incrementally.
-pub struct Compare {
+pub struct Comparison {
     runs: [Box<dyn Figure>; 2],
 }
 
-impl Compare {
+impl Comparison {
     /// Opens both links. Also returns the warnings about invalid link values.
     ///
     /// # Errors
     /// Fails if a link names no known diagram, or if the links name different diagrams.
-    pub fn new(links: [&str; 2]) -> Result<(Self, Vec<Issue>), Error> {
+    pub fn new(links: [&str; 2]) -> Result<(Self, Vec<Warning>), Error> {
         let [(one, mut issues), (other, more)] = [open::link(links[0])?, open::link(links[1])?];
         let ids = [&one, &other].map(|run| run.entry().id);
         if ids[0] != ids[1] {
@@ -68,7 +68,7 @@ impl Compare {
     /// Computes one more slice. Returns false once both runs are computed and checked, with their
     /// playheads at the end.
     pub fn work(&mut self) -> bool {
-        let working = self.runs.iter_mut().any(|run| run.work(still::SLICE));
+        let working = self.runs.iter_mut().any(|run| run.work(image::SLICE));
         if !working {
             self.runs.iter_mut().for_each(|run| run.seek(run.end()));
         }
@@ -76,13 +76,13 @@ impl Compare {
     }
 
     /// Returns a warning for each computed run that differs from the fingerprint in its link.
-    pub fn replay_warnings(&self) -> impl Iterator<Item = &Issue> {
+    pub fn replay_warnings(&self) -> impl Iterator<Item = &Warning> {
         self.runs.iter().filter_map(|run| run.replay_warning())
     }
 
     /// Returns the first difference between the traces, or `None` if they are identical.
     #[must_use]
-    pub fn parting(&self) -> Option<Parting> {
+    pub fn divergence(&self) -> Option<Divergence> {
         let [one, other] = &self.runs;
         let mut seen = Vec::new();
         one.trace(&mut |event| seen.push(stable_hash(&(event.at, &event.text))));
@@ -98,7 +98,7 @@ impl Compare {
         let says = |event: Option<(Time, String)>| {
             event.map_or_else(String::new, |(at, text)| format!("{}: {text}", self.moment(at)))
         };
-        Some(Parting { at: at.as_us(), events: events.map(says) })
+        Some(Divergence { at: at.as_us(), events: events.map(says) })
     }
 
     /// A moment as the diagram counts.
@@ -117,15 +117,17 @@ impl Compare {
 
     /// Returns the intermediate values between the links, if they differ in exactly one parameter.
     #[must_use]
-    pub fn between(&self) -> Option<Between> {
+    pub fn interpolation(&self) -> Option<Interpolation> {
         let ends = |spec: &Spec| {
-            self.runs.each_ref().map(|run| spec.parse(&run.value(spec.id).unwrap_or_default(), 0).0)
+            self.runs
+                .each_ref()
+                .map(|run| spec.parse(&run.param_value(spec.id).unwrap_or_default(), 0).0)
         };
         let specs = self.runs[0].entry().specs.iter().map(|spec| (spec, ends(spec)));
         let mut differing = specs.filter(|(_, ends)| ends[0] != ends[1]);
         let (spec, ends) = differing.next().filter(|_| differing.next().is_none())?;
         let values = steps(spec, ends).into_iter().map(|at| (spec.text(at), spec.display(at)));
-        Some(Between { id: spec.id, label: spec.label, values: values.collect() })
+        Some(Interpolation { id: spec.id, label: spec.label, values: values.collect() })
     }
 
     /// Returns a table of the parameters, interventions, verdicts and metrics that differ.
@@ -147,7 +149,7 @@ impl Compare {
         let specs = one.entry().specs.iter();
         let values = [one, other].map(|run| {
             let value = |spec: &Spec| {
-                Some((spec.label, spec.display(spec.parse(&run.value(spec.id)?, 0).0)))
+                Some((spec.label, spec.display(spec.parse(&run.param_value(spec.id)?, 0).0)))
             };
             let done = run.interventions();
             let done = done.iter().map(|deed| deed.label.as_str()).collect::<Vec<_>>().join(", ");
@@ -185,7 +187,7 @@ fn event(run: &dyn Figure, index: usize) -> Option<(Time, String)> {
     found
 }
 
-fn reading(reading: &Reading) -> (&str, String) {
+fn reading(reading: &Metric) -> (&str, String) {
     // What was not measured has no unit.
     let unit = reading.amount.map(|_| reading.unit_text()).unwrap_or_default();
     (reading.label, format!("{} {unit}", reading.text()).trim_end().to_owned())
@@ -208,11 +210,11 @@ fn of(side: &[(&str, String)], name: &str) -> String {
 mod tests {
     use super::*;
 
-    fn compared(one: &str, other: &str) -> (Option<Parting>, Vec<Vec<String>>) {
-        let (mut compare, issues) = Compare::new([one, other]).expect("two runs");
+    fn compared(one: &str, other: &str) -> (Option<Divergence>, Vec<Vec<String>>) {
+        let (mut compare, issues) = Comparison::new([one, other]).expect("two runs");
         assert_eq!(issues, []);
         while compare.work() {}
-        (compare.parting(), compare.differences().rows)
+        (compare.divergence(), compare.differences().rows)
     }
 
     #[test]
@@ -227,7 +229,7 @@ mod tests {
     fn the_first_difference_is_that_of_the_traces_line_by_line() {
         let lines = |link: &str| {
             let (mut run, _) = open::link(link).expect("a run");
-            still::complete(run.as_mut());
+            image::run_to_end(run.as_mut());
             let mut lines = Vec::new();
             run.trace(&mut |event| lines.push(format!("{} s: {}", event.at, why::words(event))));
             lines.into_iter().chain([String::new()])
@@ -243,7 +245,7 @@ mod tests {
     #[test]
     fn a_slider_leads_through_the_one_number_that_differs() {
         let between = |one, other| {
-            let between = Compare::new([one, other]).expect("two runs").0.between()?;
+            let between = Comparison::new([one, other]).expect("two runs").0.interpolation()?;
             Some(between.values.into_iter().map(|(value, _)| value).collect::<Vec<_>>().join(" "))
         };
         assert_eq!(between("cap?w=3", "cap?w=1").as_deref(), Some("3 2 1"));
@@ -258,7 +260,7 @@ mod tests {
 
     #[test]
     fn runs_of_two_diagrams_are_not_compared() {
-        let error = Compare::new(["cap", "hol"]).err().expect("an error");
+        let error = Comparison::new(["cap", "hol"]).err().expect("an error");
         assert_eq!(error, Error::Apart("cap", "hol"));
     }
 }

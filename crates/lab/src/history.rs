@@ -1,13 +1,13 @@
 //! Exports a run's client history as Jepsen EDN, JSON or CSV.
 
 use crate::{csv, json};
-use figure::{Access, Happened, Told};
+use figure::{Access, HistoryEvent, HistoryEventKind};
 use machine::Time;
 use serde::Serialize;
 
 /// A file format for a history.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Form {
+pub enum HistoryFormat {
     /// One Jepsen operation map per line, with times in nanoseconds.
     Edn,
     /// One JSON object per line, in the format that `bivalent judge` reads.
@@ -17,7 +17,8 @@ pub enum Form {
 }
 
 /// The formats, by the names that users type.
-pub const FORMS: [(&str, Form); 3] = [("edn", Form::Edn), ("json", Form::Json), ("csv", Form::Csv)];
+pub const FORMS: [(&str, HistoryFormat); 3] =
+    [("edn", HistoryFormat::Edn), ("json", HistoryFormat::Json), ("csv", HistoryFormat::Csv)];
 
 /// The columns of the table.
 const COLUMNS: [&str; 6] = ["time_us", "process", "type", "f", "key", "value"];
@@ -26,7 +27,7 @@ const COLUMNS: [&str; 6] = ["time_us", "process", "type", "f", "key", "value"];
 #[derive(Serialize)]
 struct Line<'a> {
     process: u32,
-    r#type: Told,
+    r#type: HistoryEventKind,
     f: Access,
     key: &'a str,
     value: Option<u32>,
@@ -34,31 +35,31 @@ struct Line<'a> {
 }
 
 /// Formats the events in order, and calls `line` for each output line.
-pub fn write(events: &[Happened], form: Form, line: &mut dyn FnMut(&str)) {
-    if form == Form::Csv {
+pub fn write(events: &[HistoryEvent], form: HistoryFormat, line: &mut dyn FnMut(&str)) {
+    if form == HistoryFormat::Csv {
         line(&csv(COLUMNS));
     }
     events.iter().for_each(|event| line(&written(event, form)));
 }
 
-fn written(event: &Happened, form: Form) -> String {
-    let Happened { at: time, process, told, f, key, value } = event;
+fn written(event: &HistoryEvent, form: HistoryFormat) -> String {
+    let HistoryEvent { at: time, process, told, f, key, value } = event;
     let text = |nothing: &str| value.map_or(nothing.to_owned(), |value| value.to_string());
-    let (kind, us) = (told.word(), time.as_us());
+    let (kind, us) = (told.as_str(), time.as_us());
     match form {
-        Form::Edn => format!(
+        HistoryFormat::Edn => format!(
             "{{:process {process}, :type :{kind}, :f :{}, :key {key:?}, :value {}, :time {}}}",
-            f.word(),
+            f.as_str(),
             text("nil"),
             us * 1000
         ),
-        Form::Json => {
+        HistoryFormat::Json => {
             let (process, f, value) = (*process, *f, *value);
             json(&Line { process, r#type: *told, f, key, value, time: *time })
         }
-        Form::Csv => {
+        HistoryFormat::Csv => {
             let (us, process) = (us.to_string(), process.to_string());
-            csv([&us, &process, kind, f.word(), key, &text("")])
+            csv([&us, &process, kind, f.as_str(), key, &text("")])
         }
     }
 }

@@ -5,9 +5,9 @@
 //! frame, whereas these functions take a link and compute its whole run. This crate never uses
 //! files, threads or clocks. Those belong to the caller.
 
-pub mod code;
 pub mod compare;
 pub mod open;
+pub mod qr;
 pub mod shrink;
 pub mod sweep;
 pub mod why;
@@ -15,27 +15,27 @@ pub mod why;
 pub mod history;
 pub mod trace;
 
-pub mod explored;
-pub mod outside;
+pub mod counterexample;
+pub mod import;
 
-pub use open::NoDiagram;
-pub use outside::Outside;
+pub use import::ImportedHistory;
+pub use open::UnknownDiagram;
 
-use figure::Standing;
+use figure::VerdictStatus;
 use serde::Serialize;
 
 /// Returns the symbol that the page's verdict chips show for a status.
 #[must_use]
-pub fn glyph(standing: Standing) -> char {
+pub fn glyph(standing: VerdictStatus) -> char {
     match standing {
-        Standing::Holds => '✓',
-        Standing::Violated => '✗',
-        Standing::Unknown => '?',
+        VerdictStatus::Holds => '✓',
+        VerdictStatus::Violated => '✗',
+        VerdictStatus::Unknown => '?',
     }
 }
 
 /// Collects the lines that `hand_out` emits into one string, each followed by a newline.
-pub fn text(hand_out: impl FnOnce(&mut dyn FnMut(&str))) -> String {
+pub fn collect_lines(hand_out: impl FnOnce(&mut dyn FnMut(&str))) -> String {
     let mut text = String::new();
     hand_out(&mut |line| {
         text.push_str(line);

@@ -2,11 +2,11 @@
 
 use diagrams::ENTRIES;
 use figure::{Entry, Figure};
-use params::{Issue, Link};
+use params::{Link, Warning};
 
 /// The error for a link that names no known diagram.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-pub enum NoDiagram {
+pub enum UnknownDiagram {
     /// The link has no diagram id. The field is a valid id, for the message's example.
     #[error("the link names no diagram; expected a link such as {0}?seed=7")]
     Empty(&'static str),
@@ -19,10 +19,10 @@ pub enum NoDiagram {
 ///
 /// # Errors
 /// Fails if the link names no known diagram.
-pub fn link(typed: &str) -> Result<(Box<dyn Figure>, Vec<Issue>), NoDiagram> {
+pub fn link(typed: &str) -> Result<(Box<dyn Figure>, Vec<Warning>), UnknownDiagram> {
     let (link, mut issues) = Link::parse(typed);
     let figure = entry(&link.diagram)?.open(&link);
-    issues.extend_from_slice(figure.issues());
+    issues.extend_from_slice(figure.warnings());
     Ok((figure, issues))
 }
 
@@ -30,11 +30,11 @@ pub fn link(typed: &str) -> Result<(Box<dyn Figure>, Vec<Issue>), NoDiagram> {
 ///
 /// # Errors
 /// Fails if the id is empty or unknown.
-pub fn entry(id: &str) -> Result<&'static Entry, NoDiagram> {
+pub fn entry(id: &str) -> Result<&'static Entry, UnknownDiagram> {
     let found = ENTRIES.iter().find(|entry| entry.id == id).copied();
     let none = || match ENTRIES.first() {
-        Some(first) if id.is_empty() => NoDiagram::Empty(first.id),
-        _ => NoDiagram::Unknown(id.to_owned()),
+        Some(first) if id.is_empty() => UnknownDiagram::Empty(first.id),
+        _ => UnknownDiagram::Unknown(id.to_owned()),
     };
     found.ok_or_else(none)
 }

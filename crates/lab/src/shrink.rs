@@ -5,11 +5,11 @@
 //! smaller groups, until each remaining intervention is necessary (Zeller and Hildebrandt 2002,
 //! "Simplifying and isolating failure-inducing input", sec. 3).
 
-use crate::open::{self, NoDiagram};
-use figure::{Clock, Standing, TraceKind, Verdict};
-use figure::{Figure, still};
+use crate::open::{self, UnknownDiagram};
+use figure::{Clock, TraceKind, Verdict, VerdictStatus};
+use figure::{Figure, image};
 use machine::Time;
-use params::{Issue, Kind, Link, Spec};
+use params::{Kind, Link, Spec, Warning};
 use std::collections::BTreeMap;
 
 /// Seeds that are tried for a run without a kind of fault that chance has made so far.
@@ -26,7 +26,7 @@ const TENTH: u64 = 100_000;
 pub enum Error {
     /// The link names no known diagram.
     #[error(transparent)]
-    NoDiagram(#[from] NoDiagram),
+    NoDiagram(#[from] UnknownDiagram),
     /// No verdict is violated.
     #[error("no verdict is violated in this run")]
     Sound,
@@ -36,13 +36,13 @@ pub enum Error {
 }
 
 /// A fully computed run in which the verdict is violated.
-struct Run {
+struct ViolatingRun {
     figure: Box<dyn Figure>,
     /// The time of the violation.
     since: Time,
 }
 
-impl Run {
+impl ViolatingRun {
     fn of(mut figure: Box<dyn Figure>, verdict: &str) -> Option<Self> {
         let found = violated(figure.as_mut()).into_iter().find(|found| found.id == verdict)?;
         let since = found.since.unwrap_or_else(|| figure.end());
@@ -81,22 +81,22 @@ enum Step {
 }
 
 /// An incremental search for a minimal counterexample.
-pub struct Shrink {
+pub struct Shrinker {
     verdict: &'static str,
     faults: Vec<&'static Spec>,
     first: Size,
-    best: Run,
+    best: ViolatingRun,
     step: Step,
     tried: u32,
 }
 
-impl Shrink {
+impl Shrinker {
     /// Starts from a link's run and the id of a violated verdict, by default the first. Also
     /// returns the warnings about the link.
     ///
     /// # Errors
     /// Fails if the link names no known diagram, or if the verdict is not violated.
-    pub fn new(link: &str, verdict: Option<&str>) -> Result<(Self, Vec<Issue>), Error> {
+    pub fn new(link: &str, verdict: Option<&str>) -> Result<(Self, Vec<Warning>), Error> {
         let (mut figure, mut issues) = open::link(link)?;
         let ids: Vec<_> = violated(figure.as_mut()).iter().map(|verdict| verdict.id).collect();
         issues.extend(figure.replay_warning().cloned());
@@ -106,7 +106,7 @@ impl Shrink {
             _ => Error::Sound,
         })?;
         let faults = faults(figure.as_ref());
-        let best = Run::of(figure, verdict).ok_or(Error::Sound)?;
+        let best = ViolatingRun::of(figure, verdict).ok_or(Error::Sound)?;
         let (first, step) = (best.size(), Step::Fault { kind: 0, seed: 0, less: false });
         let mut shrink = Self { verdict, faults, first, best, step, tried: 1 };
         shrink.shorten();
@@ -131,7 +131,7 @@ impl Shrink {
 
     /// Returns the number of runs tried.
     #[must_use]
-    pub fn tried(&self) -> u32 {
+    pub fn runs_tried(&self) -> u32 {
         self.tried
     }
 
@@ -143,7 +143,7 @@ impl Shrink {
 
     /// Returns a text that compares the smallest counterexample with the original run.
     #[must_use]
-    pub fn in_words(&self) -> String {
+    pub fn summary(&self) -> String {
         let [was, is] = self.sizes();
         let mut words = String::new();
         let counts = [
@@ -216,7 +216,7 @@ impl Shrink {
             return;
         }
         let mut figure = self.open(&self.link());
-        (from..all.min(from + count)).rev().for_each(|index| figure.forget(index));
+        (from..all.min(from + count)).rev().for_each(|index| figure.remove_intervention(index));
         let found = self.take(figure);
         let from = if found { from } else { from + count };
         self.step = Step::Leave { from, count, less: less || found };
@@ -229,7 +229,7 @@ impl Shrink {
     /// Runs it; from now on it is the smallest, if the verdict is violated in it.
     fn take(&mut self, figure: Box<dyn Figure>) -> bool {
         self.tried += 1;
-        let Some(run) = Run::of(figure, self.verdict) else { return false };
+        let Some(run) = ViolatingRun::of(figure, self.verdict) else { return false };
         self.best = run;
         self.shorten();
         true
@@ -237,7 +237,7 @@ impl Shrink {
 
     /// Has the run end soon after the verdict has fallen, if it falls then too.
     fn shorten(&mut self) {
-        let Run { figure, since } = &self.best;
+        let ViolatingRun { figure, since } = &self.best;
         let mut specs = figure.entry().specs.iter();
         let length = specs.find(|spec| spec.id == "len" && spec.kind == Kind::Duration);
         let Some(spec) = length else { return };
@@ -248,7 +248,7 @@ impl Shrink {
         let mut link = self.link();
         put(&mut link, spec, end);
         self.tried += 1;
-        if let Some(run) = Run::of(self.open(&link), self.verdict) {
+        if let Some(run) = ViolatingRun::of(self.open(&link), self.verdict) {
             self.best = run;
         }
     }
@@ -286,16 +286,16 @@ fn faults(figure: &dyn Figure) -> Vec<&'static Spec> {
         .filter(|spec| {
             let off = [Some(spec.min), Some(HARDLY).filter(|_| spec.id == "loss")];
             let is_off = |now: String| off.iter().flatten().any(|off| now == spec.text(*off));
-            figure.value(spec.id).is_some_and(|now| !is_off(now))
+            figure.param_value(spec.id).is_some_and(|now| !is_off(now))
         })
         .collect()
 }
 
 /// What is violated at the end of a run.
 fn violated(figure: &mut dyn Figure) -> Vec<Verdict> {
-    while figure.work(still::SLICE) {}
+    while figure.work(image::SLICE) {}
     figure.seek(figure.end());
     let mut verdicts = figure.report().verdicts;
-    verdicts.retain(|verdict| verdict.standing == Standing::Violated);
+    verdicts.retain(|verdict| verdict.standing == VerdictStatus::Violated);
     verdicts
 }

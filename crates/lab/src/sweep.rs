@@ -4,30 +4,32 @@
 //! outcomes. The caller distributes the runs, and the result does not depend on that distribution.
 
 mod chart;
-mod offer;
 mod plan;
+mod results;
 mod run;
 mod shard;
-mod shown;
+mod suggestions;
 mod summary;
 
-pub use chart::{Plot, plot};
+pub use chart::{PlotOptions, plot};
 pub use check::analysis::measure::Summary;
-pub use offer::{Offer, offered};
-pub use plan::{Asked, Column, Plan, Planned, PlannedChart, Setting};
+pub use plan::{ChartSummary, Column, Plan, PlanSummary, Setting, SweepRequest};
+pub use results::{
+    MetricSummary, ResultOptions, Row, STANDINGS, SweepResult, SweepRow, VerdictCounts,
+};
 pub use run::{Outcome, Outcomes, run};
-pub use shard::{Merge, MergeError, Shard, code, standing_of, written};
-pub use shown::{Row, STANDINGS, Shown, Swept, SweptReading, SweptRow, SweptVerdict};
-pub use summary::{Found, Worst, exact, rounded};
+pub use shard::{MergeError, Shard, ShardMerger, format_shard, status_code, status_from_code};
+pub use suggestions::{SuggestedParam, suggested_values};
+pub use summary::{WorstCriterion, WorstRun, format_exact, format_rounded};
 
-use crate::NoDiagram;
+use crate::UnknownDiagram;
 
 /// An error in planning a sweep or in presenting its result.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum Error {
     /// The link names no known diagram.
     #[error(transparent)]
-    NoDiagram(#[from] NoDiagram),
+    NoDiagram(#[from] UnknownDiagram),
     /// The diagram has no seed, so all its runs are identical.
     #[error("this diagram has no randomness, so there are no seeds to sweep")]
     NoSeed,

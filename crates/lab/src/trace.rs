@@ -17,7 +17,7 @@ use std::collections::BTreeMap;
 
 /// A file format for a trace.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Form {
+pub enum TraceFormat {
     /// One line per event, with its time in seconds and its description.
     Text,
     /// One JSON object per line.
@@ -28,18 +28,20 @@ pub enum Form {
 }
 
 /// The formats, by the names that users type.
-pub const FORMS: [(&str, Form); 3] =
-    [("text", Form::Text), ("json", Form::Json), ("shiviz", Form::Shiviz)];
+pub const FORMS: [(&str, TraceFormat); 3] =
+    [("text", TraceFormat::Text), ("json", TraceFormat::Json), ("shiviz", TraceFormat::Shiviz)];
 
 /// The regular expression that parses the log. ShiViz reads it from the first line of the file.
 pub const SHIVIZ_PARSER: &str = r"(?<host>\S*) (?<clock>{.*})\n(?<event>.*)";
 
 /// Formats a run's trace, and calls `line` for each output line.
-pub fn write(figure: &dyn Figure, form: Form, line: &mut dyn FnMut(&str)) {
+pub fn write(figure: &dyn Figure, form: TraceFormat, line: &mut dyn FnMut(&str)) {
     match form {
-        Form::Text => figure.trace(&mut |event| line(&format!("{} {}", event.at, event.text))),
-        Form::Json => figure.trace(&mut |event| line(&object(event))),
-        Form::Shiviz => {
+        TraceFormat::Text => {
+            figure.trace(&mut |event| line(&format!("{} {}", event.at, event.text)))
+        }
+        TraceFormat::Json => figure.trace(&mut |event| line(&object(event))),
+        TraceFormat::Shiviz => {
             line(SHIVIZ_PARSER);
             line("");
             let mut clocks = Clocks::default();

@@ -3,8 +3,8 @@
 //! The past is computed from a run's trace, so this module works for any diagram. As in
 //! [`crate::trace`], a message for a paused process counts from its arrival.
 
-use figure::{Figure, still};
-use figure::{RunTarget, Told, TraceEvent, TraceKind, Verdict};
+use figure::{Figure, image};
+use figure::{HistoryEventKind, RunTarget, TraceEvent, TraceKind, Verdict};
 use machine::Time;
 use scene::Target;
 use serde::Serialize;
@@ -27,7 +27,7 @@ pub enum Error {
 /// The causal past of an event.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "Past"))]
-pub struct Past {
+pub struct CausalPast {
     /// The number of events that happened before the event.
     pub events: usize,
     /// The targets of their processes, operations and messages, each with its earliest time in
@@ -56,12 +56,12 @@ pub struct Cause {
 ///
 /// # Errors
 /// Fails if the query is malformed, or if its target has no event up to that time.
-pub fn past(figure: &mut dyn Figure, question: &str) -> Result<Past, Error> {
+pub fn causal_past(figure: &mut dyn Figure, question: &str) -> Result<CausalPast, Error> {
     let (target, moment) = read(question).ok_or_else(|| Error::Unreadable(question.to_owned()))?;
     let target = &target;
-    while figure.work(still::SLICE) {}
-    figure.seek(moment.min(figure.computed()));
-    let order = Order::of(figure, moment);
+    while figure.work(image::SLICE) {}
+    figure.seek(moment.min(figure.computed_until()));
+    let order = CausalGraph::of(figure, moment);
     let event = order.find(figure, target);
     let event = event.ok_or_else(|| match verdict(figure, target) {
         Some(verdict) => Error::NoCause(verdict.label),
@@ -73,7 +73,7 @@ pub fn past(figure: &mut dyn Figure, question: &str) -> Result<Past, Error> {
     if verdict(figure, target).is_some_and(|verdict| verdict.since.is_none()) {
         path[0].words += ". No single event decided this verdict; this is only the latest event";
     }
-    Ok(Past { events: past.len() - 1, targets: order.targets(&past), path })
+    Ok(CausalPast { events: past.len() - 1, targets: order.targets(&past), path })
 }
 
 fn verdict(figure: &dyn Figure, target: &Target) -> Option<Verdict> {
@@ -83,7 +83,7 @@ fn verdict(figure: &dyn Figure, target: &Target) -> Option<Verdict> {
 
 fn read(question: &str) -> Option<(Target, Time)> {
     let (target, seconds) = question.split_once('@')?;
-    Some((Target::parse(target), Time::us(params::duration_in_seconds(seconds).ok()?)))
+    Some((Target::parse(target), Time::us(params::parse_duration_us(seconds).ok()?)))
 }
 
 /// An event at a process, with its two direct predecessors.
@@ -114,9 +114,9 @@ impl Event {
 }
 
 /// The happened-before relation as a graph. Each event comes after its predecessors in the list.
-struct Order(Vec<Event>);
+struct CausalGraph(Vec<Event>);
 
-impl Order {
+impl CausalGraph {
     fn of(figure: &dyn Figure, until: Time) -> Self {
         let (mut events, mut last, mut sent) = (Vec::new(), BTreeMap::new(), BTreeMap::new());
         let mut operations = operations(figure);
@@ -133,7 +133,7 @@ impl Order {
                 process: RunTarget::Process(process).into(),
                 about: about.map(Target::from),
                 targets: targets.clone(),
-                is_call: operation.is_some_and(|(_, told)| told == Told::Invoke),
+                is_call: operation.is_some_and(|(_, told)| told == HistoryEventKind::Invoke),
                 set,
                 previous: last.insert(process.clone(), events.len()),
                 sent: message.and_then(|id| sent.remove(&id)),
@@ -239,10 +239,10 @@ impl Order {
 }
 
 /// For each call and return of the history, the index of its operation.
-fn operations(figure: &dyn Figure) -> impl Iterator<Item = (usize, Told)> {
+fn operations(figure: &dyn Figure) -> impl Iterator<Item = (usize, HistoryEventKind)> {
     let (mut count, mut open) = (0, BTreeMap::new());
     figure.history().into_iter().map(move |event| {
-        if event.told == Told::Invoke {
+        if event.told == HistoryEventKind::Invoke {
             open.insert(event.process, count);
             count += 1;
         }
@@ -280,8 +280,8 @@ mod tests {
     const PROOF: &str = "cap?mode=ap&pace=manual&clients=2&part=none&sync=0&lat=20ms&len=3s\
                          &ev=ic1-1@0.45,pCD@0.8,ic1-1@1,ic2-0@1.6,h@2.6";
 
-    fn ask(link: &str, question: &str) -> Result<Past, Error> {
-        past(open::link(link).expect("a run").0.as_mut(), question)
+    fn ask(link: &str, question: &str) -> Result<CausalPast, Error> {
+        causal_past(open::link(link).expect("a run").0.as_mut(), question)
     }
 
     #[test]
@@ -321,11 +321,13 @@ mod tests {
             "hol?n=30",
         ] {
             let (mut figure, _) = open::link(link).expect("a run");
-            still::complete(figure.as_mut());
-            let log = crate::text(|line| trace::write(figure.as_ref(), trace::Form::Shiviz, line));
+            image::run_to_end(figure.as_mut());
+            let log = crate::collect_lines(|line| {
+                trace::write(figure.as_ref(), trace::TraceFormat::Shiviz, line)
+            });
             let clock = |line: &str| serde_json::from_str(line.split_once(' ')?.1).ok();
             let clocks: Vec<BTreeMap<String, u64>> = log.lines().filter_map(clock).collect();
-            let order = Order::of(figure.as_ref(), figure.end());
+            let order = CausalGraph::of(figure.as_ref(), figure.end());
             assert!(clocks.len() == order.0.len() && clocks.len() > 30, "{link}");
             for (event, clock) in clocks.iter().enumerate().step_by(7) {
                 let before =

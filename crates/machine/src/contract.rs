@@ -1,6 +1,6 @@
 //! The interface between a protocol and its driver.
 
-use crate::{NodeId, Reading, Time};
+use crate::{ClockReading, NodeId, Time};
 use std::hash::Hash;
 use std::ops::RangeInclusive;
 
@@ -89,12 +89,12 @@ pub enum Effect<M: Machine> {
 /// The effects of one step, in order. The driver empties it after every step.
 pub struct Effects<M: Machine> {
     list: Vec<Effect<M>>,
-    clock: Reading,
+    clock: ClockReading,
 }
 
 impl<M: Machine> Default for Effects<M> {
     fn default() -> Self {
-        Self { list: Vec::new(), clock: Reading::default() }
+        Self { list: Vec::new(), clock: ClockReading::default() }
     }
 }
 
@@ -134,13 +134,13 @@ impl<M: Machine> Effects<M> {
     /// Returns the reading of the process's local clock in this step. The machine must set
     /// [`Machine::READS_CLOCK`].
     #[must_use]
-    pub fn clock(&self) -> Reading {
+    pub fn clock(&self) -> ClockReading {
         debug_assert!(M::READS_CLOCK, "nobody sets the clock of a machine that does not read it");
         self.clock
     }
 
     /// Sets the clock reading. The driver calls this before each step.
-    pub fn set_clock(&mut self, reading: Reading) {
+    pub fn set_clock(&mut self, reading: ClockReading) {
         self.clock = reading;
     }
 
@@ -152,7 +152,7 @@ impl<M: Machine> Effects<M> {
 
     /// Moves the effects of a nested machine to `out`, converting its messages, timers and notes to
     /// the types of the outer machine.
-    pub fn pass_on<P: Machine>(
+    pub fn forward<P: Machine>(
         &mut self,
         out: &mut Effects<P>,
         msg: fn(M::Msg) -> P::Msg,

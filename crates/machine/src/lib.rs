@@ -9,13 +9,13 @@ mod hash;
 mod node;
 mod search;
 mod sort;
-mod stamp;
 mod time;
+mod timestamp;
 
 pub use contract::{Effect, Effects, Event, Machine};
 pub use hash::{StableHasher, hash_words, stable_hash};
 pub use node::{NODES_MAX, NodeId, NodeSet};
 pub use search::{Limit, Progress};
 pub use sort::{sort, sort_by_key};
-pub use stamp::Stamp;
-pub use time::{Ratio, Reading, Time};
+pub use time::{ClockReading, Ratio, Time};
+pub use timestamp::Timestamp;

@@ -125,7 +125,7 @@ impl fmt::Display for Time {
 
 /// A reading of a process's local clock. A process never sees true time.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Reading {
+pub struct ClockReading {
     /// The time on the clock.
     pub time: Time,
     /// The error bound that is reported to the process.
@@ -133,7 +133,7 @@ pub struct Reading {
 }
 
 /// The interval of TrueTime's `TT.now()` (Corbett et al., OSDI 2012, section 3).
-impl Reading {
+impl ClockReading {
     /// Returns a lower bound on true time, provided that the error bound is correct.
     #[must_use]
     pub const fn earliest(self) -> Time {

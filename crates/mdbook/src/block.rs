@@ -1,8 +1,8 @@
 //! Parsing of a `bivalent` code block, and checking of its run against the expected verdicts.
 
 use diagrams::ENTRIES;
-use figure::Standing;
-use figure::{Figure, still};
+use figure::VerdictStatus;
+use figure::{Figure, image};
 use params::Link;
 
 /// The parsed contents of a `bivalent` code block.
@@ -20,7 +20,7 @@ pub struct Block {
 
 /// An error in a block, with its position in the chapter.
 #[derive(Debug, PartialEq, Eq)]
-pub struct Wrong {
+pub struct BlockError {
     /// The line number, starting at 1.
     pub line: usize,
     /// The error message.
@@ -44,16 +44,16 @@ impl Block {
     ///
     /// # Errors
     /// Fails if the link is missing, or if an option is unknown, repeated or malformed.
-    pub fn read(body: &str, first: usize) -> Result<Self, Wrong> {
+    pub fn read(body: &str, first: usize) -> Result<Self, BlockError> {
         let mut block = Self::default();
         let lines = body.lines().enumerate().map(|(at, line)| (first + at, line.trim()));
         let mut lines = lines.filter(|(_, line)| !line.is_empty());
         let wrong = "a bivalent block must begin with a link, such as cap?n=5&seed=7";
         let (_, link) =
-            lines.next().ok_or_else(|| Wrong { line: first, message: wrong.to_owned() })?;
+            lines.next().ok_or_else(|| BlockError { line: first, message: wrong.to_owned() })?;
         block.link = bare(link);
         for (line, option) in lines {
-            block.option(line, option).map_err(|message| Wrong { line, message })?;
+            block.option(line, option).map_err(|message| BlockError { line, message })?;
         }
         Ok(block)
     }
@@ -104,8 +104,8 @@ impl Block {
     /// # Errors
     /// Fails if the link names an unknown diagram or causes a warning, or if an expectation is not
     /// met.
-    pub fn run(&self, first: usize) -> Result<Box<dyn Figure>, Wrong> {
-        let at_link = |message: String| Wrong { line: first, message };
+    pub fn run(&self, first: usize) -> Result<Box<dyn Figure>, BlockError> {
+        let at_link = |message: String| BlockError { line: first, message };
         let (link, mut issues) = Link::parse(&self.link);
         let entry = ENTRIES.iter().find(|entry| entry.id == link.diagram);
         let Some(entry) = entry else {
@@ -116,8 +116,8 @@ impl Block {
             )));
         };
         let mut figure = entry.open(&link);
-        issues.extend_from_slice(figure.issues());
-        issues.extend(still::complete(figure.as_mut()));
+        issues.extend_from_slice(figure.warnings());
+        issues.extend(image::run_to_end(figure.as_mut()));
         issues.extend(figure.replay_warning().cloned());
         if let Some(issue) = issues.first() {
             return Err(at_link(format!("{}: {}: {}", self.link, issue.key, issue.message)));
@@ -125,7 +125,7 @@ impl Block {
         figure.seek(figure.end());
         self.keeps(figure.as_ref())?;
         let moment = link.moment.map(machine::Time::us);
-        figure.seek(moment.unwrap_or_else(|| still::telling(figure.as_ref())));
+        figure.seek(moment.unwrap_or_else(|| image::representative_time(figure.as_ref())));
         Ok(figure)
     }
 
@@ -135,10 +135,10 @@ impl Block {
         Some(Self { link: bare(link), ..Self::default() })
     }
 
-    fn keeps(&self, figure: &dyn Figure) -> Result<(), Wrong> {
+    fn keeps(&self, figure: &dyn Figure) -> Result<(), BlockError> {
         let verdicts = figure.report().verdicts;
         for (line, claim) in &self.expect {
-            let wrong = |message: String| Err(Wrong { line: *line, message });
+            let wrong = |message: String| Err(BlockError { line: *line, message });
             let (id, expected) = claim.split_once(':').unwrap_or((claim, ""));
             let (id, expected) = (id.trim(), expected.trim());
             let Some(verdict) = verdicts.iter().find(|verdict| verdict.id == id) else {
@@ -172,11 +172,11 @@ fn bare(link: &str) -> String {
     format!("{id}{query}")
 }
 
-fn word(standing: Standing) -> &'static str {
+fn word(standing: VerdictStatus) -> &'static str {
     match standing {
-        Standing::Holds => "holds",
-        Standing::Violated => "violated",
-        Standing::Unknown => "unknown",
+        VerdictStatus::Holds => "holds",
+        VerdictStatus::Violated => "violated",
+        VerdictStatus::Unknown => "unknown",
     }
 }
 

@@ -14,12 +14,12 @@
 //! caption and a link. The preprocessor never writes a file: it embeds images as data URLs.
 
 mod block;
-mod expand;
+mod expansion;
 mod reference;
 
 use anyhow::{Context, Result, bail};
 use clap::{Parser, Subcommand};
-use expand::{Book, expand};
+use expansion::{OutputTarget, expand};
 use mdbook_preprocessor::parse_input;
 use std::io::{self, Write};
 use std::process::ExitCode;
@@ -76,7 +76,7 @@ fn run() -> Result<()> {
         );
     }
     let base = base.map(|base| format!("{}/", base.trim_end_matches('/')));
-    let to = Book { html: context.renderer == "html", base: base.as_deref() };
+    let to = OutputTarget { html: context.renderer == "html", base: base.as_deref() };
     let mut wrong = Vec::new();
     book.for_each_chapter_mut(|chapter| match expand(&chapter.content, to) {
         Ok(content) => {

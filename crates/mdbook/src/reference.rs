@@ -2,22 +2,22 @@
 //! `table results`. Each block expands to Markdown, in which figures are ordinary `bivalent`
 //! blocks.
 
-use crate::expand::{Book, literal};
-use chapter::reference::tours::{self, DISTANCES, QUIZ, Question, Stop, TOURS, Tour};
+use crate::expansion::{OutputTarget, literal};
+use chapter::reference::tours::{self, DISTANCES, QUIZ, Question, TOURS, Tour, TourStep};
 use chapter::reference::{
     DEBUGGING, DUALITIES, Duality, INSIGHTS, Insight, Row, Run, Source, TABLES, Table,
 };
 
 /// A writer that renders reference material as Markdown for one chapter of a book.
-pub struct Parts<'a> {
-    book: Book<'a>,
+pub struct ReferenceWriter<'a> {
+    book: OutputTarget<'a>,
     /// The answers collected so far, which are listed at the end of the chapter.
     answers: Vec<String>,
 }
 
-impl<'a> Parts<'a> {
+impl<'a> ReferenceWriter<'a> {
     /// Creates a writer for the given output target.
-    pub fn new(book: Book<'a>) -> Self {
+    pub fn new(book: OutputTarget<'a>) -> Self {
         Self { book, answers: Vec::new() }
     }
 
@@ -30,7 +30,7 @@ impl<'a> Parts<'a> {
         Some(match kind {
             "table" => find(asked, tables.map(|it| (it.id, it))).map(|it| self.table(it)),
             "insight" => find(asked, (1..).zip(INSIGHTS)).map(|it| self.insight(it)),
-            "stop" => find(asked, tours::stops().map(|it| (it.id, it))).map(|it| self.stop(it)),
+            "stop" => find(asked, tours::all_steps().map(|it| (it.id, it))).map(|it| self.stop(it)),
             "tour" => find(asked, TOURS.iter().map(|it| (it.id, it))).map(|it| self.tour(it)),
             "duality" => find(asked, DUALITIES.iter().map(|it| (it.id, it))).map(duality),
             "quiz" if id.is_empty() => Ok(QUIZ.iter().map(|it| self.stop(it)).collect()),
@@ -99,7 +99,7 @@ impl<'a> Parts<'a> {
         format!("{}\n\n{stops}### Transfer tests\n\n{tests}", literal(tour.about))
     }
 
-    fn stop(&mut self, it: &Stop) -> String {
+    fn stop(&mut self, it: &TourStep) -> String {
         let [title, story, predict, right, lesson] =
             [it.title, it.story, it.predict, it.choices[it.right], it.lesson].map(literal);
         let choices: String = it.choices.iter().map(|it| format!("- {}\n", literal(it))).collect();

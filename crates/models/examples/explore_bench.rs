@@ -24,7 +24,7 @@ fn model(spec: &str, budget: u32) {
         }
     }
     let seconds = start.elapsed().as_secs_f64();
-    let far = exploration.far();
+    let far = exploration.stats();
     let (states, edges) = (f64::from(far.states), far.edges as f64);
     println!(
         "{spec:36} {:>9} states {:>6.2} M states/s {:>6.2} M edges/s {:>5.0} bytes a state, \
@@ -42,7 +42,7 @@ fn flp(coin: Coin) {
         .map(|_| {
             let start = Instant::now();
             let system = ben_or::system(3, 1, coin).until_decided();
-            let search = Search::new(system, Limits::keeping(1_000_000)).finished();
+            let search = Search::new(system, Limits::keeping_states(1_000_000)).run_to_end();
             assert!(Valencies::of(search.graph()).counts().unknown == 0);
             start.elapsed().as_secs_f64() * 1e3
         })

@@ -5,8 +5,8 @@
 //! reachable: two processes that hear from each other decide within two rounds, so no process gets
 //! far ahead.
 
-use crate::{consensus, inputs};
-use explore::{Fate, Process, Property, System, View};
+use crate::{consensus, input_vectors};
+use explore::{Disposition, Process, Property, System, View};
 use machine::NodeId;
 use protocols::consensus::ben_or::{BenOr, Coin, Msg, Phase, State, stage};
 
@@ -23,7 +23,7 @@ pub type BenOrSystem = System<BenOr, BenOrView>;
 /// are in binary order: for three processes, initial state 5 has the inputs 1, 0, 1.
 #[must_use]
 pub fn system(n: u8, f: u8, coin: Coin) -> BenOrSystem {
-    let starts = inputs(n).into_iter().map(|inputs| BenOr::new(inputs, f, coin));
+    let starts = input_vectors(n).into_iter().map(|inputs| BenOr::new(inputs, f, coin));
     let starts: Vec<BenOr> = starts.collect();
     let machine = starts[0].clone();
     let nodes = machine.nodes();
@@ -35,15 +35,15 @@ impl View<BenOr> for BenOrView {
         false
     }
 
-    fn fate(&self, me: NodeId, state: &State, _from: NodeId, msg: &Msg) -> Fate {
+    fn disposition(&self, me: NodeId, state: &State, _from: NodeId, msg: &Msg) -> Disposition {
         if Some(me) == self.machine.dealer() {
-            return if msg.round < state.round { Fate::Never } else { Fate::Now };
+            return if msg.round < state.round { Disposition::Never } else { Disposition::Now };
         }
         match stage(msg).cmp(&(state.round, state.phase)) {
-            _ if state.phase == Phase::Stop => Fate::Never,
-            std::cmp::Ordering::Less => Fate::Never,
-            std::cmp::Ordering::Equal => Fate::Now,
-            std::cmp::Ordering::Greater => Fate::Later,
+            _ if state.phase == Phase::Stop => Disposition::Never,
+            std::cmp::Ordering::Less => Disposition::Never,
+            std::cmp::Ordering::Equal => Disposition::Now,
+            std::cmp::Ordering::Greater => Disposition::Later,
         }
     }
 
@@ -83,7 +83,7 @@ impl View<BenOr> for BenOrView {
     /// proposal. Its value then stays or becomes the coin's result. After two such rounds, another
     /// reaches no new state, because a map on two values that does not swap them is idempotent from
     /// its second power on.
-    fn place(&self, msg: &Msg) -> Option<(u32, u32)> {
+    fn message_slot(&self, msg: &Msg) -> Option<(u32, u32)> {
         let unbounded = matches!(self.machine.coin, Coin::Own | Coin::Pid | Coin::Local);
         let (round, phase) = stage(msg);
         unbounded.then_some((round, phase as u32))
@@ -105,7 +105,7 @@ impl View<BenOr> for BenOrView {
         consensus::holds(decided, end)
     }
 
-    fn say(&self, msg: &Msg) -> String {
+    fn describe_message(&self, msg: &Msg) -> String {
         msg.to_string()
     }
 }

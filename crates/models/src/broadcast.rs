@@ -2,33 +2,33 @@
 //! sender's messages and of the messages that they cause.
 
 use crate::exploration::{Inputs, Model};
-use crate::keys::{Broadcast, Votes};
-use explore::{Fate, Kind, Process, Property, System, View};
+use crate::keys::{BroadcastParams, QuorumSize};
+use explore::{Disposition, Process, Property, PropertyKind, System, View};
 use machine::{NodeId, NodeSet};
 use protocols::byzantine::reliable_broadcast::{Message, ReliableBroadcast, State};
-use protocols::byzantine::{Among, Lie};
+use protocols::byzantine::{ByzantineStrategy, ByzantineSystem};
 use protocols::consensus::{Bit, Consensus};
 
 /// In the order of their bits.
 static PROPERTIES: [Property; 2] = [
-    Property { name: "agreement", kind: Kind::Always },
+    Property { name: "agreement", kind: PropertyKind::Always },
     // Possible wherever a run stands, and so true where it ends.
-    Property { name: "all deliver, or nobody", kind: Kind::Possible },
+    Property { name: "all deliver, or nobody", kind: PropertyKind::Possible },
 ];
 
 /// The view that checks the properties on the honest processes only.
 #[derive(Clone)]
-struct Honest {
+struct BroadcastView {
     liars: NodeSet,
 }
 
-impl View<Among<ReliableBroadcast>> for Honest {
-    fn fate(&self, _: NodeId, state: &State, _: NodeId, msg: &Message) -> Fate {
-        if state.heeds(*msg) { Fate::Now } else { Fate::Never }
+impl View<ByzantineSystem<ReliableBroadcast>> for BroadcastView {
+    fn disposition(&self, _: NodeId, state: &State, _: NodeId, msg: &Message) -> Disposition {
+        if state.should_deliver(*msg) { Disposition::Now } else { Disposition::Never }
     }
 
     fn canonical(&self, state: &mut State, _: u32) {
-        state.forget();
+        state.prune();
     }
 
     fn decided(&self, me: NodeId, state: &State) -> Option<u8> {
@@ -44,7 +44,12 @@ impl View<Among<ReliableBroadcast>> for Honest {
         &PROPERTIES
     }
 
-    fn holds(&self, decided: u8, _: bool, all: &[&Process<Among<ReliableBroadcast>>]) -> u8 {
+    fn holds(
+        &self,
+        decided: u8,
+        _: bool,
+        all: &[&Process<ByzantineSystem<ReliableBroadcast>>],
+    ) -> u8 {
         let honest = NodeSet::first(all.len()).minus(self.liars);
         let delivered = |node: &NodeId| {
             let state = all[node.index()].state();
@@ -55,26 +60,26 @@ impl View<Among<ReliableBroadcast>> for Honest {
         u8::from(decided != 3) | u8::from(alike) << 1
     }
 
-    fn say(&self, msg: &Message) -> String {
+    fn describe_message(&self, msg: &Message) -> String {
         msg.to_string()
     }
 }
 
 /// Builds the model. The first process is the sender. The sender is Byzantine if `f` is at least 1,
 /// and the last process is also Byzantine if `f` is 2.
-pub fn model(given: &Broadcast) -> Model {
+pub fn model(given: &BroadcastParams) -> Model {
     let nodes = given.processes as usize;
     // Only the sender has a value. If it lies, either may be delivered.
     let mut inputs = vec![1; nodes];
     inputs[1] = Bit::from(given.liars == 0);
     let honest = ReliableBroadcast::new(inputs.clone());
-    let quorum = honest.quorum - usize::from(given.votes == Votes::Small);
+    let quorum = honest.quorum - usize::from(given.votes == QuorumSize::Small);
     let last = NodeId(nodes as u8 - 1);
     let liars = [NodeId(0), last].into_iter().take(given.liars as usize).collect();
     let machine = ReliableBroadcast { quorum, ..honest };
-    let among = Among { machine, liars, lie: Lie::TwoFaces };
+    let among = ByzantineSystem { machine, liars, lie: ByzantineStrategy::TwoFaces };
     Model {
-        search: Box::new(System::new(vec![among], nodes, Honest { liars })),
+        search: Box::new(System::new(vec![among], nodes, BroadcastView { liars })),
         inputs: Inputs::of(&[inputs]),
         valency: true,
         leaves_out: "Byzantine processes send 1 to the first half of the processes and 0 to the \

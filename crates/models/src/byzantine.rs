@@ -1,10 +1,10 @@
 //! The models `pbft`, `hotstuff` and `bracha`, built from their keys and from the rules in
 //! `byzantine_rules`.
 
+use crate::byzantine_rules::{BoundedRules, BrachaRules};
 use crate::exploration::{Inputs, Model, reduced};
-use crate::keys::{Echoed, Symmetry, Viewed, Votes};
-use crate::liars::{Bounded, Bracha};
-use explore::{Pool, Rules};
+use crate::keys::{BftParams, BrachaParams, QuorumSize, Symmetry};
+use explore::{ByzantinePool, PoolRules};
 use machine::Time;
 use protocols::byzantine;
 use protocols::byzantine::hotstuff::HotStuff;
@@ -25,25 +25,25 @@ const SENDER: &str = "Any f processes are Byzantine and may send any message to 
                       Messages may be duplicated. If honest, A broadcasts 1.";
 
 /// Builds the model of PBFT, configured to tolerate one Byzantine process.
-pub fn pbft(given: &Viewed) -> Model {
+pub fn pbft(given: &BftParams) -> Model {
     let quorum = quorum(given.processes, given.votes);
     let machine = Pbft { quorum, tolerated: 1, ..Pbft::new(inputs(given.processes), PATIENCE) };
-    let rules = Bounded { machine, last: given.views as u32 - 1 };
+    let rules = BoundedRules { machine, last: given.views as u32 - 1 };
     model(rules, [given.processes, given.liars], given.symmetry, VIEWS)
 }
 
 /// Builds the model of basic HotStuff, configured to tolerate one Byzantine process.
-pub fn hotstuff(given: &Viewed) -> Model {
+pub fn hotstuff(given: &BftParams) -> Model {
     let quorum = quorum(given.processes, given.votes);
     let machine = HotStuff { quorum, ..HotStuff::new(inputs(given.processes), PATIENCE) };
-    let rules = Bounded { machine, last: given.views as u32 - 1 };
+    let rules = BoundedRules { machine, last: given.views as u32 - 1 };
     model(rules, [given.processes, given.liars], given.symmetry, VIEWS)
 }
 
 /// Builds the model of Bracha's broadcast, configured to tolerate one Byzantine process.
-pub fn bracha(given: &Echoed) -> Model {
+pub fn bracha(given: &BrachaParams) -> Model {
     let (inputs, quorum) = (inputs(given.processes), quorum(given.processes, given.votes));
-    let rules = Bracha(ReliableBroadcast { inputs, quorum, tolerated: 1 });
+    let rules = BrachaRules(ReliableBroadcast { inputs, quorum, tolerated: 1 });
     model(rules, [given.processes, given.liars], given.symmetry, SENDER)
 }
 
@@ -52,16 +52,16 @@ fn inputs(processes: u64) -> Vec<Bit> {
 }
 
 /// Of three to five processes all but one: as many as can be waited for if one is silent.
-fn quorum(processes: u64, votes: Votes) -> usize {
-    byzantine::quorum(processes as usize) - usize::from(votes == Votes::Small)
+fn quorum(processes: u64, votes: QuorumSize) -> usize {
+    byzantine::quorum(processes as usize) - usize::from(votes == QuorumSize::Small)
 }
 
 fn model(
-    rules: impl Rules + 'static,
+    rules: impl PoolRules + 'static,
     [n, f]: [u64; 2],
     symmetry: Symmetry,
     leaves_out: &str,
 ) -> Model {
-    let search = reduced(Pool::new(rules, n as usize, f as usize), symmetry);
+    let search = reduced(ByzantinePool::new(rules, n as usize, f as usize), symmetry);
     Model { search, inputs: Inputs::default(), valency: false, leaves_out: leaves_out.to_owned() }
 }

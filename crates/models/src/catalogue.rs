@@ -1,21 +1,23 @@
 //! The catalogue of models, and the parser for model specifications such as `paxos n=3`.
 
-use crate::consensus::{Plain, model};
+use crate::consensus::{ConsensusView, model};
 use crate::exploration::{Exploration, Model};
 use crate::keys::{
-    BenOr, Broadcast, Commit, Crash, Duel, Early, Echoed, Egalitarian, Gossiped, Kings, Levelled,
-    Moving, Register, Rotating, Rounds, Sets, Sharded, Simple, Toss, Until, Viewed,
+    BenOrParams, BftParams, BrachaParams, BroadcastParams, ChandraTouegParams, CoinKind, CrashMode,
+    CrdtParams, EPaxosParams, EarlyDecision, FloodMinParams, LevelsParams, NaiveParams,
+    PaxosParams, PhaseKingParams, PnutsParams, RegisterParams, RoundsParams, StopCondition,
+    TwoPhaseCommitParams, TxnParams,
 };
 use crate::{
-    ben_or, broadcast, byzantine, chandra_toueg, count, inputs, joins, stores, timeline,
+    ben_or, broadcast, byzantine, chandra_toueg, crdt, input_vectors, pnuts, stores, synchronous,
     transactions, two_phase_commit,
 };
 use explore::Faults;
 use machine::NodeSet;
-use params::{Declared, Kind, Spec};
+use params::{Kind, Parameters, Spec};
 use protocols::consensus::Consensus;
 use protocols::consensus::ben_or::Coin;
-use protocols::consensus::naive::{Naive, Rule};
+use protocols::consensus::naive::{NaiveConsensus, Rule};
 use protocols::consensus::paxos::{Paxos, Proposers};
 use serde::Serialize;
 use std::fmt;
@@ -30,17 +32,17 @@ pub struct Entry {
     pub specs: &'static [Spec],
     /// The constructor, which takes one value for each key. It returns an error message if the
     /// values are valid separately but not in combination.
-    make: fn(&[u64]) -> Result<What, &'static str>,
+    make: fn(&[u64]) -> Result<ModelKind, &'static str>,
 }
 
-enum What {
+enum ModelKind {
     Search(Model),
-    Count(Box<dyn crate::exploration::Count>),
+    Count(Box<dyn crate::exploration::ExecutionCounter>),
 }
 
 /// An error in a model specification. Every variant but `Model` starts with the model's name.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum BadSpec {
+pub enum SpecError {
     /// No model has this name.
     Model(String),
     /// The model has no key with this name.
@@ -55,7 +57,7 @@ pub enum BadSpec {
 
 /// Returns the allowed values of a key as text, such as `3..7` or `no|yes`.
 #[must_use]
-pub fn values(spec: &Spec) -> String {
+pub fn allowed_values(spec: &Spec) -> String {
     match words(spec) {
         Some(words) => words.join("|"),
         None => format!("{}..{}", spec.text(spec.min), spec.text(spec.max)),
@@ -68,7 +70,7 @@ fn words(spec: &Spec) -> Option<Vec<&'static str>> {
     Some(options.iter().map(|option| option.id).collect())
 }
 
-impl fmt::Display for BadSpec {
+impl fmt::Display for SpecError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let names = |list: Vec<&str>| list.join(", ");
         match self {
@@ -82,7 +84,7 @@ impl fmt::Display for BadSpec {
                 write!(f, "{model} has no key {name:?}; expected one of {}", names(keys.collect()))
             }
             Self::Value(model, spec, value) => {
-                let (name, values) = (spec.id, values(spec));
+                let (name, values) = (spec.id, allowed_values(spec));
                 write!(f, "{model}: invalid value {value:?} for {name}; expected {values}")
             }
             Self::Twice(model, name) => write!(f, "{model}: {name} is given twice"),
@@ -91,37 +93,37 @@ impl fmt::Display for BadSpec {
     }
 }
 
-impl std::error::Error for BadSpec {}
+impl std::error::Error for SpecError {}
 
 /// Starts an exploration of the model that `spec` describes in the form `NAME key=value ...`.
 /// `budget` limits the number of states, or of executions for a synchronous protocol.
 ///
 /// # Errors
 /// Fails if the model or a key is unknown, a key is repeated, or the values are not valid.
-pub fn start(spec: &str, budget: u32) -> Result<Exploration, BadSpec> {
+pub fn start(spec: &str, budget: u32) -> Result<Exploration, SpecError> {
     let mut words = spec.split_whitespace();
     let name = words.next().unwrap_or_default();
     let entry = MODELS.iter().find(|entry| entry.name == name);
-    let entry = entry.ok_or_else(|| BadSpec::Model(name.to_owned()))?;
+    let entry = entry.ok_or_else(|| SpecError::Model(name.to_owned()))?;
     let mut values: Vec<u64> = entry.specs.iter().map(|spec| spec.default).collect();
     let mut given = Vec::new();
     for word in words {
         let (name, value) = word.split_once('=').unwrap_or((word, ""));
         let at = entry.specs.iter().position(|spec| spec.id == name);
-        let at = at.ok_or_else(|| BadSpec::Key(entry.name, name.to_owned()))?;
+        let at = at.ok_or_else(|| SpecError::Key(entry.name, name.to_owned()))?;
         if given.contains(&at) {
-            return Err(BadSpec::Twice(entry.name, entry.specs[at].id));
+            return Err(SpecError::Twice(entry.name, entry.specs[at].id));
         }
         given.push(at);
         values[at] = read(entry.name, &entry.specs[at], value)?;
     }
-    let made = (entry.make)(&values).map_err(|why| BadSpec::Together(entry.name, why))?;
+    let made = (entry.make)(&values).map_err(|why| SpecError::Together(entry.name, why))?;
     let pairs = entry.specs.iter().zip(&values);
     let whole = pairs.map(|(spec, &value)| format!(" {}={}", spec.id, spec.text(value)));
     let whole = entry.name.to_owned() + &whole.collect::<String>();
     Ok(match made {
-        What::Search(model) => Exploration::search(whole, budget, model),
-        What::Count(count) => Exploration::count(whole, budget, count),
+        ModelKind::Search(model) => Exploration::search(whole, budget, model),
+        ModelKind::Count(count) => Exploration::count(whole, budget, count),
     })
 }
 
@@ -155,7 +157,7 @@ pub fn catalogue() -> Vec<ListedModel> {
     let key = |spec: &Spec| ListedKey {
         name: spec.id,
         about: spec.help,
-        values: values(spec),
+        values: allowed_values(spec),
         words: words(spec),
         default: spec.text(spec.default),
     };
@@ -167,15 +169,15 @@ pub fn catalogue() -> Vec<ListedModel> {
 }
 
 /// The value typed for a key; what a link would only adjust is refused.
-fn read(model: &'static str, spec: &'static Spec, typed: &str) -> Result<u64, BadSpec> {
+fn read(model: &'static str, spec: &'static Spec, typed: &str) -> Result<u64, SpecError> {
     match spec.parse(typed, spec.default) {
         (value, None) => Ok(value),
-        (_, Some(_)) => Err(BadSpec::Value(model, spec, typed.to_owned())),
+        (_, Some(_)) => Err(SpecError::Value(model, spec, typed.to_owned())),
     }
 }
 
 /// The values as fields.
-fn given<P: Declared>(values: &[u64]) -> P {
+fn given<P: Parameters>(values: &[u64]) -> P {
     let mut given = P::default();
     for (index, &value) in values.iter().enumerate() {
         given.set(index, value);
@@ -189,123 +191,123 @@ pub static MODELS: &[Entry] = &[
         name: "ben-or",
         about: "Ben-Or's consensus (PODC 1983), with a choice of coin. The search covers every \
                 schedule and every input vector.",
-        specs: BenOr::SPECS,
+        specs: BenOrParams::SPECS,
         make: |values| ben_or_model(&given(values)),
     },
     Entry {
         name: "wait-all",
         about: "A flawed protocol: each process waits for all inputs and decides the smallest. \
                 One crash blocks it.",
-        specs: Simple::SPECS,
+        specs: NaiveParams::SPECS,
         make: |values| naive(Rule::WaitAll, &given(values)),
     },
     Entry {
         name: "wait-one",
         about: "A flawed protocol: each process waits for one other input and decides the smaller \
                 of the two. Two processes may disagree.",
-        specs: Simple::SPECS,
+        specs: NaiveParams::SPECS,
         make: |values| naive(Rule::WaitOne, &given(values)),
     },
     Entry {
         name: "always-zero",
         about: "A flawed protocol: each process decides 0, even if no process proposed 0.",
-        specs: Simple::SPECS,
+        specs: NaiveParams::SPECS,
         make: |values| naive(Rule::AlwaysZero, &given(values)),
     },
     Entry {
         name: "paxos",
         about: "Single-decree Paxos (Lamport 1998, 2001) with duelling proposers. It is safe if \
                 q1 + q2 > n (Howard, Malkhi and Spiegelman 2016).",
-        specs: Duel::SPECS,
+        specs: PaxosParams::SPECS,
         make: |values| paxos(&given(values)),
     },
     Entry {
         name: "chandra-toueg",
         about: "Consensus with a rotating coordinator and a failure detector of class ◇S (Chandra \
                 and Toueg 1996). An adversary controls the detector in the first rounds.",
-        specs: Rotating::SPECS,
+        specs: ChandraTouegParams::SPECS,
         make: |values| coordinated(&given(values)),
     },
     Entry {
         name: "register",
         about: "A quorum register (Attiya, Bar-Noy and Dolev 1995). One client writes once while \
                 others read. Without write-back, a later read may return the older value.",
-        specs: Register::SPECS,
-        make: |values| stores::register(&given(values)).map(What::Search),
+        specs: RegisterParams::SPECS,
+        make: |values| stores::register(&given(values)).map(ModelKind::Search),
     },
     Entry {
         name: "epaxos",
         about: "Egalitarian Paxos (Moraru, Andersen and Kaminsky 2013), with the recovery \
                 protocol that Ryabinin, Gotsman and Sutra proved correct (2025). Commands \
                 conflict, and servers may recover each other's commands.",
-        specs: Egalitarian::SPECS,
-        make: |values| stores::epaxos(&given(values)).map(What::Search),
+        specs: EPaxosParams::SPECS,
+        make: |values| stores::epaxos(&given(values)).map(ModelKind::Search),
     },
     Entry {
         name: "levels",
         about: "A replicated log that serves reads at a chosen consistency level (Ongaro 2014; \
                 Terry et al. 1994). One client writes once while others read. Each level provides \
                 its own guarantee and violates the next stronger one.",
-        specs: Levelled::SPECS,
-        make: |values| stores::levels(&given(values)).map(What::Search),
+        specs: LevelsParams::SPECS,
+        make: |values| stores::levels(&given(values)).map(ModelKind::Search),
     },
     Entry {
         name: "timeline",
         about: "Per-record masters, as in PNUTS (Cooper et al. 2008). A record's master moves to \
                 the server where the record is written.",
-        specs: Moving::SPECS,
-        make: |values| Ok(What::Search(timeline::model(&given(values)))),
+        specs: PnutsParams::SPECS,
+        make: |values| Ok(ModelKind::Search(pnuts::model(&given(values)))),
     },
     Entry {
         name: "txn",
         about: "Transactions over two shards, as in Spanner (Corbett et al. 2012). They use \
                 two-phase locking with wound-wait, two-phase commit and timestamps.",
-        specs: Sharded::SPECS,
-        make: |values| Ok(What::Search(transactions::model(&given(values)))),
+        specs: TxnParams::SPECS,
+        make: |values| Ok(ModelKind::Search(transactions::model(&given(values)))),
     },
     Entry {
         name: "broadcast",
         about: "Reliable broadcast with a Byzantine sender (Bracha 1987). If one honest process \
                 delivers a value, all honest processes deliver it.",
-        specs: Broadcast::SPECS,
-        make: |values| Ok(What::Search(broadcast::model(&given(values)))),
+        specs: BroadcastParams::SPECS,
+        make: |values| Ok(ModelKind::Search(broadcast::model(&given(values)))),
     },
     Entry {
         name: "bracha",
         about: "Reliable broadcast (Bracha 1987). Any process may be Byzantine and send any \
                 message.",
-        specs: Echoed::SPECS,
-        make: |values| Ok(What::Search(byzantine::bracha(&given(values)))),
+        specs: BrachaParams::SPECS,
+        make: |values| Ok(ModelKind::Search(byzantine::bracha(&given(values)))),
     },
     Entry {
         name: "pbft",
         about: "PBFT (Castro and Liskov 1999) with a view change. Byzantine processes may send \
                 any message that they can sign. It is safe if n > 3f.",
-        specs: Viewed::SPECS,
-        make: |values| Ok(What::Search(byzantine::pbft(&given(values)))),
+        specs: BftParams::SPECS,
+        make: |values| Ok(ModelKind::Search(byzantine::pbft(&given(values)))),
     },
     Entry {
         name: "hotstuff",
         about: "Basic HotStuff (Yin et al. 2019) with a view change. Byzantine processes may send \
                 any message that they can sign. It is safe if n > 3f.",
-        specs: Viewed::SPECS,
-        make: |values| Ok(What::Search(byzantine::hotstuff(&given(values)))),
+        specs: BftParams::SPECS,
+        make: |values| Ok(ModelKind::Search(byzantine::hotstuff(&given(values)))),
     },
     Entry {
         name: "crdt",
         about: "State-based replicated data types (Shapiro et al. 2011). Replicas that have \
                 received the same updates hold the same data, in any merge order.",
-        specs: Gossiped::SPECS,
-        make: |values| Ok(What::Search(joins::model(&given(values)))),
+        specs: CrdtParams::SPECS,
+        make: |values| Ok(ModelKind::Search(crdt::model(&given(values)))),
     },
     Entry {
         name: "two-phase-commit",
         about: "Two-phase commit, as in Gray and Lamport's specification TwoPhase (2006). The \
                 sent messages are modelled as a set.",
-        specs: Commit::SPECS,
+        specs: TwoPhaseCommitParams::SPECS,
         make: |values| {
-            let Commit { managers, symmetry } = given(values);
-            Ok(What::Search(two_phase_commit::model(managers as u32, symmetry)))
+            let TwoPhaseCommitParams { managers, symmetry } = given(values);
+            Ok(ModelKind::Search(two_phase_commit::model(managers as u32, symmetry)))
         },
     },
     Entry {
@@ -313,15 +315,15 @@ pub static MODELS: &[Entry] = &[
         about: "FloodSet (Lynch 1996, section 6.2), for all inputs and every pattern of at most f \
                 crashes. It is correct with f + 1 rounds. If n is at least f + 2, no \
                 deterministic protocol is correct with fewer rounds (Aguilera and Toueg 1999).",
-        specs: Rounds::SPECS,
-        make: |values| rounds(&given(values), count::flood_set),
+        specs: RoundsParams::SPECS,
+        make: |values| rounds(&given(values), synchronous::flood_set),
     },
     Entry {
         name: "flood-min",
         about: "FloodMin (Chaudhuri, Herlihy, Lynch and Tuttle 2000) decides at most k values \
                 despite up to f crashes. It is correct with floor(f/k) + 1 rounds. If n > f + k, \
                 no deterministic protocol is correct with fewer rounds.",
-        specs: Sets::SPECS,
+        specs: FloodMinParams::SPECS,
         make: |values| sets(&given(values)),
     },
     Entry {
@@ -330,21 +332,21 @@ pub static MODELS: &[Entry] = &[
                 Byzantine processes. OM(f) takes f + 1 rounds and is correct if n > 3f. No \
                 deterministic protocol is correct with fewer rounds or processes. OM(m) with m > \
                 f is also correct if n > 2f + m (their Lemma 1).",
-        specs: Rounds::SPECS,
+        specs: RoundsParams::SPECS,
         make: |values| oral_messages(&given(values)),
     },
     Entry {
         name: "dolev-strong",
         about: "Broadcast with signatures (Dolev and Strong 1983), for every message that f \
                 Byzantine processes can sign. It is correct with f + 1 rounds for any f < n.",
-        specs: Rounds::SPECS,
-        make: |values| rounds(&given(values), count::dolev_strong),
+        specs: RoundsParams::SPECS,
+        make: |values| rounds(&given(values), synchronous::dolev_strong),
     },
     Entry {
         name: "phase-king",
         about: "Phase king (Berman, Garay and Perry 1989), for all inputs and every behaviour of \
                 f Byzantine processes.",
-        specs: Kings::SPECS,
+        specs: PhaseKingParams::SPECS,
         make: |values| kings(&given(values)),
     },
 ];
@@ -352,34 +354,34 @@ pub static MODELS: &[Entry] = &[
 /// Most ways by which an order may come through all rounds: what one execution costs.
 pub const PATHS_MAX: u64 = 100_000;
 
-fn oral_messages(given: &Rounds) -> Result<What, &'static str> {
+fn oral_messages(given: &RoundsParams) -> Result<ModelKind, &'static str> {
     // In each round everybody tells on what came on a way without him.
     let ways = (1..=given.rounds).map(|round| given.processes.saturating_sub(round).max(1));
     if ways.product::<u64>() > PATHS_MAX {
         return Err("a single execution has too many messages; use fewer processes or rounds");
     }
-    rounds(given, count::oral_messages)
+    rounds(given, synchronous::oral_messages)
 }
 
 fn rounds(
-    given: &Rounds,
-    start: fn(u32, u32, u32) -> Box<dyn crate::exploration::Count>,
-) -> Result<What, &'static str> {
+    given: &RoundsParams,
+    start: fn(u32, u32, u32) -> Box<dyn crate::exploration::ExecutionCounter>,
+) -> Result<ModelKind, &'static str> {
     if given.faulty >= given.processes {
         return Err("f must be less than n");
     }
-    Ok(What::Count(start(given.processes as u32, given.faulty as u32, given.rounds as u32)))
+    Ok(ModelKind::Count(start(given.processes as u32, given.faulty as u32, given.rounds as u32)))
 }
 
-fn sets(given: &Sets) -> Result<What, &'static str> {
+fn sets(given: &FloodMinParams) -> Result<ModelKind, &'static str> {
     if given.faulty >= given.processes {
         return Err("f must be less than n");
     }
-    let how = (given.values as u8, given.rounds as u32, given.early == Early::Yes);
-    Ok(What::Count(count::flood_min(given.processes as u32, given.faulty as u32, how)))
+    let how = (given.values as u8, given.rounds as u32, given.early == EarlyDecision::Yes);
+    Ok(ModelKind::Count(synchronous::flood_min(given.processes as u32, given.faulty as u32, how)))
 }
 
-fn kings(given: &Kings) -> Result<What, &'static str> {
+fn kings(given: &PhaseKingParams) -> Result<ModelKind, &'static str> {
     let [n, f, phases] = [given.processes, given.faulty, given.phases].map(|value| value as u32);
     if f >= n {
         return Err("f must be less than n");
@@ -387,46 +389,50 @@ fn kings(given: &Kings) -> Result<What, &'static str> {
     if phases > n {
         return Err("phases must be at most n, because each phase has a different king");
     }
-    Ok(What::Count(count::phase_king(n, f, phases)))
+    Ok(ModelKind::Count(synchronous::phase_king(n, f, phases)))
 }
 
-pub(super) fn faults(n: u64, f: u64, crash: Crash) -> Faults {
-    let crashes = if crash == Crash::Yes { f as u8 } else { 0 };
+pub(super) fn faults(n: u64, f: u64, crash: CrashMode) -> Faults {
+    let crashes = if crash == CrashMode::Yes { f as u8 } else { 0 };
     Faults { among: NodeSet::first(n as usize), crashes, ..Faults::default() }
 }
 
-fn ben_or_model(given: &BenOr) -> Result<What, &'static str> {
+fn ben_or_model(given: &BenOrParams) -> Result<ModelKind, &'static str> {
     let (n, f) = (given.processes, given.faulty);
     if 2 * f >= n {
         return Err("f must be less than half of n");
     }
     let coin = match given.coin {
-        Toss::Zero => Coin::Zero,
-        Toss::Parity => Coin::Parity,
-        Toss::Own => Coin::Own,
-        Toss::Pid => Coin::Pid,
-        Toss::Local => Coin::Local,
-        Toss::Common => Coin::Common,
-        Toss::CommonEarly => Coin::CommonEarly,
+        CoinKind::Zero => Coin::Zero,
+        CoinKind::Parity => Coin::Parity,
+        CoinKind::Own => Coin::Own,
+        CoinKind::Pid => Coin::Pid,
+        CoinKind::Local => Coin::Local,
+        CoinKind::Common => Coin::Common,
+        CoinKind::CommonEarly => Coin::CommonEarly,
     };
     let mut system = ben_or::system(n as u8, f as u8, coin).with_faults(faults(n, f, given.crash));
-    if given.until == Until::First {
+    if given.until == StopCondition::First {
         system = system.until_decided();
     }
-    let inputs = crate::exploration::Inputs::of(&inputs(n as u8));
+    let inputs = crate::exploration::Inputs::of(&input_vectors(n as u8));
     let search = Box::new(system);
-    Ok(What::Search(Model { search, inputs, valency: true, leaves_out: String::new() }))
+    Ok(ModelKind::Search(Model { search, inputs, valency: true, leaves_out: String::new() }))
 }
 
-fn naive(rule: Rule, given: &Simple) -> Result<What, &'static str> {
-    let starts = inputs(given.processes as u8).into_iter().map(|inputs| Naive { rule, inputs });
-    let is_deaf = |state: &<Naive as machine::Machine>::State| Naive::decision(state).is_some();
-    let view = Plain { is_deaf, reads_input: false, asked: 3 };
+fn naive(rule: Rule, given: &NaiveParams) -> Result<ModelKind, &'static str> {
+    let starts = input_vectors(given.processes as u8)
+        .into_iter()
+        .map(|inputs| NaiveConsensus { rule, inputs });
+    let is_deaf = |state: &<NaiveConsensus as machine::Machine>::State| {
+        NaiveConsensus::decision(state).is_some()
+    };
+    let view = ConsensusView { is_deaf, reads_input: false, asked: 3 };
     let faults = faults(given.processes, 1, given.crash);
-    Ok(What::Search(model(starts.collect(), view, faults, false)))
+    Ok(ModelKind::Search(model(starts.collect(), view, faults, false)))
 }
 
-fn paxos(given: &Duel) -> Result<What, &'static str> {
+fn paxos(given: &PaxosParams) -> Result<ModelKind, &'static str> {
     if given.proposers > given.processes {
         return Err("proposers must be at most n");
     }
@@ -436,7 +442,7 @@ fn paxos(given: &Duel) -> Result<What, &'static str> {
     let quorum = |asked: u64| if asked == 0 { given.processes / 2 + 1 } else { asked } as u8;
     let quorums = [given.promises, given.votes].map(quorum);
     let (n, count) = (given.processes as usize, given.proposers as usize);
-    let starts = inputs(count as u8).into_iter().map(|mut inputs| {
+    let starts = input_vectors(count as u8).into_iter().map(|mut inputs| {
         // Who does not propose has an input all the same; it is the first proposer's.
         let first = inputs[0];
         inputs.resize(n, first);
@@ -445,19 +451,19 @@ fn paxos(given: &Duel) -> Result<What, &'static str> {
         Paxos { proposers, ballots_max, nacks: false, quorums, ..Paxos::new(inputs) }
     });
     // With few ballots a run may end without a decision, so that only agreement is asked.
-    let view = Plain { is_deaf: |_| false, reads_input: true, asked: 1 };
+    let view = ConsensusView { is_deaf: |_| false, reads_input: true, asked: 1 };
     let faults = faults(given.processes, (given.processes - 1) / 2, given.crash);
     let leaves_out = format!(
         "The search does not cover runs in which a proposer exceeds ballots={}.",
         given.ballots
     );
-    Ok(What::Search(Model { leaves_out, ..model(starts.collect(), view, faults, false) }))
+    Ok(ModelKind::Search(Model { leaves_out, ..model(starts.collect(), view, faults, false) }))
 }
 
-fn coordinated(given: &Rotating) -> Result<What, &'static str> {
+fn coordinated(given: &ChandraTouegParams) -> Result<ModelKind, &'static str> {
     let (n, unrest) = (given.processes, given.unrest as u32);
-    let vectors = inputs(n as u8);
-    let starts = vectors.iter().cloned().map(chandra_toueg::Suspecting::new);
+    let vectors = input_vectors(n as u8);
+    let starts = vectors.iter().cloned().map(chandra_toueg::AdversarialChandraToueg::new);
     let system = chandra_toueg::system(starts.collect(), unrest);
     let search = Box::new(system.with_faults(faults(n, (n - 1) / 2, given.crash)));
     let leaves_out = format!(
@@ -466,5 +472,5 @@ fn coordinated(given: &Rotating) -> Result<What, &'static str> {
         unrest + 1
     );
     let inputs = crate::exploration::Inputs::of(&vectors);
-    Ok(What::Search(Model { search, inputs, valency: true, leaves_out }))
+    Ok(ModelKind::Search(Model { search, inputs, valency: true, leaves_out }))
 }

@@ -11,18 +11,18 @@
 //! cover detectors that make mistakes for longer.
 
 use crate::consensus;
-use explore::{Fate, Process, Property, System, View};
+use explore::{Disposition, Process, Property, System, View};
 use machine::{Effect, Effects, Event, Machine, NodeId, Time};
 use protocols::consensus::chandra_toueg::{ChandraToueg, Message, Round, State};
-use protocols::consensus::{Bit, Consensus, Crashed, Note};
+use protocols::consensus::{Bit, Consensus, CrashFlag, Note};
 use protocols::detector::{Detector, suspect, trust};
 use std::cmp::Ordering;
 
 /// Chandra and Toueg's protocol, with suspicions chosen by an adversary.
 #[derive(Clone)]
-pub struct Suspecting(ChandraToueg);
+pub struct AdversarialChandraToueg(ChandraToueg);
 
-impl Suspecting {
+impl AdversarialChandraToueg {
     /// Creates the protocol with one input for each process.
     #[must_use]
     pub fn new(inputs: Vec<Bit>) -> Self {
@@ -43,7 +43,11 @@ impl Suspecting {
     }
 }
 
-fn hand_on(state: &State, mut effects: Effects<ChandraToueg>, out: &mut Effects<Suspecting>) {
+fn hand_on(
+    state: &State,
+    mut effects: Effects<ChandraToueg>,
+    out: &mut Effects<AdversarialChandraToueg>,
+) {
     for effect in effects.drain() {
         match effect {
             Effect::Send { to, msg } => out.send(to, msg),
@@ -59,14 +63,14 @@ fn hand_on(state: &State, mut effects: Effects<ChandraToueg>, out: &mut Effects<
     }
 }
 
-impl Machine for Suspecting {
+impl Machine for AdversarialChandraToueg {
     type State = State;
-    type Disk = Crashed;
+    type Disk = CrashFlag;
     type Msg = Message;
     type Timer = ();
     type Note = Note;
 
-    fn boot(&self, me: NodeId, crashed: Crashed, out: &mut Effects<Self>) -> State {
+    fn boot(&self, me: NodeId, crashed: CrashFlag, out: &mut Effects<Self>) -> State {
         let mut effects = Effects::default();
         let state = self.0.boot(me, crashed, &mut effects);
         hand_on(&state, effects, out);
@@ -86,12 +90,12 @@ impl Machine for Suspecting {
         }
     }
 
-    fn crash(&self, state: State) -> Crashed {
+    fn crash(&self, state: State) -> CrashFlag {
         self.0.crash(state)
     }
 }
 
-impl Consensus for Suspecting {
+impl Consensus for AdversarialChandraToueg {
     fn inputs(&self) -> &[Bit] {
         &self.0.inputs
     }
@@ -103,9 +107,9 @@ impl Consensus for Suspecting {
 
 /// The model checker's view of the protocol, which limits false suspicions to the first rounds.
 #[derive(Clone)]
-pub struct SuspectingView {
+pub struct ChandraTouegView {
     /// The protocol, which determines the coordinator of each round.
-    pub machine: Suspecting,
+    pub machine: AdversarialChandraToueg,
     /// The last round with false suspicions. Later, only a crashed coordinator is suspected.
     pub unrest: Round,
 }
@@ -113,12 +117,15 @@ pub struct SuspectingView {
 /// Returns the system with one initial state for each machine in `starts`. False suspicions are
 /// possible up to round `unrest`.
 #[must_use]
-pub fn system(starts: Vec<Suspecting>, unrest: Round) -> System<Suspecting, SuspectingView> {
+pub fn system(
+    starts: Vec<AdversarialChandraToueg>,
+    unrest: Round,
+) -> System<AdversarialChandraToueg, ChandraTouegView> {
     let (machine, nodes) = (starts[0].clone(), starts[0].inputs().len());
-    System::new(starts, nodes, SuspectingView { machine, unrest })
+    System::new(starts, nodes, ChandraTouegView { machine, unrest })
 }
 
-impl View<Suspecting> for SuspectingView {
+impl View<AdversarialChandraToueg> for ChandraTouegView {
     fn steps_read_inputs(&self) -> bool {
         false
     }
@@ -128,7 +135,7 @@ impl View<Suspecting> for SuspectingView {
         _me: NodeId,
         state: &State,
         (): (),
-        all: &[&Process<Suspecting>],
+        all: &[&Process<AdversarialChandraToueg>],
     ) -> bool {
         let coordinator = self.machine.0.coordinator(state.round());
         state.round() <= self.unrest || all[coordinator.index()].state().is_none()
@@ -136,31 +143,36 @@ impl View<Suspecting> for SuspectingView {
 
     /// Postpones a message that arrives early. Handling buffered messages as a batch reaches no
     /// state that delivering them one by one in some order does not reach.
-    fn fate(&self, _me: NodeId, state: &State, _from: NodeId, msg: &Message) -> Fate {
-        match state.when(msg) {
-            Ordering::Less => Fate::Never,
-            Ordering::Equal => Fate::Now,
-            Ordering::Greater => Fate::Later,
+    fn disposition(&self, _me: NodeId, state: &State, _from: NodeId, msg: &Message) -> Disposition {
+        match state.compare_stage(msg) {
+            Ordering::Less => Disposition::Never,
+            Ordering::Equal => Disposition::Now,
+            Ordering::Greater => Disposition::Later,
         }
     }
 
     fn canonical(&self, state: &mut State, _rounds: u32) {
-        state.forget();
+        state.prune();
     }
 
     fn decided(&self, _me: NodeId, state: &State) -> Option<u8> {
-        Suspecting::decision(state)
+        AdversarialChandraToueg::decision(state)
     }
 
     fn properties(&self) -> &[Property] {
         &consensus::PROPERTIES
     }
 
-    fn holds(&self, decided: u8, end: bool, _processes: &[&Process<Suspecting>]) -> u8 {
+    fn holds(
+        &self,
+        decided: u8,
+        end: bool,
+        _processes: &[&Process<AdversarialChandraToueg>],
+    ) -> u8 {
         consensus::holds(decided, end)
     }
 
-    fn say(&self, msg: &Message) -> String {
+    fn describe_message(&self, msg: &Message) -> String {
         msg.to_string()
     }
 }

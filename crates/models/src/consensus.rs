@@ -1,16 +1,16 @@
 //! The properties and the default view that the consensus models share.
 
 use crate::exploration::{Inputs, Model};
-use explore::{Fate, Faults, Kind, Process, Property, System, View};
+use explore::{Disposition, Faults, Process, Property, PropertyKind, System, View};
 use machine::NodeId;
 use protocols::consensus::{Bit, Consensus};
 use std::fmt::Display;
 
 /// The properties of consensus, in the order of their bits: agreement and two forms of termination.
 pub static PROPERTIES: [Property; 3] = [
-    Property { name: "agreement", kind: Kind::Always },
-    Property { name: "a decision stays possible", kind: Kind::Possible },
-    Property { name: "every fair run decides", kind: Kind::Eventually },
+    Property { name: "agreement", kind: PropertyKind::Always },
+    Property { name: "a decision stays possible", kind: PropertyKind::Possible },
+    Property { name: "every fair run decides", kind: PropertyKind::Eventually },
 ];
 
 /// Returns the bit mask of [`PROPERTIES`] that a state satisfies. `decided` is the mask of decided
@@ -23,7 +23,7 @@ pub fn holds(decided: u8, is_end: bool) -> u8 {
 /// The default view of a consensus protocol. Every message can be delivered until its receiver
 /// stops reacting to messages.
 #[derive(Clone)]
-pub struct Plain<M: Consensus> {
+pub struct ConsensusView<M: Consensus> {
     /// A predicate that is true if no message can change the process's state any more.
     pub is_deaf: fn(&M::State) -> bool,
     /// True if a process reads its input after it has started.
@@ -33,7 +33,7 @@ pub struct Plain<M: Consensus> {
     pub asked: usize,
 }
 
-impl<M: Consensus> View<M> for Plain<M>
+impl<M: Consensus> View<M> for ConsensusView<M>
 where
     M::Msg: Display,
 {
@@ -41,8 +41,14 @@ where
         self.reads_input
     }
 
-    fn fate(&self, _me: NodeId, state: &M::State, _from: NodeId, _msg: &M::Msg) -> Fate {
-        if (self.is_deaf)(state) { Fate::Never } else { Fate::Now }
+    fn disposition(
+        &self,
+        _me: NodeId,
+        state: &M::State,
+        _from: NodeId,
+        _msg: &M::Msg,
+    ) -> Disposition {
+        if (self.is_deaf)(state) { Disposition::Never } else { Disposition::Now }
     }
 
     fn decided(&self, _me: NodeId, state: &M::State) -> Option<u8> {
@@ -61,7 +67,7 @@ where
         holds(decided, end)
     }
 
-    fn say(&self, msg: &M::Msg) -> String {
+    fn describe_message(&self, msg: &M::Msg) -> String {
         msg.to_string()
     }
 }
@@ -70,12 +76,12 @@ where
 /// ends at the first decision.
 pub fn model<M: Consensus + 'static>(
     starts: Vec<M>,
-    view: Plain<M>,
+    view: ConsensusView<M>,
     faults: Faults,
     until_decided: bool,
 ) -> Model
 where
-    System<M, Plain<M>>: Send + Sync,
+    System<M, ConsensusView<M>>: Send + Sync,
     M::Msg: Display,
 {
     let inputs: Vec<Vec<Bit>> = starts.iter().map(|start| start.inputs().to_vec()).collect();

@@ -3,11 +3,11 @@
 use machine::NodeId;
 use params::choice;
 use protocols::crdt::list::List;
-use protocols::crdt::{Counts, Data};
+use protocols::crdt::{Counts, CrdtValue};
 
 choice! {
     /// A replicated data type.
-    pub enum Type {
+    pub enum CrdtType {
         /// A number that is added to, and taken from (PN-counter).
         Counter "counter" => "counter",
         /// A number that only grows (G-counter).
@@ -23,17 +23,17 @@ choice! {
     }
 }
 
-impl Type {
+impl CrdtType {
     /// Returns the value of this type before any update.
     #[must_use]
-    pub fn empty(self) -> Data {
+    pub fn empty(self) -> CrdtValue {
         match self {
-            Self::Counter => Data::Counter(Counts::default(), Counts::default()),
-            Self::Register => Data::Register(0, NodeId(0), 0),
-            Self::Tally => Data::Tally(Counts::default()),
-            Self::Siblings => Data::Siblings(Vec::new(), Vec::new()),
-            Self::Set => Data::Set(Vec::new(), Vec::new()),
-            Self::List => Data::List(List::default()),
+            Self::Counter => CrdtValue::Counter(Counts::default(), Counts::default()),
+            Self::Register => CrdtValue::Register(0, NodeId(0), 0),
+            Self::Tally => CrdtValue::Tally(Counts::default()),
+            Self::Siblings => CrdtValue::Siblings(Vec::new(), Vec::new()),
+            Self::Set => CrdtValue::Set(Vec::new(), Vec::new()),
+            Self::List => CrdtValue::List(List::default()),
         }
     }
 }

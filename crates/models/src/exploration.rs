@@ -2,18 +2,18 @@
 
 use crate::keys::Symmetry;
 use crate::report::Report;
-use crate::witness::{Name, Witness};
+use crate::witness::{NodeNamer, Witness};
 use explore::valency::Valency;
-use explore::{Limits, Reduced, Search, Shared, Symmetric, Threads};
+use explore::{Limits, Search, SharedModel, Symmetric, SymmetryReduced, Threads};
 use machine::NodeId;
 use machine::Progress;
-use protocols::consensus::{Bit, Broken};
+use protocols::consensus::{Bit, SafetyViolation};
 use serde::Serialize;
 
 /// A transition system to search, with the details that its report needs.
 pub struct Model {
     /// The transition system.
-    pub search: Box<dyn Shared>,
+    pub search: Box<dyn SharedModel>,
     /// The inputs of the initial states, in the order of those states.
     pub inputs: Inputs,
     /// True if the protocol decides between 0 and 1, so that its states have a valency.
@@ -23,9 +23,9 @@ pub struct Model {
 }
 
 /// Boxes the model, with symmetry reduction if `symmetry` is on.
-pub(super) fn reduced(model: impl Symmetric + 'static, symmetry: Symmetry) -> Box<dyn Shared> {
+pub(super) fn reduced(model: impl Symmetric + 'static, symmetry: Symmetry) -> Box<dyn SharedModel> {
     match symmetry {
-        Symmetry::On => Box::new(Reduced(model)),
+        Symmetry::On => Box::new(SymmetryReduced(model)),
         Symmetry::Off => Box::new(model),
     }
 }
@@ -53,18 +53,18 @@ impl Inputs {
 }
 
 /// An enumeration of a synchronous protocol's executions that is advanced in slices.
-pub trait Count: Send {
+pub trait ExecutionCounter: Send {
     /// Checks at most `most` further executions. Returns true if none remain.
     fn advance(&mut self, most: u64) -> bool;
     /// Returns the counts so far.
-    fn counted(&self) -> Counted;
+    fn counts(&self) -> ExecutionCounts;
     /// Returns the first execution that violates the given property, if one was found.
-    fn first(&self, broken: Broken, name: Name) -> Option<Witness>;
+    fn first_violation(&self, broken: SafetyViolation, name: NodeNamer) -> Option<Witness>;
 }
 
 /// The numbers of executions that were checked and that violate a property.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Counted {
+pub struct ExecutionCounts {
     /// All executions checked.
     pub executions: u64,
     /// Executions in which correct processes violate agreement.
@@ -78,7 +78,7 @@ pub struct Counted {
 /// The progress counters of an exploration.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "Far"))]
-pub struct Far {
+pub struct ExplorationStats {
     /// The number of states found.
     pub states: u32,
     /// The number of transitions found.
@@ -96,9 +96,9 @@ pub struct Far {
 /// The status of an exploration after a slice of work.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "Worked"))]
-pub struct Worked {
+pub struct WorkStatus {
     /// The progress counters.
-    pub far: Far,
+    pub far: ExplorationStats,
     /// True if the exploration is complete or has reached its budget.
     pub done: bool,
 }
@@ -107,19 +107,19 @@ pub struct Worked {
 pub struct Exploration {
     pub(super) spec: String,
     pub(super) budget: u32,
-    pub(super) what: What,
-    pub(super) name: Name,
+    pub(super) what: ExplorationKind,
+    pub(super) name: NodeNamer,
 }
 
-pub(super) enum What {
+pub(super) enum ExplorationKind {
     Search {
-        search: Box<Search<Box<dyn Shared>>>,
+        search: Box<Search<Box<dyn SharedModel>>>,
         inputs: Inputs,
         valency: bool,
         leaves_out: String,
     },
     Count {
-        count: Box<dyn Count>,
+        count: Box<dyn ExecutionCounter>,
         is_done: bool,
     },
 }
@@ -129,30 +129,30 @@ impl Exploration {
         let limits = Limits { states: budget, keep: false };
         let Model { search, inputs, valency, leaves_out } = model;
         let search = Search::new(search, limits);
-        let search = Box::new(if valency { search } else { search.lean() });
-        let what = What::Search { search, inputs, valency, leaves_out };
+        let search = Box::new(if valency { search } else { search.tree_only() });
+        let what = ExplorationKind::Search { search, inputs, valency, leaves_out };
         Self { spec, budget, what, name: letter }
     }
 
-    pub(super) fn count(spec: String, budget: u32, count: Box<dyn Count>) -> Self {
-        Self { spec, budget, what: What::Count { count, is_done: false }, name: letter }
+    pub(super) fn count(spec: String, budget: u32, count: Box<dyn ExecutionCounter>) -> Self {
+        Self { spec, budget, what: ExplorationKind::Count { count, is_done: false }, name: letter }
     }
 
     /// Sets the function that names processes in counterexamples, so that the names match a
     /// diagram's. The default names are A, B, C and so on.
     #[must_use]
-    pub fn naming(self, name: Name) -> Self {
+    pub fn with_node_names(self, name: NodeNamer) -> Self {
         Self { name, ..self }
     }
 
     /// Expands up to `steps` states, or checks up to `steps` executions.
     pub fn work(&mut self, steps: u32) -> Progress {
         match &mut self.what {
-            What::Search { search, .. } => search.work(steps),
-            What::Count { count, is_done } => {
-                let left = u64::from(self.budget).saturating_sub(count.counted().executions);
+            ExplorationKind::Search { search, .. } => search.work(steps),
+            ExplorationKind::Count { count, is_done } => {
+                let left = u64::from(self.budget).saturating_sub(count.counts().executions);
                 *is_done = count.advance(left.min(u64::from(steps)));
-                let is_cut = count.counted().executions >= u64::from(self.budget);
+                let is_cut = count.counts().executions >= u64::from(self.budget);
                 if *is_done || is_cut { Progress::Done } else { Progress::Working }
             }
         }
@@ -162,16 +162,16 @@ impl Exploration {
     /// executions always uses one thread.
     pub fn work_on(&mut self, steps: u32, threads: Threads<'_>) -> Progress {
         match &mut self.what {
-            What::Search { search, .. } => search.work_on(steps, threads),
-            What::Count { .. } => self.work(steps),
+            ExplorationKind::Search { search, .. } => search.work_on(steps, threads),
+            ExplorationKind::Count { .. } => self.work(steps),
         }
     }
 
     /// Returns the progress counters.
     #[must_use]
-    pub fn far(&self) -> Far {
+    pub fn stats(&self) -> ExplorationStats {
         match &self.what {
-            What::Search { search, .. } => Far {
+            ExplorationKind::Search { search, .. } => ExplorationStats {
                 states: search.graph().states(),
                 edges: search.graph().edges(),
                 depth: search.graph().depth(),
@@ -179,9 +179,10 @@ impl Exploration {
                 executions: 0,
                 bytes: search.bytes(),
             },
-            What::Count { count, .. } => {
-                Far { executions: count.counted().executions, ..Far::default() }
-            }
+            ExplorationKind::Count { count, .. } => ExplorationStats {
+                executions: count.counts().executions,
+                ..ExplorationStats::default()
+            },
         }
     }
 
@@ -199,7 +200,7 @@ fn letter(node: NodeId) -> String {
 
 /// Returns the lower-case name of a valency.
 #[must_use]
-pub fn word(valency: Valency) -> &'static str {
+pub fn valency_name(valency: Valency) -> &'static str {
     match valency {
         Valency::Zero => "zero",
         Valency::One => "one",

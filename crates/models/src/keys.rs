@@ -1,12 +1,12 @@
 //! The keys of each model: its parameters, with their ranges and defaults.
 
-use crate::Type;
+use crate::CrdtType;
 use crate::two_phase_commit;
 use params::{choice, params};
 
 choice! {
     /// The choice to allow or forbid crashes.
-    pub enum Crash {
+    pub enum CrashMode {
         /// No process crashes.
         No "no" => "no",
         /// Processes may crash, up to the model's limit.
@@ -16,7 +16,7 @@ choice! {
 
 choice! {
     /// The coin: the value that a process adopts if it saw no proposal.
-    pub enum Toss {
+    pub enum CoinKind {
         /// Always 0.
         Zero "zero" => "zero",
         /// The round number modulo 2.
@@ -36,7 +36,7 @@ choice! {
 
 choice! {
     /// The event that ends a run.
-    pub enum Until {
+    pub enum StopCondition {
         /// The first decision.
         First "first" => "first",
         /// The last decision.
@@ -46,33 +46,33 @@ choice! {
 
 params! {
     /// The keys of Ben-Or's consensus.
-    pub struct BenOr {
+    pub struct BenOrParams {
         /// number of processes
         "n" processes: Count("") = 3, in 3..=7;
         /// number of crashes that the protocol tolerates
         "f" faulty: Count("") = 1, in 1..=3;
         /// value that a process adopts if it saw no proposal
-        "coin" coin: Choice(Toss) = Toss::Zero;
+        "coin" coin: Choice(CoinKind) = CoinKind::Zero;
         /// allow up to f processes to crash
-        "crash" crash: Choice(Crash) = Crash::No;
+        "crash" crash: Choice(CrashMode) = CrashMode::No;
         /// end a run at the first decision, or when all processes have decided
-        "until" until: Choice(Until) = Until::First;
+        "until" until: Choice(StopCondition) = StopCondition::First;
     }
 }
 
 params! {
     /// The keys of the deliberately flawed consensus protocols.
-    pub struct Simple {
+    pub struct NaiveParams {
         /// number of processes
         "n" processes: Count("") = 3, in 2..=7;
         /// allow one process to crash
-        "crash" crash: Choice(Crash) = Crash::No;
+        "crash" crash: Choice(CrashMode) = CrashMode::No;
     }
 }
 
 params! {
     /// The keys of single-decree Paxos.
-    pub struct Duel {
+    pub struct PaxosParams {
         /// number of processes; every process is an acceptor
         "n" processes: Count("") = 3, in 2..=5;
         /// number of proposers
@@ -84,25 +84,25 @@ params! {
         /// quorum size in phase 2; 0 means a majority
         "q2" votes: Count("") = 0, in 0..=5;
         /// allow a minority of the processes to crash
-        "crash" crash: Choice(Crash) = Crash::No;
+        "crash" crash: Choice(CrashMode) = CrashMode::No;
     }
 }
 
 params! {
     /// The keys of Chandra and Toueg's consensus with a rotating coordinator.
-    pub struct Rotating {
+    pub struct ChandraTouegParams {
         /// number of processes
         "n" processes: Count("") = 3, in 2..=5;
         /// number of initial rounds in which any process may be suspected
         "unrest" unrest: Count("") = 1, in 0..=6;
         /// allow a minority of the processes to crash
-        "crash" crash: Choice(Crash) = Crash::No;
+        "crash" crash: Choice(CrashMode) = CrashMode::No;
     }
 }
 
 params! {
     /// The keys of two-phase commit.
-    pub struct Commit {
+    pub struct TwoPhaseCommitParams {
         /// number of resource managers
         "rms" managers: Count("") = 3, in 1..=two_phase_commit::MANAGERS_MAX as u64;
         /// merge states that differ only in the names of processes
@@ -112,7 +112,7 @@ params! {
 
 choice! {
     /// The rule for writing a value back before a read returns it.
-    pub enum Back {
+    pub enum WriteBackMode {
         /// Write back unless a write quorum already holds the value.
         Unstored "unstored" => "unstored",
         /// Always write back.
@@ -124,7 +124,7 @@ choice! {
 
 params! {
     /// The keys of the quorum register.
-    pub struct Register {
+    pub struct RegisterParams {
         /// number of servers
         "n" servers: Count("") = 3, in 2..=5;
         /// read quorum size
@@ -134,15 +134,15 @@ params! {
         /// number of clients that each read once
         "readers" readers: Count("") = 2, in 1..=4;
         /// rule for writing a value back before a read returns it
-        "write-back" write_back: Choice(Back) = Back::Unstored;
+        "write-back" write_back: Choice(WriteBackMode) = WriteBackMode::Unstored;
         /// allow up to n - max(r, w) servers to crash
-        "crash" crash: Choice(Crash) = Crash::No;
+        "crash" crash: Choice(CrashMode) = CrashMode::No;
     }
 }
 
 choice! {
     /// The guarantee that a store's reads are checked against.
-    pub enum Promise {
+    pub enum ReadGuarantee {
         /// A read is at least as new as the result of any operation that ended before it began.
         Linearizable "linearizable" => "linearizable",
         /// A client reads its own writes at any server.
@@ -154,7 +154,7 @@ choice! {
     }
 }
 
-impl Promise {
+impl ReadGuarantee {
     /// Returns true if this guarantee makes a completed operation constrain later reads. `wrote` is
     /// true for a write and false for a read.
     #[must_use]
@@ -169,7 +169,7 @@ impl Promise {
 
 choice! {
     /// The consistency level at which a store serves reads. Levels that rely on clocks are omitted.
-    pub enum Answers {
+    pub enum ReadLevel {
         /// Any replica responds with its current value.
         Eventual "eventual" => "eventual",
         /// A replica responds once it has caught up with the client's earlier reads.
@@ -189,7 +189,7 @@ choice! {
 
 choice! {
     /// The servers that must store a write before it is acknowledged.
-    pub enum Acknowledges {
+    pub enum AckMode {
         /// A majority of the servers.
         Majority "majority" => "majority",
         /// The leader alone.
@@ -199,13 +199,13 @@ choice! {
 
 params! {
     /// The keys of the replicated log with consistency levels.
-    pub struct Levelled {
+    pub struct LevelsParams {
         /// consistency level at which the store serves reads
-        "level" level: Choice(Answers) = Answers::ReadIndex;
+        "level" level: Choice(ReadLevel) = ReadLevel::ReadIndex;
         /// servers that must store a write before it is acknowledged
-        "ack" acknowledges: Choice(Acknowledges) = Acknowledges::Majority;
+        "ack" acknowledges: Choice(AckMode) = AckMode::Majority;
         /// guarantee to check; all but linearizable apply to a client that changes servers
-        "asks" promise: Choice(Promise) = Promise::Linearizable;
+        "asks" promise: Choice(ReadGuarantee) = ReadGuarantee::Linearizable;
         /// number of clients that each read once while the first client writes
         "readers" readers: Count("") = 1, in 1..=2;
     }
@@ -213,7 +213,7 @@ params! {
 
 params! {
     /// The keys of Egalitarian Paxos.
-    pub struct Egalitarian {
+    pub struct EPaxosParams {
         /// number of servers
         "n" servers: Count("") = 3, in 2..=5;
         /// number of clients that each read once while the first client writes
@@ -223,13 +223,13 @@ params! {
         /// maximum number of recoveries per server
         "recoveries" recoveries: Count("") = 1, in 1..=3;
         /// allow a minority of the servers to crash
-        "crash" crash: Choice(Crash) = Crash::No;
+        "crash" crash: Choice(CrashMode) = CrashMode::No;
     }
 }
 
 choice! {
     /// A fault that may occur once in a run.
-    pub enum Trouble {
+    pub enum FaultKind {
         /// No fault.
         None "none" => "none",
         /// A server crashes and recovers.
@@ -241,17 +241,17 @@ choice! {
 
 params! {
     /// The keys of PNUTS.
-    pub struct Moving {
+    pub struct PnutsParams {
         /// number of writes by each of the two clients
         "writes" writes: Count("") = 1, in 1..=2;
         /// fault that may occur once; clients then retry
-        "trouble" trouble: Choice(Trouble) = Trouble::None;
+        "trouble" trouble: Choice(FaultKind) = FaultKind::None;
     }
 }
 
 choice! {
     /// The workload of two transactions that use one key on each shard.
-    pub enum Meeting {
+    pub enum TxnWorkload {
         /// Both transactions append to both keys, in opposite order.
         Writes "writes" => "both write",
         /// One transaction appends to both keys, and the other reads both under locks.
@@ -267,15 +267,15 @@ choice! {
 
 params! {
     /// The keys of transactions over two shards.
-    pub struct Sharded {
+    pub struct TxnParams {
         /// workload of the two transactions, which use one key on each shard
-        "do" meeting: Choice(Meeting) = Meeting::Skew;
+        "do" meeting: Choice(TxnWorkload) = TxnWorkload::Skew;
     }
 }
 
 params! {
     /// The keys of a protocol that runs in synchronous rounds.
-    pub struct Rounds {
+    pub struct RoundsParams {
         /// number of processes
         "n" processes: Count("") = 4, in 2..=16;
         /// number of faulty processes
@@ -287,7 +287,7 @@ params! {
 
 choice! {
     /// The choice to allow or forbid early decisions.
-    pub enum Early {
+    pub enum EarlyDecision {
         /// Processes decide after the last round.
         No "no" => "no",
         /// Processes decide as early as they can.
@@ -297,7 +297,7 @@ choice! {
 
 params! {
     /// The keys of FloodMin, which solves k-set agreement.
-    pub struct Sets {
+    pub struct FloodMinParams {
         /// number of processes
         "n" processes: Count("") = 5, in 2..=9;
         /// maximum number of crashes
@@ -307,13 +307,13 @@ params! {
         /// number of rounds before the processes decide
         "rounds" rounds: Count("") = 2, in 1..=8;
         /// let each process decide as early as it can
-        "early" early: Choice(Early) = Early::No;
+        "early" early: Choice(EarlyDecision) = EarlyDecision::No;
     }
 }
 
 params! {
     /// The keys of phase king.
-    pub struct Kings {
+    pub struct PhaseKingParams {
         /// number of processes
         "n" processes: Count("") = 5, in 2..=9;
         /// number of faulty processes
@@ -325,7 +325,7 @@ params! {
 
 choice! {
     /// The number of votes or echoes that a process waits for.
-    pub enum Votes {
+    pub enum QuorumSize {
         /// A full quorum: 2f + 1 of 3f + 1 processes.
         Enough "enough" => "enough",
         /// One fewer than a full quorum.
@@ -335,13 +335,13 @@ choice! {
 
 params! {
     /// The keys of reliable broadcast with an equivocating sender.
-    pub struct Broadcast {
+    pub struct BroadcastParams {
         /// number of processes; the first is the sender
         "n" processes: Count("") = 4, in 4..=5;
         /// number of Byzantine processes, starting with the sender
         "f" liars: Count("") = 1, in 0..=2;
         /// echoes that make a process ready: a full quorum, or one fewer
-        "votes" votes: Choice(Votes) = Votes::Enough;
+        "votes" votes: Choice(QuorumSize) = QuorumSize::Enough;
     }
 }
 
@@ -357,7 +357,7 @@ choice! {
 
 params! {
     /// The keys of PBFT and HotStuff.
-    pub struct Viewed {
+    pub struct BftParams {
         /// number of processes; the protocol is configured for one Byzantine process
         "n" processes: Count("") = 4, in 3..=5;
         /// number of Byzantine processes
@@ -365,7 +365,7 @@ params! {
         /// number of views to search
         "views" views: Count("") = 2, in 1..=2;
         /// votes needed to decide: n - 1, or one fewer
-        "votes" votes: Choice(Votes) = Votes::Enough;
+        "votes" votes: Choice(QuorumSize) = QuorumSize::Enough;
         /// merge states that differ only in the names of processes
         "symmetry" symmetry: Choice(Symmetry) = Symmetry::On;
     }
@@ -373,13 +373,13 @@ params! {
 
 params! {
     /// The keys of Bracha's broadcast with arbitrary Byzantine behaviour.
-    pub struct Echoed {
+    pub struct BrachaParams {
         /// number of processes; the protocol is configured for one Byzantine process
         "n" processes: Count("") = 4, in 3..=5;
         /// number of Byzantine processes
         "f" liars: Count("") = 1, in 0..=2;
         /// echoes that make a process ready: n - 1, or one fewer
-        "votes" votes: Choice(Votes) = Votes::Enough;
+        "votes" votes: Choice(QuorumSize) = QuorumSize::Enough;
         /// merge states that differ only in the names of processes
         "symmetry" symmetry: Choice(Symmetry) = Symmetry::On;
     }
@@ -387,7 +387,7 @@ params! {
 
 choice! {
     /// The rule by which a replica merges a received state.
-    pub enum Merge {
+    pub enum MergeRule {
         /// The replica takes the least upper bound.
         Join "join" => "join",
         /// The replica adds, overwrites or inserts by position, depending on the data type.
@@ -397,9 +397,9 @@ choice! {
 
 params! {
     /// The keys of the CRDT model.
-    pub struct Gossiped {
+    pub struct CrdtParams {
         /// replicated data type
-        "type" data: Choice(Type) = Type::Set;
+        "type" data: Choice(CrdtType) = CrdtType::Set;
         /// number of replicas
         "n" replicas: Count("") = 2, in 2..=4;
         /// number of updates per replica, one in each round
@@ -407,6 +407,6 @@ params! {
         /// number of rounds in which each replica sends its state
         "rounds" rounds: Count("") = 4, in 1..=6;
         /// rule for merging a received state
-        "merge" merge: Choice(Merge) = Merge::Join;
+        "merge" merge: Choice(MergeRule) = MergeRule::Join;
     }
 }

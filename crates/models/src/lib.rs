@@ -28,31 +28,33 @@ mod witness;
 pub mod ben_or;
 mod broadcast;
 mod byzantine;
+pub mod byzantine_rules;
 pub mod chandra_toueg;
 pub mod consensus;
-mod count;
+mod crdt;
 mod data_type;
-mod joins;
-pub mod liars;
-pub mod served;
+mod pnuts;
+pub mod store_system;
 mod stores;
-mod timeline;
+mod synchronous;
 mod transactions;
 pub mod two_phase_commit;
 
 pub use catalogue::{
-    BadSpec, Entry, ListedKey, ListedModel, MODELS, PATHS_MAX, catalogue, start, values,
+    Entry, ListedKey, ListedModel, MODELS, PATHS_MAX, SpecError, allowed_values, catalogue, start,
 };
-pub use data_type::Type;
-pub use exploration::{Counted, Exploration, Far, Inputs, Model, Worked, word};
-pub use report::{Explored, Report, Violation};
-pub use witness::{Name, Witness};
+pub use data_type::CrdtType;
+pub use exploration::{
+    ExecutionCounts, Exploration, ExplorationStats, Inputs, Model, WorkStatus, valency_name,
+};
+pub use report::{Report, ReportJson, Violation};
+pub use witness::{NodeNamer, Witness};
 
 use protocols::consensus::Bit;
 
 /// Returns every vector of `n` input bits, in ascending order as binary numbers.
 #[must_use]
-pub fn inputs(n: u8) -> Vec<Vec<Bit>> {
+pub fn input_vectors(n: u8) -> Vec<Vec<Bit>> {
     let digits = |at: u32| (0..n).rev().map(move |digit| (at >> digit & 1) as Bit).collect();
     (0..1 << n).map(digits).collect()
 }

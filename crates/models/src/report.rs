@@ -1,10 +1,10 @@
 //! The report of an exploration, and its JSON form.
 
-use crate::exploration::{Count, Exploration, Inputs, What};
-use crate::witness::{Name, Witness};
+use crate::exploration::{ExecutionCounter, Exploration, ExplorationKind, Inputs};
+use crate::witness::{NodeNamer, Witness};
 use explore::valency::{Counts, Valencies, Valency};
 use explore::{Outcome, Search};
-use protocols::consensus::Broken;
+use protocols::consensus::SafetyViolation;
 use serde::{Serialize, Serializer};
 
 /// The results of an exploration.
@@ -69,7 +69,7 @@ impl Violation {
     }
 }
 
-type Searched = Search<Box<dyn explore::Shared>>;
+type BoxedSearch = Search<Box<dyn explore::SharedModel>>;
 
 impl Report {
     /// Adds a link to each violation for which `replay` returns one. `replay` receives the model's
@@ -85,14 +85,14 @@ impl Report {
     pub(super) fn of(exploration: &mut Exploration) -> Self {
         let (budget, name) = (exploration.budget, exploration.name);
         let mut report = match &mut exploration.what {
-            What::Search { search, inputs, valency, .. } => {
+            ExplorationKind::Search { search, inputs, valency, .. } => {
                 searched(search, (inputs, name), *valency)
             }
-            What::Count { count, is_done } => Self::counted(&**count, *is_done, name),
+            ExplorationKind::Count { count, is_done } => Self::counted(&**count, *is_done, name),
         };
         report.model.clone_from(&exploration.spec);
         report.conclude(budget);
-        if let What::Search { leaves_out, .. } = &exploration.what
+        if let ExplorationKind::Search { leaves_out, .. } = &exploration.what
             && !leaves_out.is_empty()
         {
             report.conclusions.push(leaves_out.clone());
@@ -100,18 +100,18 @@ impl Report {
         report
     }
 
-    fn counted(count: &dyn Count, is_done: bool, name: Name) -> Self {
-        let counted = count.counted();
+    fn counted(count: &dyn ExecutionCounter, is_done: bool, name: NodeNamer) -> Self {
+        let counted = count.counts();
         let mut report = Self {
             executions: Some((counted.executions, counted.wrong)),
             is_cut: !is_done,
             ..Self::default()
         };
         for (property, broken, times) in [
-            ("agreement", Broken::Agreement, counted.disagreements),
-            ("validity", Broken::Validity, counted.invalid),
+            ("agreement", SafetyViolation::Agreement, counted.disagreements),
+            ("validity", SafetyViolation::Validity, counted.invalid),
         ] {
-            match count.first(broken, name) {
+            match count.first_violation(broken, name) {
                 Some(run) => report.violations.push(Violation::new(property, times, run)),
                 None => report.others.push(property.to_owned()),
             }
@@ -163,7 +163,7 @@ impl Report {
     }
 }
 
-fn searched(search: &mut Searched, called: (&Inputs, Name), valency: bool) -> Report {
+fn searched(search: &mut BoxedSearch, called: (&Inputs, NodeNamer), valency: bool) -> Report {
     let (inputs, _) = called;
     let mut report = Report {
         states: search.graph().states(),
@@ -198,9 +198,9 @@ fn searched(search: &mut Searched, called: (&Inputs, Name), valency: bool) -> Re
 
 /// Whether only what was proposed is decided.
 fn validity(
-    search: &mut Searched,
+    search: &mut BoxedSearch,
     valencies: &Valencies,
-    called: (&Inputs, Name),
+    called: (&Inputs, NodeNamer),
     report: &mut Report,
 ) {
     let (inputs, _) = called;
@@ -226,7 +226,7 @@ fn validity(
 /// The JSON form of a report, which pages receive and `bivalent explore --json` prints.
 #[derive(Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "Explored"))]
-pub struct Explored<'a> {
+pub struct ReportJson<'a> {
     model: &'a str,
     states: u32,
     edges: u64,
@@ -263,8 +263,8 @@ pub struct Explored<'a> {
 impl Report {
     /// Returns the JSON form of the report, with the duration `seconds` rounded to milliseconds.
     #[must_use]
-    pub fn explored(&self, seconds: f64) -> Explored<'_> {
-        Explored {
+    pub fn as_json(&self, seconds: f64) -> ReportJson<'_> {
+        ReportJson {
             model: &self.model,
             states: self.states,
             edges: self.edges,

@@ -2,13 +2,15 @@
 
 use crate::catalogue::faults;
 use crate::exploration::Model;
-use crate::keys::{Acknowledges, Answers, Back, Egalitarian, Levelled, Promise, Register};
-use crate::served::{Served, Timer, Told};
+use crate::keys::{
+    AckMode, EPaxosParams, LevelsParams, ReadGuarantee, ReadLevel, RegisterParams, WriteBackMode,
+};
+use crate::store_system::{StoreSystem, StoreView, Timer};
 use explore::Faults;
 use machine::{NodeId, NodeSet, Time};
-use protocols::quorum::Quorums;
+use protocols::quorum::QuorumSystem;
 use protocols::store::epaxos::{self, EPaxos};
-use protocols::store::levels::{self, Acknowledged, Level, Levels};
+use protocols::store::levels::{self, Level, Levels, WriteConcern};
 use protocols::store::raft;
 use protocols::store::raft::invariants::{
     ELECTION_SAFETY, Ghost, LOG_MATCHING, STATE_MACHINE_SAFETY, Servers,
@@ -16,7 +18,7 @@ use protocols::store::raft::invariants::{
 use protocols::store::register::{Abd, WriteBack};
 
 /// Builds the model of the quorum register of Attiya, Bar-Noy and Dolev.
-pub fn register(given: &Register) -> Result<Model, &'static str> {
+pub fn register(given: &RegisterParams) -> Result<Model, &'static str> {
     let n = given.servers;
     if given.reads.max(given.writes) > n {
         return Err("r and w must be at most n");
@@ -27,20 +29,20 @@ pub fn register(given: &Register) -> Result<Model, &'static str> {
         );
     }
     let abd = Abd {
-        reads: Quorums::at_least(given.reads as u8, n as u8),
-        writes: Quorums::at_least(given.writes as u8, n as u8),
+        reads: QuorumSystem::at_least(given.reads as u8, n as u8),
+        writes: QuorumSystem::at_least(given.writes as u8, n as u8),
         write_back: match given.write_back {
-            Back::Unstored => WriteBack::Unstored,
-            Back::Always => WriteBack::Always,
-            Back::Never => WriteBack::Never,
+            WriteBackMode::Unstored => WriteBack::Unstored,
+            WriteBackMode::Always => WriteBack::Always,
+            WriteBackMode::Never => WriteBack::Never,
         },
         ..Abd::new(n as u8)
     };
-    let promise = Promise::Linearizable;
-    let told = Told::new(promise, protocols::store::register::State::ignores);
+    let promise = ReadGuarantee::Linearizable;
+    let told = StoreView::new(promise, protocols::store::register::State::ignores);
     let faults = faults(n, n - given.reads.max(given.writes), given.crash);
     let (servers, readers) = (n as u8, given.readers as u8);
-    let store = Served {
+    let store = StoreSystem {
         store: abd,
         servers,
         readers,
@@ -52,7 +54,7 @@ pub fn register(given: &Register) -> Result<Model, &'static str> {
 }
 
 /// Builds the model of Egalitarian Paxos.
-pub fn epaxos(given: &Egalitarian) -> Result<Model, &'static str> {
+pub fn epaxos(given: &EPaxosParams) -> Result<Model, &'static str> {
     let n = given.servers;
     if given.readers >= n {
         return Err(
@@ -62,10 +64,10 @@ pub fn epaxos(given: &Egalitarian) -> Result<Model, &'static str> {
     if given.recoverers > n {
         return Err("recoverers must be at most n");
     }
-    let promise = Promise::Linearizable;
+    let promise = ReadGuarantee::Linearizable;
     // In the order of their list.
     let invariants = ["agreement", "visibility"];
-    let told = Told::new(promise, epaxos::State::ignores).with(&invariants, |servers| {
+    let told = StoreView::new(promise, epaxos::State::ignores).with(&invariants, |servers| {
         let holds = epaxos::invariants::ALL.map(|rule| (rule.falls)(servers).is_none());
         u8::from(holds[0]) | u8::from(holds[1]) << 1
     });
@@ -74,7 +76,7 @@ pub fn epaxos(given: &Egalitarian) -> Result<Model, &'static str> {
     // The last ones: they coordinate the fewest commands.
     let timed = NodeSet::first(n as usize).minus(NodeSet::first((n - given.recoverers) as usize));
     let faults = faults(n, (n - 1) / 2, given.crash);
-    let store = Served {
+    let store = StoreSystem {
         store,
         servers: n as u8,
         readers: given.readers as u8,
@@ -87,36 +89,36 @@ pub fn epaxos(given: &Egalitarian) -> Result<Model, &'static str> {
 }
 
 /// Builds the model of a leader-based replicated log that serves reads at a consistency level.
-pub fn levels(given: &Levelled) -> Result<Model, &'static str> {
-    if given.promise == Promise::MonotonicReads && given.readers < 2 {
+pub fn levels(given: &LevelsParams) -> Result<Model, &'static str> {
+    if given.promise == ReadGuarantee::MonotonicReads && given.readers < 2 {
         return Err("monotonic reads need two readers; add readers=2");
     }
     let (level, asks_leader) = match given.level {
-        Answers::Eventual => (Level::Eventual, false),
-        Answers::MonotonicReads => (Level::MonotonicReads, false),
-        Answers::OwnWrites => (Level::ReadYourWrites, false),
-        Answers::Causal => (Level::Causal, false),
-        Answers::Primary => (Level::Primary, true),
-        Answers::ReadIndex => (Level::ReadIndex, true),
-        Answers::Log => (Level::Log, true),
+        ReadLevel::Eventual => (Level::Eventual, false),
+        ReadLevel::MonotonicReads => (Level::MonotonicReads, false),
+        ReadLevel::OwnWrites => (Level::ReadYourWrites, false),
+        ReadLevel::Causal => (Level::Causal, false),
+        ReadLevel::Primary => (Level::Primary, true),
+        ReadLevel::ReadIndex => (Level::ReadIndex, true),
+        ReadLevel::Log => (Level::Log, true),
     };
     let mut store = Levels::new(3, Time::ms(100), level);
     store.raft.pre_vote = false;
     store.acknowledged = match given.acknowledges {
-        Acknowledges::Majority => Acknowledged::ByMajority,
-        Acknowledges::Leader => Acknowledged::ByLeader,
+        AckMode::Majority => WriteConcern::ByMajority,
+        AckMode::Leader => WriteConcern::ByLeader,
     };
     let names = ["election safety", "log matching", "state machine safety"];
-    let mut told = Told::new(given.promise, levels::State::ignores).with(&names, raft_holds);
+    let mut told = StoreView::new(given.promise, levels::State::ignores).with(&names, raft_holds);
     told.until_read = given.readers as u8;
     told.may_happen = if asks_leader {
-        |me, server, timer| may_happen(me, server, timer, server.raft().leads())
+        |me, server, timer| may_happen(me, server, timer, server.raft().is_leader())
     } else {
         |me, server, timer| may_happen(me, server, timer, server.raft().leader().is_some())
     };
     let (readers, timed) = (given.readers as u8, NodeSet::first(2));
     let store =
-        Served { store, servers: 3, readers, timed, promise: given.promise, clients_from: 3 };
+        StoreSystem { store, servers: 3, readers, timed, promise: given.promise, clients_from: 3 };
     let leaves_out = " B leads first, and A perhaps after it. Nobody sends heartbeats, a run ends with the last \
                       read, and who needs the leader asks a server that takes itself for it. Levels that rest on \
                       clocks are not searched.";

@@ -5,10 +5,10 @@
 //! that depends on clock error.
 
 use crate::exploration::{Inputs, Model};
-use crate::keys::{Meeting, Sharded};
-use check::history::transactions::{Model as Isolation, Step, Transactions as Judge};
-use check::{History, Standing};
-use explore::{Faults, Kind, Process, Property, System, View};
+use crate::keys::{TxnParams, TxnWorkload};
+use check::history::transactions::{IsolationChecker as Judge, IsolationLevel as Isolation, Step};
+use check::{History, Status};
+use explore::{Faults, Process, Property, PropertyKind, System, View};
 use machine::Progress;
 use machine::{Effects, Event, Machine, NodeId, NodeSet, Time};
 use protocols::store::client::{Op, Pace};
@@ -25,15 +25,15 @@ const SHARDS: u8 = 2;
 const AGAIN: u8 = 2;
 
 static PROPERTIES: [Property; 4] = [
-    Property { name: "serializable", kind: Kind::Always },
-    Property { name: "atomic commit", kind: Kind::Always },
-    Property { name: "two-phase locking", kind: Kind::Always },
-    Property { name: "an end stays possible", kind: Kind::Possible },
+    Property { name: "serializable", kind: PropertyKind::Always },
+    Property { name: "atomic commit", kind: PropertyKind::Always },
+    Property { name: "two-phase locking", kind: PropertyKind::Always },
+    Property { name: "an end stays possible", kind: PropertyKind::Possible },
 ];
 
 /// The transaction protocol, with clients that each run at most one transaction.
 #[derive(Clone)]
-struct Once {
+struct OneShotTransactions {
     all: Transactions,
     /// Each client's transaction, encoded as a command for [`Transactions`]; 0 for none.
     codes: [u32; 2],
@@ -43,16 +43,16 @@ struct Once {
 #[derive(Clone, PartialEq, Eq, Hash)]
 struct State {
     process: txn::State,
-    last: Last,
+    last: LastTransaction,
     /// The number of times that the process has resent unanswered messages.
     again: u8,
 }
 
 /// A client's latest transaction, and its outcome once it has ended.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-struct Last(Option<(Ops, Option<Outcome>)>);
+struct LastTransaction(Option<(Ops, Option<Outcome>)>);
 
-impl Last {
+impl LastTransaction {
     fn hear(&mut self, note: Note) {
         match note {
             Note::Invoked { ops, .. } => self.0 = Some((ops, None)),
@@ -64,23 +64,27 @@ impl Last {
     }
 }
 
-impl Once {
+impl OneShotTransactions {
     fn code(&self, client: NodeId) -> u32 {
         self.codes[usize::from(client.0 - SHARDS)]
     }
 
-    fn pass_on(last: &mut Last, mut inner: Effects<Transactions>, out: &mut Effects<Self>) {
+    fn pass_on(
+        last: &mut LastTransaction,
+        mut inner: Effects<Transactions>,
+        out: &mut Effects<Self>,
+    ) {
         let note = |note| {
             last.hear(note);
             None
         };
-        inner.pass_on(out, |msg| msg, |timer| timer, note);
+        inner.forward(out, |msg| msg, |timer| timer, note);
     }
 }
 
-impl Machine for Once {
+impl Machine for OneShotTransactions {
     type State = State;
-    type Disk = (Disk, Last);
+    type Disk = (Disk, LastTransaction);
     type Msg = Message;
     type Timer = Timer;
     type Note = ();
@@ -121,18 +125,24 @@ impl Machine for Once {
 }
 
 /// The model checker's view of the protocol: enabled timeouts, properties and event labels.
-struct Told;
+struct TransactionsView;
 
-impl Told {
+impl TransactionsView {
     /// Whether a server has crashed and is back: it leads a later term than its first.
-    fn is_back(process: &&Process<Once>) -> bool {
+    fn is_back(process: &&Process<OneShotTransactions>) -> bool {
         let server = process.state().map(|state| &state.process);
         matches!(server, Some(txn::State::Server(server)) if server.raft().term() > 1)
     }
 }
 
-impl View<Once> for Told {
-    fn may_time_out(&self, _: NodeId, state: &State, timer: Timer, all: &[&Process<Once>]) -> bool {
+impl View<OneShotTransactions> for TransactionsView {
+    fn may_time_out(
+        &self,
+        _: NodeId,
+        state: &State,
+        timer: Timer,
+        all: &[&Process<OneShotTransactions>],
+    ) -> bool {
         match timer {
             Timer::Next => true,
             Timer::Patience | Timer::Retry => state.again < AGAIN && all.iter().any(Self::is_back),
@@ -151,7 +161,7 @@ impl View<Once> for Told {
         &PROPERTIES
     }
 
-    fn holds(&self, _: u8, end: bool, processes: &[&Process<Once>]) -> u8 {
+    fn holds(&self, _: u8, end: bool, processes: &[&Process<OneShotTransactions>]) -> u8 {
         let clients = processes.iter().map(|process| match process {
             Process::Up(state, _) => &state.last,
             Process::Down((_, last)) => last,
@@ -170,11 +180,11 @@ impl View<Once> for Told {
             | u8::from(end) << 3
     }
 
-    fn say(&self, msg: &Message) -> String {
+    fn describe_message(&self, msg: &Message) -> String {
         msg.to_string()
     }
 
-    fn say_timeout(&self, _: NodeId, timer: &Timer) -> (&'static str, String) {
+    fn describe_timeout(&self, _: NodeId, timer: &Timer) -> (&'static str, String) {
         match timer {
             Timer::Next => ("client", "begins".to_owned()),
             Timer::Patience => ("client", "retries".to_owned()),
@@ -193,7 +203,7 @@ impl View<Once> for Told {
 }
 
 /// Whether one order explains what these clients did and read.
-fn is_serializable<'a>(clients: impl Iterator<Item = &'a Last>) -> bool {
+fn is_serializable<'a>(clients: impl Iterator<Item = &'a LastTransaction>) -> bool {
     let mut history = History::default();
     for (process, (ops, outcome)) in (0..).zip(clients.filter_map(|last| last.0.as_ref())) {
         let op = history.invoke(Time::ZERO, process, 0, steps(ops, &[]));
@@ -205,7 +215,7 @@ fn is_serializable<'a>(clients: impl Iterator<Item = &'a Last>) -> bool {
     }
     let Ok(mut judge) = Judge::new(history) else { return false };
     while judge.advance(1_000) == Progress::Working {}
-    judge.standing(Isolation::Serializable) == Standing::Holds
+    judge.status(Isolation::Serializable) == Status::Holds
 }
 
 /// A transaction as the checker takes it, with what it has read.
@@ -219,22 +229,23 @@ fn steps(ops: &Ops, reads: &[Vec<u32>]) -> Vec<Step> {
 }
 
 /// Returns the model of two transactions that use one key on each shard.
-pub fn model(given: &Sharded) -> Model {
+pub fn model(given: &TxnParams) -> Model {
     let mut all = Transactions::new(SHARDS, 1, Time::ms(100));
     all.clocks = Clocks::Hybrid;
     (all.workload.clients, all.workload.pace, all.workload.attempts) = (2, Pace::Manual, 3);
     // A byte an operation: the key, and 64 for a read, 128 for a write or 192 for a read of a snapshot.
     let codes = match given.meeting {
-        Meeting::Writes => [0x8180, 0x8081],
-        Meeting::Reads => [0x8180, 0x4041],
-        Meeting::Snapshot => [0x8180, 0xc0c1],
-        Meeting::Skew => [0x8140, 0x8041],
-        Meeting::Crash => [0x8180, 0],
+        TxnWorkload::Writes => [0x8180, 0x8081],
+        TxnWorkload::Reads => [0x8180, 0x4041],
+        TxnWorkload::Snapshot => [0x8180, 0xc0c1],
+        TxnWorkload::Skew => [0x8140, 0x8041],
+        TxnWorkload::Crash => [0x8180, 0],
     };
-    let crashes = u8::from(given.meeting == Meeting::Crash);
+    let crashes = u8::from(given.meeting == TxnWorkload::Crash);
     let faults = Faults { among: NodeSet::first(1), crashes, recover: true, losses: 0 };
     let nodes = all.processes();
-    let system = System::new(vec![Once { all, codes }], nodes, Told).with_faults(faults);
+    let system = System::new(vec![OneShotTransactions { all, codes }], nodes, TransactionsView)
+        .with_faults(faults);
     let leaves_out = "Clocks do not advance, and each shard has one server. The search therefore \
                       covers neither clock error nor the replication of a shard.";
     let (inputs, leaves_out) = (Inputs::default(), leaves_out.to_owned());
@@ -244,12 +255,15 @@ pub fn model(given: &Sharded) -> Model {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use protocols::store::txn::Stamp;
+    use protocols::store::txn::Timestamp;
 
     #[test]
     fn who_sees_one_half_of_a_transaction_is_told_from_who_sees_all() {
         let ended = |ops: [Op; 2], reads: Vec<Vec<u32>>| {
-            Last(Some((ops.into_iter().collect(), Some(Outcome::Committed(Stamp::ZERO, reads)))))
+            LastTransaction(Some((
+                ops.into_iter().collect(),
+                Some(Outcome::Committed(Timestamp::ZERO, reads)),
+            )))
         };
         let writer = ended([Op::Write(0, 1), Op::Write(1, 2)], vec![]);
         let reader = |reads| ended([Op::Read(0), Op::Read(1)], reads);

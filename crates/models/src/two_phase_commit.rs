@@ -3,7 +3,7 @@
 
 use crate::exploration::{Inputs, Model, reduced};
 use crate::keys::Symmetry;
-use explore::{By, Kind, Look, Property, Shared, Successors, Symmetric};
+use explore::{Actor, Property, PropertyKind, SharedModel, StateInfo, Successors, Symmetric};
 use protocols::consensus::two_phase_commit::Phase;
 use protocols::consensus::two_phase_commit::spec::{Action, State};
 
@@ -11,7 +11,7 @@ use protocols::consensus::two_phase_commit::spec::{Action, State};
 pub const MANAGERS_MAX: u32 = 9;
 
 /// The property `TCConsistent`.
-static PROPERTIES: [Property; 1] = [Property { name: "agreement", kind: Kind::Always }];
+static PROPERTIES: [Property; 1] = [Property { name: "agreement", kind: PropertyKind::Always }];
 
 /// The specification with `N` resource managers.
 #[derive(Clone, Copy, Debug, Default)]
@@ -65,18 +65,18 @@ fn decode<const N: usize>(words: &[u32]) -> State<N> {
 
 impl<const N: usize> explore::Model for Spec<N> {
     fn initial(&mut self, out: &mut Successors) {
-        out.push(&encode(&State::<N>::initial()), By::ENVIRONMENT);
+        out.push(&encode(&State::<N>::initial()), Actor::ENVIRONMENT);
     }
 
     fn expand(&mut self, words: &[u32], out: &mut Successors) {
-        self.recall(words, out);
+        self.expand_cached(words, out);
     }
 
-    fn look(&mut self, words: &[u32]) -> Look {
+    fn inspect(&mut self, words: &[u32]) -> StateInfo {
         let state = decode::<N>(words);
         let has = |phase| state.resources.contains(&phase);
         let decided = u8::from(has(Phase::Aborted)) | u8::from(has(Phase::Committed)) << 1;
-        Look { decided, holds: u8::from(state.consistent()), end: true }
+        StateInfo { decided, holds: u8::from(state.consistent()), end: true }
     }
 
     fn processes(&self) -> u8 {
@@ -107,8 +107,8 @@ impl<const N: usize> Symmetric for Spec<N> {
     }
 }
 
-impl<const N: usize> Shared for Spec<N> {
-    fn recall(&self, words: &[u32], out: &mut Successors) -> Option<()> {
+impl<const N: usize> SharedModel for Spec<N> {
+    fn expand_cached(&self, words: &[u32], out: &mut Successors) -> Option<()> {
         let state = decode::<N>(words);
         for action in state.actions() {
             let process = match action {
@@ -118,7 +118,7 @@ impl<const N: usize> Shared for Spec<N> {
                 | Action::RmRcvCommitMsg(at)
                 | Action::RmRcvAbortMsg(at) => at as u8 + 1,
             };
-            out.push(&encode(&state.after(action)), By::process(process));
+            out.push(&encode(&state.after(action)), Actor::process(process));
         }
         Some(())
     }

@@ -1,15 +1,15 @@
 //! Counterexamples, both as text and as events that can be drawn.
 
 use crate::exploration::Inputs;
-use explore::{Event, Happening, Letter, Schedule, Search, Shared};
+use explore::{Event, EventKind, MessageInfo, Schedule, Search, SharedModel};
 use machine::{NodeId, NodeSet};
 use protocols::consensus::Consensus;
 use protocols::consensus::rounds::census::{Census, Execution};
-use protocols::consensus::rounds::{Faults, Rounds, Synchronous};
+use protocols::consensus::rounds::{Faults, Rounds, SynchronousProtocol};
 use std::fmt::Display;
 
 /// A function that returns the display name of a process.
-pub type Name = fn(NodeId) -> String;
+pub type NodeNamer = fn(NodeId) -> String;
 
 /// A counterexample: a run that violates a property.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -30,15 +30,15 @@ pub struct Witness {
 
 impl Witness {
     /// Builds a counterexample from a path through the state graph.
-    pub(super) fn of_schedule<M: Shared>(
+    pub(super) fn of_schedule<M: SharedModel>(
         search: &mut Search<M>,
         way: &Schedule,
-        (inputs, name): (&Inputs, Name),
+        (inputs, name): (&Inputs, NodeNamer),
     ) -> Self {
         let start = search.starts().iter().position(|state| *state == way.start);
         let inputs = start.and_then(|at| inputs.labels.get(at)).cloned().unwrap_or_default();
         let state = search.state(way.start);
-        let faulty = search.model().liars(&state);
+        let faulty = search.model().byzantine_nodes(&state);
         let liars: Vec<String> = faulty.iter().map(name).collect();
         let first = match &*inputs {
             "" if liars.len() > 1 => format!("{} are Byzantine.", liars.join(", ")),
@@ -47,9 +47,9 @@ impl Witness {
             inputs => format!("The inputs are {inputs}."),
         };
         let actions: Vec<u32> = way.steps.iter().map(|step| step.action).collect();
-        let events = search.model_mut().tell(&state, &actions);
+        let events = search.model_mut().trace(&state, &actions);
         let before = events.len() - actions.len();
-        let lines = events.iter().map(|event| event.words(name));
+        let lines = events.iter().map(|event| event.describe(name));
         Self {
             names: (0..search.model().processes()).map(|node| name(NodeId(node))).collect(),
             lines: [first].into_iter().chain(lines).collect(),
@@ -61,31 +61,31 @@ impl Witness {
     }
 
     /// Builds a counterexample from an execution in synchronous rounds.
-    pub(super) fn of_execution<P: Synchronous, With: Fn(Vec<u8>) -> P>(
+    pub(super) fn of_execution<P: SynchronousProtocol, With: Fn(Vec<u8>) -> P>(
         census: &Census<P, With>,
         execution: &Execution,
-        name: Name,
+        name: NodeNamer,
     ) -> Self
     where
         P::Msg: Display,
     {
-        let (mut events, faulty) = (Vec::new(), execution.faults.who());
+        let (mut events, faulty) = (Vec::new(), execution.faults.faulty_nodes());
         let states = census.replay(execution, &mut |(from, to, msg)| {
             let round = msg.round() as usize;
-            let letter = Letter { from: *from, sent: round - 1, says: msg.to_string() };
-            let what = Happening::Arrival(letter, None);
+            let letter = MessageInfo { from: *from, sent: round - 1, says: msg.to_string() };
+            let what = EventKind::Arrival(letter, None);
             events.push((round, Event { node: *to, what, result: None }));
         });
         // Who has not crashed is one round beyond the last.
         let last = states.iter().map(|state| state.round() as usize - 1).max().unwrap_or_default();
         for (node, state) in (0..).map(NodeId).zip(&states) {
             if state.crashed() {
-                let what = Happening::Crash;
+                let what = EventKind::Crash;
                 events.push((state.round() as usize - 1, Event { node, what, result: None }));
             } else if let Some(value) = Rounds::<P>::decision(state) {
                 let result = Some(format!("decides {value}"));
                 let round = state.round() as usize - 1;
-                events.push((round, Event { node, what: Happening::Result, result }));
+                events.push((round, Event { node, what: EventKind::Result, result }));
             }
         }
         let inputs: String = execution.inputs.iter().map(|bit| char::from(b'0' + bit)).collect();
@@ -136,7 +136,7 @@ impl Witness {
     fn sends(&self, round: usize, from: NodeId) -> String {
         let to = |to: NodeId| {
             let says = self.events.iter().find_map(|(at, event)| match &event.what {
-                Happening::Arrival(letter, _)
+                EventKind::Arrival(letter, _)
                     if (*at, event.node, letter.from) == (round, to, from) =>
                 {
                     Some(&*letter.says)

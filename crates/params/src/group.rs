@@ -6,7 +6,7 @@ use crate::{Kind, Spec};
 /// Copies the specs of a group, and gives the heading `group` to each spec that has no heading.
 #[doc(hidden)]
 #[must_use]
-pub const fn grouped<const N: usize>(specs: &[Spec], group: &'static str) -> [Spec; N] {
+pub const fn with_heading<const N: usize>(specs: &[Spec], group: &'static str) -> [Spec; N] {
     let mut out = [EMPTY; N];
     let mut at = 0;
     while at < N {
@@ -25,7 +25,7 @@ pub const fn grouped<const N: usize>(specs: &[Spec], group: &'static str) -> [Sp
 /// Panics if there is no such spec. The compiler reports this at the line that embeds the group.
 #[doc(hidden)]
 #[must_use]
-pub const fn place(specs: &[Spec], id: &str) -> usize {
+pub const fn index_of(specs: &[Spec], id: &str) -> usize {
     let mut at = 0;
     while at < specs.len() {
         if same(specs[at].id, id) {
@@ -39,7 +39,7 @@ pub const fn place(specs: &[Spec], id: &str) -> usize {
 /// Returns the number of specs that are not hidden, over all lines of a declaration.
 #[doc(hidden)]
 #[must_use]
-pub const fn shown(lines: &[&[Spec]]) -> usize {
+pub const fn visible_count(lines: &[&[Spec]]) -> usize {
     let (mut count, mut line) = (0, 0);
     while line < lines.len() {
         let mut at = 0;
@@ -55,7 +55,7 @@ pub const fn shown(lines: &[&[Spec]]) -> usize {
 /// Returns the specs that are not hidden, in declaration order.
 #[doc(hidden)]
 #[must_use]
-pub const fn join<const N: usize>(lines: &[&[Spec]]) -> [Spec; N] {
+pub const fn visible_specs<const N: usize>(lines: &[&[Spec]]) -> [Spec; N] {
     let mut out = [EMPTY; N];
     let (mut count, mut line) = (0, 0);
     while line < lines.len() {
@@ -75,7 +75,7 @@ pub const fn join<const N: usize>(lines: &[&[Spec]]) -> [Spec; N] {
 /// Returns the position of each visible spec among all specs, including the hidden specs.
 #[doc(hidden)]
 #[must_use]
-pub const fn places<const N: usize>(lines: &[&[Spec]]) -> [usize; N] {
+pub const fn visible_positions<const N: usize>(lines: &[&[Spec]]) -> [usize; N] {
     let mut out = [0; N];
     let (mut count, mut place, mut line) = (0, 0, 0);
     while line < lines.len() {

@@ -8,28 +8,28 @@
 //! other structs can embed as a group. [`WithTexts`] adds text parameters to such a struct, and a
 //! [`Link`] carries the values. All numbers are integers, and none exceeds [`LARGEST`].
 
-mod declare;
+mod declaration;
 mod group;
 mod link;
 #[cfg(not(target_arch = "wasm32"))]
 mod reference;
 mod spec;
 mod text;
+mod text_params;
 mod values;
-mod with;
 
-pub use declare::Declared;
+pub use declaration::Parameters;
 #[doc(hidden)]
-pub use group::{grouped, join, place, places, shown};
+pub use group::{index_of, visible_count, visible_positions, visible_specs, with_heading};
 pub use link::{LENGTH, Link, PAIRS, ShortHash};
 #[cfg(not(target_arch = "wasm32"))]
 pub use reference::reference;
 pub use spec::{
     Kind, LARGEST, Opt, Scale, Spec, check, check_options, ms, percent, rate, secs, us,
 };
-pub use text::duration_in_seconds;
+pub use text::parse_duration_us;
+pub use text_params::{TextParams, TextSpec, WithTexts};
 pub use values::{find, from_pairs, to_pairs};
-pub use with::{Text, Texts, With};
 
 use serde::Serialize;
 
@@ -46,7 +46,7 @@ pub const fn help(doc: &'static str) -> &'static str {
 /// A warning that a value from a link or a control was adjusted or ignored.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "Issue"))]
-pub struct Issue {
+pub struct Warning {
     /// The key that the warning is about.
     pub key: String,
     /// A message for the user that names the problem and the action taken.

@@ -1,7 +1,7 @@
 //! The link to a run: `cap?v=1&seed=7&n=7&loss=2%25&ev=...&t=12.48&play`.
 
+mod compression;
 mod fingerprint;
-mod packed;
 
 pub use fingerprint::ShortHash;
 
@@ -10,7 +10,7 @@ use std::fmt;
 use percent_encoding::{percent_decode_str, percent_encode_byte};
 
 use crate::text::{decimal, duration, plain, quote, switch};
-use crate::{Issue, LARGEST};
+use crate::{LARGEST, Warning};
 
 /// A shareable link that identifies a run and, optionally, a time in that run.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -32,7 +32,7 @@ pub struct Link {
 }
 
 /// The link's own keys, which no parameter has as its id.
-pub(crate) const RESERVED: [&str; 7] = ["v", "ev", "t", "play", "view", "fp", packed::KEY];
+pub(crate) const RESERVED: [&str; 7] = ["v", "ev", "t", "play", "view", "fp", compression::KEY];
 
 /// Keys that say nothing of the run: a page's own question and zoom, and what mails and searches add to
 /// links they pass on, besides those that begin with [`CAMPAIGN`].
@@ -58,12 +58,12 @@ impl Link {
     /// Parses a link: a full URL, `cap?n=5`, `/x/cap/?n=5#part`, `?n=5`, `n=5`, `cap` or an empty
     /// string. Parsing never fails. Invalid parts are reported in the returned warnings.
     #[must_use]
-    pub fn parse(text: &str) -> (Self, Vec<Issue>) {
+    pub fn parse(text: &str) -> (Self, Vec<Warning>) {
         let mut issues = Vec::new();
         let text = text.trim();
         let (text, fragment) = text.split_once('#').unwrap_or((text, ""));
         let (path, query) = split(text);
-        let query = packed::expanded(query, fragment, &mut issues);
+        let query = compression::expanded(query, fragment, &mut issues);
         let (path, query) = within_length(path, &query, &mut issues);
         let mut link = Self { diagram: diagram(path), ..Self::default() };
         let fp = link.take_query(query, &mut issues);
@@ -72,7 +72,7 @@ impl Link {
     }
 
     /// Takes the pairs of a query. Returns the value of `fp`, which depends on all the others.
-    fn take_query(&mut self, query: &str, issues: &mut Vec<Issue>) -> String {
+    fn take_query(&mut self, query: &str, issues: &mut Vec<Warning>) -> String {
         let mut fp = String::new();
         let mut seen = [false; RESERVED.len()];
         let mut pieces = query.split('&').filter(|piece| !piece.is_empty());
@@ -86,7 +86,7 @@ impl Link {
             let own = RESERVED.iter().position(|own| key.trim().eq_ignore_ascii_case(own));
             if let Some(own) = own {
                 if seen[own] {
-                    issues.push(Issue::twice(RESERVED[own]));
+                    issues.push(Warning::twice(RESERVED[own]));
                 }
                 seen[own] = true;
                 match RESERVED[own] {
@@ -147,7 +147,7 @@ impl Link {
     }
 
     /// Takes the value of one of the link's own keys.
-    fn take(&mut self, key: &str, value: String) -> Option<Issue> {
+    fn take(&mut self, key: &str, value: String) -> Option<Warning> {
         match key {
             "v" => {
                 let text = quote(&value);
@@ -174,7 +174,7 @@ impl Link {
         }
     }
 
-    fn take_moment(&mut self, value: &str) -> Option<Issue> {
+    fn take_moment(&mut self, value: &str) -> Option<Warning> {
         let text = quote(value);
         let Some(number) = duration(&plain(value), 6) else {
             self.moment = None;
@@ -194,7 +194,7 @@ impl Link {
     /// Returns true if a page should start playback immediately. Without a `play` key, playback
     /// starts unless the link names a time.
     #[must_use]
-    pub fn plays(&self) -> bool {
+    pub fn autoplays(&self) -> bool {
         self.play.unwrap_or(self.moment.is_none())
     }
 }
@@ -212,11 +212,11 @@ impl fmt::Display for Link {
     }
 }
 
-fn issue(key: &str, message: String) -> Issue {
-    Issue { key: key.to_string(), message }
+fn issue(key: &str, message: String) -> Warning {
+    Warning { key: key.to_string(), message }
 }
 
-fn too_many() -> Issue {
+fn too_many() -> Warning {
     issue("link", format!("The link has more than {PAIRS} parameters; the rest was ignored."))
 }
 
@@ -234,7 +234,11 @@ fn split(text: &str) -> (&str, &str) {
 }
 
 /// What of path and query is read; a pair is read whole or not at all.
-fn within_length<'a>(path: &'a str, query: &'a str, issues: &mut Vec<Issue>) -> (&'a str, &'a str) {
+fn within_length<'a>(
+    path: &'a str,
+    query: &'a str,
+    issues: &mut Vec<Warning>,
+) -> (&'a str, &'a str) {
     if path.len().saturating_add(query.len()) <= LENGTH {
         return (path, query);
     }

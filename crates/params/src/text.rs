@@ -1,6 +1,6 @@
 //! Parsing and formatting of values for links, typed input and display, using only integers.
 
-use crate::{Issue, Kind, LARGEST, Spec};
+use crate::{Kind, LARGEST, Spec, Warning};
 
 impl Spec {
     /// Parses a value from a link or from typed text.
@@ -9,7 +9,7 @@ impl Spec {
     /// separates thousands, as in `1,000`. A value that is not allowed becomes the nearest allowed
     /// value, and unparsable text yields `now`. Both cases also return a warning.
     #[must_use]
-    pub fn parse(&self, text: &str, now: u64) -> (u64, Option<Issue>) {
+    pub fn parse(&self, text: &str, now: u64) -> (u64, Option<Warning>) {
         let Some(number) = self.number(&plain(text)) else {
             let (what, stays) = (self.wanted(), self.display(now));
             return (now, Some(self.issue(text, &format!(" is not {what}; it stays {stays}."))));
@@ -109,9 +109,9 @@ impl Spec {
         what.to_string()
     }
 
-    fn issue(&self, text: &str, done: &str) -> Issue {
+    fn issue(&self, text: &str, done: &str) -> Warning {
         let message = format!("{}: {}{done}", self.label, quote(text));
-        Issue { key: self.id.to_string(), message }
+        Warning { key: self.id.to_string(), message }
     }
 }
 
@@ -120,7 +120,7 @@ impl Spec {
 ///
 /// # Errors
 /// Fails if the text is not a duration, is negative, or exceeds [`LARGEST`] microseconds.
-pub fn duration_in_seconds(text: &str) -> Result<u64, String> {
+pub fn parse_duration_us(text: &str) -> Result<u64, String> {
     duration(&plain(text), 6)
         .filter(|number| !number.negative && number.value <= LARGEST)
         .map(|number| number.value)

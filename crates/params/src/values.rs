@@ -1,12 +1,12 @@
 //! Conversion between the key-value pairs of a link and parameter values, for any list of specs.
 
 use crate::text::{plain, quote};
-use crate::{Issue, Spec};
+use crate::{Spec, Warning};
 
 /// Parses `pairs` into one value for each spec, and returns warnings for invalid pairs. A missing
 /// key gets its default. If a key is repeated, its last value is used.
 #[must_use]
-pub fn from_pairs(specs: &[Spec], pairs: &[(String, String)]) -> (Vec<u64>, Vec<Issue>) {
+pub fn from_pairs(specs: &[Spec], pairs: &[(String, String)]) -> (Vec<u64>, Vec<Warning>) {
     let mut values: Vec<u64> = specs.iter().map(|spec| spec.default).collect();
     let mut seen = vec![false; specs.len()];
     let mut issues = Vec::new();
@@ -20,7 +20,7 @@ pub fn from_pairs(specs: &[Spec], pairs: &[(String, String)]) -> (Vec<u64>, Vec<
         };
         let spec = &specs[index];
         if seen[index] {
-            issues.push(Issue::twice(spec.id));
+            issues.push(Warning::twice(spec.id));
         }
         seen[index] = true;
         let (value, issue) = spec.parse(text, spec.default);
@@ -47,7 +47,7 @@ pub fn to_pairs(specs: &[Spec], value: &dyn Fn(usize) -> u64) -> Vec<(String, St
 ///
 /// # Errors
 /// Fails if there is no such parameter. The warning suggests a similar id if there is one.
-pub fn find(specs: &[Spec], key: &str) -> Result<usize, Issue> {
+pub fn find(specs: &[Spec], key: &str) -> Result<usize, Warning> {
     let plain = plain(key);
     specs.iter().position(|spec| spec.id == plain).ok_or_else(|| {
         let mut message = format!("There is no parameter {}, so it was ignored", quote(key));
@@ -58,11 +58,11 @@ pub fn find(specs: &[Spec], key: &str) -> Result<usize, Issue> {
         } else {
             message.push('.');
         }
-        Issue { key: key.trim().chars().take(40).collect(), message }
+        Warning { key: key.trim().chars().take(40).collect(), message }
     })
 }
 
-impl Issue {
+impl Warning {
     pub(crate) fn twice(key: &str) -> Self {
         let message = format!("The link sets {key} more than once; the last value is used.");
         Self { key: key.to_string(), message }

@@ -32,7 +32,7 @@ use machine::{Effect, Effects, Event, Machine, NodeId, NodeSet};
 /// bound on message delay: fewer than a third (Pease, Shostak and Lamport 1980; with signatures,
 /// Dwork, Lynch and Stockmeyer 1988, theorem 4.4).
 #[must_use]
-pub const fn tolerated(n: usize) -> usize {
+pub const fn max_faulty(n: usize) -> usize {
     n.saturating_sub(1) / 3
 }
 
@@ -41,12 +41,12 @@ pub const fn tolerated(n: usize) -> usize {
 /// quorums).
 #[must_use]
 pub const fn quorum(n: usize) -> usize {
-    (n + tolerated(n)) / 2 + 1
+    (n + max_faulty(n)) / 2 + 1
 }
 
 /// The claim that a message makes about a value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Word {
+pub enum MessageClaim {
     /// A proposal. A Byzantine node may propose a different value to each receiver.
     Proposal(Bit),
     /// A vote. A Byzantine node may vote for both values.
@@ -58,15 +58,15 @@ pub enum Word {
 }
 
 /// A protocol whose messages can be altered to simulate Byzantine nodes.
-pub trait Byzantine: Consensus {
+pub trait ByzantineProtocol: Consensus {
     /// Returns the claim that a message makes.
-    fn word(msg: &Self::Msg) -> Word;
+    fn claim(msg: &Self::Msg) -> MessageClaim;
 
     /// Returns the same proposal or vote for the given value.
-    fn saying(msg: &Self::Msg, value: Bit) -> Self::Msg;
+    fn with_value(msg: &Self::Msg, value: Bit) -> Self::Msg;
 
     /// Returns the message as sent by a process that denies having seen any certificate.
-    fn denying(msg: &Self::Msg) -> Self::Msg {
+    fn without_evidence(msg: &Self::Msg) -> Self::Msg {
         msg.clone()
     }
 
@@ -80,7 +80,7 @@ pub trait Byzantine: Consensus {
 
 /// The behaviour of the Byzantine nodes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Lie {
+pub enum ByzantineStrategy {
     /// They send no messages.
     Silence,
     /// They equivocate: they propose 1 to the first half of the processes and 0 to the rest, and
@@ -97,16 +97,16 @@ pub enum Lie {
 
 /// A protocol in which some processes are Byzantine.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Among<M> {
+pub struct ByzantineSystem<M> {
     /// The protocol that honest processes follow.
     pub machine: M,
     /// The Byzantine nodes.
     pub liars: NodeSet,
     /// The behaviour of the Byzantine nodes.
-    pub lie: Lie,
+    pub lie: ByzantineStrategy,
 }
 
-impl<M: Byzantine> Among<M> {
+impl<M: ByzantineProtocol> ByzantineSystem<M> {
     /// Hands on what a process does, or what a liar makes of it.
     fn pass_on(&self, me: NodeId, inner: &mut Effects<M>, out: &mut Effects<Self>) {
         let lies = self.liars.contains(me);
@@ -127,27 +127,34 @@ impl<M: Byzantine> Among<M> {
     /// What a liar tells in place of a message.
     fn tell(&self, to: NodeId, msg: &M::Msg, out: &mut Effects<Self>) {
         let side = Bit::from(2 * to.index() < self.machine.inputs().len());
-        match (self.lie, M::word(msg)) {
-            (Lie::Silence, _) => {}
-            (Lie::Denial, _) => out.send(to, M::denying(msg)),
-            (Lie::TwoFaces, Word::Proposal(_)) => out.send(to, M::saying(msg, side)),
-            (Lie::TwoFaces, Word::Vote(_)) => {
+        match (self.lie, M::claim(msg)) {
+            (ByzantineStrategy::Silence, _) => {}
+            (ByzantineStrategy::Denial, _) => out.send(to, M::without_evidence(msg)),
+            (ByzantineStrategy::TwoFaces, MessageClaim::Proposal(_)) => {
+                out.send(to, M::with_value(msg, side))
+            }
+            (ByzantineStrategy::TwoFaces, MessageClaim::Vote(_)) => {
                 for value in [side, 1 - side] {
-                    out.send(to, M::saying(msg, value));
+                    out.send(to, M::with_value(msg, value));
                 }
             }
-            (Lie::TwoFaces, Word::Proof(value)) if value != side => {}
-            (Lie::DoubleVotes, Word::Vote(value)) => {
+            (ByzantineStrategy::TwoFaces, MessageClaim::Proof(value)) if value != side => {}
+            (ByzantineStrategy::DoubleVotes, MessageClaim::Vote(value)) => {
                 for value in [value, value, Bit::from(value == 0)] {
-                    out.send(to, M::saying(msg, value));
+                    out.send(to, M::with_value(msg, value));
                 }
             }
-            (Lie::TwoFaces | Lie::DoubleVotes | Lie::Lateness, _) => out.send(to, msg.clone()),
+            (
+                ByzantineStrategy::TwoFaces
+                | ByzantineStrategy::DoubleVotes
+                | ByzantineStrategy::Lateness,
+                _,
+            ) => out.send(to, msg.clone()),
         }
     }
 }
 
-impl<M: Byzantine> Machine for Among<M> {
+impl<M: ByzantineProtocol> Machine for ByzantineSystem<M> {
     type State = M::State;
     type Disk = M::Disk;
     type Msg = M::Msg;
@@ -157,7 +164,7 @@ impl<M: Byzantine> Machine for Among<M> {
     fn boot(&self, me: NodeId, disk: M::Disk, out: &mut Effects<Self>) -> M::State {
         let mut inner = Effects::default();
         let mut state = self.machine.boot(me, disk, &mut inner);
-        if self.lie == Lie::TwoFaces && self.liars.contains(me) {
+        if self.lie == ByzantineStrategy::TwoFaces && self.liars.contains(me) {
             M::corrupt(&mut state);
         }
         self.pass_on(me, &mut inner, out);
@@ -181,7 +188,7 @@ impl<M: Byzantine> Machine for Among<M> {
     }
 }
 
-impl<M: Byzantine> Consensus for Among<M> {
+impl<M: ByzantineProtocol> Consensus for ByzantineSystem<M> {
     fn inputs(&self) -> &[Bit] {
         self.machine.inputs()
     }

@@ -85,7 +85,7 @@ impl Display for Note {
 
 /// Returns an optional value as one character: `0`, `1` or `⊥`.
 #[must_use]
-pub fn letter(value: Option<Bit>) -> char {
+pub fn bit_symbol(value: Option<Bit>) -> char {
     match value {
         Some(0) => '0',
         Some(_) => '1',
@@ -98,11 +98,11 @@ pub fn letter(value: Option<Bit>) -> char {
 /// A restarted process stays inactive, so a driver that restarts processes cannot break the
 /// crash-stop model.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Crashed(pub bool);
+pub struct CrashFlag(pub bool);
 
 /// A safety property of consensus that a run has violated.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Broken {
+pub enum SafetyViolation {
     /// Processes decided more distinct values than allowed. Consensus allows one.
     Agreement,
     /// A process decided a value that no process proposed.
@@ -112,17 +112,24 @@ pub enum Broken {
 /// Returns the safety properties of consensus that these decisions violate.
 ///
 /// `proposed` holds the values that may be decided.
-pub fn broken(proposed: &[Bit], decided: impl IntoIterator<Item = Bit>) -> Vec<Broken> {
-    broken_set(proposed, 1, decided)
+pub fn safety_violations(
+    proposed: &[Bit],
+    decided: impl IntoIterator<Item = Bit>,
+) -> Vec<SafetyViolation> {
+    k_set_violations(proposed, 1, decided)
 }
 
 /// Returns the safety properties of k-set agreement that these decisions violate. Up to `k`
 /// distinct values may be decided.
-pub fn broken_set(proposed: &[Bit], k: u8, decided: impl IntoIterator<Item = Bit>) -> Vec<Broken> {
+pub fn k_set_violations(
+    proposed: &[Bit],
+    k: u8,
+    decided: impl IntoIterator<Item = Bit>,
+) -> Vec<SafetyViolation> {
     let decided: Vec<Bit> = decided.into_iter().collect();
     let differ = decided.iter().collect::<BTreeSet<_>>().len() > usize::from(k);
     let invalid = decided.iter().any(|value| !proposed.contains(value));
-    let found = [(differ, Broken::Agreement), (invalid, Broken::Validity)];
+    let found = [(differ, SafetyViolation::Agreement), (invalid, SafetyViolation::Validity)];
     found.into_iter().filter(|(is, _)| *is).map(|(_, what)| what).collect()
 }
 
@@ -132,11 +139,11 @@ mod tests {
 
     #[test]
     fn decisions_are_judged() {
-        assert_eq!(broken(&[1, 1, 0], [1, 1]), []);
-        assert_eq!(broken(&[1, 1, 0], [1, 0]), [Broken::Agreement]);
-        assert_eq!(broken(&[1, 1, 1], [0]), [Broken::Validity]);
-        let both = [Broken::Agreement, Broken::Validity];
-        assert_eq!(broken(&[1, 1, 1], [1, 0]), both, "a run can break both");
-        assert_eq!(broken(&[], []), []);
+        assert_eq!(safety_violations(&[1, 1, 0], [1, 1]), []);
+        assert_eq!(safety_violations(&[1, 1, 0], [1, 0]), [SafetyViolation::Agreement]);
+        assert_eq!(safety_violations(&[1, 1, 1], [0]), [SafetyViolation::Validity]);
+        let both = [SafetyViolation::Agreement, SafetyViolation::Validity];
+        assert_eq!(safety_violations(&[1, 1, 1], [1, 0]), both, "a run can break both");
+        assert_eq!(safety_violations(&[], []), []);
     }
 }

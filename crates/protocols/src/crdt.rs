@@ -26,11 +26,11 @@ use std::fmt::{Display, Formatter, Result};
 
 /// A state-based CRDT replicated by gossip. The configuration is identical at every process.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Replicated {
+pub struct StateBasedCrdt {
     /// One placeholder per process. This protocol has no proposals.
     pub inputs: Vec<Bit>,
     /// The initial value of the replicated data.
-    pub data: Data,
+    pub data: CrdtValue,
     /// The number of updates that each process makes.
     pub updates: u32,
     /// True if states are merged with a join. Otherwise a faulty merge is used, which adds
@@ -92,7 +92,7 @@ pub type Tag = (NodeId, u32);
 
 /// A value of one of the replicated data types.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Data {
+pub enum CrdtValue {
     /// A PN-counter: the increments and the decrements.
     Counter(Counts, Counts),
     /// A last-writer-wins register: the timestamp, the writer and the value. The highest timestamp
@@ -119,7 +119,7 @@ fn unite<T: Clone + Ord>(mine: &mut Vec<T>, theirs: &[T]) {
     }
 }
 
-impl Join for Data {
+impl Join for CrdtValue {
     fn join(&mut self, other: &Self) {
         match (self, other) {
             (Self::Counter(added, taken), Self::Counter(more, less)) => {
@@ -144,7 +144,7 @@ impl Join for Data {
     }
 }
 
-impl Data {
+impl CrdtValue {
     /// Generates and applies update `number` of process `me`. Numbers start at 1.
     pub fn update(&mut self, me: NodeId, number: u32) {
         debug_assert!(number > 0, "updates count from 1");
@@ -161,7 +161,7 @@ impl Data {
             (Self::Tally(mine), Self::Tally(theirs)) => mine.with(theirs, u32::saturating_add),
             (mine @ (Self::Register(..) | Self::Siblings(..)), theirs) => *mine = theirs.clone(),
             (Self::Set(added, _), Self::Set(more, _)) => unite(added, more),
-            (Self::List(mine), Self::List(theirs)) => mine.mix(theirs),
+            (Self::List(mine), Self::List(theirs)) => mine.merge_by_position(theirs),
             _ => {}
         }
     }
@@ -173,7 +173,7 @@ pub struct Message {
     /// The version vector of the updates that the data includes.
     pub seen: Counts,
     /// The data.
-    pub data: Data,
+    pub data: CrdtValue,
 }
 
 /// The state of one process.
@@ -185,7 +185,7 @@ pub struct State {
     whole: bool,
 }
 
-impl Replicated {
+impl StateBasedCrdt {
     /// Begins a round: an update, while there are some to make, and another process to be told.
     fn begin(&self, me: NodeId, state: &mut State, out: &mut Effects<Self>) {
         if state.round == self.rounds {
@@ -213,7 +213,7 @@ impl Replicated {
     }
 }
 
-impl Machine for Replicated {
+impl Machine for StateBasedCrdt {
     type State = State;
     type Disk = Option<State>;
     type Msg = Message;
@@ -253,7 +253,7 @@ impl Machine for Replicated {
     }
 }
 
-impl Consensus for Replicated {
+impl Consensus for StateBasedCrdt {
     fn inputs(&self) -> &[Bit] {
         &self.inputs
     }
@@ -264,7 +264,7 @@ impl Consensus for Replicated {
 }
 
 /// `12`, `{a c}` or `abdc`.
-impl Display for Data {
+impl Display for CrdtValue {
     fn fmt(&self, f: &mut Formatter<'_>) -> Result {
         match self {
             Self::Counter(added, taken) => {

@@ -15,11 +15,11 @@
 //! - [`swim`]: SWIM's random direct and indirect probes.
 //! - [`attestation`]: evidence from a majority that a process is alive.
 
-pub mod attest;
+pub mod attestation;
 
 pub mod estimate;
+pub mod monitor;
 pub mod swim;
-pub mod watch;
 
 use machine::{Effects, Machine, NodeId, NodeSet, Time};
 use std::fmt::{Display, Formatter, Result};
@@ -52,10 +52,10 @@ pub enum Timer {
 
 /// A heartbeat message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Alive;
+pub struct Heartbeat;
 
 /// `hb`.
-impl Display for Alive {
+impl Display for Heartbeat {
     fn fmt(&self, f: &mut Formatter<'_>) -> Result {
         f.write_str("hb")
     }
@@ -116,8 +116,8 @@ pub(crate) enum SuspicionChange {
 }
 
 /// A state machine that embeds a failure detector.
-pub(crate) trait Detects:
-    Machine<Note: From<SuspicionChange>, Msg: From<Alive>, Timer: From<Timer>>
+pub(crate) trait DetectorHost:
+    Machine<Note: From<SuspicionChange>, Msg: From<Heartbeat>, Timer: From<Timer>>
 {
     /// Returns the number of processes.
     fn processes(&self) -> usize;
@@ -125,7 +125,12 @@ pub(crate) trait Detects:
 
 impl Detector {
     /// Starts the detector with no suspicions.
-    pub(crate) fn boot<M: Detects>(self, of: &M, me: NodeId, out: &mut Effects<M>) -> Suspicions {
+    pub(crate) fn boot<M: DetectorHost>(
+        self,
+        of: &M,
+        me: NodeId,
+        out: &mut Effects<M>,
+    ) -> Suspicions {
         let now = Suspicions { suspected: NodeSet::default(), wrong: vec![0; of.processes()] };
         if let Self::Heartbeats { .. } = self {
             self.beat(of, me, out);
@@ -135,7 +140,7 @@ impl Detector {
     }
 
     /// Handles the expiry of one of the detector's timers.
-    pub(crate) fn time_out<M: Detects>(
+    pub(crate) fn time_out<M: DetectorHost>(
         self,
         of: &M,
         (me, now): (NodeId, &mut Suspicions),
@@ -153,7 +158,7 @@ impl Detector {
     }
 
     /// Handles a heartbeat from `node`.
-    pub(crate) fn alive<M: Detects>(
+    pub(crate) fn alive<M: DetectorHost>(
         self,
         now: &mut Suspicions,
         node: NodeId,
@@ -169,7 +174,7 @@ impl Detector {
     }
 
     /// Handles a suspect or trust command, and returns true if the suspicions changed.
-    pub(crate) fn command<M: Detects>(
+    pub(crate) fn command<M: DetectorHost>(
         self,
         of: &M,
         (me, now): (NodeId, &mut Suspicions),
@@ -192,14 +197,14 @@ impl Detector {
         true
     }
 
-    fn beat<M: Detects>(self, of: &M, me: NodeId, out: &mut Effects<M>) {
+    fn beat<M: DetectorHost>(self, of: &M, me: NodeId, out: &mut Effects<M>) {
         if let Self::Heartbeats { beat, .. } = self {
-            others(of, me).for_each(|to| out.send(to, Alive.into()));
+            others(of, me).for_each(|to| out.send(to, Heartbeat.into()));
             out.set_timer(Timer::Beat.into(), beat..=beat);
         }
     }
 
-    fn wait<M: Detects>(self, now: &Suspicions, node: NodeId, out: &mut Effects<M>) {
+    fn wait<M: DetectorHost>(self, now: &Suspicions, node: NodeId, out: &mut Effects<M>) {
         if let Self::Heartbeats { beat, patience } = self {
             let more = beat.as_us() * u64::from(now.wrong[node.index()]);
             let patience = patience + Time::us(more);
@@ -208,6 +213,6 @@ impl Detector {
     }
 }
 
-fn others<M: Detects>(of: &M, me: NodeId) -> impl Iterator<Item = NodeId> + use<M> {
+fn others<M: DetectorHost>(of: &M, me: NodeId) -> impl Iterator<Item = NodeId> + use<M> {
     NodeSet::first(of.processes()).iter().filter(move |&node| node != me)
 }

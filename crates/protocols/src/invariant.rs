@@ -17,19 +17,20 @@ pub struct Invariant<F> {
 }
 
 /// The honest processes of a run, with their states.
-pub type Honest<'a, S> = &'a [(NodeId, &'a S)];
+pub type HonestStates<'a, S> = &'a [(NodeId, &'a S)];
 
 /// An invariant that depends only on the current states of the honest processes, not on history.
-pub type OfStates<M> = Invariant<fn(&M, Honest<'_, <M as Machine>::State>) -> Option<String>>;
+pub type StateInvariant<M> =
+    Invariant<fn(&M, HonestStates<'_, <M as Machine>::State>) -> Option<String>>;
 
 /// A state machine that lists the invariants on which its safety rests.
 pub trait Invariants: Machine + Sized + 'static {
     /// The invariants. They hold after every step as long as the faults stay within the number that
     /// the protocol tolerates.
-    const INVARIANTS: &[OfStates<Self>];
+    const INVARIANTS: &[StateInvariant<Self>];
 
     /// Returns the name of the first violated invariant, with a description of the violation.
-    fn fallen(&self, honest: Honest<'_, Self::State>) -> Option<String> {
+    fn first_violation(&self, honest: HonestStates<'_, Self::State>) -> Option<String> {
         Self::INVARIANTS
             .iter()
             .find_map(|it| Some(format!("{}: {}", it.name, (it.falls)(self, honest)?)))
@@ -39,7 +40,7 @@ pub trait Invariants: Machine + Sized + 'static {
 /// Describes the first two processes whose states conflict. Each state is also compared with
 /// itself.
 pub(crate) fn conflict<S: Display>(
-    honest: Honest<'_, S>,
+    honest: HonestStates<'_, S>,
     is: impl Fn(&S, &S) -> bool,
 ) -> Option<String> {
     honest.iter().find_map(|(a, one)| {

@@ -26,13 +26,16 @@ pub struct Latency {
 /// assert_eq!(wait(&virginia, |answered| answered.len() >= 2), Some(Time::ms(68)));
 /// assert_eq!(wait(&virginia, |answered| answered.len() >= 4), None);
 /// ```
-pub fn wait(round_trips: &[Time], enough: impl Fn(NodeSet) -> bool) -> Option<Time> {
-    answers(round_trips, enough).map(|(time, _)| time)
+pub fn quorum_latency(round_trips: &[Time], enough: impl Fn(NodeSet) -> bool) -> Option<Time> {
+    fastest_quorum(round_trips, enough).map(|(time, _)| time)
 }
 
 /// Returns the time of [`quorum_latency`] and the servers that have responded by then. Of several
 /// equally distant servers, the set includes only as many as are needed.
-pub fn answers(round_trips: &[Time], enough: impl Fn(NodeSet) -> bool) -> Option<(Time, NodeSet)> {
+pub fn fastest_quorum(
+    round_trips: &[Time],
+    enough: impl Fn(NodeSet) -> bool,
+) -> Option<(Time, NodeSet)> {
     let mut servers: Vec<_> = round_trips.iter().copied().zip((0..).map(NodeId)).collect();
     machine::sort(&mut servers);
     let mut answered = NodeSet::default();

@@ -12,13 +12,13 @@
 mod parse;
 mod text;
 
-pub use parse::{BadExpression, DEPTH_MAX, VOTES_MAX};
+pub use parse::{DEPTH_MAX, ExpressionError, VOTES_MAX};
 
 use machine::{NodeId, NodeSet};
 
 /// A quorum system, represented as a monotone expression over nodes.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Quorums(Gate);
+pub struct QuorumSystem(Gate);
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 enum Gate {
@@ -32,22 +32,22 @@ pub const LISTED_MAX: usize = 25_000;
 
 /// A read quorum and a write quorum, such as the pair with the smallest intersection.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Meeting {
+pub struct QuorumPair {
     /// The read quorum.
     pub read: NodeSet,
     /// The write quorum.
     pub write: NodeSet,
 }
 
-impl Meeting {
+impl QuorumPair {
     /// Returns the nodes in both quorums. The set is empty if the quorums are disjoint.
     #[must_use]
-    pub fn shared(&self) -> NodeSet {
+    pub fn intersection(&self) -> NodeSet {
         self.read.intersection(self.write)
     }
 }
 
-impl Quorums {
+impl QuorumSystem {
     /// Returns the system whose quorums are any `least` of the first `nodes` nodes.
     #[must_use]
     pub fn at_least(least: u8, nodes: u8) -> Self {
@@ -125,18 +125,19 @@ impl Quorums {
     /// Returns the minimal quorums, smallest first, or `None` if there are more than 25,000. A
     /// quorum is minimal if no node can be removed from it.
     #[must_use]
-    pub fn minimal(&self) -> Option<Vec<NodeSet>> {
+    pub fn minimal_quorums(&self) -> Option<Vec<NodeSet>> {
         self.0.minimal()
     }
 
     /// Returns the read quorum and the write quorum that share the fewest nodes, or `None` if there
     /// are too many quorums to compare.
     #[must_use]
-    pub fn meeting(reads: &Self, writes: &Self) -> Option<Meeting> {
-        let (reads, writes) = (reads.minimal()?, writes.minimal()?);
-        let pairs =
-            reads.iter().flat_map(|&read| writes.iter().map(move |&write| Meeting { read, write }));
-        pairs.min_by_key(|pair| pair.shared().len())
+    pub fn smallest_intersection(reads: &Self, writes: &Self) -> Option<QuorumPair> {
+        let (reads, writes) = (reads.minimal_quorums()?, writes.minimal_quorums()?);
+        let pairs = reads
+            .iter()
+            .flat_map(|&read| writes.iter().map(move |&write| QuorumPair { read, write }));
+        pairs.min_by_key(|pair| pair.intersection().len())
     }
 }
 

@@ -24,7 +24,7 @@
 
 pub mod any;
 pub mod client;
-pub mod decider;
+pub mod consensus_server;
 pub mod dynamo;
 pub mod epaxos;
 pub mod lazy;

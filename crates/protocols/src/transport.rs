@@ -19,11 +19,11 @@ use machine::{NodeId, Time};
 use std::ops::Range;
 
 mod cubic;
-mod spans;
+mod range_set;
 mod window;
 
-pub use spans::Spans;
-pub use window::{Control, Rtt, Window};
+pub use range_set::RangeSet;
+pub use window::{CongestionControl, CongestionWindow, RttEstimator};
 
 /// The process that sends data.
 pub const SENDER: NodeId = NodeId(0);
@@ -40,7 +40,7 @@ pub fn ticks(count: u32) -> Time {
 
 /// The workload and its pacing, identical for both transports.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Transport {
+pub struct TransportConfig {
     /// The number of application streams, at least 1.
     pub streams: u32,
     /// The size of a frame in bytes, including its header, at least 1. The last frame may be
@@ -56,12 +56,12 @@ pub struct Transport {
     /// not sent.
     pub qpack: bool,
     /// The rule for when packets may be sent.
-    pub pace: Pace,
+    pub pace: Pacing,
 }
 
 /// The rule for when packets may be sent.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Pace {
+pub enum Pacing {
     /// The idealized model behind the closed-form results: one packet per time slot, without
     /// congestion control. A packet that is still unacknowledged after `later` slots is
     /// retransmitted once, and the retransmission always arrives.
@@ -75,7 +75,7 @@ pub enum Pace {
     /// detects losses itself.
     Window {
         /// The congestion control algorithm.
-        control: Control,
+        control: CongestionControl,
         /// The amount of data that the receiver accepts beyond what its application has read, in
         /// packets. This is TCP's receive window (RFC 9293, sec. 3.8.6) or QUIC's connection flow
         /// control limit (RFC 9000, sec. 4.1).
@@ -85,19 +85,19 @@ pub enum Pace {
     },
 }
 
-impl Transport {
+impl TransportConfig {
     /// Returns true if the pacing is [`Pacing::Ideal`].
     #[must_use]
     pub fn is_ideal(&self) -> bool {
-        matches!(self.pace, Pace::Ideal { .. })
+        matches!(self.pace, Pacing::Ideal { .. })
     }
 
     /// Returns the congestion control algorithm. Ideal pacing uses none, and gets the default.
     #[must_use]
-    pub fn control(&self) -> Control {
+    pub fn control(&self) -> CongestionControl {
         match self.pace {
-            Pace::Ideal { .. } => Control::default(),
-            Pace::Window { control, .. } => control,
+            Pacing::Ideal { .. } => CongestionControl::default(),
+            Pacing::Window { control, .. } => control,
         }
     }
 
@@ -105,8 +105,8 @@ impl Transport {
     #[must_use]
     pub fn buffers(&self) -> (u32, u32) {
         match self.pace {
-            Pace::Ideal { .. } => (u32::MAX, u32::MAX),
-            Pace::Window { buffer, stream_buffer, .. } => (buffer, stream_buffer),
+            Pacing::Ideal { .. } => (u32::MAX, u32::MAX),
+            Pacing::Window { buffer, stream_buffer, .. } => (buffer, stream_buffer),
         }
     }
 
@@ -157,7 +157,7 @@ impl Transport {
     /// workload. The sequence is the one that starts with frame `sequence`. `sequences` is 1 for
     /// TCP's single byte stream, and the number of streams for QUIC.
     #[must_use]
-    pub fn place(&self, (sequence, sequences): (u32, u32), offset: u32) -> (u32, u32) {
+    pub fn locate(&self, (sequence, sequences): (u32, u32), offset: u32) -> (u32, u32) {
         let frame = offset / self.frame * sequences + sequence;
         (frame, frame * self.frame + offset % self.frame)
     }
@@ -182,22 +182,22 @@ pub enum Note {
 /// The receiver's reassembly buffer: the bytes that have arrived, and the application's read
 /// positions.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Inbox {
-    arrived: Spans,
+pub struct ReceiveBuffer {
+    arrived: RangeSet,
     /// The number of bytes read from each ordered sequence.
     read: Vec<u32>,
 }
 
-impl Inbox {
+impl ReceiveBuffer {
     /// Creates a buffer for frames that are interleaved over `sequences` independently ordered
     /// sequences. TCP has one sequence, and QUIC has one per stream.
     #[must_use]
     pub fn new(sequences: u32) -> Self {
-        Self { arrived: Spans::default(), read: vec![0; sequences as usize] }
+        Self { arrived: RangeSet::default(), read: vec![0; sequences as usize] }
     }
 
     /// Records newly arrived bytes, and calls `give` with each frame that can now be delivered.
-    pub fn take(&mut self, load: &Transport, bytes: Range<u32>, mut give: impl FnMut(u32)) {
+    pub fn take(&mut self, load: &TransportConfig, bytes: Range<u32>, mut give: impl FnMut(u32)) {
         if !self.arrived.insert(bytes) {
             return;
         }
@@ -210,9 +210,9 @@ impl Inbox {
                 continue;
             }
             loop {
-                let (frame, byte) = load.place((sequence, sequences), *read);
+                let (frame, byte) = load.locate((sequence, sequences), *read);
                 let end = load.frame(frame).end;
-                let Some(there) = self.arrived.run(byte) else { break };
+                let Some(there) = self.arrived.range_end(byte) else { break };
                 *read += there.min(end) - byte;
                 if there < end {
                     break;
@@ -232,7 +232,7 @@ impl Inbox {
 
     /// Returns the bytes that have arrived.
     #[must_use]
-    pub fn arrived(&self) -> &Spans {
+    pub fn arrived(&self) -> &RangeSet {
         &self.arrived
     }
 }

@@ -45,20 +45,20 @@ impl Scene {
     }
 
     /// Adds one line of text with its baseline at `at`.
-    pub fn text(&mut self, at: Point, text: impl Into<String>, lettering: Lettering) {
-        let Lettering { font, anchor, token } = lettering;
+    pub fn text(&mut self, at: Point, text: impl Into<String>, lettering: TextStyle) {
+        let TextStyle { font, anchor, token } = lettering;
         self.items.push(Item::Text { at, text: text.into(), font, anchor, token });
     }
 
     /// Adds one line of text, with its capital letters vertically centred on `at`.
-    pub fn text_middle(&mut self, at: Point, text: impl Into<String>, lettering: Lettering) {
-        let at = Point::new(at.x, at.y + lettering.font.drop());
+    pub fn text_middle(&mut self, at: Point, text: impl Into<String>, lettering: TextStyle) {
+        let at = Point::new(at.x, at.y + lettering.font.baseline_offset());
         self.text(at, text, lettering);
     }
 
     /// Adds the heading of a view: small and muted, in the top left corner of its area.
     pub fn heading(&mut self, area: Rect, text: &str) {
-        let lettering = Lettering::new(11.0).muted();
+        let lettering = TextStyle::new(11.0).muted();
         let text = ellipsize(text, lettering.font, area.w - 20.0);
         self.text(Point::new(area.x + 16.0, area.y + 25.0), text, lettering);
     }
@@ -91,7 +91,7 @@ impl Scene {
 
     /// Returns true if the series is dimmed because the reader points at another in its chart.
     #[must_use]
-    pub fn steps_back(&self, id: SeriesId) -> bool {
+    pub fn is_dimmed(&self, id: SeriesId) -> bool {
         self.pointed.is_some_and(|pointed| pointed.chart == id.chart && pointed != id)
     }
 
@@ -111,7 +111,7 @@ impl Scene {
 
     /// Dims everything except the hit regions that `kept` selects. A translucent overlay has a hole
     /// for each selected rectangle, and each selected line is redrawn on top.
-    pub fn pale_but(&mut self, kept: impl Fn(&Hit) -> bool) {
+    pub fn dim_except(&mut self, kept: impl Fn(&Hit) -> bool) {
         let (mut holes, mut lines) = (Vec::new(), Vec::new());
         for hit in self.hits.iter().filter(|hit| kept(hit)) {
             let style = Style::stroke(Token::Ink, 1.25);
@@ -135,7 +135,7 @@ impl Scene {
     ///
     /// A line gets a stripe on each side, so that its own colour and dashes stay visible. Any other
     /// region gets a frame, and adjacent regions share one frame.
-    pub fn light(&mut self, lit: impl Fn(&Hit) -> bool) {
+    pub fn highlight(&mut self, lit: impl Fn(&Hit) -> bool) {
         let mut frames: Vec<Rect> = Vec::new();
         let mut items = Vec::new();
         for hit in self.hits.iter().filter(|hit| lit(hit)) {
@@ -163,7 +163,7 @@ fn join(rects: &mut Vec<Rect>, mut rect: Rect) {
     let area = |rect: Rect| rect.w * rect.h;
     let mut at = 0;
     while at < rects.len() {
-        let both = rect.with(rects[at]);
+        let both = rect.union(rects[at]);
         if rect.overlaps(rects[at]) && area(both) < 1.2 * (area(rect) + area(rects[at])) {
             rects.swap_remove(at);
             rect = both;
@@ -243,7 +243,7 @@ impl PathBuilder<'_> {
 
 /// The font, anchor and colour of a text: `TextStyle::new(12.0).bold().middle()`.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Lettering {
+pub struct TextStyle {
     /// Size and weight.
     pub font: Font,
     /// The position of the text relative to its point.
@@ -252,7 +252,7 @@ pub struct Lettering {
     pub token: Token,
 }
 
-impl Lettering {
+impl TextStyle {
     /// Creates a style for regular text in the ink colour, `size` pixels high, starting at its
     /// point.
     #[must_use]
@@ -355,7 +355,7 @@ impl Font {
     /// Returns the distance from the middle of capitals and digits down to the baseline. That is
     /// half their height, which is 0.716 em in Arial and metric-compatible fonts.
     #[must_use]
-    pub fn drop(self) -> f32 {
+    pub fn baseline_offset(self) -> f32 {
         self.size * 0.358
     }
 }
@@ -369,7 +369,7 @@ impl SeriesId {
 
     /// Returns the series if `target` is the legend entry of a series.
     #[must_use]
-    pub fn of(target: &Target) -> Option<Self> {
+    pub fn from_target(target: &Target) -> Option<Self> {
         let LegendTarget::Series(chart, series) = target.decode()? else { return None };
         Some(Self { chart, series })
     }
@@ -390,14 +390,14 @@ impl Hit {
 
     /// Sets the id of the legend symbol that the object is drawn with.
     #[must_use]
-    pub fn sign(mut self, sign: &'static str) -> Self {
+    pub fn symbol(mut self, sign: &'static str) -> Self {
         self.sign = sign;
         self
     }
 
     /// Returns true if `target` is this region's target, or names its legend symbol (`sign:ID`).
     #[must_use]
-    pub fn is(&self, target: &Target) -> bool {
+    pub fn matches(&self, target: &Target) -> bool {
         self.target == *target || target.decode() == Some(LegendTarget::Symbol(self.sign))
     }
 
@@ -409,7 +409,7 @@ impl Hit {
     }
 
     /// Creates a hit region without keyboard focus, for objects such as a message in flight.
-    pub fn pointer(target: impl Into<Target>, label: impl Into<String>, rect: Rect) -> Self {
+    pub fn pointer_only(target: impl Into<Target>, label: impl Into<String>, rect: Rect) -> Self {
         Self { focusable: false, ..Self::new(target, label, rect) }
     }
 }
@@ -421,12 +421,13 @@ mod tests {
     #[test]
     fn what_lies_side_by_side_is_lit_as_one() {
         let mut scene = Scene::default();
-        let packet =
-            |x| Hit::pointer(Target::parse("packet"), "A packet", Rect::new(x, 10.0, 8.0, 10.0));
+        let packet = |x| {
+            Hit::pointer_only(Target::parse("packet"), "A packet", Rect::new(x, 10.0, 8.0, 10.0))
+        };
         for x in [10.0, 18.0, 26.0, 200.0] {
             scene.add_hit(packet(x));
         }
-        scene.light(|_| true);
+        scene.highlight(|_| true);
         let framed = scene.items.iter().filter_map(|item| match item {
             Item::Rect { rect, .. } => Some(*rect),
             _ => None,
@@ -439,9 +440,9 @@ mod tests {
     #[test]
     fn a_line_is_lit_beside_itself() {
         let mut scene = Scene::default();
-        let hit = Hit::pointer(Target::parse("link"), "A link", Rect::default());
+        let hit = Hit::pointer_only(Target::parse("link"), "A link", Rect::default());
         scene.add_hit(hit.along(Point::new(0.0, 50.0), Point::new(100.0, 50.0)));
-        scene.light(|_| true);
+        scene.highlight(|_| true);
         let heights = scene.items.iter().filter_map(|item| match item {
             Item::Line { from, style, .. } => Some((from.y, style.width)),
             _ => None,

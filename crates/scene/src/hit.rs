@@ -11,7 +11,7 @@ impl Scene {
     /// Returns the topmost rectangular hit region that contains `at`. Otherwise returns the nearest
     /// rectangle within `reach` pixels, or else the nearest line within that distance.
     #[must_use]
-    pub fn hit(&self, at: Point, reach: f32) -> Option<&Hit> {
+    pub fn hit_test(&self, at: Point, reach: f32) -> Option<&Hit> {
         let (mut thing, mut line) = ((reach, None), (reach, None));
         for hit in self.hits.iter().rev() {
             let (distance, best) = match hit.line {
@@ -35,7 +35,7 @@ mod tests {
     use crate::{Rect, Target};
 
     fn target(scene: &Scene, x: f32, y: f32, reach: f32) -> &str {
-        scene.hit(Point::new(x, y), reach).map_or("", |hit| hit.target.as_str())
+        scene.hit_test(Point::new(x, y), reach).map_or("", |hit| hit.target.as_str())
     }
 
     #[test]
@@ -44,12 +44,15 @@ mod tests {
         scene.clear(300.0, 300.0);
         let ends = |y: f32| (Point::new(0.0, y), Point::new(300.0, 300.0 - y));
         for (target, y) in [("l:AC", 0.0), ("l:BD", 300.0)] {
-            let mut hit =
-                Hit::pointer(Target::parse(target), "A link", Rect::new(140.0, 140.0, 20.0, 20.0));
+            let mut hit = Hit::pointer_only(
+                Target::parse(target),
+                "A link",
+                Rect::new(140.0, 140.0, 20.0, 20.0),
+            );
             hit.line = Some(ends(y));
             scene.add_hit(hit);
         }
-        scene.add_hit(Hit::pointer(
+        scene.add_hit(Hit::pointer_only(
             Target::parse("m:1"),
             "A message",
             Rect::new(195.0, 195.0, 10.0, 10.0),
@@ -71,7 +74,7 @@ mod tests {
             "Replica A",
             Rect::new(20.0, 20.0, 40.0, 40.0),
         ));
-        scene.add_hit(Hit::pointer(
+        scene.add_hit(Hit::pointer_only(
             Target::parse("m:1"),
             "A vote request",
             Rect::new(50.0, 50.0, 20.0, 20.0),

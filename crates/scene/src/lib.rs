@@ -3,6 +3,7 @@
 //! Layouts and charts add items to a scene, and the SVG and canvas painters read them. This crate
 //! never depends on a painter, a protocol or a parameter. It never asks a browser to measure text.
 
+mod batches;
 mod builder;
 pub mod chart;
 mod geometry;
@@ -11,13 +12,12 @@ mod item;
 pub mod layout;
 pub mod metrics;
 pub mod number;
-mod runs;
 mod shape;
 pub mod target;
 pub mod tokens;
 mod validate;
 
-pub use builder::{Lettering, PathBuilder};
+pub use builder::{PathBuilder, TextStyle};
 pub use geometry::sin_cos;
 pub use hit::{REACH_MOUSE, REACH_TOUCH};
 pub use item::{

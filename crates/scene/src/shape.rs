@@ -63,7 +63,7 @@ impl Pose {
 
     /// Maps a point of an outline to scene coordinates.
     #[must_use]
-    pub fn place(self, (x, y): (f32, f32)) -> Point {
+    pub fn transform(self, (x, y): (f32, f32)) -> Point {
         self.at.offset(x * self.cos - y * self.sin, x * self.sin + y * self.cos)
     }
 }
@@ -76,8 +76,8 @@ mod tests {
     fn an_arrow_points_right_and_turns_clockwise() {
         let tip = Shape::Arrow.outline()[0][1];
         let at = Point::new(10.0, 10.0);
-        let right = Pose::new(at, 5.0, 0.0).place(tip);
-        let down = Pose::new(at, 5.0, core::f32::consts::FRAC_PI_2).place(tip);
+        let right = Pose::new(at, 5.0, 0.0).transform(tip);
+        let down = Pose::new(at, 5.0, core::f32::consts::FRAC_PI_2).transform(tip);
         assert!(right.distance(Point::new(15.0, 10.0)) < 0.001);
         assert!(down.distance(Point::new(10.0, 15.0)) < 0.001);
     }

@@ -38,7 +38,7 @@ pub fn name(token: Token) -> &'static str {
 /// Returns the token for text on a background of `token`. The contrast is at least 4.5:1 in both
 /// themes.
 #[must_use]
-pub fn on(token: Token) -> Token {
+pub fn text_on(token: Token) -> Token {
     match token {
         Token::Ground | Token::Surface | Token::Line => Token::Ink,
         Token::Green | Token::Orange | Token::Yellow => Token::Night,
@@ -182,8 +182,12 @@ mod tests {
     fn text_on_every_token_passes_4_5_to_1() {
         for theme in [Theme::Light, Theme::Dark] {
             for token in ALL.into_iter().filter(|&token| token != Token::Night) {
-                let contrast = contrast(color(on(token), theme), color(token, theme));
-                assert!(contrast >= 4.5, "{:?} on {token:?}, {theme:?}: {contrast:.2}", on(token));
+                let contrast = contrast(color(text_on(token), theme), color(token, theme));
+                assert!(
+                    contrast >= 4.5,
+                    "{:?} on {token:?}, {theme:?}: {contrast:.2}",
+                    text_on(token)
+                );
             }
         }
     }

@@ -116,14 +116,14 @@ fn text_box(at: Point, text: &str, font: Font, anchor: Anchor) -> Rect {
         Anchor::Middle => at.x - width / 2.0,
         Anchor::End => at.x - width,
     };
-    let height = 2.0 * font.drop();
+    let height = 2.0 * font.baseline_offset();
     Rect::new(x, at.y - height, width, height)
 }
 
 #[cfg(test)]
 mod tests {
     use crate::Target;
-    use crate::{Hit, Item, Lettering, Point, Rect, Scene, Shape, Style, Token};
+    use crate::{Hit, Item, Point, Rect, Scene, Shape, Style, TextStyle, Token};
 
     fn complaint(draw: impl FnOnce(&mut Scene)) -> String {
         let mut scene = Scene::default();
@@ -138,14 +138,14 @@ mod tests {
         let said = complaint(|scene| {
             scene.clip(Rect::new(0.0, 0.0, 100.0, 50.0), |scene| {
                 scene.mark(at, Shape::Check, 5.0, Style::stroke(Token::Blue, 2.0));
-                scene.text(Point::new(90.0, 25.0), "cut at the clip", Lettering::new(12.0));
+                scene.text(Point::new(90.0, 25.0), "cut at the clip", TextStyle::new(12.0));
             });
             scene
                 .path()
                 .move_to(at)
                 .line_to(Point::default())
                 .draw(Style::stroke(Token::Ink, 1.25));
-            scene.text_middle(at, "x=7", Lettering::new(12.0).middle());
+            scene.text_middle(at, "x=7", TextStyle::new(12.0).middle());
             scene.add_hit(Hit::new(
                 Target::parse("n:A"),
                 "Replica A",
@@ -165,10 +165,10 @@ mod tests {
                 .contains("without a width")
         );
         assert!(complaint(|s| s.path().line_to(at).draw(ink)).contains("start with a move"));
-        assert!(complaint(|s| s.text(at, "x", Lettering::new(10.0))).contains("under 11"));
-        assert!(complaint(|s| s.text(at, " ", Lettering::new(11.0))).contains("says nothing"));
+        assert!(complaint(|s| s.text(at, "x", TextStyle::new(10.0))).contains("under 11"));
+        assert!(complaint(|s| s.text(at, " ", TextStyle::new(11.0))).contains("says nothing"));
         assert!(
-            complaint(|s| s.text(at, "leader for ever", Lettering::new(11.0))).contains("cut off")
+            complaint(|s| s.text(at, "leader for ever", TextStyle::new(11.0))).contains("cut off")
         );
         assert!(complaint(|s| s.items.push(Item::EndClip)).contains("never started"));
         assert!(complaint(|s| s.items.push(Item::Clip(Rect::default()))).contains("never end"));

@@ -3,12 +3,12 @@
 //! The loss of a packet depends only on the seed and the packet's number, not on other random draws
 //! in the run. Two transports on equal links therefore lose the same n-th packet.
 
-use crate::{Loss, Rng};
+use crate::{LossReason, Rng};
 use machine::{NodeId, Ratio, Time};
 
 /// The properties of a message that a bottleneck link uses.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Parcel {
+pub struct PacketInfo {
     /// The size on the wire, in bytes.
     pub bytes: u32,
     /// True if the packet gets no number and is exempt from random loss. This models the ideal
@@ -19,7 +19,7 @@ pub struct Parcel {
 /// The loss model of Gilbert (1960) and Elliott (1963). The channel has a good and a bad state,
 /// each with its own loss probability, and may change state before each packet.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Losses {
+pub struct LossModel {
     /// The probability of changing from the good state to the bad state.
     pub worsens: Ratio,
     /// The probability of changing from the bad state to the good state.
@@ -30,7 +30,7 @@ pub struct Losses {
     pub bad: Ratio,
 }
 
-impl Losses {
+impl LossModel {
     /// Returns a model that loses each packet independently with probability `loss`.
     #[must_use]
     pub const fn independent(loss: Ratio) -> Self {
@@ -66,13 +66,13 @@ pub struct Bottleneck<Msg> {
     /// The receiver.
     pub to: NodeId,
     /// The function that extracts the packet properties from a message.
-    pub parcel: fn(&Msg) -> Parcel,
+    pub parcel: fn(&Msg) -> PacketInfo,
     /// The bandwidth in bytes per second, or 0 for no limit.
     pub rate: u64,
     /// The queue capacity in bytes. A packet that does not fit is dropped (drop-tail).
     pub queue: u64,
     /// The model of random loss.
-    pub losses: Losses,
+    pub losses: LossModel,
     /// The probability that a packet is reordered, and the extra delay of such a packet.
     pub behind: (Ratio, Time),
     /// The numbers of the packets to drop deliberately, counted from 0.
@@ -81,7 +81,7 @@ pub struct Bottleneck<Msg> {
 
 /// The current state of a bottleneck link.
 #[derive(Clone)]
-pub(crate) struct Wire {
+pub(crate) struct LinkState {
     free: Time,
     sent: u32,
     bad: bool,
@@ -90,7 +90,7 @@ pub(crate) struct Wire {
     order: Rng,
 }
 
-impl Wire {
+impl LinkState {
     /// Creates an idle link.
     pub fn new(seed: u64) -> Self {
         // A stream of its own, apart from that of the run.
@@ -106,7 +106,7 @@ impl Wire {
         bottleneck: &Bottleneck<Msg>,
         now: Time,
         msg: &Msg,
-    ) -> (Time, Option<Loss>) {
+    ) -> (Time, Option<LossReason>) {
         let parcel = (bottleneck.parcel)(msg);
         let lost = if parcel.sure { None } else { self.fate(bottleneck) };
         let bits =
@@ -115,24 +115,24 @@ impl Wire {
         debug_assert!(bottleneck.rate > 0 || waits == Time::ZERO, "without a limit nothing waits");
         let bytes = u64::from(parcel.bytes);
         if waits > Time::ZERO && waits + bits(bytes) > bits(bottleneck.queue) {
-            return (Time::ZERO, Some(Loss::Queue));
+            return (Time::ZERO, Some(LossReason::Queue));
         }
         let leaves = waits + bits(bytes);
         self.free = now + leaves;
         debug_assert!(self.free >= now, "a link is never free in the past");
-        let falls = !parcel.sure && self.order.chance(bottleneck.behind.0) && lost.is_none();
+        let falls = !parcel.sure && self.order.bernoulli(bottleneck.behind.0) && lost.is_none();
         (if falls { leaves + bottleneck.behind.1 } else { leaves }, lost)
     }
 
     /// What becomes of the next packet that counts.
-    fn fate<Msg>(&mut self, bottleneck: &Bottleneck<Msg>) -> Option<Loss> {
+    fn fate<Msg>(&mut self, bottleneck: &Bottleneck<Msg>) -> Option<LossReason> {
         let number = self.sent;
         self.sent += 1;
         let turns = if self.bad { bottleneck.losses.recovers } else { bottleneck.losses.worsens };
-        self.bad ^= self.rng.chance(turns);
+        self.bad ^= self.rng.bernoulli(turns);
         let chance = if self.bad { bottleneck.losses.bad } else { bottleneck.losses.good };
-        let lost = self.rng.chance(chance).then_some(Loss::Chance);
-        if bottleneck.drops.contains(&number) { Some(Loss::Dropped) } else { lost }
+        let lost = self.rng.bernoulli(chance).then_some(LossReason::Chance);
+        if bottleneck.drops.contains(&number) { Some(LossReason::Dropped) } else { lost }
     }
 }
 
@@ -140,8 +140,8 @@ impl Wire {
 mod tests {
     use super::*;
 
-    fn bottleneck(losses: Losses) -> Bottleneck<u32> {
-        let parcel = |msg: &u32| Parcel { bytes: 1_000, sure: *msg == 1 };
+    fn bottleneck(losses: LossModel) -> Bottleneck<u32> {
+        let parcel = |msg: &u32| PacketInfo { bytes: 1_000, sure: *msg == 1 };
         let drops = Vec::new();
         Bottleneck {
             from: NodeId(0),
@@ -157,16 +157,17 @@ mod tests {
 
     /// Which of the next `count` packets are lost.
     fn fates(bottleneck: &Bottleneck<u32>, seed: u64, count: u32) -> Vec<bool> {
-        let mut wire = Wire::new(seed);
+        let mut wire = LinkState::new(seed);
         (0..count).map(|_| wire.fate(bottleneck).is_some()).collect()
     }
 
     #[test]
     fn a_link_takes_a_packet_at_a_time_and_its_queue_is_finite() {
-        let (bottleneck, mut wire) = (bottleneck(Losses::independent(Ratio::ZERO)), Wire::new(1));
+        let (bottleneck, mut wire) =
+            (bottleneck(LossModel::independent(Ratio::ZERO)), LinkState::new(1));
         let taken: Vec<_> = (0..4).map(|_| wire.take(&bottleneck, Time::ZERO, &0)).collect();
         let ms = |ms| (Time::ms(ms), None);
-        assert_eq!(taken, [ms(1), ms(2), ms(3), (Time::ZERO, Some(Loss::Queue))]);
+        assert_eq!(taken, [ms(1), ms(2), ms(3), (Time::ZERO, Some(LossReason::Queue))]);
         assert_eq!(
             wire.take(&bottleneck, Time::ms(2), &0),
             (Time::ms(2), None),
@@ -183,7 +184,7 @@ mod tests {
     fn bursts_lose_the_same_share_in_longer_runs() {
         let share = Ratio::percent(10);
         for length in [1, 2, 5, 12] {
-            let lost = fates(&bottleneck(Losses::bursts(share, length)), 3, 400_000);
+            let lost = fates(&bottleneck(LossModel::bursts(share, length)), 3, 400_000);
             let count = lost.iter().filter(|lost| **lost).count();
             let runs = lost.windows(2).filter(|pair| !pair[0] && pair[1]).count();
             assert!((38_000..42_000).contains(&count), "{count} lost, length {length}");
@@ -196,9 +197,9 @@ mod tests {
 
     #[test]
     fn numbers_are_dropped_by_hand_and_sure_packets_are_not_counted() {
-        let mut bottleneck = bottleneck(Losses::independent(Ratio::ZERO));
+        let mut bottleneck = bottleneck(LossModel::independent(Ratio::ZERO));
         bottleneck.drops = [1, 2].into();
-        let mut wire = Wire::new(5);
+        let mut wire = LinkState::new(5);
         let fates: Vec<bool> = [0, 1, 0, 1, 0, 0]
             .iter()
             .map(|msg| wire.take(&bottleneck, Time::MAX, msg).1.is_some())
@@ -208,7 +209,7 @@ mod tests {
 
     #[test]
     fn a_drop_by_hand_changes_no_other_fate() {
-        let mut dropping = bottleneck(Losses::bursts(Ratio::percent(20), 3));
+        let mut dropping = bottleneck(LossModel::bursts(Ratio::percent(20), 3));
         let before = fates(&dropping, 11, 1_000);
         dropping.drops.push(500);
         let mut after = fates(&dropping, 11, 1_000);
@@ -219,11 +220,11 @@ mod tests {
 
     #[test]
     fn some_packets_fall_behind_and_no_other_is_lost_for_it() {
-        let losses = Losses::independent(Ratio::percent(10));
+        let losses = LossModel::independent(Ratio::percent(10));
         let in_order = Bottleneck { rate: 0, ..bottleneck(losses) };
         let mixed = Bottleneck { behind: (Ratio::percent(20), Time::ms(7)), ..in_order.clone() };
         let take = |bottleneck: &Bottleneck<u32>| -> Vec<_> {
-            let mut wire = Wire::new(9);
+            let mut wire = LinkState::new(9);
             (0..10_000).map(|_| wire.take(bottleneck, Time::ZERO, &0)).collect()
         };
         let (before, after) = (take(&in_order), take(&mixed));

@@ -1,6 +1,6 @@
 //! The local clocks of processes, which can differ from true time.
 
-use machine::{Reading, Time};
+use machine::{ClockReading, Time};
 
 /// The error of a process's clock relative to true time. The default is a perfect clock.
 ///
@@ -22,7 +22,7 @@ pub struct Clock {
 impl Clock {
     /// Returns the reading at true time `now`. Readings are clamped at zero.
     #[must_use]
-    pub fn read(&self, now: Time) -> Reading {
+    pub fn read(&self, now: Time) -> ClockReading {
         let mut time = now.as_us() as i64;
         time += self.offset_us
             + time / MILLION * i64::from(self.rate_ppm)
@@ -30,7 +30,7 @@ impl Clock {
         for (at, by) in &self.steps {
             time += if *at <= now { *by } else { 0 };
         }
-        Reading { time: Time::us(time.max(0) as u64), uncertainty: self.uncertainty }
+        ClockReading { time: Time::us(time.max(0) as u64), uncertainty: self.uncertainty }
     }
 
     /// Returns the true duration of a timer that runs for `span` on this clock. The result is
@@ -46,20 +46,20 @@ impl Clock {
 /// The speed of a process's clock after an intervention. The clock has run at `percent` of its
 /// normal speed since true time `since`, when its elapsed time was `ran`.
 #[derive(Clone, Copy)]
-pub(crate) struct Pace {
+pub(crate) struct ClockSpeed {
     pub percent: u16,
     pub since: Time,
     pub ran: Time,
 }
 
-impl Pace {
+impl ClockSpeed {
     /// Returns the clock's elapsed time, which equals true time if its speed was never changed.
     pub fn ran(self, now: Time) -> Time {
         self.ran + (now - self.since) * u64::from(self.percent) / 100
     }
 }
 
-impl Default for Pace {
+impl Default for ClockSpeed {
     fn default() -> Self {
         Self { percent: 100, since: Time::ZERO, ran: Time::ZERO }
     }

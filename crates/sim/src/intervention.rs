@@ -1,6 +1,6 @@
 //! External interventions in a run, and their codes in links.
 
-use crate::{Cuts, MsgId};
+use crate::{BlockedLinks, MsgId};
 use machine::{NodeId, NodeSet, Time};
 use std::fmt;
 
@@ -60,24 +60,26 @@ pub enum Intervention {
 impl Intervention {
     /// Returns true if this intervention blocks or heals links.
     #[must_use]
-    pub fn rewires(&self) -> bool {
+    pub fn changes_connectivity(&self) -> bool {
         use Intervention::{CutLink, CutOneWay, Heal, Mend, Part};
         matches!(self, Part(_) | CutOneWay(..) | CutLink(..) | Mend(..) | Heal)
     }
 
     /// Applies this intervention to the blocked links. Each side of a partition includes the
     /// processes that are colocated with its members.
-    pub(crate) fn rewire(&self, cuts: &mut Cuts, with_guests: impl Fn(NodeSet) -> NodeSet) {
+    pub(crate) fn rewire(&self, cuts: &mut BlockedLinks, with_guests: impl Fn(NodeSet) -> NodeSet) {
         match self {
-            Self::Part(groups) => groups.iter().for_each(|&group| cuts.part(with_guests(group))),
-            Self::CutOneWay(from, to) => cuts.add(*from, *to),
+            Self::Part(groups) => {
+                groups.iter().for_each(|&group| cuts.partition(with_guests(group)))
+            }
+            Self::CutOneWay(from, to) => cuts.block(*from, *to),
             Self::CutLink(a, b) => {
-                cuts.add(*a, *b);
-                cuts.add(*b, *a);
+                cuts.block(*a, *b);
+                cuts.block(*b, *a);
             }
             Self::Mend(a, b) => {
-                cuts.mend(*a, *b);
-                cuts.mend(*b, *a);
+                cuts.unblock(*a, *b);
+                cuts.unblock(*b, *a);
             }
             Self::Heal => cuts.heal(),
             _ => debug_assert!(false, "not about wires: {self:?}"),
@@ -96,7 +98,7 @@ pub struct Input {
 
 /// The naming scheme of a system's processes: servers `A`, `B`, ..., then clients `c1`, `c2`, ...
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Names {
+pub struct NodeNames {
     /// The number of servers.
     pub servers: u8,
     /// The total number of processes.
@@ -105,7 +107,7 @@ pub struct Names {
 
 /// An error in an intervention code.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum BadCode {
+pub enum CodeError {
     /// The code is not a valid intervention.
     Unreadable(String),
     /// The code names a process that does not exist.
@@ -118,7 +120,7 @@ pub enum BadCode {
     TooMany(usize),
 }
 
-impl fmt::Display for BadCode {
+impl fmt::Display for CodeError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Unreadable(code) => write!(f, "\"{code}\" is no intervention"),
@@ -133,7 +135,7 @@ impl fmt::Display for BadCode {
 /// The maximum number of interventions in one link.
 pub const INPUTS_MAX: usize = 1_000;
 
-impl Names {
+impl NodeNames {
     /// Returns the name of a process.
     #[must_use]
     pub fn name(self, node: NodeId) -> String {
@@ -175,8 +177,8 @@ impl Names {
     ///
     /// # Errors
     /// Fails if the code is invalid, names an unknown process, or wipes a client's disk.
-    pub fn read(self, code: &str) -> Result<Intervention, BadCode> {
-        let bad = || BadCode::Unreadable(code.to_owned());
+    pub fn read(self, code: &str) -> Result<Intervention, CodeError> {
+        let bad = || CodeError::Unreadable(code.to_owned());
         let mut letters = code.chars();
         let kind = letters.next().ok_or_else(bad)?;
         let rest = letters.as_str();
@@ -187,7 +189,7 @@ impl Names {
             'w' => {
                 let node = self.one(code, rest)?;
                 if node.0 >= self.servers {
-                    return Err(BadCode::WrongProcess(code.to_owned()));
+                    return Err(CodeError::WrongProcess(code.to_owned()));
                 }
                 Intervention::Restart { node, wiped: true }
             }
@@ -234,7 +236,7 @@ impl Names {
     /// Parses the value of a link's `ev` key. Returns the valid inputs in chronological order, and
     /// the errors.
     #[must_use]
-    pub fn read_inputs(self, text: &str) -> (Vec<Input>, Vec<BadCode>) {
+    pub fn read_inputs(self, text: &str) -> (Vec<Input>, Vec<CodeError>) {
         let (mut inputs, mut bad) = (Vec::new(), Vec::new());
         let mut items = text.split(',').filter(|item| !item.trim().is_empty());
         for item in items.by_ref().take(INPUTS_MAX) {
@@ -245,46 +247,46 @@ impl Names {
         }
         let rest = items.count();
         if rest > 0 {
-            bad.push(BadCode::TooMany(rest));
+            bad.push(CodeError::TooMany(rest));
         }
         machine::sort_by_key(&mut inputs, |input: &Input| input.at);
         (inputs, bad)
     }
 
-    fn read_input(self, item: &str) -> Result<Input, BadCode> {
-        let no_time = || BadCode::NoTime(item.to_owned());
+    fn read_input(self, item: &str) -> Result<Input, CodeError> {
+        let no_time = || CodeError::NoTime(item.to_owned());
         let (code, time) = item.rsplit_once('@').ok_or_else(no_time)?;
         let at = read_seconds(time).ok_or_else(no_time)?;
         Ok(Input { at, what: self.read(code)? })
     }
 
-    fn one(self, code: &str, text: &str) -> Result<NodeId, BadCode> {
+    fn one(self, code: &str, text: &str) -> Result<NodeId, CodeError> {
         match self.nodes(code, text)?.as_slice() {
             [node] => Ok(*node),
-            _ => Err(BadCode::Unreadable(code.to_owned())),
+            _ => Err(CodeError::Unreadable(code.to_owned())),
         }
     }
 
-    fn two(self, code: &str, text: &str) -> Result<(NodeId, NodeId), BadCode> {
+    fn two(self, code: &str, text: &str) -> Result<(NodeId, NodeId), CodeError> {
         match self.nodes(code, text)?.as_slice() {
             [a, b] if a != b => Ok((*a, *b)),
-            _ => Err(BadCode::Unreadable(code.to_owned())),
+            _ => Err(CodeError::Unreadable(code.to_owned())),
         }
     }
 
-    fn groups(self, code: &str, text: &str) -> Result<Vec<NodeSet>, BadCode> {
+    fn groups(self, code: &str, text: &str) -> Result<Vec<NodeSet>, CodeError> {
         let group = |part| Ok(self.nodes(code, part)?.into_iter().collect::<NodeSet>());
         let groups: Vec<NodeSet> = text.split('.').map(group).collect::<Result<_, _>>()?;
         let everybody = NodeSet::first(self.servers.into());
         let parts_nobody = groups.iter().all(|group| group.union(everybody) == *group);
         if parts_nobody || groups.iter().any(|group| group.is_empty()) {
-            return Err(BadCode::Unreadable(code.to_owned()));
+            return Err(CodeError::Unreadable(code.to_owned()));
         }
         Ok(groups)
     }
 
     /// Names in a row: a letter each, then digits (`AB`, `A1c12`).
-    fn nodes(self, code: &str, text: &str) -> Result<Vec<NodeId>, BadCode> {
+    fn nodes(self, code: &str, text: &str) -> Result<Vec<NodeId>, CodeError> {
         let mut nodes = Vec::new();
         let mut letters = text.chars();
         while let Some(letter) = letters.next() {
@@ -298,12 +300,12 @@ impl Names {
                 'c' => number().filter(|n| (1..256).contains(n)).map(|n| n - 1),
                 _ => None,
             };
-            let index = index.ok_or_else(|| BadCode::Unreadable(code.to_owned()))?;
+            let index = index.ok_or_else(|| CodeError::Unreadable(code.to_owned()))?;
             let (first, limit) =
                 if letter == 'c' { (self.servers, self.nodes) } else { (0, self.servers) };
             let index = index + u32::from(first);
             if index >= u32::from(limit) {
-                return Err(BadCode::NoSuchProcess(code.to_owned()));
+                return Err(CodeError::NoSuchProcess(code.to_owned()));
             }
             nodes.push(NodeId(index as u8));
         }
@@ -327,7 +329,7 @@ mod tests {
     use super::*;
     use proptest::prelude::*;
 
-    const NAMES: Names = Names { servers: 30, nodes: 33 };
+    const NAMES: NodeNames = NodeNames { servers: 30, nodes: 33 };
 
     #[test]
     fn codes_read_as_they_are_written() {
@@ -351,7 +353,7 @@ mod tests {
     #[test]
     fn too_many_are_said_to_be_left_out() {
         let (inputs, bad) = NAMES.read_inputs(&"h@1,".repeat(INPUTS_MAX + 3));
-        assert_eq!((inputs.len(), bad), (INPUTS_MAX, vec![BadCode::TooMany(3)]));
+        assert_eq!((inputs.len(), bad), (INPUTS_MAX, vec![CodeError::TooMany(3)]));
         let (_, bad) = NAMES.read_inputs("wc1@1,gA-0@1");
         assert_eq!(bad.len(), 2, "only servers lose disks, and no clock stands still");
     }

@@ -16,13 +16,15 @@ mod queue;
 mod rng;
 mod setup;
 
-pub use bottleneck::{Bottleneck, Losses, Parcel};
+pub use bottleneck::{Bottleneck, LossModel, PacketInfo};
 pub use clock::Clock;
-pub use intervention::{BadCode, INPUTS_MAX, Input, Intervention, Names};
-pub use network::{Cuts, DELAY_MAX, Delay, FaultWindow, Loss, Network, Unstable};
-pub use queue::{Flight, MsgId};
+pub use intervention::{CodeError, INPUTS_MAX, Input, Intervention, NodeNames};
+pub use network::{
+    BlockedLinks, DELAY_MAX, Delay, FaultWindow, LossReason, Network, UnstablePeriod,
+};
+pub use queue::{InFlightMessage, MsgId};
 pub use rng::Rng;
-pub use setup::{Crashes, Limits, Planned, Setup};
+pub use setup::{Limits, PlannedIntervention, RandomCrashes, Setup};
 pub use timeline::{Recorder, Timeline};
-pub use trail::{Crossing, Trail};
-pub use world::{Happening, Life, Observer, World};
+pub use trail::{MessageRecord, Trail};
+pub use world::{Observer, ProcessState, SimEvent, World};

@@ -71,7 +71,7 @@ pub struct Network {
     /// The probability that a message is duplicated.
     pub duplication: Ratio,
     /// An optional initial period in which the delays above do not apply.
-    pub unstable: Option<Unstable>,
+    pub unstable: Option<UnstablePeriod>,
     /// Periods of faults on some links. Where several are active, the first one applies.
     pub fault_windows: Vec<FaultWindow>,
 }
@@ -102,7 +102,7 @@ impl FaultWindow {
 
     /// Returns true if the fault affects `link` at `now`, taking flapping into account.
     #[must_use]
-    pub fn holds(&self, link: (NodeId, NodeId), now: Time) -> bool {
+    pub fn is_active(&self, link: (NodeId, NodeId), now: Time) -> bool {
         let there = self.flaps.is_none_or(|(period, bad)| {
             (now.saturating_sub(self.span.start).as_us() % period.as_us().max(1)) < bad.as_us()
         });
@@ -113,7 +113,7 @@ impl FaultWindow {
 /// The period before the network stabilizes, as in partial synchrony (Dwork, Lynch and Stockmeyer
 /// 1988).
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Unstable {
+pub struct UnstablePeriod {
     /// The end of the period, which is the global stabilization time.
     pub until: Time,
     /// The delay of messages sent during the period. No such message arrives later than it would if
@@ -138,7 +138,7 @@ impl Network {
     /// Returns the fault window that is active on `link` at `now`.
     #[must_use]
     pub fn fault(&self, link: (NodeId, NodeId), now: Time) -> Option<&FaultWindow> {
-        self.fault_windows.iter().find(|fault| fault.holds(link, now))
+        self.fault_windows.iter().find(|fault| fault.is_active(link, now))
     }
 
     /// Returns the loss probability of a message sent on `link` at `now`.
@@ -175,7 +175,7 @@ impl Network {
 
 /// The reason why a message was lost.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Loss {
+pub enum LossReason {
     /// The network lost it at random.
     Chance,
     /// The link was blocked.
@@ -192,9 +192,9 @@ pub enum Loss {
 
 /// The set of blocked links. Each direction is blocked separately.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Cuts(Vec<NodeSet>);
+pub struct BlockedLinks(Vec<NodeSet>);
 
-impl Cuts {
+impl BlockedLinks {
     /// Returns a fully connected network of `nodes` processes.
     #[must_use]
     pub fn none(nodes: usize) -> Self {
@@ -203,7 +203,7 @@ impl Cuts {
 
     /// Returns true if messages from `from` to `to` are blocked.
     #[must_use]
-    pub fn cut(&self, from: NodeId, to: NodeId) -> bool {
+    pub fn is_blocked(&self, from: NodeId, to: NodeId) -> bool {
         self.0[from.index()].contains(to)
     }
 
@@ -214,7 +214,7 @@ impl Cuts {
     }
 
     /// Blocks the link `from` -> `to`.
-    pub fn add(&mut self, from: NodeId, to: NodeId) {
+    pub fn block(&mut self, from: NodeId, to: NodeId) {
         if from != to {
             debug_assert!(to.index() < self.0.len(), "{to} is not in the system");
             self.0[from.index()].insert(to);
@@ -222,9 +222,9 @@ impl Cuts {
     }
 
     /// Unblocks the link `from` -> `to`.
-    pub fn mend(&mut self, from: NodeId, to: NodeId) {
+    pub fn unblock(&mut self, from: NodeId, to: NodeId) {
         self.0[from.index()].remove(to);
-        debug_assert!(!self.cut(from, to));
+        debug_assert!(!self.is_blocked(from, to));
     }
 
     /// Unblocks all links.
@@ -234,7 +234,7 @@ impl Cuts {
     }
 
     /// Blocks every link between `side` and the other processes, in both directions.
-    pub fn part(&mut self, side: NodeSet) {
+    pub fn partition(&mut self, side: NodeSet) {
         let others = NodeSet::first(self.0.len()).minus(side);
         for (from, stopped) in self.0.iter_mut().enumerate() {
             let away = if side.contains(NodeId(from as u8)) { others } else { side };
@@ -253,9 +253,9 @@ impl Cuts {
             let mut component = NodeSet::from_iter([first]);
             let mut fresh = component;
             while !fresh.is_empty() {
-                let reached = fresh
-                    .iter()
-                    .flat_map(|a| rest.iter().filter(move |&b| !self.cut(a, b) && !self.cut(b, a)));
+                let reached = fresh.iter().flat_map(|a| {
+                    rest.iter().filter(move |&b| !self.is_blocked(a, b) && !self.is_blocked(b, a))
+                });
                 let reached: NodeSet = reached.collect();
                 fresh = reached.minus(component);
                 component = component.union(reached);
@@ -275,16 +275,16 @@ mod tests {
     fn a_partition_has_two_sides_and_a_bridge_joins_them() {
         let all = NodeSet::first(5);
         let set = |nodes: &[u8]| nodes.iter().map(|&n| NodeId(n)).collect::<NodeSet>();
-        let mut cuts = Cuts::none(5);
+        let mut cuts = BlockedLinks::none(5);
         assert_eq!(cuts.components(all), [all]);
-        cuts.part(set(&[0, 1]));
+        cuts.partition(set(&[0, 1]));
         assert_eq!(cuts.components(all), [set(&[0, 1]), set(&[2, 3, 4])]);
         for other in [3, 4] {
-            cuts.mend(NodeId(0), NodeId(other));
-            cuts.mend(NodeId(other), NodeId(0));
+            cuts.unblock(NodeId(0), NodeId(other));
+            cuts.unblock(NodeId(other), NodeId(0));
         }
         assert_eq!(cuts.components(all), [all]);
-        assert!(cuts.cut(NodeId(1), NodeId(4)) && !cuts.cut(NodeId(0), NodeId(4)));
+        assert!(cuts.is_blocked(NodeId(1), NodeId(4)) && !cuts.is_blocked(NodeId(0), NodeId(4)));
         cuts.heal();
         assert!(!cuts.any());
     }
@@ -316,7 +316,7 @@ mod tests {
         let late = Delay::Exponential { floor: Time::ms(50), mean: Time::ms(400) };
         let bound = Time::ms(20);
         let network = Network {
-            unstable: Some(Unstable { until: Time::ms(300), delay: late }),
+            unstable: Some(UnstablePeriod { until: Time::ms(300), delay: late }),
             ..Network::uniform(Delay::Uniform(Time::ms(10), bound))
         };
         let mut rng = Rng::new(7);

@@ -13,7 +13,7 @@ pub struct MsgId(pub u32);
 
 /// An in-flight message.
 #[derive(Clone, Debug)]
-pub struct Flight<Msg> {
+pub struct InFlightMessage<Msg> {
     /// The message id.
     pub id: MsgId,
     /// The sender.
@@ -25,14 +25,14 @@ pub struct Flight<Msg> {
     /// The time of arrival or loss.
     pub due: Time,
     /// The reason why the message will be lost, if that was decided when it was sent.
-    pub doomed: Option<crate::Loss>,
+    pub doomed: Option<crate::LossReason>,
     /// The payload.
     pub msg: Msg,
 }
 
 /// A pending event in the queue.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Due {
+pub(crate) enum QueueEntry {
     /// A message, identified by its slot in the slab.
     Message(u32),
     /// A timer, identified by its process and its index in that process's timers.
@@ -43,7 +43,7 @@ pub(crate) enum Due {
     Repair(NodeId),
 }
 
-impl Due {
+impl QueueEntry {
     const MESSAGE_LIMIT: u32 = 1 << 24;
 
     fn pack(self) -> u32 {
@@ -67,13 +67,13 @@ impl Due {
 }
 
 /// The sort key of an event: its time, and a sequence number that breaks ties.
-pub(crate) type Turn = (Time, u32);
+pub(crate) type QueueKey = (Time, u32);
 
 /// The priority queue of pending events.
 #[derive(Clone)]
 pub(crate) struct Queue<Msg> {
     heap: BinaryHeap<Reverse<(Time, u64)>>,
-    slab: Vec<Option<Flight<Msg>>>,
+    slab: Vec<Option<InFlightMessage<Msg>>>,
     free: Vec<u32>,
 }
 
@@ -83,8 +83,8 @@ impl<Msg> Queue<Msg> {
     }
 
     /// Schedules an entry. No two entries may have the same key.
-    pub(crate) fn push(&mut self, (time, order): Turn, due: Due) {
-        debug_assert_eq!(Due::unpack(due.pack()), due, "what is due fits into its bits");
+    pub(crate) fn push(&mut self, (time, order): QueueKey, due: QueueEntry) {
+        debug_assert_eq!(QueueEntry::unpack(due.pack()), due, "what is due fits into its bits");
         self.heap.push(Reverse((time, u64::from(order) << 32 | u64::from(due.pack()))));
     }
 
@@ -94,28 +94,32 @@ impl<Msg> Queue<Msg> {
     }
 
     /// Removes and returns the next entry.
-    pub(crate) fn pop(&mut self) -> Option<(Turn, Due)> {
+    pub(crate) fn pop(&mut self) -> Option<(QueueKey, QueueEntry)> {
         let Reverse((time, packed)) = self.heap.pop()?;
         debug_assert!(time <= self.next_time(), "things come up in the order of time");
-        Some(((time, (packed >> 32) as u32), Due::unpack(packed as u32)))
+        Some(((time, (packed >> 32) as u32), QueueEntry::unpack(packed as u32)))
     }
 
     /// Puts a message in flight.
-    pub(crate) fn launch(&mut self, flight: Flight<Msg>) {
+    pub(crate) fn launch(&mut self, flight: InFlightMessage<Msg>) {
         debug_assert!(flight.due >= flight.sent, "no message arrives before it is sent");
         let turn = (flight.due, flight.id.0);
         let slot = self.free.pop().unwrap_or_else(|| {
-            debug_assert!((self.slab.len() as u32) < Due::MESSAGE_LIMIT);
+            debug_assert!((self.slab.len() as u32) < QueueEntry::MESSAGE_LIMIT);
             self.slab.push(None);
             self.slab.len() as u32 - 1
         });
         debug_assert!(self.slab[slot as usize].is_none(), "a free slot is empty");
         self.slab[slot as usize] = Some(flight);
-        self.push(turn, Due::Message(slot));
+        self.push(turn, QueueEntry::Message(slot));
     }
 
     /// Removes the message in `slot`. Returns `None` if it was already removed or rescheduled.
-    pub(crate) fn land(&mut self, slot: u32, (time, order): Turn) -> Option<Flight<Msg>> {
+    pub(crate) fn land(
+        &mut self,
+        slot: u32,
+        (time, order): QueueKey,
+    ) -> Option<InFlightMessage<Msg>> {
         let place = &mut self.slab[slot as usize];
         if !place.as_ref().is_some_and(|flight| flight.due == time && flight.id.0 == order) {
             return None;
@@ -127,9 +131,14 @@ impl<Msg> Queue<Msg> {
     }
 
     /// Changes the arrival time of a message. Returns false if the message is not in flight.
-    pub(crate) fn reschedule(&mut self, id: MsgId, due: impl FnOnce(&Flight<Msg>) -> Time) -> bool {
+    pub(crate) fn reschedule(
+        &mut self,
+        id: MsgId,
+        due: impl FnOnce(&InFlightMessage<Msg>) -> Time,
+    ) -> bool {
         let in_flight = self.in_flight();
-        let of_id = |place: &Option<Flight<Msg>>| place.as_ref().is_some_and(|f| f.id == id);
+        let of_id =
+            |place: &Option<InFlightMessage<Msg>>| place.as_ref().is_some_and(|f| f.id == id);
         let Some(slot) = self.slab.iter().position(of_id) else { return false };
         let Some(mut flight) = self.slab[slot].take() else { return false };
         flight.due = due(&flight);
@@ -145,8 +154,9 @@ impl<Msg> Queue<Msg> {
     }
 
     /// Removes the message with this id.
-    pub(crate) fn remove(&mut self, id: MsgId) -> Option<Flight<Msg>> {
-        let of_id = |place: &Option<Flight<Msg>>| place.as_ref().is_some_and(|f| f.id == id);
+    pub(crate) fn remove(&mut self, id: MsgId) -> Option<InFlightMessage<Msg>> {
+        let of_id =
+            |place: &Option<InFlightMessage<Msg>>| place.as_ref().is_some_and(|f| f.id == id);
         let slot = self.slab.iter().position(of_id)?;
         self.free.push(slot as u32);
         debug_assert!(self.free.len() <= self.slab.len(), "no slot is free twice");
@@ -159,7 +169,7 @@ impl<Msg> Queue<Msg> {
     }
 
     /// Iterates over the messages in flight, in no particular order.
-    pub(crate) fn flights(&self) -> impl Iterator<Item = &Flight<Msg>> {
+    pub(crate) fn flights(&self) -> impl Iterator<Item = &InFlightMessage<Msg>> {
         self.slab.iter().flatten()
     }
 }
@@ -170,8 +180,12 @@ mod tests {
 
     #[test]
     fn what_is_due_survives_packing() {
-        let all =
-            [Due::Message(77), Due::Timer(NodeId(127), 65_535), Due::Crash, Due::Repair(NodeId(9))];
-        assert_eq!(all.map(|due| Due::unpack(due.pack())), all);
+        let all = [
+            QueueEntry::Message(77),
+            QueueEntry::Timer(NodeId(127), 65_535),
+            QueueEntry::Crash,
+            QueueEntry::Repair(NodeId(9)),
+        ];
+        assert_eq!(all.map(|due| QueueEntry::unpack(due.pack())), all);
     }
 }

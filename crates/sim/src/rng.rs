@@ -49,7 +49,7 @@ impl Rng {
     }
 
     /// Returns true with the given probability. Probabilities 0 and 1 do not advance the generator.
-    pub fn chance(&mut self, chance: Ratio) -> bool {
+    pub fn bernoulli(&mut self, chance: Ratio) -> bool {
         match chance {
             Ratio::ZERO => false,
             Ratio::ONE => true,
@@ -124,7 +124,7 @@ mod tests {
         // The mean of a log-normal is its median times exp(sigma^2 / 2) = 1.1331 for sigma 0.5.
         let log_normal = mean(&mut || rng.log_normal(Time::us(2_000), 500).as_us());
         assert!((2_236..2_296).contains(&log_normal), "{log_normal}");
-        let hits = (0..100_000).filter(|_| rng.chance(Ratio::percent(2))).count();
+        let hits = (0..100_000).filter(|_| rng.bernoulli(Ratio::percent(2))).count();
         assert!((1_800..2_200).contains(&hits), "{hits}");
     }
 }

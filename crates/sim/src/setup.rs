@@ -1,7 +1,7 @@
 //! The configuration of a run.
 
 use crate::{Bottleneck, Clock, Input, Intervention, Network, World};
-use machine::{Effects, Machine, NodeId, NodeSet, Reading, Time};
+use machine::{ClockReading, Effects, Machine, NodeId, NodeSet, Time};
 use std::ops::RangeInclusive;
 
 /// The complete configuration of a run. Equal configurations give equal runs.
@@ -25,9 +25,9 @@ pub struct Setup<M: Machine> {
     /// The clock of each process. Processes beyond the end of the list have perfect clocks.
     pub clocks: Vec<Clock>,
     /// Random crashes.
-    pub crashes: Option<Crashes>,
+    pub crashes: Option<RandomCrashes>,
     /// The scenario's own interventions, in chronological order.
-    pub plan: Vec<Planned<M>>,
+    pub plan: Vec<PlannedIntervention<M>>,
     /// The reader's interventions, in chronological order.
     pub inputs: Vec<Input>,
     /// The resource limits of the run.
@@ -54,8 +54,8 @@ impl<M: Machine> Setup<M> {
     }
 
     /// Returns the reading of a process's clock at true time `now`.
-    pub fn read_clock(&self, node: NodeId, now: Time) -> Reading {
-        let right = Reading { time: now, uncertainty: Time::ZERO };
+    pub fn read_clock(&self, node: NodeId, now: Time) -> ClockReading {
+        let right = ClockReading { time: now, uncertainty: Time::ZERO };
         self.clocks.get(node.index()).map_or(right, |clock| clock.read(now))
     }
 
@@ -67,7 +67,7 @@ impl<M: Machine> Setup<M> {
     }
 
     /// Returns `servers` together with all processes that are colocated with them.
-    pub fn with_guests(&self, servers: NodeSet) -> NodeSet {
+    pub fn with_colocated(&self, servers: NodeSet) -> NodeSet {
         let guests = self.places.iter().enumerate().filter(|(_, place)| servers.contains(**place));
         servers.union(guests.map(|(guest, _)| NodeId(guest as u8)).collect())
     }
@@ -75,7 +75,7 @@ impl<M: Machine> Setup<M> {
 
 /// Random crashes, which arrive as a Poisson process.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Crashes {
+pub struct RandomCrashes {
     /// The processes that may crash.
     pub among: NodeSet,
     /// The mean time between two crashes anywhere in the system.
@@ -86,7 +86,7 @@ pub struct Crashes {
 
 /// An intervention that is part of the configuration.
 #[derive(Clone)]
-pub struct Planned<M: Machine> {
+pub struct PlannedIntervention<M: Machine> {
     /// The time of the intervention.
     pub at: Time,
     /// The function that picks the interventions from the state at that time, for example to crash

@@ -3,7 +3,7 @@
 //! A timeline stores the inputs and a checkpoint every few thousand events. It reconstructs any
 //! state by replaying from the preceding checkpoint, so it stores nothing per event.
 
-use crate::{Happening, Input, Intervention, Observer, Setup, Trail, World};
+use crate::{Input, Intervention, Observer, Setup, SimEvent, Trail, World};
 use machine::{Machine, Time};
 
 /// The number of events between two checkpoints. It trades the cost of a seek against memory.
@@ -12,11 +12,11 @@ const CHECKPOINT_EVERY: u64 = 5_120;
 /// An observer that records a run and can rewind its record.
 pub trait Recorder<M: Machine>: Observer<M> {
     /// A position in the record. It should be small and cheap to create.
-    type Page: Clone;
+    type Position: Clone;
     /// Returns the current position in the record.
-    fn page(&self) -> Self::Page;
+    fn position(&self) -> Self::Position;
     /// Discards everything that was recorded after the given position.
-    fn turn_back(&mut self, page: &Self::Page);
+    fn rewind_to(&mut self, page: &Self::Position);
     /// Returns true if the record is full, which stops the run.
     fn is_full(&self) -> bool {
         false
@@ -25,9 +25,9 @@ pub trait Recorder<M: Machine>: Observer<M> {
 
 /// A recorder that records nothing.
 impl<M: Machine> Recorder<M> for () {
-    type Page = ();
-    fn page(&self) {}
-    fn turn_back(&mut self, _page: &()) {}
+    type Position = ();
+    fn position(&self) {}
+    fn rewind_to(&mut self, _page: &()) {}
 }
 
 struct Checkpoint<M: Machine, Page> {
@@ -36,17 +36,17 @@ struct Checkpoint<M: Machine, Page> {
 }
 
 /// An observer that watches for a matching event, and optionally updates a trail.
-struct Look<'a, M: Machine> {
-    seen: fn(&Happening<'_, M>) -> bool,
+struct EventFinder<'a, M: Machine> {
+    seen: fn(&SimEvent<'_, M>) -> bool,
     found: bool,
     trail: Option<&'a mut Trail<M::Msg>>,
 }
 
-impl<M: Machine> Observer<M> for Look<'_, M> {
-    fn see(&mut self, at: Time, what: &Happening<'_, M>) {
+impl<M: Machine> Observer<M> for EventFinder<'_, M> {
+    fn on_event(&mut self, at: Time, what: &SimEvent<'_, M>) {
         self.found |= (self.seen)(what);
         if let Some(trail) = &mut self.trail {
-            trail.see(at, what);
+            trail.on_event(at, what);
         }
     }
 }
@@ -55,7 +55,7 @@ impl<M: Machine> Observer<M> for Look<'_, M> {
 pub struct Timeline<M: Machine, R: Recorder<M>> {
     setup: Setup<M>,
     end: Time,
-    checkpoints: Vec<Checkpoint<M, R::Page>>,
+    checkpoints: Vec<Checkpoint<M, R::Position>>,
     checkpoint_every: u64,
     frontier: World<M>,
     /// The record up to the frontier.
@@ -68,7 +68,7 @@ impl<M: Machine, R: Recorder<M>> Timeline<M, R> {
     /// Creates the timeline of `setup` until `end`, without computing any event. `trail` is the
     /// duration of the trail behind the playhead.
     pub fn new(setup: Setup<M>, end: Time, trail: Time, mut record: R) -> Self {
-        let page = record.page();
+        let page = record.position();
         let world = World::new(&setup, &mut record);
         let first = Checkpoint { world: World::new(&setup, &mut ()), page };
         Self {
@@ -154,7 +154,7 @@ impl<M: Machine, R: Recorder<M>> Timeline<M, R> {
             });
             self.checkpoint_every *= 2;
         }
-        let page = self.record.page();
+        let page = self.record.position();
         self.checkpoints.push(Checkpoint { world: self.frontier.clone(), page });
         debug_assert_eq!(self.checkpoints[0].world.events(), 0, "the start is never thinned out");
     }
@@ -196,8 +196,8 @@ impl<M: Machine, R: Recorder<M>> Timeline<M, R> {
 
     /// Moves the playhead to just after the next event that matches `seen`, or else to the
     /// frontier.
-    pub fn step_on(&mut self, seen: fn(&Happening<'_, M>) -> bool) {
-        let mut look = Look { seen, found: false, trail: Some(&mut self.trail) };
+    pub fn step_forward(&mut self, seen: fn(&SimEvent<'_, M>) -> bool) {
+        let mut look = EventFinder { seen, found: false, trail: Some(&mut self.trail) };
         while !look.found && self.playhead.next(&self.setup, self.frontier.now(), &mut look) {}
         debug_assert!(
             self.playhead.now() <= self.frontier.now(),
@@ -207,13 +207,13 @@ impl<M: Machine, R: Recorder<M>> Timeline<M, R> {
 
     /// Moves the playhead to just after the previous event that matches `seen`, or else to the
     /// start.
-    pub fn step_back(&mut self, seen: fn(&Happening<'_, M>) -> bool) {
+    pub fn step_back(&mut self, seen: fn(&SimEvent<'_, M>) -> bool) {
         let mut before = self.playhead.events();
         let points = self.checkpoints.partition_point(|point| point.world.events() < before);
         for point in self.checkpoints[..points].iter().rev() {
             let (mut world, mut last) = (point.world.clone(), None);
             while world.events() + 1 < before {
-                let mut look = Look { seen, found: false, trail: None };
+                let mut look = EventFinder { seen, found: false, trail: None };
                 if !world.next(&self.setup, self.end, &mut look) {
                     break;
                 }
@@ -247,7 +247,7 @@ impl<M: Machine, R: Recorder<M>> Timeline<M, R> {
 
     /// Removes input number `index`. The run must then be recomputed from the time of that input,
     /// and a later playhead moves back to that time.
-    pub fn forget(&mut self, index: usize) {
+    pub fn remove_input(&mut self, index: usize) {
         if index < self.setup.inputs.len() {
             let input = self.setup.inputs.remove(index);
             self.rerun_from(input.at);
@@ -261,7 +261,7 @@ impl<M: Machine, R: Recorder<M>> Timeline<M, R> {
         let keep = self.checkpoints.partition_point(|point| point.world.now() < at).max(1);
         self.checkpoints.truncate(keep);
         let last = &self.checkpoints[keep - 1];
-        self.record.turn_back(&last.page);
+        self.record.rewind_to(&last.page);
         if keep == 1 {
             self.checkpoints[0].world = World::new(&self.setup, &mut ());
             self.frontier = World::new(&self.setup, &mut self.record);

@@ -1,12 +1,12 @@
 //! The messages of a recent time window, for drawing space-time diagrams.
 
-use crate::{Flight, Happening, Loss, MsgId, Observer};
+use crate::{InFlightMessage, LossReason, MsgId, Observer, SimEvent};
 use machine::{Machine, NodeId, Time};
 use std::collections::VecDeque;
 
 /// A message that has arrived or was lost.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Crossing<Msg> {
+pub struct MessageRecord<Msg> {
     /// The message id.
     pub id: MsgId,
     /// The sender.
@@ -18,7 +18,7 @@ pub struct Crossing<Msg> {
     /// The time of arrival or loss.
     pub ended: Time,
     /// The reason for the loss, or `None` if the message arrived.
-    pub lost: Option<Loss>,
+    pub lost: Option<LossReason>,
     /// The payload.
     pub msg: Msg,
 }
@@ -27,7 +27,7 @@ pub struct Crossing<Msg> {
 #[derive(Clone, Debug)]
 pub struct Trail<Msg> {
     span: Time,
-    crossings: VecDeque<Crossing<Msg>>,
+    crossings: VecDeque<MessageRecord<Msg>>,
 }
 
 /// The maximum number of messages in a trail. A picture cannot show more.
@@ -47,7 +47,7 @@ impl<Msg: Clone> Trail<Msg> {
     }
 
     /// Iterates over the messages, oldest first.
-    pub fn crossings(&self) -> impl Iterator<Item = &Crossing<Msg>> {
+    pub fn messages(&self) -> impl Iterator<Item = &MessageRecord<Msg>> {
         self.crossings.iter()
     }
 
@@ -56,17 +56,17 @@ impl<Msg: Clone> Trail<Msg> {
         self.crossings.clear();
     }
 
-    fn push(&mut self, at: Time, flight: &Flight<Msg>, lost: Option<Loss>) {
+    fn push(&mut self, at: Time, flight: &InFlightMessage<Msg>, lost: Option<LossReason>) {
         let oldest = at.saturating_sub(self.span);
         while self.crossings.front().is_some_and(|first| first.ended < oldest)
             || self.crossings.len() >= CROSSINGS_MAX
         {
             self.crossings.pop_front();
         }
-        let Flight { id, from, to, sent, ref msg, .. } = *flight;
+        let InFlightMessage { id, from, to, sent, ref msg, .. } = *flight;
         debug_assert!(sent <= at, "a way ends after its beginning");
         debug_assert!(self.crossings.back().is_none_or(|last| last.ended <= at), "oldest first");
-        self.crossings.push_back(Crossing {
+        self.crossings.push_back(MessageRecord {
             id,
             from,
             to,
@@ -79,10 +79,10 @@ impl<Msg: Clone> Trail<Msg> {
 }
 
 impl<M: Machine> Observer<M> for Trail<M::Msg> {
-    fn see(&mut self, at: Time, what: &Happening<'_, M>) {
+    fn on_event(&mut self, at: Time, what: &SimEvent<'_, M>) {
         match what {
-            Happening::Arrived(flight) => self.push(at, flight, None),
-            Happening::Lost(flight, loss) => self.push(at, flight, Some(*loss)),
+            SimEvent::Arrived(flight) => self.push(at, flight, None),
+            SimEvent::Lost(flight, loss) => self.push(at, flight, Some(*loss)),
             _ => {}
         }
     }

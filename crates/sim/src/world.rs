@@ -1,11 +1,11 @@
 //! The state of a simulation, and the event loop that advances it.
 
-mod act;
+mod interventions;
 
-use crate::bottleneck::Wire;
-use crate::clock::Pace;
-use crate::queue::{Due, Queue, Turn};
-use crate::{Cuts, Flight, Intervention, Loss, MsgId, Rng, Setup};
+use crate::bottleneck::LinkState;
+use crate::clock::ClockSpeed;
+use crate::queue::{Queue, QueueEntry, QueueKey};
+use crate::{BlockedLinks, InFlightMessage, Intervention, LossReason, MsgId, Rng, Setup};
 use machine::{Effect, Effects, Event, Machine, NodeId, NodeSet, Time};
 use std::collections::VecDeque;
 use std::hash::{Hash, Hasher};
@@ -18,9 +18,9 @@ pub struct World<M: Machine> {
     order: u32,
     digest: u64,
     rng: Rng,
-    wires: Vec<Wire>,
+    wires: Vec<LinkState>,
     queue: Queue<M::Msg>,
-    cuts: Cuts,
+    cuts: BlockedLinks,
     nodes: Vec<Node<M>>,
     planned: usize,
     inputs: usize,
@@ -29,14 +29,14 @@ pub struct World<M: Machine> {
 
 /// The state of a process that is either running or crashed.
 #[derive(Clone)]
-pub enum Life<M: Machine> {
+pub enum ProcessState<M: Machine> {
     /// A running process, with its state.
     Up(M::State),
     /// A crashed process, with its disk.
     Down(M::Disk),
 }
 
-impl<M: Machine> Hash for Life<M> {
+impl<M: Machine> Hash for ProcessState<M> {
     fn hash<H: Hasher>(&self, hasher: &mut H) {
         match self {
             Self::Up(state) => (0u8, state).hash(hasher),
@@ -46,13 +46,13 @@ impl<M: Machine> Hash for Life<M> {
 }
 
 /// An event that the simulator reports to its observer.
-pub enum Happening<'a, M: Machine> {
+pub enum SimEvent<'a, M: Machine> {
     /// A message was sent. It may already be marked for loss.
-    Sent(&'a Flight<M::Msg>),
+    Sent(&'a InFlightMessage<M::Msg>),
     /// A message arrived, or is held for a paused process.
-    Arrived(&'a Flight<M::Msg>),
+    Arrived(&'a InFlightMessage<M::Msg>),
     /// A message was lost.
-    Lost(&'a Flight<M::Msg>, Loss),
+    Lost(&'a InFlightMessage<M::Msg>, LossReason),
     /// A timer expired. The last field is the time at which it was last set.
     TimedOut(NodeId, M::Timer, Time),
     /// A process emitted a note.
@@ -66,7 +66,7 @@ pub enum Happening<'a, M: Machine> {
     /// A process was resumed.
     Resumed(NodeId),
     /// The connectivity changed. The field holds the links that are now blocked.
-    Rewired(&'a Cuts),
+    Rewired(&'a BlockedLinks),
     /// An intervention had no effect, because its message was not in flight or its process was in
     /// the wrong state.
     Missed(&'a Intervention),
@@ -75,31 +75,31 @@ pub enum Happening<'a, M: Machine> {
 /// A read-only observer of a run.
 pub trait Observer<M: Machine> {
     /// Receives an event that happened at time `at`.
-    fn see(&mut self, at: Time, what: &Happening<'_, M>);
+    fn on_event(&mut self, at: Time, what: &SimEvent<'_, M>);
     /// Receives the world after a process has finished a step, started or crashed.
-    fn stepped(&mut self, _world: &World<M>, _node: NodeId) {}
+    fn on_step(&mut self, _world: &World<M>, _node: NodeId) {}
 }
 
 /// An observer that ignores all events.
 impl<M: Machine> Observer<M> for () {
-    fn see(&mut self, _at: Time, _what: &Happening<'_, M>) {}
+    fn on_event(&mut self, _at: Time, _what: &SimEvent<'_, M>) {}
 }
 
 #[derive(Clone)]
 struct Node<M: Machine> {
-    life: Life<M>,
+    life: ProcessState<M>,
     timers: Vec<Timer<M::Timer>>,
     paused: bool,
-    pace: Pace,
-    held: VecDeque<Held<M>>,
+    pace: ClockSpeed,
+    held: VecDeque<DeferredEvent<M>>,
     /// The scheduled restart after a random crash.
-    repair: Option<Turn>,
+    repair: Option<QueueKey>,
 }
 
 /// An event that waits until a paused process resumes.
 #[derive(Clone)]
-enum Held<M: Machine> {
-    Message(Flight<M::Msg>),
+enum DeferredEvent<M: Machine> {
+    Message(InFlightMessage<M::Msg>),
     Timeout(M::Timer),
     Command(u32),
 }
@@ -110,18 +110,18 @@ enum Held<M: Machine> {
 struct Timer<Name> {
     name: Name,
     set: Time,
-    due: Option<Turn>,
-    queued: Option<Turn>,
+    due: Option<QueueKey>,
+    queued: Option<QueueKey>,
 }
 
 impl<M: Machine> World<M> {
     /// Creates the initial state of a run, in which every process has started.
     pub fn new(setup: &Setup<M>, watch: &mut dyn Observer<M>) -> Self {
         let down = Node {
-            life: Life::Down(M::Disk::default()),
+            life: ProcessState::Down(M::Disk::default()),
             timers: Vec::new(),
             paused: false,
-            pace: Pace::default(),
+            pace: ClockSpeed::default(),
             held: VecDeque::new(),
             repair: None,
         };
@@ -131,9 +131,9 @@ impl<M: Machine> World<M> {
             order: 0,
             digest: setup.seed,
             rng: Rng::new(setup.seed),
-            wires: vec![Wire::new(setup.seed); setup.bottlenecks.len()],
+            wires: vec![LinkState::new(setup.seed); setup.bottlenecks.len()],
             queue: Queue::new(),
-            cuts: Cuts::none(setup.nodes),
+            cuts: BlockedLinks::none(setup.nodes),
             nodes: vec![down; setup.nodes],
             planned: 0,
             inputs: 0,
@@ -162,7 +162,7 @@ impl<M: Machine> World<M> {
     }
 
     /// Returns the state of a running process, or the disk of a crashed process.
-    pub fn life(&self, node: NodeId) -> &Life<M> {
+    pub fn process_state(&self, node: NodeId) -> &ProcessState<M> {
         &self.nodes[node.index()].life
     }
 
@@ -173,9 +173,9 @@ impl<M: Machine> World<M> {
 
     /// Returns the state of a process, or `None` if it is down.
     pub fn state(&self, node: NodeId) -> Option<&M::State> {
-        match self.life(node) {
-            Life::Up(state) => Some(state),
-            Life::Down(_) => None,
+        match self.process_state(node) {
+            ProcessState::Up(state) => Some(state),
+            ProcessState::Down(_) => None,
         }
     }
 
@@ -185,12 +185,12 @@ impl<M: Machine> World<M> {
     }
 
     /// Returns the links that are currently blocked.
-    pub fn cuts(&self) -> &Cuts {
+    pub fn blocked_links(&self) -> &BlockedLinks {
         &self.cuts
     }
 
     /// Iterates over the messages in flight, in no particular order.
-    pub fn flights(&self) -> impl Iterator<Item = &Flight<M::Msg>> {
+    pub fn in_flight_messages(&self) -> impl Iterator<Item = &InFlightMessage<M::Msg>> {
         self.queue.flights()
     }
 
@@ -256,21 +256,21 @@ impl<M: Machine> World<M> {
     fn pop(&mut self, setup: &Setup<M>, watch: &mut dyn Observer<M>) -> bool {
         let Some((turn, due)) = self.queue.pop() else { return false };
         match due {
-            Due::Message(slot) => {
+            QueueEntry::Message(slot) => {
                 let Some(flight) = self.queue.land(slot, turn) else { return false };
                 self.tick(turn);
                 self.arrive(setup, flight, watch);
             }
-            Due::Timer(node, timer) => {
+            QueueEntry::Timer(node, timer) => {
                 let Some(name) = self.ring(node, usize::from(timer), turn) else { return false };
                 self.tick(turn);
                 self.time_out(setup, node, name, watch);
             }
-            Due::Crash => {
+            QueueEntry::Crash => {
                 self.tick(turn);
                 self.crash_somebody(setup, watch);
             }
-            Due::Repair(node) => {
+            QueueEntry::Repair(node) => {
                 if self.nodes[node.index()].repair != Some(turn) {
                     return false;
                 }
@@ -282,26 +282,31 @@ impl<M: Machine> World<M> {
     }
 
     /// Moves the clock and folds the event into the run's digest.
-    fn tick(&mut self, (time, order): Turn) {
+    fn tick(&mut self, (time, order): QueueKey) {
         debug_assert!(time >= self.now, "time ran backwards");
         self.now = time;
         self.digest = (self.digest.rotate_left(5) ^ time.as_us() ^ u64::from(order) << 40)
             .wrapping_mul(0x517c_c1b7_2722_0a95);
     }
 
-    fn arrive(&mut self, setup: &Setup<M>, flight: Flight<M::Msg>, watch: &mut dyn Observer<M>) {
+    fn arrive(
+        &mut self,
+        setup: &Setup<M>,
+        flight: InFlightMessage<M::Msg>,
+        watch: &mut dyn Observer<M>,
+    ) {
         debug_assert_eq!(flight.due, self.now, "a message arrives when it is due");
-        let cut = self.cuts.cut(flight.from, flight.to).then_some(Loss::Cut);
+        let cut = self.cuts.is_blocked(flight.from, flight.to).then_some(LossReason::Cut);
         let node = &mut self.nodes[flight.to.index()];
-        let down = matches!(node.life, Life::Down(_)).then_some(Loss::Down);
-        let full = (node.held.len() >= setup.limits.backlog).then_some(Loss::Full);
+        let down = matches!(node.life, ProcessState::Down(_)).then_some(LossReason::Down);
+        let full = (node.held.len() >= setup.limits.backlog).then_some(LossReason::Full);
         if let Some(loss) = flight.doomed.or(cut).or(down).or(full) {
-            watch.see(self.now, &Happening::Lost(&flight, loss));
+            watch.on_event(self.now, &SimEvent::Lost(&flight, loss));
             return;
         }
-        watch.see(self.now, &Happening::Arrived(&flight));
+        watch.on_event(self.now, &SimEvent::Arrived(&flight));
         if node.paused {
-            node.held.push_back(Held::Message(flight));
+            node.held.push_back(DeferredEvent::Message(flight));
             return;
         }
         let event = Event::Message { from: flight.from, msg: flight.msg };
@@ -316,30 +321,33 @@ impl<M: Machine> World<M> {
         watch: &mut dyn Observer<M>,
     ) {
         if self.nodes[node.index()].paused {
-            self.nodes[node.index()].held.push_back(Held::Timeout(name));
+            self.nodes[node.index()].held.push_back(DeferredEvent::Timeout(name));
             return;
         }
         debug_assert!(self.state(node).is_some(), "a timer of {node}, which is down, ran out");
         let timer = self.nodes[node.index()].timers.iter().find(|timer| timer.name == name);
-        watch.see(self.now, &Happening::TimedOut(node, name, timer.map_or(self.now, |it| it.set)));
+        watch.on_event(
+            self.now,
+            &SimEvent::TimedOut(node, name, timer.map_or(self.now, |it| it.set)),
+        );
         self.step(setup, node, Event::Timeout(name), watch);
     }
 
     fn step(&mut self, setup: &Setup<M>, me: NodeId, event: Event<M>, watch: &mut dyn Observer<M>) {
         setup.show_clock(me, self.nodes[me.index()].pace.ran(self.now), &mut self.effects);
-        let Life::Up(state) = &mut self.nodes[me.index()].life else { return };
+        let ProcessState::Up(state) = &mut self.nodes[me.index()].life else { return };
         setup.machine.step(me, state, event, &mut self.effects);
         self.carry_out(setup, me, watch);
-        watch.stepped(self, me);
+        watch.on_step(self, me);
     }
 
     fn boot(&mut self, setup: &Setup<M>, me: NodeId, disk: M::Disk, watch: &mut dyn Observer<M>) {
         debug_assert!(self.state(me).is_none(), "{me} starts while it runs");
         setup.show_clock(me, self.nodes[me.index()].pace.ran(self.now), &mut self.effects);
         let state = setup.machine.boot(me, disk, &mut self.effects);
-        self.nodes[me.index()].life = Life::Up(state);
+        self.nodes[me.index()].life = ProcessState::Up(state);
         self.carry_out(setup, me, watch);
-        watch.stepped(self, me);
+        watch.on_step(self, me);
     }
 
     /// Carries out what a step asked for; a choice is made at once and is a step of its own.
@@ -357,7 +365,7 @@ impl<M: Machine> World<M> {
                 }
                 Effect::CancelTimer(name) => self.cancel_timer(me, name),
                 Effect::Choose { of } => choices.push(self.rng.below(of.max(1))),
-                Effect::Note(note) => watch.see(self.now, &Happening::Noted(me, &note)),
+                Effect::Note(note) => watch.on_event(self.now, &SimEvent::Noted(me, &note)),
             }
         }
         self.effects.reuse(effects);
@@ -374,7 +382,7 @@ impl<M: Machine> World<M> {
         watch: &mut dyn Observer<M>,
     ) {
         debug_assert!(to.index() < self.nodes.len(), "{to} is not in the system");
-        if self.rng.chance(setup.network.duplication) {
+        if self.rng.bernoulli(setup.network.duplication) {
             self.launch(setup, (from, to), msg.clone(), watch);
         }
         self.launch(setup, (from, to), msg, watch);
@@ -391,7 +399,7 @@ impl<M: Machine> World<M> {
         let nodes = self.nodes.len();
         let delay = setup.network.draw((from, to), nodes, self.now, &mut self.rng);
         let chance = setup.network.loss((from, to), self.now);
-        let lost = self.rng.chance(chance).then_some(Loss::Chance);
+        let lost = self.rng.bernoulli(chance).then_some(LossReason::Chance);
         let bottleneck = setup
             .bottlenecks
             .iter()
@@ -399,14 +407,15 @@ impl<M: Machine> World<M> {
         let (leaves, dropped) = bottleneck.map_or((Time::ZERO, None), |index| {
             self.wires[index].take(&setup.bottlenecks[index], self.now, &msg)
         });
-        let doomed = self.cuts.cut(from, to).then_some(Loss::Cut).or(dropped).or(lost);
+        let doomed = self.cuts.is_blocked(from, to).then_some(LossReason::Cut).or(dropped).or(lost);
         let flown = if doomed.is_some() { Time::us(delay.as_us() / 2) } else { delay };
-        let way = if doomed == Some(Loss::Queue) { Time::ZERO } else { leaves + flown };
+        let way = if doomed == Some(LossReason::Queue) { Time::ZERO } else { leaves + flown };
         let id = MsgId(self.next_order());
-        let flight = Flight { id, from, to, sent: self.now, due: self.now + way, doomed, msg };
-        watch.see(self.now, &Happening::Sent(&flight));
+        let flight =
+            InFlightMessage { id, from, to, sent: self.now, due: self.now + way, doomed, msg };
+        watch.on_event(self.now, &SimEvent::Sent(&flight));
         if self.queue.in_flight() >= setup.limits.in_flight {
-            watch.see(self.now, &Happening::Lost(&flight, Loss::Full));
+            watch.on_event(self.now, &SimEvent::Lost(&flight, LossReason::Full));
         } else {
             self.queue.launch(flight);
         }
@@ -433,7 +442,7 @@ impl<M: Machine> World<M> {
         timer.due = Some(turn);
         if timer.queued.is_none_or(|queued| queued > turn) {
             timer.queued = Some(turn);
-            self.queue.push(turn, Due::Timer(node, index as u16));
+            self.queue.push(turn, QueueEntry::Timer(node, index as u16));
         }
     }
 
@@ -441,7 +450,7 @@ impl<M: Machine> World<M> {
     fn take_back(&mut self, node: NodeId, name: M::Timer) {
         let held = &mut self.nodes[node.index()].held;
         if !held.is_empty() {
-            held.retain(|held| !matches!(held, Held::Timeout(other) if *other == name));
+            held.retain(|held| !matches!(held, DeferredEvent::Timeout(other) if *other == name));
         }
     }
 
@@ -454,7 +463,7 @@ impl<M: Machine> World<M> {
     }
 
     /// A timer's entry has come up: its name if it runs out now.
-    fn ring(&mut self, node: NodeId, index: usize, turn: Turn) -> Option<M::Timer> {
+    fn ring(&mut self, node: NodeId, index: usize, turn: QueueKey) -> Option<M::Timer> {
         let timer = &mut self.nodes[node.index()].timers[index];
         if timer.queued != Some(turn) {
             return None;
@@ -464,7 +473,7 @@ impl<M: Machine> World<M> {
         debug_assert!(due >= turn, "a timer comes up in time");
         if due > turn {
             timer.queued = Some(due);
-            self.queue.push(due, Due::Timer(node, index as u16));
+            self.queue.push(due, QueueEntry::Timer(node, index as u16));
             return None;
         }
         timer.due = None;
@@ -496,7 +505,7 @@ impl<M: Machine> World<M> {
             false
         };
         if rewired {
-            watch.see(self.now, &Happening::Rewired(&self.cuts));
+            watch.on_event(self.now, &SimEvent::Rewired(&self.cuts));
         }
     }
 }

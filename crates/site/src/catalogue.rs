@@ -3,7 +3,7 @@
 use crate::{files, images, modules};
 use anyhow::Result;
 use diagrams::ENTRIES;
-use figure::wire::{Catalogue, Listed};
+use figure::wire::{Catalogue, DiagramSummary};
 use figure::{Entry, Preset};
 use params::Link;
 use std::path::Path;
@@ -29,7 +29,7 @@ pub fn write(dir: &Path) -> Result<()> {
     let version = env!("CARGO_PKG_VERSION");
     let release = format!("{RELEASES_FOLDER}/{version}/");
     let catalogue = Catalogue {
-        figures: ENTRIES.iter().map(|entry| Listed::of(entry)).collect(),
+        figures: ENTRIES.iter().map(|entry| DiagramSummary::of(entry)).collect(),
         weights: sizes.collect::<Result<_>>()?,
         stills: stills.collect(),
         version,

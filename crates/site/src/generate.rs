@@ -8,7 +8,7 @@ use chapter::glossary;
 use chapter::reference::tours;
 use diagrams::ENTRIES;
 use figure::wire::Texts;
-use figure::{Entry, Figure, still};
+use figure::{Entry, Figure, image};
 use params::Link;
 use scene::tokens;
 use std::fs;
@@ -86,11 +86,11 @@ impl Builder<'_> {
     /// Computes the whole run of a link and seeks to a representative time.
     fn complete_run(&self, entry: &Entry, link: &str) -> Box<dyn Figure> {
         let mut figure = entry.open(&Link::parse(link).0);
-        let ended_early = still::complete(figure.as_mut());
+        let ended_early = image::run_to_end(figure.as_mut());
         for warning in ended_early.iter().chain(figure.replay_warning()) {
             (self.options.warn)(&warning.message);
         }
-        figure.seek(still::telling(figure.as_ref()));
+        figure.seek(image::representative_time(figure.as_ref()));
         figure
     }
 
@@ -116,7 +116,7 @@ impl Builder<'_> {
         let examples = catalogue::examples().map(|(entry, preset)| {
             (images::example_path(entry, preset), format!("{}?{}", entry.id, preset.query), None)
         });
-        let steps = tours::stops()
+        let steps = tours::all_steps()
             .map(|step| (images::step_path(step), step.run.link.to_owned(), step.run.view));
         in_parallel(&examples.chain(steps).collect::<Vec<_>>(), |(path, link, view)| {
             let entry = lab::open::entry(&Link::parse(link).0.diagram)?;
@@ -149,8 +149,8 @@ impl Builder<'_> {
 /// Computes a diagram's default run without its auxiliary runs.
 fn main_run(entry: &Entry) -> Box<dyn Figure> {
     let mut figure = entry.open(&Link::default());
-    while figure.work(still::SLICE) {}
-    figure.seek(still::telling(figure.as_ref()));
+    while figure.work(image::SLICE) {}
+    figure.seek(image::representative_time(figure.as_ref()));
     figure
 }
 

@@ -1,9 +1,9 @@
 //! The site's static SVG images and their paths.
 
-use chapter::reference::tours::Stop;
-use figure::still::picture;
+use chapter::reference::tours::TourStep;
+use figure::image::render_svg;
 use figure::{Entry, Figure, Frame, Preset};
-use scene::{Lettering, Scene};
+use scene::{Scene, TextStyle};
 use svg::Coloring;
 
 /// The width and height of a static image, in CSS pixels.
@@ -18,7 +18,7 @@ pub fn example_path(entry: &Entry, preset: &Preset) -> String {
 }
 
 /// Returns the path of a tour step's image within the site.
-pub fn step_path(step: &Stop) -> String {
+pub fn step_path(step: &TourStep) -> String {
     format!("tours/{FOLDER}/{}.svg", step.id)
 }
 
@@ -27,14 +27,14 @@ pub fn step_path(step: &Stop) -> String {
 pub fn poster(figure: &mut dyn Figure, view: Option<&str>) -> String {
     let (width, height) = (POSTER_SIZE.0.into(), POSTER_SIZE.1.into());
     let view = figure.entry().views.iter().position(|it| Some(it.id) == view).or(Some(0));
-    picture(figure, Frame { width, height, view, zoom: 1.0 }, Coloring::Auto)
+    render_svg(figure, Frame { width, height, view, zoom: 1.0 }, Coloring::Auto)
 }
 
 /// Draws the diagram's title, as a placeholder for runs that have no static image.
 pub fn cover(Entry { title, purpose, .. }: &Entry) -> String {
     let mut scene = Scene::default();
     scene.clear(POSTER_SIZE.0.into(), POSTER_SIZE.1.into());
-    scene.text(scene.bounds().center(), *title, Lettering::new(34.0).bold().middle());
+    scene.text(scene.bounds().center(), *title, TextStyle::new(34.0).bold().middle());
     let theme = Coloring::Auto;
     svg::to_svg(&scene, &svg::Options { theme, title, description: purpose, standalone: true })
 }

@@ -3,7 +3,7 @@
 use crate::catalogue;
 use crate::pages::compare;
 use crate::pages::reference::{SECTIONS, row_id, slug};
-use chapter::reference::tours::{QUIZ, Stop, TOURS};
+use chapter::reference::tours::{QUIZ, TOURS, TourStep};
 use chapter::reference::{DEBUGGING, DUALITIES, INSIGHTS, TABLES};
 use chapter::{atlas, glossary};
 use diagrams::ENTRIES;
@@ -18,13 +18,14 @@ fn item(title: &str, kind: &str, address: String, words: &str) -> Item {
 /// Returns all search entries, with the most important first.
 pub fn index() -> Vec<Item> {
     let figures = ENTRIES.iter().map(|it| {
-        let question = atlas::plate_of(it.id).map_or("", |plate| plate.question);
+        let question = atlas::card_of(it.id).map_or("", |plate| plate.question);
         item(it.title, "Figure", format!("{}/", it.id), &[it.id, question, it.purpose].join(" "))
     });
     let terms = glossary::TERMS.iter().map(|it| {
         item(it.name, "Term", format!("chapter/#term-{}", slug(it.name)), &it.forms.join(" "))
     });
-    let stop = |kind, page, it: &Stop| item(it.title, kind, format!("{page}/#{}", it.id), it.story);
+    let stop =
+        |kind, page, it: &TourStep| item(it.title, kind, format!("{page}/#{}", it.id), it.story);
     let stops = TOURS.iter().flat_map(|tour| tour.stops).map(|it| stop("Tour", "tours", it));
     let quiz = QUIZ.iter().map(|it| stop("Quiz", "chapter", it));
     figures.chain(terms).chain(stops).chain(quiz).chain(examples()).chain(reference()).collect()

@@ -3,9 +3,9 @@
 use crate::raster;
 use anyhow::Result;
 use figure::Figure;
-use figure::{Frame, Standing};
+use figure::{Frame, VerdictStatus};
 use scene::metrics::wrap;
-use scene::{Lettering, Point, Rect, Scene, Style, Token};
+use scene::{Point, Rect, Scene, Style, TextStyle, Token};
 use svg::{Coloring, Options};
 
 /// The width and height in pixels that Open Graph consumers recommend.
@@ -31,8 +31,8 @@ pub fn for_diagram(figure: &mut dyn Figure) -> Result<Vec<u8>> {
 /// Returns the site's card as PNG: its headline next to the figure.
 pub fn for_site(figure: &mut dyn Figure) -> Result<Vec<u8>> {
     let mut panel = text_panel();
-    let bottom = paragraph(&mut panel, 108.0, ABOUT.0, Lettering::new(54.0).bold());
-    paragraph(&mut panel, bottom + 12.0, ABOUT.1, Lettering::new(27.0).token(Token::Muted));
+    let bottom = paragraph(&mut panel, 108.0, ABOUT.0, TextStyle::new(54.0).bold());
+    paragraph(&mut panel, bottom + 12.0, ABOUT.1, TextStyle::new(27.0).token(Token::Muted));
     compose(&panel, figure)
 }
 
@@ -48,7 +48,7 @@ fn text_panel() -> Scene {
     let mut panel = Scene::default();
     panel.clear(width, height);
     panel.rect(Rect::new(0.0, 0.0, FIGURE.0, height), 0.0, Style::fill(Token::Ground));
-    let name = Lettering::new(26.0).bold().token(Token::Blue);
+    let name = TextStyle::new(26.0).bold().token(Token::Blue);
     panel.text(Point::new(COLUMN.0, height - 48.0), "Bivalent", name);
     panel
 }
@@ -60,7 +60,7 @@ fn compose(panel: &Scene, figure: &mut dyn Figure) -> Result<Vec<u8>> {
     let mut still = Scene::default();
     let frame =
         Frame { width: (width - left) / zoom, height: height / zoom, view: Some(0), zoom: 1.0 };
-    figure.scene(frame, &mut still);
+    figure.draw(frame, &mut still);
     let options = Options { theme: Coloring::Light, ..Options::default() };
     let still = svg::to_svg(&still, &options);
     let panel = svg::to_svg(panel, &Options { standalone: true, ..options });
@@ -73,28 +73,28 @@ fn compose(panel: &Scene, figure: &mut dyn Figure) -> Result<Vec<u8>> {
 /// Draws the diagram's title, purpose and verdict.
 fn draw_summary(figure: &dyn Figure, panel: &mut Scene) {
     let entry = figure.entry();
-    let title = Lettering::new(54.0).bold();
+    let title = TextStyle::new(54.0).bold();
     let bottom = paragraph(panel, 108.0, entry.title, title);
-    let purpose = Lettering::new(27.0).token(Token::Muted);
+    let purpose = TextStyle::new(27.0).token(Token::Muted);
     let max_lines = if bottom > 250.0 { 4 } else { 5 };
     let summary = sentences(entry.purpose, max_lines, purpose);
     let bottom = paragraph(panel, bottom + 12.0, summary, purpose);
     let verdicts = figure.report().verdicts;
     // A violated property is more informative than one that holds.
-    let worst = verdicts.iter().find(|verdict| verdict.standing == Standing::Violated);
+    let worst = verdicts.iter().find(|verdict| verdict.standing == VerdictStatus::Violated);
     if let Some(verdict) = worst.or(verdicts.first()) {
         let token = match verdict.standing {
-            Standing::Holds => Token::Blue,
-            Standing::Violated => Token::Red,
-            Standing::Unknown => Token::Muted,
+            VerdictStatus::Holds => Token::Blue,
+            VerdictStatus::Violated => Token::Red,
+            VerdictStatus::Unknown => Token::Muted,
         };
         let label = format!("{} {}", lab::glyph(verdict.standing), verdict.label);
-        paragraph(panel, bottom + 30.0, &label, Lettering::new(30.0).bold().token(token));
+        paragraph(panel, bottom + 30.0, &label, TextStyle::new(30.0).bold().token(token));
     }
 }
 
 /// Returns the leading sentences that fit into `max_lines`, and always at least one.
-fn sentences(text: &str, max_lines: usize, lettering: Lettering) -> &str {
+fn sentences(text: &str, max_lines: usize, lettering: TextStyle) -> &str {
     let mut text = text;
     while wrap(text, lettering.font, COLUMN.1).len() > max_lines {
         let Some(end) = text.trim_end_matches('.').rfind(". ") else { break };
@@ -104,7 +104,7 @@ fn sentences(text: &str, max_lines: usize, lettering: Lettering) -> &str {
 }
 
 /// Draws wrapped text with its first baseline at `y`. Returns the next free baseline.
-fn paragraph(panel: &mut Scene, y: f32, text: &str, lettering: Lettering) -> f32 {
+fn paragraph(panel: &mut Scene, y: f32, text: &str, lettering: TextStyle) -> f32 {
     let (left, width) = COLUMN;
     let mut baseline = y;
     for line in wrap(text, lettering.font, width) {

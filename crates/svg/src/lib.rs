@@ -9,7 +9,7 @@ mod write;
 use scene::number::push_pixels;
 use scene::tokens::{self, Theme};
 use scene::{Hit, Scene, Style, Token};
-use sheet::Sheet;
+use sheet::StyleSheet;
 use write::{Body, push_attribute, push_escaped};
 
 /// The source of a picture's colours.
@@ -41,7 +41,7 @@ pub struct Options<'a> {
 /// Writes `scene` as one `svg` element.
 #[must_use]
 pub fn to_svg(scene: &Scene, options: &Options) -> String {
-    let mut sheet = Sheet::new(options.theme);
+    let mut sheet = StyleSheet::new(options.theme);
     let mut body = Body::new(&mut sheet);
     if options.standalone {
         body.rect(scene.bounds(), 0.0, Style::fill(Token::Surface));
@@ -85,7 +85,7 @@ fn push_root(out: &mut String, scene: &Scene, options: &Options) {
 }
 
 /// Both themes' values of the tokens that the picture uses.
-fn push_properties(out: &mut String, sheet: &Sheet) {
+fn push_properties(out: &mut String, sheet: &StyleSheet) {
     for (theme, open, close) in
         [(Theme::Light, "", ""), (Theme::Dark, "@media (prefers-color-scheme:dark){", "}")]
     {
@@ -105,7 +105,7 @@ fn push_properties(out: &mut String, sheet: &Sheet) {
 
 /// Returns true if a target is an HTTP or HTTPS URL. Its hit region then becomes a link.
 #[must_use]
-pub fn is_address(target: &str) -> bool {
+pub fn is_url(target: &str) -> bool {
     target.starts_with("https://") || target.starts_with("http://")
 }
 
@@ -116,7 +116,7 @@ fn push_hits(out: &mut String, hits: &[Hit]) {
     }
     out.push_str("<g fill=\"none\" pointer-events=\"all\">\n");
     for hit in hits.iter().filter(|hit| hit.focusable) {
-        let leads = is_address(hit.target.as_str());
+        let leads = is_url(hit.target.as_str());
         if leads {
             out.push_str("<a href=\"");
             push_escaped(out, hit.target.as_str());

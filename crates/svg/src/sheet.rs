@@ -10,7 +10,7 @@ use scene::{Anchor, Dash, Font, SeriesId, Style, Token};
 use crate::Coloring;
 
 /// The classes used so far, in order of first use.
-pub(crate) struct Sheet {
+pub(crate) struct StyleSheet {
     coloring: Coloring,
     rules: Vec<(String, String)>,
     series: Vec<SeriesId>,
@@ -26,7 +26,7 @@ pub(crate) fn root_class(coloring: Coloring) -> &'static str {
     }
 }
 
-impl Sheet {
+impl StyleSheet {
     pub(crate) fn new(coloring: Coloring) -> Self {
         Self { coloring, rules: Vec::new(), series: Vec::new(), used: [false; tokens::COUNT] }
     }

@@ -4,16 +4,16 @@ use scene::metrics::text_width;
 use scene::number::push_pixels;
 use scene::{Anchor, Font, Item, Point, Pose, Rect, Scene, Segment, Shape, Style, Token};
 
-use crate::sheet::Sheet;
+use crate::sheet::StyleSheet;
 
 /// The elements written so far.
 pub(crate) struct Body<'a> {
     out: String,
-    sheet: &'a mut Sheet,
+    sheet: &'a mut StyleSheet,
 }
 
 impl<'a> Body<'a> {
-    pub(crate) fn new(sheet: &'a mut Sheet) -> Self {
+    pub(crate) fn new(sheet: &'a mut StyleSheet) -> Self {
         Self { out: String::new(), sheet }
     }
 
@@ -23,7 +23,7 @@ impl<'a> Body<'a> {
 
     /// Writes all items of a scene, each run as one path.
     pub(crate) fn items(&mut self, scene: &Scene) {
-        for run in scene.runs() {
+        for run in scene.batches() {
             self.item(scene, run);
         }
     }
@@ -112,7 +112,7 @@ impl<'a> Body<'a> {
                     push_command(
                         &mut self.out,
                         if index == 0 { 'M' } else { 'L' },
-                        &[pose.place(point)],
+                        &[pose.transform(point)],
                     );
                 }
                 if shape.is_closed() {

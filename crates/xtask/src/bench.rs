@@ -7,78 +7,78 @@ use std::fs;
 use std::process::Stdio;
 use std::time::Instant;
 use xtask::engine::Engine;
-use xtask::tools::{self, Need, command};
+use xtask::tools::{self, Requirement, command};
 
 /// The benchmarks that have a goal: the name, the better direction, and the goal in the benchmark's
 /// unit.
-const GOALS: &[(&str, Better, f64)] = &[
-    ("browser: deliveries", Better::More, 3_000_000.0),
-    ("browser: deliveries with rewind", Better::More, 1_500_000.0),
-    ("four times the run, worst diagram", Better::Less, 5.0),
-    ("history", Better::Less, 4.0),
-    ("seek p95, native", Better::Less, 4.0),
-    ("judge 1000 operations", Better::Less, 50.0),
-    ("judge 2000 operations of sessions", Better::Less, 5.0),
-    ("judge 10,000 transactions", Better::Less, 1.0),
-    ("judge 100,000 transactions", Better::Less, 15.0),
-    ("judge 100,000 transactions, memory", Better::Less, 1.0),
-    ("judge a store, 10 clients", Better::Less, 5.0),
-    ("judge a store, 50 clients", Better::Less, 300.0),
-    ("browser: events, judged, with rewind", Better::More, 1_500_000.0),
-    ("browser: seek p95", Better::Less, 4.0),
-    ("browser: frame p95", Better::Less, 8.0),
-    ("browser: first picture", Better::Less, 150.0),
-    ("browser: first live frame", Better::Less, 400.0),
-    ("element: still", Better::Less, 150.0),
-    ("element: live", Better::Less, 400.0),
-    ("element: script in a frame p95, computing", Better::Less, 4.0),
-    ("element: script in a frame p95, playing", Better::Less, 4.0),
-    ("element: script out of sight", Better::Less, 0.0),
-    ("chapter: first paint", Better::Less, 200.0),
-    ("chapter: a stop is live", Better::Less, 400.0),
-    ("compare: frame p95", Better::Less, 12.0),
-    ("sample chapter: over the wire", Better::Less, 1_200.0),
-    ("sample chapter: script in a frame p95", Better::Less, 4.0),
-    ("social previews of all pages", Better::Less, 5.0),
-    ("load of 16 nodes", Better::Less, 20.0),
-    ("staleness, 100,000 trials", Better::Less, 200.0),
-    ("explored, native", Better::More, 1_000_000.0),
-    ("explored, bytes", Better::Less, 100.0),
-    ("explored with symmetry, two cores", Better::More, 2_400_000.0),
-    ("explored with symmetry, bytes", Better::Less, 40.0),
-    ("browser: explored", Better::More, 500_000.0),
-    ("browser: explored, bytes", Better::Less, 100.0),
-    ("browser: the theorem's graph, coloured", Better::Less, 50.0),
-    ("browser: script in a frame p95, exploring", Better::Less, 16.7),
-    ("browser: first live frame, bivalence", Better::Less, 400.0),
-    ("browser: 4 MB over TCP and QUIC, p95", Better::Less, 100.0),
-    ("browser: frame of packets p95", Better::Less, 8.0),
-    ("browser: sweep of 10,000", Better::Less, 5.0),
-    ("browser: frame of PBFT among 100 p95", Better::Less, 8.0),
-    ("browser: frame of HotStuff among 100 p95", Better::Less, 8.0),
-    ("browser: 10,000 attacks in a worker", Better::Less, 1.0),
-    ("browser: first live frame, layers", Better::Less, 400.0),
-    ("browser: runs beside latency", Better::Less, 300.0),
-    ("browser: runs beside pacelc", Better::Less, 150.0),
-    ("browser: frame of latency p95", Better::Less, 8.0),
-    ("browser: frame of pacelc p95", Better::Less, 8.0),
-    ("browser: frame of quorums p95", Better::Less, 8.0),
-    ("browser: frame of frontier p95", Better::Less, 8.0),
-    ("browser: first live frame, latency", Better::Less, 400.0),
-    ("browser: first live frame, pacelc", Better::Less, 400.0),
-    ("browser: first live frame, quorums", Better::Less, 400.0),
-    ("browser: first live frame, frontier", Better::Less, 400.0),
-    ("browser: seek in evidence p95", Better::Less, 4.0),
-    ("browser: frame of evidence p95", Better::Less, 8.0),
-    ("browser: evidence remeasured", Better::Less, 300.0),
-    ("browser: violation found, slowest", Better::Less, 2.0),
-    ("browser: violation shrunk, slowest", Better::Less, 3.0),
-    ("browser: first frontier", Better::Less, 1.0),
-    ("browser: 2,000 designs", Better::Less, 10.0),
+const GOALS: &[(&str, GoalDirection, f64)] = &[
+    ("browser: deliveries", GoalDirection::More, 3_000_000.0),
+    ("browser: deliveries with rewind", GoalDirection::More, 1_500_000.0),
+    ("four times the run, worst diagram", GoalDirection::Less, 5.0),
+    ("history", GoalDirection::Less, 4.0),
+    ("seek p95, native", GoalDirection::Less, 4.0),
+    ("judge 1000 operations", GoalDirection::Less, 50.0),
+    ("judge 2000 operations of sessions", GoalDirection::Less, 5.0),
+    ("judge 10,000 transactions", GoalDirection::Less, 1.0),
+    ("judge 100,000 transactions", GoalDirection::Less, 15.0),
+    ("judge 100,000 transactions, memory", GoalDirection::Less, 1.0),
+    ("judge a store, 10 clients", GoalDirection::Less, 5.0),
+    ("judge a store, 50 clients", GoalDirection::Less, 300.0),
+    ("browser: events, judged, with rewind", GoalDirection::More, 1_500_000.0),
+    ("browser: seek p95", GoalDirection::Less, 4.0),
+    ("browser: frame p95", GoalDirection::Less, 8.0),
+    ("browser: first picture", GoalDirection::Less, 150.0),
+    ("browser: first live frame", GoalDirection::Less, 400.0),
+    ("element: still", GoalDirection::Less, 150.0),
+    ("element: live", GoalDirection::Less, 400.0),
+    ("element: script in a frame p95, computing", GoalDirection::Less, 4.0),
+    ("element: script in a frame p95, playing", GoalDirection::Less, 4.0),
+    ("element: script out of sight", GoalDirection::Less, 0.0),
+    ("chapter: first paint", GoalDirection::Less, 200.0),
+    ("chapter: a stop is live", GoalDirection::Less, 400.0),
+    ("compare: frame p95", GoalDirection::Less, 12.0),
+    ("sample chapter: over the wire", GoalDirection::Less, 1_200.0),
+    ("sample chapter: script in a frame p95", GoalDirection::Less, 4.0),
+    ("social previews of all pages", GoalDirection::Less, 5.0),
+    ("load of 16 nodes", GoalDirection::Less, 20.0),
+    ("staleness, 100,000 trials", GoalDirection::Less, 200.0),
+    ("explored, native", GoalDirection::More, 1_000_000.0),
+    ("explored, bytes", GoalDirection::Less, 100.0),
+    ("explored with symmetry, two cores", GoalDirection::More, 2_400_000.0),
+    ("explored with symmetry, bytes", GoalDirection::Less, 40.0),
+    ("browser: explored", GoalDirection::More, 500_000.0),
+    ("browser: explored, bytes", GoalDirection::Less, 100.0),
+    ("browser: the theorem's graph, coloured", GoalDirection::Less, 50.0),
+    ("browser: script in a frame p95, exploring", GoalDirection::Less, 16.7),
+    ("browser: first live frame, bivalence", GoalDirection::Less, 400.0),
+    ("browser: 4 MB over TCP and QUIC, p95", GoalDirection::Less, 100.0),
+    ("browser: frame of packets p95", GoalDirection::Less, 8.0),
+    ("browser: sweep of 10,000", GoalDirection::Less, 5.0),
+    ("browser: frame of PBFT among 100 p95", GoalDirection::Less, 8.0),
+    ("browser: frame of HotStuff among 100 p95", GoalDirection::Less, 8.0),
+    ("browser: 10,000 attacks in a worker", GoalDirection::Less, 1.0),
+    ("browser: first live frame, layers", GoalDirection::Less, 400.0),
+    ("browser: runs beside latency", GoalDirection::Less, 300.0),
+    ("browser: runs beside pacelc", GoalDirection::Less, 150.0),
+    ("browser: frame of latency p95", GoalDirection::Less, 8.0),
+    ("browser: frame of pacelc p95", GoalDirection::Less, 8.0),
+    ("browser: frame of quorums p95", GoalDirection::Less, 8.0),
+    ("browser: frame of frontier p95", GoalDirection::Less, 8.0),
+    ("browser: first live frame, latency", GoalDirection::Less, 400.0),
+    ("browser: first live frame, pacelc", GoalDirection::Less, 400.0),
+    ("browser: first live frame, quorums", GoalDirection::Less, 400.0),
+    ("browser: first live frame, frontier", GoalDirection::Less, 400.0),
+    ("browser: seek in evidence p95", GoalDirection::Less, 4.0),
+    ("browser: frame of evidence p95", GoalDirection::Less, 8.0),
+    ("browser: evidence remeasured", GoalDirection::Less, 300.0),
+    ("browser: violation found, slowest", GoalDirection::Less, 2.0),
+    ("browser: violation shrunk, slowest", GoalDirection::Less, 3.0),
+    ("browser: first frontier", GoalDirection::Less, 1.0),
+    ("browser: 2,000 designs", GoalDirection::Less, 10.0),
 ];
 
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Better {
+enum GoalDirection {
     More,
     Less,
 }
@@ -86,7 +86,7 @@ enum Better {
 /// Runs the benchmarks natively and in Chromium, prints a table, and writes target/bench.json.
 pub(crate) fn run() -> Result<()> {
     built()?;
-    tools::install(&[Need::Browser(Engine::Chromium)])?;
+    tools::install(&[Requirement::Browser(Engine::Chromium)])?;
     println!("measuring natively ...");
     let mut figures = measured("suite", &["--release", "--example", "bench_native"])?;
     figures.extend(measured("check", &["--release", "--example", "bench"])?);
@@ -146,8 +146,8 @@ fn row(figure: &Value) -> String {
     let (name, value) = (text("name"), figure["value"].as_f64().unwrap_or(f64::NAN));
     let goal = GOALS.iter().find(|goal| goal.0 == name).map_or(String::new(), |goal| {
         let (sign, met) = match goal.1 {
-            Better::More => (">=", value >= goal.2),
-            Better::Less => ("<=", value <= goal.2),
+            GoalDirection::More => (">=", value >= goal.2),
+            GoalDirection::Less => ("<=", value <= goal.2),
         };
         let verdict = if met { "met" } else { "missed" };
         format!("{sign} {} {verdict}", number(goal.2))

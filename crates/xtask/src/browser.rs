@@ -3,8 +3,8 @@
 use anyhow::{Result, ensure};
 use std::process::{Command, Stdio};
 use xtask::engine::{self, Engine};
-use xtask::site::{self, Way};
-use xtask::tools::{self, Need};
+use xtask::site::{self, BuildMode};
+use xtask::tools::{self, Requirement};
 
 /// The tests of behaviour that differs between engines. Without `--all-browsers`, all other tests
 /// run only in Chromium.
@@ -34,13 +34,13 @@ pub(crate) fn in_engine(engine: Engine, all_tests: bool) -> Result<()> {
 
 /// Builds a draft and runs the tests whose names contain `filter`.
 pub(crate) fn on_draft(filter: &str, diagram: Option<&str>) -> Result<()> {
-    let engine = Engine::chosen();
+    let engine = Engine::selected();
     let listed = tests(engine).args(["--list", filter]).stderr(Stdio::inherit()).output()?;
     ensure!(listed.status.success(), "the browser tests do not compile");
     let found = String::from_utf8_lossy(&listed.stdout).contains(": test");
     ensure!(found, "no test in tests/tests/browser has {filter:?} in its name");
-    tools::install(&[Need::Browser(engine)])?;
-    site::build(Way::Draft(diagram))?;
+    tools::install(&[Requirement::Browser(engine)])?;
+    site::build(BuildMode::Draft(diagram))?;
     tools::run(tests(engine).arg(filter))
 }
 

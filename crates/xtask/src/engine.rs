@@ -28,7 +28,7 @@ impl Engine {
     /// # Panics
     /// Panics if the variable names an unknown engine.
     #[must_use]
-    pub fn chosen() -> Self {
+    pub fn selected() -> Self {
         let name = env::var(VARIABLE).unwrap_or_default();
         let named = Self::ALL.into_iter().find(|engine| engine.name() == name);
         assert!(named.is_some() || name.is_empty(), "{VARIABLE}: no engine is called {name}");

@@ -8,9 +8,9 @@ use std::env;
 use std::path::PathBuf;
 
 pub mod engine;
-pub mod fresh;
 pub mod server;
 pub mod site;
+pub mod stamp;
 pub mod tool_path;
 pub mod tools;
 

@@ -5,12 +5,12 @@ use clap::Parser;
 use std::path::PathBuf;
 use std::process::ExitCode;
 use xtask::engine::Engine;
-use xtask::site::{self, Way};
-use xtask::tools::{self, Need};
+use xtask::site::{self, BuildMode};
+use xtask::tools::{self, Requirement};
 
 mod bench;
 mod browser;
-mod gate;
+mod checks;
 mod licences;
 mod release;
 mod scripts;
@@ -35,7 +35,7 @@ enum Task {
     Test {
         /// Run only these steps
         #[arg(long, value_name = "STEP", value_delimiter = ',')]
-        only: Vec<gate::Step>,
+        only: Vec<checks::Step>,
         /// Install Firefox and WebKit, and run all browser tests in them too
         #[arg(long)]
         all_browsers: bool,
@@ -76,8 +76,8 @@ enum Task {
 fn main() -> ExitCode {
     let result = match Task::parse() {
         Task::Serve { diagram } => serve::forever(diagram.as_deref()),
-        Task::Check => gate::check(),
-        Task::Test { only, all_browsers } => gate::test(&only, all_browsers),
+        Task::Check => checks::check(),
+        Task::Test { only, all_browsers } => checks::test(&only, all_browsers),
         Task::Browser { test, diagram } => browser::on_draft(&test, diagram.as_deref()),
         Task::Bench => bench::run(),
         Task::Types => built().and_then(|()| scripts::declared()),
@@ -108,11 +108,11 @@ fn diagram(id: &str) -> Result<String, &'static str> {
 }
 
 fn built() -> Result<()> {
-    site::build(Way::Whole)
+    site::build(BuildMode::Whole)
 }
 
 fn shots(pages: &[String]) -> Result<()> {
     built()?;
-    tools::install(&[Need::Browser(Engine::Chromium)])?;
+    tools::install(&[Requirement::Browser(Engine::Chromium)])?;
     tools::run(tools::command("cargo").args(["run", "-q", "--example", "shots", "--"]).args(pages))
 }

@@ -6,7 +6,7 @@ use sha2::{Digest, Sha256};
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::slice;
-use xtask::fresh::{Stamp, digest};
+use xtask::stamp::{BuildStamp, digest};
 use xtask::tools::{command, run};
 
 const VERSION: &str = env!("CARGO_PKG_VERSION");
@@ -63,7 +63,7 @@ pub(crate) fn pack() -> Result<()> {
     let root = xtask::root();
     let sources = SOURCES.iter().chain(&["dist"]).map(|path| root.join(path)).collect();
     let file = root.join("target/dist.stamp");
-    Stamp { file, sources, output: &out(), ways: &[VERSION] }.build(|| pack_into(&out()))
+    BuildStamp { file, sources, output: &out(), ways: &[VERSION] }.build(|| pack_into(&out()))
 }
 
 /// Copies a site into a hosted folder. The top level is replaced, and earlier releases in `v/` stay.

@@ -5,7 +5,7 @@ use notify::{Event, RecursiveMode, Watcher};
 use std::sync::mpsc::{Receiver, channel};
 use std::time::Duration;
 use xtask::server::{Instead, Server};
-use xtask::site::{self, Way};
+use xtask::site::{self, BuildMode};
 
 /// Disables the service worker, so that the browser caches nothing and a reload shows the latest
 /// build.
@@ -17,7 +17,7 @@ const QUIET: Duration = Duration::from_millis(300);
 /// Builds a draft and serves it until interrupted. With `only`, only that diagram gets complete
 /// static images.
 pub(crate) fn forever(only: Option<&str>) -> Result<()> {
-    site::build(Way::Draft(only))?;
+    site::build(BuildMode::Draft(only))?;
     let server = Server::start_with(&site::dist(), 8080, NO_WORKER)?;
     println!("\nBivalent is at {} (press Ctrl-C to stop)", server.url());
     let (tell, told) = channel();
@@ -27,7 +27,7 @@ pub(crate) fn forever(only: Option<&str>) -> Result<()> {
     }
     while is_changed(&told) {
         println!("a source changed: building");
-        match site::build(Way::Draft(only)) {
+        match site::build(BuildMode::Draft(only)) {
             Ok(()) => println!("built: reload {}", server.url()),
             Err(error) => eprintln!("error: {error:#}; still serving the last good build"),
         }

@@ -1,8 +1,8 @@
 //! Builds the site. Trunk bundles `web` and builds the module `lab`. Its hooks call [`modules`] to
 //! build the other programs, call [`optimise`], and write a page for each diagram.
 
-use crate::fresh::Stamp;
-use crate::tools::{self, Need, side_by_side};
+use crate::stamp::BuildStamp;
+use crate::tools::{self, Requirement, in_parallel};
 use anyhow::{Context, Result, ensure};
 use serde_json::Value;
 use std::cmp::Reverse;
@@ -44,7 +44,7 @@ pub fn dist() -> PathBuf {
 
 /// The build mode of the site.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Way<'a> {
+pub enum BuildMode<'a> {
     /// The production build, optimised for size.
     Whole,
     /// A fast build, in which one lightly optimised module runs all diagrams. If a diagram is
@@ -64,26 +64,26 @@ const DRAFT_PROFILE: &str = "draft";
 ///
 /// # Errors
 /// Fails if a build step fails.
-pub fn build(way: Way<'_>) -> Result<()> {
+pub fn build(way: BuildMode<'_>) -> Result<()> {
     let root = crate::root();
     let sources = SOURCES.iter().map(|source| root.join(source)).collect();
     let ways: &[&str] = match way {
-        Way::Whole => &["whole"],
-        Way::Draft(None) => &["draft", "whole"],
-        Way::Draft(Some(id)) => &[&format!("draft:{id}"), "draft", "whole"],
+        BuildMode::Whole => &["whole"],
+        BuildMode::Draft(None) => &["draft", "whole"],
+        BuildMode::Draft(Some(id)) => &[&format!("draft:{id}"), "draft", "whole"],
     };
-    let stamp = Stamp { file: root.join("target/site.stamp"), sources, output: &dist(), ways };
+    let stamp = BuildStamp { file: root.join("target/site.stamp"), sources, output: &dist(), ways };
     // The command that writes the pages is needed last, so it is compiled beside everything else.
     let command = || tools::run(tools::command("cargo").args(["build", "-q", "--bin", "bivalent"]));
-    let modules = || tools::install(&[Need::Site]).and_then(|()| bundle(way));
+    let modules = || tools::install(&[Requirement::Site]).and_then(|()| bundle(way));
     let both: [&(dyn Fn() -> Result<()> + Sync); 2] = [&modules, &command];
-    stamp.build(|| side_by_side(&both, |job| job()))
+    stamp.build(|| in_parallel(&both, |job| job()))
 }
 
-fn bundle(way: Way<'_>) -> Result<()> {
+fn bundle(way: BuildMode<'_>) -> Result<()> {
     let mut trunk = tools::command("trunk");
     anywhere(&mut trunk).arg("build");
-    if let Way::Draft(only) = way {
+    if let BuildMode::Draft(only) = way {
         trunk.args(["--cargo-profile", DRAFT_PROFILE]).env(DRAFT, only.unwrap_or_default());
     }
     // With a lone CI=1 or NO_COLOR=1 Trunk stops: it takes only true and false for an answer.
@@ -165,7 +165,7 @@ pub fn optimise(out: &Path) -> Result<()> {
     let mut modules = modules.filter(|(name, _)| name != LAB).collect::<Vec<_>>();
     // The largest first, or one core ends alone with it.
     modules.sort_by_key(|(_, file)| Reverse(file.metadata().map_or(0, |it| it.len())));
-    side_by_side(&modules, |(name, file)| optimised(name, file, &cache))
+    in_parallel(&modules, |(name, file)| optimised(name, file, &cache))
 }
 
 /// Rewrites the imports of the scripts in `out` for the site, which keeps all scripts in one folder.
@@ -226,7 +226,7 @@ fn compiled(which: &[&str]) -> Result<Vec<PathBuf>> {
 
 /// Writes for each compiled program a module that scripts can load.
 fn bind(programs: &[PathBuf], out: &Path) -> Result<()> {
-    side_by_side(programs, |program| {
+    in_parallel(programs, |program| {
         let mut bindgen = tools::command("wasm-bindgen");
         bindgen.args(["--target", "web", "--no-typescript", "--out-dir"]).arg(out);
         tools::run(bindgen.arg(program))

@@ -25,4 +25,3 @@ pub(crate) fn path() -> OsString {
     let all = own.into_iter().chain(env::split_paths(&system));
     env::join_paths(all).unwrap_or(system)
 }
-

@@ -64,7 +64,7 @@ const NPM_LOCK: &str = include_str!("../npm/package-lock.json");
 
 /// A group of tools that a task requires.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Need {
+pub enum Requirement {
     /// The tools that build the site: the wasm target, wasm-bindgen, Trunk, wasm-opt and esbuild.
     Site,
     /// The Rust target of the site's modules.
@@ -86,9 +86,9 @@ pub enum Need {
 /// # Errors
 /// Fails if a tool cannot be installed. The error names the tool and, where possible, explains how
 /// to install it manually.
-pub fn install(needs: &[Need]) -> Result<()> {
-    let site = needs.contains(&Need::Site);
-    if site || needs.contains(&Need::WasmTarget) {
+pub fn install(needs: &[Requirement]) -> Result<()> {
+    let site = needs.contains(&Requirement::Site);
+    if site || needs.contains(&Requirement::WasmTarget) {
         wasm_target()?;
     }
     type Job = Box<dyn Fn() -> Result<()> + Sync>;
@@ -98,23 +98,24 @@ pub fn install(needs: &[Need]) -> Result<()> {
     if site {
         jobs.extend([tool("trunk"), Box::new(bindgen)]);
     }
-    if needs.contains(&Need::Deny) {
+    if needs.contains(&Requirement::Deny) {
         jobs.push(tool("cargo-deny"));
     }
-    let wanted = |engine: &Engine| needs.contains(&Need::Browser(*engine));
+    let wanted = |engine: &Engine| needs.contains(&Requirement::Browser(*engine));
     let engines: Vec<Engine> = Engine::ALL.into_iter().filter(wanted).collect();
-    if site || needs.contains(&Need::Npm) || !engines.is_empty() {
+    if site || needs.contains(&Requirement::Npm) || !engines.is_empty() {
         jobs.push(Box::new(npm_packages));
     }
     // One after the other: the system's packages have one lock.
-    let programs = [(Need::Epub, "pandoc"), (Need::Spelling, "codespell")].into_iter();
+    let programs =
+        [(Requirement::Epub, "pandoc"), (Requirement::Spelling, "codespell")].into_iter();
     let missing = programs.filter(|(need, name)| needs.contains(need) && which(name).is_none());
     let missing: Vec<_> = missing.map(|(_, name)| name).collect();
     jobs.push(Box::new(move || {
         engines.iter().try_for_each(|engine| browser(*engine))?;
         if missing.is_empty() { Ok(()) } else { system(&missing, &missing) }
     }));
-    side_by_side(&jobs, |job| job())
+    in_parallel(&jobs, |job| job())
 }
 
 /// Returns a command that prefers the project's tools to the system's, runs in the workspace root,
@@ -143,7 +144,7 @@ pub fn run(command: &mut Command) -> Result<()> {
 ///
 /// # Errors
 /// Returns one of the errors if any call fails.
-pub fn side_by_side<T: Sync>(all: &[T], work: impl Fn(&T) -> Result<()> + Sync) -> Result<()> {
+pub fn in_parallel<T: Sync>(all: &[T], work: impl Fn(&T) -> Result<()> + Sync) -> Result<()> {
     let next = AtomicUsize::new(0);
     let worker = || -> Result<()> {
         while let Some(one) = all.get(next.fetch_add(1, Ordering::Relaxed)) {
@@ -328,8 +329,8 @@ mod tests {
             ensure!(*one != 7, "seven");
             Ok(())
         };
-        assert!(side_by_side(&[1, 2, 3], add).is_ok());
+        assert!(in_parallel(&[1, 2, 3], add).is_ok());
         assert_eq!(sum.load(Ordering::Relaxed), 6);
-        assert_eq!(side_by_side(&[7], add).expect_err("a failure").to_string(), "seven");
+        assert_eq!(in_parallel(&[7], add).expect_err("a failure").to_string(), "seven");
     }
 }

@@ -1,6 +1,6 @@
 //! Starts and stops a browser's driver and its helper programs, and manages their profile folder.
 
-use super::{Setting, engines};
+use super::{BrowserConfig, engines};
 use std::fs;
 use std::io::{self, BufRead, BufReader};
 use std::net::TcpStream;
@@ -31,7 +31,7 @@ pub(super) struct Driver {
 
 impl Driver {
     /// Starts the driver of an engine.
-    pub(super) fn start(engine: Engine, setting: &Setting) -> Self {
+    pub(super) fn start(engine: Engine, setting: &BrowserConfig) -> Self {
         let profile = fresh_profile();
         let port = free_port();
         let name = engine.programs()[0];
@@ -75,7 +75,7 @@ impl Drop for Driver {
 }
 
 /// Gives WebKit's browser a screen, a message bus and settings that are nobody else's.
-fn surroundings(driver: &mut Command, setting: &Setting, profile: &Path) -> Vec<Child> {
+fn surroundings(driver: &mut Command, setting: &BrowserConfig, profile: &Path) -> Vec<Child> {
     let (width, height) = (4400, 2600);
     let mut screen = Command::new("Xvfb");
     screen.args(["-displayfd", "1", "-nolisten", "tcp", "-screen", "0"]);

@@ -1,6 +1,6 @@
 //! The engine-specific behaviour and the limitations of each driver.
 
-use super::{Browser, Screen, Setting, Theme, key, text_of};
+use super::{Browser, BrowserConfig, Screen, Theme, key, text_of};
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use fantoccini::actions::KeyAction;
@@ -16,7 +16,7 @@ use xtask::engine::Engine;
 
 /// A feature that a test may need and that some drivers lack.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Means {
+pub enum Capability {
     /// Emulation of print media.
     Paper,
     /// A touch screen, for which targets are larger.
@@ -28,11 +28,15 @@ pub enum Means {
 }
 
 /// The capabilities that each engine lacks, with the reasons.
-const MISSING: [(Engine, Means, &str); 4] = [
-    (Engine::WebKit, Means::Damage, "WebKit goes on with the sound script, even after a reload"),
-    (Engine::WebKit, Means::Paper, "WebKitWebDriver neither prints nor changes the medium"),
-    (Engine::WebKit, Means::Touch, "WebKitWebDriver has no touch screen"),
-    (Engine::WebKit, Means::Focus, "no window manager gives WebKit's window the focus"),
+const MISSING: [(Engine, Capability, &str); 4] = [
+    (
+        Engine::WebKit,
+        Capability::Damage,
+        "WebKit goes on with the sound script, even after a reload",
+    ),
+    (Engine::WebKit, Capability::Paper, "WebKitWebDriver neither prints nor changes the medium"),
+    (Engine::WebKit, Capability::Touch, "WebKitWebDriver has no touch screen"),
+    (Engine::WebKit, Capability::Focus, "no window manager gives WebKit's window the focus"),
 ];
 
 /// A script that collects errors in WebKit, whose driver has no log. It sees content security
@@ -51,12 +55,12 @@ const WATCH: &str = "\
       wrongs.push(`refused: ${body.effectiveDirective} ${body.blockedURL}`)), \
       { types: ['csp-violation'], buffered: true }).observe();";
 
-impl Means {
+impl Capability {
     /// Returns true if the selected engine has this capability. Otherwise prints the name of the
     /// skipped test to stderr, bypassing the capture of test output.
     #[must_use]
     pub fn are_there(self) -> bool {
-        let engine = Engine::chosen();
+        let engine = Engine::selected();
         let missing = MISSING.iter().find(|entry| (entry.0, entry.1) == (engine, self));
         if let Some((_, _, reason)) = missing {
             let thread = std::thread::current();
@@ -68,7 +72,7 @@ impl Means {
 }
 
 /// Returns the WebDriver capabilities to request for a new session.
-pub(super) fn capabilities(engine: Engine, setting: &Setting, profile: &Path) -> Value {
+pub(super) fn capabilities(engine: Engine, setting: &BrowserConfig, profile: &Path) -> Value {
     let program = engine.browser();
     match engine {
         Engine::Chromium => {
@@ -126,7 +130,7 @@ fn chromium_args(screen: Screen, profile: &Path) -> Vec<String> {
     args
 }
 
-fn firefox_preferences(setting: &Setting) -> Value {
+fn firefox_preferences(setting: &BrowserConfig) -> Value {
     let dark = setting.theme == Theme::Dark;
     json!({
         // As readers have it; the driver switches it off.
@@ -153,7 +157,7 @@ const NARROWEST: u32 = 334;
 /// instruction overwrites the locals, and compiler threads use signals to stop the page's thread
 /// while they install code. With compiler threads, one run of `partitions` in a hundred differed or
 /// stopped. With a signal timer, one in three did. With only the interpreter, none did.
-pub(super) fn webkit_settings(driver: &mut Command, setting: &Setting, config: &Path) {
+pub(super) fn webkit_settings(driver: &mut Command, setting: &BrowserConfig, config: &Path) {
     let animations = if setting.reduced_motion { 0 } else { 1 };
     fs::create_dir_all(config.join("gtk-3.0")).expect("a folder for settings");
     fs::write(
@@ -174,7 +178,7 @@ pub(super) fn webkit_settings(driver: &mut Command, setting: &Setting, config: &
 
 impl Browser {
     /// Applies the settings that cannot be requested when the browser starts.
-    pub(super) fn settle(&self, setting: &Setting) {
+    pub(super) fn settle(&self, setting: &BrowserConfig) {
         match self.engine {
             Engine::Chromium => self.emulate(setting),
             Engine::Firefox => {}
@@ -212,7 +216,7 @@ impl Browser {
         self.ask(self.client.switch_to_window(other), "the second window");
     }
 
-    fn emulate(&self, setting: &Setting) {
+    fn emulate(&self, setting: &BrowserConfig) {
         let motion = if setting.reduced_motion { "reduce" } else { "no-preference" };
         let features = json!([
             { "name": "prefers-color-scheme", "value": setting.theme.name() },
@@ -391,7 +395,7 @@ impl Browser {
 
     /// Sends a command that one engine's driver alone knows.
     fn post(&self, path: &'static str, body: &Value) -> Value {
-        let own = Own { path, body: body.to_string() };
+        let own = VendorCommand { path, body: body.to_string() };
         self.ask(self.client.issue_cmd(own), path)
     }
 
@@ -406,12 +410,12 @@ impl Browser {
 
 /// A WebDriver command that is specific to one engine.
 #[derive(Debug)]
-struct Own {
+struct VendorCommand {
     path: &'static str,
     body: String,
 }
 
-impl WebDriverCompatibleCommand for Own {
+impl WebDriverCompatibleCommand for VendorCommand {
     fn endpoint(&self, base: &Url, session: Option<&str>) -> Result<Url, ParseError> {
         let session = session.unwrap_or_default();
         base.join(&format!("session/{session}/{}", self.path))

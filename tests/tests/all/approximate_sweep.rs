@@ -2,17 +2,19 @@
 //! the range of the honest inputs. With one Byzantine process too many, this can fail.
 
 use machine::{NodeId, NodeSet, Time};
-use protocols::byzantine::approximate::{Approximate, CLOSE, MOST};
-use protocols::byzantine::{Among, Lie};
+use protocols::byzantine::approximate::{ApproximateAgreement, CLOSE, MOST};
+use protocols::byzantine::{ByzantineStrategy, ByzantineSystem};
 use sim::{Delay, Network, Rng, Setup, World};
 
 /// What honest processes began with, what they ended with, and the invariant that fell.
 fn run(n: usize, liars: usize, seed: u64) -> (Vec<u32>, Vec<u32>, Option<String>) {
     let mut rng = Rng::new(seed);
     let values: Vec<u32> = (0..n).map(|_| rng.below(MOST / 2) + MOST / 4).collect();
-    let lie = [Lie::Silence, Lie::TwoFaces, Lie::Denial][rng.below(3) as usize];
+    let lie = [ByzantineStrategy::Silence, ByzantineStrategy::TwoFaces, ByzantineStrategy::Denial]
+        [rng.below(3) as usize];
     let liars = NodeSet::first(liars);
-    let machine = Among { machine: Approximate::new(values.clone()), liars, lie };
+    let machine =
+        ByzantineSystem { machine: ApproximateAgreement::new(values.clone()), liars, lie };
     let delay = Delay::Exponential { floor: Time::ms(10), mean: Time::s(1) };
     let setup = Setup::new(machine, n, seed, Network::uniform(delay));
     let mut world = World::new(&setup, &mut ());
@@ -23,7 +25,7 @@ fn run(n: usize, liars: usize, seed: u64) -> (Vec<u32>, Vec<u32>, Option<String>
     (
         honest().map(|at| values[at.index()]).collect(),
         honest().filter_map(ended).collect(),
-        suite::liars::fallen(&setup.machine, &world),
+        suite::byzantine_support::fallen(&setup.machine, &world),
     )
 }
 

@@ -3,8 +3,10 @@
 
 use machine::{NodeId, NodeSet, Time};
 use protocols::consensus::ben_or::{BenOr, Coin};
-use protocols::consensus::{Bit, Broken, Note, broken};
-use sim::{Crashes, Delay, Happening, Input, Intervention, Network, Observer, Rng, Setup, World};
+use protocols::consensus::{Bit, Note, SafetyViolation, safety_violations};
+use sim::{
+    Delay, Input, Intervention, Network, Observer, RandomCrashes, Rng, Setup, SimEvent, World,
+};
 use suite::seeds::{all_seeds, seeds};
 
 const COINS: [Coin; 7] =
@@ -14,18 +16,19 @@ struct Watch {
     inputs: Vec<Bit>,
     decided: Vec<Option<Bit>>,
     rounds: u32,
-    broken: Option<Broken>,
+    broken: Option<SafetyViolation>,
 }
 
 impl Observer<BenOr> for Watch {
-    fn see(&mut self, _: Time, what: &Happening<'_, BenOr>) {
+    fn on_event(&mut self, _: Time, what: &SimEvent<'_, BenOr>) {
         match what {
-            Happening::Noted(node, Note::Decided(value)) => {
+            SimEvent::Noted(node, Note::Decided(value)) => {
                 self.decided[node.index()] = Some(*value);
                 let decided = self.decided.iter().copied().flatten();
-                self.broken = self.broken.or(broken(&self.inputs, decided).first().copied());
+                self.broken =
+                    self.broken.or(safety_violations(&self.inputs, decided).first().copied());
             }
-            Happening::Noted(_, Note::Began(round)) => self.rounds = self.rounds.max(*round),
+            SimEvent::Noted(_, Note::Began(round)) => self.rounds = self.rounds.max(*round),
             _ => {}
         }
     }
@@ -81,7 +84,8 @@ fn unanimous_inputs_are_decided_in_round_1() {
         let machine = BenOr::new(vec![value; 5], 2, coin);
         let nodes = machine.nodes();
         let network = Network::uniform(Delay::Uniform(Time::ms(1), Time::ms(20)));
-        let setup = Setup { crashes: None::<Crashes>, ..Setup::new(machine, nodes, seed, network) };
+        let setup =
+            Setup { crashes: None::<RandomCrashes>, ..Setup::new(machine, nodes, seed, network) };
         let (inputs, decided) = (vec![value; 5], vec![None; 5]);
         let mut watch = Watch { inputs, decided, rounds: 0, broken: None };
         World::new(&setup, &mut watch).run(&setup, Time::s(30), &mut watch);

@@ -11,11 +11,11 @@ use protocols::byzantine::local_coin::LocalCoin;
 use protocols::byzantine::pbft::Pbft;
 use protocols::byzantine::rabin::Rabin;
 use protocols::byzantine::reliable_broadcast::ReliableBroadcast;
-use protocols::byzantine::{Among, Byzantine, Lie, tolerated};
+use protocols::byzantine::{ByzantineProtocol, ByzantineStrategy, ByzantineSystem, max_faulty};
 use protocols::consensus::{Bit, Note};
 use protocols::invariant::Invariants;
-use sim::{Delay, Happening, Network, Observer, Rng, Setup, Unstable, World};
-use suite::liars::{self, LIES, trials};
+use sim::{Delay, Network, Observer, Rng, Setup, SimEvent, UnstablePeriod, World};
+use suite::byzantine_support::{self, LIES, trials};
 use suite::seeds::all_seeds;
 
 /// A message takes at most a second, from this moment on; before it as long as it likes.
@@ -27,25 +27,26 @@ const PATIENCE: Time = Time::s(8);
 /// fastest, and are judged at their end.
 const THOROUGH: u64 = 400;
 
-trait Tried: Byzantine + Invariants {}
-impl<M: Byzantine + Invariants> Tried for M {}
+trait Tried: ByzantineProtocol + Invariants {}
+impl<M: ByzantineProtocol + Invariants> Tried for M {}
 
 /// Who decided what, and the first invariant that fell in the machine that is watched.
 struct Seen<'a, M> {
     decided: Vec<Option<Bit>>,
-    watched: Option<&'a Among<M>>,
+    watched: Option<&'a ByzantineSystem<M>>,
     fallen: Option<String>,
 }
 
-impl<M: Tried> Observer<Among<M>> for Seen<'_, M> {
-    fn see(&mut self, _: Time, what: &Happening<'_, Among<M>>) {
-        if let Happening::Noted(node, Note::Decided(value)) = what {
+impl<M: Tried> Observer<ByzantineSystem<M>> for Seen<'_, M> {
+    fn on_event(&mut self, _: Time, what: &SimEvent<'_, ByzantineSystem<M>>) {
+        if let SimEvent::Noted(node, Note::Decided(value)) = what {
             assert_eq!(self.decided[node.index()].replace(*value), None, "{node} decides once");
         }
     }
 
-    fn stepped(&mut self, world: &World<Among<M>>, _: NodeId) {
-        self.fallen = self.fallen.take().or_else(|| liars::fallen(self.watched?, world));
+    fn on_step(&mut self, world: &World<ByzantineSystem<M>>, _: NodeId) {
+        self.fallen =
+            self.fallen.take().or_else(|| byzantine_support::fallen(self.watched?, world));
     }
 }
 
@@ -84,18 +85,18 @@ impl Outcome {
 fn run<M: Tried>(
     n: usize,
     liars: usize,
-    (lie, seed): (Lie, u64),
+    (lie, seed): (ByzantineStrategy, u64),
     make: impl FnOnce(Vec<Bit>, &mut Rng) -> M,
 ) -> Outcome {
     let mut rng = Rng::new(seed);
     let inputs: Vec<Bit> = (0..n).map(|_| rng.below(2) as Bit).collect();
-    let lying = liars::pick(liars, n, &mut rng);
-    let machine = Among { machine: make(inputs.clone(), &mut rng), liars: lying, lie };
+    let lying = byzantine_support::pick(liars, n, &mut rng);
+    let machine = ByzantineSystem { machine: make(inputs.clone(), &mut rng), liars: lying, lie };
     let mut network = Network::uniform(Delay::Uniform(Time::ms(100), Time::s(1)));
     let delay = Delay::Exponential { floor: Time::ms(100), mean: Time::s(3) };
-    network.unstable = (rng.below(2) == 0).then_some(Unstable { until: GST, delay });
+    network.unstable = (rng.below(2) == 0).then_some(UnstablePeriod { until: GST, delay });
     let mut setup = Setup::new(machine, n, seed, network);
-    liars::delay(&mut setup, PATIENCE * 2);
+    byzantine_support::delay(&mut setup, PATIENCE * 2);
     let watched = (seed < THOROUGH && n < 6).then_some(&setup.machine);
     let mut seen = Seen { decided: vec![None; n], watched, fallen: None };
     let mut world = World::new(&setup, &mut seen);
@@ -104,7 +105,7 @@ fn run<M: Tried>(
     Outcome {
         inputs: honest().map(|at| inputs[at]).collect(),
         decided: honest().map(|at| seen.decided[at]).collect(),
-        fallen: seen.fallen.or_else(|| liars::fallen(&setup.machine, &world)),
+        fallen: seen.fallen.or_else(|| byzantine_support::fallen(&setup.machine, &world)),
     }
 }
 
@@ -119,7 +120,7 @@ fn size(seed: u64, varied: u64) -> usize {
 fn is_right<M: Tried>(make: impl Fn(Vec<Bit>, &mut Rng) -> M) {
     for trial in trials(&LIES) {
         let n = size(trial.1, THOROUGH);
-        let outcome = run(n, tolerated(n), trial, &make);
+        let outcome = run(n, max_faulty(n), trial, &make);
         assert!(outcome.is_safe() && outcome.ends(), "{trial:?}: {outcome:?}");
     }
 }
@@ -140,12 +141,12 @@ fn is_right_and_valid<M: Tried>(
 }
 
 fn third(n: usize) -> (usize, usize) {
-    (n, tolerated(n))
+    (n, max_faulty(n))
 }
 
 /// Whether, within a thousand runs, an invariant falls and two processes decide differently.
 fn breaks<M: Tried>(n: usize, liars: usize, make: impl Fn(Vec<Bit>, &mut Rng) -> M) -> bool {
-    let mut all = (0..1_000).map(|seed| run(n, liars, (Lie::TwoFaces, seed), &make));
+    let mut all = (0..1_000).map(|seed| run(n, liars, (ByzantineStrategy::TwoFaces, seed), &make));
     all.any(|outcome| !outcome.agrees() && outcome.fallen.is_some())
 }
 
@@ -239,7 +240,7 @@ fn a_reliable_broadcast_reaches_all_or_nobody() {
     let mut silent = 0;
     for trial @ (_, seed) in trials(&LIES[..4]) {
         let n = size(seed, 500);
-        let outcome = run(n, tolerated(n), trial, broadcast);
+        let outcome = run(n, max_faulty(n), trial, broadcast);
         assert!(outcome.is_safe(), "seed {seed}: {:?}", outcome.decided);
         let nobody = outcome.decided.iter().all(Option::is_none);
         assert!(outcome.ends() || nobody, "seed {seed}: {:?}", outcome.decided);
@@ -273,7 +274,7 @@ fn dealt_coins_agree_and_end_if_fewer_than_a_tenth_lie() {
 fn with_3f_processes_each_protocol_disagrees_or_stalls() {
     fn stalls<M: Tried>(name: &str, make: impl Fn(Vec<Bit>, &mut Rng) -> M) {
         assert!(
-            (0..100).any(|seed| !run(3, 1, (Lie::Silence, seed), &make).ends()),
+            (0..100).any(|seed| !run(3, 1, (ByzantineStrategy::Silence, seed), &make).ends()),
             "{name} stalls"
         );
     }

@@ -1,6 +1,6 @@
 //! Tests how clocks order events, with hundreds of seeds.
 
-use check::analysis::clocks::{Ordered, Sent, Told, compare};
+use check::analysis::clocks::{ClockComparison, MessageTimes, PairCounts, compare};
 use machine::{NodeId, Time};
 use sim::Rng;
 use suite::seeds::seeds;
@@ -9,8 +9,8 @@ use suite::seeds::seeds;
 const APART: Time = Time::ms(10);
 
 /// Sixty events at four processes.
-fn messages(rng: &mut Rng) -> Vec<Sent> {
-    let mut sent: Vec<Sent> = Vec::new();
+fn messages(rng: &mut Rng) -> Vec<MessageTimes> {
+    let mut sent: Vec<MessageTimes> = Vec::new();
     for now in (1..=60).map(|at| APART * at) {
         let flying: Vec<usize> = (0..sent.len()).filter(|at| sent[*at].3.is_none()).collect();
         if rng.below(2) == 0 && !flying.is_empty() {
@@ -24,7 +24,7 @@ fn messages(rng: &mut Rng) -> Vec<Sent> {
 }
 
 /// What clocks tell of them, if physical ones are ahead by less than `off`.
-fn run(seed: u64, off: Time) -> Ordered {
+fn run(seed: u64, off: Time) -> ClockComparison {
     let mut rng = Rng::new(seed);
     let sent = messages(&mut rng);
     let ahead = [0; 4].map(|_| off * u64::from(rng.below(100)) / 100);
@@ -32,7 +32,7 @@ fn run(seed: u64, off: Time) -> Ordered {
 }
 
 /// Whether all pairs are ordered rightly, and whether some are wrongly.
-fn all_and_wrong(told: Told, pairs: u64) -> (bool, bool) {
+fn all_and_wrong(told: PairCounts, pairs: u64) -> (bool, bool) {
     (told.rightly == pairs, told.wrongly > 0)
 }
 
@@ -40,7 +40,7 @@ fn all_and_wrong(told: Told, pairs: u64) -> (bool, bool) {
 fn only_hybrid_clocks_follow_time_and_only_vector_clocks_never_err() {
     let mut seen = [[0; 2]; 3];
     for seed in 0..500 {
-        let Ordered { pairs, vector, lamport, hybrid } = run(seed, APART);
+        let ClockComparison { pairs, vector, lamport, hybrid } = run(seed, APART);
         assert_eq!(all_and_wrong(hybrid, pairs), (true, false), "seed {seed}: clocks are close");
         assert_eq!(all_and_wrong(vector, pairs), (false, false), "seed {seed}");
         let loose = run(seed, APART * 20);
@@ -56,7 +56,7 @@ fn only_hybrid_clocks_follow_time_and_only_vector_clocks_never_err() {
 }
 
 /// The pairs of events at different processes that a chain of messages connects, counted without any clock.
-fn connected(sent: &[Sent]) -> u64 {
+fn connected(sent: &[MessageTimes]) -> u64 {
     // Sets of events, a bit each: what each process knows, what it did itself, what each message carries.
     let (mut known, mut own, mut carried, mut pairs) = ([0u64; 4], [0u64; 4], [0u64; 60], 0);
     for event in 1..=60 {
@@ -76,7 +76,7 @@ fn connected(sent: &[Sent]) -> u64 {
 fn the_converse_of_the_clock_condition_holds_of_vector_clocks_alone() {
     for seed in seeds(500) {
         let (caused, ordered) = (connected(&messages(&mut Rng::new(seed))), run(seed, APART * 20));
-        assert_eq!(ordered.vector, Told { rightly: caused, wrongly: 0 }, "seed {seed}");
+        assert_eq!(ordered.vector, PairCounts { rightly: caused, wrongly: 0 }, "seed {seed}");
         assert!(ordered.lamport.rightly > caused && ordered.hybrid.rightly > caused, "seed {seed}");
     }
 }

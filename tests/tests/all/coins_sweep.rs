@@ -5,9 +5,9 @@ use machine::{NodeId, NodeSet, Time};
 use protocols::byzantine::common_coin::CommonCoin;
 use protocols::byzantine::local_coin::LocalCoin;
 use protocols::byzantine::rabin::Rabin;
-use protocols::byzantine::{Among, Lie};
+use protocols::byzantine::{ByzantineStrategy, ByzantineSystem};
 use protocols::consensus::{Bit, Consensus, Note};
-use sim::{Delay, Happening, Intervention, Network, Observer, Planned, Setup, World};
+use sim::{Delay, Intervention, Network, Observer, PlannedIntervention, Setup, SimEvent, World};
 
 const STEP: Time = Time::ms(10);
 const RUNS: u64 = 200;
@@ -20,10 +20,10 @@ struct Rounds {
 }
 
 impl<M: Consensus> Observer<M> for Rounds {
-    fn see(&mut self, _: Time, what: &Happening<'_, M>) {
+    fn on_event(&mut self, _: Time, what: &SimEvent<'_, M>) {
         match what {
-            Happening::Noted(node, Note::Began(round)) => self.begun[node.index()] = *round,
-            Happening::Noted(node, Note::Decided(_)) => {
+            SimEvent::Noted(node, Note::Began(round)) => self.begun[node.index()] = *round,
+            SimEvent::Noted(node, Note::Decided(_)) => {
                 self.decided = self.decided.max(self.begun[node.index()]);
             }
             _ => {}
@@ -48,9 +48,10 @@ fn mean<M: Consensus>(setup: impl Fn(u64) -> Setup<M>) -> f64 {
 
 /// What the adversary does whenever messages have been sent: some arrive after all others of their step.
 fn hold(world: &World<LocalCoin>, setup: &Setup<LocalCoin>) -> Vec<Intervention> {
-    let fresh: Vec<_> = world.flights().filter(|flight| flight.sent == world.now()).collect();
+    let fresh: Vec<_> =
+        world.in_flight_messages().filter(|flight| flight.sent == world.now()).collect();
     let sent: Vec<_> = fresh.iter().map(|flight| (flight.to, flight.msg)).collect();
-    let held = setup.machine.held(&sent).into_iter();
+    let held = setup.machine.withheld_messages(&sent).into_iter();
     held.map(|at| Intervention::Delay { id: fresh[at].id, by: STEP / 2 }).collect()
 }
 
@@ -63,10 +64,10 @@ fn an_adversary_keeps_local_coins_apart_for_longer_the_more_there_are() {
             let network = Network::uniform(Delay::Fixed(STEP));
             let mut setup = Setup::new(LocalCoin::new(inputs(n)), n, seed, network);
             let times = (0..2_000).map(|at| STEP * at);
-            setup.plan = times.map(|at| Planned { at, what: hold }).collect();
+            setup.plan = times.map(|at| PlannedIntervention { at, what: hold }).collect();
             setup
         });
-        let expected = LocalCoin::expected(n);
+        let expected = LocalCoin::expected_rounds(n);
         assert!((found / expected - 1.0).abs() < 0.15, "n = {n}: {found}, expected {expected}");
         assert!(found > before, "n = {n}: {found}, before {before}");
         before = found;
@@ -101,21 +102,22 @@ fn follows_the_chain<M: Consensus>(setup: impl Fn(u64) -> Setup<M>) {
 }
 
 /// Four processes with a liar, and an adversary that reads the coin as soon as the liar can.
-fn attacked(bound: bool, coins: u64) -> Setup<Among<CommonCoin>> {
+fn attacked(bound: bool, coins: u64) -> Setup<ByzantineSystem<CommonCoin>> {
     fn what(
-        world: &World<Among<CommonCoin>>,
-        setup: &Setup<Among<CommonCoin>>,
+        world: &World<ByzantineSystem<CommonCoin>>,
+        setup: &Setup<ByzantineSystem<CommonCoin>>,
     ) -> Vec<Intervention> {
         let states = [0, 1, 2, 3].map(|node| world.state(NodeId(node)));
         let (ids, flying): (Vec<_>, Vec<_>) =
-            world.flights().map(|it| (it.id, (it.to, it.msg))).unzip();
-        let held = setup.machine.machine.held(&states, &flying).into_iter();
+            world.in_flight_messages().map(|it| (it.id, (it.to, it.msg))).unzip();
+        let held = setup.machine.machine.withheld_messages(&states, &flying).into_iter();
         held.map(|at| Intervention::Delay { id: ids[at], by: STEP }).collect()
     }
     let machine = CommonCoin { bound, ..CommonCoin::new(vec![1, 1, 1, 0], coins) };
-    let among = Among { machine, liars: NodeSet::first(1), lie: Lie::TwoFaces };
+    let among =
+        ByzantineSystem { machine, liars: NodeSet::first(1), lie: ByzantineStrategy::TwoFaces };
     let mut setup = Setup::new(among, 4, 0, Network::uniform(Delay::Fixed(STEP)));
-    setup.plan = (0..100).map(|at| Planned { at: STEP * at, what }).collect();
+    setup.plan = (0..100).map(|at| PlannedIntervention { at: STEP * at, what }).collect();
     setup
 }
 
@@ -136,7 +138,8 @@ fn a_coin_that_is_shown_early_never_decides_and_one_that_is_bound_does() {
 fn dealt_coins_take_three_rounds_on_average() {
     follows_the_chain(|coins| {
         let machine = Rabin { inputs: (0..11).map(|node| Bit::from(node < 8)).collect(), coins };
-        let among = Among { machine, liars: NodeSet::first(1), lie: Lie::TwoFaces };
+        let among =
+            ByzantineSystem { machine, liars: NodeSet::first(1), lie: ByzantineStrategy::TwoFaces };
         Setup::new(among, 11, coins, Network::uniform(Delay::Uniform(STEP / 10, STEP)))
     });
 }

@@ -9,14 +9,14 @@ use protocols::byzantine::phase_king::PhaseKing;
 use protocols::consensus::ben_or::{BenOr, Coin};
 use protocols::consensus::chandra_toueg::{self, ChandraToueg};
 use protocols::consensus::flood_set::FloodSet;
-use protocols::consensus::naive::{Naive, Rule};
+use protocols::consensus::naive::{NaiveConsensus, Rule};
 use protocols::consensus::paxos::{self, Paxos, Proposers};
-use protocols::consensus::rounds::{Faults, Rounds, Synchronous};
+use protocols::consensus::rounds::{Faults, Rounds, SynchronousProtocol};
 use protocols::consensus::two_phase_commit::{self, TwoPhaseCommit};
-use protocols::consensus::{self, Bit, Broken, Consensus, Note};
+use protocols::consensus::{self, Bit, Consensus, Note, SafetyViolation};
 use protocols::detector::{self, Detector};
 use std::fmt::Display;
-use suite::script::Voice;
+use suite::script::ScriptAdapter;
 
 /// A protocol that scripts can speak of.
 trait Spoken: Consensus<State: Display, Msg: Display> + Sized {
@@ -40,7 +40,7 @@ struct Speaker<M> {
     of: std::marker::PhantomData<M>,
 }
 
-impl<M: Spoken> Voice for Speaker<M> {
+impl<M: Spoken> ScriptAdapter for Speaker<M> {
     type M = M;
 
     fn new(words: &[&str]) -> Result<(Self, M, u8, u8), String> {
@@ -84,10 +84,11 @@ impl<M: Spoken> Voice for Speaker<M> {
             return None;
         }
         assert_eq!(before, None, "{at} decides twice");
-        let broken = consensus::broken(&self.inputs, self.decided.iter().copied().flatten());
+        let broken =
+            consensus::safety_violations(&self.inputs, self.decided.iter().copied().flatten());
         broken.first().map(|broken| match broken {
-            Broken::Agreement => "agreement falls".into(),
-            Broken::Validity => "validity falls".into(),
+            SafetyViolation::Agreement => "agreement falls".into(),
+            SafetyViolation::Validity => "validity falls".into(),
         })
     }
 }
@@ -97,7 +98,7 @@ fn bits(word: &str) -> Option<Vec<Bit>> {
     word.split(',').map(|bit| bit.parse().ok().filter(|bit| *bit < 2)).collect()
 }
 
-impl Spoken for Naive {
+impl Spoken for NaiveConsensus {
     fn read(words: &[&str]) -> Option<Self> {
         let [rule, inputs] = words else { return None };
         let rule = match *rule {
@@ -194,7 +195,7 @@ impl Spoken for TwoPhaseCommit {
 }
 
 /// A protocol in rounds: from its inputs, how many processes there are, and how many rounds.
-trait Scripted: Synchronous<State: Display, Msg: Display> {
+trait Scripted: SynchronousProtocol<State: Display, Msg: Display> {
     fn read(inputs: Vec<Bit>, processes: usize, rounds: u32) -> Self;
 }
 
@@ -256,7 +257,7 @@ impl<P: Scripted> Spoken for Rounds<P> {
 }
 
 suite::scripts! {
-    Speaker<Naive>: naive_wait_all, naive_wait_one, naive_always_zero;
+    Speaker<NaiveConsensus>: naive_wait_all, naive_wait_one, naive_always_zero;
     Speaker<BenOr>: ben_or, ben_or_coins;
     Speaker<Paxos>: paxos_one_proposer, paxos_duel, paxos_value_survives, paxos_leader;
     Speaker<ChandraToueg>: chandra_toueg;

@@ -7,14 +7,15 @@ use protocols::byzantine::oral_messages::OralMessages;
 use protocols::byzantine::phase_king::PhaseKing;
 use protocols::consensus::chandra_toueg::{self, ChandraToueg};
 use protocols::consensus::flood_set::FloodSet;
-use protocols::consensus::naive::{Naive, Rule};
+use protocols::consensus::naive::{NaiveConsensus, Rule};
 use protocols::consensus::paxos::{Paxos, Proposers};
-use protocols::consensus::rounds::{Faults, Rounds, Synchronous};
+use protocols::consensus::rounds::{Faults, Rounds, SynchronousProtocol};
 use protocols::consensus::two_phase_commit::TwoPhaseCommit;
-use protocols::consensus::{Bit, Broken, Consensus, Note, broken};
+use protocols::consensus::{Bit, Consensus, Note, SafetyViolation, safety_violations};
 use protocols::detector::{self, Detector};
 use sim::{
-    Crashes, Delay, Happening, Input, Intervention, Network, Observer, Planned, Rng, Setup, World,
+    Delay, Input, Intervention, Network, Observer, PlannedIntervention, RandomCrashes, Rng, Setup,
+    SimEvent, World,
 };
 use suite::seeds::{all_seeds, seeds};
 
@@ -28,16 +29,16 @@ struct Watch {
     inputs: Vec<Bit>,
     decided: Vec<Option<Bit>>,
     last: Time,
-    broken: Option<Broken>,
+    broken: Option<SafetyViolation>,
 }
 
 impl<M: Consensus> Observer<M> for Watch {
-    fn see(&mut self, at: Time, what: &Happening<'_, M>) {
-        if let Happening::Noted(node, Note::Decided(value)) = what {
+    fn on_event(&mut self, at: Time, what: &SimEvent<'_, M>) {
+        if let SimEvent::Noted(node, Note::Decided(value)) = what {
             self.decided[node.index()] = Some(*value);
             self.last = at;
             let decided = self.decided.iter().copied().flatten();
-            self.broken = self.broken.or(broken(&self.inputs, decided).first().copied());
+            self.broken = self.broken.or(safety_violations(&self.inputs, decided).first().copied());
         }
     }
 }
@@ -70,12 +71,12 @@ fn chaos<M: Consensus>(machine: M, rng: &mut Rng, seed: u64) -> Setup<M> {
     network.loss = Ratio::percent(rng.below(20));
     network.duplication = Ratio::percent(rng.below(20));
     let mut setup = Setup::new(machine, nodes, seed, network);
-    setup.crashes = (rng.below(4) > 0).then(|| Crashes {
+    setup.crashes = (rng.below(4) > 0).then(|| RandomCrashes {
         among: NodeSet::first(nodes),
         every: Time::ms(u64::from(100 + rng.below(1_000))),
         down: Time::ms(10)..=Time::ms(900),
     });
-    setup.plan = vec![Planned { at: GST, what: |_, _| vec![Intervention::Heal] }];
+    setup.plan = vec![PlannedIntervention { at: GST, what: |_, _| vec![Intervention::Heal] }];
     for turn in 1..6 {
         let node = NodeId(rng.below(nodes as u32) as u8);
         let what = Intervention::Part(vec![[node].into_iter().collect()]);
@@ -127,7 +128,7 @@ fn flexible_paxos_is_safe_while_its_quorums_meet() {
             let machine = Paxos { quorums, retry, ..Paxos::new(inputs) };
             Watch::run(&chaos(machine, &mut rng, seed)).0.broken
         };
-        (0..1_000).filter(|&seed| run(seed) == Some(Broken::Agreement)).count()
+        (0..1_000).filter(|&seed| run(seed) == Some(SafetyViolation::Agreement)).count()
     };
     assert_eq!(fallen(0), 0, "q1 + q2 = n + 1");
     // One acceptor too few is seldom enough for a disjoint pair to come about.
@@ -162,8 +163,8 @@ fn paxos_with_a_leader_decides_after_gst() {
 fn in_peace<M: Consensus>(machine: M) -> [Option<Time>; 2] {
     struct Decisions(Vec<Time>);
     impl<M: Consensus> Observer<M> for Decisions {
-        fn see(&mut self, at: Time, what: &Happening<'_, M>) {
-            if let Happening::Noted(_, Note::Decided(_)) = what {
+        fn on_event(&mut self, at: Time, what: &SimEvent<'_, M>) {
+            if let SimEvent::Noted(_, Note::Decided(_)) = what {
                 self.0.push(at);
             }
         }
@@ -207,7 +208,7 @@ fn lost_disks_make_paxos_disagree() {
             setup.inputs.push(Input { at: at + Time::ms(1), what });
         }
         setup.inputs.sort_by_key(|input| input.at);
-        fallen += u32::from(Watch::run(&setup).0.broken == Some(Broken::Agreement));
+        fallen += u32::from(Watch::run(&setup).0.broken == Some(SafetyViolation::Agreement));
     }
     assert!(fallen > 10, "agreement fell in {fallen} of 500 runs");
 }
@@ -216,7 +217,8 @@ fn lost_disks_make_paxos_disagree() {
 fn naive(rule: Rule, seed: u64) -> (Watch, NodeSet) {
     let mut rng = Rng::new(seed);
     let network = Network::uniform(Delay::Uniform(Time::ms(1), Time::ms(50)));
-    let mut setup = Setup::new(Naive { rule, inputs: inputs(&mut rng, 4) }, 4, seed, network);
+    let mut setup =
+        Setup::new(NaiveConsensus { rule, inputs: inputs(&mut rng, 4) }, 4, seed, network);
     if seed.is_multiple_of(2) {
         // Before anything arrives, and so that what it has sent arrives all the same; or before it
         // could send anything at all.
@@ -246,7 +248,7 @@ fn wait_for_one_always_ends_and_differs() {
     for seed in 0..2_000 {
         let (watch, up) = naive(Rule::WaitOne, seed);
         assert!(watch.all_decided(up), "seed {seed}: {:?}", watch.decided);
-        assert_ne!(watch.broken, Some(Broken::Validity), "seed {seed}");
+        assert_ne!(watch.broken, Some(SafetyViolation::Validity), "seed {seed}");
         differed += u32::from(watch.broken.is_some());
     }
     assert!(differed > 500, "two decided differently in {differed} of 2000 runs");
@@ -258,7 +260,7 @@ fn always_zero_is_invalid_just_when_all_propose_one() {
         let (watch, up) = naive(Rule::AlwaysZero, seed);
         assert!(watch.all_decided(up), "seed {seed}");
         let invalid = !watch.inputs.contains(&0);
-        assert_eq!(watch.broken, invalid.then_some(Broken::Validity), "seed {seed}");
+        assert_eq!(watch.broken, invalid.then_some(SafetyViolation::Validity), "seed {seed}");
     }
 }
 
@@ -312,8 +314,8 @@ fn heartbeats_are_eventually_perfect() {
     #[derive(Default)]
     struct Wrong([[u32; 4]; 4]);
     impl Observer<ChandraToueg> for Wrong {
-        fn see(&mut self, _: Time, what: &Happening<'_, ChandraToueg>) {
-            if let Happening::Noted(me, Note::Suspects(node)) = what {
+        fn on_event(&mut self, _: Time, what: &SimEvent<'_, ChandraToueg>) {
+            if let SimEvent::Noted(me, Note::Suspects(node)) = what {
                 self.0[me.index()][node.index()] += 1;
             }
         }
@@ -359,7 +361,11 @@ fn chandra_toueg_blocks_without_a_majority() {
 
 /// A protocol in rounds, with faults drawn among all processes, over messages that take less than a
 /// round; and what is wrong with the decisions of the others.
-fn in_rounds<P: Synchronous>(protocol: P, faults: Faults, seed: u64) -> Option<Broken> {
+fn in_rounds<P: SynchronousProtocol>(
+    protocol: P,
+    faults: Faults,
+    seed: u64,
+) -> Option<SafetyViolation> {
     let network = Network::uniform(Delay::Uniform(Time::ms(1), Time::ms(99)));
     let (nodes, system) = (protocol.processes(), Rounds { faults, ..Rounds::new(protocol) });
     let proposed = system.proposed();
@@ -367,7 +373,7 @@ fn in_rounds<P: Synchronous>(protocol: P, faults: Faults, seed: u64) -> Option<B
     let mut watch =
         Watch { inputs: proposed, decided: vec![None; nodes], last: Time::ZERO, broken: None };
     World::new(&setup, &mut watch).run(&setup, END, &mut watch);
-    let correct = NodeSet::first(nodes).minus(faults.who());
+    let correct = NodeSet::first(nodes).minus(faults.faulty_nodes());
     assert!(watch.all_decided(correct), "seed {seed}: {:?}", watch.decided);
     watch.broken
 }
@@ -382,7 +388,7 @@ fn some_of(rng: &mut Rng, nodes: usize, f: usize) -> NodeSet {
 }
 
 /// How many runs are wrong among so many seeds.
-fn wrong(seeds: u64, run: impl Fn(&mut Rng, u64) -> Option<Broken>) -> usize {
+fn wrong(seeds: u64, run: impl Fn(&mut Rng, u64) -> Option<SafetyViolation>) -> usize {
     (0..seeds).filter(|&seed| run(&mut Rng::new(seed), seed).is_some()).count()
 }
 

@@ -1,7 +1,7 @@
 //! Replays the link corpus. tests/compatibility/README.md explains what to do when this test fails.
 
-use figure::Standing;
-use figure::still;
+use figure::VerdictStatus;
+use figure::image;
 use sha2::{Digest, Sha256};
 use std::sync::Mutex;
 
@@ -17,15 +17,15 @@ fn replayed(link: &str) -> String {
     let (mut figure, _) = lab::open::link(link).expect(link);
     // Only the verdicts of these two diagrams depend on auxiliary runs, which are slow.
     if ["frontier", "pacelc"].contains(&figure.entry().id) {
-        still::complete(figure.as_mut());
+        image::run_to_end(figure.as_mut());
     }
-    while figure.work(still::SLICE) {}
+    while figure.work(image::SLICE) {}
     figure.seek(figure.end());
     let verdicts = figure.report().verdicts.into_iter().map(|verdict| {
         let standing = match verdict.standing {
-            Standing::Holds => "holds",
-            Standing::Violated => "violated",
-            Standing::Unknown => "unknown",
+            VerdictStatus::Holds => "holds",
+            VerdictStatus::Violated => "violated",
+            VerdictStatus::Unknown => "unknown",
         };
         format!("{}={standing}", verdict.id)
     });

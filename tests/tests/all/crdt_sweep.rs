@@ -1,28 +1,28 @@
 //! Tests replicated data types: the laws of joins, and convergence under any network behaviour.
 
-use check::analysis::convergence::diverged;
+use check::analysis::convergence::find_divergence;
 use machine::{Effect, Effects, Event, Machine, NodeId, NodeSet, Ratio, Time};
 use protocols::crdt::escrow::{Bank, Rule};
 use protocols::crdt::list::List;
-use protocols::crdt::operations::ByOperations;
-use protocols::crdt::{Counts, Data, Join, Message, Replicated};
+use protocols::crdt::operations::OperationBasedCrdt;
+use protocols::crdt::{Counts, CrdtValue, Join, Message, StateBasedCrdt};
 use protocols::invariant::Invariants;
-use sim::{Crashes, Delay, Life, Network, Rng, Setup, World};
+use sim::{Delay, Network, ProcessState, RandomCrashes, Rng, Setup, World};
 use suite::seeds::seeds;
 
-fn types() -> [Data; 6] {
+fn types() -> [CrdtValue; 6] {
     [
-        Data::Counter(Counts::default(), Counts::default()),
-        Data::Register(0, NodeId(0), 0),
-        Data::Set(Vec::new(), Vec::new()),
-        Data::List(List::default()),
-        Data::Tally(Counts::default()),
-        Data::Siblings(Vec::new(), Vec::new()),
+        CrdtValue::Counter(Counts::default(), Counts::default()),
+        CrdtValue::Register(0, NodeId(0), 0),
+        CrdtValue::Set(Vec::new(), Vec::new()),
+        CrdtValue::List(List::default()),
+        CrdtValue::Tally(Counts::default()),
+        CrdtValue::Siblings(Vec::new(), Vec::new()),
     ]
 }
 
 /// Three replicas after some updates and joins, as a run can leave them.
-fn states(empty: &Data, seed: u64) -> [Data; 3] {
+fn states(empty: &CrdtValue, seed: u64) -> [CrdtValue; 3] {
     let mut rng = Rng::new(seed);
     let mut states = [0; 3].map(|_| empty.clone());
     let mut made = [0; 3];
@@ -39,7 +39,7 @@ fn states(empty: &Data, seed: u64) -> [Data; 3] {
     states
 }
 
-fn joined(a: &Data, b: &Data) -> Data {
+fn joined(a: &CrdtValue, b: &CrdtValue) -> CrdtValue {
     let mut a = a.clone();
     a.join(b);
     a
@@ -56,8 +56,8 @@ fn joins_are_least_upper_bounds() {
     }
 }
 
-fn replicated(n: usize, data: &Data, joins: bool) -> Replicated {
-    Replicated {
+fn replicated(n: usize, data: &CrdtValue, joins: bool) -> StateBasedCrdt {
+    StateBasedCrdt {
         inputs: vec![0; n],
         data: data.clone(),
         updates: 3,
@@ -73,14 +73,14 @@ fn rough<M: Machine>(machine: M, seed: u64) -> Setup<M> {
     (network.loss, network.duplication) = (Ratio::percent(20), Ratio::percent(20));
     let mut setup = Setup::new(machine, 5, seed, network);
     let down = Time::ms(5)..=Time::ms(30);
-    setup.crashes = Some(Crashes { among: NodeSet::first(5), every: Time::ms(150), down });
+    setup.crashes = Some(RandomCrashes { among: NodeSet::first(5), every: Time::ms(150), down });
     setup
 }
 
 /// What a process has.
 type Has<M> = fn(&<M as Machine>::State) -> &Message;
 
-fn run(data: &Data, joins: bool, seed: u64) -> (bool, bool) {
+fn run(data: &CrdtValue, joins: bool, seed: u64) -> (bool, bool) {
     watch(replicated(5, data, joins), |state| &state.has, seed)
 }
 
@@ -92,7 +92,7 @@ fn watch<M: Machine>(machine: M, has: Has<M>, seed: u64) -> (bool, bool) {
         world.run(&setup, end, &mut ());
         let states = (0..5).filter_map(|node| world.state(NodeId(node)));
         let states: Vec<_> = states.map(|state| (&has(state).seen, &has(state).data)).collect();
-        differed |= diverged(&states).is_some();
+        differed |= find_divergence(&states).is_some();
     }
     let all = (0..5).filter_map(|node| world.state(NodeId(node)));
     (all.into_iter().all(|state| has(state).seen.sum() == 15), differed)
@@ -116,7 +116,7 @@ fn without_a_join_they_do_not() {
 #[test]
 fn operations_converge_if_each_is_applied_once() {
     let run = |data, once, seed| {
-        watch(ByOperations(replicated(5, data, once)), |state| &state.replica.has, seed)
+        watch(OperationBasedCrdt(replicated(5, data, once)), |state| &state.replica.has, seed)
     };
     let types = types();
     for (data, seed) in types.iter().flat_map(|data| (0..100).map(move |seed| (data, seed))) {
@@ -157,7 +157,7 @@ fn converges_in_every_order<M: Machine<Timer = ()>>(machine: &M, has: Has<M>) ->
             }
         }
         let all: Vec<_> = reached.iter().map(has).map(|it| (&it.seen, &it.data)).collect();
-        if diverged(&all).is_some() {
+        if find_divergence(&all).is_some() {
             return false;
         }
         at += 1;
@@ -170,14 +170,17 @@ fn every_order_of_delivery_duplication_and_loss_converges() {
     for data in &types() {
         let machine = replicated(3, data, true);
         assert!(converges_in_every_order(&machine, |it| &it.has), "{data:?}");
-        assert!(converges_in_every_order(&ByOperations(machine), |it| &it.replica.has), "{data:?}");
+        assert!(
+            converges_in_every_order(&OperationBasedCrdt(machine), |it| &it.replica.has),
+            "{data:?}"
+        );
     }
     assert!(!converges_in_every_order(&replicated(3, &types()[0], false), |it| &it.has));
 }
 
 #[test]
 fn a_multi_value_register_keeps_concurrent_writes_until_one_replaces_them() {
-    let [mut a, mut b] = [0; 2].map(|_| Data::Siblings(Vec::new(), Vec::new()));
+    let [mut a, mut b] = [0; 2].map(|_| CrdtValue::Siblings(Vec::new(), Vec::new()));
     a.update(NodeId(0), 1);
     b.update(NodeId(1), 1);
     a.join(&b);
@@ -191,13 +194,13 @@ fn bank(rule: Rule, seed: u64) -> (i64, u32) {
     let setup = rough(Bank { inputs: vec![0; 5], share: 2, rule, round: Time::ms(10) }, seed);
     let mut world = World::new(&setup, &mut ());
     world.run(&setup, Time::s(3), &mut ());
-    let all = (0..5).filter_map(|node| match world.life(NodeId(node)) {
-        Life::Up(state) => Some(state),
-        Life::Down(disk) => disk.as_ref(),
+    let all = (0..5).filter_map(|node| match world.process_state(NodeId(node)) {
+        ProcessState::Up(state) => Some(state),
+        ProcessState::Down(disk) => disk.as_ref(),
     });
     let balance = setup.machine.balance(all.clone());
     let named: Vec<_> = (0..).map(NodeId).zip(all.clone()).collect();
-    let fallen = setup.machine.fallen(&named);
+    let fallen = setup.machine.first_violation(&named);
     assert!(if fallen.is_some() { rule == Rule::Merge } else { balance >= 0 }, "{fallen:?}");
     (balance, all.map(|state| state.waited).sum())
 }

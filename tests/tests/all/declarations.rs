@@ -3,8 +3,8 @@
 use std::fs;
 use ts_rs::{Config, TS};
 
-use figure::{reading, report, wire};
-use lab::{compare, outside, sweep, why};
+use figure::{metric, report, wire};
+use lab::{compare, import, sweep, why};
 
 /// Where they stand, beside those of the classes, which wasm-bindgen makes.
 const FILE: &str = "web/types/wire.d.ts";
@@ -24,7 +24,7 @@ fn declared<T: TS>() -> String {
 fn declarations() -> String {
     let page = [
         declared::<wire::Catalogue>(),
-        declared::<wire::Listed>(),
+        declared::<wire::DiagramSummary>(),
         declared::<wire::Schema>(),
         declared::<chapter::Erratum>(),
         declared::<chapter::glossary::Term>(),
@@ -40,17 +40,17 @@ fn declarations() -> String {
         declared::<figure::Gesture>(),
         declared::<figure::View>(),
         declared::<wire::Value>(),
-        declared::<params::Issue>(),
-        declared::<figure::Intervened>(),
-        declared::<figure::Choice>(),
+        declared::<params::Warning>(),
+        declared::<figure::InterventionRecord>(),
+        declared::<figure::MenuItem>(),
         declared::<figure::Action>(),
-        declared::<wire::Pasted>(),
+        declared::<wire::PasteResult>(),
         declared::<wire::Hit<'_>>(),
         declared::<report::Report>(),
         declared::<report::Verdict>(),
-        declared::<report::Standing>(),
-        declared::<reading::Written<'_>>(),
-        declared::<report::FeedLine>(),
+        declared::<report::VerdictStatus>(),
+        declared::<metric::MetricJson<'_>>(),
+        declared::<report::LogLine>(),
         declared::<report::Mark>(),
         declared::<report::MarkKind>(),
         declared::<report::TextAlternative>(),
@@ -58,28 +58,28 @@ fn declarations() -> String {
     let workers = [
         declared::<models::ListedModel>(),
         declared::<models::ListedKey>(),
-        declared::<models::Worked>(),
-        declared::<models::Far>(),
-        declared::<models::Explored<'_>>(),
+        declared::<models::WorkStatus>(),
+        declared::<models::ExplorationStats>(),
+        declared::<models::ReportJson<'_>>(),
         declared::<models::Violation>(),
         declared::<explore::valency::Counts>(),
         declared::<explore::valency::Valency>(),
-        declared::<sweep::Offer>(),
-        declared::<sweep::Planned<'_>>(),
-        declared::<sweep::PlannedChart<'_>>(),
+        declared::<sweep::SuggestedParam>(),
+        declared::<sweep::PlanSummary<'_>>(),
+        declared::<sweep::ChartSummary<'_>>(),
         declared::<sweep::Column>(),
-        declared::<sweep::Swept<'_>>(),
-        declared::<sweep::SweptRow<'_>>(),
-        declared::<sweep::SweptReading<'_>>(),
-        declared::<sweep::SweptVerdict<'_>>(),
-        declared::<sweep::Found>(),
-        declared::<compare::Parting>(),
-        declared::<compare::Between>(),
-        declared::<why::Past>(),
+        declared::<sweep::SweepResult<'_>>(),
+        declared::<sweep::SweepRow<'_>>(),
+        declared::<sweep::MetricSummary<'_>>(),
+        declared::<sweep::VerdictCounts<'_>>(),
+        declared::<sweep::WorstRun>(),
+        declared::<compare::Divergence>(),
+        declared::<compare::Interpolation>(),
+        declared::<why::CausalPast>(),
         declared::<why::Cause>(),
-        declared::<outside::Told>(),
-        declared::<outside::ToldKey>(),
-        declared::<outside::Drawing>(),
+        declared::<import::CheckSummary>(),
+        declared::<import::KeySummary>(),
+        declared::<import::HistoryDrawing>(),
     ];
     HEAD.to_owned() + &page.concat() + &workers.concat()
 }

@@ -40,7 +40,7 @@ fn slices_and_seeks_do_not_change_the_run() {
             if !figure.work(slice) {
                 break;
             }
-            figure.seek(Time::us(figure.computed().as_us() / 2));
+            figure.seek(Time::us(figure.computed_until().as_us() / 2));
         }
         assert_eq!(format!("{:016x}", figure.hash()), native_hash(&link), "{link}");
     }

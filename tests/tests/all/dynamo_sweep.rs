@@ -6,8 +6,8 @@ use machine::{NodeId, NodeSet, Ratio, Time};
 use protocols::store::client::{
     ClientNote, Key, Note, Op, Outcome, Process, System, Value, Workload,
 };
-use protocols::store::dynamo::{self, Conflict, Dot, Dynamo, State};
-use sim::{Delay, Happening, Input, Intervention, Network, Observer, Rng, Setup, World};
+use protocols::store::dynamo::{self, ConflictResolution, Dot, Dynamo, State};
+use sim::{Delay, Input, Intervention, Network, Observer, Rng, Setup, SimEvent, World};
 use suite::seeds::{all_seeds, seeds};
 
 const CLIENTS: u8 = 3;
@@ -71,9 +71,9 @@ impl Watch {
 }
 
 impl Observer<System<Dynamo>> for Watch {
-    fn see(&mut self, at: Time, what: &Happening<'_, System<Dynamo>>) {
+    fn on_event(&mut self, at: Time, what: &SimEvent<'_, System<Dynamo>>) {
         match *what {
-            Happening::Noted(client, Note::Client(ClientNote::Invoked(_, op))) => {
+            SimEvent::Noted(client, Note::Client(ClientNote::Invoked(_, op))) => {
                 let (key, what) = match *op {
                     Op::Read(key) => (key, RegisterOp::Read(0)),
                     Op::Write(key, value) => (key, RegisterOp::Write(value)),
@@ -83,17 +83,17 @@ impl Observer<System<Dynamo>> for Watch {
                 let floor = acknowledged.map(|it| self.stamp(it.0, it.1)).max().unwrap_or_default();
                 self.pending.push((client, *op, number, floor));
             }
-            Happening::Noted(client, Note::Client(ClientNote::Returned(_, outcome))) => {
+            SimEvent::Noted(client, Note::Client(ClientNote::Returned(_, outcome))) => {
                 self.ended(at, client, *outcome);
             }
-            Happening::Noted(server, Note::Server(dynamo::Note::CounterLost { .. })) => {
+            SimEvent::Noted(server, Note::Server(dynamo::Note::CounterLost { .. })) => {
                 self.counter_lost.insert(server);
             }
             _ => {}
         }
     }
 
-    fn stepped(&mut self, world: &World<System<Dynamo>>, node: NodeId) {
+    fn on_step(&mut self, world: &World<System<Dynamo>>, node: NodeId) {
         let Some(Process::Server(state)) = world.state(node) else { return };
         let copies = (0..KEYS).map(|key| (key, state.siblings(key)));
         let hints = state.hints().iter().map(|hint| (hint.key, hint.versions.siblings()));
@@ -183,7 +183,11 @@ fn any_store(seed: u64) -> Dynamo {
         n,
         r,
         w,
-        conflict: if rng.below(2) == 0 { Conflict::Siblings } else { Conflict::LastWriterWins },
+        conflict: if rng.below(2) == 0 {
+            ConflictResolution::Siblings
+        } else {
+            ConflictResolution::LastWriterWins
+        },
         read_repair: rng.below(2) == 0,
         sloppy: rng.below(2) == 0,
         handoff: (rng.below(3) > 0).then_some(Time::ms(300)),
@@ -199,8 +203,10 @@ fn any_store(seed: u64) -> Dynamo {
 fn keeps(store: &Dynamo, states: &[Option<&State>], key: Key, dot: Dot) -> bool {
     let mut owners = store.owners(key).filter_map(|owner| states[owner.index()]);
     owners.all(|owner| match store.conflict {
-        Conflict::Siblings => owner.version_vector(key).is_some_and(|vector| vector.covers(dot)),
-        Conflict::LastWriterWins => {
+        ConflictResolution::Siblings => {
+            owner.version_vector(key).is_some_and(|vector| vector.covers(dot))
+        }
+        ConflictResolution::LastWriterWins => {
             let stamp = |dot: Dot| (dot.counter, dot.node);
             owner.siblings(key).iter().any(|last| stamp(last.dot) >= stamp(dot))
         }
@@ -237,7 +243,13 @@ fn after_the_faults_all_copies_agree_and_keep_what_was_acknowledged() {
 
 /// Strict quorums on three owners of five servers.
 fn strict(r: u8, w: u8) -> Dynamo {
-    Dynamo { r, w, sloppy: false, conflict: Conflict::LastWriterWins, ..Dynamo::default() }
+    Dynamo {
+        r,
+        w,
+        sloppy: false,
+        conflict: ConflictResolution::LastWriterWins,
+        ..Dynamo::default()
+    }
 }
 
 /// The verdict on a run without its faults, or with them.
@@ -247,7 +259,11 @@ fn linearizable(store: &Dynamo, seed: u64, calm: bool) -> bool {
         setup.network.loss = Ratio::ZERO;
         setup.inputs.retain(|input| matches!(input.what, Intervention::Command { .. }));
     }
-    match check::judge(Register::default(), run(&setup).1.history, Budget::default()) {
+    match check::check_linearizability(
+        Register::default(),
+        run(&setup).1.history,
+        Budget::default(),
+    ) {
         Verdict::Linearizable { .. } => true,
         Verdict::NotLinearizable { .. } => false,
         Verdict::Unknown { limit } => panic!("seed {seed}: {limit:?}"),
@@ -295,7 +311,7 @@ fn only_who_lost_its_disk_finds_that_it_lost_its_counter() {
     let b = NodeId(1);
     let mut found = 0;
     for seed in 0..1_000 {
-        let store = Dynamo { conflict: Conflict::Siblings, ..any_store(seed) };
+        let store = Dynamo { conflict: ConflictResolution::Siblings, ..any_store(seed) };
         let mut setup = setup(&store, seed);
         wipe(&mut setup, |node| node == b);
         let lost = run(&setup).1.counter_lost;
@@ -307,7 +323,8 @@ fn only_who_lost_its_disk_finds_that_it_lost_its_counter() {
 
 #[test]
 fn a_lost_disk_loses_an_acknowledged_write() {
-    let store = Dynamo { conflict: Conflict::Siblings, sloppy: false, ..Dynamo::default() };
+    let store =
+        Dynamo { conflict: ConflictResolution::Siblings, sloppy: false, ..Dynamo::default() };
     let lost = (0..200).find(|&seed| {
         let mut setup = setup(&store, seed);
         wipe(&mut setup, |_| true);

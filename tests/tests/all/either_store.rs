@@ -5,7 +5,7 @@ use protocols::store::any::Store;
 use protocols::store::client::{Pace, Server, System, Workload};
 use protocols::store::dynamo::Dynamo;
 use protocols::store::raft::Raft;
-use sim::{Crashes, Delay, Input, Intervention, Network, Setup, World};
+use sim::{Delay, Input, Intervention, Network, RandomCrashes, Setup, World};
 
 /// The hash of six seconds with faults of every kind: crashes, a lost disk, losses, a cut.
 fn hash<S: Server>(server: S, seed: u64) -> u64 {
@@ -21,7 +21,8 @@ fn hash<S: Server>(server: S, seed: u64) -> u64 {
     let nodes = workload.processes();
     let mut setup = Setup::new(System { server, workload }, nodes, seed, network);
     let down = Time::ms(50)..=Time::ms(200);
-    setup.crashes = Some(Crashes { among: NodeSet::first(nodes), every: Time::ms(500), down });
+    setup.crashes =
+        Some(RandomCrashes { among: NodeSet::first(nodes), every: Time::ms(500), down });
     let cut = Intervention::CutLink(NodeId(0), NodeId(1));
     let wipe = Intervention::Restart { node: NodeId(2), wiped: true };
     let faults =

@@ -4,12 +4,14 @@
 use machine::{NodeId, NodeSet, Ratio, Time};
 use protocols::store::client::{ClientNote, Note, Outcome, Pace, Process, System, Workload};
 use protocols::store::epaxos::{self, EPaxos, State, invariants};
-use sim::{Crashes, Delay, Happening, Input, Intervention, Network, Observer, Rng, Setup, World};
+use sim::{
+    Delay, Input, Intervention, Network, Observer, RandomCrashes, Rng, Setup, SimEvent, World,
+};
 use std::sync::Mutex;
-use suite::clients::Clients;
+use suite::clients::ClientHistory;
 use suite::seeds::{all_seeds, seeds};
 use suite::{faults, regions};
-use xtask::tools::side_by_side;
+use xtask::tools::in_parallel;
 
 /// Faults end here.
 const QUIET: Time = Time::s(5);
@@ -17,7 +19,7 @@ const END: Time = Time::s(9);
 
 #[derive(Default)]
 struct Watch {
-    clients: Clients,
+    clients: ClientHistory,
     fast: usize,
     slow: usize,
     anew: usize,
@@ -26,15 +28,15 @@ struct Watch {
 }
 
 impl Observer<System<EPaxos>> for Watch {
-    fn see(&mut self, at: Time, what: &Happening<'_, System<EPaxos>>) {
+    fn on_event(&mut self, at: Time, what: &SimEvent<'_, System<EPaxos>>) {
         match what {
-            Happening::Noted(_, Note::Client(note)) => {
+            SimEvent::Noted(_, Note::Client(note)) => {
                 self.clients.note(at, note);
                 if let ClientNote::Returned(_, Outcome::Written | Outcome::Read(..)) = note {
                     self.last = at;
                 }
             }
-            Happening::Noted(_, Note::Server(note)) => match note {
+            SimEvent::Noted(_, Note::Server(note)) => match note {
                 epaxos::Note::Committed { fast: true, .. } => self.fast += 1,
                 epaxos::Note::Committed { fast: false, .. } => self.slow += 1,
                 epaxos::Note::ProposesAnew(_) => self.anew += 1,
@@ -65,7 +67,7 @@ fn setup(servers: u8, seed: u64) -> Setup<System<EPaxos>> {
     let server = EPaxos { patience, ..EPaxos::new(servers) };
     let mut setup = Setup::new(System { server, workload }, nodes, seed, network);
     setup.places = places;
-    setup.crashes = (rng.below(4) > 0).then(|| Crashes {
+    setup.crashes = (rng.below(4) > 0).then(|| RandomCrashes {
         among: NodeSet::first(nodes),
         every: Time::ms(u64::from(300 + rng.below(2_000))),
         down: Time::ms(20)..=Time::ms(900),
@@ -92,7 +94,7 @@ fn run(setup: &Setup<System<EPaxos>>) -> (Watch, Option<String>) {
 fn conflicting_commands_are_ordered_alike_whatever_the_faults() {
     let met = Mutex::new((0, 0, 0, 0));
     let seeds: Vec<u64> = seeds(1_000).collect();
-    let swept = side_by_side(&seeds, |&seed| {
+    let swept = in_parallel(&seeds, |&seed| {
         let servers = [3, 5, 5, 7][seed as usize % 4];
         let (watch, fallen) = run(&setup(servers, seed));
         assert_eq!(fallen, None, "seed {seed}, {servers} servers");

@@ -82,7 +82,7 @@ fn assert_all_but_one_read(n: u8, (read, late): (u32, u32), phases: u32) {
 fn every_configuration_of_the_adversarys_run_is_bivalent() {
     for n in [3, 4] {
         let system = ben_or::system(n, 1, Coin::Zero).until_decided();
-        let search = Search::new(system, Limits::keeping(1_000_000)).finished();
+        let search = Search::new(system, Limits::keeping_states(1_000_000)).run_to_end();
         assert!(search.graph().is_complete());
         let valencies = Valencies::of(search.graph());
         // Words mean the same only within one system.
@@ -120,7 +120,7 @@ fn draws_both(system: &mut BenOrSystem, words: &[u32]) -> bool {
     (0..300u32).any(|seed| {
         let mut words = words.to_vec();
         for step in 0u32.. {
-            decided |= system.look(&words).decided;
+            decided |= system.inspect(&words).decided;
             out.clear();
             system.expand(&words, &mut out);
             if out.is_empty() {

@@ -14,10 +14,10 @@ fn still(link: &str, at: Time) -> String {
     assert_eq!(issues, [], "a link as it should be");
     let entry = diagrams::ENTRIES.iter().find(|entry| entry.id == link.diagram).expect("a diagram");
     let mut figure = entry.open(&link);
-    while figure.work(10_000) || figure.refine(10_000) {}
+    while figure.work(10_000) || figure.work_auxiliary(10_000) {}
     figure.seek(at);
     let mut scene = Scene::default();
-    figure.scene(Frame { width: 915.0, height: 472.0, view: None, zoom: 1.0 }, &mut scene);
+    figure.draw(Frame { width: 915.0, height: 472.0, view: None, zoom: 1.0 }, &mut scene);
     assert_eq!(scene.validate(), Ok(()));
     let (theme, standalone) = (svg::Coloring::Auto, true);
     svg::to_svg(

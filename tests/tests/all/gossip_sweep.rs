@@ -3,7 +3,7 @@
 use machine::{NodeId, Time};
 use protocols::consensus::Note;
 use protocols::consensus::gossip::{Exchange, Gossip};
-use sim::{Delay, Happening, Network, Observer, Setup, World};
+use sim::{Delay, Network, Observer, Setup, SimEvent, World};
 
 const ROUND: Time = Time::s(1);
 
@@ -11,8 +11,8 @@ const ROUND: Time = Time::s(1);
 struct Heard(Vec<Time>);
 
 impl Observer<Gossip> for Heard {
-    fn see(&mut self, at: Time, what: &Happening<'_, Gossip>) {
-        if let Happening::Noted(NodeId(_), Note::Decided(1)) = what {
+    fn on_event(&mut self, at: Time, what: &SimEvent<'_, Gossip>) {
+        if let SimEvent::Noted(NodeId(_), Note::Decided(1)) = what {
             self.0.push(at);
         }
     }

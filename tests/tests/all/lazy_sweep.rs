@@ -4,24 +4,25 @@
 use machine::{NodeId, NodeSet, Ratio, Time};
 use protocols::store::client::{Pace, Process, System, Workload};
 use protocols::store::lazy::invariants::Ghost;
-use protocols::store::lazy::{Lazy, Mechanism};
+use protocols::store::lazy::{LazyReplication, Mechanism};
 use sim::{
-    Clock, Crashes, Delay, Happening, Input, Intervention, Network, Observer, Rng, Setup, World,
+    Clock, Delay, Input, Intervention, Network, Observer, RandomCrashes, Rng, Setup, SimEvent,
+    World,
 };
 use std::collections::BTreeMap;
 use suite::seeds::seeds;
 
 /// Watches the promises.
 struct Watch {
-    lazy: Lazy,
+    lazy: LazyReplication,
     ghost: Ghost,
     fallen: Vec<(&'static str, String)>,
 }
 
-impl Observer<System<Lazy>> for Watch {
-    fn see(&mut self, _: Time, _: &Happening<'_, System<Lazy>>) {}
+impl Observer<System<LazyReplication>> for Watch {
+    fn on_event(&mut self, _: Time, _: &SimEvent<'_, System<LazyReplication>>) {}
 
-    fn stepped(&mut self, world: &World<System<Lazy>>, node: NodeId) {
+    fn on_step(&mut self, world: &World<System<LazyReplication>>, node: NodeId) {
         if let Some(Process::Server(state)) = world.state(node) {
             self.fallen.extend(self.ghost.observe(&self.lazy, (node, state)));
         }
@@ -32,7 +33,8 @@ impl Observer<System<Lazy>> for Watch {
 fn fallen(without: Option<Mechanism>, seed: u64) -> Vec<(&'static str, String)> {
     let mut rng = Rng::new(seed);
     let life = Some(Time::ms(u64::from(100 + rng.below(400)))).filter(|_| rng.below(2) == 0);
-    let server = Lazy { without, life, exchange: Time::ms(100), ..Lazy::new(4) };
+    let server =
+        LazyReplication { without, life, exchange: Time::ms(100), ..LazyReplication::new(4) };
     let workload = Workload {
         keys: 3,
         read_share: Ratio::percent(30),
@@ -52,7 +54,7 @@ fn fallen(without: Option<Mechanism>, seed: u64) -> Vec<(&'static str, String)> 
     };
     setup.clocks = (0..4).map(|_| clock()).collect();
     let down = Time::ms(50)..=Time::ms(200);
-    setup.crashes = Some(Crashes { among: NodeSet::first(4), every: Time::ms(700), down });
+    setup.crashes = Some(RandomCrashes { among: NodeSet::first(4), every: Time::ms(700), down });
     let cut = Intervention::Part(vec![[NodeId(3)].into_iter().collect()]);
     let faults =
         [(500, cut.clone()), (900, Intervention::Heal), (1_400, cut), (1_800, Intervention::Heal)];

@@ -3,8 +3,8 @@
 
 use machine::{NodeId, Time};
 use protocols::store::client::{ClientNote, Note, Outcome, Pace, System, Workload};
-use protocols::store::levels::{Acknowledged, Level, Levels};
-use sim::{Delay, Happening, Network, Observer, Setup, World};
+use protocols::store::levels::{Level, Levels, WriteConcern};
+use sim::{Delay, Network, Observer, Setup, SimEvent, World};
 
 /// Round trips in ms between Virginia, Oregon, Dublin, Singapore and Tokyo; within a region 1 ms.
 const ROUND_TRIPS: [[u64; 5]; 5] = [
@@ -30,8 +30,8 @@ struct Watch {
 }
 
 impl Observer<System<Levels>> for Watch {
-    fn see(&mut self, at: Time, what: &Happening<'_, System<Levels>>) {
-        let Happening::Noted(client, Note::Client(note)) = what else { return };
+    fn on_event(&mut self, at: Time, what: &SimEvent<'_, System<Levels>>) {
+        let SimEvent::Noted(client, Note::Client(note)) = what else { return };
         let home = client.index() - usize::from(SERVERS);
         match note {
             ClientNote::Invoked(..) => self.begun[home] = at,
@@ -83,7 +83,7 @@ fn every_level_takes_what_its_closed_form_says() {
     for leader in (0..SERVERS).map(NodeId) {
         for (level, acknowledged) in all
             .into_iter()
-            .flat_map(|level| [(level, Acknowledged::ByMajority), (level, Acknowledged::ByLeader)])
+            .flat_map(|level| [(level, WriteConcern::ByMajority), (level, WriteConcern::ByLeader)])
         {
             let levels =
                 Levels { leader, acknowledged, ..Levels::new(SERVERS, Time::ms(236), level) };

@@ -2,15 +2,16 @@
 //! crashes, partitions and moving clients. Each level keeps its own guarantees, and is observed to
 //! violate those that only other levels give.
 
-use check::Standing;
+use check::Status;
 use check::history::session::Guarantee;
 use machine::{NodeId, NodeSet, Ratio, Time};
 use protocols::store::client::{Note, OpId, Pace, Process, System, Workload};
-use protocols::store::levels::{Acknowledged, Level, Levels};
+use protocols::store::levels::{Level, Levels, WriteConcern};
 use sim::{
-    Clock, Crashes, Delay, Happening, Intervention, Network, Observer, Planned, Rng, Setup, World,
+    Clock, Delay, Intervention, Network, Observer, PlannedIntervention, RandomCrashes, Rng, Setup,
+    SimEvent, World,
 };
-use suite::clients::Clients;
+use suite::clients::ClientHistory;
 use suite::faults;
 use suite::seeds::{all_seeds, seeds};
 
@@ -27,7 +28,7 @@ const REFUSING: Level = Level::Bounded { age: AGE, refuses: true };
 /// What clients saw, and in which order the log has their writes.
 #[derive(Default)]
 struct Watch {
-    clients: Clients,
+    clients: ClientHistory,
     /// The writes that were executed, in order.
     executed: Vec<OpId>,
     /// How much of the log was looked at.
@@ -55,13 +56,13 @@ impl Watch {
 }
 
 impl Observer<System<Levels>> for Watch {
-    fn see(&mut self, at: Time, what: &Happening<'_, System<Levels>>) {
-        if let Happening::Noted(_, Note::Client(note)) = what {
+    fn on_event(&mut self, at: Time, what: &SimEvent<'_, System<Levels>>) {
+        if let SimEvent::Noted(_, Note::Client(note)) = what {
             self.clients.note(at, note);
         }
     }
 
-    fn stepped(&mut self, world: &World<System<Levels>>, node: NodeId) {
+    fn on_step(&mut self, world: &World<System<Levels>>, node: NodeId) {
         let Some(Process::Server(state)) = world.state(node) else { return };
         if let Some(levels) = &self.leases {
             let servers = (0..SERVERS).filter_map(|at| match world.state(NodeId(at)) {
@@ -107,19 +108,21 @@ fn setup(server: &Levels, seed: u64) -> Setup<System<Levels>> {
     let places = (0..SERVERS + CLIENTS).map(home).collect::<Vec<_>>();
     let mut setup = Setup::new(System { server, workload }, places.len(), seed, network);
     setup.places = places;
-    setup.crashes = (rng.below(3) > 0).then(|| Crashes {
+    setup.crashes = (rng.below(3) > 0).then(|| RandomCrashes {
         among: NodeSet::first(SERVERS.into()),
         every: Time::ms(u64::from(600 + rng.below(3_000))),
         down: Time::ms(50)..=Time::ms(800),
     });
     setup.inputs = faults::cuts(&mut rng, SERVERS, QUIET);
-    setup.plan = (1..4).map(|n| Planned { at: Time::s(2 * n), what: isolate_the_leader }).collect();
+    setup.plan = (1..4)
+        .map(|n| PlannedIntervention { at: Time::s(2 * n), what: isolate_the_leader })
+        .collect();
     setup
 }
 
 fn leader(world: &World<System<Levels>>) -> Option<NodeId> {
     let leads = |at: &NodeId| match world.state(*at) {
-        Some(Process::Server(state)) => state.raft().leads(),
+        Some(Process::Server(state)) => state.raft().is_leader(),
         _ => false,
     };
     (0..SERVERS).map(NodeId).find(leads)
@@ -191,7 +194,7 @@ promises! {
     causal: Level::Causal => |watch| {
         watch.keeps(Guarantee::Causal) && watch.keeps(Guarantee::ConsistentPrefix)
     };
-    snapshot: SNAPSHOT => |watch| watch.clients.are_serializable(4) == Standing::Holds;
+    snapshot: SNAPSHOT => |watch| watch.clients.are_serializable(4) == Status::Holds;
     bounded: BOUNDED => keeps(Guarantee::StaleFor(AGE));
     bounded_or_refused: REFUSING => keeps(Guarantee::StaleFor(AGE));
     lease: Level::Lease => |watch| !watch.broken && watch.is_linearizable();
@@ -244,7 +247,7 @@ fn no_level_gives_what_only_others_promise() {
     for (of, guarantee) in not_given {
         assert!(breaks(&level(of), keeps(guarantee)), "{of:?} gives {guarantee:?}");
     }
-    let in_transactions = |watch: &Watch| watch.clients.are_serializable(4) == Standing::Holds;
+    let in_transactions = |watch: &Watch| watch.clients.are_serializable(4) == Status::Holds;
     for of in [Level::Causal, Level::ReadIndex, Level::Lease] {
         assert!(breaks(&level(of), in_transactions), "{of:?} reads one state");
     }
@@ -256,7 +259,7 @@ fn no_level_gives_what_only_others_promise() {
 #[test]
 fn what_the_leader_alone_acknowledged_is_lost_with_it() {
     for of in [Level::Primary, Level::Log] {
-        let early = Levels { acknowledged: Acknowledged::ByLeader, ..level(of) };
+        let early = Levels { acknowledged: WriteConcern::ByLeader, ..level(of) };
         assert!(breaks(&early, |watch| watch.lost() == 0), "{of:?} loses nothing");
     }
 }
@@ -294,8 +297,8 @@ fn pausing(levels: &Levels, seed: u64) -> Setup<System<Levels>> {
     };
     let turns = (1..4).flat_map(|n| {
         [
-            Planned { at: Time::s(2 * n), what: pause },
-            Planned { at: Time::ms(2_000 * n + 1_500), what: resume },
+            PlannedIntervention { at: Time::s(2 * n), what: pause },
+            PlannedIntervention { at: Time::ms(2_000 * n + 1_500), what: resume },
         ]
     });
     setup.plan = turns.collect();

@@ -4,10 +4,10 @@
 //! The shortest counterexamples are kept in `scripts/witnesses/` and are replayed directly on the
 //! machines. `UPDATE=1` rewrites them.
 
-use explore::{Limits, Pool, Rules, Search, Shared, Symmetric};
+use explore::{ByzantinePool, Limits, PoolRules, Search, SharedModel, Symmetric};
 use machine::Progress;
 use machine::{Effect, Effects, Event, Machine, NodeId, NodeSet, Time};
-use models::liars::{Bounded, Bracha};
+use models::byzantine_rules::{BoundedRules, BrachaRules};
 use models::{MODELS, Report};
 use protocols::byzantine::hotstuff::HotStuff;
 use protocols::byzantine::pbft::Pbft;
@@ -36,20 +36,20 @@ fn inputs(n: usize) -> Vec<u8> {
     (0..n).map(|node| u8::from(node == 0)).collect()
 }
 
-fn pbft(n: usize) -> Bounded<Pbft> {
-    Bounded { machine: Pbft { tolerated: 1, ..Pbft::new(inputs(n), Time::s(1)) }, last: 1 }
+fn pbft(n: usize) -> BoundedRules<Pbft> {
+    BoundedRules { machine: Pbft { tolerated: 1, ..Pbft::new(inputs(n), Time::s(1)) }, last: 1 }
 }
 
-fn hotstuff(n: usize) -> Bounded<HotStuff> {
-    Bounded { machine: HotStuff::new(inputs(n), Time::s(1)), last: 1 }
+fn hotstuff(n: usize) -> BoundedRules<HotStuff> {
+    BoundedRules { machine: HotStuff::new(inputs(n), Time::s(1)), last: 1 }
 }
 
-fn bracha(n: usize) -> Bracha {
-    Bracha(ReliableBroadcast { tolerated: 1, ..ReliableBroadcast::new(inputs(n)) })
+fn bracha(n: usize) -> BrachaRules {
+    BrachaRules(ReliableBroadcast { tolerated: 1, ..ReliableBroadcast::new(inputs(n)) })
 }
 
 /// A run of the machines without any reduction: every message is delivered, and nothing is forgotten.
-struct Plain<'a, R: Rules> {
+struct Plain<'a, R: PoolRules> {
     rules: &'a R,
     liars: NodeSet,
     timers: NodeSet,
@@ -59,9 +59,9 @@ struct Plain<'a, R: Rules> {
 }
 
 /// A process, and the message that it receives; none if its timer runs out.
-type Step<R> = (NodeId, Option<(NodeId, <R as Rules>::Msg)>);
+type Step<R> = (NodeId, Option<(NodeId, <R as PoolRules>::Msg)>);
 
-impl<'a, R: Rules> Plain<'a, R> {
+impl<'a, R: PoolRules> Plain<'a, R> {
     fn new(rules: &'a R, n: usize, liars: NodeSet) -> Self {
         let (timers, sent) = Default::default();
         let mut run = Self { rules, liars, timers, states: vec![None; n], sent };
@@ -99,7 +99,7 @@ impl<'a, R: Rules> Plain<'a, R> {
     /// All that can happen to a process.
     fn steps(&self, node: NodeId) -> Vec<Step<R>> {
         let honest = self.sent.iter().filter(|it| it.2 == node).map(|it| (it.0, it.1.clone()));
-        let lies = self.rules.lies(self.liars, &self.said());
+        let lies = self.rules.byzantine_messages(self.liars, &self.said());
         let lies = self.liars.iter().flat_map(|by| lies.iter().map(move |msg| (by, msg.clone())));
         let state = self.states[node.index()].as_ref().expect("an honest process");
         let timer = (self.timers.contains(node) && self.rules.may_time_out(state)).then_some(None);
@@ -137,7 +137,9 @@ impl<'a, R: Rules> Plain<'a, R> {
         let liars = first.bytes().filter(u8::is_ascii_uppercase).map(|name| NodeId(name - b'A'));
         let mut run = Self::new(rules, n, liars.collect());
         let words = |(node, what): &Step<R>| match what {
-            Some((from, msg)) => format!("{node} receives {} from {from}", R::say(msg)),
+            Some((from, msg)) => {
+                format!("{node} receives {} from {from}", R::describe_message(msg))
+            }
             None => format!("the timer of {node} runs out"),
         };
         for line in rest.lines() {
@@ -160,9 +162,11 @@ fn bits<T: Clone + Eq>(known: &mut Vec<T>, (decided, signed): (Option<u8>, &[T])
 }
 
 /// Searches four processes without symmetry reduction, and returns how many states and canonical forms there are.
-fn in_full<R: Rules + Clone>(rules: &R) -> (u32, u32) {
+fn in_full<R: PoolRules + Clone>(rules: &R) -> (u32, u32) {
     let mut search =
-        Search::new(Pool::new(rules.clone(), 4, 1), Limits::keeping(5_000_000)).lean().finished();
+        Search::new(ByzantinePool::new(rules.clone(), 4, 1), Limits::keeping_states(5_000_000))
+            .tree_only()
+            .run_to_end();
     assert!(
         search.limit().is_none() && search.findings().iter().all(|finding| finding.states == 0)
     );
@@ -172,7 +176,10 @@ fn in_full<R: Rules + Clone>(rules: &R) -> (u32, u32) {
         let (mut words, pool) = (search.state(state), search.model());
         let new = sets.len() as u32..=*words.iter().max().expect("four words");
         sets.extend(new.map(|word| bits(&mut known, pool.visible(word))));
-        found.insert((pool.liars(&words), [0, 1, 2, 3].map(|at| sets[words[at] as usize])));
+        found.insert((
+            pool.byzantine_nodes(&words),
+            [0, 1, 2, 3].map(|at| sets[words[at] as usize]),
+        ));
         pool.canonical(&mut words);
         forms.push(search.number(&words).expect("a canonical form can be reached"));
     }
@@ -182,7 +189,7 @@ fn in_full<R: Rules + Clone>(rules: &R) -> (u32, u32) {
 }
 
 /// Wherever a random plain run gets, the search has a state with the same decisions and no fewer signatures.
-fn covers_plain_runs<R: Rules>(
+fn covers_plain_runs<R: PoolRules>(
     rules: &R,
     mut found: BTreeSet<(NodeSet, [u32; 4])>,
     mut known: Vec<R::Msg>,
@@ -235,10 +242,10 @@ fn witness(spec: &str, property: &str) -> String {
         found.into_iter().find(|it| it.property == property).expect(spec).witness
     });
     assert_eq!(lines.len(), full.len(), "{spec}");
-    suite::liars::keep_witness(&spec.replace([' ', '='], "_"), &lines)
+    suite::byzantine_support::keep_witness(&spec.replace([' ', '='], "_"), &lines)
 }
 
-fn disagrees(rules: &impl Rules, n: usize, spec: &str) {
+fn disagrees(rules: &impl PoolRules, n: usize, spec: &str) {
     let decided = Plain::replay(rules, n, &witness(spec, "agreement")).decisions();
     assert!(decided.contains(&Some(0)) && decided.contains(&Some(1)), "{spec}");
 }
@@ -269,12 +276,12 @@ fn three_processes_are_too_few_for_one_liar() {
 #[test]
 fn quorums_of_2f_break_agreement() {
     disagrees(
-        &Bounded { machine: Pbft { quorum: 2, ..pbft(4).machine }, last: 0 },
+        &BoundedRules { machine: Pbft { quorum: 2, ..pbft(4).machine }, last: 0 },
         4,
         "pbft votes=small views=1",
     );
     disagrees(
-        &Bounded { machine: HotStuff { quorum: 2, ..hotstuff(4).machine }, last: 0 },
+        &BoundedRules { machine: HotStuff { quorum: 2, ..hotstuff(4).machine }, last: 0 },
         4,
         "hotstuff votes=small views=1",
     );

@@ -5,9 +5,10 @@ use machine::{NodeId, NodeSet, Ratio, Time};
 use protocols::store::client::{Note, Pace, System, Workload};
 use protocols::store::lock::{self, Lock};
 use sim::{
-    Clock, Crashes, Delay, Happening, Input, Intervention, Network, Observer, Rng, Setup, World,
+    Clock, Delay, Input, Intervention, Network, Observer, RandomCrashes, Rng, Setup, SimEvent,
+    World,
 };
-use suite::clients::Clients;
+use suite::clients::ClientHistory;
 use suite::faults;
 use suite::seeds::{all_seeds, seeds};
 
@@ -20,18 +21,18 @@ struct Watch {
     rely: u32,
     most: u32,
     grants: u32,
-    clients: Clients,
+    clients: ClientHistory,
 }
 
 impl Observer<System<Lock>> for Watch {
-    fn see(&mut self, at: Time, what: &Happening<'_, System<Lock>>) {
+    fn on_event(&mut self, at: Time, what: &SimEvent<'_, System<Lock>>) {
         match what {
-            Happening::Noted(_, Note::Server(lock::Note::Relies(token))) => {
+            SimEvent::Noted(_, Note::Server(lock::Note::Relies(token))) => {
                 (self.rely, self.grants) = (self.rely + 1, *token);
                 self.most = self.most.max(self.rely);
             }
-            Happening::Noted(_, Note::Server(lock::Note::Stops(_))) => self.rely -= 1,
-            Happening::Noted(_, Note::Client(note)) => self.clients.note(at, note),
+            SimEvent::Noted(_, Note::Server(lock::Note::Stops(_))) => self.rely -= 1,
+            SimEvent::Noted(_, Note::Client(note)) => self.clients.note(at, note),
             _ => {}
         }
     }
@@ -112,7 +113,7 @@ fn hostile(fencing: bool, seed: u64) -> Setup<System<Lock>> {
     setup.clocks = (0..=REPLICAS)
         .map(|_| Clock { rate_ppm: rng.below(600_000) as i32 - 300_000, ..Clock::default() })
         .collect();
-    setup.crashes = (rng.below(2) == 0).then(|| Crashes {
+    setup.crashes = (rng.below(2) == 0).then(|| RandomCrashes {
         among: NodeSet::first(usize::from(REPLICAS) + 2),
         every: Time::s(2),
         down: Time::ms(50)..=Time::ms(800),

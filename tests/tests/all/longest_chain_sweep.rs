@@ -4,7 +4,7 @@ use check::analysis::mining;
 use machine::{NodeId, NodeSet, Time};
 use protocols::byzantine::longest_chain::{Attack, LongestChain};
 use protocols::consensus::Note;
-use sim::{Delay, Happening, Network, Observer, Setup, World};
+use sim::{Delay, Network, Observer, Setup, SimEvent, World};
 
 /// Whether anybody has decided two values.
 #[derive(Default)]
@@ -14,8 +14,8 @@ struct Undone {
 }
 
 impl Observer<LongestChain> for Undone {
-    fn see(&mut self, _: Time, what: &Happening<'_, LongestChain>) {
-        if let Happening::Noted(_, Note::Decided(value)) = what {
+    fn on_event(&mut self, _: Time, what: &SimEvent<'_, LongestChain>) {
+        if let SimEvent::Noted(_, Note::Decided(value)) = what {
             self.undone |= *self.first.get_or_insert(*value) != *value;
         }
     }
@@ -53,7 +53,7 @@ fn undone(attackers: usize, depth: u32, delay: Time) -> f64 {
 #[ignore = "slow: cargo xtask test"]
 fn decisions_are_undone_as_often_as_is_known() {
     for (attackers, depth) in [(0, 3), (1, 1), (2, 2), (3, 3), (3, 6)] {
-        let known = mining::rosenfeld(attackers as f64 / 10.0, depth);
+        let known = mining::double_spend_rosenfeld(attackers as f64 / 10.0, depth);
         let found = undone(attackers, depth, Time::ms(1));
         assert!((found - known).abs() < 0.04, "{attackers} of 10, {depth} deep: {found}, {known}");
     }
@@ -63,7 +63,7 @@ fn decisions_are_undone_as_often_as_is_known() {
 /// Honest miners waste blocks on forks, and the attacker does not.
 #[test]
 fn propagation_delay_helps_the_attacker() {
-    assert!(undone(3, 6, Time::s(5)) > 2.0 * mining::rosenfeld(0.3, 6));
+    assert!(undone(3, 6, Time::s(5)) > 2.0 * mining::double_spend_rosenfeld(0.3, 6));
 }
 
 #[test]
@@ -72,7 +72,7 @@ fn blocks_come_as_a_poisson_process() {
         let found = share(&miners(0, Attack::Withhold, 3), Time::ms(1), seconds, |seen| {
             seen.first.is_some()
         });
-        let known = mining::confirmed(seconds as f64 / 5.0, 3);
+        let known = mining::confirmation_probability(seconds as f64 / 5.0, 3);
         assert!((found - known).abs() < 0.04, "{seconds} s: {found}, {known}");
     }
 }
@@ -87,7 +87,7 @@ fn selfish_mining_pays_from_a_third_of_all_power_on() {
         let chain = world.state(NodeId(9)).expect("it is up").chain;
         let (found, power) =
             (f64::from(chain.by_attackers) / f64::from(chain.length), attackers as f64 / 10.0);
-        assert!((found - mining::selfish(power)).abs() < 0.015, "{power}: {found}");
+        assert!((found - mining::selfish_mining_share(power)).abs() < 0.015, "{power}: {found}");
         assert_eq!(found > power, attackers == 4);
     }
 }

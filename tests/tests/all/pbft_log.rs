@@ -1,14 +1,14 @@
 //! Tests PBFT with a log: checkpoints and water marks, including during view changes.
 
-use figure::Standing;
+use figure::VerdictStatus;
 use machine::{Effect, Effects, Event, Machine, NodeId, NodeSet, Time};
 use protocols::byzantine::pbft::Pbft;
 use protocols::byzantine::pbft::log::{
-    Change, Checkpoint, Entry, Log, Message, Phase, State, WINDOW,
+    Checkpoint, Entry, Log, Message, Phase, State, ViewChange, WINDOW,
 };
-use protocols::byzantine::{Among, Lie, tolerated};
-use sim::{Delay, Happening, Network, Observer, Rng, Setup, Unstable, World};
-use suite::liars::{self, LIES, trials};
+use protocols::byzantine::{ByzantineStrategy, ByzantineSystem, max_faulty};
+use sim::{Delay, Network, Observer, Rng, Setup, SimEvent, UnstablePeriod, World};
+use suite::byzantine_support::{self, LIES, trials};
 use suite::seeds::all_seeds;
 
 const REQUESTS: u32 = 7;
@@ -26,9 +26,9 @@ struct Seen {
     carried: bool,
 }
 
-impl Observer<Among<Log>> for Seen {
-    fn see(&mut self, _: Time, what: &Happening<'_, Among<Log>>) {
-        if let Happening::Arrived(flight) = what
+impl Observer<ByzantineSystem<Log>> for Seen {
+    fn on_event(&mut self, _: Time, what: &SimEvent<'_, ByzantineSystem<Log>>) {
+        if let SimEvent::Arrived(flight) = what
             && let Message::NewView(_, changes) = &flight.msg
         {
             self.carried |=
@@ -36,32 +36,33 @@ impl Observer<Among<Log>> for Seen {
         }
     }
 
-    fn stepped(&mut self, world: &World<Among<Log>>, node: NodeId) {
+    fn on_step(&mut self, world: &World<ByzantineSystem<Log>>, node: NodeId) {
         let Some(state) = world.state(node).filter(|_| !self.liars.contains(node)) else { return };
-        self.differs |= !self.longest.agrees(state.executed) || !self.longest.agrees(state.stable);
+        self.differs |= !self.longest.is_consistent_with(state.executed)
+            || !self.longest.is_consistent_with(state.stable);
         self.longest = self.longest.max(state.executed);
-        self.held = self.held.max(state.held());
-        if state.stable.number == REQUESTS && state.held() == 0 {
+        self.held = self.held.max(state.log_len());
+        if state.stable.number == REQUESTS && state.log_len() == 0 {
             self.done.insert(node);
         }
     }
 }
 
 /// A run with random inputs and liars, and with timeouts that are too short before GST.
-fn run(n: usize, faulty: usize, (lie, seed): (Lie, u64)) -> Seen {
+fn run(n: usize, faulty: usize, (lie, seed): (ByzantineStrategy, u64)) -> Seen {
     let mut rng = Rng::new(seed);
     let inputs = (0..n).map(|_| rng.below(2) as u8).collect();
-    let liars = liars::pick(faulty, n, &mut rng);
+    let liars = byzantine_support::pick(faulty, n, &mut rng);
     let machine = Log { pbft: Pbft::new(inputs, Time::s(5)), requests: REQUESTS };
     let mut network = Network::uniform(Delay::Uniform(Time::ms(100), Time::s(1)));
     let delay = Delay::Exponential { floor: Time::ms(100), mean: Time::s(2) };
-    network.unstable = Some(Unstable { until: Time::s(60), delay });
-    let mut setup = Setup::new(Among { machine, liars, lie }, n, seed, network);
-    liars::delay(&mut setup, Time::s(10));
+    network.unstable = Some(UnstablePeriod { until: Time::s(60), delay });
+    let mut setup = Setup::new(ByzantineSystem { machine, liars, lie }, n, seed, network);
+    byzantine_support::delay(&mut setup, Time::s(10));
     let mut seen = Seen { liars, ..Seen::default() };
     let mut world = World::new(&setup, &mut seen);
     world.run(&setup, Time::s(20_000), &mut seen);
-    seen.fallen = liars::fallen(&setup.machine, &world);
+    seen.fallen = byzantine_support::fallen(&setup.machine, &world);
     seen
 }
 
@@ -72,11 +73,11 @@ fn logs_agree_stay_short_and_end_among_f_liars() {
     });
 }
 
-fn is_right(lie: Lie) {
+fn is_right(lie: ByzantineStrategy) {
     let (mut carried, mut held) = (0, 0);
     for (lie, seed) in trials(&[lie]) {
         let n = if seed < 250 { [5, 7][seed as usize % 2] } else { 4 };
-        let seen = run(n, tolerated(n), (lie, seed));
+        let seen = run(n, max_faulty(n), (lie, seed));
         assert!(!seen.differs && seen.fallen.is_none(), "{lie:?}, seed {seed}");
         assert_eq!(seen.done, NodeSet::first(n).minus(seen.liars), "{lie:?}, seed {seed}");
         (carried, held) = (carried + u32::from(seen.carried), held.max(seen.held));
@@ -90,7 +91,7 @@ fn is_right(lie: Lie) {
 #[test]
 fn logs_differ_with_one_more_liar_or_one_replica_fewer() {
     for (n, faulty) in [(4, 2), (3, 1)] {
-        let mut all = (0..500).map(|seed| run(n, faulty, (Lie::TwoFaces, seed)));
+        let mut all = (0..500).map(|seed| run(n, faulty, (ByzantineStrategy::TwoFaces, seed)));
         assert!(all.any(|seen| seen.differs && seen.fallen.is_some()), "{faulty} of {n}");
     }
 }
@@ -135,9 +136,9 @@ fn a_quorum_of_equal_checkpoints_moves_the_water_marks() {
     for (from, digest) in [(0, 3), (1, 3), (1, 3), (2, 2)] {
         backup.hears(from, Message::Checkpoint(Checkpoint { number: 2, digest }));
     }
-    assert_eq!((backup.1.stable.number, backup.1.held()), (0, 1));
+    assert_eq!((backup.1.stable.number, backup.1.log_len()), (0, 1));
     backup.hears(2, Message::Checkpoint(SECOND));
-    assert_eq!((backup.1.stable, backup.1.executed, backup.1.held()), (SECOND, SECOND, 0));
+    assert_eq!((backup.1.stable, backup.1.executed, backup.1.log_len()), (SECOND, SECOND, 0));
     for (number, answers) in [(2, 0), (3, 1), (6, 1), (7, 0)] {
         assert_eq!(backup.hears(0, order(Phase::PrePrepare, number)).len(), answers, "#{number}");
     }
@@ -152,14 +153,18 @@ fn a_view_change_carries_the_checkpoint_and_what_is_prepared_after_it() {
     }
     backup.hears(1, Message::Stable(SECOND));
     let prepared = vec![Entry { number: 4, view: 0, value: 1 }];
-    let own = Change { view: 1, by: NodeId(3), stable: SECOND, prepared };
+    let own = ViewChange { view: 1, by: NodeId(3), stable: SECOND, prepared };
     assert_eq!(backup.after(Event::Timeout(())), [Message::ViewChange(own.clone())]);
 
     // A replica that has missed all this takes over the state, fills the gap, and keeps request 4.
     let mut late = Backup::new();
-    let empty =
-        |by| Change { view: 1, by: NodeId(by), stable: Checkpoint::default(), prepared: vec![] };
-    let changes = vec![empty(0), empty(1), Change { by: NodeId(2), ..own }];
+    let empty = |by| ViewChange {
+        view: 1,
+        by: NodeId(by),
+        stable: Checkpoint::default(),
+        prepared: vec![],
+    };
+    let changes = vec![empty(0), empty(1), ViewChange { by: NodeId(2), ..own }];
     assert_eq!(late.hears(1, Message::NewView(1, changes[1..].to_vec())), [], "no quorum");
     let again = |phase, number, value| Message::Order(phase, Entry { number, view: 1, value });
     late.hears(1, again(Phase::PrePrepare, 4, 0));
@@ -178,9 +183,12 @@ fn the_workbench_counts_and_judges_a_log() {
     };
     let report = at_end("f=0&n=7&requests=5");
     let read = |id: &str| report.readout.iter().find(|it| it.id == id).expect(id).amount;
-    let expected = [546.0, 546.0, 5.0, 0.0].map(figure::reading::Amount::new);
+    let expected = [546.0, 546.0, 5.0, 0.0].map(figure::metric::Amount::new);
     assert_eq!(["messages", "usual", "checkpoint", "logged"].map(read), expected);
-    assert!(at_end("requests=6").verdicts.iter().all(|it| it.standing == Standing::Holds));
+    assert!(at_end("requests=6").verdicts.iter().all(|it| it.standing == VerdictStatus::Holds));
     let split = &at_end("requests=6&quorum=small").verdicts[0];
-    assert!(split.standing == Standing::Violated && split.why.contains("request #1"), "{split:?}");
+    assert!(
+        split.standing == VerdictStatus::Violated && split.why.contains("request #1"),
+        "{split:?}"
+    );
 }

@@ -2,7 +2,7 @@
 //! independent solver (Naor & Wool 1998, definition 3.2, extended with read fractions and
 //! capacities).
 
-use check::analysis::quorum::{Capacity, load};
+use check::analysis::quorum::{Capacity, optimal_strategy};
 use machine::{NodeId, NodeSet};
 use microlp::{ComparisonOp, OptimizationDirection, Problem};
 use sim::Rng;
@@ -27,7 +27,7 @@ fn load_is_what_another_solver_finds() {
             .map(|_| [1 + rng.below(9), 1 + rng.below(9)].map(f64::from))
             .map(|[reads, writes]| Capacity { reads, writes })
             .collect();
-        let found = load(&reads, &writes, share, |node| can[node.index()]).load;
+        let found = optimal_strategy(&reads, &writes, share, |node| can[node.index()]).load;
         let expected = reference(&reads, &writes, share, &can);
         assert!((found - expected).abs() < 1e-7, "{round}: {found}, not {expected}");
     }

@@ -2,7 +2,7 @@
 //! reordering, crashes and partitions. Its five invariants are checked at every step, and every
 //! history must be linearizable.
 
-use check::{LiveCheck, RegisterOp, Standing};
+use check::{RegisterChecker, RegisterOp, Status};
 use machine::Progress;
 use machine::{NodeId, NodeSet, Ratio, Time};
 use protocols::store::client::{
@@ -11,7 +11,8 @@ use protocols::store::client::{
 use protocols::store::raft::invariants::{Ghost, Servers, Violation};
 use protocols::store::raft::{Raft, Role, State};
 use sim::{
-    Crashes, Delay, Happening, Input, Intervention, Network, Observer, Planned, Rng, Setup, World,
+    Delay, Input, Intervention, Network, Observer, PlannedIntervention, RandomCrashes, Rng, Setup,
+    SimEvent, World,
 };
 use suite::seeds::seeds;
 
@@ -26,7 +27,7 @@ fn no_invariant_falls_and_every_history_is_linearizable() {
         if let Some(violation) = run.fallen.first() {
             panic!("seed {seed}: {} falls: {}", violation.invariant.name, violation.why);
         }
-        assert_eq!(run.standing(), Standing::Holds, "seed {seed}: {:?}", run.check.violations());
+        assert_eq!(run.standing(), Status::Holds, "seed {seed}: {:?}", run.check.violations());
         let last = run.answered_last;
         assert!(last > FAULTS_END + Time::s(2), "seed {seed}: nothing answered after {last} s");
     }
@@ -82,13 +83,14 @@ fn setup(seed: u64) -> Setup<System<Raft>> {
     let places = (0..nodes).map(place).collect();
     let mut setup = Setup::new(System { server: raft, workload }, nodes, seed, network);
     setup.places = places;
-    setup.crashes = (rng.below(4) > 0).then(|| Crashes {
+    setup.crashes = (rng.below(4) > 0).then(|| RandomCrashes {
         among: NodeSet::first(nodes),
         every: Time::ms(u64::from(400 + rng.below(3_000))),
         down: Time::ms(50)..=Time::ms(800),
     });
     setup.inputs = cuts(&mut rng, servers);
-    let isolations = (1..4).map(|n| Planned { at: Time::s(2 * n), what: isolate_the_leader });
+    let isolations =
+        (1..4).map(|n| PlannedIntervention { at: Time::s(2 * n), what: isolate_the_leader });
     setup.plan = isolations.collect();
     setup
 }
@@ -166,7 +168,7 @@ struct Watch {
     ghost: Ghost,
     /// What fell at the first step at which anything did.
     fallen: Vec<Violation>,
-    check: LiveCheck,
+    check: RegisterChecker,
     /// Operations under way, and their numbers in the history.
     pending: Vec<(OpId, Op, u32)>,
     answered_last: Time,
@@ -188,8 +190,8 @@ impl Servers for Cluster<'_> {
 }
 
 impl Watch {
-    fn standing(&self) -> Standing {
-        self.check.standing()
+    fn standing(&self) -> Status {
+        self.check.status()
     }
 
     fn note(&mut self, at: Time, note: &ClientNote) {
@@ -223,13 +225,13 @@ impl Watch {
 }
 
 impl Observer<System<Raft>> for Watch {
-    fn see(&mut self, at: Time, what: &Happening<'_, System<Raft>>) {
-        if let Happening::Noted(_, Note::Client(note)) = what {
+    fn on_event(&mut self, at: Time, what: &SimEvent<'_, System<Raft>>) {
+        if let SimEvent::Noted(_, Note::Client(note)) = what {
             self.note(at, note);
         }
     }
 
-    fn stepped(&mut self, world: &World<System<Raft>>, node: NodeId) {
+    fn on_step(&mut self, world: &World<System<Raft>>, node: NodeId) {
         let servers = (0..world.size())
             .take_while(|&at| !matches!(world.state(NodeId(at as u8)), Some(Process::Client(_))));
         let cluster = Cluster(world, servers.count() as u8);

@@ -2,12 +2,12 @@
 //! effect of removing each one. Latencies are compared with their closed forms.
 
 use machine::{NodeId, NodeSet, Ratio, Time};
-use protocols::quorum::Quorums;
+use protocols::quorum::QuorumSystem;
 use protocols::store::client::{Note, Op, Outcome, Pace, Process, System, Workload};
 use protocols::store::register::invariants::{self, Invariant};
 use protocols::store::register::{Abd, State, WriteBack};
-use sim::{Crashes, Delay, Happening, Network, Observer, Rng, Setup, World};
-use suite::clients::Clients;
+use sim::{Delay, Network, Observer, RandomCrashes, Rng, Setup, SimEvent, World};
+use suite::clients::ClientHistory;
 use suite::seeds::{all_seeds, seeds};
 use suite::{faults, regions};
 
@@ -18,19 +18,19 @@ const END: Time = Time::s(7);
 /// What came of a run: its history, and the invariants that fell, with the reasons.
 #[derive(Default)]
 struct Watch {
-    clients: Clients,
+    clients: ClientHistory,
     fallen: Vec<(&'static str, String)>,
     abd: Option<Abd>,
 }
 
 impl Observer<System<Abd>> for Watch {
-    fn see(&mut self, at: Time, what: &Happening<'_, System<Abd>>) {
-        if let Happening::Noted(_, Note::Client(note)) = what {
+    fn on_event(&mut self, at: Time, what: &SimEvent<'_, System<Abd>>) {
+        if let SimEvent::Noted(_, Note::Client(note)) = what {
             self.clients.note(at, note);
         }
     }
 
-    fn stepped(&mut self, world: &World<System<Abd>>, node: NodeId) {
+    fn on_step(&mut self, world: &World<System<Abd>>, node: NodeId) {
         let Some(abd) = self.abd.as_ref().filter(|abd| node.0 < abd.servers) else { return };
         let server = |at| match world.state(NodeId(at))? {
             Process::Server(state) => Some(state),
@@ -70,7 +70,7 @@ fn setup(abd: &Abd, seed: u64) -> Setup<System<Abd>> {
     let places = (0..nodes as u8).map(home).collect();
     let mut setup = Setup::new(System { server: abd.clone(), workload }, nodes, seed, network);
     setup.places = places;
-    setup.crashes = (rng.below(3) > 0).then(|| Crashes {
+    setup.crashes = (rng.below(3) > 0).then(|| RandomCrashes {
         among: NodeSet::first(nodes),
         every: Time::ms(u64::from(200 + rng.below(2_000))),
         down: Time::ms(20)..=Time::ms(600),
@@ -101,7 +101,8 @@ fn broken(abd: &Abd, seeds: u64) -> (u64, Vec<&'static str>) {
 }
 
 fn quorums(servers: u8, reads: u8, writes: u8) -> Abd {
-    let (reads, writes) = [reads, writes].map(|least| Quorums::at_least(least, servers)).into();
+    let (reads, writes) =
+        [reads, writes].map(|least| QuorumSystem::at_least(least, servers)).into();
     Abd { reads, writes, ..Abd::new(servers) }
 }
 
@@ -145,7 +146,7 @@ fn without_write_back_a_later_read_may_be_older() {
 #[test]
 #[ignore = "slow: cargo xtask test"]
 fn who_asks_the_only_writer_needs_no_write_back() {
-    let [reads, writes] = [(); 2].map(|()| Quorums::at_least(1, 1));
+    let [reads, writes] = [(); 2].map(|()| QuorumSystem::at_least(1, 1));
     let many = Abd { reads, writes, write_back: WriteBack::Never, ..Abd::new(3) };
     assert!(broken(&many, 400).0 > 5, "with more writers it does");
     assert_eq!(broken(&Abd { writer: Some(NodeId(0)), ..many }, 400), (0, vec![]));

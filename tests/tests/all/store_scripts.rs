@@ -1,20 +1,20 @@
 //! Runs the scripts of the replicated stores.
 
 use machine::{NodeId, NodeSet, Time};
-use protocols::quorum::Quorums;
+use protocols::quorum::QuorumSystem;
 use protocols::store::client::{
-    ClientState, ClientTimer, Note, Process, Server, System, Timer, Wire, Workload,
+    ClientState, ClientTimer, Note, Process, Server, System, Timer, WireMessage, Workload,
 };
-use protocols::store::dynamo::{self, Conflict, Dynamo};
+use protocols::store::dynamo::{self, ConflictResolution, Dynamo};
 use protocols::store::epaxos::{self, EPaxos};
-use protocols::store::levels::{self, Acknowledged, Level, Levels, Seen};
+use protocols::store::levels::{self, Level, Levels, SessionToken, WriteConcern};
 use protocols::store::lock::{self, Lock};
-use protocols::store::pnuts::{self, Read, Timeline, Versions};
+use protocols::store::pnuts::{self, Pnuts, ReadMode, Versions};
 use protocols::store::raft::{self, Raft, Role};
 use protocols::store::register::{self, Abd, WriteBack};
 use std::convert::Infallible;
 use std::fmt::Display;
-use suite::script::Voice;
+use suite::script::ScriptAdapter;
 
 /// A store that scripts can speak of.
 trait Spoken: Server<Note: Display> {
@@ -43,9 +43,9 @@ trait Spoken: Server<Note: Display> {
 
 struct Speaker<S: Spoken>(S, usize, S::Memory);
 
-impl<S: Spoken> Voice for Speaker<S>
+impl<S: Spoken> ScriptAdapter for Speaker<S>
 where
-    Wire<S::Peer, S::Session>: Display,
+    WireMessage<S::Peer, S::Session>: Display,
 {
     type M = System<S>;
 
@@ -73,7 +73,7 @@ where
         }
     }
 
-    fn message(&self, msg: &Wire<S::Peer, S::Session>) -> String {
+    fn message(&self, msg: &WireMessage<S::Peer, S::Session>) -> String {
         msg.to_string()
     }
 
@@ -174,7 +174,9 @@ impl Spoken for Dynamo {
                 Some(("servers", n)) => store.servers = number(n)?,
                 Some(("r", n)) => store.r = number(n)?,
                 Some(("w", n)) => store.w = number(n)?,
-                None if *word == "last-writer-wins" => store.conflict = Conflict::LastWriterWins,
+                None if *word == "last-writer-wins" => {
+                    store.conflict = ConflictResolution::LastWriterWins
+                }
                 None if *word == "read-repair" => store.read_repair = true,
                 None if *word == "hints" => store.handoff = Some(Time::ms(500)),
                 None if *word == "sloppy" => store.sloppy = true,
@@ -210,8 +212,8 @@ impl Spoken for Abd {
         for word in words {
             match word.split_once('=') {
                 Some(("servers", n)) => abd = Self::new(number(n)?),
-                Some(("r", n)) => abd.reads = Quorums::at_least(number(n)?, abd.servers),
-                Some(("w", n)) => abd.writes = Quorums::at_least(number(n)?, abd.servers),
+                Some(("r", n)) => abd.reads = QuorumSystem::at_least(number(n)?, abd.servers),
+                Some(("w", n)) => abd.writes = QuorumSystem::at_least(number(n)?, abd.servers),
                 Some(("tolerates", f)) => abd.tolerates = number(f)?,
                 Some(("liar", n)) => abd.liars = NodeSet::from_iter([NodeId(number(n)?)]),
                 None if *word == "no-write-back" => abd.write_back = WriteBack::Never,
@@ -285,7 +287,7 @@ impl Spoken for Levels {
         for word in words {
             match *word {
                 "clients-move" => server.clients_move = true,
-                "by-leader" => server.acknowledged = Acknowledged::ByLeader,
+                "by-leader" => server.acknowledged = WriteConcern::ByLeader,
                 _ => return Err(format!("no such word: {word}")),
             }
         }
@@ -306,20 +308,20 @@ impl Spoken for Levels {
         format!("{role} term {term}, commit {commit} of {last}, k0={}", raft.value(0))
     }
 
-    fn client(client: &ClientState<Seen>) -> String {
-        format!("has seen {}", client.seen())
+    fn client(client: &ClientState<SessionToken>) -> String {
+        format!("has seen {}", client.session())
     }
 }
 
 /// Three servers, each the home of one client; the word is the call to read by.
-impl Spoken for Timeline {
+impl Spoken for Pnuts {
     type Memory = ();
 
     fn read(words: &[&str]) -> Result<(Self, [u8; 2]), String> {
         let read = match words {
-            ["any"] => Read::Any,
-            ["critical"] => Read::Critical,
-            ["latest"] => Read::Latest,
+            ["any"] => ReadMode::Any,
+            ["critical"] => ReadMode::Critical,
+            ["latest"] => ReadMode::Latest,
             _ => return Err("any, critical or latest".into()),
         };
         Ok((Self { moves_after: 2, ..Self::new(3, Time::ms(100), read) }, [3; 2]))
@@ -334,7 +336,7 @@ impl Spoken for Timeline {
     }
 
     fn client(client: &ClientState<Versions>) -> String {
-        format!("has seen {}", client.seen())
+        format!("has seen {}", client.session())
     }
 
     fn judge(&self, (): &mut (), _: NodeId, servers: &[Option<&pnuts::State>]) -> Option<String> {
@@ -368,7 +370,7 @@ impl Spoken for Lock {
 
     fn server(state: &lock::State) -> String {
         match state {
-            lock::State::Replica(it) => match (it.lease(), it.copy(0)) {
+            lock::State::Replica(it) => match (it.lease(), it.versioned_value(0)) {
                 (Some(lease), Some(copy)) => {
                     format!("relies on #{}, k0={}", lease.epoch, copy.value)
                 }
@@ -380,7 +382,7 @@ impl Spoken for Lock {
                 None => "has promised nothing".into(),
             },
             lock::State::Storage(it) => {
-                format!("k0={}, has seen #{}", it.copy(0).value, it.highest())
+                format!("k0={}, has seen #{}", it.versioned_value(0).value, it.highest_token())
             }
         }
     }
@@ -397,5 +399,5 @@ suite::scripts! {
     Speaker<EPaxos>: epaxos_paths, epaxos_recovery;
     Speaker<Levels>: levels_session, levels_lease, levels_bounded, levels_lost_write;
     Speaker<Lock>: lock_paused_holder, lock_fencing, lock_restarts;
-    Speaker<Timeline>: timeline_calls, timeline_hand_over;
+    Speaker<Pnuts>: timeline_calls, timeline_hand_over;
 }

@@ -195,9 +195,10 @@ fn the_map_names_every_package_and_only_existing_paths() {
     let map = read(&root().join("ARCHITECTURE.md"));
     let quoted = map.split('`').skip(1).step_by(2).collect::<Vec<_>>();
     let is_path = |word: &&&str| {
- let top = word.split_once('/').map_or("", |(top, _)| top);
- ["content", "crates", "docs", "static", "tests", "web"].contains(&top) && !word.contains("ID")
-};
+        let top = word.split_once('/').map_or("", |(top, _)| top);
+        ["content", "crates", "docs", "static", "tests", "web"].contains(&top)
+            && !word.contains("ID")
+    };
     for path in quoted.iter().filter(is_path) {
         assert!(root().join(path).exists(), "ARCHITECTURE.md names {path}, which is not there");
     }

@@ -6,12 +6,13 @@ use machine::{NodeId, NodeSet, Ratio, Time};
 use protocols::store::client::{
     ClientNote, Key, Note, Op, Outcome, Pace, Process, ProcessDisk, System, Value, Workload,
 };
-use protocols::store::pnuts::{self, Read, Timeline, Version};
+use protocols::store::pnuts::{self, Pnuts, ReadMode, Version};
 use sim::{
-    Crashes, Delay, Happening, Input, Intervention, Life, Network, Observer, Rng, Setup, World,
+    Delay, Input, Intervention, Network, Observer, ProcessState, RandomCrashes, Rng, Setup,
+    SimEvent, World,
 };
 use std::collections::BTreeMap;
-use suite::clients::Clients;
+use suite::clients::ClientHistory;
 use suite::faults;
 use suite::seeds::{all_seeds, seeds};
 
@@ -22,7 +23,7 @@ const END: Time = Time::s(12);
 
 #[derive(Default)]
 struct Watch {
-    clients: Clients,
+    clients: ClientHistory,
     versions: BTreeMap<(Key, Value), Version>,
     outcomes: Vec<(Time, NodeId, Outcome)>,
     moved: usize,
@@ -40,28 +41,28 @@ impl Watch {
     }
 }
 
-impl Observer<System<Timeline>> for Watch {
-    fn see(&mut self, at: Time, what: &Happening<'_, System<Timeline>>) {
+impl Observer<System<Pnuts>> for Watch {
+    fn on_event(&mut self, at: Time, what: &SimEvent<'_, System<Pnuts>>) {
         match what {
-            Happening::Noted(client, Note::Client(note)) => {
+            SimEvent::Noted(client, Note::Client(note)) => {
                 self.clients.note(at, note);
                 if let ClientNote::Returned(_, outcome) = note {
                     self.outcomes.push((at, *client, *outcome));
                 }
             }
-            Happening::Noted(_, Note::Server(pnuts::Note::HandedOver { .. })) => self.moved += 1,
+            SimEvent::Noted(_, Note::Server(pnuts::Note::HandedOver { .. })) => self.moved += 1,
             _ => {}
         }
     }
 
-    fn stepped(&mut self, world: &World<System<Timeline>>, node: NodeId) {
+    fn on_step(&mut self, world: &World<System<Pnuts>>, node: NodeId) {
         if node.0 >= SERVERS {
             return;
         }
         let disks = disks(world);
         let Some(&(_, disk)) = disks.iter().find(|(at, _)| *at == node) else { return };
         for key in 0..KEYS {
-            let masters = Timeline::masters(SERVERS, key, disks.iter().copied());
+            let masters = Pnuts::masters(SERVERS, key, disks.iter().copied());
             assert!(masters.len() <= 1, "{masters:?} are masters of k{key}");
             let Some(record) = disk.record(key) else { continue };
             let version = self.versions.entry((key, record.value)).or_insert(record.version);
@@ -71,10 +72,10 @@ impl Observer<System<Timeline>> for Watch {
 }
 
 /// The disks of all servers that have started.
-fn disks(world: &World<System<Timeline>>) -> Vec<(NodeId, &pnuts::Disk)> {
-    let disk = |at| match world.life(at) {
-        Life::Up(Process::Server(state)) => Some((at, state.disk())),
-        Life::Down(ProcessDisk::Server(disk)) => Some((at, disk)),
+fn disks(world: &World<System<Pnuts>>) -> Vec<(NodeId, &pnuts::Disk)> {
+    let disk = |at| match world.process_state(at) {
+        ProcessState::Up(Process::Server(state)) => Some((at, state.disk())),
+        ProcessState::Down(ProcessDisk::Server(disk)) => Some((at, disk)),
         _ => None,
     };
     (0..SERVERS).map(NodeId).filter_map(disk).collect()
@@ -93,9 +94,9 @@ fn workload(pace: Pace) -> Workload {
 }
 
 /// A run with faults drawn from `seed`.
-fn faulty(read: Read, seed: u64) -> Setup<System<Timeline>> {
+fn faulty(read: ReadMode, seed: u64) -> Setup<System<Pnuts>> {
     let mut rng = Rng::new(seed);
-    let mut server = Timeline::new(SERVERS, Time::ms(80), read);
+    let mut server = Pnuts::new(SERVERS, Time::ms(80), read);
     server.moves_after = [0, 1, 3][rng.below(3) as usize];
     server.clients_move = rng.below(2) == 0;
     let slowest = Time::ms(u64::from(2 + rng.below(38)));
@@ -106,7 +107,7 @@ fn faulty(read: Read, seed: u64) -> Setup<System<Timeline>> {
     let nodes = workload.processes();
     let mut setup = Setup::new(System { server, workload }, nodes, seed, network);
     setup.places = (0..nodes as u8).map(|node| NodeId(node % SERVERS)).collect();
-    setup.crashes = (rng.below(3) > 0).then(|| Crashes {
+    setup.crashes = (rng.below(3) > 0).then(|| RandomCrashes {
         among: NodeSet::first(SERVERS.into()),
         every: Time::ms(u64::from(600 + rng.below(3_000))),
         down: Time::ms(50)..=Time::ms(800),
@@ -116,7 +117,7 @@ fn faulty(read: Read, seed: u64) -> Setup<System<Timeline>> {
 }
 
 /// A run; from [`QUIET`] on nobody asks for anything new.
-fn run(setup: &Setup<System<Timeline>>) -> (World<System<Timeline>>, Watch) {
+fn run(setup: &Setup<System<Pnuts>>) -> (World<System<Pnuts>>, Watch) {
     let mut watch = Watch::default();
     let mut world = World::new(setup, &mut watch);
     world.run(setup, QUIET, &mut watch);
@@ -128,7 +129,7 @@ fn run(setup: &Setup<System<Timeline>>) -> (World<System<Timeline>>, Watch) {
 }
 
 /// Runs under many seeds, and holds each to what is promised.
-fn sweep(read: Read, promised: impl Fn(&Watch) -> bool) {
+fn sweep(read: ReadMode, promised: impl Fn(&Watch) -> bool) {
     let (mut answered, mut moved) = (0, 0);
     for seed in seeds(1_000) {
         let (world, watch) = run(&faulty(read, seed));
@@ -146,35 +147,35 @@ fn sweep(read: Read, promised: impl Fn(&Watch) -> bool) {
     }
 }
 
-fn breaks(read: Read, kept: impl Fn(&Watch) -> bool) -> bool {
+fn breaks(read: ReadMode, kept: impl Fn(&Watch) -> bool) -> bool {
     (0..100).any(|seed| !kept(&run(&faulty(read, seed)).1))
 }
 
 #[test]
 fn any_version_is_one_of_the_timeline() {
     // Every value that was read has a place there, and all copies agree in the end.
-    sweep(Read::Any, |watch| watch.keeps(Guarantee::StaleFor(END)));
-    assert!(breaks(Read::Any, |watch| watch.keeps(Guarantee::MonotonicReads)));
-    assert!(breaks(Read::Any, |watch| watch.keeps(Guarantee::ReadYourWrites)));
+    sweep(ReadMode::Any, |watch| watch.keeps(Guarantee::StaleFor(END)));
+    assert!(breaks(ReadMode::Any, |watch| watch.keeps(Guarantee::MonotonicReads)));
+    assert!(breaks(ReadMode::Any, |watch| watch.keeps(Guarantee::ReadYourWrites)));
 }
 
 #[test]
 fn critical_reads_keep_sessions_by_record() {
-    sweep(Read::Critical, |watch| {
+    sweep(ReadMode::Critical, |watch| {
         watch.keeps(Guarantee::MonotonicReads) && watch.keeps(Guarantee::ReadYourWrites)
     });
-    assert!(breaks(Read::Critical, |watch| watch.keeps(Guarantee::Causal)));
+    assert!(breaks(ReadMode::Critical, |watch| watch.keeps(Guarantee::Causal)));
 }
 
 #[test]
 fn the_latest_version_is_linearizable() {
-    sweep(Read::Latest, |watch| watch.clients.are_linearizable());
-    assert!(breaks(Read::Critical, |watch| watch.clients.are_linearizable()));
+    sweep(ReadMode::Latest, |watch| watch.clients.are_linearizable());
+    assert!(breaks(ReadMode::Critical, |watch| watch.clients.are_linearizable()));
 }
 
 /// One client at each server; a message to another server takes so many milliseconds for each step round
 /// the ring, both ways, and to the own one half a millisecond.
-fn calm(server: Timeline, inputs: Vec<Input>) -> Setup<System<Timeline>> {
+fn calm(server: Pnuts, inputs: Vec<Input>) -> Setup<System<Pnuts>> {
     let workload = workload(Pace::Manual);
     let nodes = workload.processes();
     let mut network = Network::uniform(Delay::Fixed(Time::ZERO));
@@ -199,7 +200,7 @@ fn asks(at: Time, home: u8, code: u32) -> Input {
 
 #[test]
 fn a_record_moves_to_where_it_is_written() {
-    let server = Timeline::new(SERVERS, Time::ms(161), Read::Any);
+    let server = Pnuts::new(SERVERS, Time::ms(161), ReadMode::Any);
     // Key 0 begins at A; D writes it five times.
     let writes = (1..=5).map(|n| asks(Time::s(n), 3, 1)).collect();
     let (_, watch) = run(&calm(server.clone(), writes));
@@ -221,7 +222,7 @@ fn who_is_cut_off_from_the_master_reads_and_does_not_write() {
         asks(Time::s(5), 3, 0),
         asks(Time::s(6), 0, 1),
     ];
-    let (_, watch) = run(&calm(Timeline::new(SERVERS, Time::ms(161), Read::Any), inputs));
+    let (_, watch) = run(&calm(Pnuts::new(SERVERS, Time::ms(161), ReadMode::Any), inputs));
     let outcomes = watch.outcomes.iter().map(|it| it.2).collect::<Vec<_>>();
     assert_eq!(
         outcomes,

@@ -6,11 +6,11 @@ use protocols::store::client::Pace;
 use protocols::store::txn::{
     Clocks, Message, Note, Server, State, Timer, Transactions, invariants,
 };
-use suite::script::Voice;
+use suite::script::ScriptAdapter;
 
 struct TxnVoice;
 
-impl Voice for TxnVoice {
+impl ScriptAdapter for TxnVoice {
     type M = Transactions;
 
     fn new(words: &[&str]) -> Result<(Self, Transactions, u8, u8), String> {
@@ -105,7 +105,7 @@ fn shard(server: &Server) -> String {
             .filter(|all| !all.is_empty())
             .map(|all| format!("k{key}:{all}"))
     };
-    let claims = server.lead().into_iter().flat_map(|lead| lead.locks().claims());
+    let claims = server.leader_state().into_iter().flat_map(|lead| lead.locks().requests());
     let claims = claims.map(|claim| {
         let verb = if claim.holds { "holds its locks" } else { "waits for locks" };
         format!("{} {verb}", claim.part.id)

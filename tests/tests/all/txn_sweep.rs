@@ -1,17 +1,17 @@
 //! Tests sharded transactions with thousands of seeds, with clock errors at their assumed bound and
 //! beyond it.
 
-use check::Standing;
-use check::history::transactions::Model;
+use check::Status;
+use check::history::transactions::IsolationLevel;
 use machine::{NodeId, NodeSet, Ratio, Time};
 use protocols::store::client::{OpId, Pace};
-use protocols::store::txn::latency::{self, Shard};
+use protocols::store::txn::latency::{self, ShardLatency};
 use protocols::store::txn::{Clocks, Outcome, Transactions};
-use sim::{Clock, Crashes, Delay, Input, Intervention, Network, Rng, Setup, World};
+use sim::{Clock, Delay, Input, Intervention, Network, RandomCrashes, Rng, Setup, World};
 use std::sync::Mutex;
 use suite::seeds::{all_seeds, seeds};
-use suite::txn::{Watch, between_regions, run, servers};
-use xtask::tools::side_by_side;
+use suite::txn::{TxnRecorder, between_regions, run, servers};
+use xtask::tools::in_parallel;
 
 /// Faults come in the first eight seconds; what is cut then is mended, and the rest is quiet.
 const FAULTS_END: Time = Time::s(8);
@@ -24,18 +24,18 @@ fn no_invariant_falls_and_timestamps_explain_every_history() {
     let met = Mutex::new([0; 5]);
     // The longest of all tests: on all cores.
     let seeds: Vec<u64> = seeds(1_000).collect();
-    let swept = side_by_side(&seeds, |&seed| {
+    let swept = in_parallel(&seeds, |&seed| {
         let clocks = if seed % 3 == 0 { Clocks::Hybrid } else { TRUE_TIME };
         let (world, watch) = sweep(&faulty(seed, clocks));
         assert_eq!(watch.fallen, None, "seed {seed}");
         assert_eq!(watch.replay(&world), None, "seed {seed}");
         let model = if clocks == TRUE_TIME {
             assert_eq!(watch.misordered, [""; 0], "seed {seed}");
-            Model::StrictSerializable
+            IsolationLevel::StrictSerializable
         } else {
-            Model::Serializable
+            IsolationLevel::Serializable
         };
-        assert_eq!(watch.standing(model), Standing::Holds, "seed {seed}");
+        assert_eq!(watch.standing(model), Status::Holds, "seed {seed}");
         let committed = |how: &Outcome| matches!(how, Outcome::Committed(..));
         let last = watch.ended.values().filter(|(_, how)| committed(how)).map(|(at, _)| *at).max();
         assert!(
@@ -76,8 +76,8 @@ fn faulty(seed: u64, clocks: Clocks) -> Setup<Transactions> {
     network.duplication = Ratio::percent(rng.below(4));
     let mut setup = Setup::new(machine.clone(), nodes, seed, network);
     setup.clocks = (0..nodes).map(|_| wrong_clock(&mut rng, 10)).collect();
-    setup.places = machine.places();
-    setup.crashes = (rng.below(4) > 0).then(|| Crashes {
+    setup.places = machine.region_representatives();
+    setup.crashes = (rng.below(4) > 0).then(|| RandomCrashes {
         among: NodeSet::first(nodes),
         every: Time::ms(u64::from(400 + rng.below(3_000))),
         down: Time::ms(50)..=Time::ms(800),
@@ -124,7 +124,7 @@ fn cuts(rng: &mut Rng, servers: u8) -> Vec<Input> {
     }
 }
 
-fn sweep(setup: &Setup<Transactions>) -> (World<Transactions>, Watch) {
+fn sweep(setup: &Setup<Transactions>) -> (World<Transactions>, TxnRecorder) {
     let (mut world, mut watch) = run(setup, FAULTS_END);
     let quiet = Setup { crashes: None, ..setup.clone() };
     world.run(&quiet, END, &mut watch);
@@ -172,7 +172,7 @@ fn latency_is_what_the_closed_form_says() {
         let (_, watch) = run(&setup, Time::s(4));
         let took =
             watch.ended.iter().map(|(id, (at, _))| *at - watch.began[id]).collect::<Vec<_>>();
-        let shard = |to, quorum| Shard { to, quorum };
+        let shard = |to, quorum| ShardLatency { to, quorum };
         let update =
             latency::update(shard(ms60, first), &[shard(ms20, second)], Time::ms(uncertainty));
         let snapshot = latency::snapshot(&[shard(ms60, first), shard(ms50, second)]);
@@ -190,8 +190,8 @@ fn stale_snapshots_are_local() {
     let clocks = uncertain(&machine, 4);
     let (world, watch) = run(&on_planet(machine, 1, clocks), Time::s(5));
     assert_eq!((watch.fallen.as_ref(), watch.replay(&world)), (None, None));
-    assert_eq!(watch.standing(Model::Serializable), Standing::Holds);
-    assert_eq!(watch.standing(Model::StrictSerializable), Standing::Violated);
+    assert_eq!(watch.standing(IsolationLevel::Serializable), Status::Holds);
+    assert_eq!(watch.standing(IsolationLevel::StrictSerializable), Status::Violated);
     let took = |id: &OpId| watch.ended[id].0 - watch.began[id];
     let snapshots: Vec<&OpId> = watch.ended.keys().filter(|id| watch.is_snapshot(**id)).collect();
     assert!(snapshots.len() > 100, "only {}", snapshots.len());
@@ -210,9 +210,10 @@ fn wrong(clocks: Clocks, uncertainty: u64) -> (usize, usize) {
         all[..3].iter_mut().for_each(|clock| clock.offset_us = 90_000);
         let (world, watch) = run(&on_planet(machine, seed, all), Time::s(5));
         assert_eq!((watch.fallen.as_ref(), watch.replay(&world)), (None, None), "seed {seed}");
-        assert_eq!(watch.standing(Model::Serializable), Standing::Holds, "seed {seed}");
+        assert_eq!(watch.standing(IsolationLevel::Serializable), Status::Holds, "seed {seed}");
         misordered += usize::from(!watch.misordered.is_empty());
-        violated += usize::from(watch.standing(Model::StrictSerializable) == Standing::Violated);
+        violated +=
+            usize::from(watch.standing(IsolationLevel::StrictSerializable) == Status::Violated);
     }
     (misordered, violated)
 }
@@ -255,8 +256,8 @@ fn hybrid_clocks_order_causes_and_not_time() {
     };
     assert_eq!(reads(6, 1), [vec![], vec![5]], "the later write alone");
     assert_eq!((reads(7, 2), watch.restarts), (vec![vec![13]], 1), "a second look finds the first");
-    assert_eq!(watch.standing(Model::Serializable), Standing::Holds);
-    assert_eq!(watch.standing(Model::StrictSerializable), Standing::Violated);
+    assert_eq!(watch.standing(IsolationLevel::Serializable), Status::Holds);
+    assert_eq!(watch.standing(IsolationLevel::StrictSerializable), Status::Violated);
 }
 
 /// A participant that has promised waits for its coordinator, and all who want its locks wait with it; the

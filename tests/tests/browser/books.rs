@@ -4,19 +4,19 @@ use flate2::{Compression, read::GzEncoder};
 use serde_json::json;
 use std::sync::OnceLock;
 use std::{fs, io};
-use suite::book::{Made, VISIT, folder};
-use suite::browser::{Browser, Screen, Setting, Theme};
+use suite::book::{BuiltBook, VISIT, folder};
+use suite::browser::{Browser, BrowserConfig, Screen, Theme};
 use xtask::server::Server;
 
 /// The most bytes, after gzip, that the sample chapter may load from the site.
 const CHAPTER_BUDGET: u64 = 1_200_000;
 
 /// The sample chapter, built once, and the server that only its figures ask.
-fn sample() -> &'static (Made, Server) {
-    static MADE: OnceLock<(Made, Server)> = OnceLock::new();
+fn sample() -> &'static (BuiltBook, Server) {
+    static MADE: OnceLock<(BuiltBook, Server)> = OnceLock::new();
     MADE.get_or_init(|| {
         let server = Server::start(&xtask::site::dist(), 0).expect("a free port");
-        (Made::sample(&server.url()), server)
+        (BuiltBook::sample(&server.url()), server)
     })
 }
 
@@ -72,7 +72,7 @@ fn a_book_that_claims_what_is_not_so_is_not_built() {
         "# One\n\n```bivalent\ncap?mode=cp\nexpect = \"linearizable: violated\"\n```\n",
     );
     write("src/two.md", "```bivalent\nnowhere\n```\n\n> ```bivalent\n> cap?v=2\n> ```\n");
-    let made = Made::of("wrong-made", &root, "https://example.org/atlas");
+    let made = BuiltBook::of("wrong-made", &root, "https://example.org/atlas");
     let said = made.read("said");
     fs::remove_dir_all(&root).expect("the book's end");
     assert!(!made.done, "it was built: {said}");
@@ -110,8 +110,8 @@ fn a_book_is_read_with_its_figures_running() {
     let errors = browser.console_errors();
     assert!(!errors.iter().any(|error| error.contains(&server.url())), "{errors:?}");
 
-    let setting = Setting::new(Screen::DESKTOP, Theme::Light);
-    let browser = Browser::start_in(&Setting { scripts: false, ..setting });
+    let setting = BrowserConfig::new(Screen::DESKTOP, Theme::Light);
+    let browser = Browser::start_in(&BrowserConfig { scripts: false, ..setting });
     browser.open(&page);
     let still = "const still = document.querySelector('bivalent-figure img'); \
                  return still.naturalWidth > 0 && still.checkVisibility() && still.width > 300";

@@ -4,14 +4,14 @@ use crate::reader::Reader;
 use serde_json::json;
 use std::thread::sleep;
 use std::time::Duration;
-use suite::browser::{Screen, Setting, Theme};
+use suite::browser::{BrowserConfig, Screen, Theme};
 use suite::site;
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn with_reduced_motion_a_figure_waits() {
-    let setting = Setting::new(Screen::DESKTOP, Theme::Light);
-    let reader = Reader::in_a(&Setting { reduced_motion: true, ..setting }, "cap/");
+    let setting = BrowserConfig::new(Screen::DESKTOP, Theme::Light);
+    let reader = Reader::in_a(&BrowserConfig { reduced_motion: true, ..setting }, "cap/");
     // A run that nobody tells is shown at work, not at its empty start.
     let later = "return parseFloat(document.querySelector('.time').textContent) > 1";
     reader.wait_for("a telling moment", later);

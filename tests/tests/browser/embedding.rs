@@ -5,7 +5,7 @@ use serde_json::{Value, json};
 use std::io::{BufRead, BufReader, Write};
 use std::net::{TcpListener, TcpStream};
 use std::thread;
-use suite::browser::{Browser, Screen, Setting, Theme};
+use suite::browser::{Browser, BrowserConfig, Screen, Theme};
 use suite::site;
 
 /// `told` lists the elements' events and the frames' messages, `usual` the globals there are
@@ -318,8 +318,8 @@ fn a_still_stands_until_the_reader_asks() {
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn where_nothing_can_run_the_still_stays_and_says_why() {
-    let setting = Setting::new(Screen::DESKTOP, Theme::Light);
-    let browser = Browser::start_in(&Setting { wasm: false, ..setting });
+    let setting = BrowserConfig::new(Screen::DESKTOP, Theme::Light);
+    let browser = Browser::start_in(&BrowserConfig { wasm: false, ..setting });
     browser.open(&chapter("<bivalent-figure src='cap?n=7'></bivalent-figure>"));
     browser.wait_for(
         "the reason",

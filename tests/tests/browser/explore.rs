@@ -28,7 +28,7 @@ fn natively(spec: &str, budget: u32) -> Value {
     let mut exploration = models::start(spec, budget).expect("a model");
     while exploration.work(10_000) == Progress::Working {}
     let report = exploration.report().with_links(diagrams::counterexample_link);
-    let mut report = serde_json::to_value(report.explored(0.0)).expect("JSON");
+    let mut report = serde_json::to_value(report.as_json(0.0)).expect("JSON");
     report["seconds"] = json!(0);
     report
 }

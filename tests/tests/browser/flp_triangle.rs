@@ -1,7 +1,7 @@
 //! A reader drops assumptions in the triangle, by pointer, by drag and by key.
 
 use crate::reader::Reader;
-use suite::browser::{Means, Screen, Theme};
+use suite::browser::{Capability, Screen, Theme};
 
 fn sees_buttons(reader: &Reader) {
     reader.wait_for("the picture's buttons", "return document.querySelector('.hits button')");
@@ -69,7 +69,7 @@ fn on_a_phone_a_tap_is_enough_and_numbers_do_as_well() {
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn a_finger_drags_the_handle_and_elsewhere_moves_the_page() {
-    if !Means::Touch.are_there() {
+    if !Capability::Touch.are_there() {
         return;
     }
     let reader = Reader::with(Screen::PHONE, Theme::Light, "flp-triangle/?t=0.5");

@@ -42,7 +42,7 @@ fn workers_measure_what_the_command_line_does() {
     let units = [0, 7, 50];
     let made = reader.run_async(script, &[json!(site::url()), json!(link), json!(units)]);
     let (mut figure, _) = lab::open::link(link).expect("a link");
-    let natively = figure.units().expect("units").run(&units);
+    let natively = figure.work_items().expect("units").run(&units);
     // As bits: not every driver hands on the last digit of a number.
     assert_eq!(made, json!(natively.into_iter().map(f32::to_bits).collect::<Vec<_>>()));
     // With few designs the verdict is soon about all of them.

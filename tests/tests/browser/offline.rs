@@ -7,7 +7,7 @@ use sha2::{Digest, Sha256};
 use std::collections::BTreeMap;
 use std::fs;
 use std::path::{Path, PathBuf};
-use suite::browser::{Browser, Means, Screen, Theme};
+use suite::browser::{Browser, Capability, Screen, Theme};
 use xtask::server::Server;
 
 /// A copy of the site below a folder of its host, which can be changed; removed when dropped.
@@ -192,7 +192,7 @@ fn what_is_kept_damaged_is_had_anew() {
         ),
     ];
     for (at, (file, kind, says)) in files.into_iter().enumerate() {
-        if file == "shell.js" && !Means::Damage.are_there() {
+        if file == "shell.js" && !Capability::Damage.are_there() {
             continue;
         }
         browser.run_async(damage, &[json!(file), json!(kind)]);
@@ -251,7 +251,7 @@ fn a_panel_that_could_not_be_loaded_is_tried_again() {
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn on_paper_a_figure_is_a_still_plate_with_its_link() {
-    if !Means::Paper.are_there() {
+    if !Capability::Paper.are_there() {
         return;
     }
     let browser = Browser::start(Screen::DESKTOP, Theme::Dark);

@@ -1,7 +1,7 @@
 //! Every page: what it says, on which screens it stands, and what it does without its means.
 
 use crate::reader::strings;
-use suite::browser::{Browser, Screen, Setting, Theme};
+use suite::browser::{Browser, BrowserConfig, Screen, Theme};
 use suite::site;
 
 /// Opens each page of the site and hands it to `check`, with its name.
@@ -147,8 +147,8 @@ fn every_kind_of_page_applies_the_policy_itself() {
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn a_page_without_webassembly_says_so() {
-    let setting = Setting::new(Screen::DESKTOP, Theme::Light);
-    let browser = Browser::start_in(&Setting { wasm: false, ..setting });
+    let setting = BrowserConfig::new(Screen::DESKTOP, Theme::Light);
+    let browser = Browser::start_in(&BrowserConfig { wasm: false, ..setting });
     for page in site::pages() {
         browser.open(&format!("{}{page}", site::url()));
         browser.wait_for(
@@ -161,8 +161,8 @@ fn a_page_without_webassembly_says_so() {
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn a_page_without_scripts_says_so() {
-    let setting = Setting::new(Screen::DESKTOP, Theme::Light);
-    let browser = Browser::start_in(&Setting { scripts: false, ..setting });
+    let setting = BrowserConfig::new(Screen::DESKTOP, Theme::Light);
+    let browser = Browser::start_in(&BrowserConfig { scripts: false, ..setting });
     for page in site::pages() {
         browser.open(&format!("{}{page}", site::url()));
         let shown = |words: &str| format!("document.body.innerText.includes('{words}')");

@@ -122,9 +122,10 @@ fn pasted_regions_survive_undo_reload_back_exports_and_sharing() {
     reader.run(KEEPS_FILES, &[]);
     reader.press_named("Share");
     reader.press_named("CSV");
-    figure::still::complete(native.as_mut());
-    let csv =
-        lab::text(|line| lab::history::write(&native.history(), lab::history::Form::Csv, line));
+    figure::image::run_to_end(native.as_mut());
+    let csv = lab::collect_lines(|line| {
+        lab::history::write(&native.history(), lab::history::HistoryFormat::Csv, line)
+    });
     assert!(reader.has_file("latency-history.csv") == csv, "the export is of another run");
     reader.press_named("Close");
     reader.press_named("Sweep over many runs");

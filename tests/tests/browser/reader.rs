@@ -3,7 +3,7 @@
 use serde_json::{Value, json};
 use std::ops::Deref;
 use std::time::{Duration, Instant};
-use suite::browser::{Browser, Screen, Setting, Theme, key};
+use suite::browser::{Browser, BrowserConfig, Screen, Theme, key};
 use suite::site;
 
 /// Someone with a browser of their own.
@@ -24,11 +24,11 @@ impl Reader {
 
     /// With a link open, and its figure drawn.
     pub fn with(screen: Screen, theme: Theme, link: &str) -> Self {
-        Self::in_a(&Setting::new(screen, theme), link)
+        Self::in_a(&BrowserConfig::new(screen, theme), link)
     }
 
     /// In such a setting, with a link open.
-    pub fn in_a(setting: &Setting, link: &str) -> Self {
+    pub fn in_a(setting: &BrowserConfig, link: &str) -> Self {
         let reader = Self(Browser::start_in(setting));
         reader.follows(link);
         reader

@@ -1,9 +1,9 @@
 //! The panel that sweeps: many runs in workers, measured as the command line measures them.
 
 use crate::reader::{Reader, strings};
-use lab::sweep::{Asked, Plan, Shown, Worst, run};
+use lab::sweep::{Plan, ResultOptions, SweepRequest, WorstCriterion, run};
 use serde_json::{Value, json};
-use suite::browser::{Means, Screen, Theme};
+use suite::browser::{Capability, Screen, Theme};
 use suite::site;
 
 /// Opens the panel of a page and waits until it knows what can be varied.
@@ -22,13 +22,14 @@ fn table(reader: &Reader) -> Vec<String> {
 /// What `bivalent sweep LINK --seeds 0..SEEDS --vary ... --worst ... --json` prints.
 fn natively(link: &str, seeds: u64, vary: &[&str], worst: &str) -> Value {
     let (figure, _) = lab::open::link(link).expect("a link");
-    let vary = vary.iter().map(|typed| Asked::vary(typed).expect("values")).collect();
-    let asked = Asked { seeds: 0..seeds, vary, runs_max: Asked::RUNS_MAX };
+    let vary = vary.iter().map(|typed| SweepRequest::parse_vary(typed).expect("values")).collect();
+    let asked = SweepRequest { seeds: 0..seeds, vary, runs_max: SweepRequest::RUNS_MAX };
     let plan = Plan::new(figure.as_ref(), asked).expect("a plan");
-    let outcomes = (0..plan.runs()).map(|index| run(&plan, index).ok()).collect();
-    let shown = Shown { worst: Some(Worst::typed(worst)), ..Shown::default() };
+    let outcomes = (0..plan.run_count()).map(|index| run(&plan, index).ok()).collect();
+    let shown =
+        ResultOptions { worst: Some(WorstCriterion::parse(worst)), ..ResultOptions::default() };
     let rows = shown.rows(&plan, &outcomes).expect("rows");
-    serde_json::to_value(shown.swept(&plan, &rows)).expect("JSON")
+    serde_json::to_value(shown.result(&plan, &rows)).expect("JSON")
 }
 
 #[test]
@@ -147,7 +148,7 @@ fn a_sweep_over_two_parameters_is_a_map_by_touch_and_in_the_dark() {
     let small = "return [...document.querySelectorAll('.sweep :is(button,input,select,svg a,td a)')]\
                  .filter(el => el.checkVisibility()).map(el => el.getBoundingClientRect())\
                  .filter(({ width, height }) => Math.min(width, height) < 43.5).length";
-    if Means::Touch.are_there() {
+    if Capability::Touch.are_there() {
         assert_eq!(reader.run(small, &[]), json!(0), "targets a finger can miss");
     }
     let excess = "return document.documentElement.scrollWidth - innerWidth";

@@ -3,7 +3,7 @@
 use crate::reader::Reader;
 use chapter::reference::tours::TOURS;
 use serde_json::json;
-use suite::browser::{Means, Screen, Theme, key};
+use suite::browser::{Capability, Screen, Theme, key};
 use suite::site;
 
 fn at(screen: Screen, theme: Theme, page: &str) -> Reader {
@@ -56,7 +56,7 @@ fn every_stop_runs_to_what_it_measures() {
                     return document.querySelector(':target .measured')?.textContent";
         let measured = reader.wait_for(stop.id, skip).to_string();
         let expected = match stop.run.shows {
-            chapter::reference::Shows::Reads(_, text) => text,
+            chapter::reference::Expectation::Reads(_, text) => text,
             _ => "Checked: ",
         };
         assert!(
@@ -76,7 +76,7 @@ fn a_link_leads_to_a_question_or_to_the_nearest_stop() {
     reader.run("location.hash = 'retrying'", &[]);
     reader.sees("#gone", "The nearest is A retry is a second request");
     reader.finds_nothing_wrong("the overview");
-    if Means::Paper.are_there() {
+    if Capability::Paper.are_there() {
         reader.show_on_paper();
         assert!(
             ["#hang .still", "#frontier .ask", "#hang-lesson"]

@@ -1,7 +1,7 @@
 //! TCP beside QUIC: a packet dropped by hand, the runs worth opening, numbers typed, many runs.
 
 use crate::reader::{Reader, strings};
-use suite::browser::{Means, Screen, Theme};
+use suite::browser::{Capability, Screen, Theme};
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
@@ -117,7 +117,7 @@ fn a_sweep_is_the_diagrams_own_chart_beside_the_closed_form_and_can_be_cancelled
     reader.wait_for("a plot", "return document.querySelectorAll('.sweep svg a').length === 10");
     reader.sees(".sweep caption", "complete at, s");
     reader.sees(".sweep thead", "complete at, expected: mean");
-    if Means::Focus.are_there() {
+    if Capability::Focus.are_there() {
         // The series whose place in the legend has the focus stands out.
         let dim = "const plot = document.querySelector('.sweep svg.bv'); \
                    plot.querySelector('[data-target=\"key:0:0\"]').focus(); \
@@ -150,7 +150,7 @@ fn a_series_of_a_chart_stands_out_while_it_is_pointed_at_or_has_the_focus() {
     let away = "document.querySelector('.area').dispatchEvent(new PointerEvent('pointerleave'))";
     reader.run(away, &[]);
     reader.sees_the_picture(&whole);
-    if !Means::Focus.are_there() {
+    if !Capability::Focus.are_there() {
         return;
     }
     // The first thing in the picture's order is TCP's place in the first legend.

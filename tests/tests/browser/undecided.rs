@@ -1,7 +1,7 @@
 //! A reader plays against a protocol: first for ever, then against a coin.
 
 use crate::reader::Reader;
-use suite::browser::{Means, Screen, Theme};
+use suite::browser::{Capability, Screen, Theme};
 
 /// Delivers the first pending message that keeps both decisions possible, by its button in the
 /// picture.
@@ -108,7 +108,7 @@ fn numbers_deliver_and_letters_call_the_adversary() {
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn a_finger_that_moves_over_the_tree_or_the_graph_delivers_nothing_and_a_tap_does() {
-    if !Means::Touch.are_there() {
+    if !Capability::Touch.are_there() {
         return;
     }
     let reader = Reader::with(Screen::PHONE, Theme::Light, "bivalence/?player=hand&t=0");

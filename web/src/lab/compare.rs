@@ -5,7 +5,7 @@ use wasm_bindgen::prelude::*;
 
 /// A comparison of two runs, which computes them incrementally.
 #[wasm_bindgen]
-pub struct Compare(lab::compare::Compare);
+pub struct Compare(lab::compare::Comparison);
 
 #[wasm_bindgen]
 impl Compare {
@@ -15,7 +15,7 @@ impl Compare {
     /// Fails if a link names no known diagram, or if the links name different diagrams.
     #[wasm_bindgen(constructor)]
     pub fn new(one: &str, other: &str) -> Result<Compare, JsError> {
-        Ok(Self(lab::compare::Compare::new([one, other])?.0))
+        Ok(Self(lab::compare::Comparison::new([one, other])?.0))
     }
 
     /// Computes one more slice. Returns false once both runs are complete.
@@ -27,14 +27,14 @@ impl Compare {
     #[must_use]
     #[wasm_bindgen(unchecked_return_type = "wire.Between | undefined")]
     pub fn between(&self) -> JsValue {
-        given_if(self.0.between().as_ref())
+        given_if(self.0.interpolation().as_ref())
     }
 
     /// Returns the first difference between the traces, if there is one.
     #[must_use]
     #[wasm_bindgen(unchecked_return_type = "wire.Parting | undefined")]
     pub fn parting(&self) -> JsValue {
-        given_if(self.0.parting().as_ref())
+        given_if(self.0.divergence().as_ref())
     }
 
     /// Returns a table of the parameters, interventions, verdicts and metrics that differ.

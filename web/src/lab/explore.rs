@@ -2,7 +2,7 @@
 
 use crate::js::given;
 use machine::Progress;
-use models::{BadSpec, Exploration, Violation, Worked};
+use models::{Exploration, SpecError, Violation, WorkStatus};
 use wasm_bindgen::prelude::*;
 
 /// More states a page does not offer to keep, of about 100 bytes each: it has less room than a
@@ -48,7 +48,7 @@ impl Exploring {
             JsError::new(&format!("budget: {budget:?} {message} {BUDGET_MAX}"))
         })?;
         let begun = models::start(spec, count).map_err(|error| JsError::new(&of_field(&error)))?;
-        self.exploration = Some(begun.naming(lab::open::entry(diagram)?.process));
+        self.exploration = Some(begun.with_node_names(lab::open::entry(diagram)?.process));
         Ok(())
     }
 
@@ -60,7 +60,7 @@ impl Exploring {
     pub fn work(&mut self, steps: u32) -> Result<JsValue, JsError> {
         let exploration = self.under_way()?;
         let done = exploration.work(steps) == Progress::Done;
-        Ok(given(&Worked { far: exploration.far(), done }))
+        Ok(given(&WorkStatus { far: exploration.stats(), done }))
     }
 
     /// Returns the results so far, as `bivalent explore --json` prints them. `seconds` is the
@@ -71,7 +71,7 @@ impl Exploring {
     #[wasm_bindgen(unchecked_return_type = "wire.Explored")]
     pub fn report(&mut self, seconds: f64) -> Result<JsValue, JsError> {
         let report = self.under_way()?.report().with_links(diagrams::counterexample_link);
-        let explored = given(&report.explored(seconds));
+        let explored = given(&report.as_json(seconds));
         self.violations = report.violations;
         Ok(explored)
     }
@@ -82,7 +82,7 @@ impl Exploring {
     /// Fails if there is no such violation.
     pub fn picture(&self, at: usize) -> Result<String, JsError> {
         let violation = self.violations.get(at).ok_or_else(|| JsError::new("no such violation"))?;
-        Ok(lab::explored::picture(&violation.run))
+        Ok(lab::counterexample::render_svg(&violation.run))
     }
 
     fn under_way(&mut self) -> Result<&mut Exploration, JsError> {
@@ -91,12 +91,12 @@ impl Exploring {
 }
 
 /// What is wrong, beginning with the field that it is about.
-fn of_field(error: &BadSpec) -> String {
+fn of_field(error: &SpecError) -> String {
     match error {
-        BadSpec::Value(_, spec, typed) => {
-            format!("{}: {typed:?} is not one of {}", spec.id, models::values(spec))
+        SpecError::Value(_, spec, typed) => {
+            format!("{}: {typed:?} is not one of {}", spec.id, models::allowed_values(spec))
         }
-        BadSpec::Together(_, why) => (*why).to_owned(),
-        BadSpec::Model(_) | BadSpec::Key(..) | BadSpec::Twice(..) => error.to_string(),
+        SpecError::Together(_, why) => (*why).to_owned(),
+        SpecError::Model(_) | SpecError::Key(..) | SpecError::Twice(..) => error.to_string(),
     }
 }

@@ -4,7 +4,7 @@ use wasm_bindgen::prelude::*;
 
 /// An incremental search for a minimal counterexample.
 #[wasm_bindgen]
-pub struct Shrink(lab::shrink::Shrink);
+pub struct Shrink(lab::shrink::Shrinker);
 
 #[wasm_bindgen]
 impl Shrink {
@@ -14,7 +14,7 @@ impl Shrink {
     /// Fails if the link names no known diagram, or if the verdict is not violated.
     #[wasm_bindgen(constructor)]
     pub fn new(link: &str, verdict: &str) -> Result<Shrink, JsError> {
-        Ok(Self(lab::shrink::Shrink::new(link, Some(verdict))?.0))
+        Ok(Self(lab::shrink::Shrinker::new(link, Some(verdict))?.0))
     }
 
     /// Tries reductions for about `milliseconds`. Returns false if none is left.
@@ -37,6 +37,6 @@ impl Shrink {
     /// Returns a text that compares the smallest counterexample with the original run.
     #[must_use]
     pub fn says(&self) -> String {
-        self.0.in_words()
+        self.0.summary()
     }
 }

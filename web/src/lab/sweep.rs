@@ -2,8 +2,11 @@
 //! workers compute the runs.
 
 use crate::js::given;
-use figure::reading::Amount;
-use lab::sweep::{self, Asked, Offer, Outcome, Outcomes, Plan, Plot, Row, Shown, Worst};
+use figure::metric::Amount;
+use lab::sweep::{
+    self, Outcome, Outcomes, Plan, PlotOptions, ResultOptions, Row, SuggestedParam, SweepRequest,
+    WorstCriterion,
+};
 use params::Spec;
 use svg::Coloring;
 use wasm_bindgen::prelude::*;
@@ -46,15 +49,16 @@ impl Sweep {
             let opened = lab::open::link(&link.to_string());
             opened.is_ok_and(|(_, found)| found.len() <= issues.len())
         };
-        let holds = |(id, value): (&str, &str)| figure.value(id).is_some_and(|now| now == value);
+        let holds =
+            |(id, value): (&str, &str)| figure.param_value(id).is_some_and(|now| now == value);
         let specs = figure.entry().specs.iter().filter(|spec| spec.when.is_none_or(holds));
         let offer = |spec: &Spec| {
             let Spec { id, label, .. } = *spec;
-            let mut values = sweep::offered(spec);
+            let mut values = sweep::suggested_values(spec);
             values.retain(|value| fits(id, value));
-            Offer { id, label, unit: spec.unit(), values: values.join(", ") }
+            SuggestedParam { id, label, unit: spec.unit(), values: values.join(", ") }
         };
-        let mut offers: Vec<Offer> = specs.map(offer).collect();
+        let mut offers: Vec<SuggestedParam> = specs.map(offer).collect();
         offers.retain(|offer| !offer.values.is_empty());
         let first = figure.entry().charts.first().map(|chart| chart.over);
         let at = first.and_then(|(id, _)| offers.iter().position(|offer| offer.id == id));
@@ -82,12 +86,12 @@ impl Sweep {
                 "seeds: {seeds:?} is not a number of seeds, like 40"
             )));
         };
-        let vary = vary.iter().filter_map(|typed| Asked::vary(typed)).collect();
-        let asked = Asked { seeds: 0..count, vary, runs_max: RUNS_MAX };
+        let vary = vary.iter().filter_map(|typed| SweepRequest::parse_vary(typed)).collect();
+        let asked = SweepRequest { seeds: 0..count, vary, runs_max: RUNS_MAX };
         let plan = self.plan.insert(Plan::new(figure.as_ref(), asked)?);
-        self.outcomes = vec![None; plan.runs()];
+        self.outcomes = vec![None; plan.run_count()];
         self.incomplete = 0;
-        Ok(given(&plan.planned()))
+        Ok(given(&plan.summary()))
     }
 
     /// Computes `count` runs, starting at position `from` of the execution order. For each run, the
@@ -100,11 +104,11 @@ impl Sweep {
         let plan = self.planned()?;
         let mut out = Vec::new();
         for turn in from as usize..(from + count) as usize {
-            let index = plan.in_turn(turn);
+            let index = plan.interleaved_index(turn);
             let run = sweep::run(plan, index)?;
             out.extend([index as f64, f64::from(u8::from(run.complete))]);
             out.extend(run.values.iter().map(|value| value.map_or(f64::NAN, Amount::get)));
-            out.extend(run.verdicts.iter().map(|standing| sweep::code(*standing) as f64));
+            out.extend(run.verdicts.iter().map(|standing| sweep::status_code(*standing) as f64));
         }
         Ok(out)
     }
@@ -117,10 +121,10 @@ impl Sweep {
         while let [index, complete, rest @ ..] = runs {
             let plan = self.plan.as_ref().ok_or_else(unplanned)?;
             let index = *index as usize;
-            if index >= plan.runs() {
+            if index >= plan.run_count() {
                 return Err(unplanned());
             }
-            let (setting, _) = plan.run(index);
+            let (setting, _) = plan.setting_and_seed(index);
             let (values, verdicts) = (setting.readout.len(), setting.verdicts.len());
             let (values, rest) = rest.split_at_checked(values).ok_or_else(unplanned)?;
             let (verdicts, rest) = rest.split_at_checked(verdicts).ok_or_else(unplanned)?;
@@ -129,7 +133,7 @@ impl Sweep {
                 values: values.iter().map(|value| Amount::new(*value)).collect(),
                 verdicts: verdicts
                     .iter()
-                    .filter_map(|code| sweep::standing_of(*code as i64))
+                    .filter_map(|code| sweep::status_from_code(*code as i64))
                     .collect(),
                 complete: *complete != 0.0,
             });
@@ -151,7 +155,7 @@ impl Sweep {
     /// Fails if there is no plan, or if `worst` is invalid for these runs.
     #[wasm_bindgen(unchecked_return_type = "wire.Swept")]
     pub fn rows(&self, worst: &str) -> Result<JsValue, JsError> {
-        self.shown(worst, |shown, plan, rows| Ok(given(&shown.swept(plan, rows))))
+        self.shown(worst, |shown, plan, rows| Ok(given(&shown.result(plan, rows))))
     }
 
     /// Returns the result, as `bivalent sweep --csv` prints it.
@@ -176,7 +180,7 @@ impl Sweep {
     /// Fails in the same cases as [`Sweep::rows`], or if `of` cannot be plotted.
     pub fn plot(&self, of: &str, worst: &str, width: f32) -> Result<String, JsError> {
         self.shown(worst, |_, plan, rows| {
-            let scene = sweep::plot(plan, rows, Plot { of, width })?;
+            let scene = sweep::plot(plan, rows, PlotOptions { of, width })?;
             let options = svg::Options { theme: Coloring::Auto, ..svg::Options::default() };
             Ok(svg::to_svg(&scene, &options))
         })
@@ -194,7 +198,7 @@ impl Sweep {
         dark: bool,
     ) -> Result<String, JsError> {
         self.shown(worst, |_, plan, rows| {
-            let scene = sweep::plot(plan, rows, Plot { of, width })?;
+            let scene = sweep::plot(plan, rows, PlotOptions { of, width })?;
             let theme = if dark { Coloring::Dark } else { Coloring::Light };
             let (title, description) = ("Sweep", &*plan.command());
             Ok(svg::to_svg(&scene, &svg::Options { theme, title, description, standalone: true }))
@@ -204,10 +208,10 @@ impl Sweep {
     fn shown<T>(
         &self,
         worst: &str,
-        show: impl FnOnce(&Shown, &Plan, &[Row<'_>]) -> Result<T, sweep::Error>,
+        show: impl FnOnce(&ResultOptions, &Plan, &[Row<'_>]) -> Result<T, sweep::Error>,
     ) -> Result<T, JsError> {
         let plan = self.planned()?;
-        let shown = Shown { readout: None, worst: Some(Worst::typed(worst)) };
+        let shown = ResultOptions { readout: None, worst: Some(WorstCriterion::parse(worst)) };
         shown.check(plan)?;
         let rows = shown.rows(plan, &self.outcomes)?;
         Ok(show(&shown, plan, &rows)?)

@@ -1,6 +1,6 @@
 //! The edges of the map, each from one layer to the next.
 
-use super::{PLACES, Place, same};
+use super::{MapNode, PLACES, same};
 use Relation::{Classifies, Enables, Escapes, Forces};
 
 /// The relation between a node and a node of the next layer.
@@ -35,19 +35,19 @@ pub struct Edge {
 impl Edge {
     /// Returns the node in the earlier layer.
     #[must_use]
-    pub fn from(&self) -> &'static Place {
+    pub fn from(&self) -> &'static MapNode {
         &PLACES[self.ends.0]
     }
 
     /// Returns the node in the later layer.
     #[must_use]
-    pub fn to(&self) -> &'static Place {
+    pub fn to(&self) -> &'static MapNode {
         &PLACES[self.ends.1]
     }
 
     /// Returns the edge as a sentence, such as `“coins” escapes “FLP”`.
     #[must_use]
-    pub fn words(&self) -> String {
+    pub fn sentence(&self) -> String {
         let (from, to) = (self.from().name, self.to().name);
         let (subject, object) = if self.relation == Escapes { (to, from) } else { (from, to) };
         format!("“{subject}” {} “{object}”", self.relation.verb())

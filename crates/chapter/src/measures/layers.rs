@@ -1,9 +1,9 @@
 //! Definitions of the metrics and verdicts of the layered map and its workbench.
 
-use super::Defined;
+use super::Definitions;
 
 /// The definitions of diagram 14, the layers.
-pub const LAYERS: Defined = &[
+pub const LAYERS: Definitions = &[
     (
         "checkpoint",
         "The last request after which a quorum announced the same state, as far as any honest replica knows. It is the low water mark: messages up to it are discarded. (Castro & Liskov 1999)",

@@ -1,9 +1,9 @@
 //! Definitions that are specific to individual diagrams of replicated stores.
 
-use super::Defined;
+use super::Definitions;
 
 /// The definitions of diagram 4, PACELC.
-pub const PACELC: Defined = &[
+pub const PACELC: Definitions = &[
     (
         "class",
         "How the store behaved: PC if most writes failed on the smaller side of the cut, else PA; EC if half of the reads waited for other regions while the network was whole, else EL. (Abadi 2012)",
@@ -15,7 +15,7 @@ pub const PACELC: Defined = &[
 ];
 
 /// The definitions of diagram 8, latency against consistency.
-pub const LATENCY: Defined = &[
+pub const LATENCY: Definitions = &[
     (
         "promise",
         "Whether every session got what the level promises: no operation contradicts it. (Terry et al. 1994)",
@@ -95,7 +95,7 @@ pub const LATENCY: Defined = &[
 ];
 
 /// The definitions of diagram 15, the frontier of designs.
-pub const FRONTIER: Defined = &[
+pub const FRONTIER: Definitions = &[
     (
         "frontier",
         "Whether no other design is at least as good by both axes and surely better by one.",
@@ -133,7 +133,7 @@ pub const FRONTIER: Defined = &[
 ];
 
 /// The definitions of diagram 5, evidence.
-pub const EVIDENCE: Defined = &[
+pub const EVIDENCE: Definitions = &[
     ("served", "Reads that a holder answered on its lease, good or expired."),
     (
         "in-time",
@@ -185,7 +185,7 @@ pub const EVIDENCE: Defined = &[
 ];
 
 /// The definitions of diagram 13, the cost of evidence.
-pub const EVIDENCE_COST: Defined = &[
+pub const EVIDENCE_COST: Definitions = &[
     (
         "cost",
         "Messages a year × their price + crashes a year × how long the holder is believed after one × the price of that time.",
@@ -205,7 +205,7 @@ pub const EVIDENCE_COST: Defined = &[
 ];
 
 /// The definitions of diagram 6, the composition of guarantees.
-pub const GUARANTEES: Defined = &[
+pub const GUARANTEES: Definitions = &[
     (
         "ceiling",
         "Whether the run kept the meet of the services' vectors: the weakest promise on each axis. The whole can promise no more, and often less. For availability, services in parallel count as one.",
@@ -225,7 +225,7 @@ pub const GUARANTEES: Defined = &[
 ];
 
 /// The definitions of diagram 7, modes of operation.
-pub const MODES: Defined = &[
+pub const MODES: Definitions = &[
     (
         "bound",
         "The patience plus the longest delay of a message. After a clean cut no replica is in the wrong mode for longer; delays with a tail have no such bound.",
@@ -250,7 +250,7 @@ pub const MODES: Defined = &[
 ];
 
 /// The definitions of diagram 9, guardians.
-pub const GUARDIAN: Defined = &[
+pub const GUARDIAN: Definitions = &[
     (
         "faults",
         "Cuts and crashes in the smallest violating run that the search found. It shrinks the first 16 until each intervention is needed, and keeps the one with the fewest faults, then requests, then the earliest.",
@@ -299,7 +299,7 @@ pub const GUARDIAN: Defined = &[
 ];
 
 /// The definitions of diagram 10, quorums.
-pub const QUORUMS: Defined = &[
+pub const QUORUMS: Definitions = &[
     ("meet", "Whether every read quorum has a replica in common with every write quorum."),
     (
         "answers-are-stored",

@@ -1,13 +1,13 @@
 //! The runs that the reference links to, each with its expected result.
 
-use super::{Run, Shows};
+use super::{Expectation, Run};
 
 pub const fn holds(words: &'static str, verdict: &'static str, link: &'static str) -> Run {
-    Run { words, link, shows: Shows::Holds(verdict), view: None }
+    Run { words, link, shows: Expectation::Holds(verdict), view: None }
 }
 
 pub const fn violated(words: &'static str, verdict: &'static str, link: &'static str) -> Run {
-    Run { words, link, shows: Shows::Violated(verdict), view: None }
+    Run { words, link, shows: Expectation::Violated(verdict), view: None }
 }
 
 /// Returns a run whose verdict is expected to have a specific label.
@@ -16,7 +16,7 @@ pub const fn says(
     (verdict, label): (&'static str, &'static str),
     link: &'static str,
 ) -> Run {
-    Run { words, link, shows: Shows::Says(verdict, label), view: None }
+    Run { words, link, shows: Expectation::Says(verdict, label), view: None }
 }
 
 pub const fn reads(
@@ -24,7 +24,7 @@ pub const fn reads(
     (reading, text): (&'static str, &'static str),
     link: &'static str,
 ) -> Run {
-    Run { words, link, shows: Shows::Reads(reading, text), view: None }
+    Run { words, link, shows: Expectation::Reads(reading, text), view: None }
 }
 
 // Impossible, and the ways around.

@@ -21,7 +21,7 @@ pub struct Tour {
     /// The audience and the goal of the tour.
     pub about: &'static str,
     /// The steps, in order.
-    pub stops: &'static [Stop],
+    pub stops: &'static [TourStep],
     /// The transfer questions at the end of the tour, in the order of [`DISTANCES`].
     pub transfer: [Question; 3],
 }
@@ -31,7 +31,7 @@ pub const DISTANCES: [&str; 3] = ["Near", "Medium", "Far"];
 
 /// One step of a tour: a story, a prediction, and the run that tests the prediction.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Stop {
+pub struct TourStep {
     /// Stable id, unique among all steps. Links and the reader's saved progress refer to it.
     pub id: &'static str,
     /// The heading.
@@ -68,7 +68,7 @@ const fn ask(words: &'static str, answer: &'static str) -> Question {
 }
 
 /// Iterates over the steps of all tours, followed by the steps of the quiz.
-pub fn stops() -> impl Iterator<Item = &'static Stop> {
+pub fn all_steps() -> impl Iterator<Item = &'static TourStep> {
     TOURS.iter().flat_map(|tour| tour.stops).chain(QUIZ)
 }
 
@@ -81,7 +81,7 @@ mod tests {
     fn a_tour_has_six_to_ten_stops_each_with_its_own_id_and_a_right_choice() {
         assert!(TOURS.iter().all(|tour| (6..=10).contains(&tour.stops.len())));
         let mut ids: BTreeSet<_> = TOURS.iter().map(|tour| tour.id).collect();
-        for Stop { id, choices, right, .. } in stops() {
+        for TourStep { id, choices, right, .. } in all_steps() {
             assert!(ids.insert(id) && choices.len() > 1 && *right < choices.len(), "{id}");
         }
     }

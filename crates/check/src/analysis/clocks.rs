@@ -9,24 +9,24 @@
 //! nearly all pairs, some of them contrary to real time. Hybrid clocks misorder only events that
 //! are closer together than the skew of the physical clocks.
 
-use machine::{NodeId, Stamp, Time};
+use machine::{NodeId, Time, Timestamp};
 use std::cmp::Ordering;
 
 /// The sender, receiver, send time and arrival time of a message. A message that never arrived has
 /// no arrival time.
-pub type Sent = (NodeId, NodeId, Time, Option<Time>);
+pub type MessageTimes = (NodeId, NodeId, Time, Option<Time>);
 
 /// The numbers of event pairs that one kind of clock orders correctly and incorrectly. The clock
 /// leaves all other pairs unordered.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Told {
+pub struct PairCounts {
     /// Pairs ordered as in real time.
     pub rightly: u64,
     /// Pairs ordered contrary to real time.
     pub wrongly: u64,
 }
 
-impl Told {
+impl PairCounts {
     fn count(&mut self, order: Ordering) {
         self.rightly += u64::from(order.is_lt());
         self.wrongly += u64::from(order.is_gt());
@@ -35,15 +35,15 @@ impl Told {
 
 /// The number of event pairs in a run, and how each kind of clock orders them.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Ordered {
+pub struct ClockComparison {
     /// Pairs of events that occur at different processes and at different times.
     pub pairs: u64,
     /// The counts for vector clocks, which order a pair if one event could have caused the other.
-    pub vector: Told,
+    pub vector: PairCounts,
     /// The counts for Lamport timestamps.
-    pub lamport: Told,
+    pub lamport: PairCounts,
     /// The counts for hybrid logical clocks.
-    pub hybrid: Told,
+    pub hybrid: PairCounts,
 }
 
 /// The logical clocks of one process.
@@ -51,7 +51,7 @@ pub struct Ordered {
 struct Clocks {
     vector: Vec<u32>,
     lamport: u32,
-    hybrid: Stamp,
+    hybrid: Timestamp,
 }
 
 impl Clocks {
@@ -72,13 +72,17 @@ impl Clocks {
 }
 
 /// The time and process of an event, and that process's clocks after the event.
-type Event = (Time, NodeId, Clocks);
+type ClockedEvent = (Time, NodeId, Clocks);
 
 /// Compares the clocks on the send and receive events of the messages in `sent`.
 ///
 /// There are `nodes` processes. `read` returns a process's physical clock at a given real time.
 #[must_use]
-pub fn compare(nodes: usize, sent: &[Sent], read: &dyn Fn(NodeId, Time) -> Time) -> Ordered {
+pub fn compare(
+    nodes: usize,
+    sent: &[MessageTimes],
+    read: &dyn Fn(NodeId, Time) -> Time,
+) -> ClockComparison {
     // In order of time; of one moment a sending comes after the arrivals that it may answer.
     let mut steps: Vec<(Time, bool, usize)> = Vec::new();
     for (at, message) in sent.iter().enumerate() {
@@ -88,7 +92,7 @@ pub fn compare(nodes: usize, sent: &[Sent], read: &dyn Fn(NodeId, Time) -> Time)
     machine::sort(&mut steps);
     let mut now = vec![Clocks { vector: vec![0; nodes], ..Clocks::default() }; nodes];
     let mut carried = vec![Clocks::default(); sent.len()];
-    let mut events: Vec<Event> = Vec::new();
+    let mut events: Vec<ClockedEvent> = Vec::new();
     for (time, sends, at) in steps {
         let node = if sends { sent[at].0 } else { sent[at].1 };
         let clocks = &mut now[node.index()];
@@ -104,8 +108,8 @@ pub fn compare(nodes: usize, sent: &[Sent], read: &dyn Fn(NodeId, Time) -> Time)
     count(&events)
 }
 
-fn count(events: &[Event]) -> Ordered {
-    let mut ordered = Ordered::default();
+fn count(events: &[ClockedEvent]) -> ClockComparison {
+    let mut ordered = ClockComparison::default();
     for (at, (time, node, later)) in events.iter().enumerate() {
         let others = events[..at].iter().filter(|one| one.0 < *time && one.1 != *node);
         for (_, other, earlier) in others {
@@ -130,8 +134,8 @@ mod tests {
     const B: NodeId = NodeId(1);
     const C: NodeId = NodeId(2);
 
-    fn told(rightly: u64, wrongly: u64) -> Told {
-        Told { rightly, wrongly }
+    fn told(rightly: u64, wrongly: u64) -> PairCounts {
+        PairCounts { rightly, wrongly }
     }
 
     #[test]
@@ -156,7 +160,7 @@ mod tests {
         assert_eq!(right.hybrid, told(right.pairs, 0), "physical clocks are right");
         // C's clock is 5 ms behind: its first sending seems to come before A's, which was 1 ms earlier.
         let slow = |node, time| if node == C { time - at(5) } else { time };
-        let Ordered { vector, lamport, hybrid, .. } = compare(3, &sent, &slow);
+        let ClockComparison { vector, lamport, hybrid, .. } = compare(3, &sent, &slow);
         assert_eq!((vector, lamport), (right.vector, right.lamport), "logical clocks do not care");
         assert_eq!(hybrid, told(right.pairs - 1, 1));
     }
@@ -166,12 +170,12 @@ mod tests {
         // C sends three times before A sends once.
         let late = [1, 2, 3].map(|ms| (C, B, Time::ms(ms), None));
         let sent = [late[0], late[1], late[2], (A, B, Time::ms(4), None)];
-        let Ordered { pairs, vector, lamport, hybrid } = compare(3, &sent, &|_, time| time);
+        let ClockComparison { pairs, vector, lamport, hybrid } = compare(3, &sent, &|_, time| time);
         assert_eq!((pairs, vector, lamport, hybrid), (3, told(0, 0), told(0, 2), told(3, 0)));
     }
 
     #[test]
     fn nothing_orders_nothing() {
-        assert_eq!(compare(3, &[], &|_, time| time), Ordered::default());
+        assert_eq!(compare(3, &[], &|_, time| time), ClockComparison::default());
     }
 }

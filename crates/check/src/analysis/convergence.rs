@@ -3,7 +3,7 @@
 
 /// Returns the indices of the first two replicas that have applied the same updates but hold
 /// different data. Each replica is given as its updates and its data.
-pub fn diverged<U: PartialEq, D: PartialEq>(replicas: &[(U, D)]) -> Option<(usize, usize)> {
+pub fn find_divergence<U: PartialEq, D: PartialEq>(replicas: &[(U, D)]) -> Option<(usize, usize)> {
     let pairs = (0..replicas.len()).flat_map(|b| (0..b).map(move |a| (a, b)));
     pairs.into_iter().find(|(a, b)| {
         let (one, other) = (&replicas[*a], &replicas[*b]);
@@ -17,7 +17,7 @@ mod tests {
 
     #[test]
     fn only_the_same_updates_ask_for_the_same_data() {
-        assert_eq!(diverged(&[("ab", 3), ("a", 1), ("ab", 3)]), None);
-        assert_eq!(diverged(&[("ab", 3), ("a", 1), ("ab", 4)]), Some((0, 2)));
+        assert_eq!(find_divergence(&[("ab", 3), ("a", 1), ("ab", 3)]), None);
+        assert_eq!(find_divergence(&[("ab", 3), ("a", 1), ("ab", 4)]), Some((0, 2)));
     }
 }

@@ -7,9 +7,9 @@
 //! The [`Ledger`] takes the recorded [`Event`]s and compares the issuer's promise with the period
 //! in which the holder relied on it.
 
-mod life;
+mod lifecycle;
 
-pub use life::{State, Stretch};
+pub use lifecycle::{State, StateInterval};
 
 use machine::{NodeId, Time};
 
@@ -41,7 +41,7 @@ pub enum Event {
     /// The holder stops relying on the lease.
     Stops(Epoch),
     /// An action that requires the lease takes effect.
-    Acted(Epoch, Act),
+    Acted(Epoch, Action),
     /// A resource rejects an action, because it has seen a later epoch.
     Refused(Epoch),
     /// A process crashes or steps down, and no longer relies on any evidence.
@@ -57,9 +57,9 @@ pub enum Event {
 
 /// An action that a process took on the basis of evidence.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Act {
+pub struct Action {
     /// The kind of action.
-    pub kind: Kind,
+    pub kind: ActionKind,
     /// The client and the number of the operation that the action served, if any.
     pub of: Option<(NodeId, u32)>,
     /// True if the action took place at the resource that all holders share, and false if it was
@@ -69,7 +69,7 @@ pub struct Act {
 
 /// The kind of an [`Action`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Kind {
+pub enum ActionKind {
     /// The holder loaded all stored data.
     Load,
     /// The holder answered a read.
@@ -80,7 +80,7 @@ pub enum Kind {
 
 /// The kind of a piece of [`Evidence`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Basis {
+pub enum EvidenceKind {
     /// A lease from a lock service, with its fencing token.
     Lock,
     /// The votes of a majority. They do not expire; a later term supersedes them.
@@ -94,7 +94,7 @@ pub enum Basis {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Evidence {
     /// The kind of evidence.
-    pub kind: Basis,
+    pub kind: EvidenceKind,
     /// The holder.
     pub about: NodeId,
     /// The issuer, or `None` if the issuer is a majority.
@@ -117,7 +117,7 @@ const _: () = assert!(size_of::<Evidence>() <= 48 && size_of::<(Time, Event)>() 
 impl Evidence {
     /// Returns the time at which the evidence ended, if it has ended.
     #[must_use]
-    pub fn ended(&self) -> Option<Time> {
+    pub fn end_time(&self) -> Option<Time> {
         self.ends.map(|(at, _)| at)
     }
 }
@@ -138,13 +138,13 @@ pub struct Reliance {
 
 /// An action, together with the validity of its evidence at that time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Acted {
+pub struct ActionRecord {
     /// The time at which the action took effect.
     pub at: Time,
     /// The index of the evidence in [`Ledger::evidence`].
     pub on: usize,
     /// The action.
-    pub act: Act,
+    pub act: Action,
     /// The time since the evidence ended. It is `None` if the evidence was still valid, or if a
     /// majority certified the action.
     pub late: Option<Time>,
@@ -160,7 +160,7 @@ pub struct Ledger {
     /// The time of each renewal, and the index of the renewed lease.
     pub renewals: Vec<(Time, usize)>,
     /// The actions, in chronological order.
-    pub acts: Vec<Acted>,
+    pub acts: Vec<ActionRecord>,
     /// The time and epoch of each action that a resource rejected.
     pub refused: Vec<(Time, Epoch)>,
     /// The first time at which two processes relied on leases at once, and the two leases.
@@ -181,39 +181,39 @@ pub struct Ledger {
 
 impl Ledger {
     /// Builds a ledger from events in chronological order.
-    pub fn of<'a>(events: impl IntoIterator<Item = &'a (Time, Event)>) -> Self {
+    pub fn from_events<'a>(events: impl IntoIterator<Item = &'a (Time, Event)>) -> Self {
         let mut ledger = Self::default();
-        events.into_iter().for_each(|(at, event)| ledger.note(*at, *event));
+        events.into_iter().for_each(|(at, event)| ledger.record(*at, *event));
         ledger
     }
 
     /// Returns the actions that took effect after their lease had ended.
-    pub fn late(&self) -> impl Iterator<Item = &Acted> {
+    pub fn late_actions(&self) -> impl Iterator<Item = &ActionRecord> {
         self.acts.iter().filter(|acted| acted.late.is_some())
     }
 
     /// Returns the number of actions of this kind that took effect.
     #[must_use]
-    pub fn count(&self, kind: Kind) -> usize {
+    pub fn count(&self, kind: ActionKind) -> usize {
         self.acts.iter().filter(|acted| acted.act.kind == kind).count()
     }
 
     /// Returns the number of writes that later holders had stored by the time of an action. An
     /// action under valid evidence would have taken these writes into account.
     #[must_use]
-    pub fn missed(&self, acted: &Acted) -> usize {
+    pub fn missed_writes(&self, acted: &ActionRecord) -> usize {
         let before = self.acts.iter().take_while(|other| other.at <= acted.at);
-        before.filter(|other| other.act.kind == Kind::Write && other.on > acted.on).count()
+        before.filter(|other| other.act.kind == ActionKind::Write && other.on > acted.on).count()
     }
 
     /// Returns how long holders had relied on evidence up to `now`: first while it was valid, then
     /// after it had ended. `on` selects one piece of evidence, and `None` selects all.
     #[must_use]
-    pub fn relied_by(&self, on: Option<usize>, now: Time) -> (Time, Time) {
+    pub fn reliance_time(&self, on: Option<usize>, now: Time) -> (Time, Time) {
         let mut sum = (Time::ZERO, Time::ZERO);
         for span in self.relied.iter().filter(|span| on.is_none_or(|on| on == span.on)) {
             let (until, ended) =
-                (span.until.min(now), self.evidence[span.on].ended().unwrap_or(now));
+                (span.until.min(now), self.evidence[span.on].end_time().unwrap_or(now));
             sum.0 += until.min(ended).saturating_sub(span.from);
             sum.1 += until.saturating_sub(ended.max(span.from));
         }
@@ -221,7 +221,7 @@ impl Ledger {
     }
 
     /// Records the next event.
-    pub fn note(&mut self, at: Time, event: Event) {
+    pub fn record(&mut self, at: Time, event: Event) {
         debug_assert!(self.acts.last().is_none_or(|last| last.at <= at), "events are in order");
         match event {
             Event::Granted(epoch, holder, by) => self.granted(at, (epoch, holder), by),
@@ -230,8 +230,8 @@ impl Ledger {
             Event::Released(node) => self.released(at, node),
             Event::Stored(node) => {
                 if let Some(on) = self.evidence.iter().rposition(|it| it.about == node) {
-                    let act = Act { kind: Kind::Write, of: None, shared: false };
-                    self.acted(Acted { at, on, act, late: None });
+                    let act = Action { kind: ActionKind::Write, of: None, shared: false };
+                    self.acted(ActionRecord { at, on, act, late: None });
                 }
             }
             Event::Doubted(node) => self.doubts.push((at, node)),
@@ -258,13 +258,13 @@ impl Ledger {
     fn change(&mut self, at: Time, epoch: Epoch, event: Event) {
         let Some(on) = self.find(epoch) else { return };
         let it = &mut self.evidence[on];
-        let (holder, ended) = (it.about, it.ended());
+        let (holder, ended) = (it.about, it.end_time());
         match event {
             Event::Asked(_, needed) => {
                 // Votes alone do not let it read.
                 let by_votes = self.relied.pop();
                 debug_assert!(by_votes.is_some_and(|span| span.on == on), "it was just elected");
-                (it.kind, self.needed) = (Basis::LeaderLease, needed.into());
+                (it.kind, self.needed) = (EvidenceKind::LeaderLease, needed.into());
             }
             Event::Promised(_, by) => self.promised(at, on, by),
             Event::Renewed(_) => {
@@ -276,7 +276,7 @@ impl Ledger {
             Event::Relies(_) => self.relies(at, on),
             Event::Stops(_) => self.stop(at, holder),
             Event::Acted(_, act) => {
-                self.acted(Acted { at, on, act, late: ended.map(|ended| at - ended) });
+                self.acted(ActionRecord { at, on, act, late: ended.map(|ended| at - ended) });
             }
             _ => debug_assert!(false, "{event:?} is about no epoch"),
         }
@@ -286,18 +286,18 @@ impl Ledger {
         if self.evidence.last().is_some_and(|it| (it.epoch, it.about) == (epoch, holder)) {
             return self.change(at, epoch, Event::Renewed(epoch));
         }
-        self.begin(at, (epoch, holder), Basis::Lock, Some(by));
+        self.begin(at, (epoch, holder), EvidenceKind::Lock, Some(by));
     }
 
     fn begin(
         &mut self,
         made: Time,
         (epoch, about): (Epoch, NodeId),
-        kind: Basis,
+        kind: EvidenceKind,
         by: Option<NodeId>,
     ) {
         debug_assert!(by != Some(about), "nobody vouches for itself");
-        let transferable = kind == Basis::Lock;
+        let transferable = kind == EvidenceKind::Lock;
         self.evidence.push(Evidence {
             kind,
             about,
@@ -311,7 +311,7 @@ impl Ledger {
     }
 
     fn elected(&mut self, at: Time, epoch: Epoch, node: NodeId) {
-        self.begin(at, (epoch, node), Basis::Votes, None);
+        self.begin(at, (epoch, node), EvidenceKind::Votes, None);
         let last = self.evidence.iter().map(|it| it.epoch).max();
         let older = self.evidence.iter_mut().filter(|it| Some(it.epoch) < last);
         older.for_each(|it| it.ends = it.ends.or(Some((at, State::Superseded))));
@@ -352,7 +352,7 @@ impl Ledger {
         let new = self.evidence[on];
         self.stop(at, new.about);
         let other = self.relied.iter().find(|span| span.until == Time::MAX);
-        if let Some(other) = other.filter(|_| new.kind != Basis::Votes) {
+        if let Some(other) = other.filter(|_| new.kind != EvidenceKind::Votes) {
             self.both.get_or_insert((at, [self.evidence[other.on], new]));
         }
         if let Some(since) = self.free_since.take() {
@@ -371,8 +371,8 @@ impl Ledger {
         }
     }
 
-    fn acted(&mut self, acted: Acted) {
-        let Acted { at, on, act, .. } = acted;
+    fn acted(&mut self, acted: ActionRecord) {
+        let ActionRecord { at, on, act, .. } = acted;
         self.acts.push(acted);
         if let Some(span) = self.relied.iter_mut().rfind(|span| span.on == on) {
             span.used = span.used.min(at);
@@ -397,11 +397,11 @@ mod tests {
 
     fn ledger(events: &[(u64, Event)]) -> Ledger {
         let events: Vec<_> = events.iter().map(|(ms, event)| (Time::ms(*ms), *event)).collect();
-        Ledger::of(&events)
+        Ledger::from_events(&events)
     }
 
-    fn act(kind: Kind, shared: bool) -> Act {
-        Act { kind, of: None, shared }
+    fn act(kind: ActionKind, shared: bool) -> Action {
+        Action { kind, of: None, shared }
     }
 
     #[test]
@@ -410,16 +410,16 @@ mod tests {
             (0, Event::Granted(1, A, C)),
             (1, Event::Relies(1)),
             (5, Event::Granted(1, A, C)),
-            (9, Event::Acted(1, act(Kind::Write, true))),
+            (9, Event::Acted(1, act(ActionKind::Write, true))),
             (10, Event::Stops(1)),
             (12, Event::Ended(1)),
             (12, Event::Granted(2, B, C)),
             (13, Event::Relies(2)),
-            (14, Event::Acted(2, act(Kind::Read, false))),
+            (14, Event::Acted(2, act(ActionKind::Read, false))),
         ]);
-        assert_eq!((ledger.late().count(), ledger.both, ledger.backwards), (0, None, None));
+        assert_eq!((ledger.late_actions().count(), ledger.both, ledger.backwards), (0, None, None));
         assert_eq!((ledger.nobody, ledger.renewals.len()), (Time::ms(3), 1));
-        assert_eq!(ledger.relied_by(Some(0), Time::ms(20)), (Time::ms(9), Time::ZERO));
+        assert_eq!(ledger.reliance_time(Some(0), Time::ms(20)), (Time::ms(9), Time::ZERO));
     }
 
     #[test]
@@ -430,18 +430,18 @@ mod tests {
             (12, Event::Ended(1)),
             (12, Event::Granted(2, B, C)),
             (13, Event::Relies(2)),
-            (14, Event::Acted(2, act(Kind::Load, true))),
-            (15, Event::Acted(1, act(Kind::Write, true))),
+            (14, Event::Acted(2, act(ActionKind::Load, true))),
+            (15, Event::Acted(1, act(ActionKind::Write, true))),
             (16, Event::Resigned(A)),
         ]);
-        let late: Vec<_> = ledger.late().map(|acted| (acted.on, acted.late)).collect();
+        let late: Vec<_> = ledger.late_actions().map(|acted| (acted.on, acted.late)).collect();
         assert_eq!(late, [(0, Some(Time::ms(3)))]);
         assert_eq!(
             ledger.both.map(|(at, two)| (at, two.map(|it| it.epoch))),
             Some((Time::ms(13), [1, 2]))
         );
         assert_eq!(ledger.backwards, Some((Time::ms(15), [2, 1])));
-        assert_eq!(ledger.relied_by(Some(0), Time::ms(20)), (Time::ms(11), Time::ms(4)));
+        assert_eq!(ledger.reliance_time(Some(0), Time::ms(20)), (Time::ms(11), Time::ms(4)));
         assert_eq!(ledger.nobody, Time::ZERO, "B relies on its lease");
     }
 
@@ -457,15 +457,15 @@ mod tests {
             (12, Event::Resigned(A)),
             (13, Event::Stored(B)),
         ]);
-        assert_eq!((ledger.late().count(), ledger.both, ledger.backwards), (0, None, None));
+        assert_eq!((ledger.late_actions().count(), ledger.both, ledger.backwards), (0, None, None));
         assert_eq!(ledger.acts.iter().map(|acted| acted.on).collect::<Vec<_>>(), [0, 0, 1]);
-        assert_eq!(ledger.relied_by(Some(0), Time::ms(20)), (Time::ms(10), Time::ms(2)));
+        assert_eq!(ledger.reliance_time(Some(0), Time::ms(20)), (Time::ms(10), Time::ms(2)));
         assert_eq!(ledger.doubts, [(Time::ms(9), B)]);
     }
 
     #[test]
     fn a_leader_lease_ends_with_the_last_promise_that_it_needs() {
-        let read = Event::Acted(1, act(Kind::Read, false));
+        let read = Event::Acted(1, act(ActionKind::Read, false));
         let ledger = ledger(&[
             (0, Event::Elected(1, A)),
             (0, Event::Asked(1, 1)),
@@ -481,7 +481,7 @@ mod tests {
         ]);
         let late: Vec<_> = ledger.acts.iter().map(|acted| (acted.on, acted.late)).collect();
         assert_eq!(late, [(0, None), (0, Some(Time::ms(1))), (1, None)]);
-        let life = ledger.life(0, Time::ms(7), Time::ms(20)).into_iter();
+        let life = ledger.lifecycle(0, Time::ms(7), Time::ms(20)).into_iter();
         let life: Vec<_> = life.map(|(state, _, to)| (state, to.as_us() / 1_000)).collect();
         use State::{Active, Checked, Expired, Expiring, Made};
         assert_eq!(life, [(Made, 2), (Checked, 6), (Active, 7), (Expiring, 8), (Expired, 10)]);

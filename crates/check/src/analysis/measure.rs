@@ -3,5 +3,7 @@
 mod stale;
 mod statistics;
 
-pub use stale::{Stale, staleness};
-pub use statistics::{Summary, Values, mean, percentile, student, wilson};
+pub use stale::{ReadStaleness, staleness};
+pub use statistics::{
+    SampleStatistics, Summary, mean, percentile, student_t_quantile, wilson_interval,
+};

@@ -6,7 +6,7 @@
 /// The attacker's progress by then has a negative binomial distribution (M. Rosenfeld, "Analysis of
 /// hashrate-based double-spending", 2012, equation 1).
 #[must_use]
-pub fn rosenfeld(q: f64, depth: u32) -> f64 {
+pub fn double_spend_rosenfeld(q: f64, depth: u32) -> f64 {
     catches_up(q, depth, power(1.0 - q, depth), &|found| q * f64::from(depth + found))
 }
 
@@ -15,7 +15,7 @@ pub fn rosenfeld(q: f64, depth: u32) -> f64 {
 /// The approximation assumes that the confirmations take exactly their mean time, so that the
 /// attacker's progress has a Poisson distribution (S. Nakamoto, "Bitcoin", 2008, section 11).
 #[must_use]
-pub fn nakamoto(q: f64, depth: u32) -> f64 {
+pub fn double_spend_nakamoto(q: f64, depth: u32) -> f64 {
     let mean = f64::from(depth) * q / (1.0 - q);
     catches_up(q, depth, libm::exp(-mean), &|_| mean)
 }
@@ -23,7 +23,7 @@ pub fn nakamoto(q: f64, depth: u32) -> f64 {
 /// Returns the probability that at least `depth` blocks are found in a period in which `mean`
 /// blocks are expected.
 #[must_use]
-pub fn confirmed(mean: f64, depth: u32) -> f64 {
+pub fn confirmation_probability(mean: f64, depth: u32) -> f64 {
     catches_up(0.0, depth, libm::exp(-mean), &|_| mean)
 }
 
@@ -31,7 +31,7 @@ pub fn confirmed(mean: f64, depth: u32) -> f64 {
 /// in a tie (I. Eyal and E. G. Sirer, "Majority is not enough", FC 2014, equation 8 with gamma =
 /// 0).
 #[must_use]
-pub fn selfish(q: f64) -> f64 {
+pub fn selfish_mining_share(q: f64) -> f64 {
     let (q, p) = (q.min(0.5), 1.0 - q.min(0.5));
     (4.0 * q * q * p * p - q * q * q) / (1.0 - q * (1.0 + (2.0 - q) * q))
 }
@@ -61,14 +61,17 @@ mod tests {
         for (q, depth, printed) in
             [(0.1, 1, 0.204_587_3), (0.1, 5, 0.000_913_7), (0.3, 10, 0.041_660_5)]
         {
-            assert!((nakamoto(q, depth) - printed).abs() < 1e-7, "{q}, {depth}");
+            assert!((double_spend_nakamoto(q, depth) - printed).abs() < 1e-7, "{q}, {depth}");
         }
         for (q, depth, printed) in
             [(0.1, 1, 0.2), (0.1, 6, 0.000_59), (0.3, 6, 0.156_45), (0.5, 6, 1.0), (0.0, 6, 0.0)]
         {
-            assert!((rosenfeld(q, depth) - printed).abs() < 1e-5, "{q}, {depth}");
+            assert!((double_spend_rosenfeld(q, depth) - printed).abs() < 1e-5, "{q}, {depth}");
         }
-        assert!((selfish(1.0 / 3.0) - 1.0 / 3.0).abs() < 1e-12, "it pays from a third on");
-        assert!((confirmed(2.0, 2) - (1.0 - 3.0 * libm::exp(-2.0))).abs() < 1e-12);
+        assert!(
+            (selfish_mining_share(1.0 / 3.0) - 1.0 / 3.0).abs() < 1e-12,
+            "it pays from a third on"
+        );
+        assert!((confirmation_probability(2.0, 2) - (1.0 - 3.0 * libm::exp(-2.0))).abs() < 1e-12);
     }
 }

@@ -7,7 +7,7 @@
 
 /// The number of replicas, and the sizes of the read and write quorums.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Sizes {
+pub struct QuorumSizes {
     /// The number of replicas.
     pub n: u32,
     /// The number of responses that a read waits for.
@@ -16,12 +16,12 @@ pub struct Sizes {
     pub w: u32,
 }
 
-impl Sizes {
+impl QuorumSizes {
     /// Returns the probability that a read misses all of the last `versions` writes, if each write
     /// stays on the W replicas that acknowledged it. This is an upper bound for a store that keeps
     /// propagating writes.
     #[must_use]
-    pub fn frozen(self, versions: u32) -> f64 {
+    pub fn stale_probability(self, versions: u32) -> f64 {
         let Self { n, r, w } = self;
         let missed = (0..r).map(|at| f64::from((n - w).saturating_sub(at)) / f64::from(n - at));
         let missed: f64 = missed.product();
@@ -32,7 +32,7 @@ impl Sizes {
 /// The one-way delays between one replica and the coordinators of a write and a read, in
 /// milliseconds. The paper calls them W, A, R and S.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
-pub struct Legs {
+pub struct ReplicaDelays {
     /// The delay of the write request to the replica.
     pub write: f64,
     /// The delay of the write's acknowledgement.
@@ -56,9 +56,13 @@ pub struct Trials {
 impl Trials {
     /// Runs `count` trials, which must be at least 1. For each trial, `draw` fills in the delays of
     /// all replicas.
-    pub fn run(sizes: Sizes, count: usize, draw: &mut dyn FnMut(&mut [Legs])) -> Self {
+    pub fn run(
+        sizes: QuorumSizes,
+        count: usize,
+        draw: &mut dyn FnMut(&mut [ReplicaDelays]),
+    ) -> Self {
         let (r, w) = (sizes.r as usize, sizes.w as usize);
-        let mut legs = vec![Legs::default(); sizes.n as usize];
+        let mut legs = vec![ReplicaDelays::default(); sizes.n as usize];
         let (mut fresh_after, mut reads, mut writes) =
             (Vec::with_capacity(count), Vec::with_capacity(count), Vec::with_capacity(count));
         for _ in 0..count {
@@ -77,7 +81,7 @@ impl Trials {
     /// Returns the fraction of reads that see the write if they begin `after_ms` milliseconds after
     /// it completes.
     #[must_use]
-    pub fn fresh(&self, after_ms: f64) -> f64 {
+    pub fn fresh_probability(&self, after_ms: f64) -> f64 {
         let fresh = self.fresh_after.partition_point(|&needed| f64::from(needed) <= after_ms);
         fresh as f64 / self.fresh_after.len() as f64
     }
@@ -85,7 +89,7 @@ impl Trials {
     /// Returns the t-visibility in milliseconds: the time after a write completes at which the
     /// fraction `share` of reads see it.
     #[must_use]
-    pub fn visible_after(&self, share: f64) -> f64 {
+    pub fn t_visibility(&self, share: f64) -> f64 {
         rank(&self.fresh_after, share)
     }
 
@@ -103,7 +107,7 @@ impl Trials {
 }
 
 /// Puts the `first` replicas by `key` to the front, and returns the last of their keys.
-fn order(legs: &mut [Legs], first: usize, key: impl Fn(&Legs) -> f64) -> f64 {
+fn order(legs: &mut [ReplicaDelays], first: usize, key: impl Fn(&ReplicaDelays) -> f64) -> f64 {
     debug_assert!(0 < first && first <= legs.len(), "a quorum has 1 to n replicas");
     for at in 0..first {
         let least = (at + 1..legs.len()).fold(at, |least, other| {
@@ -143,7 +147,7 @@ fn rank(sorted: &[f32], share: f64) -> f64 {
 
 /// A latency distribution fitted to measurements of a production store (table 3 of the paper).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Fit {
+pub enum LatencyFit {
     /// LinkedIn's Voldemort on solid-state disks.
     LnkdSsd,
     /// LinkedIn's Voldemort on spinning disks.
@@ -189,20 +193,20 @@ impl Mixture {
 const OUTCOMES: usize = 1 << 16;
 
 /// A sampler for the delays of a [`LatencyFit`].
-pub struct Delays {
-    fit: Fit,
+pub struct DelaySampler {
+    fit: LatencyFit,
     write: Vec<f64>,
     rest: Vec<f64>,
 }
 
-impl Delays {
+impl DelaySampler {
     /// Precomputes the delays of a fit, so that each sample is a table lookup.
     #[must_use]
-    pub fn new(fit: Fit) -> Self {
+    pub fn new(fit: LatencyFit) -> Self {
         let (write, rest) = match fit {
-            Fit::LnkdSsd => (SSD, SSD),
-            Fit::LnkdDisk | Fit::Wan => (DISK, SSD),
-            Fit::Ymmr => (YMMR_WRITE, YMMR_REST),
+            LatencyFit::LnkdSsd => (SSD, SSD),
+            LatencyFit::LnkdDisk | LatencyFit::Wan => (DISK, SSD),
+            LatencyFit::Ymmr => (YMMR_WRITE, YMMR_REST),
         };
         let [write, rest] = [write, rest].map(|mixture| {
             (0..OUTCOMES).map(|at| mixture.at((at as f64 + 0.5) / OUTCOMES as f64)).collect()
@@ -212,14 +216,14 @@ impl Delays {
 
     /// Samples the delays of all replicas for one trial. `bits` must return 32 uniformly random
     /// bits.
-    pub fn draw(&self, legs: &mut [Legs], bits: &mut dyn FnMut() -> u32) {
+    pub fn draw(&self, legs: &mut [ReplicaDelays], bits: &mut dyn FnMut() -> u32) {
         let mut draw = |from: &[f64]| from[(bits() >> 16) as usize];
         for legs in &mut *legs {
             let write = draw(&self.write);
             let [acknowledge, read, respond] = [(); 3].map(|()| draw(&self.rest));
-            *legs = Legs { write, acknowledge, read, respond };
+            *legs = ReplicaDelays { write, acknowledge, read, respond };
         }
-        if self.fit == Fit::Wan {
+        if self.fit == LatencyFit::Wan {
             let [writer, reader] = [(); 2].map(|()| bits() as usize % legs.len());
             for (at, legs) in legs.iter_mut().enumerate() {
                 let far = |client| if at == client { 0.0 } else { 75.0 };
@@ -240,9 +244,9 @@ mod tests {
 
     const COUNT: usize = 200_000;
 
-    fn trials(fit: Fit, n: u32, r: u32, w: u32) -> Trials {
+    fn trials(fit: LatencyFit, n: u32, r: u32, w: u32) -> Trials {
         let mut rng = Pcg32::seed_from_u64(1);
-        let (delays, sizes) = (Delays::new(fit), Sizes { n, r, w });
+        let (delays, sizes) = (DelaySampler::new(fit), QuorumSizes { n, r, w });
         Trials::run(sizes, COUNT, &mut |legs| delays.draw(legs, &mut || rng.next_u32()))
     }
 
@@ -261,17 +265,20 @@ mod tests {
             (5, 2, 2, 0.3),
             (5, 3, 2, 0.1),
         ] {
-            assert!((Sizes { n, r, w }.frozen(1) - expected).abs() < 1e-12, "{n} {r} {w}");
+            assert!(
+                (QuorumSizes { n, r, w }.stale_probability(1) - expected).abs() < 1e-12,
+                "{n} {r} {w}"
+            );
         }
-        let twice = Sizes { n: 3, r: 1, w: 1 }.frozen(2);
+        let twice = QuorumSizes { n: 3, r: 1, w: 1 }.stale_probability(2);
         assert!((twice - 4.0 / 9.0).abs() < 1e-12);
-        assert!(Sizes { n: 3, r: 2, w: 2 }.frozen(1) < 1e-12);
+        assert!(QuorumSizes { n: 3, r: 2, w: 2 }.stale_probability(1) < 1e-12);
     }
 
     #[test]
     #[ignore = "slow: cargo xtask test"]
     fn reads_are_as_fresh_as_published() {
-        use Fit::{LnkdDisk, LnkdSsd, Wan, Ymmr};
+        use LatencyFit::{LnkdDisk, LnkdSsd, Wan, Ymmr};
         for (fit, n, r, w, percent) in [
             (LnkdSsd, 3, 1, 1, 97.35),
             (LnkdDisk, 3, 1, 1, 43.66),
@@ -289,20 +296,23 @@ mod tests {
             (LnkdDisk, 10, 1, 1, 21.0),
             (LnkdDisk, 3, 2, 2, 100.0),
         ] {
-            let found = trials(fit, n, r, w).fresh(0.0);
+            let found = trials(fit, n, r, w).fresh_probability(0.0);
             assert!(is_share(found, percent), "{fit:?} {n} {r} {w}: {found}");
         }
-        assert!(is_share(trials(LnkdDisk, 3, 1, 1).fresh(10.0), 92.6));
+        assert!(is_share(trials(LnkdDisk, 3, 1, 1).fresh_probability(10.0), 92.6));
     }
 
     #[test]
     #[ignore = "slow: cargo xtask test"]
     fn latencies_and_visibility_are_as_published() {
-        use Fit::{LnkdDisk, LnkdSsd, Wan, Ymmr};
+        use LatencyFit::{LnkdDisk, LnkdSsd, Wan, Ymmr};
         let near =
             |found: f64, ms: f64| assert!((found / ms - 1.0).abs() < 0.06, "{found}, not {ms}");
         let disk = trials(LnkdDisk, 3, 1, 1);
-        assert!(disk.visible_after(0.99) < 45.5 && disk.fresh(disk.visible_after(0.99)) >= 0.99);
+        assert!(
+            disk.t_visibility(0.99) < 45.5
+                && disk.fresh_probability(disk.t_visibility(0.99)) >= 0.99
+        );
         for (fit, r, w, read, write) in [
             (LnkdSsd, 1, 1, 0.66, 0.66),
             (LnkdDisk, 1, 1, 0.66, 10.99),
@@ -326,12 +336,12 @@ mod tests {
             (Ymmr, 2, 1, 202.0),
             (Wan, 2, 1, 30.2),
         ] {
-            let fresh = trials(fit, 3, r, w).fresh(ms);
+            let fresh = trials(fit, 3, r, w).fresh_probability(ms);
             assert!((0.9984..0.9996).contains(&fresh), "{fit:?} {r} {w}: {fresh}");
         }
         // The paper's moments at which 99.9 % of reads see the write.
         for (fit, ms) in [(LnkdSsd, 1.85), (LnkdDisk, 45.5), (Ymmr, 1364.0), (Wan, 113.0)] {
-            let fresh = trials(fit, 3, 1, 1).fresh(ms);
+            let fresh = trials(fit, 3, 1, 1).fresh_probability(ms);
             assert!((0.9984..0.9993).contains(&fresh), "{fit:?}: {fresh}");
         }
     }

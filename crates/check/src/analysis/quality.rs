@@ -9,7 +9,7 @@ use machine::Time;
 
 /// The output of one process's detector about one monitored process, with the ground truth.
 #[derive(Clone, Copy, Debug)]
-pub struct Watched<'a> {
+pub struct DetectorTrace<'a> {
     /// The time of each change of output, and true if the new output is suspicion. The initial
     /// output is trust.
     pub flips: &'a [(Time, bool)],
@@ -22,7 +22,7 @@ pub struct Watched<'a> {
 
 /// The quality-of-service metrics of a detector, accumulated over any number of process pairs.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Quality {
+pub struct QualityOfService {
     /// The number of mistakes, which are S-transitions about a process that is up.
     pub mistakes: u32,
     /// The mistake durations T_M: the time from each mistake to the T-transition that corrects it.
@@ -38,9 +38,9 @@ pub struct Quality {
     pub wrong: Time,
 }
 
-impl Quality {
+impl QualityOfService {
     /// Adds the trace of one pair of processes.
-    pub fn add(&mut self, pair: &Watched<'_>) {
+    pub fn add(&mut self, pair: &DetectorTrace<'_>) {
         for (place, &(from, crash)) in pair.lives.iter().enumerate() {
             if from >= pair.until {
                 break;
@@ -61,7 +61,7 @@ impl Quality {
     /// The time of a process that was up from `from` to `to`.
     fn live(&mut self, flips: &[(Time, bool)], from: Time, to: Time) {
         self.watched += to.saturating_sub(from);
-        let (mut since, mut last) = (suspected(flips, from).then_some(from), None);
+        let (mut since, mut last) = (is_suspected_at(flips, from).then_some(from), None);
         for &(at, suspects) in flips.iter().filter(|(at, _)| *at > from && *at < to) {
             match (suspects, since) {
                 (true, None) => {
@@ -93,7 +93,7 @@ impl Quality {
     /// Returns the mistake rate λ_M, in mistakes per minute for one pair. Returns `None` if no time
     /// was observed.
     #[must_use]
-    pub fn rate(&self) -> Option<f64> {
+    pub fn mistake_rate(&self) -> Option<f64> {
         let watched = self.watched.as_s_f64() / 60.0;
         (watched > 0.0).then(|| f64::from(self.mistakes) / watched)
     }
@@ -104,7 +104,7 @@ impl Quality {
     /// The result is 1/λ_M (theorem 1 of the paper). The mean of the fully observed intervals would
     /// be too short when mistakes are rare, because it excludes every interval longer than the run.
     #[must_use]
-    pub fn recurrence(&self) -> Option<f64> {
+    pub fn mistake_recurrence_time(&self) -> Option<f64> {
         let mistakes = f64::from(self.mistakes);
         (self.mistakes > 0).then(|| self.watched.as_us() as f64 / mistakes)
     }
@@ -115,7 +115,7 @@ impl Quality {
     /// The numerator is the time for which processes were up and trusted. The denominator is the
     /// time for which they were up and monitored. Both are in microseconds.
     #[must_use]
-    pub fn trusted(&self) -> (u64, u64) {
+    pub fn query_accuracy(&self) -> (u64, u64) {
         (self.watched.saturating_sub(self.wrong).as_us(), self.watched.as_us())
     }
 }
@@ -123,7 +123,7 @@ impl Quality {
 /// Returns true if the detector's output is suspicion at time `at`. Changes at exactly that time
 /// are included.
 #[must_use]
-pub fn suspected(flips: &[(Time, bool)], at: Time) -> bool {
+pub fn is_suspected_at(flips: &[(Time, bool)], at: Time) -> bool {
     flips.iter().rev().find(|(when, _)| *when <= at).is_some_and(|(_, suspects)| *suspects)
 }
 
@@ -135,12 +135,16 @@ mod tests {
         times.iter().map(|at| Time::s(*at)).collect()
     }
 
-    fn measured(flips: &[(u64, bool)], lives: &[(u64, Option<u64>)], until: u64) -> Quality {
+    fn measured(
+        flips: &[(u64, bool)],
+        lives: &[(u64, Option<u64>)],
+        until: u64,
+    ) -> QualityOfService {
         let flips: Vec<_> = flips.iter().map(|(at, suspects)| (Time::s(*at), *suspects)).collect();
         let lives: Vec<_> =
             lives.iter().map(|(at, end)| (Time::s(*at), end.map(Time::s))).collect();
-        let mut quality = Quality::default();
-        quality.add(&Watched { flips: &flips, lives: &lives, until: Time::s(until) });
+        let mut quality = QualityOfService::default();
+        quality.add(&DetectorTrace { flips: &flips, lives: &lives, until: Time::s(until) });
         quality
     }
 
@@ -151,10 +155,10 @@ mod tests {
         let quality = measured(&flips, &[(0, None)], 60);
         assert_eq!(quality.mistakes, 2);
         assert_eq!(quality.durations, s(&[2, 6]));
-        assert_eq!(quality.rate(), Some(2.0), "two in a minute");
-        assert_eq!(quality.recurrence(), Some(30e6), "not the 16 s between the two");
+        assert_eq!(quality.mistake_rate(), Some(2.0), "two in a minute");
+        assert_eq!(quality.mistake_recurrence_time(), Some(30e6), "not the 16 s between the two");
         // Suspected for 8 of 60 seconds.
-        assert_eq!(quality.trusted(), (52_000_000, 60_000_000));
+        assert_eq!(quality.query_accuracy(), (52_000_000, 60_000_000));
         assert_eq!((quality.detections, quality.missed), (vec![], 0));
     }
 

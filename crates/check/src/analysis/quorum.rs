@@ -8,7 +8,7 @@
 mod load;
 mod simplex;
 
-pub use load::{Capacity, Load, load};
+pub use load::{AccessStrategy, Capacity, optimal_strategy};
 
 use machine::{NodeId, NodeSet};
 
@@ -16,17 +16,17 @@ use machine::{NodeId, NodeSet};
 pub const NODES_MAX: usize = 20;
 
 /// A table that records, for every set of live nodes, whether the set contains a quorum.
-pub struct Survival {
+pub struct Availability {
     nodes: Vec<NodeId>,
     /// The table, indexed by a bit set in which bit `i` represents `nodes[i]`.
     answers: Vec<bool>,
 }
 
-impl Survival {
+impl Availability {
     /// Builds the table for these quorums over these nodes. Returns `None` if there are more than
     /// [`NODES_MAX`] nodes.
     #[must_use]
-    pub fn of(quorums: &[NodeSet], nodes: NodeSet) -> Option<Self> {
+    pub fn new(quorums: &[NodeSet], nodes: NodeSet) -> Option<Self> {
         let nodes: Vec<_> = nodes.iter().collect();
         if nodes.len() > NODES_MAX {
             return None;
@@ -58,7 +58,7 @@ impl Survival {
     /// Returns the probability that no quorum is up. Nodes fail independently, each with the
     /// probability that `fails` returns for it.
     #[must_use]
-    pub fn no_quorum(&self, fails: impl Fn(NodeId) -> f64) -> f64 {
+    pub fn failure_probability(&self, fails: impl Fn(NodeId) -> f64) -> f64 {
         let silent = self.answers.iter().map(|answers| f64::from(u8::from(!answers)));
         let mut chance: Vec<f64> = silent.collect();
         // Of the last node first: it is up in the upper half of the sets.
@@ -75,7 +75,10 @@ impl Survival {
 
 /// Returns the quorum whose farthest node is nearest, and the distance to that node.
 #[must_use]
-pub fn fastest(quorums: &[NodeSet], distance: impl Fn(NodeId) -> u64) -> Option<(NodeSet, u64)> {
+pub fn fastest_quorum(
+    quorums: &[NodeSet],
+    distance: impl Fn(NodeId) -> u64,
+) -> Option<(NodeSet, u64)> {
     let farthest = |quorum: &NodeSet| quorum.iter().map(&distance).max().unwrap_or(0);
     let quorums = quorums.iter().map(|quorum| (*quorum, farthest(quorum)));
     quorums.min_by_key(|(_, distance)| *distance)

@@ -1,6 +1,6 @@
 //! Sequential specifications of objects: their states, and the effect of each operation.
 
-pub use crate::history::text::{Answers, Text};
+pub use crate::history::fingerprint::{PrefixSet, TextFingerprint};
 use std::hash::Hash;
 use std::rc::Rc;
 
@@ -24,37 +24,37 @@ pub trait Model: Clone {
     ///
     /// A model that implements this method must also implement [`Model::expected_value`]. An
     /// operation without an expected value must behave the same in every state.
-    fn leaves(&self, _op: &Self::Op) -> Option<u32> {
+    fn resulting_value(&self, _op: &Self::Op) -> Option<u32> {
         None
     }
     /// Returns the value that `op` must have found, if only one value is possible.
-    fn expects(&self, _op: &Self::Op) -> Option<u32> {
+    fn expected_value(&self, _op: &Self::Op) -> Option<u32> {
         None
     }
     /// Returns true if no result can depend on `state`. The search skips an operation with an
     /// unknown outcome that leads to such a state.
-    fn is_vain(&self, _state: &Self::State) -> bool {
+    fn is_unobservable(&self, _state: &Self::State) -> bool {
         false
     }
     /// Returns the one element that `op` concerns, if operations on other elements do not affect
     /// it. A valid order must stay valid when all operations on one element are removed.
-    fn about(&self, _op: &Self::Op) -> Option<u32> {
+    fn element(&self, _op: &Self::Op) -> Option<u32> {
         None
     }
     /// Returns one copy of the model for each possible state, with that state as the initial one.
     /// The result is empty if there are too many states to try.
-    fn starts(&self) -> Vec<Self> {
+    fn possible_starts(&self) -> Vec<Self> {
         Vec::new()
     }
     /// Returns the model specialized to a history in which only these operations return.
-    fn narrowed<'a>(&self, _ops: impl Iterator<Item = &'a Self::Op>) -> Self
+    fn restricted_to<'a>(&self, _ops: impl Iterator<Item = &'a Self::Op>) -> Self
     where
         Self::Op: 'a,
     {
         self.clone()
     }
     /// Returns the heap memory that a state owns, in bytes.
-    fn heap(&self, _state: &Self::State) -> usize {
+    fn heap_bytes(&self, _state: &Self::State) -> usize {
         0
     }
 }
@@ -99,7 +99,7 @@ impl Model for Register {
         matches!(op, RegisterOp::Read(_))
     }
 
-    fn leaves(&self, op: &RegisterOp) -> Option<u32> {
+    fn resulting_value(&self, op: &RegisterOp) -> Option<u32> {
         match *op {
             RegisterOp::Read(value) | RegisterOp::Write(value) | RegisterOp::Cas(_, value) => {
                 Some(value)
@@ -107,7 +107,7 @@ impl Model for Register {
         }
     }
 
-    fn expects(&self, op: &RegisterOp) -> Option<u32> {
+    fn expected_value(&self, op: &RegisterOp) -> Option<u32> {
         match *op {
             RegisterOp::Write(_) => None,
             RegisterOp::Read(value) | RegisterOp::Cas(value, _) => Some(value),
@@ -150,7 +150,7 @@ impl Model for Mutex {
         false
     }
 
-    fn starts(&self) -> Vec<Self> {
+    fn possible_starts(&self) -> Vec<Self> {
         vec![Self { held: false }, Self { held: true }]
     }
 }
@@ -165,7 +165,7 @@ pub struct MultiRegister {
 
 /// One step of a transaction on a [`MultiRegister`]. An operation is a list of such steps.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Micro {
+pub enum MicroOp {
     /// A read of a register (first field) that returned a value (second field).
     Read(u32, u32),
     /// A write to a register (first field) of a value (second field).
@@ -174,7 +174,7 @@ pub enum Micro {
 
 impl Model for MultiRegister {
     type State = Vec<u32>;
-    type Op = Vec<Micro>;
+    type Op = Vec<MicroOp>;
 
     fn init(&self) -> Vec<u32> {
         let mut init = self.init.clone();
@@ -182,17 +182,17 @@ impl Model for MultiRegister {
         init
     }
 
-    fn step(&self, state: &Vec<u32>, op: &Vec<Micro>) -> Option<Vec<u32>> {
+    fn step(&self, state: &Vec<u32>, op: &Vec<MicroOp>) -> Option<Vec<u32>> {
         let mut next = state.clone();
         for micro in op {
             match *micro {
-                Micro::Read(register, value) => {
+                MicroOp::Read(register, value) => {
                     let held = next.get(register as usize).copied().unwrap_or(0);
                     if held != value {
                         return None;
                     }
                 }
-                Micro::Write(register, value) => {
+                MicroOp::Write(register, value) => {
                     let len = next.len().max(register as usize + 1);
                     next.resize(len, 0);
                     next[register as usize] = value;
@@ -203,11 +203,11 @@ impl Model for MultiRegister {
         Some(next)
     }
 
-    fn is_read(&self, op: &Vec<Micro>) -> bool {
-        op.iter().all(|micro| matches!(micro, Micro::Read(..)))
+    fn is_read(&self, op: &Vec<MicroOp>) -> bool {
+        op.iter().all(|micro| matches!(micro, MicroOp::Read(..)))
     }
 
-    fn heap(&self, state: &Vec<u32>) -> usize {
+    fn heap_bytes(&self, state: &Vec<u32>) -> usize {
         state.len() * size_of::<u32>()
     }
 }
@@ -223,46 +223,52 @@ fn trim(values: &mut Vec<u32>) {
 #[derive(Clone, Debug, Default)]
 pub struct KeyValue {
     /// The initial value of every key.
-    pub init: Text,
+    pub init: TextFingerprint,
     /// The prefixes of all results of gets, if the history is complete and they are known. Values
     /// that are not such a prefix are merged into one state, because no result can distinguish
     /// them.
-    pub answers: Option<Rc<Answers>>,
+    pub answers: Option<Rc<PrefixSet>>,
 }
 
 /// An operation on one key of a [`KeyValue`] store.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum KeyValueOp {
     /// A get that returned this value.
-    Get(Text),
+    Get(TextFingerprint),
     /// A put that replaced the value.
-    Put(Text),
+    Put(TextFingerprint),
     /// An append to the end of the value.
-    Append(Text),
+    Append(TextFingerprint),
 }
 
 impl KeyValue {
     /// The state of a value: none if no answer can come of it, whatever is appended.
-    fn state(&self, value: Text) -> Option<Text> {
-        let is_seen = self.answers.as_ref().is_none_or(|answers| answers.begin_with(&value));
+    fn state(&self, value: TextFingerprint) -> Option<TextFingerprint> {
+        let is_seen = self.answers.as_ref().is_none_or(|answers| answers.contains_prefix(&value));
         is_seen.then_some(value)
     }
 }
 
 impl Model for KeyValue {
     const PASSES: usize = 2;
-    type State = Option<Text>;
+    type State = Option<TextFingerprint>;
     type Op = KeyValueOp;
 
-    fn init(&self) -> Option<Text> {
+    fn init(&self) -> Option<TextFingerprint> {
         self.state(self.init)
     }
 
-    fn step(&self, state: &Option<Text>, op: &KeyValueOp) -> Option<Option<Text>> {
+    fn step(
+        &self,
+        state: &Option<TextFingerprint>,
+        op: &KeyValueOp,
+    ) -> Option<Option<TextFingerprint>> {
         match op {
             KeyValueOp::Get(value) => (Some(*value) == *state).then_some(*state),
             KeyValueOp::Put(value) => Some(self.state(*value)),
-            KeyValueOp::Append(more) => Some(state.and_then(|state| self.state(state.with(more)))),
+            KeyValueOp::Append(more) => {
+                Some(state.and_then(|state| self.state(state.concat(more))))
+            }
         }
     }
 
@@ -270,11 +276,11 @@ impl Model for KeyValue {
         matches!(op, KeyValueOp::Get(_))
     }
 
-    fn is_vain(&self, state: &Option<Text>) -> bool {
+    fn is_unobservable(&self, state: &Option<TextFingerprint>) -> bool {
         state.is_none()
     }
 
-    fn narrowed<'a>(&self, ops: impl Iterator<Item = &'a KeyValueOp>) -> Self {
+    fn restricted_to<'a>(&self, ops: impl Iterator<Item = &'a KeyValueOp>) -> Self {
         let found =
             ops.filter_map(|op| if let KeyValueOp::Get(text) = op { Some(text) } else { None });
         let answers = self.answers.as_ref().map(|answers| Rc::new(answers.only(found)));
@@ -316,7 +322,7 @@ impl Model for Queue {
     }
 
     /// Returns the value, because a queue's history stays valid when one value is removed from it.
-    fn about(&self, op: &QueueOp) -> Option<u32> {
+    fn element(&self, op: &QueueOp) -> Option<u32> {
         match *op {
             QueueOp::Enqueue(value) | QueueOp::Dequeue(value) => (value != 0).then_some(value),
         }

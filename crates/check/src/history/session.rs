@@ -31,14 +31,14 @@
 mod cycle;
 mod order;
 
-use crate::analysis::measure::{Stale, staleness};
+use crate::analysis::measure::{ReadStaleness, staleness};
 use crate::history::model::RegisterOp;
 use crate::history::verdict::Witness;
-use crate::history::{End, NEVER, Op};
-pub use cycle::Serial;
+use crate::history::{NEVER, Op, OpStatus};
+pub use cycle::OrderConstraint;
 use machine::Limit;
 use machine::Time;
-use order::{ByBegin, Source, Span, Step, Steps, sources, spans};
+use order::{Access, AccessIndex, Source, WriteInterval, WritesByStart, sources, spans};
 
 /// A consistency guarantee that a session can rely on.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -87,7 +87,7 @@ pub enum Verdict {
 ///
 /// Every register initially has the value 0. A compare-and-set counts as a write. A read of a value
 /// that was written twice is checked only for staleness.
-pub struct Sessions<'a> {
+pub struct SessionChecker<'a> {
     ops: Vec<&'a Op<RegisterOp>>,
     /// The session of each operation, numbered from 0. There are `sessions` sessions.
     session: Vec<u32>,
@@ -95,24 +95,24 @@ pub struct Sessions<'a> {
     /// The source of each operation's value.
     source: Vec<Source>,
     /// The position of each write in the order of writes.
-    span: Vec<Span>,
-    wrote: Steps,
-    read: Steps,
+    span: Vec<WriteInterval>,
+    wrote: AccessIndex,
+    read: AccessIndex,
     /// The same accesses as in `read`, with all keys treated as one.
-    read_any: Steps,
+    read_any: AccessIndex,
 }
 
 /// The maximum size of the table of causal views, in entries of four bytes.
 const VIEWS_MAX: usize = 1 << 26;
 
-impl<'a> Sessions<'a> {
+impl<'a> SessionChecker<'a> {
     /// Creates a checker for operations in order of invocation. Each process is one session.
     pub fn new(ops: impl IntoIterator<Item = &'a Op<RegisterOp>>) -> Self {
         let ops: Vec<&Op<RegisterOp>> = ops.into_iter().collect();
         debug_assert!(ops.is_sorted_by_key(|op| op.call), "in order of invocation");
         let source = sources(&ops);
         let span = spans(&ops, &source);
-        let none = Steps::default;
+        let none = AccessIndex::default;
         let (session, sessions) = (Vec::new(), 0);
         let new = Self {
             ops,
@@ -150,7 +150,7 @@ impl<'a> Sessions<'a> {
     pub fn with_versions(mut self, version: &dyn Fn(usize) -> Option<u64>) -> Self {
         for (op, span) in self.span.iter_mut().enumerate() {
             let (begin, end) = version(op).map_or((0, u64::MAX), |version| (version, version));
-            *span = Span { begin, end, shown: op as u32 };
+            *span = WriteInterval { begin, end, shown: op as u32 };
         }
         self.index();
         self
@@ -159,14 +159,14 @@ impl<'a> Sessions<'a> {
     fn index(&mut self) {
         let steps = |reads: bool, all_keys: bool| {
             let ops = self.ops.iter().enumerate();
-            let done = ops.filter(|(_, op)| op.end == End::Ok && is_read(op) == reads);
+            let done = ops.filter(|(_, op)| op.end == OpStatus::Ok && is_read(op) == reads);
             let steps = done.filter_map(|(op, of)| {
                 let Source::Write(write) = self.source[op] else { return None };
                 let (session, begin) = (self.session[op], self.span[write as usize].begin);
                 let key = if all_keys { 0 } else { of.key };
-                Some(Step { session, key, ret: of.ret, op: op as u32, begin })
+                Some(Access { session, key, ret: of.ret, op: op as u32, begin })
             });
-            Steps::of(steps.collect())
+            AccessIndex::of(steps.collect())
         };
         (self.wrote, self.read, self.read_any) =
             (steps(false, false), steps(true, false), steps(true, true));
@@ -174,7 +174,7 @@ impl<'a> Sessions<'a> {
 
     /// Checks the history against one guarantee.
     #[must_use]
-    pub fn judge(&self, guarantee: Guarantee) -> Verdict {
+    pub fn check(&self, guarantee: Guarantee) -> Verdict {
         let found = match guarantee {
             Guarantee::StaleFor(_) | Guarantee::StaleBy(_) => self.stale(guarantee),
             Guarantee::ConsistentPrefix => self.out_of_prefix(),
@@ -212,7 +212,7 @@ impl<'a> Sessions<'a> {
     }
 
     /// Whether the value of `op` is older than what `than` wrote or read.
-    fn is_older(&self, op: u32, than: &Step) -> bool {
+    fn is_older(&self, op: u32, than: &Access) -> bool {
         match self.source[op as usize] {
             Source::Initial => true,
             Source::Write(write) => self.span[write as usize].end < than.begin,
@@ -243,7 +243,7 @@ impl<'a> Sessions<'a> {
 
     /// The newest that a session wrote and read of the key of `op` before an event, as far as `op` has
     /// to follow it.
-    fn newest(&self, guarantee: Guarantee, op: u32, before: (u32, u32)) -> [Option<&Step>; 2] {
+    fn newest(&self, guarantee: Guarantee, op: u32, before: (u32, u32)) -> [Option<&Access>; 2] {
         let (of, (session, until)) = (self.ops[op as usize], before);
         let follows = guarantee.follows(is_read(of), session == self.session[op as usize]);
         let [writes, reads] = follows.map(|follows| follows && until > 0);
@@ -347,7 +347,7 @@ impl<'a> Sessions<'a> {
 
     /// The first read that misses a write which was older than one that its session had read.
     fn out_of_prefix(&self) -> Option<Vec<u32>> {
-        let writes = ByBegin::of(self);
+        let writes = WritesByStart::of(self);
         let broken = |op: u32| {
             let (of, session) = (self.ops[op as usize], self.session[op as usize]);
             let newest = self.read_any.newest(session, 0, of.call).filter(|_| is_read(of))?;
@@ -360,7 +360,7 @@ impl<'a> Sessions<'a> {
     /// The first read that is of another state than one before it, among so many operations in a row of
     /// their session.
     fn torn(&self, operations: u32) -> Option<Vec<u32>> {
-        let writes = ByBegin::of(self);
+        let writes = WritesByStart::of(self);
         let mut begun = vec![0; self.sessions];
         let mut reads = vec![Vec::new(); self.sessions];
         let mut first: Option<Vec<u32>> = None;
@@ -391,21 +391,21 @@ impl<'a> Sessions<'a> {
 
     /// What shows that a read misses a write which was older than one that began at `than.1` and was read by
     /// `than.0`; the read is the last of it.
-    fn missed(&self, writes: &ByBegin, read: u32, than: (u32, u64)) -> Option<Vec<u32>> {
+    fn missed(&self, writes: &WritesByStart, read: u32, than: (u32, u64)) -> Option<Vec<u32>> {
         let after = match self.source[read as usize] {
             Source::Initial => None,
             Source::Write(write) => Some(self.span[write as usize].end),
             Source::Nobody | Source::Unclear => return None,
         };
         let missed = writes.first_to_end(self.ops[read as usize].key, after)?;
-        let Span { begin, end, .. } = self.span[missed as usize];
+        let WriteInterval { begin, end, .. } = self.span[missed as usize];
         let ops = vec![missed, self.ended(missed, than.1), than.0];
         (end < than.1).then(|| self.with_writes(ops, read, begin))
     }
 
     /// The first read that is more stale than it may be, with the newer writes that show it.
     fn stale(&self, guarantee: Guarantee) -> Option<Vec<u32>> {
-        let is_broken = |stale: &Stale| match guarantee {
+        let is_broken = |stale: &ReadStaleness| match guarantee {
             Guarantee::StaleFor(bound) => stale.behind > bound,
             Guarantee::StaleBy(bound) => stale.versions > bound,
             _ => false,

@@ -30,20 +30,20 @@
 //! # Ok::<(), crate::history::transactions::Twice>(())
 //! ```
 
-mod decide;
-mod facts;
 mod graph;
 mod schedule;
+mod version_order;
+mod version_table;
 
 use crate::history::History;
-use crate::history::judge::Standing;
-use decide::{Found, Order, Search};
-pub use decide::CYCLE_STEPS_MAX;
-use facts::Facts;
-pub use graph::Kind;
-use graph::{Cycle, Edge, Overwritten, Rule};
+use crate::history::checker::Status;
+pub use graph::DependencyKind;
+use graph::{AntiDependencyRule, Cycle, CycleRule, Edge};
 use machine::{Limit, Progress};
 use std::collections::VecDeque;
+pub use version_order::CYCLE_STEPS_MAX;
+use version_order::{Search, SearchOutcome, VersionOrder};
+use version_table::VersionTable;
 
 /// One step of a transaction. The first field is the key. A read includes its result once the
 /// transaction has returned.
@@ -93,7 +93,7 @@ impl Step {
 /// The exception is that [`IsolationLevel::StrongSessionSnapshotIsolation`] and
 /// [`IsolationLevel::Serializable`] are incomparable.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Model {
+pub enum IsolationLevel {
     /// There is no cycle of write and read dependencies, and no transaction reads uncommitted data.
     /// [Adya 1999, PL-2]
     ReadCommitted,
@@ -119,7 +119,7 @@ pub enum Model {
     StrictSerializable,
 }
 
-impl Model {
+impl IsolationLevel {
     /// All levels, from weak to strong.
     pub const ALL: [Self; 9] = [
         Self::ReadCommitted,
@@ -174,7 +174,7 @@ pub struct Anomaly {
     pub name: &'static str,
     /// The transactions. In a cycle, each has a dependency that orders it before the next, and the
     /// last precedes the first. Other anomalies have no dependencies.
-    pub cycle: Vec<Link>,
+    pub cycle: Vec<AnomalyEntry>,
     /// True if the anomaly exists in every version order. Otherwise every order has a similar
     /// anomaly, and this one comes from the most likely order.
     pub is_certain: bool,
@@ -182,18 +182,18 @@ pub struct Anomaly {
 
 /// One transaction of an anomaly.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Link {
+pub struct AnomalyEntry {
     /// The id of the transaction in the history.
     pub op: u32,
     /// The dependency that orders this transaction before the next.
-    pub why: Option<Why>,
+    pub why: Option<Dependency>,
 }
 
 /// The reason that one transaction precedes another.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Why {
+pub struct Dependency {
     /// The kind of dependency.
-    pub kind: Kind,
+    pub kind: DependencyKind,
     /// The key of a data dependency.
     pub key: u32,
     /// The value that the second transaction wrote or read, for a data dependency.
@@ -203,17 +203,17 @@ pub struct Why {
 impl Anomaly {
     /// Returns the weakest isolation level that forbids this kind of anomaly.
     #[must_use]
-    pub fn rules_out(&self) -> Model {
+    pub fn weakest_violated_level(&self) -> IsolationLevel {
         let has = |part: &str| self.name.contains(part);
         match self.name {
-            _ if has("-realtime") => Model::StrictSerializable,
-            "G2-item-process" => Model::StrongSessionSerializable,
-            _ if has("-process") => Model::StrongSessionSnapshotIsolation,
-            "internal" => Model::ReadAtomic,
-            "lost-update" | "G-single" => Model::ParallelSnapshotIsolation,
-            "G-nonadjacent" => Model::SnapshotIsolation,
-            "G2-item" => Model::Serializable,
-            _ => Model::ReadCommitted,
+            _ if has("-realtime") => IsolationLevel::StrictSerializable,
+            "G2-item-process" => IsolationLevel::StrongSessionSerializable,
+            _ if has("-process") => IsolationLevel::StrongSessionSnapshotIsolation,
+            "internal" => IsolationLevel::ReadAtomic,
+            "lost-update" | "G-single" => IsolationLevel::ParallelSnapshotIsolation,
+            "G-nonadjacent" => IsolationLevel::SnapshotIsolation,
+            "G2-item" => IsolationLevel::Serializable,
+            _ => IsolationLevel::ReadCommitted,
         }
     }
 }
@@ -221,7 +221,7 @@ impl Anomaly {
 /// A register value with the version that the store gave it. Of two versions of a key, the greater
 /// is newer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Versioned {
+pub struct VersionedValue {
     /// The key.
     pub key: u32,
     /// The value.
@@ -234,7 +234,7 @@ pub struct Versioned {
 /// attributed to one write.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("value {value} was written to key {key} twice")]
-pub struct Twice {
+pub struct DuplicateWrite {
     /// The key.
     pub key: u32,
     /// The value.
@@ -244,23 +244,23 @@ pub struct Twice {
 }
 
 /// A checker that tests a complete history against all isolation levels.
-pub struct Transactions {
+pub struct IsolationChecker {
     history: History<Vec<Step>>,
-    facts: Facts,
+    facts: VersionTable,
     time: Vec<Edge>,
-    standings: [Standing; Model::ALL.len()],
+    standings: [Status; IsolationLevel::ALL.len()],
     anomalies: Vec<Anomaly>,
     /// The unfinished searches, in the order of their turns.
     searches: VecDeque<Search>,
     steps: u64,
 }
 
-impl Transactions {
+impl IsolationChecker {
     /// Creates a checker for a complete history.
     ///
     /// # Errors
     /// Returns an error if a value was written to the same key twice.
-    pub fn new(history: History<Vec<Step>>) -> Result<Self, Twice> {
+    pub fn new(history: History<Vec<Step>>) -> Result<Self, DuplicateWrite> {
         Self::with_versions(history, &[])
     }
 
@@ -271,19 +271,22 @@ impl Transactions {
     /// Returns an error if a value was written to the same key twice.
     pub fn with_versions(
         mut history: History<Vec<Step>>,
-        versions: &[Versioned],
-    ) -> Result<Self, Twice> {
+        versions: &[VersionedValue],
+    ) -> Result<Self, DuplicateWrite> {
         history.close();
-        let facts = Facts::of(&history, versions)?;
-        let time = facts::in_time(&history, &facts.txns);
-        let standings = [Standing::Unknown(Limit::Slice); Model::ALL.len()];
-        let searches = Model::ALL.into_iter().rev().map(Search::new).collect();
+        let facts = VersionTable::of(&history, versions)?;
+        let time = version_table::in_time(&history, &facts.txns);
+        let standings = [Status::Unknown(Limit::Slice); IsolationLevel::ALL.len()];
+        let searches = IsolationLevel::ALL.into_iter().rev().map(Search::new).collect();
         let mut new =
             Self { history, facts, time, standings, anomalies: Vec::new(), searches, steps: 0 };
         for flaw in std::mem::take(&mut new.facts.flaws) {
-            let model =
-                if flaw.name == "internal" { Model::ReadAtomic } else { Model::ReadCommitted };
-            new.conclude(model, Standing::Violated);
+            let model = if flaw.name == "internal" {
+                IsolationLevel::ReadAtomic
+            } else {
+                IsolationLevel::ReadCommitted
+            };
+            new.conclude(model, Status::Violated);
             new.add(flaw);
         }
         Ok(new)
@@ -291,7 +294,7 @@ impl Transactions {
 
     /// Returns the current status of the history for one isolation level.
     #[must_use]
-    pub fn standing(&self, model: Model) -> Standing {
+    pub fn status(&self, model: IsolationLevel) -> Status {
         self.standings[model as usize]
     }
 
@@ -322,7 +325,7 @@ impl Transactions {
         while self.steps < until {
             // The strongest goes first: what has it has the others. One that is hard holds up none.
             let is_open = |search: &Search| {
-                self.standings[search.model as usize] == Standing::Unknown(Limit::Slice)
+                self.standings[search.model as usize] == Status::Unknown(Limit::Slice)
             };
             let Some(mut search) = self.searches.pop_front().filter(is_open) else {
                 if self.searches.is_empty() {
@@ -331,15 +334,15 @@ impl Transactions {
                 continue;
             };
             match search.step(&self.facts, &self.time, &mut self.steps) {
-                Found::Nothing => self.searches.push_back(search),
-                Found::Order => self.conclude(search.model, Standing::Holds),
-                Found::Limit(limit) => self.conclude(search.model, Standing::Unknown(limit)),
-                Found::Cycle(cycle) => {
-                    self.conclude(search.model, Standing::Violated);
+                SearchOutcome::Nothing => self.searches.push_back(search),
+                SearchOutcome::Order => self.conclude(search.model, Status::Holds),
+                SearchOutcome::Limit(limit) => self.conclude(search.model, Status::Unknown(limit)),
+                SearchOutcome::Cycle(cycle) => {
+                    self.conclude(search.model, Status::Violated);
                     self.add(self.anomaly(&cycle));
                 }
-                Found::Cycles(cycle) => {
-                    self.conclude(search.model, Standing::Violated);
+                SearchOutcome::Cycles(cycle) => {
+                    self.conclude(search.model, Status::Violated);
                     let mut anomaly = self.anomaly(&cycle);
                     (anomaly.name, anomaly.is_certain) =
                         (name(&anomaly.cycle, search.model.in_time()), false);
@@ -352,22 +355,27 @@ impl Transactions {
 
     /// Looks for cycles in what is known of the order of versions.
     fn look(&mut self) {
-        use Overwritten::{Apart, Freely, Never, Once};
-        let known = decide::graph(&self.facts, &self.time, Order { total: None, older: &[] });
+        use AntiDependencyRule::{Apart, Freely, Never, Once};
+        let known =
+            version_order::graph(&self.facts, &self.time, VersionOrder { total: None, older: &[] });
         self.steps = 1 + known.size();
-        let time = [&[][..], &[Kind::Process], &[Kind::Process, Kind::Realtime]];
+        let time = [
+            &[][..],
+            &[DependencyKind::Process],
+            &[DependencyKind::Process, DependencyKind::Realtime],
+        ];
         for time in time.into_iter().rev() {
-            let all = [&[Kind::Ww, Kind::Wr], time].concat();
+            let all = [&[DependencyKind::Ww, DependencyKind::Wr], time].concat();
             self.steps += 2 * known.size();
-            if known.components(Rule::new(&all, Freely)).is_acyclic() {
+            if known.components(CycleRule::new(&all, Freely)).is_acyclic() {
                 return;
             }
-            let writes = [&[Kind::Ww], time].concat();
+            let writes = [&[DependencyKind::Ww], time].concat();
             let rules =
                 [(&writes, Never), (&all, Never), (&all, Once), (&all, Apart), (&all, Freely)];
             for (kinds, rw) in rules {
                 let mut budget = SHORTEST_STEPS_MAX;
-                let found = known.cycle(Rule::new(kinds, rw), &mut budget);
+                let found = known.cycle(CycleRule::new(kinds, rw), &mut budget);
                 self.steps += SHORTEST_STEPS_MAX - budget;
                 if let Ok(Some(cycle)) = found {
                     self.add(self.anomaly(&cycle));
@@ -376,17 +384,17 @@ impl Transactions {
         }
     }
 
-    fn conclude(&mut self, model: Model, standing: Standing) {
-        for other in Model::ALL {
+    fn conclude(&mut self, model: IsolationLevel, standing: Status) {
+        for other in IsolationLevel::ALL {
             let follows = match standing {
-                Standing::Holds => model.implies(other),
-                Standing::Violated => other.implies(model),
-                Standing::Unknown(_) => other == model,
+                Status::Holds => model.implies(other),
+                Status::Violated => other.implies(model),
+                Status::Unknown(_) => other == model,
             };
             if follows {
                 debug_assert!(
-                    matches!(self.standing(other), Standing::Unknown(_))
-                        || self.standing(other) == standing,
+                    matches!(self.status(other), Status::Unknown(_))
+                        || self.status(other) == standing,
                     "{other:?} is decided twice"
                 );
                 self.standings[other as usize] = standing;
@@ -405,11 +413,15 @@ impl Transactions {
 
     fn anomaly(&self, cycle: &Cycle) -> Anomaly {
         let next = cycle.iter().skip(1).chain(cycle.first());
-        let link = |(&(txn, kind), &(next, _)): (&(u32, Kind), &(u32, Kind))| {
-            let (key, value) = self.facts.shared(txn, next, kind);
-            Link { op: self.facts.txns[txn as usize], why: Some(Why { kind, key, value }) }
-        };
-        let links: Vec<Link> = cycle.iter().zip(next).map(link).collect();
+        let link =
+            |(&(txn, kind), &(next, _)): (&(u32, DependencyKind), &(u32, DependencyKind))| {
+                let (key, value) = self.facts.shared(txn, next, kind);
+                AnomalyEntry {
+                    op: self.facts.txns[txn as usize],
+                    why: Some(Dependency { kind, key, value }),
+                }
+            };
+        let links: Vec<AnomalyEntry> = cycle.iter().zip(next).map(link).collect();
         Anomaly { name: name(&links, 0), cycle: links, is_certain: true }
     }
 }
@@ -420,19 +432,25 @@ pub const SHORTEST_STEPS_MAX: u64 = 10_000_000;
 /// What a cycle is called (Adya 1999; Berenson et al. 1995 for the lost update).
 ///
 /// `in_time` is 1 if the order of processes was needed besides, and 2 if that of real time was.
-fn name(cycle: &[Link], in_time: usize) -> &'static str {
-    let whys: Vec<Why> = cycle.iter().filter_map(|link| link.why).collect();
-    let has = |kind: Kind| whys.iter().any(|why| why.kind == kind);
-    let is_rw = |at: usize| whys[at % whys.len()].kind == Kind::Rw;
-    let class = match whys.iter().filter(|why| why.kind == Kind::Rw).count() {
-        0 if !has(Kind::Wr) => ["G0", "G0-process", "G0-realtime"],
+fn name(cycle: &[AnomalyEntry], in_time: usize) -> &'static str {
+    let whys: Vec<Dependency> = cycle.iter().filter_map(|link| link.why).collect();
+    let has = |kind: DependencyKind| whys.iter().any(|why| why.kind == kind);
+    let is_rw = |at: usize| whys[at % whys.len()].kind == DependencyKind::Rw;
+    let class = match whys.iter().filter(|why| why.kind == DependencyKind::Rw).count() {
+        0 if !has(DependencyKind::Wr) => ["G0", "G0-process", "G0-realtime"],
         0 => ["G1c", "G1c-process", "G1c-realtime"],
-        1 if whys.len() == 2 && has(Kind::Ww) && whys[0].key == whys[1].key => ["lost-update"; 3],
+        1 if whys.len() == 2 && has(DependencyKind::Ww) && whys[0].key == whys[1].key => {
+            ["lost-update"; 3]
+        }
         1 => ["G-single", "G-single-process", "G-single-realtime"],
         _ if (0..whys.len()).any(|at| is_rw(at) && is_rw(at + 1)) => {
             ["G2-item", "G2-item-process", "G2-item-realtime"]
         }
         _ => ["G-nonadjacent", "G-nonadjacent-process", "G-nonadjacent-realtime"],
     };
-    class[in_time.max(if has(Kind::Realtime) { 2 } else { usize::from(has(Kind::Process)) })]
+    class[in_time.max(if has(DependencyKind::Realtime) {
+        2
+    } else {
+        usize::from(has(DependencyKind::Process))
+    })]
 }

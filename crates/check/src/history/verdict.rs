@@ -8,7 +8,7 @@ pub enum Verdict {
     /// Some order of the operations explains every result.
     Linearizable {
         /// The operations in such an order, each with a time at which it can have taken effect.
-        points: Vec<Point>,
+        points: Vec<LinearizationPoint>,
     },
     /// No order explains every result.
     NotLinearizable {
@@ -24,7 +24,7 @@ pub enum Verdict {
 
 /// A time at which an operation can have taken effect.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Point {
+pub struct LinearizationPoint {
     /// The id of the operation.
     pub op: u32,
     /// A time between the operation's invocation and its return.

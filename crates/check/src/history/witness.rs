@@ -1,9 +1,9 @@
 //! Shrinks a linearizability violation to a minimal set of operations, and explains it as text.
 
-use crate::history::linear::Search;
+use crate::history::linearization::Search;
 use crate::history::model::Model;
 use crate::history::verdict::Budget;
-use crate::history::{End, History, NEVER, Op};
+use crate::history::{History, NEVER, Op, OpStatus};
 use machine::Progress;
 use machine::Time;
 
@@ -29,7 +29,7 @@ const TAIL_MAX: usize = 128;
 /// ([`Model::possible_starts`]), operations that ended before the first kept operation are
 /// discarded, and the rest must be contradictory from every initial state.
 #[derive(Clone)]
-pub struct Shrink<M: Model> {
+pub struct Shrinker<M: Model> {
     model: M,
     /// The operations that may still matter. `ids` holds their ids in the history.
     ops: Vec<Op<M::Op>>,
@@ -69,28 +69,30 @@ struct Trial<M: Model> {
     searches: Vec<Search<M>>,
 }
 
-impl<M: Model> Shrink<M> {
+impl<M: Model> Shrinker<M> {
     /// Creates a shrinker from a search that has found a violation or is making no progress.
     ///
     /// In the second case the shrinker may find the violation first: if a relaxed history is not
     /// linearizable, neither is the original.
     pub fn new(search: &Search<M>) -> Self {
-        let mut ops = search.history().ops()[..search.begun()].to_vec();
+        let mut ops = search.history().ops()[..search.invocations_consumed()].to_vec();
         // What ended later had not ended then.
-        for event in search.history().log()[search.fed()..].iter().filter(|event| event.end) {
+        for event in
+            search.history().log()[search.events_consumed()..].iter().filter(|event| event.end)
+        {
             if let Some(op) = ops.get_mut(event.op as usize) {
-                (op.end, op.ret) = (End::Unknown, NEVER);
+                (op.end, op.ret) = (OpStatus::Unknown, NEVER);
             }
         }
         let constrains = |op: &Op<M::Op>| match op.end {
-            End::Ok => true,
-            End::Pending | End::Unknown => !search.model().is_read(&op.what),
-            End::Failed => false,
+            OpStatus::Ok => true,
+            OpStatus::Pending | OpStatus::Unknown => !search.model().is_read(&op.what),
+            OpStatus::Failed => false,
         };
         let ids: Vec<u32> = (0..ops.len() as u32).collect();
         let kept = ids.iter().copied().filter(|&op| constrains(&ops[op as usize])).collect();
         let (model, phase) = (search.model().clone(), Phase::Tail(8));
-        let proven = search.turned_at().is_some();
+        let proven = search.violation_time().is_some();
         let (trial, cut, moved, minimal, steps) = (None, false, false, true, 0);
         Self { model, ops, ids, kept, phase, trial, cut, moved, proven, minimal, steps }
     }
@@ -134,7 +136,7 @@ impl<M: Model> Shrink<M> {
         let ops: Vec<u32> = free.chain(kept.iter().copied()).collect();
         for mut search in self.trial(kept).searches {
             while search.advance(u64::MAX) == Progress::Working {}
-            if search.turned_at().is_none() {
+            if search.violation_time().is_none() {
                 let order = search.points().into_iter().map(|point| ops[point.op as usize]);
                 return order.chain([last]).map(|op| self.ids[op as usize]).collect();
             }
@@ -163,7 +165,7 @@ impl<M: Model> Shrink<M> {
             debug_assert!(trial.kept.len() <= self.kept.len(), "a trial adds nothing");
             if progress == Progress::Working {
                 trial.searches.push(search);
-            } else if search.turned_at().is_none() {
+            } else if search.violation_time().is_none() {
                 self.minimal &= search.limit().is_none() || matches!(self.phase, Phase::Tail(_));
                 self.conclude(&trial, false);
                 continue;
@@ -202,7 +204,7 @@ impl<M: Model> Shrink<M> {
             // What is cut off later can no longer come after what is kept: then what was needed may not
             // be any more.
             Phase::Block { things: false, len: 1, .. }
-                if self.moved && !self.model.starts().is_empty() =>
+                if self.moved && !self.model.possible_starts().is_empty() =>
             {
                 (self.phase, self.moved) = (Phase::Block { things: false, len: 1, at: 0 }, false);
                 return None;
@@ -231,10 +233,10 @@ impl<M: Model> Shrink<M> {
         let budget = Budget { steps: TRIAL_STEPS_MAX, ..Budget::default() };
         let begin = begin(&self.model, &self.ops, &kept);
         let cut = self.cut || self.ops.iter().any(|op| op.ret < begin);
-        let starts = if cut { self.model.starts() } else { vec![self.model.clone()] };
+        let starts = if cut { self.model.possible_starts() } else { vec![self.model.clone()] };
         let relaxed = relax(&self.model, &self.ops, &kept);
         let search = |model: M| {
-            let model = model.narrowed(kept.iter().map(|&op| &self.ops[op as usize].what));
+            let model = model.restricted_to(kept.iter().map(|&op| &self.ops[op as usize].what));
             Search::new(model, relaxed.clone()).with_budget(budget)
         };
         let searches = starts.into_iter().map(search).collect();
@@ -243,7 +245,7 @@ impl<M: Model> Shrink<M> {
 
     /// What these operations are about, ascending.
     fn things(&self, ops: &[u32]) -> Vec<u32> {
-        let about = ops.iter().filter_map(|&op| self.model.about(&self.ops[op as usize].what));
+        let about = ops.iter().filter_map(|&op| self.model.element(&self.ops[op as usize].what));
         let mut things: Vec<u32> = about.collect();
         machine::sort(&mut things);
         things.dedup();
@@ -257,7 +259,7 @@ impl<M: Model> Shrink<M> {
     }
 
     fn is_about(&self, op: u32, things: &[u32]) -> bool {
-        let about = self.model.about(&self.ops[op as usize].what);
+        let about = self.model.element(&self.ops[op as usize].what);
         about.is_some_and(|thing| things.binary_search(&thing).is_ok())
     }
 
@@ -268,12 +270,12 @@ impl<M: Model> Shrink<M> {
         let ret = |index: u32| self.ops[index as usize].ret;
         let returned = self.kept.iter().copied().filter(|&index| ret(index) != NEVER);
         let last = returned.max_by_key(|&index| ret(index)).map(what);
-        let found = last.and_then(|last| self.model.expects(last));
-        let thing: Vec<u32> = last.and_then(|last| self.model.about(last)).into_iter().collect();
+        let found = last.and_then(|last| self.model.expected_value(last));
+        let thing: Vec<u32> = last.and_then(|last| self.model.element(last)).into_iter().collect();
         let leaves = |index: u32| {
             found.is_some()
                 && !self.model.is_read(what(index))
-                && self.model.leaves(what(index)) == found
+                && self.model.resulting_value(what(index)) == found
         };
         // How many operations from here on are near.
         let mut near = 0;
@@ -322,7 +324,7 @@ impl<M: Model> Shrink<M> {
 /// Where the first of `kept` begins, if what had ended by then is cut off; else 0.
 fn begin<M: Model>(model: &M, ops: &[Op<M::Op>], kept: &[u32]) -> u32 {
     match kept.first() {
-        Some(&first) if !model.starts().is_empty() => ops[first as usize].call,
+        Some(&first) if !model.possible_starts().is_empty() => ops[first as usize].call,
         _ => 0,
     }
 }
@@ -335,7 +337,7 @@ fn useful<M: Model>(model: &M, ops: &[Op<M::Op>], kept: &[u32]) -> Vec<u32> {
     let is_kept = |index: u32| kept.binary_search(&index).is_ok();
     let is_free = |index: u32| {
         let op = &ops[index as usize];
-        !is_kept(index) && op.end != End::Failed && !model.is_read(&op.what) && op.ret >= begin
+        !is_kept(index) && op.end != OpStatus::Failed && !model.is_read(&op.what) && op.ret >= begin
     };
     let all = || 0..ops.len() as u32;
     let sorted = |mut values: Vec<u32>| {
@@ -344,15 +346,15 @@ fn useful<M: Model>(model: &M, ops: &[Op<M::Op>], kept: &[u32]) -> Vec<u32> {
     };
     let bound = all().filter(|&index| is_kept(index) || is_free(index));
     let wanted =
-        sorted(bound.filter_map(|index| model.expects(&ops[index as usize].what)).collect());
-    let about = kept.iter().filter_map(|&index| model.about(&ops[index as usize].what));
+        sorted(bound.filter_map(|index| model.expected_value(&ops[index as usize].what)).collect());
+    let about = kept.iter().filter_map(|&index| model.element(&ops[index as usize].what));
     let things = sorted(about.collect());
     let is_wanted = |index: u32| {
         let what = &ops[index as usize].what;
         let is_in = |value: Option<u32>, of: &[u32]| {
             value.is_none_or(|value| of.binary_search(&value).is_ok())
         };
-        is_in(model.leaves(what), &wanted) && is_in(model.about(what), &things)
+        is_in(model.resulting_value(what), &wanted) && is_in(model.element(what), &things)
     };
     all().filter(|&index| is_kept(index) || is_free(index) && is_wanted(index)).collect()
 }

@@ -1,7 +1,7 @@
 //! Parses the CSV format: a header that names the columns, then one line per event.
 
 use super::datum::{Datum, Reader};
-use super::event::{self, Fields};
+use super::event::{self, EventFields};
 use super::{ParseError, RawEvent};
 use csv::{ReaderBuilder, StringRecord};
 
@@ -73,12 +73,12 @@ fn line_of(text: &str, row: &StringRecord) -> usize {
     position.line() as usize + ends.filter(|byte| *byte == b'\n').count()
 }
 
-fn of_row(head: &[&str], row: &StringRecord) -> Result<Fields, String> {
+fn of_row(head: &[&str], row: &StringRecord) -> Result<EventFields, String> {
     if row.len() != head.len() {
         return Err(format!("expected {} cells, found {}", head.len(), row.len()));
     }
     let (process, kind, f, key) = (None, None, None, None);
-    let mut fields = Fields { process, kind, f, key, value: Datum::Nil, time_us: None };
+    let mut fields = EventFields { process, kind, f, key, value: Datum::Nil, time_us: None };
     for (name, cell) in head.iter().zip(row) {
         let datum = datum(cell);
         match *name {
@@ -127,7 +127,7 @@ mod tests {
         let text = "type, process,f,value\n\ninvoke,3,cas,\"[1, 2]\"\n\
                     info,nemesis,start,\nok,3,cas,\"[1, 2]\"\n";
         let events = parse(text, Format::Auto).expect("a table");
-        let of = |event: &RawEvent| (event.process, event.said().value.to_string(), event.line);
+        let of = |event: &RawEvent| (event.process, event.op().value.to_string(), event.line);
         let read: Vec<_> = events.iter().map(of).collect();
         assert_eq!(read, [(3, "[1 2]".to_owned(), 3), (3, "[1 2]".to_owned(), 5)]);
     }
@@ -170,6 +170,6 @@ mod tests {
         let text =
             "\"process\",\"type\",\"f\",\"colour\",\"value\"\n0,\"invoke\",\"write\",red,3\n";
         let events = parse(text, Format::Auto).expect("a table");
-        assert_eq!((events[0].f(), events[0].said().value.to_string()), ("write", "3".to_owned()));
+        assert_eq!((events[0].f(), events[0].op().value.to_string()), ("write", "3".to_owned()));
     }
 }

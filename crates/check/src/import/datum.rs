@@ -27,7 +27,7 @@ impl Datum {
     /// Returns the text of a keyword, symbol or string. `:write`, `write` and `"write"` give the
     /// same text.
     #[must_use]
-    pub fn word(&self) -> Option<&str> {
+    pub fn as_str(&self) -> Option<&str> {
         match self {
             Self::Text(word) | Self::Keyword(word) | Self::Symbol(word) => Some(word),
             Self::Nil | Self::Seq(_) | Self::Map(_) => None,
@@ -39,7 +39,7 @@ impl Datum {
     pub(super) fn meaning(&self) -> String {
         match self {
             Self::Symbol(word) => number(word).unwrap_or_else(|| word.clone()),
-            other => other.word().map_or_else(|| other.to_string(), String::from),
+            other => other.as_str().map_or_else(|| other.to_string(), String::from),
         }
     }
 
@@ -47,7 +47,7 @@ impl Datum {
     #[must_use]
     pub fn get(&self, key: &str) -> Option<&Self> {
         let Self::Map(pairs) = self else { return None };
-        pairs.iter().find(|(name, _)| name.word() == Some(key)).map(|(_, value)| value)
+        pairs.iter().find(|(name, _)| name.as_str() == Some(key)).map(|(_, value)| value)
     }
 }
 

@@ -21,7 +21,7 @@ pub enum Format {
 
 /// The `type` field of an event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Kind {
+pub enum EventType {
     /// The operation begins.
     Invoke,
     /// The operation took effect.
@@ -32,7 +32,7 @@ pub enum Kind {
     Info,
 }
 
-impl Kind {
+impl EventType {
     fn of(word: &str) -> Option<Self> {
         Some(match word {
             "invoke" => Self::Invoke,
@@ -50,7 +50,7 @@ pub struct RawEvent {
     /// The process that ran the operation.
     pub process: u32,
     /// The type of the event.
-    pub kind: Kind,
+    pub kind: EventType,
     /// The time in microseconds, if the file gives one.
     pub time_us: Option<u64>,
     /// The line of the event in the file, counted from 1.
@@ -61,7 +61,7 @@ pub struct RawEvent {
 
 /// An operation as it appears in an event, before a model interprets it.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Said {
+pub struct RawOp {
     /// The operation's name.
     pub f: String,
     /// The key, if it is given separately from the value.
@@ -71,7 +71,12 @@ pub struct Said {
 }
 
 impl RawEvent {
-    fn new((process, kind): (u32, Kind), said: &Said, time_us: Option<u64>, line: usize) -> Self {
+    fn new(
+        (process, kind): (u32, EventType),
+        said: &RawOp,
+        time_us: Option<u64>,
+        line: usize,
+    ) -> Self {
         let mut what = Vec::new();
         packed::pack_word(&said.f, &mut what);
         packed::pack(said.key.as_ref().unwrap_or(&Datum::Nil), &mut what);
@@ -87,11 +92,11 @@ impl RawEvent {
 
     /// Decodes and returns the operation.
     #[must_use]
-    pub fn said(&self) -> Said {
+    pub fn op(&self) -> RawOp {
         let mut rest = &*self.what;
         let f = packed::unpack_word(&mut rest).to_owned();
         let key = Some(packed::unpack(&mut rest)).filter(|key| *key != Datum::Nil);
-        Said { f, key, value: packed::unpack(&mut rest) }
+        RawOp { f, key, value: packed::unpack(&mut rest) }
     }
 }
 
@@ -186,12 +191,12 @@ fn of_map(map: &Datum, json: bool, line: usize) -> Result<Option<RawEvent>, Stri
     };
     for name in ["process", "type", "f", "key", "value", "time"] {
         let Datum::Map(pairs) = map else { break };
-        if pairs.iter().filter(|(key, _)| key.word() == Some(name)).count() > 1 {
+        if pairs.iter().filter(|(key, _)| key.as_str() == Some(name)).count() > 1 {
             return Err(format!("{name:?} is given twice"));
         }
     }
     let field = |name: &str| map.get(name).cloned();
-    let fields = Fields {
+    let fields = EventFields {
         process: field("process"),
         kind: field("type"),
         f: field("f"),
@@ -203,7 +208,7 @@ fn of_map(map: &Datum, json: bool, line: usize) -> Result<Option<RawEvent>, Stri
 }
 
 /// The fields of an event before validation.
-pub(super) struct Fields {
+pub(super) struct EventFields {
     pub(super) process: Option<Datum>,
     pub(super) kind: Option<Datum>,
     pub(super) f: Option<Datum>,
@@ -214,16 +219,16 @@ pub(super) struct Fields {
 
 /// Validates the fields and builds the event. Returns `None` if the event does not belong to a
 /// client process.
-pub(super) fn of_fields(fields: Fields, line: usize) -> Result<Option<RawEvent>, String> {
+pub(super) fn of_fields(fields: EventFields, line: usize) -> Result<Option<RawEvent>, String> {
     let given = |field: Option<Datum>, name| field.ok_or_else(|| format!("{name:?} is missing"));
     let Some(process) = process_of(&given(fields.process, "process")?)? else { return Ok(None) };
     let kind = given(fields.kind, "type")?;
     let known = || format!("\"type\" is not one of invoke, ok, fail, info: {kind}");
-    let kind = kind.word().and_then(Kind::of).ok_or_else(known)?;
+    let kind = kind.as_str().and_then(EventType::of).ok_or_else(known)?;
     let f = given(fields.f, "f")?;
-    let f = f.word().ok_or_else(|| format!("\"f\" is not an operation name: {f}"))?.to_owned();
+    let f = f.as_str().ok_or_else(|| format!("\"f\" is not an operation name: {f}"))?.to_owned();
     let key = fields.key.filter(|key| *key != Datum::Nil);
-    let said = Said { f, key, value: fields.value };
+    let said = RawOp { f, key, value: fields.value };
     Ok(Some(RawEvent::new((process, kind), &said, fields.time_us, line)))
 }
 
@@ -231,7 +236,7 @@ pub(super) fn of_fields(fields: Fields, line: usize) -> Result<Option<RawEvent>,
 fn process_of(datum: &Datum) -> Result<Option<u32>, String> {
     let number = match datum {
         Datum::Keyword(_) => return Ok(None),
-        other if other.word() == Some("nemesis") => return Ok(None),
+        other if other.as_str() == Some("nemesis") => return Ok(None),
         Datum::Symbol(digits) => digits.parse().ok(),
         _ => None,
     };
@@ -262,7 +267,7 @@ fn of_line(text: &str, line: usize) -> Result<Option<RawEvent>, ParseError> {
             let after = &text[at + word.len()..];
             let whole =
                 after.starts_with(char::is_whitespace) && text[..at].ends_with(char::is_whitespace);
-            whole.then_some((at, Kind::of(&word[1..])?, after))
+            whole.then_some((at, EventType::of(&word[1..])?, after))
         })
         .min_by_key(|&(at, ..)| at);
     let Some((at, kind, after)) = found else { return Ok(None) };
@@ -281,13 +286,13 @@ fn of_line(text: &str, line: usize) -> Result<Option<RawEvent>, ParseError> {
         ..error
     };
     let f = reader.read().map_err(at_column)?;
-    let Some(f) = f.word().map(String::from) else {
+    let Some(f) = f.as_str().map(String::from) else {
         let message = format!("expected the operation's name, found {f}");
         return Err(at_column(ParseError { line, column: 1, message }));
     };
     reader.skip().map_err(at_column)?;
     // Of an operation that did not happen the log may give the reason in place of a value.
-    let bare = reader.peek().is_none() || matches!(kind, Kind::Fail | Kind::Info);
+    let bare = reader.peek().is_none() || matches!(kind, EventType::Fail | EventType::Info);
     let value = if bare { Datum::Nil } else { reader.read().map_err(at_column)? };
-    Ok(Some(RawEvent::new((process, kind), &Said { f, key: None, value }, None, line)))
+    Ok(Some(RawEvent::new((process, kind), &RawOp { f, key: None, value }, None, line)))
 }

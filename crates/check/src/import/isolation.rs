@@ -1,15 +1,16 @@
 //! Checks the isolation of imported transactions on lists and registers.
 
-use super::load::{Ends, Loaded, Pair, Told, at, backwards, tell};
-use super::names::spell;
+use super::interner::spell;
+use super::load::{ConvertedOp, EventPair, LoadedHistory, RawOpPair, at, backwards, tell};
 use super::ops::unknown;
 use super::{
-    Datum, Judgement, Judging, Kind as EventKind, ModelName, Named, NamedAnomaly, ParseError,
-    RawEvent,
+    AnomalyDescription, CheckResult, Datum, EventType as EventKind, HistoryChecker, ModelName,
+    OpDescription, ParseError, RawEvent,
 };
-use crate::history::judge::Standing;
+use crate::history::checker::Status;
 use crate::history::transactions::{
-    Anomaly, Kind, Link, Model, Step, Transactions, Versioned, Why,
+    Anomaly, AnomalyEntry, Dependency, DependencyKind, IsolationChecker, IsolationLevel, Step,
+    VersionedValue,
 };
 use machine::Progress;
 use std::collections::{BTreeMap, BTreeSet};
@@ -20,14 +21,14 @@ const NUMBERS: u32 = 1 << 31;
 
 /// The numeric ids of keys and values. Nil has the value id 0.
 #[derive(Default)]
-struct Names {
+struct TxnInterner {
     keys: BTreeMap<String, u32>,
     values: BTreeMap<String, u32>,
     /// The versions of register values that the history reports.
-    versions: Vec<Versioned>,
+    versions: Vec<VersionedValue>,
 }
 
-impl Names {
+impl TxnInterner {
     fn key(&mut self, name: &Datum) -> u32 {
         let next = self.keys.len() as u32;
         *self.keys.entry(spell(name)).or_insert(next)
@@ -59,7 +60,7 @@ impl Names {
         let Datum::Seq(parts) = step else { return Err(expected()) };
         let [f, key, value, version @ ..] = parts.as_slice() else { return Err(expected()) };
         let key = self.key(key);
-        let step = match (f.word(), is_list) {
+        let step = match (f.as_str(), is_list) {
             (Some("append"), true) => Step::Append(key, self.written(value)?),
             (Some("w" | "write"), false) => Step::Write(key, self.written(value)?),
             (Some("r" | "read"), true) => match value {
@@ -82,7 +83,7 @@ impl Names {
                 let version = version
                     .parse()
                     .map_err(|_| format!("version {version} is not a whole number"))?;
-                self.versions.push(Versioned { key, value, version });
+                self.versions.push(VersionedValue { key, value, version });
             }
             _ => return Err(expected()),
         }
@@ -103,7 +104,7 @@ fn number(digits: &str) -> Option<u32> {
     (digits.len() == 1 || !digits.starts_with(['0', '+'])).then_some(number)
 }
 
-fn txn(pair: &Pair, model: ModelName, names: &mut Names) -> Loaded<Vec<Step>> {
+fn txn(pair: &RawOpPair, model: ModelName, names: &mut TxnInterner) -> ConvertedOp<Vec<Step>> {
     if !matches!(pair.invoke.f.as_str(), "txn" | "read" | "write") {
         return Err(unknown(pair, "txn"));
     }
@@ -130,16 +131,16 @@ fn said(step: &Datum, has_returned: bool) -> String {
                 items[items.len() - SHOWN_MAX..].iter().map(ToString::to_string).collect();
             format!("[\u{2026} {}]", last.join(" "))
         }
-        part => part.word().map_or_else(|| part.to_string(), String::from),
+        part => part.as_str().map_or_else(|| part.to_string(), String::from),
     });
     words.collect::<Vec<_>>().join(" ")
 }
 
 /// An isolation check in progress on an imported history.
-pub(super) struct Case {
-    judge: Transactions,
-    isolation: Model,
-    named: Vec<Named>,
+pub(super) struct IsolationCheck {
+    judge: IsolationChecker,
+    isolation: IsolationLevel,
+    named: Vec<OpDescription>,
     /// The names of the keys, indexed by id. `values` holds the names of the non-numeric values.
     keys: Vec<String>,
     values: Vec<String>,
@@ -148,14 +149,14 @@ pub(super) struct Case {
 
 pub(super) fn load(
     events: &[RawEvent],
-    pairs: &[Ends<'_>],
-    (model, isolation): (ModelName, Model),
-) -> Result<Case, ParseError> {
-    let mut names = Names::default();
-    let Told { history, named, .. } =
+    pairs: &[EventPair<'_>],
+    (model, isolation): (ModelName, IsolationLevel),
+) -> Result<IsolationCheck, ParseError> {
+    let mut names = TxnInterner::default();
+    let LoadedHistory { history, named, .. } =
         tell(events, pairs, &mut |pair| txn(pair, model, &mut names))?;
     let (keys, values) = (by_number(names.keys), by_number(names.values));
-    let judge = Transactions::with_versions(history, &names.versions).map_err(|twice| {
+    let judge = IsolationChecker::with_versions(history, &names.versions).map_err(|twice| {
         let [first, second] = twice.ops.map(|op| &named[op as usize]);
         let (value, key) = (value(&values, twice.value), &keys[twice.key as usize]);
         let line = first.line;
@@ -165,7 +166,7 @@ pub(super) fn load(
         );
         at(&events[second.event], message)
     })?;
-    Ok(Case {
+    Ok(IsolationCheck {
         judge,
         isolation,
         named,
@@ -183,10 +184,10 @@ pub(super) fn load(
 pub(super) fn model_of(events: &[RawEvent]) -> ModelName {
     let mut written = BTreeSet::new();
     for event in events.iter().filter(|event| event.kind != EventKind::Fail) {
-        let Datum::Seq(steps) = event.said().value else { continue };
+        let Datum::Seq(steps) = event.op().value else { continue };
         for step in &steps {
             let Datum::Seq(parts) = step else { continue };
-            match (parts.first().and_then(Datum::word), &parts[..]) {
+            match (parts.first().and_then(Datum::as_str), &parts[..]) {
                 (Some("append"), _) | (Some("r" | "read"), [_, _, Datum::Seq(_)]) => {
                     return ModelName::ListAppend;
                 }
@@ -217,7 +218,7 @@ fn value(names: &[String], value: u32) -> String {
     }
 }
 
-impl Judging for Case {
+impl HistoryChecker for IsolationCheck {
     fn advance(&mut self, steps: u64) -> Progress {
         self.judge.advance(steps)
     }
@@ -226,21 +227,22 @@ impl Judging for Case {
         self.judge.steps()
     }
 
-    fn report(&self) -> Judgement {
-        let standing = self.judge.standing(self.isolation);
+    fn report(&self) -> CheckResult {
+        let standing = self.judge.status(self.isolation);
         let mut anomalies: Vec<&Anomaly> = self.judge.anomalies().iter().collect();
-        let decides = |anomaly: &Anomaly| self.isolation.implies(anomaly.rules_out());
-        anomalies
-            .sort_by_key(|anomaly| (!decides(anomaly), anomaly.rules_out(), anomaly.cycle.len()));
-        let anomalies: Vec<NamedAnomaly> =
+        let decides = |anomaly: &Anomaly| self.isolation.implies(anomaly.weakest_violated_level());
+        anomalies.sort_by_key(|anomaly| {
+            (!decides(anomaly), anomaly.weakest_violated_level(), anomaly.cycle.len())
+        });
+        let anomalies: Vec<AnomalyDescription> =
             anomalies.into_iter().map(|anomaly| self.name(anomaly)).collect();
-        let shown = anomalies.first().filter(|_| standing == Standing::Violated);
+        let shown = anomalies.first().filter(|_| standing == Status::Violated);
         let (witness, why) = shown.map_or_else(Default::default, |shown| {
             let mut ops = shown.ops.clone();
             ops.sort_by_key(|op| op.event);
             (ops, format!("{}: {}", shown.name, shown.whys.join("; ")))
         });
-        Judgement {
+        CheckResult {
             standing,
             operations: self.named.len(),
             steps: self.judge.steps(),
@@ -250,23 +252,23 @@ impl Judging for Case {
             why,
             notes: self.notes.clone(),
             keys: Vec::new(),
-            models: Model::ALL.map(|model| (model, self.judge.standing(model))).to_vec(),
+            models: IsolationLevel::ALL.map(|model| (model, self.judge.status(model))).to_vec(),
             anomalies,
         }
     }
 
-    fn named(&self) -> &[Named] {
+    fn operations(&self) -> &[OpDescription] {
         &self.named
     }
 
-    fn order(&self) -> Vec<Named> {
+    fn linearization(&self) -> Vec<OpDescription> {
         Vec::new()
     }
 }
 
-impl Case {
-    fn name(&self, anomaly: &Anomaly) -> NamedAnomaly {
-        let op = |link: &Link| self.named[link.op as usize].clone();
+impl IsolationCheck {
+    fn name(&self, anomaly: &Anomaly) -> AnomalyDescription {
+        let op = |link: &AnomalyEntry| self.named[link.op as usize].clone();
         let next = anomaly.cycle.iter().skip(1).chain(anomaly.cycle.first());
         let pairs = anomaly.cycle.iter().zip(next);
         let whys = pairs.filter_map(|(link, next)| Some(self.why(link.why?, &op(link), &op(next))));
@@ -275,18 +277,26 @@ impl Case {
             let lines = anomaly.cycle.iter().map(|link| format!("line {}", op(link).line));
             whys.push(flaw(anomaly.name, &lines.collect::<Vec<_>>()));
         }
-        NamedAnomaly { name: anomaly.name, ops: anomaly.cycle.iter().map(op).collect(), whys }
+        AnomalyDescription { name: anomaly.name, ops: anomaly.cycle.iter().map(op).collect(), whys }
     }
 
-    fn why(&self, why: Why, from: &Named, to: &Named) -> String {
+    fn why(&self, why: Dependency, from: &OpDescription, to: &OpDescription) -> String {
         let (from, to, process) = (from.line, to.line, from.process);
         let (key, value) = (&self.keys[why.key as usize], value(&self.values, why.value));
         match why.kind {
-            Kind::Ww => format!("line {from} wrote {key} before line {to} wrote {value} to it"),
-            Kind::Wr => format!("line {to} read {value} of {key}, which line {from} wrote"),
-            Kind::Rw => format!("line {from} read {key} before line {to} wrote {value} to it"),
-            Kind::Process => format!("process {process} ran line {from} before line {to}"),
-            Kind::Realtime => format!("line {from} had returned before line {to} began"),
+            DependencyKind::Ww => {
+                format!("line {from} wrote {key} before line {to} wrote {value} to it")
+            }
+            DependencyKind::Wr => {
+                format!("line {to} read {value} of {key}, which line {from} wrote")
+            }
+            DependencyKind::Rw => {
+                format!("line {from} read {key} before line {to} wrote {value} to it")
+            }
+            DependencyKind::Process => {
+                format!("process {process} ran line {from} before line {to}")
+            }
+            DependencyKind::Realtime => format!("line {from} had returned before line {to} began"),
         }
     }
 }

@@ -1,15 +1,15 @@
 //! Converts parsed events into the history of a model, and checks that history.
 
 use super::datum::Reader;
-use super::names::{Names, keyed};
+use super::interner::{Interner, keyed};
 use super::ops::{self, answers, held, text};
-use super::{Datum, Kind, ParseError, RawEvent, Said, isolation};
+use super::{Datum, EventType, ParseError, RawEvent, RawOp, isolation};
 use crate::history::model::{KeyValue, Model, MultiRegister, Mutex, Queue, Set};
-use crate::history::transactions::Model as Isolation;
+use crate::history::transactions::IsolationLevel as Isolation;
 use crate::history::verdict::Budget;
 use crate::history::witness::explain;
-use crate::history::{End, NEVER};
-use crate::{History, Judge, Register, Standing};
+use crate::history::{NEVER, OpStatus};
+use crate::{History, LinearizabilityChecker, Register, Status};
 use machine::Progress;
 use machine::Time;
 use std::collections::BTreeMap;
@@ -56,7 +56,7 @@ impl ModelName {
 
     /// Detects the model from the operations in `events`. The default is a register.
     #[must_use]
-    pub fn of(events: &[RawEvent]) -> Self {
+    pub fn detect(events: &[RawEvent]) -> Self {
         let of = |event: &RawEvent| match event.f() {
             "cas" => Some(Self::CasRegister),
             "txn" => Some(isolation::model_of(events)),
@@ -83,26 +83,26 @@ impl std::str::FromStr for ModelName {
 }
 
 /// A check in progress on an imported history.
-pub trait Judging {
+pub trait HistoryChecker {
     /// Continues the check for about `steps` steps. A linearizability check stops at the first
     /// violation, like [`LinearizabilityChecker::advance_until_violation`].
     fn advance(&mut self, steps: u64) -> Progress;
     /// Returns the number of steps taken so far.
     fn steps(&self) -> u64;
     /// Returns the result so far.
-    fn report(&self) -> Judgement;
+    fn report(&self) -> CheckResult;
     /// Returns all operations in order of invocation.
-    fn named(&self) -> &[Named];
+    fn operations(&self) -> &[OpDescription];
     /// Returns a linearization if the history is linearizable.
     ///
     /// After a violation, it returns a partial linearization of the witness, followed by the
     /// operation that fits nowhere in it. An isolation check returns an empty list.
-    fn order(&self) -> Vec<Named>;
+    fn linearization(&self) -> Vec<OpDescription>;
 }
 
 /// The options for checking an imported history.
 #[derive(Clone, Copy, Debug)]
-pub struct Question<'a> {
+pub struct CheckOptions<'a> {
     /// The model to check against.
     pub model: ModelName,
     /// The initial state, in EDN or JSON. It is a value for a register, a map from names to values
@@ -115,11 +115,11 @@ pub struct Question<'a> {
     pub budget: Budget,
 }
 
-impl Question<'_> {
+impl CheckOptions<'_> {
     /// Returns the default options for a model: no initial state, strict serializability and the
     /// default budget.
     #[must_use]
-    pub fn of(model: ModelName) -> Self {
+    pub fn new(model: ModelName) -> Self {
         let isolation = Isolation::StrictSerializable;
         Self { model, init: None, isolation, budget: Budget::default() }
     }
@@ -127,15 +127,15 @@ impl Question<'_> {
 
 /// The result of checking an imported history.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Judgement {
+pub struct CheckResult {
     /// The verdict.
-    pub standing: Standing,
+    pub standing: Status,
     /// The number of operations in the history.
     pub operations: usize,
     /// The number of steps that the check took.
     pub steps: u64,
     /// The operations that contradict each other, if there is a violation.
-    pub witness: Vec<Named>,
+    pub witness: Vec<OpDescription>,
     /// True if every operation of the witness is necessary.
     pub minimal: bool,
     /// The line of the return at which the history stopped being linearizable.
@@ -146,21 +146,21 @@ pub struct Judgement {
     pub notes: Vec<String>,
     /// The name and status of each key, in order of appearance. All operations without a key share
     /// one entry.
-    pub keys: Vec<(String, Standing)>,
+    pub keys: Vec<(String, Status)>,
     /// For transactions, the status for each isolation level, from weak to strong.
-    pub models: Vec<(Isolation, Standing)>,
+    pub models: Vec<(Isolation, Status)>,
     /// For transactions, the anomalies. The most severe anomaly that violates the requested level
     /// comes first.
-    pub anomalies: Vec<NamedAnomaly>,
+    pub anomalies: Vec<AnomalyDescription>,
 }
 
 /// An anomaly described as text.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct NamedAnomaly {
+pub struct AnomalyDescription {
     /// The name of the anomaly.
     pub name: &'static str,
     /// The transactions. In a cycle, each precedes the next, and the last precedes the first.
-    pub ops: Vec<Named>,
+    pub ops: Vec<OpDescription>,
     /// For each transaction, the reason that it precedes the next. An anomaly that is not a cycle
     /// has a single entry that describes it.
     pub whys: Vec<String>,
@@ -168,7 +168,7 @@ pub struct NamedAnomaly {
 
 /// An operation described as text, with its position in the file.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Named {
+pub struct OpDescription {
     /// The process that ran the operation.
     pub process: u32,
     /// The operation and its result, such as `read x 3`.
@@ -181,7 +181,7 @@ pub struct Named {
     pub end_line: Option<usize>,
 }
 
-impl std::fmt::Display for Named {
+impl std::fmt::Display for OpDescription {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         write!(f, "process {}: {} (line {})", self.process, self.text, self.line)
     }
@@ -193,16 +193,19 @@ impl std::fmt::Display for Named {
 /// Returns an error if the events do not form a history, for example if a return has no invocation
 /// or a process runs two operations at once. Also returns an error for an operation or a value that
 /// the model does not support.
-pub fn judge(events: &[RawEvent], question: &Question<'_>) -> Result<Box<dyn Judging>, ParseError> {
+pub fn start_check(
+    events: &[RawEvent],
+    question: &CheckOptions<'_>,
+) -> Result<Box<dyn HistoryChecker>, ParseError> {
     let init = question.init.map_or(Ok(Datum::Nil), initial)?;
     let has_value = init != Datum::Nil;
     let is_blank =
-        |end: &RawEvent| has_value && end.f() == "read" && *keyed(&end.said()).1 == Datum::Nil;
+        |end: &RawEvent| has_value && end.f() == "read" && *keyed(&end.op()).1 == Datum::Nil;
     let pairs = pair(events, &is_blank)?;
-    let mut names = Names::default();
+    let mut names = Interner::default();
     let budget = question.budget;
     let model = match question.model {
-        ModelName::Auto => ModelName::of(events),
+        ModelName::Auto => ModelName::detect(events),
         model => model,
     };
     match model {
@@ -234,7 +237,7 @@ pub fn judge(events: &[RawEvent], question: &Question<'_>) -> Result<Box<dyn Jud
         }
         ModelName::ListAppend | ModelName::RwRegister => {
             isolation::load(events, &pairs, (model, question.isolation))
-                .map(|case| Box::new(case) as Box<dyn Judging>)
+                .map(|case| Box::new(case) as Box<dyn HistoryChecker>)
         }
     }
 }
@@ -254,7 +257,7 @@ fn in_init(message: &str) -> ParseError {
 }
 
 /// The invocation and completion events of one operation.
-pub(super) struct Ends<'a> {
+pub(super) struct EventPair<'a> {
     invoke: &'a RawEvent,
     end: Option<&'a RawEvent>,
     /// True if the completion carries no result: a read returned nil although the register has an
@@ -262,26 +265,26 @@ pub(super) struct Ends<'a> {
     is_blank: bool,
 }
 
-impl<'a> Ends<'a> {
+impl<'a> EventPair<'a> {
     /// Returns the `ok` event, if it carries the operation's result.
     pub(super) fn ok(&self) -> Option<&'a RawEvent> {
-        self.end.filter(|end| end.kind == Kind::Ok && !self.is_blank)
+        self.end.filter(|end| end.kind == EventType::Ok && !self.is_blank)
     }
 
-    pub(super) fn said(&self) -> Pair {
-        Pair { invoke: self.invoke.said(), ok: self.ok().map(RawEvent::said) }
+    pub(super) fn said(&self) -> RawOpPair {
+        RawOpPair { invoke: self.invoke.op(), ok: self.ok().map(RawEvent::op) }
     }
 }
 
 /// The decoded invocation and result of one operation.
-pub(super) struct Pair {
-    pub(super) invoke: Said,
-    ok: Option<Said>,
+pub(super) struct RawOpPair {
+    pub(super) invoke: RawOp,
+    ok: Option<RawOp>,
 }
 
-impl Pair {
+impl RawOpPair {
     /// Returns the operation with its result, if the result is known.
-    pub(super) fn ok(&self) -> Option<&Said> {
+    pub(super) fn ok(&self) -> Option<&RawOp> {
         self.ok.as_ref()
     }
 }
@@ -294,12 +297,12 @@ pub(super) fn at(event: &RawEvent, message: String) -> ParseError {
 fn pair<'a>(
     events: &'a [RawEvent],
     is_blank: &dyn Fn(&RawEvent) -> bool,
-) -> Result<Vec<Ends<'a>>, ParseError> {
-    let mut pairs: Vec<Ends<'_>> = Vec::new();
+) -> Result<Vec<EventPair<'a>>, ParseError> {
+    let mut pairs: Vec<EventPair<'_>> = Vec::new();
     let mut open: BTreeMap<u32, usize> = BTreeMap::new();
     for event in events {
         let process = event.process;
-        if event.kind == Kind::Invoke {
+        if event.kind == EventType::Invoke {
             if let Some(other) = open.insert(process, pairs.len()) {
                 let (f, line) = (pairs[other].invoke.f(), pairs[other].invoke.line);
                 let message = format!(
@@ -308,7 +311,7 @@ fn pair<'a>(
                 );
                 return Err(at(event, message));
             }
-            pairs.push(Ends { invoke: event, end: None, is_blank: false });
+            pairs.push(EventPair { invoke: event, end: None, is_blank: false });
             continue;
         }
         let Some(pair) = open.remove(&process).map(|index| &mut pairs[index]) else {
@@ -330,41 +333,41 @@ fn pair<'a>(
 }
 
 /// The key, the model's operation and the description of an operation, or an error message.
-pub(super) type Loaded<I> = Result<(u32, I, String), String>;
+pub(super) type ConvertedOp<I> = Result<(u32, I, String), String>;
 
 fn load<M: Model + 'static>(
     events: &[RawEvent],
-    pairs: &[Ends<'_>],
+    pairs: &[EventPair<'_>],
     model: M,
     budget: Budget,
-    op: &mut dyn FnMut(&Pair) -> Loaded<M::Op>,
-) -> Result<Box<dyn Judging>, ParseError> {
-    let Told { history, named, keys } = tell(events, pairs, op)?;
+    op: &mut dyn FnMut(&RawOpPair) -> ConvertedOp<M::Op>,
+) -> Result<Box<dyn HistoryChecker>, ParseError> {
+    let LoadedHistory { history, named, keys } = tell(events, pairs, op)?;
     let notes = backwards(events).into_iter().collect();
-    let judge = Judge::of(model.clone(), history).with_budget(budget);
-    Ok(Box::new(Case { model, judge, named, keys, notes }))
+    let judge = LinearizabilityChecker::from_history(model.clone(), history).with_budget(budget);
+    Ok(Box::new(LinearizabilityCheck { model, judge, named, keys, notes }))
 }
 
 /// A history, with the descriptions of its operations and the names of its keys.
-pub(super) struct Told<I> {
+pub(super) struct LoadedHistory<I> {
     pub(super) history: History<I>,
-    pub(super) named: Vec<Named>,
+    pub(super) named: Vec<OpDescription>,
     keys: BTreeMap<u32, String>,
 }
 
 /// Builds the history from the events. `op` converts each operation for the model.
 pub(super) fn tell<I: Clone>(
     events: &[RawEvent],
-    pairs: &[Ends<'_>],
-    op: &mut dyn FnMut(&Pair) -> Loaded<I>,
-) -> Result<Told<I>, ParseError> {
+    pairs: &[EventPair<'_>],
+    op: &mut dyn FnMut(&RawOpPair) -> ConvertedOp<I>,
+) -> Result<LoadedHistory<I>, ParseError> {
     let mut history = History::default();
-    let mut named: Vec<Named> = Vec::new();
+    let mut named: Vec<OpDescription> = Vec::new();
     let mut keys: BTreeMap<u32, String> = BTreeMap::new();
     let mut open: BTreeMap<u32, u32> = BTreeMap::new();
     for (index, event) in events.iter().enumerate() {
         let time = Time(event.time_us.unwrap_or(index as u64));
-        if event.kind == Kind::Invoke {
+        if event.kind == EventType::Invoke {
             let pair = &pairs[named.len()];
             let said = pair.said();
             let (key, what, text) =
@@ -372,22 +375,22 @@ pub(super) fn tell<I: Clone>(
             let id = history.invoke(time, event.process, key, what);
             open.insert(event.process, id);
             keys.entry(key).or_insert_with(|| {
-                keyed(&said.invoke).0.and_then(Datum::word).unwrap_or_default().to_owned()
+                keyed(&said.invoke).0.and_then(Datum::as_str).unwrap_or_default().to_owned()
             });
             let end_line = pair.end.map(|end| end.line);
             let (process, line) = (event.process, event.line);
-            named.push(Named { process, text, event: index, line, end_line });
+            named.push(OpDescription { process, text, event: index, line, end_line });
         } else if let Some(id) = open.remove(&event.process) {
             match event.kind {
-                Kind::Ok if !pairs[id as usize].is_blank => {
+                EventType::Ok if !pairs[id as usize].is_blank => {
                     history.ok(id, time, history.op(id).what.clone());
                 }
-                Kind::Fail => history.fail(id, time),
-                Kind::Ok | Kind::Info | Kind::Invoke => history.info(id, time),
+                EventType::Fail => history.fail(id, time),
+                EventType::Ok | EventType::Info | EventType::Invoke => history.info(id, time),
             }
         }
     }
-    Ok(Told { history, named, keys })
+    Ok(LoadedHistory { history, named, keys })
 }
 
 /// Returns a note on how often and how far the times go backward, if they do. The check uses the
@@ -410,20 +413,20 @@ pub(super) fn backwards(events: &[RawEvent]) -> Option<String> {
     })
 }
 
-struct Case<M: Model> {
+struct LinearizabilityCheck<M: Model> {
     model: M,
-    judge: Judge<M>,
-    named: Vec<Named>,
+    judge: LinearizabilityChecker<M>,
+    named: Vec<OpDescription>,
     /// The names of the keys, by id.
     keys: BTreeMap<u32, String>,
     notes: Vec<String>,
 }
 
-impl<M: Model> Case<M> {
+impl<M: Model> LinearizabilityCheck<M> {
     /// Says which operation of the witness found what another one left that ended in `:fail`.
     fn aborted(&self, witness: &[u32]) -> Option<String> {
         let start = self.model.init();
-        let failed = |op: &&crate::Op<M::Op>| op.end == End::Failed;
+        let failed = |op: &&crate::Op<M::Op>| op.end == OpStatus::Failed;
         let found = witness.iter().find_map(|&id| {
             let read = self.judge.op(id);
             let explains = |of: &crate::Op<M::Op>| {
@@ -445,17 +448,17 @@ impl<M: Model> Case<M> {
     }
 }
 
-impl<M: Model> Judging for Case<M> {
+impl<M: Model> HistoryChecker for LinearizabilityCheck<M> {
     fn advance(&mut self, steps: u64) -> Progress {
-        self.judge.refute(steps)
+        self.judge.advance_until_violation(steps)
     }
 
     fn steps(&self) -> u64 {
         self.judge.steps()
     }
 
-    fn report(&self) -> Judgement {
-        let standing = self.judge.standing();
+    fn report(&self) -> CheckResult {
+        let standing = self.judge.status();
         let found = self.judge.violations().into_iter().next().map(|violation| violation.witness);
         let ids = found.as_ref().map_or(&[][..], |witness| &witness.ops);
         let name = |id: &u32| self.named[*id as usize].clone();
@@ -466,7 +469,7 @@ impl<M: Model> Judging for Case<M> {
         };
         let refs: Vec<_> = ops.iter().map(|(op, _)| *op).collect();
         let last = ops.iter().filter(|(op, _)| op.ret != NEVER).max_by_key(|(op, _)| op.ret);
-        Judgement {
+        CheckResult {
             standing,
             operations: self.judge.len(),
             steps: self.judge.steps(),
@@ -475,20 +478,24 @@ impl<M: Model> Judging for Case<M> {
             why: explain(&refs, &describe),
             notes: self.aborted(ids).into_iter().chain(self.notes.iter().cloned()).collect(),
             witness: ops.iter().map(|(_, named)| named.clone()).collect(),
-            keys: self.judge.standings().map(|(key, how)| (self.keys[&key].clone(), how)).collect(),
+            keys: self
+                .judge
+                .key_statuses()
+                .map(|(key, how)| (self.keys[&key].clone(), how))
+                .collect(),
             models: Vec::new(),
             anomalies: Vec::new(),
         }
     }
 
-    fn named(&self) -> &[Named] {
+    fn operations(&self) -> &[OpDescription] {
         &self.named
     }
 
-    fn order(&self) -> Vec<Named> {
+    fn linearization(&self) -> Vec<OpDescription> {
         let order: Vec<u32> = match self.judge.verdict() {
             crate::Verdict::Linearizable { points } => points.iter().map(|it| it.op).collect(),
-            crate::Verdict::NotLinearizable { .. } => self.judge.attempt(),
+            crate::Verdict::NotLinearizable { .. } => self.judge.partial_linearization(),
             crate::Verdict::Unknown { .. } => Vec::new(),
         };
         order.into_iter().map(|op| self.named[op as usize].clone()).collect()

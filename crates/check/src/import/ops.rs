@@ -1,13 +1,15 @@
 //! Converts the operations in events into the operations of each model.
 
-use super::load::{Ends, Loaded, Pair};
-use super::names::{Names, keyed, spell};
-use super::{Datum, RawEvent, Said};
+use super::interner::{Interner, keyed, spell};
+use super::load::{ConvertedOp, EventPair, RawOpPair};
+use super::{Datum, RawEvent, RawOp};
 use crate::RegisterOp;
-use crate::history::model::{Answers, KeyValueOp, Micro, MutexOp, QueueOp, SetOp, Text};
+use crate::history::model::{
+    KeyValueOp, MicroOp, MutexOp, PrefixSet, QueueOp, SetOp, TextFingerprint,
+};
 use std::rc::Rc;
 
-pub(super) fn unknown(pair: &Pair, known: &str) -> String {
+pub(super) fn unknown(pair: &RawOpPair, known: &str) -> String {
     format!("unknown operation {:?}; this model supports {known}", pair.invoke.f)
 }
 
@@ -20,7 +22,11 @@ pub(super) fn words(f: &str, key: Option<&Datum>, value: &str) -> String {
         .join(" ")
 }
 
-pub(super) fn register_op(pair: &Pair, cas: bool, names: &mut Names) -> Loaded<RegisterOp> {
+pub(super) fn register_op(
+    pair: &RawOpPair,
+    cas: bool,
+    names: &mut Interner,
+) -> ConvertedOp<RegisterOp> {
     let f = pair.invoke.f.as_str();
     let (key, asked) = keyed(&pair.invoke);
     let value = match (f, pair.ok()) {
@@ -44,7 +50,7 @@ pub(super) fn register_op(pair: &Pair, cas: bool, names: &mut Names) -> Loaded<R
     Ok((names.key(key), what, words(f, key, &shown)))
 }
 
-pub(super) fn txn(pair: &Pair, names: &mut Names) -> Loaded<Vec<Micro>> {
+pub(super) fn txn(pair: &RawOpPair, names: &mut Interner) -> ConvertedOp<Vec<MicroOp>> {
     if !matches!(pair.invoke.f.as_str(), "txn" | "read" | "write") {
         return Err(unknown(pair, "txn"));
     }
@@ -56,23 +62,23 @@ pub(super) fn txn(pair: &Pair, names: &mut Names) -> Loaded<Vec<Micro>> {
         let Datum::Seq(parts) = step else { return Err(expected()) };
         let [f, name, value] = parts.as_slice() else { return Err(expected()) };
         let (register, value) = (names.key(Some(name)), names.value(value)?);
-        match f.word() {
+        match f.as_str() {
             // What it would have read is not known if it did not return.
             Some("r" | "read") if pair.ok().is_none() => {}
             // Nor if it read nothing where there was something from the start.
             Some("r" | "read") if value == 0 && names.given.contains(&register) => {}
-            Some("r" | "read") => what.push(Micro::Read(register, value)),
-            Some("w" | "write") => what.push(Micro::Write(register, value)),
+            Some("r" | "read") => what.push(MicroOp::Read(register, value)),
+            Some("w" | "write") => what.push(MicroOp::Write(register, value)),
             _ => return Err(expected()),
         }
     }
     Ok((0, what, words(&pair.invoke.f, None, &value.to_string())))
 }
 
-pub(super) fn text(value: &Datum) -> Result<Text, String> {
+pub(super) fn text(value: &Datum) -> Result<TextFingerprint, String> {
     match value {
-        Datum::Nil => Ok(Text::default()),
-        other => match other.word() {
+        Datum::Nil => Ok(TextFingerprint::default()),
+        other => match other.as_str() {
             Some(word) => Ok(word.into()),
             None => Err(format!("expected a string, found {other}")),
         },
@@ -84,13 +90,13 @@ pub(super) fn text(value: &Datum) -> Result<Text, String> {
 const PREFIXES_MAX: usize = 4_000_000;
 
 /// Returns the prefixes of the results of all gets, or `None` if there are too many.
-pub(super) fn answers(pairs: &[Ends<'_>]) -> Option<Rc<Answers>> {
-    let gets: Vec<Said> = pairs.iter().filter_map(Ends::ok).map(RawEvent::said).collect();
-    let texts = gets.iter().filter(|said| said.f == "get").filter_map(|get| keyed(get).1.word());
-    Answers::of(texts, PREFIXES_MAX).map(Rc::new)
+pub(super) fn answers(pairs: &[EventPair<'_>]) -> Option<Rc<PrefixSet>> {
+    let gets: Vec<RawOp> = pairs.iter().filter_map(EventPair::ok).map(RawEvent::op).collect();
+    let texts = gets.iter().filter(|said| said.f == "get").filter_map(|get| keyed(get).1.as_str());
+    PrefixSet::from_texts(texts, PREFIXES_MAX).map(Rc::new)
 }
 
-pub(super) fn kv_op(pair: &Pair, names: &mut Names) -> Loaded<KeyValueOp> {
+pub(super) fn kv_op(pair: &RawOpPair, names: &mut Interner) -> ConvertedOp<KeyValueOp> {
     let f = pair.invoke.f.as_str();
     let (key, asked) = keyed(&pair.invoke);
     let value = match (f, pair.ok()) {
@@ -107,7 +113,7 @@ pub(super) fn kv_op(pair: &Pair, names: &mut Names) -> Loaded<KeyValueOp> {
     Ok((names.key(key), what, words(f, key, &shown)))
 }
 
-pub(super) fn mutex_op(pair: &Pair, names: &mut Names) -> Loaded<MutexOp> {
+pub(super) fn mutex_op(pair: &RawOpPair, names: &mut Interner) -> ConvertedOp<MutexOp> {
     let f = pair.invoke.f.as_str();
     let what = match f {
         "acquire" => MutexOp::Acquire,
@@ -119,7 +125,7 @@ pub(super) fn mutex_op(pair: &Pair, names: &mut Names) -> Loaded<MutexOp> {
 }
 
 pub(super) fn held(init: &Datum) -> Result<bool, String> {
-    match init.word() {
+    match init.as_str() {
         None if *init == Datum::Nil => Ok(false),
         Some("free" | "unlocked" | "false") => Ok(false),
         Some("held" | "locked" | "true") => Ok(true),
@@ -127,7 +133,7 @@ pub(super) fn held(init: &Datum) -> Result<bool, String> {
     }
 }
 
-pub(super) fn queue_op(pair: &Pair, names: &mut Names) -> Loaded<QueueOp> {
+pub(super) fn queue_op(pair: &RawOpPair, names: &mut Interner) -> ConvertedOp<QueueOp> {
     let f = pair.invoke.f.as_str();
     let (key, asked) = keyed(&pair.invoke);
     let value = match (f, pair.ok()) {
@@ -144,7 +150,7 @@ pub(super) fn queue_op(pair: &Pair, names: &mut Names) -> Loaded<QueueOp> {
     Ok((names.key(key), what, words(f, key, &shown)))
 }
 
-pub(super) fn set_op(pair: &Pair, names: &mut Names) -> Loaded<SetOp> {
+pub(super) fn set_op(pair: &RawOpPair, names: &mut Interner) -> ConvertedOp<SetOp> {
     let f = pair.invoke.f.as_str();
     let (key, asked) = (pair.invoke.key.as_ref(), &pair.invoke.value);
     match (f, pair.ok().map(|ok| &ok.value)) {

@@ -1,8 +1,8 @@
 //! Describes the state of an object after each operation of a linearization.
 
+use super::interner::{keyed, spell};
 use super::load::initial;
-use super::names::{keyed, spell};
-use super::{Datum, Named, RawEvent};
+use super::{Datum, OpDescription, RawEvent};
 use std::collections::BTreeMap;
 
 /// The maximum number of elements printed for a list or a set. `TEXT_MAX` limits the characters of
@@ -15,11 +15,15 @@ const TEXT_MAX: usize = 24;
 ///
 /// `init` is the initial state, as in [`super::CheckOptions::init`].
 #[must_use]
-pub fn states(events: &[RawEvent], init: Option<&str>, order: &[Named]) -> Vec<String> {
+pub fn describe_states(
+    events: &[RawEvent],
+    init: Option<&str>,
+    order: &[OpDescription],
+) -> Vec<String> {
     let init = init.and_then(|init| initial(init).ok()).unwrap_or(Datum::Nil);
     let mut held: BTreeMap<String, Datum> = BTreeMap::new();
-    let mut after = |op: &Named| {
-        let event = events[op.event].said();
+    let mut after = |op: &OpDescription| {
+        let event = events[op.event].op();
         let steps = micro(&event.value);
         if steps.is_empty() {
             let (key, value) = keyed(&event);
@@ -46,7 +50,7 @@ fn micro(value: &Datum) -> Vec<(&str, String, &Datum)> {
     let steps = steps.iter().filter_map(|step| {
         let Datum::Seq(parts) = step else { return None };
         let [f, name, value] = parts.as_slice() else { return None };
-        Some((f.word()?, spell(name), value))
+        Some((f.as_str()?, spell(name), value))
     });
     steps.collect()
 }
@@ -58,7 +62,7 @@ fn apply(state: &mut Datum, f: &str, value: &Datum) {
         ("w" | "write" | "put", value) => *state = value.clone(),
         ("cas", Datum::Seq(pair)) => *state = pair.last().cloned().unwrap_or(Datum::Nil),
         ("append", value) => {
-            let text = |datum: &Datum| datum.word().unwrap_or_default().to_owned();
+            let text = |datum: &Datum| datum.as_str().unwrap_or_default().to_owned();
             *state = Datum::Text(text(state) + &text(value));
         }
         ("acquire", _) => *state = symbol("held"),

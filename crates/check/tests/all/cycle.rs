@@ -1,8 +1,8 @@
 //! Tests the bounded cycle search against the complete isolation checker.
 
-use check::history::session::{Serial, Sessions};
-use check::history::transactions::{Model, Step, Transactions};
-use check::{History, RegisterOp, Standing};
+use check::history::session::{OrderConstraint, SessionChecker};
+use check::history::transactions::{IsolationChecker, IsolationLevel, Step};
+use check::{History, RegisterOp, Status};
 use machine::Progress;
 use machine::{Time, stable_hash};
 
@@ -38,20 +38,16 @@ fn histories(seed: u32, pairs: bool) -> (History<RegisterOp>, History<Vec<Step>>
 #[test]
 fn a_cycle_is_found_exactly_where_no_serial_order_exists() {
     for (serial, model) in [
-        (Serial::Sessions, Model::StrongSessionSerializable),
-        (Serial::Transactions(2), Model::Serializable),
+        (OrderConstraint::Sessions, IsolationLevel::StrongSessionSerializable),
+        (OrderConstraint::Transactions(2), IsolationLevel::Serializable),
     ] {
         let mut cycles = 0;
         for seed in 0..2_000 {
-            let (ops, transactions) = histories(seed, serial != Serial::Sessions);
-            let mut judge = Transactions::new(transactions).expect("values are written once");
+            let (ops, transactions) = histories(seed, serial != OrderConstraint::Sessions);
+            let mut judge = IsolationChecker::new(transactions).expect("values are written once");
             while judge.advance(10_000) == Progress::Working {}
-            let found = Sessions::new(ops.ops()).cycle(serial).is_some();
-            assert_eq!(
-                found,
-                judge.standing(model) == Standing::Violated,
-                "{serial:?}, seed {seed}"
-            );
+            let found = SessionChecker::new(ops.ops()).find_cycle(serial).is_some();
+            assert_eq!(found, judge.status(model) == Status::Violated, "{serial:?}, seed {seed}");
             cycles += u32::from(found);
         }
         assert!((100..1_900).contains(&cycles), "{serial:?}: {cycles}");

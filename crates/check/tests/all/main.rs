@@ -1,8 +1,8 @@
 //! Tests the checkers against oracles and example histories.
 
 mod cycle;
+mod import;
 mod oracle;
-mod outside;
 mod session;
 mod transactions;
 mod witness;

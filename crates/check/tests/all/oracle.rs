@@ -2,9 +2,13 @@
 //! orders that respect real time.
 
 use check::history::NEVER;
-use check::history::model::{Answers, KeyValue, KeyValueOp, Micro, MultiRegister, Mutex, MutexOp};
+use check::history::model::{
+    KeyValue, KeyValueOp, MicroOp, MultiRegister, Mutex, MutexOp, PrefixSet,
+};
 use check::history::model::{Queue, QueueOp, Set, SetOp};
-use check::{End, History, Judge, Model, Op, Register, RegisterOp, Standing, Verdict};
+use check::{
+    History, LinearizabilityChecker, Model, Op, OpStatus, Register, RegisterOp, Status, Verdict,
+};
 use machine::Time;
 use machine::{Limit, Progress};
 use std::rc::Rc;
@@ -48,7 +52,7 @@ fn explicable<M: Model>(model: &M, state: &M::State, left: &[Bound<M::Op>]) -> b
 
 /// The first `events` events, as brute force sees them.
 fn prefix<M: Model>(model: &M, history: &History<M::Op>, events: u32) -> Vec<Bound<M::Op>> {
-    let ops = prefix_ops(history, events).into_iter().filter(|op| op.end != End::Failed);
+    let ops = prefix_ops(history, events).into_iter().filter(|op| op.end != OpStatus::Failed);
     ops.filter(|op| op.ret != NEVER || !model.is_read(&op.what))
         .map(|op| Bound { what: op.what, call: op.call, ret: op.ret })
         .collect()
@@ -95,7 +99,8 @@ fn compare<M: Model<Op: std::fmt::Debug + PartialEq>>(
         let mut history = random(&mut Rng(seed), op);
         let turned = turns(model, &history);
         violated += u64::from(turned.is_some());
-        match check::judge(model.clone(), history.clone(), check::Budget::default()) {
+        match check::check_linearizability(model.clone(), history.clone(), check::Budget::default())
+        {
             Verdict::Linearizable { points } => {
                 assert_eq!(turned, None, "seed {seed}: {history:?}");
                 history.close();
@@ -113,7 +118,11 @@ fn compare<M: Model<Op: std::fmt::Debug + PartialEq>>(
     assert!(violated > rounds / 10 && violated < rounds * 9 / 10, "{violated} of {rounds}");
 }
 
-fn assert_explains<M: Model>(model: &M, history: &History<M::Op>, points: &[check::Point]) {
+fn assert_explains<M: Model>(
+    model: &M,
+    history: &History<M::Op>,
+    points: &[check::LinearizationPoint],
+) {
     let mut state = model.init();
     for (index, point) in points.iter().enumerate() {
         let op = history.op(point.op);
@@ -125,7 +134,7 @@ fn assert_explains<M: Model>(model: &M, history: &History<M::Op>, points: &[chec
     }
     let is_in = |op: &u32| points.iter().any(|point| point.op == *op);
     let mut all = 0..history.ops().len() as u32;
-    assert!(all.all(|op| history.op(op).end != End::Ok || is_in(&op)));
+    assert!(all.all(|op| history.op(op).end != OpStatus::Ok || is_in(&op)));
 }
 
 /// The operations begun in the first `events` events, as they stood then.
@@ -134,7 +143,7 @@ fn prefix_ops<I: Clone>(history: &History<I>, events: u32) -> Vec<Op<I>> {
     let mut ops: Vec<Op<I>> = begun.cloned().collect();
     for event in history.log()[events as usize..].iter().filter(|event| event.end) {
         if let Some(op) = ops.get_mut(event.op as usize) {
-            (op.end, op.ended, op.ret) = (End::Pending, None, NEVER);
+            (op.end, op.ended, op.ret) = (OpStatus::Pending, None, NEVER);
         }
     }
     ops
@@ -144,11 +153,12 @@ fn prefix_ops<I: Clone>(history: &History<I>, events: u32) -> Vec<Op<I>> {
 /// can be tried, what had ended before its first operation is left out, and any of them is the first.
 fn assert_minimal<M: Model>(model: &M, ops: &[Op<M::Op>], witness: &[u32]) {
     let relaxed = |kept: &dyn Fn(u32) -> bool| {
-        let starts = model.starts();
+        let starts = model.possible_starts();
         let begin = (0..).zip(ops).find(|(index, _)| kept(*index)).map_or(0, |(_, op)| op.call);
         let is_gone = |op: &Op<M::Op>| !starts.is_empty() && op.ret < begin;
         let mut left = Vec::new();
-        let all = ops.iter().enumerate().filter(|(_, op)| op.end != End::Failed && !is_gone(op));
+        let all =
+            ops.iter().enumerate().filter(|(_, op)| op.end != OpStatus::Failed && !is_gone(op));
         for (index, op) in all {
             let what = op.what.clone();
             let read = model.is_read(&what);
@@ -200,7 +210,11 @@ fn a_mutex_agrees_with_brute_force() {
 fn several_registers_agree_with_brute_force() {
     let micro = |rng: &mut Rng| {
         let (register, value) = (rng.below(2), rng.below(2));
-        if rng.below(2) == 0 { Micro::Read(register, value) } else { Micro::Write(register, value) }
+        if rng.below(2) == 0 {
+            MicroOp::Read(register, value)
+        } else {
+            MicroOp::Write(register, value)
+        }
     };
     let op = |rng: &mut Rng| (0..1 + rng.below(2)).map(|_| micro(rng)).collect();
     compare(&MultiRegister { init: vec![0, 1] }, 20_000, &op);
@@ -214,7 +228,7 @@ fn a_key_of_strings_agrees_with_brute_force() {
         _ => KeyValueOp::Get(["", "a", "ab", "ba"][rng.below(4) as usize].into()),
     };
     compare(&KeyValue::default(), 20_000, &op);
-    let answers = Answers::of(["", "a", "ab", "ba"].into_iter(), 9).map(Rc::new);
+    let answers = PrefixSet::from_texts(["", "a", "ab", "ba"].into_iter(), 9).map(Rc::new);
     compare(&KeyValue { answers, ..KeyValue::default() }, 20_000, &op);
 }
 
@@ -233,20 +247,20 @@ fn a_queue_and_a_set_agree_with_brute_force() {
 }
 
 /// Pushes event number `index` of `history`; a read's result is not known before it returns.
-fn push(check: &mut Judge<Register>, history: &History<RegisterOp>, index: usize) {
+fn push(check: &mut LinearizabilityChecker<Register>, history: &History<RegisterOp>, index: usize) {
     let event = history.log()[index];
     let (op, at) = (history.op(event.op), history.time(index));
     let asked = if let RegisterOp::Read(_) = op.what { RegisterOp::Read(0) } else { op.what };
     match op.end {
         _ if !event.end => assert_eq!(check.invoke(at, op.process, op.key, asked), event.op),
-        End::Ok => check.ok(event.op, at, op.what),
-        End::Failed => check.fail(event.op, at),
-        End::Unknown | End::Pending => check.info(event.op, at),
+        OpStatus::Ok => check.ok(event.op, at, op.what),
+        OpStatus::Failed => check.fail(event.op, at),
+        OpStatus::Unknown | OpStatus::Pending => check.info(event.op, at),
     }
 }
 
 /// What brute force says of the first `events` events, each key by itself.
-fn stands(history: &History<RegisterOp>, events: u32) -> Standing {
+fn stands(history: &History<RegisterOp>, events: u32) -> Status {
     let model = Register::default();
     let violated = (0..2).any(|key| {
         let mut events = 1..=events;
@@ -256,7 +270,7 @@ fn stands(history: &History<RegisterOp>, events: u32) -> Standing {
             !explicable(&model, &0, &left)
         })
     });
-    if violated { Standing::Violated } else { Standing::Holds }
+    if violated { Status::Violated } else { Status::Holds }
 }
 
 /// A random history on two keys.
@@ -268,9 +282,9 @@ fn two_keys(rng: &mut Rng) -> History<RegisterOp> {
         let (key, what) = op.what;
         match op.end {
             _ if !event.end => _ = two.invoke(at, op.process, key, what),
-            End::Ok => two.ok(event.op, at, what),
-            End::Failed => two.fail(event.op, at),
-            End::Unknown | End::Pending => two.info(event.op, at),
+            OpStatus::Ok => two.ok(event.op, at, what),
+            OpStatus::Failed => two.fail(event.op, at),
+            OpStatus::Unknown | OpStatus::Pending => two.info(event.op, at),
         }
     }
     two
@@ -281,7 +295,7 @@ fn a_growing_history_is_judged_as_a_whole_one() {
     for seed in 0..10_000 {
         let mut rng = Rng(seed);
         let history = two_keys(&mut rng);
-        let mut check = Judge::<Register>::default();
+        let mut check = LinearizabilityChecker::<Register>::default();
         for at in 1..=history.log().len() {
             push(&mut check, &history, at - 1);
             // Sometimes several events pile up, and sometimes a slice is too short.
@@ -289,11 +303,11 @@ fn a_growing_history_is_judged_as_a_whole_one() {
             if rng.below(2) == 0 || progress == Progress::Working {
                 continue;
             }
-            assert_eq!(check.standing(), stands(&history, at as u32), "seed {seed}, event {at}");
+            assert_eq!(check.status(), stands(&history, at as u32), "seed {seed}, event {at}");
         }
         while check.advance(7) == Progress::Working {}
         let all = history.log().len() as u32;
-        assert_eq!(check.standing(), stands(&history, all), "seed {seed}: {history:?}");
+        assert_eq!(check.status(), stands(&history, all), "seed {seed}: {history:?}");
     }
 }
 
@@ -308,10 +322,11 @@ fn a_key_that_was_given_up_is_known_beside_one_that_is_violated() {
     done(0, RegisterOp::Read(0));
     (0..100).for_each(|value| done(1, RegisterOp::Write(value)));
     let budget = check::Budget { steps: 50, ..check::Budget::default() };
-    let mut judge = Judge::of(Register::default(), history).with_budget(budget);
+    let mut judge =
+        LinearizabilityChecker::from_history(Register::default(), history).with_budget(budget);
     while judge.advance(u64::MAX) == Progress::Working {}
-    let found = (judge.standing(), judge.limit());
-    assert_eq!(found, (Standing::Violated, Some(Limit::Steps)));
+    let found = (judge.status(), judge.limit());
+    assert_eq!(found, (Status::Violated, Some(Limit::Steps)));
 }
 
 /// A history of eight processes on a register that sometimes answers a read with an old value.
@@ -350,13 +365,13 @@ fn a_judge_that_looks_for_contradictions_agrees_with_the_whole_search() {
     let (mut violated, mut sooner) = (0, 0);
     for seed in 0..300 {
         let mut history = dense(&mut Rng(seed), 150);
-        let mut judge = Judge::of(Register::default(), history.clone());
+        let mut judge = LinearizabilityChecker::from_history(Register::default(), history.clone());
         history.close();
         let mut search = check::Search::new(Register::default(), history);
         while search.advance(u64::MAX) == Progress::Working {}
         while judge.advance(300) == Progress::Working {}
         let turned = judge.violations().first().map(|violation| violation.witness.turned_at);
-        assert_eq!(turned, search.turned_at(), "seed {seed}");
+        assert_eq!(turned, search.violation_time(), "seed {seed}");
         violated += u32::from(turned.is_some());
         sooner += u32::from(judge.steps() < search.steps());
         assert!(judge.violations().iter().all(|violation| violation.witness.minimal));
@@ -386,12 +401,12 @@ fn a_hard_key_hides_none_that_is_refuted_soon() {
     history.ok(put, Time(6), KeyValueOp::Put("a".into()));
     let get = history.invoke(Time(7), 21, 1, KeyValueOp::Get("b".into()));
     history.ok(get, Time(8), KeyValueOp::Get("b".into()));
-    let mut judge = Judge::of(KeyValue::default(), history);
-    assert_eq!(judge.refute(50_000), Progress::Done);
-    assert_eq!(judge.standing(), Standing::Violated);
+    let mut judge = LinearizabilityChecker::from_history(KeyValue::default(), history);
+    assert_eq!(judge.advance_until_violation(50_000), Progress::Done);
+    assert_eq!(judge.status(), Status::Violated);
     assert!(judge.violations()[0].witness.minimal, "with what contradicts itself");
-    let standings: Vec<_> = judge.standings().map(|(_, standing)| standing).collect();
-    assert_eq!(standings[0], Standing::Unknown(Limit::Slice), "the hard one is open");
+    let standings: Vec<_> = judge.key_statuses().map(|(_, standing)| standing).collect();
+    assert_eq!(standings[0], Status::Unknown(Limit::Slice), "the hard one is open");
 }
 
 /// Keys that take turns share their memory, and give it up one after another.
@@ -401,9 +416,10 @@ fn hard_keys_take_no_more_memory_together_than_one_may() {
     let mut history = History::default();
     (0..20).for_each(|key| hard(&mut history, key));
     let budget = check::Budget { bytes: 1 << 20, ..check::Budget::default() };
-    let mut judge = Judge::of(KeyValue::default(), history).with_budget(budget);
+    let mut judge =
+        LinearizabilityChecker::from_history(KeyValue::default(), history).with_budget(budget);
     while judge.advance(10_000) == Progress::Working {
         assert!(judge.bytes() <= 1 << 20, "{} bytes", judge.bytes());
     }
-    assert_eq!(judge.standing(), Standing::Unknown(Limit::Memory));
+    assert_eq!(judge.status(), Status::Unknown(Limit::Memory));
 }

@@ -1,8 +1,8 @@
 //! Tests the session guarantees against their definitions, on small random histories.
 
 use check::RegisterOp::{Read, Write};
-use check::history::session::{Guarantee, Sessions, Verdict};
-use check::{End, History, Op, RegisterOp};
+use check::history::session::{Guarantee, SessionChecker, Verdict};
+use check::{History, Op, OpStatus, RegisterOp};
 use machine::Time;
 
 /// splitmix64 (Steele, Lea and Flood 2014).
@@ -77,8 +77,9 @@ impl<'a> Naive<'a> {
         kept: &dyn Fn(usize) -> bool,
         versions: Option<&'a [Option<u64>]>,
     ) -> Self {
-        let known =
-            |op: Of<'_>| if is_read(op) { op.1.end == End::Ok } else { op.1.end != End::Failed };
+        let known = |op: Of<'_>| {
+            if is_read(op) { op.1.end == OpStatus::Ok } else { op.1.end != OpStatus::Failed }
+        };
         let ops = history.ops().iter().enumerate();
         let ops: Vec<Of<'_>> = ops.filter(|&op| kept(op.0) && known(op)).collect();
         let mut new = Self { history, ops, versions, before: Vec::new() };
@@ -253,14 +254,14 @@ fn compare(rounds: u64, versioned: bool) -> [u32; 9] {
         let version = |_| (rng.below(6) > 0).then(|| u64::from(rng.below(1_000_000)));
         let versions: Vec<Option<u64>> = (0..history.ops().len()).map(version).collect();
         let versions = versioned.then_some(&versions[..]);
-        let mut sessions = Sessions::new(history.ops());
+        let mut sessions = SessionChecker::new(history.ops());
         if let Some(versions) = versions {
             sessions = sessions.with_versions(&|op| versions[op]);
         }
         for (guarantee, broken) in ALL.into_iter().zip(&mut broken) {
             let turned = Naive::new(&history, &|_| true, versions).turns(guarantee);
             let context = || format!("seed {seed}, {guarantee:?}:{}", shown(&history));
-            let Verdict::Violated(witness) = sessions.judge(guarantee) else {
+            let Verdict::Violated(witness) = sessions.check(guarantee) else {
                 assert_eq!(turned, None, "{}", context());
                 continue;
             };
@@ -332,6 +333,10 @@ fn one_copy_keeps_every_guarantee() {
     // But that it stands still between two reads.
     let all = ALL.into_iter().filter(|it| *it != Guarantee::Snapshot(3));
     for guarantee in all.chain(fresh) {
-        assert_eq!(Sessions::new(history.ops()).judge(guarantee), Verdict::Holds, "{guarantee:?}");
+        assert_eq!(
+            SessionChecker::new(history.ops()).check(guarantee),
+            Verdict::Holds,
+            "{guarantee:?}"
+        );
     }
 }

@@ -2,8 +2,8 @@
 //! random histories. Also tests one example of each anomaly.
 
 use check::history::transactions::Step::{Append, List, Read, Write};
-use check::history::transactions::{Model, Step, Transactions};
-use check::{End, History, Op, Standing};
+use check::history::transactions::{IsolationChecker, IsolationLevel, Step};
+use check::{History, Op, OpStatus, Status};
 use machine::Progress;
 use machine::Time;
 
@@ -65,7 +65,7 @@ impl Execution<'_> {
 
     /// Whether every read returned the last version that its transaction sees.
     fn is_external(&self) -> bool {
-        (0..self.txns.len()).filter(|&txn| self.txns[txn].end == End::Ok).all(|txn| {
+        (0..self.txns.len()).filter(|&txn| self.txns[txn].end == OpStatus::Ok).all(|txn| {
             (0..self.txns[txn].what.len()).all(|at| {
                 let key = self.txns[txn].what[at].key();
                 let writes = |other: &usize| {
@@ -82,7 +82,7 @@ impl Execution<'_> {
 
     /// Whether every read returned some version that was there.
     fn is_committed(&self) -> bool {
-        (0..self.txns.len()).filter(|&txn| self.txns[txn].end == End::Ok).all(|txn| {
+        (0..self.txns.len()).filter(|&txn| self.txns[txn].end == OpStatus::Ok).all(|txn| {
             (0..self.txns[txn].what.len()).all(|at| {
                 let step = &self.txns[txn].what[at];
                 let any = |seen| self.explains(txn, at, seen) || self.ignores_own(step, seen);
@@ -108,7 +108,7 @@ impl Execution<'_> {
         (0..self.txns.len()).all(|after| (0..after).all(|before| holds(before, after)))
     }
 
-    fn satisfies(&self, model: Model) -> bool {
+    fn satisfies(&self, model: IsolationLevel) -> bool {
         let n = self.txns.len();
         let transitive = || {
             self.all(&|a, b| {
@@ -130,15 +130,15 @@ impl Execution<'_> {
         let ordered = |session: bool| (0..n).all(|a| (0..a).all(|b| !precedes(a, b, session)));
         let seen = || ordered(true) && self.all(&|a, b| !precedes(a, b, true) || self.sees(b, a));
         let sees_enough = match model {
-            Model::ReadCommitted => return self.is_committed(),
-            Model::ReadAtomic => true,
-            Model::Causal => transitive(),
-            Model::ParallelSnapshotIsolation => transitive() && no_conflict(),
-            Model::SnapshotIsolation => prefix() && no_conflict(),
-            Model::StrongSessionSnapshotIsolation => prefix() && no_conflict() && seen(),
-            Model::Serializable => is_serial(),
-            Model::StrongSessionSerializable => is_serial() && ordered(true),
-            Model::StrictSerializable => is_serial() && ordered(false),
+            IsolationLevel::ReadCommitted => return self.is_committed(),
+            IsolationLevel::ReadAtomic => true,
+            IsolationLevel::Causal => transitive(),
+            IsolationLevel::ParallelSnapshotIsolation => transitive() && no_conflict(),
+            IsolationLevel::SnapshotIsolation => prefix() && no_conflict(),
+            IsolationLevel::StrongSessionSnapshotIsolation => prefix() && no_conflict() && seen(),
+            IsolationLevel::Serializable => is_serial(),
+            IsolationLevel::StrongSessionSerializable => is_serial() && ordered(true),
+            IsolationLevel::StrictSerializable => is_serial() && ordered(false),
         };
         sees_enough && self.is_external()
     }
@@ -146,12 +146,12 @@ impl Execution<'_> {
 
 /// Which models some execution of the history satisfies.
 fn explained(history: &History<Vec<Step>>) -> Vec<bool> {
-    let mut found = vec![false; Model::ALL.len()];
+    let mut found = vec![false; IsolationLevel::ALL.len()];
     let ops: Vec<&Op<Vec<Step>>> =
-        history.ops().iter().filter(|op| op.end != End::Failed).collect();
+        history.ops().iter().filter(|op| op.end != OpStatus::Failed).collect();
     for happened in 0..1_u32 << ops.len() {
         let is_in = |at: usize| happened >> at & 1 == 1;
-        if (0..ops.len()).any(|at| ops[at].end == End::Ok && !is_in(at)) {
+        if (0..ops.len()).any(|at| ops[at].end == OpStatus::Ok && !is_in(at)) {
             continue;
         }
         let chosen: Vec<_> = (0..ops.len()).filter(|&at| is_in(at)).map(|at| ops[at]).collect();
@@ -165,7 +165,7 @@ fn explained(history: &History<Vec<Step>>) -> Vec<bool> {
                     own
                 });
                 let execution = Execution { txns: txns.to_vec(), sees: sees.collect() };
-                for (model, found) in Model::ALL.into_iter().zip(&mut found) {
+                for (model, found) in IsolationLevel::ALL.into_iter().zip(&mut found) {
                     *found = *found || execution.satisfies(model);
                 }
             }
@@ -267,8 +267,8 @@ fn answered(rng: &mut Rng, plan: &[Step], held: &[Vec<u32>; 2]) -> Vec<Step> {
     done
 }
 
-fn judged(history: &History<Vec<Step>>) -> Transactions {
-    let mut judge = Transactions::new(history.clone()).expect("values are written once");
+fn judged(history: &History<Vec<Step>>) -> IsolationChecker {
+    let mut judge = IsolationChecker::new(history.clone()).expect("values are written once");
     while judge.advance(100) == Progress::Working {}
     judge
 }
@@ -282,19 +282,21 @@ fn shown(history: &History<Vec<Step>>) -> String {
 }
 
 fn compare(rounds: u64, lists: bool) {
-    let mut held = [0; Model::ALL.len()];
+    let mut held = [0; IsolationLevel::ALL.len()];
     for seed in 0..rounds {
         let history = random(&mut Rng(seed), lists);
         let (judge, explained) = (judged(&history), explained(&history));
-        for ((model, explained), held) in Model::ALL.into_iter().zip(explained).zip(&mut held) {
-            let expected = if explained { Standing::Holds } else { Standing::Violated };
+        for ((model, explained), held) in
+            IsolationLevel::ALL.into_iter().zip(explained).zip(&mut held)
+        {
+            let expected = if explained { Status::Holds } else { Status::Violated };
             let anomalies = judge.anomalies();
             let context = || format!("seed {seed}, {model:?}: {anomalies:?}{}", shown(&history));
-            assert_eq!(judge.standing(model), expected, "{}", context());
+            assert_eq!(judge.status(model), expected, "{}", context());
             *held += u64::from(explained);
         }
-        let strict = judge.standing(Model::StrictSerializable);
-        assert_eq!(judge.anomalies().is_empty(), strict == Standing::Holds, "seed {seed}");
+        let strict = judge.status(IsolationLevel::StrictSerializable);
+        assert_eq!(judge.anomalies().is_empty(), strict == Status::Holds, "seed {seed}");
     }
     assert!(
         held.iter().all(|&held| held > rounds / 20 && held < rounds * 19 / 20),
@@ -319,7 +321,7 @@ fn registers_agree_with_the_definitions() {
 }
 
 /// Committed transactions, one line each: process, invocation, return, steps.
-fn example(txns: &[(u32, u32, u32, &[Step])]) -> Transactions {
+fn example(txns: &[(u32, u32, u32, &[Step])]) -> IsolationChecker {
     let mut events: Vec<(u32, usize)> = Vec::new();
     for (index, &(_, call, ret, _)) in txns.iter().enumerate() {
         events.extend([(call, index), (ret, index)]);
@@ -340,10 +342,10 @@ fn example(txns: &[(u32, u32, u32, &[Step])]) -> Transactions {
 /// The first anomaly, and the strongest models that are left.
 fn found(txns: &[(u32, u32, u32, &[Step])]) -> (&'static str, Vec<&'static str>) {
     let judge = example(txns);
-    let holds = |model: &Model| judge.standing(*model) == Standing::Holds;
-    let left: Vec<Model> = Model::ALL.into_iter().filter(holds).collect();
+    let holds = |model: &IsolationLevel| judge.status(*model) == Status::Holds;
+    let left: Vec<IsolationLevel> = IsolationLevel::ALL.into_iter().filter(holds).collect();
     let is_covered =
-        |model: &Model| left.iter().any(|other| other != model && other.implies(*model));
+        |model: &IsolationLevel| left.iter().any(|other| other != model && other.implies(*model));
     let strongest =
         left.iter().filter(|model| !is_covered(model)).map(|model| model.name()).collect();
     (judge.anomalies().first().map_or("none", |anomaly| anomaly.name), strongest)
@@ -439,8 +441,8 @@ fn what_was_aborted_must_not_be_read_and_what_is_unknown_may() {
         history.ok(read, Time(3), vec![Read(X, 1)]);
         let found = judged(&history);
         assert_eq!(found.anomalies().first().map_or("none", |anomaly| anomaly.name), name);
-        let expected = if aborted { Standing::Violated } else { Standing::Holds };
-        assert_eq!(found.standing(Model::ReadCommitted), expected);
+        let expected = if aborted { Status::Violated } else { Status::Holds };
+        assert_eq!(found.status(IsolationLevel::ReadCommitted), expected);
     }
 }
 
@@ -508,12 +510,12 @@ fn as_registers(history: &History<Vec<Step>>) -> History<Vec<Step>> {
 fn long_histories_are_decided() {
     let standings = |history: &History<Vec<Step>>| {
         let judge = judged(history);
-        Model::ALL.map(|model| judge.standing(model))
+        IsolationLevel::ALL.map(|model| judge.status(model))
     };
     let fresh = long(10_000, 20, 0);
-    assert_eq!(standings(&fresh), [Standing::Holds; 9]);
-    assert_eq!(standings(&as_registers(&fresh)), [Standing::Holds; 9]);
+    assert_eq!(standings(&fresh), [Status::Holds; 9]);
+    assert_eq!(standings(&as_registers(&fresh)), [Status::Holds; 9]);
     let stale = standings(&long(10_000, 20, 5));
-    assert_eq!(stale[Model::StrictSerializable as usize], Standing::Violated);
-    assert!(!stale.iter().any(|standing| matches!(standing, Standing::Unknown(_))), "{stale:?}");
+    assert_eq!(stale[IsolationLevel::StrictSerializable as usize], Status::Violated);
+    assert!(!stale.iter().any(|standing| matches!(standing, Status::Unknown(_))), "{stale:?}");
 }

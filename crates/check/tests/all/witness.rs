@@ -1,8 +1,8 @@
 //! Tests that shrinking reduces thousands of operations to the few that prove a violation.
 
+use check::check_linearizability;
 use check::history::model::{Mutex, MutexOp, Queue, QueueOp};
-use check::judge;
-use check::{Budget, End, History, Model, Verdict, Witness};
+use check::{Budget, History, Model, OpStatus, Verdict, Witness};
 use machine::Time;
 
 /// A step of one process: an operation that returns before the next step of the others, or that
@@ -37,7 +37,7 @@ impl<I: Clone> Writer<I> {
 /// The witness of a history that is refuted, which has to be found with few steps.
 fn witness<M: Model>(model: M, history: History<M::Op>) -> Witness {
     let budget = Budget { steps: 3_000_000, ..Budget::default() };
-    match judge(model, history, budget) {
+    match check_linearizability(model, history, budget) {
         Verdict::NotLinearizable { witness } => witness,
         Verdict::Linearizable { .. } => panic!("it is linearizable"),
         Verdict::Unknown { limit } => panic!("{limit:?}"),
@@ -116,6 +116,6 @@ fn a_value_that_overtakes_another_names_both() {
     let [early, late, last] = found.ops[..] else { panic!("{:?}", found.ops) };
     let op = |op| writer.history.op(op);
     assert_eq!((last, op(late).what), (overtakes, QueueOp::Enqueue(2_905)));
-    assert!(op(early).precedes(op(late)) && op(early).end == End::Ok);
+    assert!(op(early).precedes(op(late)) && op(early).end == OpStatus::Ok);
     assert!(matches!(op(early).what, QueueOp::Enqueue(2_901..=2_904)));
 }

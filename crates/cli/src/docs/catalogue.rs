@@ -52,7 +52,7 @@ pub fn models() -> String {
         out.push_str("| Key | Default | Values | Meaning |\n|---|---|---|---|\n");
         for spec in model.specs {
             let (key, help, default) = (spec.id, spec.help, spec.text(spec.default));
-            let values = models::values(spec).replace('|', "`, `");
+            let values = models::allowed_values(spec).replace('|', "`, `");
             let _ = writeln!(out, "| `{key}` | `{default}` | `{values}` | {help} |");
         }
     }

@@ -45,8 +45,8 @@ fn variants(spec: &Spec) -> Vec<String> {
 
 fn reported(entry: &Entry, query: &str) -> Vec<&'static str> {
     let (link, _) = Link::parse(&format!("{}?{query}", entry.id));
-    let mut figure = entry.open_within(EVENTS.into(), &link);
+    let mut figure = entry.open_with_limit(EVENTS.into(), &link);
     figure.work(EVENTS);
-    figure.seek(figure.computed());
+    figure.seek(figure.computed_until());
     figure.report().verdicts.iter().map(|verdict| verdict.id).collect()
 }

@@ -3,7 +3,7 @@
 use super::option_error;
 use crate::text::{Align, table};
 use anyhow::Result;
-use lab::sweep::{Outcomes, Plan, Row, Shown, Worst, rounded};
+use lab::sweep::{Outcomes, Plan, ResultOptions, Row, WorstCriterion, format_rounded};
 
 /// The output options that `sweep` and `merge` share.
 #[derive(clap::Args, Default, PartialEq, Eq)]
@@ -25,11 +25,11 @@ pub struct OutputArgs {
 }
 
 impl OutputArgs {
-    fn shown(&self) -> Shown {
+    fn shown(&self) -> ResultOptions {
         let ids = |ids: &Vec<String>| ids.iter().map(|id| id.trim().to_owned()).collect();
-        Shown {
+        ResultOptions {
             readout: self.readout.as_ref().map(ids),
-            worst: self.worst.as_deref().map(Worst::typed),
+            worst: self.worst.as_deref().map(WorstCriterion::parse),
         }
     }
 
@@ -54,23 +54,23 @@ impl OutputArgs {
         let shown = self.shown();
         let rows = shown.rows(plan, outcomes)?;
         Ok(if self.json {
-            serde_json::to_string(&shown.swept(plan, &rows))? + "\n"
+            serde_json::to_string(&shown.result(plan, &rows))? + "\n"
         } else if self.csv {
             shown.csv(plan, &rows)
         } else {
-            format_text(plan, &shown.worst_of(plan, 0), &rows)
+            format_text(plan, &shown.worst_criterion(plan, 0), &rows)
         })
     }
 }
 
 /// Formats the result as text.
-fn format_text(plan: &Plan, worst: &Worst, rows: &[Row<'_>]) -> String {
+fn format_text(plan: &Plan, worst: &WorstCriterion, rows: &[Row<'_>]) -> String {
     let mut out = format!("{}, seeds {} to {}\n", plan.link, plan.seeds.start, plan.seeds.end - 1);
     for row in rows {
         let values = plan.vary.iter().zip(row.values);
         let setting: String = values.map(|((key, _), value)| format!("{key}={value}, ")).collect();
         out.push_str(&format!("\n{setting}n = {}\n", row.n));
-        row.says().iter().for_each(|says| out.push_str(&format!("  {says}\n")));
+        row.summary().iter().for_each(|says| out.push_str(&format!("  {says}\n")));
         out.push_str(&readout_table(row));
         out.push_str(&verdict_table(row));
         if let Some(found) = &row.worst {
@@ -89,7 +89,7 @@ fn readout_table(row: &Row<'_>) -> String {
     for (column, summary) in &row.readout {
         let mut cells = vec![format!("  {}", column.label)];
         let dash = |cell: String| if cell.is_empty() { "\u{2013}".to_owned() } else { cell };
-        cells.extend(rounded(summary.of).map(dash));
+        cells.extend(format_rounded(summary.of).map(dash));
         // What was not measured has no unit.
         cells.push(summary.of.map(|_| column.unit.clone()).unwrap_or_default());
         cells.push(summary.n.to_string());

@@ -15,8 +15,8 @@ use std::time::{Duration, Instant};
 /// # Errors
 /// A link in the plan names an unknown diagram.
 pub fn run_shard(plan: &Plan, shard: Shard, interrupt: &Interrupt) -> Result<Outcomes> {
-    let part = plan.part(shard);
-    let mut outcomes = vec![None; plan.runs()];
+    let part = plan.shard_runs(shard);
+    let mut outcomes = vec![None; plan.run_count()];
     let next = AtomicUsize::new(0);
     let workers = thread::available_parallelism().map_or(1, usize::from).min(part.len());
     let (to_us, from_workers) = mpsc::channel();

@@ -35,10 +35,14 @@ fn examples_are_judged_as_their_table_says() {
 
 #[test]
 fn the_panel_offers_every_example_under_its_model() {
-    let script = fs::read_to_string(root().join("web/js/panels/judge.js")).expect("the panel's script");
+    let script =
+        fs::read_to_string(root().join("web/js/panels/judge.js")).expect("the panel's script");
     for (file, model, _) in listed() {
         let offered = format!("[\"{file}\", \"{model}\", ");
-        assert!(script.contains(&offered), "web/js/panels/judge.js does not offer {file} as {model}");
+        assert!(
+            script.contains(&offered),
+            "web/js/panels/judge.js does not offer {file} as {model}"
+        );
     }
     let files = fs::read_dir(root().join("static/histories")).expect("a folder").count();
     assert_eq!(listed().len(), files, "static/README.md lists each file in static/histories/");

@@ -165,7 +165,7 @@ fn every_documented_intervention_code_parses() {
     let links = read("docs/links.md");
     let codes = between(section(&links, "Interventions"), "\n| `", "`");
     assert!(!codes.is_empty());
-    let names = sim::Names { servers: 5, nodes: 8 };
+    let names = sim::NodeNames { servers: 5, nodes: 8 };
     for code in codes {
         assert_eq!(names.read(code).map(|it| names.write(&it)).as_deref(), Ok(code));
     }

@@ -1,9 +1,9 @@
 //! What the chapter's reference says of its runs: each link opens as it stands, and its run has what
 //! it is said to show.
 
-use chapter::reference::{BOARD, DEBUGGING, DUALITIES, INSIGHTS, Run, Shows, TABLES, tours};
-use figure::still;
-use figure::{Report, Standing};
+use chapter::reference::{BOARD, DEBUGGING, DUALITIES, Expectation, INSIGHTS, Run, TABLES, tours};
+use figure::image;
+use figure::{Report, VerdictStatus};
 use std::collections::BTreeSet;
 
 /// Each run that the page leads to, once.
@@ -12,29 +12,29 @@ fn runs() -> BTreeSet<Run> {
         TABLES.iter().chain([&DEBUGGING]).flat_map(|table| table.rows).flat_map(|row| row.runs);
     let of_insights = INSIGHTS.iter().flat_map(|insight| insight.runs);
     let of_poles = DUALITIES.iter().flat_map(|duality| &duality.poles).map(|pole| &pole.run);
-    let of_stops = tours::stops().map(|stop| &stop.run).chain([&BOARD]);
+    let of_stops = tours::all_steps().map(|stop| &stop.run).chain([&BOARD]);
     of_rows.chain(of_insights).chain(of_poles).chain(of_stops).copied().collect()
 }
 
 fn judged(link: &str) -> Report {
     let (mut figure, issues) = lab::open::link(link).expect(link);
     assert_eq!(issues, [], "{link}");
-    assert_eq!(still::complete(figure.as_mut()), None, "{link}");
+    assert_eq!(image::run_to_end(figure.as_mut()), None, "{link}");
     figure.seek(figure.end());
     figure.report()
 }
 
 /// What the run has of the kind that is looked for.
-fn found(report: &Report, shows: Shows) -> Option<Shows> {
+fn found(report: &Report, shows: Expectation) -> Option<Expectation> {
     let verdict = |id| report.verdicts.iter().find(|verdict| verdict.id == id);
     match shows {
-        Shows::Holds(id) | Shows::Violated(id) => match verdict(id)?.standing {
-            Standing::Holds => Some(Shows::Holds(id)),
-            Standing::Violated => Some(Shows::Violated(id)),
-            Standing::Unknown => None,
+        Expectation::Holds(id) | Expectation::Violated(id) => match verdict(id)?.standing {
+            VerdictStatus::Holds => Some(Expectation::Holds(id)),
+            VerdictStatus::Violated => Some(Expectation::Violated(id)),
+            VerdictStatus::Unknown => None,
         },
-        Shows::Says(id, text) => (verdict(id)?.label == text).then_some(shows),
-        Shows::Reads(id, text) => {
+        Expectation::Says(id, text) => (verdict(id)?.label == text).then_some(shows),
+        Expectation::Reads(id, text) => {
             let reading = report.readout.iter().find(|reading| reading.id == id)?;
             let amount = format!("{} {}", reading.text(), reading.unit);
             (amount.trim_end() == text).then_some(shows)
@@ -53,9 +53,9 @@ fn every_run_shows_what_is_said_of_it() {
 #[ignore = "slow: cargo xtask test"]
 fn a_slider_leads_from_one_pole_of_each_duality_to_the_other() {
     for duality in DUALITIES {
-        let pair = lab::compare::Compare::new(duality.poles.map(|pole| pole.run.link));
+        let pair = lab::compare::Comparison::new(duality.poles.map(|pole| pole.run.link));
         let (mut pair, _) = pair.expect(duality.id);
         while pair.work() {}
-        assert!(pair.between().is_some() && pair.parting().is_some(), "{}", duality.id);
+        assert!(pair.interpolation().is_some() && pair.divergence().is_some(), "{}", duality.id);
     }
 }

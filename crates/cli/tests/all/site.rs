@@ -1,7 +1,7 @@
 //! Tests of `bivalent site`.
 
 use crate::call::{call, folder, root};
-use figure::{Frame, still};
+use figure::{Frame, image};
 use resvg::tiny_skia::Pixmap;
 use serde_json::Value;
 use std::collections::BTreeSet;
@@ -112,10 +112,10 @@ fn has_a_still_of_every_example(dir: &Path) {
         let file = fs::read_to_string(dir.join(file.as_str().expect("a file"))).expect(link);
         if link.starts_with("cap?") {
             let (mut figure, _) = lab::open::link(link).expect(link);
-            still::complete(figure.as_mut());
-            figure.seek(still::telling(figure.as_ref()));
+            image::run_to_end(figure.as_mut());
+            figure.seek(image::representative_time(figure.as_ref()));
             let frame = Frame { width: 640.0, height: 360.0, view: Some(0), zoom: 1.0 };
-            let drawn = still::picture(figure.as_mut(), frame, svg::Coloring::Auto);
+            let drawn = image::render_svg(figure.as_mut(), frame, svg::Coloring::Auto);
             assert!(file == drawn, "{link} has another run's still");
         }
     }

@@ -1,40 +1,40 @@
 //! Draws the four views: the schedule tree, the processes, the explanation and the state graph.
 
+mod explanation;
 pub mod glyph;
 mod graph;
-mod ground;
-mod odds;
+mod probability;
 mod processes;
 mod tree;
-mod why;
+mod viewport;
 
-use super::layers::Layers;
-use super::map::Map;
-use super::odds::Odds;
+use super::layers::GraphLayers;
+use super::probability::UndecidedCurves;
 use super::snapshot::Snapshot;
-pub use ground::{Ground, Sight};
+use super::state_graph::StateGraph;
 pub use processes::letter;
 pub use tree::{PENDING, taken};
+pub use viewport::{Camera, DragRegions};
 
 use figure::Frame;
-use scene::{Font, Lettering, Point, Rect, Scene, Style, Token, metrics};
+use scene::{Font, Point, Rect, Scene, Style, TextStyle, Token, metrics};
 
 /// The data that the views draw.
 pub struct Picture<'a> {
     /// The state of the run at the playhead.
     pub snapshot: &'a Snapshot,
     /// The probability that a run is still undecided, once it has been computed.
-    pub odds: Option<&'a Odds>,
+    pub odds: Option<&'a UndecidedCurves>,
     /// True if the protocol has rounds. Without rounds, no probabilities are computed.
     pub has_rounds: bool,
     /// The protocol's state graph.
-    pub map: &'a Map,
+    pub map: &'a StateGraph,
     /// The layout of the states that are reachable from the run's initial state.
-    pub layers: &'a Layers,
+    pub layers: &'a GraphLayers,
     /// The explanation tab to show.
-    pub lens: Lens,
+    pub lens: ExplanationTab,
     /// The zoom and centre of the graph view.
-    pub sight: Sight,
+    pub sight: Camera,
     /// True if the tree also shows the deliveries that were not chosen.
     pub siblings: bool,
     /// True if the user chooses the next delivery.
@@ -43,7 +43,7 @@ pub struct Picture<'a> {
 
 /// A tab of the explanation view.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Lens {
+pub enum ExplanationTab {
     /// Lemma 3: the delivery that must be delayed, and the deliveries that go before it.
     Waits,
     /// Two events at different processes commute.
@@ -54,7 +54,7 @@ pub enum Lens {
     Odds,
 }
 
-impl Lens {
+impl ExplanationTab {
     /// All tabs in display order, each with its id in view commands and its label.
     pub const ALL: [(Self, &'static str, &'static str); 4] = [
         (Self::Waits, "waits", "waits"),
@@ -72,13 +72,13 @@ impl Lens {
 
 impl Picture<'_> {
     /// Draws the views that `frame` asks for; where those are that a hand can move.
-    pub fn draw(&self, frame: Frame, scene: &mut Scene) -> Ground {
+    pub fn draw(&self, frame: Frame, scene: &mut Scene) -> DragRegions {
         let all = Rect::new(0.0, 0.0, frame.width, frame.height);
         scene.rect(all, 0.0, Style::fill(Token::Surface));
-        let mut ground = Ground::default();
+        let mut ground = DragRegions::default();
         match frame.view {
             Some(1) => processes::draw(self, all, scene),
-            Some(2) => why::draw(self, all, scene),
+            Some(2) => explanation::draw(self, all, scene),
             Some(3) => ground.graph = Some(graph::draw(self, all, scene)),
             Some(_) => ground.tree = Some(tree::draw(self, all, scene)),
             None => ground = self.draw_side_by_side(all, scene),
@@ -86,20 +86,20 @@ impl Picture<'_> {
         ground
     }
 
-    fn draw_side_by_side(&self, all: Rect, scene: &mut Scene) -> Ground {
+    fn draw_side_by_side(&self, all: Rect, scene: &mut Scene) -> DragRegions {
         let (left, rest) = all.split_left((all.w * 0.47).round());
         let (middle, right) = rest.split_left((all.w * 0.32).round());
         let (top, bottom) = middle.split_top((all.h * 0.53).round());
         let tree = Some(tree::draw(self, left, scene));
         processes::draw(self, top, scene);
-        why::draw(self, bottom, scene);
+        explanation::draw(self, bottom, scene);
         let graph = Some(graph::draw(self, right, scene));
         let hairline = Style::stroke(Token::Line, 1.25);
         for x in [middle.x, right.x] {
             scene.line(Point::new(x, 0.0), Point::new(x, all.h), hairline);
         }
         scene.line(Point::new(middle.x, bottom.y), Point::new(middle.right(), bottom.y), hairline);
-        Ground { tree, graph }
+        DragRegions { tree, graph }
     }
 }
 
@@ -108,12 +108,12 @@ pub fn waiting(frame: Frame, states: u32, scene: &mut Scene) {
     let all = Rect::new(0.0, 0.0, frame.width, frame.height);
     scene.rect(all, 0.0, Style::fill(Token::Surface));
     let text = format!("Searching all schedules: {states} configurations so far.");
-    scene.text_middle(all.center(), text, Lettering::new(13.0).muted().middle());
+    scene.text_middle(all.center(), text, TextStyle::new(13.0).muted().middle());
 }
 
 /// A view's heading.
 fn heading(scene: &mut Scene, area: Rect, text: &str) {
     let font = Font { size: 11.0, bold: false };
     let text = metrics::ellipsize(text, font, area.w - 24.0);
-    scene.text(Point::new(area.x + 16.0, area.y + 25.0), text, Lettering::new(11.0).muted());
+    scene.text(Point::new(area.x + 16.0, area.y + 25.0), text, TextStyle::new(11.0).muted());
 }

@@ -1,15 +1,15 @@
 //! The protocols as scheduling games, in which each move delivers one pending message.
 
-use super::live::Live;
-use super::params::{self, Crashed, Params, Toss};
+use super::detector_game::DetectorGame;
+use super::execution::Execution;
+use super::fault_model::{FaultModel, FaultModelView};
+use super::params::{self, CoinRule, CrashedProcess, Params};
 use super::protocol::{Protocol, ProtocolView};
-use super::rotating::Rotating;
-use super::silent::{Silent, SilentView};
-use explore::{Action, By, Model, Process, Successors, System, View};
+use explore::{Action, Actor, Model, Process, Successors, System, View};
 use machine::NodeId;
 use models::ben_or;
 use protocols::consensus::ben_or::{BenOr, Coin};
-use protocols::consensus::naive::{Naive, Rule};
+use protocols::consensus::naive::{NaiveConsensus, Rule};
 
 /// The number of processes that try to agree.
 pub const PROCESSES: u8 = 3;
@@ -33,17 +33,17 @@ pub trait Game: Model {
 
     /// Returns the number of rounds that all processes have completed in a configuration, not
     /// counting rounds that the graph has already subtracted.
-    fn ended(&mut self, words: &[u32]) -> u32;
+    fn completed_rounds(&mut self, words: &[u32]) -> u32;
     /// Returns the number of rounds by which a process may lead the slowest one, or `None` if the
     /// game includes all schedules.
-    fn ahead(&self) -> Option<u32>;
+    fn max_round_lead(&self) -> Option<u32>;
     /// Returns the name of the mechanism that eventually becomes reliable, for use in sentences:
     /// the clocks or the failure detectors.
-    fn helped_by(&self) -> String {
+    fn oracle_name(&self) -> String {
         "clocks".to_owned()
     }
     /// Starts the state machines. The bits of `inputs` are the input values of the processes.
-    fn start(&self, inputs: u32) -> Live;
+    fn start(&self, inputs: u32) -> Execution;
 }
 
 /// One move of a game: a message delivery, a suspicion, or a clock that becomes reliable.
@@ -95,14 +95,14 @@ pub fn event(to: NodeId, from: NodeId) -> String {
 /// The game that was chosen.
 pub fn open(params: &Params) -> Box<dyn Game> {
     let dead = match params.crashed {
-        Crashed::Nobody => None,
-        Crashed::P1 => Some(NodeId(0)),
-        Crashed::P2 => Some(NodeId(1)),
-        Crashed::P3 => Some(NodeId(2)),
+        CrashedProcess::Nobody => None,
+        CrashedProcess::P1 => Some(NodeId(0)),
+        CrashedProcess::P2 => Some(NodeId(1)),
+        CrashedProcess::P3 => Some(NodeId(2)),
     };
-    let inputs = models::inputs(PROCESSES).into_iter();
+    let inputs = models::input_vectors(PROCESSES).into_iter();
     let rule = match params.protocol {
-        params::Protocol::ChandraToueg => return Box::new(Rotating::new(dead)),
+        params::Protocol::ChandraToueg => return Box::new(DetectorGame::new(dead)),
         params::Protocol::BenOr => {
             let coin = coin(params.toss);
             let starts: Vec<BenOr> = inputs.map(|inputs| BenOr::new(inputs, 1, coin)).collect();
@@ -116,7 +116,7 @@ pub fn open(params: &Params) -> Box<dyn Game> {
             // Of two alone nobody gets far ahead.
             let apart = unbounded(params.toss) && dead.is_none();
             return Box::new(
-                Played::new(starts, nodes, ProtocolView::BenOr(view), dead)
+                MachineGame::new(starts, nodes, ProtocolView::BenOr(view), dead)
                     .with_clocks(patient)
                     .until_decided()
                     .bounded(apart.then_some(AHEAD)),
@@ -126,25 +126,25 @@ pub fn open(params: &Params) -> Box<dyn Game> {
         params::Protocol::WaitOne => Rule::WaitOne,
         params::Protocol::AlwaysZero => Rule::AlwaysZero,
     };
-    let starts = inputs.map(|inputs| Protocol::Naive(Naive { rule, inputs })).collect();
-    Box::new(Played::new(starts, usize::from(PROCESSES), ProtocolView::Naive, dead))
+    let starts = inputs.map(|inputs| Protocol::Naive(NaiveConsensus { rule, inputs })).collect();
+    Box::new(MachineGame::new(starts, usize::from(PROCESSES), ProtocolView::Naive, dead))
 }
 
-fn coin(toss: Toss) -> Coin {
+fn coin(toss: CoinRule) -> Coin {
     match toss {
-        Toss::Zero => Coin::Zero,
-        Toss::Parity => Coin::Parity,
-        Toss::Own => Coin::Own,
-        Toss::Pid => Coin::Pid,
-        Toss::Local => Coin::Local,
-        Toss::Common => Coin::Common,
-        Toss::Early => Coin::CommonEarly,
+        CoinRule::Zero => Coin::Zero,
+        CoinRule::Parity => Coin::Parity,
+        CoinRule::Own => Coin::Own,
+        CoinRule::Pid => Coin::Pid,
+        CoinRule::Local => Coin::Local,
+        CoinRule::Common => Coin::Common,
+        CoinRule::Early => Coin::CommonEarly,
     }
 }
 
 /// Whether the graph of a coin has no end, unless it is made to have one.
-fn unbounded(toss: Toss) -> bool {
-    matches!(toss, Toss::Local | Toss::Own | Toss::Pid)
+fn unbounded(toss: CoinRule) -> bool {
+    matches!(toss, CoinRule::Local | CoinRule::Own | CoinRule::Pid)
 }
 
 /// Where coins are tossed apart, two processes can be unlucky for ever while the third falls behind
@@ -158,20 +158,20 @@ fn unbounded(toss: Toss) -> bool {
 const AHEAD: u32 = 1;
 
 /// A game derived from a protocol's state machine by the model checker's `System`.
-struct Played {
-    system: System<Silent<Protocol>, SilentView<ProtocolView>>,
+struct MachineGame {
+    system: System<FaultModel<Protocol>, FaultModelView<ProtocolView>>,
     /// The number of rounds by which a process may lead the slowest one, if there is a bound.
     ahead: Option<u32>,
-    starts: Vec<Silent<Protocol>>,
+    starts: Vec<FaultModel<Protocol>>,
     nodes: usize,
-    view: SilentView<ProtocolView>,
+    view: FaultModelView<ProtocolView>,
 }
 
-impl Played {
+impl MachineGame {
     fn new(starts: Vec<Protocol>, nodes: usize, view: ProtocolView, dead: Option<NodeId>) -> Self {
-        let start = |inner| Silent { inner, patient: None, dead };
+        let start = |inner| FaultModel { inner, patient: None, dead };
         let starts: Vec<_> = starts.into_iter().map(start).collect();
-        let view = SilentView(view);
+        let view = FaultModelView(view);
         let system = System::new(starts.clone(), nodes, view.clone());
         Self { system, ahead: None, starts, nodes, view }
     }
@@ -198,10 +198,10 @@ impl Played {
     }
 }
 
-impl Played {
+impl MachineGame {
     /// How many clocks cannot be trusted yet: that they can is the last that can happen.
     fn clocks(&self, words: &[u32]) -> usize {
-        let timers = |process: &Process<Silent<Protocol>>| match process {
+        let timers = |process: &Process<FaultModel<Protocol>>| match process {
             Process::Up(_, timers) => timers.len(),
             Process::Down(_) => 0,
         };
@@ -225,7 +225,7 @@ impl Played {
         let mut first = 0;
         while first < out.len() {
             let mut end = first + 1;
-            while end < out.len() && out.by(end).is_outcome() {
+            while end < out.len() && out.actor(end).is_outcome() {
                 end += 1;
             }
             let close = |at| self.ahead.is_none_or(|ahead| self.is_close(out.state(at), ahead));
@@ -238,7 +238,7 @@ impl Played {
     }
 }
 
-impl Model for Played {
+impl Model for MachineGame {
     fn initial(&mut self, out: &mut Successors) {
         self.system.initial(out);
     }
@@ -252,12 +252,15 @@ impl Model for Played {
         for action in self.allowed(state, &mut all) {
             let action = action as usize;
             let is_clock = action + clocks >= all.len();
-            out.push(all.state(action), if is_clock { By::ENVIRONMENT } else { all.by(action) });
+            out.push(
+                all.state(action),
+                if is_clock { Actor::ENVIRONMENT } else { all.actor(action) },
+            );
         }
     }
 
-    fn look(&mut self, state: &[u32]) -> explore::Look {
-        self.system.look(state)
+    fn inspect(&mut self, state: &[u32]) -> explore::StateInfo {
+        self.system.inspect(state)
     }
 
     fn processes(&self) -> u8 {
@@ -268,15 +271,15 @@ impl Model for Played {
         self.system.describe(state, action)
     }
 
-    fn after(&mut self, state: &[u32], taken: u32, event: u32) -> explore::After {
+    fn action_status(&mut self, state: &[u32], taken: u32, event: u32) -> explore::ActionStatus {
         if self.ahead.is_some() {
-            return explore::After::Unknown;
+            return explore::ActionStatus::Unknown;
         }
-        self.system.after(state, taken, event)
+        self.system.action_status(state, taken, event)
     }
 }
 
-impl Game for Played {
+impl Game for MachineGame {
     fn delivery(&mut self, words: &[u32], action: u32) -> Delivery {
         let action = match self.ahead {
             None => action,
@@ -284,7 +287,7 @@ impl Game for Played {
         };
         match self.system.action(words, action) {
             Action::Deliver { from, to, msg, outcome } => {
-                Delivery { to, from, outcome, says: self.view.say(&msg) }
+                Delivery { to, from, outcome, says: self.view.describe_message(&msg) }
             }
             Action::Timeout { node, .. } => Delivery::clock(node),
             // Nothing is lost in a run, and who crashes has crashed before.
@@ -292,19 +295,19 @@ impl Game for Played {
         }
     }
 
-    fn ended(&mut self, words: &[u32]) -> u32 {
+    fn completed_rounds(&mut self, words: &[u32]) -> u32 {
         // Whoever deals the coin comes after the processes, and may lag behind them.
         let processes = self.system.processes(words).into_iter().take(PROCESSES.into());
         let states = processes.filter_map(|process| process.state());
         states.filter_map(|state| self.view.round(state)).min().map_or(0, |first| first - 1)
     }
 
-    fn ahead(&self) -> Option<u32> {
+    fn max_round_lead(&self) -> Option<u32> {
         self.ahead
     }
 
-    fn start(&self, inputs: u32) -> Live {
+    fn start(&self, inputs: u32) -> Execution {
         let machine = self.starts[inputs as usize].clone();
-        Live::start(machine, self.view.clone(), self.nodes)
+        Execution::start(machine, self.view.clone(), self.nodes)
     }
 }

@@ -1,10 +1,10 @@
 //! The layout of the state graph, with one layer for each distance from the initial state.
 
-use super::map::Map;
+use super::state_graph::StateGraph;
 use explore::valency::Valency;
 
 /// The states that are reachable from one state, grouped by distance.
-pub struct Layers {
+pub struct GraphLayers {
     /// The states of each layer: first the 0-valent states, then the bivalent and undecidable
     /// states, then the 1-valent states.
     pub layers: Vec<Vec<u32>>,
@@ -16,10 +16,10 @@ pub struct Layers {
     pub edges: u32,
 }
 
-impl Layers {
+impl GraphLayers {
     /// From a state on.
     #[must_use]
-    pub fn of(map: &Map, start: u32) -> Self {
+    pub fn of(map: &StateGraph, start: u32) -> Self {
         let graph = map.search().graph();
         let mut place = vec![None; graph.states() as usize];
         place[start as usize] = Some((0, 0));

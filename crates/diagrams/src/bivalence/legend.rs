@@ -1,76 +1,76 @@
 //! The legend symbols of the undecided run.
 
 use super::draw::{self, glyph};
-use super::play::By;
-use super::snapshot::Stand;
-use crate::kit::parts::signs::MIDDLE;
+use super::play::Chooser;
+use super::snapshot::ConfigStatus;
+use crate::kit::parts::symbols::MIDDLE;
 use explore::valency::Valency;
-use figure::{SAMPLE, Sign, words};
+use figure::{LegendSymbol, SAMPLE, words};
 use scene::{Point, Scene, Style, Token};
 
 /// The symbols, in legend order.
-pub const LEGEND: &[Sign] = &[
-    Sign {
+pub const LEGEND: &[LegendSymbol] = &[
+    LegendSymbol {
         id: "both",
         name: words("0 and 1 can still be decided"),
         draw: |scene| stand(scene, Valency::Bivalent, 0),
     },
-    Sign {
+    LegendSymbol {
         id: "zero",
         name: words("only 0 can be decided"),
         draw: |scene| stand(scene, Valency::Zero, 0),
     },
-    Sign {
+    LegendSymbol {
         id: "one",
         name: words("only 1 can be decided"),
         draw: |scene| stand(scene, Valency::One, 0),
     },
-    Sign {
+    LegendSymbol {
         id: "none",
         name: words("nothing can be decided any more"),
         draw: |scene| stand(scene, Valency::Undecidable, 0),
     },
-    Sign {
+    LegendSymbol {
         id: "decided",
         name: words("somebody has decided"),
         draw: |scene| stand(scene, Valency::Zero, 1),
     },
-    Sign {
+    LegendSymbol {
         id: "split",
         name: words("two decided differently"),
         draw: |scene| stand(scene, Valency::Bivalent, 3),
     },
-    Sign {
+    LegendSymbol {
         id: "pending",
         name: words("can arrive next: click it"),
         draw: |scene| line(scene, draw::PENDING),
     },
-    Sign {
+    LegendSymbol {
         id: "now",
         name: words("where the run stands"),
         draw: |scene| scene.circle(MIDDLE, 7.0, Style::stroke(Token::Ink, 1.75)),
     },
-    Sign {
+    LegendSymbol {
         id: "picked",
         name: words("explained beside it"),
         draw: |scene| scene.circle(MIDDLE, 7.0, Style::stroke(Token::Ink, 1.0).dotted()),
     },
-    Sign {
+    LegendSymbol {
         id: "taken",
         name: words("delivered, as somebody chose"),
-        draw: |scene| line(scene, draw::taken(By::Adversary)),
+        draw: |scene| line(scene, draw::taken(Chooser::Adversary)),
     },
-    Sign {
+    LegendSymbol {
         id: "drawn",
         name: words("delivered, drawn at random"),
-        draw: |scene| line(scene, draw::taken(By::Chance)),
+        draw: |scene| line(scene, draw::taken(Chooser::Chance)),
     },
-    Sign {
+    LegendSymbol {
         id: "ready",
         name: words("message that can arrive now"),
         draw: |scene| draw::letter(scene, MIDDLE, true),
     },
-    Sign {
+    LegendSymbol {
         id: "later",
         name: words("message that its receiver reads later"),
         draw: |scene| draw::letter(scene, MIDDLE, false),
@@ -81,7 +81,7 @@ fn stand(scene: &mut Scene, valency: Valency, decided: u8) {
     glyph::draw(
         scene,
         MIDDLE,
-        Stand { valency, decided },
+        ConfigStatus { valency, decided },
         (if decided == 0 { 8.5 } else { 5.0 }, 255),
     );
 }

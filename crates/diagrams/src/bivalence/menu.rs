@@ -1,12 +1,12 @@
 //! The menu entries for each target and for the run as a whole.
 
-use super::play::{self, Act};
+use super::play::{self, ScheduleInput};
 use super::snapshot::Snapshot;
 use super::target::{BivalenceTarget, Deliverable};
-use super::words;
-use crate::kit::parts::words::capital;
+use super::text;
+use crate::kit::parts::text::capitalize;
 use explore::valency::Valency;
-use figure::action::{Action, Choice};
+use figure::action::{Action, MenuItem};
 use scene::Target;
 
 /// The choices of a target; `levels` and `siblings` are how the path is shown.
@@ -14,30 +14,27 @@ pub fn choices(
     snapshot: &Snapshot,
     (levels, siblings): (u32, bool),
     target: &Target,
-) -> Vec<Choice> {
+) -> Vec<MenuItem> {
     match target.decode() {
         Some(BivalenceTarget::Pending(Deliverable(to, from))) => {
-            let code = play::write(play::Choice::Deliver(to, from));
+            let code = play::write(play::UserChoice::Deliver(to, from));
             vec![
-                Choice::direct(Action::Intervene(code.clone()), capital(&told(&code))),
+                MenuItem::direct(Action::Intervene(code.clone()), capitalize(&told(&code))),
                 look(&format!("why:{code}"), "Why it may have to wait"),
             ]
         }
         Some(BivalenceTarget::Configuration(step)) => {
             go(&format!("at:{step}"), format!("Go to delivery {step}"))
         }
-        Some(BivalenceTarget::Alternative(other @ Act { at: step, what })) => vec![
-            act(
-                &play::write_all(&[other]),
-                format!("Go back, and {} instead", words::choice(what)),
-            ),
+        Some(BivalenceTarget::Alternative(other @ ScheduleInput { at: step, what })) => vec![
+            act(&play::write_all(&[other]), format!("Go back, and {} instead", text::choice(what))),
             look(&format!("at:{step}"), &format!("Go back to delivery {step}")),
         ],
         Some(BivalenceTarget::Lens(lens)) => go(&format!("lens:{lens}"), "Show it".to_owned()),
         Some(BivalenceTarget::Zoom(way)) => go(&format!("zoom:{way}"), "Change it".to_owned()),
         Some(BivalenceTarget::Inputs(digits)) => {
             let set = Action::Set(format!("inputs={digits}"));
-            vec![Choice::direct(set, format!("Begin with inputs {digits}"))]
+            vec![MenuItem::direct(set, format!("Begin with inputs {digits}"))]
         }
         None if target.is_empty() => whole(snapshot, (levels, siblings)),
         _ => Vec::new(),
@@ -45,7 +42,7 @@ pub fn choices(
 }
 
 /// What can be done with the run as a whole.
-fn whole(snapshot: &Snapshot, (levels, siblings): (u32, bool)) -> Vec<Choice> {
+fn whole(snapshot: &Snapshot, (levels, siblings): (u32, bool)) -> Vec<MenuItem> {
     let mut all = Vec::new();
     let now = snapshot.levels.last();
     let open = now.is_some_and(|level| !level.branches.is_empty());
@@ -76,21 +73,21 @@ fn whole(snapshot: &Snapshot, (levels, siblings): (u32, bool)) -> Vec<Choice> {
 
 /// What a code's choice does, in words.
 fn told(code: &str) -> String {
-    play::read(code).map_or_else(|| code.to_owned(), words::choice)
+    play::read(code).map_or_else(|| code.to_owned(), text::choice)
 }
 
-fn chosen(code: &str) -> Choice {
-    act(code, capital(&told(code)))
+fn chosen(code: &str) -> MenuItem {
+    act(code, capitalize(&told(code)))
 }
 
-fn act(code: &str, label: String) -> Choice {
-    Choice::offered(Action::Intervene(code.to_owned()), label)
+fn act(code: &str, label: String) -> MenuItem {
+    MenuItem::in_menu(Action::Intervene(code.to_owned()), label)
 }
 
-fn look(code: &str, label: &str) -> Choice {
-    Choice::offered(Action::Look(code.to_owned()), label)
+fn look(code: &str, label: &str) -> MenuItem {
+    MenuItem::in_menu(Action::Look(code.to_owned()), label)
 }
 
-fn go(code: &str, label: String) -> Vec<Choice> {
-    vec![Choice::direct(Action::Look(code.to_owned()), label)]
+fn go(code: &str, label: String) -> Vec<MenuItem> {
+    vec![MenuItem::direct(Action::Look(code.to_owned()), label)]
 }

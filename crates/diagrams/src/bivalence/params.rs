@@ -21,7 +21,7 @@ choice! {
 
 choice! {
     /// What a process takes for its value when it saw no proposal.
-    pub enum Toss {
+    pub enum CoinRule {
         /// 0. No coin: the protocol is deterministic.
         Zero "zero" => "no coin: always 0",
         /// The round's number modulo 2.
@@ -75,7 +75,7 @@ choice! {
 
 choice! {
     /// Who has crashed before its first step.
-    pub enum Crashed {
+    pub enum CrashedProcess {
         /// Nobody.
         Nobody "none" => "nobody",
         /// The first.
@@ -93,13 +93,13 @@ params! {
         /// What the three processes run. Whichever it is, it has to give something up. [Fischer, Lynch & Paterson 1985, theorem 1]
         "protocol" protocol: Choice(Protocol) = Protocol::BenOr, label "protocol";
         /// What a process takes for its value when it saw no proposal: a rule, or a way out of the theorem.
-        "coin" toss: Choice(Toss) = Toss::Zero, label "coin", when ("protocol", "ben-or");
+        "coin" toss: Choice(CoinRule) = CoinRule::Zero, label "coin", when ("protocol", "ben-or");
         /// What the processes start with: p1, p2, p3.
         "inputs" inputs: Choice(Inputs) = Inputs::I110, label "inputs";
         /// Who picks the next message at first, until you do.
         "player" player: Choice(Player) = Player::Adversary, label "scheduler";
         /// Which process crashed before its first step: at most one, as in the theorem.
-        "crashed" crashed: Choice(Crashed) = Crashed::Nobody, label "crashed process";
+        "crashed" crashed: Choice(CrashedProcess) = CrashedProcess::Nobody, label "crashed process";
         /// A way out: from some delivery on every process can trust its clock, and so can wait for everybody who has not crashed. Before that, timeouts come as early as the adversary likes. [Dwork, Lynch & Stockmeyer 1988]
         "clocks" clocks: Switch = false, label "clocks, after a while", when ("protocol", "ben-or");
         /// After so many deliveries they can: the global stabilization time, which nobody knows.
@@ -133,7 +133,7 @@ impl Params {
     /// Whether a coin, or something that comes to be trusted, makes it a question how soon they decide.
     #[must_use]
     pub fn asks_how_soon(&self) -> bool {
-        let coin = matches!(self.toss, Toss::Local | Toss::Common | Toss::Early);
+        let coin = matches!(self.toss, CoinRule::Local | CoinRule::Common | CoinRule::Early);
         self.settles().is_some() || self.protocol == Protocol::BenOr && coin
     }
 }

@@ -1,10 +1,10 @@
 //! Builds a run, one delivery at a time, from the choices of the user, the adversary or a random
 //! scheduler. Also reads and writes the user's choices in links.
 
+use super::execution::Execution;
 use super::game::{Delivery, PROCESSES, event};
-use super::live::Live;
-use super::map::{Map, Move};
 use super::params::{Params, Player};
+use super::state_graph::{Move, StateGraph};
 use explore::valency::Valency;
 use explore::{Schedule, Step};
 use machine::{NodeId, stable_hash};
@@ -15,16 +15,16 @@ pub const TURNS_MAX: u32 = 5_000;
 
 /// A choice of the user, with the step at which it applies.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Act {
+pub struct ScheduleInput {
     /// The number of deliveries before the choice.
     pub at: u32,
     /// The choice.
-    pub what: Choice,
+    pub what: UserChoice,
 }
 
 /// An action that the user can take at a step of the run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Choice {
+pub enum UserChoice {
     /// Delivers a message, given as receiver and sender. The user also chooses the next delivery.
     ///
     /// In a link, `12` delivers to p1 from p2. `25` makes p2 suspect p1, and `36` makes p3 suspect
@@ -42,7 +42,7 @@ pub struct Turn {
     /// The delivery.
     pub what: Delivery,
     /// The scheduler that chose the delivery.
-    pub by: By,
+    pub by: Chooser,
     /// The state after the delivery.
     pub to: u32,
     /// True if the clocks or failure detectors become reliable at this step.
@@ -53,7 +53,7 @@ pub struct Turn {
 
 /// The scheduler that chose a delivery.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum By {
+pub enum Chooser {
     /// The user.
     Hand,
     /// The adversary.
@@ -73,7 +73,7 @@ pub struct Run {
     /// The deliveries, in order.
     pub turns: Vec<Turn>,
     /// The execution before the first delivery and after each delivery.
-    pub lives: Vec<Live>,
+    pub lives: Vec<Execution>,
     /// The number of the user's choices that were applied. The next choice, if any, was impossible.
     pub made: usize,
     /// The reason why that choice was impossible.
@@ -97,7 +97,7 @@ impl Run {
 
     /// How many rounds nobody is in any more, after so many.
     #[must_use]
-    pub fn rounds(&self, map: &mut Map, step: u32) -> u32 {
+    pub fn rounds(&self, map: &mut StateGraph, step: u32) -> u32 {
         let shift = step.checked_sub(1).map_or(0, |last| self.turns[last as usize].shift);
         shift + map.ended(self.state(step))
     }
@@ -116,16 +116,16 @@ impl Run {
 
     /// With which delivery somebody decided first.
     #[must_use]
-    pub fn decided_at(&self, map: &Map) -> Option<u32> {
+    pub fn decided_at(&self, map: &StateGraph) -> Option<u32> {
         (0..=self.len()).find(|step| map.decided(self.state(*step)) != 0)
     }
 }
 
 /// Plays a run.
-pub fn play(map: &mut Map, params: &Params, acts: &[Act]) -> Run {
+pub fn play(map: &mut StateGraph, params: &Params, acts: &[ScheduleInput]) -> Run {
     let inputs = params.inputs as u32;
     let start = map.start(inputs);
-    let mut table = Table {
+    let mut table = RunBuilder {
         run: Run {
             inputs,
             start,
@@ -168,42 +168,42 @@ pub fn play(map: &mut Map, params: &Params, acts: &[Act]) -> Run {
 }
 
 /// A run under construction.
-struct Table<'a> {
+struct RunBuilder<'a> {
     run: Run,
-    map: &'a mut Map,
+    map: &'a mut StateGraph,
     seed: u64,
     /// The number of deliveries after which the clocks or failure detectors are reliable.
     gst: Option<u32>,
     /// The deliveries planned next, each with the scheduler that planned it.
-    plan: VecDeque<(Step, By)>,
+    plan: VecDeque<(Step, Chooser)>,
     /// The run length at which automatic scheduling stops.
     until: u32,
 }
 
-impl Table<'_> {
+impl RunBuilder<'_> {
     fn state(&self) -> u32 {
         self.run.state(self.run.len())
     }
 
     /// Does what the reader chose.
-    fn take(&mut self, choice: Choice, length: u32) -> Result<(), String> {
+    fn take(&mut self, choice: UserChoice, length: u32) -> Result<(), String> {
         self.plan.clear();
         match choice {
-            Choice::Deliver(to, from) => {
+            UserChoice::Deliver(to, from) => {
                 let moves = self.map.moves(self.state());
                 let found =
                     moves.into_iter().find(|one| (one.what.to, one.what.from) == (to, from));
                 let Some(found) = found else {
                     return Err(format!("{} cannot happen there", event(to, from)));
                 };
-                self.deliver(&found, By::Hand);
+                self.deliver(&found, Chooser::Hand);
                 self.run.turn = Player::Hand;
             }
-            Choice::Play(player) => {
+            UserChoice::Play(player) => {
                 self.run.turn = player;
                 self.until = self.run.len() + length;
             }
-            Choice::Decide(value) => {
+            UserChoice::Decide(value) => {
                 let (state, graph) = (self.state(), self.map.search().graph());
                 let known = self.map.valencies();
                 let way = known.and_then(|known| known.to_decision(graph, state, value));
@@ -213,7 +213,7 @@ impl Table<'_> {
                     return Err(format!("{value} cannot be decided any more"));
                 };
                 self.run.turn = Player::Hand;
-                self.plan = way.steps.into_iter().map(|step| (step, By::Shortcut)).collect();
+                self.plan = way.steps.into_iter().map(|step| (step, Chooser::Shortcut)).collect();
                 self.until = self.run.len() + self.plan.len() as u32;
             }
         }
@@ -234,8 +234,8 @@ impl Table<'_> {
         }
         let by = match self.run.turn {
             Player::Hand => return false,
-            Player::Adversary => By::Adversary,
-            Player::Chance => By::Chance,
+            Player::Adversary => Chooser::Adversary,
+            Player::Chance => Chooser::Chance,
         };
         let moves = self.map.moves(state);
         let Some(pick) = self.pick(&moves, by) else { return false };
@@ -254,12 +254,12 @@ impl Table<'_> {
         machine::sort_by_key(&mut order, |process| u32::MAX - waits[usize::from(*process)]);
         let way = order.into_iter().find_map(|process| self.map.moving(state, process));
         let steps = way.into_iter().flat_map(|way| way.steps);
-        self.plan = steps.map(|step| (step, By::Adversary)).collect();
+        self.plan = steps.map(|step| (step, Chooser::Adversary)).collect();
     }
 
     /// The delivery that chance picks, or the adversary when there is nothing to plan.
-    fn pick(&self, moves: &[Move], by: By) -> Option<usize> {
-        if by == By::Chance {
+    fn pick(&self, moves: &[Move], by: Chooser) -> Option<usize> {
+        if by == Chooser::Chance {
             let drawn = stable_hash(&(self.seed, self.run.len(), 0u8));
             return (!moves.is_empty()).then(|| (drawn % moves.len() as u64) as usize);
         }
@@ -279,7 +279,7 @@ impl Table<'_> {
         best.map(|(at, ..)| at)
     }
 
-    fn deliver(&mut self, one: &Move, by: By) {
+    fn deliver(&mut self, one: &Move, by: Chooser) {
         let drawn = stable_hash(&(self.seed, self.run.len(), 1u8));
         let outcome = (drawn % one.edges.len() as u64) as u32;
         let edge = one.edge(outcome);
@@ -287,7 +287,7 @@ impl Table<'_> {
         self.go(what, (edge.to, edge.by.rounds()), by);
     }
 
-    fn go(&mut self, what: Delivery, (to, rounds): (u32, u32), by: By) {
+    fn go(&mut self, what: Delivery, (to, rounds): (u32, u32), by: Chooser) {
         let before = self.run.turns.last().map_or(0, |turn| turn.shift);
         let mut live = self.run.lives[self.run.turns.len()].clone();
         let step = self.run.len() + 1;
@@ -305,40 +305,40 @@ impl Table<'_> {
 
 /// A choice as in a link.
 #[must_use]
-pub fn write(choice: Choice) -> String {
+pub fn write(choice: UserChoice) -> String {
     let digit = |node: NodeId| char::from(b'1' + node.0);
     match choice {
-        Choice::Deliver(to, from) => [digit(to), digit(from)].iter().collect(),
-        Choice::Play(Player::Adversary) => "a".to_owned(),
-        Choice::Play(Player::Chance) => "c".to_owned(),
-        Choice::Play(Player::Hand) => "h".to_owned(),
-        Choice::Decide(value) => format!("d{value}"),
+        UserChoice::Deliver(to, from) => [digit(to), digit(from)].iter().collect(),
+        UserChoice::Play(Player::Adversary) => "a".to_owned(),
+        UserChoice::Play(Player::Chance) => "c".to_owned(),
+        UserChoice::Play(Player::Hand) => "h".to_owned(),
+        UserChoice::Decide(value) => format!("d{value}"),
     }
 }
 
 /// Reads a choice.
 #[must_use]
-pub fn read(code: &str) -> Option<Choice> {
+pub fn read(code: &str) -> Option<UserChoice> {
     let node = |letter: &u8| (b'1'..=b'7').contains(letter).then(|| NodeId(letter - b'1'));
     match code.as_bytes() {
-        b"a" => Some(Choice::Play(Player::Adversary)),
-        b"c" => Some(Choice::Play(Player::Chance)),
-        b"h" => Some(Choice::Play(Player::Hand)),
-        b"d0" => Some(Choice::Decide(0)),
-        b"d1" => Some(Choice::Decide(1)),
-        [to, from] if to != from => Some(Choice::Deliver(node(to)?, node(from)?)),
+        b"a" => Some(UserChoice::Play(Player::Adversary)),
+        b"c" => Some(UserChoice::Play(Player::Chance)),
+        b"h" => Some(UserChoice::Play(Player::Hand)),
+        b"d0" => Some(UserChoice::Decide(0)),
+        b"d1" => Some(UserChoice::Decide(1)),
+        [to, from] if to != from => Some(UserChoice::Deliver(node(to)?, node(from)?)),
         _ => None,
     }
 }
 
 /// A link's `ev`: what could be read, in order, and what could not.
 #[must_use]
-pub fn read_all(text: &str) -> (Vec<Act>, Vec<String>) {
+pub fn read_all(text: &str) -> (Vec<ScheduleInput>, Vec<String>) {
     let (mut acts, mut bad) = (Vec::new(), Vec::new());
     for item in text.split(',').map(str::trim).filter(|item| !item.is_empty()) {
         let read = item.split_once('@').and_then(|(code, at)| {
             let at = at.parse::<u32>().ok().filter(|at| *at < TURNS_MAX)?;
-            Some(Act { at, what: read(code)? })
+            Some(ScheduleInput { at, what: read(code)? })
         });
         match read {
             Some(act) if acts.len() < TURNS_MAX as usize => acts.push(act),
@@ -351,8 +351,8 @@ pub fn read_all(text: &str) -> (Vec<Act>, Vec<String>) {
 
 /// A link's `ev`.
 #[must_use]
-pub fn write_all(acts: &[Act]) -> String {
-    let one = |act: &Act| format!("{}@{}", write(act.what), act.at);
+pub fn write_all(acts: &[ScheduleInput]) -> String {
+    let one = |act: &ScheduleInput| format!("{}@{}", write(act.what), act.at);
     acts.iter().map(one).collect::<Vec<_>>().join(",")
 }
 

@@ -6,17 +6,18 @@ use machine::Time;
 
 /// The examples, in menu order.
 pub static PRESETS: &[Preset] = &[
-    Preset::new("adversary", "An adversary keeps three undecided", "len=30", ADVERSARY).asks(
-        4,
-        "Eighteen more messages will arrive. Will anybody have decided?",
-        &[
-            ("yes, 0", "decides 0"),
-            ("yes, 1", "decides 1"),
-            ("no, nobody", "delivery 24: p1 \u{2192} p3; 0 or 1 possible"),
-        ],
-    ),
+    Preset::new("adversary", "An adversary keeps three undecided", "len=30", ADVERSARY)
+        .with_question(
+            4,
+            "Eighteen more messages will arrive. Will anybody have decided?",
+            &[
+                ("yes, 0", "decides 0"),
+                ("yes, 1", "decides 1"),
+                ("no, nobody", "delivery 24: p1 \u{2192} p3; 0 or 1 possible"),
+            ],
+        ),
     Preset::new("by-hand", "Your turn, from the start", "player=hand", BY_HAND),
-    Preset::new("chance", "Random order: soon decided", "player=chance", CHANCE).asks(
+    Preset::new("chance", "Random order: soon decided", "player=chance", CHANCE).with_question(
         0,
         "p2 hears p3 next. What can be decided after that?",
         &[
@@ -26,12 +27,12 @@ pub static PRESETS: &[Preset] = &[
         ],
     ),
     Preset::new("coin", "With a common coin: the adversary loses in the end", "coin=common", COIN)
-        .asks(
+        .with_question(
             0,
             "p2 is told what the coin shows. Does that decide it?",
             &[("yes", "only 0 possible"), ("no, both are still possible", "0 or 1 possible")],
         ),
-    Preset::new("clocks", "With clocks after a while: decided", "clocks=on", CLOCKS).asks(
+    Preset::new("clocks", "With clocks after a while: decided", "clocks=on", CLOCKS).with_question(
         0,
         "From the next message on clocks can be trusted. What can be decided then?",
         &[("0 or 1, as before", "0 or 1 possible"), ("one value alone", "only 1 possible")],
@@ -42,7 +43,7 @@ pub static PRESETS: &[Preset] = &[
         "protocol=chandra-toueg&inputs=101",
         DETECTOR,
     )
-    .asks(
+    .with_question(
         6,
         "Which value can still be decided?",
         &[("0", "p1 decides 0"), ("1", "p1 decides 1")],
@@ -53,7 +54,7 @@ pub static PRESETS: &[Preset] = &[
         "protocol=wait-all&crashed=p3&player=chance",
         WAIT_ALL,
     )
-    .asks(
+    .with_question(
         1,
         "Now p1 hears p2 as well. What can be decided?",
         &[("the smaller of their values", "only 0 possible"), ("nothing", "no decision possible")],
@@ -64,7 +65,7 @@ pub static PRESETS: &[Preset] = &[
         "protocol=wait-one&inputs=011&player=hand&ev=32@0,13@1,21@2",
         WAIT_ONE,
     )
-    .asks(
+    .with_question(
         1,
         "p1 has 0, and hears of p3's 1. What will it decide?",
         &[("1, as p3 did", "p1 decides 1"), ("0, its own", "p1 decides 0")],

@@ -3,17 +3,17 @@
 
 use super::game::name;
 use crate::kit::one_of::one_of;
-use explore::{Fate, View};
+use explore::{Disposition, View};
 use machine::NodeId;
 use models::ben_or::BenOrView;
 use protocols::consensus::Consensus;
 use protocols::consensus::ben_or::{BenOr, Phase};
 use protocols::consensus::chandra_toueg::{self, ChandraToueg};
-use protocols::consensus::naive::Naive;
+use protocols::consensus::naive::NaiveConsensus;
 use protocols::detector;
 use std::cmp::Ordering;
 
-one_of!(Naive(Naive), BenOr(BenOr), ChandraToueg(ChandraToueg));
+one_of!(Naive(NaiveConsensus), BenOr(BenOr), ChandraToueg(ChandraToueg));
 
 impl Protocol {
     /// The commands by which its detector makes a process give up whom it waits for.
@@ -82,14 +82,14 @@ impl View<Protocol> for ProtocolView {
         matches!(self, Self::Naive)
     }
 
-    fn fate(&self, me: NodeId, state: &State, from: NodeId, msg: &Msg) -> Fate {
+    fn disposition(&self, me: NodeId, state: &State, from: NodeId, msg: &Msg) -> Disposition {
         match (self, state, msg) {
             (Self::BenOr(view), State::BenOr(state), Msg::BenOr(msg)) => {
-                view.fate(me, state, from, msg)
+                view.disposition(me, state, from, msg)
             }
             (_, State::ChandraToueg(state), Msg::ChandraToueg(msg)) => fate(state, msg),
-            _ if Protocol::decision(state).is_some() => Fate::Never,
-            _ => Fate::Now,
+            _ if Protocol::decision(state).is_some() => Disposition::Never,
+            _ => Disposition::Now,
         }
     }
 
@@ -127,16 +127,16 @@ impl View<Protocol> for ProtocolView {
         }
     }
 
-    fn say(&self, msg: &Msg) -> String {
+    fn describe_message(&self, msg: &Msg) -> String {
         msg.to_string()
     }
 }
 
 /// Of each process at most one message counts for another at a time.
-pub fn fate(state: &chandra_toueg::State, msg: &chandra_toueg::Message) -> Fate {
-    match state.when(msg) {
-        Ordering::Less => Fate::Never,
-        Ordering::Equal => Fate::Now,
-        Ordering::Greater => Fate::Later,
+pub fn fate(state: &chandra_toueg::State, msg: &chandra_toueg::Message) -> Disposition {
+    match state.compare_stage(msg) {
+        Ordering::Less => Disposition::Never,
+        Ordering::Equal => Disposition::Now,
+        Ordering::Greater => Disposition::Later,
     }
 }

@@ -2,8 +2,8 @@
 
 use super::ENTRY;
 use super::game::PROCESSES;
-use super::play::{Act, Choice, write_all};
-use explore::Happening;
+use super::play::{ScheduleInput, UserChoice, write_all};
+use explore::EventKind;
 use models::Witness;
 use params::Link;
 
@@ -19,12 +19,12 @@ pub fn replay(model: &str, run: &Witness) -> Option<String> {
     let (mut acts, mut crashed) = (Vec::new(), "none".to_owned());
     for (_, event) in &run.events {
         match &event.what {
-            Happening::Arrival(letter, None) => {
-                let what = Choice::Deliver(event.node, letter.from);
-                acts.push(Act { at: acts.len() as u32, what });
+            EventKind::Arrival(letter, None) => {
+                let what = UserChoice::Deliver(event.node, letter.from);
+                acts.push(ScheduleInput { at: acts.len() as u32, what });
             }
-            Happening::Absence => crashed = format!("p{}", event.node.0 + 1),
-            Happening::Result => {}
+            EventKind::Absence => crashed = format!("p{}", event.node.0 + 1),
+            EventKind::Result => {}
             _ => return None,
         }
     }
@@ -38,5 +38,5 @@ pub fn replay(model: &str, run: &Witness) -> Option<String> {
     let mut figure = (inputs.len() == usize::from(PROCESSES)).then(|| ENTRY.open(&link))?;
     while figure.work(10_000) {}
     figure.seek(figure.end());
-    figure.issues().is_empty().then(|| figure.link(true).to_string())
+    figure.warnings().is_empty().then(|| figure.link(true).to_string())
 }

@@ -1,14 +1,14 @@
 //! The verdicts, metrics and timeline marks of a run.
 
 use super::game::{PROCESSES, name, suspected};
-use super::map::Map;
-use super::odds::{After, Odds};
-use super::params::{Crashed, Params, Protocol};
-use super::play::{By, Run, words as valency_words};
+use super::params::{CrashedProcess, Params, Protocol};
+use super::play::{Chooser, Run, words as valency_words};
+use super::probability::{CurveUnit, UndecidedCurves};
 use super::snapshot::Snapshot;
-use super::words;
+use super::state_graph::StateGraph;
+use super::text;
 use explore::valency::Valency;
-use figure::{Mark, MarkKind, Reading, Standing, Verdict};
+use figure::{Mark, MarkKind, Metric, Verdict, VerdictStatus};
 use machine::{NodeId, Time};
 use protocols::consensus::Note;
 
@@ -16,22 +16,22 @@ use protocols::consensus::Note;
 const PATIENCE: u32 = 12;
 
 /// The data from which verdicts, metrics and marks are computed.
-pub struct Known<'a> {
+pub struct ReportInput<'a> {
     /// The protocol's state graph.
-    pub map: &'a Map,
+    pub map: &'a StateGraph,
     /// The parameters.
     pub params: &'a Params,
     /// The run.
     pub run: &'a Run,
     /// The probability that a run is still undecided, once it has been computed.
-    pub odds: Option<&'a Odds>,
+    pub odds: Option<&'a UndecidedCurves>,
     /// The state of the run at the playhead.
     pub snapshot: &'a Snapshot,
     /// The playhead, in deliveries.
     pub now: u32,
 }
 
-impl Known<'_> {
+impl ReportInput<'_> {
     /// What was checked.
     pub fn verdicts(&self) -> Vec<Verdict> {
         vec![self.decided(), self.agreement(), self.validity(), self.fair()]
@@ -61,28 +61,29 @@ impl Known<'_> {
 
     fn decided(&self) -> Verdict {
         let id = "decided";
-        let count = words::deliveries(self.now);
+        let count = text::deliveries(self.now);
         if let Some((at, value)) = self.first() {
-            let why = format!("After {} somebody decided {value}.", words::deliveries(at));
+            let why = format!("After {} somebody decided {value}.", text::deliveries(at));
             let since = Some(Time::s(at.into()));
-            return Verdict::new(id, format!("decided {value}"), Standing::Holds, why).since(since);
+            return Verdict::new(id, format!("decided {value}"), VerdictStatus::Holds, why)
+                .since(since);
         }
         if self.stuck() {
             let why = "Nobody has decided, and no message is on its way that anybody would read: \
                        who is left waits for ever."
                 .to_owned();
-            return Verdict::new(id, "blocked", Standing::Violated, why);
+            return Verdict::new(id, "blocked", VerdictStatus::Violated, why);
         }
         let state = self.run.state(self.now);
         let why = match self.snapshot.endless {
             Some(_) if self.params.settles().is_some() => format!(
                 "Nobody has decided after {count}. As long as {} cannot be trusted, that can go on.",
-                self.map.game().helped_by()
+                self.map.game().oracle_name()
             ),
             Some(cycle) => {
                 format!(
                     "Nobody has decided after {count}. From here {} lead round a cycle of bivalent configurations in which every process moves: the run can go on for ever.",
-                    words::deliveries(cycle)
+                    text::deliveries(cycle)
                 )
             }
             None => format!(
@@ -90,7 +91,7 @@ impl Known<'_> {
                 valency_words(self.map.valency(state))
             ),
         };
-        Verdict::new(id, "undecided", Standing::Unknown, why)
+        Verdict::new(id, "undecided", VerdictStatus::Unknown, why)
     }
 
     fn agreement(&self) -> Verdict {
@@ -100,10 +101,10 @@ impl Known<'_> {
             let why = "One process has decided 0 and another 1. A rule that waits for one other cannot know what the third has.".to_owned();
             let since = Some(Time::s(at.into()));
             let label = "two decided differently".to_owned();
-            return Verdict::new(id, label, Standing::Violated, why).since(since);
+            return Verdict::new(id, label, VerdictStatus::Violated, why).since(since);
         }
         let why = "No two processes have decided differently.".to_owned();
-        Verdict::new(id, "agreement", Standing::Holds, why)
+        Verdict::new(id, "agreement", VerdictStatus::Holds, why)
     }
 
     fn validity(&self) -> Verdict {
@@ -115,13 +116,13 @@ impl Known<'_> {
         if let Some(value) = wrong {
             let why = format!(
                 "{value} was decided, and nobody had it: the inputs are {}.",
-                words::inputs(inputs)
+                text::inputs(inputs)
             );
             let label = "decided what nobody had".to_owned();
-            return Verdict::new(id, label, Standing::Violated, why).since(Some(Time::ZERO));
+            return Verdict::new(id, label, VerdictStatus::Violated, why).since(Some(Time::ZERO));
         }
         let why = "What was decided so far, if anything, was somebody's input.".to_owned();
-        Verdict::new(id, "validity", Standing::Holds, why)
+        Verdict::new(id, "validity", VerdictStatus::Holds, why)
     }
 
     fn fair(&self) -> Verdict {
@@ -134,17 +135,17 @@ impl Known<'_> {
         let own = name(NodeId(who as u8));
         let stopped = self.snapshot.faces[who].decided.is_some() || self.stuck();
         if wait > PATIENCE && !stopped {
-            let why = format!("{own} has not moved for {}.", words::deliveries(wait));
+            let why = format!("{own} has not moved for {}.", text::deliveries(wait));
             let label = format!("{own} has waited long");
-            return Verdict::new(id, label, Standing::Violated, why);
+            return Verdict::new(id, label, VerdictStatus::Violated, why);
         }
-        let crashes = u32::from(self.params.crashed != Crashed::Nobody);
+        let crashes = u32::from(self.params.crashed != CrashedProcess::Nobody);
         let why = format!(
             "{crashes} crashes, 0 losses. Nobody has waited for more than {}; the oldest message still of use is {} old. A message that nobody will read any more counts as delivered at once, and is ignored.",
-            words::deliveries(wait),
-            words::deliveries(oldest)
+            text::deliveries(wait),
+            text::deliveries(oldest)
         );
-        Verdict::new(id, "fair so far", Standing::Holds, why)
+        Verdict::new(id, "fair so far", VerdictStatus::Holds, why)
     }
 
     /// How old the oldest message is.
@@ -154,14 +155,14 @@ impl Known<'_> {
     }
 
     /// What was measured.
-    pub fn readout(&self) -> Vec<Reading> {
+    pub fn readout(&self) -> Vec<Metric> {
         let undecided = self.first().map_or(self.now, |(at, _)| at);
         let kept = self.snapshot.trail.iter().skip(1);
         let kept = kept.take_while(|valency| **valency == Valency::Bivalent).count();
         let by_hand = self.run.turns.iter().take(self.now as usize);
-        let by_hand = by_hand.filter(|turn| turn.by == By::Hand).count();
-        let crashes = u32::from(self.params.crashed != Crashed::Nobody);
-        let count = |id, label, count: u32| Reading::count(id, label, count.into());
+        let by_hand = by_hand.filter(|turn| turn.by == Chooser::Hand).count();
+        let crashes = u32::from(self.params.crashed != CrashedProcess::Nobody);
+        let count = |id, label, count: u32| Metric::count(id, label, count.into());
         let of = format!("of {}", self.run.len());
         let mut readout = vec![
             count("undecided", "deliveries without a decision", undecided).note(of),
@@ -178,10 +179,14 @@ impl Known<'_> {
         }
         if self.params.protocol == Protocol::BenOr {
             let round = self.round().map(f64::from);
-            readout.push(Reading::new("round", "round of first decision", round));
+            readout.push(Metric::new("round", "round of first decision", round));
         }
         let states = self.map.search().graph().states();
-        let all = if self.map.game().ahead().is_some() { "a round apart" } else { "all searched" };
+        let all = if self.map.game().max_round_lead().is_some() {
+            "a round apart"
+        } else {
+            "all searched"
+        };
         readout.push(count("states", "configurations", states).note(all));
         self.read_odds(&mut readout);
         readout
@@ -196,24 +201,24 @@ impl Known<'_> {
     }
 
     /// How likely runs are undecided after some rounds, or how long they are at most.
-    fn read_odds(&self, readout: &mut Vec<Reading>) {
+    fn read_odds(&self, readout: &mut Vec<Metric>) {
         let Some(odds) = self.odds else { return };
         // Where not all schedules are played, chance and adversary pick among those that are.
-        let apart = self.map.game().ahead().is_some();
+        let apart = self.map.game().max_round_lead().is_some();
         let among = if apart { "a round apart" } else { "exact" };
         let runs = odds.runs();
-        if let (After::Settled, Some((most, measured))) = (odds.after, odds.at_most()) {
-            let count = |id, label, count| Reading::count(id, label, count).unit("deliveries");
+        if let (CurveUnit::Settled, Some((most, measured))) = (odds.after, odds.at_most()) {
+            let count = |id, label, count| Metric::count(id, label, count).unit("deliveries");
             readout.push(count("settled", "decided within, at most", most as u64).note(among));
             let measured = count("measured", "decided within, measured", measured.into());
             readout.push(measured.note(format!("in {runs} runs")));
             return;
         }
         let exact = |id, label, share: f64| {
-            Reading::new(id, label, Some(share * 100.0)).unit("%").note(among)
+            Metric::new(id, label, Some(share * 100.0)).unit("%").note(among)
         };
         let measured = (odds.undecided(4) as u64, runs as u64);
-        let measured = Reading::share("measured", "undecided after 4 rounds, measured", measured);
+        let measured = Metric::percent("measured", "undecided after 4 rounds, measured", measured);
         readout.extend([
             exact("chance", "undecided after 4 rounds, random order", odds.chance[4]).decimals(1),
             measured.decimals(1).note(format!("of {runs}")),
@@ -228,17 +233,17 @@ impl Known<'_> {
         let valency = |step: u32| self.map.valency(self.run.state(step));
         for step in 1..=self.run.len() {
             if valency(step - 1) == Valency::Bivalent && valency(step) != Valency::Bivalent {
-                let label = words::reach(valency(step)).to_owned();
+                let label = text::reach(valency(step)).to_owned();
                 marks.push(Mark { at: Time::s(step.into()), kind: MarkKind::Verdict, label });
             }
         }
         if let Some(at) = self.run.decided_at(self.map) {
-            let label = words::stand(self.map.stand(self.run.state(at)));
+            let label = text::stand(self.map.stand(self.run.state(at)));
             marks.push(Mark { at: Time::s(at.into()), kind: MarkKind::Election, label });
         }
         for (at, turn) in self.run.turns.iter().enumerate() {
             if turn.settled {
-                let whom = self.map.game().helped_by();
+                let whom = self.map.game().oracle_name();
                 let label = format!("{whom} can be trusted from here");
                 marks.push(Mark { at: Time::s(at as u64 + 1), kind: MarkKind::Heal, label });
             }
@@ -249,7 +254,7 @@ impl Known<'_> {
     /// The deliveries that the reader chose.
     pub fn chosen(&self) -> Vec<Mark> {
         let turns = self.run.turns.iter().enumerate();
-        let chosen = turns.filter(|(_, turn)| turn.by == By::Hand).map(|(at, turn)| {
+        let chosen = turns.filter(|(_, turn)| turn.by == Chooser::Hand).map(|(at, turn)| {
             let label = super::game::event(turn.what.to, turn.what.from);
             Mark { at: Time::s(at as u64 + 1), kind: MarkKind::Act, label }
         });

@@ -2,15 +2,15 @@
 //! can change, and a playhead.
 
 use super::game;
-use super::layers::Layers;
-use super::map::Map;
-use super::odds::Odds;
+use super::layers::GraphLayers;
 use super::params::{Params, Player};
-use super::play::{self, Act, Choice, Run};
-use figure::fingerprint::{Fingerprint, Observed};
+use super::play::{self, Run, ScheduleInput, UserChoice};
+use super::probability::UndecidedCurves;
+use super::state_graph::StateGraph;
+use figure::fingerprint::{Fingerprint, ObservedEvent};
 use figure::run::{Notation, Run as Driven};
 use machine::{StableHasher, Time};
-use params::Issue;
+use params::Warning;
 use protocols::consensus::Note;
 use std::hash::{Hash, Hasher};
 
@@ -20,29 +20,29 @@ const AT_ONCE: u32 = 12_000;
 /// A run with its state graph and its playhead. One second of playback is one delivery.
 pub struct Schedule {
     /// The protocol's state graph.
-    pub map: Map,
+    pub map: StateGraph,
     params: Params,
-    acts: Vec<Act>,
-    known: Option<Known>,
+    acts: Vec<ScheduleInput>,
+    known: Option<PlayedRun>,
     at: Time,
 }
 
 /// The run and its derived data, which exist once the search is complete.
-pub struct Known {
+pub struct PlayedRun {
     /// The run.
     pub run: Run,
     /// The layout of the state graph.
-    pub layers: Layers,
+    pub layers: GraphLayers,
     /// The probability that a run is still undecided. It is computed after the first frame is
     /// drawn.
-    pub odds: Option<Odds>,
+    pub odds: Option<UndecidedCurves>,
 }
 
 impl Schedule {
     /// A game's graph, and the run that these choices make in it.
-    pub fn open(params: &Params, acts: Vec<Act>) -> Self {
+    pub fn open(params: &Params, acts: Vec<ScheduleInput>) -> Self {
         let mut schedule = Self {
-            map: Map::new(game::open(params)),
+            map: StateGraph::new(game::open(params)),
             params: params.clone(),
             acts,
             known: None,
@@ -53,7 +53,7 @@ impl Schedule {
     }
 
     /// The same game under other parameters; another game is another schedule.
-    pub fn change(&mut self, params: &Params, acts: Vec<Act>) {
+    pub fn change(&mut self, params: &Params, acts: Vec<ScheduleInput>) {
         let game = |params: &Params| (params.protocol, params.toss, params.crashed, params.clocks);
         if game(params) != game(&self.params) || params.seed != self.params.seed {
             *self = Self::open(params, acts);
@@ -68,12 +68,12 @@ impl Schedule {
     }
 
     /// The run and its picture's ground, once the graph is complete.
-    pub fn known(&self) -> Option<&Known> {
+    pub fn known(&self) -> Option<&PlayedRun> {
         self.known.as_ref()
     }
 
     /// The graph, what is known, and the parameters, to measure on.
-    pub fn parts(&mut self) -> Option<(&mut Map, &mut Known, &Params)> {
+    pub fn parts(&mut self) -> Option<(&mut StateGraph, &mut PlayedRun, &Params)> {
         Some((&mut self.map, self.known.as_mut()?, &self.params))
     }
 
@@ -89,26 +89,27 @@ impl Schedule {
 
     /// Whether the reader is to choose the next delivery.
     pub fn is_hands(&self) -> bool {
-        let hand =
-            |known: &Known| known.run.turn == Player::Hand && self.step_now() == known.run.len();
+        let hand = |known: &PlayedRun| {
+            known.run.turn == Player::Hand && self.step_now() == known.run.len()
+        };
         self.known.as_ref().is_some_and(hand)
     }
 
     /// The fingerprint of the deliveries, suspicions and decisions. Delivery N happens at second N.
     pub fn fingerprint(&self) -> Fingerprint {
         let mut fingerprint = Fingerprint::default();
-        let Some(Known { run, .. }) = &self.known else { return fingerprint };
+        let Some(PlayedRun { run, .. }) = &self.known else { return fingerprint };
         let steps = (1..).map(Time::s).zip(run.turns.iter().zip(&run.lives[1..]));
         for (at, (turn, after)) in steps.filter(|(_, (turn, _))| !turn.what.is_clock()) {
             let (from, to) = (turn.what.from, turn.what.to);
             let event = match game::suspected(from) {
-                Some(of) => Observed::Suspicion { by: to, of, suspected: true },
-                None => Observed::Delivered { from, to, sent: Time::ZERO },
+                Some(of) => ObservedEvent::Suspicion { by: to, of, suspected: true },
+                None => ObservedEvent::Delivered { from, to, sent: Time::ZERO },
             };
             fingerprint.add(at, event);
             for &(node, note) in after.notes() {
                 if let Note::Decided(value) = note {
-                    fingerprint.add(at, Observed::Decided { node, value });
+                    fingerprint.add(at, ObservedEvent::Decided { node, value });
                 }
             }
         }
@@ -133,9 +134,9 @@ impl Schedule {
         self.at = self.at.min(Time::s(run.len().into()));
         let (layers, odds) = match self.known.take() {
             Some(known) if known.run.inputs == run.inputs => (known.layers, known.odds),
-            _ => (Layers::of(&self.map, run.start), None),
+            _ => (GraphLayers::of(&self.map, run.start), None),
         };
-        self.known = Some(Known { run, layers, odds });
+        self.known = Some(PlayedRun { run, layers, odds });
     }
 
     fn refused(&self) -> Option<&String> {
@@ -149,8 +150,8 @@ pub fn step_of(at: Time) -> u32 {
 }
 
 impl Driven for Schedule {
-    type Notation = Acts;
-    fn reports_late(&self) -> bool {
+    type Notation = ScheduleNotation;
+    fn warns_of_late_inputs(&self) -> bool {
         true
     }
 
@@ -166,11 +167,11 @@ impl Driven for Schedule {
         self.known.as_ref().map(|known| Time::s(known.run.len().into()))
     }
 
-    fn computed(&self) -> Time {
+    fn computed_until(&self) -> Time {
         self.known_end().unwrap_or_default()
     }
 
-    fn events(&self) -> u64 {
+    fn event_count(&self) -> u64 {
         match &self.known {
             Some(known) => known.run.len().into(),
             None => self.map.search().graph().states().into(),
@@ -178,7 +179,7 @@ impl Driven for Schedule {
     }
 
     fn seek(&mut self, to: Time) {
-        self.at = to.min(self.computed());
+        self.at = to.min(self.computed_until());
     }
 
     fn step(&mut self, forward: bool) {
@@ -195,21 +196,21 @@ impl Driven for Schedule {
         hasher.finish()
     }
 
-    fn inputs(&self) -> &[Act] {
+    fn inputs(&self) -> &[ScheduleInput] {
         &self.acts
     }
 
     /// Makes a choice before a delivery: what was to come is played anew.
-    fn intervene(&mut self, Act { at, what }: Act) -> Result<(), String> {
+    fn intervene(&mut self, ScheduleInput { at, what }: ScheduleInput) -> Result<(), String> {
         if self.known.is_none() {
             return Err("The graph is still being searched.".to_owned());
         }
-        let delivers = matches!(what, Choice::Deliver(..));
+        let delivers = matches!(what, UserChoice::Deliver(..));
         let (before, moment) = (self.acts.clone(), self.at);
         self.acts.retain(|act| {
-            act.at < at || (delivers && act.at == at && matches!(act.what, Choice::Play(_)))
+            act.at < at || (delivers && act.at == at && matches!(act.what, UserChoice::Play(_)))
         });
-        self.acts.push(Act { at, what });
+        self.acts.push(ScheduleInput { at, what });
         self.at = Time::s(at.into());
         self.play();
         if let Some(why) = self.refused().cloned() {
@@ -224,17 +225,17 @@ impl Driven for Schedule {
     }
 
     /// What came after it was chosen in a run that is gone.
-    fn forget(&mut self, index: usize) {
+    fn remove_input(&mut self, index: usize) {
         self.acts.truncate(index);
         if self.known.is_some() {
             self.play();
         }
     }
 
-    fn issues(&self, _notation: &Acts) -> Vec<Issue> {
+    fn warnings(&self, _notation: &ScheduleNotation) -> Vec<Warning> {
         let refused = self.refused().map(|why| {
             let message = format!("{why}. The run is shown up to there.");
-            Issue { key: "ev".to_owned(), message }
+            Warning { key: "ev".to_owned(), message }
         });
         refused.into_iter().collect()
     }
@@ -242,35 +243,35 @@ impl Driven for Schedule {
 
 /// The notation for the user's choices in a link. `12@3` delivers to p1 from p2 after three
 /// deliveries.
-pub struct Acts;
+pub struct ScheduleNotation;
 
-impl Notation for Acts {
-    type Input = Act;
+impl Notation for ScheduleNotation {
+    type Input = ScheduleInput;
 
-    fn read_all(&self, ev: &str) -> (Vec<Act>, Vec<String>) {
+    fn read_all(&self, ev: &str) -> (Vec<ScheduleInput>, Vec<String>) {
         let (acts, bad) = play::read_all(ev);
         let told =
             |item: String| format!("\"{item}\" is no choice before a delivery, such as 12@3");
         (acts, bad.into_iter().map(told).collect())
     }
 
-    fn write_all(&self, acts: &[Act]) -> String {
+    fn write_all(&self, acts: &[ScheduleInput]) -> String {
         play::write_all(acts)
     }
 
-    fn read(&self, code: &str, now: Time) -> Result<Act, String> {
+    fn read(&self, code: &str, now: Time) -> Result<ScheduleInput, String> {
         let (what, at) = code.split_once('@').unwrap_or((code, ""));
         let now = step_of(now);
         let at = at.parse().unwrap_or(now).min(now);
         let what = play::read(what).ok_or_else(|| format!("\"{code}\" cannot be done now"))?;
-        Ok(Act { at, what })
+        Ok(ScheduleInput { at, what })
     }
 
-    fn write(&self, act: &Act) -> String {
+    fn write(&self, act: &ScheduleInput) -> String {
         play::write(act.what)
     }
 
-    fn at(&self, act: &Act) -> Time {
+    fn time_of(&self, act: &ScheduleInput) -> Time {
         Time::s(act.at.into())
     }
 }

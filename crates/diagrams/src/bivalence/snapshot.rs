@@ -1,14 +1,14 @@
 //! Collects the data that the views show for one step of a run.
 
+use super::execution::{PendingMessage, ProcessSummary};
 use super::game::{Delivery, PROCESSES};
-use super::live::{Face, Letter};
-use super::map::{Map, Move};
-use super::play::{By, Run};
+use super::play::{Chooser, Run};
+use super::state_graph::{Move, StateGraph};
 use explore::valency::Valency;
 use machine::NodeId;
 
 /// The receiver and the sender of a delivery, in that order.
-pub type Pair = (NodeId, NodeId);
+pub type Endpoints = (NodeId, NodeId);
 
 /// The state of a run at one step, prepared for display.
 #[derive(Clone, Debug, Default)]
@@ -20,13 +20,13 @@ pub struct Snapshot {
     /// The valency of every configuration so far, starting with the initial one.
     pub trail: Vec<Valency>,
     /// The state of each process.
-    pub faces: Vec<Face>,
+    pub faces: Vec<ProcessSummary>,
     /// The messages that can still be processed, oldest first.
-    pub letters: Vec<Letter>,
+    pub letters: Vec<PendingMessage>,
     /// For each process, the number of deliveries since its last step.
     pub waits: [u32; PROCESSES as usize],
     /// The explanation of the selected pending delivery.
-    pub why: Option<Why>,
+    pub why: Option<DelayExplanation>,
     /// Two deliveries that commute.
     pub diamond: Option<Diamond>,
     /// The valency of each of the eight initial configurations.
@@ -46,16 +46,16 @@ pub struct Level {
     /// The state in the graph.
     pub state: u32,
     /// The configuration's valency and decisions.
-    pub stand: Stand,
+    pub stand: ConfigStatus,
     /// The possible deliveries.
     pub branches: Vec<Branch>,
     /// The index of the branch that the run took, and the scheduler that chose it.
-    pub taken: Option<(usize, By)>,
+    pub taken: Option<(usize, Chooser)>,
 }
 
 /// The valency of a configuration and the decisions made in it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Stand {
+pub struct ConfigStatus {
     /// The values that can still be decided.
     pub valency: Valency,
     /// The values already decided, as a bit set.
@@ -68,7 +68,7 @@ pub struct Branch {
     /// The delivery.
     pub what: Delivery,
     /// The status of the configuration after the delivery.
-    pub stand: Stand,
+    pub stand: ConfigStatus,
     /// True if the delivery causes a coin toss.
     pub tossed: bool,
 }
@@ -76,21 +76,21 @@ pub struct Branch {
 impl Branch {
     /// It, by receiver and sender.
     #[must_use]
-    pub fn pair(&self) -> Pair {
+    pub fn pair(&self) -> Endpoints {
         (self.what.to, self.what.from)
     }
 }
 
 /// The reason why a delivery may have to be delayed to keep the run bivalent (Lemma 3).
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Why {
+pub struct DelayExplanation {
     /// The delivery.
-    pub pair: Pair,
+    pub pair: Endpoints,
     /// The status that would result from delivering it now.
-    pub now: Stand,
+    pub now: ConfigStatus,
     /// The deliveries that keep the run bivalent, each with the resulting status. Unless `late` is
     /// set, the explained delivery is the last of them.
-    pub way: Vec<(Pair, Stand)>,
+    pub way: Vec<(Endpoints, ConfigStatus)>,
     /// True if the delayed message arrives too late to be processed.
     pub late: bool,
 }
@@ -99,27 +99,27 @@ pub struct Why {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Diamond {
     /// The events.
-    pub events: [Pair; 2],
+    pub events: [Endpoints; 2],
     /// The status after only the first event, and after only the second.
-    pub sides: [Stand; 2],
+    pub sides: [ConfigStatus; 2],
     /// The status after both events.
-    pub end: Stand,
+    pub end: ConfigStatus,
     /// True if both orders did lead to the same state of the graph.
     pub same: bool,
 }
 
-impl Map {
+impl StateGraph {
     /// How a state stands.
     #[must_use]
-    pub fn stand(&self, state: u32) -> Stand {
-        Stand { valency: self.valency(state), decided: self.decided(state) }
+    pub fn stand(&self, state: u32) -> ConfigStatus {
+        ConfigStatus { valency: self.valency(state), decided: self.decided(state) }
     }
 
     /// What can happen in a state.
     pub fn branches(&mut self, state: u32) -> Vec<Branch> {
         let moves = self.moves(state);
         let branch = |one: Move| Branch {
-            stand: Stand {
+            stand: ConfigStatus {
                 valency: self.effect(&one),
                 decided: if one.edges.len() == 1 { self.decided(one.edges[0].to) } else { 0 },
             },
@@ -135,7 +135,7 @@ impl Map {
         &mut self,
         run: &Run,
         step: u32,
-        (levels, picked): (u32, Option<Pair>),
+        (levels, picked): (u32, Option<Endpoints>),
     ) -> Snapshot {
         let first = (step + 1).saturating_sub(levels);
         let levels: Vec<Level> = (first..=step).map(|at| self.level(run, at, at == step)).collect();
@@ -161,7 +161,7 @@ impl Map {
 
     /// How many deliveries lead round a fair bivalent cycle that can be reached.
     fn endless(&self, state: u32) -> Option<u32> {
-        let way = self.valencies()?.endless(self.search().graph(), state, PROCESSES)?;
+        let way = self.valencies()?.bivalent_lasso(self.search().graph(), state, PROCESSES)?;
         Some((way.steps.len() - way.cycle?) as u32)
     }
 
@@ -176,12 +176,17 @@ impl Map {
         Level { step, state, stand: self.stand(state), branches, taken }
     }
 
-    fn why(&mut self, state: u32, pending: &[Branch], picked: Option<Pair>) -> Option<Why> {
+    fn why(
+        &mut self,
+        state: u32,
+        pending: &[Branch],
+        picked: Option<Endpoints>,
+    ) -> Option<DelayExplanation> {
         let waits = |branch: &&Branch| branch.stand.valency != Valency::Bivalent;
         let own = picked.and_then(|pair| pending.iter().find(|branch| branch.pair() == pair));
         let branch = own.or_else(|| pending.iter().find(waits)).or_else(|| pending.first())?;
         let pair = branch.pair();
-        let mut why = Why { pair, now: branch.stand, way: Vec::new(), late: false };
+        let mut why = DelayExplanation { pair, now: branch.stand, way: Vec::new(), late: false };
         if !waits(&branch) || self.valency(state) != Valency::Bivalent || branch.tossed {
             return Some(why);
         }
@@ -192,8 +197,9 @@ impl Map {
             why.way.push(((what.to, what.from), self.stand(step.to)));
         }
         // A clock that can be trusted is no message that could go first.
-        let kept =
-            |(pair, stand): &(Pair, Stand)| pair.0 != pair.1 && stand.valency == Valency::Bivalent;
+        let kept = |(pair, stand): &(Endpoints, ConfigStatus)| {
+            pair.0 != pair.1 && stand.valency == Valency::Bivalent
+        };
         if !why.way.iter().all(kept) {
             why.way.clear();
         }
@@ -202,7 +208,7 @@ impl Map {
     }
 
     /// Two events that commute, `around` one of them if possible.
-    fn diamond(&mut self, state: u32, around: Option<Pair>) -> Option<Diamond> {
+    fn diamond(&mut self, state: u32, around: Option<Endpoints>) -> Option<Diamond> {
         let moves = self.moves(state);
         let plain: Vec<&Move> = moves.iter().filter(|one| one.edges.len() == 1).collect();
         let is = |one: &&&Move| around == Some((one.what.to, one.what.from));

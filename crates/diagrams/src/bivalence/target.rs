@@ -1,12 +1,12 @@
 //! The targets that the user can point at, with their descriptions and related targets.
 
+use super::execution::PendingMessage;
 use super::game::{event, name};
-use super::live::Letter;
-use super::map::Map;
-use super::play::{self, Act, Choice, Run};
-use super::snapshot::{Pair, Snapshot};
-use super::words;
-use crate::kit::parts::words::capital;
+use super::play::{self, Run, ScheduleInput, UserChoice};
+use super::snapshot::{Endpoints, Snapshot};
+use super::state_graph::StateGraph;
+use super::text;
+use crate::kit::parts::text::capitalize;
 use figure::RunTarget;
 use machine::NodeId;
 use scene::target::Field;
@@ -19,7 +19,7 @@ targets! {
         /// A delivery that can happen now.
         Pending(Deliverable) = "e",
         /// A delivery that could have happened at an earlier step.
-        Alternative(Act) = "past",
+        Alternative(ScheduleInput) = "past",
         /// The configuration of the run after this many deliveries.
         Configuration(u32) = "at",
         /// A delivery of the run, counted from 1.
@@ -53,16 +53,16 @@ pub struct Deliverable(pub NodeId, pub NodeId);
 
 impl Field<'_> for Deliverable {
     fn write(&self, out: &mut String) {
-        out.push_str(&play::write(Choice::Deliver(self.0, self.1)));
+        out.push_str(&play::write(UserChoice::Deliver(self.0, self.1)));
     }
 
     fn read(text: &str) -> Option<Self> {
-        let Choice::Deliver(to, from) = play::read(text)? else { return None };
+        let UserChoice::Deliver(to, from) = play::read(text)? else { return None };
         Some(Self(to, from))
     }
 }
 
-impl Field<'_> for Act {
+impl Field<'_> for ScheduleInput {
     fn write(&self, out: &mut String) {
         out.push_str(&play::write_all(&[*self]));
     }
@@ -74,16 +74,16 @@ impl Field<'_> for Act {
 }
 
 /// The data needed to describe a target.
-pub struct Known<'a> {
+pub struct TargetContext<'a> {
     /// The protocol's state graph.
-    pub map: &'a Map,
+    pub map: &'a StateGraph,
     /// The run.
     pub run: &'a Run,
     /// The state of the run at the playhead.
     pub snapshot: &'a Snapshot,
 }
 
-impl Known<'_> {
+impl TargetContext<'_> {
     /// A target in full.
     pub fn describe(&self, target: &Target) -> Option<String> {
         if let Some(RunTarget::Message(id)) = target.decode() {
@@ -94,8 +94,8 @@ impl Known<'_> {
             BivalenceTarget::Configuration(step) => self.configuration(step),
             BivalenceTarget::Turn(step) => self.turn(step),
             BivalenceTarget::Process(index) => self.process(index.into()),
-            BivalenceTarget::Valency(sign) => Some(words::meaning(sign).to_owned()),
-            BivalenceTarget::Lens(lens) => Some(words::reason(lens).to_owned()),
+            BivalenceTarget::Valency(sign) => Some(text::meaning(sign).to_owned()),
+            BivalenceTarget::Lens(lens) => Some(text::reason(lens).to_owned()),
             _ => None,
         }
     }
@@ -108,7 +108,7 @@ impl Known<'_> {
             });
         }
         let to = |who: NodeId| self.snapshot.letters.iter().filter(move |letter| letter.to == who);
-        let message = |letter: &Letter| Target::from(RunTarget::Message(letter.id));
+        let message = |letter: &PendingMessage| Target::from(RunTarget::Message(letter.id));
         match target.decode() {
             Some(BivalenceTarget::Process(who)) => to(NodeId(who)).map(message).collect(),
             Some(BivalenceTarget::Pending(Deliverable(receiver, sender))) => {
@@ -119,26 +119,26 @@ impl Known<'_> {
         }
     }
 
-    fn pending(&self, (to, from): Pair) -> Option<String> {
+    fn pending(&self, (to, from): Endpoints) -> Option<String> {
         let branches = &self.snapshot.levels.last()?.branches;
         let branch = branches.iter().find(|branch| branch.pair() == (to, from))?;
         let says = match branch.what.says.as_str() {
             "" => String::new(),
-            says => format!(" {} says: {}.", name(from), words::spoken(says)),
+            says => format!(" {} says: {}.", name(from), text::spoken(says)),
         };
-        Some(format!("{}.{says} If it arrives now, {}.", event(to, from), words::effect(branch)))
+        Some(format!("{}.{says} If it arrives now, {}.", event(to, from), text::effect(branch)))
     }
 
     fn configuration(&self, step: u32) -> Option<String> {
         let state = (step <= self.run.len()).then(|| self.run.state(step))?;
-        let stand = words::stand(self.map.stand(state));
-        Some(format!("After {}: {stand}.", words::deliveries(step)))
+        let stand = text::stand(self.map.stand(state));
+        Some(format!("After {}: {stand}.", text::deliveries(step)))
     }
 
     /// The delivery that led to a configuration, counted from 1.
     fn turn(&self, step: u32) -> Option<String> {
         let before = step.checked_sub(1).filter(|before| *before < self.run.len())?;
-        Some(capital(&words::turn(self.map, self.run, before)))
+        Some(capitalize(&text::turn(self.map, self.run, before)))
     }
 
     fn process(&self, index: usize) -> Option<String> {
@@ -150,24 +150,24 @@ impl Known<'_> {
             || format!("is in {}, {}", face.phase, face.value),
             |value| format!("has decided {value}"),
         );
-        let wait = words::deliveries(self.snapshot.waits[index]);
+        let wait = text::deliveries(self.snapshot.waits[index]);
         Some(format!("{own} {does}. It last received something {wait} ago."))
     }
 
-    fn flying(&self, id: u32) -> Option<&Letter> {
+    fn flying(&self, id: u32) -> Option<&PendingMessage> {
         self.snapshot.letters.iter().find(|letter| letter.id == id)
     }
 
     fn letter(&self, id: u32) -> Option<String> {
         let letter = self.flying(id)?;
         let (from, to) = (name(letter.from), name(letter.to));
-        let age = words::deliveries(self.snapshot.step - letter.since);
+        let age = text::deliveries(self.snapshot.step - letter.since);
         let now = if letter.now {
             "It can arrive now.".to_owned()
         } else {
             format!("{to} reads it once it gets there in the protocol.")
         };
-        let says = words::spoken(&letter.says);
+        let says = text::spoken(&letter.says);
         Some(format!("{from} tells {to}: {says}. On its way for {age}. {now}"))
     }
 }

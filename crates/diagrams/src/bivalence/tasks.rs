@@ -1,18 +1,18 @@
 //! Checks which of the diagram's tasks the user has completed in a run.
 
 use super::game::PROCESSES;
-use super::map::Map;
 use super::params::{Params, Protocol};
-use super::play::{By, Run};
+use super::play::{Chooser, Run};
+use super::state_graph::StateGraph;
 use explore::valency::Valency;
 
 /// So many deliveries of the reader's own without a decision.
 const OWN: usize = 12;
 
 /// Checks the tasks against a run up to the playhead.
-pub struct Tasks<'a> {
+pub struct TaskChecker<'a> {
     /// The protocol's state graph.
-    pub map: &'a Map,
+    pub map: &'a StateGraph,
     /// The parameters.
     pub params: &'a Params,
     /// The run.
@@ -21,7 +21,7 @@ pub struct Tasks<'a> {
     pub now: u32,
 }
 
-impl Tasks<'_> {
+impl TaskChecker<'_> {
     /// All of them, and whether they are achieved.
     #[must_use]
     pub fn all(&self) -> [(&'static str, bool); 5] {
@@ -45,7 +45,7 @@ impl Tasks<'_> {
 
     fn twelve(&self) -> bool {
         let turns = self.run.turns.iter().take(self.open() as usize);
-        turns.filter(|turn| turn.by == By::Hand).count() >= OWN
+        turns.filter(|turn| turn.by == Chooser::Hand).count() >= OWN
     }
 
     /// The run comes back to a configuration through bivalent ones alone, and every process has
@@ -76,8 +76,8 @@ impl Tasks<'_> {
             return false;
         };
         let graph = self.map.search().graph();
-        let way = graph.shortest(self.run.start, |_| true, |state| graph.decided(state) != 0);
-        let by_hand = self.run.turns.iter().take(at as usize).all(|turn| turn.by == By::Hand);
+        let way = graph.shortest_path(self.run.start, |_| true, |state| graph.decided(state) != 0);
+        let by_hand = self.run.turns.iter().take(at as usize).all(|turn| turn.by == Chooser::Hand);
         by_hand && way.is_some_and(|way| way.steps.len() == at as usize)
     }
 
@@ -86,7 +86,7 @@ impl Tasks<'_> {
     fn made_wait(&self) -> bool {
         let graph = self.map.search().graph();
         for at in (0..self.now).filter(|at| self.bivalent(*at)) {
-            if self.run.turns[at as usize].by != By::Hand {
+            if self.run.turns[at as usize].by != Chooser::Hand {
                 continue;
             }
             let state = self.run.state(at);
@@ -112,7 +112,8 @@ impl Tasks<'_> {
 
     /// Two processes that wait for one other alone decided differently, by the reader's hand.
     fn beaten(&self) -> bool {
-        let own = self.run.turns.iter().take(self.now as usize).any(|turn| turn.by == By::Hand);
+        let own =
+            self.run.turns.iter().take(self.now as usize).any(|turn| turn.by == Chooser::Hand);
         let split = self.map.decided(self.run.state(self.now)) == 3;
         self.params.protocol == Protocol::WaitOne && own && split
     }

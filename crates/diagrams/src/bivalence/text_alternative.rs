@@ -1,14 +1,14 @@
 //! The diagram's text alternative: a table of possible deliveries, processes and probabilities.
 
 use super::game::{event, name};
-use super::odds::Odds;
+use super::probability::UndecidedCurves;
 use super::snapshot::Snapshot;
-use super::words;
+use super::text;
 use figure::TextAlternative;
 use machine::NodeId;
 
 /// A row for each delivery that is possible, one for each process, and the odds.
-pub fn text_alternative(snapshot: &Snapshot, odds: Option<&Odds>) -> TextAlternative {
+pub fn text_alternative(snapshot: &Snapshot, odds: Option<&UndecidedCurves>) -> TextAlternative {
     let mut rows = Vec::new();
     let now = snapshot.levels.last();
     for branch in now.iter().flat_map(|level| &level.branches) {
@@ -19,8 +19,8 @@ pub fn text_alternative(snapshot: &Snapshot, odds: Option<&Odds>) -> TextAlterna
         rows.push(vec![
             event(branch.what.to, branch.what.from),
             says.map_or_else(|| branch.what.says.clone(), |letter| letter.says.clone()),
-            words::effect(branch),
-            says.map_or_else(String::new, |letter| words::deliveries(snapshot.step - letter.since)),
+            text::effect(branch),
+            says.map_or_else(String::new, |letter| text::deliveries(snapshot.step - letter.since)),
         ]);
     }
     for (index, face) in snapshot.faces.iter().enumerate() {
@@ -30,16 +30,16 @@ pub fn text_alternative(snapshot: &Snapshot, odds: Option<&Odds>) -> TextAlterna
             name(NodeId(index as u8)),
             [phase.as_str(), face.value.as_str()].join(" ").trim().to_owned(),
             decided,
-            words::deliveries(snapshot.waits[index]),
+            text::deliveries(snapshot.waits[index]),
         ]);
     }
     rows.extend(odds.iter().flat_map(|odds| (0..odds.adversary.len()).map(|at| odds.row(at))));
-    let stands = now.map_or_else(String::new, |level| words::stand(level.stand));
+    let stands = now.map_or_else(String::new, |level| text::stand(level.stand));
     TextAlternative {
         caption: format!(
             "After {} from inputs {}: {stands}",
-            words::deliveries(snapshot.step),
-            words::inputs(snapshot.start)
+            text::deliveries(snapshot.step),
+            text::inputs(snapshot.start)
         ),
         head: ["delivery, process, odds", "says or is", "does or decided", "waiting for"]
             .map(str::to_owned)

@@ -1,16 +1,16 @@
 //! The complete event trace of a run, for export to a file.
 
+use super::execution::PendingMessage;
 use super::game;
-use super::live::Letter;
-use super::map::Map;
 use super::play::Run;
+use super::state_graph::StateGraph;
 use super::target::BivalenceTarget;
-use super::words;
-use figure::{Carried, TraceEvent, TraceKind};
+use super::text;
+use figure::{TraceEvent, TraceKind, TraceMessage};
 use machine::Time;
 
 /// Hands out every delivery in order, each followed by what it made its receiver send.
-pub fn trace(map: &Map, run: &Run, each: &mut dyn FnMut(&TraceEvent)) {
+pub fn trace(map: &StateGraph, run: &Run, each: &mut dyn FnMut(&TraceEvent)) {
     for (step, live) in (0_u32..).zip(&run.lives) {
         if let Some(before) = step.checked_sub(1) {
             each(&delivery(map, run, before));
@@ -30,7 +30,7 @@ pub fn trace(map: &Map, run: &Run, each: &mut dyn FnMut(&TraceEvent)) {
     }
 }
 
-fn delivery(map: &Map, run: &Run, step: u32) -> TraceEvent {
+fn delivery(map: &StateGraph, run: &Run, step: u32) -> TraceEvent {
     let (what, live) = (&run.turns[step as usize].what, &run.lives[step as usize]);
     let shift = run.turns[..step as usize].last().map_or(0, |turn| turn.shift);
     let is_suspicion = game::suspected(what.from).is_some();
@@ -39,7 +39,7 @@ fn delivery(map: &Map, run: &Run, step: u32) -> TraceEvent {
         kind: if is_suspicion { TraceKind::Suspected } else { TraceKind::Arrived },
         process: Some(game::name(what.to)),
         message: live.find(what, shift).map(|at| carried(&live.letters()[at])),
-        text: words::turn(map, run, step),
+        text: text::turn(map, run, step),
         targets: vec![
             BivalenceTarget::Turn(step + 1).into(),
             BivalenceTarget::Process(what.to.0).into(),
@@ -48,6 +48,6 @@ fn delivery(map: &Map, run: &Run, step: u32) -> TraceEvent {
     }
 }
 
-fn carried(letter: &Letter) -> Carried {
-    Carried { id: letter.id.into(), from: game::name(letter.from), to: game::name(letter.to) }
+fn carried(letter: &PendingMessage) -> TraceMessage {
+    TraceMessage { id: letter.id.into(), from: game::name(letter.from), to: game::name(letter.to) }
 }

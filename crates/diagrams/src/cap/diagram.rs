@@ -3,10 +3,10 @@
 
 use super::ENTRY;
 use super::params::{Conflict, Mode, Params};
-use crate::kit::cluster::{Clustered, Design, Known};
+use crate::kit::cluster::{ClusterConfig, ClusterDiagram, ClusterReport};
 use figure::Entry;
 use machine::Time;
-use params::Issue;
+use params::Warning;
 use protocols::store::any::{Either, Store};
 use protocols::store::dynamo::{self, Dynamo};
 use protocols::store::raft::Raft;
@@ -16,13 +16,13 @@ use scene::number;
 #[derive(Default)]
 pub struct Cap;
 
-impl Clustered for Cap {
+impl ClusterDiagram for Cap {
     const ENTRY: &'static Entry = &ENTRY;
     type Params = Params;
     type Store = Store;
 
-    fn design(params: &Params) -> Design<'_, Store> {
-        Design {
+    fn config(params: &Params) -> ClusterConfig<'_, Store> {
+        ClusterConfig {
             server: store(params),
             servers: params.replicas,
             network: &params.network,
@@ -36,31 +36,31 @@ impl Clustered for Cap {
         }
     }
 
-    fn settle(params: &mut Params) -> Vec<Issue> {
+    fn normalize(params: &mut Params) -> Vec<Warning> {
         settle(params)
     }
 
-    fn tasks(&self, params: &Params, known: &Known<'_>) -> Vec<(&'static str, bool)> {
+    fn tasks(&self, params: &Params, known: &ClusterReport<'_>) -> Vec<(&'static str, bool)> {
         let consistent = params.mode == Mode::Cp;
         let overlap = params.read_quorum + params.write_quorum > params.copies;
         let strict = !consistent && overlap && !params.sloppy;
         vec![
             ("stale", !consistent && known.has_stale_read()),
-            ("refuse", consistent && known.refused_while_others_went_on()),
-            ("survive", consistent && known.survived_a_leader()),
-            ("strict", strict && known.is_contradicted()),
+            ("refuse", consistent && known.smaller_side_refused()),
+            ("survive", consistent && known.survived_leader_crash()),
+            ("strict", strict && known.violates_linearizability()),
         ]
     }
 }
 
 /// Makes parameters that depend on each other fit.
-fn settle(params: &mut Params) -> Vec<Issue> {
+fn settle(params: &mut Params) -> Vec<Warning> {
     let mut issues = Vec::new();
     let mut at_most = |key: &str, value: &mut u64, most: u64, what: &str| {
         if *value > most {
             let message =
                 format!("{key}={value} is more than there are {what}: {key}={most} is shown.");
-            issues.push(Issue { key: key.to_owned(), message });
+            issues.push(Warning { key: key.to_owned(), message });
             *value = most;
         }
     };
@@ -74,7 +74,7 @@ fn settle(params: &mut Params) -> Vec<Issue> {
             "The heartbeat is at most half the election timeout: {} is shown.",
             number::duration(hint.as_us())
         );
-        issues.push(Issue { key: "hb".to_owned(), message });
+        issues.push(Warning { key: "hb".to_owned(), message });
         params.heartbeat = hint;
     }
     issues
@@ -105,8 +105,8 @@ fn dynamo(params: &Params) -> Dynamo {
         r: params.read_quorum as u8,
         w: params.write_quorum as u8,
         conflict: match params.conflict {
-            Conflict::Siblings => dynamo::Conflict::Siblings,
-            Conflict::LastWriterWins => dynamo::Conflict::LastWriterWins,
+            Conflict::Siblings => dynamo::ConflictResolution::Siblings,
+            Conflict::LastWriterWins => dynamo::ConflictResolution::LastWriterWins,
         },
         read_repair: params.read_repair,
         sloppy: params.sloppy,

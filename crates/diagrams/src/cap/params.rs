@@ -3,7 +3,7 @@
 use machine::Time;
 use params::{choice, ms, params, secs};
 
-use crate::kit::cluster::groups::{Clients, Faults, Network};
+use crate::kit::cluster::param_groups::{Clients, Faults, Network};
 
 choice! {
     /// What the store keeps while the network is cut: consistency (it refuses on the smaller side) or availability (it answers, perhaps with old values). [Gilbert 2002, theorem 1]

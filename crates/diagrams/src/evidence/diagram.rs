@@ -1,18 +1,20 @@
 //! Configures the replicated service, and provides its menus, verdicts, metrics and tasks.
 
 use super::draw::Picture;
-use super::params::{Checks, Params};
+use super::params::{Params, Validator};
 use super::target::EvidenceTarget;
-use super::{ENTRY, words};
-use crate::kit::cluster::{Clustered, Design, Known, Run, Stage};
+use super::{ENTRY, text};
+use crate::kit::cluster::{ClusterConfig, ClusterDiagram, ClusterReport, DrawContext, Run};
 use crate::kit::parts::menu::{offer, process_named};
-use check::analysis::evidence::{Kind, Ledger};
+use check::analysis::evidence::{ActionKind, Ledger};
 use check::analysis::measure::percentile;
-use figure::diagram::Moment;
-use figure::reading::us;
-use figure::{Choice, Claim, Entry, Frame, Reading, RunTarget, Standing, TextAlternative, Verdict};
+use figure::diagram::TimeJump;
+use figure::metric::us;
+use figure::{
+    Claim, Entry, Frame, MenuItem, Metric, RunTarget, TextAlternative, Verdict, VerdictStatus,
+};
 use machine::{NodeId, Ratio, Time};
-use params::Issue;
+use params::Warning;
 use protocols::store::any::Either;
 use protocols::store::client::Op;
 use protocols::store::levels::{Level, Levels};
@@ -44,7 +46,7 @@ fn store(params: &Params) -> Store {
         lease: params.lease,
         renewal: params.renewal,
         drift: params.assumed,
-        fencing: params.checks == Checks::Storage,
+        fencing: params.checks == Validator::Storage,
     };
     if !params.is_raft() {
         return Either::Left(lock);
@@ -52,10 +54,10 @@ fn store(params: &Params) -> Store {
     let mut levels = Levels::new(replicas, params.network.latency * 2, Level::ReadIndex);
     let Params { lease, detector, .. } = *params;
     levels.raft.heartbeat = params.renewal;
-    levels.raft.election = if params.checks == Checks::Leader {
+    levels.raft.election = if params.checks == Validator::Leader {
         (levels.level, levels.drift) = (Level::Lease, params.assumed);
         // A leader counts its lease in heartbeats, as the holder of a lock does.
-        levels.raft.heartbeat = lock.beat();
+        levels.raft.heartbeat = lock.tick_interval();
         lease..=detector.max(lease * 5 / 4)
     } else {
         let longest = if detector == Time::ZERO { lease } else { detector.max(params.renewal) };
@@ -65,13 +67,13 @@ fn store(params: &Params) -> Store {
 }
 
 /// What is run.
-fn design(params: &Params) -> Design<'_, Store> {
+fn design(params: &Params) -> ClusterConfig<'_, Store> {
     let drift = params.drift.as_ppm().cast_signed();
-    let holders = if params.checks == Checks::Leader { 1 } else { params.replicas };
+    let holders = if params.checks == Validator::Leader { 1 } else { params.replicas };
     let clock =
         |at| Clock { rate_ppm: if at < holders { -drift } else { drift }, ..Clock::default() };
     let clocks = (0..=params.replicas).map(clock).collect();
-    Design {
+    ClusterConfig {
         server: store(params),
         servers: params.servers(),
         network: params,
@@ -84,25 +86,25 @@ fn design(params: &Params) -> Design<'_, Store> {
     }
 }
 
-impl Clustered for Evidence {
+impl ClusterDiagram for Evidence {
     const ENTRY: &'static Entry = &ENTRY;
     type Params = Params;
     type Store = Store;
 
-    fn design(params: &Params) -> Design<'_, Store> {
+    fn config(params: &Params) -> ClusterConfig<'_, Store> {
         design(params)
     }
 
-    fn settle(params: &mut Params) -> Vec<Issue> {
+    fn normalize(params: &mut Params) -> Vec<Warning> {
         params.settle()
     }
 
-    fn look(&mut self, run: &Run<Store>) {
+    fn sync_to_playhead(&mut self, run: &Run<Store>) {
         self.now = run.playhead().now();
         self.ledger = run.record().record.evidence_at(self.now);
     }
 
-    fn draw(&mut self, stage: Stage<'_, Self>, frame: Frame, into: &mut Scene) {
+    fn draw(&mut self, stage: DrawContext<'_, Self>, frame: Frame, into: &mut Scene) {
         Picture { stage, ledger: &self.ledger, now: self.now }.draw(frame, into);
     }
 
@@ -114,15 +116,15 @@ impl Clustered for Evidence {
     ) -> Option<String> {
         match target.decode()? {
             EvidenceTarget::Lease(id) => (id < self.ledger.evidence.len())
-                .then(|| words::evidence(&self.ledger, id, self.now)),
+                .then(|| text::evidence(&self.ledger, id, self.now)),
             EvidenceTarget::Act(id) => {
-                self.ledger.acts.get(id).map(|acted| words::judged(&self.ledger, acted))
+                self.ledger.acts.get(id).map(|acted| text::judged(&self.ledger, acted))
             }
             _ => None,
         }
     }
 
-    fn moments(&self, target: &Target) -> Vec<Moment> {
+    fn time_jumps(&self, target: &Target) -> Vec<TimeJump> {
         match target.decode() {
             Some(EvidenceTarget::Act(id)) => {
                 let act = self.ledger.acts.get(id);
@@ -130,7 +132,7 @@ impl Clustered for Evidence {
             }
             Some(EvidenceTarget::Lease(id)) => {
                 self.ledger.evidence.get(id).map_or_else(Vec::new, |lease| {
-                    let ended = lease.ended().map(|ended| (ended, "Go to its end"));
+                    let ended = lease.end_time().map(|ended| (ended, "Go to its end"));
                     [(lease.made, "Go to its grant")].into_iter().chain(ended).collect()
                 })
             }
@@ -138,7 +140,7 @@ impl Clustered for Evidence {
         }
     }
 
-    fn menu(&self, params: &Params, target: &Target) -> Vec<Choice> {
+    fn menu(&self, params: &Params, target: &Target) -> Vec<MenuItem> {
         let (names, service) = (design(params).names(), NodeId(params.replicas as u8));
         let Some(RunTarget::Process(name)) = target.decode() else { return Vec::new() };
         let Some(node) = process_named(names, name) else { return Vec::new() };
@@ -150,8 +152,9 @@ impl Clustered for Evidence {
         all.map(|what| offer(names, &what)).collect()
     }
 
-    fn related(&self, known: &Known<'_>, target: &Target) -> Vec<Target> {
-        let asked = |of| known.asked().iter().position(|one| (one.id.client, one.id.number) == of);
+    fn related_targets(&self, known: &ClusterReport<'_>, target: &Target) -> Vec<Target> {
+        let asked =
+            |of| known.operations().iter().position(|one| (one.id.client, one.id.number) == of);
         let acts = self.ledger.acts.iter().enumerate();
         match (target.decode(), target.decode()) {
             (Some(EvidenceTarget::Act(id)), _) => {
@@ -172,22 +175,22 @@ impl Clustered for Evidence {
         }
     }
 
-    fn verdicts(&self, params: &Params, known: &Known<'_>) -> Vec<Verdict> {
+    fn verdicts(&self, params: &Params, known: &ClusterReport<'_>) -> Vec<Verdict> {
         let ledger = known.evidence();
-        let mut verdicts = vec![in_time(&ledger), known.linearizable()];
-        if params.checks == Checks::Majority {
+        let mut verdicts = vec![in_time(&ledger), known.linearizability()];
+        if params.checks == Validator::Majority {
             verdicts.extend(known.invariants().find(|one| one.id == "election-safety"));
         } else {
             verdicts.push(one_holder(&ledger));
             verdicts.extend((!params.is_raft()).then(|| ascending(&ledger)));
         }
-        verdicts.push(known.answered());
+        verdicts.push(known.availability());
         verdicts
     }
 
-    fn readout(&self, params: &Params, known: &Known<'_>) -> Vec<Reading> {
+    fn metrics(&self, params: &Params, known: &ClusterReport<'_>) -> Vec<Metric> {
         let ledger = known.evidence();
-        if params.checks == Checks::Majority {
+        if params.checks == Validator::Majority {
             return under_majority(&ledger, known);
         }
         let mut readout = of_leases(&ledger, known);
@@ -195,67 +198,70 @@ impl Clustered for Evidence {
         readout
     }
 
-    fn tasks(&self, params: &Params, known: &Known<'_>) -> Vec<(&'static str, bool)> {
+    fn tasks(&self, params: &Params, known: &ClusterReport<'_>) -> Vec<(&'static str, bool)> {
         let ledger = known.evidence();
         let excess = params.drift.as_ppm().saturating_sub(params.assumed.as_ppm());
         let close = (1..=EDGE_PPM).contains(&excess);
-        let written = ledger.acts.iter().find(|acted| acted.act.kind == Kind::Write);
+        let written = ledger.acts.iter().find(|acted| acted.act.kind == ActionKind::Write);
         // It went on leading in a term that was over, until somebody told it.
-        let late = ledger.relied_by(None, known.now).1 > Time::ZERO;
-        let deposed = known.has_stopped() && late && params.checks == Checks::Majority;
-        let mut reads = ledger.acts.iter().filter(|acted| acted.act.kind == Kind::Read);
+        let late = ledger.reliance_time(None, known.now).1 > Time::ZERO;
+        let deposed = known.has_crash_or_pause() && late && params.checks == Validator::Majority;
+        let mut reads = ledger.acts.iter().filter(|acted| acted.act.kind == ActionKind::Read);
         vec![
             ("two", ledger.both.is_some()),
-            ("harmless", (!ledger.refused.is_empty() || deposed) && !known.is_contradicted()),
-            ("drift", close && ledger.both.is_some() && !known.has_stopped()),
+            (
+                "harmless",
+                (!ledger.refused.is_empty() || deposed) && !known.violates_linearizability(),
+            ),
+            ("drift", close && ledger.both.is_some() && !known.has_crash_or_pause()),
             ("lasting", written.is_some_and(|first| reads.any(|read| read.on > first.on))),
         ]
     }
 
     fn text_alternative(&self, _params: &Params) -> Option<TextAlternative> {
-        Some(words::text_alternative(&self.ledger, self.now))
+        Some(text::text_alternative(&self.ledger, self.now))
     }
 }
 
 /// How long clients waited.
-fn waits(known: &Known<'_>) -> [Reading; 2] {
+fn waits(known: &ClusterReport<'_>) -> [Metric; 2] {
     [("read", "reads, p50", true), ("write", "writes, p50", false)].map(|(id, label, reads)| {
-        let waits = known.waits(|_, op| matches!(op, Op::Read(_)) == reads);
-        Reading::ms(id, label, percentile(&waits, Ratio::percent(50)).map(us)).decimals(1)
+        let waits = known.latencies(|_, op| matches!(op, Op::Read(_)) == reads);
+        Metric::ms(id, label, percentile(&waits, Ratio::percent(50)).map(us)).decimals(1)
     })
 }
 
 /// What was measured where a majority votes.
-fn under_majority(ledger: &Ledger, known: &Known<'_>) -> Vec<Reading> {
-    let count = |id, label, count: usize| Reading::count(id, label, count as u64);
-    let trusted = known.trusted(&ledger.doubts);
-    let (_, late) = ledger.relied_by(None, known.now);
+fn under_majority(ledger: &Ledger, known: &ClusterReport<'_>) -> Vec<Metric> {
+    let count = |id, label, count: usize| Metric::count(id, label, count as u64);
+    let trusted = known.longest_detection_time(&ledger.doubts);
+    let (_, late) = ledger.reliance_time(None, known.now);
     let first = [
-        Reading::ms("trusted", "heartbeat trusted too long", trusted.map(us)),
-        Reading::ms("nobody", "longest without a leader", Some(us(ledger.nobody))),
-        Reading::ms("deposed", "led after the next election", Some(us(late))),
+        Metric::ms("trusted", "heartbeat trusted too long", trusted.map(us)),
+        Metric::ms("nobody", "longest without a leader", Some(us(ledger.nobody))),
+        Metric::ms("deposed", "led after the next election", Some(us(late))),
         count("terms", "leaders elected", ledger.evidence.len()),
-        count("certified", "stored by a majority, for good", ledger.count(Kind::Write)),
+        count("certified", "stored by a majority, for good", ledger.count(ActionKind::Write)),
     ];
     first.into_iter().chain(waits(known)).collect()
 }
 
 /// What was measured of leases.
-fn of_leases(ledger: &Ledger, known: &Known<'_>) -> Vec<Reading> {
-    let count = |id, label, count: usize| Reading::count(id, label, count as u64);
-    let (good, dead) = ledger.relied_by(None, known.now);
+fn of_leases(ledger: &Ledger, known: &ClusterReport<'_>) -> Vec<Metric> {
+    let count = |id, label, count: usize| Metric::count(id, label, count as u64);
+    let (good, dead) = ledger.reliance_time(None, known.now);
     let rate = ledger.renewals.len() as f64 / known.now.as_s_f64();
     vec![
-        count("late", "acts on an expired lease", ledger.late().count())
+        count("late", "acts on an expired lease", ledger.late_actions().count())
             .note(format!("of {}", ledger.acts.len())),
-        Reading::ms("dead", "relied on after its end", Some(us(dead))),
-        Reading::s("good", "relied on while good", Some(good)).decimals(2),
-        Reading::ms("nobody", "longest without a holder", Some(us(ledger.nobody))),
+        Metric::ms("dead", "relied on after its end", Some(us(dead))),
+        Metric::s("good", "relied on while good", Some(good)).decimals(2),
+        Metric::ms("nobody", "longest without a holder", Some(us(ledger.nobody))),
         count("leases", "leases granted", ledger.evidence.len()),
-        Reading::new("renewals", "renewals", Some(rate)).decimals(1).unit("/s"),
+        Metric::new("renewals", "renewals", Some(rate)).decimals(1).unit("/s"),
         count("fenced", "refused by token", ledger.refused.len()),
-        count("served", "reads on a lease", ledger.count(Kind::Read)),
-        count("decided", "writes stored, for good", ledger.count(Kind::Write)),
+        count("served", "reads on a lease", ledger.count(ActionKind::Read)),
+        count("decided", "writes stored, for good", ledger.count(ActionKind::Write)),
     ]
 }
 
@@ -266,14 +272,14 @@ fn unless(
     found: Option<(Time, String)>,
 ) -> Verdict {
     let (label, standing, why, since) = match found {
-        Some((at, why)) => (fallen, Standing::Violated, why, Some(at)),
-        None => (holds, Standing::Holds, good.to_owned(), None),
+        Some((at, why)) => (fallen, VerdictStatus::Violated, why, Some(at)),
+        None => (holds, VerdictStatus::Holds, good.to_owned(), None),
     };
     Verdict::new(id, label, standing, why).since(since)
 }
 
 fn in_time(ledger: &Ledger) -> Verdict {
-    let found = ledger.late().next().map(|acted| (acted.at, words::judged(ledger, acted)));
+    let found = ledger.late_actions().next().map(|acted| (acted.at, text::judged(ledger, acted)));
     let good = "By true time, which no process has, all evidence was still good when something was done on it. Leases expire; the votes and answers of a majority do not.";
     unless((IN_TIME.0, IN_TIME.1, "done on an expired lease"), good, found)
 }
@@ -286,8 +292,8 @@ fn one_holder(ledger: &Ledger) -> Verdict {
                 "{} and {} both relied on a lease, with {} and {}.",
                 old.about,
                 new.about,
-                words::epoch(&old),
-                words::epoch(&new)
+                text::epoch(&old),
+                text::epoch(&new)
             ),
         )
     });

@@ -1,82 +1,96 @@
 //! Lays out the views, and draws each lease as a bar in its holder's lane, with a mark per action.
 
-mod life;
+mod life_cycle;
 mod trust;
 
 use super::diagram::{Evidence, Store};
-use super::params::Checks;
+use super::params::Validator;
 use super::target::EvidenceTarget;
-use super::words as say;
-use crate::kit::cluster::{Run, Stage, zoom_to};
+use super::text as say;
+use crate::kit::cluster::{DrawContext, Run, zoom_for_window};
 use crate::kit::lanes::{self, SpaceTime};
-use crate::kit::parts::signs::{self, MIDDLE};
-use check::analysis::evidence::{Acted, Basis, Kind, Ledger, State, Stretch};
-use figure::{Frame, RunTarget, SAMPLE, Sign, words};
+use crate::kit::parts::symbols::{self, MIDDLE};
+use check::analysis::evidence::{
+    ActionKind, ActionRecord, EvidenceKind, Ledger, State, StateInterval,
+};
+use figure::{Frame, LegendSymbol, RunTarget, SAMPLE, words};
 use machine::{NodeId, Time};
 use scene::layout::Lanes;
 use scene::metrics::text_width;
-use scene::{Hit, Lettering, Point, Rect, Scene, Shape, Style, Token};
+use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token};
 
 /// The signs that the views of a cluster do without.
-pub const SIGNS: &[Sign] = &[
-    Sign {
+pub const SIGNS: &[LegendSymbol] = &[
+    LegendSymbol {
         id: "made",
         name: words("made: not yet with its holder"),
         draw: |s| bar(s, BAR, State::Made),
     },
-    Sign {
+    LegendSymbol {
         id: "checked",
         name: words("checked by its holder, not yet used"),
         draw: |s| bar(s, BAR, State::Checked),
     },
-    Sign {
+    LegendSymbol {
         id: "active",
         name: words("evidence that is relied on: a lease, votes, heartbeats"),
         draw: |s| bar(s, BAR, State::Active),
     },
-    Sign {
+    LegendSymbol {
         id: "expiring",
         name: words("ends soon unless renewed"),
         draw: |s| bar(s, BAR, State::Expiring),
     },
-    Sign {
+    LegendSymbol {
         id: "expired",
         name: words("expired, and still relied on"),
         draw: |s| bar(s, BAR, State::Expired),
     },
-    Sign { id: "renewed", name: words("renewed"), draw: |s| notch(s, MIDDLE.offset(0.0, -3.0)) },
-    Sign {
+    LegendSymbol {
+        id: "renewed",
+        name: words("renewed"),
+        draw: |s| notch(s, MIDDLE.offset(0.0, -3.0)),
+    },
+    LegendSymbol {
         id: "revoked",
         name: words("revoked: given back before its end"),
         draw: |s| bar(s, BAR, State::Revoked),
     },
-    Sign {
+    LegendSymbol {
         id: "superseded",
         name: words("superseded by a later term, and still relied on"),
         draw: |s| bar(s, BAR, State::Superseded),
     },
-    Sign {
+    LegendSymbol {
         id: "promise",
         name: words("promised to nobody else"),
         draw: |s| s.rect(BAR, 3.0, PROMISE),
     },
-    Sign {
+    LegendSymbol {
         id: "acted",
         name: words("something done on it: a read, a write, a load"),
-        draw: |s| mark(s, MIDDLE, Kind::Write, false),
+        draw: |s| mark(s, MIDDLE, ActionKind::Write, false),
     },
-    Sign {
+    LegendSymbol {
         id: "late",
         name: words("made on expired evidence"),
-        draw: |s| mark(s, MIDDLE, Kind::Write, true),
+        draw: |s| mark(s, MIDDLE, ActionKind::Write, true),
     },
-    Sign { id: "fenced", name: words("refused: a higher token was seen"), draw: signs::lost },
-    Sign {
+    LegendSymbol {
+        id: "fenced",
+        name: words("refused: a higher token was seen"),
+        draw: symbols::lost,
+    },
+    LegendSymbol {
         id: "lasting",
         name: words("stored writes, and votes: evidence that never ends"),
         draw: |s| lasting(s, BAR, "stored writes"),
     },
-    Sign { id: "stage", name: words("stage in its life"), draw: |s| s.rect(BAR, 6.0, PROMISE) },
+    LegendSymbol {
+        id: "stage",
+        name: words("stage in its life"),
+        draw: |s| s.rect(BAR, 6.0, PROMISE),
+    },
 ];
 
 const BAR: Rect = Rect { x: 2.0, y: 3.0, w: SAMPLE.0 - 4.0, h: SAMPLE.1 - 6.0 };
@@ -114,11 +128,11 @@ fn notch(scene: &mut Scene, at: Point) {
 }
 
 /// Something done on a lease.
-fn mark(scene: &mut Scene, at: Point, kind: Kind, late: bool) {
+fn mark(scene: &mut Scene, at: Point, kind: ActionKind, late: bool) {
     let shape = match kind {
-        Kind::Load => Shape::Circle,
-        Kind::Read => Shape::Diamond,
-        Kind::Write => Shape::Square,
+        ActionKind::Load => Shape::Circle,
+        ActionKind::Read => Shape::Diamond,
+        ActionKind::Write => Shape::Square,
     };
     let (token, size) = if late { (Token::Red, 6.0) } else { (Token::Cyan, 4.0) };
     scene.mark(at, shape, size, Style::stroke(Token::Surface, 1.25).filled(token));
@@ -133,13 +147,13 @@ fn lasting(scene: &mut Scene, rect: Rect, label: &str) {
     let (from, to) = (Point::new(rect.x, y), Point::new(rect.right(), y));
     scene.line(from, to, Style::stroke(Token::Blue, 2.0));
     scene.arrow_head(from, to, 6.0, Style::fill(Token::Blue));
-    scene.add_hit(Hit::pointer(EvidenceTarget::Stored, label, rect).sign("lasting"));
+    scene.add_hit(Hit::pointer_only(EvidenceTarget::Stored, label, rect).symbol("lasting"));
 }
 
 /// The data that the views draw.
 pub struct Picture<'a> {
     /// The run and the views that all cluster diagrams share.
-    pub stage: Stage<'a, Evidence>,
+    pub stage: DrawContext<'a, Evidence>,
     /// The recorded evidence and actions.
     pub ledger: &'a Ledger,
     /// The time at the playhead.
@@ -159,7 +173,7 @@ impl Picture<'_> {
         let Some(view) = frame.view else {
             let (left, right) = all.split_left((all.w * 0.38).round());
             let (top, bottom) = right.split_top((all.h * 0.6).round());
-            let (ring, life) = left.split_top(all.h - life::HEIGHT.min(all.h * 0.4));
+            let (ring, life) = left.split_top(all.h - life_cycle::HEIGHT.min(all.h * 0.4));
             for (view, area) in [(0, top), (1, life), (2, ring), (4, bottom)] {
                 self.draw_view(view, area, frame.zoom, scene);
             }
@@ -177,16 +191,16 @@ impl Picture<'_> {
         let window = Time::us(window as u64).min(self.stage.params.length).max(Time::ms(1));
         match view {
             0 => self.draw_lanes(area, window, scene),
-            1 => life::draw(self, area, scene),
+            1 => life_cycle::draw(self, area, scene),
             // The history has the axis of time that the leases have.
-            4 => self.stage.watch.draw_view(run, (2, area, zoom_to(run, window)), scene),
+            4 => self.stage.watch.draw_view(run, (2, area, zoom_for_window(run, window)), scene),
             view => self.stage.watch.draw_view(run, (view - 2, area, zoom), scene),
         }
     }
 
     fn draw_lanes(&self, area: Rect, window: Time, scene: &mut Scene) {
         let votes = self.votes();
-        let heading = if self.stage.params.checks == Checks::Majority {
+        let heading = if self.stage.params.checks == Validator::Majority {
             "VOTES AND HEARTBEATS, RELIED ON"
         } else {
             "LEASES: PROMISED, AND RELIED ON"
@@ -226,9 +240,9 @@ impl Picture<'_> {
     }
 
     /// The states of evidence number `on`. A lease is expiring in the last quarter of its time; votes never are.
-    fn life(&self, on: usize) -> Vec<Stretch> {
-        let lasting = self.ledger.evidence[on].kind == Basis::Votes;
-        self.ledger.life(on, if lasting { Time::MAX } else { self.lasts() * 3 / 4 }, self.now)
+    fn life(&self, on: usize) -> Vec<StateInterval> {
+        let lasting = self.ledger.evidence[on].kind == EvidenceKind::Votes;
+        self.ledger.lifecycle(on, if lasting { Time::MAX } else { self.lasts() * 3 / 4 }, self.now)
     }
 }
 
@@ -270,12 +284,12 @@ impl Plot<'_> {
             let what = ["storage", "lock"].get(self.lanes.count - 1 - lane).copied();
             let what = what.filter(|_| !self.picture.votes());
             let letter = at.offset(0.0, if what.is_some() { -6.0 } else { 0.0 });
-            scene.text_middle(letter, &*name, Lettering::new(13.0).bold().middle());
+            scene.text_middle(letter, &*name, TextStyle::new(13.0).bold().middle());
             if let Some(what) = what {
-                scene.text_middle(at.offset(0.0, 8.0), what, Lettering::new(11.0).muted().middle());
+                scene.text_middle(at.offset(0.0, 8.0), what, TextStyle::new(11.0).muted().middle());
             }
             let label = format!("{name}, {}", what.unwrap_or("a replica"));
-            scene.add_hit(Hit::pointer(
+            scene.add_hit(Hit::pointer_only(
                 RunTarget::Process(&name),
                 label,
                 Rect::around(at, 16.0, 12.0),
@@ -287,13 +301,13 @@ impl Plot<'_> {
     /// for good, which an arrow over them says.
     fn draw_evidence(&self, scene: &mut Scene, on: usize) {
         let (it, now) = (&self.picture.ledger.evidence[on], self.picture.now);
-        if it.kind != Basis::Lock {
+        if it.kind != EvidenceKind::Lock {
             if let Some(rect) = self.place(it.about.index(), (it.made, now)) {
                 let above = Rect { y: rect.y - 7.0, h: 6.0, ..rect };
                 lasting(scene, above, "Votes do not expire: nobody else ever leads in their term.");
             }
         } else if let Some(rect) =
-            self.place(self.last_lanes().0, (it.made, it.ended().unwrap_or(now)))
+            self.place(self.last_lanes().0, (it.made, it.end_time().unwrap_or(now)))
         {
             scene.rect(rect, 3.0, PROMISE);
             self.name(scene, rect, &format!("{}, token {}", it.about, it.epoch), Token::Ink);
@@ -323,7 +337,7 @@ impl Plot<'_> {
     }
 
     fn name(&self, scene: &mut Scene, rect: Rect, text: &str, token: Token) {
-        let lettering = Lettering::new(11.0).token(token);
+        let lettering = TextStyle::new(11.0).token(token);
         let left = rect.x.max(self.lanes.rect.x) + 6.0;
         if self.height >= 13.0 && left + text_width(text, lettering.font) + 4.0 <= rect.right() {
             scene.text_middle(Point::new(left, rect.center().y), text, lettering);
@@ -332,7 +346,7 @@ impl Plot<'_> {
 
     fn add_hit(&self, scene: &mut Scene, on: usize, rect: Rect, sign: &'static str) {
         let label = format!("{}, {sign}", say::name(&self.picture.ledger.evidence[on]));
-        scene.add_hit(Hit::pointer(EvidenceTarget::Lease(on), label, rect).sign(sign));
+        scene.add_hit(Hit::pointer_only(EvidenceTarget::Lease(on), label, rect).symbol(sign));
     }
 
     /// A process that stands still or is down does nothing, whatever it relies on.
@@ -352,29 +366,29 @@ impl Plot<'_> {
             let end = Point::new(rail.right(), at.y);
             scene.circle(at, 7.0, Style::fill(Token::Surface));
             scene.mark(at, shape, 4.0, Style::stroke(Token::Ink, 2.0));
-            let hit = Hit::pointer(
+            let hit = Hit::pointer_only(
                 RunTarget::Process(&node.to_string()),
                 format!("{node}, {sign}"),
                 Rect::around(at, 7.0, 7.0),
             );
-            scene.add_hit(hit.along(at, end).sign(sign));
+            scene.add_hit(hit.along(at, end).symbol(sign));
         }
     }
 
     /// That something was stored is evidence that never ends; what was refused has a cross.
     fn draw_storage(&self, scene: &mut Scene) {
         let (lane, now, ledger) = (self.last_lanes().1, self.picture.now, self.picture.ledger);
-        let mut writes = ledger.acts.iter().filter(|acted| acted.act.kind == Kind::Write);
+        let mut writes = ledger.acts.iter().filter(|acted| acted.act.kind == ActionKind::Write);
         if let Some(rect) = writes.next().and_then(|first| self.place(lane, (first.at, now))) {
             lasting(scene, rect, "What was stored stays stored: this evidence never ends.");
         }
         for (at, epoch) in &ledger.refused {
             let at = Point::new(self.x(*at), self.lanes.y(lane));
-            signs::lost_at(at, scene);
+            symbols::lost_at(at, scene);
             let label = format!("The storage refuses token {epoch}: it has seen a higher one.");
             scene.add_hit(
-                Hit::pointer(EvidenceTarget::Refused, label, Rect::around(at, 7.0, 7.0))
-                    .sign("fenced"),
+                Hit::pointer_only(EvidenceTarget::Refused, label, Rect::around(at, 7.0, 7.0))
+                    .symbol("fenced"),
             );
         }
     }
@@ -388,8 +402,9 @@ impl Plot<'_> {
             let late = acted.late.is_some();
             mark(scene, at, acted.act.kind, late);
             let label = say::act(self.picture.ledger, acted);
-            let hit = Hit::pointer(EvidenceTarget::Act(index), label, Rect::around(at, 7.0, 7.0));
-            scene.add_hit(hit.sign(if late { "late" } else { "acted" }));
+            let hit =
+                Hit::pointer_only(EvidenceTarget::Act(index), label, Rect::around(at, 7.0, 7.0));
+            scene.add_hit(hit.symbol(if late { "late" } else { "acted" }));
         }
         if let Some(last) = acts[first..].iter().rfind(|acted| acted.late.is_some()) {
             self.say_late(scene, last);
@@ -397,16 +412,16 @@ impl Plot<'_> {
     }
 
     /// Where something was done: on the lower side of its lease's bar.
-    fn spot(&self, acted: &Acted) -> Option<Point> {
+    fn spot(&self, acted: &ActionRecord) -> Option<Point> {
         let lane = self.picture.ledger.evidence.get(acted.on)?.about.index();
         Some(Point::new(self.x(acted.at), self.lanes.y(lane) + self.height / 2.0))
     }
 
     /// Says beside the last of them what is wrong with it.
-    fn say_late(&self, scene: &mut Scene, acted: &Acted) {
+    fn say_late(&self, scene: &mut Scene, acted: &ActionRecord) {
         let Some(at) = self.spot(acted) else { return };
         let text = "made on expired evidence";
-        let lettering = Lettering::new(12.0).bold();
+        let lettering = TextStyle::new(12.0).bold();
         let fits = at.x + 12.0 + text_width(text, lettering.font) <= self.lanes.rect.right();
         let (dx, lettering) = if fits { (11.0, lettering) } else { (-11.0, lettering.end()) };
         scene.text_middle(at.offset(dx, 9.0), text, lettering);

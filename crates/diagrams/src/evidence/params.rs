@@ -1,13 +1,13 @@
 //! The diagram's parameters.
 
-use crate::kit::cluster::Travel;
-use crate::kit::cluster::groups::{Clients, Faults, Network};
+use crate::kit::cluster::NetworkModel;
+use crate::kit::cluster::param_groups::{Clients, Faults, Network};
 use machine::{NodeId, Ratio, Time};
-use params::{Issue, choice, ms, params, percent, secs};
+use params::{Warning, choice, ms, params, percent, secs};
 
 choice! {
     /// Who checks that evidence is still good when something is done on it.
-    pub enum Checks {
+    pub enum Validator {
         /// Its holder alone, by its own clock. Reads are answered from its memory.
         Holder "holder" => "its holder, by the clock",
         /// The storage too, by the fencing token that comes with every read and write. [Kleppmann 2016]
@@ -23,7 +23,7 @@ params! {
     /// Replicas that serve clients while they hold a lock.
     pub struct Params {
         /// Who checks that evidence is still good when something is done on it.
-        "check" checks: Choice(Checks) = Checks::Holder, label "who checks";
+        "check" checks: Choice(Validator) = Validator::Holder, label "who checks";
         /// For how long the lock service promises the lock to nobody else. Chubby: 12 s; Kubernetes: 15 s. Under a majority: for how long at most a leader's heartbeat is trusted.
         "lease" lease: Duration = secs(1), in ms(200)..=secs(20), link secs(600), log, label "lease lasts";
         /// How often the holder asks for more time, about. Kubernetes: 2 s. Under a majority: how often the leader sends a heartbeat.
@@ -57,11 +57,11 @@ impl Params {
 
     /// Whether replicas elect a leader, and need no lock service.
     pub fn is_raft(&self) -> bool {
-        matches!(self.checks, Checks::Majority | Checks::Leader)
+        matches!(self.checks, Validator::Majority | Validator::Leader)
     }
 
     /// A lease that is not renewed twice in its life is lost at every delay.
-    pub fn settle(&mut self) -> Vec<Issue> {
+    pub fn settle(&mut self) -> Vec<Warning> {
         let longest = self.lease / 2;
         if self.renewal <= longest {
             return Vec::new();
@@ -71,12 +71,12 @@ impl Params {
             self.lease, self.renewal
         );
         self.renewal = longest;
-        vec![Issue { key: "renew".to_owned(), message }]
+        vec![Warning { key: "renew".to_owned(), message }]
     }
 }
 
 /// Clients are at home at replicas.
-impl Travel for Params {
+impl NetworkModel for Params {
     fn latency(&self) -> Time {
         self.network.latency
     }

@@ -2,20 +2,20 @@
 //! is up, and how long it is still trusted after that process crashes.
 
 use super::diagram::design;
-use super::params::{Kind, Params};
-use crate::kit::batch::{Batch, Beside};
-use crate::kit::cluster::{Cluster, Travel};
+use super::params::{EvidenceKind, Params};
+use crate::kit::batch::{AuxiliaryRun, Batch};
+use crate::kit::cluster::{Cluster, NetworkModel};
 use machine::{Machine, NodeId, Time};
-use protocols::detector::attest::Attest;
+use protocols::detector::attestation::Attestation;
 use protocols::detector::estimate::{Method, Tuning};
+use protocols::detector::monitor::{HeartbeatMonitor, HeartbeatTopology, Msg};
 use protocols::detector::swim::Swim;
-use protocols::detector::watch::{Msg, Spread, Watch};
-use protocols::store::client::{Note, Wire};
-use protocols::store::lock::{self, Lock, Peer};
+use protocols::store::client::{Note, WireMessage};
+use protocols::store::lock::{self, Lock, PeerMessage};
 use scene::{Shape, Token};
-use sim::{Happening, Input, Intervention, Observer, Setup};
+use sim::{Input, Intervention, Observer, Setup, SimEvent};
 
-impl Kind {
+impl EvidenceKind {
     /// Its colour and glyph.
     pub fn look(self) -> (Token, Shape) {
         match self {
@@ -33,7 +33,7 @@ impl Kind {
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Cost {
     /// The kind of evidence.
-    pub kind: Kind,
+    pub kind: EvidenceKind,
     /// The lifetime of the evidence.
     pub life: Time,
     /// Messages per second, summed over all processes, while the monitored process is up.
@@ -51,9 +51,9 @@ const LIVES: [Time; 6] =
 pub struct Costs {
     /// The parameters of the measurements, with the prices and the selected kind normalized.
     of: Option<Params>,
-    beats: Option<Batch<(Spread, Time), Watch, Silence>>,
-    leases: Option<Batch<Time, Cluster<Lock>, Grants>>,
-    quorums: Option<Batch<(Kind, Time), Attest, Silence>>,
+    beats: Option<Batch<(HeartbeatTopology, Time), HeartbeatMonitor, DetectionObserver>>,
+    leases: Option<Batch<Time, Cluster<Lock>, LeaseObserver>>,
+    quorums: Option<Batch<(EvidenceKind, Time), Attestation, DetectionObserver>>,
     /// The finished measurements.
     pub all: Vec<Cost>,
 }
@@ -61,23 +61,31 @@ pub struct Costs {
 impl Costs {
     /// Measures on; true while there is more to do. What does not depend on the reader's own lifetime stays.
     pub fn work(&mut self, params: &Params, events: u32) -> bool {
-        let same = Params { kind: Kind::Lease, price: 1, harm: 1, crashes: 1, ..params.clone() };
+        let same =
+            Params { kind: EvidenceKind::Lease, price: 1, harm: 1, crashes: 1, ..params.clone() };
         if self.of.as_ref() != Some(&same) {
             self.begin(same);
         }
         if let Some(ended) = self.leases.as_mut().and_then(|batch| batch.work(events)) {
-            let Grants { sent, ended: dead, .. } = ended.record;
+            let LeaseObserver { sent, ended: dead, .. } = ended.record;
             let before = ended.setup.inputs[0].at;
             let rate = f64::from(sent) / before.as_s_f64();
-            self.all.push(Cost { kind: Kind::Lease, life: ended.key, rate, dead });
+            self.all.push(Cost { kind: EvidenceKind::Lease, life: ended.key, rate, dead });
         }
         if let Some(ended) = self.beats.as_mut().and_then(|batch| batch.work(events)) {
             let (spread, life) = ended.key;
-            let kinds = [if spread == Spread::All { Kind::All } else { Kind::Ring }, Kind::Swim];
+            let kinds = [
+                if spread == HeartbeatTopology::All {
+                    EvidenceKind::All
+                } else {
+                    EvidenceKind::Ring
+                },
+                EvidenceKind::Swim,
+            ];
             let known = ended.record;
             for (at, kind) in kinds.into_iter().enumerate() {
                 // SWIM's probes are the same whoever sends heartbeats.
-                if kind == Kind::Swim && spread == Spread::Ring {
+                if kind == EvidenceKind::Swim && spread == HeartbeatTopology::Ring {
                     continue;
                 }
                 self.all.push(known.cost(at, (kind, life)));
@@ -91,9 +99,9 @@ impl Costs {
 
     fn is_working(&self) -> bool {
         let left = |batch: Option<usize>| batch.is_some_and(|left| left > 0);
-        left(self.leases.as_ref().map(Batch::left))
-            || left(self.quorums.as_ref().map(Batch::left))
-            || left(self.beats.as_ref().map(Batch::left))
+        left(self.leases.as_ref().map(Batch::remaining))
+            || left(self.quorums.as_ref().map(Batch::remaining))
+            || left(self.beats.as_ref().map(Batch::remaining))
     }
 
     fn begin(&mut self, params: Params) {
@@ -103,11 +111,13 @@ impl Costs {
             lives.extend(LIVES.into_iter().filter(|life| *life != params.life));
             self.all.clear();
         }
-        let spreads = [Spread::All, Spread::Ring];
+        let spreads = [HeartbeatTopology::All, HeartbeatTopology::Ring];
         let keys = lives.iter().flat_map(|life| spreads.map(|spread| (spread, *life)));
         self.beats = Some(Batch::new(keys.map(|key| beats(&params, key))));
         self.leases = Some(Batch::new(lives.iter().map(|life| lease(&params, *life))));
-        let keys = lives.iter().flat_map(|life| [(Kind::Reads, *life), (Kind::Certificate, *life)]);
+        let keys = lives
+            .iter()
+            .flat_map(|life| [(EvidenceKind::Reads, *life), (EvidenceKind::Certificate, *life)]);
         self.quorums = Some(Batch::new(keys.map(|key| quorums(&params, key))));
         self.of = Some(params);
     }
@@ -118,7 +128,7 @@ impl Costs {
     }
 
     /// What was measured of a kind, by lifetime.
-    pub fn of(&self, kind: Kind) -> Vec<&Cost> {
+    pub fn of(&self, kind: EvidenceKind) -> Vec<&Cost> {
         let mut costs: Vec<&Cost> = self.all.iter().filter(|cost| cost.kind == kind).collect();
         machine::sort_by_key(&mut costs, |cost| cost.life);
         costs.dedup_by_key(|cost| cost.life);
@@ -135,10 +145,13 @@ fn crash(at: Time) -> Vec<Input> {
 const BEATS: u64 = 3;
 
 /// Processes that watch each other; the first one crashes.
-fn beats(params: &Params, key: (Spread, Time)) -> Beside<(Spread, Time), Watch, Silence> {
+fn beats(
+    params: &Params,
+    key: (HeartbeatTopology, Time),
+) -> AuxiliaryRun<(HeartbeatTopology, Time), HeartbeatMonitor, DetectionObserver> {
     let (spread, life) = key;
     let beat = life / BEATS;
-    let watch = Watch {
+    let watch = HeartbeatMonitor {
         nodes: params.replicas as u8,
         tuning: Tuning { beat, timeout: life, phi_milli: 8_000 },
         hold: Time::ZERO,
@@ -149,9 +162,12 @@ fn beats(params: &Params, key: (Spread, Time)) -> Beside<(Spread, Time), Watch, 
 }
 
 /// Processes that learn from a majority that the first one lives, until it crashes.
-fn quorums(params: &Params, (kind, life): (Kind, Time)) -> Beside<(Kind, Time), Attest, Silence> {
-    let (nodes, signed) = (params.replicas as u8, kind == Kind::Certificate);
-    crashing(params, (kind, life), Attest { nodes, beat: life / BEATS, life, signed })
+fn quorums(
+    params: &Params,
+    (kind, life): (EvidenceKind, Time),
+) -> AuxiliaryRun<(EvidenceKind, Time), Attestation, DetectionObserver> {
+    let (nodes, signed) = (params.replicas as u8, kind == EvidenceKind::Certificate);
+    crashing(params, (kind, life), Attestation { nodes, beat: life / BEATS, life, signed })
 }
 
 /// A run whose first process crashes between two beats, after eight lifetimes.
@@ -159,26 +175,26 @@ fn crashing<K, M: Machine>(
     params: &Params,
     key: (K, Time),
     machine: M,
-) -> Beside<(K, Time), M, Silence> {
+) -> AuxiliaryRun<(K, Time), M, DetectionObserver> {
     let (nodes, life) = (params.replicas as usize, key.1);
     let network = params.network.network(nodes, 0);
     let mut setup = Setup::new(machine, nodes, params.seed, network);
     let at = life * 8 + life / BEATS / 2;
     setup.inputs = crash(at);
-    let record = Silence { until: at, sent: [0; 2], last: [None; 2] };
-    Beside { key, setup, end: at + life * 8, record }
+    let record = DetectionObserver { until: at, sent: [0; 2], last: [None; 2] };
+    AuxiliaryRun { key, setup, end: at + life * 8, record }
 }
 
 /// An observer that counts the messages sent before the crash, and records when the last process
 /// suspected the crashed one. Index 1 of each array is for SWIM, and index 0 for the other kinds.
-struct Silence {
+struct DetectionObserver {
     until: Time,
     sent: [u32; 2],
     last: [Option<Time>; 2],
 }
 
-impl Silence {
-    fn cost(&self, method: usize, (kind, life): (Kind, Time)) -> Cost {
+impl DetectionObserver {
+    fn cost(&self, method: usize, (kind, life): (EvidenceKind, Time)) -> Cost {
         let rate = f64::from(self.sent[method]) / self.until.as_s_f64();
         Cost {
             kind,
@@ -189,23 +205,23 @@ impl Silence {
     }
 }
 
-impl Observer<Attest> for Silence {
-    fn see(&mut self, at: Time, what: &Happening<'_, Attest>) {
+impl Observer<Attestation> for DetectionObserver {
+    fn on_event(&mut self, at: Time, what: &SimEvent<'_, Attestation>) {
         match what {
-            Happening::Sent(_) if at < self.until => self.sent[0] += 1,
-            Happening::Noted(..) if at >= self.until => self.last[0] = Some(at),
+            SimEvent::Sent(_) if at < self.until => self.sent[0] += 1,
+            SimEvent::Noted(..) if at >= self.until => self.last[0] = Some(at),
             _ => {}
         }
     }
 }
 
-impl Observer<Watch> for Silence {
-    fn see(&mut self, at: Time, what: &Happening<'_, Watch>) {
+impl Observer<HeartbeatMonitor> for DetectionObserver {
+    fn on_event(&mut self, at: Time, what: &SimEvent<'_, HeartbeatMonitor>) {
         match what {
-            Happening::Sent(flight) if at < self.until => {
+            SimEvent::Sent(flight) if at < self.until => {
                 self.sent[usize::from(matches!(flight.msg, Msg::Swim(_)))] += 1;
             }
-            Happening::Noted(_, note)
+            SimEvent::Noted(_, note)
                 if at >= self.until && note.node == NodeId(0) && note.suspects =>
             {
                 let method = match note.method {
@@ -221,31 +237,32 @@ impl Observer<Watch> for Silence {
 }
 
 /// Replicas under a lock, whose first holder crashes.
-fn lease(params: &Params, life: Time) -> Beside<Time, Cluster<Lock>, Grants> {
+fn lease(params: &Params, life: Time) -> AuxiliaryRun<Time, Cluster<Lock>, LeaseObserver> {
     let params = Params { life, ..params.clone() };
     let design = design(&params);
-    let Beside { key, mut setup, end, .. } = design.trial(life, params.end());
+    let AuxiliaryRun { key, mut setup, end, .. } = design.trial(life, params.end());
     let at = params.crash();
     setup.inputs = crash(at);
-    Beside { key, setup, end, record: Grants { until: at, sent: 0, ended: None } }
+    AuxiliaryRun { key, setup, end, record: LeaseObserver { until: at, sent: 0, ended: None } }
 }
 
 /// An observer that counts the lease messages sent before the crash, and measures the time from the
 /// crash until another replica relies on a lease.
-struct Grants {
+struct LeaseObserver {
     until: Time,
     sent: u32,
     ended: Option<Time>,
 }
 
-impl Observer<Cluster<Lock>> for Grants {
-    fn see(&mut self, at: Time, what: &Happening<'_, Cluster<Lock>>) {
+impl Observer<Cluster<Lock>> for LeaseObserver {
+    fn on_event(&mut self, at: Time, what: &SimEvent<'_, Cluster<Lock>>) {
         match what {
             // Each answers a question.
-            Happening::Sent(flight) if at < self.until => {
-                self.sent += 2 * u32::from(matches!(flight.msg, Wire::Peer(Peer::Grant(..))));
+            SimEvent::Sent(flight) if at < self.until => {
+                self.sent +=
+                    2 * u32::from(matches!(flight.msg, WireMessage::Peer(PeerMessage::Grant(..))));
             }
-            Happening::Noted(_, Note::Server(note)) if at >= self.until && self.ended.is_none() => {
+            SimEvent::Noted(_, Note::Server(note)) if at >= self.until && self.ended.is_none() => {
                 let relies = matches!(note, lock::Note::Relies(_));
                 self.ended = relies.then(|| at - self.until);
             }

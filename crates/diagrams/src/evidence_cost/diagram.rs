@@ -2,13 +2,13 @@
 
 use super::ENTRY;
 use super::costs::{self, Cost, Costs};
-use super::draw::{Charts, Scale};
-use super::params::{Kind, Params};
+use super::draw::{Charts, DragHandle};
+use super::params::{EvidenceKind, Params};
 use super::target::CostTarget;
-use crate::kit::cluster::{Clustered, Design, Known, Stage};
-use figure::diagram::Keeps;
-use figure::reading::us;
-use figure::{Action, Choice, Entry, Frame, Reading, TextAlternative, Verdict};
+use crate::kit::cluster::{ClusterConfig, ClusterDiagram, ClusterReport, DrawContext};
+use figure::diagram::Preserved;
+use figure::metric::us;
+use figure::{Action, Entry, Frame, MenuItem, Metric, TextAlternative, Verdict};
 use machine::{Ratio, Time};
 use protocols::store::lock::Lock;
 use scene::{Point, Scene, Target, number};
@@ -18,14 +18,14 @@ use scene::{Point, Scene, Target, number};
 pub struct EvidenceCost {
     costs: Costs,
     /// The draggable point for the user's settings, as last drawn.
-    scale: Option<Scale>,
+    scale: Option<DragHandle>,
 }
 
 /// How wrong clocks may be, as holders think.
 const DRIFT: Ratio = Ratio::percent(1);
 
 /// What is run.
-pub fn design(params: &Params) -> Design<'_, Lock> {
+pub fn design(params: &Params) -> ClusterConfig<'_, Lock> {
     let server = Lock {
         replicas: params.replicas as u8,
         lease: params.life,
@@ -33,7 +33,7 @@ pub fn design(params: &Params) -> Design<'_, Lock> {
         drift: DRIFT,
         fencing: false,
     };
-    Design {
+    ClusterConfig {
         server,
         servers: params.replicas + 2,
         network: params,
@@ -46,71 +46,71 @@ pub fn design(params: &Params) -> Design<'_, Lock> {
     }
 }
 
-impl Clustered for EvidenceCost {
+impl ClusterDiagram for EvidenceCost {
     const ENTRY: &'static Entry = &ENTRY;
     type Params = Params;
     type Store = Lock;
 
-    fn design(params: &Params) -> Design<'_, Lock> {
+    fn config(params: &Params) -> ClusterConfig<'_, Lock> {
         design(params)
     }
 
     /// The kind of evidence and the prices change what is shown, and not the run.
-    fn keeps(before: &Params, after: &Params) -> Keeps {
+    fn preserved_on_change(before: &Params, after: &Params) -> Preserved {
         let Params { kind, price, harm, crashes, .. } = *before;
         let same = Params { kind, price, harm, crashes, ..after.clone() } == *before;
-        if same { Keeps::Run } else { Keeps::Inputs }
+        if same { Preserved::Run } else { Preserved::Inputs }
     }
 
     /// Costs know by themselves what they are of.
-    fn reset(&mut self) {}
+    fn on_new_run(&mut self) {}
 
-    fn refine(&mut self, params: &Params, events: u32) -> bool {
+    fn work_auxiliary(&mut self, params: &Params, events: u32) -> bool {
         self.costs.work(params, events)
     }
 
-    fn draw(&mut self, stage: Stage<'_, Self>, frame: Frame, into: &mut Scene) {
+    fn draw(&mut self, stage: DrawContext<'_, Self>, frame: Frame, into: &mut Scene) {
         self.scale = Charts { costs: &self.costs, stage }.draw(frame, into);
     }
 
     /// The reader's own point is moved along its lifetime.
-    fn dragged(&self, _params: &Params, trail: &[Point]) -> Option<Action> {
+    fn drag_action(&self, _params: &Params, trail: &[Point]) -> Option<Action> {
         let life = self.scale.as_ref()?.dragged(trail)?;
         Some(Action::Set(format!("life={}ms", life.as_us() / 1_000)))
     }
 
-    fn verdicts(&self, _params: &Params, known: &Known<'_>) -> Vec<Verdict> {
-        vec![known.linearizable()]
+    fn verdicts(&self, _params: &Params, known: &ClusterReport<'_>) -> Vec<Verdict> {
+        vec![known.linearizability()]
     }
 
-    fn readout(&self, params: &Params, known: &Known<'_>) -> Vec<Reading> {
+    fn metrics(&self, params: &Params, known: &ClusterReport<'_>) -> Vec<Metric> {
         let own = self.costs.own(params);
         let dollars = |id, label, value: Option<f64>| {
-            Reading::new(id, label, value).unit("$").decimals(0).beside()
+            Metric::new(id, label, value).unit("$").decimals(0).auxiliary()
         };
         let of =
             |cost: &Cost| costs::a_year(params, cost.rate, cost.dead.map_or(0.0, Time::as_s_f64));
         let best = own.and_then(|own| costs::best(params, own));
         let mut readout = vec![
             dollars("cost", "yours costs a year", own.map(of)),
-            Reading::new("best", "cheapest lifetime", best).unit("s").decimals(2).beside(),
-            Reading::new("rate", "messages", own.map(|own| own.rate))
+            Metric::new("best", "cheapest lifetime", best).unit("s").decimals(2).auxiliary(),
+            Metric::new("rate", "messages", own.map(|own| own.rate))
                 .decimals(1)
                 .unit("/s")
-                .beside(),
-            Reading::ms("dead", "believed after a crash", own.and_then(|own| own.dead).map(us))
-                .beside(),
+                .auxiliary(),
+            Metric::ms("dead", "believed after a crash", own.and_then(|own| own.dead).map(us))
+                .auxiliary(),
         ];
         readout.extend(
             known
-                .readout()
+                .metrics()
                 .into_iter()
                 .filter(|one| ["reads", "writes", "refused"].contains(&one.id)),
         );
         readout
     }
 
-    fn tasks(&self, params: &Params, _known: &Known<'_>) -> Vec<(&'static str, bool)> {
+    fn tasks(&self, params: &Params, _known: &ClusterReport<'_>) -> Vec<(&'static str, bool)> {
         let own = self.costs.own(params);
         let best = own.and_then(|own| costs::best(params, own));
         let near = best.is_some_and(|best| (best / params.life.as_s_f64() - 1.0).abs() < 0.2);
@@ -118,10 +118,10 @@ impl Clustered for EvidenceCost {
         vec![("least", near), ("quick", quick), ("long", best.is_some_and(|best| best > 30.0))]
     }
 
-    fn menu(&self, _params: &Params, target: &Target) -> Vec<Choice> {
+    fn menu(&self, _params: &Params, target: &Target) -> Vec<MenuItem> {
         let Some(CostTarget::Cost(kind, life)) = target.decode() else { return Vec::new() };
         let query = format!("kind={kind}&life={life}ms");
-        vec![Choice::direct(Action::Set(query), "Make this your evidence")]
+        vec![MenuItem::direct(Action::Set(query), "Make this your evidence")]
     }
 
     fn text_alternative(&self, params: &Params) -> Option<TextAlternative> {
@@ -136,7 +136,7 @@ impl Clustered for EvidenceCost {
                 dead,
             ]
         };
-        let costs = Kind::ALL.iter().flat_map(|kind| self.costs.of(*kind));
+        let costs = EvidenceKind::ALL.iter().flat_map(|kind| self.costs.of(*kind));
         Some(TextAlternative {
             caption: format!("What evidence costs among {} processes", params.replicas),
             head: ["evidence", "lasts", "messages a second", "believed after a crash"]

@@ -3,20 +3,20 @@
 
 use super::costs::{self, Costs};
 use super::diagram::EvidenceCost;
-use super::params::Kind;
+use super::params::EvidenceKind;
 use super::target::CostTarget;
-use crate::kit::cluster::Stage;
-use crate::kit::parts::signs::MIDDLE;
-use figure::{Frame, Sign, words};
+use crate::kit::cluster::DrawContext;
+use crate::kit::parts::symbols::MIDDLE;
+use figure::{Frame, LegendSymbol, words};
 use machine::Time;
-use scene::chart::{Axis, Lines, Rule, Sample, Series, Trace, short};
-use scene::layout::{Wish, place_labels};
-use scene::{Hit, Lettering, Point, Rect, Scene, Shape, Style, Token, number};
+use scene::chart::{Axis, LineChart, Rule, Sample, Series, SeriesStyle, format_short};
+use scene::layout::{LabelRequest, place_labels};
+use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token, number};
 
 /// What the diagram draws besides the signs of every cluster.
-pub const SIGNS: &[Sign] = &[
-    Sign { id: "yours", name: words("yours: drag it"), draw: |scene| own(scene, MIDDLE) },
-    Sign {
+pub const SIGNS: &[LegendSymbol] = &[
+    LegendSymbol { id: "yours", name: words("yours: drag it"), draw: |scene| own(scene, MIDDLE) },
+    LegendSymbol {
         id: "elsewhere",
         name: words("evidence elsewhere, by its documentation"),
         draw: |scene| scene.mark(MIDDLE, ELSEWHERE.0, ELSEWHERE.1, ELSEWHERE.2),
@@ -66,7 +66,7 @@ const IN_USE: [(&str, f64, f64, &str); 6] = [
 ];
 
 /// The position of the user's draggable point, and the scale that converts a drag into a lifetime.
-pub struct Scale {
+pub struct DragHandle {
     at: Point,
     /// The x coordinate of a lifetime of 1 s. `ten` is that of 10 s.
     second: f32,
@@ -76,7 +76,7 @@ pub struct Scale {
 /// How far from the point a hand may begin to drag it.
 const GRIP: f32 = 16.0;
 
-impl Scale {
+impl DragHandle {
     /// The lifetime that the point is dragged to, if a trail begins at it.
     pub fn dragged(&self, trail: &[Point]) -> Option<Time> {
         let (from, to) = (trail.first()?, trail.last()?);
@@ -99,12 +99,13 @@ fn draw_in_use(
     mut taken: Vec<Rect>,
 ) {
     let (shape, size, style) = ELSEWHERE;
-    let lettering = Lettering::new(11.5).middle();
+    let lettering = TextStyle::new(11.5).middle();
     let places = IN_USE.map(|(_, life, messages, _)| place(life, messages / life));
     let wish = |(place, (name, ..)): (&Point, &(&str, f64, f64, &str))| {
-        Wish::of_text(name, lettering.font, *place).beyond(size + 4.0, Point::new(1.0, 0.0))
+        LabelRequest::of_text(name, lettering.font, *place)
+            .with_gap(size + 4.0, Point::new(1.0, 0.0))
     };
-    let wishes: Vec<Wish> = places.iter().zip(&IN_USE).map(wish).collect();
+    let wishes: Vec<LabelRequest> = places.iter().zip(&IN_USE).map(wish).collect();
     taken.extend(places.map(|at| Rect::around(at, size, size)));
     let [top, foot] = [place(0.1, TOP / DAY), place(2e7, 1e-3 / DAY)];
     let area = Rect::new(top.x, top.y, rect.right() - top.x, foot.y - top.y);
@@ -115,8 +116,8 @@ fn draw_in_use(
             scene.text_middle(label.center(), *name, lettering);
         }
         let words = format!("{name}: {source}");
-        let hit = Hit::pointer(CostTarget::InUse(name), words, Rect::around(at, 7.0, 7.0));
-        scene.add_hit(hit.sign("elsewhere"));
+        let hit = Hit::pointer_only(CostTarget::InUse(name), words, Rect::around(at, 7.0, 7.0));
+        scene.add_hit(hit.symbol("elsewhere"));
     }
 }
 
@@ -125,12 +126,12 @@ pub struct Charts<'a> {
     /// The measurements.
     pub costs: &'a Costs,
     /// The run and the views that all cluster diagrams share.
-    pub stage: Stage<'a, EvidenceCost>,
+    pub stage: DrawContext<'a, EvidenceCost>,
 }
 
 impl Charts<'_> {
     /// Draws the views that `frame` asks for; where the reader's own point stands, if it is drawn.
-    pub fn draw(mut self, frame: Frame, scene: &mut Scene) -> Option<Scale> {
+    pub fn draw(mut self, frame: Frame, scene: &mut Scene) -> Option<DragHandle> {
         let all = Rect::new(0.0, 0.0, frame.width, frame.height);
         scene.rect(all, 0.0, Style::fill(Token::Surface));
         let Some(view) = frame.view else {
@@ -154,12 +155,12 @@ impl Charts<'_> {
         area: Rect,
         zoom: f32,
         scene: &mut Scene,
-    ) -> Option<Scale> {
+    ) -> Option<DragHandle> {
         match view {
             0 => return self.draw_cost(area, scene),
             1 => self.draw_dead(area, scene),
             view => {
-                let Stage { run, watch, .. } = &mut self.stage;
+                let DrawContext { run, watch, .. } = &mut self.stage;
                 watch.draw_view(run, (view - 2, area, zoom), scene);
             }
         }
@@ -167,14 +168,16 @@ impl Charts<'_> {
     }
 
     /// Messages a second over the lifetime.
-    fn draw_cost(&self, area: Rect, scene: &mut Scene) -> Option<Scale> {
+    fn draw_cost(&self, area: Rect, scene: &mut Scene) -> Option<DragHandle> {
         scene.heading(area, "WHAT EVIDENCE COSTS");
         let rect = Rect::new(area.x + 16.0, area.y + 36.0, area.w - 28.0, area.h - 44.0);
         let params = self.stage.params;
         let x = Axis::log("evidence lasts, in seconds", (0.1, 2e7), 9);
         let y = Axis::log("messages a day, of all together", (1e-3, TOP), 7);
-        let mut series: Vec<Series> =
-            Kind::ALL.iter().map(|kind| self.series(*kind, |cost| Some(cost.rate * DAY))).collect();
+        let mut series: Vec<Series> = EvidenceKind::ALL
+            .iter()
+            .map(|kind| self.series(*kind, |cost| Some(cost.rate * DAY)))
+            .collect();
         let own = self.costs.own(params);
         let best = own.and_then(|own| Some((own, costs::best(params, own)?)));
         for (times, name) in
@@ -182,9 +185,10 @@ impl Charts<'_> {
         {
             series.extend(best.map(|best| self.as_dear(best, times, name)));
         }
-        let rules = best
-            .map(|(_, best)| Rule::Moment(best, format!("cheapest for you: {} s", short(best))));
-        let chart = Lines { x: &x, y: &y, note: "", series: &series, rules: rules.as_slice() };
+        let rules = best.map(|(_, best)| {
+            Rule::Moment(best, format!("cheapest for you: {} s", format_short(best)))
+        });
+        let chart = LineChart { x: &x, y: &y, note: "", series: &series, rules: rules.as_slice() };
         chart.draw(scene, rect);
         let place = |life: f64, rate: f64| chart.point(rect, life, rate * DAY);
         // Where nothing is drawn yet: off the curves, and off what is said of the cheapest at the top.
@@ -203,8 +207,10 @@ impl Charts<'_> {
             number::duration(own.life.as_us()),
             number::decimal(own.rate, 1)
         );
-        scene.add_hit(Hit::new(CostTarget::Yours, label, Rect::around(at, 9.0, 9.0)).sign("yours"));
-        Some(Scale { at, second: place(1.0, 1.0).x, ten: place(10.0, 1.0).x })
+        scene.add_hit(
+            Hit::new(CostTarget::Yours, label, Rect::around(at, 9.0, 9.0)).symbol("yours"),
+        );
+        Some(DragHandle { at, second: place(1.0, 1.0).x, ten: place(10.0, 1.0).x })
     }
 
     /// How long it was believed after the crash, over the lifetime.
@@ -214,12 +220,13 @@ impl Charts<'_> {
         let x = Axis::log("evidence lasts, in seconds", (0.1, 30.0), 6);
         let y = Axis::log("believed for so many seconds more", (0.05, 60.0), 4);
         let dead = |cost: &costs::Cost| cost.dead.map(|dead| dead.as_s_f64().max(0.05));
-        let unnamed = |kind: &Kind| Series { name: String::new(), ..self.series(*kind, dead) };
-        let series: Vec<Series> = Kind::ALL.iter().map(unnamed).collect();
-        Lines { x: &x, y: &y, note: "", series: &series, rules: &[] }.draw(scene, rect);
+        let unnamed =
+            |kind: &EvidenceKind| Series { name: String::new(), ..self.series(*kind, dead) };
+        let series: Vec<Series> = EvidenceKind::ALL.iter().map(unnamed).collect();
+        LineChart { x: &x, y: &y, note: "", series: &series, rules: &[] }.draw(scene, rect);
     }
 
-    fn series(&self, kind: Kind, value: impl Fn(&costs::Cost) -> Option<f64>) -> Series {
+    fn series(&self, kind: EvidenceKind, value: impl Fn(&costs::Cost) -> Option<f64>) -> Series {
         let sample = |cost: &costs::Cost| Sample {
             x: cost.life.as_s_f64(),
             y: value(cost),
@@ -235,7 +242,7 @@ impl Charts<'_> {
         };
         let samples = self.costs.of(kind).into_iter().map(sample).collect();
         let (token, shape) = kind.look();
-        Series { name: kind.label().to_owned(), trace: Trace::Points, shape, token, samples }
+        Series { name: kind.label().to_owned(), trace: SeriesStyle::Points, shape, token, samples }
     }
 
     /// An iso-cost line: all that costs so many times as much as the reader's kind at its cheapest.
@@ -252,6 +259,12 @@ impl Charts<'_> {
         };
         let samples = (0..=66).map(sample).take_while(|sample| sample.y.is_some()).collect();
         let name = name.to_owned();
-        Series { name, trace: Trace::Expected, shape: Shape::Circle, token: Token::Muted, samples }
+        Series {
+            name,
+            trace: SeriesStyle::Expected,
+            shape: Shape::Circle,
+            token: Token::Muted,
+            samples,
+        }
     }
 }

@@ -1,13 +1,13 @@
 //! The diagram's parameters.
 
-use crate::kit::cluster::Travel;
-use crate::kit::cluster::groups::{Clients, Faults, Network};
+use crate::kit::cluster::NetworkModel;
+use crate::kit::cluster::param_groups::{Clients, Faults, Network};
 use machine::{NodeId, Time};
 use params::{choice, ms, params, secs};
 
 choice! {
     /// A kind of evidence that somebody is there.
-    pub enum Kind {
+    pub enum EvidenceKind {
         /// Each tells all others that it is alive.
         All "all" => "heartbeats, all to all",
         /// Each tells the next one on a ring. [Larrea 1999]
@@ -27,7 +27,7 @@ params! {
     /// Replicas that serve under a lock with a lease, and what that costs their owner.
     pub struct Params {
         /// What tells the others that somebody is there. The yellow point is yours.
-        "kind" kind: Choice(Kind) = Kind::Lease, label "evidence";
+        "kind" kind: Choice(EvidenceKind) = EvidenceKind::Lease, label "evidence";
         /// For how long it is good. It is renewed three times in that time. Drag the yellow point, or set it here.
         "life" life: Duration = secs(1), in ms(100)..=secs(30), link secs(600), log, label "it lasts";
         /// Replicas that serve clients; the same number of processes sends heartbeats.
@@ -62,7 +62,7 @@ impl Params {
 }
 
 /// Clients are at home at replicas.
-impl Travel for Params {
+impl NetworkModel for Params {
     fn latency(&self) -> Time {
         self.network.latency
     }

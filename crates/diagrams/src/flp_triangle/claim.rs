@@ -3,7 +3,7 @@
 //! Fischer, Lynch and Paterson (JACM 1985) show that no protocol satisfies all five. If any one is
 //! dropped, a protocol exists. The diagram runs that protocol as the *witness*.
 
-use super::params::{Lost, Params, Timing};
+use super::params::{DroppedProperty, Params, Timing};
 
 /// An assumption about the system or the protocol, or a requirement on the protocol.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -165,8 +165,8 @@ impl Witness {
             Self::Undecided
         } else if helped(Assumption::Safety) {
             match params.lost {
-                Lost::Agreement => Self::WaitOne,
-                Lost::Validity => Self::AlwaysZero,
+                DroppedProperty::Agreement => Self::WaitOne,
+                DroppedProperty::Validity => Self::AlwaysZero,
             }
         } else {
             Self::Middle

@@ -2,24 +2,24 @@
 //! dragging of the knob, and crashes and restarts.
 
 use super::claim::Assumption;
-use super::draw::{Picture, Plate, Spot};
+use super::draw::{KnobPosition, Picture, TriangleLayout};
 use super::params::Params;
 use super::protocol::Protocol;
-use super::report::Known;
+use super::report::ReportInput;
 use super::run::{self, Run};
 use super::target::TriangleTarget;
-use super::{ENTRY, target, text_alternative, words};
-use crate::kit::agreement::Story;
-use crate::kit::parts::{menu, words as common};
-use figure::diagram::{At, Diagram, Moment, Plan};
+use super::{ENTRY, target, text, text_alternative};
+use crate::kit::agreement::Narrator;
+use crate::kit::parts::{menu, text as common};
+use figure::diagram::{Diagram, RunAt, RunPlan, TimeJump};
 use figure::fingerprint::Fingerprint;
 use figure::{
-    Action, Choice, Entry, FeedLine, Frame, Mark, Reading, RunTarget, TextAlternative, Verdict,
+    Action, Entry, Frame, LogLine, Mark, MenuItem, Metric, RunTarget, TextAlternative, Verdict,
 };
 use machine::{NodeId, Time};
-use params::Declared;
+use params::Parameters;
 use scene::{Point, Scene, Target};
-use sim::{Input, Intervention, Names};
+use sim::{Input, Intervention, NodeNames};
 
 /// How far from the handle's middle it can be taken hold of.
 const GRIP: f32 = 28.0;
@@ -27,17 +27,17 @@ const GRIP: f32 = 28.0;
 /// The diagram's state apart from the run: the last layout and the drag in progress.
 #[derive(Default)]
 pub struct Triangle {
-    plate: Plate,
+    plate: TriangleLayout,
     /// The position of the knob while it is being dragged.
     held: Option<Point>,
 }
 
-fn known(at: At<'_, Triangle>) -> Known<'_> {
-    Known { params: at.params, run: at.run, now: at.now }
+fn known(at: RunAt<'_, Triangle>) -> ReportInput<'_> {
+    ReportInput { params: at.params, run: at.run, now: at.now }
 }
 
-fn story(at: At<'_, Triangle>) -> Story<'_, Protocol> {
-    words::story(at.params, at.run)
+fn story(at: RunAt<'_, Triangle>) -> Narrator<'_, Protocol> {
+    text::story(at.params, at.run)
 }
 
 impl Diagram for Triangle {
@@ -45,16 +45,16 @@ impl Diagram for Triangle {
     type Params = Params;
     type Run = Run;
 
-    fn notation(params: &Params) -> Names {
-        Names { servers: params.processes as u8, nodes: params.processes as u8 }
+    fn notation(params: &Params) -> NodeNames {
+        NodeNames { servers: params.processes as u8, nodes: params.processes as u8 }
     }
 
-    fn run(plan: Plan<'_, Self>) -> Run {
+    fn build_run(plan: RunPlan<'_, Self>) -> Run {
         run::open(plan.params, plan.inputs, plan.events)
     }
 
     fn fingerprint(_params: &Params, run: &Run) -> Fingerprint {
-        run.record().record.fingerprint(run.messages())
+        run.record().record.fingerprint(run.message_fingerprint())
     }
 
     fn new(_params: &Params) -> Self {
@@ -62,7 +62,7 @@ impl Diagram for Triangle {
     }
 
     /// Channels are reliable here, so processes are all that can be touched.
-    fn allows(params: &Params, input: &Input) -> Result<(), String> {
+    fn check_intervention(params: &Params, input: &Input) -> Result<(), String> {
         match input.what {
             Intervention::Crash(_) if !params.crash => {
                 Err("Nobody crashes: that assumption is dropped.".to_owned())
@@ -73,7 +73,7 @@ impl Diagram for Triangle {
     }
 
     /// `hold:120,85` draws the knob where it is dragged, `hold` where it is.
-    fn turn(&mut self, _run: &mut Run, code: &str) -> Result<(), String> {
+    fn change_view(&mut self, _run: &mut Run, code: &str) -> Result<(), String> {
         let (what, place) = code.split_once(':').unwrap_or((code, ""));
         if what != "hold" {
             return Err(format!("There is no {code}."));
@@ -84,35 +84,35 @@ impl Diagram for Triangle {
         Ok(())
     }
 
-    fn label(params: &Params, input: &Input) -> String {
+    fn intervention_label(params: &Params, input: &Input) -> String {
         common::intervention(Self::notation(params), &input.what)
     }
 
-    fn tell(&self, at: At<'_, Self>, between: (Time, Time)) -> Vec<FeedLine> {
-        story(at).tell(between)
+    fn log_lines(&self, at: RunAt<'_, Self>, between: (Time, Time)) -> Vec<LogLine> {
+        story(at).log_lines(between)
     }
 
-    fn tell_all(&self, at: At<'_, Self>, between: (Time, Time)) -> Vec<FeedLine> {
-        story(at).tell_all(between)
+    fn detail_log_lines(&self, at: RunAt<'_, Self>, between: (Time, Time)) -> Vec<LogLine> {
+        story(at).detail_log_lines(between)
     }
 
-    fn describe(&self, at: At<'_, Self>, what: &Target) -> Option<String> {
+    fn describe(&self, at: RunAt<'_, Self>, what: &Target) -> Option<String> {
         target::describe(at.params, at.run, what)
     }
 
-    fn related(&self, at: At<'_, Self>, what: &Target) -> Vec<Target> {
-        story(at).related(what)
+    fn related_targets(&self, at: RunAt<'_, Self>, what: &Target) -> Vec<Target> {
+        story(at).related_targets(what)
     }
 
-    fn moments(&self, at: At<'_, Self>, what: &Target) -> Vec<Moment> {
-        story(at).moments(what)
+    fn time_jumps(&self, at: RunAt<'_, Self>, what: &Target) -> Vec<TimeJump> {
+        story(at).time_jumps(what)
     }
 
-    fn menu(&self, at: At<'_, Self>, target: &Target) -> Vec<Choice> {
+    fn menu(&self, at: RunAt<'_, Self>, target: &Target) -> Vec<MenuItem> {
         let found = match (target.decode(), target.decode()) {
             (Some(TriangleTarget::Assumption(one)), _) => Some(flip(at.params, one)),
             (Some(TriangleTarget::Spot(spot)), _) => {
-                Some(Choice::direct(to(at.params, spot), Spot(spot).label()))
+                Some(MenuItem::direct(to(at.params, spot), KnobPosition(spot).label()))
             }
             (_, Some(RunTarget::Process(name))) => {
                 let node = menu::process_named(Self::notation(at.params), name);
@@ -125,14 +125,14 @@ impl Diagram for Triangle {
     }
 
     /// Where the handle was dragged to, if the trail begins at it.
-    fn gesture(&self, at: At<'_, Self>, trail: &[Point]) -> Option<Action> {
+    fn gesture_action(&self, at: RunAt<'_, Self>, trail: &[Point]) -> Option<Action> {
         let (from, last) = (trail.first()?, trail.last()?);
         let held = from.distance(self.plate.handle) < GRIP;
         let spot = self.plate.nearest(*last).filter(|_| held)?;
         Some(to(at.params, spot.0))
     }
 
-    fn draw(&mut self, at: At<'_, Self>, frame: Frame, into: &mut Scene) {
+    fn draw(&mut self, at: RunAt<'_, Self>, frame: Frame, into: &mut Scene) {
         let window = run::shown(at.params, (at.run, frame.zoom));
         let picture = Picture { params: at.params, run: at.run, window, held: self.held };
         if let Some(plate) = picture.draw(frame, into) {
@@ -140,28 +140,28 @@ impl Diagram for Triangle {
         }
     }
 
-    fn verdicts(&self, at: At<'_, Self>) -> Vec<Verdict> {
+    fn verdicts(&self, at: RunAt<'_, Self>) -> Vec<Verdict> {
         known(at).verdicts()
     }
 
-    fn readout(&self, at: At<'_, Self>) -> Vec<Reading> {
+    fn metrics(&self, at: RunAt<'_, Self>) -> Vec<Metric> {
         known(at).readout()
     }
 
-    fn tasks(&self, at: At<'_, Self>) -> Vec<(&'static str, bool)> {
+    fn tasks(&self, at: RunAt<'_, Self>) -> Vec<(&'static str, bool)> {
         known(at).tasks()
     }
 
-    fn marks(&self, at: At<'_, Self>) -> Vec<Mark> {
+    fn marks(&self, at: RunAt<'_, Self>) -> Vec<Mark> {
         known(at).marks()
     }
 
-    fn text_alternative(&self, at: At<'_, Self>) -> TextAlternative {
+    fn text_alternative(&self, at: RunAt<'_, Self>) -> TextAlternative {
         text_alternative::text_alternative(at.params, at.run)
     }
 
     #[cfg(feature = "files")]
-    fn trace(&self, at: At<'_, Self>, each: &mut dyn FnMut(&figure::TraceEvent)) {
+    fn trace(&self, at: RunAt<'_, Self>, each: &mut dyn FnMut(&figure::TraceEvent)) {
         let names = Self::notation(at.params);
         at.run.replay(&mut crate::kit::agreement::Tracer { story: story(at), names, each });
     }
@@ -171,33 +171,33 @@ impl Diagram for Triangle {
 fn set(params: &Params, change: impl FnOnce(&mut Params)) -> Action {
     let mut changed = params.clone();
     change(&mut changed);
-    Action::Set(changed.change_from(params))
+    Action::Set(changed.diff_query(params))
 }
 
 /// What puts the knob at a spot.
 fn to(params: &Params, spot: u8) -> Action {
-    set(params, |params| *params = Spot(spot).of(params))
+    set(params, |params| *params = KnobPosition(spot).of(params))
 }
 
-fn flip(params: &Params, one: Assumption) -> Choice {
+fn flip(params: &Params, one: Assumption) -> MenuItem {
     let holds = one.holds(params);
     let verb = if holds { "Drop" } else { "Assume" };
     let action = set(params, |params| one.put(params, !holds));
-    Choice::direct(action, format!("{verb} {}", one.label().to_lowercase()))
+    MenuItem::direct(action, format!("{verb} {}", one.label().to_lowercase()))
 }
 
-fn all_five(params: &Params) -> Option<Choice> {
+fn all_five(params: &Params) -> Option<MenuItem> {
     let missing = Assumption::ALL.into_iter().any(|one| !one.holds(params));
     let action = set(params, |params| {
         Assumption::ALL.into_iter().for_each(|one| one.put(params, true));
     });
-    missing.then(|| Choice::direct(action, "Switch all five on"))
+    missing.then(|| MenuItem::direct(action, "Switch all five on"))
 }
 
 /// What can be done to a process: one crash, and its end.
-fn of_process(at: At<'_, Triangle>, node: NodeId) -> Option<Choice> {
+fn of_process(at: RunAt<'_, Triangle>, node: NodeId) -> Option<MenuItem> {
     let (record, now) = (&at.run.record().record, at.now);
-    let what = if record.down(now).contains(node) {
+    let what = if record.down_at(now).contains(node) {
         Intervention::Restart { node, wiped: false }
     } else if at.params.crash && record.crashes(now) == 0 {
         Intervention::Crash(node)

@@ -1,33 +1,34 @@
 //! Draws the two views: the triangle, and the space-time diagram of the run.
 
 pub mod glyph;
-mod plate;
+mod triangle;
 
 use super::claim::Witness;
 use super::params::{Params, Timing};
 use super::protocol::{Msg, Protocol};
 use super::run::Run;
-use super::words;
-use crate::kit::agreement::{Lanes, Shown as _};
-use crate::kit::lanes::Look;
+use super::text;
+use crate::kit::agreement::{Lanes, ObservableConsensus as _};
+use crate::kit::lanes::MessageStyle;
 use figure::Frame;
 use machine::Time;
 use scene::{Point, Rect, Scene, Shape, Style, Token};
 
-pub use plate::{Plate, Spot};
+pub use triangle::{KnobPosition, TriangleLayout};
 
 /// The style of an ordinary message.
-pub const MESSAGE: Look = Look {
+pub const MESSAGE: MessageStyle = MessageStyle {
     sign: "message",
     line: Style { alpha: 150, ..Style::stroke(Token::Ink, 1.0) },
     head: (Shape::Circle, 1.8, Style::fill(Token::Ink)),
 };
 
 /// The style of a message that the adversary delays.
-pub const LATE: Look = Look { sign: "late", line: Style::stroke(Token::Red, 1.5), ..MESSAGE };
+pub const LATE: MessageStyle =
+    MessageStyle { sign: "late", line: Style::stroke(Token::Red, 1.5), ..MESSAGE };
 
 /// The style of a heartbeat.
-pub const HEARTBEAT: Look = Look {
+pub const HEARTBEAT: MessageStyle = MessageStyle {
     sign: "heartbeat",
     line: Style { alpha: 110, ..Style::stroke(Token::Muted, 1.0).dotted() },
     head: (Shape::Circle, 1.2, Style::fill(Token::Muted)),
@@ -56,7 +57,7 @@ pub struct Picture<'a> {
 
 impl Picture<'_> {
     /// Draws the views that `frame` asks for; where things are on the plate, if that is drawn.
-    pub fn draw(&self, frame: Frame, scene: &mut Scene) -> Option<Plate> {
+    pub fn draw(&self, frame: Frame, scene: &mut Scene) -> Option<TriangleLayout> {
         let all = Rect::new(0.0, 0.0, frame.width, frame.height);
         scene.rect(all, 0.0, Style::fill(Token::Surface));
         match frame.view {
@@ -64,10 +65,10 @@ impl Picture<'_> {
                 self.draw_run(all, scene);
                 None
             }
-            Some(_) => Some(plate::draw(self, all, scene)),
+            Some(_) => Some(triangle::draw(self, all, scene)),
             None => {
                 let (left, right) = all.split_left((all.w * 0.46).round());
-                let plate = plate::draw(self, left, scene);
+                let plate = triangle::draw(self, left, scene);
                 self.draw_run(right, scene);
                 let (top, bottom) = (Point::new(right.x, 0.0), Point::new(right.x, all.h));
                 scene.line(top, bottom, Style::stroke(Token::Line, 1.25));
@@ -87,7 +88,7 @@ impl Picture<'_> {
         };
         let partial = witness == Witness::AfterGst && params.timing == Timing::Partial;
         let gst = partial.then_some(params.gst);
-        let story = words::story(params, self.run);
+        let story = text::story(params, self.run);
         Lanes {
             story,
             window: self.window,

@@ -2,52 +2,65 @@
 
 use super::draw::{self, glyph};
 use crate::kit::agreement;
-use crate::kit::parts::signs::MIDDLE;
-use figure::{Sign, signs, words};
+use crate::kit::parts::symbols::MIDDLE;
+use figure::{LegendSymbol, concat_legends, words};
 use scene::{Scene, Token};
 
 /// The symbols, in legend order.
-pub static LEGEND: [Sign; OWN.len() + agreement::SIGNS.len()] = signs(OWN, agreement::SIGNS);
+pub static LEGEND: [LegendSymbol; OWN.len() + agreement::SIGNS.len()] =
+    concat_legends(OWN, agreement::SIGNS);
 
-const OWN: &[Sign] = &[
-    Sign {
+const OWN: &[LegendSymbol] = &[
+    LegendSymbol {
         id: "assumed",
         name: words("demand made; colours only tell them apart"),
         draw: |scene| glyph::toggle(scene, (MIDDLE, 8.0), (true, Token::Blue)),
     },
-    Sign {
+    LegendSymbol {
         id: "dropped",
         name: words("demand dropped"),
         draw: |scene| glyph::toggle(scene, (MIDDLE, 8.0), (false, Token::Blue)),
     },
-    Sign {
+    LegendSymbol {
         id: "knob",
         name: words("what is kept: drag it; ✗: no protocol keeps all of that"),
         draw: |scene| glyph::knob(scene, MIDDLE, (7.0, true)),
     },
-    Sign {
+    LegendSymbol {
         id: "spot",
         name: words("where it can be put"),
         draw: |scene| glyph::spot(scene, MIDDLE),
     },
-    Sign {
+    LegendSymbol {
         id: "edge",
         name: words("two corners kept"),
         draw: |scene| agreement::across(scene, draw::EDGE),
     },
-    Sign { id: "impossible", name: words("no protocol can"), draw: |scene| inside(scene, true) },
-    Sign { id: "possible", name: words("a protocol can"), draw: |scene| inside(scene, false) },
-    Sign {
+    LegendSymbol {
+        id: "impossible",
+        name: words("no protocol can"),
+        draw: |scene| inside(scene, true),
+    },
+    LegendSymbol {
+        id: "possible",
+        name: words("a protocol can"),
+        draw: |scene| inside(scene, false),
+    },
+    LegendSymbol {
         id: "message",
         name: words("message; R: report, P: proposal, ⊥: none"),
         draw: |scene| draw::MESSAGE.sample(scene),
     },
-    Sign {
+    LegendSymbol {
         id: "late",
         name: words("made late by the adversary"),
         draw: |scene| draw::LATE.sample(scene),
     },
-    Sign { id: "heartbeat", name: words("heartbeat"), draw: |scene| draw::HEARTBEAT.sample(scene) },
+    LegendSymbol {
+        id: "heartbeat",
+        name: words("heartbeat"),
+        draw: |scene| draw::HEARTBEAT.sample(scene),
+    },
 ];
 
 fn inside(scene: &mut Scene, impossible: bool) {

@@ -15,7 +15,7 @@ choice! {
 
 choice! {
     /// What is given up when agreement and validity are dropped.
-    pub enum Lost {
+    pub enum DroppedProperty {
         /// Two may decide differently.
         Agreement "agreement" => "agreement",
         /// What is decided need not have been proposed.
@@ -55,7 +55,7 @@ params! {
         /// Which bounds on time hold when asynchrony is dropped.
         "time" timing: Choice(Timing) = Timing::Partial, label "synchrony", when ("async", "off"), group "Demands";
         /// What is given up when agreement and validity are dropped.
-        "lose" lost: Choice(Lost) = Lost::Agreement, label "given up", when ("safe", "off"), group "Demands";
+        "lose" lost: Choice(DroppedProperty) = DroppedProperty::Agreement, label "given up", when ("safe", "off"), group "Demands";
         /// Processes, A, B, C and so on. The first half and one more propose 1, the others 0.
         "n" processes: Count("processes") = 3, in 3..=7, label "processes", group "Protocol";
         /// Time of a message: the mean without a bound, the bound with one.

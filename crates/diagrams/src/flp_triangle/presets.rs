@@ -5,7 +5,7 @@ use machine::Time;
 
 /// The examples, in menu order.
 pub static PRESETS: &[Preset] = &[
-    Preset::new("middle", "Nobody crashes, nobody decides", "len=800ms", MIDDLE).asks(
+    Preset::new("middle", "Nobody crashes, nobody decides", "len=800ms", MIDDLE).with_question(
         2,
         "What will come of A's proposal?",
         &[
@@ -14,7 +14,7 @@ pub static PRESETS: &[Preset] = &[
             ("nobody decides, and all is as before", "Round 2 begins as round 1 began"),
         ],
     ),
-    Preset::new("crash", "The crash that ends it", "ev=xC@0.13", CRASH).asks(
+    Preset::new("crash", "The crash that ends it", "ev=xC@0.13", CRASH).with_question(
         1,
         "What will A and B do?",
         &[
@@ -23,38 +23,37 @@ pub static PRESETS: &[Preset] = &[
             ("go on undecided", "begins as round"),
         ],
     ),
-    Preset::new("coin", "Determinism dropped: a coin", "det=off&who=none&seed=20", COIN).asks(
-        2,
-        "Which value will be decided?",
-        &[("0", "decides 0"), ("1", "decides 1")],
-    ),
-    Preset::new("gst", "Asynchrony dropped: time after a while", "async=off&seed=3", GST).asks(
-        3,
-        "Who will decide first?",
-        &[("B", "B decides"), ("C", "C decides")],
-    ),
+    Preset::new("coin", "Determinism dropped: a coin", "det=off&who=none&seed=20", COIN)
+        .with_question(
+            2,
+            "Which value will be decided?",
+            &[("0", "decides 0"), ("1", "decides 1")],
+        ),
+    Preset::new("gst", "Asynchrony dropped: time after a while", "async=off&seed=3", GST)
+        .with_question(3, "Who will decide first?", &[("B", "B decides"), ("C", "C decides")]),
     Preset::new("rounds", "Asynchrony dropped: always on time", "async=off&time=always", ROUNDS)
-        .asks(
+        .with_question(
             2,
             "What will A and B decide?",
             &[("both 0", "B decides 0"), ("both 1", "A decides 1"), ("A 0 and B 1", "B decides 1")],
         ),
-    Preset::new("all", "No crashes: wait for all", "crash=off", ALL).asks(
+    Preset::new("all", "No crashes: wait for all", "crash=off", ALL).with_question(
         1,
         "The last message is late. What will B and C decide?",
         &[("0, as A did", "C decides 0"), ("1, which most hold", "C decides 1")],
     ),
-    Preset::new("disagree", "Agreement given up: two differ", "safe=off", DISAGREE).asks(
+    Preset::new("disagree", "Agreement given up: two differ", "safe=off", DISAGREE).with_question(
         1,
         "Both hear A's 1. What will B and C decide?",
         &[("both 1", "C decides 1"), ("B 1 and C 0", "C decides 0"), ("both 0", "B decides 0")],
     ),
-    Preset::new("zero", "Validity given up: nobody's value", "safe=off&lose=validity", ZERO).asks(
-        0,
-        "A crashes. Will anybody decide otherwise for that?",
-        &[("no", "A crashes"), ("yes, 1", "decides 1")],
-    ),
-    Preset::new("wait", "Termination given up: nothing is broken", "live=off", WAIT).asks(
+    Preset::new("zero", "Validity given up: nobody's value", "safe=off&lose=validity", ZERO)
+        .with_question(
+            0,
+            "A crashes. Will anybody decide otherwise for that?",
+            &[("no", "A crashes"), ("yes, 1", "decides 1")],
+        ),
+    Preset::new("wait", "Termination given up: nothing is broken", "live=off", WAIT).with_question(
         0,
         "The adversary goes on. What will come of it?",
         &[

@@ -1,43 +1,45 @@
 //! Combines the witness protocols into one state machine, and describes their messages and states
 //! as text.
 
-use crate::kit::agreement::Shown;
+use crate::kit::agreement::ObservableConsensus;
 use crate::kit::one_of::one_of;
 use machine::NodeSet;
-use protocols::consensus::ben_or::{BenOr, Phase, Says};
+use protocols::consensus::ben_or::{BenOr, Payload, Phase};
 use protocols::consensus::flood_set::FloodSet;
-use protocols::consensus::naive::{Input, Naive};
+use protocols::consensus::naive::{Input, NaiveConsensus};
 use protocols::consensus::paxos::{Message, Paxos};
 use protocols::consensus::rounds::Rounds;
 use sim::World;
 use std::hash::{Hash, Hasher};
 
-one_of!(Naive(Naive), Paxos(Paxos), FloodSet(Rounds<FloodSet>), BenOr(BenOr));
+one_of!(Naive(NaiveConsensus), Paxos(Paxos), FloodSet(Rounds<FloodSet>), BenOr(BenOr));
 
-impl Shown for Protocol {
+impl ObservableConsensus for Protocol {
     const COIN: &'static str = "has seen no proposal, and takes";
 
     fn is_heartbeat(msg: &Msg) -> bool {
         matches!(msg, Msg::Paxos(Message::Alive))
     }
 
-    fn message(msg: &Msg) -> String {
+    fn describe_message(msg: &Msg) -> String {
         match msg {
             Msg::Naive(Input(value)) => format!("its input {value}"),
             Msg::FloodSet(_) => format!("the values it knows, {msg}"),
             Msg::BenOr(msg) => match msg.says {
-                Says::Report(value) => format!("report of round {}: it holds {value}", msg.round),
-                Says::Proposal(Some(value)) => {
+                Payload::Report(value) => {
+                    format!("report of round {}: it holds {value}", msg.round)
+                }
+                Payload::Proposal(Some(value)) => {
                     format!("proposal of round {}: {value}, which most reported", msg.round)
                 }
-                Says::Proposal(None) => format!("proposal of round {}: none", msg.round),
-                Says::Ask | Says::Coin(_) => msg.to_string(),
+                Payload::Proposal(None) => format!("proposal of round {}: none", msg.round),
+                Payload::Ask | Payload::Coin(_) => msg.to_string(),
             },
             Msg::Paxos(msg) => paxos(msg),
         }
     }
 
-    fn state(state: &State) -> String {
+    fn describe_state(state: &State) -> String {
         let State::BenOr(own) = state else { return state.to_string() };
         let [zeros, ones, none] = own.heard;
         match own.phase {
@@ -53,7 +55,7 @@ impl Shown for Protocol {
         }
     }
 
-    fn stand(world: &World<Self>) -> Option<(u32, u64)> {
+    fn round_state_hash(world: &World<Self>) -> Option<(u32, u64)> {
         let mut hasher = machine::StableHasher::default();
         let mut common = None;
         for node in NodeSet::first(world.size()).iter() {

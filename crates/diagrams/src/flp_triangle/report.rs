@@ -3,15 +3,15 @@
 use super::claim::{Assumption, Witness};
 use super::params::Params;
 use super::run::Run;
-use super::words;
-use crate::kit::agreement::{DECIDED, Record, What};
-use figure::reading::us;
+use super::text;
+use crate::kit::agreement::{DECIDED, EventKind, Record};
+use figure::metric::us;
 use figure::run::Run as _;
-use figure::{Mark, MarkKind, Reading, Standing, Verdict};
+use figure::{Mark, MarkKind, Metric, Verdict, VerdictStatus};
 use machine::Time;
 
 /// The data from which verdicts, metrics, task results and marks are computed.
-pub struct Known<'a> {
+pub struct ReportInput<'a> {
     /// The parameters.
     pub params: &'a Params,
     /// The run.
@@ -20,7 +20,7 @@ pub struct Known<'a> {
     pub now: Time,
 }
 
-impl Known<'_> {
+impl ReportInput<'_> {
     fn record(&self) -> &Record {
         &self.run.record().record
     }
@@ -41,7 +41,7 @@ impl Known<'_> {
             verdict.asked = asked;
             if !asked {
                 verdict.why.push_str(" This protocol gives that up on purpose.");
-                if verdict.standing == Standing::Violated {
+                if verdict.standing == VerdictStatus::Violated {
                     verdict.label.insert_str(0, "given up: ");
                 }
             }
@@ -53,11 +53,11 @@ impl Known<'_> {
         let verdict = |label: String, standing, why, since| {
             Verdict::new(DECIDED.0, label, standing, why).since(since)
         };
-        if let Some(at) = self.record().ended(self.now) {
+        if let Some(at) = self.record().last_decision_time(self.now) {
             let why = "Every process that has not crashed has decided.".to_owned();
-            return verdict(DECIDED.1.to_owned(), Standing::Holds, why, Some(at));
+            return verdict(DECIDED.1.to_owned(), VerdictStatus::Holds, why, Some(at));
         }
-        let delivered = self.record().arrived(self.now).len();
+        let delivered = self.record().arrivals_until(self.now).len();
         let messages = if delivered == 1 { "message" } else { "messages" };
         let label = format!("undecided after {delivered} {messages}");
         let returned = self.record().returned.filter(|returned| returned.at <= self.now);
@@ -66,7 +66,12 @@ impl Known<'_> {
             let why = format!(
                 "Round {b} begins as round {a} began: every process holds the same value and waits for the same. The protocol has no coin and the adversary does the same again, so this run goes on for ever, though every message arrives."
             );
-            return verdict("never decided".to_owned(), Standing::Violated, why, Some(returned.at));
+            return verdict(
+                "never decided".to_owned(),
+                VerdictStatus::Violated,
+                why,
+                Some(returned.at),
+            );
         }
         let names: Vec<String> =
             self.record().undecided(self.now).iter().map(|node| node.to_string()).collect();
@@ -74,7 +79,7 @@ impl Known<'_> {
             "{} may still decide: a run that is cut here refutes nothing.",
             names.join(", ")
         );
-        verdict(label, Standing::Unknown, why, None)
+        verdict(label, VerdictStatus::Unknown, why, None)
     }
 
     /// Whether nothing but the adversary touches the run, now or later.
@@ -83,30 +88,33 @@ impl Known<'_> {
     }
 
     /// What was measured.
-    pub fn readout(&self) -> Vec<Reading> {
-        let (record, ended) = (self.record(), self.record().ended(self.now));
-        let arrived = record.arrived(self.now);
-        let open = record.arrived(ended.map_or(self.now, |ended| ended.min(self.now)));
+    pub fn readout(&self) -> Vec<Metric> {
+        let (record, ended) = (self.record(), self.record().last_decision_time(self.now));
+        let arrived = record.arrivals_until(self.now);
+        let open = record.arrivals_until(ended.map_or(self.now, |ended| ended.min(self.now)));
         let slowest = arrived.iter().map(|(_, took)| us(*took)).reduce(f64::max);
         let rounds = record.rounds(ended.unwrap_or(self.now)).map(f64::from);
-        let crashes = Reading::count("crashes", "crashes", record.crashes(self.now) as u64);
+        let crashes = Metric::count("crashes", "crashes", record.crashes(self.now) as u64);
         vec![
-            Reading::count("delivered", "messages delivered", arrived.len() as u64),
+            Metric::count("delivered", "messages delivered", arrived.len() as u64),
             crashes.note(if self.params.crash { "1 assumed" } else { "none assumed" }),
-            Reading::new("rounds", "latest round or ballot", rounds),
-            Reading::ms("decided", "all decided after", ended.map(us)).decimals(1),
-            Reading::ms("slowest", "slowest message", slowest).decimals(1),
-            Reading::count("undecided", "delivered while some were undecided", open.len() as u64),
+            Metric::new("rounds", "latest round or ballot", rounds),
+            Metric::ms("decided", "all decided after", ended.map(us)).decimals(1),
+            Metric::ms("slowest", "slowest message", slowest).decimals(1),
+            Metric::count("undecided", "delivered while some were undecided", open.len() as u64),
         ]
     }
 
     /// What was achieved.
     pub fn tasks(&self) -> Vec<(&'static str, bool)> {
         let middle = self.witness() == Witness::Middle;
-        let delivered = self.record().arrived(self.now).len();
+        let delivered = self.record().arrivals_until(self.now).len();
         let mut tasks = vec![
-            ("fifty", middle && self.record().ended(self.now).is_none() && delivered >= 50),
-            ("end", middle && self.record().ended(self.now).is_some()),
+            (
+                "fifty",
+                middle && self.record().last_decision_time(self.now).is_none() && delivered >= 50,
+            ),
+            ("end", middle && self.record().last_decision_time(self.now).is_some()),
         ];
         let ways = Assumption::ALL.into_iter();
         tasks.extend(ways.map(|way| (way.task(), self.is_dropped_alone(way) && self.shows())));
@@ -122,7 +130,7 @@ impl Known<'_> {
     fn shows(&self) -> bool {
         let verdicts = self.verdicts();
         verdicts.iter().zip(self.witness().claim().run).all(|(verdict, holds)| {
-            verdict.standing == if holds { Standing::Holds } else { Standing::Violated }
+            verdict.standing == if holds { VerdictStatus::Holds } else { VerdictStatus::Violated }
         })
     }
 
@@ -132,14 +140,14 @@ impl Known<'_> {
         let mut marks = Vec::new();
         for moment in &record.moments {
             let kind = match moment.what {
-                What::Crashed => MarkKind::Crash,
-                What::Restarted => MarkKind::Restart,
+                EventKind::Crashed => MarkKind::Crash,
+                EventKind::Restarted => MarkKind::Restart,
                 _ => continue,
             };
             marks.push(Mark {
                 at: moment.at,
                 kind,
-                label: words::story(self.params, self.run).what(moment.node, &moment.what),
+                label: text::story(self.params, self.run).describe_event(moment.node, &moment.what),
             });
         }
         marks

@@ -3,20 +3,23 @@
 use super::claim::Witness;
 use super::params::{Params, Victim};
 use super::protocol::{Msg, Protocol};
-use crate::kit::agreement::{Ran, Writer};
-use figure::run::{Run as _, Timed};
+use crate::kit::agreement::{ConsensusRun, RecordWriter};
+use figure::run::{Run as _, SimRun};
 use machine::{NodeId, NodeSet, Time};
 use protocols::consensus::Bit;
-use protocols::consensus::ben_or::{BenOr, Coin, Says};
+use protocols::consensus::ben_or::{BenOr, Coin, Payload};
 use protocols::consensus::flood_set::FloodSet;
-use protocols::consensus::naive::{Input as Proposal, Naive, Rule};
+use protocols::consensus::naive::{Input as Proposal, NaiveConsensus, Rule};
 use protocols::consensus::paxos::{Paxos, Proposers};
 use protocols::consensus::rounds::Rounds;
 use protocols::detector::Detector;
-use sim::{Delay, Flight, Input, Intervention, Network, Planned, Setup, Unstable, World};
+use sim::{
+    Delay, InFlightMessage, Input, Intervention, Network, PlannedIntervention, Setup,
+    UnstablePeriod, World,
+};
 
 /// A simulated run of a witness, with its playhead.
-pub type Run = Ran<Protocol>;
+pub type Run = ConsensusRun<Protocol>;
 
 /// The run that these parameters and inputs make.
 pub fn open(params: &Params, inputs: Vec<Input>, events: u64) -> Run {
@@ -28,10 +31,10 @@ pub fn open(params: &Params, inputs: Vec<Input>, events: u64) -> Run {
     setup.limits.events = events;
     setup.plan = plan(witness, params);
     let proposals = proposals(witness, nodes).into_iter().map(Some).collect();
-    let writer = Writer::new(proposals, NodeSet::default());
+    let writer = RecordWriter::new(proposals, NodeSet::default());
     // The lanes may show all of it.
-    let run = Timed::new(setup, params.length, params.length, writer);
-    run.ending(params.latency * 2, |writer| writer.record.settled())
+    let run = SimRun::new(setup, params.length, params.length, writer);
+    run.ending_after(params.latency * 2, |writer| writer.record.end_time())
 }
 
 /// How much time the lanes show: their own window, closer or farther, at most the whole run.
@@ -55,7 +58,7 @@ fn round(params: &Params) -> Time {
 
 fn protocol(witness: Witness, params: &Params) -> Protocol {
     let inputs = proposals(witness, params.processes as usize);
-    let naive = |rule, inputs| Protocol::Naive(Naive { rule, inputs });
+    let naive = |rule, inputs| Protocol::Naive(NaiveConsensus { rule, inputs });
     match witness {
         Witness::Coin => ben_or(inputs, Coin::Local),
         Witness::Undecided | Witness::Middle => ben_or(inputs, Coin::Zero),
@@ -93,37 +96,38 @@ fn network(witness: Witness, params: &Params) -> Network {
     let least = latency - params.spread.of(latency);
     let network = Network::uniform(Delay::Uniform(least, latency));
     let before = Delay::Exponential { floor: half, mean: latency * 5 };
-    let unstable = Unstable { until: params.gst, delay: before };
+    let unstable = UnstablePeriod { until: params.gst, delay: before };
     let partial = params.timing == super::params::Timing::Partial;
     Network { unstable: partial.then_some(unstable), ..network }
 }
 
-type Plan = fn(&World<Protocol>, &Setup<Protocol>) -> Vec<Intervention>;
+type InterventionFn = fn(&World<Protocol>, &Setup<Protocol>) -> Vec<Intervention>;
 
 /// What happens anyway: the crash, or what the adversary does whenever messages have been sent.
-fn plan(witness: Witness, params: &Params) -> Vec<Planned<Protocol>> {
+fn plan(witness: Witness, params: &Params) -> Vec<PlannedIntervention<Protocol>> {
     let mut plan = Vec::new();
     if witness.is_adversarys() {
         let times = params.length.as_us() / params.latency.as_us().max(1);
         let phases = (0..=times).map(|phase| params.latency * phase);
-        plan.extend(phases.map(|at| Planned { at, what: hold }));
+        plan.extend(phases.map(|at| PlannedIntervention { at, what: hold }));
     }
     // Where it is about what the adversary can do without, nobody crashes.
     let crashes = params.crash && !matches!(witness, Witness::Undecided | Witness::Middle);
     if let Some(what) = crash(witness, params).filter(|_| crashes) {
-        plan.push(Planned { at: params.crash_at, what });
+        plan.push(PlannedIntervention { at: params.crash_at, what });
         machine::sort_by_key(&mut plan, |planned| planned.at);
     }
     plan
 }
 
 /// The crash. One that matters is of the leader, or of the only process that knows of a 0.
-fn crash(witness: Witness, params: &Params) -> Option<Plan> {
+fn crash(witness: Witness, params: &Params) -> Option<InterventionFn> {
     Some(match params.victim {
         Victim::Telling if witness == Witness::Rounds => |world, setup| {
             let last = NodeId(setup.nodes as u8 - 1);
             // It has told only the first other when it crashes: the rest of its round is not sent.
-            let unsent = world.flights().filter(|flight| flight.from == last && flight.to.0 > 0);
+            let unsent =
+                world.in_flight_messages().filter(|flight| flight.from == last && flight.to.0 > 0);
             let mut unsent: Vec<_> = unsent.map(|flight| Intervention::Drop(flight.id)).collect();
             unsent.push(Intervention::Crash(last));
             unsent
@@ -138,8 +142,8 @@ fn crash(witness: Witness, params: &Params) -> Option<Plan> {
 /// The adversary. Right after the messages of a phase were sent, it makes those late that it wants
 /// late: by half a latency, so that their receivers have read enough others by then.
 fn hold(world: &World<Protocol>, setup: &Setup<Protocol>) -> Vec<Intervention> {
-    let fresh = world.flights().filter(|flight| flight.sent == world.now());
-    let fresh: Vec<&Flight<Msg>> = fresh.collect();
+    let fresh = world.in_flight_messages().filter(|flight| flight.sent == world.now());
+    let fresh: Vec<&InFlightMessage<Msg>> = fresh.collect();
     let held = fresh.iter().filter(|flight| is_held(flight, &fresh, setup.nodes));
     let late = held.map(|flight| {
         let by = Time::us((flight.due - flight.sent).as_us() / 2);
@@ -157,15 +161,15 @@ fn hold(world: &World<Protocol>, setup: &Setup<Protocol>) -> Vec<Intervention> {
 /// again. Nothing has changed but the round's number.
 ///
 /// Where each waits for one other alone, it hides the 0s from those who have a 1.
-fn is_held(flight: &Flight<Msg>, fresh: &[&Flight<Msg>], nodes: usize) -> bool {
+fn is_held(flight: &InFlightMessage<Msg>, fresh: &[&InFlightMessage<Msg>], nodes: usize) -> bool {
     let sent = |node: NodeId| fresh.iter().find(|flight| flight.from == node).map(|f| &f.msg);
     let reports = |node: NodeId, bit: Bit| match sent(node) {
-        Some(Msg::BenOr(msg)) => msg.says == Says::Report(bit),
+        Some(Msg::BenOr(msg)) => msg.says == Payload::Report(bit),
         Some(Msg::Naive(Proposal(value))) => *value == bit,
         _ => false,
     };
     let proposes = |node: NodeId| match sent(node) {
-        Some(Msg::BenOr(msg)) => matches!(msg.says, Says::Proposal(Some(_))),
+        Some(Msg::BenOr(msg)) => matches!(msg.says, Payload::Proposal(Some(_))),
         _ => false,
     };
     let first = |of: &dyn Fn(NodeId) -> bool, but: NodeId| {
@@ -174,7 +178,7 @@ fn is_held(flight: &Flight<Msg>, fresh: &[&Flight<Msg>], nodes: usize) -> bool {
     match &flight.msg {
         Msg::Naive(_) => reports(flight.to, 1) && reports(flight.from, 0),
         Msg::BenOr(msg) => match msg.says {
-            Says::Report(_) => {
+            Payload::Report(_) => {
                 let seer = NodeSet::first(nodes).iter().find(|&node| reports(node, 1));
                 let hidden = if Some(flight.to) == seer {
                     first(&|node| reports(node, 0), flight.to)
@@ -183,7 +187,7 @@ fn is_held(flight: &Flight<Msg>, fresh: &[&Flight<Msg>], nodes: usize) -> bool {
                 };
                 hidden == Some(flight.from)
             }
-            Says::Proposal(_) => {
+            Payload::Proposal(_) => {
                 let blind = flight.to.index() > nodes / 2;
                 let hidden = if blind {
                     first(&proposes, flight.to)
@@ -192,7 +196,7 @@ fn is_held(flight: &Flight<Msg>, fresh: &[&Flight<Msg>], nodes: usize) -> bool {
                 };
                 hidden == Some(flight.from)
             }
-            Says::Ask | Says::Coin(_) => false,
+            Payload::Ask | Payload::Coin(_) => false,
         },
         _ => false,
     }

@@ -1,10 +1,10 @@
 //! The targets that the user can point at, and their descriptions.
 
 use super::claim::{Assumption, Witness};
-use super::draw::Spot;
+use super::draw::KnobPosition;
 use super::params::Params;
 use super::run::Run;
-use super::words::{self, ms};
+use super::text::{self, ms};
 use crate::kit::target::AgreementTarget;
 use figure::RunTarget;
 use machine::Time;
@@ -38,7 +38,7 @@ impl Field<'_> for Assumption {
 
 /// A target in full.
 pub fn describe(params: &Params, run: &Run, target: &Target) -> Option<String> {
-    let story = words::story(params, run);
+    let story = text::story(params, run);
     if let Some(RunTarget::Message(id)) = target.decode() {
         let found = story.message(id)?;
         let late = (found.until - found.sent).saturating_sub(params.latency);
@@ -70,7 +70,7 @@ pub fn describe(params: &Params, run: &Run, target: &Target) -> Option<String> {
             Some(format!("{state}: {}", one.meaning()))
         }
         Some(TriangleTarget::Spot(spot)) => {
-            let spot = Spot(spot);
+            let spot = KnobPosition(spot);
             let title = Witness::of(&spot.of(params)).claim().title;
             Some(format!("{}. {title}", spot.label()))
         }

@@ -3,11 +3,11 @@
 use super::diagram::least;
 use super::params::{Axis, Params};
 use super::target::FrontierTarget;
-use scene::{Hit, Lettering, Point, Rect, Scene, Style, Token};
+use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token};
 use std::ops::Range;
 
 /// The background of the chart: the regions that impossibility results rule out.
-pub struct Ground<'a> {
+pub struct ImpossibleRegions<'a> {
     /// The parameters.
     pub params: &'a Params,
     /// The ranges of the x and y axes.
@@ -17,30 +17,30 @@ pub struct Ground<'a> {
 }
 
 /// An impossibility result: the target of its region and the tooltip that states it.
-type Reason = (FrontierTarget, &'static str);
+type Bound = (FrontierTarget, &'static str);
 
-const UNSURE: Reason = (
+const UNSURE: Bound = (
     FrontierTarget::UncertaintyBound,
     "No linearizable store: delays that are not certain by u cost a read u/4 at least and a write u/2 (Attiya & Welch 1994)",
 );
-const LIGHT: Reason = (
+const LIGHT: Bound = (
     FrontierTarget::LightBound,
     "No linearizable store on Earth: light in fibre takes as long between the farthest users",
 );
-const MESSAGE: Reason = (
+const MESSAGE: Bound = (
     FrontierTarget::ProvedBound,
     "No linearizable store: reads and writes take together at least as long as a message between the farthest users (Lipton & Sandberg 1988); darker: as light in fibre",
 );
-const MEET: Reason = (
+const MEET: Bound = (
     FrontierTarget::ProvedBound,
     "No linearizable store: a read, or the election of who answers it, must meet every write, so that both together need more than all replicas (Gifford 1979; Howard, Malkhi & Spiegelman 2016)",
 );
-const LIARS: Reason = (
+const LIARS: Bound = (
     FrontierTarget::ProvedBound,
     "No linearizable store: of n replicas f may lie only if n > 3f, whether copies are signed or not (Martin, Alvisi & Dahlin 2002)",
 );
 
-impl Ground<'_> {
+impl ImpossibleRegions<'_> {
     /// Shades it; where there is room to say what it is.
     pub fn draw(&self, scene: &mut Scene) -> Option<Point> {
         let axes = [self.params.set.x, self.params.set.y];
@@ -59,10 +59,10 @@ impl Ground<'_> {
     fn draw_time(&self, scene: &mut Scene) -> Option<Point> {
         let (sites, set) = (self.params.told.sites(), &self.params.set);
         let ms = |time: machine::Time| time.as_us() as f64 / 1_000.0;
-        let unsure = ms(set.jitter.of(sites.users_apart() * 2));
+        let unsure = ms(set.jitter.of(sites.max_client_delay() * 2));
         let of = |by: Axis| if by == Axis::Read { unsure / 4.0 } else { unsure / 2.0 };
         self.draw_below(scene, [set.x, set.y].map(of), UNSURE);
-        let light = sites.at_light().map_or(0.0, |sites| ms(sites.users_apart()));
+        let light = sites.at_light_speed().map_or(0.0, |sites| ms(sites.max_client_delay()));
         self.draw_sum(scene, light, LIGHT);
         self.draw_sum(scene, least(self.params), MESSAGE)
     }
@@ -72,7 +72,7 @@ impl Ground<'_> {
         &self,
         scene: &mut Scene,
         [right, up]: [f64; 2],
-        (target, words): Reason,
+        (target, words): Bound,
     ) -> Option<Point> {
         let (mut shaded, [x, y]) = (None, &self.ranges);
         for (from, to) in [((x.start, y.end), (right, y.start)), ((x.start, up), (x.end, y.start))]
@@ -81,7 +81,7 @@ impl Ground<'_> {
             let rect = Rect::new(top.x, top.y, end.x - top.x, end.y - top.y);
             if rect.w.min(rect.h) >= 1.0 {
                 scene.rect(rect, 0.0, SHADE);
-                scene.add_hit(Hit::pointer(target, words, rect).sign("proved"));
+                scene.add_hit(Hit::pointer_only(target, words, rect).symbol("proved"));
                 shaded = Some(rect.center());
             }
         }
@@ -89,7 +89,7 @@ impl Ground<'_> {
     }
 
     /// Shades where both axes together come to less than that; the middle of it.
-    fn draw_sum(&self, scene: &mut Scene, least: f64, (target, words): Reason) -> Option<Point> {
+    fn draw_sum(&self, scene: &mut Scene, least: f64, (target, words): Bound) -> Option<Point> {
         let (first, low) = (self.ranges[0].start, self.ranges[1].start);
         if least - low <= first {
             return None;
@@ -102,8 +102,8 @@ impl Ground<'_> {
         let corner = (self.place)(first, low);
         scene.path().polyline(curve.iter().copied()).line_to(corner).close().draw(SHADE);
         let middle = corner.lerp(curve[curve.len() / 2], 0.5);
-        let hit = Hit::pointer(target, words, Rect::around(middle, 60.0, 16.0));
-        scene.add_hit(hit.sign("proved"));
+        let hit = Hit::pointer_only(target, words, Rect::around(middle, 60.0, 16.0));
+        scene.add_hit(hit.symbol("proved"));
         Some(middle)
     }
 }
@@ -112,7 +112,7 @@ const SHADE: Style = Style::fill(Token::Red).alpha(34);
 
 /// Says what it is that is shaded.
 pub fn draw_label(scene: &mut Scene, at: Point) {
-    let (lettering, paper) = (Lettering::new(11.5).middle(), Style::fill(Token::Surface));
+    let (lettering, paper) = (TextStyle::new(11.5).middle(), Style::fill(Token::Surface));
     scene.rect(Rect::around(at.offset(0.0, 3.0), 64.0, 17.0), 3.0, paper.alpha(150));
     scene.text(at, "no linearizable store", lettering);
     scene.text(at.offset(0.0, 15.0), "can be here", lettering);

@@ -2,9 +2,9 @@
 
 use super::params::{Axis, Params, Settings};
 use super::plans::{self, NAMED, Plan};
-use super::store::Store;
-use super::trials::{Measured, Trials};
-use figure::units::Units;
+use super::store::StoreKind;
+use super::trials::{Measurement, Trials};
+use figure::work_items::WorkItems;
 use machine::Time;
 
 /// All designs and their measurements, which are computed incrementally.
@@ -19,7 +19,7 @@ pub struct Designs {
     /// The numbers of the user's design and of the designs modelled on real products.
     asked: Vec<usize>,
     /// The measurement of each design, once it is available.
-    measured: Vec<Option<Measured>>,
+    measured: Vec<Option<Measurement>>,
     /// The next design to measure after those in `asked`.
     turn: usize,
     /// The design that is being measured locally, with its runs.
@@ -36,27 +36,27 @@ impl Designs {
     }
 
     /// Those that are measured.
-    pub fn measured(&self) -> impl Iterator<Item = &Measured> {
+    pub fn measured(&self) -> impl Iterator<Item = &Measurement> {
         self.measured.iter().flatten()
     }
 
     /// The design of this number, if it is measured.
-    pub fn of(&self, number: usize) -> Option<&Measured> {
+    pub fn of(&self, number: usize) -> Option<&Measurement> {
         self.measured.get(number)?.as_ref()
     }
 
     /// The number of a design.
-    pub fn number(&self, one: &Measured) -> usize {
+    pub fn number(&self, one: &Measurement) -> usize {
         self.plans.iter().position(|plan| *plan == one.plan).unwrap_or_default()
     }
 
     /// The reader's own, once it is measured.
-    pub fn own(&self) -> Option<&Measured> {
+    pub fn own(&self) -> Option<&Measurement> {
         self.of(*self.asked.first()?)
     }
 
     /// Those after known products, as far as they are measured, with what they are like.
-    pub fn named(&self) -> impl Iterator<Item = (&'static str, &Measured)> {
+    pub fn named(&self) -> impl Iterator<Item = (&'static str, &Measurement)> {
         let named = NAMED.iter().zip(self.asked.iter().skip(1));
         named.filter_map(|((name, ..), number)| Some((*name, self.of(*number)?)))
     }
@@ -71,7 +71,7 @@ impl Designs {
             let (tried, measured) = (plans.len(), vec![None; plans.len()]);
             *self = Self { plans, tried, measured, ..Self::default() };
         }
-        let known: Vec<Measured> = self.measured.drain(self.tried..).flatten().collect();
+        let known: Vec<Measurement> = self.measured.drain(self.tried..).flatten().collect();
         self.plans.truncate(self.tried);
         let mut number = |plan: Plan| {
             let there = self.plans.iter().position(|other| *other == plan);
@@ -93,7 +93,7 @@ impl Designs {
         let Some((number, trials)) = self.now.as_mut().filter(|one| self.measured[one.0].is_none())
         else {
             let asked = self.asked.iter().copied().find(|at| self.measured[*at].is_none());
-            let next = asked.or_else(|| self.next(1).pop());
+            let next = asked.or_else(|| self.next_pending(1).pop());
             self.now = next.map(|next| (next, Trials::new(params, &self.plans[next])));
             return next.is_some();
         };
@@ -104,8 +104,8 @@ impl Designs {
     }
 
     /// Those that no other is ahead of, from left to right; of linearizable ones only, if asked.
-    pub fn frontier(&self, axes: [Axis; 2], linearizable: bool) -> Vec<&Measured> {
-        let mut unbeaten: Vec<&Measured> = Vec::new();
+    pub fn frontier(&self, axes: [Axis; 2], linearizable: bool) -> Vec<&Measurement> {
+        let mut unbeaten: Vec<&Measurement> = Vec::new();
         for one in self.measured().filter(|one| one.linearizable || !linearizable) {
             if !unbeaten.iter().any(|other| other.is_ahead(one, axes)) {
                 unbeaten.retain(|other| !one.is_ahead(other, axes));
@@ -117,9 +117,9 @@ impl Designs {
     }
 
     /// What beats the reader's own by the fewest changes, and how many these are.
-    pub fn better(&self, axes: [Axis; 2]) -> Option<(&Measured, usize)> {
+    pub fn better(&self, axes: [Axis; 2]) -> Option<(&Measurement, usize)> {
         let own = self.own()?;
-        let as_safe = |one: &&Measured| one.linearizable || !own.linearizable;
+        let as_safe = |one: &&Measurement| one.linearizable || !own.linearizable;
         let better = self.measured().filter(as_safe).filter(|one| one.beats(own, axes));
         let counted = better.map(|one| (one, one.plan.changes(&own.plan)));
         counted.min_by_key(|(_, changes)| *changes)
@@ -127,8 +127,8 @@ impl Designs {
 }
 
 /// A design's runs are a unit.
-impl Units for Designs {
-    fn next(&mut self, count: usize) -> Vec<usize> {
+impl WorkItems for Designs {
+    fn next_pending(&mut self, count: usize) -> Vec<usize> {
         let turns = (self.turn..self.plans.len()).chain(0..self.turn);
         let open = turns.filter(|at| self.measured[*at].is_none());
         let next: Vec<usize> = open.take(count).collect();
@@ -146,11 +146,11 @@ impl Units for Designs {
         units.iter().filter_map(run).flatten().collect()
     }
 
-    fn take(&mut self, results: &[f32]) {
-        for result in results.chunks_exact(Measured::WIDTH + 1) {
+    fn add_results(&mut self, results: &[f32]) {
+        for result in results.chunks_exact(Measurement::WIDTH + 1) {
             let unit = result[0] as usize;
             if let Some(plan) = self.plans.get(unit) {
-                self.measured[unit] = Some(Measured::from_numbers(plan.clone(), &result[1..]));
+                self.measured[unit] = Some(Measurement::from_numbers(plan.clone(), &result[1..]));
             }
         }
     }
@@ -159,7 +159,7 @@ impl Units for Designs {
 /// Whether designs come to the same with both: what is looked at and what is the reader's own do not matter.
 fn measures_alike(a: &Params, b: &Params) -> bool {
     let like = |set: &Settings| {
-        let (store, x, y) = (Store::Lease, Axis::Read, Axis::Write);
+        let (store, x, y) = (StoreKind::Lease, Axis::Read, Axis::Write);
         Settings { store, x, y, length: Time::ZERO, ..set.clone() }
     };
     let [from, to] = [a, b].map(|params| params.told.sites());
@@ -170,11 +170,11 @@ fn measures_alike(a: &Params, b: &Params) -> bool {
 mod tests {
     use super::*;
 
-    fn design(values: [f32; 2], give: f32) -> Measured {
+    fn design(values: [f32; 2], give: f32) -> Measurement {
         let [read, write] = values.map(|value| (value, give));
         let none = (0.0, 0.0);
-        let plan = Plan { store: Store::Lease, regions: vec![0, 1, 2] };
-        Measured {
+        let plan = Plan { store: StoreKind::Lease, regions: vec![0, 1, 2] };
+        Measurement {
             plan,
             values: [read, write, none, none, none, none, none, none],
             linearizable: true,
@@ -199,11 +199,11 @@ mod tests {
         let mut designs = Designs::default();
         designs.fit(&Params::default());
         let all = designs.count();
-        let first = designs.next(2);
-        assert_eq!((first.as_slice(), designs.next(all).len()), (&[0, 1][..], all));
-        let result: Vec<f32> = [1.0].into_iter().chain([0.0; Measured::WIDTH]).collect();
-        designs.take(&result);
-        assert_eq!(designs.next(all).iter().filter(|unit| first.contains(unit)).count(), 1);
+        let first = designs.next_pending(2);
+        assert_eq!((first.as_slice(), designs.next_pending(all).len()), (&[0, 1][..], all));
+        let result: Vec<f32> = [1.0].into_iter().chain([0.0; Measurement::WIDTH]).collect();
+        designs.add_results(&result);
+        assert_eq!(designs.next_pending(all).iter().filter(|unit| first.contains(unit)).count(), 1);
         assert_eq!(designs.measured().count(), 1);
     }
 }

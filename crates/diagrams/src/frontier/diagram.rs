@@ -5,17 +5,19 @@ use super::designs::Designs;
 use super::draw::Chart;
 use super::params::{Axis, Params};
 use super::plans;
-use super::store::Any;
+use super::store::AnyStore;
 use super::target::FrontierTarget;
 use super::text_alternative;
-use crate::kit::cluster::{Clustered, Design, Known, Run, Stage};
-use crate::kit::geography::{self, Map, Side, Users, draw_views};
+use crate::kit::cluster::{ClusterConfig, ClusterDiagram, ClusterReport, DrawContext, Run};
+use crate::kit::geography::{self, ChartPosition, ClientPlacement, Map, draw_views};
 use crate::kit::setups;
-use figure::diagram::Keeps;
-use figure::units::Units;
-use figure::{Action, Choice, Claim, Entry, Frame, Reading, Standing, TextAlternative, Verdict};
+use figure::diagram::Preserved;
+use figure::work_items::WorkItems;
+use figure::{
+    Action, Claim, Entry, Frame, MenuItem, Metric, TextAlternative, Verdict, VerdictStatus,
+};
 use machine::Time;
-use params::Issue;
+use params::Warning;
 use scene::{Scene, Target};
 
 /// That no other design is better.
@@ -28,77 +30,83 @@ pub struct Frontier {
     map: Map,
 }
 
-impl Clustered for Frontier {
+impl ClusterDiagram for Frontier {
     const ENTRY: &'static Entry = &ENTRY;
     type Params = Params;
-    type Store = Any;
+    type Store = AnyStore;
 
-    fn design(params: &Params) -> Design<'_, Any> {
+    fn config(params: &Params) -> ClusterConfig<'_, AnyStore> {
         let (set, sites) = (&params.set, params.told.sites());
-        Design {
+        ClusterConfig {
             server: set.store.build(sites, set.clients.timeout),
             servers: sites.servers.len() as u64,
             network: sites,
             faults: &set.faults,
             clients: &set.clients,
             clocks: Vec::new(),
-            begin: setups::begin(sites),
+            begin: setups::client_start_time(sites),
             length: set.length,
             seed: set.seed,
         }
     }
 
-    fn settle(params: &mut Params) -> Vec<Issue> {
-        let mut issues = params.told.settle(params.set.spread, params.set.jitter, Users::Usual);
+    fn normalize(params: &mut Params) -> Vec<Warning> {
+        let mut issues =
+            params.told.normalize(params.set.spread, params.set.jitter, ClientPlacement::Usual);
         params.set.clients.count = params.told.sites().clients.len() as u64;
         if params.set.x == params.set.y {
             let other = if params.set.x == Axis::Read { Axis::Write } else { Axis::Read };
             let message =
                 format!("Both axes would show the same: {} is shown upwards.", other.label());
-            issues.push(Issue { key: "y".to_owned(), message });
+            issues.push(Warning { key: "y".to_owned(), message });
             params.set.y = other;
         }
         issues
     }
 
-    fn keeps(before: &Params, after: &Params) -> Keeps {
+    fn preserved_on_change(before: &Params, after: &Params) -> Preserved {
         let (x, y) = (before.set.x, before.set.y);
         let mut same = after.clone();
         (same.set.x, same.set.y) = (x, y);
         match (same == *before, same.told.sites() == before.told.sites()) {
-            (true, _) => Keeps::Run,
-            (false, true) => Keeps::Inputs,
-            _ => Keeps::Nothing,
+            (true, _) => Preserved::Run,
+            (false, true) => Preserved::Inputs,
+            _ => Preserved::Nothing,
         }
     }
 
     /// The designs know by themselves what they are of.
-    fn reset(&mut self) {}
+    fn on_new_run(&mut self) {}
 
-    fn refine(&mut self, params: &Params, events: u32) -> bool {
+    fn work_auxiliary(&mut self, params: &Params, events: u32) -> bool {
         self.designs.work(params, events)
     }
 
-    fn units(&mut self, params: &Params) -> Option<&mut dyn Units> {
+    fn work_items(&mut self, params: &Params) -> Option<&mut dyn WorkItems> {
         self.designs.fit(params);
         Some(&mut self.designs)
     }
 
-    fn paste(params: &mut Params, text: &str) -> Result<String, String> {
+    fn paste_samples(params: &mut Params, text: &str) -> Result<String, String> {
         geography::paste::<_, Self>(params, text, |set| &mut set.spread)
     }
 
-    fn draw(&mut self, stage: Stage<'_, Self>, frame: Frame, into: &mut Scene) {
+    fn draw(&mut self, stage: DrawContext<'_, Self>, frame: Frame, into: &mut Scene) {
         let chart = Chart { params: stage.params, designs: &self.designs };
         let draw = |area, into: &mut Scene| chart.draw(area, into);
-        draw_views(stage, &self.map, (frame, Side::Left(0.54)), into, &draw);
+        draw_views(stage, &self.map, (frame, ChartPosition::Left(0.54)), into, &draw);
     }
 
-    fn verdicts(&self, params: &Params, known: &Known<'_>) -> Vec<Verdict> {
-        vec![self.standing(params), known.linearizable(), known.answered(), known.kept()]
+    fn verdicts(&self, params: &Params, known: &ClusterReport<'_>) -> Vec<Verdict> {
+        vec![
+            self.standing(params),
+            known.linearizability(),
+            known.availability(),
+            known.durability(),
+        ]
     }
 
-    fn readout(&self, _params: &Params, known: &Known<'_>) -> Vec<Reading> {
+    fn metrics(&self, _params: &Params, known: &ClusterReport<'_>) -> Vec<Metric> {
         let own = self.designs.own();
         let ids = [
             "own-read",
@@ -110,23 +118,23 @@ impl Clustered for Frontier {
             "own-asked",
             "own-honest",
         ];
-        let mut readout: Vec<Reading> = ids
+        let mut readout: Vec<Metric> = ids
             .into_iter()
             .zip(Axis::ALL)
             .map(|(id, axis)| {
                 let value = own.map(|own| own.value(*axis));
-                Reading::new(id, axis.label(), value).unit(axis.unit()).decimals(1).beside()
+                Metric::new(id, axis.label(), value).unit(axis.unit()).decimals(1).auxiliary()
             })
             .collect();
         let (done, all) = (self.designs.measured().count(), self.designs.count());
-        let tried = Reading::count("tried", "designs measured", done as u64);
-        readout.push(tried.note(format!("of {all}")).beside());
-        readout.extend(known.readout().into_iter().filter(|one| one.id == "stale"));
+        let tried = Metric::count("tried", "designs measured", done as u64);
+        readout.push(tried.note(format!("of {all}")).auxiliary());
+        readout.extend(known.metrics().into_iter().filter(|one| one.id == "stale"));
         readout
     }
 
-    fn tasks(&self, params: &Params, _known: &Known<'_>) -> Vec<(&'static str, bool)> {
-        let unbeaten = self.standing(params).standing == Standing::Holds;
+    fn tasks(&self, params: &Params, _known: &ClusterReport<'_>) -> Vec<(&'static str, bool)> {
+        let unbeaten = self.standing(params).standing == VerdictStatus::Holds;
         let sites = params.told.sites();
         let far = sites.diameter() > Time::ms(50);
         let of = |axis| self.designs.own().map(|own| own.value(axis));
@@ -134,7 +142,7 @@ impl Clustered for Frontier {
         let both = of(Axis::Read).zip(of(Axis::Write)).map(|(read, write)| read + write);
         let passed = both.is_some_and(|both| both < least(params));
         let mut usual = Params::default();
-        Self::settle(&mut usual);
+        Self::normalize(&mut usual);
         let moved = plans::own(params).changes(&plans::own(&usual)) == 1;
         vec![("near", unbeaten && far && quick), ("move", unbeaten && moved), ("pass", passed)]
     }
@@ -148,11 +156,11 @@ impl Clustered for Frontier {
         params.told.sites().describe(target)
     }
 
-    fn menu(&self, params: &Params, target: &Target) -> Vec<Choice> {
+    fn menu(&self, params: &Params, target: &Target) -> Vec<MenuItem> {
         let sites = params.told.sites();
         let Some(FrontierTarget::Design(at)) = target.decode() else { return sites.menu(target) };
         let found = self.designs.of(at);
-        let make = |query| Choice::direct(Action::Set(query), "Make this your design");
+        let make = |query| MenuItem::direct(Action::Set(query), "Make this your design");
         found.map(|one| make(one.plan.query(&sites.matrix))).into_iter().collect()
     }
 
@@ -164,7 +172,7 @@ impl Clustered for Frontier {
 /// What reads and writes of a linearizable store take together at least, in milliseconds: as long as a
 /// message between the users who are farthest apart. [Lipton & Sandberg 1988]
 pub fn least(params: &Params) -> f64 {
-    let apart = params.told.sites().users_apart();
+    let apart = params.told.sites().max_client_delay();
     (apart - params.set.jitter.of(apart)).as_us() as f64 / 1_000.0
 }
 
@@ -175,7 +183,7 @@ impl Frontier {
         let verdict = |label: &str, standing, why| Verdict::new(FOUND.0, label, standing, why);
         let Some(own) = self.designs.own() else {
             let why = "Your design is being measured.".to_owned();
-            return verdict("frontier: being measured", Standing::Unknown, why);
+            return verdict("frontier: being measured", VerdictStatus::Unknown, why);
         };
         let Some((better, changes)) = self.designs.better([params.set.x, params.set.y]) else {
             let none = if own.linearizable { "no linearizable one" } else { "none" };
@@ -183,13 +191,13 @@ impl Frontier {
             let why = format!(
                 "Of the {done} designs measured{so_far}, {none} is as good in both and surely better in one."
             );
-            let standing = if done < all { Standing::Unknown } else { Standing::Holds };
+            let standing = if done < all { VerdictStatus::Unknown } else { VerdictStatus::Holds };
             let label = if done < all { "unbeaten so far" } else { FOUND.1 };
             return verdict(label, standing, why);
         };
         let what = better.plan.in_words(&params.told.sites().matrix);
         let change = if changes == 1 { "one change" } else { "several changes" };
         let why = format!("With {change} it is better in one and no worse in the other: {what}.");
-        verdict("behind the frontier", Standing::Violated, why)
+        verdict("behind the frontier", VerdictStatus::Violated, why)
     }
 }

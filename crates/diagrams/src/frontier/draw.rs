@@ -1,36 +1,36 @@
 //! Draws all designs as a scatter plot, and highlights those on the Pareto frontier.
 
-use super::bounds::{Ground, draw_label};
+use super::bounds::{ImpossibleRegions, draw_label};
 use super::designs::Designs;
 use super::params::{Axis as By, Params};
 use super::target::FrontierTarget;
-use super::trials::Measured;
-use crate::kit::parts::signs::MIDDLE;
-use figure::{Sign, words};
-use scene::chart::{Axis, Lines, Sample, Series, Trace};
-use scene::layout::{Wish, place_labels};
-use scene::{Hit, Lettering, Point, Rect, Scene, Shape, Style, Token, number};
+use super::trials::Measurement;
+use crate::kit::parts::symbols::MIDDLE;
+use figure::{LegendSymbol, words};
+use scene::chart::{Axis, LineChart, Sample, Series, SeriesStyle};
+use scene::layout::{LabelRequest, place_labels};
+use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token, number};
 use std::ops::Range;
 
 /// What the diagram draws besides the signs of every cluster and of the map.
-pub const SIGNS: &[Sign] = &[
-    Sign { id: "yours", name: words("your design"), draw: |scene| own(scene, MIDDLE) },
-    Sign {
+pub const SIGNS: &[LegendSymbol] = &[
+    LegendSymbol { id: "yours", name: words("your design"), draw: |scene| own(scene, MIDDLE) },
+    LegendSymbol {
         id: "named",
         name: words("like a known product"),
         draw: |scene| scene.mark(MIDDLE, NAMED.0, NAMED.1, NAMED.2),
     },
-    Sign {
+    LegendSymbol {
         id: "design",
         name: words("design that others beat"),
         draw: |scene| scene.mark(MIDDLE, Shape::Circle, 1.8, BEATEN),
     },
-    Sign {
+    LegendSymbol {
         id: "unbeaten",
         name: words("design on the frontier"),
         draw: |scene| scene.mark(MIDDLE, Shape::Circle, 5.0, Style::fill(Token::Blue)),
     },
-    Sign {
+    LegendSymbol {
         id: "proved",
         name: words("no linearizable store, by proof; darker: by several"),
         draw: |scene| {
@@ -57,7 +57,7 @@ pub struct Chart<'a> {
 
 /// Where values stand in a chart with two logarithmic axes; those beyond an axis stand at its end. Its
 /// corners say that for thousands of points.
-fn places(chart: &Lines<'_>, rect: Rect) -> impl Fn(f64, f64) -> Point + use<> {
+fn places(chart: &LineChart<'_>, rect: Rect) -> impl Fn(f64, f64) -> Point + use<> {
     let [x, y] = [chart.x, chart.y].map(Axis::range);
     let from = chart.point(rect, x.start, y.start);
     let to = chart.point(rect, x.end, y.end);
@@ -103,17 +103,17 @@ impl Chart<'_> {
             self.series("best of all found", false, (Token::Green, Shape::Square)),
             self.series("best linearizable found", true, (Token::Blue, Shape::Circle)),
         ];
-        let chart = Lines { x: &axes[0], y: &axes[1], note: "", series: &series, rules: &[] };
+        let chart = LineChart { x: &axes[0], y: &axes[1], note: "", series: &series, rules: &[] };
         let at = places(&chart, rect);
-        let place = |one: &Measured| {
+        let place = |one: &Measurement| {
             let [x, y] = self.axes().map(|by| one.value(by).max(LEAST));
             at(x, y)
         };
         // Below all else that can be pointed at.
         let cloud = "A design that others beat";
-        scene.add_hit(Hit::pointer(FrontierTarget::Designs, cloud, rect).sign("design"));
+        scene.add_hit(Hit::pointer_only(FrontierTarget::Designs, cloud, rect).symbol("design"));
         let ranges = axes.each_ref().map(Axis::range);
-        let proved = Ground { params: self.params, ranges, place: &at }.draw(scene);
+        let proved = ImpossibleRegions { params: self.params, ranges, place: &at }.draw(scene);
         for one in self.designs.measured() {
             scene.mark(place(one), Shape::Circle, 1.8, BEATEN);
         }
@@ -129,7 +129,7 @@ impl Chart<'_> {
             own(scene, at);
             let label = format!("Your design: {}", self.in_words(mine));
             let hit = Hit::new(FrontierTarget::Yours, label, Rect::around(at, 9.0, 9.0));
-            scene.add_hit(hit.sign("yours"));
+            scene.add_hit(hit.symbol("yours"));
         }
     }
 
@@ -139,20 +139,21 @@ impl Chart<'_> {
         &self,
         scene: &mut Scene,
         area: Rect,
-        place: &dyn Fn(&Measured) -> Point,
+        place: &dyn Fn(&Measurement) -> Point,
         others: Vec<Point>,
     ) {
         let (shape, size, style) = NAMED;
-        let lettering = Lettering::new(11.5).middle();
+        let lettering = TextStyle::new(11.5).middle();
         let named: Vec<_> =
             self.designs.named().map(|(name, one)| (name, one, place(one))).collect();
         let own = self.designs.own().map(place);
         let marks = named.iter().map(|named| named.2).chain(own).chain(others);
         let taken: Vec<Rect> = marks.map(|at| Rect::around(at, size, size)).collect();
-        let wish = |(name, _, at): &(&str, &Measured, Point)| {
-            Wish::of_text(name, lettering.font, *at).beyond(size + 6.0, Point::new(1.0, 0.0))
+        let wish = |(name, _, at): &(&str, &Measurement, Point)| {
+            LabelRequest::of_text(name, lettering.font, *at)
+                .with_gap(size + 6.0, Point::new(1.0, 0.0))
         };
-        let wishes: Vec<Wish> = named.iter().map(wish).collect();
+        let wishes: Vec<LabelRequest> = named.iter().map(wish).collect();
         for ((name, one, at), label) in named.iter().zip(place_labels(area, &wishes, &taken)) {
             scene.mark(*at, shape, size, style);
             if let Some(label) = label {
@@ -161,11 +162,11 @@ impl Chart<'_> {
             }
             let target = FrontierTarget::Design(self.designs.number(one));
             let words = format!("A design {name}: {}", self.in_words(one));
-            scene.add_hit(Hit::new(target, words, Rect::around(*at, size, size)).sign("named"));
+            scene.add_hit(Hit::new(target, words, Rect::around(*at, size, size)).symbol("named"));
         }
     }
 
-    fn in_words(&self, one: &Measured) -> String {
+    fn in_words(&self, one: &Measurement) -> String {
         let value =
             |by: By| format!("{} {} {}", by.label(), number::decimal(one.value(by), 1), by.unit());
         let [x, y] = self.axes().map(value);
@@ -173,7 +174,7 @@ impl Chart<'_> {
     }
 
     fn series(&self, name: &str, linearizable: bool, look: (Token, Shape)) -> Series {
-        let sample = |one: &Measured| {
+        let sample = |one: &Measurement| {
             let [x, y] = self.axes().map(|by| one.value(by).max(LEAST));
             let give = f64::from(one.values[self.params.set.y as usize].1);
             Sample {
@@ -186,6 +187,6 @@ impl Chart<'_> {
         let frontier = self.designs.frontier(self.axes(), linearizable);
         let samples = frontier.into_iter().map(sample).collect();
         let ((token, shape), name) = (look, name.to_owned());
-        Series { name, trace: Trace::Cloud, shape, token, samples }
+        Series { name, trace: SeriesStyle::Cloud, shape, token, samples }
     }
 }

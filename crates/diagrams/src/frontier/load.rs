@@ -1,15 +1,15 @@
 //! Measures the load on the busiest replica, in messages per request.
 
-use crate::kit::cluster::{Cluster, Watched};
+use crate::kit::cluster::{Cluster, ObservableStore};
 use machine::{NodeId, Time};
-use protocols::store::client::Wire;
-use sim::{Happening, MsgId, Observer};
+use protocols::store::client::WireMessage;
+use sim::{MsgId, Observer, SimEvent};
 
 /// An observer that counts the messages each replica sends and receives on behalf of clients.
 ///
 /// It counts requests, responses and every message sent while a counted message is handled.
 /// Heartbeats, elections and anti-entropy start from a timer, so they are not counted.
-pub struct Load {
+pub struct LoadCounter {
     /// The time at which counting stops.
     until: Time,
     /// The counted messages that are in flight.
@@ -21,7 +21,7 @@ pub struct Load {
     handled: Vec<u32>,
 }
 
-impl Load {
+impl LoadCounter {
     /// Of so many servers, up to a moment.
     pub fn new(servers: usize, until: Time) -> Self {
         let handled = vec![0; servers];
@@ -47,28 +47,28 @@ impl Load {
     }
 }
 
-impl<S: Watched> Observer<Cluster<S>> for Load {
-    fn see(&mut self, at: Time, what: &Happening<'_, Cluster<S>>) {
+impl<S: ObservableStore> Observer<Cluster<S>> for LoadCounter {
+    fn on_event(&mut self, at: Time, what: &SimEvent<'_, Cluster<S>>) {
         if at >= self.until {
             return;
         }
         match what {
-            Happening::Sent(flight) => {
-                let asks = matches!(flight.msg, Wire::Request(..));
+            SimEvent::Sent(flight) => {
+                let asks = matches!(flight.msg, WireMessage::Request(..));
                 self.requests += u32::from(asks);
                 if asks || self.caused {
                     self.under_way.push(flight.id);
                     self.count(flight.from);
                 }
             }
-            Happening::Arrived(flight) => {
+            SimEvent::Arrived(flight) => {
                 self.caused = self.end(flight.id);
                 if self.caused {
                     self.count(flight.to);
                 }
             }
-            Happening::Lost(flight, _) => _ = self.end(flight.id),
-            Happening::TimedOut(..) => self.caused = false,
+            SimEvent::Lost(flight, _) => _ = self.end(flight.id),
+            SimEvent::TimedOut(..) => self.caused = false,
             _ => {}
         }
     }

@@ -1,10 +1,10 @@
 //! The diagram's parameters.
 
-use super::store::Store;
-use crate::kit::cluster::groups::{Clients, Faults};
+use super::store::StoreKind;
+use crate::kit::cluster::param_groups::{Clients, Faults};
 use crate::kit::geography::{Regions, Spread};
 use machine::{Ratio, Time};
-use params::{With, choice, params, percent, rate, secs};
+use params::{WithTexts, choice, params, percent, rate, secs};
 
 choice! {
     /// What a design is measured by; less is better.
@@ -43,7 +43,7 @@ params! {
     /// Your design, and what all designs are compared by.
     pub struct Settings {
         /// How your store is set up. The others are compared with it.
-        "store" store: Choice(Store) = Store::Lease, label "your store";
+        "store" store: Choice(StoreKind) = StoreKind::Lease, label "your store";
         /// To the right.
         "x" x: Choice(Axis) = Axis::Read, label "across";
         /// Upwards.
@@ -74,4 +74,4 @@ params! {
 }
 
 /// The settings together with the regions that the user selects.
-pub type Params = With<Settings, Regions>;
+pub type Params = WithTexts<Settings, Regions>;

@@ -1,7 +1,7 @@
 //! Enumerates the designs. Each is a store configuration with replicas in particular regions.
 
 use super::params::Params;
-use super::store::Store;
+use super::store::StoreKind;
 use crate::kit::geography::Sites;
 use geo::Matrix;
 
@@ -9,7 +9,7 @@ use geo::Matrix;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Plan {
     /// The store configuration.
-    pub store: Store,
+    pub store: StoreKind,
     /// The region of each replica. The leader's comes first, if there is one, and the rest are
     /// sorted.
     pub regions: Vec<usize>,
@@ -19,21 +19,27 @@ pub struct Plan {
 ///
 /// Spanner's F1 had five (Corbett et al. 2012, sec. 5.4), CockroachDB has three if nothing is said, as Dynamo
 /// (DeCandia et al. 2007, sec. 6).
-pub const NAMED: [(&str, Store, usize); 4] = [
-    ("like Spanner", Store::Lease, 5),
-    ("like CockroachDB", Store::Lease, 3),
-    ("like Flexible Paxos", Store::Flexible, 5),
-    ("like Dynamo", Store::Sloppy, 3),
+pub const NAMED: [(&str, StoreKind, usize); 4] = [
+    ("like Spanner", StoreKind::Lease, 5),
+    ("like CockroachDB", StoreKind::Lease, 3),
+    ("like Flexible Paxos", StoreKind::Flexible, 5),
+    ("like Dynamo", StoreKind::Sloppy, 3),
 ];
 
 /// What is tried with three replicas, wherever they are, and with five.
-const OF_THREE: [Store; 6] =
-    [Store::Lease, Store::Follower, Store::Leader, Store::Strict, Store::One, Store::Register];
-const OF_FIVE: [Store; 3] = [Store::Lease, Store::Flexible, Store::Follower];
+const OF_THREE: [StoreKind; 6] = [
+    StoreKind::Lease,
+    StoreKind::Follower,
+    StoreKind::Leader,
+    StoreKind::Strict,
+    StoreKind::One,
+    StoreKind::Register,
+];
+const OF_FIVE: [StoreKind; 3] = [StoreKind::Lease, StoreKind::Flexible, StoreKind::Follower];
 
 impl Plan {
     /// A store with replicas there, the first of which leads if any does.
-    fn new(store: Store, mut regions: Vec<usize>) -> Self {
+    fn new(store: StoreKind, mut regions: Vec<usize>) -> Self {
         let led = usize::from(store.leads());
         machine::sort(&mut regions[led..]);
         Self { store, regions }
@@ -100,7 +106,7 @@ pub fn tried(matrix: &Matrix) -> Vec<Plan> {
         }
         for five in fives(matrix, leader, &others) {
             // One more than three for each liar.
-            let four = Plan::new(Store::Signed, five[..4].to_vec());
+            let four = Plan::new(StoreKind::Signed, five[..4].to_vec());
             if !all.contains(&four) {
                 all.push(four);
             }

@@ -4,15 +4,15 @@ use crate::kit::geography::Sites;
 use crate::kit::setups::{dynamo, levels};
 use machine::{NodeId, NodeSet, Time};
 use params::choice;
-use protocols::quorum::Quorums;
+use protocols::quorum::QuorumSystem;
 use protocols::store::any::OneOfThree::{self, First, Second, Third};
 use protocols::store::dynamo::Dynamo;
-use protocols::store::levels::{Acknowledged, Level, Levels};
+use protocols::store::levels::{Level, Levels, WriteConcern};
 use protocols::store::register::Abd;
 
 choice! {
     /// How a store is set up.
-    pub enum Store {
+    pub enum StoreKind {
         /// A leader answers reads by itself while it holds a lease; a majority stores writes. Spanner, CockroachDB.
         Lease "lease" => "leader with a lease",
         /// The leader asks a majority before it answers a read; a majority stores writes. etcd.
@@ -37,11 +37,11 @@ choice! {
 }
 
 /// A store that runs any of the three protocols that designs use.
-pub type Any = OneOfThree<Levels, Dynamo, Abd>;
+pub type AnyStore = OneOfThree<Levels, Dynamo, Abd>;
 
 /// The fractions of its replicas that a design depends on.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Needs {
+pub struct ReplicaRequirements {
     /// The fraction that must store a write before it is acknowledged.
     pub writes: f64,
     /// The fraction that a read contacts, or that a new leader needs before it serves reads.
@@ -50,7 +50,7 @@ pub struct Needs {
     pub honest: f64,
 }
 
-impl Store {
+impl StoreKind {
     /// Whether it has a leader, whose place matters.
     pub fn leads(self) -> bool {
         matches!(self, Self::Lease | Self::Log | Self::Flexible | Self::Follower | Self::Leader)
@@ -63,21 +63,21 @@ impl Store {
     }
 
     /// The store, with replicas there, whose clients wait so long for an answer.
-    pub fn build(self, sites: &Sites, timeout: Time) -> Any {
+    pub fn build(self, sites: &Sites, timeout: Time) -> AnyStore {
         let levels = |level, acknowledged| levels(sites, level, acknowledged);
         let dynamo =
             |owners, quorum, sloppy| Second(dynamo(sites, timeout, (owners, quorum), sloppy));
         let servers = sites.servers.len() as u8;
         match self {
-            Self::Lease => First(levels(Level::Lease, Acknowledged::ByMajority)),
-            Self::Log => First(levels(Level::ReadIndex, Acknowledged::ByMajority)),
+            Self::Lease => First(levels(Level::Lease, WriteConcern::ByMajority)),
+            Self::Log => First(levels(Level::ReadIndex, WriteConcern::ByMajority)),
             Self::Flexible => {
-                let mut store = levels(Level::Lease, Acknowledged::ByMajority);
+                let mut store = levels(Level::Lease, WriteConcern::ByMajority);
                 store.raft.fewer = (store.raft.servers / 2).saturating_sub(1);
                 First(store)
             }
-            Self::Follower => First(levels(Level::Eventual, Acknowledged::ByMajority)),
-            Self::Leader => First(levels(Level::Primary, Acknowledged::ByLeader)),
+            Self::Follower => First(levels(Level::Eventual, WriteConcern::ByMajority)),
+            Self::Leader => First(levels(Level::Primary, WriteConcern::ByLeader)),
             Self::Strict => dynamo(3, 2, false),
             Self::Sloppy => dynamo(3, 2, true),
             // The nearest replica has a copy: all have.
@@ -85,7 +85,7 @@ impl Store {
             Self::Register => Third(Abd::new(servers)),
             Self::Signed => {
                 let liars = (servers - 1) / 3;
-                let quorums = Quorums::dissemination(servers, liars);
+                let quorums = QuorumSystem::dissemination(servers, liars);
                 Third(Abd {
                     reads: quorums.clone(),
                     writes: quorums,
@@ -100,27 +100,27 @@ impl Store {
 }
 
 /// What a store needs of its replicas.
-pub fn needs(store: &Any) -> Needs {
+pub fn needs(store: &AnyStore) -> ReplicaRequirements {
     let share = |of: usize, all: u8| of as f64 / f64::from(all);
     match store {
         First(Levels { raft, level, acknowledged, .. }) => {
-            let alone = *acknowledged == Acknowledged::ByLeader;
+            let alone = *acknowledged == WriteConcern::ByLeader;
             let writes = if alone { 1 } else { raft.quorum() };
-            let reads = if *level == Level::Eventual { 1 } else { raft.votes() };
+            let reads = if *level == Level::Eventual { 1 } else { raft.election_quorum() };
             let [writes, reads] = [writes, reads].map(|of| share(of, raft.servers));
-            Needs { writes, reads, honest: 1.0 }
+            ReplicaRequirements { writes, reads, honest: 1.0 }
         }
         Second(Dynamo { n, r, w, .. }) => {
             let [writes, reads] = [w, r].map(|of| share((*of).into(), *n));
-            Needs { writes, reads, honest: 1.0 }
+            ReplicaRequirements { writes, reads, honest: 1.0 }
         }
         Third(abd) => {
-            let least = |quorums: &Quorums| {
+            let least = |quorums: &QuorumSystem| {
                 let size = |size: &usize| quorums.is_quorum(NodeSet::first(*size));
                 share((1..).find(size).unwrap_or_default(), abd.servers)
             };
             let honest = share(usize::from(abd.servers) - abd.liars.len(), abd.servers);
-            Needs { writes: least(&abd.writes), reads: least(&abd.reads), honest }
+            ReplicaRequirements { writes: least(&abd.writes), reads: least(&abd.reads), honest }
         }
     }
 }

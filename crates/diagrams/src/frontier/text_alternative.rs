@@ -3,14 +3,14 @@
 
 use super::designs::Designs;
 use super::params::{Axis, Params};
-use super::trials::Measured;
+use super::trials::Measurement;
 use figure::TextAlternative;
 use scene::number;
 
 /// A row for the reader's own design, for each after a known product, and for each on the frontier.
 pub fn text_alternative(params: &Params, designs: &Designs) -> TextAlternative {
     let matrix = &params.told.sites().matrix;
-    let row = |one: &Measured, what: &str| {
+    let row = |one: &Measurement, what: &str| {
         let mut row = vec![what.to_owned(), one.plan.in_words(matrix)];
         row.extend(Axis::ALL.iter().map(|axis| number::decimal(one.value(*axis), 1)));
         row
@@ -18,7 +18,7 @@ pub fn text_alternative(params: &Params, designs: &Designs) -> TextAlternative {
     let own = designs.own().map(|own| row(own, "yours"));
     let named = designs.named().map(|(name, one)| row(one, name));
     let frontier = designs.frontier([params.set.x, params.set.y], false);
-    let kind = |one: &Measured| {
+    let kind = |one: &Measurement| {
         if one.linearizable { "unbeaten, linearizable" } else { "unbeaten" }
     };
     let others = frontier.into_iter().map(|one| row(one, kind(one)));

@@ -1,24 +1,24 @@
 //! Measures one design in several auxiliary runs.
 
-use super::load::Load;
+use super::load::LoadCounter;
 use super::params::{Axis, Params};
 use super::plans::Plan;
-use super::store::{self, Any, Needs};
-use crate::kit::batch::{Batch, Beside};
-use crate::kit::cluster::groups::{Clients, Faults, Pace, Partition};
-use crate::kit::cluster::{Cluster, Design, Heard, Trial};
+use super::store::{self, AnyStore, ReplicaRequirements};
+use crate::kit::batch::{AuxiliaryRun, Batch};
+use crate::kit::cluster::param_groups::{Clients, Faults, Pace, Partition};
+use crate::kit::cluster::{Cluster, ClusterConfig, HistoryRecorder, Trial};
 use crate::kit::setups;
-use check::analysis::measure::{mean, percentile, staleness, student};
-use check::{Budget, End, Op, Register, RegisterOp};
+use check::analysis::measure::{mean, percentile, staleness, student_t_quantile};
+use check::{Budget, Op, OpStatus, Register, RegisterOp};
 use machine::{NodeId, Ratio, Time};
-use sim::{Happening, Input, Intervention, Observer};
+use sim::{Input, Intervention, Observer, SimEvent};
 
 /// How many axes there are.
 const AXES: usize = Axis::ALL.len();
 
 /// The measured results of one design.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Measured {
+pub struct Measurement {
     /// The design.
     pub plan: Plan,
     /// For each [`Axis`], the mean over the runs and the half-width of its 95 % confidence
@@ -28,7 +28,7 @@ pub struct Measured {
     pub linearizable: bool,
 }
 
-impl Measured {
+impl Measurement {
     /// How many numbers hold what was measured.
     pub const WIDTH: usize = 2 * AXES + 1;
 
@@ -71,10 +71,10 @@ impl Measured {
 /// The auxiliary runs of one design, one per seed.
 pub struct Trials {
     plan: Plan,
-    runs: Batch<u64, Cluster<Any>, Witness>,
+    runs: Batch<u64, Cluster<AnyStore>, TrialObserver>,
     came_to: Vec<[f64; AXES]>,
     linearizable: bool,
-    needs: Needs,
+    needs: ReplicaRequirements,
 }
 
 impl Trials {
@@ -92,51 +92,55 @@ impl Trials {
     }
 
     /// Runs on for about so many events; returns what they came to once all have ended.
-    pub fn work(&mut self, events: u32) -> Option<Measured> {
-        if let Some(Beside { record, end, .. }) = self.runs.work(events) {
+    pub fn work(&mut self, events: u32) -> Option<Measurement> {
+        if let Some(AuxiliaryRun { record, end, .. }) = self.runs.work(events) {
             self.came_to.push(values(&record, end, self.needs));
             self.linearizable = self.linearizable && is_linearizable(&record.heard);
         }
-        (self.runs.left() == 0).then(|| self.sum_up())
+        (self.runs.remaining() == 0).then(|| self.sum_up())
     }
 
-    fn sum_up(&self) -> Measured {
+    fn sum_up(&self) -> Measurement {
         let value = |axis: usize| {
             let all: Vec<f64> = self.came_to.iter().map(|run| run[axis]).collect();
             let middle = mean(&all).unwrap_or(0.0);
             (middle as f32, interval(&all, middle) as f32)
         };
         let values = std::array::from_fn(value);
-        Measured { plan: self.plan.clone(), values, linearizable: self.linearizable }
+        Measurement { plan: self.plan.clone(), values, linearizable: self.linearizable }
     }
 }
 
 /// An observer that records the clients' history and the load on the replicas.
-struct Witness {
-    heard: Heard,
-    load: Load,
+struct TrialObserver {
+    heard: HistoryRecorder,
+    load: LoadCounter,
 }
 
-impl Observer<Cluster<Any>> for Witness {
-    fn see(&mut self, at: Time, what: &Happening<'_, Cluster<Any>>) {
-        self.heard.see(at, what);
-        self.load.see(at, what);
+impl Observer<Cluster<AnyStore>> for TrialObserver {
+    fn on_event(&mut self, at: Time, what: &SimEvent<'_, Cluster<AnyStore>>) {
+        self.heard.on_event(at, what);
+        self.load.on_event(at, what);
     }
 }
 
 /// When a region is lost, counted from when clients begin, and how much longer the run lasts.
 const LOST_AFTER: Time = Time::s(3);
 
-fn trial(params: &Params, plan: &Plan, run: u64) -> Beside<u64, Cluster<Any>, Witness> {
+fn trial(
+    params: &Params,
+    plan: &Plan,
+    run: u64,
+) -> AuxiliaryRun<u64, Cluster<AnyStore>, TrialObserver> {
     let mut sites = params.told.sites().clone();
-    sites.stand_in(&plan.regions);
+    sites.move_replicas(&plan.regions);
     let set = &params.set;
-    let begin = setups::begin(&sites);
+    let begin = setups::client_start_time(&sites);
     let (lost, end) = (begin + LOST_AFTER, begin + LOST_AFTER * 2);
     let clients = &Clients { pace: Pace::Closed, ..set.clients.clone() };
     let faults = Faults { partition: Partition::None, ..set.faults };
     let servers = sites.servers.len();
-    let design = Design {
+    let design = ClusterConfig {
         server: plan.store.build(&sites, clients.timeout),
         servers: servers as u64,
         network: &sites,
@@ -149,25 +153,36 @@ fn trial(params: &Params, plan: &Plan, run: u64) -> Beside<u64, Cluster<Any>, Wi
     };
     let Trial { key, mut setup, end, record: heard } = design.trial(run, end);
     setup.inputs.push(Input { at: lost, what: Intervention::Crash(NodeId(0)) });
-    Beside { key, setup, end, record: Witness { heard, load: Load::new(servers, lost) } }
+    AuxiliaryRun {
+        key,
+        setup,
+        end,
+        record: TrialObserver { heard, load: LoadCounter::new(servers, lost) },
+    }
 }
 
 /// What one run came to, by [`Axis`].
-fn values(Witness { heard, load }: &Witness, end: Time, needs: Needs) -> [f64; AXES] {
+fn values(
+    TrialObserver { heard, load }: &TrialObserver,
+    end: Time,
+    needs: ReplicaRequirements,
+) -> [f64; AXES] {
     let lost = end - LOST_AFTER;
     let before = |op: &Op<RegisterOp>| op.ended.is_some_and(|ended| ended < lost);
     let ms = |time: Time| time.as_us() as f64 / 1_000.0;
     let slow = |writes: bool| {
-        let waits = heard.waits(|op| before(op) && is_write(op) == writes);
+        let waits = heard.latencies(|op| before(op) && is_write(op) == writes);
         percentile(&waits, Ratio::percent(99)).map_or(0.0, ms)
     };
     let stale = staleness(heard.history.ops().iter().filter(|op| before(op)));
     let oldest = stale.iter().filter(|one| one.versions > 0).map(|one| one.behind).max();
-    let after = heard.history.ops().iter().filter(|op| op.invoked > lost && op.end != End::Pending);
-    let (failed, all) = after
-        .fold((0_u32, 0_u32), |(failed, all), op| (failed + u32::from(op.end != End::Ok), all + 1));
+    let after =
+        heard.history.ops().iter().filter(|op| op.invoked > lost && op.end != OpStatus::Pending);
+    let (failed, all) = after.fold((0_u32, 0_u32), |(failed, all), op| {
+        (failed + u32::from(op.end != OpStatus::Ok), all + 1)
+    });
     let share = f64::from(failed) / f64::from(all.max(1)) * 100.0;
-    let Needs { writes, reads, honest } = needs;
+    let ReplicaRequirements { writes, reads, honest } = needs;
     let [writes, reads, honest] = [writes, reads, honest].map(|share| share * 100.0);
     let (stale, load) = (oldest.map_or(0.0, ms), load.at_the_busiest());
     [slow(false), slow(true), stale, share, load, writes, reads, honest]
@@ -177,9 +192,9 @@ fn is_write(op: &Op<RegisterOp>) -> bool {
     matches!(op.what, RegisterOp::Write(_))
 }
 
-fn is_linearizable(heard: &Heard) -> bool {
+fn is_linearizable(heard: &HistoryRecorder) -> bool {
     let budget = Budget { steps: 200_000, bytes: 4 << 20 };
-    let verdict = check::judge(Register::default(), heard.history.clone(), budget);
+    let verdict = check::check_linearizability(Register::default(), heard.history.clone(), budget);
     matches!(verdict, check::Verdict::Linearizable { .. })
 }
 
@@ -190,15 +205,15 @@ fn interval(values: &[f64], mean: f64) -> f64 {
         return 0.0;
     }
     let spread: f64 = values.iter().map(|value| (value - mean) * (value - mean)).sum();
-    student(values.len() - 1) * libm::sqrt(spread / (n - 1.0) / n)
+    student_t_quantile(values.len() - 1) * libm::sqrt(spread / (n - 1.0) / n)
 }
 
 #[cfg(test)]
 mod tests {
-    use super::super::store::Store;
+    use super::super::store::StoreKind;
     use super::*;
 
-    fn measured(store: Store, regions: &[usize]) -> Measured {
+    fn measured(store: StoreKind, regions: &[usize]) -> Measurement {
         let params = Params::default();
         let plan = Plan { store, regions: regions.to_vec() };
         let mut trials = Trials::new(&params, &plan);
@@ -207,18 +222,18 @@ mod tests {
 
     #[test]
     fn what_was_measured_survives_as_numbers() {
-        let one = measured(Store::Lease, &[0, 1, 2]);
+        let one = measured(StoreKind::Lease, &[0, 1, 2]);
         let numbers: Vec<f32> = one.to_numbers().collect();
-        assert_eq!(numbers.len(), Measured::WIDTH);
-        assert_eq!(Measured::from_numbers(one.plan.clone(), &numbers), one);
+        assert_eq!(numbers.len(), Measurement::WIDTH);
+        assert_eq!(Measurement::from_numbers(one.plan.clone(), &numbers), one);
     }
 
     #[test]
     fn stores_without_a_leader_are_linearizable_even_if_a_third_lies() {
-        let three = measured(Store::Register, &[0, 1, 2]);
-        let four = measured(Store::Signed, &[0, 1, 2, 3]);
+        let three = measured(StoreKind::Register, &[0, 1, 2]);
+        let four = measured(StoreKind::Signed, &[0, 1, 2, 3]);
         assert!(three.linearizable && four.linearizable);
-        let percent = |one: &Measured, axis| one.value(axis).round() as u32;
+        let percent = |one: &Measurement, axis| one.value(axis).round() as u32;
         assert_eq!((percent(&three, Axis::Honest), percent(&four, Axis::Honest)), (100, 75));
         assert_eq!(percent(&four, Axis::Writes), 75, "two quorums share an honest replica");
     }
@@ -226,9 +241,10 @@ mod tests {
     #[test]
     fn the_busiest_replica_of_a_leaders_store_has_more_to_do_the_more_follow() {
         let load = |store, regions: &[usize]| measured(store, regions).value(Axis::Load);
-        let (three, five) = (load(Store::Lease, &[0, 1, 2]), load(Store::Lease, &[0, 1, 2, 3, 4]));
+        let (three, five) =
+            (load(StoreKind::Lease, &[0, 1, 2]), load(StoreKind::Lease, &[0, 1, 2, 3, 4]));
         assert!(five > three + 1.0, "{three} {five}");
-        let asked = load(Store::Log, &[0, 1, 2]);
+        let asked = load(StoreKind::Log, &[0, 1, 2]);
         assert!(asked > three + 1.0, "a majority confirms each read: {three} {asked}");
     }
 }

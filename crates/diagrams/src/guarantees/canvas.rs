@@ -1,18 +1,18 @@
 //! Draws the graph of services and the tools that edit it.
 
-use super::chain::Kind;
-use super::compose::{Composed, Graph};
+use super::chain::ServiceKind;
+use super::compose::{Composition, Graph};
 use super::draw::glyph;
 use super::edit::TOOLS;
 use super::lattice::Axis;
 use super::target::{Call, ChainTarget};
 use crate::kit::cluster::Run;
-use crate::kit::parts::words;
+use crate::kit::parts::text;
 use machine::NodeId;
 use protocols::store::client::Process;
-use protocols::store::services::{Capsule, Flag, Role, SERVICES_MAX, Services, State};
+use protocols::store::services::{CallContext, Flag, Role, SERVICES_MAX, Services, State};
 use scene::metrics::ellipsize;
-use scene::{Hit, Lettering, Point, Rect, Scene, Style, Token};
+use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token};
 
 pub const CARD: Style = Style::stroke(Token::Blue, 1.5).filled(Token::Surface);
 pub const TOOL: Style = Style::stroke(Token::Gray, 1.0).dashed();
@@ -38,7 +38,7 @@ pub fn capsule(scene: &mut Scene, at: Point, token: Token, busy: bool) {
 /// The data from which the graph of services is drawn.
 pub struct Canvas<'a> {
     pub graph: &'a Graph,
-    pub composed: &'a [Composed],
+    pub composed: &'a [Composition],
     pub run: &'a Run<Services>,
 }
 
@@ -51,9 +51,9 @@ impl Canvas<'_> {
             let x = area.center().x + step * (index as f32 - 2.0);
             let place = Rect::around(Point::new(x, area.bottom() - 20.0), step / 2.0 - 1.5, 12.0);
             scene.rect(place, 12.0, TOOL);
-            scene.text_middle(place.center(), *text, Lettering::new(11.0).middle());
+            scene.text_middle(place.center(), *text, TextStyle::new(11.0).middle());
             let hit = Hit::new(ChainTarget::Tool(index as u8), format!("{does} a service"), place);
-            scene.add_hit(hit.sign("tool"));
+            scene.add_hit(hit.symbol("tool"));
             places.push(place);
         }
         self.lay_out(
@@ -108,8 +108,8 @@ impl Canvas<'_> {
     }
 
     /// What is on a boundary at the playhead, at the first replica that has a call there.
-    pub fn carried(&self, caller: Option<u8>, callee: u8) -> Option<Capsule> {
-        self.replicas().find_map(|state| state?.capsule(caller, callee))
+    pub fn carried(&self, caller: Option<u8>, callee: u8) -> Option<CallContext> {
+        self.replicas().find_map(|state| state?.call_context(caller, callee))
     }
 
     fn call(&self, caller: Option<u8>, callee: u8, cards: &[Rect], scene: &mut Scene) {
@@ -145,7 +145,7 @@ impl Canvas<'_> {
         capsule(scene, middle, token, busy);
         let target = ChainTarget::Capsule(Call { caller, callee });
         let label = format!("Capsule to {}", self.graph.name(callee));
-        scene.add_hit(Hit::new(target, label, Rect::around(middle, 12.0, 12.0)).sign(sign));
+        scene.add_hit(Hit::new(target, label, Rect::around(middle, 12.0, 12.0)).symbol(sign));
     }
 
     /// A service's settings, in a line.
@@ -159,7 +159,7 @@ impl Canvas<'_> {
             Role::Gateway if service.calls.len() > 1 => words.push("first success".to_owned()),
             Role::Gateway => {}
         }
-        if kind == Kind::Bounded {
+        if kind == ServiceKind::Bounded {
             words.push(Axis::Recency.text(own[Axis::Recency]));
         }
         self.graph.chain.0[usize::from(at)].options(&mut words);
@@ -172,7 +172,7 @@ impl Canvas<'_> {
         let key =
             (0..graph.keys).find(|key| graph.stores(0, *key, 0) & graph.stores(at, *key, 0) != 0);
         let key = key.unwrap_or_default();
-        let mut out = words::key(key) + " =";
+        let mut out = text::key(key) + " =";
         for state in self.replicas() {
             let value = match graph.service(at).role {
                 Role::Store(store) => state.map(|it| it.store(store.into()).raft().value(key)),
@@ -188,13 +188,13 @@ impl Canvas<'_> {
     fn card(&self, at: u8, card: Rect, scene: &mut Scene) {
         let (name, settings) = (self.graph.name(at), self.settings(at));
         scene.rect(card, 5.0, CARD);
-        let label = format!("{} {settings}", words::capital(&name));
-        scene.add_hit(Hit::new(ChainTarget::Service(at), label, card).sign("part"));
+        let label = format!("{} {settings}", text::capitalize(&name));
+        scene.add_hit(Hit::new(ChainTarget::Service(at), label, card).symbol("part"));
         let lines = ((card.h / LINE) as usize).clamp(1, 4);
         let line = |index: usize| {
             card.center().offset(0.0, LINE * (index as f32 + 0.5 - lines as f32 / 2.0))
         };
-        let small = Lettering::new(11.0).middle();
+        let small = TextStyle::new(11.0).middle();
         let texts = [(name, small.bold()), (settings, small), (self.values(at), small.muted())];
         for (index, (text, lettering)) in
             texts.iter().enumerate().take(lines - usize::from(lines > 2))

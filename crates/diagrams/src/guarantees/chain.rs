@@ -2,12 +2,12 @@
 //! `cache:token,router:3:4,causal,causal:99.9%`.
 
 use machine::{Ratio, Time};
-use params::{Spec, Text, Texts, help, percent, secs};
+use params::{Spec, TextParams, TextSpec, help, percent, secs};
 use protocols::store::services::{Flag, SERVICES_MAX, STORES_MAX};
 
 /// The kind of a service.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd)]
-pub enum Kind {
+pub enum ServiceKind {
     Gateway,
     Router,
     Cache,
@@ -24,18 +24,18 @@ pub enum Kind {
 }
 
 /// The kinds with their words, in the order of their declaration.
-pub const KINDS: [(Kind, &str); 11] = [
-    (Kind::Gateway, "gateway"),
-    (Kind::Router, "router"),
-    (Kind::Cache, "cache"),
-    (Kind::Behind, "behind"),
-    (Kind::Store, "store"),
-    (Kind::Linearizable, "linearizable"),
-    (Kind::Serializable, "serializable"),
-    (Kind::Sequential, "sequential"),
-    (Kind::Causal, "causal"),
-    (Kind::Bounded, "bounded"),
-    (Kind::Eventual, "eventual"),
+pub const KINDS: [(ServiceKind, &str); 11] = [
+    (ServiceKind::Gateway, "gateway"),
+    (ServiceKind::Router, "router"),
+    (ServiceKind::Cache, "cache"),
+    (ServiceKind::Behind, "behind"),
+    (ServiceKind::Store, "store"),
+    (ServiceKind::Linearizable, "linearizable"),
+    (ServiceKind::Serializable, "serializable"),
+    (ServiceKind::Sequential, "sequential"),
+    (ServiceKind::Causal, "causal"),
+    (ServiceKind::Bounded, "bounded"),
+    (ServiceKind::Eventual, "eventual"),
 ];
 
 /// The flags with their words.
@@ -53,7 +53,7 @@ const AGE: Spec = Spec::new("chain", "", params::Kind::Duration, secs(1)).range(
 /// The most ways from the clients to a store: a request may take all at once.
 pub const PATHS_MAX: u32 = 32;
 
-impl Kind {
+impl ServiceKind {
     pub fn word(self) -> &'static str {
         KINDS[self as usize].1
     }
@@ -74,8 +74,8 @@ impl Kind {
 
 /// A service as a link specifies it.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Part {
-    pub kind: Kind,
+pub struct ServiceSpec {
+    pub kind: ServiceKind,
     /// The cache's lifetime or the store's staleness bound, if the link gives one.
     pub age: Option<Time>,
     pub up: Ratio,
@@ -83,8 +83,8 @@ pub struct Part {
     pub calls: Vec<u8>,
 }
 
-impl Part {
-    pub fn new(kind: Kind, calls: &[u8]) -> Self {
+impl ServiceSpec {
+    pub fn new(kind: ServiceKind, calls: &[u8]) -> Self {
         Self { kind, age: None, up: Ratio::ONE, flags: 0, calls: calls.to_vec() }
     }
 
@@ -119,7 +119,10 @@ impl Part {
         } else if word.ends_with('%') {
             self.up = number(&UP)?.into();
         } else {
-            let ages = matches!(self.kind, Kind::Cache | Kind::Behind | Kind::Bounded);
+            let ages = matches!(
+                self.kind,
+                ServiceKind::Cache | ServiceKind::Behind | ServiceKind::Bounded
+            );
             self.age = Some(number(&AGE).filter(|_| ages)?.into());
         }
         Some(())
@@ -128,7 +131,7 @@ impl Part {
 
 /// The services of a graph. Clients call the first. The list is empty if the link gives no graph.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Chain(pub Vec<Part>);
+pub struct Chain(pub Vec<ServiceSpec>);
 
 impl Chain {
     /// Reads services as they stand, and adds to `said` what was changed.
@@ -142,7 +145,7 @@ impl Chain {
             if kind.is_none() {
                 *said += &format!("Service {number} is of no known kind, and became a gateway. ");
             }
-            let mut part = Part::new(kind.unwrap_or(Kind::Gateway), &[]);
+            let mut part = ServiceSpec::new(kind.unwrap_or(ServiceKind::Gateway), &[]);
             if words.filter(|word| part.take(word, count).is_none()).count() > 0 {
                 *said += &format!("What does not apply to service {number} was left out. ");
             }
@@ -156,7 +159,7 @@ impl Chain {
 
     /// The services that one reaches, itself first, and callers before callees.
     pub fn below(&self, top: u8) -> Vec<u8> {
-        fn visit(parts: &[Part], at: u8, seen: &mut u32, order: &mut Vec<u8>) {
+        fn visit(parts: &[ServiceSpec], at: u8, seen: &mut u32, order: &mut Vec<u8>) {
             if *seen >> at & 1 == 0 {
                 *seen |= 1 << at;
                 for callee in parts[usize::from(at)].calls.iter().rev() {
@@ -186,7 +189,8 @@ impl Chain {
             }
             if self.0[at].calls.is_empty() && !self.0[at].kind.is_store() {
                 let store = self.0.iter().position(|part| part.kind.is_store());
-                let store = store.unwrap_or_else(|| self.add(Part::new(Kind::Store, &[])).into());
+                let store = store
+                    .unwrap_or_else(|| self.add(ServiceSpec::new(ServiceKind::Store, &[])).into());
                 self.0[at].call(store as u8);
                 *said += &format!("Service {number} now calls a store. ");
             }
@@ -194,7 +198,7 @@ impl Chain {
     }
 
     /// Appends a service, and returns its index.
-    pub fn add(&mut self, part: Part) -> u8 {
+    pub fn add(&mut self, part: ServiceSpec) -> u8 {
         self.0.push(part);
         self.0.len() as u8 - 1
     }
@@ -239,8 +243,8 @@ impl Chain {
     }
 }
 
-impl Texts for Chain {
-    const ALL: &'static [Text] = &[Text {
+impl TextParams for Chain {
+    const ALL: &'static [TextSpec] = &[TextSpec {
         id: "chain",
         help: help(
             "The services, numbered from 1, with commas between: `cache:token,router:3:4,causal,causal:99.9%`. \
@@ -257,7 +261,7 @@ impl Texts for Chain {
         (!self.0.is_empty()).then(|| self.write())
     }
 
-    fn take(&mut self, _: usize, text: &str) -> Result<(), String> {
+    fn parse_text(&mut self, _: usize, text: &str) -> Result<(), String> {
         const LARGE: &str =
             "A chain has at most 12 services, 3 stores and 32 paths; it stays as it was.";
         if text.is_empty() {

@@ -3,14 +3,14 @@
 //! The meet of the parts' vectors is an upper bound. Each rule that lowers the result below this
 //! bound names the example that demonstrates the loss.
 
-use super::chain::{Chain, Kind};
+use super::chain::{Chain, ServiceKind};
 use super::lattice::Axis::{
     self, Auth, Availability, Idempotence, Order, Recency, Scope, Visibility,
 };
 use super::lattice::{
     CAUSAL, FRESH, GLOBAL, LINEARIZABLE, RANGE, SEQUENTIAL, TRANSACTION, Vector, within,
 };
-use super::params::{Params, Promise, Writes};
+use super::params::{ConsistencyLevel, Params, WritePolicy};
 use machine::{NodeId, Ratio, Time};
 use protocols::store::client::Key;
 use protocols::store::levels::{Level, Levels};
@@ -26,13 +26,13 @@ pub struct Graph {
     /// The graph in the form that the simulator runs.
     pub(super) services: Services,
     /// Each service's kind, with the parameters filled in, and its own guarantee vector.
-    pub(super) own: Vec<(Kind, Vector)>,
+    pub(super) own: Vec<(ServiceKind, Vector)>,
     pub(super) keys: Key,
 }
 
 /// The guarantees of a service together with all the services that it calls.
 #[derive(Clone, Copy, Debug)]
-pub struct Composed {
+pub struct Composition {
     /// The join of the stores' vectors: the guarantees that composition can lose.
     pub offered: Vector,
     /// The upper bound: the meet of the services' vectors. For availability, parallel services
@@ -44,7 +44,7 @@ pub struct Composed {
     pub examples: [Option<&'static str>; 7],
 }
 
-impl Composed {
+impl Composition {
     /// Applies the rule for several stores, which may all forward tokens.
     fn span_stores(&mut self, forwarded: bool) {
         // Linearizability alone is local (Herlihy & Wing 1990, theorem 1 and sec. 3.3).
@@ -77,16 +77,16 @@ impl Composed {
 }
 
 /// How a store runs, and its scope, order, visibility and recency.
-fn store(kind: Kind, age: Time) -> (Level, [u32; 4]) {
+fn store(kind: ServiceKind, age: Time) -> (Level, [u32; 4]) {
     match kind {
-        Kind::Linearizable => (Level::ReadIndex, [GLOBAL, LINEARIZABLE, 0, FRESH]),
-        Kind::Serializable => {
+        ServiceKind::Linearizable => (Level::ReadIndex, [GLOBAL, LINEARIZABLE, 0, FRESH]),
+        ServiceKind::Serializable => {
             (Level::Snapshot((TRANSACTION_OPS * KEYS) as u8), [TRANSACTION, 0, 1, 0])
         }
         // One log and a session's position in it give sequential consistency (Hunt et al. 2010, ZooKeeper).
-        Kind::Sequential => (Level::Causal, [RANGE, SEQUENTIAL, 0, 0]),
-        Kind::Causal => (Level::Causal, [RANGE, CAUSAL, 0, 0]),
-        Kind::Bounded => (Level::Bounded { age, refuses: false }, [0, 0, 0, within(age)]),
+        ServiceKind::Sequential => (Level::Causal, [RANGE, SEQUENTIAL, 0, 0]),
+        ServiceKind::Causal => (Level::Causal, [RANGE, CAUSAL, 0, 0]),
+        ServiceKind::Bounded => (Level::Bounded { age, refuses: false }, [0, 0, 0, within(age)]),
         _ => (Level::Eventual, [0; 4]),
     }
 }
@@ -111,20 +111,24 @@ impl Graph {
         let (mut graph, mut stores, mut own) = (Vec::new(), Vec::new(), Vec::new());
         for part in &chain.0 {
             let (kind, age) = match (part.kind, set.promise) {
-                (Kind::Cache, _) => (Kind::Cache, set.first),
-                (Kind::Behind, _) => (Kind::Cache, set.second),
-                (Kind::Store, Promise::Strong) => (Kind::Linearizable, Time::ZERO),
-                (Kind::Store, Promise::Causal) => (Kind::Causal, Time::ZERO),
-                (Kind::Store, Promise::Eventual) => (Kind::Eventual, Time::ZERO),
+                (ServiceKind::Cache, _) => (ServiceKind::Cache, set.first),
+                (ServiceKind::Behind, _) => (ServiceKind::Cache, set.second),
+                (ServiceKind::Store, ConsistencyLevel::Strong) => {
+                    (ServiceKind::Linearizable, Time::ZERO)
+                }
+                (ServiceKind::Store, ConsistencyLevel::Causal) => (ServiceKind::Causal, Time::ZERO),
+                (ServiceKind::Store, ConsistencyLevel::Eventual) => {
+                    (ServiceKind::Eventual, Time::ZERO)
+                }
                 (kind, _) => (kind, Time::s(1)),
             };
             let (age, calls) = (part.age.unwrap_or(age), part.calls.clone());
             let mut service =
                 Service { role: Role::Gateway, calls, up: part.up, flags: part.flags };
             let (role, [scope, order, visibility, recency]) = match kind {
-                Kind::Gateway => (Role::Gateway, TRANSPARENT),
-                Kind::Router => (Role::Router, TRANSPARENT),
-                Kind::Cache => (Role::Cache(age), cache(&service, age)),
+                ServiceKind::Gateway => (Role::Gateway, TRANSPARENT),
+                ServiceKind::Router => (Role::Router, TRANSPARENT),
+                ServiceKind::Cache => (Role::Cache(age), cache(&service, age)),
                 _ => {
                     let ((level, promised), index) = (store(kind, age), stores.len() as u8);
                     let levels = Levels::new(set.replicas as u8, set.network.latency * 2, level);
@@ -136,7 +140,8 @@ impl Graph {
             graph.push(service);
             own.push((kind, Vector([scope, order, visibility, recency, 1, 1, part.up.as_ppm()])));
         }
-        let services = Services { graph, stores, writes_through: set.writes == Writes::Through };
+        let services =
+            Services { graph, stores, writes_through: set.writes == WritePolicy::Through };
         Self { chain, services, own, keys: set.clients.keys as Key }
     }
 
@@ -146,7 +151,7 @@ impl Graph {
 
     /// Composes a service with all that it calls. Clients call service 0.
     #[must_use]
-    pub fn compose(&self, top: u8) -> Composed {
+    pub fn compose(&self, top: u8) -> Composition {
         let (mut offered, mut ceiling) = (Vector::default(), Vector::TOP);
         let (mut flags, mut stores, mut forwarded, mut fallible) = (0, 0, true, 0);
         let mut redundant = 0;
@@ -165,7 +170,7 @@ impl Graph {
         }
         ceiling[Availability] =
             ceiling[Availability].min(self.availability(top, fallible & redundant));
-        let mut whole = Composed { offered, ceiling, vector: ceiling, examples: [None; 7] };
+        let mut whole = Composition { offered, ceiling, vector: ceiling, examples: [None; 7] };
         whole.lower(&[Recency], self.recency(top), "ages");
         whole.lower(&[Availability], self.availability(top, fallible), "series");
         if (0..self.keys).any(|key| self.stores(top, key, 0).count_ones() > 1) {

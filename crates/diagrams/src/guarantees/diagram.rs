@@ -1,20 +1,24 @@
 //! Configures the run, and provides its menus, drag handling, verdicts, metrics and tasks.
 
 use super::canvas::Canvas;
-use super::chain::Kind;
-use super::compose::{Composed, Graph};
+use super::chain::ServiceKind;
+use super::compose::{Composition, Graph};
 use super::edit::{TOOLS, Tool};
-use super::judge::{Findings, Refuted};
 use super::lattice::{Axis, CAUSAL};
 use super::params::{Params, chain};
 use super::target::{Call, ChainTarget};
+use super::violations::{Findings, Violations};
 use super::{ENTRY, draw};
-use crate::kit::cluster::{Asked, CONVERGED, Clustered, Contradiction, Design, Known, Run, Stage};
+use crate::kit::cluster::{
+    CONVERGED, ClientOperation, ClusterConfig, ClusterDiagram, ClusterReport, DrawContext,
+    PropertyViolation, Run,
+};
 use figure::{
-    Action, Choice, Claim, Entry, Frame, Reading, RunTarget, Standing, TextAlternative, Verdict,
+    Action, Claim, Entry, Frame, MenuItem, Metric, RunTarget, TextAlternative, Verdict,
+    VerdictStatus,
 };
 use machine::{Ratio, Time};
-use params::Issue;
+use params::Warning;
 use protocols::store::client::Op;
 use protocols::store::services::{Flag, Role, Services};
 use scene::{Point, Rect, Scene, Target};
@@ -31,7 +35,7 @@ pub const OWN_WRITES: Claim = ("own-writes", "read your writes");
 #[derive(Default)]
 pub struct Guarantees {
     /// The graph and the composition of each of its services, computed on first use.
-    computed: OnceCell<(Graph, Vec<Composed>)>,
+    computed: OnceCell<(Graph, Vec<Composition>)>,
     /// The violations in the run, or `None` while the run is being computed or checked.
     pub findings: Option<Findings>,
     /// The rectangles of the tools, followed by those of the services, as last drawn.
@@ -39,35 +43,36 @@ pub struct Guarantees {
 }
 
 /// A contradiction, if it had happened by a moment.
-pub fn by(found: &Option<Contradiction>, now: Time) -> Option<&Contradiction> {
+pub fn by(found: &Option<PropertyViolation>, now: Time) -> Option<&PropertyViolation> {
     found.as_ref().filter(|found| found.turned_at <= now)
 }
 
 /// How many requests were answered, and how many have ended.
-pub fn answered(known: &Known<'_>) -> (u64, u64) {
-    let ended = known.asked().iter().filter(|asked| asked.ended_by(known.now).is_some());
+pub fn answered(known: &ClusterReport<'_>) -> (u64, u64) {
+    let ended = known.operations().iter().filter(|asked| asked.ended_by(known.now).is_some());
     ended.fold((0, 0), |(part, all), asked| {
         (part + u64::from(asked.answered_by(known.now)), all + 1)
     })
 }
 
 /// Whether a client has read a register after writing it.
-fn has_read_back(known: &Known<'_>) -> bool {
-    let answered = known.asked().iter().filter(|asked| asked.answered_by(known.now));
+fn has_read_back(known: &ClusterReport<'_>) -> bool {
+    let answered = known.operations().iter().filter(|asked| asked.answered_by(known.now));
     answered.clone().filter(|write| matches!(write.op, Op::Write(..))).any(|write| {
-        let follows = |read: &&Asked| read.id.client == write.id.client && read.id > write.id;
+        let follows =
+            |read: &&ClientOperation| read.id.client == write.id.client && read.id > write.id;
         answered.clone().filter(follows).any(|read| read.op == Op::Read(write.op.key()))
     })
 }
 
 /// The axis that was contradicted first, by a moment. The scope only repeats another.
-fn first(refuted: &Refuted, now: Time) -> Option<(&'static str, &Contradiction)> {
+fn first(refuted: &Violations, now: Time) -> Option<(&'static str, &PropertyViolation)> {
     let found = |axis: &Axis| Some((axis.name(), by(&refuted[*axis as usize], now)?));
     Axis::ALL[1..].iter().filter_map(found).min_by_key(|(_, found)| found.turned_at)
 }
 
 impl Guarantees {
-    pub fn computed(&self, params: &Params) -> &(Graph, Vec<Composed>) {
+    pub fn computed(&self, params: &Params) -> &(Graph, Vec<Composition>) {
         self.computed.get_or_init(|| {
             let graph = Graph::of(params);
             let composed = (0..graph.own.len() as u8).map(|at| graph.compose(at)).collect();
@@ -76,11 +81,11 @@ impl Guarantees {
     }
 
     /// What had contradicted the ceiling on an axis by a moment.
-    pub fn below(&self, axis: Axis, now: Time) -> Option<&Contradiction> {
+    pub fn below(&self, axis: Axis, now: Time) -> Option<&PropertyViolation> {
         by(&self.findings.as_ref()?.ceiling[axis as usize], now)
     }
 
-    fn missed(&self, now: Time) -> Option<&Contradiction> {
+    fn missed(&self, now: Time) -> Option<&PropertyViolation> {
         by(&self.findings.as_ref()?.own_writes, now)
     }
 
@@ -88,36 +93,38 @@ impl Guarantees {
         &self,
         claim: Claim,
         broken: &str,
-        found: Option<(&str, &Contradiction)>,
+        found: Option<(&str, &PropertyViolation)>,
     ) -> Verdict {
         let (label, standing, why) = match found {
             Some((what, it)) => {
-                (broken, Standing::Violated, format!("Against {what}: {}.", it.why))
+                (broken, VerdictStatus::Violated, format!("Against {what}: {}.", it.why))
             }
             None if self.findings.is_none() => {
-                (claim.1, Standing::Unknown, "The history is still being searched.".to_owned())
+                (claim.1, VerdictStatus::Unknown, "The history is still being searched.".to_owned())
             }
-            None => (claim.1, Standing::Holds, "The checkers found nothing against it.".to_owned()),
+            None => {
+                (claim.1, VerdictStatus::Holds, "The checkers found nothing against it.".to_owned())
+            }
         };
         Verdict::new(claim.0, label, standing, why).since(found.map(|found| found.1.turned_at))
     }
 
-    fn counterexample(&self, params: &Params, axis: u8) -> Option<Vec<Choice>> {
+    fn counterexample(&self, params: &Params, axis: u8) -> Option<Vec<MenuItem>> {
         let id = (*self.computed(params).1[0].examples.get(usize::from(axis))?)?;
         let preset = ENTRY.presets.iter().find(|preset| preset.id == id)?;
         let open = Action::Open(format!("guarantees?{}", preset.query));
-        Some(vec![Choice::direct(open, "Open the counterexample")])
+        Some(vec![MenuItem::direct(open, "Open the counterexample")])
     }
 }
 
-impl Clustered for Guarantees {
+impl ClusterDiagram for Guarantees {
     const ENTRY: &'static Entry = &ENTRY;
     type Params = Params;
     type Store = Services;
 
-    fn design(params: &Params) -> Design<'_, Services> {
+    fn config(params: &Params) -> ClusterConfig<'_, Services> {
         let (server, set) = (Graph::of(params).services, &params.set);
-        Design {
+        ClusterConfig {
             begin: server.stores[0].raft.heartbeat * crate::kit::setups::BEGIN_BEATS,
             server,
             servers: set.replicas,
@@ -131,23 +138,25 @@ impl Clustered for Guarantees {
     }
 
     /// Gives each branch of a router a key.
-    fn settle(params: &mut Params) -> Vec<Issue> {
-        for part in chain(params).0.iter().filter(|part| part.kind == Kind::Router) {
+    fn normalize(params: &mut Params) -> Vec<Warning> {
+        for part in chain(params).0.iter().filter(|part| part.kind == ServiceKind::Router) {
             params.set.clients.keys = params.set.clients.keys.max(part.calls.len() as u64);
         }
         Vec::new()
     }
 
-    fn judged(&mut self, params: &Params, known: Option<&Known<'_>>) {
+    fn on_checked(&mut self, params: &Params, known: Option<&ClusterReport<'_>>) {
         let (whole, network) = (&self.computed(params).1[0], &params.set.network);
         self.findings = known.map(|known| {
             // The availability of services says nothing of the network and the servers under them.
-            let faults = known.has_stopped() || known.was_cut() || network.loss > Ratio::ppm(0);
+            let faults = known.has_crash_or_pause()
+                || known.was_partitioned()
+                || network.loss > Ratio::ppm(0);
             Findings::of(known, whole, !faults)
         });
     }
 
-    fn draw(&mut self, stage: Stage<'_, Self>, frame: Frame, into: &mut Scene) {
+    fn draw(&mut self, stage: DrawContext<'_, Self>, frame: Frame, into: &mut Scene) {
         self.places = draw::draw(self, stage, frame, into);
     }
 
@@ -161,14 +170,14 @@ impl Clustered for Guarantees {
                 let back = composed.get(usize::from(at)).filter(|_| caller < Some(at))?;
                 let now = Canvas { graph, composed, run }.carried(caller, at);
                 let now =
-                    now.map(|capsule| graph.carried_words(Self::design(params).names(), capsule));
+                    now.map(|capsule| graph.carried_words(Self::config(params).names(), capsule));
                 Some(now.unwrap_or_default() + &graph.capsule_words(caller, at, back))
             }
             _ => None,
         }
     }
 
-    fn related(&self, known: &Known<'_>, target: &Target) -> Vec<Target> {
+    fn related_targets(&self, known: &ClusterReport<'_>, target: &Target) -> Vec<Target> {
         let Some(ChainTarget::Row(axis @ 0..7)) = target.decode() else { return Vec::new() };
         let found = self.below(Axis::ALL[usize::from(axis)], known.now);
         found.map_or_else(Vec::new, |found| {
@@ -176,7 +185,7 @@ impl Clustered for Guarantees {
         })
     }
 
-    fn menu(&self, params: &Params, target: &Target) -> Vec<Choice> {
+    fn menu(&self, params: &Params, target: &Target) -> Vec<MenuItem> {
         let graph = &self.computed(params).0;
         let choices = match target.decode() {
             Some(ChainTarget::Service(at)) => graph.service_menu(at),
@@ -187,7 +196,7 @@ impl Clustered for Guarantees {
         choices.unwrap_or_default()
     }
 
-    fn dragged(&self, params: &Params, trail: &[Point]) -> Option<Action> {
+    fn drag_action(&self, params: &Params, trail: &[Point]) -> Option<Action> {
         let under = |point: &Point| self.places.iter().position(|place| place.contains(*point));
         let service = |place: usize| place.checked_sub(TOOLS.len()).map(|at| at as u8);
         let (from, chain) = (under(trail.first()?)?, &self.computed(params).0.chain);
@@ -200,7 +209,7 @@ impl Clustered for Guarantees {
         edit.or_else(|| Some(Action::Look("clear".to_owned())))
     }
 
-    fn verdicts(&self, _params: &Params, known: &Known<'_>) -> Vec<Verdict> {
+    fn verdicts(&self, _params: &Params, known: &ClusterReport<'_>) -> Vec<Verdict> {
         let (findings, now) = (self.findings.as_ref(), known.now);
         let ceiling = findings.and_then(|found| first(&found.ceiling, now));
         let composed = findings.and_then(|found| first(&found.composed, now));
@@ -215,15 +224,15 @@ impl Clustered for Guarantees {
         verdicts
     }
 
-    fn readout(&self, _params: &Params, known: &Known<'_>) -> Vec<Reading> {
-        let mut readout = known.readout();
-        readout.push(Reading::share("served", "requests answered", answered(known)).decimals(2));
+    fn metrics(&self, _params: &Params, known: &ClusterReport<'_>) -> Vec<Metric> {
+        let mut readout = known.metrics();
+        readout.push(Metric::percent("served", "requests answered", answered(known)).decimals(2));
         let first = ["oldest", "stale", "p50", "served"];
         machine::sort_by_key(&mut readout, |one| !first.contains(&one.id));
         readout
     }
 
-    fn tasks(&self, params: &Params, known: &Known<'_>) -> Vec<(&'static str, bool)> {
+    fn tasks(&self, params: &Params, known: &ClusterReport<'_>) -> Vec<(&'static str, bool)> {
         let (graph, composed) = self.computed(params);
         let (services, whole) = (&graph.services.graph, &composed[0]);
         let mut caches =

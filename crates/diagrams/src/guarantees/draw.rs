@@ -2,51 +2,59 @@
 //! and the measured value of each axis.
 
 use super::canvas::{self, Canvas};
-use super::compose::Composed;
+use super::compose::Composition;
 use super::diagram::{Guarantees, answered};
 use super::lattice::{Axis, within};
 use super::target::ChainTarget;
-use crate::kit::cluster::{Known, Stage};
-use crate::kit::parts::signs::{MIDDLE, kept};
-use figure::{Frame, SAMPLE, Sign, words};
+use crate::kit::cluster::{ClusterReport, DrawContext};
+use crate::kit::parts::symbols::{MIDDLE, check_or_cross};
+use figure::{Frame, LegendSymbol, SAMPLE, words};
 use machine::Time;
-use scene::{Hit, Lettering, Point, Rect, Scene, Shape, Style, Token};
+use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token};
 
 /// The signs that the views of a cluster do without.
-pub const SIGNS: &[Sign] = &[
-    Sign {
+pub const SIGNS: &[LegendSymbol] = &[
+    LegendSymbol {
         id: "part",
         name: words("service, with its value at each replica"),
         draw: |s| s.rect(BOX, 4.0, canvas::CARD),
     },
-    Sign {
+    LegendSymbol {
         id: "tool",
         name: words("tool: drag it onto a service"),
         draw: |s| s.rect(BOX, 7.0, canvas::TOOL),
     },
-    Sign {
+    LegendSymbol {
         id: "capsule",
         name: words("context capsule; filled during a call"),
         draw: |s| canvas::capsule(s, MIDDLE, Token::Cyan, false),
     },
-    Sign {
+    LegendSymbol {
         id: "stripped",
         name: words("capsule without the client's key or identity"),
         draw: |s| canvas::capsule(s, MIDDLE, Token::Red, false),
     },
-    Sign {
+    LegendSymbol {
         id: "preserved",
         name: words("guarantee preserved"),
-        draw: |s| Fate::Preserved.draw(s, MIDDLE),
+        draw: |s| Preservation::Preserved.draw(s, MIDDLE),
     },
-    Sign {
+    LegendSymbol {
         id: "degraded",
         name: words("guarantee degraded"),
-        draw: |s| Fate::Degraded.draw(s, MIDDLE),
+        draw: |s| Preservation::Degraded.draw(s, MIDDLE),
     },
-    Sign { id: "forfeited", name: words("guarantee lost"), draw: |s| Fate::Lost.draw(s, MIDDLE) },
-    Sign { id: "free", name: words("promised by no store"), draw: |s| Fate::Free.draw(s, MIDDLE) },
-    Sign {
+    LegendSymbol {
+        id: "forfeited",
+        name: words("guarantee lost"),
+        draw: |s| Preservation::Lost.draw(s, MIDDLE),
+    },
+    LegendSymbol {
+        id: "free",
+        name: words("promised by no store"),
+        draw: |s| Preservation::Free.draw(s, MIDDLE),
+    },
+    LegendSymbol {
         id: "below",
         name: words("below the ceiling: opens a counterexample"),
         draw: |s| badge(s, MIDDLE),
@@ -57,18 +65,18 @@ const BOX: Rect = Rect { x: 2.0, y: 2.0, w: SAMPLE.0 - 4.0, h: SAMPLE.1 - 4.0 };
 
 /// The effect of composition on one of the stores' guarantees.
 #[derive(Clone, Copy)]
-enum Fate {
+enum Preservation {
     Preserved,
     Degraded,
     Lost,
     Free,
 }
 
-impl Fate {
+impl Preservation {
     fn draw(self, scene: &mut Scene, at: Point) {
         match self {
-            Self::Preserved => kept(scene, at, true),
-            Self::Lost => kept(scene, at, false),
+            Self::Preserved => check_or_cross(scene, at, true),
+            Self::Lost => check_or_cross(scene, at, false),
             Self::Free => scene.mark(at, Shape::Circle, 1.5, Style::fill(Token::Gray)),
             Self::Degraded => {
                 let yellow = Style::fill(Token::Yellow).outlined(Token::Ink, 1.0);
@@ -79,13 +87,18 @@ impl Fate {
 }
 
 /// Draws the glyph of what became of a guarantee; returns its sign and a sentence.
-pub fn glyph(scene: &mut Scene, at: Point, whole: &Composed, axis: Axis) -> (&'static str, String) {
+pub fn glyph(
+    scene: &mut Scene,
+    at: Point,
+    whole: &Composition,
+    axis: Axis,
+) -> (&'static str, String) {
     let (offered, left) = (whole.offered[axis], whole.vector[axis]);
     let (fate, sign, word) = match (offered, left) {
-        (0, _) => (Fate::Free, "free", "not promised"),
-        (_, 0) => (Fate::Lost, "forfeited", "lost"),
-        _ if axis.at_most(offered, left) => (Fate::Preserved, "preserved", "preserved"),
-        _ => (Fate::Degraded, "degraded", "degraded"),
+        (0, _) => (Preservation::Free, "free", "not promised"),
+        (_, 0) => (Preservation::Lost, "forfeited", "lost"),
+        _ if axis.at_most(offered, left) => (Preservation::Preserved, "preserved", "preserved"),
+        _ => (Preservation::Degraded, "degraded", "degraded"),
     };
     fate.draw(scene, at);
     (
@@ -101,23 +114,23 @@ pub fn glyph(scene: &mut Scene, at: Point, whole: &Composed, axis: Axis) -> (&'s
 
 fn badge(scene: &mut Scene, at: Point) {
     scene.circle(at, 7.5, Style::fill(Token::Red));
-    scene.text_middle(at, "!", Lettering::new(12.0).bold().middle().token(Token::Surface));
+    scene.text_middle(at, "!", TextStyle::new(12.0).bold().middle().token(Token::Surface));
 }
 
 /// Draws the views that `frame` asks for; returns the places of the tools and the services.
 pub fn draw(
     own: &Guarantees,
-    stage: Stage<'_, Guarantees>,
+    stage: DrawContext<'_, Guarantees>,
     frame: Frame,
     scene: &mut Scene,
 ) -> Vec<Rect> {
-    let Stage { params, run, watch } = stage;
+    let DrawContext { params, run, watch } = stage;
     let ((graph, composed), mut places) = (own.computed(params), Vec::new());
     let all = Rect::new(0.0, 0.0, frame.width, frame.height);
     scene.rect(all, 0.0, Style::fill(Token::Surface));
     let mut view = |view: usize, area: Rect| match view {
         0 => places = Canvas { graph, composed, run }.draw(area, scene),
-        1 => table(own, &composed[0], &watch.known(run, run.playhead().now()), area, scene),
+        1 => table(own, &composed[0], &watch.report(run, run.playhead().now()), area, scene),
         _ => watch.draw_view(run, (view - 2, area, frame.zoom), scene),
     };
     if let Some(only) = frame.view {
@@ -139,10 +152,15 @@ pub fn draw(
 }
 
 /// What the run had on an axis: a number, or whether it kept the ceiling.
-fn measured(own: &Guarantees, whole: &Composed, known: &Known<'_>, axis: Axis) -> String {
+fn measured(
+    own: &Guarantees,
+    whole: &Composition,
+    known: &ClusterReport<'_>,
+    axis: Axis,
+) -> String {
     let word = match axis {
         Axis::Recency => {
-            let reads = known.asked().iter().filter(|asked| asked.answered_by(known.now));
+            let reads = known.operations().iter().filter(|asked| asked.answered_by(known.now));
             let ages = reads.filter_map(|asked| Some(asked.stale?.behind));
             return axis.text(within(ages.fold(Time::ZERO, Time::max)));
         }
@@ -157,12 +175,18 @@ fn measured(own: &Guarantees, whole: &Composed, known: &Known<'_>, axis: Axis) -
     word.to_owned()
 }
 
-fn table(own: &Guarantees, whole: &Composed, known: &Known<'_>, area: Rect, scene: &mut Scene) {
+fn table(
+    own: &Guarantees,
+    whole: &Composition,
+    known: &ClusterReport<'_>,
+    area: Rect,
+    scene: &mut Scene,
+) {
     scene.heading(area, "END TO END");
     let narrow = area.w < 350.0;
     let area = area.inset(if narrow { 6.0 } else { 16.0 }, 0.0);
     let columns = [0.0, 0.265, 0.56, 0.84].map(|share| area.x + area.w * share);
-    let plain = Lettering::new(if narrow { 11.0 } else { 12.0 });
+    let plain = TextStyle::new(if narrow { 11.0 } else { 12.0 });
     for (x, head) in columns[1..].iter().zip(["ceiling", "composed", "this run"]) {
         scene.text(Point::new(*x, area.y + 40.0), head, plain.muted());
     }
@@ -173,7 +197,7 @@ fn table(own: &Guarantees, whole: &Composed, known: &Known<'_>, area: Rect, scen
         let (found, had) = (own.below(axis, known.now), measured(own, whole, known, axis));
         let (sign, fate) = glyph(scene, at(2).offset(-10.0, 0.0), whole, axis);
         let label = format!("{fate}; this run: {}", found.map_or(&had, |found| &found.why));
-        scene.add_hit(Hit::pointer(ChainTarget::Row(index as u8), label, row).sign(sign));
+        scene.add_hit(Hit::pointer_only(ChainTarget::Row(index as u8), label, row).symbol(sign));
         scene.text_middle(at(0), axis.name(), plain.bold());
         scene.text_middle(at(1), axis.text(whole.ceiling[axis]), plain);
         scene.text_middle(at(2), axis.text(whole.vector[axis]), plain);
@@ -185,8 +209,8 @@ fn table(own: &Guarantees, whole: &Composed, known: &Known<'_>, area: Rect, scen
             let place = Rect::around(at, 12.0, 12.0);
             // One stop of the keyboard for each example.
             let repeated = whole.examples[..index].contains(&whole.examples[index]);
-            let hit = if repeated { Hit::pointer } else { Hit::new };
-            scene.add_hit(hit(ChainTarget::Badge(index as u8), label, place).sign("below"));
+            let hit = if repeated { Hit::pointer_only } else { Hit::new };
+            scene.add_hit(hit(ChainTarget::Badge(index as u8), label, place).symbol("below"));
         }
     }
 }

@@ -1,8 +1,8 @@
 //! Edits of the graph. Menus and drags make the same edits, and each sets the parameter `chain`.
 
-use super::chain::{Chain, FLAGS, KINDS, Kind, Part, UP};
+use super::chain::{Chain, FLAGS, KINDS, ServiceKind, ServiceSpec, UP};
 use super::compose::Graph;
-use figure::{Action, Choice};
+use figure::{Action, MenuItem};
 use machine::Ratio;
 
 /// An editing tool that the user applies to a service.
@@ -50,13 +50,13 @@ impl Chain {
     }
 
     /// Puts a new service in the place of the first that it calls, and returns its index.
-    fn insert(&mut self, kind: Kind, calls: &[u8]) -> u8 {
+    fn insert(&mut self, kind: ServiceKind, calls: &[u8]) -> u8 {
         self.redirect(calls[0], &[self.0.len() as u8]);
-        self.add(Part::new(kind, calls))
+        self.add(ServiceSpec::new(kind, calls))
     }
 
     /// Copies a service, and has one of this kind call both: a new one, unless its callers are such.
-    fn fork(&mut self, kind: Kind, at: u8) -> u8 {
+    fn fork(&mut self, kind: ServiceKind, at: u8) -> u8 {
         let both = [at, self.add(self.0[usize::from(at)].clone())];
         if at == 0 || self.0.iter().any(|part| part.calls.contains(&at) && part.kind != kind) {
             return self.insert(kind, &both);
@@ -87,10 +87,10 @@ impl Chain {
         self.0.get(usize::from(at))?;
         let mut chain = self.clone();
         let successor = match tool {
-            Tool::Cache => chain.insert(Kind::Cache, &[at]),
-            Tool::Gateway => chain.insert(Kind::Gateway, &[at]),
-            Tool::Copy => chain.fork(Kind::Gateway, at),
-            Tool::Shard => chain.fork(Kind::Router, at),
+            Tool::Cache => chain.insert(ServiceKind::Cache, &[at]),
+            Tool::Gateway => chain.insert(ServiceKind::Gateway, &[at]),
+            Tool::Copy => chain.fork(ServiceKind::Gateway, at),
+            Tool::Shard => chain.fork(ServiceKind::Router, at),
             Tool::Remove => chain.remove(at)?,
         };
         Some(set(&chain.from(if at == 0 { successor } else { 0 })))
@@ -120,27 +120,27 @@ impl Graph {
     }
 
     /// The services that a tool can be applied to.
-    pub(super) fn tool_menu(&self, tool: u8) -> Option<Vec<Choice>> {
+    pub(super) fn tool_menu(&self, tool: u8) -> Option<Vec<MenuItem>> {
         let ((tool, _, does), mut choices) = (TOOLS.get(usize::from(tool))?, Vec::new());
         for at in 0..self.own.len() as u8 {
             if let Some(action) = self.chain.apply(*tool, at) {
-                choices.push(Choice::offered(action, format!("{does} {}", self.name(at))));
+                choices.push(MenuItem::in_menu(action, format!("{does} {}", self.name(at))));
             }
         }
         Some(choices)
     }
 
     /// A service's level, flags, availability and calls.
-    pub(super) fn service_menu(&self, at: u8) -> Option<Vec<Choice>> {
+    pub(super) fn service_menu(&self, at: u8) -> Option<Vec<MenuItem>> {
         let (index, mut choices) = (usize::from(at), Vec::new());
         let (part, is) = (self.chain.0.get(index)?, self.own[index].0);
-        let mut offer = |label: String, change: &dyn Fn(&mut Part)| {
+        let mut offer = |label: String, change: &dyn Fn(&mut ServiceSpec)| {
             let mut chain = self.chain.clone();
             change(&mut chain.0[index]);
-            choices.push(Choice::offered(set(&chain), label));
+            choices.push(MenuItem::in_menu(set(&chain), label));
         };
         for (kind, word) in
-            KINDS.iter().filter(|it| is.is_store() && it.0 > Kind::Store && it.0 != is)
+            KINDS.iter().filter(|it| is.is_store() && it.0 > ServiceKind::Store && it.0 != is)
         {
             offer(format!("Make it {word}"), &|part| (part.kind, part.age) = (*kind, None));
         }
@@ -156,7 +156,7 @@ impl Graph {
         for to in (0..self.own.len() as u8).filter(|to| !self.chain.below(*to).contains(&at)) {
             if let Some(action) = self.chain.connect(at, to) {
                 let does = if part.calls.contains(&to) { "Disconnect from" } else { "Connect to" };
-                choices.push(Choice::offered(action, format!("{does} {}", self.name(to))));
+                choices.push(MenuItem::in_menu(action, format!("{does} {}", self.name(to))));
             }
         }
         Some(choices)

@@ -10,7 +10,7 @@ pub static PRESETS: &[Preset] = &[
         "pace=manual&jitter=0%&len=3s&ev=ic1-1@0.6,ic1-0@0.9,ic1-1@1.1,ic1-0@1.3",
         CACHE,
     )
-    .asks(
+    .with_question(
         2,
         "c1 has just written x=7. What will she read?",
         &[("x=7, her own value", "c1 reads 7"), ("x=1, the one before", "c1 reads 1")],
@@ -21,7 +21,7 @@ pub static PRESETS: &[Preset] = &[
         "writes=through&pace=manual&jitter=0%&len=3s&ev=ic1-1@0.6,ic1-0@0.9,ic1-1@1.1,ic1-0@1.3",
         THROUGH,
     )
-    .asks(
+    .with_question(
         0,
         "c1 has written x=7, and reads x. What will she get?",
         &[("7", "c1 reads 7"), ("1", "c1 reads 1")],
@@ -33,19 +33,19 @@ pub static PRESETS: &[Preset] = &[
          ev=ic1-1@0.4,ic1-0@0.6,ic2-1@0.7,ic1-0@1.5,ic1-0@2.25",
         SUM,
     )
-    .asks(
+    .with_question(
         1,
         "What will c1 read three quarters of a second later?",
         &[("x=2, which is newer", "c1 reads 2"), ("x=1 once more", "c1 reads 1")],
     ),
-    Preset::new("token", "Upgrade: a token brings your writes back", "chain=cache:token,store&pace=manual&jitter=0%&len=3s&ev=ic1-1@0.6,ic1-0@0.9,ic1-1@1.1,ic1-0@1.3", TOKEN).asks(0, "What will c1 read?", &[("7", "c1 reads 7"), ("1", "c1 reads 1")]),
-    Preset::new("fallback", "Downgrade: a stale answer with a label", "chain=cache:fallback,store&pace=manual&jitter=0%&len=3s&ev=ic1-1@0.5,ic2-0@0.6,pB@1.2,ic1-1@1.21,ic2-0@1.3", FALLBACK).asks(0, "c2 reads at B. What will she get?", &[("x=1, the expired value", "c2 reads 1"), ("x=4", "c2 reads 4")]),
-    Preset::new("ages", "A cache before a replica: staleness adds", "chain=cache:800ms,bounded:1s&pace=manual&jitter=0%&len=3s&ev=ic1-1@0.5,pB@0.8,ic1-1@0.8,ic2-0@1.68,ic2-0@2.47", AGES).asks(0, "What will c2 read 0.8 s later?", &[("Still x=1", "c2 reads 1"), ("x=4", "c2 reads 4")]),
-    Preset::new("serializable", "Two serializable stores, and a cycle", "chain=router:2:3,serializable,serializable&keys=2&pace=manual&jitter=0%&len=3s&ev=ic1-0@0.5,ic2-2@0.5,ic1-1@0.6,ic2-3@0.6,ic1-0@0.645,ic2-2@0.645,ic1-2@0.652,ic2-0@0.652", SERIALIZABLE).asks(0, "Which y will c1 see?", &[("The new one", "c1 reads 5"), ("None yet", "c1 reads nothing")]),
-    Preset::new("sequential", "Sequential consistency does not compose", "chain=router:2:3,sequential,sequential&keys=2&pace=manual&jitter=0%&len=3s&ev=ic1-1@0.6,ic2-3@0.6,ic1-2@0.645,ic2-0@0.645", SEQUENTIAL).asks(0, "Which y will c1 see?", &[("y=2", "c1 reads 2"), ("None yet", "c1 reads nothing")]),
+    Preset::new("token", "Upgrade: a token brings your writes back", "chain=cache:token,store&pace=manual&jitter=0%&len=3s&ev=ic1-1@0.6,ic1-0@0.9,ic1-1@1.1,ic1-0@1.3", TOKEN).with_question(0, "What will c1 read?", &[("7", "c1 reads 7"), ("1", "c1 reads 1")]),
+    Preset::new("fallback", "Downgrade: a stale answer with a label", "chain=cache:fallback,store&pace=manual&jitter=0%&len=3s&ev=ic1-1@0.5,ic2-0@0.6,pB@1.2,ic1-1@1.21,ic2-0@1.3", FALLBACK).with_question(0, "c2 reads at B. What will she get?", &[("x=1, the expired value", "c2 reads 1"), ("x=4", "c2 reads 4")]),
+    Preset::new("ages", "A cache before a replica: staleness adds", "chain=cache:800ms,bounded:1s&pace=manual&jitter=0%&len=3s&ev=ic1-1@0.5,pB@0.8,ic1-1@0.8,ic2-0@1.68,ic2-0@2.47", AGES).with_question(0, "What will c2 read 0.8 s later?", &[("Still x=1", "c2 reads 1"), ("x=4", "c2 reads 4")]),
+    Preset::new("serializable", "Two serializable stores, and a cycle", "chain=router:2:3,serializable,serializable&keys=2&pace=manual&jitter=0%&len=3s&ev=ic1-0@0.5,ic2-2@0.5,ic1-1@0.6,ic2-3@0.6,ic1-0@0.645,ic2-2@0.645,ic1-2@0.652,ic2-0@0.652", SERIALIZABLE).with_question(0, "Which y will c1 see?", &[("The new one", "c1 reads 5"), ("None yet", "c1 reads nothing")]),
+    Preset::new("sequential", "Sequential consistency does not compose", "chain=router:2:3,sequential,sequential&keys=2&pace=manual&jitter=0%&len=3s&ev=ic1-1@0.6,ic2-3@0.6,ic1-2@0.645,ic2-0@0.645", SEQUENTIAL).with_question(0, "Which y will c1 see?", &[("y=2", "c1 reads 2"), ("None yet", "c1 reads nothing")]),
     Preset::new("local", "Linearizability does compose", "chain=router:2:3,linearizable,linearizable&keys=2&pace=manual&jitter=0%&len=3s&ev=ic1-1@0.6,ic2-3@0.6,ic1-2@0.645,ic2-0@0.645", LOCAL),
-    Preset::new("causal", "Two causal stores: an effect before its cause", "chain=router:2:3,causal,causal&keys=2&pace=manual&jitter=0%&len=3s&ev=kAB@0.6,ic3-1@0.61,ic3-3@0.7,ic2-2@0.8,ic2-0@0.85,h@0.88", CAUSAL).asks(0, "Which x will c2 see?", &[("x=3", "c2 reads 3"), ("None yet", "c2 reads nothing")]),
-    Preset::new("retry", "A retry with a fresh key takes effect twice", "chain=gateway:rekey,store&pace=manual&jitter=0%&len=3s&ev=ic2-1@0.6,oAB@0.63,h@0.7,ic1-0@0.7,ic1-1@0.8,ic3-0@1.2", RETRY).asks(0, "What will c3 read after the retry?", &[("4", "c3 reads 4"), ("2", "c3 reads 2")]),
+    Preset::new("causal", "Two causal stores: an effect before its cause", "chain=router:2:3,causal,causal&keys=2&pace=manual&jitter=0%&len=3s&ev=kAB@0.6,ic3-1@0.61,ic3-3@0.7,ic2-2@0.8,ic2-0@0.85,h@0.88", CAUSAL).with_question(0, "Which x will c2 see?", &[("x=3", "c2 reads 3"), ("None yet", "c2 reads nothing")]),
+    Preset::new("retry", "A retry with a fresh key takes effect twice", "chain=gateway:rekey,store&pace=manual&jitter=0%&len=3s&ev=ic2-1@0.6,oAB@0.63,h@0.7,ic1-0@0.7,ic1-1@0.8,ic3-0@1.2", RETRY).with_question(0, "What will c3 read after the retry?", &[("4", "c3 reads 4"), ("2", "c3 reads 2")]),
     Preset::new("identity", "A gateway drops the identity", "chain=gateway:anonymous,store&pace=manual&jitter=0%&len=3s&ev=ic1-1@0.6", IDENTITY),
     Preset::new("series", "Ten services of 99.9% in sequence", "chain=gateway:99.9%,gateway:99.9%,gateway:99.9%,gateway:99.9%,gateway:99.9%,gateway:99.9%,gateway:99.9%,gateway:99.9%,gateway:99.9%,eventual:99.9%&rate=100&reads=98%&len=6s", SERIES),
     Preset::new("parallel", "Three services of 99% in parallel", "chain=gateway:2:3:4,gateway:99%:5,gateway:99%:5,gateway:99%,eventual&rate=50&reads=98%", PARALLEL),

@@ -1,7 +1,7 @@
 //! For each mechanism, the chain of reasoning from a threat to the action that the mechanism
 //! allows, and the settings for finding a counterexample.
 
-use super::nemesis::{Cue, Fault, Nemesis};
+use super::nemesis::{Fault, Nemesis, Trigger};
 use super::params::Guard;
 
 /// A mechanism's chain of reasoning, and the conditions under which runs fail without it.
@@ -24,7 +24,7 @@ pub struct Chain {
     pub nemesis: Nemesis,
     /// Lower bounds on the number of faults and the number of requests in any counterexample,
     /// whatever its message delays.
-    pub least: super::hunt::Size,
+    pub least: super::seed_search::RunSize,
 }
 
 /// The chain of a mechanism.
@@ -32,7 +32,7 @@ pub fn of(guard: Guard) -> &'static Chain {
     CHAINS.iter().find(|chain| chain.of == guard).expect("every mechanism has one")
 }
 
-const NO_FAULTS: Nemesis = Nemesis(Cue::Never, 1, Fault::Cut, 0);
+const NO_FAULTS: Nemesis = Nemesis(Trigger::Never, 1, Fault::Cut, 0);
 
 static CHAINS: &[Chain] = &[
     Chain {
@@ -43,7 +43,7 @@ static CHAINS: &[Chain] = &[
         evidence: "Votes, or acknowledgements, of a majority in one term.",
         action: "Lead. Tell a client that its write is done.",
         harsh: "jitter=0%&rate=5&len=1s",
-        nemesis: Nemesis(Cue::Lead, 2, Fault::Isolate, 400),
+        nemesis: Nemesis(Trigger::Lead, 2, Fault::Isolate, 400),
         least: (0, 0),
     },
     Chain {
@@ -54,7 +54,7 @@ static CHAINS: &[Chain] = &[
         evidence: "Votes of a majority in one term, each given once.",
         action: "Lead.",
         harsh: "lat=40ms&jitter=50%&et=60ms&rate=0.1&len=1s",
-        nemesis: Nemesis(Cue::Vote, 1, Fault::Crash, 1),
+        nemesis: Nemesis(Trigger::Vote, 1, Fault::Crash, 1),
         // Only a crash loses a vote.
         least: (1, 0),
     },
@@ -66,7 +66,7 @@ static CHAINS: &[Chain] = &[
         evidence: "Acknowledgements of a majority that has it on disk.",
         action: "Tell the client that its write is done.",
         harsh: "jitter=0%&rate=3&len=1s",
-        nemesis: Nemesis(Cue::Lead, 2, Fault::Outage, 30),
+        nemesis: Nemesis(Trigger::Lead, 2, Fault::Outage, 30),
         // Only a crash loses an entry.
         least: (1, 0),
     },
@@ -78,7 +78,7 @@ static CHAINS: &[Chain] = &[
         evidence: "An entry of this term on a majority.",
         action: "Commit it, and all entries before it.",
         harsh: "jitter=0%&rate=0.1",
-        nemesis: Nemesis(Cue::Lead, 2, Fault::Isolate, 2000),
+        nemesis: Nemesis(Trigger::Lead, 2, Fault::Isolate, 2000),
         least: (0, 0),
     },
     Chain {
@@ -89,7 +89,7 @@ static CHAINS: &[Chain] = &[
         evidence: "Answers of a majority, given after the read began.",
         action: "Answer the read from memory.",
         harsh: "jitter=0%&rate=30&timeout=100ms&tries=1&len=1500ms",
-        nemesis: Nemesis(Cue::Lead, 3, Fault::Isolate, 800),
+        nemesis: Nemesis(Trigger::Lead, 3, Fault::Isolate, 800),
         // A write, and a read that misses it.
         least: (0, 2),
     },
@@ -101,7 +101,7 @@ static CHAINS: &[Chain] = &[
         evidence: "The request's number is a new one.",
         action: "Carry it out.",
         harsh: "jitter=0%&timeout=200ms&rate=30&len=1500ms",
-        nemesis: Nemesis(Cue::Request, 3, Fault::Cut, 80),
+        nemesis: Nemesis(Trigger::Request, 3, Fault::Cut, 80),
         // Two writes, and a read that shows their order.
         least: (0, 3),
     },
@@ -113,7 +113,7 @@ static CHAINS: &[Chain] = &[
         evidence: "The request's number is a new one.",
         action: "Carry it out.",
         harsh: "lat=5ms&jitter=0%&et=80ms&rate=40",
-        nemesis: Nemesis(Cue::Lead, 4, Fault::Outage, 10),
+        nemesis: Nemesis(Trigger::Lead, 4, Fault::Outage, 10),
         // The same, and a crash that loses the record.
         least: (1, 3),
     },
@@ -125,7 +125,7 @@ static CHAINS: &[Chain] = &[
         evidence: "The token of the newest lease.",
         action: "Write, or answer a read.",
         harsh: "jitter=0%&rate=20&len=3s",
-        nemesis: Nemesis(Cue::Request, 15, Fault::Isolate, 1500),
+        nemesis: Nemesis(Trigger::Request, 15, Fault::Isolate, 1500),
         // A write, and a read that misses it.
         least: (0, 2),
     },
@@ -172,7 +172,7 @@ static CHAINS: &[Chain] = &[
         evidence: "Everything that it was written after is here.",
         action: "Show the update.",
         harsh: "keys=2&jitter=0%&reads=0%&rate=20&len=1s",
-        nemesis: Nemesis(Cue::Request, 4, Fault::Cut, 200),
+        nemesis: Nemesis(Trigger::Request, 4, Fault::Cut, 200),
         // A cause and its effect.
         least: (0, 2),
     },
@@ -196,7 +196,7 @@ static CHAINS: &[Chain] = &[
         evidence: "A deletion that is later than the copy.",
         action: "Turn the old copy away.",
         harsh: "jitter=0%&rate=2",
-        nemesis: Nemesis(Cue::Request, 2, Fault::Isolate, 600),
+        nemesis: Nemesis(Trigger::Request, 2, Fault::Isolate, 600),
         // A write, whose value expires.
         least: (0, 1),
     },

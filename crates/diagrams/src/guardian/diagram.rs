@@ -2,24 +2,26 @@
 
 use super::ENTRY;
 use super::chain;
+use super::control_run::ControlRun;
 use super::draw::Picture;
-use super::hunt::{self, Hunt};
 use super::params::{Guard, Params};
+use super::seed_search::{self, SeedSearch};
 use super::target::GuardianTarget;
-use super::twin::Twin;
-use crate::kit::cluster::groups::{Clients, Pace, Partition};
-use crate::kit::cluster::{CONVERGED, Clustered, Design, Known, Run, Stage, Travel};
-use figure::diagram::Moment;
+use crate::kit::cluster::param_groups::{Clients, Pace, Partition};
+use crate::kit::cluster::{
+    CONVERGED, ClusterConfig, ClusterDiagram, ClusterReport, DrawContext, NetworkModel, Run,
+};
+use figure::diagram::TimeJump;
 use figure::run::Run as _;
-use figure::{Action, Choice, Entry, Frame, Reading, Standing, Verdict};
+use figure::{Action, Entry, Frame, MenuItem, Metric, Verdict, VerdictStatus};
 use machine::{NodeId, Ratio, Time};
-use params::{Declared, Issue};
+use params::{Parameters, Warning};
 use protocols::byzantine::pbft::Pbft;
-use protocols::byzantine::{Among, Lie};
-use protocols::quorum::Quorums;
+use protocols::byzantine::{ByzantineStrategy, ByzantineSystem};
+use protocols::quorum::QuorumSystem;
 use protocols::store::any::OneOfFive::{self, Fifth, First, Fourth, Second, Third};
-use protocols::store::decider::Decider;
-use protocols::store::lazy::{self, Lazy};
+use protocols::store::consensus_server::ConsensusServer;
+use protocols::store::lazy::{self, LazyReplication};
 use protocols::store::lock::Lock;
 use protocols::store::raft::{Mechanism, Raft};
 use protocols::store::register::{Abd, WriteBack};
@@ -27,7 +29,8 @@ use scene::{Scene, Target};
 use sim::{Clock, Input};
 
 /// A store that runs any of the five protocols that the mechanisms belong to.
-pub type Store = OneOfFive<Raft, Lock, Abd, Lazy, Decider<Among<Pbft>>>;
+pub type Store =
+    OneOfFive<Raft, Lock, Abd, LazyReplication, ConsensusServer<ByzantineSystem<Pbft>>>;
 
 /// By how much clocks are wrong where leases are at stake, and by how much their holders think.
 const DRIFT: Ratio = Ratio::percent(20);
@@ -58,15 +61,15 @@ pub struct Guardian {
     /// The interventions in the main run.
     inputs: Vec<Input>,
     now: Time,
-    twin: Option<Twin>,
-    hunt: Option<Hunt>,
+    twin: Option<ControlRun>,
+    hunt: Option<SeedSearch>,
 }
 
 /// What is run.
-pub fn design(params: &Params) -> Design<'_, Store> {
+pub fn design(params: &Params) -> ClusterConfig<'_, Store> {
     let (server, begin, clocks) = server(params);
     let more = if params.guard == Guard::Fencing { 2 } else { 0 };
-    Design {
+    ClusterConfig {
         server,
         servers: params.replicas + more,
         network: params,
@@ -80,7 +83,7 @@ pub fn design(params: &Params) -> Design<'_, Store> {
 }
 
 /// Clients are at home at replicas, of which a lock service and a storage are none.
-impl Travel for Params {
+impl NetworkModel for Params {
     fn latency(&self) -> Time {
         self.network.latency
     }
@@ -116,7 +119,11 @@ fn server(params: &Params) -> (Store, Time, Vec<Clock>) {
     };
     let register = |abd| (Third(abd), Time::ZERO, Vec::new());
     let lazy = |mechanism, life| {
-        let lazy = Lazy { life, without: (!on).then_some(mechanism), ..Lazy::new(n) };
+        let lazy = LazyReplication {
+            life,
+            without: (!on).then_some(mechanism),
+            ..LazyReplication::new(n)
+        };
         let clock = |offset_us| Clock { offset_us, uncertainty: ERROR, ..Clock::default() };
         let error = ERROR.as_us().cast_signed();
         // The first one is fast, the others are slow.
@@ -131,7 +138,7 @@ fn server(params: &Params) -> (Store, Time, Vec<Clock>) {
         Guard::ReadIndex => raft(Mechanism::ReadIndex),
         Guard::Session => raft(Mechanism::Session),
         Guard::StoredSession => raft(Mechanism::StoredSession),
-        Guard::Pbft => (Fifth(Decider(pbft(params))), Time::ZERO, Vec::new()),
+        Guard::Pbft => (Fifth(ConsensusServer(pbft(params))), Time::ZERO, Vec::new()),
         Guard::Fencing => {
             let (lease, renewal) = (Time::s(1), Time::ms(200));
             let lock = Lock { replicas: n, lease, renewal, drift: ASSUMED, fencing: on };
@@ -149,7 +156,7 @@ fn server(params: &Params) -> (Store, Time, Vec<Clock>) {
             register(Abd { write_back, ..Abd::new(n) })
         }
         Guard::Masking => {
-            let quorums = if on { Quorums::masking(n, 1) } else { Quorums::majority(n) };
+            let quorums = if on { QuorumSystem::masking(n, 1) } else { QuorumSystem::majority(n) };
             register(Abd {
                 reads: quorums.clone(),
                 writes: quorums,
@@ -162,36 +169,36 @@ fn server(params: &Params) -> (Store, Time, Vec<Clock>) {
 }
 
 /// PBFT among liars: the first leader, then the last replicas, so that honest ones hear both proposals.
-fn pbft(params: &Params) -> Among<Pbft> {
+fn pbft(params: &Params) -> ByzantineSystem<Pbft> {
     let mut machine = Pbft::new(vec![1; params.replicas as usize], params.election);
     if !params.on {
         machine.quorum = params.quorum as usize;
     }
     let n = params.replicas;
     let liars = (0..params.liars).map(|at| NodeId(((n - at) % n) as u8)).collect();
-    Among { machine, liars, lie: Lie::TwoFaces }
+    ByzantineSystem { machine, liars, lie: ByzantineStrategy::TwoFaces }
 }
 
 /// What shows whether the mechanism was needed: its own invariant, else what clients saw, else any that fell.
-pub fn at_stake(guard: Guard, known: &Known<'_>) -> Verdict {
+pub fn at_stake(guard: Guard, known: &ClusterReport<'_>) -> Verdict {
     let its = known.invariants().find(|verdict| match guard.rule() {
         Some(id) => verdict.id == id,
-        None => verdict.standing == Standing::Violated && !known.is_contradicted(),
+        None => verdict.standing == VerdictStatus::Violated && !known.violates_linearizability(),
     });
-    its.unwrap_or_else(|| known.linearizable())
+    its.unwrap_or_else(|| known.linearizability())
 }
 
 impl Guardian {
     /// The search for these parameters, if it has begun.
-    fn hunt(&self, params: &Params) -> Option<&Hunt> {
+    fn hunt(&self, params: &Params) -> Option<&SeedSearch> {
         self.hunt
             .as_ref()
             .filter(|hunt| hunt.harsh.guard == params.guard && hunt.tried <= params.seeds)
     }
 
     /// The size of the smallest violating run that it found.
-    fn smallest(&self, params: &Params) -> Option<hunt::Size> {
-        Some(hunt::size(&self.hunt(params)?.smallest(params.seeds)?.inputs))
+    fn smallest(&self, params: &Params) -> Option<seed_search::RunSize> {
+        Some(seed_search::size(&self.hunt(params)?.smallest(params.seeds)?.inputs))
     }
 
     /// Whether the reader makes all faults and requests by hand, and fewer than the search needed.
@@ -200,30 +207,30 @@ impl Guardian {
         clients.pace == Pace::Manual
             && (faults.partition, faults.crashes) == (Partition::None, 0)
             && network.loss.as_ppm() + network.duplication.as_ppm() == 0
-            && Some(hunt::size(&self.inputs)) < self.smallest(params)
+            && Some(seed_search::size(&self.inputs)) < self.smallest(params)
     }
 
     /// Opens the smallest violating run.
-    fn open_smallest(&self, params: &Params) -> Option<Choice> {
+    fn open_smallest(&self, params: &Params) -> Option<MenuItem> {
         let hunt = self.hunt(params)?;
         let witness = hunt.smallest(params.seeds)?;
         let found = Params { seed: witness.seed, seeds: params.seeds, ..hunt.harsh.clone() };
         let ev = design(&found).names().write_inputs(&witness.inputs);
-        let query = found.change_from(params) + "&ev=" + &ev;
-        Some(Choice::offered(Action::Set(query), "Open the smallest violation"))
+        let query = found.diff_query(params) + "&ev=" + &ev;
+        Some(MenuItem::in_menu(Action::Set(query), "Open the smallest violation"))
     }
 }
 
-impl Clustered for Guardian {
+impl ClusterDiagram for Guardian {
     const ENTRY: &'static Entry = &ENTRY;
     type Params = Params;
     type Store = Store;
 
-    fn design(params: &Params) -> Design<'_, Store> {
+    fn config(params: &Params) -> ClusterConfig<'_, Store> {
         design(params)
     }
 
-    fn settle(params: &mut Params) -> Vec<Issue> {
+    fn normalize(params: &mut Params) -> Vec<Warning> {
         const LEAST: u64 = 5;
         if params.guard != Guard::Masking || params.replicas >= LEAST {
             return Vec::new();
@@ -233,13 +240,13 @@ impl Clustered for Guardian {
             params.replicas
         );
         params.replicas = LEAST;
-        vec![Issue { key: "n".to_owned(), message }]
+        vec![Warning { key: "n".to_owned(), message }]
     }
 
     /// What stands beside the run knows by itself what it is of.
-    fn reset(&mut self) {}
+    fn on_new_run(&mut self) {}
 
-    fn look(&mut self, run: &Run<Store>) {
+    fn sync_to_playhead(&mut self, run: &Run<Store>) {
         self.now = run.playhead().now();
         self.inputs = run.inputs().to_vec();
         if let Some(twin) = &mut self.twin {
@@ -247,10 +254,10 @@ impl Clustered for Guardian {
         }
     }
 
-    fn refine(&mut self, params: &Params, events: u32) -> bool {
-        let is_its = |twin: &Twin| twin.is_of(params, &self.inputs);
+    fn work_auxiliary(&mut self, params: &Params, events: u32) -> bool {
+        let is_its = |twin: &ControlRun| twin.is_of(params, &self.inputs);
         if !self.twin.as_ref().is_some_and(is_its) {
-            self.twin = Some(Twin::new(params, &self.inputs));
+            self.twin = Some(ControlRun::new(params, &self.inputs));
         }
         if let Some(twin) = &mut self.twin
             && twin.work(events)
@@ -261,12 +268,12 @@ impl Clustered for Guardian {
             twin.seek(self.now);
         }
         if self.hunt(params).is_none() {
-            self.hunt = Some(Hunt::new(params.guard));
+            self.hunt = Some(SeedSearch::new(params.guard));
         }
         self.hunt.as_mut().is_some_and(|hunt| hunt.work(params.seeds))
     }
 
-    fn draw(&mut self, stage: Stage<'_, Self>, frame: Frame, into: &mut Scene) {
+    fn draw(&mut self, stage: DrawContext<'_, Self>, frame: Frame, into: &mut Scene) {
         let twin = self.twin.as_mut().filter(|twin| twin.is_of(stage.params, &self.inputs));
         Picture { stage, twin, now: self.now }.draw(frame, into);
     }
@@ -280,15 +287,15 @@ impl Clustered for Guardian {
         self.twin.as_ref()?.describe(target)
     }
 
-    fn moments(&self, target: &Target) -> Vec<Moment> {
+    fn time_jumps(&self, target: &Target) -> Vec<TimeJump> {
         let step = self.twin.as_ref().and_then(|twin| twin.blame.step());
         step.filter(|_| target.decode() == Some(GuardianTarget::Stopped))
             .map_or_else(Vec::new, |step| vec![(step.0, "Go to this step")])
     }
 
-    fn verdicts(&self, params: &Params, known: &Known<'_>) -> Vec<Verdict> {
+    fn verdicts(&self, params: &Params, known: &ClusterReport<'_>) -> Vec<Verdict> {
         if params.guard.rule().is_some() {
-            let answered = (params.guard != Guard::Pbft).then(|| known.answered());
+            let answered = (params.guard != Guard::Pbft).then(|| known.availability());
             return known.invariants().chain(answered).collect();
         }
         let mut verdicts = known.verdicts();
@@ -296,17 +303,17 @@ impl Clustered for Guardian {
         verdicts
     }
 
-    fn readout(&self, params: &Params, known: &Known<'_>) -> Vec<Reading> {
+    fn metrics(&self, params: &Params, known: &ClusterReport<'_>) -> Vec<Metric> {
         let (wrong, tried) = self.hunt(params).map_or(([0; 2], 0), |hunt| (hunt.wrong, hunt.tried));
         let share = |id, label, wrong| {
-            Reading::share(id, label, (wrong, tried))
+            Metric::percent(id, label, (wrong, tried))
                 .decimals(1)
                 .note(format!("of {tried} runs"))
-                .beside()
+                .auxiliary()
         };
         let size = self.smallest(params);
         let count = |id, label, count: Option<usize>| {
-            Reading::new(id, label, count.map(|count| count as f64)).beside()
+            Metric::new(id, label, count.map(|count| count as f64)).auxiliary()
         };
         let is_least = size == Some(chain::of(params.guard).least);
         let mut readout = vec![
@@ -317,37 +324,37 @@ impl Clustered for Guardian {
                 .note(if is_least { "none is smaller" } else { "" }),
         ];
         if params.guard != Guard::Pbft {
-            readout.extend(known.readout());
+            readout.extend(known.metrics());
         }
         readout
     }
 
-    fn tasks(&self, params: &Params, known: &Known<'_>) -> Vec<(&'static str, bool)> {
+    fn tasks(&self, params: &Params, known: &ClusterReport<'_>) -> Vec<(&'static str, bool)> {
         let broken = |id: &str| {
-            known.invariants().any(|it| it.id == id && it.standing == Standing::Violated)
+            known.invariants().any(|it| it.id == id && it.standing == VerdictStatus::Violated)
         };
-        let wrong = known.is_contradicted();
+        let wrong = known.violates_linearizability();
         let since = at_stake(params.guard, known).since;
         vec![
             ("leaders", broken("election-safety")),
-            ("lost", known.kept().standing == Standing::Violated),
+            ("lost", known.durability().standing == VerdictStatus::Violated),
             ("stale", params.guard == Guard::ReadIndex && wrong),
             ("forged", params.guard == Guard::Masking && wrong),
             ("shorter", since.is_some() && !params.on && self.is_smaller(params)),
         ]
     }
 
-    fn menu(&self, params: &Params, target: &Target) -> Vec<Choice> {
+    fn menu(&self, params: &Params, target: &Target) -> Vec<MenuItem> {
         if !target.is_empty() {
             return Vec::new();
         }
         let (to, label) =
             if params.on { ("off", "Leave it out") } else { ("on", "Put it in place") };
-        let mut choices = vec![Choice::offered(Action::Set(format!("on={to}")), label)];
+        let mut choices = vec![MenuItem::in_menu(Action::Set(format!("on={to}")), label)];
         choices.extend(self.open_smallest(params));
         if params.seeds < MANY_SEEDS {
             let more = Action::Set(format!("seeds={MANY_SEEDS}"));
-            choices.push(Choice::offered(more, format!("Search {MANY_SEEDS} seeds")));
+            choices.push(MenuItem::in_menu(more, format!("Search {MANY_SEEDS} seeds")));
         }
         choices
     }

@@ -2,26 +2,30 @@
 //! the mechanism.
 
 use super::chain::{self, Chain};
+use super::control_run::ControlRun;
 use super::diagram::{Guardian, at_stake};
 use super::params::Guard;
 use super::target::GuardianTarget;
-use super::twin::Twin;
-use crate::kit::cluster::Stage;
-use crate::kit::parts::signs::{MIDDLE, arrow, kept};
-use figure::{Frame, SAMPLE, Sign, Standing, Verdict, words};
+use crate::kit::cluster::DrawContext;
+use crate::kit::parts::symbols::{MIDDLE, arrow, check_or_cross};
+use figure::{Frame, LegendSymbol, SAMPLE, Verdict, VerdictStatus, words};
 use machine::Time;
 use scene::metrics::{text_width, wrap};
-use scene::{Hit, Lettering, Point, Rect, Scene, Shape, Style, Token, number};
+use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token, number};
 
 /// The signs that the views of a cluster do without.
-pub const SIGNS: &[Sign] = &[
-    Sign {
+pub const SIGNS: &[LegendSymbol] = &[
+    LegendSymbol {
         id: "link-kept",
         name: words("link of the chain"),
         draw: |scene| plate(scene, BOX, false),
     },
-    Sign { id: "link-gone", name: words("left out"), draw: |scene| plate(scene, BOX, true) },
-    Sign {
+    LegendSymbol {
+        id: "link-gone",
+        name: words("left out"),
+        draw: |scene| plate(scene, BOX, true),
+    },
+    LegendSymbol {
         id: "stopped",
         name: words("step that the mechanism would have stopped"),
         draw: |scene| stopped(scene, MIDDLE),
@@ -47,9 +51,9 @@ fn stopped(scene: &mut Scene, at: Point) {
 /// The data that the views draw.
 pub struct Picture<'a> {
     /// The main run and the views that all cluster diagrams share.
-    pub stage: Stage<'a, Guardian>,
+    pub stage: DrawContext<'a, Guardian>,
     /// The control run, once it is available.
-    pub twin: Option<&'a mut Twin>,
+    pub twin: Option<&'a mut ControlRun>,
     /// The time at the playhead.
     pub now: Time,
 }
@@ -93,14 +97,14 @@ impl Picture<'_> {
         let Some((at, what)) = step.filter(|(at, _)| *at <= self.now) else { return };
         let at = number::seconds(at.as_us(), 3);
         let words = format!("The mechanism would have stopped the step at {at} s: {what}.");
-        let (lettering, mut at) = (Lettering::new(12.0), Point::new(area.x + 19.0, area.y + 4.0));
+        let (lettering, mut at) = (TextStyle::new(12.0), Point::new(area.x + 19.0, area.y + 4.0));
         stopped(scene, at);
         for line in wrap(&words, lettering.font, area.w - 42.0) {
             scene.text_middle(at.offset(12.0, 0.0), line, lettering);
             at.y += 15.0;
         }
         let rect = Rect::new(area.x + 12.0, area.y - 5.0, area.w - 24.0, area.h);
-        scene.add_hit(Hit::new(GuardianTarget::Stopped, words, rect).sign("stopped"));
+        scene.add_hit(Hit::new(GuardianTarget::Stopped, words, rect).symbol("stopped"));
     }
 
     fn draw_view(&mut self, view: usize, area: Rect, zoom: f32, scene: &mut Scene) {
@@ -121,10 +125,10 @@ impl Picture<'_> {
                 say(scene, area, !on, &twin.verdict(self.now));
             }
             view => {
-                let Stage { run, watch, params } = &mut self.stage;
+                let DrawContext { run, watch, params } = &mut self.stage;
                 watch.draw_view(run, (compared.min(view - 1), area, zoom), scene);
                 if view == 3 {
-                    let verdict = at_stake(params.guard, &watch.known(run, self.now));
+                    let verdict = at_stake(params.guard, &watch.report(run, self.now));
                     say(scene, area, on, &verdict);
                 }
             }
@@ -134,7 +138,7 @@ impl Picture<'_> {
 
 /// Over a history: whether the mechanism is in place, and what came of it.
 fn say(scene: &mut Scene, area: Rect, on: bool, verdict: &Verdict) {
-    let lettering = Lettering::new(12.0).bold();
+    let lettering = TextStyle::new(12.0).bold();
     let way = if on { "with it" } else { "without it" };
     let mut text = format!("{way}: {}", verdict.label);
     if text_width(&text, lettering.font) > area.w - HEADING {
@@ -143,12 +147,12 @@ fn say(scene: &mut Scene, area: Rect, on: bool, verdict: &Verdict) {
     }
     let at = Point::new(area.right() - 14.0, area.y + 21.0);
     let mark = at.offset(-text_width(&text, lettering.font) - 11.0, 0.0);
-    if verdict.standing != Standing::Unknown {
-        kept(scene, mark, verdict.standing == Standing::Holds);
+    if verdict.standing != VerdictStatus::Unknown {
+        check_or_cross(scene, mark, verdict.standing == VerdictStatus::Holds);
     }
     let rect = Rect::new(mark.x - 8.0, at.y - 9.0, at.x - mark.x + 8.0, 18.0);
     let target = if on { GuardianTarget::VerdictWith } else { GuardianTarget::VerdictWithout };
-    scene.add_hit(Hit::pointer(target, verdict.why.clone(), rect));
+    scene.add_hit(Hit::pointer_only(target, verdict.why.clone(), rect));
     scene.text_middle(at, text, lettering.end());
 }
 
@@ -177,11 +181,11 @@ fn draw_chain(chain: &Chain, gone: bool, area: Rect, scene: &mut Scene) {
         let is_gone = gone && name == "MECHANISM";
         plate(scene, rect, is_gone);
         let sign = if is_gone { "link-gone" } else { "link-kept" };
-        scene.add_hit(Hit::pointer(GuardianTarget::Chain(at), words, rect).sign(sign));
+        scene.add_hit(Hit::pointer_only(GuardianTarget::Chain(at), words, rect).symbol(sign));
         let title = if is_gone { "LEFT OUT" } else { name };
-        let small = Lettering::new(11.0).bold();
+        let small = TextStyle::new(11.0).bold();
         scene.text(Point::new(rect.x + 9.0, rect.y + first), title, small.muted());
-        let lettering = Lettering::new(12.0);
+        let lettering = TextStyle::new(12.0);
         for (line, text) in wrap(words, lettering.font, rect.w - 16.0).into_iter().enumerate() {
             let y = rect.y + first + (line + 1) as f32 * leading;
             scene.text(Point::new(rect.x + 9.0, y), text, lettering);

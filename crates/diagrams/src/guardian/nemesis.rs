@@ -12,11 +12,11 @@ use machine::{NodeId, NodeSet, Time};
 use protocols::store::any::OneOfFive::First;
 use protocols::store::client::{ClientNote, Note, Server};
 use protocols::store::raft::Note::{BecameLeader, Committed, Voted};
-use sim::{Happening, Input, Intervention, Rng};
+use sim::{Input, Intervention, Rng, SimEvent};
 
 /// The event that triggers a fault, which also determines the affected server.
 #[derive(Clone, Copy)]
-pub enum Cue {
+pub enum Trigger {
     /// No trigger: the threat comes from delays, clocks or Byzantine replicas.
     Never,
     /// A server has voted.
@@ -43,7 +43,7 @@ pub enum Fault {
 /// A fault injection strategy: the trigger, a number N such that one trigger in N fires on average,
 /// the fault, and its duration in milliseconds.
 #[derive(Clone, Copy)]
-pub struct Nemesis(pub Cue, pub u32, pub Fault, pub u16);
+pub struct Nemesis(pub Trigger, pub u32, pub Fault, pub u16);
 
 /// Makes the run of these parameters under attack; returns what was done to it, and when it went wrong.
 pub fn attack(params: &Params) -> (Vec<Input>, Option<Time>) {
@@ -53,7 +53,7 @@ pub fn attack(params: &Params) -> (Vec<Input>, Option<Time>) {
     let mut probe = Probe::new(params, requests(params, &mut rng));
     let (servers, mut victim) = (params.replicas as u8, None);
     while probe.step(&mut |event: &Event<'_>| {
-        if let Happening::Noted(node, note) = event
+        if let SimEvent::Noted(node, note) = event
             && cue.is(note)
             && rng.below(odds) == 0
         {
@@ -89,13 +89,13 @@ fn requests(params: &Params, rng: &mut Rng) -> Vec<Input> {
     while at < params.length && clients.count > 0 {
         at = whole(at + rng.time(&(Time::ZERO..=Time::us(2_000_000_000 / clients.rate))));
         let node = NodeId(design.servers as u8 + rng.below(clients.count as u32) as u8);
-        let code = 2 * rng.below(clients.keys as u32) + u32::from(!rng.chance(clients.reads));
+        let code = 2 * rng.below(clients.keys as u32) + u32::from(!rng.bernoulli(clients.reads));
         inputs.push(Input { at, what: Intervention::Command { node, code } });
     }
     inputs
 }
 
-impl Cue {
+impl Trigger {
     fn is(self, note: &Note<<Store as Server>::Note>) -> bool {
         matches!(
             (self, note),

@@ -1,6 +1,6 @@
 //! The diagram's parameters.
 
-use crate::kit::cluster::groups::{Clients, Faults, Network};
+use crate::kit::cluster::param_groups::{Clients, Faults, Network};
 use machine::Time;
 use params::{choice, ms, params, secs};
 use protocols::store::lazy::invariants::{CAUSES_FIRST, LATER_WINS, NEVER_BACK};

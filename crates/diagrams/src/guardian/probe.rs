@@ -2,12 +2,12 @@
 
 use super::diagram::{Store, design};
 use super::params::Params;
-use crate::kit::cluster::{self, Cluster, Heard, Watched};
+use crate::kit::cluster::{self, Cluster, HistoryRecorder, ObservableStore};
 use machine::{NodeId, Time};
-use sim::{Happening, Input, Observer, Setup, World};
+use sim::{Input, Observer, Setup, SimEvent, World};
 
 /// A simulator event in a [`Probe`].
-pub type Event<'a> = Happening<'a, Cluster<Store>>;
+pub type Event<'a> = SimEvent<'a, Cluster<Store>>;
 
 /// A run is made in one go, within a frame or two: it ends after so many events.
 pub const EVENTS_MAX: u64 = 32_768;
@@ -21,27 +21,31 @@ pub struct Probe {
     end: Time,
     /// True if the history must be linearizable.
     linear: bool,
-    seen: Seen,
+    seen: Observations,
 }
 
 /// The clients' history, the invariants' auxiliary state, and the time of a violation.
-struct Seen {
-    heard: Heard,
-    ghost: <Store as Watched>::Ghost,
+struct Observations {
+    heard: HistoryRecorder,
+    ghost: <Store as ObservableStore>::Ghost,
     fallen: Option<Time>,
 }
 
 /// An observer that updates the [`Observations`] and passes each event to a callback.
-struct Watcher<'a>(&'a Store, &'a mut Seen, &'a mut dyn FnMut(&Event<'_>));
+struct ProbeObserver<'a>(&'a Store, &'a mut Observations, &'a mut dyn FnMut(&Event<'_>));
 
-impl Observer<Cluster<Store>> for Watcher<'_> {
-    fn see(&mut self, at: Time, what: &Event<'_>) {
-        self.1.heard.see(at, what);
+impl Observer<Cluster<Store>> for ProbeObserver<'_> {
+    fn on_event(&mut self, at: Time, what: &Event<'_>) {
+        self.1.heard.on_event(at, what);
         self.2(what);
     }
 
-    fn stepped(&mut self, world: &World<Cluster<Store>>, node: NodeId) {
-        if !self.0.observe(&mut self.1.ghost, &|at| cluster::server(world, at), node).is_empty() {
+    fn on_step(&mut self, world: &World<Cluster<Store>>, node: NodeId) {
+        if !self
+            .0
+            .check_invariants(&mut self.1.ghost, &|at| cluster::server(world, at), node)
+            .is_empty()
+        {
             self.1.fallen = Some(world.now());
         }
     }
@@ -54,14 +58,14 @@ impl Probe {
         let mut setup = trial.setup;
         (setup.inputs, setup.limits.events) = (inputs, EVENTS_MAX);
         let store = &setup.machine.server;
-        let mut seen = Seen { heard: trial.record, ghost: store.ghost(), fallen: None };
-        let world = World::new(&setup, &mut Watcher(store, &mut seen, &mut |_| {}));
+        let mut seen = Observations { heard: trial.record, ghost: store.ghost(), fallen: None };
+        let world = World::new(&setup, &mut ProbeObserver(store, &mut seen, &mut |_| {}));
         Self { setup, world, end: trial.end, linear: params.guard.rule().is_none(), seen }
     }
 
     /// Lets the next event happen; false if the run is over.
     pub fn step(&mut self, see: &mut dyn FnMut(&Event<'_>)) -> bool {
-        let mut watcher = Watcher(&self.setup.machine.server, &mut self.seen, see);
+        let mut watcher = ProbeObserver(&self.setup.machine.server, &mut self.seen, see);
         watcher.1.fallen.is_none() && self.world.next(&self.setup, self.end, &mut watcher)
     }
 
@@ -70,6 +74,6 @@ impl Probe {
         while self.step(&mut |_| {}) {}
         let heard = std::mem::take(&mut self.seen.heard);
         // The run ends where an invariant falls, so a contradiction is no later.
-        self.linear.then(|| heard.contradicted_at()).flatten().or(self.seen.fallen)
+        self.linear.then(|| heard.violation_time()).flatten().or(self.seen.fallen)
     }
 }

@@ -3,7 +3,7 @@
 
 use super::run::Lane;
 use machine::Time;
-use protocols::transport::Transport;
+use protocols::transport::TransportConfig;
 
 /// An interval in which some frames of a stream were missing or blocked.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -19,7 +19,7 @@ pub struct Bar {
 /// Of a stream, what was missing and what waited, as far as it is after the first moment, seen at the
 /// second.
 pub fn bars(
-    load: &Transport,
+    load: &TransportConfig,
     lane: &Lane,
     stream: u32,
     (after, now): (Time, Time),

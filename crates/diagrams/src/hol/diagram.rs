@@ -2,45 +2,45 @@
 //! measurements.
 
 use super::ENTRY;
-use super::both::{Both, dropped};
-use super::closed::Said;
+use super::closed_form::Prediction;
 use super::draw::Picture;
-use super::measure::{Measured, measure};
+use super::measure::{Measurements, measure};
+use super::paired_run::{PairedRun, dropped};
 use super::params::{Mode, NAMES, Params};
-use super::report::{Known, TRANSPORTS};
+use super::report::{ReportInput, TRANSPORTS};
 use super::target;
-use super::words;
-use crate::kit::parts::words::capital;
-use figure::diagram::{At, Diagram, Moment, Plan};
+use super::text;
+use crate::kit::parts::text::capitalize;
+use figure::diagram::{Diagram, RunAt, RunPlan, TimeJump};
 use figure::fingerprint::Fingerprint;
 use figure::run::Run as _;
-use figure::{Action, Choice, Entry, FeedLine, Frame, Mark, Reading, TextAlternative, Verdict};
+use figure::{Action, Entry, Frame, LogLine, Mark, MenuItem, Metric, TextAlternative, Verdict};
 use machine::Time;
 use scene::{Scene, Target};
-use sim::{Input, Intervention, MsgId, Names};
+use sim::{Input, Intervention, MsgId, NodeNames};
 
 /// The diagram's state apart from the run: cached predictions and measurements.
 #[derive(Default)]
 pub struct Hol {
-    said: Said,
+    said: Prediction,
     /// The measurements of both lanes at the playhead, with the playhead's time.
-    measured: ([Measured; 2], Time),
+    measured: ([Measurements; 2], Time),
     /// The measurements at the end of the run, with the hash of the run that they belong to.
-    whole: ([Measured; 2], Option<u64>),
+    whole: ([Measurements; 2], Option<u64>),
 }
 
 impl Hol {
-    fn measured(&self, now: Time) -> &[Measured; 2] {
+    fn measured(&self, now: Time) -> &[Measurements; 2] {
         if now == self.measured.1 { &self.measured.0 } else { &self.whole.0 }
     }
 
-    fn pointable<'a>(&'a self, at: At<'a, Self>) -> target::Known<'a> {
+    fn pointable<'a>(&'a self, at: RunAt<'a, Self>) -> target::TargetContext<'a> {
         let (load, lanes) = (&at.run.load, &at.run.lanes);
-        target::Known { load, lanes, measured: self.measured(at.now), now: at.now }
+        target::TargetContext { load, lanes, measured: self.measured(at.now), now: at.now }
     }
 
-    fn known<'a>(&'a self, at: At<'a, Self>) -> Known<'a> {
-        Known {
+    fn known<'a>(&'a self, at: RunAt<'a, Self>) -> ReportInput<'a> {
+        ReportInput {
             params: at.params,
             load: at.run.load,
             said: self.said,
@@ -51,79 +51,79 @@ impl Hol {
     }
 }
 
-fn measure_at(run: &Both, now: Time) -> [Measured; 2] {
+fn measure_at(run: &PairedRun, now: Time) -> [Measurements; 2] {
     [0, 1].map(|index| measure(&run.load, &run.lanes[index], now))
 }
 
 impl Diagram for Hol {
     const ENTRY: &'static Entry = &ENTRY;
     type Params = Params;
-    type Run = Both;
+    type Run = PairedRun;
 
-    fn notation(_params: &Params) -> Names {
+    fn notation(_params: &Params) -> NodeNames {
         NAMES
     }
 
-    fn run(plan: Plan<'_, Self>) -> Both {
-        Both::open(plan.params, plan.inputs)
+    fn build_run(plan: RunPlan<'_, Self>) -> PairedRun {
+        PairedRun::open(plan.params, plan.inputs)
     }
 
-    fn fingerprint(_params: &Params, run: &Both) -> Fingerprint {
+    fn fingerprint(_params: &Params, run: &PairedRun) -> Fingerprint {
         let [tcp, quic] = &run.lanes;
-        tcp.fingerprint.beside(quic.fingerprint)
+        tcp.fingerprint.combine(quic.fingerprint)
     }
 
     fn new(_params: &Params) -> Self {
         Self::default()
     }
 
-    fn allows(_params: &Params, input: &Input) -> Result<(), String> {
+    fn check_intervention(_params: &Params, input: &Input) -> Result<(), String> {
         let only = || "Only packets can be dropped here.".to_owned();
         dropped(input).map(|_| ()).ok_or_else(only)
     }
 
     /// Other settings may give the same events, and yet other closed forms.
-    fn reset(&mut self, _params: &Params) {
+    fn on_new_run(&mut self, _params: &Params) {
         *self = Self::default();
     }
 
-    fn look(&mut self, params: &Params, run: &mut Both) {
+    fn sync_to_playhead(&mut self, params: &Params, run: &mut PairedRun) {
         let hash = Some(run.hash());
         if self.whole.1 != hash {
             self.whole = (measure_at(run, run.end()), hash);
             let chance = params.chance().filter(|_| run.inputs().is_empty());
-            self.said = chance.map(|loss| Said::of(params, loss)).unwrap_or_default();
+            self.said = chance.map(|loss| Prediction::of(params, loss)).unwrap_or_default();
         }
         self.measured = (measure_at(run, run.now()), run.now());
     }
 
-    fn label(_params: &Params, input: &Input) -> String {
-        words::intervention(&input.what)
+    fn intervention_label(_params: &Params, input: &Input) -> String {
+        text::intervention(&input.what)
     }
 
-    fn tell(&self, at: At<'_, Self>, between: (Time, Time)) -> Vec<FeedLine> {
-        let told = |index| words::lines(&at.run.load, &at.run.lanes, index, between);
+    fn log_lines(&self, at: RunAt<'_, Self>, between: (Time, Time)) -> Vec<LogLine> {
+        let told = |index| text::lines(&at.run.load, &at.run.lanes, index, between);
         [0, 1].into_iter().flat_map(told).collect()
     }
 
-    fn tell_all(&self, at: At<'_, Self>, between: (Time, Time)) -> Vec<FeedLine> {
+    fn detail_log_lines(&self, at: RunAt<'_, Self>, between: (Time, Time)) -> Vec<LogLine> {
         let lanes = at.run.lanes.iter().zip(TRANSPORTS);
-        lanes.flat_map(|(lane, name)| words::steps(&at.run.load, lane, name, between)).collect()
+        lanes.flat_map(|(lane, name)| text::steps(&at.run.load, lane, name, between)).collect()
     }
 
-    fn describe(&self, at: At<'_, Self>, target: &Target) -> Option<String> {
+    fn describe(&self, at: RunAt<'_, Self>, target: &Target) -> Option<String> {
         self.pointable(at).target(target)?.describe()
     }
 
-    fn related(&self, at: At<'_, Self>, target: &Target) -> Vec<Target> {
+    fn related_targets(&self, at: RunAt<'_, Self>, target: &Target) -> Vec<Target> {
         self.pointable(at).target(target).map(|target| target.related()).unwrap_or_default()
     }
 
-    fn moments(&self, at: At<'_, Self>, target: &Target) -> Vec<Moment> {
+    fn time_jumps(&self, at: RunAt<'_, Self>, target: &Target) -> Vec<TimeJump> {
         self.pointable(at).target(target).map_or_else(Vec::new, |target| target.moments())
     }
 
-    fn menu(&self, at: At<'_, Self>, target: &Target) -> Vec<Choice> {
+    fn menu(&self, at: RunAt<'_, Self>, target: &Target) -> Vec<MenuItem> {
         let pointed = self.pointable(at).target(target).and_then(|target| target.packet());
         if pointed.is_none() && !target.is_empty() {
             return Vec::new();
@@ -135,13 +135,13 @@ impl Diagram for Hol {
         let drop = |number: u32| {
             let what = Intervention::Drop(MsgId(number));
             let new = at.run.inputs().iter().all(|input| input.what != what);
-            let label = capital(&words::intervention(&what));
-            new.then(|| Choice::offered(Action::Intervene(NAMES.write(&what)), label))
+            let label = capitalize(&text::intervention(&what));
+            new.then(|| MenuItem::in_menu(Action::Intervene(NAMES.write(&what)), label))
         };
         named.unwrap_or_else(latest).and_then(drop).into_iter().collect()
     }
 
-    fn draw(&mut self, at: At<'_, Self>, frame: Frame, into: &mut Scene) {
+    fn draw(&mut self, at: RunAt<'_, Self>, frame: Frame, into: &mut Scene) {
         let span = match at.params.mode {
             Mode::Ideal => at.params.every * (at.params.later * 5 / 2 + 12),
             Mode::Window => at.params.every * 24 + at.params.rtt * 2,
@@ -160,29 +160,29 @@ impl Diagram for Hol {
         picture.draw(frame, into);
     }
 
-    fn verdicts(&self, at: At<'_, Self>) -> Vec<Verdict> {
+    fn verdicts(&self, at: RunAt<'_, Self>) -> Vec<Verdict> {
         self.known(at).verdicts()
     }
 
-    fn readout(&self, at: At<'_, Self>) -> Vec<Reading> {
+    fn metrics(&self, at: RunAt<'_, Self>) -> Vec<Metric> {
         self.known(at).readout()
     }
 
-    fn tasks(&self, at: At<'_, Self>) -> Vec<(&'static str, bool)> {
+    fn tasks(&self, at: RunAt<'_, Self>) -> Vec<(&'static str, bool)> {
         self.known(at).tasks()
     }
 
     /// A packet that is dropped is marked where it was sent.
-    fn marks_of_inputs(&self, at: At<'_, Self>) -> Vec<Mark> {
+    fn intervention_marks(&self, at: RunAt<'_, Self>) -> Vec<Mark> {
         self.known(at).drops()
     }
 
-    fn text_alternative(&self, at: At<'_, Self>) -> TextAlternative {
-        words::text_alternative(&at.run.load, &at.run.lanes, self.measured(at.now), at.now)
+    fn text_alternative(&self, at: RunAt<'_, Self>) -> TextAlternative {
+        text::text_alternative(&at.run.load, &at.run.lanes, self.measured(at.now), at.now)
     }
 
     #[cfg(feature = "files")]
-    fn trace(&self, at: At<'_, Self>, each: &mut dyn FnMut(&figure::TraceEvent)) {
+    fn trace(&self, at: RunAt<'_, Self>, each: &mut dyn FnMut(&figure::TraceEvent)) {
         super::trace::trace(at.run, &at.params.lossy(), each);
     }
 }

@@ -1,34 +1,34 @@
 //! Draws the TCP and QUIC lanes on one time axis. Each lane shows the sender, the wire, the receive
 //! buffer and the application.
 
-use super::measure::Measured;
+use super::measure::Measurements;
 use super::run::Lane;
 use super::target::HolTarget;
 use figure::{Frame, RunTarget};
 use machine::Time;
-use protocols::transport::Transport;
+use protocols::transport::TransportConfig;
 use scene::layout::Lanes;
-use scene::{Hit, Lettering, Point, Rect, Scene, Style, Token};
+use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token};
 
 mod charts;
-mod hue;
+mod packets;
 mod plot;
-mod ways;
+mod stream_style;
 
-pub use hue::fill as fill_of_stream;
+pub use packets::{AGAIN, WAY};
 pub use plot::{MISSING, WAITING};
-pub use ways::{AGAIN, WAY};
+pub use stream_style::fill as fill_of_stream;
 
 use plot::Plot;
 
 /// The data that the views draw.
 pub struct Picture<'a> {
     /// The workload and the transport settings.
-    pub load: Transport,
+    pub load: TransportConfig,
     /// The records of TCP and QUIC.
     pub lanes: &'a [Lane; 2],
     /// The measurements of both lanes at the playhead.
-    pub measured: &'a [Measured; 2],
+    pub measured: &'a [Measurements; 2],
     /// The playhead.
     pub now: Time,
     /// The length of time that the lanes show.
@@ -125,7 +125,7 @@ impl Picture<'_> {
             let at = Point::new(tick.x, area.y);
             scene.line(at, at.offset(0.0, 4.0), Style::stroke(Token::Line, 1.25));
             if tick.x > rect.x + 12.0 && tick.x < rect.right() - 16.0 {
-                scene.text(at.offset(0.0, 16.0), tick.label, Lettering::new(11.0).middle().muted());
+                scene.text(at.offset(0.0, 16.0), tick.label, TextStyle::new(11.0).middle().muted());
             }
         }
     }
@@ -150,8 +150,12 @@ impl Picture<'_> {
         {
             let at = Point::new(area.x + 14.0, part.center().y.min(part.y + streams * row / 2.0));
             let at = if name == "wire" { Point { y: part.center().y, ..at } } else { at };
-            scene.text_middle(at, name, Lettering::new(11.0).muted());
-            scene.add_hit(Hit::pointer(target, about, Rect::new(at.x, at.y - 7.0, 56.0, 14.0)));
+            scene.text_middle(at, name, TextStyle::new(11.0).muted());
+            scene.add_hit(Hit::pointer_only(
+                target,
+                about,
+                Rect::new(at.x, at.y - 7.0, 56.0, 14.0),
+            ));
         }
         for part in [buffer, application] {
             plot.rows(part, scene);
@@ -170,8 +174,11 @@ impl Picture<'_> {
     /// Where the playhead can be pointed at.
     fn playhead(&self, (from, to): (Point, Point), scene: &mut Scene) {
         let label = format!("The playhead, at {} s", self.now);
-        let hit =
-            Hit::pointer(RunTarget::Playhead, label, Rect::around(from.lerp(to, 0.5), 4.0, 10.0));
-        scene.add_hit(hit.along(from, to).sign("playhead"));
+        let hit = Hit::pointer_only(
+            RunTarget::Playhead,
+            label,
+            Rect::around(from.lerp(to, 0.5), 4.0, 10.0),
+        );
+        scene.add_hit(hit.along(from, to).symbol("playhead"));
     }
 }

@@ -1,33 +1,37 @@
 //! The legend symbols of head-of-line blocking.
 
 use super::draw::{AGAIN, MISSING, PLAYHEAD, WAITING, WAY, fill_of_stream};
-use crate::kit::parts::signs::{self, MIDDLE};
-use figure::{Sign, words};
+use crate::kit::parts::symbols::{self, MIDDLE};
+use figure::{LegendSymbol, words};
 use scene::{Point, Rect, Scene, Style};
 
 /// The symbols, in legend order.
-pub const LEGEND: &[Sign] = &[
-    Sign { id: "stream", name: words("stream: its colour, its row"), draw: streams },
-    Sign { id: "packet", name: words("packet, when sent"), draw: |scene| packet(MIDDLE, scene) },
-    Sign { id: "way", name: words("packet on the wire"), draw: |scene| way(WAY, scene) },
-    Sign { id: "lost", name: words("packet lost"), draw: signs::lost },
-    Sign { id: "again", name: words("packet sent again"), draw: again },
-    Sign {
+pub const LEGEND: &[LegendSymbol] = &[
+    LegendSymbol { id: "stream", name: words("stream: its colour, its row"), draw: streams },
+    LegendSymbol {
+        id: "packet",
+        name: words("packet, when sent"),
+        draw: |scene| packet(MIDDLE, scene),
+    },
+    LegendSymbol { id: "way", name: words("packet on the wire"), draw: |scene| way(WAY, scene) },
+    LegendSymbol { id: "lost", name: words("packet lost"), draw: symbols::lost },
+    LegendSymbol { id: "again", name: words("packet sent again"), draw: again },
+    LegendSymbol {
         id: "missing",
         name: words("bytes are missing"),
         draw: |scene| bar(3.5, MISSING, scene),
     },
-    Sign {
+    LegendSymbol {
         id: "waits",
         name: words("bytes arrived and wait"),
         draw: |scene| bar(7.0, WAITING, scene),
     },
-    Sign {
+    LegendSymbol {
         id: "given",
         name: words("given to the application"),
         draw: |scene| packet(MIDDLE, scene),
     },
-    Sign { id: "playhead", name: words("playhead"), draw: playhead },
+    LegendSymbol { id: "playhead", name: words("playhead"), draw: playhead },
 ];
 
 fn streams(scene: &mut Scene) {

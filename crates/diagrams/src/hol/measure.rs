@@ -1,15 +1,15 @@
 //! Measures the delays, stalls and losses of one transport up to a given time.
 
-use super::run::{Lane, Sending};
-use super::words;
+use super::run::{Lane, PacketRecord};
+use super::text;
 use check::analysis::measure;
-use figure::reading::us;
+use figure::metric::us;
 use machine::{Ratio, Time};
-use protocols::transport::Transport;
+use protocols::transport::TransportConfig;
 
 /// A frame that had to wait for another stream's data.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Held {
+pub struct BlockedFrame {
     /// The frame. It and all earlier frames of its stream had arrived.
     pub frame: u32,
     /// The time from which the frame could have been delivered.
@@ -22,7 +22,7 @@ pub struct Held {
 
 /// The measurements of one transport up to a given time.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Measured {
+pub struct Measurements {
     /// Frames delivered.
     pub frames: u32,
     /// Bytes delivered.
@@ -41,7 +41,7 @@ pub struct Measured {
     /// The number of frames that waited only for other streams' data.
     pub held: u32,
     /// The first frame that waited only for other streams' data.
-    pub first_held: Option<Held>,
+    pub first_held: Option<BlockedFrame>,
     /// The time and number of the first frame that was delivered out of order, twice, or before it
     /// arrived.
     pub wrong: Option<(Time, u32)>,
@@ -51,13 +51,13 @@ pub struct Measured {
 }
 
 /// Measures a lane up to `now`.
-pub fn measure(load: &Transport, lane: &Lane, now: Time) -> Measured {
+pub fn measure(load: &TransportConfig, lane: &Lane, now: Time) -> Measurements {
     let streams = load.streams as usize;
-    let mut out = Measured {
+    let mut out = Measurements {
         stalls: vec![Time::ZERO; streams],
         only_lost_late: true,
         wrong: wrong(load, lane, now),
-        ..Measured::default()
+        ..Measurements::default()
     };
     for sending in lane.sendings.iter().take_while(|sending| sending.sent <= now) {
         out.again += u32::from(sending.again);
@@ -85,7 +85,7 @@ pub fn measure(load: &Transport, lane: &Lane, now: Time) -> Measured {
         if let Some(since) = ready[stream].filter(|since| delivered != Some(*since)) {
             out.held += 1;
             let until = lane.delivered[index];
-            let held = || Held { frame, since, until, packet: missing(load, lane, since) };
+            let held = || BlockedFrame { frame, since, until, packet: missing(load, lane, since) };
             out.first_held.get_or_insert_with(held);
         }
     }
@@ -95,7 +95,12 @@ pub fn measure(load: &Transport, lane: &Lane, now: Time) -> Measured {
 
 /// The packet that a frame waits for at a moment, over TCP (0) or QUIC (1): of all frames before, or of
 /// those of its stream, the first that is not whole.
-pub fn awaited(load: &Transport, lanes: &[Lane; 2], (index, frame): (usize, u32), at: Time) -> u32 {
+pub fn awaited(
+    load: &TransportConfig,
+    lanes: &[Lane; 2],
+    (index, frame): (usize, u32),
+    at: Time,
+) -> u32 {
     let lane = &lanes[index];
     let open = |frame: &u32| lane.arrived[*frame as usize].is_none_or(|arrived| arrived > at);
     let mut own = (load.stream(frame)..frame).step_by(load.streams as usize);
@@ -104,23 +109,23 @@ pub fn awaited(load: &Transport, lanes: &[Lane; 2], (index, frame): (usize, u32)
 }
 
 /// The first packet of the first frame that was not whole at a moment, of those that had not arrived.
-fn missing(load: &Transport, lane: &Lane, at: Time) -> u32 {
+fn missing(load: &TransportConfig, lane: &Lane, at: Time) -> u32 {
     let there = |arrived: &Option<Time>| arrived.is_some_and(|arrived| arrived <= at);
     let frame = lane.arrived.iter().take_while(|arrived| there(arrived)).count() as u32;
     open_packet(load, lane, frame, at)
 }
 
 /// The first packet of a frame that had not arrived at a moment.
-fn open_packet(load: &Transport, lane: &Lane, frame: u32, at: Time) -> u32 {
-    let open = |sending: &&Sending| {
+fn open_packet(load: &TransportConfig, lane: &Lane, frame: u32, at: Time) -> u32 {
+    let open = |sending: &&PacketRecord| {
         (sending.lost.is_some() || sending.ended > at)
             && sending.frames(load).any(|one| one == frame)
     };
-    lane.sendings.iter().find(open).map_or(0, words::number)
+    lane.sendings.iter().find(open).map_or(0, text::number)
 }
 
 /// The first frame that came out of order on its stream, twice, or before it had arrived.
-fn wrong(load: &Transport, lane: &Lane, now: Time) -> Option<(Time, u32)> {
+fn wrong(load: &TransportConfig, lane: &Lane, now: Time) -> Option<(Time, u32)> {
     let mut next: Vec<u32> = (0..load.streams).collect();
     lane.order.iter().copied().take_while(|(at, _)| *at <= now).find(|&(at, frame)| {
         let expected = &mut next[load.stream(frame) as usize];
@@ -131,7 +136,7 @@ fn wrong(load: &Transport, lane: &Lane, now: Time) -> Option<(Time, u32)> {
     })
 }
 
-impl Measured {
+impl Measurements {
     /// How late frames are on average, in microseconds.
     pub fn mean(&self) -> Option<f64> {
         measure::mean(&self.late.iter().map(|late| us(*late)).collect::<Vec<_>>())

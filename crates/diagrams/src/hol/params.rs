@@ -1,10 +1,10 @@
 //! The parameters of head-of-line blocking, and the transport and link settings derived from them.
 
-use super::run::{BYTES, Lossy};
+use super::run::{BYTES, LinkConfig};
 use machine::{Ratio, Time};
 use params::{choice, ms, params, percent, secs};
-use protocols::transport::{Control, Pace, Transport};
-use sim::Losses;
+use protocols::transport::{CongestionControl, Pacing, TransportConfig};
+use sim::LossModel;
 
 choice! {
     /// How packets are sent, and sent again.
@@ -68,20 +68,20 @@ params! {
 
 impl Params {
     /// The load and the pace.
-    pub fn transport(&self) -> Transport {
+    pub fn transport(&self) -> TransportConfig {
         let every = self.every;
-        Transport {
+        TransportConfig {
             streams: self.streams as u32,
             frame: self.frame as u32,
             packets: self.packets as u32,
             bytes: BYTES,
             qpack: self.qpack,
             pace: match self.mode {
-                Mode::Ideal => Pace::Ideal { every, later: self.later as u32 },
-                Mode::Window => Pace::Window {
+                Mode::Ideal => Pacing::Ideal { every, later: self.later as u32 },
+                Mode::Window => Pacing::Window {
                     control: match self.congestion {
-                        Congestion::NewReno => Control::NewReno,
-                        Congestion::Cubic => Control::Cubic,
+                        Congestion::NewReno => CongestionControl::NewReno,
+                        Congestion::Cubic => CongestionControl::Cubic,
                     },
                     buffer: self.buffer as u32,
                     stream_buffer: self.stream_buffer as u32,
@@ -91,17 +91,17 @@ impl Params {
     }
 
     /// What the link does to packets, apart from what is dropped by hand.
-    pub fn lossy(&self) -> Lossy {
+    pub fn lossy(&self) -> LinkConfig {
         let one_way = match self.mode {
             // A round trip of d turns but half a one: the acknowledgement comes in time.
             Mode::Ideal => self.every * (2 * self.later - 1) / 4,
             Mode::Window => self.rtt / 2,
         };
-        Lossy {
+        LinkConfig {
             one_way,
             every: (self.mode == Mode::Window).then_some(self.every),
             queue: self.queue as u32,
-            losses: Losses::bursts(self.loss, self.burst as u32),
+            losses: LossModel::bursts(self.loss, self.burst as u32),
             behind: (self.reorder, self.every * self.behind),
             seed: self.seed,
         }
@@ -115,4 +115,4 @@ impl Params {
 }
 
 /// The names of the sender and the receiver in intervention codes.
-pub const NAMES: sim::Names = sim::Names { servers: 2, nodes: 2 };
+pub const NAMES: sim::NodeNames = sim::NodeNames { servers: 2, nodes: 2 };

@@ -6,7 +6,7 @@ use machine::Time;
 
 /// The examples, in menu order.
 pub static PRESETS: &[Preset] = &[
-    Preset::new("one", "One lost packet, four streams", "loss=0%&ev=d20@0", ONE).asks(
+    Preset::new("one", "One lost packet, four streams", "loss=0%&ev=d20@0", ONE).with_question(
         1,
         "TCP orders all streams as one, QUIC each by itself. Which will wait over QUIC?",
         &[
@@ -15,7 +15,7 @@ pub static PRESETS: &[Preset] = &[
             ("none", "QUIC receives packet 21"),
         ],
     ),
-    Preset::new("random", "2 % lost: how many frames are late", "n=400", RANDOM).asks(
+    Preset::new("random", "2 % lost: how many frames are late", "n=400", RANDOM).with_question(
         0,
         "Packet 69, of stream 1, will be lost next. Who will wait for it over QUIC?",
         &[
@@ -29,7 +29,7 @@ pub static PRESETS: &[Preset] = &[
         "loss=0%&ev=d20@0,d21@0,d22@0,d23@0,d24@0",
         BURST,
     )
-    .asks(
+    .with_question(
         0,
         "Over QUIC one stream does not wait for another. How many will wait now?",
         &[
@@ -43,7 +43,7 @@ pub static PRESETS: &[Preset] = &[
         "fs=600&loss=0%&ev=d20@0",
         SHARED,
     )
-    .asks(
+    .with_question(
         1,
         "Which streams will wait over QUIC?",
         &[
@@ -52,12 +52,12 @@ pub static PRESETS: &[Preset] = &[
             ("all four", "QUIC: streams 1, 2, 3, 4 waited"),
         ],
     ),
-    Preset::new("across", "Frames larger than a packet", "fs=1600&loss=0%&ev=d22@0", ACROSS).asks(
+    Preset::new("across", "Frames larger than a packet", "fs=1600&loss=0%&ev=d22@0", ACROSS).with_question(
         1,
         "Stream 2 lost the end of a frame, stream 1 the beginning of one. Who will wait over QUIC?",
         &[("both", "QUIC: streams 1, 2 wait"), ("stream 1 alone", "QUIC: stream 1 wait")],
     ),
-    Preset::new("single", "One stream: QUIC waits like TCP", "k=1&loss=0%&ev=d20@0", SINGLE).asks(
+    Preset::new("single", "One stream: QUIC waits like TCP", "k=1&loss=0%&ev=d20@0", SINGLE).with_question(
         0,
         "Will QUIC hand over what comes after packet 21?",
         &[
@@ -71,13 +71,13 @@ pub static PRESETS: &[Preset] = &[
         "mode=window&loss=0%&rtt=100ms&rwnd=8&n=60&ev=d59@0",
         LATE,
     )
-    .asks(
+    .with_question(
         0,
         "Which of the two will send it again first?",
         &[("TCP", "TCP has delivered everything"), ("QUIC", "QUIC has delivered everything")],
     ),
     Preset::new("qpack", "Compressed headers: QUIC blocks too", "qpack=on&loss=0%&ev=d1@0", QPACK)
-        .asks(
+        .with_question(
             1,
             "Which streams will wait over QUIC?",
             &[
@@ -92,7 +92,7 @@ pub static PRESETS: &[Preset] = &[
         "mode=window&loss=1%&rtt=100ms&queue=500&n=2000&pt=1ms",
         MATHIS,
     )
-    .asks(
+    .with_question(
         0,
         "Which transport will have streams wait for each other?",
         &[("TCP", "TCP: streams wait for others"), ("QUIC", "QUIC: streams wait for others")],
@@ -103,7 +103,7 @@ pub static PRESETS: &[Preset] = &[
         "mode=window&loss=0%&n=200&fs=4096&queue=200&pt=10ms&ev=d60@0",
         REAL,
     )
-    .asks(
+    .with_question(
         1,
         "The packet arrives at last. Which streams go on over TCP?",
         &[

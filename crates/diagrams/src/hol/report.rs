@@ -1,14 +1,14 @@
 //! The verdicts, metrics, task results and timeline marks of a run.
 
-use super::closed::Said;
-use super::measure::Measured;
+use super::closed_form::Prediction;
+use super::measure::Measurements;
 use super::params::Params;
 use super::run::Lane;
-use super::words;
-use figure::reading::us;
-use figure::{Mark, MarkKind, Reading, Standing, Verdict};
+use super::text;
+use figure::metric::us;
+use figure::{Mark, MarkKind, Metric, Verdict, VerdictStatus};
 use machine::Time;
-use protocols::transport::Transport;
+use protocols::transport::TransportConfig;
 use scene::number;
 
 /// The names of the two transports, in lane order.
@@ -18,22 +18,22 @@ pub const TRANSPORTS: [&str; 2] = ["TCP", "QUIC"];
 pub const VERDICTS: [[&str; 2]; 2] = [["tcp-order", "tcp-held"], ["quic-order", "quic-held"]];
 
 /// The data from which verdicts, metrics, task results and marks are computed.
-pub struct Known<'a> {
+pub struct ReportInput<'a> {
     /// The parameters.
     pub params: &'a Params,
     /// The workload and the transport settings.
-    pub load: Transport,
+    pub load: TransportConfig,
     /// The closed-form predictions.
-    pub said: Said,
+    pub said: Prediction,
     /// The records of TCP and QUIC.
     pub lanes: &'a [Lane; 2],
     /// The measurements of both lanes at `now`.
-    pub measured: &'a [Measured; 2],
+    pub measured: &'a [Measurements; 2],
     /// The playhead.
     pub now: Time,
 }
 
-impl Known<'_> {
+impl ReportInput<'_> {
     /// What was checked.
     pub fn verdicts(&self) -> Vec<Verdict> {
         let mut verdicts = Vec::new();
@@ -44,14 +44,14 @@ impl Known<'_> {
         verdicts
     }
 
-    fn ordered(&self, index: usize, measured: &Measured) -> Verdict {
+    fn ordered(&self, index: usize, measured: &Measurements) -> Verdict {
         let (id, name) = (VERDICTS[index][0], TRANSPORTS[index]);
         let frames = measured.frames;
         match measured.wrong {
             None => Verdict::new(
                 id,
                 format!("{name} delivers all once, in order"),
-                Standing::Holds,
+                VerdictStatus::Holds,
                 format!(
                     "Each of the {frames} frames delivered so far came after it had arrived, once, and after all before it on its stream."
                 ),
@@ -59,20 +59,20 @@ impl Known<'_> {
             Some((at, frame)) => Verdict::new(
                 id,
                 format!("{name} delivers out of order"),
-                Standing::Violated,
+                VerdictStatus::Violated,
                 format!("Frame {} was not the next of its stream.", frame + 1),
             )
             .since(Some(at)),
         }
     }
 
-    fn held(&self, index: usize, measured: &Measured) -> Verdict {
+    fn held(&self, index: usize, measured: &Measurements) -> Verdict {
         let (id, name) = (VERDICTS[index][1], TRANSPORTS[index]);
         let Some(held) = measured.first_held else {
             return Verdict::new(
                 id,
                 format!("{name}: no stream waits for another"),
-                Standing::Holds,
+                VerdictStatus::Holds,
                 "Every frame was delivered as soon as it and all before it on its own stream had arrived.",
             );
         };
@@ -89,45 +89,45 @@ impl Known<'_> {
             held.since,
             held.packet,
         );
-        Verdict::new(id, format!("{name}: streams wait for others"), Standing::Violated, why)
+        Verdict::new(id, format!("{name}: streams wait for others"), VerdictStatus::Violated, why)
             .since(Some(held.since))
     }
 
     /// What was measured.
-    pub fn readout(&self) -> Vec<Reading> {
+    pub fn readout(&self) -> Vec<Metric> {
         let mut out = Vec::new();
         for (measured, [stalled, mean, ..]) in self.measured.iter().zip(IDS) {
             let late = (measured.stalled.into(), measured.late.len() as u64);
-            out.push(Reading::share(stalled.0, stalled.1, late).decimals(1));
-            out.push(Reading::ms(mean.0, mean.1, measured.mean()).decimals(1));
+            out.push(Metric::percent(stalled.0, stalled.1, late).decimals(1));
+            out.push(Metric::ms(mean.0, mean.1, measured.mean()).decimals(1));
         }
         self.read_closed(&mut out);
         for (index, (measured, ids)) in self.measured.iter().zip(IDS).enumerate() {
             let [_, _, p99, complete, goodput, again] = ids;
             let done = self.lanes[index].done().filter(|done| *done <= self.now);
-            out.push(Reading::ms(p99.0, p99.1, measured.p99().map(us)).decimals(1));
-            out.push(Reading::s(complete.0, complete.1, done).decimals(3));
+            out.push(Metric::ms(p99.0, p99.1, measured.p99().map(us)).decimals(1));
+            out.push(Metric::s(complete.0, complete.1, done).decimals(3));
             // Bytes a millisecond are kilobytes a second.
             let rate = f64::from(measured.bytes) / done.unwrap_or(self.now).as_ms_f64();
             out.push(kb_per_s(goodput, rate));
-            out.push(Reading::count(again.0, again.1, measured.again.into()).unit("packets"));
+            out.push(Metric::count(again.0, again.1, measured.again.into()).unit("packets"));
         }
         out
     }
 
     /// What closed forms say.
-    fn read_closed(&self, out: &mut Vec<Reading>) {
+    fn read_closed(&self, out: &mut Vec<Metric>) {
         if let Some(both) = &self.said.frames {
             for (said, [stalled, late]) in both.iter().zip(CLOSED) {
-                let share = Reading::new(stalled.0, stalled.1, Some(said.stalled * 100.0));
+                let share = Metric::new(stalled.0, stalled.1, Some(said.stalled * 100.0));
                 out.push(share.unit("%").decimals(1));
                 let us = said.late * self.params.every.as_us() as f64;
-                out.push(Reading::ms(late.0, late.1, Some(us)).decimals(1));
+                out.push(Metric::ms(late.0, late.1, Some(us)).decimals(1));
             }
         }
         if let Some(us) = self.said.done {
             let (id, label) = CLOSED_DONE;
-            out.push(Reading::new(id, label, Some(us / 1e6)).unit("s").decimals(3));
+            out.push(Metric::new(id, label, Some(us / 1e6)).unit("s").decimals(3));
         }
         if let Some(rate) = self.said.goodput {
             out.push(kb_per_s(CLOSED_GOODPUT, rate / 1e3));
@@ -150,20 +150,21 @@ impl Known<'_> {
 
     /// Where packets were dropped by hand: of both lanes, each number once.
     pub fn drops(&self) -> Vec<Mark> {
-        let lost = |sending: &&super::run::Sending| sending.lost == Some(sim::Loss::Dropped);
+        let lost =
+            |sending: &&super::run::PacketRecord| sending.lost == Some(sim::LossReason::Dropped);
         let dropped = self.lanes[0].sendings.iter().filter(lost);
-        let mark = |sending: &super::run::Sending| Mark {
+        let mark = |sending: &super::run::PacketRecord| Mark {
             at: sending.sent,
             kind: MarkKind::Act,
-            label: format!("packet {} dropped", words::number(sending)),
+            label: format!("packet {} dropped", text::number(sending)),
         };
         dropped.map(mark).collect()
     }
 }
 
 /// Goodput; nothing is measured before time has passed.
-fn kb_per_s((id, label): (&'static str, &'static str), rate: f64) -> Reading {
-    Reading::new(id, label, Some(rate)).unit("kB/s").decimals(1)
+fn kb_per_s((id, label): (&'static str, &'static str), rate: f64) -> Metric {
+    Metric::new(id, label, Some(rate)).unit("kB/s").decimals(1)
 }
 
 /// What closed forms say of both.

@@ -1,14 +1,14 @@
 //! Simulates one workload over TCP and over QUIC on identical links, and records the outcome of
 //! each packet and frame.
 
-use figure::fingerprint::{Fingerprint, Observed};
+use figure::fingerprint::{Fingerprint, ObservedEvent};
 use machine::{Machine, Ratio, Time};
 use protocols::transport::quic::{self, Quic};
 use protocols::transport::tcp::{self, Tcp};
-use protocols::transport::{Note, RECEIVER, SENDER, Spans, Transport};
+use protocols::transport::{Note, RECEIVER, RangeSet, SENDER, TransportConfig};
 use sim::{
-    Bottleneck, Delay, Flight, Happening, Loss, Losses, MsgId, Network, Observer, Parcel, Setup,
-    World,
+    Bottleneck, Delay, InFlightMessage, LossModel, LossReason, MsgId, Network, Observer,
+    PacketInfo, Setup, SimEvent, World,
 };
 use std::collections::BTreeSet;
 use std::iter::once;
@@ -21,7 +21,7 @@ pub const END: Time = Time::s(300);
 
 /// The delay, capacity, loss and reordering of the link from sender to receiver.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Lossy {
+pub struct LinkConfig {
     /// The one-way propagation delay.
     pub one_way: Time,
     /// The time to transmit one packet, or `None` if the link rate is unlimited.
@@ -29,7 +29,7 @@ pub struct Lossy {
     /// The capacity of the link's queue, in packets.
     pub queue: u32,
     /// The model of random packet loss.
-    pub losses: Losses,
+    pub losses: LossModel,
     /// The probability that a packet is reordered, and its extra delay.
     pub behind: (Ratio, Time),
     /// The random seed.
@@ -38,14 +38,14 @@ pub struct Lossy {
 
 /// The record of one transmission of a data packet.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Sending {
+pub struct PacketRecord {
     /// The simulator's id for the packet.
     pub id: MsgId,
     /// The packet's number on the link, or `None` if the link cannot lose it. The ideal model never
     /// loses a retransmission.
     pub number: Option<u32>,
     /// The byte ranges of the workload that the packet carries.
-    pub data: Spans,
+    pub data: RangeSet,
     /// True if some of these bytes were sent before.
     pub again: bool,
     /// The send time.
@@ -53,12 +53,12 @@ pub struct Sending {
     /// The time of arrival or loss.
     pub ended: Time,
     /// The reason for the loss, if the packet was lost.
-    pub lost: Option<Loss>,
+    pub lost: Option<LossReason>,
 }
 
-impl Sending {
+impl PacketRecord {
     /// The frames that some of its bytes are of.
-    pub fn frames(&self, load: &Transport) -> impl Iterator<Item = u32> {
+    pub fn frames(&self, load: &TransportConfig) -> impl Iterator<Item = u32> {
         self.data.iter().flat_map(|bytes| load.frames(&bytes))
     }
 }
@@ -67,7 +67,7 @@ impl Sending {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Lane {
     /// Packets in the order of sending.
-    pub sendings: Vec<Sending>,
+    pub sendings: Vec<PacketRecord>,
     /// For each frame, the time at which it would have arrived if no packet with its bytes had been
     /// lost.
     pub due: Vec<Option<Time>>,
@@ -93,23 +93,23 @@ impl Lane {
 }
 
 /// A transport whose messages the recorder and the link can inspect.
-trait Carrier: Machine<Note = Note> {
+trait RecordedTransport: Machine<Note = Note> {
     /// Returns the byte ranges that a message carries and whether some were sent before, or `None`
     /// for an acknowledgement.
-    fn data(msg: &Self::Msg) -> Option<(Spans, bool)>;
+    fn data(msg: &Self::Msg) -> Option<(RangeSet, bool)>;
     /// Describes a message to the ideal link: it has full size, and a retransmission cannot be
     /// lost.
-    fn ideal(msg: &Self::Msg) -> Parcel {
-        Parcel { bytes: BYTES, sure: Self::data(msg).is_some_and(|(_, again)| again) }
+    fn ideal_packet_info(msg: &Self::Msg) -> PacketInfo {
+        PacketInfo { bytes: BYTES, sure: Self::data(msg).is_some_and(|(_, again)| again) }
     }
     /// Describes a message to the congestion-controlled link: it has its real size and can be lost.
-    fn parcel(msg: &Self::Msg) -> Parcel {
-        Parcel { bytes: Self::data(msg).map_or(0, |(data, _)| data.count()), sure: false }
+    fn packet_info(msg: &Self::Msg) -> PacketInfo {
+        PacketInfo { bytes: Self::data(msg).map_or(0, |(data, _)| data.count()), sure: false }
     }
 }
 
-impl Carrier for Tcp {
-    fn data(msg: &tcp::Msg) -> Option<(Spans, bool)> {
+impl RecordedTransport for Tcp {
+    fn data(msg: &tcp::Msg) -> Option<(RangeSet, bool)> {
         match msg {
             tcp::Msg::Segment { number, again } => {
                 Some((once(number * BYTES..(number + 1) * BYTES).collect(), *again))
@@ -119,8 +119,8 @@ impl Carrier for Tcp {
     }
 }
 
-impl Carrier for Quic {
-    fn data(msg: &quic::Msg) -> Option<(Spans, bool)> {
+impl RecordedTransport for Quic {
+    fn data(msg: &quic::Msg) -> Option<(RangeSet, bool)> {
         match msg {
             quic::Msg::Packet { data, again, .. } => Some((data.clone(), *again)),
             quic::Msg::Ack { .. } => None,
@@ -130,38 +130,38 @@ impl Carrier for Quic {
 
 struct Recorder {
     lane: Lane,
-    load: Transport,
+    load: TransportConfig,
     one_way: Time,
     counted: u32,
     /// The bytes sent so far. `arrived` holds the bytes received so far.
-    sent: Spans,
-    arrived: Spans,
+    sent: RangeSet,
+    arrived: RangeSet,
 }
 
-impl<M: Carrier> Observer<M> for Recorder {
-    fn see(&mut self, at: Time, what: &Happening<'_, M>) {
+impl<M: RecordedTransport> Observer<M> for Recorder {
+    fn on_event(&mut self, at: Time, what: &SimEvent<'_, M>) {
         self.lane.fingerprint.add_message(at, what);
         match what {
-            Happening::Sent(flight) => {
+            SimEvent::Sent(flight) => {
                 if let Some((data, again)) = M::data(&flight.msg) {
                     self.sent::<M>(flight, data, again);
                 }
             }
-            Happening::Arrived(flight) => {
+            SimEvent::Arrived(flight) => {
                 if let Some(sending) = self.ended(flight.id, at) {
                     let data = sending.data.clone();
                     data.iter().for_each(|bytes| self.arrived(bytes, at));
                 }
             }
-            Happening::Lost(flight, loss) => {
+            SimEvent::Lost(flight, loss) => {
                 if let Some(sending) = self.ended(flight.id, at) {
                     sending.lost = Some(*loss);
                 }
             }
-            Happening::Noted(_, Note::Delivered(frame)) => {
+            SimEvent::Noted(_, Note::Delivered(frame)) => {
                 self.lane.delivered[*frame as usize].get_or_insert(at);
                 self.lane.order.push((at, *frame));
-                self.lane.fingerprint.add(at, Observed::FrameDelivered { frame: *frame });
+                self.lane.fingerprint.add(at, ObservedEvent::FrameDelivered { frame: *frame });
             }
             _ => {}
         }
@@ -169,7 +169,12 @@ impl<M: Carrier> Observer<M> for Recorder {
 }
 
 impl Recorder {
-    fn sent<M: Carrier>(&mut self, flight: &Flight<M::Msg>, data: Spans, again: bool) {
+    fn sent<M: RecordedTransport>(
+        &mut self,
+        flight: &InFlightMessage<M::Msg>,
+        data: RangeSet,
+        again: bool,
+    ) {
         let number = (!self.load.is_ideal() || !again).then_some(self.counted);
         self.counted += u32::from(number.is_some());
         let (id, sent) = (flight.id, flight.sent);
@@ -177,7 +182,7 @@ impl Recorder {
         let way = flight.due.saturating_sub(sent);
         let whole = match flight.doomed {
             None => way,
-            Some(Loss::Queue) => self.one_way,
+            Some(LossReason::Queue) => self.one_way,
             Some(_) => way + Time::us(self.one_way.as_us().div_ceil(2)),
         };
         for bytes in data.iter() {
@@ -188,7 +193,7 @@ impl Recorder {
             self.sent.insert(bytes);
         }
         let lost = flight.doomed;
-        let sending = Sending { id, number, data, again, sent, ended: flight.due, lost };
+        let sending = PacketRecord { id, number, data, again, sent, ended: flight.due, lost };
         self.lane.sendings.push(sending);
     }
 
@@ -197,7 +202,7 @@ impl Recorder {
         self.arrived.insert(bytes.clone());
         for index in self.load.frames(&bytes) {
             let frame = self.load.frame(index);
-            if self.arrived.run(frame.start) >= Some(frame.end) {
+            if self.arrived.range_end(frame.start) >= Some(frame.end) {
                 self.lane.arrived[index as usize].get_or_insert(at);
             }
         }
@@ -211,7 +216,7 @@ impl Recorder {
         self.lane
     }
 
-    fn ended(&mut self, id: MsgId, at: Time) -> Option<&mut Sending> {
+    fn ended(&mut self, id: MsgId, at: Time) -> Option<&mut PacketRecord> {
         let index = self.lane.sendings.binary_search_by_key(&id, |sending| sending.id).ok()?;
         let sending = &mut self.lane.sendings[index];
         sending.ended = at;
@@ -220,23 +225,27 @@ impl Recorder {
 }
 
 /// The load over TCP and over QUIC; packets of the numbers `drops` are lost in both.
-pub fn run(load: &Transport, lossy: &Lossy, drops: &BTreeSet<u32>) -> [Lane; 2] {
+pub fn run(load: &TransportConfig, lossy: &LinkConfig, drops: &BTreeSet<u32>) -> [Lane; 2] {
     let (tcp, quic) = setups(load, lossy, drops);
     [one(&tcp, load, lossy), one(&quic, load, lossy)]
 }
 
 /// The handshakes, before, found the link empty. TCP's has no data; QUIC's first datagrams are padded
 /// to a full packet (RFC 9000, sec. 14.1).
-pub fn setups(load: &Transport, lossy: &Lossy, drops: &BTreeSet<u32>) -> (Setup<Tcp>, Setup<Quic>) {
+pub fn setups(
+    load: &TransportConfig,
+    lossy: &LinkConfig,
+    drops: &BTreeSet<u32>,
+) -> (Setup<Tcp>, Setup<Quic>) {
     let tcp = lossy.one_way + lossy.one_way;
     let quic = tcp + lossy.every.unwrap_or(Time::ZERO);
     (setup(Tcp(*load, tcp), load, lossy, drops), setup(Quic(*load, quic), load, lossy, drops))
 }
 
-fn setup<M: Carrier>(
+fn setup<M: RecordedTransport>(
     machine: M,
-    load: &Transport,
-    lossy: &Lossy,
+    load: &TransportConfig,
+    lossy: &LinkConfig,
     drops: &BTreeSet<u32>,
 ) -> Setup<M> {
     let network = Network::uniform(Delay::Fixed(lossy.one_way));
@@ -245,7 +254,7 @@ fn setup<M: Carrier>(
     setup.bottlenecks.push(Bottleneck {
         from: SENDER,
         to: RECEIVER,
-        parcel: if load.is_ideal() { M::ideal } else { M::parcel },
+        parcel: if load.is_ideal() { M::ideal_packet_info } else { M::packet_info },
         rate,
         queue: u64::from(lossy.queue) * u64::from(BYTES),
         losses: lossy.losses,
@@ -255,11 +264,11 @@ fn setup<M: Carrier>(
     setup
 }
 
-fn one<M: Carrier>(setup: &Setup<M>, load: &Transport, lossy: &Lossy) -> Lane {
+fn one<M: RecordedTransport>(setup: &Setup<M>, load: &TransportConfig, lossy: &LinkConfig) -> Lane {
     let none = vec![None; load.all_frames() as usize];
     let lane =
         Lane { due: none.clone(), arrived: none.clone(), delivered: none, ..Lane::default() };
-    let (sent, arrived) = (Spans::default(), Spans::default());
+    let (sent, arrived) = (RangeSet::default(), RangeSet::default());
     let mut recorder =
         Recorder { lane, load: *load, one_way: lossy.one_way, counted: 0, sent, arrived };
     let mut world = World::new(setup, &mut recorder);

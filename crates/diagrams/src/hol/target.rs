@@ -2,18 +2,18 @@
 
 use self::HolTarget::{Delivered, Missing, Packet, Stream, Waiting};
 use super::bars::{Bar, bars};
-use super::measure::{Measured, awaited};
+use super::measure::{Measurements, awaited};
 use super::report::TRANSPORTS;
-use super::run::{Lane, Sending};
-use super::words::{self, list, number};
-use crate::kit::parts::words::capital;
-use figure::diagram::{Moment, went};
+use super::run::{Lane, PacketRecord};
+use super::text::{self, list, number};
+use crate::kit::parts::text::capitalize;
+use figure::diagram::{TimeJump, message_jumps};
 use machine::Time;
-use protocols::transport::Transport;
+use protocols::transport::TransportConfig;
 use scene::number::duration;
 use scene::target::Field;
 use scene::{Target, targets};
-use sim::Loss;
+use sim::LossReason;
 
 targets! {
     /// The parts of the picture that only this diagram has.
@@ -57,38 +57,38 @@ impl Field<'_> for LaneId {
 }
 
 /// A variant of [`HolTarget`] that takes a transport and a number.
-pub type Numbered = fn(LaneId, u32) -> HolTarget;
+pub type TargetConstructor = fn(LaneId, u32) -> HolTarget;
 
 /// Builds the target of a numbered part of a transport's lane.
-pub fn code(kind: Numbered, lane: usize, number: u32) -> Target {
+pub fn code(kind: TargetConstructor, lane: usize, number: u32) -> Target {
     kind(LaneId(lane), number).into()
 }
 
 /// A target that exists in the run, with the data that describes it.
 #[derive(Clone, Copy)]
-pub struct Resolved<'a> {
+pub struct ResolvedTarget<'a> {
     kind: HolTarget,
     lane: usize,
     number: u32,
-    known: Known<'a>,
+    known: TargetContext<'a>,
 }
 
 /// The data needed to describe a target.
 #[derive(Clone, Copy)]
-pub struct Known<'a> {
+pub struct TargetContext<'a> {
     /// The workload and the transport settings.
-    pub load: &'a Transport,
+    pub load: &'a TransportConfig,
     /// The records of TCP and QUIC.
     pub lanes: &'a [Lane; 2],
     /// The measurements of both lanes at the playhead.
-    pub measured: &'a [Measured; 2],
+    pub measured: &'a [Measurements; 2],
     /// The playhead.
     pub now: Time,
 }
 
-impl<'a> Known<'a> {
+impl<'a> TargetContext<'a> {
     /// Looks up a packet, stream or frame in the run.
-    pub fn target(self, target: &Target) -> Option<Resolved<'a>> {
+    pub fn target(self, target: &Target) -> Option<ResolvedTarget<'a>> {
         let kind = target.decode()?;
         let (LaneId(lane), number, count) = match kind {
             Packet(lane, number) => (lane, number, self.lanes[lane.0].sendings.len() as u32),
@@ -98,17 +98,17 @@ impl<'a> Known<'a> {
             }
             _ => return None,
         };
-        (number < count).then_some(Resolved { kind, lane, number, known: self })
+        (number < count).then_some(ResolvedTarget { kind, lane, number, known: self })
     }
 }
 
-impl<'a> Resolved<'a> {
+impl<'a> ResolvedTarget<'a> {
     fn lane(&self) -> &'a Lane {
         &self.known.lanes[self.lane]
     }
 
     /// The packet that it is, if it is one.
-    pub fn packet(&self) -> Option<&'a Sending> {
+    pub fn packet(&self) -> Option<&'a PacketRecord> {
         self.lane().sendings.get(self.number as usize).filter(|_| matches!(self.kind, Packet(..)))
     }
 
@@ -124,10 +124,12 @@ impl<'a> Resolved<'a> {
     }
 
     /// When it happened, as far as it has.
-    pub fn moments(&self) -> Vec<Moment> {
+    pub fn moments(&self) -> Vec<TimeJump> {
         let go = |at: Time| vec![(at, "Go there")];
         match self.kind {
-            Packet(..) => self.packet().map_or_else(Vec::new, |it| went((it.sent, it.ended))),
+            Packet(..) => {
+                self.packet().map_or_else(Vec::new, |it| message_jumps((it.sent, it.ended)))
+            }
             Delivered(..) => self.lane().delivered[self.number as usize].map_or_else(Vec::new, go),
             Stream(..) => Vec::new(),
             _ => self.bar().map_or_else(Vec::new, |bar| go(bar.from)),
@@ -141,7 +143,7 @@ impl<'a> Resolved<'a> {
         let word = if frames.len() == 1 { "frame" } else { "frames" };
         let mut out = format!(
             "{} over {name}: {} bytes of {word} {}. Sent at {} s, ",
-            words::packet(load, sending),
+            text::packet(load, sending),
             sending.data.count(),
             list(&frames),
             sending.sent,
@@ -150,8 +152,10 @@ impl<'a> Resolved<'a> {
         out += &match sending.lost {
             _ if ended > now => "on its way.".to_owned(),
             None => format!("arrived at {ended} s."),
-            Some(Loss::Queue) => "lost at once: the queue before the link was full.".to_owned(),
-            Some(why) => format!("lost on the way at {ended} s, {}.", words::loss(why)),
+            Some(LossReason::Queue) => {
+                "lost at once: the queue before the link was full.".to_owned()
+            }
+            Some(why) => format!("lost on the way at {ended} s, {}.", text::loss(why)),
         };
         let again = lane.sendings[self.number as usize + 1..]
             .iter()
@@ -160,12 +164,12 @@ impl<'a> Resolved<'a> {
         if let Some(again) = again.filter(|_| sending.lost.is_some()) {
             out += &format!(" Sent again at {} s.", again.sent);
         }
-        capital(&out)
+        capitalize(&out)
     }
 
     fn describe_stream(&self, name: &str) -> String {
         let [delivered, waiting, missing] =
-            words::counts(self.known.load, self.lane(), self.number, self.known.now);
+            text::counts(self.known.load, self.lane(), self.number, self.known.now);
         format!(
             "Stream {} over {name}: {delivered} frames delivered, {waiting} waiting, {missing} missing. It stalled for {} so far.",
             self.number + 1,
@@ -250,7 +254,7 @@ impl<'a> Resolved<'a> {
         out
     }
 
-    fn packets_of_bytes(&self, sending: &Sending) -> impl Iterator<Item = Target> {
+    fn packets_of_bytes(&self, sending: &PacketRecord) -> impl Iterator<Item = Target> {
         let places = (0..).zip(&self.lane().sendings).filter(|(_, other)| shares(other, sending));
         places.map(|(place, _)| code(Packet, self.lane, place))
     }
@@ -258,7 +262,8 @@ impl<'a> Resolved<'a> {
     /// The packets that carried some bytes of these frames.
     fn packets_of(&self, frames: std::ops::Range<u32>) -> Vec<Target> {
         let load = self.known.load;
-        let carries = |sending: &Sending| sending.frames(load).any(|frame| frames.contains(&frame));
+        let carries =
+            |sending: &PacketRecord| sending.frames(load).any(|frame| frames.contains(&frame));
         let places = (0..).zip(&self.lane().sendings).filter(|(_, sending)| carries(sending));
         places.map(|(place, _)| code(Packet, self.lane, place)).collect()
     }
@@ -289,14 +294,14 @@ impl<'a> Resolved<'a> {
         let Some(bar) = self.bar() else { return Vec::new() };
         let awaits = (self.lane, bar.frame);
         let packet = awaited(self.known.load, self.known.lanes, awaits, bar.from);
-        let is_it = |sending: &Sending| number(sending) == packet;
+        let is_it = |sending: &PacketRecord| number(sending) == packet;
         let places = (0..).zip(&self.lane().sendings).filter(|(_, sending)| is_it(sending));
         places.map(|(place, _)| code(Packet, self.lane, place)).collect()
     }
 }
 
 /// Whether two packets carry some bytes both.
-fn shares(a: &Sending, b: &Sending) -> bool {
+fn shares(a: &PacketRecord, b: &PacketRecord) -> bool {
     let meets = |bytes: &std::ops::Range<u32>| {
         b.data.iter().any(|other| other.start < bytes.end && bytes.start < other.end)
     };

@@ -1,37 +1,44 @@
 //! Checks the ideal model against the closed forms, and both transports under arbitrary link
 //! behaviour.
 
-use super::closed::{Expected, completion, expected};
+use super::closed_form::{ExpectedDelay, completion, expected};
 use super::measure::measure;
-use super::run::{BYTES, Lane, Lossy, Sending, run};
+use super::run::{BYTES, Lane, LinkConfig, PacketRecord, run};
 use machine::{Ratio, Time};
 use proptest::prelude::*;
-use protocols::transport::{Control, Pace, Spans, Transport};
-use sim::Losses;
+use protocols::transport::{CongestionControl, Pacing, RangeSet, TransportConfig};
+use sim::LossModel;
 use std::collections::BTreeSet;
 use std::iter::once;
 use std::ops::Range;
 
 const EVERY: Time = Time::ms(20);
 const NEVER: (Ratio, Time) = (Ratio::ZERO, Time::ZERO);
-const WINDOW: Pace =
-    Pace::Window { control: Control::NewReno, buffer: 100_000, stream_buffer: 100_000 };
+const WINDOW: Pacing =
+    Pacing::Window { control: CongestionControl::NewReno, buffer: 100_000, stream_buffer: 100_000 };
 
 /// Packets with so many whole frames each.
-fn ideal(streams: u32, frames: u32, later: u32) -> Transport {
-    let pace = Pace::Ideal { every: EVERY, later };
-    Transport { streams, frame: BYTES / frames, packets: 400, bytes: BYTES, qpack: false, pace }
+fn ideal(streams: u32, frames: u32, later: u32) -> TransportConfig {
+    let pace = Pacing::Ideal { every: EVERY, later };
+    TransportConfig {
+        streams,
+        frame: BYTES / frames,
+        packets: 400,
+        bytes: BYTES,
+        qpack: false,
+        pace,
+    }
 }
 
-fn lossy(load: &Transport, losses: Losses, seed: u64) -> Lossy {
+fn lossy(load: &TransportConfig, losses: LossModel, seed: u64) -> LinkConfig {
     match load.pace {
-        Pace::Ideal { every, later } => {
+        Pacing::Ideal { every, later } => {
             let one_way = Time::us((2 * u64::from(later) - 1) * every.as_us() / 4);
-            Lossy { one_way, every: None, queue: 0, losses, behind: NEVER, seed }
+            LinkConfig { one_way, every: None, queue: 0, losses, behind: NEVER, seed }
         }
-        Pace::Window { .. } => {
+        Pacing::Window { .. } => {
             let (one_way, every) = (Time::ms(20), Some(Time::ms(1)));
-            Lossy { one_way, every, queue: 20, losses, behind: NEVER, seed }
+            LinkConfig { one_way, every, queue: 20, losses, behind: NEVER, seed }
         }
     }
 }
@@ -42,13 +49,13 @@ fn late(lane: &Lane, frame: u32) -> Option<Time> {
 }
 
 /// What was measured of a lane.
-fn measured(load: &Transport, lane: &Lane) -> Expected {
+fn measured(load: &TransportConfig, lane: &Lane) -> ExpectedDelay {
     let late: Vec<Time> =
         (0..load.all_frames()).map(|frame| late(lane, frame).expect("delivered")).collect();
     let count = late.len() as f64;
     let stalled = late.iter().filter(|late| **late > Time::ZERO).count() as f64 / count;
     let sum: u64 = late.iter().map(|late| late.as_us()).sum();
-    Expected { stalled, late: sum as f64 / EVERY.as_us() as f64 / count }
+    ExpectedDelay { stalled, late: sum as f64 / EVERY.as_us() as f64 / count }
 }
 
 /// `1 - (1-p)^d`, and `D(d) = d - ((1-p)/p) (1 - (1-p)^d)`.
@@ -60,7 +67,7 @@ fn facts(p: f64, d: f64) -> (f64, f64) {
 #[test]
 fn long_runs_are_expected_to_do_what_the_closed_forms_say() {
     let (p, d, k) = (0.02, 12, 4);
-    let load = Transport { packets: 100_000, ..ideal(k, 1, d) };
+    let load = TransportConfig { packets: 100_000, ..ideal(k, 1, d) };
     let near = |got: f64, said: f64| assert!((got / said - 1.0).abs() < 1e-3, "{got} for {said}");
     let (tcp, quic) = (expected(&load, 1, d, p), expected(&load, k, d, p));
     let ((tcp_stalled, tcp_late), (quic_stalled, quic_late)) =
@@ -81,10 +88,10 @@ fn runs_agree_with_the_closed_forms_within_their_confidence_interval() {
         (3, 1_000, 9, 5),
         (4, 5_000, 12, 2),
     ] {
-        let (load, runs) = (Transport { frame, ..ideal(streams, 1, later) }, 300);
-        let losses = Losses::independent(Ratio::percent(percent));
+        let (load, runs) = (TransportConfig { frame, ..ideal(streams, 1, later) }, 300);
+        let losses = LossModel::independent(Ratio::percent(percent));
         let lanes = (0..runs).map(|seed| run(&load, &lossy(&load, losses, seed), &BTreeSet::new()));
-        let all: Vec<[Expected; 2]> =
+        let all: Vec<[ExpectedDelay; 2]> =
             lanes.map(|pair| pair.map(|lane| measured(&load, &lane))).collect();
         for (index, sequences) in [(0, 1), (1, streams)] {
             let said = expected(&load, sequences, later, f64::from(percent) / 100.0);
@@ -119,10 +126,10 @@ fn agree(runs: impl Iterator<Item = f64> + Clone, said: f64) {
 #[test]
 fn both_transports_lose_the_same_numbers() {
     for pace in [ideal(4, 1, 12).pace, WINDOW] {
-        let load = Transport { pace, ..ideal(4, 1, 12) };
-        let losses = Losses::bursts(Ratio::percent(4), 2);
+        let load = TransportConfig { pace, ..ideal(4, 1, 12) };
+        let losses = LossModel::bursts(Ratio::percent(4), 2);
         // No queue to overflow: only the link's own losses count.
-        let link = Lossy { queue: 10_000, ..lossy(&load, losses, 3) };
+        let link = LinkConfig { queue: 10_000, ..lossy(&load, losses, 3) };
         let lanes = run(&load, &link, &[17].into());
         let lost = |lane: &Lane| -> Vec<u32> {
             let lost = lane.sendings.iter().filter(|sending| sending.lost.is_some());
@@ -135,14 +142,14 @@ fn both_transports_lose_the_same_numbers() {
 
 #[test]
 fn one_loss_stops_every_stream_of_tcp_and_one_of_quic() {
-    let load = Transport { packets: 60, ..ideal(4, 1, 12) };
-    let none = Losses::independent(Ratio::ZERO);
+    let load = TransportConfig { packets: 60, ..ideal(4, 1, 12) };
+    let none = LossModel::independent(Ratio::ZERO);
     let lanes = run(&load, &lossy(&load, none, 1), &[20].into());
     assert_eq!(late_streams(&load, &lanes[0]), [0, 1, 2, 3].into());
     assert_eq!(late_streams(&load, &lanes[1]), [0].into());
 }
 
-fn late_streams(load: &Transport, lane: &Lane) -> BTreeSet<u32> {
+fn late_streams(load: &TransportConfig, lane: &Lane) -> BTreeSet<u32> {
     let frames = 0..load.all_frames();
     let late = frames.filter(|frame| late(lane, *frame) > Some(Time::ZERO));
     late.map(|frame| load.stream(frame)).collect()
@@ -151,8 +158,8 @@ fn late_streams(load: &Transport, lane: &Lane) -> BTreeSet<u32> {
 /// RFC 9293, sec. 3.7: segments are cut from the byte stream, wherever frames begin and end in it.
 #[test]
 fn a_lost_segment_can_touch_two_frames_and_a_lost_frame_two_segments() {
-    let load = Transport { packets: 60, frame: 1_600, ..ideal(4, 1, 12) };
-    let none = Losses::independent(Ratio::ZERO);
+    let load = TransportConfig { packets: 60, frame: 1_600, ..ideal(4, 1, 12) };
+    let none = LossModel::independent(Ratio::ZERO);
     // Packet 22 has bytes 26400 to 27600, packet 20 bytes 24000 to 25200; frame 17 begins at 27200.
     for (lost, touched, late) in
         [(22, vec![16, 17], BTreeSet::from([0, 1])), (20, vec![15], BTreeSet::from([3]))]
@@ -170,34 +177,35 @@ fn a_lost_segment_can_touch_two_frames_and_a_lost_frame_two_segments() {
 /// RFC 9000, sec. 4.1: a sender may send up to the limit, so it does: the limit cuts a frame.
 #[test]
 fn a_quic_sender_uses_its_credit_to_the_last_byte() {
-    let pace = Pace::Window { control: Control::NewReno, buffer: 100, stream_buffer: 2 };
-    let load = Transport { pace, frame: 1_000, ..ideal(4, 1, 1) };
+    let pace =
+        Pacing::Window { control: CongestionControl::NewReno, buffer: 100, stream_buffer: 2 };
+    let load = TransportConfig { pace, frame: 1_000, ..ideal(4, 1, 1) };
     let [_, quic] =
-        run(&load, &lossy(&load, Losses::independent(Ratio::ZERO), 1), &BTreeSet::new());
+        run(&load, &lossy(&load, LossModel::independent(Ratio::ZERO), 1), &BTreeSet::new());
     let sizes = |at: Time| -> Vec<u32> {
         let sent = quic.sendings.iter().filter(|sending| sending.sent == at);
         sent.map(|sending| sending.data.count()).collect()
     };
     // Two packets' worth of each stream: two frames and 400 bytes of the third.
     assert_eq!(sizes(Time::ZERO), [BYTES; 8]);
-    let first: Spans = once(0..8_000).collect();
+    let first: RangeSet = once(0..8_000).collect();
     let begun = [8_000..8_400, 9_000..9_400, 10_000..10_400, 11_000..11_400];
     let sent = quic.sendings.iter().take(8).flat_map(|sending| sending.data.iter());
-    assert_eq!(sent.collect::<Spans>(), first.iter().chain(begun).collect());
+    assert_eq!(sent.collect::<RangeSet>(), first.iter().chain(begun).collect());
     assert!(quic.done().is_some() && quic.sendings.iter().all(|sending| !sending.again));
 }
 
 /// RFC 9204, sec. 2.2.1: a head that refers to entries that are not there blocks its stream.
 #[test]
 fn with_header_compression_a_lost_head_stops_the_streams_that_refer_to_it() {
-    let none = Losses::independent(Ratio::ZERO);
+    let none = LossModel::independent(Ratio::ZERO);
     for (qpack, lost, late) in [
         (false, 1, BTreeSet::from([1])),
         (true, 1, BTreeSet::from([1, 2, 3])),
         (true, 3, BTreeSet::from([3])),
         (true, 5, BTreeSet::from([1])),
     ] {
-        let load = Transport { packets: 60, qpack, ..ideal(4, 1, 12) };
+        let load = TransportConfig { packets: 60, qpack, ..ideal(4, 1, 12) };
         let [_, quic] = run(&load, &lossy(&load, none, 1), &[lost].into());
         assert_eq!(late_streams(&load, &quic), late, "packet {lost} lost, {qpack}");
     }
@@ -207,10 +215,10 @@ fn with_header_compression_a_lost_head_stops_the_streams_that_refer_to_it() {
 /// sec. 4.1: of QUIC, all streams together or each of them.
 #[test]
 fn a_full_buffer_bounds_the_throughput() {
-    let none = Losses::independent(Ratio::ZERO);
+    let none = LossModel::independent(Ratio::ZERO);
     let done = |buffer, stream_buffer| {
-        let pace = Pace::Window { control: Control::NewReno, buffer, stream_buffer };
-        let load = Transport { pace, ..ideal(4, 1, 1) };
+        let pace = Pacing::Window { control: CongestionControl::NewReno, buffer, stream_buffer };
+        let load = TransportConfig { pace, ..ideal(4, 1, 1) };
         let lanes = run(&load, &lossy(&load, none, 1), &BTreeSet::new());
         lanes.map(|lane| lane.done().expect("done").as_us() / 1_000)
     };
@@ -225,15 +233,15 @@ fn a_full_buffer_bounds_the_throughput() {
 /// RFC 9438, sec. 5.2: where much fits between the ends, NewReno takes long to grow back.
 #[test]
 fn cubic_is_faster_than_newreno_after_a_loss_on_a_long_way() {
-    let none = Losses::independent(Ratio::ZERO);
+    let none = LossModel::independent(Ratio::ZERO);
     let done = |control| {
-        let pace = Pace::Window { control, buffer: 100_000, stream_buffer: 100_000 };
-        let load = Transport { packets: 8_000, pace, ..ideal(4, 1, 1) };
+        let pace = Pacing::Window { control, buffer: 100_000, stream_buffer: 100_000 };
+        let load = TransportConfig { packets: 8_000, pace, ..ideal(4, 1, 1) };
         let (one_way, every) = (Time::ms(100), Some(Time::us(500)));
-        let link = Lossy { one_way, every, queue: 60, ..lossy(&load, none, 1) };
+        let link = LinkConfig { one_way, every, queue: 60, ..lossy(&load, none, 1) };
         run(&load, &link, &[900].into()).map(|lane| lane.done().expect("done"))
     };
-    let (reno, cubic) = (done(Control::NewReno), done(Control::Cubic));
+    let (reno, cubic) = (done(CongestionControl::NewReno), done(CongestionControl::Cubic));
     assert!(cubic[0] < reno[0] && cubic[1] < reno[1], "{cubic:?} and {reno:?}");
 }
 
@@ -241,10 +249,10 @@ fn cubic_is_faster_than_newreno_after_a_loss_on_a_long_way() {
 #[test]
 fn what_falls_a_little_behind_is_not_for_nothing() {
     let again = |by: u64| {
-        let load = Transport { pace: WINDOW, packets: 1_000, ..ideal(4, 1, 1) };
-        let none = Losses::independent(Ratio::ZERO);
+        let load = TransportConfig { pace: WINDOW, packets: 1_000, ..ideal(4, 1, 1) };
+        let none = LossModel::independent(Ratio::ZERO);
         let behind = (Ratio::percent(5), Time::us(1_000 * by - 500));
-        let link = Lossy { behind, queue: 10_000, ..lossy(&load, none, 1) };
+        let link = LinkConfig { behind, queue: 10_000, ..lossy(&load, none, 1) };
         run(&load, &link, &BTreeSet::new())
             .map(|lane| lane.sendings.iter().filter(|sending| sending.again).count())
     };
@@ -254,8 +262,8 @@ fn what_falls_a_little_behind_is_not_for_nothing() {
 
 #[test]
 fn what_waits_counts_as_late_while_it_waits() {
-    let load = Transport { packets: 60, ..ideal(4, 1, 12) };
-    let none = Losses::independent(Ratio::ZERO);
+    let load = TransportConfig { packets: 60, ..ideal(4, 1, 12) };
+    let none = LossModel::independent(Ratio::ZERO);
     let [tcp, quic] = run(&load, &lossy(&load, none, 1), &[20].into());
     let due = tcp.due[20].expect("sent");
     let after = |packets: u64| measure(&load, &tcp, due + Time::us(packets * EVERY.as_us()));
@@ -271,7 +279,7 @@ fn what_waits_counts_as_late_while_it_waits() {
 }
 
 /// Every byte is delivered once, in order on its stream, and not before it arrived.
-fn delivered_once_and_in_order(load: &Transport, lane: &Lane) {
+fn delivered_once_and_in_order(load: &TransportConfig, lane: &Lane) {
     let mut next: Vec<u32> = (0..load.streams).collect();
     for &(at, frame) in &lane.order {
         let stream = load.stream(frame) as usize;
@@ -283,7 +291,7 @@ fn delivered_once_and_in_order(load: &Transport, lane: &Lane) {
 
 /// Over QUIC a frame is given out as soon as all of its own stream before it has arrived, and with
 /// header compression the heads of the streams before.
-fn waits_for_its_own_stream_only(load: &Transport, lane: &Lane) {
+fn waits_for_its_own_stream_only(load: &TransportConfig, lane: &Lane) {
     let mut ready = vec![Some(Time::ZERO); load.streams as usize];
     if load.qpack {
         for stream in 1..ready.len() {
@@ -303,16 +311,16 @@ fn waits_for_its_own_stream_only(load: &Transport, lane: &Lane) {
 
 /// No more was sent than the receiver had room for: TCP's window, QUIC's credit for the connection
 /// and for each stream.
-fn within_the_buffers(load: &Transport, [tcp, quic]: &[Lane; 2]) {
+fn within_the_buffers(load: &TransportConfig, [tcp, quic]: &[Lane; 2]) {
     let (all, each) = load.buffers();
     let room = |read: u32, packets: u32| read.saturating_add(packets.saturating_mul(load.bytes));
     let sent = |lane: &Lane, at: Time, stream: Option<u32>| {
         let sent = lane.sendings.iter().filter(|sending| sending.sent <= at);
-        let bytes: Spans = sent.flat_map(|sending| sending.data.iter()).collect();
+        let bytes: RangeSet = sent.flat_map(|sending| sending.data.iter()).collect();
         of(load, &bytes, stream)
     };
     for at in tcp.sendings.iter().map(|sending| sending.sent) {
-        assert!(sent(tcp, at, None) <= room(arrived(tcp, at).floor(), all), "TCP's window");
+        assert!(sent(tcp, at, None) <= room(arrived(tcp, at).first_missing(), all), "TCP's window");
     }
     for at in quic.sendings.iter().map(|sending| sending.sent) {
         let there = arrived(quic, at);
@@ -327,12 +335,12 @@ fn within_the_buffers(load: &Transport, [tcp, quic]: &[Lane; 2]) {
 }
 
 /// How many bytes of a stream are there without a hole before them.
-fn in_order(load: &Transport, there: &Spans, stream: u32) -> u32 {
+fn in_order(load: &TransportConfig, there: &RangeSet, stream: u32) -> u32 {
     let frames = (stream..load.all_frames()).step_by(load.streams as usize);
     let frames = frames.map(|frame| load.frame(frame));
     let mut hole = false;
     let parts = frames.map_while(|frame| {
-        let end = there.run(frame.start).unwrap_or(frame.start).min(frame.end);
+        let end = there.range_end(frame.start).unwrap_or(frame.start).min(frame.end);
         let part = (!hole).then_some(end - frame.start);
         hole |= end < frame.end;
         part
@@ -341,13 +349,13 @@ fn in_order(load: &Transport, there: &Spans, stream: u32) -> u32 {
 }
 
 /// The bytes that had arrived by a moment.
-fn arrived(lane: &Lane, at: Time) -> Spans {
-    let there = |sending: &&Sending| sending.lost.is_none() && sending.ended <= at;
+fn arrived(lane: &Lane, at: Time) -> RangeSet {
+    let there = |sending: &&PacketRecord| sending.lost.is_none() && sending.ended <= at;
     lane.sendings.iter().filter(there).flat_map(|sending| sending.data.iter()).collect()
 }
 
 /// How many of these bytes are of a stream, or of all.
-fn of(load: &Transport, bytes: &Spans, stream: Option<u32>) -> u32 {
+fn of(load: &TransportConfig, bytes: &RangeSet, stream: Option<u32>) -> u32 {
     let of = |bytes: Range<u32>| {
         let mine =
             load.frames(&bytes).filter(|frame| stream.is_none_or(|s| s == load.stream(*frame)));
@@ -371,15 +379,15 @@ proptest! {
         (queue, seed) in (1u32..60, any::<u64>()),
         drops in prop::collection::btree_set(0u32..200, 0..12),
     ) {
-        let control = if cubic { Control::Cubic } else { Control::NewReno };
+        let control = if cubic { CongestionControl::Cubic } else { CongestionControl::NewReno };
         let pace = match window {
-            true => Pace::Window { control, buffer, stream_buffer },
-            false => Pace::Ideal { every: EVERY, later },
+            true => Pacing::Window { control, buffer, stream_buffer },
+            false => Pacing::Ideal { every: EVERY, later },
         };
-        let load = Transport { packets: 80, frame, qpack, pace, ..ideal(streams, 1, later) };
-        let losses = Losses::bursts(Ratio::percent(loss), burst);
+        let load = TransportConfig { packets: 80, frame, qpack, pace, ..ideal(streams, 1, later) };
+        let losses = LossModel::bursts(Ratio::percent(loss), burst);
         let behind = (Ratio::percent(behind), Time::ms(by));
-        let link = Lossy { queue, behind, ..lossy(&load, losses, seed) };
+        let link = LinkConfig { queue, behind, ..lossy(&load, losses, seed) };
         let lanes = run(&load, &link, &drops);
         lanes.iter().for_each(|lane| delivered_once_and_in_order(&load, lane));
         waits_for_its_own_stream_only(&load, &lanes[1]);
@@ -394,8 +402,9 @@ proptest! {
 /// A link that is never full and never loses is used to the full, whatever the window began with.
 #[test]
 fn without_loss_the_window_opens_until_the_link_is_full() {
-    let load = Transport { packets: 2_000, ..Transport { pace: WINDOW, ..ideal(4, 1, 1) } };
-    let link = Lossy { queue: 10_000, ..lossy(&load, Losses::independent(Ratio::ZERO), 1) };
+    let load =
+        TransportConfig { packets: 2_000, ..TransportConfig { pace: WINDOW, ..ideal(4, 1, 1) } };
+    let link = LinkConfig { queue: 10_000, ..lossy(&load, LossModel::independent(Ratio::ZERO), 1) };
     for lane in run(&load, &link, &BTreeSet::new()) {
         let done = lane.done().expect("done");
         // 2000 packets of 1 ms, a flight of 20 ms, and two round trips of 40 ms until 40 are under way.
@@ -406,13 +415,13 @@ fn without_loss_the_window_opens_until_the_link_is_full() {
 
 /// How many packets are sent for nothing, again or before anything is acknowledged as probes beyond the
 /// initial window, on a link without losses whose packets, after the handshake, fall so far behind.
-fn for_nothing(control: Control, one_way: Time, every: Time, behind: Time) -> [usize; 2] {
-    let pace = Pace::Window { control, buffer: 100_000, stream_buffer: 100_000 };
-    let load = Transport { pace, ..ideal(4, 1, 1) };
+fn for_nothing(control: CongestionControl, one_way: Time, every: Time, behind: Time) -> [usize; 2] {
+    let pace = Pacing::Window { control, buffer: 100_000, stream_buffer: 100_000 };
+    let load = TransportConfig { pace, ..ideal(4, 1, 1) };
     let first = one_way + every + behind + one_way;
     let (every, behind) = (Some(every), (Ratio::percent(100), behind));
-    let none = lossy(&load, Losses::independent(Ratio::ZERO), 1);
-    let link = Lossy { one_way, every, behind, queue: 10_000, ..none };
+    let none = lossy(&load, LossModel::independent(Ratio::ZERO), 1);
+    let link = LinkConfig { one_way, every, behind, queue: 10_000, ..none };
     run(&load, &link, &BTreeSet::new()).map(|lane| {
         assert!(lane.done().is_some(), "not all came");
         let sendings = (0..).zip(&lane.sendings);
@@ -424,7 +433,7 @@ fn for_nothing(control: Control, one_way: Time, every: Time, behind: Time) -> [u
 /// timeouts before the first sample, and the handshake is one: a longer way is not taken for a loss.
 #[test]
 fn the_handshake_measures_the_first_round_trip() {
-    for control in [Control::NewReno, Control::Cubic] {
+    for control in [CongestionControl::NewReno, CongestionControl::Cubic] {
         for (one_way, every) in [(2, 1), (2, 20), (2, 100), (500, 1), (500, 20), (900, 1)] {
             let sent = for_nothing(control, Time::ms(one_way), Time::ms(every), Time::ZERO);
             assert_eq!(sent, [0, 0], "{control:?}, {one_way} ms there, a packet each {every} ms");
@@ -437,7 +446,7 @@ fn the_handshake_measures_the_first_round_trip() {
 #[test]
 fn a_way_that_became_longer_than_the_timeout_is_taken_for_a_loss_once() {
     let (short, every, behind) = (Time::ms(20), Time::ms(1), Time::ms(1_160));
-    let [tcp, _] = for_nothing(Control::NewReno, short, every, behind);
+    let [tcp, _] = for_nothing(CongestionControl::NewReno, short, every, behind);
     assert_eq!(tcp, 10, "the first flight");
 }
 
@@ -445,10 +454,10 @@ fn a_way_that_became_longer_than_the_timeout_is_taken_for_a_loss_once() {
 #[test]
 fn goodput_under_periodic_loss_is_that_of_mathis() {
     for period in [100usize, 400] {
-        let load = Transport { packets: 20_000, pace: WINDOW, ..ideal(4, 1, 1) };
-        let none = Losses::independent(Ratio::ZERO);
+        let load = TransportConfig { packets: 20_000, pace: WINDOW, ..ideal(4, 1, 1) };
+        let none = LossModel::independent(Ratio::ZERO);
         let every = Some(Time::us(50));
-        let link = Lossy {
+        let link = LinkConfig {
             one_way: Time::ms(50),
             every,
             queue: 10_000,
@@ -473,7 +482,7 @@ fn every_preset_draws_in_every_view_at_every_moment() {
     for preset in super::ENTRY.presets {
         let (link, _) = params::Link::parse(&format!("hol?{}", preset.query));
         let mut figure = super::ENTRY.open(&link);
-        assert_eq!(figure.issues(), [], "{}", preset.id);
+        assert_eq!(figure.warnings(), [], "{}", preset.id);
         let end = figure.end().as_us();
         for (tenth, view) in
             (0..=10).flat_map(|tenth| [(tenth, None), (tenth, Some(tenth as usize % 3))])
@@ -486,7 +495,7 @@ fn every_preset_draws_in_every_view_at_every_moment() {
                 view,
                 zoom: 1.0,
             };
-            figure.scene(frame, &mut scene);
+            figure.draw(frame, &mut scene);
             assert_eq!(scene.validate(), Ok(()), "{} at {}", preset.id, figure.now());
         }
     }

@@ -1,19 +1,19 @@
 //! The complete event trace of both runs, for export to a file.
 
-use super::both::{Both, dropped};
+use super::paired_run::{PairedRun, dropped};
 use super::report::{TRANSPORTS, VERDICTS};
-use super::run::{Lossy, setups};
-use super::target::{HolTarget, Numbered, code};
-use super::words;
+use super::run::{LinkConfig, setups};
+use super::target::{HolTarget, TargetConstructor, code};
+use super::text;
 use figure::run::Run;
-use figure::{Carried, RunTarget, TraceEvent, TraceKind};
+use figure::{RunTarget, TraceEvent, TraceKind, TraceMessage};
 use machine::{Machine, NodeId, Time};
 use protocols::transport::Note;
 use scene::Target;
-use sim::{Flight, Happening, Observer, Setup, World};
+use sim::{InFlightMessage, Observer, Setup, SimEvent, World};
 
 /// Hands out every event in order of time. The runs are made again: no lane keeps acknowledgements and timers.
-pub fn trace(both: &Both, lossy: &Lossy, each: &mut dyn FnMut(&TraceEvent)) {
+pub fn trace(both: &PairedRun, lossy: &LinkConfig, each: &mut dyn FnMut(&TraceEvent)) {
     let (tcp, quic) =
         setups(&both.load, lossy, &both.inputs().iter().filter_map(dropped).collect());
     let mut tracer = Tracer { both, lane: 0, events: Vec::new() };
@@ -24,7 +24,7 @@ pub fn trace(both: &Both, lossy: &Lossy, each: &mut dyn FnMut(&TraceEvent)) {
 }
 
 struct Tracer<'a> {
-    both: &'a Both,
+    both: &'a PairedRun,
     lane: usize,
     events: Vec<TraceEvent>,
 }
@@ -48,19 +48,19 @@ impl Tracer<'_> {
         &self,
         at: Time,
         (kind, verb): (TraceKind, &str),
-        flight: &Flight<M>,
+        flight: &InFlightMessage<M>,
     ) -> TraceEvent {
         let (load, sendings) = (&self.both.load, &self.both.lanes[self.lane].sendings);
         let place = sendings.binary_search_by_key(&flight.id, |sending| sending.id).ok();
         let what = place
-            .map_or("acknowledgement".to_owned(), |place| words::packet(load, &sendings[place]));
+            .map_or("acknowledgement".to_owned(), |place| text::packet(load, &sendings[place]));
         let (from, to) = (self.name(flight.from), self.name(flight.to));
         let id = 2 * u64::from(flight.id.0) + self.lane as u64;
         let text = format!("{verb} {from}->{to} #{id} {what}");
         let node = if kind == TraceKind::Sent { flight.from } else { flight.to };
         let targets = place.map(|place| self.targets(kind, place)).unwrap_or_default();
         TraceEvent {
-            message: Some(Carried { id, from, to }),
+            message: Some(TraceMessage { id, from, to }),
             targets,
             ..self.local(at, kind, node, text)
         }
@@ -69,7 +69,7 @@ impl Tracer<'_> {
     /// A frame goes missing after its first sending, and begins to wait with its arrival.
     fn targets(&self, kind: TraceKind, place: usize) -> Vec<Target> {
         let sending = &self.both.lanes[self.lane].sendings[place];
-        let bars = |kind: Numbered| {
+        let bars = |kind: TargetConstructor| {
             sending.frames(&self.both.load).map(move |frame| code(kind, self.lane, frame))
         };
         if kind == TraceKind::Sent {
@@ -84,20 +84,20 @@ impl Tracer<'_> {
 }
 
 impl<M: Machine<Note = Note>> Observer<M> for Tracer<'_> {
-    fn see(&mut self, at: Time, what: &Happening<'_, M>) {
+    fn on_event(&mut self, at: Time, what: &SimEvent<'_, M>) {
         let mut event = match what {
-            Happening::Sent(flight) => self.packet(at, (TraceKind::Sent, "sent"), flight),
-            Happening::Arrived(flight) => self.packet(at, (TraceKind::Arrived, "arrived"), flight),
-            Happening::Lost(flight, why) => {
+            SimEvent::Sent(flight) => self.packet(at, (TraceKind::Sent, "sent"), flight),
+            SimEvent::Arrived(flight) => self.packet(at, (TraceKind::Arrived, "arrived"), flight),
+            SimEvent::Lost(flight, why) => {
                 let lost = self.packet(at, (TraceKind::Lost, "lost"), flight);
                 TraceEvent {
                     process: None,
-                    text: format!("{} ({})", lost.text, words::loss(*why)),
+                    text: format!("{} ({})", lost.text, text::loss(*why)),
                     ..lost
                 }
             }
-            Happening::TimedOut(node, _, set) => TraceEvent::timeout(at, self.name(*node), *set),
-            Happening::Noted(node, Note::Delivered(frame)) => {
+            SimEvent::TimedOut(node, _, set) => TraceEvent::timeout(at, self.name(*node), *set),
+            SimEvent::Noted(node, Note::Delivered(frame)) => {
                 let (name, stream) = (self.name(*node), self.both.load.stream(*frame));
                 let text =
                     format!("server {name} delivers frame {} of stream {}", frame + 1, stream + 1);

@@ -8,8 +8,8 @@
 pub mod glyph;
 mod lanes;
 mod legend;
+mod narrator;
 mod record;
-mod story;
 #[cfg(feature = "files")]
 mod trace;
 
@@ -18,13 +18,13 @@ use std::fmt::Display;
 
 pub use lanes::Lanes;
 pub use legend::{SIGNS, across};
-pub use record::{DECIDED, Ran, Record, VALID, What, Writer};
-pub use story::{DECIDES, Story};
+pub use narrator::{DECIDES, Narrator};
+pub use record::{ConsensusRun, DECIDED, EventKind, Record, RecordWriter, VALID};
 #[cfg(feature = "files")]
 pub use trace::Tracer;
 
 /// A consensus protocol that a diagram can record, describe and draw.
-pub trait Shown: Consensus<State: Display, Msg: Display> + 'static {
+pub trait ObservableConsensus: Consensus<State: Display, Msg: Display> + 'static {
     /// The text between a process's name and the value in the log line for a coin flip.
     const COIN: &'static str;
 
@@ -44,19 +44,19 @@ pub trait Shown: Consensus<State: Display, Msg: Display> + 'static {
     }
 
     /// Describes the content of a message.
-    fn message(msg: &Self::Msg) -> String {
+    fn describe_message(msg: &Self::Msg) -> String {
         msg.to_string()
     }
 
     /// Describes the state of a process that has not decided.
-    fn state(state: &Self::State) -> String {
+    fn describe_state(state: &Self::State) -> String {
         state.to_string()
     }
 
     /// Returns the round number and a hash of the processes' states, if all processes have just
     /// begun the same round. The hash must not depend on the round number, because it is used to
     /// detect a run that repeats itself.
-    fn stand(world: &sim::World<Self>) -> Option<(u32, u64)> {
+    fn round_state_hash(world: &sim::World<Self>) -> Option<(u32, u64)> {
         let _ = world;
         None
     }

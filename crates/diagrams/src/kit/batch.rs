@@ -8,7 +8,7 @@ use machine::{Machine, Time};
 use sim::{Observer, Setup, World};
 
 /// One run of a batch.
-pub struct Beside<K, M: Machine, R> {
+pub struct AuxiliaryRun<K, M: Machine, R> {
     /// The key by which the diagram identifies the run.
     pub key: K,
     /// The configuration of the simulation.
@@ -22,28 +22,28 @@ pub struct Beside<K, M: Machine, R> {
 /// A queue of runs that are simulated one after another, in slices of bounded length.
 pub struct Batch<K, M: Machine, R> {
     /// The unfinished runs in reverse order, so the current run is last.
-    waiting: Vec<Beside<K, M, R>>,
+    waiting: Vec<AuxiliaryRun<K, M, R>>,
     /// The world of the current run, once that run has started.
     world: Option<World<M>>,
 }
 
 impl<K, M: Machine, R: Observer<M>> Batch<K, M, R> {
     /// Creates a batch without starting any run.
-    pub fn new(runs: impl IntoIterator<Item = Beside<K, M, R>>) -> Self {
+    pub fn new(runs: impl IntoIterator<Item = AuxiliaryRun<K, M, R>>) -> Self {
         let mut waiting: Vec<_> = runs.into_iter().collect();
         waiting.reverse();
         Self { waiting, world: None }
     }
 
     /// Returns the number of unfinished runs.
-    pub fn left(&self) -> usize {
+    pub fn remaining(&self) -> usize {
         self.waiting.len()
     }
 
     /// Simulates at most `events` events of the current run. Returns the run if it has reached its
     /// end or its event limit.
-    pub fn work(&mut self, events: u32) -> Option<Beside<K, M, R>> {
-        let Beside { setup, end, record, .. } = self.waiting.last_mut()?;
+    pub fn work(&mut self, events: u32) -> Option<AuxiliaryRun<K, M, R>> {
+        let AuxiliaryRun { setup, end, record, .. } = self.waiting.last_mut()?;
         let world = self.world.get_or_insert_with(|| World::new(setup, record));
         for _ in 0..events {
             if !world.next(setup, *end, record) {
@@ -59,7 +59,7 @@ impl<K, M: Machine, R: Observer<M>> Batch<K, M, R> {
 mod tests {
     use super::*;
     use machine::{Effects, Event, NodeId};
-    use sim::{Delay, Happening, Network};
+    use sim::{Delay, Network, SimEvent};
 
     /// A machine whose timer fires every 10 ms.
     #[derive(Clone, Debug)]
@@ -87,8 +87,8 @@ mod tests {
     struct Ticks(u32);
 
     impl Observer<Clock> for Ticks {
-        fn see(&mut self, _: Time, what: &Happening<'_, Clock>) {
-            self.0 += u32::from(matches!(what, Happening::TimedOut(..)));
+        fn on_event(&mut self, _: Time, what: &SimEvent<'_, Clock>) {
+            self.0 += u32::from(matches!(what, SimEvent::TimedOut(..)));
         }
     }
 
@@ -97,11 +97,11 @@ mod tests {
         let run = |ticks: u64| {
             let network = Network::uniform(Delay::Fixed(Time::ms(1)));
             let setup = Setup::new(Clock, 1, 1, network);
-            Beside { key: ticks, setup, end: Time::ms(10 * ticks), record: Ticks(0) }
+            AuxiliaryRun { key: ticks, setup, end: Time::ms(10 * ticks), record: Ticks(0) }
         };
         let mut batch = Batch::new([3, 0, 40].map(run));
         let mut ended = Vec::new();
-        while batch.left() > 0 {
+        while batch.remaining() > 0 {
             ended.extend(batch.work(7).map(|run| (run.key, run.record.0)));
         }
         assert_eq!(ended, [(3, 3), (0, 0), (40, 40)]);

@@ -8,10 +8,10 @@
 //! A diagram implements [`ClusterDiagram`] and passes the type to [`entry`]. All of this works with
 //! any store that implements [`ObservableStore`].
 
-pub mod groups;
+pub mod param_groups;
 mod store;
 
-mod design;
+mod config;
 mod record;
 mod search;
 mod snapshot;
@@ -19,32 +19,32 @@ mod snapshot;
 mod trace;
 mod trial;
 
-mod belief;
+mod analysis;
+mod detection;
 mod elections;
 #[cfg(feature = "files")]
 mod history;
-mod judge;
 mod report;
 
+mod adapter;
 mod draw;
 mod legend;
 mod menu;
-mod over;
+mod monitor;
+pub(crate) mod text;
 mod text_alternative;
-mod watch;
-pub(crate) mod words;
 
-pub use design::{Design, Run, Travel, process_name};
-pub use draw::{cut, look};
-pub use judge::{Asked, Contradiction};
+pub use adapter::{ClusterDiagram, DrawContext, entry};
+pub use analysis::{ClientOperation, PropertyViolation};
+pub use config::{ClusterConfig, NetworkModel, Run, process_name};
+pub use draw::{draw_partition_mark, message_style};
 pub use legend::LEGEND;
-pub use over::{Clustered, Stage, entry};
 pub use record::HISTORY_MAX;
-pub use report::{CONVERGED, Known};
-pub use search::Search;
-pub use snapshot::{Crossing, Flight};
+pub use report::{CONVERGED, ClusterReport};
+pub use search::ViolationSearch;
+pub use snapshot::{EndedMessage, InFlightView};
 
-pub use store::{Cluster, Kind, Watched, server};
-pub use trial::{Heard, Trial};
-pub use watch::{Watch, zoom_to};
-pub use words::message;
+pub use monitor::{ClusterMonitor, zoom_for_window};
+pub use store::{Cluster, MessageKind, ObservableStore, server};
+pub use text::message;
+pub use trial::{HistoryRecorder, Trial};

@@ -2,13 +2,13 @@
 //! shows them.
 
 mod map;
+mod map_view;
 mod panes;
 mod sites;
-mod world;
 
 pub use map::Map;
-pub use panes::{Side, draw_views, paste};
-pub use sites::{Regions, SERVERS_MAX, Sites, Spread, Users};
-pub use world::{SIGNS, World};
+pub use map_view::{MapView, SIGNS};
+pub use panes::{ChartPosition, draw_views, paste};
+pub use sites::{ClientPlacement, Regions, SERVERS_MAX, Sites, Spread};
 
-use map::Chart;
+use map::Projection;

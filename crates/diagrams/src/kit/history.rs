@@ -4,11 +4,11 @@
 use crate::kit::lanes::HAIR;
 use crate::kit::target::HistoryTarget;
 use scene::layout::Lanes;
-use scene::{Font, Hit, Lettering, Point, Rect, Scene, Shape, Style, Token, metrics};
+use scene::{Font, Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token, metrics};
 
 /// The status of an operation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Fate {
+pub enum OperationStatus {
     /// The operation has not ended.
     Open,
     /// The operation took effect.
@@ -35,7 +35,7 @@ pub struct Bar {
     /// True if the operation is a write.
     pub write: bool,
     /// The status of the operation.
-    pub fate: Fate,
+    pub fate: OperationStatus,
     /// True if the operation is part of the witness of a violation.
     pub witness: bool,
 }
@@ -48,7 +48,7 @@ pub fn draw_lanes(scene: &mut Scene, lanes: &Lanes, name: &dyn Fn(usize) -> Stri
         scene.line(Point::new(lanes.rect.x, y), Point::new(lanes.rect.right(), y), HAIR);
         if lane % every == 0 {
             let at = Point::new(lanes.rect.x - 16.0, y);
-            scene.text_middle(at, name(lane), Lettering::new(13.0).bold().middle());
+            scene.text_middle(at, name(lane), TextStyle::new(13.0).bold().middle());
         }
     }
 }
@@ -67,14 +67,14 @@ pub fn draw_bar(scene: &mut Scene, seen: Rect, bar: Bar) {
     let style = Style::stroke(Token::Ink, 1.25).filled(Token::Surface);
     let style = match fate {
         _ if witness => Style::stroke(Token::Red, 2.25).filled(Token::Surface),
-        Fate::Open => style.dotted(),
-        Fate::Unknown => style.dashed(),
-        Fate::Refused => Style::stroke(Token::Gray, 1.25).filled(Token::Surface),
-        Fate::Done => style,
+        OperationStatus::Open => style.dotted(),
+        OperationStatus::Unknown => style.dashed(),
+        OperationStatus::Refused => Style::stroke(Token::Gray, 1.25).filled(Token::Surface),
+        OperationStatus::Done => style,
     };
     scene.rect(rect, 3.0, style);
     let font = Font { size: 11.5, bold: write };
-    let lettering = Lettering { font, ..Lettering::new(font.size) };
+    let lettering = TextStyle { font, ..TextStyle::new(font.size) };
     let width = |text: &str| metrics::text_width(text, font);
     // What is written on a bar that began before is written where it can be read.
     let (left, right) = (rect.x.max(seen.x), rect.right().min(seen.right()));
@@ -91,19 +91,19 @@ pub fn draw_bar(scene: &mut Scene, seen: Rect, bar: Bar) {
     } else if let Some(short) = [brief, first].into_iter().find(|text| width(text) + 4.0 <= rect.w)
     {
         scene.text_middle(rect.center(), short, lettering.middle());
-    } else if fate == Fate::Refused {
+    } else if fate == OperationStatus::Refused {
         scene.mark(rect.center(), Shape::Cross, 3.5, Style::stroke(Token::Gray, 1.75));
     }
 }
 
 /// Draws an operation's linearization point under its bar.
-pub fn draw_point(scene: &mut Scene, x: f32, bar: Rect) {
+pub fn draw_linearization_point(scene: &mut Scene, x: f32, bar: Rect) {
     let at = Point::new(x, bar.bottom() + 3.0);
     scene.mark(at, Shape::Tick, 3.5, Style::stroke(Token::Blue, 2.0));
 }
 
 /// Draws curves that connect the bars of the operations in a witness.
-pub fn draw_thread(scene: &mut Scene, rects: &[Rect]) {
+pub fn connect_witness(scene: &mut Scene, rects: &[Rect]) {
     for pair in rects.windows(2) {
         let from = Point::new(pair[0].right(), pair[0].center().y);
         let to = Point::new(pair[1].x, pair[1].center().y);
@@ -117,9 +117,12 @@ pub fn draw_thread(scene: &mut Scene, rects: &[Rect]) {
         let middle = from.lerp(to, 0.5);
         if from.x.min(to.x) >= 0.0 && from.x.max(to.x) <= scene.width {
             let label = "In every order one comes after the other, and together they contradict.";
-            let hit =
-                Hit::pointer(HistoryTarget::Explanation, label, Rect::around(middle, 4.0, 4.0));
-            scene.add_hit(hit.along(from, to).sign("thread"));
+            let hit = Hit::pointer_only(
+                HistoryTarget::Explanation,
+                label,
+                Rect::around(middle, 4.0, 4.0),
+            );
+            scene.add_hit(hit.along(from, to).symbol("thread"));
         }
     }
 }

@@ -3,11 +3,11 @@
 use figure::RunTarget;
 use machine::{NodeId, Time};
 use scene::layout::Lanes;
-use scene::{Hit, Lettering, Point, Rect, Scene, Shape, Style, Token};
+use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token};
 
 /// A message in a space-time diagram.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Way {
+pub struct MessageLine {
     /// The message id.
     pub id: u32,
     /// The sender and the receiver.
@@ -19,13 +19,13 @@ pub struct Way {
     /// True if the message was or will be lost. Its line then ends halfway to the receiver.
     pub lost: bool,
     /// The style of the line.
-    pub look: Look,
+    pub look: MessageStyle,
 }
 
 /// The style of one kind of message: its legend symbol, its line, and the head that marks its
 /// arrival.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Look {
+pub struct MessageStyle {
     /// The id of the legend symbol, as in [`scene::Hit::sign`].
     pub sign: &'static str,
     /// The style of the line.
@@ -34,7 +34,7 @@ pub struct Look {
     pub head: (Shape, f32, Style),
 }
 
-impl Look {
+impl MessageStyle {
     /// Draws a sample for the legend.
     pub fn sample(self, scene: &mut Scene) {
         let (from, to) = (Point::new(2.0, 4.0), Point::new(24.0, 13.0));
@@ -56,8 +56,8 @@ pub const HAIR: Style = Style { alpha: 110, ..Style::stroke(Token::Muted, 1.25) 
 pub const LOST: &str = "lost";
 
 /// The line segment that is drawn for a message.
-struct Drawn<'a> {
-    way: &'a Way,
+struct Segment<'a> {
+    way: &'a MessageLine,
     from: Point,
     to: Point,
 }
@@ -88,7 +88,7 @@ impl SpaceTime {
     }
 
     /// Returns the point on a process's lane at time `at`, if the process has a lane.
-    pub fn place(&self, node: NodeId, at: Time) -> Option<Point> {
+    pub fn position(&self, node: NodeId, at: Time) -> Option<Point> {
         let lane = self.lane_of[node.index()]?;
         Some(Point::new(self.lanes.x(at.as_us()), self.lanes.y(lane)))
     }
@@ -106,28 +106,28 @@ impl SpaceTime {
             let at = Point::new(tick.x, self.lanes.rect.bottom());
             scene.line(at, at.offset(0.0, 4.0), Style::stroke(Token::Line, 1.25));
             if tick.x > area.x + 40.0 && tick.x < area.right() - 24.0 {
-                scene.text(at.offset(0.0, 16.0), tick.label, Lettering::new(11.0).middle().muted());
+                scene.text(at.offset(0.0, 16.0), tick.label, TextStyle::new(11.0).middle().muted());
             }
         }
     }
 
     /// Returns the start and end of a message's line, or `None` if the message is not drawn.
-    pub fn way(&self, way: &Way) -> Option<(Point, Point)> {
-        let start = self.place(way.ends.0, way.sent)?;
-        let end = self.place(way.ends.1, way.until)?;
+    pub fn endpoints(&self, way: &MessageLine) -> Option<(Point, Point)> {
+        let start = self.position(way.ends.0, way.sent)?;
+        let end = self.position(way.ends.1, way.until)?;
         let middle = Point::new(end.x, f32::midpoint(start.y, end.y));
         let drawn = way.id.is_multiple_of(self.every);
         drawn.then_some((start, if way.lost { middle } else { end }))
     }
 
     /// Draws the messages, grouped by style. The line of a message in flight ends at the playhead.
-    pub fn draw_messages(&self, scene: &mut Scene, ended: &[Way], flying: &[Way]) {
+    pub fn draw_messages(&self, scene: &mut Scene, ended: &[MessageLine], flying: &[MessageLine]) {
         let ended = ended.iter().filter_map(|way| self.drawn(way, 1.0));
-        let ended: Vec<Drawn> = ended.collect();
-        let flying = flying.iter().filter_map(|way| self.drawn(way, self.share(way)));
-        let flying: Vec<Drawn> = flying.collect();
-        let mut looks: Vec<Look> = Vec::new();
-        for Drawn { way, .. } in ended.iter().chain(&flying) {
+        let ended: Vec<Segment> = ended.collect();
+        let flying = flying.iter().filter_map(|way| self.drawn(way, self.progress(way)));
+        let flying: Vec<Segment> = flying.collect();
+        let mut looks: Vec<MessageStyle> = Vec::new();
+        for Segment { way, .. } in ended.iter().chain(&flying) {
             if looks.iter().all(|look| look.sign != way.look.sign) {
                 looks.push(way.look);
             }
@@ -151,19 +151,19 @@ impl SpaceTime {
         }
     }
 
-    fn drawn<'a>(&self, way: &'a Way, part: f32) -> Option<Drawn<'a>> {
-        let (from, to) = self.way(way)?;
-        Some(Drawn { way, from, to: from.lerp(to, part.min(1.0)) })
+    fn drawn<'a>(&self, way: &'a MessageLine, part: f32) -> Option<Segment<'a>> {
+        let (from, to) = self.endpoints(way)?;
+        Some(Segment { way, from, to: from.lerp(to, part.min(1.0)) })
     }
 
     /// Returns the fraction of a message's delay that has elapsed at the playhead.
-    pub fn share(&self, way: &Way) -> f32 {
+    pub fn progress(&self, way: &MessageLine) -> f32 {
         let whole = (way.until.as_us() - way.sent.as_us()).max(1) as f32;
         (self.now.as_us().saturating_sub(way.sent.as_us())) as f32 / whole
     }
 
     /// The message as something to point at, as far as it is in sight.
-    fn add_hit(&self, scene: &mut Scene, one: &Drawn<'_>) {
+    fn add_hit(&self, scene: &mut Scene, one: &Segment<'_>) {
         let (rect, way) = (self.lanes.rect, one.way);
         if one.to.x < rect.x || one.from.x > rect.right() {
             return;
@@ -176,13 +176,15 @@ impl SpaceTime {
             one.from
         };
         let place = Rect::around(from.lerp(one.to, 0.5), 3.0, 3.0);
-        let hit = Hit::pointer(RunTarget::Message(way.id), "message", place).sign(sign);
+        let hit = Hit::pointer_only(RunTarget::Message(way.id), "message", place).symbol(sign);
         scene.add_hit(hit.along(from, one.to));
     }
 
     /// Draws a process's lane as a dotted line for a period in which it is down or paused.
     pub fn draw_absence(&self, scene: &mut Scene, node: NodeId, (start, end): (Time, Time)) {
-        let (Some(a), Some(b)) = (self.place(node, start), self.place(node, end)) else { return };
+        let (Some(a), Some(b)) = (self.position(node, start), self.position(node, end)) else {
+            return;
+        };
         if a.x < b.x {
             scene.line(a, b, Style::stroke(Token::Surface, 3.0));
             scene.line(a, b, ABSENCE);
@@ -197,8 +199,8 @@ pub fn playhead(scene: &mut Scene, lanes: &Lanes, now: Time) {
         let (top, bottom) = (Point::new(x, rect.y), Point::new(x, rect.bottom()));
         scene.line(top, bottom, PLAYHEAD);
         let hit =
-            Hit::pointer(RunTarget::Playhead, "the moment shown", Rect::around(top, 3.0, 3.0));
-        scene.add_hit(hit.along(top, bottom).sign("playhead"));
+            Hit::pointer_only(RunTarget::Playhead, "the moment shown", Rect::around(top, 3.0, 3.0));
+        scene.add_hit(hit.along(top, bottom).symbol("playhead"));
     }
 }
 

@@ -43,7 +43,7 @@ macro_rules! one_of {
                         let disk = if let Disk::$name(disk) = disk { disk } else { Default::default() };
                         let mut inner = machine::Effects::<$machine>::default();
                         let state = machine.boot(me, disk, &mut inner);
-                        inner.pass_on(out, Msg::$name, Timer::$name, Some);
+                        inner.forward(out, Msg::$name, Timer::$name, Some);
                         State::$name(state)
                     })+
                 }
@@ -69,7 +69,7 @@ macro_rules! one_of {
                         };
                         let mut inner = machine::Effects::<$machine>::default();
                         machine.step(me, state, event, &mut inner);
-                        inner.pass_on(out, Msg::$name, Timer::$name, Some);
+                        inner.forward(out, Msg::$name, Timer::$name, Some);
                     })+
                     _ => {}
                 }

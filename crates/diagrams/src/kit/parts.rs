@@ -1,5 +1,5 @@
 //! The menu entries, legend symbols and text that several diagrams share.
 
 pub mod menu;
-pub mod signs;
-pub mod words;
+pub mod symbols;
+pub mod text;

@@ -5,8 +5,8 @@ use machine::{NodeId, Time};
 use params::choice;
 use protocols::store::any::OneOfThree::{self, First, Second, Third};
 use protocols::store::dynamo::{self, Dynamo};
-use protocols::store::levels::{Acknowledged, Level, Levels};
-use protocols::store::pnuts::{Read, Timeline};
+use protocols::store::levels::{Level, Levels, WriteConcern};
+use protocols::store::pnuts::{Pnuts, ReadMode};
 
 choice! {
     /// How a store is set up. The class belongs to the set-up, not to the product.
@@ -31,20 +31,20 @@ choice! {
 }
 
 /// A store in any of these configurations.
-pub type Any = OneOfThree<Levels, Dynamo, Timeline>;
+pub type AnyStore = OneOfThree<Levels, Dynamo, Pnuts>;
 
 /// The number of heartbeat intervals before clients start. By then a leader is elected and holds a
 /// lease.
 pub const BEGIN_BEATS: u64 = 8;
 
 /// Returns the time at which clients start, for replicas placed at `sites`.
-pub fn begin(sites: &Sites) -> Time {
+pub fn client_start_time(sites: &Sites) -> Time {
     let levels = Levels::new(sites.servers.len() as u8, sites.diameter(), Level::Log);
     levels.raft.heartbeat * BEGIN_BEATS
 }
 
 /// Returns a log-based store with replicas at `sites`.
-pub fn levels(sites: &Sites, level: Level, acknowledged: Acknowledged) -> Levels {
+pub fn levels(sites: &Sites, level: Level, acknowledged: WriteConcern) -> Levels {
     let (servers, leader) = (sites.servers.len() as u8, NodeId(sites.leader as u8));
     Levels { leader, acknowledged, ..Levels::new(servers, sites.diameter(), level) }
 }
@@ -58,7 +58,7 @@ pub fn dynamo(sites: &Sites, timeout: Time, (owners, quorum): (u8, u8), sloppy: 
         n: owners.min(servers),
         r: quorum.min(servers),
         w: quorum.min(servers),
-        conflict: dynamo::Conflict::LastWriterWins,
+        conflict: dynamo::ConflictResolution::LastWriterWins,
         sloppy,
         handoff: Some(far),
         anti_entropy: Some(far * 4),
@@ -71,17 +71,17 @@ pub fn dynamo(sites: &Sites, timeout: Time, (owners, quorum): (u8, u8), sloppy: 
 impl Setup {
     /// Returns the configured store with replicas at `sites`. `timeout` is the clients' request
     /// timeout.
-    pub fn store(self, sites: &Sites, timeout: Time) -> Any {
+    pub fn store(self, sites: &Sites, timeout: Time) -> AnyStore {
         let (servers, far) = (sites.servers.len() as u8, sites.diameter());
         let levels = |level, acknowledged| First(levels(sites, level, acknowledged));
         let dynamo =
             |owners, quorum, sloppy| Second(dynamo(sites, timeout, (owners, quorum), sloppy));
         match self {
-            Self::Log => levels(Level::ReadIndex, Acknowledged::ByMajority),
-            Self::Follower => levels(Level::Eventual, Acknowledged::ByMajority),
-            Self::Session => levels(Level::ReadYourWrites, Acknowledged::ByMajority),
-            Self::Leader => levels(Level::Primary, Acknowledged::ByLeader),
-            Self::Timeline => Third(Timeline::new(servers, far, Read::Any)),
+            Self::Log => levels(Level::ReadIndex, WriteConcern::ByMajority),
+            Self::Follower => levels(Level::Eventual, WriteConcern::ByMajority),
+            Self::Session => levels(Level::ReadYourWrites, WriteConcern::ByMajority),
+            Self::Leader => levels(Level::Primary, WriteConcern::ByLeader),
+            Self::Timeline => Third(Pnuts::new(servers, far, ReadMode::Any)),
             Self::Strict => dynamo(3, 2, false),
             Self::Sloppy => dynamo(3, 2, true),
             // The nearest replica has a copy: all have.

@@ -2,29 +2,29 @@
 //! prediction, and checks that the run kept the level's guarantee.
 
 use super::diagram::{self, Store};
-use super::params::{Acknowledge, Params, Promise, Settings};
-use super::transactions::{self, Pairs};
+use super::params::{AckPolicy, ConsistencyLevel, Params, Settings};
+use super::transactions::{self, PairHistory};
 use crate::kit::batch::Batch;
-use crate::kit::cluster::groups::{Clients, Faults, Pace, Partition};
-use crate::kit::cluster::{Design, Heard, Trial};
+use crate::kit::cluster::param_groups::{Clients, Faults, Pace, Partition};
+use crate::kit::cluster::{ClusterConfig, HistoryRecorder, Trial};
 use crate::kit::geography::Sites;
 use crate::kit::setups;
 use check::analysis::measure::percentile;
-use check::history::session::{Guarantee, Sessions, Verdict};
-use check::{Budget, End, Op, Register, RegisterOp};
-use figure::reading::us;
-use figure::{Reading, Standing};
+use check::history::session::{Guarantee, SessionChecker, Verdict};
+use check::{Budget, Op, OpStatus, Register, RegisterOp};
+use figure::metric::us;
+use figure::{Metric, VerdictStatus};
 use machine::{Ratio, Time};
 use protocols::store::client::System;
 use protocols::store::txn::Transactions;
 
 /// A way of reading or writing whose latency is measured.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Way {
+pub enum Strategy {
     /// A read at a consistency level.
-    Read(Promise),
+    Read(ConsistencyLevel),
     /// A write through a leader.
-    Write(Acknowledge),
+    Write(AckPolicy),
     /// A write to [`ConsistencyLevel::Register`], which has no leader.
     WriteRegister,
     /// A transaction that reads or writes two keys in two shards.
@@ -34,11 +34,11 @@ pub enum Way {
     },
 }
 
-impl Way {
+impl Strategy {
     /// All of them: the levels in the order of what they promise, then writes, then transactions.
     pub fn all() -> impl Iterator<Item = Self> {
-        let reads = Promise::ALL.iter().map(|level| Self::Read(*level));
-        let writes = Acknowledge::ALL.iter().map(|ack| Self::Write(*ack));
+        let reads = ConsistencyLevel::ALL.iter().map(|level| Self::Read(*level));
+        let writes = AckPolicy::ALL.iter().map(|ack| Self::Write(*ack));
         let transactions = [false, true].map(|writes| Self::Transaction { writes });
         reads.chain(writes).chain([Self::WriteRegister]).chain(transactions)
     }
@@ -46,7 +46,7 @@ impl Way {
     /// The one in whose run it is measured.
     fn run(self) -> Self {
         match self {
-            Self::WriteRegister => Self::Read(Promise::Register),
+            Self::WriteRegister => Self::Read(ConsistencyLevel::Register),
             Self::Transaction { .. } => Self::Transaction { writes: false },
             _ => self,
         }
@@ -69,12 +69,12 @@ impl Way {
             Self::Read(level) => Some(format!("level={}", level.id())),
             Self::Write(acknowledge) => {
                 let level = match shown.level {
-                    Promise::Register => Promise::ReadIndex,
+                    ConsistencyLevel::Register => ConsistencyLevel::ReadIndex,
                     level => level,
                 };
                 Some(format!("ack={}&level={}", acknowledge.id(), level.id()))
             }
-            Self::WriteRegister => Some(format!("level={}", Promise::Register.id())),
+            Self::WriteRegister => Some(format!("level={}", ConsistencyLevel::Register.id())),
             Self::Transaction { .. } => None,
         }
     }
@@ -97,7 +97,7 @@ impl Way {
 
     /// Whether the run shown is like this.
     pub fn is_of(self, settings: &Settings) -> bool {
-        let register = settings.level == Promise::Register;
+        let register = settings.level == ConsistencyLevel::Register;
         match self {
             Self::Read(level) => settings.level == level,
             Self::Write(acknowledge) => settings.acknowledge == acknowledge && !register,
@@ -108,7 +108,7 @@ impl Way {
 
     /// The settings of its run.
     fn settings(self, settings: &Settings) -> Settings {
-        let (mut level, mut acknowledge) = (Promise::Eventual, settings.acknowledge);
+        let (mut level, mut acknowledge) = (ConsistencyLevel::Eventual, settings.acknowledge);
         match self {
             Self::Read(of) => level = of,
             Self::Write(when) => acknowledge = when,
@@ -131,7 +131,7 @@ impl Way {
 #[derive(Clone, Debug, PartialEq)]
 pub struct Cost {
     /// The strategy.
-    pub way: Way,
+    pub way: Strategy,
     /// The 50th and 99th percentiles of the latency at the user's client.
     pub own: Option<(Time, Time)>,
     /// The lowest and the highest median latency among all clients.
@@ -142,7 +142,7 @@ pub struct Cost {
     /// locations of all regions are known.
     pub floor: Option<Time>,
     /// The result of checking the guarantee, and a description of the check.
-    pub kept: (Standing, String),
+    pub kept: (VerdictStatus, String),
 }
 
 /// The measurements of all strategies, which are computed incrementally.
@@ -150,8 +150,8 @@ pub struct Cost {
 pub struct Costs {
     /// The settings and regions of the measurements, with the selected level normalized.
     of: Option<(Settings, Sites)>,
-    stores: Option<Batch<Way, System<Store>, Heard>>,
-    transactions: Option<Batch<Way, Transactions, Pairs>>,
+    stores: Option<Batch<Strategy, System<Store>, HistoryRecorder>>,
+    transactions: Option<Batch<Strategy, Transactions, PairHistory>>,
     rows: Vec<Cost>,
 }
 
@@ -163,52 +163,55 @@ const PAUSE: Time = Time::ms(10);
 impl Costs {
     /// Measures on; true while there is more to do.
     pub fn work(&mut self, params: &Params, events: u32) -> bool {
-        let of = (Way::Read(Promise::Eventual).settings(&params.set), params.told.sites().clone());
+        let of = (
+            Strategy::Read(ConsistencyLevel::Eventual).settings(&params.set),
+            params.told.sites().clone(),
+        );
         if self.of.as_ref() != Some(&of) {
             *self = Self { of: Some(of), ..Self::default() };
         }
-        let runs = || Way::all().filter(|way| way.run() == *way);
+        let runs = || Strategy::all().filter(|way| way.run() == *way);
         let stores = self
             .stores
             .get_or_insert_with(|| Batch::new(runs().filter_map(|way| trial(way, params))));
-        if stores.left() > 0 {
+        if stores.remaining() > 0 {
             let ended = stores.work(events);
             ended.into_iter().for_each(|ended| self.add(params, ended.key, &ended.record));
             return true;
         }
         let transactions = self.transactions.get_or_insert_with(|| {
             // Each is two operations.
-            let key = Way::Transaction { writes: false };
+            let key = Strategy::Transaction { writes: false };
             Batch::new([transactions::trial(key, params, OPERATIONS as usize / 2, PAUSE)])
         });
-        let (ended, left) = (transactions.work(events), transactions.left() > 0);
+        let (ended, left) = (transactions.work(events), transactions.remaining() > 0);
         ended.into_iter().for_each(|ended| self.add(params, ended.key, &ended.record.heard));
         left
     }
 
-    fn add(&mut self, params: &Params, run: Way, heard: &Heard) {
-        let ways = Way::all().filter(|way| way.run() == run);
+    fn add(&mut self, params: &Params, run: Strategy, heard: &HistoryRecorder) {
+        let ways = Strategy::all().filter(|way| way.run() == run);
         self.rows.extend(ways.map(|way| cost(params, way, heard)));
     }
 
     /// How long half of the reader's own operations of every way take.
-    pub fn readout(&self) -> impl Iterator<Item = Reading> {
-        Way::all().map(|way| {
+    pub fn readout(&self) -> impl Iterator<Item = Metric> {
+        Strategy::all().map(|way| {
             let half = self.of(way).and_then(|cost| cost.own).map(|(half, _)| us(half));
             let note = if way.writes() { "write, p50" } else { "read, p50" };
-            Reading::ms(way.id(), way.label(), half).decimals(1).note(note).beside()
+            Metric::ms(way.id(), way.label(), half).decimals(1).note(note).auxiliary()
         })
     }
 
     /// What was measured of one way.
-    pub fn of(&self, way: Way) -> Option<&Cost> {
+    pub fn of(&self, way: Strategy) -> Option<&Cost> {
         self.rows.iter().find(|row| row.way == way)
     }
 }
 
 /// A run of a way, without faults, long enough for [`OPERATIONS`]; none of transactions.
-fn trial(way: Way, params: &Params) -> Option<Trial<Way, Store>> {
-    if let Way::Transaction { .. } = way {
+fn trial(way: Strategy, params: &Params) -> Option<Trial<Strategy, Store>> {
+    if let Strategy::Transaction { .. } = way {
         return None;
     }
     let settings = way.settings(&params.set);
@@ -219,20 +222,20 @@ fn trial(way: Way, params: &Params) -> Option<Trial<Way, Store>> {
         (waits.read + waits.write) / 2 + PAUSE
     });
     let each = waits.fold(Time::ZERO, |sum, wait| sum + wait) / count;
-    let begin = setups::begin(sites);
+    let begin = setups::client_start_time(sites);
     let end = begin + each * (OPERATIONS / count);
     let clients = Clients {
         rate: 1_000_000_000 / PAUSE.as_us(),
         reads: Ratio::percent(50),
         count,
         // A read of a register that is being written takes twice as long: half of them must not meet any.
-        keys: if settings.level == Promise::Register { 64 } else { 2 },
+        keys: if settings.level == ConsistencyLevel::Register { 64 } else { 2 },
         pace: Pace::Closed,
         timeout: Time::s(60),
         ..settings.clients
     };
     let faults = Faults { partition: Partition::None, ..settings.faults };
-    let design = Design {
+    let design = ClusterConfig {
         server: diagram::store(&settings, sites),
         servers: sites.servers.len() as u64,
         network: sites,
@@ -246,12 +249,12 @@ fn trial(way: Way, params: &Params) -> Option<Trial<Way, Store>> {
     Some(design.trial(way, end))
 }
 
-fn cost(params: &Params, way: Way, heard: &Heard) -> Cost {
+fn cost(params: &Params, way: Strategy, heard: &HistoryRecorder) -> Cost {
     let sites = params.told.sites();
     let servers = sites.servers.len();
     let waits = |client: usize| {
         let client = (servers + client) as u32;
-        heard.waits(|op| op.process == client && is_write(op) == way.writes())
+        heard.latencies(|op| op.process == client && is_write(op) == way.writes())
     };
     let median = |times: &[Time]| percentile(times, Ratio::percent(50));
     let all = || (0..sites.clients.len()).filter_map(|client| median(&waits(client)));
@@ -261,7 +264,7 @@ fn cost(params: &Params, way: Way, heard: &Heard) -> Cost {
         own: median(&own).zip(percentile(&own, Ratio::percent(99))),
         others: all().min().zip(all().max()),
         form: way.expected(&params.set, sites, sites.from),
-        floor: sites.at_light().map(|light| way.expected(&params.set, &light, sites.from)),
+        floor: sites.at_light_speed().map(|light| way.expected(&params.set, &light, sites.from)),
         kept: kept(way, &way.run().settings(&params.set), heard),
     }
 }
@@ -273,52 +276,59 @@ fn is_write(op: &Op<RegisterOp>) -> bool {
 /// What a level promises of each session, if that can be judged by its operations.
 pub fn guarantee(settings: &Settings) -> Option<Guarantee> {
     Some(match settings.level {
-        Promise::MonotonicReads => Guarantee::MonotonicReads,
-        Promise::ReadYourWrites => Guarantee::ReadYourWrites,
-        Promise::Prefix => Guarantee::ConsistentPrefix,
-        Promise::Causal => Guarantee::Causal,
-        Promise::Snapshot => Guarantee::Snapshot(diagram::TRANSACTION.into()),
-        Promise::Bounded => Guarantee::StaleFor(settings.age),
-        Promise::Eventual
-        | Promise::Primary
-        | Promise::Lease
-        | Promise::ReadIndex
-        | Promise::Log
-        | Promise::Register => return None,
+        ConsistencyLevel::MonotonicReads => Guarantee::MonotonicReads,
+        ConsistencyLevel::ReadYourWrites => Guarantee::ReadYourWrites,
+        ConsistencyLevel::Prefix => Guarantee::ConsistentPrefix,
+        ConsistencyLevel::Causal => Guarantee::Causal,
+        ConsistencyLevel::Snapshot => Guarantee::Snapshot(diagram::TRANSACTION.into()),
+        ConsistencyLevel::Bounded => Guarantee::StaleFor(settings.age),
+        ConsistencyLevel::Eventual
+        | ConsistencyLevel::Primary
+        | ConsistencyLevel::Lease
+        | ConsistencyLevel::ReadIndex
+        | ConsistencyLevel::Log
+        | ConsistencyLevel::Register => return None,
     })
 }
 
 /// Whether a run kept what its way promises.
-pub fn kept(way: Way, settings: &Settings, heard: &Heard) -> (Standing, String) {
+pub fn kept(
+    way: Strategy,
+    settings: &Settings,
+    heard: &HistoryRecorder,
+) -> (VerdictStatus, String) {
     let all = heard.history.ops();
     let operations = all.len();
     let judged = |holds: Option<bool>, what: &str| match holds {
-        Some(true) => {
-            (Standing::Holds, format!("{what}: none of {operations} operations contradicts it."))
-        }
-        Some(false) => (Standing::Violated, format!("{what}: broken in this run.")),
-        None => (Standing::Unknown, format!("{what}: the search gave up.")),
+        Some(true) => (
+            VerdictStatus::Holds,
+            format!("{what}: none of {operations} operations contradicts it."),
+        ),
+        Some(false) => (VerdictStatus::Violated, format!("{what}: broken in this run.")),
+        None => (VerdictStatus::Unknown, format!("{what}: the search gave up.")),
     };
     let what = match way {
-        Way::Write(_) => {
-            let failed = all.iter().any(|op| matches!(op.end, End::Failed | End::Unknown));
+        Strategy::Write(_) => {
+            let failed =
+                all.iter().any(|op| matches!(op.end, OpStatus::Failed | OpStatus::Unknown));
             return judged(Some(!failed), "every write acknowledged");
         }
-        Way::Transaction { .. } => "strictly serializable",
-        Way::Read(_) | Way::WriteRegister => "linearizable",
+        Strategy::Transaction { .. } => "strictly serializable",
+        Strategy::Read(_) | Strategy::WriteRegister => "linearizable",
     };
     if let Some(guarantee) = guarantee(settings) {
-        let holds = match Sessions::new(all).judge(guarantee) {
+        let holds = match SessionChecker::new(all).check(guarantee) {
             Verdict::Holds => Some(true),
             Verdict::Violated(_) => Some(false),
             Verdict::Unknown(_) => None,
         };
         return judged(holds, settings.level.label());
     }
-    if matches!(way, Way::Read(level) if !level.is_linearizable()) {
-        return (Standing::Unknown, "It promises nothing of a single read.".to_owned());
+    if matches!(way, Strategy::Read(level) if !level.is_linearizable()) {
+        return (VerdictStatus::Unknown, "It promises nothing of a single read.".to_owned());
     }
-    let verdict = check::judge(Register::default(), heard.history.clone(), Budget::default());
+    let verdict =
+        check::check_linearizability(Register::default(), heard.history.clone(), Budget::default());
     let holds = match verdict {
         check::Verdict::Linearizable { .. } => Some(true),
         check::Verdict::NotLinearizable { .. } => Some(false),

@@ -1,24 +1,24 @@
 //! Configures the replicated store and its regions, and provides its verdicts, metrics and tasks.
 
 use super::ENTRY;
-use super::costs::{self, Costs, Way};
+use super::costs::{self, Costs, Strategy};
 use super::draw::Chart;
-use super::params::{Acknowledge, Params, Promise, Settings};
+use super::params::{AckPolicy, ConsistencyLevel, Params, Settings};
 use super::target::LatencyTarget;
 use super::text_alternative;
-use crate::kit::cluster::{Clustered, Design, Known, Run, Stage};
-use crate::kit::geography::{self, Map, Side, Sites, Spread, Users, draw_views};
+use crate::kit::cluster::{ClusterConfig, ClusterDiagram, ClusterReport, DrawContext, Run};
+use crate::kit::geography::{self, ChartPosition, ClientPlacement, Map, Sites, Spread, draw_views};
 use crate::kit::setups;
 use check::analysis::measure::percentile;
-use figure::diagram::Keeps;
-use figure::reading::us;
-use figure::{Action, Choice, Entry, Frame, Reading, Standing, TextAlternative, Verdict};
+use figure::diagram::Preserved;
+use figure::metric::us;
+use figure::{Action, Entry, Frame, MenuItem, Metric, TextAlternative, Verdict, VerdictStatus};
 use machine::{NodeId, Ratio, Time};
-use params::Issue;
+use params::Warning;
 use protocols::latency::Latency as Waits;
 use protocols::store::any::Either::{self, Left, Right};
 use protocols::store::client::Op;
-use protocols::store::levels::{Acknowledged, Level, Levels};
+use protocols::store::levels::{Level, Levels, WriteConcern};
 use protocols::store::register::Abd;
 use scene::{Scene, Target};
 
@@ -39,22 +39,24 @@ pub const TRANSACTION: u8 = 4;
 pub fn store(settings: &Settings, sites: &Sites) -> Store {
     let servers = sites.servers.len() as u8;
     let level = match settings.level {
-        Promise::Eventual => Level::Eventual,
-        Promise::MonotonicReads => Level::MonotonicReads,
-        Promise::ReadYourWrites => Level::ReadYourWrites,
-        Promise::Prefix => Level::ConsistentPrefix,
-        Promise::Causal => Level::Causal,
-        Promise::Snapshot => Level::Snapshot(TRANSACTION),
-        Promise::Bounded => Level::Bounded { age: settings.age, refuses: settings.refuses },
-        Promise::Primary => Level::Primary,
-        Promise::Lease => Level::Lease,
-        Promise::ReadIndex => Level::ReadIndex,
-        Promise::Log => Level::Log,
-        Promise::Register => return Right(Abd::new(servers)),
+        ConsistencyLevel::Eventual => Level::Eventual,
+        ConsistencyLevel::MonotonicReads => Level::MonotonicReads,
+        ConsistencyLevel::ReadYourWrites => Level::ReadYourWrites,
+        ConsistencyLevel::Prefix => Level::ConsistentPrefix,
+        ConsistencyLevel::Causal => Level::Causal,
+        ConsistencyLevel::Snapshot => Level::Snapshot(TRANSACTION),
+        ConsistencyLevel::Bounded => {
+            Level::Bounded { age: settings.age, refuses: settings.refuses }
+        }
+        ConsistencyLevel::Primary => Level::Primary,
+        ConsistencyLevel::Lease => Level::Lease,
+        ConsistencyLevel::ReadIndex => Level::ReadIndex,
+        ConsistencyLevel::Log => Level::Log,
+        ConsistencyLevel::Register => return Right(Abd::new(servers)),
     };
     let acknowledged = match settings.acknowledge {
-        Acknowledge::Majority => Acknowledged::ByMajority,
-        Acknowledge::Leader => Acknowledged::ByLeader,
+        AckPolicy::Majority => WriteConcern::ByMajority,
+        AckPolicy::Leader => WriteConcern::ByLeader,
     };
     Left(Levels {
         acknowledged,
@@ -87,34 +89,35 @@ fn form(params: &Params) -> Waits {
     expected(&params.set, sites, sites.from)
 }
 
-impl Clustered for Latency {
+impl ClusterDiagram for Latency {
     const ENTRY: &'static Entry = &ENTRY;
     type Params = Params;
     type Store = Store;
 
-    fn design(params: &Params) -> Design<'_, Store> {
+    fn config(params: &Params) -> ClusterConfig<'_, Store> {
         let (set, sites) = (&params.set, params.told.sites());
         let server = store(set, sites);
-        Design {
+        ClusterConfig {
             server,
             servers: sites.servers.len() as u64,
             network: sites,
             faults: &set.faults,
             clients: &set.clients,
             clocks: Vec::new(),
-            begin: setups::begin(sites),
+            begin: setups::client_start_time(sites),
             length: set.length,
             seed: set.seed,
         }
     }
 
-    fn settle(params: &mut Params) -> Vec<Issue> {
-        let issues = params.told.settle(params.set.spread, params.set.jitter, Users::Beside);
+    fn normalize(params: &mut Params) -> Vec<Warning> {
+        let issues =
+            params.told.normalize(params.set.spread, params.set.jitter, ClientPlacement::Beside);
         params.set.clients.count = params.told.sites().clients.len() as u64;
         issues
     }
 
-    fn keeps(before: &Params, after: &Params) -> Keeps {
+    fn preserved_on_change(before: &Params, after: &Params) -> Preserved {
         let placed = |params: &Params| {
             let sites = params.told.sites();
             (params.set.spread, sites.servers.clone(), sites.clients.clone())
@@ -123,41 +126,41 @@ impl Clustered for Latency {
         let mut same = after.clone();
         same.set.uncertainty = before.set.uncertainty;
         match (same == *before, placed(before) == placed(after)) {
-            (true, _) => Keeps::Run,
-            (false, true) => Keeps::Inputs,
-            _ => Keeps::Nothing,
+            (true, _) => Preserved::Run,
+            (false, true) => Preserved::Inputs,
+            _ => Preserved::Nothing,
         }
     }
 
     /// Costs know by themselves what they are of.
-    fn reset(&mut self) {}
+    fn on_new_run(&mut self) {}
 
-    fn refine(&mut self, params: &Params, events: u32) -> bool {
+    fn work_auxiliary(&mut self, params: &Params, events: u32) -> bool {
         self.costs.work(params, events)
     }
 
-    fn paste(params: &mut Params, text: &str) -> Result<String, String> {
+    fn paste_samples(params: &mut Params, text: &str) -> Result<String, String> {
         geography::paste::<_, Self>(params, text, |set| &mut set.spread)
     }
 
-    fn draw(&mut self, stage: Stage<'_, Self>, frame: Frame, into: &mut Scene) {
+    fn draw(&mut self, stage: DrawContext<'_, Self>, frame: Frame, into: &mut Scene) {
         let chart = Chart { params: stage.params, costs: &self.costs };
         let draw = |area, into: &mut Scene| chart.draw(area, into);
-        draw_views(stage, &self.map, (frame, Side::Left(0.47)), into, &draw);
+        draw_views(stage, &self.map, (frame, ChartPosition::Left(0.47)), into, &draw);
     }
 
-    fn verdicts(&self, params: &Params, known: &Known<'_>) -> Vec<Verdict> {
+    fn verdicts(&self, params: &Params, known: &ClusterReport<'_>) -> Vec<Verdict> {
         let mut verdicts = Vec::new();
         verdicts.extend(promised(&params.set, known));
-        let mut linearizable = known.linearizable();
-        if !params.set.level.is_linearizable() && linearizable.standing == Standing::Violated {
+        let mut linearizable = known.linearizability();
+        if !params.set.level.is_linearizable() && linearizable.standing == VerdictStatus::Violated {
             linearizable.label = "not linearizable, nor promised to be".to_owned();
         }
-        verdicts.extend([linearizable, known.answered(), known.kept()]);
+        verdicts.extend([linearizable, known.availability(), known.durability()]);
         verdicts
     }
 
-    fn readout(&self, params: &Params, known: &Known<'_>) -> Vec<Reading> {
+    fn metrics(&self, params: &Params, known: &ClusterReport<'_>) -> Vec<Metric> {
         let sites = params.told.sites();
         let client = sites.own_client();
         let form = form(params);
@@ -177,31 +180,31 @@ impl Clustered for Latency {
         let mut tails = Vec::new();
         for (writes, ids, labels) in names {
             let waits =
-                known.waits(|who, op| who == client && matches!(op, Op::Write(..)) == writes);
+                known.latencies(|who, op| who == client && matches!(op, Op::Write(..)) == writes);
             let at = |percent| percentile(&waits, Ratio::percent(percent)).map(us);
             let expected = if writes { form.write } else { form.read };
-            readout.push(Reading::ms(ids[0], labels[0], at(50)).decimals(1));
-            readout.push(Reading::ms(ids[1], labels[1], Some(us(expected))).decimals(1));
-            tails.push(Reading::ms(ids[2], labels[2], at(99)).decimals(1));
+            readout.push(Metric::ms(ids[0], labels[0], at(50)).decimals(1));
+            readout.push(Metric::ms(ids[1], labels[1], Some(us(expected))).decimals(1));
+            tails.push(Metric::ms(ids[2], labels[2], at(99)).decimals(1));
         }
-        let leader = sites.light().map(us);
-        readout.push(Reading::ms("light", "light to the leader and back", leader).decimals(1));
+        let leader = sites.light_round_trip().map(us);
+        readout.push(Metric::ms("light", "light to the leader and back", leader).decimals(1));
         readout.extend(tails);
-        let known = known.readout().into_iter();
+        let known = known.metrics().into_iter();
         readout
             .extend(known.filter(|one| ["reads", "writes", "refused", "stale"].contains(&one.id)));
         readout.extend(self.costs.readout());
         readout
     }
 
-    fn tasks(&self, params: &Params, known: &Known<'_>) -> Vec<(&'static str, bool)> {
+    fn tasks(&self, params: &Params, known: &ClusterReport<'_>) -> Vec<(&'static str, bool)> {
         let (set, sites) = (&params.set, params.told.sites());
         let client = sites.own_client();
         let linearizable = set.level.is_linearizable();
-        let reads = known.waits(|who, op| who == client && matches!(op, Op::Read(_)));
+        let reads = known.latencies(|who, op| who == client && matches!(op, Op::Read(_)));
         let quick = percentile(&reads, Ratio::percent(50)).is_some_and(|wait| wait < Time::ms(2));
-        let own = matches!(set.level, Promise::ReadYourWrites | Promise::Causal);
-        let kept = promised(set, known).is_some_and(|it| it.standing == Standing::Holds);
+        let own = matches!(set.level, ConsistencyLevel::ReadYourWrites | ConsistencyLevel::Causal);
+        let kept = promised(set, known).is_some_and(|it| it.standing == VerdictStatus::Holds);
         let still = !set.clients_move && set.jitter == Ratio::ZERO;
         let beaten = reads.first().is_some_and(|wait| *wait < shortest(params));
         vec![
@@ -221,10 +224,10 @@ impl Clustered for Latency {
         params.told.sites().describe(target)
     }
 
-    fn menu(&self, params: &Params, target: &Target) -> Vec<Choice> {
+    fn menu(&self, params: &Params, target: &Target) -> Vec<MenuItem> {
         if let Some(LatencyTarget::Way(id)) = target.decode() {
-            let run = |query| Choice::direct(Action::Set(query), "Run the store like this");
-            let way = Way::all().find(|way| way.id() == id);
+            let run = |query| MenuItem::direct(Action::Set(query), "Run the store like this");
+            let way = Strategy::all().find(|way| way.id() == id);
             return way.and_then(|way| way.query(&params.set)).map(run).into_iter().collect();
         }
         params.told.sites().menu(target)
@@ -239,11 +242,12 @@ impl Latency {
     /// Whether one replica was moved, and transactions that write take half as long for the same client.
     fn has_halved(&self, params: &Params) -> bool {
         let mut usual = Params::default();
-        Self::settle(&mut usual);
+        Self::normalize(&mut usual);
         let [before, now] = [&usual, params].map(|params| params.told.sites());
         let moved = now.servers.iter().filter(|server| !before.servers.contains(server)).count();
-        let same = (now.servers.len(), now.own_name()) == (before.servers.len(), before.own_name());
-        let way = Way::Transaction { writes: true };
+        let same = (now.servers.len(), now.own_region_name())
+            == (before.servers.len(), before.own_region_name());
+        let way = Strategy::Transaction { writes: true };
         let took = self.costs.of(way).and_then(|cost| cost.own);
         let expected = way.expected(&usual.set, before, before.from);
         params.set.spread == Spread::Planet
@@ -264,20 +268,20 @@ fn shortest(params: &Params) -> Time {
 }
 
 /// Whether what the level promises of sessions was kept; none where it promises nothing of them.
-fn promised(set: &Settings, known: &Known<'_>) -> Option<Verdict> {
+fn promised(set: &Settings, known: &ClusterReport<'_>) -> Option<Verdict> {
     let guarantee = costs::guarantee(set)?;
     let label = set.level.label();
-    let verdict = match known.contradicts(guarantee) {
+    let verdict = match known.guarantee_violation(guarantee) {
         None => Verdict::new(
             "promise",
             label,
-            Standing::Holds,
+            VerdictStatus::Holds,
             "No operation so far contradicts what the level promises.",
         ),
         Some(broken) => Verdict::new(
             "promise",
             format!("{label}: broken"),
-            Standing::Violated,
+            VerdictStatus::Violated,
             format!("These contradict what the level promises: {}.", broken.why),
         )
         .since(Some(broken.turned_at)),

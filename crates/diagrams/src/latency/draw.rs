@@ -1,26 +1,34 @@
 //! Draws the latency chart, with one row for each way of reading or writing.
 
-use super::costs::{Cost, Costs, Way};
+use super::costs::{Cost, Costs, Strategy};
 use super::params::Params;
 use super::target::LatencyTarget;
-use crate::kit::parts::signs::MIDDLE;
-use figure::reading::us;
-use figure::{SAMPLE, Sign, Standing, words};
+use crate::kit::parts::symbols::MIDDLE;
+use figure::metric::us;
+use figure::{LegendSymbol, SAMPLE, VerdictStatus, words};
 use machine::Time;
-use scene::chart::{Axis, Row, Rows, Span, Spot};
+use scene::chart::{Axis, Row, RowChart, RowMarker, Span};
 use scene::{Point, Rect, Scene, Shape, Style, Token, number};
 
 /// What the diagram draws besides the signs of every cluster.
-pub const SIGNS: &[Sign] = &[
-    Sign { id: "own", name: words("half of your operations are faster"), draw: |s| sample(s, OWN) },
-    Sign { id: "slow", name: words("99 % of yours are faster"), draw: |s| sample(s, SLOW) },
-    Sign { id: "form", name: words("expected from the round trips"), draw: |s| sample(s, FORM) },
-    Sign {
+pub const SIGNS: &[LegendSymbol] = &[
+    LegendSymbol {
+        id: "own",
+        name: words("half of your operations are faster"),
+        draw: |s| sample(s, OWN),
+    },
+    LegendSymbol { id: "slow", name: words("99 % of yours are faster"), draw: |s| sample(s, SLOW) },
+    LegendSymbol {
+        id: "form",
+        name: words("expected from the round trips"),
+        draw: |s| sample(s, FORM),
+    },
+    LegendSymbol {
         id: "floor",
         name: words("as long as light in fibre takes"),
         draw: |s| sample(s, FLOOR),
     },
-    Sign {
+    LegendSymbol {
         id: "span",
         name: words("from the nearest client to the farthest"),
         draw: |scene| {
@@ -29,38 +37,43 @@ pub const SIGNS: &[Sign] = &[
             scene.line(Point::new(2.0, y), Point::new(SAMPLE.0 - 2.0, y), style);
         },
     },
-    Sign {
+    LegendSymbol {
         id: "kept",
         name: words("the promise was kept"),
-        draw: |s| sample(s, badge(Standing::Holds)),
+        draw: |s| sample(s, badge(VerdictStatus::Holds)),
     },
-    Sign { id: "broken", name: words("broken"), draw: |s| sample(s, badge(Standing::Violated)) },
-    Sign {
+    LegendSymbol {
+        id: "broken",
+        name: words("broken"),
+        draw: |s| sample(s, badge(VerdictStatus::Violated)),
+    },
+    LegendSymbol {
         id: "unpromised",
         name: words("no promise"),
-        draw: |s| sample(s, badge(Standing::Unknown)),
+        draw: |s| sample(s, badge(VerdictStatus::Unknown)),
     },
 ];
 
-type Look = (Shape, f32, Style);
+type MarkStyle = (Shape, f32, Style);
 
-const OWN: Look = (Shape::Diamond, 5.5, Style::fill(Token::Cyan));
-const SLOW: Look = (Shape::Tick, 5.0, Style::stroke(Token::Cyan, 2.0));
-const FORM: Look = (Shape::Circle, 7.5, Style::stroke(Token::Ink, 1.25).dashed());
-const FLOOR: Look = (Shape::Triangle, 4.0, Style::stroke(Token::Ink, 1.25).filled(Token::Yellow));
+const OWN: MarkStyle = (Shape::Diamond, 5.5, Style::fill(Token::Cyan));
+const SLOW: MarkStyle = (Shape::Tick, 5.0, Style::stroke(Token::Cyan, 2.0));
+const FORM: MarkStyle = (Shape::Circle, 7.5, Style::stroke(Token::Ink, 1.25).dashed());
+const FLOOR: MarkStyle =
+    (Shape::Triangle, 4.0, Style::stroke(Token::Ink, 1.25).filled(Token::Yellow));
 /// What is less is not drawn: there is hardly any way.
 const FLOOR_MIN: Time = Time::us(100);
 
 /// How a promise that was checked is marked.
-const fn badge(standing: Standing) -> Look {
+const fn badge(standing: VerdictStatus) -> MarkStyle {
     match standing {
-        Standing::Holds => (Shape::Check, 4.5, Style::stroke(Token::Green, 2.0)),
-        Standing::Violated => (Shape::Cross, 4.0, Style::stroke(Token::Red, 2.0)),
-        Standing::Unknown => (Shape::Circle, 2.0, Style::fill(Token::Gray)),
+        VerdictStatus::Holds => (Shape::Check, 4.5, Style::stroke(Token::Green, 2.0)),
+        VerdictStatus::Violated => (Shape::Cross, 4.0, Style::stroke(Token::Red, 2.0)),
+        VerdictStatus::Unknown => (Shape::Circle, 2.0, Style::fill(Token::Gray)),
     }
 }
 
-fn sample(scene: &mut Scene, (shape, size, style): Look) {
+fn sample(scene: &mut Scene, (shape, size, style): MarkStyle) {
     scene.mark(MIDDLE, shape, size, style);
 }
 
@@ -75,7 +88,7 @@ pub struct Chart<'a> {
 impl Chart<'_> {
     /// Draws it.
     pub fn draw(&self, area: Rect, scene: &mut Scene) {
-        let from = self.params.told.sites().own_name();
+        let from = self.params.told.sites().own_region_name();
         scene.heading(area, &format!("HOW LONG A CLIENT IN {} WAITS", from.to_uppercase()));
         let rows = rows(self.params, self.costs);
         let values = rows.iter().flat_map(|row| {
@@ -87,20 +100,20 @@ impl Chart<'_> {
             .fold((1.0, 100.0), |(low, high): (f64, f64), value| (low.min(value), high.max(value)));
         let x = Axis::log("milliseconds from request to answer", (low, high), 6);
         let rect = Rect::new(area.x + 16.0, area.y + 38.0, area.w - 28.0, area.h - 46.0);
-        Rows { x: &x, rows: &rows }.draw(scene, rect);
+        RowChart { x: &x, rows: &rows }.draw(scene, rect);
     }
 }
 
 /// A row for each way of reading and writing.
 fn rows(params: &Params, costs: &Costs) -> Vec<Row> {
     let mut last = "";
-    let row = |way: Way| {
+    let row = |way: Strategy| {
         let (heading, label) = match way {
-            Way::Read(_) => ("READS, BY WHAT THEY PROMISE", "run the store like this"),
-            Way::Write(_) | Way::WriteRegister => {
+            Strategy::Read(_) => ("READS, BY WHAT THEY PROMISE", "run the store like this"),
+            Strategy::Write(_) | Strategy::WriteRegister => {
                 ("WRITES, ACKNOWLEDGED WHEN", "run the store like this")
             }
-            Way::Transaction { .. } => {
+            Strategy::Transaction { .. } => {
                 ("TRANSACTIONS OVER TWO SHARDS", "two keys at once; measured beside the run shown")
             }
         };
@@ -115,11 +128,11 @@ fn rows(params: &Params, costs: &Costs) -> Vec<Row> {
             marks: cost.map(marks).unwrap_or_default(),
             badge: cost.map(|cost| {
                 let sign = ["kept", "broken", "unpromised"][cost.kept.0 as usize];
-                Spot { at: 0.0, sign, label: cost.kept.1.clone(), look: badge(cost.kept.0) }
+                RowMarker { at: 0.0, sign, label: cost.kept.1.clone(), look: badge(cost.kept.0) }
             }),
         }
     };
-    Way::all().map(row).collect()
+    Strategy::all().map(row).collect()
 }
 
 fn ms(time: Time) -> f64 {
@@ -133,10 +146,10 @@ fn span(cost: &Cost) -> Option<Span> {
     Some(Span { ends: (ms(near), ms(far)), sign: "span", label })
 }
 
-fn marks(cost: &Cost) -> Vec<Spot> {
+fn marks(cost: &Cost) -> Vec<RowMarker> {
     let spot = |time: Time, sign, look, label: &str| {
         let label = format!("{label} {}", number::duration(time.as_us()));
-        Spot { at: ms(time), sign, label, look }
+        RowMarker { at: ms(time), sign, label, look }
     };
     let mut marks = vec![spot(cost.form, "form", FORM, "Expected from the round trips:")];
     let floor = cost.floor.filter(|floor| *floor >= FLOOR_MIN);

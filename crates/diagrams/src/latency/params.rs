@@ -1,13 +1,13 @@
 //! The diagram's parameters.
 
-use crate::kit::cluster::groups::{Clients, Faults};
+use crate::kit::cluster::param_groups::{Clients, Faults};
 use crate::kit::geography::{Regions, Spread};
 use machine::{Ratio, Time};
-use params::{With, choice, ms, params, percent, rate, secs};
+use params::{WithTexts, choice, ms, params, percent, rate, secs};
 
 choice! {
     /// What a read promises.
-    pub enum Promise {
+    pub enum ConsistencyLevel {
         /// All replicas agree at last; a read may be old, or of a write that vanishes. Any replica answers at once. [Terry 1995]
         Eventual "eventual" => "eventual",
         /// No read of a client is older than one before. [Terry 1994]
@@ -35,7 +35,7 @@ choice! {
     }
 }
 
-impl Promise {
+impl ConsistencyLevel {
     /// Whether one order of all operations, in real time, explains them.
     pub fn is_linearizable(self) -> bool {
         matches!(self, Self::Lease | Self::ReadIndex | Self::Log | Self::Register)
@@ -44,7 +44,7 @@ impl Promise {
 
 choice! {
     /// When a write is acknowledged.
-    pub enum Acknowledge {
+    pub enum AckPolicy {
         /// As soon as a majority has it: it is never lost.
         Majority "majority" => "a majority has it",
         /// As soon as the leader has it: a failover can lose it. MongoDB's w:1.
@@ -56,11 +56,11 @@ params! {
     /// A replicated store over regions.
     pub struct Settings {
         /// What a read promises: the level of consistency of the run that is shown.
-        "level" level: Choice(Promise) = Promise::ReadIndex, label "reads";
+        "level" level: Choice(ConsistencyLevel) = ConsistencyLevel::ReadIndex, label "reads";
         /// The regions that there are. Measured: Azure, median of 30 days to 9 April 2024. Click a region on the map to place a replica.
         "net" spread: Choice(Spread) = Spread::Planet, label "regions";
         /// When a write is acknowledged.
-        "ack" acknowledge: Choice(Acknowledge) = Acknowledge::Majority, label "write is acknowledged when";
+        "ack" acknowledge: Choice(AckPolicy) = AckPolicy::Majority, label "write is acknowledged when";
         /// How far delays spread around those measured, as a share of each.
         "jitter" jitter: Share = 0, in 0..=percent(50), label "jitter";
         /// The longest time that a read may miss an acknowledged write.
@@ -90,4 +90,4 @@ params! {
 }
 
 /// The settings together with the regions that the user selects.
-pub type Params = With<Settings, Regions>;
+pub type Params = WithTexts<Settings, Regions>;

@@ -1,26 +1,26 @@
 //! Compares each strategy's latency with its closed form, and verifies the transactions with a
 //! second checker.
 
-use super::costs::{self, Cost, Costs, Way};
+use super::costs::{self, Cost, Costs, Strategy};
 use super::diagram::Latency;
-use super::params::{Params, Promise};
-use super::transactions::{self, Pairs};
-use crate::kit::cluster::Clustered;
+use super::params::{ConsistencyLevel, Params};
+use super::transactions::{self, PairHistory};
+use crate::kit::cluster::ClusterDiagram;
 use check::History;
-use check::history::transactions::{Model, Step, Transactions as Judge};
-use figure::Standing;
+use check::history::transactions::{IsolationChecker as Judge, IsolationLevel, Step};
+use figure::VerdictStatus;
 use machine::Progress;
 use machine::Time;
-use params::{Declared, Link};
+use params::{Link, Parameters};
 use protocols::store::client::{Op, OpId};
 use protocols::store::txn::{Note, Ops, Outcome, Reads, Transactions};
-use sim::{Happening, Observer, World};
+use sim::{Observer, SimEvent, World};
 use std::collections::BTreeMap;
 
 fn params(query: &str) -> Params {
     let (mut params, mut issues) =
         Params::from_pairs(&Link::parse(&format!("latency?{query}")).0.pairs);
-    issues.extend(Latency::settle(&mut params));
+    issues.extend(Latency::normalize(&mut params));
     assert_eq!(issues, [], "{query}");
     params
 }
@@ -28,7 +28,7 @@ fn params(query: &str) -> Params {
 fn measured(query: &str) -> Vec<Cost> {
     let (params, mut costs) = (params(query), Costs::default());
     while costs.work(&params, 100_000) {}
-    Way::all().map(|way| costs.of(way).expect("it was measured").clone()).collect()
+    Strategy::all().map(|way| costs.of(way).expect("it was measured").clone()).collect()
 }
 
 #[test]
@@ -44,12 +44,15 @@ fn half_of_all_operations_take_what_the_round_trips_say_and_promises_are_kept() 
         for Cost { way, own, form, kept, .. } in measured(query) {
             let (half, slow) = own.expect("a dull run");
             // Some reads of bounded staleness find an answer under way: the closed form is of the others.
-            let took = if way == Way::Read(Promise::Bounded) { slow } else { half };
+            let took = if way == Strategy::Read(ConsistencyLevel::Bounded) { slow } else { half };
             let off = took.as_us().abs_diff(form.as_us());
             println!("{query}: {way:?} took {half} to {slow}, expected {form}; {kept:?}");
             assert!(off * 50 <= form.as_us(), "{query}: {way:?} took {took}, not {form}");
-            let promises = !matches!(way, Way::Read(Promise::Eventual | Promise::Primary));
-            let expected = if promises { Standing::Holds } else { Standing::Unknown };
+            let promises = !matches!(
+                way,
+                Strategy::Read(ConsistencyLevel::Eventual | ConsistencyLevel::Primary)
+            );
+            let expected = if promises { VerdictStatus::Holds } else { VerdictStatus::Unknown };
             assert_eq!(kept.0, expected, "{query}: {way:?}: {}", kept.1);
         }
     }
@@ -58,7 +61,7 @@ fn half_of_all_operations_take_what_the_round_trips_say_and_promises_are_kept() 
 /// A run of transactions as the checker of transactions sees it, beside what the figure makes of it.
 #[derive(Default)]
 struct Both {
-    pairs: Pairs,
+    pairs: PairHistory,
     history: History<Vec<Step>>,
     open: BTreeMap<OpId, (u32, Ops)>,
 }
@@ -73,14 +76,14 @@ fn steps(ops: &Ops, reads: &Reads) -> Vec<Step> {
 }
 
 impl Observer<Transactions> for Both {
-    fn see(&mut self, at: Time, what: &Happening<'_, Transactions>) {
-        self.pairs.see(at, what);
+    fn on_event(&mut self, at: Time, what: &SimEvent<'_, Transactions>) {
+        self.pairs.on_event(at, what);
         match what {
-            Happening::Noted(node, Note::Invoked { id, ops, .. }) => {
+            SimEvent::Noted(node, Note::Invoked { id, ops, .. }) => {
                 let op = self.history.invoke(at, node.0.into(), 0, steps(ops, &Reads::new()));
                 self.open.insert(*id, (op, *ops));
             }
-            Happening::Noted(_, Note::Returned(id, outcome)) => {
+            SimEvent::Noted(_, Note::Returned(id, outcome)) => {
                 let (op, ops) = self.open[id];
                 match outcome {
                     Outcome::Committed(_, reads) => self.history.ok(op, at, steps(&ops, reads)),
@@ -98,7 +101,7 @@ impl Observer<Transactions> for Both {
 fn a_pair_is_a_linearizable_register_exactly_if_its_transactions_are_strictly_serializable() {
     let mut found = [0; 2];
     for seed in 0..20 {
-        let way = Way::Transaction { writes: false };
+        let way = Strategy::Transaction { writes: false };
         let params = params(&format!("net=continents&seed={seed}"));
         let trial = transactions::trial(way, &params, 200, Time::ms(10));
         let mut setup = trial.setup;
@@ -109,13 +112,13 @@ fn a_pair_is_a_linearizable_register_exactly_if_its_transactions_are_strictly_se
         let pairs = costs::kept(way, &params.set, &both.pairs.heard).0;
         let mut judge = Judge::new(both.history).expect("values are written once");
         while judge.advance(100_000) == Progress::Working {}
-        let strict = match judge.standing(Model::StrictSerializable) {
-            check::Standing::Holds => Standing::Holds,
-            check::Standing::Violated => Standing::Violated,
-            check::Standing::Unknown(_) => Standing::Unknown,
+        let strict = match judge.status(IsolationLevel::StrictSerializable) {
+            check::Status::Holds => VerdictStatus::Holds,
+            check::Status::Violated => VerdictStatus::Violated,
+            check::Status::Unknown(_) => VerdictStatus::Unknown,
         };
         assert_eq!(pairs, strict, "seed {seed}");
-        found[usize::from(strict == Standing::Violated)] += 1;
+        found[usize::from(strict == VerdictStatus::Violated)] += 1;
     }
     assert!(!found.contains(&0), "{found:?} hold and do not");
 }

@@ -1,6 +1,6 @@
 //! The text alternative of the latency chart, as a table.
 
-use super::costs::{Cost, Costs, Way};
+use super::costs::{Cost, Costs, Strategy};
 use super::params::Params;
 use figure::TextAlternative;
 use machine::Time;
@@ -27,8 +27,8 @@ pub fn text_alternative(params: &Params, costs: &Costs) -> TextAlternative {
     TextAlternative {
         caption: format!(
             "How long a client in {} waits; the leader is in {}",
-            sites.own_name(),
-            sites.name(sites.leader)
+            sites.own_region_name(),
+            sites.region_name(sites.leader)
         ),
         head: [
             "operation",
@@ -40,6 +40,6 @@ pub fn text_alternative(params: &Params, costs: &Costs) -> TextAlternative {
         ]
         .map(str::to_owned)
         .into(),
-        rows: Way::all().filter_map(|way| costs.of(way)).map(row).collect(),
+        rows: Strategy::all().filter_map(|way| costs.of(way)).map(row).collect(),
     }
 }

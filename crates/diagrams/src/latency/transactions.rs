@@ -7,22 +7,22 @@
 //! 1: objects can be checked one at a time).
 
 use super::params::Params;
-use crate::kit::batch::Beside;
-use crate::kit::cluster::{Heard, Travel};
+use crate::kit::batch::AuxiliaryRun;
+use crate::kit::cluster::{HistoryRecorder, NetworkModel};
 use crate::kit::geography::Sites;
 use machine::{NodeId, Time};
 use protocols::latency::Latency as Waits;
 use protocols::store::client::{ClientNote, OpId, Outcome, Pace, Value};
-use protocols::store::txn::latency::{self, Shard};
+use protocols::store::txn::latency::{self, ShardLatency};
 use protocols::store::txn::{self, Note, Reads, Transactions, Workload};
-use sim::{Clock, Happening, Input, Intervention, Network, Observer, Setup};
+use sim::{Clock, Input, Intervention, Network, Observer, Setup, SimEvent};
 
 /// An observer that records the clients' transactions as a history of register operations.
 #[derive(Default)]
-pub struct Pairs {
+pub struct PairHistory {
     /// The history, with each pair as one register. Clients are numbered as in a store with one
     /// shard.
-    pub heard: Heard,
+    pub heard: HistoryRecorder,
     /// The number of servers per shard.
     servers: u8,
 }
@@ -38,7 +38,7 @@ pub fn trial<K>(
     params: &Params,
     count: usize,
     pause: Time,
-) -> Beside<K, Transactions, Pairs> {
+) -> AuxiliaryRun<K, Transactions, PairHistory> {
     let sites = params.told.sites();
     let (servers, clients) = (sites.servers.len(), sites.clients.len());
     let mut machine = Transactions::new(2, servers as u8, sites.diameter());
@@ -53,7 +53,7 @@ pub fn trial<K>(
         attempts: u8::MAX,
         ..Workload::new()
     };
-    let (nodes, begin) = (machine.processes(), crate::kit::setups::begin(sites));
+    let (nodes, begin) = (machine.processes(), crate::kit::setups::client_start_time(sites));
     let mut setup = Setup::new(machine, nodes, params.set.seed, network(params));
     setup.clocks = vec![Clock { uncertainty: params.set.uncertainty, ..Clock::default() }; nodes];
     for client in 0..clients {
@@ -69,7 +69,12 @@ pub fn trial<K>(
     }
     machine::sort_by_key(&mut setup.inputs, |input| input.at);
     let end = setup.inputs.last().map_or(begin, |last| last.at);
-    Beside { key, setup, end, record: Pairs { servers: servers as u8, ..Pairs::default() } }
+    AuxiliaryRun {
+        key,
+        setup,
+        end,
+        record: PairHistory { servers: servers as u8, ..PairHistory::default() },
+    }
 }
 
 /// The transaction that reads or writes both keys of a pair, as [`Transactions`] takes it.
@@ -96,8 +101,8 @@ pub fn expected(sites: &Sites, uncertainty: Time, client: usize) -> Waits {
     let others = (0..sites.servers.len() as u8).map(NodeId).filter(|server| *server != leader);
     let others: Vec<Time> = others.map(|server| sites.round_trip(leader, server)).collect();
     let quorum = latency::quorum(&others);
-    let (far, near) = (sites.way(client, leader), sites.round_trip(leader, leader));
-    let shard = |to| Shard { to, quorum };
+    let (far, near) = (sites.client_round_trip(client, leader), sites.round_trip(leader, leader));
+    let shard = |to| ShardLatency { to, quorum };
     Waits {
         read: latency::snapshot(&[shard(far)]),
         write: latency::update(shard(far), &[shard(near)], uncertainty),
@@ -114,22 +119,22 @@ fn both(reads: &Reads) -> Value {
     }
 }
 
-impl Observer<Transactions> for Pairs {
-    fn see(&mut self, at: Time, what: &Happening<'_, Transactions>) {
-        let Happening::Noted(_, note) = what else { return };
+impl Observer<Transactions> for PairHistory {
+    fn on_event(&mut self, at: Time, what: &SimEvent<'_, Transactions>) {
+        let SimEvent::Noted(_, note) = what else { return };
         let named = |id: &OpId| OpId { client: NodeId(id.client.0 - self.servers), ..*id };
         match note {
             Note::Invoked { id, ops, .. } => {
                 let (id, op) = (named(id), ops[0]);
-                if !self.heard.goes_on(id, op) {
-                    self.heard.hear(at, ClientNote::Invoked(id, op));
+                if !self.heard.retry_as(id, op) {
+                    self.heard.record_note(at, ClientNote::Invoked(id, op));
                 }
             }
             Note::Returned(id, txn::Outcome::Committed(_, reads)) => {
                 let written = reads.is_empty();
                 let outcome =
                     if written { Outcome::Written } else { Outcome::Read(both(reads), 1) };
-                self.heard.hear(at, ClientNote::Returned(named(id), outcome));
+                self.heard.record_note(at, ClientNote::Returned(named(id), outcome));
             }
             // Who was aborted tries again at once.
             _ => {}

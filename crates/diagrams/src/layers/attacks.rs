@@ -4,11 +4,11 @@
 //! Like the closed forms, these runs assume that messages take no time. The honest miners therefore
 //! act as a single miner.
 
-use super::params::{Mining, Params, Show};
+use super::params::{MiningAttack, Params, Subject};
 use super::protocol::{Protocol, State};
 use super::setup::miners;
-use figure::Reading;
-use figure::units::Units;
+use figure::Metric;
+use figure::work_items::WorkItems;
 use machine::{NodeId, NodeSet, Time};
 use protocols::byzantine::longest_chain::{self, LongestChain};
 use sim::{Delay, Network, Setup, World};
@@ -22,7 +22,7 @@ const BLOCKS: u32 = 1_000;
 const HOPELESS: f64 = 1_000.0;
 
 /// The attack trials for one set of parameters, divided into work items.
-pub struct Attacks {
+pub struct AttackTrials {
     params: Params,
     /// The result of each finished work item: the fraction of double spends that succeeded, or the
     /// selfish miner's fraction of the blocks.
@@ -30,29 +30,29 @@ pub struct Attacks {
     next: usize,
 }
 
-impl Attacks {
+impl AttackTrials {
     /// None made yet; none at all unless a chain is attacked.
     pub fn of(params: &Params) -> Option<Self> {
-        let attacked = params.show == Show::Chain && params.liars > 0;
+        let attacked = params.show == Subject::Chain && params.liars > 0;
         attacked.then(|| Self { params: params.clone(), shares: [None; UNITS], next: 0 })
     }
 
     /// Runs one more unit here; false if none was left.
     pub fn work(&mut self) -> bool {
-        let Some(&unit) = self.next(1).first() else { return false };
+        let Some(&unit) = self.next_pending(1).first() else { return false };
         self.shares[unit] = Some(self.unit(unit));
         true
     }
 
     /// What they came to, once all are made.
-    pub fn reading(&self) -> Reading {
+    pub fn reading(&self) -> Metric {
         let sum: Option<f32> = self.shares.iter().copied().sum();
         let (id, label) = match self.params.mining {
-            Mining::Withhold => ("undone", "undone, of 10,000 attacks"),
-            Mining::Selfish => ("earned", "their share of 100,000 blocks"),
+            MiningAttack::Withhold => ("undone", "undone, of 10,000 attacks"),
+            MiningAttack::Selfish => ("earned", "their share of 100,000 blocks"),
         };
         let percent = sum.map(|sum| f64::from(sum) * 100.0 / UNITS as f64);
-        Reading::new(id, label, percent).unit("%").decimals(1).beside()
+        Metric::new(id, label, percent).unit("%").decimals(1).auxiliary()
     }
 
     fn unit(&self, unit: usize) -> f32 {
@@ -62,7 +62,7 @@ impl Attacks {
         let two = Protocol::Chain(LongestChain { attackers: NodeSet::first(1), intervals, ..all });
         let seed = machine::hash_words(&[params.seed as u32, unit as u32]);
         let mut setup = Setup::new(two, 2, seed, Network::uniform(Delay::Fixed(Time::ZERO)));
-        if params.mining == Mining::Selfish {
+        if params.mining == MiningAttack::Selfish {
             let end = race(&setup, &|_| false).own;
             return end.by_attackers as f32 / end.length as f32;
         }
@@ -93,8 +93,8 @@ fn race(
     }
 }
 
-impl Units for Attacks {
-    fn next(&mut self, count: usize) -> Vec<usize> {
+impl WorkItems for AttackTrials {
+    fn next_pending(&mut self, count: usize) -> Vec<usize> {
         let turn = (0..UNITS).map(|at| (self.next + at) % UNITS);
         let open: Vec<usize> =
             turn.filter(|unit| self.shares[*unit].is_none()).take(count).collect();
@@ -106,7 +106,7 @@ impl Units for Attacks {
         units.iter().flat_map(|unit| [*unit as f32, self.unit(*unit)]).collect()
     }
 
-    fn take(&mut self, results: &[f32]) {
+    fn add_results(&mut self, results: &[f32]) {
         for [unit, share] in results.as_chunks().0 {
             self.shares[*unit as usize % UNITS] = Some(*share);
         }

@@ -2,28 +2,30 @@
 //! map's verdicts and metrics.
 
 use super::ENTRY;
-use super::attacks::Attacks;
-use super::bench::{Bench, CLOSENESS, CONVERGENCE, COVERED, TOTALITY};
-use super::draw::Map;
+use super::attacks::AttackTrials;
+use super::draw::MapView;
 use super::focus::Settings;
-use super::params::Show;
+use super::navigation::{Navigation, results};
+use super::normalize::settle;
+use super::params::Subject;
+use super::route::{applies, missing};
 use super::run::Run;
-use super::settle::settle;
 use super::setup::STEP;
 use super::target::LayersTarget;
-use super::visit::{Visit, results};
-use super::way::{applies, missing};
+use super::workbench::{CLOSENESS, CONVERGENCE, COVERED, TOTALITY, Workbench};
 use crate::kit::agreement::DECIDED;
-use crate::kit::parts::words as common;
-use chapter::layers::{Layer, PLACES, Place, place};
-use figure::diagram::{At, Diagram, Keeps, Moment, Plan};
+use crate::kit::parts::text as common;
+use chapter::layers::{Layer, MapNode, PLACES, map_node};
+use figure::diagram::{Diagram, Preserved, RunAt, RunPlan, TimeJump};
 use figure::fingerprint::Fingerprint;
-use figure::units::Units;
-use figure::{Choice, Claim, Entry, FeedLine, Frame, Reading, Standing, TextAlternative, Verdict};
+use figure::work_items::WorkItems;
+use figure::{
+    Claim, Entry, Frame, LogLine, MenuItem, Metric, TextAlternative, Verdict, VerdictStatus,
+};
 use machine::Time;
-use params::Issue;
+use params::Warning;
 use scene::{Rect, Scene, Style, Target, Token};
-use sim::{Input, Intervention, Names};
+use sim::{Input, Intervention, NodeNames};
 
 /// The id of each verdict, with the statement that is true when the verdict holds.
 pub const CLAIMS: &[Claim] = &[
@@ -40,22 +42,22 @@ pub const CLAIMS: &[Claim] = &[
 
 /// The diagram's state apart from the run: the user's navigation and the attack trials.
 pub struct Layers {
-    visit: Visit,
-    attacks: Option<Attacks>,
+    visit: Navigation,
+    attacks: Option<AttackTrials>,
 }
 
 /// The view that the parameters select, with its data.
-enum Seen<'a> {
+enum CurrentView<'a> {
     /// The map, with the current position on the route.
-    Map(Map<'a>),
+    Map(MapView<'a>),
     /// The workbench, with a protocol run.
-    Bench(Bench<'a>),
+    Bench(Workbench<'a>),
 }
 
-fn seen(At { params, run, now }: At<'_, Layers>) -> Seen<'_> {
+fn seen(RunAt { params, run, now }: RunAt<'_, Layers>) -> CurrentView<'_> {
     match run {
-        Run::Way(way) => Seen::Map(Map { params, way, now }),
-        Run::Live(run) => Seen::Bench(Bench { params: &params.set, run, now }),
+        Run::Way(way) => CurrentView::Map(MapView { params, way, now }),
+        Run::Live(run) => CurrentView::Bench(Workbench { params: &params.set, run, now }),
     }
 }
 
@@ -64,12 +66,12 @@ impl Diagram for Layers {
     type Params = Settings;
     type Run = Run;
 
-    fn notation(params: &Settings) -> Names {
-        let nodes = if params.set.show == Show::Map { 0 } else { params.set.processes as u8 };
-        Names { servers: nodes, nodes }
+    fn notation(params: &Settings) -> NodeNames {
+        let nodes = if params.set.show == Subject::Map { 0 } else { params.set.processes as u8 };
+        NodeNames { servers: nodes, nodes }
     }
 
-    fn run(plan: Plan<'_, Self>) -> Run {
+    fn build_run(plan: RunPlan<'_, Self>) -> Run {
         Run::new(plan.params, plan.inputs, plan.events)
     }
 
@@ -77,27 +79,27 @@ impl Diagram for Layers {
         match run {
             // No protocol runs on the map.
             Run::Way(_) => Fingerprint::default(),
-            Run::Live(run) => run.record().record.fingerprint(run.messages()),
+            Run::Live(run) => run.record().record.fingerprint(run.message_fingerprint()),
         }
     }
 
     fn new(params: &Settings) -> Self {
-        let mut new = Self { visit: Visit::default(), attacks: None };
-        new.reset(params);
+        let mut new = Self { visit: Navigation::default(), attacks: None };
+        new.on_new_run(params);
         new
     }
 
-    fn reset(&mut self, params: &Settings) {
+    fn on_new_run(&mut self, params: &Settings) {
         self.visit.see(params);
-        self.attacks = Attacks::of(&params.set);
+        self.attacks = AttackTrials::of(&params.set);
     }
 
-    fn settle(params: &mut Settings) -> Vec<Issue> {
+    fn normalize(params: &mut Settings) -> Vec<Warning> {
         params.told.settle(params.set.from);
         settle(&mut params.set)
     }
 
-    fn allows(_: &Settings, input: &Input) -> Result<(), String> {
+    fn check_intervention(_: &Settings, input: &Input) -> Result<(), String> {
         match input.what {
             Intervention::Command { .. } | Intervention::Restart { wiped: true, .. } => {
                 Err("Processes take no commands here, and keep their disks.".to_owned())
@@ -106,32 +108,32 @@ impl Diagram for Layers {
         }
     }
 
-    fn keeps(before: &Settings, after: &Settings) -> Keeps {
+    fn preserved_on_change(before: &Settings, after: &Settings) -> Preserved {
         let selected = |params: &Settings| params.told.place().map(|place| place.id);
         if before.set.show != after.set.show || selected(before) != selected(after) {
-            Keeps::Nothing
+            Preserved::Nothing
         } else if before.set == after.set {
-            Keeps::Run
+            Preserved::Run
         } else {
-            Keeps::Inputs
+            Preserved::Inputs
         }
     }
 
-    fn refine(&mut self, _: &Settings, _: &mut Run, _: u32) -> bool {
-        self.attacks.as_mut().is_some_and(Attacks::work)
+    fn work_auxiliary(&mut self, _: &Settings, _: &mut Run, _: u32) -> bool {
+        self.attacks.as_mut().is_some_and(AttackTrials::work)
     }
 
-    fn units(&mut self, _: &Settings) -> Option<&mut dyn Units> {
+    fn work_items(&mut self, _: &Settings) -> Option<&mut dyn WorkItems> {
         Some(self.attacks.as_mut()?)
     }
 
     /// The list shows a layer by its number, and otherwise the selected place.
-    fn turn(&mut self, _: &mut Run, code: &str) -> Result<(), String> {
+    fn change_view(&mut self, _: &mut Run, code: &str) -> Result<(), String> {
         self.visit.tab = code.parse().ok().filter(|layer| *layer < 3);
         Ok(())
     }
 
-    fn label(params: &Settings, input: &Input) -> String {
+    fn intervention_label(params: &Settings, input: &Input) -> String {
         match &input.what {
             Intervention::Delay { id, by } => {
                 format!("hold message {} back for {} steps", id.0, by.as_us() / STEP.as_us())
@@ -140,108 +142,109 @@ impl Diagram for Layers {
         }
     }
 
-    fn tell(&self, at: At<'_, Self>, between: (Time, Time)) -> Vec<FeedLine> {
+    fn log_lines(&self, at: RunAt<'_, Self>, between: (Time, Time)) -> Vec<LogLine> {
         match seen(at) {
-            Seen::Map(map) => map.way.tell(between),
-            Seen::Bench(bench) => bench.story().tell(between),
+            CurrentView::Map(map) => map.way.tell(between),
+            CurrentView::Bench(bench) => bench.story().log_lines(between),
         }
     }
 
-    fn tell_all(&self, at: At<'_, Self>, between: (Time, Time)) -> Vec<FeedLine> {
+    fn detail_log_lines(&self, at: RunAt<'_, Self>, between: (Time, Time)) -> Vec<LogLine> {
         match seen(at) {
-            Seen::Map(_) => Vec::new(),
-            Seen::Bench(bench) => bench.story().tell_all(between),
+            CurrentView::Map(_) => Vec::new(),
+            CurrentView::Bench(bench) => bench.story().detail_log_lines(between),
         }
     }
 
-    fn describe(&self, at: At<'_, Self>, target: &Target) -> Option<String> {
+    fn describe(&self, at: RunAt<'_, Self>, target: &Target) -> Option<String> {
         match seen(at) {
-            Seen::Map(_) => named(target).map(|place| in_full(at.params, place)),
-            Seen::Bench(bench) => bench.story().describe(target),
+            CurrentView::Map(_) => named(target).map(|place| in_full(at.params, place)),
+            CurrentView::Bench(bench) => bench.story().describe(target),
         }
     }
 
-    fn related(&self, at: At<'_, Self>, target: &Target) -> Vec<Target> {
+    fn related_targets(&self, at: RunAt<'_, Self>, target: &Target) -> Vec<Target> {
         match seen(at) {
-            Seen::Map(_) => named(target).map_or_else(Vec::new, |place| {
+            CurrentView::Map(_) => named(target).map_or_else(Vec::new, |place| {
                 place.edges().map(|edge| LayersTarget::Place(edge.to().id).into()).collect()
             }),
-            Seen::Bench(bench) => bench.story().related(target),
+            CurrentView::Bench(bench) => bench.story().related_targets(target),
         }
     }
 
-    fn moments(&self, at: At<'_, Self>, target: &Target) -> Vec<Moment> {
+    fn time_jumps(&self, at: RunAt<'_, Self>, target: &Target) -> Vec<TimeJump> {
         match seen(at) {
-            Seen::Map(_) => Vec::new(),
-            Seen::Bench(bench) => bench.story().moments(target),
+            CurrentView::Map(_) => Vec::new(),
+            CurrentView::Bench(bench) => bench.story().time_jumps(target),
         }
     }
 
-    fn menu(&self, at: At<'_, Self>, target: &Target) -> Vec<Choice> {
+    fn menu(&self, at: RunAt<'_, Self>, target: &Target) -> Vec<MenuItem> {
         let mut all = if target.is_empty() { results(at.params) } else { Vec::new() };
         all.extend(match seen(at) {
-            Seen::Map(_) => self.visit.menu(at.params, target).unwrap_or_default(),
-            Seen::Bench(bench) => bench.menu(Self::notation(at.params), target),
+            CurrentView::Map(_) => self.visit.menu(at.params, target).unwrap_or_default(),
+            CurrentView::Bench(bench) => bench.menu(Self::notation(at.params), target),
         });
         all
     }
 
-    fn draw(&mut self, at: At<'_, Self>, frame: Frame, into: &mut Scene) {
+    fn draw(&mut self, at: RunAt<'_, Self>, frame: Frame, into: &mut Scene) {
         let all = Rect::new(0.0, 0.0, frame.width, frame.height);
         into.rect(all, 0.0, Style::fill(Token::Surface));
         match seen(at) {
-            Seen::Map(map) => map.draw(all, self.visit.tab, into),
-            Seen::Bench(bench) => bench.draw(all, into),
+            CurrentView::Map(map) => map.draw(all, self.visit.tab, into),
+            CurrentView::Bench(bench) => bench.draw(all, into),
         }
     }
 
-    fn verdicts(&self, at: At<'_, Self>) -> Vec<Verdict> {
+    fn verdicts(&self, at: RunAt<'_, Self>) -> Vec<Verdict> {
         match seen(at) {
-            Seen::Map(_) => of_map(at.params),
-            Seen::Bench(bench) => bench.verdicts(),
+            CurrentView::Map(_) => of_map(at.params),
+            CurrentView::Bench(bench) => bench.verdicts(),
         }
     }
 
-    fn readout(&self, at: At<'_, Self>) -> Vec<Reading> {
+    fn metrics(&self, at: RunAt<'_, Self>) -> Vec<Metric> {
         let count = |id, label, layer: Layer| {
             let all = PLACES.iter().filter(move |place| place.layer == layer);
             let left = all.clone().filter(|place| applies(at.params, place)).count();
-            Reading::count(id, label, left as u64).note(format!("of {}", all.count()))
+            Metric::count(id, label, left as u64).note(format!("of {}", all.count()))
         };
         match seen(at) {
-            Seen::Map(_) => vec![
+            CurrentView::Map(_) => vec![
                 count("truths", "truths that apply", Layer::Truth),
                 count("designs", "designs possible", Layer::Design),
                 count("running", "protocols that work", Layer::Running),
-                Reading::count("escapes", "ways out of FLP found", self.visit.escapes())
+                Metric::count("escapes", "ways out of FLP found", self.visit.escapes())
                     .note("of 4"),
             ],
-            Seen::Bench(bench) => {
+            CurrentView::Bench(bench) => {
                 let mut all = bench.readout();
-                all.extend(self.attacks.as_ref().map(Attacks::reading));
+                all.extend(self.attacks.as_ref().map(AttackTrials::reading));
                 all
             }
         }
     }
 
-    fn tasks(&self, at: At<'_, Self>) -> Vec<(&'static str, bool)> {
+    fn tasks(&self, at: RunAt<'_, Self>) -> Vec<(&'static str, bool)> {
         let verdicts = self.verdicts(at);
         let found = |id: &str, standing| {
             verdicts.iter().any(|verdict| verdict.id == id && verdict.standing == standing)
         };
-        let agree = found("agreement", Standing::Holds) && found(DECIDED.0, Standing::Holds);
+        let agree =
+            found("agreement", VerdictStatus::Holds) && found(DECIDED.0, VerdictStatus::Holds);
         let mut all = self.visit.tasks(at.params);
         all.push(("among", agree && at.params.set.show.has_liars() && at.params.set.liars > 0));
-        all.push(("split", found("agreement", Standing::Violated)));
+        all.push(("split", found("agreement", VerdictStatus::Violated)));
         all
     }
 
-    fn text_alternative(&self, at: At<'_, Self>) -> TextAlternative {
-        let row = |place: &Place| {
+    fn text_alternative(&self, at: RunAt<'_, Self>) -> TextAlternative {
+        let row = |place: &MapNode| {
             let stands = if applies(at.params, place) { "yes" } else { "no" };
             [place.name, place.kind, stands, place.words, place.source].map(str::to_owned).into()
         };
-        if let Seen::Bench(bench) = seen(at) {
+        if let CurrentView::Bench(bench) = seen(at) {
             return bench.text_alternative();
         }
         TextAlternative {
@@ -255,8 +258,8 @@ impl Diagram for Layers {
     }
 
     #[cfg(feature = "files")]
-    fn trace(&self, at: At<'_, Self>, each: &mut dyn FnMut(&figure::TraceEvent)) {
-        if let Seen::Bench(bench) = seen(at) {
+    fn trace(&self, at: RunAt<'_, Self>, each: &mut dyn FnMut(&figure::TraceEvent)) {
+        if let CurrentView::Bench(bench) = seen(at) {
             let (story, names) = (bench.story(), Self::notation(at.params));
             bench.run.replay(&mut crate::kit::agreement::Tracer { story, names, each });
         }
@@ -264,45 +267,45 @@ impl Diagram for Layers {
 }
 
 /// The place that a target is.
-fn named(target: &Target) -> Option<&'static Place> {
+fn named(target: &Target) -> Option<&'static MapNode> {
     let LayersTarget::Place(id) = target.decode()? else { return None };
-    place(id)
+    map_node(id)
 }
 
 /// Whether agreement can be had, and which of the two theorems applies.
 fn of_map(params: &Settings) -> Vec<Verdict> {
     let consensus = ["raft", "paxos", "ben-or", "flood-set", "pbft", "hotstuff", "common-coin"];
-    let sure = consensus.into_iter().filter_map(place).find(|one| applies(params, one));
+    let sure = consensus.into_iter().filter_map(map_node).find(|one| applies(params, one));
     let agreement = match sure {
         Some(one) => {
             let why = format!("{} reaches it under these assumptions. ({})", one.name, one.source);
-            Verdict::new("possible", CLAIMS[0].1, Standing::Holds, why)
+            Verdict::new("possible", CLAIMS[0].1, VerdictStatus::Holds, why)
         }
         None => Verdict::new(
             "possible",
             "no protocol here is sure to agree",
-            Standing::Violated,
+            VerdictStatus::Violated,
             "Nothing on this map reaches agreement for certain under these assumptions.",
         ),
     };
     // That a theorem applies is no fault.
     let of = |id: &'static str, applies: &str, (_, spared): Claim| {
-        let place = place(id).expect("it is on the map");
+        let place = map_node(id).expect("it is on the map");
         let lacks = missing(params, place);
         if lacks.is_empty() {
             let why = format!("{} ({})", place.words, place.source);
-            let verdict = Verdict::new(id, applies, Standing::Violated, why);
+            let verdict = Verdict::new(id, applies, VerdictStatus::Violated, why);
             return Verdict { asked: false, ..verdict };
         }
-        Verdict::new(id, spared, Standing::Holds, format!("It needs {}.", lacks.join(" and ")))
+        Verdict::new(id, spared, VerdictStatus::Holds, format!("It needs {}.", lacks.join(" and ")))
     };
     vec![agreement, of("flp", "FLP applies", CLAIMS[1]), of("cap", "CAP applies", CLAIMS[2])]
 }
 
 /// What a place says, and why it does not apply if it does not.
-fn in_full(params: &Settings, place: &Place) -> String {
+fn in_full(params: &Settings, place: &MapNode) -> String {
     let lacks = missing(params, place);
-    let Place { name, kind, words, source, .. } = place;
+    let MapNode { name, kind, words, source, .. } = place;
     let why = match lacks.as_slice() {
         [] => String::new(),
         lacks => format!(" Not under these assumptions: it needs {}.", lacks.join(" and ")),

@@ -3,82 +3,102 @@
 
 mod card;
 
-use super::bench;
 use super::focus::Settings;
+use super::route::{Route, applies, assumptions};
 use super::target::LayersTarget;
-use super::way::{Way, applies, assumptions};
+use super::workbench;
 use crate::kit::agreement::{across, glyph};
-use crate::kit::parts::signs::MIDDLE;
-use chapter::layers::{EDGES, Layer, PLACES, Place, Relation};
-use figure::{SAMPLE, Sign, words};
+use crate::kit::parts::symbols::MIDDLE;
+use chapter::layers::{EDGES, Layer, MapNode, PLACES, Relation};
+use figure::{LegendSymbol, SAMPLE, words};
 use machine::Time;
 use scene::metrics::{ellipsize, text_width, wrap};
-use scene::{Hit, Lettering, Point, Rect, Scene, Style, Token};
+use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token};
 
 /// The legend symbols of the map, and of the workbench's messages and Byzantine processes.
-pub const SIGNS: &[Sign] = &[
-    Sign {
+pub const SIGNS: &[LegendSymbol] = &[
+    LegendSymbol {
         id: "truth",
         name: words("truth: theorem, physics or definition"),
         draw: |s| plate(s, BOX, Layer::Truth, 255),
     },
-    Sign {
+    LegendSymbol {
         id: "design",
         name: words("design that lives with it"),
         draw: |s| plate(s, BOX, Layer::Design, 255),
     },
-    Sign { id: "running", name: words("what runs"), draw: |s| plate(s, BOX, Layer::Running, 255) },
-    Sign {
+    LegendSymbol {
+        id: "running",
+        name: words("what runs"),
+        draw: |s| plate(s, BOX, Layer::Running, 255),
+    },
+    LegendSymbol {
         id: "gone",
         name: words("does not apply as things are assumed"),
         draw: |s| plate(s, BOX, Layer::Truth, GONE),
     },
-    Sign {
+    LegendSymbol {
         id: "forces",
         name: words("forces: leaves this choice"),
         draw: |s| across(s, edge(Relation::Forces)),
     },
-    Sign { id: "enables", name: words("enables"), draw: |s| across(s, edge(Relation::Enables)) },
-    Sign {
+    LegendSymbol {
+        id: "enables",
+        name: words("enables"),
+        draw: |s| across(s, edge(Relation::Enables)),
+    },
+    LegendSymbol {
         id: "escapes",
         name: words("escapes, by changing an assumption or a demand"),
         draw: |s| across(s, edge(Relation::Escapes)),
     },
-    Sign {
+    LegendSymbol {
         id: "classifies",
         name: words("classifies"),
         draw: |s| across(s, edge(Relation::Classifies)),
     },
-    Sign {
+    LegendSymbol {
         id: "assumed",
         name: words("assumption; struck out if it is not made"),
         draw: |s| s.rect(BOX, 7.0, CHIP),
     },
-    Sign { id: "band", name: words("a round or view"), draw: |s| s.rect(BOX, 0.0, glyph::BAND) },
-    Sign { id: "liar", name: words("lies"), draw: |s| glyph::liar(s, MIDDLE, 5.0) },
-    Sign {
+    LegendSymbol {
+        id: "band",
+        name: words("a round or view"),
+        draw: |s| s.rect(BOX, 0.0, glyph::BAND),
+    },
+    LegendSymbol { id: "liar", name: words("lies"), draw: |s| glyph::byzantine(s, MIDDLE, 5.0) },
+    LegendSymbol {
         id: "more",
         name: words("holds 2 or 3; at the left: began with it"),
-        draw: |s| glyph::held(s, MIDDLE, 2),
+        draw: |s| glyph::held_value(s, MIDDLE, 2),
     },
-    Sign { id: "proposal", name: words("proposal, or news"), draw: |s| bench::PROPOSAL.sample(s) },
-    Sign {
+    LegendSymbol {
+        id: "proposal",
+        name: words("proposal, or news"),
+        draw: |s| workbench::PROPOSAL.sample(s),
+    },
+    LegendSymbol {
         id: "checkpoint",
         name: words("stable checkpoint: the log up to this request is discarded"),
         draw: |s| glyph::checkpoint(s, MIDDLE, 2),
     },
-    Sign { id: "vote", name: words("vote"), draw: |s| bench::VOTE.sample(s) },
-    Sign { id: "proof", name: words("votes, shown to others"), draw: |s| bench::PROOF.sample(s) },
-    Sign {
+    LegendSymbol { id: "vote", name: words("vote"), draw: |s| workbench::VOTE.sample(s) },
+    LegendSymbol {
+        id: "proof",
+        name: words("votes, shown to others"),
+        draw: |s| workbench::PROOF.sample(s),
+    },
+    LegendSymbol {
         id: "ask",
         name: words("asks for another leader, the coin, news or a share"),
-        draw: |s| bench::OTHER.sample(s),
+        draw: |s| workbench::OTHER.sample(s),
     },
 ];
 
 const BOX: Rect = Rect { x: 2.0, y: 2.0, w: SAMPLE.0 - 4.0, h: SAMPLE.1 - 4.0 };
 const CHIP: Style = Style::fill(Token::Gray).alpha(36);
-const SMALL: Lettering = Lettering::new(11.0);
+const SMALL: TextStyle = TextStyle::new(11.0);
 const GONE: u8 = 70;
 const TITLES: [&str; 3] = ["Truths", "Designs", "Implementations"];
 /// The least height of what can be tapped, the height of the layers' titles, and the most places in a column.
@@ -118,7 +138,7 @@ fn chip(scene: &mut Scene, at: Point, (text, made): (&str, bool)) -> Rect {
         );
     }
     let label = format!("{text}: {}assumed", if made { "" } else { "not " });
-    scene.add_hit(Hit::pointer(LayersTarget::Assumption(text), label, rect).sign("assumed"));
+    scene.add_hit(Hit::pointer_only(LayersTarget::Assumption(text), label, rect).symbol("assumed"));
     rect
 }
 
@@ -129,7 +149,11 @@ fn button(scene: &mut Scene, cell: Rect, target: LayersTarget<'_>, label: &str) 
 }
 
 /// Cells for the places of a layer, row by row.
-fn cells(area: Rect, layer: usize, columns: usize) -> impl Iterator<Item = (&'static Place, Rect)> {
+fn cells(
+    area: Rect,
+    layer: usize,
+    columns: usize,
+) -> impl Iterator<Item = (&'static MapNode, Rect)> {
     let places = PLACES.iter().filter(move |place| place.layer as usize == layer);
     let (w, h) =
         (area.w / columns as f32, area.h / places.clone().count().div_ceil(columns) as f32);
@@ -142,16 +166,16 @@ fn cells(area: Rect, layer: usize, columns: usize) -> impl Iterator<Item = (&'st
 }
 
 /// The data needed to draw the map at one step of the route.
-pub struct Map<'a> {
+pub struct MapView<'a> {
     /// The assumptions, the selected node and the search text.
     pub params: &'a Settings,
     /// The route through the map.
-    pub way: &'a Way,
+    pub way: &'a Route,
     /// The playhead, which advances one node per second.
     pub now: Time,
 }
 
-impl Map<'_> {
+impl MapView<'_> {
     /// Draws it; a list is of the layer of this `tab`, or else of the one that the way has reached.
     pub fn draw(&self, all: Rect, tab: Option<usize>, scene: &mut Scene) {
         let (all, least) = (all.inset(10.0, 4.0), HEAD + ROW * ROWS as f32);
@@ -193,13 +217,13 @@ impl Map<'_> {
     }
 
     /// Whether the way leads through a place, and has come there.
-    fn is_passed(&self, place: &Place) -> bool {
+    fn is_passed(&self, place: &MapNode) -> bool {
         let passed = (self.now.as_us() / Time::s(1).as_us()) as usize + 1;
         self.way.places.iter().take(passed).any(|one| one.id == place.id)
     }
 
     /// Edges on the way and at the present place stand out. Places right of `wall` are reached between two rows.
-    fn draw_edges(&self, scene: &mut Scene, cells: &[(&Place, Rect)], wall: f32) {
+    fn draw_edges(&self, scene: &mut Scene, cells: &[(&MapNode, Rect)], wall: f32) {
         let here = self.way.at(self.now).id;
         for (index, one) in EDGES.iter().enumerate() {
             let ((from, start), (to, end)) = (cells[one.ends.0], cells[one.ends.1]);
@@ -222,16 +246,16 @@ impl Map<'_> {
                 );
             }
             path.draw(edge(one.relation).alpha(if lit { 255 } else { 48 }));
-            let hit = Hit::pointer(
+            let hit = Hit::pointer_only(
                 LayersTarget::Edge(index),
-                one.words(),
+                one.sentence(),
                 Rect::around(a.lerp(b, 0.5), 4.0, 4.0),
             );
-            scene.add_hit(hit.along(a, b).sign(one.relation.verb()));
+            scene.add_hit(hit.along(a, b).symbol(one.relation.verb()));
         }
     }
 
-    fn draw_place(&self, scene: &mut Scene, place: &Place, cell: Rect) {
+    fn draw_place(&self, scene: &mut Scene, place: &MapNode, cell: Rect) {
         let (stands, rect) =
             (applies(self.params, place), cell.inset(3.0, (cell.h * 0.085).min(6.0)));
         let (here, focus) = (self.way.at(self.now).id == place.id, &self.params.told);
@@ -242,7 +266,7 @@ impl Map<'_> {
         if here {
             scene.rect(rect, 4.0, Style::stroke(Token::Ink, 2.0));
         }
-        let lettering = Lettering::new(if rect.w < 146.0 { 11.0 } else { 12.0 });
+        let lettering = TextStyle::new(if rect.w < 146.0 { 11.0 } else { 12.0 });
         let lettering = if stands { lettering } else { lettering.muted() };
         let mut lines = wrap(place.name, lettering.font, rect.w - 11.0);
         if 12.0 * lines.len() as f32 > rect.h {
@@ -262,11 +286,11 @@ impl Map<'_> {
         let sign =
             if stands { ["truth", "design", "running"][place.layer as usize] } else { "gone" };
         let label = format!("{}: {}", place.name, place.words);
-        scene.add_hit(Hit::new(LayersTarget::Place(place.id), label, cell).sign(sign));
+        scene.add_hit(Hit::new(LayersTarget::Place(place.id), label, cell).symbol(sign));
     }
 
     /// A theorem's assumptions; where there are none, or they do not fit, the kind of truth.
-    fn draw_model(&self, scene: &mut Scene, place: &Place, room: Rect) {
+    fn draw_model(&self, scene: &mut Scene, place: &MapNode, room: Rect) {
         let mut chips = assumptions(self.params, place);
         let width =
             |chips: &[(&str, bool)]| chips.iter().map(|it| chip_width(it.0) + 3.0).sum::<f32>();

@@ -1,12 +1,12 @@
 //! The selected node and the search text, which a link stores along with the parameters.
 
-use super::params::{Params, Truth};
-use chapter::layers::{PLACES, Place};
+use super::params::{Params, RouteStart};
+use chapter::layers::{MapNode, PLACES};
 use figure::words;
-use params::{Text, Texts, With};
+use params::{TextParams, TextSpec, WithTexts};
 
 /// All settings in a link: the parameters, the selection and the search text.
-pub type Settings = With<Params, Focus>;
+pub type Settings = WithTexts<Params, Focus>;
 
 /// The selected node and the search text.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -14,31 +14,31 @@ pub struct Focus {
     /// The selected node, as an index into [`PLACES`].
     at: Option<usize>,
     /// The start of the route at the time of the selection.
-    from: Option<Truth>,
+    from: Option<RouteStart>,
     /// The search text.
     pub find: String,
 }
 
 impl Focus {
     /// The selected place.
-    pub fn place(&self) -> Option<&'static Place> {
+    pub fn place(&self) -> Option<&'static MapNode> {
         PLACES.get(self.at?)
     }
 
     /// Drops the selection if the reader has since chosen another truth to begin at.
-    pub fn settle(&mut self, from: Truth) {
+    pub fn settle(&mut self, from: RouteStart) {
         if self.from.replace(from).is_some_and(|before| before != from) {
             self.at = None;
         }
     }
 
     /// Whether the search finds a place, by its name, kind, sentence or source.
-    pub fn finds(&self, place: &Place) -> bool {
+    pub fn finds(&self, place: &MapNode) -> bool {
         [place.name, place.kind, place.words, place.source].into_iter().any(|text| self.is_in(text))
     }
 
     /// The places that it finds, those by name first.
-    pub fn found(&self) -> Vec<&'static Place> {
+    pub fn found(&self) -> Vec<&'static MapNode> {
         let mut found: Vec<_> = PLACES.iter().filter(|place| self.finds(place)).collect();
         machine::sort_by_key(&mut found, |place| !self.is_in(place.name));
         found
@@ -51,10 +51,13 @@ impl Focus {
     }
 }
 
-impl Texts for Focus {
-    const ALL: &'static [Text] = &[
-        Text { id: "at", help: words("the selected place of the map: `hotstuff`.") },
-        Text { id: figure::wire::SEARCH, help: words("words to search the map for: `Bracha`.") },
+impl TextParams for Focus {
+    const ALL: &'static [TextSpec] = &[
+        TextSpec { id: "at", help: words("the selected place of the map: `hotstuff`.") },
+        TextSpec {
+            id: figure::wire::SEARCH,
+            help: words("words to search the map for: `Bracha`."),
+        },
     ];
 
     fn text(&self, index: usize) -> Option<String> {
@@ -62,7 +65,7 @@ impl Texts for Focus {
         (!text.is_empty()).then(|| text.to_owned())
     }
 
-    fn take(&mut self, index: usize, text: &str) -> Result<(), String> {
+    fn parse_text(&mut self, index: usize, text: &str) -> Result<(), String> {
         if index == 1 {
             self.find = text.trim().to_owned();
         } else {

@@ -2,12 +2,12 @@
 
 use chapter::layers::Assumption;
 use machine::Ratio;
-use models::Type;
-use params::{Declared, Link, choice, params, percent};
+use models::CrdtType;
+use params::{Link, Parameters, choice, params, percent};
 
 choice! {
     /// What is shown.
-    pub enum Show {
+    pub enum Subject {
         /// Truths, designs and protocols, and which apply.
         Map "map" => "the map",
         /// Practical Byzantine fault tolerance. [Castro & Liskov 1999]
@@ -39,7 +39,7 @@ choice! {
 
 choice! {
     /// How votes are spread over views.
-    pub enum Views {
+    pub enum HotStuffMode {
         /// Each view has three rounds of votes.
         Apart "apart" => "three rounds of votes each",
         /// Each view has one, which the next leader counts; three views in a row decide.
@@ -51,7 +51,7 @@ choice! {
 
 choice! {
     /// How processes lie.
-    pub enum How {
+    pub enum ByzantineBehaviour {
         /// They tell the first half 1 and the others 0, and vote for both.
         TwoFaced "two-faced" => "say 1 and 0",
         /// They say nothing.
@@ -79,7 +79,7 @@ choice! {
 
 choice! {
     /// What attacking miners do.
-    pub enum Mining {
+    pub enum MiningAttack {
         /// They withhold a conflicting chain until it undoes a decision. [Rosenfeld 2012]
         Withhold "withhold" => "spend twice",
         /// They publish blocks just in time to displace those of others. [Eyal & Sirer 2014]
@@ -89,7 +89,7 @@ choice! {
 
 choice! {
     /// What replicas tell each other.
-    pub enum Sends {
+    pub enum ReplicationMode {
         /// Their whole states.
         States "states" => "states",
         /// The operations that they have applied, in causal order.
@@ -99,7 +99,7 @@ choice! {
 
 choice! {
     /// When a branch pays.
-    pub enum Pays {
+    pub enum PaymentRule {
         /// If the balance is positive as far as it knows.
         Merge "merge" => "at once",
         /// From its own share of the balance; then it asks others for theirs.
@@ -111,7 +111,7 @@ choice! {
 
 choice! {
     /// What happens when two meet.
-    pub enum Meet {
+    pub enum GossipMode {
         /// Who knows tells, who does not asks.
         Both "both" => "tell and ask",
         /// Who knows tells.
@@ -123,7 +123,7 @@ choice! {
 
 choice! {
     /// How many votes decide.
-    pub enum Quorum {
+    pub enum QuorumSize {
         /// So many that any two quorums share an honest process: 2f + 1 of 3f + 1.
         Enough "enough" => "enough",
         /// One vote fewer.
@@ -133,7 +133,7 @@ choice! {
 
 choice! {
     /// A truth that the way begins at.
-    pub enum Truth {
+    pub enum RouteStart {
         /// No deterministic protocol is sure to end in agreement. [Fischer 1985]
         Flp "flp" => "FLP",
         /// No silence proves a crash. [Chandra & Toueg 1996]
@@ -165,9 +165,9 @@ params! {
     /// The map.
     pub struct Params {
         /// What is shown: the map, or a protocol at work among liars.
-        "show" show: Choice(Show) = Show::Map, label "shown";
+        "show" show: Choice(Subject) = Subject::Map, label "shown";
         /// The truth that the way begins at: from there to a design that lives with it, and to what runs.
-        "from" from: Choice(Truth) = Truth::Flp, label "begin at", when ("show", "map");
+        "from" from: Choice(RouteStart) = RouteStart::Flp, label "begin at", when ("show", "map");
         /// Messages and steps may take any time.
         "async" asynchrony: Switch = true, label "asynchrony", when ("show", "map"), group "Assumed";
         /// Processes may crash.
@@ -189,9 +189,9 @@ params! {
         /// How many of them lie: A first, then the last, then B, and so on. Fewer than a third can be lived with.
         "f" liars: Count("liars") = 1, in 0..=6, link 99, label "liars", when ("show", "pbft|hotstuff|bracha|coin|rabin|local|close|chain"), group "Processes";
         /// How they lie.
-        "how" how: Choice(How) = How::TwoFaced, label "they", when ("show", "pbft|hotstuff|bracha|coin|rabin|local|close"), group "Processes";
+        "how" how: Choice(ByzantineBehaviour) = ByzantineBehaviour::TwoFaced, label "they", when ("show", "pbft|hotstuff|bracha|coin|rabin|local|close"), group "Processes";
         /// How many votes decide.
-        "quorum" quorum: Choice(Quorum) = Quorum::Enough, label "votes to decide", when ("show", "pbft|hotstuff|bracha|coin|local"), group "Processes";
+        "quorum" quorum: Choice(QuorumSize) = QuorumSize::Enough, label "votes to decide", when ("show", "pbft|hotstuff|bracha|coin|local"), group "Processes";
         /// Who decides the order of messages.
         "sched" scheduler: Choice(Scheduler) = Scheduler::RoundRobin, label "scheduler", when RUNS, group "Processes";
         /// Whether processes confirm their candidates before they open the coin, so that an adversary learns it too late. [MacBrough 2018]
@@ -207,27 +207,27 @@ params! {
         /// Whether a process decides a round after one that brought no news of crashes.
         "early" early: Switch = true, label "decide early", when ("show", "flood"), group "Processes";
         /// How many requests are ordered. More than one make a log, with a checkpoint after every second request and water marks four apart. [Castro & Liskov 1999]
-        "requests" requests: Count("requests") = 1, in 1..=super::log::REQUESTS_MAX, label "requests", when ("show", "pbft"), group "Processes";
+        "requests" requests: Count("requests") = 1, in 1..=super::pbft_log::REQUESTS_MAX, label "requests", when ("show", "pbft"), group "Processes";
         /// How votes are spread over views.
-        "views" views: Choice(Views) = Views::Apart, label "views", when ("show", "hotstuff"), group "Processes";
+        "views" views: Choice(HotStuffMode) = HotStuffMode::Apart, label "views", when ("show", "hotstuff"), group "Processes";
         /// What the liars do with their blocks.
-        "attack" mining: Choice(Mining) = Mining::Withhold, label "they", when ("show", "chain"), group "Processes";
+        "attack" mining: Choice(MiningAttack) = MiningAttack::Withhold, label "they", when ("show", "chain"), group "Processes";
         /// How many blocks decide what stands in the first of them.
         "deep" depth: Count("blocks") = 3, in 1..=12, label "blocks to decide", when ("show", "chain"), group "Processes";
         /// How long it takes all processes together to find a block, on average, in steps.
         "every" every: Count("steps") = 5, in 1..=60, label "a block every", when ("show", "chain"), group "Processes";
         /// What is replicated.
-        "type" data: Choice(Type) = Type::Counter, label "type", when ("show", "data"), group "Processes";
+        "type" data: Choice(CrdtType) = CrdtType::Counter, label "type", when ("show", "data"), group "Processes";
         /// What replicas tell each other.
-        "by" sends: Choice(Sends) = Sends::States, label "replicas send", when ("show", "data"), group "Processes";
+        "by" sends: Choice(ReplicationMode) = ReplicationMode::States, label "replicas send", when ("show", "data"), group "Processes";
         /// When a branch pays. The balance is 2 for each branch, and they have 1, 2, 3 and 4 customers in turn, who want 1 each.
-        "pay" pays: Choice(Pays) = Pays::Escrow, label "branches pay", when ("show", "bank"), group "Processes";
+        "pay" pays: Choice(PaymentRule) = PaymentRule::Escrow, label "branches pay", when ("show", "bank"), group "Processes";
         /// Whether a process joins what it hears with what it has, so that neither order nor repetition matters. If not, it adds up what it hears, takes it for newer, or puts it at the same position; an operation is applied as often as it is heard.
         "join" joins: Switch = true, label "states are joined", when ("show", "data"), group "Processes";
         /// How far physical clocks are apart, from the first process to the last, as a share of a step. Only hybrid clocks go by them.
         "skew" skew: Share = percent(20), in 0..=percent(100), label "clocks differ by", more, when ("show", "data"), group "Time";
         /// What processes do when they pick another one, once a step.
-        "meet" meet: Choice(Meet) = Meet::Both, label "they", when ("show", "gossip"), group "Processes";
+        "meet" meet: Choice(GossipMode) = GossipMode::Both, label "they", when ("show", "gossip"), group "Processes";
         /// The share of messages that is lost. Only gossip and requests between branches are repeated: the other protocols assume reliable channels, and may stall.
         "drop" loss: Share = 0, in 0..=percent(50), label "message loss", more, when RUNS, group "Faults";
         /// How many honest processes crash, from the first one on. They count against the same limit as liars.
@@ -247,7 +247,7 @@ params! {
     }
 }
 
-impl Show {
+impl Subject {
     /// Whether any of its processes can lie.
     pub fn has_liars(self) -> bool {
         !matches!(self, Self::Map | Self::Gossip | Self::Data | Self::Flood | Self::Bank)

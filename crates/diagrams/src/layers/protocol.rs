@@ -1,9 +1,9 @@
 //! Combines the workbench's protocols into one state machine, and describes their messages as text.
 
-use crate::kit::agreement::Shown;
+use crate::kit::agreement::ObservableConsensus;
 use crate::kit::one_of::one_of;
 use machine::NodeSet;
-use protocols::byzantine::approximate::Approximate;
+use protocols::byzantine::approximate::ApproximateAgreement;
 use protocols::byzantine::common_coin::{self, CommonCoin};
 use protocols::byzantine::hotstuff::{self, Certificate, HotStuff, Phase};
 use protocols::byzantine::local_coin::LocalCoin;
@@ -12,29 +12,29 @@ use protocols::byzantine::pbft::log::Log;
 use protocols::byzantine::pbft::{self, Pbft};
 use protocols::byzantine::rabin::Rabin;
 use protocols::byzantine::reliable_broadcast::{self, ReliableBroadcast};
-use protocols::byzantine::{Among, Byzantine, Word};
+use protocols::byzantine::{ByzantineProtocol, ByzantineSystem, MessageClaim};
+use protocols::consensus::bit_symbol;
 use protocols::consensus::flood_min::FloodMin;
 use protocols::consensus::gossip::{self, Gossip};
-use protocols::consensus::letter;
 use protocols::consensus::rounds::Rounds;
-use protocols::crdt::Replicated;
+use protocols::crdt::StateBasedCrdt;
 use protocols::crdt::escrow::{self, Bank};
-use protocols::crdt::operations::ByOperations;
+use protocols::crdt::operations::OperationBasedCrdt;
 
 one_of!(
-    Pbft(Among<Pbft>),
-    Log(Among<Log>),
-    HotStuff(Among<HotStuff>),
-    Broadcast(Among<ReliableBroadcast>),
-    Coin(Among<CommonCoin>),
-    Local(Among<LocalCoin>),
+    Pbft(ByzantineSystem<Pbft>),
+    Log(ByzantineSystem<Log>),
+    HotStuff(ByzantineSystem<HotStuff>),
+    Broadcast(ByzantineSystem<ReliableBroadcast>),
+    Coin(ByzantineSystem<CommonCoin>),
+    Local(ByzantineSystem<LocalCoin>),
     Flood(Rounds<FloodMin>),
     Gossip(Gossip),
     Chain(LongestChain),
-    Data(Replicated),
-    Close(Among<Approximate>),
-    Rabin(Among<Rabin>),
-    Operations(ByOperations),
+    Data(StateBasedCrdt),
+    Close(ByzantineSystem<ApproximateAgreement>),
+    Rabin(ByzantineSystem<Rabin>),
+    Operations(OperationBasedCrdt),
     Bank(Bank)
 );
 
@@ -42,14 +42,14 @@ impl Protocol {
     /// Who lies.
     pub fn liars(&self) -> NodeSet {
         match self {
-            Self::Pbft(Among { liars, .. })
-            | Self::Log(Among { liars, .. })
-            | Self::HotStuff(Among { liars, .. })
-            | Self::Broadcast(Among { liars, .. })
-            | Self::Coin(Among { liars, .. })
-            | Self::Local(Among { liars, .. })
-            | Self::Close(Among { liars, .. })
-            | Self::Rabin(Among { liars, .. })
+            Self::Pbft(ByzantineSystem { liars, .. })
+            | Self::Log(ByzantineSystem { liars, .. })
+            | Self::HotStuff(ByzantineSystem { liars, .. })
+            | Self::Broadcast(ByzantineSystem { liars, .. })
+            | Self::Coin(ByzantineSystem { liars, .. })
+            | Self::Local(ByzantineSystem { liars, .. })
+            | Self::Close(ByzantineSystem { liars, .. })
+            | Self::Rabin(ByzantineSystem { liars, .. })
             | Self::Chain(LongestChain { attackers: liars, .. }) => *liars,
             _ => NodeSet::default(),
         }
@@ -58,27 +58,29 @@ impl Protocol {
 
 impl Msg {
     /// How it stands to a value.
-    pub fn word(&self) -> Word {
+    pub fn word(&self) -> MessageClaim {
         match self {
-            Self::Pbft(msg) => Pbft::word(msg),
-            Self::Log(msg) => Log::word(msg),
-            Self::HotStuff(msg) => HotStuff::word(msg),
-            Self::Broadcast(msg) => ReliableBroadcast::word(msg),
-            Self::Coin(msg) | Self::Rabin(msg) => CommonCoin::word(msg),
-            Self::Local(msg) => LocalCoin::word(msg),
-            Self::Close(msg) => Approximate::word(msg),
-            Self::Chain(chain) => Word::Proposal(chain.says),
-            Self::Gossip(gossip::Message::Ask) | Self::Bank(escrow::Message::Ask(_)) => Word::None,
+            Self::Pbft(msg) => Pbft::claim(msg),
+            Self::Log(msg) => Log::claim(msg),
+            Self::HotStuff(msg) => HotStuff::claim(msg),
+            Self::Broadcast(msg) => ReliableBroadcast::claim(msg),
+            Self::Coin(msg) | Self::Rabin(msg) => CommonCoin::claim(msg),
+            Self::Local(msg) => LocalCoin::claim(msg),
+            Self::Close(msg) => ApproximateAgreement::claim(msg),
+            Self::Chain(chain) => MessageClaim::Proposal(chain.says),
+            Self::Gossip(gossip::Message::Ask) | Self::Bank(escrow::Message::Ask(_)) => {
+                MessageClaim::None
+            }
             Self::Gossip(_)
             | Self::Bank(_)
             | Self::Operations(_)
             | Self::Data(_)
-            | Self::Flood(_) => Word::Proposal(1),
+            | Self::Flood(_) => MessageClaim::Proposal(1),
         }
     }
 }
 
-impl Shown for Protocol {
+impl ObservableConsensus for Protocol {
     const COIN: &'static str = "sees a coin that says";
     const DROPPED: &'static str = "lost";
 
@@ -94,7 +96,7 @@ impl Shown for Protocol {
         }
     }
 
-    fn message(msg: &Msg) -> String {
+    fn describe_message(msg: &Msg) -> String {
         match msg {
             Msg::Pbft(msg) => pbft(msg),
             Msg::Log(msg) => msg.to_string(),
@@ -116,14 +118,14 @@ impl Shown for Protocol {
             Msg::Gossip(gossip::Message::Tell) => "the rumour".to_owned(),
             Msg::Gossip(gossip::Message::Ask) => "is there anything new?".to_owned(),
             Msg::Coin(common_coin::Message { round, says }) => match says {
-                common_coin::Says::Estimate(value) => {
+                common_coin::Payload::Estimate(value) => {
                     format!("in round {round} it was told {value}")
                 }
-                common_coin::Says::Candidate(value) => {
+                common_coin::Payload::Candidate(value) => {
                     format!("in round {round} it names {value}, which most were told")
                 }
-                common_coin::Says::Confirm(_) => format!("in round {round} it {msg}"),
-                common_coin::Says::Share => format!("its share of round {round}'s coin"),
+                common_coin::Payload::Confirm(_) => format!("in round {round} it {msg}"),
+                common_coin::Payload::Share => format!("its share of round {round}'s coin"),
             },
         }
     }
@@ -133,7 +135,7 @@ fn broadcast(msg: &reliable_broadcast::Message) -> String {
     use reliable_broadcast::Message::{Echo, Initial, Ready};
     let (Initial(value) | Echo(value) | Ready(value)) = *msg;
     // In agreement by local coins 2 stands for none.
-    let value = letter(Some(value).filter(|value| *value < 2));
+    let value = bit_symbol(Some(value).filter(|value| *value < 2));
     match msg {
         Initial(_) => format!("its value is {value}"),
         Echo(_) => format!("it was told {value}"),

@@ -1,41 +1,41 @@
 //! The diagram's run, which is either a route through the map or a protocol simulation.
 
 use super::focus::Settings;
-use super::params::Show;
+use super::params::Subject;
 use super::protocol::Protocol;
+use super::route::Route;
 use super::setup;
-use super::way::Way;
-use crate::kit::agreement::Ran;
+use crate::kit::agreement::ConsensusRun;
 use figure::run;
 use machine::Time;
-use params::Issue;
-use sim::{Input, Names};
+use params::Warning;
+use sim::{Input, NodeNames};
 
 /// The sequence that the playhead moves through.
 pub enum Run {
     /// A route through the map from a truth to its implementations, one node per step.
-    Way(Way),
+    Way(Route),
     /// A simulated protocol on the workbench.
-    Live(Box<Ran<Protocol>>),
+    Live(Box<ConsensusRun<Protocol>>),
 }
 
 impl Run {
     /// What the parameters ask for.
     pub fn new(params: &Settings, inputs: Vec<Input>, events: u64) -> Self {
         match params.set.show {
-            Show::Map => Self::Way(Way::new(params)),
+            Subject::Map => Self::Way(Route::new(params)),
             _ => Self::Live(Box::new(setup::open(&params.set, inputs, events))),
         }
     }
 
-    fn run(&self) -> &dyn run::Run<Notation = Names> {
+    fn run(&self) -> &dyn run::Run<Notation = NodeNames> {
         match self {
             Self::Way(way) => way,
             Self::Live(run) => run.as_ref(),
         }
     }
 
-    fn run_mut(&mut self) -> &mut dyn run::Run<Notation = Names> {
+    fn run_mut(&mut self) -> &mut dyn run::Run<Notation = NodeNames> {
         match self {
             Self::Way(way) => way,
             Self::Live(run) => run.as_mut(),
@@ -44,7 +44,7 @@ impl Run {
 }
 
 impl run::Run for Run {
-    type Notation = Names;
+    type Notation = NodeNames;
 
     fn work(&mut self, events: u32) -> bool {
         self.run_mut().work(events)
@@ -58,16 +58,16 @@ impl run::Run for Run {
         self.run().known_end()
     }
 
-    fn computed(&self) -> Time {
-        self.run().computed()
+    fn computed_until(&self) -> Time {
+        self.run().computed_until()
     }
 
-    fn events(&self) -> u64 {
-        self.run().events()
+    fn event_count(&self) -> u64 {
+        self.run().event_count()
     }
 
-    fn stopped(&self) -> bool {
-        self.run().stopped()
+    fn hit_limit(&self) -> bool {
+        self.run().hit_limit()
     }
 
     fn seek(&mut self, to: Time) {
@@ -90,15 +90,15 @@ impl run::Run for Run {
         self.run_mut().intervene(input)
     }
 
-    fn forget(&mut self, index: usize) {
-        self.run_mut().forget(index);
+    fn remove_input(&mut self, index: usize) {
+        self.run_mut().remove_input(index);
     }
 
-    fn issues(&self, names: &Names) -> Vec<Issue> {
-        self.run().issues(names)
+    fn warnings(&self, names: &NodeNames) -> Vec<Warning> {
+        self.run().warnings(names)
     }
 
-    fn missed(&self) -> &[Input] {
-        self.run().missed()
+    fn ineffective_inputs(&self) -> &[Input] {
+        self.run().ineffective_inputs()
     }
 }

@@ -1,11 +1,11 @@
 //! The workbench's network, and the planned interventions of adversaries and crashes.
 
-use super::params::{How, Params, Scheduler, Show};
+use super::params::{ByzantineBehaviour, Params, Scheduler, Subject};
 use super::protocol::{Msg, Protocol, State};
 use super::setup::{ROUND, STEP, liars};
 use machine::{NodeId, NodeSet};
-use protocols::byzantine::Word;
-use sim::{Delay, Intervention, Network, Planned, Setup, Unstable, World};
+use protocols::byzantine::MessageClaim;
+use sim::{Delay, Intervention, Network, PlannedIntervention, Setup, UnstablePeriod, World};
 
 /// The links between all processes.
 pub fn network(params: &Params) -> Network {
@@ -17,9 +17,9 @@ pub fn network(params: &Params) -> Network {
     let mut network = Network::uniform(Delay::Uniform(fastest, STEP));
     let late = Delay::Exponential { floor: STEP / 2, mean: STEP * 3 };
     network.unstable =
-        (params.gst > 0).then_some(Unstable { until: STEP * params.gst, delay: late });
+        (params.gst > 0).then_some(UnstablePeriod { until: STEP * params.gst, delay: late });
     network.loss = params.loss;
-    if params.how == How::Late {
+    if params.how == ByzantineBehaviour::Late {
         let (n, liars) = (params.processes, liars(params));
         network.delays.push(Delay::Uniform(STEP * 3, STEP * 13));
         network.kinds =
@@ -29,17 +29,17 @@ pub fn network(params: &Params) -> Network {
 }
 
 /// What happens anyway, while messages are under way.
-pub fn plan(params: &Params) -> Vec<Planned<Protocol>> {
+pub fn plan(params: &Params) -> Vec<PlannedIntervention<Protocol>> {
     let mut plan = Vec::new();
     let mut add = |count: u64, first, every: machine::Time, what| {
-        plan.extend((0..count).map(|at| Planned { at: every * at + first, what }));
+        plan.extend((0..count).map(|at| PlannedIntervention { at: every * at + first, what }));
     };
     let (steps, none) = (params.length, machine::Time::ZERO);
     match (params.show, params.scheduler) {
-        (Show::Flood, _) => add(params.bad, STEP / 4, ROUND, crash),
-        (Show::Local, Scheduler::RoundRobin) if params.ordered => add(steps, none, STEP, hold),
-        (Show::Local, Scheduler::Adversary) => add(steps, none, STEP, hold),
-        (Show::Coin, Scheduler::Adversary) => add(steps, none, STEP, read_coin),
+        (Subject::Flood, _) => add(params.bad, STEP / 4, ROUND, crash),
+        (Subject::Local, Scheduler::RoundRobin) if params.ordered => add(steps, none, STEP, hold),
+        (Subject::Local, Scheduler::Adversary) => add(steps, none, STEP, hold),
+        (Subject::Coin, Scheduler::Adversary) => add(steps, none, STEP, read_coin),
         (_, Scheduler::Adversary) => add(steps, none, STEP, split),
         _ => {}
     }
@@ -56,8 +56,10 @@ fn crash_next(world: &World<Protocol>, setup: &Setup<Protocol>) -> Vec<Intervent
 
 /// The first half of all processes hears of 1 first, and the others of 0.
 fn split(world: &World<Protocol>, setup: &Setup<Protocol>) -> Vec<Intervention> {
-    let held = world.flights().filter(|flight| {
-        let (Word::Proposal(value) | Word::Vote(value) | Word::Proof(value)) = flight.msg.word()
+    let held = world.in_flight_messages().filter(|flight| {
+        let (MessageClaim::Proposal(value)
+        | MessageClaim::Vote(value)
+        | MessageClaim::Proof(value)) = flight.msg.word()
         else {
             return false;
         };
@@ -73,25 +75,25 @@ fn read_coin(world: &World<Protocol>, setup: &Setup<Protocol>) -> Vec<Interventi
         State::Coin(state) => Some(state),
         _ => None,
     });
-    let flying = world.flights().filter_map(|flight| match flight.msg {
+    let flying = world.in_flight_messages().filter_map(|flight| match flight.msg {
         Msg::Coin(msg) => Some((flight.id, (flight.to, msg))),
         _ => None,
     });
     let (ids, flying): (Vec<_>, Vec<_>) = flying.unzip();
-    let held = among.machine.held(&states, &flying).into_iter();
+    let held = among.machine.withheld_messages(&states, &flying).into_iter();
     held.map(|at| Intervention::Delay { id: ids[at], by: STEP }).collect()
 }
 
 /// Some messages arrive after the others of their step.
 fn hold(world: &World<Protocol>, setup: &Setup<Protocol>) -> Vec<Intervention> {
     let Protocol::Local(among) = &setup.machine else { return Vec::new() };
-    let new = world.flights().filter(|flight| flight.sent == world.now());
+    let new = world.in_flight_messages().filter(|flight| flight.sent == world.now());
     let new = new.filter_map(|flight| match flight.msg {
         Msg::Local(msg) => Some((flight.id, (flight.to, msg))),
         _ => None,
     });
     let (ids, sent): (Vec<_>, Vec<_>) = new.unzip();
-    let held = among.machine.held(&sent).into_iter();
+    let held = among.machine.withheld_messages(&sent).into_iter();
     held.map(|at| Intervention::Delay { id: ids[at], by: STEP / 2 }).collect()
 }
 
@@ -103,7 +105,8 @@ fn crash(world: &World<Protocol>, setup: &Setup<Protocol>) -> Vec<Intervention> 
     let mut all = Vec::new();
     for after in (round * k..(round + 1) * k).filter(|after| after + k < setup.nodes) {
         let [victim, next] = [after, after + k].map(|at| NodeId((setup.nodes - 1 - at) as u8));
-        let sent = world.flights().filter(|flight| flight.from == victim && flight.to != next);
+        let sent =
+            world.in_flight_messages().filter(|flight| flight.from == victim && flight.to != next);
         all.extend(sent.map(|flight| Intervention::Drop(flight.id)));
         all.push(Intervention::Crash(victim));
     }

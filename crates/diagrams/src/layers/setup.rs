@@ -1,11 +1,14 @@
 //! Builds a workbench simulation from the parameters.
 
-use super::params::{How, Meet, Mining, Params, Pays, Quorum, Sends, Show, Views};
+use super::params::{
+    ByzantineBehaviour, GossipMode, HotStuffMode, MiningAttack, Params, PaymentRule, QuorumSize,
+    ReplicationMode, Subject,
+};
 use super::protocol::Protocol;
 use super::schedule::{network, plan};
-use crate::kit::agreement::{Ran, Writer};
+use crate::kit::agreement::{ConsensusRun, RecordWriter};
 use machine::{NodeId, NodeSet, Time};
-use protocols::byzantine::approximate::{Approximate, MOST};
+use protocols::byzantine::approximate::{ApproximateAgreement, MOST};
 use protocols::byzantine::common_coin::CommonCoin;
 use protocols::byzantine::hotstuff::HotStuff;
 use protocols::byzantine::local_coin::LocalCoin;
@@ -14,14 +17,14 @@ use protocols::byzantine::pbft::Pbft;
 use protocols::byzantine::pbft::log::Log;
 use protocols::byzantine::rabin::Rabin;
 use protocols::byzantine::reliable_broadcast::ReliableBroadcast;
-use protocols::byzantine::{Among, Byzantine, Lie, quorum};
+use protocols::byzantine::{ByzantineProtocol, ByzantineStrategy, ByzantineSystem, quorum};
 use protocols::consensus::Bit;
 use protocols::consensus::flood_min::FloodMin;
 use protocols::consensus::gossip::{Exchange, Gossip};
 use protocols::consensus::rounds::Rounds;
-use protocols::crdt::Replicated;
+use protocols::crdt::StateBasedCrdt;
 use protocols::crdt::escrow::{Bank, Rule};
-use protocols::crdt::operations::ByOperations;
+use protocols::crdt::operations::OperationBasedCrdt;
 use sim::{Clock, Input, Setup};
 
 /// One step: the longest time that a timely message takes.
@@ -37,7 +40,7 @@ const SHARE: u32 = 2;
 const UPDATES: u32 = 3;
 
 /// The run that these parameters and inputs make.
-pub fn open(params: &Params, inputs: Vec<Input>, events: u64) -> Ran<Protocol> {
+pub fn open(params: &Params, inputs: Vec<Input>, events: u64) -> ConsensusRun<Protocol> {
     let nodes = params.processes as usize;
     let mut setup = Setup::new(protocol(params), nodes, params.seed, network(params));
     setup.clocks = clocks(params);
@@ -45,12 +48,13 @@ pub fn open(params: &Params, inputs: Vec<Input>, events: u64) -> Ran<Protocol> {
     setup.inputs = inputs;
     setup.limits.events = events;
     let length = STEP * params.length;
-    let writer = Writer::new(proposals(params), liars(params)).counting(setup.machine.clone());
-    let run = Ran::new(setup, length, length, writer);
+    let writer = RecordWriter::new(proposals(params), liars(params))
+        .with_message_counts(setup.machine.clone());
+    let run = ConsensusRun::new(setup, length, length, writer);
     // A decision of the longest chain may be undone, so that run goes on.
     match params.show {
-        Show::Chain => run,
-        _ => run.ending(STEP, |writer| writer.record.settled()),
+        Subject::Chain => run,
+        _ => run.ending_after(STEP, |writer| writer.record.end_time()),
     }
 }
 
@@ -60,13 +64,14 @@ fn proposals(params: &Params) -> Vec<Option<Bit>> {
     let nodes = params.processes as usize;
     let one = |node: usize| match params.show {
         // Only the last ones have less than the others.
-        Show::Flood => (nodes - 1 - node).min(params.values as usize) as Bit,
-        Show::Local => Bit::from(node < nodes / 2),
+        Subject::Flood => (nodes - 1 - node).min(params.values as usize) as Bit,
+        Subject::Local => Bit::from(node < nodes / 2),
         _ => Bit::from(node < nodes / 2 + 1),
     };
-    let one_alone = matches!(params.show, Show::Broadcast | Show::Gossip);
+    let one_alone = matches!(params.show, Subject::Broadcast | Subject::Gossip);
     let has = |node: usize| {
-        !matches!(params.show, Show::Data | Show::Close | Show::Bank) && (!one_alone || node == 0)
+        !matches!(params.show, Subject::Data | Subject::Close | Subject::Bank)
+            && (!one_alone || node == 0)
     };
     (0..nodes).map(|node| has(node).then(|| one(node))).collect()
 }
@@ -83,57 +88,57 @@ pub fn liars(params: &Params) -> NodeSet {
 
 fn protocol(params: &Params) -> Protocol {
     let inputs: Vec<Bit> = proposals(params).into_iter().map(Option::unwrap_or_default).collect();
-    let quorum = quorum(inputs.len()) - usize::from(params.quorum == Quorum::Small);
+    let quorum = quorum(inputs.len()) - usize::from(params.quorum == QuorumSize::Small);
     let patience = STEP * params.patience;
     let coins = machine::hash_words(&[params.seed as u32]);
     match params.show {
-        Show::HotStuff => {
+        Subject::HotStuff => {
             let (chained, tenure) = match params.views {
-                Views::Apart => (false, 1),
-                Views::Chained => (true, 1),
-                Views::Lasting => (true, 4),
+                HotStuffMode::Apart => (false, 1),
+                HotStuffMode::Chained => (true, 1),
+                HotStuffMode::Lasting => (true, 4),
             };
             let machine = HotStuff { quorum, chained, tenure, ..HotStuff::new(inputs, patience) };
             Protocol::HotStuff(among(params, machine))
         }
-        Show::Pbft if params.has_log() => {
+        Subject::Pbft if params.has_log() => {
             let pbft = Pbft { quorum, ..Pbft::new(inputs, patience) };
             Protocol::Log(among(params, Log { pbft, requests: params.requests as u32 }))
         }
-        Show::Broadcast => {
+        Subject::Broadcast => {
             let machine = ReliableBroadcast { quorum, ..ReliableBroadcast::new(inputs) };
             Protocol::Broadcast(among(params, machine))
         }
-        Show::Coin => Protocol::Coin(among(
+        Subject::Coin => Protocol::Coin(among(
             params,
             CommonCoin { quorum, bound: params.bound, ..CommonCoin::new(inputs, coins) },
         )),
-        Show::Rabin => Protocol::Rabin(among(params, Rabin { inputs, coins })),
-        Show::Local => {
+        Subject::Rabin => Protocol::Rabin(among(params, Rabin { inputs, coins })),
+        Subject::Local => {
             let broadcast = ReliableBroadcast { quorum, ..ReliableBroadcast::new(inputs) };
             Protocol::Local(among(params, LocalCoin { broadcast }))
         }
-        Show::Flood => {
+        Subject::Flood => {
             let (k, rounds) = (params.values as u8, params.rounds as u32);
             let protocol = FloodMin { inputs, k, rounds, early: params.early };
             Protocol::Flood(Rounds { length: ROUND, ..Rounds::new(protocol) })
         }
-        Show::Chain => Protocol::Chain(miners(params, inputs)),
-        Show::Bank => Protocol::Bank(bank(params, inputs)),
-        Show::Gossip => {
+        Subject::Chain => Protocol::Chain(miners(params, inputs)),
+        Subject::Bank => Protocol::Bank(bank(params, inputs)),
+        Subject::Gossip => {
             let exchange = match params.meet {
-                Meet::Both => Exchange::PushPull,
-                Meet::Push => Exchange::Push,
-                Meet::Pull => Exchange::Pull,
+                GossipMode::Both => Exchange::PushPull,
+                GossipMode::Push => Exchange::Push,
+                GossipMode::Pull => Exchange::Pull,
             };
             Protocol::Gossip(Gossip { inputs, exchange, round: STEP, rounds: params.length as u32 })
         }
-        Show::Close => Protocol::Close(among(params, Approximate::new(values(params)))),
-        Show::Data if params.sends == Sends::Operations => {
-            Protocol::Operations(ByOperations(replicated(params, inputs)))
+        Subject::Close => Protocol::Close(among(params, ApproximateAgreement::new(values(params)))),
+        Subject::Data if params.sends == ReplicationMode::Operations => {
+            Protocol::Operations(OperationBasedCrdt(replicated(params, inputs)))
         }
-        Show::Data => Protocol::Data(replicated(params, inputs)),
-        Show::Pbft | Show::Map => {
+        Subject::Data => Protocol::Data(replicated(params, inputs)),
+        Subject::Pbft | Subject::Map => {
             Protocol::Pbft(among(params, Pbft { quorum, ..Pbft::new(inputs, patience) }))
         }
     }
@@ -142,8 +147,8 @@ fn protocol(params: &Params) -> Protocol {
 /// Miners of equal power.
 pub fn miners(params: &Params, inputs: Vec<Bit>) -> LongestChain {
     let attack = match params.mining {
-        Mining::Withhold => Attack::Withhold,
-        Mining::Selfish => Attack::Selfish,
+        MiningAttack::Withhold => Attack::Withhold,
+        MiningAttack::Selfish => Attack::Selfish,
     };
     let alone = STEP * params.every * params.processes;
     let intervals = (alone, alone / params.liars.max(1));
@@ -152,15 +157,15 @@ pub fn miners(params: &Params, inputs: Vec<Bit>) -> LongestChain {
 
 fn bank(params: &Params, inputs: Vec<Bit>) -> Bank {
     let rule = match params.pays {
-        Pays::Merge => Rule::Merge,
-        Pays::Escrow => Rule::Escrow,
-        Pays::Central => Rule::Central,
+        PaymentRule::Merge => Rule::Merge,
+        PaymentRule::Escrow => Rule::Escrow,
+        PaymentRule::Central => Rule::Central,
     };
     Bank { inputs, share: SHARE, rule, round: STEP }
 }
 
-fn replicated(params: &Params, inputs: Vec<Bit>) -> Replicated {
-    Replicated {
+fn replicated(params: &Params, inputs: Vec<Bit>) -> StateBasedCrdt {
+    StateBasedCrdt {
         inputs,
         data: params.data.empty(),
         updates: UPDATES,
@@ -183,13 +188,13 @@ pub fn values(params: &Params) -> Vec<u32> {
     (0..=last).map(|node| node * MOST / last).collect()
 }
 
-fn among<M: Byzantine>(params: &Params, machine: M) -> Among<M> {
+fn among<M: ByzantineProtocol>(params: &Params, machine: M) -> ByzantineSystem<M> {
     let lie = match params.how {
-        How::Silent => Lie::Silence,
-        How::TwoFaced => Lie::TwoFaces,
-        How::Denying => Lie::Denial,
-        How::Twice => Lie::DoubleVotes,
-        How::Late => Lie::Lateness,
+        ByzantineBehaviour::Silent => ByzantineStrategy::Silence,
+        ByzantineBehaviour::TwoFaced => ByzantineStrategy::TwoFaces,
+        ByzantineBehaviour::Denying => ByzantineStrategy::Denial,
+        ByzantineBehaviour::Twice => ByzantineStrategy::DoubleVotes,
+        ByzantineBehaviour::Late => ByzantineStrategy::Lateness,
     };
-    Among { machine, liars: liars(params), lie }
+    ByzantineSystem { machine, liars: liars(params), lie }
 }

@@ -1,15 +1,15 @@
 //! Configures the replicas and their modes, and checks that each mode keeps its guarantee.
 
 use super::ENTRY;
-use super::believed::{self, NAMES, Span, Told};
 use super::draw::Picture;
 use super::params::{Breaker, Params, Policy};
-use crate::kit::cluster::{CONVERGED, Clustered, Design, Known, Stage};
-use figure::{Claim, Entry, Frame, Reading, Standing, Verdict};
+use super::periods::{self, ModePeriod, NAMES, ResponseCounts};
+use crate::kit::cluster::{CONVERGED, ClusterConfig, ClusterDiagram, ClusterReport, DrawContext};
+use figure::{Claim, Entry, Frame, Metric, Verdict, VerdictStatus};
 use machine::{NodeId, Ratio, Time};
 use protocols::store::any::{Either, Store};
 use protocols::store::dynamo::{self, Dynamo};
-use protocols::store::modes::breaker::{self, Callers, Fate};
+use protocols::store::modes::breaker::{self, CallOutcome, CallerConfig};
 use protocols::store::modes::{Mode, Modes};
 use protocols::store::raft::Raft;
 use scene::{Scene, number};
@@ -19,7 +19,7 @@ pub const KEPT: Claim = ("contract", "every mode kept its promise");
 
 /// The diagram of modes of operation.
 #[derive(Default)]
-pub struct Operation;
+pub struct OperatingModes;
 
 fn store(params: &Params) -> Store {
     let servers = params.replicas as u8;
@@ -39,7 +39,7 @@ fn store(params: &Params) -> Store {
             n: 3,
             r: 2,
             w: 2,
-            conflict: dynamo::Conflict::LastWriterWins,
+            conflict: dynamo::ConflictResolution::LastWriterWins,
             handoff: Some(Time::ms(100)),
             anti_entropy: Some(Time::ms(200)),
             suspect_after: (round_trip * 3 / 2).min(params.clients.timeout / 3).max(Time::ms(1)),
@@ -49,22 +49,24 @@ fn store(params: &Params) -> Store {
     }
 }
 
-impl Clustered for Operation {
+impl ClusterDiagram for OperatingModes {
     const ENTRY: &'static Entry = &ENTRY;
     type Params = Params;
     type Store = Modes<Store>;
 
-    fn design(params: &Params) -> Design<'_, Modes<Store>> {
+    fn config(params: &Params) -> ClusterConfig<'_, Modes<Store>> {
         let server = Modes {
             store: store(params),
             servers: params.replicas as u8,
             patience: params.patience,
             hold: params.hold,
             refuses: params.policy == Policy::Cp,
-            callers: Callers {
+            callers: CallerConfig {
                 count: params.callers as u8,
                 policy: match params.breaker {
-                    Breaker::Own => breaker::Policy::in_a_row(params.trips as u8, params.rest),
+                    Breaker::Own => {
+                        breaker::Policy::consecutive_failures(params.trips as u8, params.rest)
+                    }
                     Breaker::Hystrix => breaker::Policy::HYSTRIX,
                     Breaker::Resilience4j => breaker::Policy::RESILIENCE4J,
                 },
@@ -72,7 +74,7 @@ impl Clustered for Operation {
                 budget: (params.budget != Ratio::ONE).then_some(params.budget),
             },
         };
-        Design {
+        ClusterConfig {
             server,
             servers: params.replicas,
             network: &params.network,
@@ -85,58 +87,58 @@ impl Clustered for Operation {
         }
     }
 
-    fn draw(&mut self, stage: Stage<'_, Self>, frame: Frame, into: &mut Scene) {
+    fn draw(&mut self, stage: DrawContext<'_, Self>, frame: Frame, into: &mut Scene) {
         Picture::of(stage).draw(frame, into);
     }
 
-    fn verdicts(&self, params: &Params, known: &Known<'_>) -> Vec<Verdict> {
+    fn verdicts(&self, params: &Params, known: &ClusterReport<'_>) -> Vec<Verdict> {
         let mut verdicts = vec![contract(params, known)];
         verdicts.extend(known.verdicts());
         verdicts.retain(|verdict| verdict.id != CONVERGED.0);
         verdicts
     }
 
-    fn readout(&self, params: &Params, known: &Known<'_>) -> Vec<Reading> {
-        let spans = believed::spans(known);
-        let sum = |chosen: &dyn Fn(&Span) -> bool| {
-            let lengths = spans.iter().filter(|span| chosen(span)).map(Span::length);
+    fn metrics(&self, params: &Params, known: &ClusterReport<'_>) -> Vec<Metric> {
+        let spans = periods::spans(known);
+        let sum = |chosen: &dyn Fn(&ModePeriod) -> bool| {
+            let lengths = spans.iter().filter(|span| chosen(span)).map(ModePeriod::length);
             lengths.fold(Time::ZERO, |sum, length| sum + length)
         };
-        let longest = spans.iter().filter(|span| span.is_wrong()).map(Span::length).max();
-        let changes = known.modes().filter(|one| one.2 == Mode::Minority).count();
+        let longest = spans.iter().filter(|span| span.is_wrong()).map(ModePeriod::length).max();
+        let changes = known.mode_changes().filter(|one| one.2 == Mode::Minority).count();
         let mut readout = vec![
-            Reading::s("wrong", "in the wrong mode, all together", Some(sum(&Span::is_wrong)))
+            Metric::s("wrong", "in the wrong mode, all together", Some(sum(&ModePeriod::is_wrong)))
                 .decimals(2),
-            Reading::s("longest", "in the wrong mode, at most", longest).decimals(2),
-            Reading::s("bound", "patience + delay", params.bound()).decimals(2),
-            Reading::count("fallen", "times in a minority", changes as u64),
+            Metric::s("longest", "in the wrong mode, at most", longest).decimals(2),
+            Metric::s("bound", "patience + delay", params.bound()).decimals(2),
+            Metric::count("fallen", "times in a minority", changes as u64),
         ];
-        readout.extend(known.readout());
+        readout.extend(known.metrics());
         for (id, label, fate) in [
-            ("stopped", "stopped by a breaker", Fate::Stopped),
-            ("shed", "not admitted", Fate::Shed),
-            ("retried", "retries let through", Fate::Retried),
-            ("over-budget", "retries over budget", Fate::OverBudget),
+            ("stopped", "stopped by a breaker", CallOutcome::Stopped),
+            ("shed", "not admitted", CallOutcome::Shed),
+            ("retried", "retries let through", CallOutcome::Retried),
+            ("over-budget", "retries over budget", CallOutcome::OverBudget),
         ] {
-            readout.push(Reading::count(id, label, known.gated(fate)));
+            readout.push(Metric::count(id, label, known.count_calls(fate)));
         }
         readout
     }
 
-    fn tasks(&self, params: &Params, known: &Known<'_>) -> Vec<(&'static str, bool)> {
-        let spans = believed::spans(known);
-        let blind = |span: &Span| span.mode == Mode::Target && span.majority == Some(false);
+    fn tasks(&self, params: &Params, known: &ClusterReport<'_>) -> Vec<(&'static str, bool)> {
+        let spans = periods::spans(known);
+        let blind = |span: &ModePeriod| span.mode == Mode::Target && span.majority == Some(false);
         let both = spans.iter().any(|span| blind(span) && span.length() >= Time::ms(500));
         let by_time = spans.iter().any(|span| span.mode == Mode::Minority && span.is_wrong());
-        let never_cut = known.turns().next().is_none_or(|first| first == Time::ZERO);
-        let cuts = known.turns().count() / 2;
+        let never_cut = known.reachability_changes().next().is_none_or(|first| first == Time::ZERO);
+        let cuts = known.reachability_changes().count() / 2;
         let fallen = |server: u8| {
-            let its = known.modes().filter(|one| one.1 == NodeId(server)).map(|one| one.2);
+            let its = known.mode_changes().filter(|one| one.1 == NodeId(server)).map(|one| one.2);
             let all: Vec<Mode> = [Mode::Target].into_iter().chain(its).collect();
             all.windows(2).filter(|two| *two == [Mode::Target, Mode::Minority]).count()
         };
         let most = (0..params.replicas as u8).map(fallen).max().unwrap_or(0);
-        let recovered = believed::told(known, &spans, params.way())[Mode::Recovery as usize];
+        let recovered = periods::told(known, &spans, params.way())[Mode::Recovery as usize];
         vec![
             ("both", both),
             ("time", by_time && never_cut),
@@ -147,25 +149,25 @@ impl Clustered for Operation {
 }
 
 /// Whether each mode kept its promise, by what clients were told.
-fn contract(params: &Params, known: &Known<'_>) -> Verdict {
+fn contract(params: &Params, known: &ClusterReport<'_>) -> Verdict {
     let (policy, told) =
-        (params.policy, believed::told(known, &believed::spans(known), params.way()));
+        (params.policy, periods::told(known, &periods::spans(known), params.way()));
     let broken = (0..NAMES.len()).find(|mode| !keeps(policy, *mode, &told[*mode]));
     let verdict = |standing, label: &str, why| Verdict::new(KEPT.0, label, standing, why);
     match broken {
         None => {
             let why =
                 "Clients of replicas in each mode were told what that mode promises.".to_owned();
-            verdict(Standing::Holds, KEPT.1, why)
+            verdict(VerdictStatus::Holds, KEPT.1, why)
         }
         Some(mode) => {
-            let Told { answered, stale, refused, unanswered } = told[mode];
+            let ResponseCounts { answered, stale, refused, unanswered } = told[mode];
             let why = format!(
                 "In the mode {} a replica {}. Clients got {answered} answers, {stale} of them old, {refused} refusals and {unanswered} times nothing.",
                 NAMES[mode],
                 promise(policy, mode),
             );
-            verdict(Standing::Violated, "a mode broke its promise", why)
+            verdict(VerdictStatus::Violated, "a mode broke its promise", why)
         }
     }
 }
@@ -180,7 +182,7 @@ pub fn promise(policy: Policy, mode: usize) -> &'static str {
 }
 
 /// Whether it was kept.
-pub fn keeps(policy: Policy, mode: usize, told: &Told) -> bool {
+pub fn keeps(policy: Policy, mode: usize, told: &ResponseCounts) -> bool {
     match (policy, mode) {
         (Policy::Cp, 0) => told.stale == 0,
         (Policy::Cp, _) => told.answered == 0,

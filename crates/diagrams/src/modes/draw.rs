@@ -6,64 +6,68 @@
 mod board;
 mod states;
 
-use super::believed::{self, Call, FLOOR, NAMES, Span, Told};
-use super::diagram::{Operation, keeps, long, promise};
+use super::diagram::{OperatingModes, keeps, long, promise};
 use super::params::Policy;
+use super::periods::{self, BreakerPeriod, FLOOR, ModePeriod, NAMES, ResponseCounts};
 use super::target::ModesTarget;
-use crate::kit::cluster::{Stage, zoom_to};
+use crate::kit::cluster::{DrawContext, zoom_for_window};
 use crate::kit::lanes::{self, SpaceTime};
-use crate::kit::parts::signs::{MIDDLE, kept};
-use figure::{Frame, SAMPLE, Server, Sign, words};
+use crate::kit::parts::symbols::{MIDDLE, check_or_cross};
+use figure::{Frame, LegendSymbol, SAMPLE, Server, words};
 use machine::{NodeId, NodeSet, Time};
 use protocols::store::modes::Mode;
 use scene::layout::Lanes;
 use scene::metrics::ellipsize;
-use scene::{Hit, Lettering, Point, Rect, Scene, Shape, Style, Token, number};
+use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token, number};
 
 /// The signs that the views of a cluster do without.
-pub const SIGNS: &[Sign] = &[
-    Sign {
+pub const SIGNS: &[LegendSymbol] = &[
+    LegendSymbol {
         id: "target",
         name: words("target: hears a majority"),
         draw: |s| bar(s, BAR, Mode::Target as usize, false),
     },
-    Sign {
+    LegendSymbol {
         id: "minority",
         name: words("takes itself for a minority"),
         draw: |s| bar(s, BAR, Mode::Minority as usize, false),
     },
-    Sign {
+    LegendSymbol {
         id: "recovery",
         name: words("hears a majority again, and waits"),
         draw: |s| bar(s, BAR, Mode::Recovery as usize, false),
     },
-    Sign {
+    LegendSymbol {
         id: "floor",
         name: words("floor: no side has a majority"),
         draw: |s| bar(s, BAR, FLOOR, false),
     },
-    Sign {
+    LegendSymbol {
         id: "wrong",
         name: words("hatched: in the wrong mode"),
         draw: |s| bar(s, BAR, Mode::Target as usize, true),
     },
-    Sign {
+    LegendSymbol {
         id: "truth",
         name: words("could in fact reach a majority"),
         draw: |s| s.line(Point::new(2.0, MIDDLE.y), Point::new(SAMPLE.0 - 2.0, MIDDLE.y), TRUTH),
     },
-    Sign {
+    LegendSymbol {
         id: "call",
         name: words("service in front: its breaker is closed, open, or tries"),
         draw: |s| bar(s, Rect { y: 7.0, h: 5.0, ..BAR }, Mode::Target as usize, false),
     },
-    Sign {
+    LegendSymbol {
         id: "news",
         name: words("how fresh a replica's news of another is"),
         draw: |s| board::gauge(s, BAR, 0.6),
     },
-    Sign { id: "changed", name: words("change of mode"), draw: |s| changed(s, MIDDLE) },
-    Sign { id: "promise", name: words("what a mode promises"), draw: |s| kept(s, MIDDLE, true) },
+    LegendSymbol { id: "changed", name: words("change of mode"), draw: |s| changed(s, MIDDLE) },
+    LegendSymbol {
+        id: "promise",
+        name: words("what a mode promises"),
+        draw: |s| check_or_cross(s, MIDDLE, true),
+    },
 ];
 
 const BAR: Rect = Rect { x: 2.0, y: 3.0, w: SAMPLE.0 - 4.0, h: SAMPLE.1 - 6.0 };
@@ -100,23 +104,23 @@ fn changed(scene: &mut Scene, at: Point) {
 
 /// The data that the views draw.
 pub struct Picture<'a> {
-    stage: Stage<'a, Operation>,
-    spans: Vec<Span>,
+    stage: DrawContext<'a, OperatingModes>,
+    spans: Vec<ModePeriod>,
     changes: Vec<(Time, NodeId, Mode, NodeSet)>,
-    told: [Told; 4],
-    calls: Vec<Call>,
+    told: [ResponseCounts; 4],
+    calls: Vec<BreakerPeriod>,
     now: Time,
 }
 
 impl<'a> Picture<'a> {
     /// Of a moment of a run.
-    pub fn of(stage: Stage<'a, Operation>) -> Self {
+    pub fn of(stage: DrawContext<'a, OperatingModes>) -> Self {
         let now = stage.run.playhead().now();
-        let known = stage.watch.known(stage.run, now);
-        let spans = believed::spans(&known);
+        let known = stage.watch.report(stage.run, now);
+        let spans = periods::spans(&known);
         let (told, changes) =
-            (believed::told(&known, &spans, stage.params.way()), known.modes().collect());
-        let calls = believed::calls(&known, stage.params.callers as u8);
+            (periods::told(&known, &spans, stage.params.way()), known.mode_changes().collect());
+        let calls = periods::calls(&known, stage.params.callers as u8);
         Self { spans, changes, told, calls, now, stage }
     }
 
@@ -153,11 +157,11 @@ impl<'a> Picture<'a> {
             5 => states::draw(&self.spans, self.now, area, scene),
             // The history has the axis of time that the modes have.
             4 => {
-                let Stage { run, watch, .. } = &mut self.stage;
-                watch.draw_view(run, (2, area, zoom_to(run, window)), scene);
+                let DrawContext { run, watch, .. } = &mut self.stage;
+                watch.draw_view(run, (2, area, zoom_for_window(run, window)), scene);
             }
             view => {
-                let Stage { run, watch, .. } = &mut self.stage;
+                let DrawContext { run, watch, .. } = &mut self.stage;
                 watch.draw_view(run, (view - 2, area, zoom), scene);
             }
         }
@@ -178,7 +182,7 @@ impl<'a> Picture<'a> {
         for lane in 0..count {
             let at = Point::new(rect.x - 12.0, lanes.y(lane));
             let name = NodeId(lane as u8).to_string();
-            scene.text_middle(at, name, Lettering::new(13.0).bold().end());
+            scene.text_middle(at, name, TextStyle::new(13.0).bold().end());
         }
         let x = |at: Time| lanes.x(at.as_us()).max(rect.x);
         scene.clip(Rect { x: rect.x - 4.0, w: rect.w + 8.0, ..rect }, |scene| {
@@ -195,7 +199,7 @@ impl<'a> Picture<'a> {
                 bar(scene, rect, *mode as usize, false);
                 let target = ModesTarget::Call(Server(*server), *place, times.0.as_us());
                 let words = self.capsule(*server, *place + 1, times.0);
-                scene.add_hit(Hit::pointer(target, words, rect).sign("call"));
+                scene.add_hit(Hit::pointer_only(target, words, rect).symbol("call"));
             }
             for (at, server, mode, heard) in self.changes.iter().filter(|one| one.0 >= from) {
                 let at = Point::new(x(*at), lanes.y(server.index()) - rise + height / 2.0);
@@ -203,14 +207,14 @@ impl<'a> Picture<'a> {
                 let words = format!("{server} changes to {}: it hears {heard}", mode.name());
                 let target = ModesTarget::Change(Server(*server), at.x as u32);
                 scene.add_hit(
-                    Hit::pointer(target, words, Rect::around(at, 5.0, 5.0)).sign("changed"),
+                    Hit::pointer_only(target, words, Rect::around(at, 5.0, 5.0)).symbol("changed"),
                 );
             }
         });
         lanes::playhead(scene, &lanes, self.now);
     }
 
-    fn draw_span(&self, scene: &mut Scene, span: &Span, place: Rect) {
+    fn draw_span(&self, scene: &mut Scene, span: &ModePeriod, place: Rect) {
         let Some(majority) = span.majority else {
             let y = place.center().y;
             return scene.line(
@@ -230,14 +234,14 @@ impl<'a> Picture<'a> {
             long(span.length()),
         );
         let target = ModesTarget::Span(Server(span.server), span.times.0.as_us());
-        scene.add_hit(Hit::pointer(target, words, place).sign(sign));
+        scene.add_hit(Hit::pointer_only(target, words, place).symbol(sign));
         if majority {
             let y = place.bottom() + 4.0;
             scene.line(Point::new(place.x, y), Point::new(place.right(), y), TRUTH);
             let line = Rect::new(place.x, y - 2.0, place.w, 4.0);
             let target = ModesTarget::Truth(Server(span.server), span.times.0.as_us());
             let words = format!("{} could reach a majority", span.server);
-            scene.add_hit(Hit::pointer(target, words, line).sign("truth"));
+            scene.add_hit(Hit::pointer_only(target, words, line).symbol("truth"));
         }
     }
 
@@ -246,7 +250,8 @@ impl<'a> Picture<'a> {
     fn capsule(&self, server: NodeId, place: u8, now: Time) -> String {
         let seconds = |at: Time| number::seconds(at.as_us(), 3);
         if place > 0 {
-            let is_its = |one: &&Call| (one.0, one.1 + 1) == (server, place) && one.2.0 <= now;
+            let is_its =
+                |one: &&BreakerPeriod| (one.0, one.1 + 1) == (server, place) && one.2.0 <= now;
             let (since, mode) = self
                 .calls
                 .iter()
@@ -285,7 +290,7 @@ impl<'a> Picture<'a> {
             bar(scene, sample, mode, false);
             let name = NAMES[mode];
             let words = format!("{name}: {}", promise(policy, mode));
-            let lettering = Lettering::new(12.0).bold();
+            let lettering = TextStyle::new(12.0).bold();
             let (width, counts_at) = if wide {
                 (area.w * 0.46 - 44.0, Point::new(area.x + area.w * 0.46, y + 12.0))
             } else {
@@ -293,21 +298,23 @@ impl<'a> Picture<'a> {
             };
             let text = ellipsize(&words, lettering.font, width);
             scene.text(Point::new(area.x + 38.0, y + 12.0), text, lettering);
-            let Told { answered, stale, refused, unanswered } = *told;
+            let ResponseCounts { answered, stale, refused, unanswered } = *told;
             let counts = format!(
                 "{answered} answered, {stale} old; {refused} refused, {unanswered} unanswered"
             );
             // In a low row they are told to who points there.
             if wide || height >= 34.0 {
-                let small = Lettering::new(11.5).muted();
+                let small = TextStyle::new(11.5).muted();
                 let room = area.right() - counts_at.x - 30.0;
                 scene.text(counts_at, ellipsize(&counts, small.font, room), small);
             }
             let mark = Point::new(area.right() - 18.0, y + 8.0);
-            kept(scene, mark, keeps(policy, mode, told));
+            check_or_cross(scene, mark, keeps(policy, mode, told));
             let place = Rect::new(area.x + 12.0, y, area.w - 24.0, height - 6.0);
             let label = format!("{words}: {counts}");
-            scene.add_hit(Hit::pointer(ModesTarget::Promise(name), label, place).sign("promise"));
+            scene.add_hit(
+                Hit::pointer_only(ModesTarget::Promise(name), label, place).symbol("promise"),
+            );
         }
     }
 }

@@ -1,6 +1,6 @@
 //! The diagram's parameters.
 
-use crate::kit::cluster::groups::{Clients, Faults, Network, Shape};
+use crate::kit::cluster::param_groups::{Clients, Faults, Network, Shape};
 use machine::{Ratio, Time};
 use params::{choice, ms, params, percent, secs};
 

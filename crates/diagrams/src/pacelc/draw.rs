@@ -1,23 +1,23 @@
 //! Draws the PACELC decision tree, with each store in the leaf that matches its behaviour.
 
-use super::leaves::{self, Found, LEAVES, Leaf, Leaves};
+use super::measurements::{self, LEAVES, Measurement, Measurements, PacelcClass};
 use super::params::Settings;
 use super::target::PacelcTarget;
 use super::text_alternative::percent;
-use crate::kit::parts::signs::MIDDLE;
+use crate::kit::parts::symbols::MIDDLE;
 use crate::kit::setups::Setup;
-use figure::{SAMPLE, Sign, Standing, words};
+use figure::{LegendSymbol, SAMPLE, VerdictStatus, words};
 use scene::metrics::{ellipsize, text_width};
-use scene::{Anchor, Font, Hit, Lettering, Point, Rect, Scene, Shape, Style, Token, number};
+use scene::{Anchor, Font, Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token, number};
 
 /// What the diagram draws besides the signs of every cluster and of the map.
-pub const SIGNS: &[Sign] = &[
-    Sign {
+pub const SIGNS: &[LegendSymbol] = &[
+    LegendSymbol {
         id: "question",
         name: words("question to the store"),
         draw: |scene| scene.mark(MIDDLE, Shape::Diamond, 7.0, QUESTION),
     },
-    Sign {
+    LegendSymbol {
         id: "leaf",
         name: words("how a store behaved"),
         draw: |scene| {
@@ -25,26 +25,30 @@ pub const SIGNS: &[Sign] = &[
             scene.rect(rect, 3.0, Style::stroke(Token::Ink, 1.25).filled(Token::Surface));
         },
     },
-    Sign { id: "agrees", name: words("linearizable"), draw: |s| mark(s, MIDDLE, Standing::Holds) },
-    Sign {
+    LegendSymbol {
+        id: "agrees",
+        name: words("linearizable"),
+        draw: |s| mark(s, MIDDLE, VerdictStatus::Holds),
+    },
+    LegendSymbol {
         id: "contradicts",
         name: words("not linearizable"),
-        draw: |s| mark(s, MIDDLE, Standing::Violated),
+        draw: |s| mark(s, MIDDLE, VerdictStatus::Violated),
     },
-    Sign {
+    LegendSymbol {
         id: "unjudged",
         name: words("not judged"),
-        draw: |s| mark(s, MIDDLE, Standing::Unknown),
+        draw: |s| mark(s, MIDDLE, VerdictStatus::Unknown),
     },
 ];
 
 const QUESTION: Style = Style::stroke(Token::Ink, 1.5).filled(Token::Surface);
 
-fn mark(scene: &mut Scene, at: Point, standing: Standing) {
+fn mark(scene: &mut Scene, at: Point, standing: VerdictStatus) {
     let (shape, size, style) = match standing {
-        Standing::Holds => (Shape::Check, 4.0, Style::stroke(Token::Green, 2.0)),
-        Standing::Violated => (Shape::Cross, 3.5, Style::stroke(Token::Red, 2.0)),
-        Standing::Unknown => (Shape::Circle, 2.0, Style::fill(Token::Gray)),
+        VerdictStatus::Holds => (Shape::Check, 4.0, Style::stroke(Token::Green, 2.0)),
+        VerdictStatus::Violated => (Shape::Cross, 3.5, Style::stroke(Token::Red, 2.0)),
+        VerdictStatus::Unknown => (Shape::Circle, 2.0, Style::fill(Token::Gray)),
     };
     scene.mark(at, shape, size, style);
 }
@@ -54,7 +58,7 @@ pub struct Tree<'a> {
     /// The settings.
     pub set: &'a Settings,
     /// The measured behaviour of each store.
-    pub leaves: &'a Leaves,
+    pub leaves: &'a Measurements,
 }
 
 /// A tree is drawn where each leaf has so much room; else leaves stand below each other.
@@ -66,8 +70,8 @@ const LINES: [f32; 2] = [32.0, 48.0];
 
 impl Tree<'_> {
     /// The leaf of the store that is shown.
-    fn shown(&self) -> Option<Leaf> {
-        self.leaves.of(self.set.store).map(Found::leaf)
+    fn shown(&self) -> Option<PacelcClass> {
+        self.leaves.of(self.set.store).map(Measurement::leaf)
     }
 
     /// Draws it.
@@ -104,7 +108,8 @@ impl Tree<'_> {
 
     /// The leaves below each other.
     fn draw_list(&self, area: Rect, scene: &mut Scene) {
-        let count = |leaf: Leaf| self.leaves.found.iter().filter(|one| one.leaf() == leaf).count();
+        let count =
+            |leaf: PacelcClass| self.leaves.found.iter().filter(|one| one.leaf() == leaf).count();
         let all: usize = LEAVES.iter().map(|leaf| count(*leaf).max(1)).sum();
         let store = ((area.h - 4.0 * 30.0) / all as f32).min(STORE);
         let mut y = area.y;
@@ -115,14 +120,14 @@ impl Tree<'_> {
         }
     }
 
-    fn draw_leaf(&self, card: Rect, leaf: Leaf, scene: &mut Scene) {
+    fn draw_leaf(&self, card: Rect, leaf: PacelcClass, scene: &mut Scene) {
         let lit = self.shown() == Some(leaf);
         let width = if lit { 2.0 } else { 1.25 };
         let token = if lit { Token::Ink } else { Token::Line };
         scene.rect(card, 6.0, Style::stroke(token, width).filled(Token::Surface));
-        let name = leaves::name(leaf);
+        let name = measurements::name(leaf);
         let head = Point::new(card.x + 10.0, card.y + 13.0);
-        scene.text_middle(head, name, Lettering::new(13.0).bold());
+        scene.text_middle(head, name, TextStyle::new(13.0).bold());
         let place = Rect::new(card.x, card.y, 56.0, 24.0);
         let words = match leaf {
             (true, true) => "refuses when cut off, waits otherwise",
@@ -131,10 +136,12 @@ impl Tree<'_> {
             (false, false) => "answers when cut off, does not wait otherwise",
         };
         scene.add_hit(
-            Hit::pointer(PacelcTarget::from(leaf), format!("{name}: {words}"), place).sign("leaf"),
+            Hit::pointer_only(PacelcTarget::from(leaf), format!("{name}: {words}"), place)
+                .symbol("leaf"),
         );
         let mut at = card.y + 24.0;
-        let here: Vec<&Found> = self.leaves.found.iter().filter(|one| one.leaf() == leaf).collect();
+        let here: Vec<&Measurement> =
+            self.leaves.found.iter().filter(|one| one.leaf() == leaf).collect();
         let height = ((card.h - 26.0) / here.len().max(1) as f32).min(STORE);
         for found in &here {
             self.draw_store(Rect::new(card.x, at, card.w, height), found, scene);
@@ -142,11 +149,11 @@ impl Tree<'_> {
         }
         if here.is_empty() && self.leaves.found.len() == Setup::ALL.len() {
             let at = Point::new(card.x + 10.0, card.y + 36.0);
-            scene.text_middle(at, "none of these", Lettering::new(12.0).muted());
+            scene.text_middle(at, "none of these", TextStyle::new(12.0).muted());
         }
     }
 
-    fn draw_store(&self, place: Rect, found: &Found, scene: &mut Scene) {
+    fn draw_store(&self, place: Rect, found: &Measurement, scene: &mut Scene) {
         let set = self.set;
         let chosen = set.store == found.store;
         if chosen {
@@ -159,7 +166,7 @@ impl Tree<'_> {
         let sign = ["agrees", "contradicts", "unjudged"][found.linearizable as usize];
         let font = Font { size: 12.0, bold: chosen };
         let name = ellipsize(found.store.label(), font, place.w - 28.0);
-        let lettering = if chosen { Lettering::new(12.0).bold() } else { Lettering::new(12.0) };
+        let lettering = if chosen { TextStyle::new(12.0).bold() } else { TextStyle::new(12.0) };
         let room = place.w - 40.0 - text_width(&name, font);
         scene.text_middle(first, name, lettering);
         let (refused, stale) = found.sides[1].shares();
@@ -168,7 +175,7 @@ impl Tree<'_> {
         let took = number::duration(half);
         let cut = format!("cut off: {} refused, {} stale", percent(refused), percent(stale));
         let words = [format!("{took}, {cost} M$ a year"), cut];
-        let small = Lettering::new(11.0).muted();
+        let small = TextStyle::new(11.0).muted();
         if lines < 2 && text_width(&words[0], small.font) <= room {
             let end = Point::new(place.x + place.w - 10.0, first.y);
             scene.text_middle(end, &*words[0], small.end());
@@ -192,7 +199,7 @@ impl Tree<'_> {
             percent(stale_there),
         );
         let hit = Hit::new(PacelcTarget::Store(found.store.id()), label, place.inset(2.0, 1.0));
-        scene.add_hit(hit.sign(sign));
+        scene.add_hit(hit.symbol(sign));
     }
 }
 
@@ -200,7 +207,7 @@ impl Tree<'_> {
 fn branch(scene: &mut Scene, (from, to): (Point, Point), lit: bool, answer: &str) {
     let style = if lit { Style::stroke(Token::Ink, 2.5) } else { Style::stroke(Token::Line, 1.5) };
     scene.line(from, to, style);
-    let lettering = Lettering::new(11.5);
+    let lettering = TextStyle::new(11.5);
     let lettering = if lit { lettering.bold() } else { lettering.muted() };
     // Off the questions that are written to the right of where a branch begins and ends.
     let (middle, left) = (from.lerp(to, 0.62), to.x < from.x);
@@ -210,7 +217,7 @@ fn branch(scene: &mut Scene, (from, to): (Point, Point), lit: bool, answer: &str
 
 fn question(scene: &mut Scene, at: Point, words: &str) {
     scene.mark(at, Shape::Diamond, 7.0, QUESTION);
-    let hit = Hit::pointer(PacelcTarget::Question, words, Rect::around(at, 8.0, 8.0));
-    scene.add_hit(hit.sign("question"));
-    scene.text_middle(at.offset(14.0, 0.0), words, Lettering::new(12.0));
+    let hit = Hit::pointer_only(PacelcTarget::Question, words, Rect::around(at, 8.0, 8.0));
+    scene.add_hit(hit.symbol("question"));
+    scene.text_middle(at.offset(14.0, 0.0), words, TextStyle::new(12.0));
 }

@@ -1,10 +1,10 @@
 //! The diagram's parameters.
 
-use crate::kit::cluster::groups::{Clients, Faults};
+use crate::kit::cluster::param_groups::{Clients, Faults};
 use crate::kit::geography::{Regions, Spread};
 use crate::kit::setups::Setup;
 use machine::{Ratio, Time};
-use params::{With, params, percent, rate, secs};
+use params::{WithTexts, params, percent, rate, secs};
 
 params! {
     /// A store, a cut, and what they cost.
@@ -49,4 +49,4 @@ params! {
 }
 
 /// The settings together with the regions that the user selects.
-pub type Params = With<Settings, Regions>;
+pub type Params = WithTexts<Settings, Regions>;

@@ -1,6 +1,6 @@
 //! The objects in this diagram that a user can point at.
 
-use super::leaves::Leaf;
+use super::measurements::PacelcClass;
 use scene::targets;
 
 targets! {
@@ -22,8 +22,8 @@ targets! {
     }
 }
 
-impl From<Leaf> for PacelcTarget<'_> {
-    fn from(leaf: Leaf) -> Self {
+impl From<PacelcClass> for PacelcTarget<'_> {
+    fn from(leaf: PacelcClass) -> Self {
         match leaf {
             (true, true) => Self::PcEc,
             (true, false) => Self::PcEl,

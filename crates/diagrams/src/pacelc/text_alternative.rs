@@ -1,6 +1,6 @@
 //! The text alternative of the decision tree: a table of each store's behaviour.
 
-use super::leaves::{self, Found, Leaves};
+use super::measurements::{self, Measurement, Measurements};
 use super::params::Params;
 use figure::TextAlternative;
 use machine::Time;
@@ -12,8 +12,8 @@ pub fn percent(share: f64) -> String {
 }
 
 /// A row for each store that is measured.
-pub fn text_alternative(params: &Params, leaves: &Leaves) -> TextAlternative {
-    let row = |found: &Found| {
+pub fn text_alternative(params: &Params, leaves: &Measurements) -> TextAlternative {
+    let row = |found: &Measurement| {
         let wait = found.waits.map(|[half, slow, _]| [half, slow].map(Time::as_us));
         let wait = wait.map_or_else(
             || "\u{2013}".to_owned(),
@@ -25,11 +25,11 @@ pub fn text_alternative(params: &Params, leaves: &Leaves) -> TextAlternative {
         };
         vec![
             found.store.label().to_owned(),
-            leaves::name(found.leaf()).to_owned(),
+            measurements::name(found.leaf()).to_owned(),
             wait,
             both(|(refused, _)| refused),
             both(|(_, stale)| stale),
-            found.linearizable.word().to_owned(),
+            found.linearizable.as_str().to_owned(),
             format!("{} million $", number::decimal(found.cost(&params.set) / 1e6, 2)),
         ]
     };

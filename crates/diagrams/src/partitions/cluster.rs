@@ -1,7 +1,7 @@
 //! The failure detectors and Raft combined into one state machine, so that both use the same links.
 
 use machine::{Effects, Event, Machine, NodeId};
-use protocols::detector::watch::{self, Watch};
+use protocols::detector::monitor::{self, HeartbeatMonitor};
 use protocols::store::client::{self, ProcessDisk, System};
 use protocols::store::raft::{self, Raft};
 use std::fmt::{Display, Formatter, Result};
@@ -12,7 +12,7 @@ type Servers = System<Raft>;
 #[derive(Clone)]
 pub struct Cluster {
     /// The failure detectors.
-    pub watch: Watch,
+    pub watch: HeartbeatMonitor,
     /// Raft, if it is enabled.
     pub raft: Option<Servers>,
 }
@@ -21,7 +21,7 @@ pub struct Cluster {
 #[derive(Clone, PartialEq, Eq, Hash)]
 pub struct State {
     /// The state of its failure detectors.
-    pub watch: watch::State,
+    pub watch: monitor::State,
     /// The state of Raft, if it is enabled.
     pub raft: Option<<Servers as Machine>::State>,
 }
@@ -40,9 +40,9 @@ impl State {
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Msg {
     /// A message between failure detectors.
-    Watch(watch::Msg),
+    Watch(monitor::Msg),
     /// A Raft message.
-    Raft(client::Wire<raft::Message>),
+    Raft(client::WireMessage<raft::Message>),
 }
 
 /// A message in a few letters.
@@ -50,7 +50,7 @@ impl Display for Msg {
     fn fmt(&self, f: &mut Formatter<'_>) -> Result {
         match self {
             Self::Watch(msg) => msg.fmt(f),
-            Self::Raft(client::Wire::Peer(msg)) => msg.fmt(f),
+            Self::Raft(client::WireMessage::Peer(msg)) => msg.fmt(f),
             Self::Raft(_) => f.write_str("client"),
         }
     }
@@ -60,7 +60,7 @@ impl Display for Msg {
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Timer {
     /// The periodic tick of the failure detectors.
-    Watch(watch::Tick),
+    Watch(monitor::Tick),
     /// A Raft timer.
     Raft(<Servers as Machine>::Timer),
 }
@@ -69,7 +69,7 @@ pub enum Timer {
 #[derive(Clone, Copy)]
 pub enum Note {
     /// A detector started or stopped suspecting a process.
-    Watch(watch::Note),
+    Watch(monitor::Note),
     /// An event of the Raft server.
     Raft(raft::Note),
 }
@@ -78,11 +78,11 @@ impl Cluster {
     fn with_watch<T>(
         &self,
         out: &mut Effects<Self>,
-        work: impl FnOnce(&mut Effects<Watch>) -> T,
+        work: impl FnOnce(&mut Effects<HeartbeatMonitor>) -> T,
     ) -> T {
         let mut inner = Effects::default();
         let made = work(&mut inner);
-        inner.pass_on(out, Msg::Watch, Timer::Watch, |note| Some(Note::Watch(note)));
+        inner.forward(out, Msg::Watch, Timer::Watch, |note| Some(Note::Watch(note)));
         made
     }
 
@@ -97,7 +97,7 @@ impl Cluster {
             client::Note::Server(note) => Some(Note::Raft(note)),
             client::Note::Client(_) => None,
         };
-        inner.pass_on(out, Msg::Raft, Timer::Raft, note);
+        inner.forward(out, Msg::Raft, Timer::Raft, note);
         made
     }
 }

@@ -3,25 +3,25 @@
 use super::ENTRY;
 use super::cluster::Msg;
 use super::draw::Picture;
-use super::params::{Below, Params};
-use super::report::Known;
+use super::ground_truth::{FaultKind, GroundTruth};
+use super::params::{LowerPanel, Params};
+use super::report::ReportInput;
 use super::run::{self, Run};
 use super::table::Table;
 use super::target::DetectorTarget;
-use super::truth::{Kind, Truth};
-use super::{own, target, text_alternative, words};
-use crate::kit::parts::{menu, words as common};
-use figure::diagram::{At, Diagram, Keeps, Moment, Plan, went};
-use figure::fingerprint::{Fingerprint, Observed};
+use super::{latency_samples, target, text, text_alternative};
+use crate::kit::parts::{menu, text as common};
+use figure::diagram::{Diagram, Preserved, RunAt, RunPlan, TimeJump, message_jumps};
+use figure::fingerprint::{Fingerprint, ObservedEvent};
 use figure::{
-    Action, Choice, Entry, FeedLine, Frame, Mark, Reading, RunTarget, ServerPair, TextAlternative,
+    Action, Entry, Frame, LogLine, Mark, MenuItem, Metric, RunTarget, ServerPair, TextAlternative,
     Verdict,
 };
 use machine::Time;
-use params::{Declared, Issue};
+use params::{Parameters, Warning};
 use protocols::detector::estimate::Method;
 use scene::{Scene, Target, number};
-use sim::{Input, Intervention, Names};
+use sim::{Input, Intervention, NodeNames};
 
 /// The partitions diagram. Its only state outside the run is the table of faults.
 #[derive(Default)]
@@ -30,18 +30,18 @@ pub struct Partitions {
 }
 
 impl Partitions {
-    fn picture<'a>(&'a self, at: At<'a, Self>) -> Picture<'a> {
+    fn picture<'a>(&'a self, at: RunAt<'a, Self>) -> Picture<'a> {
         Picture { params: at.params, run: at.run, truth: truth(at.run), table: &self.table }
     }
 }
 
-fn truth(run: &Run) -> Truth<'_> {
-    Truth { network: &run.setup().network, record: &run.record().record }
+fn truth(run: &Run) -> GroundTruth<'_> {
+    GroundTruth { network: &run.setup().network, record: &run.record().record }
 }
 
-fn known(at: At<'_, Partitions>) -> Known<'_> {
+fn known(at: RunAt<'_, Partitions>) -> ReportInput<'_> {
     let record = &at.run.record().record;
-    Known { params: at.params, record, truth: truth(at.run), now: at.now }
+    ReportInput { params: at.params, record, truth: truth(at.run), now: at.now }
 }
 
 impl Diagram for Partitions {
@@ -49,11 +49,11 @@ impl Diagram for Partitions {
     type Params = Params;
     type Run = Run;
 
-    fn notation(params: &Params) -> Names {
+    fn notation(params: &Params) -> NodeNames {
         params.names()
     }
 
-    fn run(plan: Plan<'_, Self>) -> Run {
+    fn build_run(plan: RunPlan<'_, Self>) -> Run {
         run::open(plan.params, plan.inputs, plan.events)
     }
 
@@ -65,36 +65,36 @@ impl Diagram for Partitions {
     fn fingerprint(params: &Params, run: &Run) -> Fingerprint {
         let flips = run.record().record.flips.iter();
         let chosen = flips.filter(|flip| flip.note.method == params.method());
-        run.messages().with(chosen.map(|flip| {
+        run.message_fingerprint().with(chosen.map(|flip| {
             let (by, of, suspected) = (flip.by, flip.note.node, flip.note.suspects);
-            (flip.at, Observed::Suspicion { by, of, suspected })
+            (flip.at, ObservedEvent::Suspicion { by, of, suspected })
         }))
     }
 
     /// Two percentiles that cross are read as one.
-    fn settle(params: &mut Params) -> Vec<Issue> {
+    fn normalize(params: &mut Params) -> Vec<Warning> {
         let message = "No percentile is below a lower one: p99 is taken to be p50.".to_owned();
         let crossed = params.p99 < params.p50;
-        crossed.then(|| Issue { key: "p99".to_owned(), message }).into_iter().collect()
+        crossed.then(|| Warning { key: "p99".to_owned(), message }).into_iter().collect()
     }
 
-    fn keeps(before: &Params, after: &Params) -> Keeps {
+    fn preserved_on_change(before: &Params, after: &Params) -> Preserved {
         let (looked, below, prior) = (before.looked, before.below, before.prior);
         let same = Params { looked, below, prior, ..after.clone() } == *before;
-        if same { Keeps::Run } else { Keeps::Inputs }
+        if same { Preserved::Run } else { Preserved::Inputs }
     }
 
-    fn reset(&mut self, _params: &Params) {
+    fn on_new_run(&mut self, _params: &Params) {
         self.table = Table::default();
     }
 
-    fn refine(&mut self, params: &Params, _run: &mut Run, events: u32) -> bool {
-        params.below == Below::Table && self.table.work(params, events)
+    fn work_auxiliary(&mut self, params: &Params, _run: &mut Run, events: u32) -> bool {
+        params.below == LowerPanel::Table && self.table.work(params, events)
     }
 
     /// The links follow these latencies from now on.
-    fn paste(params: &mut Params, text: &str) -> Result<String, String> {
-        let found = own::fit(text);
+    fn paste_samples(params: &mut Params, text: &str) -> Result<String, String> {
+        let found = latency_samples::fit(text);
         let Some((p50, p99)) = found.percentiles else {
             return Err(format!("There is no sample. {}", found.issues.join(" ")));
         };
@@ -114,67 +114,67 @@ impl Diagram for Partitions {
         Err(format!("{} Samples taken: {}.", left_out.join(" "), found.samples))
     }
 
-    fn allows(_params: &Params, input: &Input) -> Result<(), String> {
+    fn check_intervention(_params: &Params, input: &Input) -> Result<(), String> {
         let asks = matches!(input.what, Intervention::Command { .. });
         (!asks).then_some(()).ok_or_else(|| "Nobody is asked for anything here.".to_owned())
     }
 
-    fn label(params: &Params, input: &Input) -> String {
+    fn intervention_label(params: &Params, input: &Input) -> String {
         common::intervention(params.names(), &input.what)
     }
 
-    fn tell(&self, at: At<'_, Self>, (from, to): (Time, Time)) -> Vec<FeedLine> {
+    fn log_lines(&self, at: RunAt<'_, Self>, (from, to): (Time, Time)) -> Vec<LogLine> {
         let (record, method) = (&at.run.record().record, at.params.method());
         let flips = record.flips_between(from + Time::us(1), to).iter();
         let flips = flips.filter(|flip| flip.note.method == method && !flip.forgot);
-        let mut lines: Vec<_> =
-            flips.map(|flip| FeedLine::new(flip.at, words::flip(flip))).collect();
+        let mut lines: Vec<_> = flips.map(|flip| LogLine::new(flip.at, text::flip(flip))).collect();
         let moments = record.until(to).iter().filter(|moment| moment.at > from);
-        lines.extend(moments.map(|m| FeedLine::new(m.at, words::what(m.node, &m.what))));
+        lines.extend(moments.map(|m| LogLine::new(m.at, text::what(m.node, &m.what))));
         if at.params.in_trouble() {
             let fault = at.params.trouble();
-            let begins = format!("the fault begins: {}", Kind::words(at.params));
+            let begins = format!("the fault begins: {}", FaultKind::words(at.params));
             let both = [(fault.start, begins), (fault.end, "the fault ends".to_owned())];
             let new = both.into_iter().filter(|(at, _)| *at > from && *at <= to);
-            lines.extend(new.map(|(at, words)| FeedLine::new(at, words)));
+            lines.extend(new.map(|(at, words)| LogLine::new(at, words)));
         }
         lines
     }
 
     /// Which messages left, and which arrived.
-    fn tell_all(&self, at: At<'_, Self>, (from, to): (Time, Time)) -> Vec<FeedLine> {
-        let new = at.run.trail().crossings().filter(|one| one.ended > from && one.ended <= to);
-        let line = |one: &sim::Crossing<Msg>| {
+    fn detail_log_lines(&self, at: RunAt<'_, Self>, (from, to): (Time, Time)) -> Vec<LogLine> {
+        let new = at.run.trail().messages().filter(|one| one.ended > from && one.ended <= to);
+        let line = |one: &sim::MessageRecord<Msg>| {
             let does = if one.lost.is_some() { "does not receive" } else { "receives" };
-            let words =
-                format!("{} {does} from {}: {}", one.to, one.from, words::message(&one.msg));
-            FeedLine::minor(one.ended, words)
+            let words = format!("{} {does} from {}: {}", one.to, one.from, text::message(&one.msg));
+            LogLine::minor(one.ended, words)
         };
         let mut lines: Vec<_> = new.map(line).collect();
-        for flight in at.run.playhead().flights().filter(|one| one.sent > from && one.sent <= to) {
-            let words = words::message(&flight.msg);
+        for flight in
+            at.run.playhead().in_flight_messages().filter(|one| one.sent > from && one.sent <= to)
+        {
+            let words = text::message(&flight.msg);
             let words = format!("{} sends to {}: {words}", flight.from, flight.to);
-            lines.push(FeedLine::minor(flight.sent, words));
+            lines.push(LogLine::minor(flight.sent, words));
         }
         lines
     }
 
-    fn describe(&self, at: At<'_, Self>, target: &Target) -> Option<String> {
+    fn describe(&self, at: RunAt<'_, Self>, target: &Target) -> Option<String> {
         target::describe(&self.picture(at), target)
     }
 
-    fn related(&self, at: At<'_, Self>, target: &Target) -> Vec<Target> {
+    fn related_targets(&self, at: RunAt<'_, Self>, target: &Target) -> Vec<Target> {
         target::related(&self.picture(at), target)
     }
 
-    fn moments(&self, at: At<'_, Self>, target: &Target) -> Vec<Moment> {
+    fn time_jumps(&self, at: RunAt<'_, Self>, target: &Target) -> Vec<TimeJump> {
         let Some(RunTarget::Message(id)) = target.decode() else { return Vec::new() };
-        let mut flights = at.run.playhead().flights();
+        let mut flights = at.run.playhead().in_flight_messages();
         let found = flights.find(|flight| flight.id.0 == id);
-        found.map_or_else(Vec::new, |flight| went((flight.sent, flight.due)))
+        found.map_or_else(Vec::new, |flight| message_jumps((flight.sent, flight.due)))
     }
 
-    fn menu(&self, at: At<'_, Self>, target: &Target) -> Vec<Choice> {
+    fn menu(&self, at: RunAt<'_, Self>, target: &Target) -> Vec<MenuItem> {
         let (names, world) = (at.params.names(), at.run.playhead());
         let whats: Vec<Intervention> = match (target.decode(), target.decode()) {
             (Some(RunTarget::Process(name)), _) => {
@@ -188,7 +188,7 @@ impl Diagram for Partitions {
             (Some(RunTarget::Link(pair)), _) => menu::of_link(world, names, pair),
             // Where a message is on its way, its link is meant.
             (Some(RunTarget::Message(id)), _) => {
-                let flight = world.flights().find(|flight| flight.id.0 == id);
+                let flight = world.in_flight_messages().find(|flight| flight.id.0 == id);
                 let pair = flight.map(|flight| ServerPair(flight.from, flight.to));
                 pair.map_or_else(Vec::new, |pair| menu::of_link(world, names, pair))
             }
@@ -200,38 +200,38 @@ impl Diagram for Partitions {
             }
             _ if target.is_malformed::<RunTarget<'_>>() => Vec::new(),
             _ if target.is_malformed::<DetectorTarget<'_>>() => Vec::new(),
-            _ if world.cuts().any() => vec![Intervention::Heal],
+            _ if world.blocked_links().any() => vec![Intervention::Heal],
             _ => Vec::new(),
         };
         whats.iter().map(|what| menu::offer(names, what)).collect()
     }
 
-    fn draw(&mut self, at: At<'_, Self>, frame: Frame, into: &mut Scene) {
+    fn draw(&mut self, at: RunAt<'_, Self>, frame: Frame, into: &mut Scene) {
         self.picture(at).draw(frame, into);
     }
 
-    fn verdicts(&self, at: At<'_, Self>) -> Vec<Verdict> {
+    fn verdicts(&self, at: RunAt<'_, Self>) -> Vec<Verdict> {
         known(at).verdicts()
     }
 
-    fn readout(&self, at: At<'_, Self>) -> Vec<Reading> {
+    fn metrics(&self, at: RunAt<'_, Self>) -> Vec<Metric> {
         known(at).readout()
     }
 
-    fn tasks(&self, at: At<'_, Self>) -> Vec<(&'static str, bool)> {
+    fn tasks(&self, at: RunAt<'_, Self>) -> Vec<(&'static str, bool)> {
         known(at).tasks()
     }
 
-    fn marks(&self, at: At<'_, Self>) -> Vec<Mark> {
+    fn marks(&self, at: RunAt<'_, Self>) -> Vec<Mark> {
         known(at).marks()
     }
 
-    fn text_alternative(&self, at: At<'_, Self>) -> TextAlternative {
+    fn text_alternative(&self, at: RunAt<'_, Self>) -> TextAlternative {
         text_alternative::text_alternative(&self.picture(at))
     }
 
     #[cfg(feature = "files")]
-    fn trace(&self, at: At<'_, Self>, each: &mut dyn FnMut(&figure::TraceEvent)) {
+    fn trace(&self, at: RunAt<'_, Self>, each: &mut dyn FnMut(&figure::TraceEvent)) {
         at.run.replay(&mut super::trace::Tracer {
             names: at.params.names(),
             method: at.params.method(),
@@ -241,20 +241,20 @@ impl Diagram for Partitions {
 }
 
 /// Looks at one pair: who watches, and whom.
-fn see(params: &Params, pair: ServerPair) -> Option<Choice> {
+fn see(params: &Params, pair: ServerPair) -> Option<MenuItem> {
     let (by, of) = pair.among(params.names().servers)?;
     let (by, of) = (u64::from(by.0) + 1, u64::from(of.0) + 1);
-    let changed = Params { by, of, below: Below::Levels, ..params.clone() };
-    let action = Action::Set(changed.change_from(params));
-    Some(Choice::direct(action, "Show this suspicion over time"))
+    let changed = Params { by, of, below: LowerPanel::Levels, ..params.clone() };
+    let action = Action::Set(changed.diff_query(params));
+    Some(MenuItem::direct(action, "Show this suspicion over time"))
 }
 
 /// Looks at one detector, given by its place in [`Method::ALL`].
-fn detector(params: &Params, place: usize) -> Option<Choice> {
+fn detector(params: &Params, place: usize) -> Option<MenuItem> {
     Method::ALL.get(place)?;
     let index = Params::SPECS.iter().position(|spec| spec.id == "det")?;
     let mut changed = params.clone();
     changed.set(index, place as u64);
-    let action = Action::Set(changed.change_from(params));
-    Some(Choice::direct(action, "Look at this detector"))
+    let action = Action::Set(changed.diff_query(params));
+    Some(MenuItem::direct(action, "Look at this detector"))
 }

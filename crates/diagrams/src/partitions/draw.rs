@@ -6,11 +6,11 @@ mod levels;
 mod matrix;
 mod table;
 
-use super::params::{Below, Params};
+use super::ground_truth::{DetectionOutcome, GroundTruth};
+use super::params::{LowerPanel, Params};
 use super::run::Run;
 use super::table::Table;
-use super::truth::{Truth, Worth};
-pub use cluster::{Disc, HEARTBEAT, Kind, PROBE, RAFT, badge, link};
+pub use cluster::{HEARTBEAT, MessageStyle, PROBE, ProcessMarker, RAFT, badge, link};
 use figure::Frame;
 pub use levels::{over_time, suspicion};
 use machine::{NodeSet, Time};
@@ -25,7 +25,7 @@ pub struct Picture<'a> {
     /// The run, positioned at the playhead.
     pub run: &'a Run,
     /// The actual state of the links and processes.
-    pub truth: Truth<'a>,
+    pub truth: GroundTruth<'a>,
     /// The measurements for each kind of fault.
     pub table: &'a Table,
 }
@@ -55,9 +55,9 @@ impl Picture<'_> {
 
     fn below(&self, area: Rect, zoom: f32, scene: &mut Scene) {
         match self.params.below {
-            Below::Levels => levels::draw(self, area, zoom, scene),
-            Below::Table => table::draw(self, area, scene),
-            Below::Belief => belief::draw(self, area, scene),
+            LowerPanel::Levels => levels::draw(self, area, zoom, scene),
+            LowerPanel::Table => table::draw(self, area, scene),
+            LowerPanel::Belief => belief::draw(self, area, scene),
         }
     }
 
@@ -74,15 +74,15 @@ impl Picture<'_> {
 }
 
 /// The glyph of what a suspicion is worth; trust in what is up has none.
-fn glyph(worth: Worth) -> Option<(Shape, Style)> {
+fn glyph(worth: DetectionOutcome) -> Option<(Shape, Style)> {
     match worth {
-        Worth::Right => None,
-        Worth::Found => Some((Shape::Check, Style::stroke(Token::Ink, 2.0))),
-        Worth::CutOff => {
+        DetectionOutcome::Right => None,
+        DetectionOutcome::Found => Some((Shape::Check, Style::stroke(Token::Ink, 2.0))),
+        DetectionOutcome::CutOff => {
             Some((Shape::Diamond, Style::fill(Token::Orange).outlined(Token::Ink, 1.0)))
         }
-        Worth::Wrong => Some((Shape::Cross, Style::stroke(Token::Red, 2.0))),
-        Worth::Missed => Some((Shape::Circle, Style::stroke(Token::Red, 2.0))),
+        DetectionOutcome::Wrong => Some((Shape::Cross, Style::stroke(Token::Red, 2.0))),
+        DetectionOutcome::Missed => Some((Shape::Circle, Style::stroke(Token::Red, 2.0))),
     }
 }
 

@@ -1,101 +1,123 @@
 //! The legend symbols of this diagram.
 
-use super::draw::{self, Disc};
-use super::truth::Line;
-use crate::kit::parts::signs::MIDDLE;
-use figure::{SAMPLE, Sign, words};
+use super::draw::{self, ProcessMarker};
+use super::ground_truth::LinkState;
+use crate::kit::parts::symbols::MIDDLE;
+use figure::{LegendSymbol, SAMPLE, words};
 use protocols::store::raft::Role;
 use scene::{Point, Rect, Scene, Style, Token};
 
 /// All of them, in the order of the legend.
-pub const LEGEND: &[Sign] = &[
-    Sign { id: "process", name: words("process"), draw: |scene| disc(scene, Disc::UP) },
-    Sign {
+pub const LEGEND: &[LegendSymbol] = &[
+    LegendSymbol {
+        id: "process",
+        name: words("process"),
+        draw: |scene| disc(scene, ProcessMarker::UP),
+    },
+    LegendSymbol {
         id: "leader",
         name: words("Raft's leader"),
-        draw: |scene| disc(scene, Disc { role: Some(Role::Leader), ..Disc::UP }),
+        draw: |scene| disc(scene, ProcessMarker { role: Some(Role::Leader), ..ProcessMarker::UP }),
     },
-    Sign {
+    LegendSymbol {
         id: "candidate",
         name: words("stands for election"),
-        draw: |scene| disc(scene, Disc { role: Some(Role::Candidate), ..Disc::UP }),
+        draw: |scene| {
+            disc(scene, ProcessMarker { role: Some(Role::Candidate), ..ProcessMarker::UP })
+        },
     },
-    Sign {
+    LegendSymbol {
         id: "crashed",
         name: words("crashed"),
-        draw: |scene| disc(scene, Disc { crashed: true, ..Disc::UP }),
+        draw: |scene| disc(scene, ProcessMarker { crashed: true, ..ProcessMarker::UP }),
     },
-    Sign {
+    LegendSymbol {
         id: "paused",
         name: words("paused"),
-        draw: |scene| disc(scene, Disc { paused: true, ..Disc::UP }),
+        draw: |scene| disc(scene, ProcessMarker { paused: true, ..ProcessMarker::UP }),
     },
-    Sign {
+    LegendSymbol {
         id: "suspected",
         name: words("so many suspect it"),
         draw: |scene| draw::badge(scene, MIDDLE, 2),
     },
-    Sign { id: "good", name: words("link works"), draw: |scene| link(scene, Line::Good) },
-    Sign { id: "poor", name: words("link loses or delays"), draw: |scene| link(scene, Line::Poor) },
-    Sign {
+    LegendSymbol {
+        id: "good",
+        name: words("link works"),
+        draw: |scene| link(scene, LinkState::Good),
+    },
+    LegendSymbol {
+        id: "poor",
+        name: words("link loses or delays"),
+        draw: |scene| link(scene, LinkState::Poor),
+    },
+    LegendSymbol {
         id: "resting",
         name: words("link fails at times, works now"),
-        draw: |scene| link(scene, Line::Resting),
+        draw: |scene| link(scene, LinkState::Resting),
     },
-    Sign {
+    LegendSymbol {
         id: "dead",
         name: words("nothing passes this way"),
-        draw: |scene| link(scene, Line::Dead),
+        draw: |scene| link(scene, LinkState::Dead),
     },
-    Sign {
+    LegendSymbol {
         id: "heartbeat",
         name: words("heartbeat"),
         draw: |scene| message(scene, draw::HEARTBEAT),
     },
-    Sign {
+    LegendSymbol {
         id: "probe",
         name: words("SWIM's probe or answer"),
         draw: |scene| message(scene, draw::PROBE),
     },
-    Sign { id: "raft", name: words("Raft's message"), draw: |scene| message(scene, draw::RAFT) },
-    Sign { id: "state", name: words("state of the link over time"), draw: state },
-    Sign { id: "unheard", name: words("nothing arrives"), draw: |scene| cell(scene, Line::Dead) },
-    Sign {
+    LegendSymbol {
+        id: "raft",
+        name: words("Raft's message"),
+        draw: |scene| message(scene, draw::RAFT),
+    },
+    LegendSymbol { id: "state", name: words("state of the link over time"), draw: state },
+    LegendSymbol {
+        id: "unheard",
+        name: words("nothing arrives"),
+        draw: |scene| cell(scene, LinkState::Dead),
+    },
+    LegendSymbol {
         id: "hardly-heard",
         name: words("messages are lost or late"),
-        draw: |scene| cell(scene, Line::Poor),
+        draw: |scene| cell(scene, LinkState::Poor),
     },
-    Sign {
+    LegendSymbol {
         id: "wrongly",
         name: words("suspected, though up"),
         draw: |scene| bar(scene, Token::Red),
     },
-    Sign {
+    LegendSymbol {
         id: "rightly",
         name: words("suspected, and crashed"),
         draw: |scene| bar(scene, Token::Gray),
     },
 ];
 
-fn disc(scene: &mut Scene, disc: Disc) {
+fn disc(scene: &mut Scene, disc: ProcessMarker) {
     disc.draw(scene, MIDDLE, 8.0);
 }
 
-fn link(scene: &mut Scene, line: Line) {
+fn link(scene: &mut Scene, line: LinkState) {
     draw::link(scene, (Point::new(2.0, MIDDLE.y), Point::new(SAMPLE.0 - 2.0, MIDDLE.y)), line);
 }
 
-fn message(scene: &mut Scene, (_, shape, size, style): draw::Kind) {
+fn message(scene: &mut Scene, (_, shape, size, style): draw::MessageStyle) {
     scene.mark(MIDDLE, shape, size + 1.0, style);
 }
 
 fn state(scene: &mut Scene) {
     let rect = Rect::around(MIDDLE, 6.0, 6.0);
-    scene.rect(Rect { x: rect.x - 6.0, ..rect }, 0.0, draw::over_time(Line::Good));
-    scene.rect(Rect { x: rect.x + 6.0, ..rect }, 0.0, draw::over_time(Line::Dead));
+    scene.rect(Rect { x: rect.x - 6.0, ..rect }, 0.0, draw::over_time(LinkState::Good));
+    scene.rect(Rect { x: rect.x + 6.0, ..rect }, 0.0, draw::over_time(LinkState::Dead));
 }
 
-fn cell(scene: &mut Scene, line: Line) {
+fn cell(scene: &mut Scene, line: LinkState) {
     let rect = Rect::around(MIDDLE, 8.0, 8.0);
     scene.rect(rect, 0.0, Style::stroke(Token::Line, 1.25));
     draw::tint(scene, rect, line);

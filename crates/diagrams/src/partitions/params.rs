@@ -3,14 +3,14 @@
 use machine::{NodeId, NodeSet, Ratio, Time};
 use params::{choice, ms, params, percent, rate, secs};
 use protocols::detector::estimate::{Method, Tuning};
+use protocols::detector::monitor::{HeartbeatMonitor, HeartbeatTopology};
 use protocols::detector::swim::Swim;
-use protocols::detector::watch::{Spread, Watch};
 use protocols::store::raft::Raft;
 use sim::{Delay, FaultWindow, Network};
 
 choice! {
     /// Which links the fault window is on.
-    pub enum Place {
+    pub enum FaultyLinks {
         /// Every link.
         All "all" => "all links",
         /// Those of A.
@@ -24,7 +24,7 @@ choice! {
 
 choice! {
     /// In which direction they are faulty.
-    pub enum Way {
+    pub enum Direction {
         /// Both.
         Both "both" => "both ways",
         /// Messages to A, or to its side; where it is about all links, those from a later letter to an earlier one.
@@ -36,7 +36,7 @@ choice! {
 
 choice! {
     /// The detector that is looked at; all of them watch.
-    pub enum Looked {
+    pub enum SelectedDetector {
         /// A timeout that never changes.
         Fixed "fixed" => "fixed timeout",
         /// The mean gap between heartbeats and four of its deviations. [Jacobson & Karels 1988; RFC 6298]
@@ -54,7 +54,7 @@ choice! {
 
 choice! {
     /// Who sends heartbeats to whom.
-    pub enum Beats {
+    pub enum HeartbeatChoice {
         /// Each to all others, n (n - 1) a beat.
         All "all" => "to all",
         /// Each to the next, n a beat, with a list of suspects. [Larrea, Arevalo & Fernandez 1999]
@@ -64,7 +64,7 @@ choice! {
 
 choice! {
     /// What is shown below.
-    pub enum Below {
+    pub enum LowerPanel {
         /// How sure each detector is, over time.
         Levels "levels" => "suspicion over time",
         /// What each detector makes of each kind of trouble, from a run of each.
@@ -78,9 +78,9 @@ params! {
     /// Kinds of partition, and the detectors that watch.
     pub struct Params {
         /// Which links the fault window is on.
-        "on" place: Choice(Place) = Place::Node, label "faulty links";
+        "on" place: Choice(FaultyLinks) = FaultyLinks::Node, label "faulty links";
         /// In which direction they are faulty.
-        "way" way: Choice(Way) = Way::In, label "direction";
+        "way" way: Choice(Direction) = Direction::In, label "direction";
         /// The chance that a message is lost on a faulty link. At 100 % the link is cut.
         "loss" loss: Share = percent(100), in 0..=percent(100), label "loss there", fault;
         /// Whether the fault comes and goes.
@@ -90,9 +90,9 @@ params! {
         /// The fixed timeout, and the first of the adaptive and the additive one.
         "to" timeout: Duration = ms(350), in ms(20)..=secs(30), link secs(600), log, label "timeout";
         /// The detector that matrix, verdicts and measurements are about.
-        "det" looked: Choice(Looked) = Looked::Normal, label "detector";
+        "det" looked: Choice(SelectedDetector) = SelectedDetector::Normal, label "detector";
         /// What the lower panel shows.
-        "show" below: Choice(Below) = Below::Levels, label "lower panel";
+        "show" below: Choice(LowerPanel) = LowerPanel::Levels, label "lower panel";
         /// Processes, A, B, C and so on.
         "n" nodes: Count("processes") = 5, in 3..=9, label "processes", more, group "Run";
         /// Time from the start of one faulty phase to the start of the next.
@@ -114,7 +114,7 @@ params! {
         /// A suspect is trusted again only after it was heard for this long without a silence.
         "hold" hold: Duration = 0, in 0..=secs(10), link secs(60), label "hysteresis", more, group "Detectors";
         /// Who sends heartbeats to whom.
-        "hbto" beats: Choice(Beats) = Beats::All, label "heartbeats", more, group "Detectors";
+        "hbto" beats: Choice(HeartbeatChoice) = HeartbeatChoice::All, label "heartbeats", more, group "Detectors";
         /// SWIM's protocol period: one probe of each process. [Das, Gupta & Motivala 2002, sec. 3.1]
         "sp" swim_period: Duration = ms(200), in ms(20)..=secs(10), log, label "SWIM period", more, group "Detectors";
         /// How long a SWIM suspect has to refute the suspicion before it is declared dead.
@@ -149,8 +149,8 @@ const Z99: f64 = 2.326_347_874;
 
 impl Params {
     /// How processes are called in codes.
-    pub fn names(&self) -> sim::Names {
-        sim::Names { servers: self.nodes as u8, nodes: self.nodes as u8 }
+    pub fn names(&self) -> sim::NodeNames {
+        sim::NodeNames { servers: self.nodes as u8, nodes: self.nodes as u8 }
     }
 
     /// The detector that is looked at.
@@ -167,13 +167,17 @@ impl Params {
     }
 
     /// What the detectors are made of.
-    pub fn watch(&self) -> Watch {
+    pub fn watch(&self) -> HeartbeatMonitor {
         let period = self.swim_period;
-        Watch {
+        HeartbeatMonitor {
             nodes: self.nodes as u8,
             tuning: Tuning { beat: self.beat, timeout: self.timeout, phi_milli: self.phi as u32 },
             hold: self.hold,
-            spread: if self.beats == Beats::All { Spread::All } else { Spread::Ring },
+            spread: if self.beats == HeartbeatChoice::All {
+                HeartbeatTopology::All
+            } else {
+                HeartbeatTopology::Ring
+            },
             swim: Swim {
                 period,
                 wait: self.swim_period / 3,
@@ -245,18 +249,18 @@ impl Params {
     /// To whom the links lead that are in trouble, by sender.
     pub fn links(&self) -> Vec<NodeSet> {
         let inner = match self.place {
-            Place::Side => (self.nodes as u8).div_ceil(2) - 1,
+            FaultyLinks::Side => (self.nodes as u8).div_ceil(2) - 1,
             _ => 1,
         };
         let on = |from: u8, to: u8| match self.place {
-            Place::All => from != to,
-            Place::Node | Place::Side => (from < inner) != (to < inner),
-            Place::Pair => from != to && from < 2 && to < 2,
+            FaultyLinks::All => from != to,
+            FaultyLinks::Node | FaultyLinks::Side => (from < inner) != (to < inner),
+            FaultyLinks::Pair => from != to && from < 2 && to < 2,
         };
         let way = |from: u8, to: u8| match self.way {
-            Way::Both => true,
-            Way::In => from > to,
-            Way::Out => from < to,
+            Direction::Both => true,
+            Direction::In => from > to,
+            Direction::Out => from < to,
         };
         let nodes = self.nodes as u8;
         let of = |from: u8| (0..nodes).filter(move |&to| on(from, to) && way(from, to));

@@ -6,7 +6,7 @@ use machine::Time;
 
 /// All of them.
 pub static PRESETS: &[Preset] = &[
-    Preset::new("asymmetric", "One-way cut: A hears nobody", "len=14s", ONE_WAY).asks(
+    Preset::new("asymmetric", "One-way cut: A hears nobody", "len=14s", ONE_WAY).with_question(
         1,
         "Who will be suspected of having crashed?",
         &[("A, by the others", "B suspects A"), ("the others, by A", "A suspects B")],
@@ -18,7 +18,7 @@ pub static PRESETS: &[Preset] = &[
         "on=all&way=both&loss=10%&slow=10ms&jit=40ms",
         DEGRADED,
     )
-    .asks(
+    .with_question(
         0,
         "All five are up. Will the phi detector suspect somebody?",
         &[("no", "all are trusted"), ("yes", "suspects")],
@@ -29,33 +29,35 @@ pub static PRESETS: &[Preset] = &[
         "way=both&flap=on",
         FLAPPING,
     )
-    .asks(
+    .with_question(
         0,
         "The links work again. What will the others think of A?",
         &[("that it is back", "C trusts A"), ("that it has crashed", "C suspects A")],
     ),
-    Preset::new("full", "Two sides: each takes the other for dead", "on=side&way=both", FULL).asks(
-        0,
-        "Whom will A suspect?",
-        &[
-            ("nobody: all are up", "A trusts"),
-            ("C, D and E", "A suspects D"),
-            ("B", "A suspects B"),
-        ],
-    ),
+    Preset::new("full", "Two sides: each takes the other for dead", "on=side&way=both", FULL)
+        .with_question(
+            0,
+            "Whom will A suspect?",
+            &[
+                ("nobody: all are up", "A trusts"),
+                ("C, D and E", "A suspects D"),
+                ("B", "A suspects B"),
+            ],
+        ),
     Preset::new("partial", "One link cut: two disagree with the rest", "on=pair&way=both", PARTIAL)
-        .asks(
+        .with_question(
             0,
             "Who will suspect A?",
             &[("everybody", "C suspects A"), ("B alone", "B suspects A")],
         ),
-    Preset::new("churn", "Raft under a one-way cut: leader after leader", "raft=on", CHURN).asks(
-        1,
-        "A hears no leader any more. Will the others keep theirs?",
-        &[("yes: they hear it", "keep"), ("no: it is replaced", "E leads term 3")],
-    ),
+    Preset::new("churn", "Raft under a one-way cut: leader after leader", "raft=on", CHURN)
+        .with_question(
+            1,
+            "A hears no leader any more. Will the others keep theirs?",
+            &[("yes: they hear it", "keep"), ("no: it is replaced", "E leads term 3")],
+        ),
     Preset::new("prevote", "Raft with pre-vote: one leader stays", "raft=on&prevote=on", PRE_VOTE)
-        .asks(
+        .with_question(
             0,
             "A hears no leader. Will that cost the others theirs?",
             &[("yes, as before", "leads term"), ("no", "A suspects C")],

@@ -1,19 +1,19 @@
 //! The record of a run, written once while the run is computed.
 
 use super::cluster::{Cluster, Msg, Note, Timer};
-use super::truth::{Line, Truth};
-use check::analysis::quality::{Quality, Watched};
+use super::ground_truth::{GroundTruth, LinkState};
+use check::analysis::quality::{DetectorTrace, QualityOfService};
 use machine::{NodeId, NodeSet, Time};
 use protocols::detector::estimate::Method;
-use protocols::detector::watch::{self, Watch};
+use protocols::detector::monitor::{self, HeartbeatMonitor};
 use protocols::store::raft;
-use sim::{Cuts, Happening, Network, Observer, Recorder, World};
+use sim::{BlockedLinks, Network, Observer, Recorder, SimEvent, World};
 
 /// The data about a run that the verdicts and views need, in chronological order.
 #[derive(Clone, Default)]
 pub struct Record {
     /// Every change in a detector's output.
-    pub flips: Vec<Flip>,
+    pub flips: Vec<SuspicionChange>,
     /// Indices into `flips` for each combination of detector, monitoring process and monitored
     /// process.
     by: Vec<Vec<u32>>,
@@ -22,12 +22,12 @@ pub struct Record {
     /// For each detector, the first time it suspected a live process over a healthy link.
     pub wrong: [Option<Time>; 6],
     /// Crashes, restarts, pauses and Raft elections.
-    pub moments: Vec<Moment>,
+    pub moments: Vec<ProcessEvent>,
     /// The suspicion levels for the selected pair, sampled a few times per heartbeat and at each
     /// peak.
-    pub levels: Vec<Levels>,
+    pub levels: Vec<SuspicionLevels>,
     /// The manually disconnected links after each change, with the time of the change.
-    pub cuts: Vec<(Time, Cuts)>,
+    pub cuts: Vec<(Time, BlockedLinks)>,
     /// The number of heartbeats, SWIM messages and Raft messages sent in each [`SLOT`].
     pub sent: Vec<[u32; 3]>,
 }
@@ -37,7 +37,7 @@ pub const SLOT: Time = Time::ms(100);
 
 /// The suspicion level of each detector at one point in time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Levels {
+pub struct SuspicionLevels {
     /// The time of the sample.
     pub at: Time,
     /// The levels in thousandths of each detector's threshold, in the order of [`Method::ALL`].
@@ -49,31 +49,31 @@ const KEPT: u32 = 8;
 
 /// A change in a detector's output: it started or stopped suspecting a process.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Flip {
+pub struct SuspicionChange {
     /// The time of the change.
     pub at: Time,
     /// The process that runs the detector.
     pub by: NodeId,
     /// The detector, the monitored process and the new output.
-    pub note: watch::Note,
+    pub note: monitor::Note,
     /// True if the suspicion ended only because the monitoring process crashed.
     pub forgot: bool,
 }
 
 /// An event at one process.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Moment {
+pub struct ProcessEvent {
     /// The time of the event.
     pub at: Time,
     /// The affected process.
     pub node: NodeId,
     /// The kind of event.
-    pub what: What,
+    pub what: ProcessEventKind,
 }
 
 /// The kind of a [`ProcessEvent`].
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum What {
+pub enum ProcessEventKind {
     /// The process crashed.
     Crashed,
     /// The process restarted.
@@ -98,7 +98,7 @@ fn place((by, of): (NodeId, NodeId), method: Method) -> usize {
     (method as usize * NODES + by.index()) * NODES + of.index()
 }
 
-impl What {
+impl ProcessEventKind {
     /// What Raft's server says, as far as a picture has it.
     pub fn of_raft(note: raft::Note) -> Option<Self> {
         match note {
@@ -111,29 +111,29 @@ impl What {
 }
 
 /// Whether a picture shows it. Clocks tick thirty times a heartbeat, and most ticks do nothing.
-pub fn shown(what: &Happening<'_, Cluster>) -> bool {
+pub fn shown(what: &SimEvent<'_, Cluster>) -> bool {
     match what {
-        Happening::TimedOut(..) => false,
-        Happening::Noted(_, Note::Raft(note)) => What::of_raft(*note).is_some(),
+        SimEvent::TimedOut(..) => false,
+        SimEvent::Noted(_, Note::Raft(note)) => ProcessEventKind::of_raft(*note).is_some(),
         _ => true,
     }
 }
 
 impl Record {
     /// What happened up to and including `now`.
-    pub fn until(&self, now: Time) -> &[Moment] {
+    pub fn until(&self, now: Time) -> &[ProcessEvent] {
         &self.moments[..self.moments.partition_point(|moment| moment.at <= now)]
     }
 
     /// The changes of mind from `from` up to and including `now`.
-    pub fn flips_between(&self, from: Time, now: Time) -> &[Flip] {
+    pub fn flips_between(&self, from: Time, now: Time) -> &[SuspicionChange] {
         let first = self.flips.partition_point(|flip| flip.at < from);
         let last = self.flips.partition_point(|flip| flip.at <= now);
         &self.flips[first..last.max(first)]
     }
 
     /// What is cut by hand at `now`.
-    pub fn cuts_at(&self, now: Time) -> Option<&Cuts> {
+    pub fn cuts_at(&self, now: Time) -> Option<&BlockedLinks> {
         let place = self.cuts.partition_point(|(at, _)| *at <= now);
         place.checked_sub(1).map(|place| &self.cuts[place].1)
     }
@@ -143,8 +143,8 @@ impl Record {
         let mut lives = vec![(Time::ZERO, None)];
         for moment in self.moments.iter().filter(|moment| moment.node == node) {
             match (&moment.what, lives.last_mut()) {
-                (What::Crashed, Some(last)) => last.1 = Some(moment.at),
-                (What::Restarted, _) => lives.push((moment.at, None)),
+                (ProcessEventKind::Crashed, Some(last)) => last.1 = Some(moment.at),
+                (ProcessEventKind::Restarted, _) => lives.push((moment.at, None)),
                 _ => {}
             }
         }
@@ -177,7 +177,7 @@ impl Record {
         NodeSet::first(nodes).iter().filter(suspects).collect()
     }
 
-    fn flip(&mut self, flip: Flip) {
+    fn flip(&mut self, flip: SuspicionChange) {
         let place = place((flip.by, flip.note.node), flip.note.method);
         if self.by.len() <= place {
             self.by.resize(place + 1, Vec::new());
@@ -195,8 +195,8 @@ impl Record {
             down.insert(node);
             for method in Method::ALL {
                 for of in self.suspects(node, method, (NODES, at)).iter() {
-                    let note = watch::Note { method, node: of, suspects: false };
-                    self.flip(Flip { at, by: node, note, forgot: true });
+                    let note = monitor::Note { method, node: of, suspects: false };
+                    self.flip(SuspicionChange { at, by: node, note, forgot: true });
                 }
             }
         }
@@ -204,8 +204,8 @@ impl Record {
     }
 
     /// How good a method was in the hands of the processes that are up at `now`.
-    pub fn quality(&self, nodes: usize, method: Method, now: Time) -> Quality {
-        let mut quality = Quality::default();
+    pub fn quality(&self, nodes: usize, method: Method, now: Time) -> QualityOfService {
+        let mut quality = QualityOfService::default();
         let lives: Vec<_> = NodeSet::first(nodes).iter().map(|node| self.lives(node)).collect();
         let up = |node: NodeId| {
             let begun = lives[node.index()].iter().rfind(|(from, _)| *from <= now);
@@ -215,7 +215,7 @@ impl Record {
             for of in NodeSet::first(nodes).iter().filter(|&of| of != by) {
                 let flips = self.outputs((by, of), method, now);
                 let lives = &lives[of.index()];
-                quality.add(&Watched { flips: &flips, lives, until: now });
+                quality.add(&DetectorTrace { flips: &flips, lives, until: now });
             }
         }
         quality
@@ -235,31 +235,31 @@ impl Record {
 }
 
 /// An observer that writes the [`Record`] of a run.
-pub struct Writer {
+pub struct RecordWriter {
     /// The record so far.
     pub record: Record,
-    watch: Watch,
+    watch: HeartbeatMonitor,
     network: Network,
     /// The monitoring and the monitored process whose suspicion levels are sampled.
     pair: (NodeId, NodeId),
     ticked: bool,
     /// The levels at the previous tick, and the number of ticks since a sample was last stored.
-    before: Option<(Levels, u32)>,
+    before: Option<(SuspicionLevels, u32)>,
 }
 
-impl Writer {
+impl RecordWriter {
     /// An empty record; of one pair the suspicion over time is kept.
-    pub fn new(watch: Watch, network: Network, pair: (NodeId, NodeId)) -> Self {
+    pub fn new(watch: HeartbeatMonitor, network: Network, pair: (NodeId, NodeId)) -> Self {
         Self { record: Record::default(), watch, network, pair, ticked: false, before: None }
     }
 
-    fn moment(&mut self, at: Time, node: NodeId, what: What) {
-        self.record.moments.push(Moment { at, node, what });
+    fn moment(&mut self, at: Time, node: NodeId, what: ProcessEventKind) {
+        self.record.moments.push(ProcessEvent { at, node, what });
     }
 
-    fn flip(&mut self, at: Time, by: NodeId, note: watch::Note) {
-        let truth = Truth { network: &self.network, record: &self.record };
-        let whole = |link| truth.line(link, at) == Line::Good;
+    fn flip(&mut self, at: Time, by: NodeId, note: monitor::Note) {
+        let truth = GroundTruth { network: &self.network, record: &self.record };
+        let whole = |link| truth.line(link, at) == LinkState::Good;
         let wrong = note.suspects
             && whole((note.node, by))
             && whole((by, note.node))
@@ -267,11 +267,11 @@ impl Writer {
         if wrong {
             self.record.wrong[note.method as usize].get_or_insert(at);
         }
-        self.record.flip(Flip { at, by, note, forgot: false });
+        self.record.flip(SuspicionChange { at, by, note, forgot: false });
     }
 
     /// Keeps a level, and the one before if that was a peak.
-    fn level(&mut self, now: Levels) {
+    fn level(&mut self, now: SuspicionLevels) {
         let levels = &mut self.record.levels;
         let ago = match self.before {
             Some((before, ago)) if before.of.iter().zip(now.of).any(|(was, is)| is < *was) => {
@@ -292,7 +292,7 @@ impl Writer {
             self.record.sent.resize(slot + 1, [0; 3]);
         }
         let kind = match msg {
-            Msg::Watch(watch::Msg::Swim(_)) => 1,
+            Msg::Watch(monitor::Msg::Swim(_)) => 1,
             Msg::Watch(_) => 0,
             Msg::Raft(_) => 2,
         };
@@ -300,56 +300,58 @@ impl Writer {
     }
 }
 
-impl Observer<Cluster> for Writer {
-    fn see(&mut self, at: Time, what: &Happening<'_, Cluster>) {
+impl Observer<Cluster> for RecordWriter {
+    fn on_event(&mut self, at: Time, what: &SimEvent<'_, Cluster>) {
         match what {
-            Happening::Sent(flight) => self.count(at, &flight.msg),
-            Happening::TimedOut(node, Timer::Watch(_), _) => self.ticked |= *node == self.pair.0,
-            Happening::Noted(by, Note::Watch(note)) => self.flip(at, *by, *note),
-            Happening::Noted(node, Note::Raft(note)) => {
-                What::of_raft(*note).into_iter().for_each(|what| self.moment(at, *node, what));
+            SimEvent::Sent(flight) => self.count(at, &flight.msg),
+            SimEvent::TimedOut(node, Timer::Watch(_), _) => self.ticked |= *node == self.pair.0,
+            SimEvent::Noted(by, Note::Watch(note)) => self.flip(at, *by, *note),
+            SimEvent::Noted(node, Note::Raft(note)) => {
+                ProcessEventKind::of_raft(*note)
+                    .into_iter()
+                    .for_each(|what| self.moment(at, *node, what));
             }
-            Happening::Crashed(node) => {
+            SimEvent::Crashed(node) => {
                 self.record.life(at, *node, false);
-                self.moment(at, *node, What::Crashed);
+                self.moment(at, *node, ProcessEventKind::Crashed);
             }
-            Happening::Restarted(node, _) => {
+            SimEvent::Restarted(node, _) => {
                 self.record.life(at, *node, true);
-                self.moment(at, *node, What::Restarted);
+                self.moment(at, *node, ProcessEventKind::Restarted);
             }
-            Happening::Paused(node) => self.moment(at, *node, What::Paused),
-            Happening::Resumed(node) => self.moment(at, *node, What::Resumed),
-            Happening::Rewired(cuts) => self.record.cuts.push((at, (*cuts).clone())),
+            SimEvent::Paused(node) => self.moment(at, *node, ProcessEventKind::Paused),
+            SimEvent::Resumed(node) => self.moment(at, *node, ProcessEventKind::Resumed),
+            SimEvent::Rewired(cuts) => self.record.cuts.push((at, (*cuts).clone())),
             _ => {}
         }
     }
 
-    fn stepped(&mut self, world: &World<Cluster>, node: NodeId) {
+    fn on_step(&mut self, world: &World<Cluster>, node: NodeId) {
         if !std::mem::take(&mut self.ticked) || node != self.pair.0 {
             return;
         }
         if let Some(state) = world.state(node) {
             let level = |method| state.watch.level_milli(&self.watch, method, self.pair.1);
             let of = Method::ALL.map(|method| level(method).min(u16::MAX.into()) as u16);
-            self.level(Levels { at: world.now(), of });
+            self.level(SuspicionLevels { at: world.now(), of });
         }
     }
 }
 
 /// A position in a [`Record`], to which the writer can rewind.
 #[derive(Clone)]
-pub struct Page {
+pub struct RecordPosition {
     lengths: [usize; 6],
     wrong: [Option<Time>; 6],
     /// The message counts of the slot that was being filled.
     slot: Option<[u32; 3]>,
-    before: Option<(Levels, u32)>,
+    before: Option<(SuspicionLevels, u32)>,
 }
 
-impl Recorder<Cluster> for Writer {
-    type Page = Page;
+impl Recorder<Cluster> for RecordWriter {
+    type Position = RecordPosition;
 
-    fn page(&self) -> Page {
+    fn position(&self) -> RecordPosition {
         let r = &self.record;
         let lengths = [
             r.flips.len(),
@@ -359,10 +361,15 @@ impl Recorder<Cluster> for Writer {
             r.sent.len(),
             r.downs.len(),
         ];
-        Page { lengths, wrong: r.wrong, slot: r.sent.last().copied(), before: self.before }
+        RecordPosition {
+            lengths,
+            wrong: r.wrong,
+            slot: r.sent.last().copied(),
+            before: self.before,
+        }
     }
 
-    fn turn_back(&mut self, page: &Page) {
+    fn rewind_to(&mut self, page: &RecordPosition) {
         let [flips, moments, levels, cuts, sent, downs] = page.lengths;
         let r = &mut self.record;
         r.flips.truncate(flips);

@@ -1,12 +1,12 @@
 //! Computes the verdicts, metrics and task results at the playhead, and the timeline marks.
 
+use super::ground_truth::{DetectionOutcome, FaultKind, GroundTruth, LinkState};
 use super::params::Params;
-use super::record::{Record, What};
-use super::truth::{Kind, Line, Truth, Worth};
+use super::record::{ProcessEventKind, Record};
 use check::analysis::measure::mean;
-use check::analysis::quality::{Quality, Watched};
-use figure::reading::us;
-use figure::{Claim, Mark, MarkKind, Reading, Standing, Verdict};
+use check::analysis::quality::{DetectorTrace, QualityOfService};
+use figure::metric::us;
+use figure::{Claim, Mark, MarkKind, Metric, Verdict, VerdictStatus};
 use machine::{NodeId, NodeSet, Ratio, Time};
 use protocols::detector::estimate::Method;
 
@@ -16,18 +16,18 @@ pub const COMPLETE: Claim = ("complete", "every crash is suspected");
 pub const LED: Claim = ("leader", "one leader kept");
 
 /// The data from which verdicts and metrics are computed.
-pub struct Known<'a> {
+pub struct ReportInput<'a> {
     /// The parameters.
     pub params: &'a Params,
     /// The record of the run.
     pub record: &'a Record,
     /// The actual state of the links and processes.
-    pub truth: Truth<'a>,
+    pub truth: GroundTruth<'a>,
     /// The time at the playhead.
     pub now: Time,
 }
 
-impl Known<'_> {
+impl ReportInput<'_> {
     /// What was checked.
     pub fn verdicts(&self) -> Vec<Verdict> {
         let mut verdicts = vec![self.complete(), self.accurate()];
@@ -36,7 +36,7 @@ impl Known<'_> {
     }
 
     /// What was measured.
-    pub fn readout(&self) -> Vec<Reading> {
+    pub fn readout(&self) -> Vec<Metric> {
         self.readings(&self.record.quality(self.nodes(), self.params.method(), self.now))
     }
 
@@ -69,18 +69,18 @@ impl Known<'_> {
         let (label, standing, why) = match missing.next() {
             _ if down.is_empty() => (
                 "no crash to find yet",
-                Standing::Unknown,
+                VerdictStatus::Unknown,
                 "Nobody has crashed, so there is nobody to find.".to_owned(),
             ),
             None => (
                 COMPLETE.1,
-                Standing::Holds,
+                VerdictStatus::Holds,
                 "Every process that has crashed is suspected by every process that is up."
                     .to_owned(),
             ),
             Some((by, of)) => (
                 "a crash is not suspected yet",
-                Standing::Unknown,
+                VerdictStatus::Unknown,
                 format!("{of} has crashed, and {by} does not suspect it."),
             ),
         };
@@ -102,20 +102,20 @@ impl Known<'_> {
             None => Verdict::new(
                 "accurate",
                 "nobody alive is suspected now",
-                Standing::Holds,
+                VerdictStatus::Holds,
                 "No process that is up is suspected by one that is up.",
             ),
             Some((by, of)) => {
                 let line = self.truth.line((of, by), self.now);
-                let worth = Worth::of(true, false, line);
+                let worth = DetectionOutcome::of(true, false, line);
                 Verdict::new(
                     "accurate",
                     "somebody alive is suspected now",
-                    Standing::Violated,
+                    VerdictStatus::Violated,
                     format!(
                         "{by} suspects {of}, which is {}.",
                         match worth {
-                            Worth::CutOff => "up; nothing that it sends arrives",
+                            DetectionOutcome::CutOff => "up; nothing that it sends arrives",
                             _ => "up, and its messages arrive",
                         }
                     ),
@@ -127,14 +127,15 @@ impl Known<'_> {
 
     /// Leaders and elections after the first leader.
     fn led(&self) -> Verdict {
-        let led = |moment: &&super::record::Moment| matches!(moment.what, What::Led(_));
+        let led =
+            |moment: &&super::record::ProcessEvent| matches!(moment.what, ProcessEventKind::Led(_));
         let leaders: Vec<_> = self.record.until(self.now).iter().filter(led).collect();
         let since = leaders.get(1).map(|moment| moment.at);
         let count = leaders.len();
         let (standing, label) = match count {
-            0 => (Standing::Unknown, "no leader yet".to_owned()),
-            1 => (Standing::Holds, LED.1.to_owned()),
-            _ => (Standing::Violated, format!("{count} leaders one after the other")),
+            0 => (VerdictStatus::Unknown, "no leader yet".to_owned()),
+            1 => (VerdictStatus::Holds, LED.1.to_owned()),
+            _ => (VerdictStatus::Violated, format!("{count} leaders one after the other")),
         };
         let why = leaders.last().map_or_else(
             || "Nobody has been elected.".to_owned(),
@@ -150,32 +151,36 @@ impl Known<'_> {
     /// How often somebody stood for election after `from`.
     fn stood(&self, from: Time) -> usize {
         let moments = self.record.until(self.now).iter();
-        moments.filter(|m| m.at >= from && matches!(m.what, What::Stood(_))).count()
+        moments.filter(|m| m.at >= from && matches!(m.what, ProcessEventKind::Stood(_))).count()
     }
 
-    fn readings(&self, quality: &Quality) -> Vec<Reading> {
+    fn readings(&self, quality: &QualityOfService) -> Vec<Metric> {
         let mean = |times: &[Time]| mean(&times.iter().copied().map(us).collect::<Vec<_>>());
         let found = (self.detection().map(us), mean(&quality.detections));
-        let rate = Reading::new("rate", "wrong suspicions, each pair", quality.rate());
-        let right = Reading::share("accuracy", "time rightly trusted", quality.trusted());
+        let rate = Metric::new("rate", "wrong suspicions, each pair", quality.mistake_rate());
+        let right = Metric::percent("accuracy", "time rightly trusted", quality.query_accuracy());
         let mut out = vec![
-            Reading::ms("detect", "time to detect a crash", found.0),
-            Reading::ms("detects", "the same, mean of all watchers", found.1),
-            Reading::count("mistakes", "wrong suspicions", quality.mistakes.into()),
+            Metric::ms("detect", "time to detect a crash", found.0),
+            Metric::ms("detects", "the same, mean of all watchers", found.1),
+            Metric::count("mistakes", "wrong suspicions", quality.mistakes.into()),
             rate.unit("a minute").decimals(2),
-            Reading::ms("recurrence", "time watched for each of them", quality.recurrence()),
-            Reading::ms("duration", "a wrong suspicion lasts", mean(&quality.durations)),
+            Metric::ms(
+                "recurrence",
+                "time watched for each of them",
+                quality.mistake_recurrence_time(),
+            ),
+            Metric::ms("duration", "a wrong suspicion lasts", mean(&quality.durations)),
             right.decimals(2),
         ];
         let [beats, probes, _] = self.record.sent_until(self.now);
         let per_s = |id, label, count: u64| {
-            Reading::new(id, label, Some(count as f64 / self.now.as_s_f64())).unit("/s")
+            Metric::new(id, label, Some(count as f64 / self.now.as_s_f64())).unit("/s")
         };
         out.push(per_s("beats", "heartbeats sent", beats));
         out.push(per_s("probes", "SWIM messages sent", probes));
         if self.params.raft {
             let stood = self.stood(Time::ZERO) as u64;
-            out.push(Reading::count("elections", "elections started", stood));
+            out.push(Metric::count("elections", "elections started", stood));
         }
         out
     }
@@ -184,7 +189,8 @@ impl Known<'_> {
     /// crash. One detection a run: those of several watchers are of one crash, and depend on each
     /// other, so that percentiles over them would promise more than was measured.
     fn detection(&self) -> Option<Time> {
-        let crashed = |moment: &&super::record::Moment| moment.what == What::Crashed;
+        let crashed =
+            |moment: &&super::record::ProcessEvent| moment.what == ProcessEventKind::Crashed;
         let crash = self.record.until(self.now).iter().find(crashed)?;
         let (of, (first, _)) = (crash.node, self.params.pair());
         let down = self.truth.down(self.now);
@@ -194,8 +200,8 @@ impl Known<'_> {
         let lives = self.record.lives(of);
         let until = lives.get(1).map_or(self.now, |(again, _)| self.now.min(*again));
         let flips = self.record.outputs((by, of), self.params.method(), self.now);
-        let mut quality = Quality::default();
-        quality.add(&Watched { flips: &flips, lives: &lives[..1], until });
+        let mut quality = QualityOfService::default();
+        quality.add(&DetectorTrace { flips: &flips, lives: &lives[..1], until });
         quality.detections.first().copied()
     }
 
@@ -204,7 +210,7 @@ impl Known<'_> {
     fn unseen(&self) -> bool {
         let span = self.params.beat * 20;
         let Some(from) = self.now.0.checked_sub(span.as_us()).map(Time) else { return false };
-        let dead = |link, at| self.truth.line(link, at) == Line::Dead;
+        let dead = |link, at| self.truth.line(link, at) == LinkState::Dead;
         let suspected = |at| {
             let by = |method| suspects(self.record, self.nodes(), method, at);
             let all = Method::BEATS.into_iter().flat_map(by);
@@ -233,7 +239,8 @@ impl Known<'_> {
             && params.flap
             && params.loss >= Ratio::percent(90)
             && params.lasts >= three;
-        let led = self.record.until(begun).iter().any(|m| matches!(m.what, What::Led(_)));
+        let led =
+            self.record.until(begun).iter().any(|m| matches!(m.what, ProcessEventKind::Led(_)));
         hard && led && self.now >= begun + three && self.stood(begun) == 0
     }
 
@@ -243,7 +250,11 @@ impl Known<'_> {
         let mut mark = |at, kind, label: String| marks.push(Mark { at, kind, label });
         if self.params.in_trouble() {
             let trouble = self.params.trouble();
-            mark(trouble.start, MarkKind::Cut, format!("{} begins", Kind::of(self.params).label()));
+            mark(
+                trouble.start,
+                MarkKind::Cut,
+                format!("{} begins", FaultKind::of(self.params).label()),
+            );
             mark(trouble.end, MarkKind::Heal, "the trouble ends".to_owned());
         }
         for (at, cuts) in &self.record.cuts {
@@ -256,9 +267,11 @@ impl Known<'_> {
         for moment in &self.record.moments {
             let (at, node) = (moment.at, moment.node);
             match moment.what {
-                What::Crashed => mark(at, MarkKind::Crash, format!("{node} crashes")),
-                What::Restarted => mark(at, MarkKind::Restart, format!("{node} restarts")),
-                What::Led(term) if at >= free => {
+                ProcessEventKind::Crashed => mark(at, MarkKind::Crash, format!("{node} crashes")),
+                ProcessEventKind::Restarted => {
+                    mark(at, MarkKind::Restart, format!("{node} restarts"))
+                }
+                ProcessEventKind::Led(term) if at >= free => {
                     free = at + apart;
                     mark(at, MarkKind::Election, format!("{node} leads term {term}"));
                 }

@@ -2,14 +2,14 @@
 
 use super::cluster::Cluster;
 use super::params::Params;
-use super::record::{Writer, shown};
-use figure::run::Timed;
+use super::record::{RecordWriter, shown};
+use figure::run::SimRun;
 use machine::{NodeId, Time};
 use protocols::store::client::{System, Workload};
-use sim::{Input, Intervention, Limits, Planned, Setup};
+use sim::{Input, Intervention, Limits, PlannedIntervention, Setup};
 
 /// A run with its playhead.
-pub type Run = Timed<Cluster, Writer>;
+pub type Run = SimRun<Cluster, RecordWriter>;
 
 /// What checkpoints may weigh: each process remembers a hundred gaps of each other one twice, which
 /// is ten times what the simulator reckons with.
@@ -18,11 +18,11 @@ const CHECKPOINTS: usize = 100_000;
 /// The run, of at most so many events.
 pub fn open(params: &Params, inputs: Vec<Input>, events: u64) -> Run {
     let (setup, writer) = setup(params, inputs, events);
-    Timed::new(setup, params.length, params.p99, writer).stopping_at(shown)
+    SimRun::new(setup, params.length, params.p99, writer).stopping_at(shown)
 }
 
 /// What the run is made from, and who writes it down.
-pub fn setup(params: &Params, inputs: Vec<Input>, events: u64) -> (Setup<Cluster>, Writer) {
+pub fn setup(params: &Params, inputs: Vec<Input>, events: u64) -> (Setup<Cluster>, RecordWriter) {
     let watch = params.watch();
     // Nobody asks the servers for anything.
     let workload = Workload::new(params.nodes as u8, 0);
@@ -36,9 +36,9 @@ pub fn setup(params: &Params, inputs: Vec<Input>, events: u64) -> (Setup<Cluster
         let what = |_: &_, setup: &Setup<Cluster>| {
             vec![Intervention::Crash(NodeId(setup.nodes as u8 - 1))]
         };
-        setup.plan = vec![Planned { at: params.crash, what }];
+        setup.plan = vec![PlannedIntervention { at: params.crash, what }];
     }
-    let writer = Writer::new(watch, setup.network.clone(), params.pair());
+    let writer = RecordWriter::new(watch, setup.network.clone(), params.pair());
     (setup, writer)
 }
 

@@ -1,10 +1,10 @@
 //! Measures every detector under every kind of fault, with one auxiliary run per kind.
 
 use super::cluster::Cluster;
-use super::params::{Beats, Params, Place, Way};
-use super::record::{Record, Writer};
+use super::params::{Direction, FaultyLinks, HeartbeatChoice, Params};
+use super::record::{Record, RecordWriter};
 use super::run;
-use crate::kit::batch::{Batch, Beside};
+use crate::kit::batch::{AuxiliaryRun, Batch};
 use check::analysis::quality;
 use machine::{NodeId, Ratio, Time};
 use protocols::detector::estimate::Method;
@@ -13,7 +13,7 @@ use sim::{Input, Intervention, Limits};
 
 /// The fault that affects process A in one row of the table.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Row {
+pub enum Scenario {
     /// No fault.
     Healthy,
     /// A's links lose one message in ten and delay the others.
@@ -30,7 +30,7 @@ pub enum Row {
     Crash,
 }
 
-impl Row {
+impl Scenario {
     /// All of them.
     pub const ALL: [Self; 7] = [
         Self::Healthy,
@@ -72,8 +72,8 @@ impl Row {
         // As long as the timeout needs, but no more than a page computes in some seconds.
         let beats = params.beat.max(params.timeout / 3).min(params.beat * 30);
         let mut params = Params {
-            place: Place::Node,
-            way: Way::Both,
+            place: FaultyLinks::Node,
+            way: Direction::Both,
             flap: self == Self::Flapping,
             loss: Ratio::ONE,
             slow: Time::ZERO,
@@ -92,8 +92,8 @@ impl Row {
                 (params.loss, params.slow, params.jitter) =
                     (Ratio::percent(10), params.p50, params.beat / 2);
             }
-            Self::Deaf => params.way = Way::In,
-            Self::Mute => params.way = Way::Out,
+            Self::Deaf => params.way = Direction::In,
+            Self::Mute => params.way = Direction::Out,
             Self::Crash => {
                 params.loss = Ratio::ZERO;
                 let at = params.at;
@@ -102,16 +102,16 @@ impl Row {
             Self::Flapping | Self::Full => {}
         }
         let (setup, record) = run::setup(&params, inputs, Limits::default().events);
-        Beside { key: self, setup, end: params.length, record }
+        AuxiliaryRun { key: self, setup, end: params.length, record }
     }
 }
 
 /// An auxiliary run for one row of the table.
-type Run = Beside<Row, Cluster, Writer>;
+type Run = AuxiliaryRun<Scenario, Cluster, RecordWriter>;
 
 /// One process's opinion of another over a period.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Sees {
+pub enum Opinion {
     /// The other process is trusted.
     Up,
     /// The other process is suspected.
@@ -120,7 +120,7 @@ pub enum Sees {
     Both,
 }
 
-impl Sees {
+impl Opinion {
     /// In words.
     pub fn word(self) -> &'static str {
         ["up", "down", "up and down"][self as usize]
@@ -135,7 +135,7 @@ pub struct Cell {
     /// False suspicions per minute, summed over all processes, in thousandths.
     pub false_milli: u64,
     /// B's opinion of A and A's opinion of B during the second half of the fault.
-    pub sees: (Sees, Sees),
+    pub sees: (Opinion, Opinion),
     /// True if B alone can identify the fault, because no other fault gives it the same opinion.
     pub told: bool,
     /// True if B and A together could identify the fault, given a way to communicate.
@@ -146,9 +146,9 @@ pub struct Cell {
 #[derive(Default)]
 pub struct Table {
     /// The auxiliary runs.
-    batch: Option<Batch<Row, Cluster, Writer>>,
+    batch: Option<Batch<Scenario, Cluster, RecordWriter>>,
     /// The finished rows, each with one cell per entry of [`Method::ALL`].
-    pub rows: Vec<(Row, [Cell; 6])>,
+    pub rows: Vec<(Scenario, [Cell; 6])>,
 }
 
 /// Who watches A.
@@ -158,9 +158,9 @@ const A: NodeId = NodeId(0);
 impl Table {
     /// Computes on; false when there is no more to do.
     pub fn work(&mut self, params: &Params, events: u32) -> bool {
-        let all = || Batch::new(Row::ALL.map(|row| row.beside(params)));
+        let all = || Batch::new(Scenario::ALL.map(|row| row.beside(params)));
         let batch = self.batch.get_or_insert_with(all);
-        let (ended, more) = (batch.work(events), batch.left() > 0);
+        let (ended, more) = (batch.work(events), batch.remaining() > 0);
         if let Some(run) = ended {
             self.rows.push((run.key, Method::ALL.map(|method| cell(&run, method))));
             self.compare();
@@ -202,24 +202,24 @@ fn cell(run: &Run, method: Method) -> Cell {
     }
 }
 
-fn sees(record: &Record, pair: (NodeId, NodeId), method: Method, end: Time) -> Sees {
+fn sees(record: &Record, pair: (NodeId, NodeId), method: Method, end: Time) -> Opinion {
     let half = Time::us(end.as_us() / 8 * 5);
     let outputs = record.outputs(pair, method, end);
     let changes = outputs.iter().filter(|(at, _)| *at > half).count();
-    match quality::suspected(&outputs, end) {
-        _ if changes > 1 => Sees::Both,
-        true => Sees::Down,
-        false => Sees::Up,
+    match quality::is_suspected_at(&outputs, end) {
+        _ if changes > 1 => Opinion::Both,
+        true => Opinion::Down,
+        false => Opinion::Up,
     }
 }
 
 /// What the rows are about, in words.
 pub fn note(params: &Params) -> &'static str {
     match params.beats {
-        Beats::All => {
+        HeartbeatChoice::All => {
             "Bold: time to first suspicion. Below: wrong ones a minute. Tick: B can tell this kind."
         }
-        Beats::Ring => {
+        HeartbeatChoice::Ring => {
             "On a ring. Bold: first suspicion. Below: wrong ones a minute. Tick: B can tell this kind."
         }
     }

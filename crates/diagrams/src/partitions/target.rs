@@ -1,10 +1,10 @@
 //! The objects that a user can point at, their tooltips, and the objects highlighted with them.
 
 use super::draw::Picture;
+use super::ground_truth::{DetectionOutcome, FaultKind};
 use super::params::Params;
-use super::table::Row;
-use super::truth::{Kind, Worth};
-use super::words;
+use super::table::Scenario;
+use super::text;
 use figure::{RunTarget, ServerPair};
 use machine::{NodeId, NodeSet, Time};
 use protocols::detector::estimate::Method;
@@ -50,13 +50,15 @@ pub fn describe(picture: &Picture<'_>, target: &Target) -> Option<String> {
         DetectorTarget::Connectivity(ends) => Some(way(picture, pair(params, ends)?)),
         DetectorTarget::Detector(place) => detector(picture, place),
         DetectorTarget::Fault(label) => {
-            let kind = Kind::ALL.into_iter().find(|kind| kind.label() == label)?;
-            let now = if kind == Kind::of(params) { " Set for this run." } else { "" };
+            let kind = FaultKind::ALL.into_iter().find(|kind| kind.label() == label)?;
+            let now = if kind == FaultKind::of(params) { " Set for this run." } else { "" };
             Some(format!("{}{now}", kind.meaning()))
         }
         DetectorTarget::Row(row) => cell(picture, row, None),
         DetectorTarget::Cell(row, column) => cell(picture, row, Some(column)),
-        DetectorTarget::Worth(index) => Worth::ALL.get(index).map(|worth| worth.word().to_owned()),
+        DetectorTarget::Worth(index) => {
+            DetectionOutcome::ALL.get(index).map(|worth| worth.word().to_owned())
+        }
         DetectorTarget::Belief(_) => None,
     }
 }
@@ -102,9 +104,13 @@ fn suspects(picture: &Picture<'_>, (by, of): (NodeId, NodeId)) -> bool {
     !down.contains(by) && picture.suspects(picture.params.method())[by.index()].contains(of)
 }
 
-fn worth(picture: &Picture<'_>, (by, of): (NodeId, NodeId)) -> Worth {
+fn worth(picture: &Picture<'_>, (by, of): (NodeId, NodeId)) -> DetectionOutcome {
     let (truth, now) = (picture.truth, picture.now());
-    Worth::of(suspects(picture, (by, of)), truth.down(now).contains(of), truth.line((of, by), now))
+    DetectionOutcome::of(
+        suspects(picture, (by, of)),
+        truth.down(now).contains(of),
+        truth.line((of, by), now),
+    )
 }
 
 fn names(nodes: impl Iterator<Item = NodeId>) -> String {
@@ -122,7 +128,7 @@ fn process(picture: &Picture<'_>, node: NodeId) -> Option<String> {
     let state = if world.paused(node) { "is paused" } else { "is up" };
     let whom = names(nodes.iter().filter(|of| suspects(picture, (node, *of))));
     let raft = world.state(node)?.server().map_or_else(String::new, |server| {
-        format!(" {} term {} of Raft.", words::role(server.role()), server.term())
+        format!(" {} term {} of Raft.", text::role(server.role()), server.term())
     });
     Some(format!("{node} {state}. It suspects {whom}; suspected by {by}.{raft}"))
 }
@@ -133,11 +139,11 @@ fn link(picture: &Picture<'_>, (a, b): (NodeId, NodeId)) -> String {
 }
 
 fn message(picture: &Picture<'_>, id: u32) -> Option<String> {
-    let flight = picture.run.playhead().flights().find(|flight| flight.id.0 == id)?;
+    let flight = picture.run.playhead().in_flight_messages().find(|flight| flight.id.0 == id)?;
     let end = if flight.doomed.is_some() { "will be lost" } else { "arrives" };
     Some(format!(
         "{} from {} to {}, sent at {} s, {end} at {} s",
-        words::message(&flight.msg),
+        text::message(&flight.msg),
         flight.from,
         flight.to,
         flight.sent,
@@ -152,13 +158,13 @@ fn suspicion(picture: &Picture<'_>, (by, of): (NodeId, NodeId)) -> String {
     let since = record.outputs((by, of), method, now).last().map_or(Time::ZERO, |(at, _)| *at);
     let verb = if suspects(picture, (by, of)) { "suspects" } else { "trusts" };
     let truth = match worth(picture, (by, of)) {
-        Worth::Right => format!("rightly: {of} is up"),
-        Worth::Found => format!("rightly: {of} has crashed"),
-        Worth::CutOff => format!("wrongly: {of} is up, but nothing it sends arrives"),
-        Worth::Wrong => format!("wrongly: {of} is up, and its messages arrive"),
-        Worth::Missed => format!("wrongly: {of} has crashed"),
+        DetectionOutcome::Right => format!("rightly: {of} is up"),
+        DetectionOutcome::Found => format!("rightly: {of} has crashed"),
+        DetectionOutcome::CutOff => format!("wrongly: {of} is up, but nothing it sends arrives"),
+        DetectionOutcome::Wrong => format!("wrongly: {of} is up, and its messages arrive"),
+        DetectionOutcome::Missed => format!("wrongly: {of} has crashed"),
     };
-    format!("{by} {verb} {of} since {since} s, {truth}. ({})", words::method(method))
+    format!("{by} {verb} {of} since {since} s, {truth}. ({})", text::method(method))
 }
 
 fn way(picture: &Picture<'_>, (by, of): (NodeId, NodeId)) -> String {
@@ -169,17 +175,17 @@ fn way(picture: &Picture<'_>, (by, of): (NodeId, NodeId)) -> String {
 fn detector(picture: &Picture<'_>, place: usize) -> Option<String> {
     let method = *Method::ALL.get(place)?;
     let (by, of) = picture.params.pair();
-    let rule = words::rule(method);
+    let rule = text::rule(method);
     let level = picture.run.playhead().state(by).map_or_else(String::new, |state| {
         let milli = state.watch.level_milli(&picture.params.watch(), method, of);
         format!(" {by} about {of}: {} % of its threshold.", milli / 10)
     });
-    Some(format!("{} {rule}.{level}", crate::kit::parts::words::capital(words::method(method))))
+    Some(format!("{} {rule}.{level}", crate::kit::parts::text::capitalize(text::method(method))))
 }
 
 /// A cell of the table of kinds, or a row's head.
 fn cell(picture: &Picture<'_>, row: usize, column: Option<usize>) -> Option<String> {
-    let name = Row::ALL.get(row)?.label();
+    let name = Scenario::ALL.get(row)?.label();
     let Some(column) = column else {
         return Some(format!("Trouble on A's links: {name}."));
     };
@@ -191,7 +197,7 @@ fn cell(picture: &Picture<'_>, row: usize, column: Option<usize>) -> Option<Stri
     let told = if cell.told { "can" } else { "cannot" };
     Some(format!(
         "{name}, {}: {first}; {} wrong suspicions a minute. B alone {told} tell this kind from the others.",
-        words::method(*Method::ALL.get(column)?),
-        scene::chart::short(cell.false_milli as f64 / 1e3)
+        text::method(*Method::ALL.get(column)?),
+        scene::chart::format_short(cell.false_milli as f64 / 1e3)
     ))
 }

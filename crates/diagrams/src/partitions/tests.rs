@@ -1,16 +1,16 @@
 //! Checks the chapter's statements about each kind of fault against simulated runs.
 
 use super::ENTRY;
-use figure::reading::Amount;
-use figure::{Figure, Report, Standing};
+use figure::metric::Amount;
+use figure::{Figure, Report, VerdictStatus};
 use params::Link;
 
 fn run(query: &str) -> Box<dyn Figure> {
     let (link, issues) = Link::parse(&format!("partitions?{query}"));
     assert_eq!(issues, []);
     let mut figure = ENTRY.open(&link);
-    assert_eq!(figure.issues(), []);
-    while figure.work(50_000) || figure.refine(50_000) {}
+    assert_eq!(figure.warnings(), []);
+    while figure.work(50_000) || figure.work_auxiliary(50_000) {}
     figure.seek(figure.end());
     figure
 }
@@ -24,7 +24,7 @@ fn number(report: &Report, id: &str) -> Option<f64> {
     reading.amount.map(Amount::get)
 }
 
-fn standing(report: &Report, id: &str) -> Standing {
+fn standing(report: &Report, id: &str) -> VerdictStatus {
     report.verdicts.iter().find(|verdict| verdict.id == id).expect("a verdict").standing
 }
 
@@ -40,7 +40,11 @@ fn a_calm_cluster_is_watched_without_a_mistake_and_a_crash_is_found() {
             let calm = format!("loss=0%&p99=8ms&crash=8s&det={method}&seed={seed}");
             let report = report(&calm);
             assert_eq!(number(&report, "mistakes"), Some(0.0), "{method}, seed {seed}");
-            assert_eq!(standing(&report, "complete"), Standing::Holds, "{method}, seed {seed}");
+            assert_eq!(
+                standing(&report, "complete"),
+                VerdictStatus::Holds,
+                "{method}, seed {seed}"
+            );
             let found = number(&report, "detect").expect("found");
             assert!((20.0..2_500.0).contains(&found), "{method}: {found} ms");
         }
@@ -53,8 +57,8 @@ fn on_a_ring_every_process_learns_of_a_crash_and_of_two() {
         for seed in 1..6 {
             let query = format!("loss=0%&hbto=ring&det=add&seed={seed}&ev={events}");
             let report = report(&query);
-            assert_eq!(standing(&report, "complete"), Standing::Holds, "{query}");
-            assert_eq!(standing(&report, "accurate"), Standing::Holds, "{query}");
+            assert_eq!(standing(&report, "complete"), VerdictStatus::Holds, "{query}");
+            assert_eq!(standing(&report, "accurate"), VerdictStatus::Holds, "{query}");
         }
     }
 }
@@ -70,12 +74,12 @@ struct Rest {
 }
 
 fn rest(figure: &mut dyn Figure, detector: &str, from: machine::Time) -> Rest {
-    figure.set("det", detector).expect("a detector");
+    figure.set_param("det", detector).expect("a detector");
     figure.seek(from);
     let then = figure.report();
     figure.seek(figure.end());
     let end = figure.report();
-    let holds = |report: &Report, id| standing(report, id) == Standing::Holds;
+    let holds = |report: &Report, id| standing(report, id) == VerdictStatus::Holds;
     let mistakes = |report| number(report, "mistakes").expect("counted");
     Rest {
         mistakes: mistakes(&end) - mistakes(&then),
@@ -100,7 +104,7 @@ fn after_the_trouble_every_detector_is_complete_and_right_about_all() {
             // Four deviations are too few for latencies of a long tail.
             assert!(right || detector == "jk", "{detector}, seed {seed}: {}", rest.mistakes);
         }
-        figure.set("det", "add").expect("a detector");
+        figure.set_param("det", "add").expect("a detector");
         assert!(number(&figure.report(), "mistakes") > Some(5.0), "it had been wrong");
     }
 }
@@ -113,7 +117,7 @@ fn with_a_known_bound_a_fixed_timeout_is_perfect() {
         // A tail that ends far below the quarter of a second that is waited beyond a beat.
         let report = report(&format!("loss=0%&p99=8ms&det=fixed&crash=8s&len=12s&seed={seed}"));
         assert_eq!(number(&report, "mistakes"), Some(0.0), "seed {seed}");
-        assert_eq!(standing(&report, "complete"), Standing::Holds, "seed {seed}");
+        assert_eq!(standing(&report, "complete"), VerdictStatus::Holds, "seed {seed}");
     }
 }
 
@@ -155,7 +159,7 @@ fn with_one_pair_cut_for_ever_heartbeats_are_eventually_strong_at_most() {
     for seed in 1..7 {
         let mut figure = run(&format!("on=pair&way=both&at=0&for=60s&p99=8ms&seed={seed}"));
         for detector in ["fixed", "add", "phi", "phi-exp"] {
-            figure.set("det", detector).expect("a detector");
+            figure.set_param("det", detector).expect("a detector");
             figure.seek(figure.end());
             let rows = figure.text_alternative().rows;
             let suspected = rows.iter().take(5 * 4).filter(|row| row[5].starts_with("suspected"));
@@ -229,49 +233,49 @@ fn the_tasks_can_be_done_and_are_not_done_by_themselves() {
 fn a_percentile_below_a_lower_one_is_said() {
     let (link, _) = Link::parse("partitions?p50=50ms&p99=20ms");
     let figure = ENTRY.open(&link);
-    assert_eq!(figure.issues().len(), 1);
-    assert!(figure.issues()[0].message.contains("p99 is taken to be p50"));
+    assert_eq!(figure.warnings().len(), 1);
+    assert!(figure.warnings()[0].message.contains("p99 is taken to be p50"));
 }
 
 #[test]
 fn pasted_samples_set_the_percentiles_and_go_into_the_link() {
     let mut figure = run("loss=0%");
-    let said = figure.paste("10\n\n20\n30\nx\n").expect_err("two lines are left out");
+    let said = figure.paste_samples("10\n\n20\n30\nx\n").expect_err("two lines are left out");
     assert!(said.message.contains("Line 2 is empty"), "{}", said.message);
     assert!(said.message.contains("Line 5") && said.message.contains("Samples taken: 3."));
-    assert_eq!(figure.value("p50").as_deref(), Some("20ms"));
-    assert_eq!(figure.value("p99").as_deref(), Some("30ms"));
+    assert_eq!(figure.param_value("p50").as_deref(), Some("20ms"));
+    assert_eq!(figure.param_value("p99").as_deref(), Some("30ms"));
     assert!(figure.link(false).to_string().contains("p50=20ms"));
-    assert!(figure.paste("none").is_err());
-    assert_eq!(figure.value("p50").as_deref(), Some("20ms"), "nothing was changed");
+    assert!(figure.paste_samples("none").is_err());
+    assert_eq!(figure.param_value("p50").as_deref(), Some("20ms"), "nothing was changed");
     let said = "Samples taken: 4, all of them. Delays have their median and their 99th percentile from \
                 now on, 6 ms and 8 ms.";
-    assert_eq!(figure.paste("5, 6; 7 8").as_deref(), Ok(said));
+    assert_eq!(figure.paste_samples("5, 6; 7 8").as_deref(), Ok(said));
 }
 
 #[test]
 fn a_run_that_is_too_large_stops_and_says_where() {
     let (link, _) = Link::parse("partitions?n=9&len=600s&hb=10ms");
     let limit = 50_000;
-    let mut figure = ENTRY.open_within(limit, &link);
-    assert_eq!(figure.issues(), [], "nothing is known of its length before it ran");
+    let mut figure = ENTRY.open_with_limit(limit, &link);
+    assert_eq!(figure.warnings(), [], "nothing is known of its length before it ran");
     while figure.work(10_000) {}
-    let stops = figure.computed();
-    assert_eq!((figure.events(), figure.end()), (limit, machine::Time::s(600)));
+    let stops = figure.computed_until();
+    assert_eq!((figure.event_count(), figure.end()), (limit, machine::Time::s(600)));
     assert!(stops > machine::Time::s(1) && stops < machine::Time::s(9), "{stops}");
     let said = format!("This run is too large: it stops at {stops} s, after 50000 events.");
-    let messages: Vec<_> = figure.issues().iter().map(|issue| &issue.message).collect();
+    let messages: Vec<_> = figure.warnings().iter().map(|issue| &issue.message).collect();
     assert_eq!(messages, [&said]);
     figure.seek(figure.end());
     assert_eq!(figure.now(), stops, "what was made can be seen");
     assert!(number(&figure.report(), "beats") > Some(1_000.0));
     // The limit holds for what is set, too, and what is small enough has no issue.
-    figure.set("n", "8").expect("a size");
+    figure.set_param("n", "8").expect("a size");
     while figure.work(10_000) {}
-    assert_eq!((figure.events(), figure.issues().len()), (limit, 1));
-    figure.set("len", "1s").expect("a length");
+    assert_eq!((figure.event_count(), figure.warnings().len()), (limit, 1));
+    figure.set_param("len", "1s").expect("a length");
     while figure.work(10_000) {}
-    assert_eq!((figure.computed(), figure.issues()), (machine::Time::s(1), [].as_slice()));
+    assert_eq!((figure.computed_until(), figure.warnings()), (machine::Time::s(1), [].as_slice()));
 }
 
 #[test]
@@ -298,25 +302,24 @@ fn a_step_leads_to_what_can_be_seen_and_back() {
 
 fn picture(figure: &mut dyn Figure) -> Vec<scene::Item> {
     let mut scene = scene::Scene::default();
-    figure
-        .scene(figure::Frame { width: 1_000.0, height: 640.0, view: None, zoom: 1.0 }, &mut scene);
+    figure.draw(figure::Frame { width: 1_000.0, height: 640.0, view: None, zoom: 1.0 }, &mut scene);
     scene.items
 }
 
 #[test]
 fn samples_out_of_range_are_clamped_and_that_is_said() {
     let mut figure = run("loss=0%");
-    let said = figure.paste("0.02\n30s\n").expect_err("both ends are out of range");
+    let said = figure.paste_samples("0.02\n30s\n").expect_err("both ends are out of range");
     assert!(
         said.message.contains("p50: ") && said.message.contains("it was set to 100 \u{b5}s"),
         "{}",
         said.message
     );
-    assert_eq!(figure.value("p50").as_deref(), Some("100us"));
-    assert_eq!(figure.value("p99").as_deref(), Some("30s"));
-    let said = figure.set("p99", "50us").expect_err("below the least");
+    assert_eq!(figure.param_value("p50").as_deref(), Some("100us"));
+    assert_eq!(figure.param_value("p99").as_deref(), Some("30s"));
+    let said = figure.set_param("p99", "50us").expect_err("below the least");
     assert!(said.message.contains("100"), "{}", said.message);
-    figure.set("p50", "20ms").expect_err("p99 is below it");
+    figure.set_param("p50", "20ms").expect_err("p99 is below it");
 }
 
 /// The numbers of the corrected chapter, and of Bayes by hand: 0.999 p^k to 0.001.

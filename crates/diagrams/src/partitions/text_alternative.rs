@@ -2,22 +2,22 @@
 
 use super::belief::{half_life, up_after};
 use super::draw::Picture;
-use super::params::{Below, Params};
+use super::ground_truth::{DetectionOutcome, FaultKind};
+use super::params::{LowerPanel, Params};
 use super::table::Table;
-use super::truth::{Kind, Worth};
-use super::words;
+use super::text;
 use figure::TextAlternative;
 use machine::{NodeId, NodeSet};
 use protocols::detector::estimate::Method;
-use scene::chart::short;
+use scene::chart::format_short;
 use scene::number;
 
 /// What is shown below, in words: who suspects whom and how sure each is, the table of kinds, or
 /// what silence proves.
 pub fn text_alternative(picture: &Picture<'_>) -> TextAlternative {
     match picture.params.below {
-        Below::Table if !picture.table.rows.is_empty() => of_table(picture.table),
-        Below::Belief => of_belief(picture.params),
+        LowerPanel::Table if !picture.table.rows.is_empty() => of_table(picture.table),
+        LowerPanel::Belief => of_belief(picture.params),
         _ => of_suspicions(picture),
     }
 }
@@ -34,7 +34,7 @@ fn of_suspicions(picture: &Picture<'_>) -> TextAlternative {
     let others = Method::ALL.into_iter().filter(|method| *method != params.method());
     let watched = others.filter(|_| up.contains(params.pair().0));
     rows.extend(watched.map(|method| row(picture, params.pair(), method)));
-    let (kind, links) = (Kind::of(params).label(), Kind::words(params));
+    let (kind, links) = (FaultKind::of(params).label(), FaultKind::words(params));
     TextAlternative {
         caption: format!("{kind} ({links}); who suspects whom at {now} s"),
         head: ["watcher", "watched", "link to the watcher", "detector", "level", "verdict"]
@@ -52,14 +52,14 @@ fn row(picture: &Picture<'_>, (by, of): (NodeId, NodeId), method: Method) -> Vec
         format!("{} % of the threshold", milli / 10)
     });
     let suspected = picture.suspects(method)[by.index()].contains(of);
-    let worth = Worth::of(suspected, truth.down(now).contains(of), line);
+    let worth = DetectionOutcome::of(suspected, truth.down(now).contains(of), line);
     let cells =
-        [by.to_string(), of.to_string(), line.word().to_owned(), words::method(method).to_owned()];
+        [by.to_string(), of.to_string(), line.word().to_owned(), text::method(method).to_owned()];
     cells.into_iter().chain([level.unwrap_or_default(), worth.word().to_owned()]).collect()
 }
 
 fn of_belief(params: &Params) -> TextAlternative {
-    let percent = |chance: f64| format!("{} %", short(100.0 * chance));
+    let percent = |chance: f64| format!("{} %", format_short(100.0 * chance));
     let (up, loss) = params.believed();
     let row = |beats: u32| {
         vec![beats.to_string(), percent(up_after(up, loss, beats)), percent(half_life(beats))]
@@ -84,7 +84,7 @@ fn of_table(table: &Table) -> TextAlternative {
             };
             rows.push(vec![
                 row.label().to_owned(),
-                words::method(method).to_owned(),
+                text::method(method).to_owned(),
                 cell.noticed
                     .map_or_else(|| "not noticed".to_owned(), |at| number::duration(at.as_us())),
                 number::fixed(cell.false_milli as i64, 1),

@@ -1,19 +1,19 @@
 //! The complete event trace of a run. Only exports use it, so it is not compiled into the web page.
 
 use super::cluster::{Cluster, Msg, Note};
-use super::record::{Flip, What};
-use super::words;
-use crate::kit::parts::words as common;
+use super::record::{ProcessEventKind, SuspicionChange};
+use super::text;
+use crate::kit::parts::text as common;
 use figure::{TraceEvent, TraceKind};
 use machine::{NodeId, Time};
 use protocols::detector::estimate::Method;
 use protocols::store::raft;
-use sim::{Flight, Happening, Names, Observer};
+use sim::{InFlightMessage, NodeNames, Observer, SimEvent};
 
 /// An observer that converts simulator events into trace events.
 pub struct Tracer<'a> {
     /// The naming scheme for processes.
-    pub names: Names,
+    pub names: NodeNames,
     /// The detector whose suspicions are traced. The verdicts and metrics use the same one.
     pub method: Method,
     /// The callback that receives each trace event.
@@ -26,17 +26,22 @@ impl Tracer<'_> {
         (self.each)(&TraceEvent::new(at, kind, process, text));
     }
 
-    fn of_process(&mut self, at: Time, kind: TraceKind, node: NodeId, what: &What) {
-        self.tell(at, kind, Some(node), words::what(node, what));
+    fn of_process(&mut self, at: Time, kind: TraceKind, node: NodeId, what: &ProcessEventKind) {
+        self.tell(at, kind, Some(node), text::what(node, what));
     }
 
-    fn of_message(&mut self, at: Time, kind: TraceKind, (verb, flight): (&str, &Flight<Msg>)) {
+    fn of_message(
+        &mut self,
+        at: Time,
+        kind: TraceKind,
+        (verb, flight): (&str, &InFlightMessage<Msg>),
+    ) {
         (self.each)(&TraceEvent::of_message(at, kind, (verb, flight)));
     }
 
     fn of_raft(&mut self, at: Time, node: NodeId, note: raft::Note) {
-        let text = match What::of_raft(note) {
-            Some(what) => words::what(node, &what),
+        let text = match ProcessEventKind::of_raft(note) {
+            Some(what) => text::what(node, &what),
             None => format!("{node} {note:?}"),
         };
         self.tell(at, TraceKind::Server, Some(node), text);
@@ -44,36 +49,38 @@ impl Tracer<'_> {
 }
 
 impl Observer<Cluster> for Tracer<'_> {
-    fn see(&mut self, at: Time, what: &Happening<'_, Cluster>) {
+    fn on_event(&mut self, at: Time, what: &SimEvent<'_, Cluster>) {
         match what {
-            Happening::Sent(flight) => self.of_message(at, TraceKind::Sent, ("sent", flight)),
-            Happening::Arrived(flight) => {
+            SimEvent::Sent(flight) => self.of_message(at, TraceKind::Sent, ("sent", flight)),
+            SimEvent::Arrived(flight) => {
                 self.of_message(at, TraceKind::Arrived, ("arrived", flight));
             }
-            Happening::Lost(flight, _) => self.of_message(at, TraceKind::Lost, ("lost", flight)),
+            SimEvent::Lost(flight, _) => self.of_message(at, TraceKind::Lost, ("lost", flight)),
             // The clocks tick thirty times a heartbeat: that is no news.
-            Happening::TimedOut(..) => {}
-            Happening::Noted(_, Note::Watch(note)) if note.method != self.method => {}
-            Happening::Noted(by, Note::Watch(note)) => {
-                let text = words::flip(&Flip { at, by: *by, note: *note, forgot: false });
+            SimEvent::TimedOut(..) => {}
+            SimEvent::Noted(_, Note::Watch(note)) if note.method != self.method => {}
+            SimEvent::Noted(by, Note::Watch(note)) => {
+                let text = text::flip(&SuspicionChange { at, by: *by, note: *note, forgot: false });
                 let kind = if note.suspects { TraceKind::Suspected } else { TraceKind::Trusted };
                 self.tell(at, kind, Some(*by), text);
             }
-            Happening::Noted(node, Note::Raft(note)) => self.of_raft(at, *node, *note),
-            Happening::Crashed(node) => {
-                self.of_process(at, TraceKind::Crash, *node, &What::Crashed);
+            SimEvent::Noted(node, Note::Raft(note)) => self.of_raft(at, *node, *note),
+            SimEvent::Crashed(node) => {
+                self.of_process(at, TraceKind::Crash, *node, &ProcessEventKind::Crashed);
             }
-            Happening::Restarted(node, _) => {
-                self.of_process(at, TraceKind::Restart, *node, &What::Restarted);
+            SimEvent::Restarted(node, _) => {
+                self.of_process(at, TraceKind::Restart, *node, &ProcessEventKind::Restarted);
             }
-            Happening::Paused(node) => self.of_process(at, TraceKind::Pause, *node, &What::Paused),
-            Happening::Resumed(node) => {
-                self.of_process(at, TraceKind::Resume, *node, &What::Resumed);
+            SimEvent::Paused(node) => {
+                self.of_process(at, TraceKind::Pause, *node, &ProcessEventKind::Paused)
             }
-            Happening::Rewired(_) => {
+            SimEvent::Resumed(node) => {
+                self.of_process(at, TraceKind::Resume, *node, &ProcessEventKind::Resumed);
+            }
+            SimEvent::Rewired(_) => {
                 self.tell(at, TraceKind::Network, None, "links changed by hand".to_owned());
             }
-            Happening::Missed(what) => {
+            SimEvent::Missed(what) => {
                 let text = format!("not possible then: {}", common::intervention(self.names, what));
                 self.tell(at, TraceKind::Impossible, None, text);
             }

@@ -2,16 +2,18 @@
 
 use super::ENTRY;
 use super::draw::Picture;
-use super::inversions::{self, Inversions};
-use super::params::{Params, Settings, System, WriteBack};
+use super::inversions::{self, InversionSearch};
+use super::params::{Params, QuorumKind, Settings, WriteBack};
 use super::staleness::Staleness;
-use super::system::{self, Found};
-use crate::kit::cluster::{Asked, Clustered, Design, Known, Stage};
+use super::system::{self, QuorumAnalysis};
+use crate::kit::cluster::{
+    ClientOperation, ClusterConfig, ClusterDiagram, ClusterReport, DrawContext,
+};
 use check::analysis::measure::percentile;
-use figure::reading::us;
-use figure::{Action, Choice, Claim, Entry, Frame, Reading, Standing, Verdict};
+use figure::metric::us;
+use figure::{Action, Claim, Entry, Frame, MenuItem, Metric, Verdict, VerdictStatus};
 use machine::{NodeId, NodeSet, Ratio, Time};
-use params::Issue;
+use params::Warning;
 use protocols::store::client::Op;
 use protocols::store::register::{self, Abd};
 use scene::{Scene, Target};
@@ -23,11 +25,11 @@ pub const MEET: Claim = ("meet", "every read meets every write");
 #[derive(Default)]
 pub struct Register {
     staleness: Staleness,
-    search: Inversions,
+    search: InversionSearch,
 }
 
 /// The register of some settings.
-fn register(set: &Settings, found: &Found) -> Abd {
+fn register(set: &Settings, found: &QuorumAnalysis) -> Abd {
     let replicas = set.replicas as u8;
     Abd {
         reads: found.reads.clone(),
@@ -40,20 +42,20 @@ fn register(set: &Settings, found: &Found) -> Abd {
         },
         // The last ones, which no client is at home at where there are enough others.
         liars: (replicas - set.liars as u8..replicas).map(NodeId).collect(),
-        tolerates: if set.system == System::Masking && !set.signed {
+        tolerates: if set.system == QuorumKind::Masking && !set.signed {
             set.tolerated as u8
         } else {
             0
         },
-        signed: set.system == System::Masking && set.signed,
+        signed: set.system == QuorumKind::Masking && set.signed,
         ..Abd::new(replicas)
     }
 }
 
 /// What is run.
-pub fn design(params: &Params) -> Design<'_, Abd> {
+pub fn design(params: &Params) -> ClusterConfig<'_, Abd> {
     let (set, found) = (&params.set, params.told.found());
-    Design {
+    ClusterConfig {
         server: register(set, found),
         servers: set.replicas,
         network: found.sites.as_ref().map_or(&set.network as _, |sites| sites as _),
@@ -66,42 +68,43 @@ pub fn design(params: &Params) -> Design<'_, Abd> {
     }
 }
 
-impl Clustered for Register {
+impl ClusterDiagram for Register {
     const ENTRY: &'static Entry = &ENTRY;
     type Params = Params;
     type Store = Abd;
 
-    fn design(params: &Params) -> Design<'_, Abd> {
+    fn config(params: &Params) -> ClusterConfig<'_, Abd> {
         design(params)
     }
 
-    fn settle(params: &mut Params) -> Vec<Issue> {
+    fn normalize(params: &mut Params) -> Vec<Warning> {
         system::settle(params)
     }
 
     /// What is measured beside the run knows by itself what it is of.
-    fn reset(&mut self) {}
+    fn on_new_run(&mut self) {}
 
-    fn refine(&mut self, params: &Params, events: u32) -> bool {
+    fn work_auxiliary(&mut self, params: &Params, events: u32) -> bool {
         self.staleness.work(&params.set);
         self.search.work(params, events)
     }
 
-    fn paste(params: &mut Params, text: &str) -> Result<String, String> {
+    fn paste_samples(params: &mut Params, text: &str) -> Result<String, String> {
         let said = params.told.paste(text)?;
-        params.set.system = System::Own;
+        params.set.system = QuorumKind::Own;
         system::settle(params);
         Ok(said)
     }
 
-    fn draw(&mut self, stage: Stage<'_, Self>, frame: Frame, into: &mut Scene) {
+    fn draw(&mut self, stage: DrawContext<'_, Self>, frame: Frame, into: &mut Scene) {
         Picture { stage, staleness: &self.staleness }.draw(frame, into);
     }
 
-    fn verdicts(&self, params: &Params, known: &Known<'_>) -> Vec<Verdict> {
-        let mut verdicts = vec![meet(params.told.found()), known.linearizable(), known.answered()];
+    fn verdicts(&self, params: &Params, known: &ClusterReport<'_>) -> Vec<Verdict> {
+        let mut verdicts =
+            vec![meet(params.told.found()), known.linearizability(), known.availability()];
         verdicts.extend(known.invariants().map(|mut verdict| {
-            let holds = verdict.standing == Standing::Holds;
+            let holds = verdict.standing == VerdictStatus::Holds;
             verdict.label = match (verdict.id, holds) {
                 ("nothing-forged", true) => "no lie believed",
                 ("nothing-forged", false) => "a lie is believed",
@@ -114,18 +117,18 @@ impl Clustered for Register {
         verdicts
     }
 
-    fn readout(&self, params: &Params, known: &Known<'_>) -> Vec<Reading> {
+    fn metrics(&self, params: &Params, known: &ClusterReport<'_>) -> Vec<Metric> {
         let reads_of = |stale: bool| {
-            let asked = known.asked().iter().filter(|asked| asked.answered_by(known.now));
+            let asked = known.operations().iter().filter(|asked| asked.answered_by(known.now));
             asked
                 .filter(|it| matches!(it.op, Op::Read(_)) && (!stale || it.stale.is_some()))
                 .count()
         };
-        let stale = Reading::count("stale", "stale reads", reads_of(true) as u64);
+        let stale = Metric::count("stale", "stale reads", reads_of(true) as u64);
         let (mut readout, more) = readings(params.told.found());
         readout.extend([
             stale.note(format!("of {}", reads_of(false))),
-            Reading::count("inversions", "reads back in time", inversions::count(known)),
+            Metric::count("inversions", "reads back in time", inversions::count(known)),
         ]);
         readout.extend(waits(params, known));
         readout.extend(more);
@@ -134,38 +137,38 @@ impl Clustered for Register {
         readout
     }
 
-    fn tasks(&self, params: &Params, known: &Known<'_>) -> Vec<(&'static str, bool)> {
+    fn tasks(&self, params: &Params, known: &ClusterReport<'_>) -> Vec<(&'static str, bool)> {
         let (set, found) = (&params.set, params.told.found());
         let all = NodeSet::first(set.replicas as usize);
         let asks = |one: NodeId| !found.reads.is_quorum(all.without(one));
         let asks_writer = set.single && asks(NodeId(0)) && !all.iter().all(asks);
-        let meets = meet(found).standing == Standing::Holds;
-        let reads = known.waits(|_, op| matches!(op, Op::Read(_))).len();
-        let holds = reads > 5 && known.linearizable().standing == Standing::Holds;
+        let meets = meet(found).standing == VerdictStatus::Holds;
+        let reads = known.latencies(|_, op| matches!(op, Op::Read(_))).len();
+        let holds = reads > 5 && known.linearizability().standing == VerdictStatus::Holds;
         let believed = known
             .invariants()
-            .any(|it| it.id == "nothing-forged" && it.standing == Standing::Violated);
+            .any(|it| it.id == "nothing-forged" && it.standing == VerdictStatus::Violated);
         vec![
             ("miss", !meets && known.has_stale_read()),
             ("strict", set.write_back == WriteBack::Never && asks_writer && meets && holds),
             ("light", found.load[0] < 0.5 && meets && holds),
-            ("forged", set.system == System::Masking && believed),
+            ("forged", set.system == QuorumKind::Masking && believed),
         ]
     }
 
-    fn circled(&self, params: &Params, inside: NodeSet) -> Option<Action> {
-        let own = params.set.system == System::Own;
+    fn loop_action(&self, params: &Params, inside: NodeSet) -> Option<Action> {
+        let own = params.set.system == QuorumKind::Own;
         own.then(|| Action::Set(params.told.with(params.set.drawn, inside)))
     }
 
-    fn menu(&self, params: &Params, target: &Target) -> Vec<Choice> {
+    fn menu(&self, params: &Params, target: &Target) -> Vec<MenuItem> {
         if !target.is_empty() {
             return Vec::new();
         }
-        let mut choices: Vec<Choice> = inversions::choice(params).into_iter().collect();
-        if params.set.system == System::Own && params.told.is_typed() {
+        let mut choices: Vec<MenuItem> = inversions::choice(params).into_iter().collect();
+        if params.set.system == QuorumKind::Own && params.told.is_typed() {
             let clear = Action::Set("reads-of=&writes-of=".to_owned());
-            choices.push(Choice::offered(clear, "Forget your quorums"));
+            choices.push(MenuItem::in_menu(clear, "Forget your quorums"));
         }
         choices
     }
@@ -173,7 +176,7 @@ impl Clustered for Register {
 
 /// How long operations took, beside the closed form: what they take from the same clients if none is in the way
 /// of another.
-fn waits(params: &Params, known: &Known<'_>) -> [Reading; 4] {
+fn waits(params: &Params, known: &ClusterReport<'_>) -> [Metric; 4] {
     let design = design(params);
     let forms = design.round_trips().into_iter().map(|(home, replicas)| {
         let (abd, replicas) = (&design.server, &replicas);
@@ -181,38 +184,38 @@ fn waits(params: &Params, known: &Known<'_>) -> [Reading; 4] {
         forms.map(|form| form.map(|form| home + form))
     });
     let forms: Vec<[Option<Time>; 2]> = forms.collect();
-    let form = |asked: &Asked, writes: bool| {
+    let form = |asked: &ClientOperation, writes: bool| {
         forms[asked.id.client.index() - design.servers as usize][usize::from(writes)]
     };
     let middle = |id, label, times: &[Time]| {
-        Reading::ms(id, label, percentile(times, Ratio::percent(50)).map(us)).decimals(1)
+        Metric::ms(id, label, percentile(times, Ratio::percent(50)).map(us)).decimals(1)
     };
     let (reads, writes) = (|_, op| matches!(op, Op::Read(_)), |_, op| matches!(op, Op::Write(..)));
     [
-        middle("read", "reads, p50", &known.waits(reads)),
-        middle("read-form", "expected for reads", &known.times(reads, |it| form(it, false))),
-        middle("write", "writes, p50", &known.waits(writes)),
-        middle("write-form", "expected for writes", &known.times(writes, |it| form(it, true))),
+        middle("read", "reads, p50", &known.latencies(reads)),
+        middle("read-form", "expected for reads", &known.durations(reads, |it| form(it, false))),
+        middle("write", "writes, p50", &known.latencies(writes)),
+        middle("write-form", "expected for writes", &known.durations(writes, |it| form(it, true))),
     ]
 }
 
 /// What the quorums give: the most important first, and the rest.
-fn readings(found: &Found) -> (Vec<Reading>, [Reading; 4]) {
+fn readings(found: &QuorumAnalysis) -> (Vec<Metric>, [Metric; 4]) {
     let percent = |id, label, share: f64, decimals| {
-        Reading::new(id, label, Some(100.0 * share)).decimals(decimals).unit("%")
+        Metric::new(id, label, Some(100.0 * share)).decimals(decimals).unit("%")
     };
     let [reads, writes] = found.resilience;
-    let shared = found.meeting.map_or(0, |meeting| meeting.shared().len());
+    let shared = found.meeting.map_or(0, |meeting| meeting.intersection().len());
     let first = vec![
-        Reading::count("shared", "in common, at least", shared as u64),
-        Reading::count("survives", "failures survived", reads.min(writes).into())
+        Metric::count("shared", "in common, at least", shared as u64),
+        Metric::count("survives", "failures survived", reads.min(writes).into())
             .note(format!("reads {reads}, writes {writes}")),
         percent("load", "busiest replica's share", found.load[1], 1),
     ];
     let capacity = Some(1.0 / found.load[1]);
     let more = [
         percent("read-load", "busiest replica's share of reads", found.load[0], 1),
-        Reading::new("capacity", "capacity, in replicas", capacity).decimals(2),
+        Metric::new("capacity", "capacity, in replicas", capacity).decimals(2),
         percent("reads-up", "reads find a quorum", found.availability[0], 4),
         percent("writes-up", "writes find a quorum", found.availability[1], 4),
     ];
@@ -220,24 +223,24 @@ fn readings(found: &Found) -> (Vec<Reading>, [Reading; 4]) {
 }
 
 /// Whether every read quorum meets every write quorum.
-fn meet(found: &Found) -> Verdict {
+fn meet(found: &QuorumAnalysis) -> Verdict {
     let id = MEET.0;
     let Some(meeting) = found.meeting else {
         let (label, why) = ("quorums meet".to_owned(), "They are too many to compare.".to_owned());
-        return Verdict::new(id, label, Standing::Unknown, why);
+        return Verdict::new(id, label, VerdictStatus::Unknown, why);
     };
     let names =
         |set: NodeSet| set.iter().map(|node| node.to_string()).collect::<Vec<_>>().join(" ");
     let (read, write) = (names(meeting.read), names(meeting.write));
-    let shared = names(meeting.shared());
+    let shared = names(meeting.intersection());
     let (label, standing, why) = if shared.is_empty() {
         let why = format!("A read that asks {read} misses a write that is stored at {write}.");
-        ("a read can miss a write", Standing::Violated, why)
+        ("a read can miss a write", VerdictStatus::Violated, why)
     } else {
         let why = format!(
             "Every read quorum has a replica in common with every write quorum: {read} and {write} share {shared}, and no two share fewer."
         );
-        (MEET.1, Standing::Holds, why)
+        (MEET.1, VerdictStatus::Holds, why)
     };
     Verdict::new(id, label, standing, why)
 }

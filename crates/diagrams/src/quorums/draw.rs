@@ -4,18 +4,18 @@
 //! pair, they are two quorums with the smallest overlap.
 
 use super::diagram::Register;
-use super::params::System;
+use super::params::QuorumKind;
 use super::staleness::Staleness;
 use super::target::QuorumTarget;
-use crate::kit::cluster::{Asked, Stage, process_name};
-use crate::kit::parts::signs::MIDDLE;
-use crate::kit::parts::words::register;
-use figure::{Frame, Sign, words};
+use crate::kit::cluster::{ClientOperation, DrawContext, process_name};
+use crate::kit::parts::symbols::MIDDLE;
+use crate::kit::parts::text::register;
+use figure::{Frame, LegendSymbol, words};
 use machine::NodeSet;
-use protocols::quorum::Meeting;
-use protocols::store::client::{Op, Outcome, Wire};
-use protocols::store::register::Peer;
-use scene::{Hit, Lettering, Point, Rect, Scene, Shape, Style, Token, metrics};
+use protocols::quorum::QuorumPair;
+use protocols::store::client::{Op, Outcome, WireMessage};
+use protocols::store::register::PeerMessage;
+use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token, metrics};
 
 const READ: Style = Style::stroke(Token::Cyan, 2.0).dashed();
 const WRITE: Style = Style::stroke(Token::Orange, 2.0).alpha(200);
@@ -24,15 +24,23 @@ const WRITE: Style = Style::stroke(Token::Orange, 2.0).alpha(200);
 const OUTLINED_MAX: usize = 6;
 
 /// The signs that the views of a cluster do without.
-pub const SIGNS: &[Sign] = &[
-    Sign { id: "read-quorum", name: words("a read quorum"), draw: |scene| sample(scene, READ) },
-    Sign { id: "write-quorum", name: words("a write quorum"), draw: |scene| sample(scene, WRITE) },
-    Sign {
+pub const SIGNS: &[LegendSymbol] = &[
+    LegendSymbol {
+        id: "read-quorum",
+        name: words("a read quorum"),
+        draw: |scene| sample(scene, READ),
+    },
+    LegendSymbol {
+        id: "write-quorum",
+        name: words("a write quorum"),
+        draw: |scene| sample(scene, WRITE),
+    },
+    LegendSymbol {
         id: "shared",
         name: words("replicas in common"),
         draw: |scene| verdict(scene, MIDDLE, true),
     },
-    Sign {
+    LegendSymbol {
         id: "missed",
         name: words("nothing in common"),
         draw: |scene| verdict(scene, MIDDLE, false),
@@ -54,7 +62,7 @@ fn verdict(scene: &mut Scene, at: Point, meets: bool) {
 /// The data that the views draw.
 pub struct Picture<'a> {
     /// The run and the views that all cluster diagrams share.
-    pub stage: Stage<'a, Register>,
+    pub stage: DrawContext<'a, Register>,
     /// The estimate of how soon reads see a write.
     pub staleness: &'a Staleness,
 }
@@ -69,7 +77,7 @@ impl Picture<'_> {
             None => {
                 let (left, right) = all.split_left((all.w * 0.45).round());
                 // Without a curve lanes and history share its place.
-                let has_curve = self.stage.params.set.system == System::Counts;
+                let has_curve = self.stage.params.set.system == QuorumKind::Counts;
                 let heights = if has_curve { (0.3, 0.32) } else { (0.5, 0.5) };
                 let (top, below) = right.split_top((all.h * heights.0).round());
                 let (middle, bottom) = below.split_top((all.h * heights.1).round());
@@ -102,19 +110,20 @@ impl Picture<'_> {
 
     /// The replicas that the last read heard, and those that stored the last write before it, each after who
     /// asked; before there was a read, two quorums that have the fewest in common.
-    fn quorums(&self) -> Option<(Meeting, [String; 2])> {
-        let Stage { params, run, watch } = &self.stage;
+    fn quorums(&self) -> Option<(QuorumPair, [String; 2])> {
+        let DrawContext { params, run, watch } = &self.stage;
         let now = run.playhead().now();
-        let known = watch.known(run, now);
+        let known = watch.report(run, now);
         // As far back as messages are remembered.
-        let recent = |asked: &&Asked| asked.invoked + run.trail().span() >= now;
+        let recent = |asked: &&ClientOperation| asked.invoked + run.trail().span() >= now;
         let answered = || {
-            let recent = known.asked().iter().rev().take_while(recent);
+            let recent = known.operations().iter().rev().take_while(recent);
             recent.filter(|asked| asked.answered_by(now))
         };
         let read = answered().find(|asked| matches!(asked.op, Op::Read(_)));
         let write = read.and_then(|read| {
-            let before = |write: &&Asked| write.ended.is_some_and(|ended| ended <= read.invoked);
+            let before =
+                |write: &&ClientOperation| write.ended.is_some_and(|ended| ended <= read.invoked);
             answered().filter(|asked| matches!(asked.op, Op::Write(..))).find(before)
         });
         let Some((read, write)) = read.zip(write) else {
@@ -122,22 +131,22 @@ impl Picture<'_> {
             return Some((meeting, ["read", "write"].map(str::to_owned)));
         };
         // "c3, r x=1:", so that nobody takes an older write for a newer one.
-        let name = |asked: &Asked, value| {
+        let name = |asked: &ClientOperation, value| {
             let (client, letter) = (process_name(run, asked.id.client), text_of(asked, value));
             format!("{client}, {letter}:")
         };
-        let meeting = Meeting { read: self.heard(read), write: self.heard(write) };
+        let meeting = QuorumPair { read: self.heard(read), write: self.heard(write) };
         Some((meeting, [name(read, "r"), name(write, "w")]))
     }
 
     /// Which replicas took part in an operation before it was answered: its coordinator, and who answered it.
-    fn heard(&self, asked: &Asked) -> NodeSet {
+    fn heard(&self, asked: &ClientOperation) -> NodeSet {
         let run = self.stage.run;
         let home = run.setup().places[asked.id.client.index()];
         let reads = matches!(asked.op, Op::Read(_));
-        let answers = run.trail().crossings().filter(|one| match &one.msg {
-            Wire::Peer(Peer::Answer { op, .. }) => reads && *op == asked.id,
-            Wire::Peer(Peer::Stored { op, .. }) => !reads && *op == asked.id,
+        let answers = run.trail().messages().filter(|one| match &one.msg {
+            WireMessage::Peer(PeerMessage::Answer { op, .. }) => reads && *op == asked.id,
+            WireMessage::Peer(PeerMessage::Stored { op, .. }) => !reads && *op == asked.id,
             _ => false,
         });
         let in_time = answers.filter(|one| one.lost.is_none() && asked.ended >= Some(one.ended));
@@ -155,7 +164,7 @@ impl Picture<'_> {
         }
         let names =
             |set: NodeSet| set.iter().map(|node| node.to_string()).collect::<Vec<_>>().join(" ");
-        let shared = meeting.shared();
+        let shared = meeting.intersection();
         let (sign, common) = if shared.is_empty() {
             ("missed", "nothing in common".to_owned())
         } else {
@@ -175,7 +184,7 @@ impl Picture<'_> {
 }
 
 /// An operation with its value: `w x=7`.
-fn text_of(asked: &Asked, letter: &str) -> String {
+fn text_of(asked: &ClientOperation, letter: &str) -> String {
     let value = match (asked.op, asked.outcome) {
         (Op::Write(_, value), _) | (_, Some(Outcome::Read(value, _))) => value,
         _ => 0,
@@ -193,10 +202,10 @@ fn draw_line(scene: &mut Scene, at: Point, sign: &'static str, text: String) {
             scene.rect(Rect::around(mark, 7.0, 5.0), 5.0, style);
         }
     }
-    let lettering = Lettering::new(12.0);
+    let lettering = TextStyle::new(12.0);
     let width = metrics::text_width(&text, lettering.font);
     let place = Rect::new(at.x, at.y - 12.0, width + 20.0, 16.0);
-    scene.add_hit(Hit::pointer(QuorumTarget::Caption(sign), text.clone(), place).sign(sign));
+    scene.add_hit(Hit::pointer_only(QuorumTarget::Caption(sign), text.clone(), place).symbol(sign));
     scene.text(at.offset(20.0, 0.0), text, lettering);
 }
 

@@ -3,11 +3,11 @@
 //! This module counts them in the main run and searches for them in auxiliary runs.
 
 use super::diagram::design;
-use super::params::{Params, System};
-use crate::kit::cluster::{Asked, Known, Search};
-use figure::{Action, Choice, Reading};
+use super::params::{Params, QuorumKind};
+use crate::kit::cluster::{ClientOperation, ClusterReport, ViolationSearch};
+use figure::{Action, MenuItem, Metric};
 use machine::{NodeId, NodeSet, Time};
-use params::Declared;
+use params::Parameters;
 use protocols::store::client::{Op, Outcome, Value};
 use protocols::store::register::Abd;
 
@@ -25,14 +25,14 @@ const RUNS: u64 = 100;
 
 /// A search for inversions in many short runs that use the same quorums without write-back.
 #[derive(Default)]
-pub struct Inversions {
+pub struct InversionSearch {
     /// The user's latest parameters. `of` holds the search parameters derived from them.
     seen: Option<Params>,
     of: Option<Params>,
-    search: Option<Search<u64, Abd>>,
+    search: Option<ViolationSearch<u64, Abd>>,
 }
 
-impl Inversions {
+impl InversionSearch {
     /// Searches on; true while there is more to do.
     pub fn work(&mut self, params: &Params, events: u32) -> bool {
         if self.seen.as_ref() != Some(params) {
@@ -52,21 +52,26 @@ impl Inversions {
             design.seed = seed;
             design.trial(seed, harsh.set.length)
         };
-        self.search = Some(Search::of((1..=RUNS).map(run)));
+        self.search = Some(ViolationSearch::of((1..=RUNS).map(run)));
         self.of = Some(harsh);
     }
 
     /// How many of the runs were not linearizable.
-    pub fn readout(&self) -> Option<Reading> {
+    pub fn readout(&self) -> Option<Metric> {
         let search = self.search.as_ref().filter(|search| search.is_done())?;
-        Some(Reading::share("contradicted", "runs that go wrong", search.wrong(|_| true)))
+        Some(Metric::percent(
+            "contradicted",
+            "runs that go wrong",
+            search.violation_counts(|_| true),
+        ))
     }
 }
 
 /// Opens the shortest run in which a read goes back in time, where these quorums let it.
-pub fn choice(params: &Params) -> Option<Choice> {
-    let open =
-        |query| Choice::offered(Action::Set(query), "Open a run in which a read goes back in time");
+pub fn choice(params: &Params) -> Option<MenuItem> {
+    let open = |query| {
+        MenuItem::in_menu(Action::Set(query), "Open a run in which a read goes back in time")
+    };
     shortest(params).map(open)
 }
 
@@ -78,12 +83,12 @@ fn shortest(params: &Params) -> Option<String> {
     // The replicas at which three clients are at home; the first one writes.
     let [writer, first] = [0, replicas / 3].map(NodeId);
     // Whom the first reader hears: a quorum, but none without the writer.
-    let heard = reads.minimal()?.into_iter().find_map(|mut quorum| {
+    let heard = reads.minimal_quorums()?.into_iter().find_map(|mut quorum| {
         quorum.insert(first);
         let needed = quorum.contains(writer) && !reads.is_quorum(quorum.without(writer));
         needed.then_some(quorum)
     })?;
-    if params.set.system == System::Masking || !reads.is_quorum(others) {
+    if params.set.system == QuorumKind::Masking || !reads.is_quorum(others) {
         return None;
     }
     let cuts: String =
@@ -106,7 +111,7 @@ fn harsh(params: &Params) -> Params {
 }
 
 /// A completed read, with the times of the write whose value it returned.
-struct Read {
+struct CompletedRead {
     began: Time,
     ended: Time,
     value: Value,
@@ -121,25 +126,25 @@ const BEFORE_MAX: usize = 64;
 ///
 /// A value is older than another if its write had ended before the other's began, or if it had been
 /// read before the read of the other one began.
-pub fn count(known: &Known<'_>) -> u64 {
-    let write = |asked: &Asked| match asked.op {
+pub fn count(known: &ClusterReport<'_>) -> u64 {
+    let write = |asked: &ClientOperation| match asked.op {
         Op::Write(_, value) => Some((value, asked.invoked, asked.ended.unwrap_or(Time::MAX))),
         Op::Read(_) => None,
     };
-    let mut writes: Vec<_> = known.asked().iter().filter_map(write).collect();
+    let mut writes: Vec<_> = known.operations().iter().filter_map(write).collect();
     machine::sort_by_key(&mut writes, |(value, ..)| *value);
     let written = |value: Value| {
         let at = writes.binary_search_by_key(&value, |(value, ..)| *value);
         at.map_or((Time::ZERO, Time::ZERO), |at| (writes[at].1, writes[at].2))
     };
-    let read = |asked: &Asked| match asked.ended_by(known.now)? {
+    let read = |asked: &ClientOperation| match asked.ended_by(known.now)? {
         Outcome::Read(value, _) => {
             let (began, ended) = (asked.invoked, asked.ended?);
-            Some(Read { began, ended, value, write: written(value) })
+            Some(CompletedRead { began, ended, value, write: written(value) })
         }
         _ => None,
     };
-    let reads: Vec<_> = known.asked().iter().filter_map(read).collect();
+    let reads: Vec<_> = known.operations().iter().filter_map(read).collect();
     let is_inversion = |at: &usize| {
         let (read, before) = (&reads[*at], &reads[at.saturating_sub(BEFORE_MAX)..*at]);
         let same = before.iter().filter(|other| other.value == read.value);

@@ -1,13 +1,13 @@
 //! The diagram's parameters.
 
-use super::system::Typed;
-use crate::kit::cluster::groups::{Clients, Faults, Network};
+use super::system::CustomQuorums;
+use crate::kit::cluster::param_groups::{Clients, Faults, Network};
 use machine::{Ratio, Time};
-use params::{With, choice, params, percent, secs};
+use params::{WithTexts, choice, params, percent, secs};
 
 choice! {
     /// Which sets of replicas are enough.
-    pub enum System {
+    pub enum QuorumKind {
         /// Any R replicas for a read, any W for a write. [Gifford 1979]
         Counts "counts" => "any R, any W",
         /// A whole row and a whole column of a grid. [Cheung 1992]
@@ -23,7 +23,7 @@ choice! {
 
 choice! {
     /// What a loop drawn round replicas is.
-    pub enum Drawn {
+    pub enum DrawnQuorum {
         /// One more read quorum.
         Reads "reads" => "a read quorum",
         /// One more write quorum.
@@ -45,7 +45,7 @@ choice! {
 
 choice! {
     /// Where the replicas stand.
-    pub enum Spread {
+    pub enum ReplicaPlacement {
         /// All equally far from each other.
         Even "even" => "evenly apart",
         /// In Dublin, London and Frankfurt, one after the other (measured).
@@ -59,7 +59,7 @@ choice! {
 
 choice! {
     /// A store in use, whose delays were measured and fitted. [Bailis 2012, table 3]
-    pub enum Fitted {
+    pub enum DelayProfile {
         /// LinkedIn's Voldemort on solid-state disks.
         Ssd "ssd" => "LinkedIn, solid-state disks",
         /// LinkedIn's Voldemort on spinning disks.
@@ -75,7 +75,7 @@ params! {
     /// A register over quorums.
     pub struct Settings {
         /// Which sets of replicas are enough for a read and for a write.
-        "system" system: Choice(System) = System::Counts, label "enough are";
+        "system" system: Choice(QuorumKind) = QuorumKind::Counts, label "enough are";
         /// Replicas of the register.
         "n" replicas: Count("replicas") = 5, in 3..=9, link 12, label "replicas";
         /// Replicas that must answer a read.
@@ -91,15 +91,15 @@ params! {
         /// Copies are signed: liars can hide a copy, and not forge one. Then quorums need to share only one replica more than there are liars, instead of twice as many. [Malkhi 1998, sec. 3 and 4]
         "signed" signed: Switch = false, label "signed copies", when ("system", "masking");
         /// What a loop that you draw round replicas is.
-        "loop" drawn: Choice(Drawn) = Drawn::Reads, label "a loop drawn is", when ("system", "own");
+        "loop" drawn: Choice(DrawnQuorum) = DrawnQuorum::Reads, label "a loop drawn is", when ("system", "own");
         /// Where the replicas stand. Measured: Azure, median of 30 days to 9 April 2024.
-        "net" spread: Choice(Spread) = Spread::Even, label "replicas stand";
+        "net" spread: Choice(ReplicaPlacement) = ReplicaPlacement::Even, label "replicas stand";
         /// The probability that a replica is down, independently of the others: for the availability.
         "down" fails: Share = percent(1), in 0..=percent(50), link percent(100), label "a replica is down", more;
         /// Only replica A takes writes. It knows the last version, and writes in one round trip.
         "single" single: Switch = false, label "a single writer", more;
         /// Whose delays the curve of fresh reads is computed from.
-        "fit" fitted: Choice(Fitted) = Fitted::Disk, label "delays of", more, when ("system", "counts");
+        "fit" fitted: Choice(DelayProfile) = DelayProfile::Disk, label "delays of", more, when ("system", "counts");
         /// How messages travel.
         network: Group(Network) {
             "lat", when ("net", "even");
@@ -118,4 +118,4 @@ params! {
 }
 
 /// The settings together with the quorums that the user types or draws.
-pub type Params = With<Settings, Typed>;
+pub type Params = WithTexts<Settings, CustomQuorums>;

@@ -2,12 +2,12 @@
 //!
 //! It uses both a closed form and Monte Carlo trials over the delays of production stores.
 
-use super::params::{Fitted, Settings, System};
-use super::target::{Frozen, QuorumTarget};
-use check::analysis::measure::wilson;
-use check::analysis::pbs::{Delays, Fit, Sizes, Trials};
-use figure::Reading;
-use scene::chart::{Axis, Lines, Sample, Series, Trace, short};
+use super::params::{DelayProfile, QuorumKind, Settings};
+use super::target::{FrozenSample, QuorumTarget};
+use check::analysis::measure::wilson_interval;
+use check::analysis::pbs::{DelaySampler, LatencyFit, QuorumSizes, Trials};
+use figure::Metric;
+use scene::chart::{Axis, LineChart, Sample, Series, SeriesStyle, format_short};
 use scene::{Rect, Scene, Shape, Token};
 use sim::Rng;
 
@@ -19,14 +19,14 @@ const POINTS: u32 = 24;
 /// The Monte Carlo trials, cached with the quorum sizes, delay profile and seed that produced them.
 #[derive(Default)]
 pub struct Staleness {
-    of: Option<(Sizes, Fitted, u64)>,
+    of: Option<(QuorumSizes, DelayProfile, u64)>,
     trials: Option<Trials>,
 }
 
 /// What the curve is of; none where quorums are not picked by number.
-fn of(set: &Settings) -> Option<(Sizes, Fitted, u64)> {
+fn of(set: &Settings) -> Option<(QuorumSizes, DelayProfile, u64)> {
     let [n, r, w] = [set.replicas, set.read_quorum, set.write_quorum].map(|count| count as u32);
-    (set.system == System::Counts).then_some((Sizes { n, r, w }, set.fitted, set.seed))
+    (set.system == QuorumKind::Counts).then_some((QuorumSizes { n, r, w }, set.fitted, set.seed))
 }
 
 impl Staleness {
@@ -37,11 +37,11 @@ impl Staleness {
         }
         self.of = of(set);
         self.trials = self.of.map(|(sizes, fitted, seed)| {
-            let delays = Delays::new(match fitted {
-                Fitted::Ssd => Fit::LnkdSsd,
-                Fitted::Disk => Fit::LnkdDisk,
-                Fitted::Yammer => Fit::Ymmr,
-                Fitted::Wan => Fit::Wan,
+            let delays = DelaySampler::new(match fitted {
+                DelayProfile::Ssd => LatencyFit::LnkdSsd,
+                DelayProfile::Disk => LatencyFit::LnkdDisk,
+                DelayProfile::Yammer => LatencyFit::Ymmr,
+                DelayProfile::Wan => LatencyFit::Wan,
             });
             let mut rng = Rng::new(seed);
             let draw = &mut |legs: &mut [_]| delays.draw(legs, &mut || rng.bits() as u32);
@@ -50,20 +50,20 @@ impl Staleness {
     }
 
     /// How often a read misses the last write, and when it hardly does any more.
-    pub fn readout(&self, set: &Settings) -> Vec<Reading> {
+    pub fn readout(&self, set: &Settings) -> Vec<Metric> {
         let Some((sizes, ..)) = of(set) else { return Vec::new() };
-        let frozen = Some(100.0 * sizes.frozen(1));
+        let frozen = Some(100.0 * sizes.stale_probability(1));
         let trials = self.trials.as_ref().filter(|_| self.of == of(set));
-        let missed = trials.map(|trials| 100.0 * (1.0 - trials.fresh(0.0)));
-        let visible = trials.map(|trials| 1e3 * trials.visible_after(0.999));
+        let missed = trials.map(|trials| 100.0 * (1.0 - trials.fresh_probability(0.0)));
+        let visible = trials.map(|trials| 1e3 * trials.t_visibility(0.999));
         vec![
-            Reading::new("frozen", "reads that miss a write that never spreads", frozen)
+            Metric::new("frozen", "reads that miss a write that never spreads", frozen)
                 .decimals(1)
                 .unit("%"),
-            Reading::new("missed", "reads at once after a write that miss it", missed)
+            Metric::new("missed", "reads at once after a write that miss it", missed)
                 .decimals(1)
                 .unit("%"),
-            Reading::ms("visible", "until 99.9 % of reads see it", visible).decimals(1),
+            Metric::ms("visible", "until 99.9 % of reads see it", visible).decimals(1),
         ]
     }
 
@@ -71,43 +71,46 @@ impl Staleness {
     pub fn draw(&self, set: &Settings, area: Rect, scene: &mut Scene) {
         scene.heading(area, "READS THAT SEE A WRITE, %");
         let Some(((sizes, fitted, _), trials)) = of(set).zip(self.trials.as_ref()) else {
-            let lettering = scene::Lettering::new(12.0).muted();
+            let lettering = scene::TextStyle::new(12.0).muted();
             let text = "For quorums by number (any R, any W).";
             return scene.text(scene::Point::new(area.x + 16.0, area.y + 52.0), text, lettering);
         };
-        let end = trials.visible_after(0.999).max(1.0);
+        let end = trials.t_visibility(0.999).max(1.0);
         let share = |at: u32| {
             let after = end * f64::from(at) / f64::from(POINTS);
-            let fresh = trials.fresh(after);
-            let (low, high) = wilson((fresh * TRIALS as f64) as usize, TRIALS);
+            let fresh = trials.fresh_probability(after);
+            let (low, high) = wilson_interval((fresh * TRIALS as f64) as usize, TRIALS);
             Sample {
                 band: Some((100.0 * low, 100.0 * high)),
                 label: format!(
                     "{} % of reads {} ms after a write see it",
-                    short(100.0 * fresh),
-                    short(after)
+                    format_short(100.0 * fresh),
+                    format_short(after)
                 ),
                 target: QuorumTarget::Freshness(at).into(),
                 ..Sample::at(after, 100.0 * fresh)
             }
         };
-        let frozen = 100.0 * (1.0 - sizes.frozen(1));
+        let frozen = 100.0 * (1.0 - sizes.stale_probability(1));
         let still = |at: u32, after: f64| Sample {
-            label: format!("{} % of reads would see a write that never spreads", short(frozen)),
-            target: QuorumTarget::FrozenFreshness(Frozen(at)).into(),
+            label: format!(
+                "{} % of reads would see a write that never spreads",
+                format_short(frozen)
+            ),
+            target: QuorumTarget::FrozenFreshness(FrozenSample(at)).into(),
             ..Sample::at(after, frozen)
         };
         let series = [
             Series {
                 name: "by trials".to_owned(),
-                trace: Trace::Curve,
+                trace: SeriesStyle::Curve,
                 shape: Shape::Circle,
                 token: Token::Blue,
                 samples: (0..=POINTS).map(share).collect(),
             },
             Series {
                 name: "if W replicas alone had it".to_owned(),
-                trace: Trace::Expected,
+                trace: SeriesStyle::Expected,
                 shape: Shape::Diamond,
                 token: Token::Gray,
                 samples: vec![still(0, 0.0), still(1, end)],
@@ -115,11 +118,11 @@ impl Staleness {
         ];
         let x = Axis::linear("ms from a write's acknowledgement to the read", (0.0, end), 6);
         let y = Axis::linear("", (0.0, 100.0), 4);
-        let Sizes { n, r, w } = sizes;
+        let QuorumSizes { n, r, w } = sizes;
         let note = format!("N = {n}, R = {r}, W = {w}; delays of {}", fitted.label());
         let note = if area.h < 260.0 { "" } else { &note };
         // The chart leaves room for a title, which stands above it already.
         let rect = Rect::new(area.x + 14.0, area.y + 14.0, area.w - 28.0, area.h - 20.0);
-        Lines { x: &x, y: &y, note, series: &series, rules: &[] }.draw(scene, rect);
+        LineChart { x: &x, y: &y, note, series: &series, rules: &[] }.draw(scene, rect);
     }
 }

@@ -12,15 +12,15 @@ targets! {
         /// A sample of the share of fresh reads, by index.
         Freshness(u32) = "t",
         /// A sample of the same share for a write that never spreads.
-        FrozenFreshness(Frozen) = "t",
+        FrozenFreshness(FrozenSample) = "t",
     }
 }
 
 /// The index of a sample for a write that never spreads, written as `frozen-3`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Frozen(pub u32);
+pub struct FrozenSample(pub u32);
 
-impl Field<'_> for Frozen {
+impl Field<'_> for FrozenSample {
     fn write(&self, out: &mut String) {
         out.push_str("frozen-");
         self.0.write(out);

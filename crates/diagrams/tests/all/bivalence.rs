@@ -1,14 +1,14 @@
 //! The undecided run, as a reader plays it.
 
 use figure::Figure;
-use figure::{Action, Entry, Frame, Report, Standing};
+use figure::{Action, Entry, Frame, Report, VerdictStatus};
 use machine::Time;
 use params::Link;
 use scene::{Scene, Target};
 
 /// What is told of deliveries since the last call, without the verdicts that turned with them.
 fn deliveries(figure: &mut dyn Figure) -> Vec<String> {
-    let said = figure.say().into_iter().map(|line| line.words);
+    let said = figure.take_log_lines().into_iter().map(|line| line.words);
     said.filter(|words| !words.starts_with("decided")).collect()
 }
 
@@ -22,7 +22,7 @@ fn entry() -> &'static Entry {
 
 fn opened(link: &str) -> Box<dyn Figure> {
     let mut figure = entry().open(&Link::parse(link).0);
-    while figure.work(10_000) || figure.refine(10_000) {}
+    while figure.work(10_000) || figure.work_auxiliary(10_000) {}
     figure
 }
 
@@ -33,7 +33,7 @@ fn ended(link: &str) -> Report {
     figure.report()
 }
 
-fn standing(report: &Report, id: &str) -> Standing {
+fn standing(report: &Report, id: &str) -> VerdictStatus {
     report.verdicts.iter().find(|verdict| verdict.id == id).expect(id).standing
 }
 
@@ -48,7 +48,7 @@ fn done(report: &Report, task: &str) -> bool {
 /// What can be delivered at the playhead: its code, and what it would do.
 fn pending(figure: &mut dyn Figure) -> Vec<(String, String)> {
     let mut scene = Scene::default();
-    figure.scene(Frame { width: 915.0, height: 472.0, view: None, zoom: 1.0 }, &mut scene);
+    figure.draw(Frame { width: 915.0, height: 472.0, view: None, zoom: 1.0 }, &mut scene);
     assert_eq!(scene.validate(), Ok(()));
     let events = scene.hits.iter().filter(|hit| hit.target.as_str().starts_with("e:"));
     events.map(|hit| (hit.target.as_str()[2..].to_owned(), hit.label.clone())).collect()
@@ -61,11 +61,15 @@ fn the_adversary_goes_on_for_thousands_of_deliveries_and_is_fair() {
         let report = ended(&format!("bivalence?inputs={inputs}&len=2000"));
         assert_eq!(reading(&report, "undecided"), "2000", "{inputs}");
         assert_eq!(reading(&report, "bivalent"), "2000", "{inputs}");
-        assert_eq!(standing(&report, "fair"), Standing::Holds, "{inputs}");
+        assert_eq!(standing(&report, "fair"), VerdictStatus::Holds, "{inputs}");
         let mut figure = opened(&format!("bivalence?inputs={inputs}&len=2000"));
         for step in (0..2_000).step_by(37) {
             figure.seek(Time::s(step));
-            assert_eq!(standing(&figure.report(), "fair"), Standing::Holds, "{inputs} at {step}");
+            assert_eq!(
+                standing(&figure.report(), "fair"),
+                VerdictStatus::Holds,
+                "{inputs} at {step}"
+            );
         }
     }
 }
@@ -82,11 +86,11 @@ fn a_reader_who_keeps_both_futures_twelve_times_has_done_the_task() {
         let (code, label) = keeps.expect("there always is one");
         let choice = &figure.menu(&Target::parse(&format!("e:{code}")))[0];
         assert_eq!((&choice.action, choice.direct), (&intervene(code), true), "{label}");
-        figure.act(&intervene(code)).expect(label);
+        figure.apply_action(&intervene(code)).expect(label);
         assert_eq!(figure.now(), Time::s(step));
     }
     assert!(done(&figure.report(), "twelve"));
-    assert_eq!(standing(&figure.report(), "decided"), Standing::Unknown);
+    assert_eq!(standing(&figure.report(), "decided"), VerdictStatus::Unknown);
     let link = figure.link(true).to_string();
     assert_eq!(opened(&link).hash(), figure.hash(), "{link}");
 }
@@ -97,7 +101,7 @@ fn the_adversary_loses_to_coins_and_to_chance() {
     let undecided = |query: &str| {
         let lost = |seed: &u32| {
             let report = ended(&format!("bivalence?{query}&len=200&seed={seed}"));
-            standing(&report, "decided") == Standing::Unknown
+            standing(&report, "decided") == VerdictStatus::Unknown
         };
         (0..20).filter(lost).count()
     };
@@ -113,23 +117,23 @@ fn each_simple_rule_gives_something_up() {
         let preset = entry().presets.iter().find(|preset| preset.id == id).expect(id);
         ended(&format!("bivalence?{}", preset.query))
     };
-    assert_eq!(standing(&preset("wait-all"), "decided"), Standing::Violated);
-    assert_eq!(standing(&preset("wait-one"), "agreement"), Standing::Violated);
+    assert_eq!(standing(&preset("wait-all"), "decided"), VerdictStatus::Violated);
+    assert_eq!(standing(&preset("wait-one"), "agreement"), VerdictStatus::Violated);
     assert!(done(&preset("wait-one"), "beat"));
-    assert_eq!(standing(&preset("always-zero"), "validity"), Standing::Violated);
-    assert_eq!(standing(&preset("chance"), "decided"), Standing::Holds);
+    assert_eq!(standing(&preset("always-zero"), "validity"), VerdictStatus::Violated);
+    assert_eq!(standing(&preset("chance"), "decided"), VerdictStatus::Holds);
 }
 
 #[test]
 fn the_shortest_way_is_followed_and_found_by_hand() {
     let mut figure = opened("bivalence?player=hand");
-    figure.act(&intervene("d1")).expect("1 can be decided");
+    figure.apply_action(&intervene("d1")).expect("1 can be decided");
     let end = figure.end();
     figure.seek(end);
     let report = figure.report();
-    assert_eq!(standing(&report, "decided"), Standing::Holds);
+    assert_eq!(standing(&report, "decided"), VerdictStatus::Holds);
     assert!(!done(&report, "shortest"), "it was not done by hand");
-    assert!(figure.act(&intervene("d0")).is_err(), "nothing happens any more");
+    assert!(figure.apply_action(&intervene("d0")).is_err(), "nothing happens any more");
 
     let way = deliveries(figure.as_mut());
     let mut hand = opened("bivalence?player=hand");
@@ -139,7 +143,7 @@ fn the_shortest_way_is_followed_and_found_by_hand() {
         let is_told =
             |label: &str| label.split(": ").next().is_some_and(|name| told.contains(name));
         let (code, _) = events.iter().find(|(_, label)| is_told(label)).expect(told);
-        hand.act(&intervene(code)).expect(told);
+        hand.apply_action(&intervene(code)).expect(told);
     }
     assert!(done(&hand.report(), "shortest"), "{way:?}");
 }
@@ -159,7 +163,7 @@ fn a_reader_finds_a_fair_run_that_can_go_on_for_ever() {
         last += 1;
         moved[of(label)] = last;
         assert!(last < 100, "{label}");
-        figure.act(&intervene(code)).expect(label);
+        figure.apply_action(&intervene(code)).expect(label);
     }
     assert!(last >= 6 && moved.iter().all(|at| *at > 0), "{moved:?}");
 }
@@ -177,19 +181,19 @@ fn a_reader_makes_a_message_wait_and_lets_another_go_first() {
         let chosen = events.iter().find(|(_, label)| first(label));
         let chosen = chosen.or_else(|| events.iter().find(|(_, label)| keeps(label)));
         let (code, label) = chosen.expect("there always is one");
-        figure.act(&intervene(code)).expect(label);
+        figure.apply_action(&intervene(code)).expect(label);
     }
-    assert_eq!(standing(&figure.report(), "decided"), Standing::Unknown);
+    assert_eq!(standing(&figure.report(), "decided"), VerdictStatus::Unknown);
 }
 
 #[test]
 fn a_link_to_a_choice_that_cannot_be_made_runs_up_to_there() {
     let mut figure = opened("bivalence?player=hand&ev=12@0,12@1,21@2");
     assert_eq!(figure.end(), Time::s(1));
-    let said: Vec<_> = figure.issues().iter().map(|issue| issue.message.clone()).collect();
+    let said: Vec<_> = figure.warnings().iter().map(|issue| issue.message.clone()).collect();
     assert_eq!(said.len(), 1, "{said:?}");
     assert!(said[0].contains("delivery 1"), "{said:?}");
-    assert!(opened("bivalence?ev=zz@1,12@x").issues().len() == 2);
+    assert!(opened("bivalence?ev=zz@1,12@x").warnings().len() == 2);
     assert!(!pending(figure.as_mut()).is_empty());
 }
 
@@ -214,11 +218,11 @@ fn every_rule_draws_in_every_view_at_every_moment() {
         for step in 0..=steps {
             figure.seek(Time::s(step));
             for lens in ["waits", "diamond", "inputs", "odds"] {
-                figure.act(&Action::Look(format!("lens:{lens}"))).expect(lens);
+                figure.apply_action(&Action::Look(format!("lens:{lens}"))).expect(lens);
                 for view in [None, Some(0), Some(1), Some(2), Some(3)] {
                     let mut scene = Scene::default();
                     let width = if view.is_some() { 390.0 } else { 915.0 };
-                    figure.scene(Frame { width, height: 472.0, view, zoom: 1.0 }, &mut scene);
+                    figure.draw(Frame { width, height: 472.0, view, zoom: 1.0 }, &mut scene);
                     assert_eq!(scene.validate(), Ok(()), "{rule} at {step}, {lens}, {view:?}");
                 }
             }
@@ -280,7 +284,7 @@ fn the_adversary_loses_to_clocks_within_two_rounds_after_they_can_be_trusted() {
     for (inputs, gst) in [("110", 12), ("011", 7), ("101", 40)] {
         let link = format!("bivalence?clocks=on&inputs={inputs}&gst={gst}&len=200");
         let report = ended(&link);
-        assert_eq!(standing(&report, "decided"), Standing::Holds, "{link}");
+        assert_eq!(standing(&report, "decided"), VerdictStatus::Holds, "{link}");
         let undecided: u32 = reading(&report, "undecided").parse().expect("a number");
         // Two rounds are four phases, in each of which everybody hears two others.
         assert!((gst..=gst + 4 * 6).contains(&undecided), "{undecided}, {link}");
@@ -289,7 +293,11 @@ fn the_adversary_loses_to_clocks_within_two_rounds_after_they_can_be_trusted() {
         assert_eq!(reading(&figure.report(), "bivalent"), (gst - 1).to_string(), "{link}");
     }
     let blocked = ended("bivalence?clocks=on&crashed=p3&gst=3&len=100");
-    assert_eq!(standing(&blocked, "decided"), Standing::Holds, "who has crashed is not waited for");
+    assert_eq!(
+        standing(&blocked, "decided"),
+        VerdictStatus::Holds,
+        "who has crashed is not waited for"
+    );
 }
 
 /// A sweep names the scheduler by `player`, and asks for this.
@@ -320,13 +328,13 @@ fn the_adversary_loses_to_a_failure_detector_that_is_right_about_one_process() {
         let link =
             format!("bivalence?protocol=chandra-toueg&inputs={inputs}&accurate={accurate}&len=200");
         let report = ended(&link);
-        assert_eq!(standing(&report, "decided"), Standing::Holds, "{link}");
+        assert_eq!(standing(&report, "decided"), VerdictStatus::Holds, "{link}");
         let undecided: u32 = reading(&report, "undecided").parse().expect("a number");
         assert!((accurate..=accurate + 16).contains(&undecided), "{undecided}, {link}");
         let mut figure = opened(&link);
         figure.seek(Time::s(u64::from(accurate) - 1));
         assert_eq!(reading(&figure.report(), "bivalent"), (accurate - 1).to_string(), "{link}");
-        assert_eq!(standing(&figure.report(), "fair"), Standing::Holds, "{link}");
+        assert_eq!(standing(&figure.report(), "fair"), VerdictStatus::Holds, "{link}");
     }
     // Which value it will be may be settled from the start; when it is decided is not.
     let settled = ended("bivalence?protocol=chandra-toueg&inputs=110&accurate=30&len=100");
@@ -334,7 +342,7 @@ fn the_adversary_loses_to_a_failure_detector_that_is_right_about_one_process() {
     assert!(reading(&settled, "undecided").parse::<u32>().expect("a number") >= 30);
     for crashed in ["p1", "p2", "p3"] {
         let link = format!("bivalence?protocol=chandra-toueg&crashed={crashed}&accurate=3&len=60");
-        assert_eq!(standing(&ended(&link), "decided"), Standing::Holds, "{link}");
+        assert_eq!(standing(&ended(&link), "decided"), VerdictStatus::Holds, "{link}");
     }
 }
 
@@ -345,8 +353,8 @@ fn a_crash_leaves_the_run_in_the_configuration_of_its_inputs() {
         for inputs in ["000", "011", "101", "110", "111"] {
             let link = format!("bivalence?protocol={protocol}&crashed={crashed}&inputs={inputs}");
             let report = ended(&format!("{link}&player=chance&len=60"));
-            assert_eq!(standing(&report, "decided"), Standing::Holds, "{link}");
-            assert_eq!(standing(&report, "validity"), Standing::Holds, "{link}");
+            assert_eq!(standing(&report, "decided"), VerdictStatus::Holds, "{link}");
+            assert_eq!(standing(&report, "validity"), VerdictStatus::Holds, "{link}");
             let mut figure = opened(&format!("{link}&player=chance&len=60"));
             let end = figure.end();
             figure.seek(end);
@@ -400,8 +408,8 @@ fn a_suspicion_says_whom() {
         codes.iter().any(|(code, label)| code == "25" && label.starts_with("p2 suspects p1: "))
     );
     assert_eq!(figure.menu(&Target::parse("e:25"))[0].label, "Let p2 suspect p1");
-    assert!(figure.act(&intervene("26")).is_err(), "it is not p2 that p2 waits for");
-    figure.act(&intervene("25")).expect("it can");
+    assert!(figure.apply_action(&intervene("26")).is_err(), "it is not p2 that p2 waits for");
+    figure.apply_action(&intervene("25")).expect("it can");
     assert_eq!(figure.interventions()[0].label, "let p2 suspect p1");
     let report = figure.report();
     assert_eq!([reading(&report, "suspicions"), reading(&report, "mistakes")], ["1", "0"]);

@@ -2,7 +2,7 @@
 
 use diagrams::ENTRIES;
 use figure::Entry;
-use figure::{Action, Figure, Frame, MarkKind, Report, Standing};
+use figure::{Action, Figure, Frame, MarkKind, Report, VerdictStatus};
 use machine::Time;
 use params::Link;
 use proptest::prelude::*;
@@ -32,7 +32,7 @@ fn at(figure: &mut dyn Figure, seconds: f64) -> Report {
     figure.report()
 }
 
-fn standing(report: &Report, id: &str) -> Standing {
+fn standing(report: &Report, id: &str) -> VerdictStatus {
     report.verdicts.iter().find(|verdict| verdict.id == id).expect(id).standing
 }
 
@@ -48,17 +48,17 @@ fn done(report: &Report, task: &str) -> bool {
 fn an_available_store_answers_on_both_sides_and_contradicts_itself() {
     let mut cap = opened("cap");
     let before = at(cap.as_mut(), 0.99);
-    assert_eq!(standing(&before, "linearizable"), Standing::Holds);
+    assert_eq!(standing(&before, "linearizable"), VerdictStatus::Holds);
     let during = at(cap.as_mut(), 2.4);
-    assert_eq!(standing(&during, "linearizable"), Standing::Violated);
-    assert_eq!(standing(&during, "available"), Standing::Holds);
+    assert_eq!(standing(&during, "linearizable"), VerdictStatus::Violated);
+    assert_eq!(standing(&during, "available"), VerdictStatus::Holds);
     assert_eq!(reading(&during, "availability-smaller"), "100");
     let turned = during.verdicts[0].since.expect("the instant it turned");
     assert!(turned > Time::s(1) && turned < Time::ms(2_400));
     assert!(during.verdicts[0].why.contains("began after"), "{}", during.verdicts[0].why);
     assert!(during.marks.iter().any(|mark| mark.kind == MarkKind::Verdict && mark.at == turned));
     let healed = at(cap.as_mut(), 4.0);
-    assert_eq!(standing(&healed, "converged"), Standing::Holds);
+    assert_eq!(standing(&healed, "converged"), VerdictStatus::Holds);
     let chip = healed.verdicts.iter().find(|verdict| verdict.id == "converged").expect("the chip");
     let took = chip.since.expect("when") - Time::ms(2_500);
     assert_eq!(reading(&healed, "converge"), (took.as_us() + 500).div_euclid(1_000).to_string());
@@ -68,12 +68,12 @@ fn an_available_store_answers_on_both_sides_and_contradicts_itself() {
 fn a_consistent_store_refuses_on_the_smaller_side() {
     let mut cap = opened("cap?mode=cp");
     let during = at(cap.as_mut(), 2.4);
-    assert_eq!(standing(&during, "linearizable"), Standing::Holds);
-    assert_eq!(standing(&during, "available"), Standing::Violated);
+    assert_eq!(standing(&during, "linearizable"), VerdictStatus::Holds);
+    assert_eq!(standing(&during, "available"), VerdictStatus::Violated);
     assert_eq!(reading(&during, "availability-larger"), "100");
     assert_eq!(reading(&during, "availability-smaller"), "0");
     assert_eq!(reading(&during, "stale"), "0");
-    assert_eq!(standing(&during, "election-safety"), Standing::Holds);
+    assert_eq!(standing(&during, "election-safety"), VerdictStatus::Holds);
 }
 
 #[test]
@@ -81,7 +81,7 @@ fn without_a_majority_anywhere_no_side_goes_on() {
     let mut cap = opened("cap?mode=cp&part=middle&at=1s&for=2s");
     let during = at(cap.as_mut(), 2.9);
     assert_eq!(reading(&during, "availability-smaller"), "0");
-    assert_eq!(standing(&during, "linearizable"), Standing::Holds);
+    assert_eq!(standing(&during, "linearizable"), VerdictStatus::Holds);
 }
 
 #[test]
@@ -116,9 +116,9 @@ fn a_lost_disk_breaks_what_raft_assumes_and_it_is_said() {
     let (mut lost, mut fallen) = (0, Vec::new());
     for seed in 0..20 {
         let report = report(seed, ev);
-        lost += u32::from(standing(&report, "no-lost-write") == Standing::Violated);
+        lost += u32::from(standing(&report, "no-lost-write") == VerdictStatus::Violated);
         let log = report.verdicts.iter().find(|verdict| {
-            verdict.standing == Standing::Violated && verdict.id == "leader-completeness"
+            verdict.standing == VerdictStatus::Violated && verdict.id == "leader-completeness"
         });
         fallen.extend(log.map(|verdict| verdict.why.clone()));
     }
@@ -127,7 +127,11 @@ fn a_lost_disk_breaks_what_raft_assumes_and_it_is_said() {
     for seed in 0..20 {
         let intact = report(seed, &ev.replace('w', "r"));
         for id in ["no-lost-write", "log-safety", "election-safety"] {
-            assert_eq!(standing(&intact, id), Standing::Holds, "with their disks, seed {seed}");
+            assert_eq!(
+                standing(&intact, id),
+                VerdictStatus::Holds,
+                "with their disks, seed {seed}"
+            );
         }
     }
 }
@@ -142,25 +146,25 @@ fn the_proof_is_a_run() {
         let report = at(cap.as_mut(), 60.0);
         (standing(&report, "linearizable"), standing(&report, "available"))
     });
-    assert_eq!(verdicts[0], (Standing::Violated, Standing::Holds));
-    assert_eq!(verdicts[1], (Standing::Holds, Standing::Violated));
+    assert_eq!(verdicts[0], (VerdictStatus::Violated, VerdictStatus::Holds));
+    assert_eq!(verdicts[1], (VerdictStatus::Holds, VerdictStatus::Violated));
 }
 
 #[test]
 fn what_is_done_by_hand_is_in_the_link_and_runs_the_same() {
     let mut cap = opened("cap?mode=cp&part=none&seed=3");
     cap.seek(Time::ms(1_000));
-    cap.act(&intervene("pDE")).expect("a partition");
+    cap.apply_action(&intervene("pDE")).expect("a partition");
     finish(cap.as_mut());
     cap.seek(Time::ms(2_000));
-    cap.act(&intervene("h")).expect("a healing");
-    cap.act(&intervene("xA")).expect("a crash");
+    cap.apply_action(&intervene("h")).expect("a healing");
+    cap.apply_action(&intervene("xA")).expect("a crash");
     finish(cap.as_mut());
     let link = cap.link(true).to_string();
     assert_eq!(link, "cap?v=1&mode=cp&part=none&seed=3&ev=pDE@1,h@2,xA@2&t=2");
     let mut again = opened(&link);
     assert_eq!((again.hash(), again.now()), (cap.hash(), cap.now()));
-    cap.forget(0);
+    cap.remove_intervention(0);
     finish(cap.as_mut());
     assert_eq!(cap.now(), Time::s(2), "the playhead stays where it was");
     assert_eq!(cap.hash(), opened("cap?mode=cp&part=none&seed=3&ev=h@2,xA@2").hash());
@@ -174,7 +178,7 @@ fn a_link_with_eleven_interventions_is_short() {
     for (at, code) in deeds.into_iter().enumerate() {
         // Moments as they come while a run plays: whole milliseconds.
         cap.seek(Time::ms(1_013 + 217 * at as u64));
-        cap.act(&intervene(code)).expect(code);
+        cap.apply_action(&intervene(code)).expect(code);
         finish(cap.as_mut());
     }
     let link = cap.link(false).to_string();
@@ -187,7 +191,7 @@ fn everything_a_menu_offers_can_be_done() {
     for link in ["cap?ev=xB@0.5,zC@0.5&t=1.2", "cap?mode=cp&keys=2&ev=kAB@0.5&t=0.8"] {
         let mut scene = Scene::default();
         let mut cap = opened(link);
-        cap.scene(Frame { width: 915.0, height: 472.0, view: None, zoom: 1.0 }, &mut scene);
+        cap.draw(Frame { width: 915.0, height: 472.0, view: None, zoom: 1.0 }, &mut scene);
         let mut targets: Vec<Target> = scene.hits.iter().map(|hit| hit.target.clone()).collect();
         targets.push(Target::default());
         for target in targets {
@@ -196,7 +200,7 @@ fn everything_a_menu_offers_can_be_done() {
             assert!(!choices.is_empty() || !can_be_changed, "{target} offers nothing");
             for choice in choices {
                 assert!(!choice.label.is_empty());
-                opened(link).act(&choice.action).expect(&choice.label);
+                opened(link).apply_action(&choice.action).expect(&choice.label);
             }
         }
     }
@@ -206,7 +210,7 @@ fn everything_a_menu_offers_can_be_done() {
 fn a_curve_round_two_replicas_parts_them() {
     let mut scene = Scene::default();
     let mut cap = opened("cap");
-    cap.scene(Frame { width: 915.0, height: 472.0, view: None, zoom: 1.0 }, &mut scene);
+    cap.draw(Frame { width: 915.0, height: 472.0, view: None, zoom: 1.0 }, &mut scene);
     let place = |name: &str| {
         let hit =
             scene.hits.iter().find(|hit| hit.target.as_str() == format!("n:{name}")).expect(name);
@@ -219,8 +223,8 @@ fn a_curve_round_two_replicas_parts_them() {
         Point::new(d.x + 40.0, d.y + 40.0),
         Point::new(0.0, d.y + 40.0),
     ];
-    assert_eq!(cap.drawn(&around), Some(intervene("pDE")));
-    assert_eq!(cap.drawn(&around[..1]), None);
+    assert_eq!(cap.gesture_action(&around), Some(intervene("pDE")));
+    assert_eq!(cap.gesture_action(&around[..1]), None);
 }
 
 #[test]
@@ -232,7 +236,7 @@ fn consistent_runs_are_linearizable_and_keep_what_they_acknowledged() {
         );
         let report = at(opened(&link).as_mut(), 6.0);
         for id in ["linearizable", "election-safety", "log-safety", "no-lost-write"] {
-            assert_eq!(standing(&report, id), Standing::Holds, "{id}, {link}");
+            assert_eq!(standing(&report, id), VerdictStatus::Holds, "{id}, {link}");
         }
     }
 }
@@ -241,7 +245,7 @@ fn consistent_runs_are_linearizable_and_keep_what_they_acknowledged() {
 fn small_quorums_are_not_linearizable_even_without_a_cut() {
     let violated = (0..20).filter(|seed| {
         let link = format!("cap?r=1&w=1&part=none&rate=30&seed={seed}");
-        standing(&at(opened(&link).as_mut(), 4.0), "linearizable") == Standing::Violated
+        standing(&at(opened(&link).as_mut(), 4.0), "linearizable") == VerdictStatus::Violated
     });
     assert!(violated.count() > 10);
 }
@@ -250,7 +254,7 @@ fn small_quorums_are_not_linearizable_even_without_a_cut() {
 fn what_does_nothing_is_said() {
     let said = |link: &str| {
         let cap = opened(link);
-        cap.issues().iter().map(|issue| issue.message.clone()).collect::<Vec<_>>()
+        cap.warnings().iter().map(|issue| issue.message.clone()).collect::<Vec<_>>()
     };
     assert_eq!(said("cap?ev=pDE@0.5,xA@0.6,rA@0.7&t=1"), Vec::<String>::new());
     assert_eq!(said("cap?t=99"), ["99 s is after the end of the run: 4 s is shown."]);
@@ -264,15 +268,15 @@ fn what_does_nothing_is_said() {
 #[test]
 fn cutting_what_is_cut_changes_nothing() {
     let mut cap = opened("cap?part=none&t=1");
-    cap.act(&intervene("pDE")).expect("a cut");
-    assert!(cap.act(&intervene("pDE")).is_err());
+    cap.apply_action(&intervene("pDE")).expect("a cut");
+    assert!(cap.apply_action(&intervene("pDE")).is_err());
     assert_eq!(cap.link(false).ev, "pDE@1");
     assert!(
         !cap.menu(&Target::default()).iter().any(|choice| choice.action == intervene("pDE")),
         "it is not offered again"
     );
-    cap.act(&intervene("h")).expect("healing");
-    assert!(cap.act(&intervene("h")).is_err());
+    cap.apply_action(&intervene("h")).expect("healing");
+    assert!(cap.apply_action(&intervene("h")).is_err());
 }
 
 #[test]
@@ -280,7 +284,7 @@ fn links_can_be_pointed_at_all_along_and_are_reached_from_a_picked_replica() {
     let mut scene = Scene::default();
     let mut cap = opened("cap?part=none&pace=manual&sync=0&t=1");
     let frame = Frame { width: 915.0, height: 472.0, view: None, zoom: 1.0 };
-    cap.scene(frame, &mut scene);
+    cap.draw(frame, &mut scene);
     let links: Vec<_> = scene.hits.iter().filter(|hit| hit.sign == "link").collect();
     assert_eq!(links.len(), 10);
     for link in &links {
@@ -288,14 +292,14 @@ fn links_can_be_pointed_at_all_along_and_are_reached_from_a_picked_replica() {
         for share in [0.3, 0.45, 0.7] {
             let at = from.lerp(to, share);
             assert_eq!(
-                scene.hit(at, scene::REACH_MOUSE).map(|hit| &hit.target),
+                scene.hit_test(at, scene::REACH_MOUSE).map(|hit| &hit.target),
                 Some(&link.target)
             );
         }
         assert!(!link.focusable);
     }
-    cap.act(&Action::Look("pick:A".to_owned())).expect("picking");
-    cap.scene(frame, &mut scene);
+    cap.apply_action(&Action::Look("pick:A".to_owned())).expect("picking");
+    cap.draw(frame, &mut scene);
     let reached = scene.hits.iter().filter(|hit| hit.line.is_some() && hit.focusable);
     assert_eq!(reached.count(), 4, "its links to the other four");
 }
@@ -306,7 +310,7 @@ fn one_copy_without_faults_is_linearizable() {
     for seed in 0..12 {
         let link = format!("cap?copies=1&r=1&w=1&part=none&len=10s&seed={seed}");
         let report = at(opened(&link).as_mut(), 10.0);
-        assert_eq!(standing(&report, "linearizable"), Standing::Holds, "{link}");
+        assert_eq!(standing(&report, "linearizable"), VerdictStatus::Holds, "{link}");
         assert_eq!(reading(&report, "stale"), "0", "{link}");
     }
 }
@@ -314,8 +318,8 @@ fn one_copy_without_faults_is_linearizable() {
 #[test]
 fn last_writer_wins_overwrites_unseen_and_siblings_do_not() {
     let report = |merge| at(opened(&format!("cap?merge={merge}&rate=40&reads=20%")).as_mut(), 4.0);
-    assert_eq!(standing(&report("lww"), "no-lost-write"), Standing::Violated);
-    assert_eq!(standing(&report("siblings"), "no-lost-write"), Standing::Holds);
+    assert_eq!(standing(&report("lww"), "no-lost-write"), VerdictStatus::Violated);
+    assert_eq!(standing(&report("siblings"), "no-lost-write"), VerdictStatus::Holds);
 }
 
 /// During a cut c1 writes three times on its side and c2 five times on the other, which has the larger
@@ -350,13 +354,13 @@ fn what_the_network_lost_before_a_replica_had_it_says_nothing_of_the_store() {
     let lost: u32 = reading(&report, "astray").parse().expect("a count");
     assert!(lost > 5, "{lost} requests were lost");
     assert_eq!(reading(&report, "refused"), "0");
-    assert_eq!(standing(&report, "available"), Standing::Holds);
+    assert_eq!(standing(&report, "available"), VerdictStatus::Holds);
     let why = &report.verdicts.iter().find(|verdict| verdict.id == "available").expect("it").why;
     assert!(why.contains(&format!("{lost} more were lost on the way")), "{why}");
     // A replica that has the request and cannot reach the others owes an answer.
     let alone =
         at(opened("cap?mode=ap&part=none&clients=1&sloppy=off&len=4s&ev=pA@0.5").as_mut(), 4.0);
-    assert_eq!(standing(&alone, "available"), Standing::Violated);
+    assert_eq!(standing(&alone, "available"), VerdictStatus::Violated);
     assert_eq!(reading(&alone, "astray"), "0");
 }
 
@@ -364,11 +368,11 @@ fn what_the_network_lost_before_a_replica_had_it_says_nothing_of_the_store() {
 fn a_bad_value_changes_nothing_and_says_why() {
     let mut cap = opened("cap?n=7");
     let hash = cap.hash();
-    assert!(cap.set("lat", "soon").is_err());
-    assert!(cap.set("nothing", "1").is_err());
-    assert_eq!((cap.value("lat").as_deref(), cap.hash()), (Some("20ms"), hash));
-    let issue = cap.set("r", "9").expect_err("R is at most N");
-    assert_eq!(cap.value("r").as_deref(), Some("3"), "{}", issue.message);
+    assert!(cap.set_param("lat", "soon").is_err());
+    assert!(cap.set_param("nothing", "1").is_err());
+    assert_eq!((cap.param_value("lat").as_deref(), cap.hash()), (Some("20ms"), hash));
+    let issue = cap.set_param("r", "9").expect_err("R is at most N");
+    assert_eq!(cap.param_value("r").as_deref(), Some("3"), "{}", issue.message);
 }
 
 /// In an asynchronous system a process that stands still is slow; only one that crashed has failed.
@@ -379,7 +383,7 @@ fn a_replica_that_stands_still_has_to_answer() {
         let mut cap = opened(&link);
         standing(&at(cap.as_mut(), 4.0), "available")
     };
-    assert_eq!([of("zA"), of("xA")], [Standing::Violated, Standing::Holds]);
+    assert_eq!([of("zA"), of("xA")], [VerdictStatus::Violated, VerdictStatus::Holds]);
 }
 
 /// What is told of a long stretch of time is as much as anybody reads.
@@ -388,7 +392,7 @@ fn of_a_long_run_the_last_events_are_told() {
     let mut cap = opened("cap?mode=ap&part=none&lat=2ms&rate=1000&clients=20&len=2s");
     let end = cap.end();
     cap.seek(end);
-    let told = cap.say();
+    let told = cap.take_log_lines();
     assert!((1_000..=2_100).contains(&told.len()), "{}", told.len());
     // What is rarer is told further back.
     assert!(told.iter().filter(|line| line.minor).all(|line| line.at > Time::s(1)));
@@ -419,12 +423,12 @@ proptest! {
         let link = format!("cap?mode={mode}&n={n}&clients={clients}&part={part}&at=200ms&for=300ms&shape={shape}&loss={loss}%&len=1s&seed={seed}&ev={ev}&t=0.6");
         let mut cap = opened(&link);
         let mut scene = Scene::default();
-        cap.scene(Frame { width, height, view, zoom: 1.0 }, &mut scene);
+        cap.draw(Frame { width, height, view, zoom: 1.0 }, &mut scene);
         prop_assert_eq!(scene.validate(), Ok(()));
         cap.step(true);
         cap.step(false);
         prop_assert!(!cap.report().verdicts.is_empty() && !cap.text_alternative().rows.is_empty());
-        cap.say();
+        cap.take_log_lines();
         let hash = cap.hash();
         prop_assert_eq!(opened(&cap.link(false).to_string()).hash(), hash);
     }
@@ -436,11 +440,11 @@ fn an_operation_lights_up_its_messages_and_they_say_what_they_carry() {
         opened("cap?mode=ap&pace=manual&clients=1&part=none&sync=0&ev=ic1-1@0.05&t=0.051");
     let scene = |cap: &mut dyn Figure| {
         let mut scene = Scene::default();
-        cap.scene(Frame { width: 915.0, height: 472.0, view: None, zoom: 1.0 }, &mut scene);
+        cap.draw(Frame { width: 915.0, height: 472.0, view: None, zoom: 1.0 }, &mut scene);
         scene
     };
     let plain = scene(cap.as_mut()).items.len();
-    cap.light(vec![Target::parse("o:0")]);
+    cap.set_highlights(vec![Target::parse("o:0")]);
     let lit = scene(cap.as_mut());
     let request = lit.hits.iter().find(|hit| hit.sign == "write").expect("the request");
     assert!(lit.items.len() >= plain + 6, "the bar, and the message in cluster and lanes");
@@ -454,9 +458,9 @@ fn an_operation_lights_up_its_messages_and_they_say_what_they_carry() {
 fn a_step_tells_the_message_that_arrived() {
     let mut cap =
         opened("cap?mode=ap&pace=manual&clients=1&part=none&sync=0&ev=ic1-1@0.05&t=0.051");
-    cap.say();
+    cap.take_log_lines();
     cap.step(true);
-    let words: Vec<String> = cap.say().into_iter().map(|line| line.words).collect();
+    let words: Vec<String> = cap.take_log_lines().into_iter().map(|line| line.words).collect();
     assert_eq!(words, ["A receives w x=1 from c1"]);
 }
 
@@ -465,11 +469,14 @@ fn of_messages_that_arrive_at_once_each_step_tells_one() {
     let mut cap = opened(
         "cap?mode=ap&pace=manual&clients=2&part=none&sync=0&shape=fixed&ev=ic1-1@0.05,ic2-2@0.05&t=0.051",
     );
-    cap.say();
+    cap.take_log_lines();
     let mut told = Vec::new();
     for _ in 0..2 {
         cap.step(true);
-        told.push((cap.now(), cap.say().into_iter().map(|line| line.words).collect::<Vec<_>>()));
+        told.push((
+            cap.now(),
+            cap.take_log_lines().into_iter().map(|line| line.words).collect::<Vec<_>>(),
+        ));
     }
     let [(first, one), (second, other)] = told.try_into().expect("two steps");
     assert_eq!(first, second, "they arrive at once");
@@ -482,7 +489,8 @@ fn of_messages_that_arrive_at_once_each_step_tells_one() {
 fn what_is_told_of_siblings_is_what_is_judged() {
     let mut cap = opened("cap");
     cap.seek(cap.end());
-    let told = cap.say().into_iter().filter(|line| line.words.contains("conflicting values"));
+    let told =
+        cap.take_log_lines().into_iter().filter(|line| line.words.contains("conflicting values"));
     let history = cap.history();
     let mut count = 0;
     for line in told {

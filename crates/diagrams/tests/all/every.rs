@@ -1,7 +1,7 @@
 //! What every diagram answers alike, tried on all of them.
 
 use diagrams::ENTRIES;
-use figure::Standing::Holds;
+use figure::VerdictStatus::Holds;
 use figure::{Action, Clock, Frame};
 use figure::{Entry, Figure};
 use machine::Time;
@@ -35,7 +35,7 @@ fn queries(entry: &Entry) -> Vec<String> {
 }
 
 fn messages(figure: &dyn Figure) -> Vec<String> {
-    figure.issues().iter().map(|issue| format!("{}: {}", issue.key, issue.message)).collect()
+    figure.warnings().iter().map(|issue| format!("{}: {}", issue.key, issue.message)).collect()
 }
 
 /// The targets in the picture as a whole and in each view, and the figure itself.
@@ -44,7 +44,7 @@ fn targets(figure: &mut dyn Figure) -> Vec<Target> {
     let mut targets = vec![Target::default()];
     for view in [None].into_iter().chain((0..views).map(Some)) {
         let mut scene = Scene::default();
-        figure.scene(Frame { view, ..FRAME }, &mut scene);
+        figure.draw(Frame { view, ..FRAME }, &mut scene);
         targets.extend(scene.hits.iter().map(|hit| hit.target.clone()));
     }
     targets.sort();
@@ -116,14 +116,14 @@ fn an_intervention_after_the_end_and_one_that_is_none_are_said() {
 fn a_run_that_is_too_large_stops_where_it_is_said_to() {
     let limit = 200;
     for entry in ENTRIES {
-        let mut figure = entry.open_within(limit, &Link::default());
+        let mut figure = entry.open_with_limit(limit, &Link::default());
         while figure.work(10_000) {}
         // A run that is a graph, or is short by its nature, has other limits.
-        if figure.computed() < figure.end() {
+        if figure.computed_until() < figure.end() {
             let said = messages(figure.as_ref());
             assert!(said.iter().any(|said| said.contains("too large")), "{}: {said:?}", entry.id);
             figure.seek(figure.end());
-            assert_eq!(figure.now(), figure.computed(), "{}", entry.id);
+            assert_eq!(figure.now(), figure.computed_until(), "{}", entry.id);
         }
     }
 }
@@ -136,17 +136,19 @@ fn a_verdict_that_turns_is_told_once_and_marked() {
             let mut figure = finished(entry, &query);
             let end = figure.end();
             figure.seek(Time::ZERO);
-            figure.say();
+            figure.take_log_lines();
             figure.seek(end);
-            let (report, said) = (figure.report(), figure.say());
+            let (report, said) = (figure.report(), figure.take_log_lines());
             for verdict in report.verdicts.iter().filter(|one| one.since > Some(Time::ZERO)) {
                 let line = format!("{}: {}", verdict.label, verdict.why);
                 let told = said.iter().filter(|said| said.words == line).count();
                 assert_eq!(told, 1, "{}?{query}: {line}", entry.id);
             }
-            assert_eq!(figure.say(), [], "{}?{query}: nothing is told twice", entry.id);
-            let turned =
-                report.verdicts.iter().filter(|one| one.standing == figure::Standing::Violated);
+            assert_eq!(figure.take_log_lines(), [], "{}?{query}: nothing is told twice", entry.id);
+            let turned = report
+                .verdicts
+                .iter()
+                .filter(|one| one.standing == figure::VerdictStatus::Violated);
             for verdict in turned.filter(|one| one.since.is_some()) {
                 let marked = report.marks.iter().any(|mark| Some(mark.at) == verdict.since);
                 assert!(marked, "{}?{query}: {}", entry.id, verdict.label);
@@ -195,14 +197,14 @@ fn an_intervention_is_called_the_same_everywhere_and_can_be_taken_back() {
             let mut figure = running(entry, "");
             figure.seek(moment);
             figure
-                .act(&Action::Intervene(code.clone()))
+                .apply_action(&Action::Intervene(code.clone()))
                 .unwrap_or_else(|issue| panic!("{}", issue.message));
             let made = figure.interventions();
             assert_eq!(made.len(), 1, "{}: {code}", entry.id);
             let (offered, listed) = (label.to_lowercase(), made[0].label.to_lowercase());
             assert!(offered.contains(&listed), "{}: {offered} is listed as {listed}", entry.id);
             while figure.work(10_000) {}
-            figure.forget(0);
+            figure.remove_intervention(0);
             while figure.work(10_000) {}
             assert_eq!(figure.link(false).to_string(), before, "{}: {code}", entry.id);
             assert_eq!(figure.hash(), hash, "{}: {code}", entry.id);
@@ -217,9 +219,9 @@ fn what_is_so_already_is_refused_and_nothing_changes() {
         figure.seek(middle(figure.as_ref()));
         let cut = offered(figure.as_mut()).into_iter().find(|(code, _)| code.starts_with('k'));
         let Some((code, _)) = cut else { continue };
-        figure.act(&Action::Intervene(code.clone())).expect("a cut");
+        figure.apply_action(&Action::Intervene(code.clone())).expect("a cut");
         let (link, now) = (figure.link(true).to_string(), figure.now());
-        let refused = figure.act(&Action::Intervene(code)).expect_err("it is cut already");
+        let refused = figure.apply_action(&Action::Intervene(code)).expect_err("it is cut already");
         assert!(refused.message.contains("already"), "{}", refused.message);
         assert_eq!((figure.link(true).to_string(), figure.now()), (link, now), "{}", entry.id);
     }
@@ -247,7 +249,7 @@ fn everything_that_is_offered_can_be_done() {
                     // What only looks is done on this one.
                     if matches!(choice.action, Action::Look(_)) {
                         figure
-                            .act(&choice.action)
+                            .apply_action(&choice.action)
                             .unwrap_or_else(|issue| panic!("{}", issue.message));
                         figure.seek(moment);
                     }
@@ -281,7 +283,8 @@ fn samples_are_taken_only_where_they_are_asked_for() {
         let latencies = "10\n20\n30";
         let matrix = "\tOslo\tRome\tDelhi\nOslo\t1\nRome\t41\t1\nDelhi\t140\t120\t1";
         let example = entry.samples.map_or("", |(_, example)| example);
-        let taken = [latencies, matrix, example].iter().any(|text| figure.paste(text).is_ok());
+        let taken =
+            [latencies, matrix, example].iter().any(|text| figure.paste_samples(text).is_ok());
         assert_eq!(taken, entry.samples.is_some(), "{}", entry.id);
         assert_eq!(figure.link(false).to_string() != link, entry.samples.is_some(), "{}", entry.id);
     }
@@ -318,11 +321,11 @@ fn every_combination_of_choices_opens_and_runs() {
     for entry in ENTRIES {
         for query in combinations(entry) {
             let link = Link::parse(&format!("{}?len=1ms{query}", entry.id)).0;
-            let mut figure = entry.open_within(20_000, &link);
+            let mut figure = entry.open_with_limit(20_000, &link);
             while figure.work(10_000) {}
             figure.seek(figure.end());
             let mut scene = Scene::default();
-            figure.scene(FRAME, &mut scene);
+            figure.draw(FRAME, &mut scene);
             assert_eq!(scene.validate(), Ok(()), "{}?{query}", entry.id);
             assert!(!figure.report().verdicts.is_empty(), "{}?{query}", entry.id);
         }
@@ -335,7 +338,7 @@ fn a_game_that_is_too_large_is_said() {
     let mut figure = entry.open(&Link::parse("bivalence?coin=early&clocks=on").0);
     while figure.work(10_000) {}
     assert!(messages(figure.as_ref()).iter().any(|said| said.contains("clocks are off")));
-    assert_eq!(figure.value("clocks").as_deref(), Some("off"));
+    assert_eq!(figure.param_value("clocks").as_deref(), Some("off"));
 }
 
 #[test]
@@ -344,7 +347,7 @@ fn every_place_of_the_map_opens_a_run() {
         let (link, _) = Link::parse(place.run);
         let entry = ENTRIES.iter().find(|entry| entry.id == link.diagram);
         let figure = entry.unwrap_or_else(|| panic!("{}: {}", place.id, place.run)).open(&link);
-        assert!(figure.issues().is_empty(), "{}: {:?}", place.id, figure.issues());
+        assert!(figure.warnings().is_empty(), "{}: {:?}", place.id, figure.warnings());
     }
 }
 
@@ -353,23 +356,24 @@ fn evidence_is_dragged_along_its_lifetime() {
     let link = Link::parse("evidence-cost?life=1s").0;
     let entry = ENTRIES.iter().find(|entry| entry.id == link.diagram).expect("a diagram");
     let mut figure = entry.open(&link);
-    while figure.work(100_000) || figure.refine(100_000) {}
+    while figure.work(100_000) || figure.work_auxiliary(100_000) {}
     let mut scene = Scene::default();
-    figure.scene(FRAME, &mut scene);
+    figure.draw(FRAME, &mut scene);
     let yours = scene
         .hits
         .iter()
-        .find(|hit| hit.is(&Target::parse("yours")))
+        .find(|hit| hit.matches(&Target::parse("yours")))
         .expect("a point of one's own");
     let from = yours.rect.center();
-    let dragged = figure.drawn(&[from, from.offset(28.0, 0.0)]).expect("it can be dragged");
-    assert_eq!(figure.act(&dragged), Ok(()), "{dragged:?}");
+    let dragged =
+        figure.gesture_action(&[from, from.offset(28.0, 0.0)]).expect("it can be dragged");
+    assert_eq!(figure.apply_action(&dragged), Ok(()), "{dragged:?}");
     assert!(figure.link(false).to_string().contains("life=4"), "{dragged:?}");
 }
 
 /// All that a figure has measured, a line each.
 fn measured(figure: &mut dyn Figure) -> Vec<String> {
-    figure::still::complete(figure);
+    figure::image::run_to_end(figure);
     figure.seek(figure.end());
     let report = figure.report();
     // Ways out are counted over a reader's visit, not in a run.
@@ -397,13 +401,13 @@ fn after_any_control_a_figure_reports_what_its_link_does() {
         let mut figure = finished(entry, query);
         measured(figure.as_mut());
         for spec in entry.specs {
-            let now = spec.parse(&figure.value(spec.id).unwrap_or_default(), 0).0;
+            let now = spec.parse(&figure.param_value(spec.id).unwrap_or_default(), 0).0;
             let other =
                 if now > spec.min { now.saturating_sub(spec.step) } else { now + spec.step };
-            drop(figure.set(spec.id, &spec.text(other)));
+            drop(figure.set_param(spec.id, &spec.text(other)));
             let link = figure.link(false);
             assert_eq!(measured(figure.as_mut()), measured(entry.open(&link).as_mut()), "{link}");
-            drop(figure.set(spec.id, &spec.text(now)));
+            drop(figure.set_param(spec.id, &spec.text(now)));
             measured(figure.as_mut());
         }
     }

@@ -55,7 +55,7 @@ fn an_impossible_lease_and_a_drift_beyond_range_are_named() {
         [("lease=1s&renew=2s", "renew", "ends before it is renewed"), ("drift=99%", "drift", "90")]
     {
         let figure = run(&format!("evidence?len=1s&{query}"));
-        let [issue] = figure.issues() else { panic!("{query}: {:?}", figure.issues()) };
+        let [issue] = figure.warnings() else { panic!("{query}: {:?}", figure.warnings()) };
         assert!(issue.key == key && issue.message.contains(words), "{issue:?}");
     }
 }
@@ -128,7 +128,7 @@ fn breakers_stay_open_as_long_as_their_libraries_say() {
     for (id, rest) in [("hystrix", 5), ("resilience4j", 60)] {
         let preset =
             diagrams::modes::ENTRY.presets.iter().find(|preset| preset.id == id).expect(id);
-        let mut said = run(&format!("modes?{}", preset.query)).say();
+        let mut said = run(&format!("modes?{}", preset.query)).take_log_lines();
         said.retain(|line| line.words.starts_with("service 1 in front of C"));
         let [opens, tries, closes] = &said[..] else { panic!("{id}: {said:?}") };
         assert_eq!(tries.at - opens.at, machine::Time::s(rest));

@@ -1,6 +1,6 @@
 //! What the explorer finds, replayed in a diagram and judged there.
 
-use figure::Standing::{Unknown, Violated};
+use figure::VerdictStatus::{Unknown, Violated};
 use machine::Progress;
 use models::Violation;
 use params::Link;
@@ -29,7 +29,7 @@ fn a_counterexample_is_a_run_of_the_diagram_that_is_judged_alike() {
         assert_eq!(issues, [], "{link}");
         let mut figure = diagrams::bivalence::ENTRY.open(&parsed);
         while figure.work(10_000) {}
-        assert_eq!(figure.issues(), [], "{link}");
+        assert_eq!(figure.warnings(), [], "{link}");
         let found = figure.report().verdicts.into_iter().find(|found| found.id == verdict);
         let found = found.expect(verdict);
         assert_eq!(found.standing, standing, "{spec}: {link}: {found:?}");

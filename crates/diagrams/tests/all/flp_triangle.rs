@@ -2,7 +2,7 @@
 
 use diagrams::ENTRIES;
 use figure::Entry;
-use figure::{Action, Figure, Frame, Report, Standing};
+use figure::{Action, Figure, Frame, Report, VerdictStatus};
 use machine::Time;
 use params::Link;
 use scene::{Point, Scene, Target};
@@ -25,7 +25,7 @@ fn opened(link: &str) -> Box<dyn Figure> {
     figure
 }
 
-fn standing(report: &Report, id: &str) -> Standing {
+fn standing(report: &Report, id: &str) -> VerdictStatus {
     report.verdicts.iter().find(|verdict| verdict.id == id).expect(id).standing
 }
 
@@ -34,7 +34,7 @@ fn reading(report: &Report, id: &str) -> String {
 }
 
 /// Agreement, validity and termination.
-fn monitors(report: &Report) -> [Standing; 3] {
+fn monitors(report: &Report) -> [VerdictStatus; 3] {
     ["agreement", "validity", "termination"].map(|id| standing(report, id))
 }
 
@@ -47,7 +47,7 @@ fn query(on: u32) -> String {
 #[test]
 #[ignore = "slow: cargo xtask test"]
 fn all_thirty_two_sets_of_assumptions_have_a_run_that_shows_what_is_true_of_them() {
-    use Standing::{Holds, Violated};
+    use VerdictStatus::{Holds, Violated};
     for (on, n, seed) in
         (0..32).flat_map(|on| (3..=7).flat_map(move |n| (0..6).map(move |seed| (on, n, seed))))
     {
@@ -89,7 +89,7 @@ fn what_is_said_names_the_protocol_that_is_run_and_the_rule_by_which_it_was_chos
 
 #[test]
 fn giving_up_validity_and_being_always_on_time_are_shown_as_well() {
-    use Standing::{Holds, Violated};
+    use VerdictStatus::{Holds, Violated};
     for (n, seed) in (3..=7).flat_map(|n| (0..6).map(move |seed| (n, seed))) {
         let zero = format!("flp-triangle?safe=off&lose=validity&n={n}&seed={seed}");
         assert_eq!(monitors(&opened(&zero).report()), [Holds, Violated, Holds], "{zero}");
@@ -118,12 +118,12 @@ fn whoever_crashes_in_the_middle_ends_the_adversarys_run() {
     for (n, who) in [(3, "A"), (3, "B"), (3, "C"), (5, "A"), (5, "E"), (7, "D")] {
         let mut figure = opened(&format!("flp-triangle?n={n}"));
         figure.seek(Time::ms(203));
-        assert!(figure.act(&intervene("zA")).is_err(), "nothing but crashes and restarts");
+        assert!(figure.apply_action(&intervene("zA")).is_err(), "nothing but crashes and restarts");
         assert_eq!(
             figure.menu(&Target::parse(&format!("n:{who}")))[0].label,
             format!("Crash {who}")
         );
-        figure.act(&intervene(&format!("x{who}"))).expect("the assumption allows it");
+        figure.apply_action(&intervene(&format!("x{who}"))).expect("the assumption allows it");
         assert_eq!(
             figure.menu(&Target::parse("n:B")).len(),
             usize::from(who == "B"),
@@ -132,11 +132,14 @@ fn whoever_crashes_in_the_middle_ends_the_adversarys_run() {
         while figure.work(10_000) {}
         figure.seek(figure.end());
         let report = figure.report();
-        assert_eq!(monitors(&report), [Standing::Holds; 3], "{n} {who}");
+        assert_eq!(monitors(&report), [VerdictStatus::Holds; 3], "{n} {who}");
         assert!(report.tasks.contains(&("end", true)));
     }
     let mut nobody = opened("flp-triangle?crash=off");
-    assert!(nobody.act(&intervene("xA")).is_err(), "nobody crashes without that assumption");
+    assert!(
+        nobody.apply_action(&intervene("xA")).is_err(),
+        "nobody crashes without that assumption"
+    );
     assert_eq!(nobody.menu(&Target::parse("n:A")), []);
 }
 
@@ -169,12 +172,16 @@ fn a_run_ends_soon_after_the_last_decision_and_shows_it() {
         assert_eq!(figure.end(), Time::us(end), "{query}");
         let decided = scene_of(figure.as_mut()).hits.iter().any(|hit| hit.sign == "decided");
         assert_eq!(decided, !query.is_empty(), "{query}: the end shows the decisions");
-        assert!(figure.issues().is_empty());
+        assert!(figure.warnings().is_empty());
     }
     let mut figure = opened("flp-triangle?t=0.8");
-    figure.set("async", "off").expect("it can be dropped");
+    figure.set_param("async", "off").expect("it can be dropped");
     while figure.work(10_000) {}
-    assert!(figure.now() == figure.end() && figure.issues().is_empty(), "{:?}", figure.issues());
+    assert!(
+        figure.now() == figure.end() && figure.warnings().is_empty(),
+        "{:?}",
+        figure.warnings()
+    );
 }
 
 #[test]
@@ -192,25 +199,25 @@ fn a_message_says_what_it_carries_and_lights_what_it_set_off() {
     assert!(said("a:async").starts_with("Assumed: "), "{}", said("a:async"));
     assert!(said("s:3").contains("Possible with time: Paxos"));
     let plain = scene_of(figure.as_mut()).items.len();
-    figure.light(vec![Target::parse("m:1")]);
+    figure.set_highlights(vec![Target::parse("m:1")]);
     assert!(scene_of(figure.as_mut()).items.len() > plain);
     figure.seek(Time::ms(20));
     figure.step(true);
-    let told = figure.say();
+    let told = figure.take_log_lines();
     assert!(told.iter().any(|line| line.minor && line.words.contains("receives from")), "{told:?}");
 }
 
 /// The scene of both views.
 fn scene_of(figure: &mut dyn Figure) -> Scene {
     let mut scene = Scene::default();
-    figure.scene(Frame { width: 915.0, height: 472.0, view: None, zoom: 1.0 }, &mut scene);
+    figure.draw(Frame { width: 915.0, height: 472.0, view: None, zoom: 1.0 }, &mut scene);
     scene
 }
 
 /// Takes the first choice of a target, if it has one.
 fn take(figure: &mut dyn Figure, target: &str) {
     if let Some(choice) = figure.menu(&Target::parse(target)).first() {
-        figure.act(&choice.action).expect(&choice.label);
+        figure.apply_action(&choice.action).expect(&choice.label);
     }
 }
 
@@ -223,7 +230,7 @@ fn leak(task: &str) -> &'static str {
 fn the_handle_is_dragged_and_the_corners_follow() {
     let mut figure = opened("flp-triangle");
     let mut scene = Scene::default();
-    figure.scene(Frame { width: 390.0, height: 440.0, view: Some(0), zoom: 1.0 }, &mut scene);
+    figure.draw(Frame { width: 390.0, height: 440.0, view: Some(0), zoom: 1.0 }, &mut scene);
     let place = |target: &str| {
         scene.hits.iter().find(|hit| hit.target.as_str() == target).expect(target).rect.center()
     };
@@ -233,17 +240,24 @@ fn the_handle_is_dragged_and_the_corners_follow() {
         corners.iter().map(|corner| corner.y).sum::<f32>() / 3.0,
     );
     let safety_and_liveness = corners[0].lerp(corners[1], 0.5);
-    assert_eq!(figure.drawn(&[safety_and_liveness, middle]), None, "the handle is elsewhere");
-    assert_eq!(figure.drawn(&[middle, Point::new(380.0, 200.0)]), None, "it goes back");
+    assert_eq!(
+        figure.gesture_action(&[safety_and_liveness, middle]),
+        None,
+        "the handle is elsewhere"
+    );
+    assert_eq!(figure.gesture_action(&[middle, Point::new(380.0, 200.0)]), None, "it goes back");
     let held = Point::new(170.0, 200.0);
-    figure.act(&Action::Look("hold:170,200".to_owned())).expect("the knob follows the hand");
+    figure
+        .apply_action(&Action::Look("hold:170,200".to_owned()))
+        .expect("the knob follows the hand");
     let mut dragged = Scene::default();
-    figure.scene(Frame { width: 390.0, height: 440.0, view: Some(0), zoom: 1.0 }, &mut dragged);
+    figure.draw(Frame { width: 390.0, height: 440.0, view: Some(0), zoom: 1.0 }, &mut dragged);
     let knob = dragged.hits.iter().find(|hit| hit.target.as_str() == "knob").expect("the knob");
     assert_eq!(knob.rect.center(), held);
-    figure.act(&Action::Look("hold".to_owned())).expect("it is let go");
-    let action = figure.drawn(&[middle, safety_and_liveness.offset(-6.0, 4.0)]).expect("a spot");
-    figure.act(&action).expect("it can be put there");
+    figure.apply_action(&Action::Look("hold".to_owned())).expect("it is let go");
+    let action =
+        figure.gesture_action(&[middle, safety_and_liveness.offset(-6.0, 4.0)]).expect("a spot");
+    figure.apply_action(&action).expect("it can be put there");
     assert_eq!(figure.link(false).to_string(), "flp-triangle?v=1&async=off");
     assert_eq!(figure.menu(&Target::parse("s:7"))[0].label, "Keep all three corners");
     assert_eq!(figure.menu(&Target::default())[0].label, "Switch all five on");
@@ -258,7 +272,7 @@ fn the_handle_is_dragged_and_the_corners_follow() {
 #[test]
 fn a_link_that_asks_for_more_than_a_crash_is_told_so() {
     let figure = opened("flp-triangle?n=3&ev=xB@0.1,d5@0.2,xG@0.3&t=5");
-    let issues: Vec<String> = figure.issues().iter().map(|issue| issue.message.clone()).collect();
+    let issues: Vec<String> = figure.warnings().iter().map(|issue| issue.message.clone()).collect();
     assert!(issues.iter().any(|issue| issue.contains("xG")), "{issues:?}");
     assert!(issues.iter().any(|issue| issue.contains("crashed and restarted here")), "{issues:?}");
     assert_eq!(figure.interventions().len(), 1);
@@ -274,7 +288,7 @@ fn every_view_is_drawn_at_every_moment_and_width() {
                 [(320.0, 400.0, Some(0)), (320.0, 400.0, Some(1)), (915.0, 472.0, None)]
             {
                 let mut scene = Scene::default();
-                figure.scene(Frame { width, height, view, zoom: 1.0 }, &mut scene);
+                figure.draw(Frame { width, height, view, zoom: 1.0 }, &mut scene);
                 assert_eq!(scene.validate(), Ok(()), "{} at {at}", preset.id);
             }
         }

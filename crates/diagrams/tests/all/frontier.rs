@@ -2,7 +2,7 @@
 
 use diagrams::ENTRIES;
 use figure::Entry;
-use figure::{Action, Figure, Report, Standing};
+use figure::{Action, Figure, Report, VerdictStatus};
 use params::Link;
 
 fn entry() -> &'static Entry {
@@ -14,13 +14,13 @@ fn opened(link: &str) -> Box<dyn Figure> {
 }
 
 fn finish(figure: &mut dyn Figure) -> Report {
-    while figure.work(100_000) || figure.refine(100_000) {}
+    while figure.work(100_000) || figure.work_auxiliary(100_000) {}
     figure.seek(figure.end());
     figure.report()
 }
 
 fn set(figure: &mut dyn Figure, query: &str) -> Report {
-    figure.act(&Action::Set(query.to_owned())).expect("it can be set");
+    figure.apply_action(&Action::Set(query.to_owned())).expect("it can be set");
     finish(figure)
 }
 
@@ -28,7 +28,7 @@ fn done(report: &Report) -> Vec<&str> {
     report.tasks.iter().filter(|(_, done)| *done).map(|(task, _)| *task).collect()
 }
 
-fn standing(report: &Report, id: &str) -> Standing {
+fn standing(report: &Report, id: &str) -> VerdictStatus {
     report.verdicts.iter().find(|verdict| verdict.id == id).expect(id).standing
 }
 
@@ -42,18 +42,18 @@ fn it_does_not_matter_who_runs_a_unit() {
     let (mut page, mut workers) = (opened(link), [opened(link), opened(link)]);
     while page.work(100_000) {}
     for turn in 0.. {
-        let units = page.units().expect("units").next(7);
+        let units = page.work_items().expect("units").next_pending(7);
         if units.is_empty() {
             break;
         }
-        let results = workers[turn % 2].units().expect("units").run(&units);
+        let results = workers[turn % 2].work_items().expect("units").run(&units);
         // Some answers are lost, and the page is at work as well.
         if turn % 3 > 0 {
-            page.units().expect("units").take(&results);
+            page.work_items().expect("units").add_results(&results);
         }
-        page.refine(100_000);
+        page.work_auxiliary(100_000);
     }
-    assert!(!page.refine(1), "nothing is left");
+    assert!(!page.work_auxiliary(1), "nothing is left");
     assert_eq!(finish(page.as_mut()), report);
     assert_eq!(page.text_alternative(), alone.text_alternative());
 }
@@ -62,12 +62,14 @@ fn it_does_not_matter_who_runs_a_unit() {
 #[test]
 fn workers_can_help_with_pasted_regions() {
     let mut figure = opened("frontier");
-    assert!(figure.units().is_some());
+    assert!(figure.work_items().is_some());
     let names: Vec<String> = (0..9).map(|at| format!("R{at}")).collect();
     let row = |name: &String| format!("{name}\t{}", ["10"; 9].join("\t"));
     let rows: Vec<String> = names.iter().map(row).collect();
-    figure.paste(&format!("\t{}\n{}", names.join("\t"), rows.join("\n"))).expect("a matrix");
-    assert!(figure.units().is_some());
+    figure
+        .paste_samples(&format!("\t{}\n{}", names.join("\t"), rows.join("\n")))
+        .expect("a matrix");
+    assert!(figure.work_items().is_some());
 }
 
 #[test]
@@ -76,12 +78,12 @@ fn each_task_can_be_done() {
     let mut figure = opened("frontier");
     let report = finish(figure.as_mut());
     assert_eq!(done(&report), [""; 0], "nothing is done at first");
-    assert_eq!(standing(&report, "frontier"), Standing::Violated);
+    assert_eq!(standing(&report, "frontier"), VerdictStatus::Violated);
 
     let report = set(figure.as_mut(), "in=iad.dub.lon&users=iad.dub.lon&lead=dub");
     assert_eq!(done(&report), ["near", "move"], "{:#?}", report.verdicts);
 
     let report = set(figure.as_mut(), "in=iad.dub.sin&users=iad.dub.sin&store=one");
     assert!(done(&report).contains(&"pass"), "{:#?}", report.readout);
-    assert_eq!(standing(&report, "linearizable"), Standing::Violated);
+    assert_eq!(standing(&report, "linearizable"), VerdictStatus::Violated);
 }

@@ -1,11 +1,11 @@
 //! Guarantees composed: the lattice, the counterexamples, random chains, and editing.
 
 use diagrams::guarantees::lattice::{Axis, FRESH, RANGE, TRANSACTION, Vector, within};
-use diagrams::guarantees::{Composed, ENTRY, Graph, Params};
+use diagrams::guarantees::{Composition, ENTRY, Graph, Params};
 use figure::Figure;
-use figure::{Action, Frame, Standing, Verdict};
+use figure::{Action, Frame, Verdict, VerdictStatus};
 use machine::Time;
-use params::{Declared, Link};
+use params::{Link, Parameters};
 use proptest::prelude::*;
 use scene::{Scene, Target};
 use sim::Rng;
@@ -29,7 +29,7 @@ fn verdict(figure: &dyn Figure, id: &str) -> Verdict {
     figure.report().verdicts.into_iter().find(|verdict| verdict.id == id).expect("a verdict")
 }
 
-fn composed(query: &str) -> Composed {
+fn composed(query: &str) -> Composition {
     Graph::of(&Params::from_pairs(&Link::parse(query).0.pairs).0).compose(0)
 }
 
@@ -102,21 +102,21 @@ fn checkers_find_each_counterexample() {
         let mut figure = run(preset(id));
         let found = verdict(&*figure, "ceiling");
         assert!(found.why.starts_with(&format!("Against {}", axis.name())), "{id}: {found:?}");
-        assert_eq!(verdict(&*figure, "composed").standing, Standing::Holds, "{id}");
+        assert_eq!(verdict(&*figure, "composed").standing, VerdictStatus::Holds, "{id}");
         let badge = format!("badge:{}", axis as u8);
         assert_eq!(
             figure.menu(&Target::parse(&badge))[0].action,
             Action::Open(format!("guarantees?{}", preset(id)))
         );
-        figure.set("chain", repaired).expect("a chain");
+        figure.set_param("chain", repaired).expect("a chain");
         finish(figure.as_mut());
-        assert_eq!(verdict(&*figure, "ceiling").standing, Standing::Holds, "{repaired}");
+        assert_eq!(verdict(&*figure, "ceiling").standing, VerdictStatus::Holds, "{repaired}");
         assert_eq!(figure.menu(&Target::parse(&badge)), []);
     }
     for (chain, standing) in [
-        ("causal", Standing::Holds),
-        ("cache,causal", Standing::Violated),
-        ("cache:token,causal", Standing::Holds),
+        ("causal", VerdictStatus::Holds),
+        ("cache,causal", VerdictStatus::Violated),
+        ("cache:token,causal", VerdictStatus::Holds),
     ] {
         let figure = run(&format!("chain={chain}&{}", preset("cache")));
         assert_eq!(verdict(&*figure, "own-writes").standing, standing, "{chain}");
@@ -183,7 +183,7 @@ fn ten_thousand_random_chains_keep_their_composed_vector() {
         let verdicts = run(&query).report().verdicts;
         assert_eq!(
             (verdicts[1].id, verdicts[1].standing),
-            ("composed", Standing::Holds),
+            ("composed", VerdictStatus::Holds),
             "{query}: {}",
             verdicts[1].why
         );
@@ -211,14 +211,14 @@ fn a_bad_chain_is_said_and_the_nearest_runs() {
         (&"cache,".repeat(300), "12 services", None),
     ] {
         let figure = run(&format!("chain={chain}&len=1s"));
-        assert!(figure.issues()[0].message.contains(said), "{chain}: {:?}", figure.issues());
-        assert_eq!(figure.value("chain").as_deref(), nearest);
+        assert!(figure.warnings()[0].message.contains(said), "{chain}: {:?}", figure.warnings());
+        assert_eq!(figure.param_value("chain").as_deref(), nearest);
     }
 }
 
 fn drawn(figure: &mut dyn Figure) -> Scene {
     let mut scene = Scene::default();
-    figure.scene(Frame { width: 915.0, height: 472.0, view: None, zoom: 1.0 }, &mut scene);
+    figure.draw(Frame { width: 915.0, height: 472.0, view: None, zoom: 1.0 }, &mut scene);
     assert_eq!(scene.validate(), Ok(()));
     scene
 }
@@ -229,7 +229,7 @@ proptest! {
         let mut figure = run(&format!("chain={chain}&len=1s"));
         drawn(figure.as_mut());
         let again = ENTRY.open(&figure.link(false));
-        prop_assert_eq!((again.issues(), again.link(false)), (&[][..], figure.link(false)));
+        prop_assert_eq!((again.warnings(), again.link(false)), (&[][..], figure.link(false)));
     }
 }
 
@@ -253,14 +253,14 @@ fn services_are_added_connected_and_removed_by_drag() {
             scene
                 .hits
                 .iter()
-                .find(|hit| hit.is(&Target::parse(target)))
+                .find(|hit| hit.matches(&Target::parse(target)))
                 .expect(target)
                 .rect
                 .center()
         };
-        let action = figure.drawn(&[place(from), place(to)]).expect("a drag");
-        assert_eq!(figure.act(&action).is_ok(), taken, "{action:?}");
-        assert_eq!(figure.value("chain").as_deref(), Some(chain));
+        let action = figure.gesture_action(&[place(from), place(to)]).expect("a drag");
+        assert_eq!(figure.apply_action(&action).is_ok(), taken, "{action:?}");
+        assert_eq!(figure.param_value("chain").as_deref(), Some(chain));
     }
 }
 
@@ -283,7 +283,7 @@ fn tasks_are_solved_through_menus() {
             let hits = drawn(figure.as_mut()).hits;
             let choice =
                 hits.iter().flat_map(|hit| figure.menu(&hit.target)).find(|it| it.label == *label);
-            figure.act(&choice.expect(label).action).expect(label);
+            figure.apply_action(&choice.expect(label).action).expect(label);
             finish(figure.as_mut());
         }
         assert!(figure.report().tasks.contains(&(task, true)), "{task}");

@@ -24,7 +24,7 @@ fn open_smallest(figure: &mut dyn Figure) {
     let offered = figure.menu(&Target::default());
     let found = offered.iter().find(|choice| choice.label == "Open the smallest violation");
     let found = found.unwrap_or_else(|| panic!("nothing found: {}", figure.link(false)));
-    figure.act(&found.action).expect("it opens");
+    figure.apply_action(&found.action).expect("it opens");
     finish(figure);
 }
 
@@ -63,7 +63,7 @@ fn the_smallest_violation_replays_by_link_and_needs_each_intervention() {
         assert!(!goes_wrong(run(&format!("{link}&on=on")).as_ref()), "{link}");
         for index in 0..figure.interventions().len() {
             let mut less = run(&link);
-            less.forget(index);
+            less.remove_intervention(index);
             while less.work(10_000) {}
             assert!(!goes_wrong(less.as_ref()), "{link} without number {index}");
         }
@@ -104,7 +104,7 @@ fn a_smaller_run_by_hand_counts_and_an_impossible_one_is_said() {
 fn pbft_changes_its_view_among_f_liars_and_disagrees_among_more() {
     let link = example("pbft") + "&on=on";
     let mut figure = run(&link);
-    let said = figure.say();
+    let said = figure.take_log_lines();
     for words in ["B changes to view 1", "B decides", "C decides", "D decides"] {
         assert!(said.iter().any(|line| line.words.starts_with(words)), "{words}: {said:?}");
     }

@@ -18,7 +18,7 @@ fn report(query: &str) -> Report {
 }
 
 fn finish(figure: &mut dyn Figure) {
-    while figure.work(10_000) || figure.refine(10_000) {}
+    while figure.work(10_000) || figure.work_auxiliary(10_000) {}
     figure.seek(figure.end());
 }
 
@@ -56,12 +56,12 @@ fn every_store_can_be_picked_and_transactions_run_beside() {
     };
     assert_eq!(picked(figure.as_ref(), "way:txn-write"), None, "it is no store");
     let leader = picked(figure.as_ref(), "way:leader").expect("a store with a leader");
-    figure.act(&leader).expect("a choice");
-    let values = ["level", "ack"].map(|id| figure.value(id).expect("a parameter"));
+    figure.apply_action(&leader).expect("a choice");
+    let values = ["level", "ack"].map(|id| figure.param_value(id).expect("a parameter"));
     assert_eq!(values, ["index", "leader"]);
     let register = picked(figure.as_ref(), "way:abd").expect("the register");
-    figure.act(&register).expect("a choice");
-    assert_eq!(figure.value("level").as_deref(), Some("abd"));
+    figure.apply_action(&register).expect("a choice");
+    assert_eq!(figure.param_value("level").as_deref(), Some("abd"));
 }
 
 /// Only transactions are told how far clocks may be wrong.
@@ -70,7 +70,7 @@ fn the_run_shown_goes_on_when_clocks_become_uncertain() {
     let mut figure = entry().open(&Link::parse("latency").0);
     finish(figure.as_mut());
     let (before, hash) = (figure.text_alternative().rows, figure.hash());
-    figure.set("eps", "200ms").expect("a duration");
+    figure.set_param("eps", "200ms").expect("a duration");
     assert!(!figure.work(1), "the run is the same");
     finish(figure.as_mut());
     let after = figure.text_alternative().rows;
@@ -80,7 +80,7 @@ fn the_run_shown_goes_on_when_clocks_become_uncertain() {
     // Reads wait for the writes that they meet.
     let rows = ["read, strictly serializable read", "write, strictly serializable write"];
     assert_eq!(changed, rows);
-    figure.set("lead", "sin").expect("a region");
+    figure.set_param("lead", "sin").expect("a region");
     finish(figure.as_mut());
     assert_ne!(figure.hash(), hash, "another leader, another run");
 }

@@ -2,7 +2,7 @@
 
 use chapter::layers::PLACES;
 use figure::Figure;
-use figure::Standing::{self, Holds, Unknown, Violated};
+use figure::VerdictStatus::{self, Holds, Unknown, Violated};
 use figure::{Action, Frame};
 use machine::Time;
 use params::Link;
@@ -28,14 +28,14 @@ impl Page {
         reading.and_then(|it| it.amount).expect(id).get()
     }
 
-    fn standing(&self, id: &str) -> Standing {
+    fn standing(&self, id: &str) -> VerdictStatus {
         self.0.report().verdicts.iter().find(|it| it.id == id).expect(id).standing
     }
 
     fn tap(&mut self, target: &str) {
         let choice =
             self.0.menu(&Target::parse(target)).into_iter().find(|it| it.direct).expect(target);
-        assert_eq!(self.0.act(&choice.action), Ok(()), "{target}");
+        assert_eq!(self.0.apply_action(&choice.action), Ok(()), "{target}");
     }
 
     fn has_done(&self, task: &str) -> bool {
@@ -44,7 +44,7 @@ impl Page {
 
     fn targets(&mut self, (width, height): (f32, f32), kind: &str) -> Vec<String> {
         let mut scene = Scene::default();
-        self.0.scene(Frame { width, height, view: None, zoom: 1.0 }, &mut scene);
+        self.0.draw(Frame { width, height, view: None, zoom: 1.0 }, &mut scene);
         assert_eq!(scene.validate(), Ok(()), "{}", self.0.link(false));
         scene
             .hits
@@ -79,7 +79,7 @@ fn messages_per_decision_equal_the_closed_forms_from_4_to_100_processes() {
 fn counts_after_an_intervention_are_those_of_its_link() {
     let mut by_hand = page("show=pbft&f=0");
     by_hand.0.seek(Time::ms(500));
-    by_hand.0.act(&Action::Intervene("xD".to_owned())).expect("a crash");
+    by_hand.0.apply_action(&Action::Intervene("xD".to_owned())).expect("a crash");
     by_hand.finish();
     for page in [by_hand, page("show=pbft&f=0&ev=xD@0.5")] {
         assert_eq!(page.reads("messages") as u64, 3 + 2 * 3 + 3 * 3);
@@ -92,7 +92,7 @@ fn faults_and_schedulers_cost_time_but_not_agreement() {
         ["f=0&down=1", "how=late", "how=twice&sched=random", "f=0&sched=adversary", "f=0&drop=20%"]
     {
         let page = page(&format!("show=hotstuff&len=400&{faults}"));
-        assert_eq!((page.0.issues(), page.standing("agreement")), (&[][..], Holds), "{faults}");
+        assert_eq!((page.0.warnings(), page.standing("agreement")), (&[][..], Holds), "{faults}");
         assert!(
             page.standing("termination") == Unknown || (page.reads("steps") - 7.0).abs() > 0.1,
             "{faults}"
@@ -128,10 +128,10 @@ fn many_attacks_agree_with_the_closed_forms_wherever_they_run() {
         [("f=3&deep=6", "undone", "risk"), ("f=4&attack=selfish", "earned", "selfish")]
     {
         let [mut shown, mut worker] = [0; 2].map(|_| page(&format!("show=chain&n=10&{query}")));
-        let units = shown.0.units().expect("units");
-        let results = worker.0.units().expect("units").run(&units.next(50));
-        units.take(&results);
-        assert_eq!((0..100).filter(|_| shown.0.refine(1)).count(), 50);
+        let units = shown.0.work_items().expect("units");
+        let results = worker.0.work_items().expect("units").run(&units.next_pending(50));
+        units.add_results(&results);
+        assert_eq!((0..100).filter(|_| shown.0.work_auxiliary(1)).count(), 50);
         let (found, known) = (shown.reads(measured), shown.reads(closed));
         assert!((found - known).abs() < 1.2, "{query}: {found} %, {known} %");
     }
@@ -152,9 +152,9 @@ fn bad_input_says_what_was_taken_instead() {
         ("at=nowhere", "at", "", "no such place"),
     ] {
         let figure =
-            diagrams::layers::ENTRY.open_within(1, &Link::parse(&format!("layers?{query}")).0);
-        assert_eq!(figure.value(key).unwrap_or_default(), taken, "{query}");
-        let said = figure.issues();
+            diagrams::layers::ENTRY.open_with_limit(1, &Link::parse(&format!("layers?{query}")).0);
+        assert_eq!(figure.param_value(key).unwrap_or_default(), taken, "{query}");
+        let said = figure.warnings();
         assert!(
             said.iter().any(|it| it.key == key && it.message.contains(why)),
             "{query}: {said:?}"
@@ -167,7 +167,7 @@ fn the_tasks_of_the_map_are_done_by_their_last_taps() {
     let mut page = page("");
     for switch in ["async", "crash", "det"] {
         for (value, standing) in [("off", Holds), ("on", Violated)] {
-            page.0.set(switch, value).expect(switch);
+            page.0.set_param(switch, value).expect(switch);
             assert_eq!(page.standing("flp"), standing, "{switch}");
         }
     }
@@ -214,8 +214,8 @@ fn a_search_offers_places_and_another_beginning_drops_the_selection() {
     let mut page = page("find=BRACHA");
     let found = page.0.menu(&Target::default());
     assert!(found.iter().map(|it| &it.label).eq(["Go to reliable broadcast", "Go to local coins"]));
-    page.0.act(&found[1].action).expect("a place");
-    assert_eq!(page.0.value("at").as_deref(), Some("local-coin"));
-    page.0.set("from", "cap").expect("a truth");
-    assert_eq!(page.0.value("at"), None);
+    page.0.apply_action(&found[1].action).expect("a place");
+    assert_eq!(page.0.param_value("at").as_deref(), Some("local-coin"));
+    page.0.set_param("from", "cap").expect("a truth");
+    assert_eq!(page.0.param_value("at"), None);
 }

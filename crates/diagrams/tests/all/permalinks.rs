@@ -49,8 +49,8 @@ fn a_link_holds_fifteen_pasted_regions() {
     for id in ["latency", "pacelc", "frontier"] {
         let mut figure = opened(id);
         let planet = figure.fingerprint();
-        assert_eq!(figure.paste(&table).as_deref(), Ok("Regions taken: 15."), "{id}");
-        figure.set("from", "zone-14-Ü").expect("the last region");
+        assert_eq!(figure.paste_samples(&table).as_deref(), Ok("Regions taken: 15."), "{id}");
+        figure.set_param("from", "zone-14-Ü").expect("the last region");
         let figure = finished(figure);
         assert_ne!(figure.fingerprint(), planet, "{id}");
         assert_link_holds(figure.as_ref());
@@ -62,11 +62,11 @@ fn an_intervention_changes_the_fingerprint_and_taking_it_back_restores_it() {
     let mut figure = opened("cap?len=20s");
     let before = figure.fingerprint();
     figure.seek(Time::s(15));
-    figure.act(&Action::Intervene("xA".to_owned())).expect("a crash");
+    figure.apply_action(&Action::Intervene("xA".to_owned())).expect("a crash");
     let mut figure = finished(figure);
     assert_ne!(figure.fingerprint(), before);
     assert_link_holds(figure.as_ref());
-    figure.forget(0);
+    figure.remove_intervention(0);
     assert_eq!(finished(figure).fingerprint(), before);
 }
 
@@ -74,13 +74,13 @@ fn an_intervention_changes_the_fingerprint_and_taking_it_back_restores_it() {
 fn changing_a_shared_run_raises_no_alarm() {
     let link = opened("cap").permalink(false);
     let mut figure = diagrams::cap::ENTRY.open(&link);
-    figure.set("seed", "8").expect("a seed");
+    figure.set_param("seed", "8").expect("a seed");
     assert_eq!(finished(figure).replay_warning(), None);
 }
 
 #[test]
 fn settings_that_exceed_a_link_are_noticed() {
     let mut figure = opened("layers");
-    let _ = figure.set("find", &"x".repeat(70_000));
+    let _ = figure.set_param("find", &"x".repeat(70_000));
     assert!(!figure.fits_in_link());
 }

@@ -2,7 +2,7 @@
 
 use diagrams::ENTRIES;
 use figure::Entry;
-use figure::{Action, Figure, Frame, Report, Standing};
+use figure::{Action, Figure, Frame, Report, VerdictStatus};
 use params::Link;
 use scene::{Point, Scene, Target};
 
@@ -18,7 +18,7 @@ fn opened(query: &str) -> Box<dyn Figure> {
 }
 
 fn finish(figure: &mut dyn Figure) {
-    while figure.work(10_000) || figure.refine(10_000) {}
+    while figure.work(10_000) || figure.work_auxiliary(10_000) {}
     figure.seek(figure.end());
 }
 
@@ -26,7 +26,7 @@ fn preset(id: &str) -> Box<dyn Figure> {
     opened(entry().presets.iter().find(|preset| preset.id == id).expect(id).query)
 }
 
-fn standing(report: &Report, id: &str) -> Standing {
+fn standing(report: &Report, id: &str) -> VerdictStatus {
     report.verdicts.iter().find(|verdict| verdict.id == id).expect(id).standing
 }
 
@@ -37,11 +37,11 @@ fn reading(report: &Report, id: &str) -> String {
 #[test]
 fn a_read_goes_back_in_time_only_without_write_back() {
     let without = preset("inversion").report();
-    assert_eq!(standing(&without, "meet"), Standing::Holds);
-    assert_eq!(standing(&without, "linearizable"), Standing::Violated);
+    assert_eq!(standing(&without, "meet"), VerdictStatus::Holds);
+    assert_eq!(standing(&without, "linearizable"), VerdictStatus::Violated);
     assert_eq!(reading(&without, "inversions"), "1");
     let with = preset("write-back").report();
-    assert_eq!(standing(&with, "linearizable"), Standing::Holds);
+    assert_eq!(standing(&with, "linearizable"), VerdictStatus::Holds);
     assert_eq!(reading(&with, "inversions"), "0");
 }
 
@@ -75,18 +75,18 @@ fn quorums_that_meet_let_reads_go_back_in_time_until_they_write_back() {
     ];
     for system in systems {
         let mut figure = opened(system);
-        assert_eq!(standing(&figure.report(), "linearizable"), Standing::Holds, "{system}");
+        assert_eq!(standing(&figure.report(), "linearizable"), VerdictStatus::Holds, "{system}");
         let choices = figure.menu(&Target::default());
         let found = choices.iter().find(|choice| choice.label.contains("back in time"));
         let found = found.unwrap_or_else(|| panic!("{system}: {choices:?}"));
-        figure.act(&found.action).expect("it can be opened");
+        figure.apply_action(&found.action).expect("it can be opened");
         assert_eq!(figure.now(), machine::Time::ZERO, "it is seen from its beginning");
         finish(figure.as_mut());
-        assert_eq!(standing(&figure.report(), "linearizable"), Standing::Violated, "{system}");
+        assert_eq!(standing(&figure.report(), "linearizable"), VerdictStatus::Violated, "{system}");
         assert_eq!(reading(&figure.report(), "inversions"), "1", "{system}");
-        figure.set("wb", "needed").expect("a value");
+        figure.set_param("wb", "needed").expect("a value");
         finish(figure.as_mut());
-        assert_eq!(standing(&figure.report(), "linearizable"), Standing::Holds, "{system}");
+        assert_eq!(standing(&figure.report(), "linearizable"), VerdictStatus::Holds, "{system}");
         assert_eq!(reading(&figure.report(), "inversions"), "0", "{system}");
     }
     let every = opened("r=5&w=5").menu(&Target::default());
@@ -98,7 +98,7 @@ fn liars_cannot_forge_what_is_signed() {
     let read = "pace=manual&jitter=0%&len=1s&ev=ic1-1@0.05,kBC@0.25,ic2-0@0.3";
     let forged = |query: &str| {
         let report = opened(&format!("system=masking&{query}&{read}")).report();
-        standing(&report, "nothing-forged") == Standing::Violated
+        standing(&report, "nothing-forged") == VerdictStatus::Violated
     };
     assert!(forged("liars=2") && !forged("liars=1"), "masking quorums outvote one liar");
     assert!(!forged("liars=2&signed=on"));
@@ -111,28 +111,31 @@ fn liars_cannot_forge_what_is_signed() {
 #[test]
 fn quorums_can_be_typed_and_drawn() {
     let mut figure = opened("");
-    let said = figure.paste("A*B + C*D\nA*C + B*D").expect("quorums");
+    let said = figure.paste_samples("A*B + C*D\nA*C + B*D").expect("quorums");
     assert_eq!(said, "Reads ask A * B + C * D; writes are stored at A * C + B * D.");
     let link = figure.link(false).query();
     assert_eq!(link, "v=1&system=own&reads-of=A*B;C*D&writes-of=A*C;B*D");
-    assert_eq!(standing(&figure.report(), "meet"), Standing::Holds);
-    assert!(figure.paste("A*B + ").is_err() && figure.paste("").is_err());
+    assert_eq!(standing(&figure.report(), "meet"), VerdictStatus::Holds);
+    assert!(figure.paste_samples("A*B + ").is_err() && figure.paste_samples("").is_err());
     assert_eq!(figure.link(false).query(), link, "a mistake changes nothing");
 
     // A loop round all of the picture is a quorum of all; around nothing it is none.
     let mut scene = Scene::default();
     let frame = Frame { width: 600.0, height: 500.0, view: Some(0), zoom: 1.0 };
-    figure.scene(frame, &mut scene);
+    figure.draw(frame, &mut scene);
     let corners = [(0.0, 0.0), (600.0, 0.0), (600.0, 500.0), (0.0, 500.0)];
     let trail = corners.map(|(x, y)| Point::new(x, y));
-    let drawn = figure.drawn(&trail);
+    let drawn = figure.gesture_action(&trail);
     assert_eq!(drawn, Some(Action::Set("reads-of=A*B;C*D;A*B*C*D*E".to_owned())));
-    figure.set("loop", "writes").expect("a value");
-    figure.scene(frame, &mut scene);
-    assert_eq!(figure.drawn(&trail), Some(Action::Set("writes-of=A*C;B*D;A*B*C*D*E".to_owned())));
-    figure.set("loop", "reads").expect("a value");
-    figure.act(&drawn.expect("a quorum")).expect("it can be taken");
-    assert_eq!(figure.value("reads-of").as_deref(), Some("A*B;C*D;A*B*C*D*E"));
+    figure.set_param("loop", "writes").expect("a value");
+    figure.draw(frame, &mut scene);
+    assert_eq!(
+        figure.gesture_action(&trail),
+        Some(Action::Set("writes-of=A*C;B*D;A*B*C*D*E".to_owned()))
+    );
+    figure.set_param("loop", "reads").expect("a value");
+    figure.apply_action(&drawn.expect("a quorum")).expect("it can be taken");
+    assert_eq!(figure.param_value("reads-of").as_deref(), Some("A*B;C*D;A*B*C*D*E"));
 }
 
 #[test]
@@ -145,8 +148,8 @@ fn numbers_that_do_not_go_together_are_changed_and_that_is_said() {
         ("system=own&n=3&reads-of=A*F", "n", "6"),
     ] {
         let figure = opened(query);
-        assert_eq!(figure.value(key).as_deref(), Some(value), "{query}");
-        assert!(figure.issues().iter().any(|issue| issue.key == key), "{query}");
+        assert_eq!(figure.param_value(key).as_deref(), Some(value), "{query}");
+        assert!(figure.warnings().iter().any(|issue| issue.key == key), "{query}");
     }
 }
 

@@ -1,7 +1,7 @@
 //! Runs of links, and what a reader finds at their end.
 
 use diagrams::ENTRIES;
-use figure::{Figure, Frame, Standing};
+use figure::{Figure, Frame, VerdictStatus};
 use params::Link;
 use scene::Scene;
 
@@ -22,13 +22,13 @@ pub fn measured(link: &str) -> Box<dyn Figure> {
 }
 
 pub fn finish(figure: &mut dyn Figure) {
-    while figure.work(10_000) || figure.refine(100_000) {}
+    while figure.work(10_000) || figure.work_auxiliary(100_000) {}
     figure.seek(figure.end());
 }
 
 pub fn violated(figure: &dyn Figure) -> Vec<&'static str> {
     let verdicts = figure.report().verdicts.into_iter();
-    verdicts.filter(|it| it.standing == Standing::Violated).map(|it| it.id).collect()
+    verdicts.filter(|it| it.standing == VerdictStatus::Violated).map(|it| it.id).collect()
 }
 
 pub fn amount(figure: &dyn Figure, id: &str) -> f64 {
@@ -43,6 +43,6 @@ pub fn achieved(figure: &dyn Figure, task: &str) -> bool {
 /// The labels of all that is drawn as a sign.
 pub fn labels(figure: &mut dyn Figure, sign: &str) -> Vec<String> {
     let mut scene = Scene::default();
-    figure.scene(Frame { width: 960.0, height: 520.0, view: None, zoom: 4.0 }, &mut scene);
+    figure.draw(Frame { width: 960.0, height: 520.0, view: None, zoom: 4.0 }, &mut scene);
     scene.hits.into_iter().filter(|hit| hit.sign == sign).map(|hit| hit.label).collect()
 }

@@ -14,7 +14,7 @@ fn entry(id: &str) -> &'static Entry {
 
 fn opened(entry: &Entry, query: &str) -> Box<dyn Figure> {
     let mut figure = entry.open(&Link::parse(&format!("{}?{query}", entry.id)).0);
-    while figure.work(10_000) || figure.refine(10_000) {}
+    while figure.work(10_000) || figure.work_auxiliary(10_000) {}
     figure
 }
 
@@ -23,8 +23,7 @@ fn views(figure: &mut dyn Figure) -> Vec<Scene> {
     let count = figure.entry().views.len().max(1);
     let draw = |view| {
         let mut scene = Scene::default();
-        figure
-            .scene(Frame { width: 900.0, height: 560.0, view: Some(view), zoom: 1.0 }, &mut scene);
+        figure.draw(Frame { width: 900.0, height: 560.0, view: Some(view), zoom: 1.0 }, &mut scene);
         scene
     };
     (0..count).map(draw).collect()
@@ -44,7 +43,7 @@ fn is_there(figure: &mut dyn Figure, target: &str) -> bool {
         Some(("control", id)) => figure.entry().specs.iter().any(|spec| spec.id == id),
         _ => views(figure)
             .iter()
-            .any(|scene| scene.hits.iter().any(|hit| hit.is(&Target::parse(target)))),
+            .any(|scene| scene.hits.iter().any(|hit| hit.matches(&Target::parse(target)))),
     }
 }
 
@@ -53,7 +52,7 @@ fn narrations(id: &str) {
     let entry = entry(id);
     for preset in entry.presets {
         let mut figure = opened(entry, preset.query);
-        assert!(figure.issues().is_empty(), "{}: {:?}", preset.id, figure.issues());
+        assert!(figure.warnings().is_empty(), "{}: {:?}", preset.id, figure.warnings());
         assert!(!preset.steps.is_empty(), "{} is not narrated", preset.id);
         // Where there is something to foresee.
         let asks = preset.question.is_some();
@@ -82,9 +81,9 @@ fn questions(id: &str) {
         let mut figure = opened(entry, preset.query);
         let [asked, revealed] = [question.step, question.step + 1].map(|at| preset.steps[at].at);
         figure.seek(asked);
-        figure.say();
+        figure.take_log_lines();
         figure.seek(revealed);
-        let lines = figure.say();
+        let lines = figure.take_log_lines();
         let told = |pattern: &str| lines.iter().any(|line| line.words.contains(pattern));
         let right = question.answers.iter().filter(|(_, pattern)| told(pattern));
         assert_eq!(right.count(), 1, "{}: {lines:#?}", preset.id);
@@ -158,7 +157,7 @@ fn words(id: &str) {
             assert!(defined.contains(id), "{}: {id} is not defined", entry.id);
         }
     }
-    assert!(!chapter::simplified::of(id).is_empty(), "what is simplified");
+    assert!(!chapter::simplifications::of(id).is_empty(), "what is simplified");
     for task in entry.tasks {
         assert!(task.hints.iter().all(|hint| !hint.is_empty()), "{} has no hints", task.id);
     }

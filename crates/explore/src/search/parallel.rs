@@ -6,8 +6,8 @@
 //! and the point at which the budget ends the search do not depend on the number of threads.
 
 use super::Search;
-use super::found::{Candidates, Found};
-use crate::model::{By, Shared, Successors};
+use super::state::{Candidates, SearchState};
+use crate::model::{Actor, SharedModel, Successors};
 use crate::queue::Queue;
 use machine::Progress;
 use std::ops::Range;
@@ -24,13 +24,13 @@ pub type Threads<'a> = &'a (dyn Fn(Vec<Job<'_>>) + Sync);
 const PART: u32 = 256;
 const PARTS: usize = 12;
 
-type Batch = Box<[Part; PARTS]>;
+type Batch = Box<[Chunk; PARTS]>;
 
 /// The states of one job and their successors. The alignment prevents false sharing between
 /// threads.
 #[derive(Default)]
 #[repr(align(128))]
-struct Part {
+struct Chunk {
     states: Successors,
     /// For each state, the range of its successors, or `None` if the model must first compute a
     /// step.
@@ -38,7 +38,7 @@ struct Part {
     next: Candidates,
 }
 
-impl<M: Shared> Search<M> {
+impl<M: SharedModel> Search<M> {
     /// Does the same as [`Search::work`] on several threads.
     pub fn work_on(&mut self, mut states: u32, threads: Threads<'_>) -> Progress {
         if self.found.limits.keep {
@@ -52,7 +52,7 @@ impl<M: Shared> Search<M> {
                 break;
             }
         }
-        let buffers: usize = batches.iter().flat_map(|batch| batch.iter()).map(Part::bytes).sum();
+        let buffers: usize = batches.iter().flat_map(|batch| batch.iter()).map(Chunk::bytes).sum();
         self.found.bytes_max = self.found.bytes_max.max(self.found.bytes() + buffers);
         self.work(0)
     }
@@ -79,30 +79,30 @@ impl<M: Shared> Search<M> {
     }
 }
 
-impl Part {
+impl Chunk {
     /// Takes at most so many states; returns how many.
     fn fill(&mut self, waiting: &mut Queue, most: u32) -> u32 {
         let mut words = Vec::new();
         self.states.clear();
         while self.states.len() < most as usize && waiting.pop(&mut words) {
-            self.states.push(&words, By::ENVIRONMENT);
+            self.states.push(&words, Actor::ENVIRONMENT);
         }
         self.states.len() as u32
     }
 
-    fn recall(&mut self, model: &impl Shared) {
+    fn recall(&mut self, model: &impl SharedModel) {
         self.ranges.clear();
         self.next.clear();
         for at in 0..self.states.len() {
             let first = self.next.out.len();
-            let known = model.recall(self.states.state(at), &mut self.next.out);
+            let known = model.expand_cached(self.states.state(at), &mut self.next.out);
             self.ranges.push(known.map(|()| first..self.next.out.len()));
         }
         self.next.hash();
     }
 
     /// Expands the states that could not be recalled.
-    fn complete(&mut self, model: &mut impl Shared) {
+    fn complete(&mut self, model: &mut impl SharedModel) {
         assert_eq!(self.ranges.len(), self.states.len(), "every job was run");
         for (at, range) in self.ranges.iter_mut().enumerate().filter(|(_, it)| it.is_none()) {
             let first = self.next.out.len();
@@ -112,7 +112,7 @@ impl Part {
         self.next.hash();
     }
 
-    fn record(&mut self, found: &mut Found) {
+    fn record(&mut self, found: &mut SearchState) {
         debug_assert!(self.ranges.iter().all(Option::is_some), "every state was expanded");
         for range in self.ranges.iter().flatten() {
             if !found.is_cut() {

@@ -1,25 +1,25 @@
 //! Computes each step of a process once and caches it.
 
-mod known;
+mod lookup;
 
 use super::Process;
 use crate::intern::{Interner, Memo};
-use crate::view::{Fate, View};
+use crate::view::{Disposition, View};
 use machine::{Effect, Effects, Event, Machine, NodeId};
 use std::ops::Range;
 
 /// The interned processes, messages and timers, and the steps computed so far.
 #[derive(Clone)]
-pub struct Steps<M: Machine, V> {
+pub struct StepCache<M: Machine, V> {
     machines: Vec<M>,
     view: V,
-    processes: Interner<(Who, Process<M>)>,
-    facts: Vec<Facts>,
+    processes: Interner<(ProcessKey, Process<M>)>,
+    facts: Vec<ProcessInfo>,
     envelopes: Interner<Envelope<M::Msg>>,
     addresses: Vec<Address>,
     timers: Interner<M::Timer>,
-    boots: Memo<Known>,
-    known: Vec<Known>,
+    boots: Memo<CachedStep>,
+    known: Vec<CachedStep>,
     /// One row per process, indexed by event code. An entry is twice the index of the cached step,
     /// plus one if the event's disposition is [`Disposition::Never`]. It is [`UNKNOWN`] if the step
     /// is not cached. A search reads this table for every message of every configuration that it
@@ -33,7 +33,7 @@ pub struct Steps<M: Machine, V> {
 
 /// A process id, with the index of the machine that the process runs.
 #[derive(Clone, Copy, PartialEq, Eq, Hash)]
-pub struct Who {
+pub struct ProcessKey {
     pub node: NodeId,
     pub machine: u8,
 }
@@ -48,7 +48,7 @@ pub struct Envelope<Msg> {
 
 /// The cached properties of a process's state.
 #[derive(Clone, Copy)]
-pub struct Facts {
+pub struct ProcessInfo {
     /// The process's round, which limits the shift of the configuration, or [`NO_ROUND`] for no
     /// limit.
     round: u32,
@@ -76,8 +76,8 @@ struct Address {
 
 /// The cached effect of an event on a process: a disposition and a range of outcomes.
 #[derive(Clone, Copy)]
-pub struct Known {
-    pub fate: Fate,
+pub struct CachedStep {
+    pub fate: Disposition,
     first: u32,
     end: u32,
 }
@@ -92,7 +92,7 @@ pub struct Outcome {
 
 /// An action that refers to messages and timers by their interned numbers.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub enum Raw {
+pub enum RawAction {
     Deliver { message: u32, outcome: u32 },
     Timeout { node: NodeId, timer: u32, outcome: u32 },
     Crash { node: NodeId },
@@ -103,7 +103,7 @@ pub enum Raw {
 
 /// An event at a process, used as the key of its cached step.
 #[derive(Clone, Copy)]
-pub enum What {
+pub enum StepKey {
     Deliver(u32),
     Timeout(u32),
     Boot,
@@ -111,13 +111,13 @@ pub enum What {
 }
 
 /// A step whose random choices have not all been made yet.
-struct Open<M: Machine> {
+struct PartialStep<M: Machine> {
     process: (M::State, Vec<M::Timer>),
     sent: Vec<u32>,
     choices: Vec<u32>,
 }
 
-impl<M: Machine, V: View<M>> Steps<M, V> {
+impl<M: Machine, V: View<M>> StepCache<M, V> {
     pub fn new(machines: Vec<M>, view: V) -> Self {
         Self {
             machines,
@@ -151,7 +151,7 @@ impl<M: Machine, V: View<M>> Steps<M, V> {
         &self.processes.value(number).1
     }
 
-    pub fn facts(&self, number: u32) -> Facts {
+    pub fn facts(&self, number: u32) -> ProcessInfo {
         self.facts[number as usize]
     }
 
@@ -177,22 +177,22 @@ impl<M: Machine, V: View<M>> Steps<M, V> {
         timers.iter().map(|timer| self.timers.number(*timer).0).collect()
     }
 
-    pub fn deliver(&mut self, process: u32, message: u32) -> Known {
-        self.known(process, What::Deliver(message))
+    pub fn deliver(&mut self, process: u32, message: u32) -> CachedStep {
+        self.known(process, StepKey::Deliver(message))
     }
 
-    pub fn time_out(&mut self, process: u32, timer: u32) -> Known {
-        self.known(process, What::Timeout(timer))
+    pub fn time_out(&mut self, process: u32, timer: u32) -> CachedStep {
+        self.known(process, StepKey::Timeout(timer))
     }
 
     /// Restarts a crashed process.
-    pub fn recover(&mut self, process: u32) -> Known {
-        self.known(process, What::Boot)
+    pub fn recover(&mut self, process: u32) -> CachedStep {
+        self.known(process, StepKey::Boot)
     }
 
     /// Returns the number of the process state after a crash.
     pub fn crash(&mut self, process: u32) -> u32 {
-        let known = self.known(process, What::Crash);
+        let known = self.known(process, StepKey::Crash);
         debug_assert_eq!(known.end, known.first + 1, "a crash has one outcome");
         self.outcomes[known.first as usize].process
     }
@@ -203,19 +203,19 @@ impl<M: Machine, V: View<M>> Steps<M, V> {
     }
 
     /// Starts a process with one of the machines.
-    pub fn boot(&mut self, who: Who) -> Known {
-        let key = known::boot_key(who);
+    pub fn boot(&mut self, who: ProcessKey) -> CachedStep {
+        let key = lookup::boot_key(who);
         if let Some(known) = self.boots.get(key) {
             return known;
         }
         let range = self.start(who, M::Disk::default());
-        let known = Known { fate: Fate::Now, first: range.start, end: range.end };
+        let known = CachedStep { fate: Disposition::Now, first: range.start, end: range.end };
         debug_assert!(known.first < known.end, "a boot has an outcome");
         self.boots.insert(key, known);
         known
     }
 
-    pub fn outcome(&self, known: Known, index: u32) -> Option<Outcome> {
+    pub fn outcome(&self, known: CachedStep, index: u32) -> Option<Outcome> {
         let at = known.first + index;
         (at < known.end).then(|| self.outcomes[at as usize])
     }
@@ -228,9 +228,9 @@ impl<M: Machine, V: View<M>> Steps<M, V> {
     /// Returns true if the receiver can still read the message.
     pub fn is_readable(&mut self, message: u32, processes: &[u32]) -> bool {
         let to = processes[self.receiver(message).index()];
-        let known = self.asked(to, self.code(What::Deliver(message)));
+        let known = self.asked(to, self.code(StepKey::Deliver(message)));
         if known == UNKNOWN {
-            return self.deliver(to, message).fate != Fate::Never;
+            return self.deliver(to, message).fate != Disposition::Never;
         }
         known & 1 == 0
     }
@@ -260,7 +260,7 @@ impl<M: Machine, V: View<M>> Steps<M, V> {
 
     /// Interns an envelope and returns its number.
     pub fn address(&mut self, envelope: Envelope<M::Msg>) -> u32 {
-        let (to, has_place) = (envelope.to, self.view.place(&envelope.msg).is_some());
+        let (to, has_place) = (envelope.to, self.view.message_slot(&envelope.msg).is_some());
         let (at, is_new) = self.envelopes.number(envelope);
         if is_new {
             let number = self.addresses.iter().filter(|other| other.to == to).count() as u32;
@@ -281,7 +281,7 @@ impl<M: Machine, V: View<M>> Steps<M, V> {
     }
 
     pub fn shifted(&mut self, number: u32, is_process: bool, rounds: u32) -> u32 {
-        let key = known::shift_key(number, is_process, rounds);
+        let key = lookup::shift_key(number, is_process, rounds);
         if let Some(known) = self.shifted.get(key) {
             return known;
         }
@@ -300,7 +300,7 @@ impl<M: Machine, V: View<M>> Steps<M, V> {
         result
     }
 
-    fn known(&mut self, process: u32, what: What) -> Known {
+    fn known(&mut self, process: u32, what: StepKey) -> CachedStep {
         let code = self.code(what);
         let known = self.asked(process, code);
         if known != UNKNOWN {
@@ -310,18 +310,18 @@ impl<M: Machine, V: View<M>> Steps<M, V> {
         let row = &mut self.rows[process as usize];
         row.resize(row.len().max(code + 1), UNKNOWN);
         debug_assert_eq!(row[code], UNKNOWN, "worked out once");
-        row[code] = (self.known.len() as u32) << 1 | u32::from(known.fate == Fate::Never);
+        row[code] = (self.known.len() as u32) << 1 | u32::from(known.fate == Disposition::Never);
         self.known.push(known);
         known
     }
 
     /// The place of an event in a process's row.
-    fn code(&self, what: What) -> usize {
+    fn code(&self, what: StepKey) -> usize {
         match what {
             // What is up can crash, what is down can start.
-            What::Boot | What::Crash => 0,
-            What::Timeout(timer) => 2 * timer as usize + 1,
-            What::Deliver(message) => 2 * self.addresses[message as usize].number as usize + 2,
+            StepKey::Boot | StepKey::Crash => 0,
+            StepKey::Timeout(timer) => 2 * timer as usize + 1,
+            StepKey::Deliver(message) => 2 * self.addresses[message as usize].number as usize + 2,
         }
     }
 
@@ -329,52 +329,59 @@ impl<M: Machine, V: View<M>> Steps<M, V> {
         self.rows[process as usize].get(code).copied().unwrap_or(UNKNOWN)
     }
 
-    fn work_out(&mut self, number: u32, what: What) -> Known {
+    fn work_out(&mut self, number: u32, what: StepKey) -> CachedStep {
         let (who, process) = self.processes.value(number).clone();
-        let mut fate = Fate::Now;
+        let mut fate = Disposition::Now;
         let range = match (process, what) {
-            (Process::Up(state, timers), What::Deliver(message)) => {
+            (Process::Up(state, timers), StepKey::Deliver(message)) => {
                 let Envelope { from, msg, .. } = self.envelopes.value(message).clone();
-                fate = self.view.fate(who.node, &state, from, &msg);
+                fate = self.view.disposition(who.node, &state, from, &msg);
                 match fate {
-                    Fate::Now => self.run(who, (state, timers), Event::Message { from, msg }),
-                    Fate::Later | Fate::Never => 0..0,
+                    Disposition::Now => {
+                        self.run(who, (state, timers), Event::Message { from, msg })
+                    }
+                    Disposition::Later | Disposition::Never => 0..0,
                 }
             }
-            (Process::Up(state, mut timers), What::Timeout(timer)) => {
+            (Process::Up(state, mut timers), StepKey::Timeout(timer)) => {
                 let timer = *self.timers.value(timer);
                 timers.retain(|running| *running != timer);
                 self.run(who, (state, timers), Event::Timeout(timer))
             }
-            (Process::Up(state, _), What::Crash) => {
+            (Process::Up(state, _), StepKey::Crash) => {
                 let disk = self.machine(who).crash(state);
                 let process = self.number(who, Process::Down(disk));
                 self.ended(process, &[])
             }
-            (Process::Down(disk), What::Boot) => self.start(who, disk),
-            (Process::Down(_), What::Deliver(_)) if self.recovers => {
-                fate = Fate::Later;
+            (Process::Down(disk), StepKey::Boot) => self.start(who, disk),
+            (Process::Down(_), StepKey::Deliver(_)) if self.recovers => {
+                fate = Disposition::Later;
                 0..0
             }
             _ => {
-                fate = Fate::Never;
+                fate = Disposition::Never;
                 0..0
             }
         };
-        Known { fate, first: range.start, end: range.end }
+        CachedStep { fate, first: range.start, end: range.end }
     }
 
-    fn machine(&self, who: Who) -> &M {
+    fn machine(&self, who: ProcessKey) -> &M {
         &self.machines[usize::from(who.machine)]
     }
 
-    fn start(&mut self, who: Who, disk: M::Disk) -> Range<u32> {
+    fn start(&mut self, who: ProcessKey, disk: M::Disk) -> Range<u32> {
         let mut effects = Effects::default();
         let state = self.machine(who).boot(who.node, disk, &mut effects);
         self.finish(who, (state, Vec::new()), effects)
     }
 
-    fn run(&mut self, who: Who, process: (M::State, Vec<M::Timer>), event: Event<M>) -> Range<u32> {
+    fn run(
+        &mut self,
+        who: ProcessKey,
+        process: (M::State, Vec<M::Timer>),
+        event: Event<M>,
+    ) -> Range<u32> {
         let (mut state, timers) = process;
         let mut effects = Effects::default();
         self.machine(who).step(who.node, &mut state, event, &mut effects);
@@ -384,12 +391,12 @@ impl<M: Machine, V: View<M>> Steps<M, V> {
     /// Does what a step asks for, and makes its choices in every way there is.
     fn finish(
         &mut self,
-        who: Who,
+        who: ProcessKey,
         process: (M::State, Vec<M::Timer>),
         mut effects: Effects<M>,
     ) -> Range<u32> {
         let first = self.outcomes.len() as u32;
-        let mut open = Open { process, sent: Vec::new(), choices: Vec::new() };
+        let mut open = PartialStep { process, sent: Vec::new(), choices: Vec::new() };
         self.take(who.node, &mut open, &mut effects);
         // The first way last, so that it is taken first.
         let mut stack = vec![open];
@@ -404,7 +411,7 @@ impl<M: Machine, V: View<M>> Steps<M, V> {
             let rest = std::mem::take(&mut open.choices);
             for chosen in (0..of).rev() {
                 let (process, sent) = (open.process.clone(), open.sent.clone());
-                let mut next = Open { process, sent, choices: Vec::new() };
+                let mut next = PartialStep { process, sent, choices: Vec::new() };
                 let event = Event::Chosen(chosen);
                 self.machine(who).step(who.node, &mut next.process.0, event, &mut effects);
                 self.take(who.node, &mut next, &mut effects);
@@ -417,7 +424,7 @@ impl<M: Machine, V: View<M>> Steps<M, V> {
         first..self.outcomes.len() as u32
     }
 
-    fn take(&mut self, node: NodeId, open: &mut Open<M>, effects: &mut Effects<M>) {
+    fn take(&mut self, node: NodeId, open: &mut PartialStep<M>, effects: &mut Effects<M>) {
         let timers = &mut open.process.1;
         for effect in effects.drain() {
             match effect {
@@ -448,14 +455,14 @@ impl<M: Machine, V: View<M>> Steps<M, V> {
         end - 1..end
     }
 
-    fn number(&mut self, mut who: Who, mut process: Process<M>) -> u32 {
+    fn number(&mut self, mut who: ProcessKey, mut process: Process<M>) -> u32 {
         if !self.view.steps_read_inputs() {
             who.machine = 0;
         }
         if let Process::Up(state, _) = &mut process {
             self.view.canonical(state, 0);
         }
-        let mut facts = Facts {
+        let mut facts = ProcessInfo {
             round: NO_ROUND,
             decided: 0,
             may_end: true,

@@ -1,11 +1,11 @@
 //! Lemma 3 of Fischer, Lynch and Paterson, as a search.
 
 use super::Valencies;
-use crate::{After, Model, Schedule, Search, Step};
+use crate::{ActionStatus, Model, Schedule, Search, Step};
 
 /// A schedule after which an event has happened and both decisions are still possible.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Waits {
+pub struct BivalentExtension {
     /// The schedule. Its last step is the event, unless `late` is true.
     pub schedule: Schedule,
     /// True if the event's message is too late, because its receiver has read another message
@@ -21,12 +21,12 @@ impl Valencies {
     /// If the event alone preserves bivalence, it is the whole schedule. Otherwise other messages
     /// must be delivered first. A schedule in which the event's message is still read is preferred
     /// to one in which it is too late.
-    pub fn waiting<M: Model>(
+    pub fn bivalent_extension<M: Model>(
         &self,
         search: &mut Search<M>,
         state: u32,
         event: u32,
-    ) -> Option<Waits> {
+    ) -> Option<BivalentExtension> {
         // What was reached without the event: the state, the event's number there, predecessor, step.
         let mut reached: Vec<(u32, u32, usize, Option<Step>)> = vec![(state, event, 0, None)];
         let mut late = None;
@@ -35,7 +35,7 @@ impl Valencies {
             let (from, event, _, _) = reached[at];
             let step = search.graph().action(from, event)?;
             if self.is_bivalent(step.to) {
-                return Some(Waits {
+                return Some(BivalentExtension {
                     schedule: way(state, &reached, at, step.into()),
                     late: false,
                 });
@@ -43,21 +43,21 @@ impl Valencies {
             let words = search.state(from);
             let others: Vec<_> = search.graph().actions(from).collect();
             for edge in others.into_iter().filter(|edge| edge.action != event) {
-                match search.model_mut().after(&words, edge.action, event) {
-                    After::Pending(event) => {
+                match search.model_mut().action_status(&words, edge.action, event) {
+                    ActionStatus::Pending(event) => {
                         if !reached.iter().any(|known| (known.0, known.1) == (edge.to, event)) {
                             reached.push((edge.to, event, at, Some(edge.into())));
                         }
                     }
-                    After::Void if late.is_none() && self.is_bivalent(edge.to) => {
+                    ActionStatus::Void if late.is_none() && self.is_bivalent(edge.to) => {
                         late = Some(way(state, &reached, at, edge.into()));
                     }
-                    After::Void | After::Unknown => {}
+                    ActionStatus::Void | ActionStatus::Unknown => {}
                 }
             }
             at += 1;
         }
-        late.map(|schedule| Waits { schedule, late: true })
+        late.map(|schedule| BivalentExtension { schedule, late: true })
     }
 }
 

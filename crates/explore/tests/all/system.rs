@@ -1,6 +1,6 @@
 //! Tests timeouts, losses and restarts in a `System` against manually derived state counts.
 
-use explore::{Action, Faults, Happening, Limits, Model, Search, System, View};
+use explore::{Action, EventKind, Faults, Limits, Model, Search, System, View};
 use machine::{Effects, Event, Machine, NodeId, NodeSet, Time};
 
 /// A machine that remembers what it has received, on disk, and lets two timers run.
@@ -62,7 +62,7 @@ impl View<Counter> for Patient {
 /// States, edges and depth.
 fn counted(machine: Counter, faults: Faults, patient: bool) -> (u32, u64, u32) {
     let system = System::new(vec![machine], 2, Patient(patient)).with_faults(faults);
-    let search = Search::new(system, Limits::default()).finished();
+    let search = Search::new(system, Limits::default()).run_to_end();
     let graph = search.graph();
     assert!(graph.is_complete());
     (graph.states(), graph.edges(), graph.depth())
@@ -167,11 +167,11 @@ fn a_run_tells_when_each_message_was_sent() {
         actions.push(at as u32);
         words = out.state(at).to_vec();
     }
-    let events = system.tell(&start, &actions);
-    let told: Vec<_> = events.iter().map(|event| event.words(|node| node.to_string())).collect();
+    let events = system.trace(&start, &actions);
+    let told: Vec<_> = events.iter().map(|event| event.describe(|node| node.to_string())).collect();
     assert_eq!(told, wanted);
     let sent = events.iter().filter_map(|event| match &event.what {
-        Happening::Arrival(letter, _) => Some(letter.sent),
+        EventKind::Arrival(letter, _) => Some(letter.sent),
         _ => None,
     });
     assert_eq!(sent.collect::<Vec<_>>(), [0, 3]);

@@ -2,10 +2,10 @@
 
 use super::{Column, Error, Plan, Row};
 use crate::open;
-use check::analysis::measure::{Values, wilson};
+use check::analysis::measure::{SampleStatistics, wilson_interval};
 use figure::Chart;
 use params::{Kind, Link, Scale, Spec};
-use scene::chart::{Axis, Cell, Heat, Lines, Sample, Series, Trace, short};
+use scene::chart::{Axis, Cell, HeatMap, LineChart, Sample, Series, SeriesStyle, format_short};
 use scene::{Address, Scene, Shape, Token};
 
 /// What the title of an axis says of its scale.
@@ -13,7 +13,7 @@ const LOG: &str = "log scale";
 
 /// The quantity to plot and the width of the plot.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Plot<'a> {
+pub struct PlotOptions<'a> {
     /// The id of a metric, a verdict or one of the diagram's charts. A metric is plotted as its
     /// mean, and a verdict as the share of runs in which it holds.
     pub of: &'a str,
@@ -25,7 +25,7 @@ pub struct Plot<'a> {
 ///
 /// # Errors
 /// Fails if the id is unknown, or if the sweep does not vary one or two parameters.
-pub fn plot(plan: &Plan, rows: &[Row<'_>], plot: Plot<'_>) -> Result<Scene, Error> {
+pub fn plot(plan: &Plan, rows: &[Row<'_>], plot: PlotOptions<'_>) -> Result<Scene, Error> {
     let (link, _) = Link::parse(&plan.link);
     let entry = open::entry(&link.diagram)?;
     let chart = entry.charts.iter().find(|chart| chart.id == plot.of);
@@ -35,14 +35,14 @@ pub fn plot(plan: &Plan, rows: &[Row<'_>], plot: Plot<'_>) -> Result<Scene, Erro
     };
     let mut swept = plan.vary.iter().filter_map(|(key, values)| {
         let spec = entry.specs.iter().find(|spec| spec.id == key)?;
-        Some(Swept::new(spec, values))
+        Some(VariedParam::new(spec, values))
     });
     let (first, second, more) = (swept.next(), swept.next(), swept.next());
     let mut scene = Scene::default();
     match (first, second, more) {
-        (Some(x), None, _) => lines(&mut scene, &Drawn { curves, chart, x, rows }, plot.width),
+        (Some(x), None, _) => lines(&mut scene, &PlotData { curves, chart, x, rows }, plot.width),
         (Some(x), Some(y), None) => {
-            heat(&mut scene, &Drawn { curves, chart, x, rows }, &y, plot.width);
+            heat(&mut scene, &PlotData { curves, chart, x, rows }, &y, plot.width);
         }
         _ => return Err(Error::Directions(plan.vary.len())),
     }
@@ -50,11 +50,11 @@ pub fn plot(plan: &Plan, rows: &[Row<'_>], plot: Plot<'_>) -> Result<Scene, Erro
 }
 
 /// The curves, the varied parameter and the result rows of a plot.
-struct Drawn<'a> {
+struct PlotData<'a> {
     /// The curves, of which there is at least one.
     curves: Vec<Line<'a>>,
     chart: Option<&'static Chart>,
-    x: Swept<'a>,
+    x: VariedParam<'a>,
     rows: &'a [Row<'a>],
 }
 
@@ -62,7 +62,7 @@ struct Drawn<'a> {
 struct Line<'a> {
     quantity: Quantity<'a>,
     name: &'static str,
-    trace: Trace,
+    trace: SeriesStyle,
     shape: Shape,
     token: Token,
 }
@@ -74,7 +74,7 @@ const LOOKS: [(Shape, Token); 3] =
 impl<'a> Line<'a> {
     fn alone(quantity: Quantity<'a>) -> Self {
         let (shape, token) = (Shape::Circle, Token::Blue);
-        Self { quantity, name: "", trace: Trace::Points, shape, token }
+        Self { quantity, name: "", trace: SeriesStyle::Points, shape, token }
     }
 
     /// A chart's curves, as far as these runs have them. What a closed form says has the colour of
@@ -93,12 +93,18 @@ impl<'a> Line<'a> {
         let looks = LOOKS.into_iter().cycle();
         let mut out = Vec::new();
         for ((curve, quantity), (shape, token)) in measured.into_iter().zip(looks.clone()) {
-            let (name, trace) = (curve.name, Trace::Points);
+            let (name, trace) = (curve.name, SeriesStyle::Points);
             out.push(Self { quantity, name, trace, shape, token });
         }
         for ((curve, quantity), (shape, token)) in closed.into_iter().zip(looks) {
             let token = if each { token } else { Token::Muted };
-            out.push(Self { quantity, name: curve.name, trace: Trace::Expected, shape, token });
+            out.push(Self {
+                quantity,
+                name: curve.name,
+                trace: SeriesStyle::Expected,
+                shape,
+                token,
+            });
         }
         Ok(out)
     }
@@ -118,9 +124,9 @@ impl<'a> Line<'a> {
         PERCENTILES.into_iter().filter_map(of).collect()
     }
 
-    fn series(&self, x: &Swept<'_>, places: &[f64], rows: &[Row<'_>]) -> Series {
+    fn series(&self, x: &VariedParam<'_>, places: &[f64], rows: &[Row<'_>]) -> Series {
         let mut samples: Vec<Sample> = Vec::new();
-        let expected = self.trace == Trace::Expected;
+        let expected = self.trace == SeriesStyle::Expected;
         for (at, row) in rows.iter().enumerate() {
             let measured = self.quantity.measured(row);
             let (y, x_at) = (measured.as_ref().map(|measured| measured.middle), places[at]);
@@ -154,15 +160,15 @@ struct Quantity<'a> {
 
 /// A percentile that is drawn with a metric's mean: its name, the minimum number of runs that it
 /// needs, its style, and the function that reads it.
-type Percentile = (&'static str, usize, Trace, fn(&Values) -> f64);
+type Percentile = (&'static str, usize, SeriesStyle, fn(&SampleStatistics) -> f64);
 
 const PERCENTILES: [Percentile; 2] = [
-    ("median", 2, Trace::Thin, |values| values.p50),
-    ("99th percentile", 100, Trace::Expected, |values| values.p99),
+    ("median", 2, SeriesStyle::Thin, |values| values.p50),
+    ("99th percentile", 100, SeriesStyle::Expected, |values| values.p99),
 ];
 
 /// The estimate of a quantity in one setting, with its 95% confidence interval.
-struct Measured {
+struct Estimate {
     middle: f64,
     band: Option<(f64, f64)>,
     n: usize,
@@ -190,44 +196,44 @@ impl<'a> Quantity<'a> {
     }
 
     /// What is known of it in a setting, if anything was measured.
-    fn measured(&self, row: &Row<'_>) -> Option<Measured> {
+    fn measured(&self, row: &Row<'_>) -> Option<Estimate> {
         if self.is_verdict {
             let mut verdicts = row.verdicts.iter();
             let (_, [holds, ..]) = verdicts.find(|(column, _)| column.id == self.column.id)?;
             let n = row.n;
             return (n > 0).then(|| {
                 let middle = 100.0 * *holds as f64 / n as f64;
-                let (low, high) = wilson(*holds, n);
-                Measured { middle, band: Some((100.0 * low, 100.0 * high)), n }
+                let (low, high) = wilson_interval(*holds, n);
+                Estimate { middle, band: Some((100.0 * low, 100.0 * high)), n }
             });
         }
         let (n, values) = self.values(row)?;
         let middle = values.mean;
         let band = values.ci95.map(|half| (middle - half, middle + half));
-        Some(Measured { middle, band, n })
+        Some(Estimate { middle, band, n })
     }
 
     /// What a readout came to in a setting, and in how many runs.
-    fn values(&self, row: &Row<'_>) -> Option<(usize, Values)> {
+    fn values(&self, row: &Row<'_>) -> Option<(usize, SampleStatistics)> {
         let (_, summary) = row.readout.iter().find(|(column, _)| column.id == self.column.id)?;
         Some((summary.n, summary.of?))
     }
 
     /// A point in words.
     fn words(&self, row: &Row<'_>, place: &str) -> String {
-        let Some(Measured { middle, band, n }) = self.measured(row) else {
+        let Some(Estimate { middle, band, n }) = self.measured(row) else {
             return format!("{place}: nothing was measured");
         };
         let Column { label, unit, .. } = self.column;
         let unit = if unit.is_empty() { "" } else { &format!(" {unit}") };
         let band = band.map(|(low, high)| {
-            format!(", 95 % confidence interval {} to {}", short(low), short(high))
+            format!(", 95 % confidence interval {} to {}", format_short(low), format_short(high))
         });
         let found =
             row.worst.as_ref().map(|worst| format!("; opens the worst run, {}", worst.what));
         format!(
             "{place}: {label} {}{unit}{}, {n} runs{}",
-            short(middle),
+            format_short(middle),
             band.unwrap_or_default(),
             found.unwrap_or_default()
         )
@@ -235,12 +241,12 @@ impl<'a> Quantity<'a> {
 }
 
 /// A varied parameter and its raw values.
-struct Swept<'a> {
+struct VariedParam<'a> {
     spec: &'a Spec,
     raw: Vec<u64>,
 }
 
-impl<'a> Swept<'a> {
+impl<'a> VariedParam<'a> {
     fn new(spec: &'a Spec, values: &[String]) -> Self {
         let raw = values.iter().map(|value| spec.parse(value, spec.default).0);
         Self { spec, raw: raw.collect() }
@@ -283,7 +289,7 @@ impl<'a> Swept<'a> {
             }
             _ => Axis::linear(title, range, ticks_max),
         };
-        (axis.at(&numbers, ticks_max), numbers)
+        (axis.with_ticks_at(&numbers, ticks_max), numbers)
     }
 
     /// An axis with a place for each value.
@@ -304,8 +310,8 @@ fn span(values: impl Iterator<Item = f64>) -> (f64, f64) {
 const NOTE_MEAN: &str = "mean of the runs, with its 95 % confidence interval";
 const NOTE_SHARE: &str = "share of the runs, with its 95 % confidence interval";
 
-fn lines(scene: &mut Scene, drawn: &Drawn<'_>, width: f32) {
-    let Drawn { curves, chart, x, rows } = drawn;
+fn lines(scene: &mut Scene, drawn: &PlotData<'_>, width: f32) {
+    let PlotData { curves, chart, x, rows } = drawn;
     let log = chart.is_some_and(|chart| chart.log);
     let (axis, places) = x.axis((width / 64.0) as usize, log);
     let mut series: Vec<Series> = curves.iter().map(|line| line.series(x, &places, rows)).collect();
@@ -333,14 +339,14 @@ fn lines(scene: &mut Scene, drawn: &Drawn<'_>, width: f32) {
     let note = if quantity.is_verdict { NOTE_SHARE } else { NOTE_MEAN };
     scene.clear(width, (width * 0.5).clamp(260.0, 380.0));
     let bounds = scene.bounds();
-    Lines { x: &axis, y: &y, note, series: &series, rules: &[] }.draw(scene, bounds);
+    LineChart { x: &axis, y: &y, note, series: &series, rules: &[] }.draw(scene, bounds);
 }
 
 /// The first parameter downwards, the second to the right.
-fn heat(scene: &mut Scene, drawn: &Drawn<'_>, across: &Swept<'_>, width: f32) {
+fn heat(scene: &mut Scene, drawn: &PlotData<'_>, across: &VariedParam<'_>, width: f32) {
     /// The narrowest column: a finger's width.
     const COLUMN: f32 = 48.0;
-    let Drawn { curves, x: down, rows, .. } = drawn;
+    let PlotData { curves, x: down, rows, .. } = drawn;
     let quantity = &curves[0].quantity;
     let ((columns, _), (named, _)) = (across.names(), down.names());
     let count = across.raw.len();
@@ -359,7 +365,7 @@ fn heat(scene: &mut Scene, drawn: &Drawn<'_>, across: &Swept<'_>, width: f32) {
     }
     let note = if quantity.is_verdict { "share of the runs" } else { "mean of the runs" };
     let title = quantity.title(None);
-    let heat = Heat { title: &title, note, columns: &columns, rows: &named, cells: &cells };
+    let heat = HeatMap { title: &title, note, columns: &columns, rows: &named, cells: &cells };
     let width = width.max(count as f32 * COLUMN / 0.7);
     scene.clear(width, heat.height(width));
     let bounds = scene.bounds();
@@ -369,8 +375,8 @@ fn heat(scene: &mut Scene, drawn: &Drawn<'_>, across: &Swept<'_>, width: f32) {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::sweep::{Asked, Outcomes, Shown, Worst, run};
-    use figure::Standing;
+    use crate::sweep::{Outcomes, ResultOptions, SweepRequest, WorstCriterion, run};
+    use figure::VerdictStatus;
     use scene::Hit;
 
     fn swept(link: &str, vary: &[&str]) -> (Plan, Outcomes) {
@@ -379,10 +385,11 @@ mod tests {
 
     fn swept_under(seeds: u64, link: &str, vary: &[&str]) -> (Plan, Outcomes) {
         let (figure, _) = open::link(link).expect("a link");
-        let vary = vary.iter().map(|typed| Asked::vary(typed).expect("values")).collect();
-        let asked = Asked { seeds: 0..seeds, vary, runs_max: Asked::RUNS_MAX };
+        let vary =
+            vary.iter().map(|typed| SweepRequest::parse_vary(typed).expect("values")).collect();
+        let asked = SweepRequest { seeds: 0..seeds, vary, runs_max: SweepRequest::RUNS_MAX };
         let plan = Plan::new(figure.as_ref(), asked).expect("a plan");
-        let outcomes = (0..plan.runs()).map(|index| run(&plan, index).ok()).collect();
+        let outcomes = (0..plan.run_count()).map(|index| run(&plan, index).ok()).collect();
         (plan, outcomes)
     }
 
@@ -392,10 +399,10 @@ mod tests {
             [&["lat=5ms,20ms,80ms"], &["mode=cp,ap"], &["mode=cp,ap", "n=3,5,7"]];
         for vary in cases {
             let (plan, outcomes) = swept("cap?len=500ms", vary);
-            let rows = Shown::default().rows(&plan, &outcomes).expect("rows");
+            let rows = ResultOptions::default().rows(&plan, &outcomes).expect("rows");
             for Column { id, .. } in plan.columns().into_iter().chain(plan.verdicts()) {
                 for width in [300.0, 900.0] {
-                    let scene = plot(&plan, &rows, Plot { of: id, width }).expect("a plot");
+                    let scene = plot(&plan, &rows, PlotOptions { of: id, width }).expect("a plot");
                     assert_eq!(scene.validate(), Ok(()), "{vary:?} {id} {width}");
                     let named = |hit: &&Hit| !hit.target.as_str().starts_with("key:");
                     let points: Vec<_> = scene.hits.iter().filter(named).collect();
@@ -409,9 +416,10 @@ mod tests {
     #[test]
     fn a_point_says_what_it_is_and_leads_to_its_worst_run() {
         let (plan, outcomes) = swept("cap?len=500ms", &["lat=5ms,20ms"]);
-        let shown = Shown { worst: Some(Worst::typed("p99")), ..Shown::default() };
+        let shown =
+            ResultOptions { worst: Some(WorstCriterion::parse("p99")), ..ResultOptions::default() };
         let rows = shown.rows(&plan, &outcomes).expect("rows");
-        let scene = plot(&plan, &rows, Plot { of: "p99", width: 600.0 }).expect("a plot");
+        let scene = plot(&plan, &rows, PlotOptions { of: "p99", width: 600.0 }).expect("a plot");
         let worst = rows[0].worst.as_ref().expect("a worst run");
         let hit = scene.hits.iter().find(|hit| hit.target.as_str() == worst.link).expect("a point");
         assert!(
@@ -429,9 +437,12 @@ mod tests {
     /// The names in the legend of a readout's chart.
     fn keys(seeds: u64, vary: &str, of: &str) -> Vec<String> {
         let (plan, outcomes) = swept_under(seeds, "hol?n=10", &[vary]);
-        let shown = Shown { worst: Some(Worst::typed("tcp-done")), ..Shown::default() };
+        let shown = ResultOptions {
+            worst: Some(WorstCriterion::parse("tcp-done")),
+            ..ResultOptions::default()
+        };
         let rows = shown.rows(&plan, &outcomes).expect("rows");
-        let scene = plot(&plan, &rows, Plot { of, width: 600.0 }).expect("a plot");
+        let scene = plot(&plan, &rows, PlotOptions { of, width: 600.0 }).expect("a plot");
         assert_eq!(scene.validate(), Ok(()));
         let keys = scene.hits.iter().filter(|hit| hit.target.as_str().starts_with("key:"));
         keys.map(|hit| hit.label.split(':').next().unwrap_or_default().to_owned()).collect()
@@ -451,8 +462,9 @@ mod tests {
     #[test]
     fn a_verdict_is_called_by_what_is_so_where_it_holds() {
         let (plan, outcomes) = swept("hol?n=10", &["loss=1%,4%"]);
-        let rows = Shown::default().rows(&plan, &outcomes).expect("rows");
-        let scene = plot(&plan, &rows, Plot { of: "tcp-order", width: 600.0 }).expect("a plot");
+        let rows = ResultOptions::default().rows(&plan, &outcomes).expect("rows");
+        let scene =
+            plot(&plan, &rows, PlotOptions { of: "tcp-order", width: 600.0 }).expect("a plot");
         let words = "packet loss 1 %: TCP delivers all once, in order 100 % of runs, ";
         assert!(scene.hits[0].label.starts_with(words), "{}", scene.hits[0].label);
     }
@@ -466,7 +478,7 @@ mod tests {
                 let (figure, _) = open::link(&format!("{}?{query}", entry.id)).expect("a link");
                 let others = figure.report().verdicts.into_iter().filter(|verdict| {
                     let claimed = entry.claims.iter().any(|(id, _)| *id == verdict.id);
-                    !claimed && verdict.standing != Standing::Holds
+                    !claimed && verdict.standing != VerdictStatus::Holds
                 });
                 without.extend(others.map(|verdict| (entry.id, verdict.id, verdict.label)));
             }
@@ -477,12 +489,14 @@ mod tests {
     #[test]
     fn what_cannot_be_drawn_is_said() {
         let (plan, outcomes) = swept("cap?len=500ms", &["n=3,5"]);
-        let rows = Shown::default().rows(&plan, &outcomes).expect("rows");
-        let said = plot(&plan, &rows, Plot { of: "speed", width: 600.0 }).expect_err("no readout");
+        let rows = ResultOptions::default().rows(&plan, &outcomes).expect("rows");
+        let said =
+            plot(&plan, &rows, PlotOptions { of: "speed", width: 600.0 }).expect_err("no readout");
         assert_eq!(said.to_string(), "these runs have no verdict or metric \"speed\"");
         let (plan, outcomes) = swept("cap?len=500ms", &[]);
-        let rows = Shown::default().rows(&plan, &outcomes).expect("rows");
-        let said = plot(&plan, &rows, Plot { of: "p99", width: 600.0 }).expect_err("no direction");
+        let rows = ResultOptions::default().rows(&plan, &outcomes).expect("rows");
+        let said =
+            plot(&plan, &rows, PlotOptions { of: "p99", width: 600.0 }).expect_err("no direction");
         assert_eq!(said, Error::Directions(0));
     }
 
@@ -495,10 +509,13 @@ mod tests {
             ("hol?n=20&mode=window", "done", 0),
         ] {
             let (plan, outcomes) = swept(link, &["loss=1%,4%"]);
-            let shown = Shown { worst: Some(Worst::typed("tcp-done")), ..Shown::default() };
+            let shown = ResultOptions {
+                worst: Some(WorstCriterion::parse("tcp-done")),
+                ..ResultOptions::default()
+            };
             let rows = shown.rows(&plan, &outcomes).expect("rows");
             for width in [300.0, 900.0] {
-                let scene = plot(&plan, &rows, Plot { of, width }).expect("a plot");
+                let scene = plot(&plan, &rows, PlotOptions { of, width }).expect("a plot");
                 assert_eq!(scene.validate(), Ok(()), "{link} {of} {width}");
                 let keys = scene.hits.iter().filter(|hit| hit.target.as_str().starts_with("key:"));
                 assert_eq!(keys.count(), 2 + closed, "{link} {of}");

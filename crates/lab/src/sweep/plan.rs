@@ -4,13 +4,13 @@ use super::{Error, Shard};
 use crate::open;
 use figure::Figure;
 use figure::{Chart, Verdict};
-use params::{Issue, Kind, Link, Spec};
+use params::{Kind, Link, Spec, Warning};
 use serde::Serialize;
 use std::ops::Range;
 
 /// The seeds and parameter values to sweep. All other values come from the base figure.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Asked {
+pub struct SweepRequest {
     /// The seeds that every setting runs with.
     pub seeds: Range<u64>,
     /// The varied parameters and their values, as the user typed them.
@@ -19,14 +19,14 @@ pub struct Asked {
     pub runs_max: u64,
 }
 
-impl Asked {
+impl SweepRequest {
     /// The upper bound on the number of runs in any sweep.
     pub const RUNS_MAX: u64 = 1_000_000;
 
     /// Parses a parameter and its values, such as `et=100ms,150ms`. Returns `None` if the text has
     /// no `=`.
     #[must_use]
-    pub fn vary(typed: &str) -> Option<(String, Vec<String>)> {
+    pub fn parse_vary(typed: &str) -> Option<(String, Vec<String>)> {
         let (key, values) = typed.split_once('=')?;
         Some((key.to_owned(), values.split(',').map(str::to_owned).collect()))
     }
@@ -44,7 +44,7 @@ pub struct Plan {
     /// Every combination of those values. The last parameter varies fastest.
     pub settings: Vec<Setting>,
     /// The warnings from opening the settings' links.
-    pub issues: Vec<Issue>,
+    pub issues: Vec<Warning>,
 }
 
 /// One combination of parameter values, which gives one row of the result.
@@ -75,10 +75,10 @@ pub struct Column {
 /// The summary of a plan that a page shows before the sweep starts.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "Planned"))]
-pub struct Planned<'a> {
+pub struct PlanSummary<'a> {
     /// The number of runs.
     runs: usize,
-    charts: Vec<PlannedChart<'a>>,
+    charts: Vec<ChartSummary<'a>>,
     readout: Vec<&'a Column>,
     verdicts: Vec<&'a Column>,
     issues: Vec<&'a str>,
@@ -87,7 +87,7 @@ pub struct Planned<'a> {
 /// A chart that is available for a sweep.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "PlannedChart"))]
-pub struct PlannedChart<'a> {
+pub struct ChartSummary<'a> {
     id: &'a str,
     label: &'a str,
     unit: &'a str,
@@ -98,10 +98,10 @@ pub struct PlannedChart<'a> {
 impl Plan {
     /// Returns the summary that a page shows.
     #[must_use]
-    pub fn planned(&self) -> Planned<'_> {
-        Planned {
-            runs: self.runs(),
-            charts: self.charts().into_iter().map(PlannedChart::of).collect(),
+    pub fn summary(&self) -> PlanSummary<'_> {
+        PlanSummary {
+            runs: self.run_count(),
+            charts: self.charts().into_iter().map(ChartSummary::of).collect(),
             readout: self.columns(),
             verdicts: self.verdicts(),
             issues: self.issues.iter().map(|issue| &*issue.message).collect(),
@@ -113,7 +113,7 @@ impl Plan {
     /// # Errors
     /// Fails if a parameter or value is invalid, the diagram has no seed or no metrics, or the
     /// number of runs is out of range.
-    pub fn new(figure: &dyn Figure, asked: Asked) -> Result<Self, Error> {
+    pub fn new(figure: &dyn Figure, asked: SweepRequest) -> Result<Self, Error> {
         let mut vary: Vec<(String, Vec<String>)> = Vec::new();
         for (key, values) in &asked.vary {
             let (spec, values) = values_of(figure, key, values)?;
@@ -209,27 +209,27 @@ impl Plan {
     }
 
     /// Returns the number of seeds, which is the number of runs per setting.
-    pub fn seeds_each(&self) -> usize {
+    pub fn seed_count(&self) -> usize {
         (self.seeds.end - self.seeds.start) as usize
     }
 
     /// Returns the total number of runs.
-    pub fn runs(&self) -> usize {
-        self.settings.len() * self.seeds_each()
+    pub fn run_count(&self) -> usize {
+        self.settings.len() * self.seed_count()
     }
 
     /// Returns the indices of a shard's runs. Consecutive runs go to different shards, so that all
     /// shards take about the same time.
-    pub fn part(&self, shard: Shard) -> Vec<usize> {
-        (shard.index..self.runs()).step_by(shard.of).collect()
+    pub fn shard_runs(&self, shard: Shard) -> Vec<usize> {
+        (shard.index..self.run_count()).step_by(shard.of).collect()
     }
 
     /// Returns the index of the run at position `turn` of the execution order. That order covers
     /// the first seed of every setting, then the second, and so on. An interrupted sweep therefore
     /// has about the same number of runs for each setting.
-    pub fn in_turn(&self, turn: usize) -> usize {
+    pub fn interleaved_index(&self, turn: usize) -> usize {
         let settings = self.settings.len();
-        turn % settings * self.seeds_each() + turn / settings
+        turn % settings * self.seed_count() + turn / settings
     }
 
     /// Returns the distinct metrics of all settings. If an id has several units, the first is used.
@@ -255,13 +255,13 @@ impl Plan {
     }
 
     /// Returns the setting and the seed of the run at `index`.
-    pub fn run(&self, index: usize) -> (&Setting, u64) {
-        let each = self.seeds_each();
+    pub fn setting_and_seed(&self, index: usize) -> (&Setting, u64) {
+        let each = self.seed_count();
         (&self.settings[index / each], self.seeds.start + (index % each) as u64)
     }
 }
 
-impl<'a> PlannedChart<'a> {
+impl<'a> ChartSummary<'a> {
     fn of((chart, columns): (&'static Chart, Vec<&'a Column>)) -> Self {
         let unit = columns.first().map_or("", |column| &column.unit);
         let of = columns.iter().map(|column| &*column.id).collect();

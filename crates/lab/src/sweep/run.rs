@@ -1,9 +1,9 @@
 //! Computes one run of a sweep and records its outcome.
 
 use super::{Error, Plan};
-use figure::reading::Amount;
-use figure::still;
-use figure::{Report, Standing};
+use figure::image;
+use figure::metric::Amount;
+use figure::{Report, VerdictStatus};
 
 /// The metrics and verdicts at the end of one run.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -11,7 +11,7 @@ pub struct Outcome {
     /// The values in the order of the setting's metrics, with `None` if nothing was measured.
     pub values: Vec<Option<Amount>>,
     /// The statuses in the order of the setting's verdicts.
-    pub verdicts: Vec<Standing>,
+    pub verdicts: Vec<VerdictStatus>,
     /// True if the run reached its end. A run that exceeds a limit stops early.
     pub complete: bool,
 }
@@ -24,9 +24,9 @@ pub type Outcomes = Vec<Option<Outcome>>;
 /// # Errors
 /// Fails if the link names no known diagram, or a diagram without a seed.
 pub fn run(plan: &Plan, index: usize) -> Result<Outcome, Error> {
-    let (setting, seed) = plan.run(index);
+    let (setting, seed) = plan.setting_and_seed(index);
     let mut figure = setting.open(seed)?;
-    while figure.work(still::SLICE) {}
+    while figure.work(image::SLICE) {}
     figure.seek(figure.end());
     let report = figure.report();
     let reading = |id: &str| report.readout.iter().find(|reading| reading.id == id);
@@ -34,11 +34,11 @@ pub fn run(plan: &Plan, index: usize) -> Result<Outcome, Error> {
     Ok(Outcome {
         values: setting.readout.iter().map(|column| amount(&column.id)).collect(),
         verdicts: setting.verdicts.iter().map(|column| standing(&report, &column.id)).collect(),
-        complete: figure.computed() >= figure.end(),
+        complete: figure.computed_until() >= figure.end(),
     })
 }
 
-fn standing(report: &Report, id: &str) -> Standing {
+fn standing(report: &Report, id: &str) -> VerdictStatus {
     let verdict = report.verdicts.iter().find(|verdict| verdict.id == id);
-    verdict.map_or(Standing::Unknown, |verdict| verdict.standing)
+    verdict.map_or(VerdictStatus::Unknown, |verdict| verdict.standing)
 }

@@ -1,11 +1,11 @@
 //! Shard files, which store every value of their runs, and the merging of shards into one sweep.
 
-mod first_form;
+mod first_format;
 
-use super::{Asked, Column, Error, Outcome, Outcomes, Plan, STANDINGS, Setting};
+use super::{Column, Error, Outcome, Outcomes, Plan, STANDINGS, Setting, SweepRequest};
 use crate::json;
-use figure::Standing;
-use figure::reading::Amount;
+use figure::VerdictStatus;
+use figure::metric::Amount;
 use serde::Serialize;
 use serde_json::Value;
 
@@ -31,32 +31,32 @@ const AMOUNT_MAX: f64 = 1e100;
 
 /// The contents of a shard file, without the checksum.
 #[derive(Serialize)]
-struct Part<'a> {
+struct ShardFile<'a> {
     bivalent: &'static str,
     shard: [usize; 2],
-    sweep: Sweep<'a>,
-    runs: Vec<Run<'a>>,
+    sweep: SweepJson<'a>,
+    runs: Vec<RunJson<'a>>,
 }
 
 /// A run's index, its exact values, and its verdicts (0 holds, 1 violated, 2 unknown).
-type Run<'a> = (usize, &'a [Option<Amount>], Vec<u64>);
+type RunJson<'a> = (usize, &'a [Option<Amount>], Vec<u64>);
 
 #[derive(Serialize)]
-struct Sweep<'a> {
+struct SweepJson<'a> {
     link: &'a str,
     seeds: [u64; 2],
-    vary: Vec<Varied<'a>>,
-    settings: Vec<Settled<'a>>,
+    vary: Vec<VariedJson<'a>>,
+    settings: Vec<SettingJson<'a>>,
 }
 
 #[derive(Serialize)]
-struct Varied<'a> {
+struct VariedJson<'a> {
     key: &'a str,
     values: &'a [String],
 }
 
 #[derive(Serialize)]
-struct Settled<'a> {
+struct SettingJson<'a> {
     link: &'a str,
     /// The id, label and unit of each verdict. `readout` has the same for each metric.
     verdicts: Vec<[&'a str; 3]>,
@@ -78,24 +78,24 @@ fn is_whole(text: &str) -> bool {
 
 /// Returns the text of a shard file, including its checksum.
 #[must_use]
-pub fn written(plan: &Plan, shard: Shard, outcomes: &Outcomes) -> String {
+pub fn format_shard(plan: &Plan, shard: Shard, outcomes: &Outcomes) -> String {
     let runs = outcomes.iter().enumerate().filter_map(|(index, outcome)| {
         let Outcome { values, verdicts, .. } = outcome.as_ref()?;
-        Some((index, &values[..], verdicts.iter().copied().map(code).collect()))
+        Some((index, &values[..], verdicts.iter().copied().map(status_code).collect()))
     });
     let (shard, runs) = ([shard.index, shard.of], runs.collect());
-    let mut text = json(&Part { bivalent: VERSION, shard, sweep: Sweep::of(plan), runs });
+    let mut text = json(&ShardFile { bivalent: VERSION, shard, sweep: SweepJson::of(plan), runs });
     text.pop();
     let sum = sum(&text);
     text + SUM + &sum + "\"}"
 }
 
-impl<'a> Sweep<'a> {
+impl<'a> SweepJson<'a> {
     fn of(plan: &'a Plan) -> Self {
         let columns = |all: &'a [Column]| {
             all.iter().map(|column| [&*column.id, &column.label, &column.unit]).collect()
         };
-        let settled = |setting: &'a Setting| Settled {
+        let settled = |setting: &'a Setting| SettingJson {
             link: &setting.link,
             verdicts: columns(&setting.verdicts),
             readout: columns(&setting.readout),
@@ -103,7 +103,7 @@ impl<'a> Sweep<'a> {
         Self {
             link: &plan.link,
             seeds: [plan.seeds.start, plan.seeds.end],
-            vary: plan.vary.iter().map(|(key, values)| Varied { key, values }).collect(),
+            vary: plan.vary.iter().map(|(key, values)| VariedJson { key, values }).collect(),
             settings: plan.settings.iter().map(settled).collect(),
         }
     }
@@ -111,17 +111,17 @@ impl<'a> Sweep<'a> {
 
 /// Encodes a status as a number: 0 holds, 1 violated, 2 unknown.
 #[must_use]
-pub fn code(standing: Standing) -> u64 {
+pub fn status_code(standing: VerdictStatus) -> u64 {
     match standing {
-        Standing::Holds => 0,
-        Standing::Violated => 1,
-        Standing::Unknown => 2,
+        VerdictStatus::Holds => 0,
+        VerdictStatus::Violated => 1,
+        VerdictStatus::Unknown => 2,
     }
 }
 
 /// Decodes a number from [`status_code`]. Returns `None` for an invalid number.
 #[must_use]
-pub fn standing_of(code: i64) -> Option<Standing> {
+pub fn status_from_code(code: i64) -> Option<VerdictStatus> {
     STANDINGS
         .into_iter()
         .zip(0..)
@@ -172,7 +172,7 @@ pub enum MergeError {
     },
     /// The contents of a file are invalid.
     #[error("{0}: {1}")]
-    Wrong(String, Fault),
+    Wrong(String, ShardError),
     /// Two files contain the same run.
     #[error("{name}: seed {seed} of {link} also appears in another shard")]
     Twice {
@@ -204,7 +204,7 @@ pub enum MergeError {
 
 /// A defect in the contents of a shard file.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-pub enum Fault {
+pub enum ShardError {
     /// The file does not have the expected structure or values.
     #[error("this shard is corrupt")]
     Garbled,
@@ -218,11 +218,11 @@ pub enum Fault {
 
 /// An accumulator that merges shard files into one sweep.
 #[derive(Default)]
-pub struct Merge {
-    whole: Option<Whole>,
+pub struct ShardMerger {
+    whole: Option<MergedSweep>,
 }
 
-struct Whole {
+struct MergedSweep {
     /// The name of the first file.
     first: String,
     /// The version that wrote it.
@@ -232,7 +232,7 @@ struct Whole {
     outcomes: Outcomes,
 }
 
-impl Merge {
+impl ShardMerger {
     /// Adds a shard, given the name and the text of its file.
     ///
     /// # Errors
@@ -247,8 +247,14 @@ impl Merge {
             None => {
                 let plan = plan(&part["sweep"]).map_err(wrong)?;
                 let (first, sweep) = (name(), part["sweep"].clone());
-                let outcomes = vec![None; plan.runs()];
-                self.whole.insert(Whole { first, writer: writer.clone(), sweep, plan, outcomes })
+                let outcomes = vec![None; plan.run_count()];
+                self.whole.insert(MergedSweep {
+                    first,
+                    writer: writer.clone(),
+                    sweep,
+                    plan,
+                    outcomes,
+                })
             }
         };
         if writer != whole.writer {
@@ -261,7 +267,7 @@ impl Merge {
         for run in array(&part["runs"]).map_err(wrong)? {
             let (index, outcome) = outcome(&whole.plan, run).map_err(wrong)?;
             if whole.outcomes[index].is_some() {
-                let (setting, seed) = whole.plan.run(index);
+                let (setting, seed) = whole.plan.setting_and_seed(index);
                 return Err(MergeError::Twice { name: name(), seed, link: setting.link.clone() });
             }
             whole.outcomes[index] = Some(outcome);
@@ -281,11 +287,11 @@ impl Merge {
     /// # Errors
     /// Fails if no shard was added or a run is missing.
     pub fn finish(self) -> Result<(Plan, Outcomes), MergeError> {
-        let Whole { plan, outcomes, .. } = self.whole.ok_or(MergeError::Nothing)?;
+        let MergedSweep { plan, outcomes, .. } = self.whole.ok_or(MergeError::Nothing)?;
         let missing = outcomes.iter().filter(|outcome| outcome.is_none()).count();
         if let Some(index) = outcomes.iter().position(Option::is_none) {
-            let (setting, seed) = plan.run(index);
-            let (of, link) = (plan.runs(), setting.link.clone());
+            let (setting, seed) = plan.setting_and_seed(index);
+            let (of, link) = (plan.run_count(), setting.link.clone());
             return Err(MergeError::Missing { missing, of, seed, link });
         }
         Ok((plan, outcomes))
@@ -305,17 +311,17 @@ fn read(name: &str, text: &str) -> Result<(Value, String), MergeError> {
     if numbers(&version).is_none() || numbers(&version) > numbers(VERSION) {
         return Err(MergeError::Version { name, version });
     }
-    if first_form::is_first_form(&part) {
-        first_form::migrate(&mut part);
+    if first_format::is_first_form(&part) {
+        first_format::migrate(&mut part);
         return Ok((part, format!("bivalent {version} (first form)")));
     }
     if !is_whole(text) {
-        return Err(MergeError::Wrong(name, Fault::Changed));
+        return Err(MergeError::Wrong(name, ShardError::Changed));
     }
     Ok((part, format!("bivalent {version}")))
 }
 
-fn plan(sweep: &Value) -> Result<Plan, Fault> {
+fn plan(sweep: &Value) -> Result<Plan, ShardError> {
     let mut plan = Plan {
         link: text(&sweep["link"])?,
         seeds: number(&sweep["seeds"][0])?..number(&sweep["seeds"][1])?,
@@ -326,7 +332,7 @@ fn plan(sweep: &Value) -> Result<Plan, Fault> {
     for vary in array(&sweep["vary"])? {
         plan.vary.push((text(&vary["key"])?, texts(&vary["values"])?));
     }
-    plan.check(Asked::RUNS_MAX)?;
+    plan.check(SweepRequest::RUNS_MAX)?;
     for (values, setting) in plan.grid().into_iter().zip(array(&sweep["settings"])?) {
         plan.settings.push(Setting {
             values,
@@ -337,12 +343,12 @@ fn plan(sweep: &Value) -> Result<Plan, Fault> {
     }
     let settings: usize = plan.vary.iter().map(|(_, values)| values.len()).product();
     if plan.settings.len() != settings {
-        return Err(Fault::Garbled);
+        return Err(ShardError::Garbled);
     }
     Ok(plan)
 }
 
-fn columns(value: &Value) -> Result<Vec<Column>, Fault> {
+fn columns(value: &Value) -> Result<Vec<Column>, ShardError> {
     let column = |column: &Value| {
         let [id, label, unit] = [0, 1, 2].map(|at| text(&column[at]));
         Ok(Column { id: id?, label: label?, unit: unit? })
@@ -350,47 +356,47 @@ fn columns(value: &Value) -> Result<Vec<Column>, Fault> {
     array(value)?.iter().map(column).collect()
 }
 
-fn outcome(plan: &Plan, run: &Value) -> Result<(usize, Outcome), Fault> {
-    let index = usize::try_from(number(&run[0])?).map_err(|_| Fault::Garbled)?;
-    if index >= plan.runs() {
-        return Err(Fault::Garbled);
+fn outcome(plan: &Plan, run: &Value) -> Result<(usize, Outcome), ShardError> {
+    let index = usize::try_from(number(&run[0])?).map_err(|_| ShardError::Garbled)?;
+    if index >= plan.run_count() {
+        return Err(ShardError::Garbled);
     }
     let values = array(&run[1])?.iter().map(|value| match value {
         Value::Null => Ok(None),
         value => {
             let amount = value.as_f64().filter(|value| value.abs() <= AMOUNT_MAX);
-            amount.and_then(Amount::new).map(Some).ok_or(Fault::Garbled)
+            amount.and_then(Amount::new).map(Some).ok_or(ShardError::Garbled)
         }
     });
     let verdicts = array(&run[2])?
         .iter()
-        .map(|code| code.as_i64().and_then(standing_of).ok_or(Fault::Garbled));
+        .map(|code| code.as_i64().and_then(status_from_code).ok_or(ShardError::Garbled));
     let outcome = Outcome {
-        values: values.collect::<Result<_, Fault>>()?,
-        verdicts: verdicts.collect::<Result<_, Fault>>()?,
+        values: values.collect::<Result<_, ShardError>>()?,
+        verdicts: verdicts.collect::<Result<_, ShardError>>()?,
         // That some are not was said when they were made.
         complete: true,
     };
-    let (setting, _) = plan.run(index);
+    let (setting, _) = plan.setting_and_seed(index);
     let (values, verdicts) = (setting.readout.len(), setting.verdicts.len());
     if (outcome.values.len(), outcome.verdicts.len()) != (values, verdicts) {
-        return Err(Fault::Garbled);
+        return Err(ShardError::Garbled);
     }
     Ok((index, outcome))
 }
 
-fn array(value: &Value) -> Result<&Vec<Value>, Fault> {
-    value.as_array().ok_or(Fault::Garbled)
+fn array(value: &Value) -> Result<&Vec<Value>, ShardError> {
+    value.as_array().ok_or(ShardError::Garbled)
 }
 
-fn text(value: &Value) -> Result<String, Fault> {
-    value.as_str().map(str::to_owned).ok_or(Fault::Garbled)
+fn text(value: &Value) -> Result<String, ShardError> {
+    value.as_str().map(str::to_owned).ok_or(ShardError::Garbled)
 }
 
-fn texts(value: &Value) -> Result<Vec<String>, Fault> {
+fn texts(value: &Value) -> Result<Vec<String>, ShardError> {
     array(value)?.iter().map(text).collect()
 }
 
-fn number(value: &Value) -> Result<u64, Fault> {
-    value.as_u64().ok_or(Fault::Garbled)
+fn number(value: &Value) -> Result<u64, ShardError> {
+    value.as_u64().ok_or(ShardError::Garbled)
 }

@@ -1,24 +1,24 @@
 //! Selection of a setting's worst run, and formatting of statistics.
 
 use super::{Error, Outcome, Plan};
-use check::analysis::measure::Values;
-use figure::Standing;
-use figure::reading::Amount;
+use check::analysis::measure::SampleStatistics;
+use figure::VerdictStatus;
+use figure::metric::Amount;
 use serde::Serialize;
 
 /// The criterion that selects the worst run of a setting.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Worst {
+pub struct WorstCriterion {
     /// The id of a verdict or a metric.
     pub id: String,
     /// True if the smallest value of the metric is the worst, instead of the largest.
     pub least: bool,
 }
 
-impl Worst {
+impl WorstCriterion {
     /// Parses an id, followed by `:min` if the smallest value is the worst.
     #[must_use]
-    pub fn typed(text: &str) -> Self {
+    pub fn parse(text: &str) -> Self {
         match text.strip_suffix(":min") {
             Some(id) => Self { id: id.to_owned(), least: true },
             None => Self { id: text.to_owned(), least: false },
@@ -35,7 +35,7 @@ impl Worst {
         plan: &Plan,
         row: usize,
         runs: &[Option<Outcome>],
-    ) -> Result<Option<Found>, Error> {
+    ) -> Result<Option<WorstRun>, Error> {
         let setting = &plan.settings[row];
         let place = setting.verdicts.iter().position(|column| column.id == self.id);
         let column = setting.readout.iter().position(|column| column.id == self.id);
@@ -56,17 +56,17 @@ impl Worst {
         let link = setting.open(seed)?.link(false).to_string();
         let value = column.and_then(|column| run.values[column]);
         let what = match (place, value) {
-            (Some(place), _) => run.verdicts[place].word().to_owned(),
+            (Some(place), _) => run.verdicts[place].as_str().to_owned(),
             (None, value) => value.map(|amount| thousandths(amount.get())).unwrap_or_default(),
         };
-        Ok(Some(Found { seed, link, what, value }))
+        Ok(Some(WorstRun { seed, link, what, value }))
     }
 }
 
 /// The worst run of a setting.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "Found"))]
-pub struct Found {
+pub struct WorstRun {
     /// The run's seed.
     pub seed: u64,
     /// The link to the run.
@@ -81,30 +81,30 @@ pub struct Found {
 }
 
 /// The worse, the larger.
-fn badness(standing: Standing) -> f64 {
+fn badness(standing: VerdictStatus) -> f64 {
     match standing {
-        Standing::Holds => 0.0,
-        Standing::Unknown => 1.0,
-        Standing::Violated => 2.0,
+        VerdictStatus::Holds => 0.0,
+        VerdictStatus::Unknown => 1.0,
+        VerdictStatus::Violated => 2.0,
     }
 }
 
 /// Formats the mean, confidence interval, median and 99th percentile at full precision. Missing
 /// values are empty.
 #[must_use]
-pub fn exact(of: Option<Values>) -> [String; 4] {
+pub fn format_exact(of: Option<SampleStatistics>) -> [String; 4] {
     each(of, |number| number.to_string())
 }
 
 /// Formats the mean, confidence interval, median and 99th percentile, rounded to three decimals.
 /// Missing values are empty.
 #[must_use]
-pub fn rounded(of: Option<Values>) -> [String; 4] {
+pub fn format_rounded(of: Option<SampleStatistics>) -> [String; 4] {
     each(of, thousandths)
 }
 
-fn each(of: Option<Values>, text: impl Fn(f64) -> String) -> [String; 4] {
-    let Some(Values { mean, ci95, p50, p99 }) = of else { return Default::default() };
+fn each(of: Option<SampleStatistics>, text: impl Fn(f64) -> String) -> [String; 4] {
+    let Some(SampleStatistics { mean, ci95, p50, p99 }) = of else { return Default::default() };
     [Some(mean), ci95, Some(p50), Some(p99)].map(|number| number.map(&text).unwrap_or_default())
 }
 
@@ -123,11 +123,11 @@ mod tests {
     #[test]
     fn programs_get_numbers_to_the_last_bit_and_people_thousandths() {
         let of = Summary::of(&[Some(0.1), Some(0.2), Some(0.0002)]).of;
-        let [mean, _, p50, p99] = exact(of);
+        let [mean, _, p50, p99] = format_exact(of);
         assert_eq!(mean.parse::<f64>().ok(), of.map(|of| of.mean));
         assert_eq!([p50.as_str(), &p99], ["0.1", "0.2"]);
-        assert_eq!(rounded(of), ["0.1", "0.248", "0.1", "0.2"]);
-        assert_eq!(exact(None), [""; 4]);
+        assert_eq!(format_rounded(of), ["0.1", "0.248", "0.1", "0.2"]);
+        assert_eq!(format_exact(None), [""; 4]);
         assert_eq!([-0.0004, 10.0, 1.234_567].map(thousandths), ["0", "10", "1.235"]);
     }
 }

@@ -1,15 +1,15 @@
 //! A minimal counterexample is smaller than the original run and violates the same verdict.
 
-use figure::Standing;
+use figure::VerdictStatus;
 use lab::open;
-use lab::shrink::{Error, Shrink};
+use lab::shrink::{Error, Shrinker};
 use params::Link;
 
 const PROOF: &str = "cap?mode=ap&pace=manual&clients=2&part=none&sync=0&lat=20ms&len=2s\
                      &ev=ic1-1@0.05,pCD@0.4,ic1-1@0.6,ic2-0@1,h@1.6";
 
-fn shrunk(link: &str, verdict: &str) -> Shrink {
-    let (mut shrink, issues) = Shrink::new(link, Some(verdict)).expect("something to shrink");
+fn shrunk(link: &str, verdict: &str) -> Shrinker {
+    let (mut shrink, issues) = Shrinker::new(link, Some(verdict)).expect("something to shrink");
     assert_eq!(issues, []);
     while shrink.work() {}
     shrink
@@ -20,7 +20,7 @@ fn is_violated(link: &Link, verdict: &str) -> bool {
     while figure.work(100_000) {}
     figure.seek(figure.end());
     let verdicts = figure.report().verdicts;
-    verdicts.iter().any(|it| it.id == verdict && it.standing == Standing::Violated)
+    verdicts.iter().any(|it| it.id == verdict && it.standing == VerdictStatus::Violated)
 }
 
 #[test]
@@ -50,7 +50,7 @@ fn a_cut_and_one_crash_by_hand_are_left_of_many_faults_at_random() {
 
 #[test]
 fn where_nothing_is_violated_there_is_nothing_to_shrink() {
-    let error = |link, verdict| Shrink::new(link, verdict).err();
+    let error = |link, verdict| Shrinker::new(link, verdict).err();
     assert_eq!(error("cap?part=none", None), Some(Error::Sound));
     assert!(matches!(error(PROOF, Some("kept")), Some(Error::Other(..))));
     assert!(matches!(error("nowhere", None), Some(Error::NoDiagram(_))));

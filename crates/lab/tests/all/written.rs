@@ -1,9 +1,9 @@
 //! Exports are faithful: an exported history gets the same verdict as its run, and vector clocks
 //! agree with the messages.
 
-use check::import::{Format, ModelName, Question};
-use figure::{Figure, still};
-use lab::outside::Outside;
+use check::import::{CheckOptions, Format, ModelName};
+use figure::{Figure, image};
+use lab::import::ImportedHistory;
 use lab::{history, open, trace};
 use machine::Progress;
 use std::collections::BTreeMap;
@@ -14,19 +14,19 @@ const STALE: &str = "cap?mode=ap&len=4s&seed=7";
 /// One side refuses.
 const REFUSES: &str = "cap?mode=cp&len=4s&seed=7";
 
-fn read(text: &str, model: ModelName) -> Result<Outside, lab::outside::Unjudged> {
-    Outside::read(text, Format::Auto, &Question::of(model))
+fn read(text: &str, model: ModelName) -> Result<ImportedHistory, lab::import::ImportError> {
+    ImportedHistory::read(text, Format::Auto, &CheckOptions::new(model))
 }
 
 fn whole(link: &str) -> Box<dyn Figure> {
     let (mut figure, issues) = open::link(link).expect("a link");
     assert_eq!(issues, []);
-    still::complete(figure.as_mut());
+    image::run_to_end(figure.as_mut());
     figure.seek(figure.end());
     figure
 }
 
-fn judged(text: &str) -> Outside {
+fn judged(text: &str) -> ImportedHistory {
     let mut outside = read(text, ModelName::Register).expect("a history");
     while outside.advance(100_000) == Progress::Working {}
     outside
@@ -40,10 +40,11 @@ fn a_history_in_each_form_is_judged_as_the_run_was() {
         let ran = verdicts.iter().find(|verdict| verdict.id == "linearizable").expect("a verdict");
         let events = figure.history();
         for (name, form) in history::FORMS {
-            let outside = judged(&lab::text(|line| history::write(&events, form, line)));
-            let found = outside.found();
-            assert_eq!(found.standing(), ran.standing, "{link} as {name}");
-            let begun = events.iter().filter(|event| event.told == figure::Told::Invoke);
+            let outside = judged(&lab::collect_lines(|line| history::write(&events, form, line)));
+            let found = outside.result();
+            assert_eq!(found.status(), ran.standing, "{link} as {name}");
+            let begun =
+                events.iter().filter(|event| event.told == figure::HistoryEventKind::Invoke);
             assert_eq!(found.judged.operations, begun.count(), "{link} as {name}");
         }
     }
@@ -58,7 +59,8 @@ fn clock(line: &str) -> (String, BTreeMap<String, u64>) {
 #[test]
 fn the_clocks_for_shiviz_agree_with_the_messages() {
     let figure = whole(STALE);
-    let log = lab::text(|line| trace::write(figure.as_ref(), trace::Form::Shiviz, line));
+    let log =
+        lab::collect_lines(|line| trace::write(figure.as_ref(), trace::TraceFormat::Shiviz, line));
     let mut log = log.lines();
     assert_eq!(log.next(), Some(trace::SHIVIZ_PARSER));
     assert_eq!(log.next(), Some(""));
@@ -98,7 +100,8 @@ fn a_suspicion_is_told_as_one_and_not_as_a_message() {
         assert_eq!(is_suspicion, event.message.is_none(), "{}", event.text);
         suspicions += usize::from(is_suspicion);
     });
-    let lines = lab::text(|line| trace::write(figure.as_ref(), trace::Form::Json, line));
+    let lines =
+        lab::collect_lines(|line| trace::write(figure.as_ref(), trace::TraceFormat::Json, line));
     let told = lines.lines().filter(|line| line.contains(r#""kind":"suspected""#));
     assert_eq!((suspicions, told.count()), (6, 6), "{lines}");
 }
@@ -118,7 +121,8 @@ fn a_detector_that_changes_its_mind_is_told_with_the_process_that_watches() {
         }
     });
     assert_eq!(counts, [4, 4], "the deaf one about the four others, by the chosen detector alone");
-    let lines = lab::text(|line| trace::write(figure.as_ref(), trace::Form::Json, line));
+    let lines =
+        lab::collect_lines(|line| trace::write(figure.as_ref(), trace::TraceFormat::Json, line));
     let told = ["suspected", "trusted"].map(|kind| {
         lines.lines().filter(|line| line.contains(&format!(r#""kind":"{kind}""#))).count()
     });
@@ -128,9 +132,11 @@ fn a_detector_that_changes_its_mind_is_told_with_the_process_that_watches() {
 #[test]
 fn a_contradiction_is_in_the_picture_and_in_its_table() {
     let events = whole(STALE).history();
-    let outside = judged(&lab::text(|line| history::write(&events, history::Form::Edn, line)));
-    let found = outside.found();
-    let drawn = found.draw(found.start(), 0.0);
+    let outside = judged(&lab::collect_lines(|line| {
+        history::write(&events, history::HistoryFormat::Edn, line)
+    }));
+    let found = outside.result();
+    let drawn = found.draw(found.first_shown_event(), 0.0);
     let accused = drawn.alternative.rows.iter().filter(|row| row[5] == "contradicts").count();
     assert_eq!(accused, found.judged.witness.len());
     assert!(accused > 1 && drawn.focus.is_some());
@@ -147,7 +153,7 @@ fn bars_say_what_was_done_and_a_model_is_found_by_its_operations() {
         ("0 :invoke :write 14\n0 :ok :write 14", ">w 14<"),
     ] {
         let outside = read(text, ModelName::Auto).expect(text);
-        let svg = outside.found().draw(0, 0.0).svg;
+        let svg = outside.result().draw(0, 0.0).svg;
         assert!(svg.contains(says), "{text}: {svg}");
     }
 }
@@ -158,13 +164,13 @@ fn the_cycle_of_transactions_is_drawn() {
                 0 :ok :txn [[:r x []] [:append y 1]]\n1 :ok :txn [[:r y []] [:append x 2]]";
     let mut outside = read(text, ModelName::Auto).expect("a history");
     while outside.advance(100_000) == Progress::Working {}
-    let found = outside.found();
+    let found = outside.result();
     assert_eq!(found.label(), "not strict-serializable");
-    let judged = serde_json::to_value(found.judged()).expect("JSON");
+    let judged = serde_json::to_value(found.json_report()).expect("JSON");
     assert_eq!(judged["models"]["snapshot-isolation"], "holds");
     assert_eq!(judged["anomalies"][0]["name"], "G2-item");
     assert_eq!(judged["anomalies"][0]["cycle"].as_array().map(Vec::len), Some(2));
-    let told = serde_json::to_value(found.told()).expect("JSON");
+    let told = serde_json::to_value(found.summary()).expect("JSON");
     let cycle = told["cycle"].as_str().expect("a picture");
     assert!(cycle.contains("line 2 read y before line 1 wrote 1 to it"), "{cycle}");
 }
@@ -174,7 +180,7 @@ fn every_operation_that_fits_has_a_place_in_an_order() {
     let text = "process,type,f,key,value\n0,invoke,write,x,1\n1,invoke,read,x,\n1,ok,read,x,1\n\
                 0,ok,write,x,1\n2,invoke,read,y,\n2,ok,read,y,\n";
     let outside = judged(text);
-    let found = outside.found();
+    let found = outside.result();
     let keys: Vec<_> = found.judged.keys.iter().map(|(key, _)| key.as_str()).collect();
     assert_eq!((found.label().as_str(), &keys[..]), ("linearizable", &["x", "y"][..]));
     let alternative = found.draw(0, 0.0).alternative;

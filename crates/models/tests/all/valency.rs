@@ -12,7 +12,7 @@ use std::collections::{BTreeMap, BTreeSet};
 /// The graph of three processes up to the first decision, with every configuration at hand.
 fn explored(coin: Coin) -> (Search<BenOrSystem>, Valencies) {
     let system = ben_or::system(3, 1, coin).until_decided();
-    let search = Search::new(system, Limits::keeping(100_000)).finished();
+    let search = Search::new(system, Limits::keeping_states(100_000)).run_to_end();
     assert!(search.graph().is_complete());
     let valencies = Valencies::of(search.graph());
     (search, valencies)
@@ -85,7 +85,7 @@ fn a_state_takes_less_than_a_hundred_bytes() {
         let mut exploration =
             models::start(spec, 300_000).unwrap_or_else(|error| panic!("{error}"));
         while exploration.work(10_000) == machine::Progress::Working {}
-        let far = exploration.far();
+        let far = exploration.stats();
         let bytes = far.bytes / far.states as usize;
         assert!(bytes < 100, "{spec}: {bytes} bytes a state");
     }
@@ -264,7 +264,7 @@ fn lemma_3_every_event_can_happen_and_leave_both_decisions_open() {
         for state in valencies.bivalent() {
             let events: Vec<_> = search.graph().actions(state).collect();
             for event in events {
-                let found = valencies.waiting(&mut search, state, event.action);
+                let found = valencies.bivalent_extension(&mut search, state, event.action);
                 let found = found.expect("Lemma 3");
                 let steps = &found.schedule.steps;
                 assert!(is_path(search.graph(), state, steps));
@@ -300,8 +300,8 @@ fn lemma_1_events_at_different_processes_commute() {
                 continue;
             }
             let then = |search: &mut Search<BenOrSystem>, taken: u32, event: u32, to: u32| {
-                match explore::Model::after(search.model_mut(), &words, taken, event) {
-                    explore::After::Pending(event) => search.graph().action(to, event),
+                match explore::Model::action_status(search.model_mut(), &words, taken, event) {
+                    explore::ActionStatus::Pending(event) => search.graph().action(to, event),
                     _ => None,
                 }
             };
@@ -323,9 +323,9 @@ fn from_every_bivalent_start_a_fair_run_never_decides() {
     for coin in [Coin::Zero, Coin::Parity] {
         let (search, valencies) = explored(coin);
         let graph = search.graph();
-        assert_eq!(valencies.endless_states(graph, 3), valencies.counts().bivalent);
+        assert_eq!(valencies.count_fair_cycle_states(graph, 3), valencies.counts().bivalent);
         for start in search.starts().iter().filter(|start| valencies.is_bivalent(**start)) {
-            let run = valencies.endless(graph, *start, 3).expect("an endless run");
+            let run = valencies.bivalent_lasso(graph, *start, 3).expect("an endless run");
             assert!(is_path(graph, *start, &run.steps));
             assert!(run.steps.iter().all(|step| valencies.is_bivalent(step.to)));
             let cycle = &run.steps[run.cycle.expect("a cycle")..];
@@ -348,7 +348,7 @@ fn both_decisions_are_near_a_bivalent_state_and_everybody_can_move_there() {
             assert_eq!(graph.decided(way.end()), 1 << value);
         }
         for process in 0..3 {
-            let way = valencies.moving(graph, state, process).expect("Lemma 3");
+            let way = valencies.bivalent_move(graph, state, process).expect("Lemma 3");
             assert_eq!(way.steps.last().and_then(|step| step.by.mover()), Some(process));
             assert!(valencies.is_bivalent(way.end()));
         }
@@ -365,7 +365,7 @@ fn a_truncated_graph_never_says_univalent() {
     let mut trapped = 0;
     for budget in (20..980).step_by(20) {
         let system = ben_or::system(3, 1, Coin::Zero).until_decided();
-        let cut = Search::new(system, Limits::keeping(budget)).finished();
+        let cut = Search::new(system, Limits::keeping_states(budget)).run_to_end();
         assert!(!cut.graph().is_complete());
         let found = Valencies::of(cut.graph());
         for state in 0..cut.graph().states() {
@@ -386,7 +386,7 @@ fn a_truncated_graph_never_says_univalent() {
 fn a_report_of_a_cut_search_says_what_is_not_known() {
     let mut exploration = models::start("paxos ballots=2", 20_000).expect("a model");
     while exploration.work(1_000) == machine::Progress::Working {}
-    let far = exploration.far();
+    let far = exploration.stats();
     let report = exploration.report();
     assert!(report.is_cut && far.frontier > 0 && report.states >= 20_000);
     assert!(report.conclusions[0].contains("ended at its budget of 20000 states"));
@@ -404,7 +404,7 @@ fn a_random_scheduler_decides_where_the_adversary_does_not() {
         let (search, _) = explored(coin);
         let mut undecided = search.graph().undecided(by).expect("complete");
         (0..steps).for_each(|_| undecided.advance());
-        undecided.chances()[search.starts()[0b110] as usize]
+        undecided.probabilities()[search.starts()[0b110] as usize]
     };
     assert_eq!(after(Coin::Zero, 60, Scheduler::Adversary), 1.0);
     let random = [2, 12, 60].map(|steps| after(Coin::Zero, steps, Scheduler::Random));

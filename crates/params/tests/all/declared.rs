@@ -1,4 +1,4 @@
-use params::{Declared, Kind, Scale, Spec, check};
+use params::{Kind, Parameters, Scale, Spec, check};
 
 use crate::sample::{Mode, Ratio, Store, Time};
 

@@ -1,4 +1,4 @@
-use params::{Declared, Link};
+use params::{Link, Parameters};
 
 use crate::sample::Store;
 

@@ -1,4 +1,4 @@
-use params::{Declared, choice, ms, params, percent};
+use params::{Parameters, choice, ms, params, percent};
 
 use crate::sample::{Ratio, Time};
 
@@ -128,7 +128,7 @@ fn values_are_reached_by_index_and_key_past_hidden_ones() {
 
 #[test]
 fn a_line_that_no_group_has_is_refused() {
-    let refused = std::panic::catch_unwind(|| params::place(Network::SPECS, "latency"));
+    let refused = std::panic::catch_unwind(|| params::index_of(Network::SPECS, "latency"));
     let message = *refused.unwrap_err().downcast::<&str>().unwrap();
     assert_eq!(message, "the group has no parameter with this id");
     let twice = [Network::SPECS, Around::SPECS].concat();

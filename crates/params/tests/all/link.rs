@@ -89,7 +89,7 @@ fn nothing_to_say_is_written_as_nothing() {
     assert_eq!(link("cap", &[]).to_string(), "cap");
     assert_eq!(Link { play: Some(true), ..Link::default() }.to_string(), "?v=1&play");
     assert_eq!(Link { play: Some(false), ..Link::default() }.to_string(), "?v=1&play=off");
-    let plays = |link: &str| Link::parse(link).0.plays();
+    let plays = |link: &str| Link::parse(link).0.autoplays();
     assert!(plays("cap") && plays("cap?t=1&PLAY") && !plays("cap?T=1"));
     assert!(!plays("cap?play=off") && !plays("cap?play=0"));
     assert_eq!(Link { moment: Some(1), ..link("cap", &[]) }.to_string(), "cap?v=1&t=0.000001");

@@ -1,4 +1,4 @@
-use params::{Declared, Kind, LARGEST, Spec, duration_in_seconds};
+use params::{Kind, LARGEST, Parameters, Spec, parse_duration_us};
 use proptest::prelude::*;
 
 use crate::sample::{Mode, Store};
@@ -189,13 +189,13 @@ proptest! {
 
 #[test]
 fn a_duration_of_the_command_line_has_a_unit_or_is_seconds() {
-    let read = ["20s", "1.5s", "200 ms", "250us", "2min", "0.5 min"].map(duration_in_seconds);
+    let read = ["20s", "1.5s", "200 ms", "250us", "2min", "0.5 min"].map(parse_duration_us);
     let us = [20_000_000, 1_500_000, 200_000, 250, 120_000_000, 30_000_000];
     assert_eq!(read, us.map(Ok));
-    assert_eq!(["20", "1.5"].map(duration_in_seconds), [Ok(20_000_000), Ok(1_500_000)]);
+    assert_eq!(["20", "1.5"].map(parse_duration_us), [Ok(20_000_000), Ok(1_500_000)]);
     for typed in ["", "s", "-1s", "inf", "1.2.3s", "99999999999min"] {
         assert!(
-            duration_in_seconds(typed).unwrap_err().starts_with("expected a duration"),
+            parse_duration_us(typed).unwrap_err().starts_with("expected a duration"),
             "{typed}"
         );
     }

@@ -13,9 +13,9 @@
 //! Deviation from the paper: the number of rounds is fixed in advance from the largest possible
 //! initial spread.
 
-use crate::byzantine::{Byzantine, Word, tell_all};
+use crate::byzantine::{ByzantineProtocol, MessageClaim, tell_all};
 use crate::consensus::{Bit, Consensus, Note};
-use crate::invariant::{Invariant, Invariants, OfStates};
+use crate::invariant::{Invariant, Invariants, StateInvariant};
 use machine::{Effects, Event, Machine, NodeId};
 use std::fmt::{Display, Formatter, Result};
 
@@ -28,7 +28,7 @@ const ROUNDS: u32 = (MOST / CLOSE).ilog2() + 1;
 
 /// The configuration, the same at every process.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Approximate {
+pub struct ApproximateAgreement {
     /// The input of each process, in hundredths.
     pub values: Vec<u32>,
     /// One placeholder per process. This protocol has no binary inputs.
@@ -67,7 +67,7 @@ impl State {
     }
 }
 
-impl Approximate {
+impl ApproximateAgreement {
     /// Creates a configuration with one process per value. No value may exceed [`MOST`].
     #[must_use]
     pub fn new(values: Vec<u32>) -> Self {
@@ -77,14 +77,14 @@ impl Approximate {
 
     /// Returns the number of Byzantine nodes tolerated: fewer than a fifth of the processes.
     #[must_use]
-    pub fn tolerated(&self) -> usize {
+    pub fn max_faulty(&self) -> usize {
         self.values.len().saturating_sub(1) / 5
     }
 
     /// The next value by those that were told (the paper, section 4): without the lowest and the highest, a mean of every
     /// so manieth.
     fn next(&self, mut told: Vec<u32>) -> u32 {
-        let liars = self.tolerated();
+        let liars = self.max_faulty();
         machine::sort(&mut told);
         let kept = &told[liars..told.len() - liars];
         let chosen = kept.iter().step_by((2 * liars).max(1));
@@ -97,7 +97,7 @@ impl Approximate {
             let round = state.now.round;
             let told = state.heard.iter().filter(|(_, msg)| msg.round == round);
             let told: Vec<u32> = told.map(|(_, msg)| msg.value).chain([state.now.value]).collect();
-            if told.len() < self.values.len() - self.tolerated() {
+            if told.len() < self.values.len() - self.max_faulty() {
                 return;
             }
             state.now = Message { round: round + 1, value: self.next(told) };
@@ -115,8 +115,8 @@ impl Approximate {
     }
 }
 
-impl Invariants for Approximate {
-    const INVARIANTS: &[OfStates<Self>] = &[Invariant {
+impl Invariants for ApproximateAgreement {
+    const INVARIANTS: &[StateInvariant<Self>] = &[Invariant {
         id: "within",
         name: "Validity",
         sentence: "Every value lies between two values that honest processes began with.",
@@ -129,7 +129,7 @@ impl Invariants for Approximate {
     }];
 }
 
-impl Machine for Approximate {
+impl Machine for ApproximateAgreement {
     type State = State;
     type Disk = Option<State>;
     type Msg = Message;
@@ -160,7 +160,7 @@ impl Machine for Approximate {
     }
 }
 
-impl Consensus for Approximate {
+impl Consensus for ApproximateAgreement {
     fn inputs(&self) -> &[Bit] {
         &self.inputs
     }
@@ -170,13 +170,13 @@ impl Consensus for Approximate {
     }
 }
 
-impl Byzantine for Approximate {
-    fn word(_: &Message) -> Word {
-        Word::Proposal(0)
+impl ByzantineProtocol for ApproximateAgreement {
+    fn claim(_: &Message) -> MessageClaim {
+        MessageClaim::Proposal(0)
     }
 
     /// Replaces the value with an extreme: the maximum for 1 and the minimum for 0.
-    fn saying(msg: &Message, value: Bit) -> Message {
+    fn with_value(msg: &Message, value: Bit) -> Message {
         Message { value: u32::from(value) * MOST, ..*msg }
     }
 

@@ -22,9 +22,9 @@
 //! Deviation from the paper, whose processes run forever: a process stops after a later round whose
 //! coin matches its decision. By then, all honest processes have decided.
 
-use crate::byzantine::{Byzantine, Votes, Word, quorum, tell_all, tolerated};
+use crate::byzantine::{ByzantineProtocol, MessageClaim, Votes, max_faulty, quorum, tell_all};
 use crate::consensus::{Bit, Consensus, Note};
-use crate::invariant::{Invariant, Invariants, OfStates, conflict, differ};
+use crate::invariant::{Invariant, Invariants, StateInvariant, conflict, differ};
 use machine::{Effects, Event, Machine, NodeId, NodeSet};
 use std::fmt::{Display, Formatter, Result};
 
@@ -50,12 +50,12 @@ pub struct Message {
     /// The round number, starting at 1.
     pub round: u32,
     /// The payload.
-    pub says: Says,
+    pub says: Payload,
 }
 
 /// The content of a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Says {
+pub enum Payload {
     /// The sender's estimate, or a value that it relays after receiving it from more than f
     /// processes.
     Estimate(Bit),
@@ -86,7 +86,7 @@ impl CommonCoin {
     #[must_use]
     pub fn new(inputs: Vec<Bit>, coins: u64) -> Self {
         let quorum = quorum(inputs.len());
-        Self { tolerated: tolerated(inputs.len()), inputs, quorum, coins, bound: false }
+        Self { tolerated: max_faulty(inputs.len()), inputs, quorum, coins, bound: false }
     }
 
     /// Returns the value of a round's coin.
@@ -98,12 +98,16 @@ impl CommonCoin {
     /// Returns the indices of the in-flight messages that the adversary delays. The attack assumes
     /// four processes, of which the first votes for both values. It never delays all messages.
     #[must_use]
-    pub fn held(&self, states: &[Option<&State>], flying: &[(NodeId, Message)]) -> Vec<usize> {
+    pub fn withheld_messages(
+        &self,
+        states: &[Option<&State>],
+        flying: &[(NodeId, Message)],
+    ) -> Vec<usize> {
         debug_assert_eq!(states.len(), 4);
         let holds = |at: &usize| {
             let (to, msg) = flying[*at];
             // With the liar's own share, that of one honest process opens the coin.
-            let share = Message { says: Says::Share, ..msg };
+            let share = Message { says: Payload::Share, ..msg };
             let open = states[1..].iter().flatten().any(|it| it.votes.of(share).contains(it.me));
             let coin = open.then(|| self.coin(msg.round));
             states[to.index()].is_some_and(|state| Self::spoils(state, msg, coin))
@@ -120,22 +124,22 @@ impl CommonCoin {
         }
         let early = msg.round > state.round;
         if state.me == NodeId(3) {
-            let tells = |coin| Self::word(&msg) == Word::Vote(coin);
+            let tells = |coin| Self::claim(&msg) == MessageClaim::Vote(coin);
             return early || state.named.is_none() && coin.is_none_or(tells);
         }
         let side = state.me.0 % 2;
-        let has_named = Self::by(state, Says::Candidate(side)).contains(state.me);
-        msg.says == Says::Estimate(1 - side) && (early || !has_named)
+        let has_named = Self::by(state, Payload::Candidate(side)).contains(state.me);
+        msg.says == Payload::Estimate(1 - side) && (early || !has_named)
     }
 
     fn begin(&self, state: &mut State, out: &mut Effects<Self>) {
         out.note(Note::Began(state.round));
         state.named = None;
-        self.say(state, Says::Estimate(state.estimate), out);
+        self.say(state, Payload::Estimate(state.estimate), out);
     }
 
     /// Says something of the present round, once.
-    fn say(&self, state: &mut State, says: Says, out: &mut Effects<Self>) {
+    fn say(&self, state: &mut State, says: Payload, out: &mut Effects<Self>) {
         self.tell(state, Message { round: state.round, says }, out);
     }
 
@@ -149,13 +153,13 @@ impl CommonCoin {
         state.votes.add(msg, from);
         // Passed on whatever round it is of: others may wait for it.
         let told = state.votes.of(msg).len();
-        if matches!(msg.says, Says::Estimate(_)) && told > self.tolerated {
+        if matches!(msg.says, Payload::Estimate(_)) && told > self.tolerated {
             self.tell(state, msg, out);
         }
         while self.go_on(state, out) {}
     }
 
-    fn by(state: &State, says: Says) -> NodeSet {
+    fn by(state: &State, says: Payload) -> NodeSet {
         state.votes.of(Message { round: state.round, says })
     }
 
@@ -164,15 +168,15 @@ impl CommonCoin {
         if state.stopped {
             return false;
         }
-        let is_candidate = |value| Self::by(state, Says::Estimate(value)).len() >= self.quorum;
+        let is_candidate = |value| Self::by(state, Payload::Estimate(value)).len() >= self.quorum;
         let candidates = [0, 1].map(is_candidate);
         let Some(named) = state.named else {
             return self.name(state, candidates, out);
         };
-        if !Self::by(state, Says::Share).contains(state.me) {
+        if !Self::by(state, Payload::Share).contains(state.me) {
             return self.confirm(state, candidates, out);
         }
-        if Self::by(state, Says::Share).len() <= self.tolerated {
+        if Self::by(state, Payload::Share).len() <= self.tolerated {
             return false;
         }
         self.conclude(state, named, out);
@@ -182,10 +186,10 @@ impl CommonCoin {
     /// Names a candidate, and waits until all but the liars have named one.
     fn name(&self, state: &mut State, candidates: [bool; 2], out: &mut Effects<Self>) -> bool {
         debug_assert!(state.named.is_none());
-        let by = |value: Bit| Self::by(state, Says::Candidate(value));
+        let by = |value: Bit| Self::by(state, Payload::Candidate(value));
         let has_named = by(0).union(by(1)).contains(state.me);
         if let (false, Some(first)) = (has_named, candidates.iter().position(|is| *is)) {
-            self.say(state, Says::Candidate(first as Bit), out);
+            self.say(state, Payload::Candidate(first as Bit), out);
             return true;
         }
         let heard =
@@ -199,7 +203,7 @@ impl CommonCoin {
             let named = heard.map(|by| !by.is_empty());
             state.named = Some(named);
             let alone = (named[0] != named[1]).then_some(Bit::from(named[1]));
-            self.say(state, if self.bound { Says::Confirm(alone) } else { Says::Share }, out);
+            self.say(state, if self.bound { Payload::Confirm(alone) } else { Payload::Share }, out);
         }
         enough
     }
@@ -208,7 +212,7 @@ impl CommonCoin {
     fn confirm(&self, state: &mut State, candidates: [bool; 2], out: &mut Effects<Self>) -> bool {
         debug_assert!(self.bound && state.named.is_some());
         let by = |what, counts: bool| {
-            if counts { Self::by(state, Says::Confirm(what)) } else { NodeSet::default() }
+            if counts { Self::by(state, Payload::Confirm(what)) } else { NodeSet::default() }
         };
         let both = by(None, candidates[0] && candidates[1]);
         let (zero, one) =
@@ -216,7 +220,7 @@ impl CommonCoin {
         let enough = zero.union(one).len() >= self.inputs.len() - self.tolerated;
         if enough {
             state.named = Some([!zero.is_empty(), !one.is_empty()]);
-            self.say(state, Says::Share, out);
+            self.say(state, Payload::Share, out);
         }
         enough
     }
@@ -246,7 +250,7 @@ impl CommonCoin {
 }
 
 impl Invariants for CommonCoin {
-    const INVARIANTS: &[OfStates<Self>] = &[Invariant {
+    const INVARIANTS: &[StateInvariant<Self>] = &[Invariant {
         id: "one-alone",
         name: "Unique candidate",
         sentence: "In a round, at most one value is the only candidate that somebody hears.",
@@ -299,31 +303,31 @@ impl Consensus for CommonCoin {
     }
 }
 
-impl Byzantine for CommonCoin {
-    fn word(msg: &Message) -> Word {
+impl ByzantineProtocol for CommonCoin {
+    fn claim(msg: &Message) -> MessageClaim {
         match msg.says {
-            Says::Estimate(value) | Says::Candidate(value) | Says::Confirm(Some(value)) => {
-                Word::Vote(value)
-            }
+            Payload::Estimate(value)
+            | Payload::Candidate(value)
+            | Payload::Confirm(Some(value)) => MessageClaim::Vote(value),
             // A vote for both: a liar may make one for either value of it.
-            Says::Confirm(None) => Word::Vote(0),
-            Says::Share => Word::None,
+            Payload::Confirm(None) => MessageClaim::Vote(0),
+            Payload::Share => MessageClaim::None,
         }
     }
 
-    fn saying(msg: &Message, value: Bit) -> Message {
+    fn with_value(msg: &Message, value: Bit) -> Message {
         let says = match msg.says {
-            Says::Estimate(_) => Says::Estimate(value),
-            Says::Candidate(_) => Says::Candidate(value),
-            Says::Confirm(_) => Says::Confirm(Some(value)),
-            Says::Share => Says::Share,
+            Payload::Estimate(_) => Payload::Estimate(value),
+            Payload::Candidate(_) => Payload::Candidate(value),
+            Payload::Confirm(_) => Payload::Confirm(Some(value)),
+            Payload::Share => Payload::Share,
         };
         Message { says, ..*msg }
     }
 
     /// Only shares of the coin are signed.
     fn signatures(&self, msg: &Message) -> u32 {
-        u32::from(msg.says == Says::Share)
+        u32::from(msg.says == Payload::Share)
     }
 }
 
@@ -331,11 +335,11 @@ impl Byzantine for CommonCoin {
 impl Display for Message {
     fn fmt(&self, f: &mut Formatter<'_>) -> Result {
         match self.says {
-            Says::Estimate(value) => write!(f, "tells {value}"),
-            Says::Candidate(value) => write!(f, "names {value}"),
-            Says::Confirm(Some(value)) => write!(f, "confirms {value}"),
-            Says::Confirm(None) => f.write_str("confirms both"),
-            Says::Share => f.write_str("share"),
+            Payload::Estimate(value) => write!(f, "tells {value}"),
+            Payload::Candidate(value) => write!(f, "names {value}"),
+            Payload::Confirm(Some(value)) => write!(f, "confirms {value}"),
+            Payload::Confirm(None) => f.write_str("confirms both"),
+            Payload::Share => f.write_str("share"),
         }
     }
 }

@@ -15,7 +15,7 @@
 
 use crate::consensus::Bit;
 use crate::consensus::flood_set::Values;
-use crate::consensus::rounds::{Inbox, Synchronous, Way};
+use crate::consensus::rounds::{Inbox, Route, SynchronousProtocol};
 use machine::NodeId;
 use std::fmt::{Display, Formatter, Result};
 
@@ -128,7 +128,7 @@ impl Display for State {
 
 impl DolevStrong {
     /// What `way.from` can sign for `value` and send, each chain by itself.
-    fn signable(&self, state: &State, way: Way, value: Bit) -> Vec<Chain> {
+    fn signable(&self, state: &State, way: Route, value: Bit) -> Vec<Chain> {
         let bare = (way.from == SENDER && way.round == 1).then(|| Chain::bare(value));
         let heard = state.heard.iter().filter(|chain| chain.value == value).cloned();
         let open = heard.chain(bare).filter(|chain| !chain.signers.contains(&way.to));
@@ -136,7 +136,7 @@ impl DolevStrong {
     }
 }
 
-impl Synchronous for DolevStrong {
+impl SynchronousProtocol for DolevStrong {
     type State = State;
     type Msg = Chains;
 
@@ -157,7 +157,7 @@ impl Synchronous for DolevStrong {
     }
 
     /// Returns true, because a Byzantine node can use another one's signature.
-    fn liars_confide(&self) -> bool {
+    fn byzantine_nodes_collude(&self) -> bool {
         true
     }
 
@@ -170,7 +170,7 @@ impl Synchronous for DolevStrong {
         state
     }
 
-    fn send(&self, state: &State, way: Way) -> Option<Chains> {
+    fn send(&self, state: &State, way: Route) -> Option<Chains> {
         let open = state.fresh.iter().filter(|chain| !chain.signers.contains(&way.to));
         let open: Vec<Chain> = open.cloned().collect();
         (!open.is_empty()).then_some(Chains(open))
@@ -196,12 +196,12 @@ impl Synchronous for DolevStrong {
     }
 
     /// Counts the combinations of sending, for each value, either nothing or one signable chain.
-    fn lies(&self, state: &State, way: Way) -> u32 {
+    fn byzantine_choices(&self, state: &State, way: Route) -> u32 {
         let ways = |value| self.signable(state, way, value).len() as u32 + 1;
         ways(0) * ways(1)
     }
 
-    fn lie(&self, state: &State, way: Way, pick: u32) -> Option<Chains> {
+    fn byzantine_message(&self, state: &State, way: Route, pick: u32) -> Option<Chains> {
         let (zeros, ones) = (self.signable(state, way, 0), self.signable(state, way, 1));
         let (zero, one) = (pick % (zeros.len() as u32 + 1), pick / (zeros.len() as u32 + 1));
         // Way 0 is to send nothing.

@@ -24,9 +24,9 @@
 
 mod reduce;
 
-use crate::byzantine::{Byzantine, Votes, Word, quorum, tell_all};
+use crate::byzantine::{ByzantineProtocol, MessageClaim, Votes, quorum, tell_all};
 use crate::consensus::{Bit, Consensus, Note};
-use crate::invariant::{Invariant, Invariants, OfStates, conflict, differ};
+use crate::invariant::{Invariant, Invariants, StateInvariant, conflict, differ};
 use machine::{Effects, Event, Machine, NodeId, Time};
 use std::fmt::{Display, Formatter, Result};
 
@@ -321,7 +321,7 @@ impl HotStuff {
 }
 
 impl Invariants for HotStuff {
-    const INVARIANTS: &[OfStates<Self>] = &[Invariant {
+    const INVARIANTS: &[StateInvariant<Self>] = &[Invariant {
         id: "one-certified",
         name: "Unique certificate",
         sentence: "No two values are certified in one view.",
@@ -398,19 +398,19 @@ impl Consensus for HotStuff {
     }
 }
 
-impl Byzantine for HotStuff {
-    fn word(msg: &Message) -> Word {
+impl ByzantineProtocol for HotStuff {
+    fn claim(msg: &Message) -> MessageClaim {
         match msg {
             // After a certificate no other value can be proposed, and without one any.
-            Message::Propose(_, value, None) => Word::Proposal(*value),
-            Message::Propose(_, value, Some(_)) => Word::Proof(*value),
-            Message::Vote(_, _, value) => Word::Vote(*value),
-            Message::Certified(certificate) => Word::Proof(certificate.value),
-            Message::NewView(..) => Word::None,
+            Message::Propose(_, value, None) => MessageClaim::Proposal(*value),
+            Message::Propose(_, value, Some(_)) => MessageClaim::Proof(*value),
+            Message::Vote(_, _, value) => MessageClaim::Vote(*value),
+            Message::Certified(certificate) => MessageClaim::Proof(certificate.value),
+            Message::NewView(..) => MessageClaim::None,
         }
     }
 
-    fn saying(msg: &Message, value: Bit) -> Message {
+    fn with_value(msg: &Message, value: Bit) -> Message {
         match *msg {
             Message::Propose(view, _, after) => Message::Propose(view, value, after),
             Message::Vote(view, phase, _) => Message::Vote(view, phase, value),
@@ -418,7 +418,7 @@ impl Byzantine for HotStuff {
         }
     }
 
-    fn denying(msg: &Message) -> Message {
+    fn without_evidence(msg: &Message) -> Message {
         match *msg {
             Message::NewView(view, _) => Message::NewView(view, None),
             other => other,

@@ -20,9 +20,9 @@
 
 use crate::byzantine::reliable_broadcast as reliable;
 use crate::byzantine::reliable_broadcast::ReliableBroadcast;
-use crate::byzantine::{Byzantine, Votes, Word, tolerated};
-use crate::consensus::{Bit, Consensus, Note, letter};
-use crate::invariant::{Invariant, Invariants, OfStates, conflict};
+use crate::byzantine::{ByzantineProtocol, MessageClaim, Votes, max_faulty};
+use crate::consensus::{Bit, Consensus, Note, bit_symbol};
+use crate::invariant::{Invariant, Invariants, StateInvariant, conflict};
 use machine::{Effect, Effects, Event, Machine, NodeId};
 use std::collections::BTreeMap;
 use std::fmt::{Display, Formatter, Result};
@@ -49,7 +49,7 @@ pub struct Message {
 }
 
 /// A step number and the value sent in that step, which may be [`NONE`].
-type Says = (u32, Bit);
+type StepValue = (u32, Bit);
 
 /// The state of one process.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -61,8 +61,8 @@ pub struct State {
     decided: Option<Bit>,
     broadcasts: BTreeMap<(u32, NodeId), reliable::State>,
     /// Delivered values that have not been validated yet.
-    open: Vec<(Says, NodeId)>,
-    counted: Votes<Says>,
+    open: Vec<(StepValue, NodeId)>,
+    counted: Votes<StepValue>,
 }
 
 impl State {
@@ -89,7 +89,7 @@ impl LocalCoin {
     }
 
     /// Whether an honest process can say this after some of what counts in the step before.
-    fn is_explained(&self, state: &State, (step, value): Says) -> bool {
+    fn is_explained(&self, state: &State, (step, value): StepValue) -> bool {
         let Some(before) = step.checked_sub(1) else { return value != NONE };
         let told @ [zeros, ones, none] = state.told(before);
         let enough = self.enough();
@@ -179,7 +179,7 @@ impl LocalCoin {
         let inner = state.broadcasts.entry((step, of)).or_insert_with(new);
         let mut effects = Effects::default();
         act(inner, &mut effects);
-        inner.forget();
+        inner.prune();
         for effect in effects.drain() {
             match effect {
                 Effect::Send { to, msg: says } => out.send(to, Message { step, of, says }),
@@ -198,8 +198,8 @@ impl LocalCoin {
     /// messages as in [`Self::withheld_messages`]. Rounds continue until one value is so rare among
     /// the coins that no process can be made to see it as the majority.
     #[must_use]
-    pub fn expected(n: usize) -> f64 {
-        let enough = n - tolerated(n);
+    pub fn expected_rounds(n: usize) -> f64 {
+        let enough = n - max_faulty(n);
         let (mut ways, mut all, mut ends) = (1.0, 0.0, 0.0);
         for ones in 0..=n {
             let apart = 2 * ones > enough && 2 * (n - ones) >= enough;
@@ -215,15 +215,16 @@ impl LocalCoin {
     /// for 0 and for 1. After step 2, no process should see the same value from more than half of
     /// all processes.
     #[must_use]
-    pub fn held(&self, sent: &[(NodeId, Message)]) -> Vec<usize> {
+    pub fn withheld_messages(&self, sent: &[(NodeId, Message)]) -> Vec<usize> {
         let ready = |(at, (to, msg)): (usize, &(NodeId, Message))| match msg.says {
             reliable::Message::Ready(value) => Some((at, *to, msg.of, (msg.step, value))),
             _ => None,
         };
         let ready: Vec<_> = sent.iter().enumerate().filter_map(ready).collect();
-        let words: BTreeMap<NodeId, Says> = ready.iter().map(|one| (one.2, one.3)).collect();
-        let by = |says: Says| words.iter().filter(move |word| *word.1 == says).map(|word| *word.0);
-        let is_held = |to: NodeId, of: NodeId, (step, value): Says| {
+        let words: BTreeMap<NodeId, StepValue> = ready.iter().map(|one| (one.2, one.3)).collect();
+        let by =
+            |says: StepValue| words.iter().filter(move |word| *word.1 == says).map(|word| *word.0);
+        let is_held = |to: NodeId, of: NodeId, (step, value): StepValue| {
             let unwanted = match step % 3 {
                 0 => to.0 % 2,
                 1 => Bit::from(by((step, 1)).count() > by((step, 0)).count()),
@@ -236,7 +237,7 @@ impl LocalCoin {
 }
 
 impl Invariants for LocalCoin {
-    const INVARIANTS: &[OfStates<Self>] = &[Invariant {
+    const INVARIANTS: &[StateInvariant<Self>] = &[Invariant {
         id: "one-word",
         name: "No equivocation",
         sentence: "Nobody is counted for different values in one step.",
@@ -306,13 +307,13 @@ impl Consensus for LocalCoin {
     }
 }
 
-impl Byzantine for LocalCoin {
-    fn word(msg: &Message) -> Word {
-        ReliableBroadcast::word(&msg.says)
+impl ByzantineProtocol for LocalCoin {
+    fn claim(msg: &Message) -> MessageClaim {
+        ReliableBroadcast::claim(&msg.says)
     }
 
-    fn saying(msg: &Message, value: Bit) -> Message {
-        Message { says: ReliableBroadcast::saying(&msg.says, value), ..*msg }
+    fn with_value(msg: &Message, value: Bit) -> Message {
+        Message { says: ReliableBroadcast::with_value(&msg.says, value), ..*msg }
     }
 
     /// Returns 0, because authenticated channels are sufficient.
@@ -329,7 +330,7 @@ impl Display for Message {
             reliable::Message::Echo(value) => ("echo ", value),
             reliable::Message::Ready(value) => ("ready ", value),
         };
-        write!(f, "{}: {part}{}", self.of, letter(Some(value).filter(|value| *value != NONE)))
+        write!(f, "{}: {part}{}", self.of, bit_symbol(Some(value).filter(|value| *value != NONE)))
     }
 }
 

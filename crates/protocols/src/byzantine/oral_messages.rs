@@ -15,7 +15,7 @@
 //! A missing message counts as 0 ("retreat"), so silence is equivalent to sending 0.
 
 use crate::consensus::Bit;
-use crate::consensus::rounds::{Inbox, Synchronous, Way};
+use crate::consensus::rounds::{Inbox, Route, SynchronousProtocol};
 use machine::{NodeId, NodeSet};
 use std::collections::BTreeMap;
 use std::fmt::{Display, Formatter, Result};
@@ -102,7 +102,7 @@ impl OralMessages {
     }
 }
 
-impl Synchronous for OralMessages {
+impl SynchronousProtocol for OralMessages {
     type State = Tree;
     type Msg = Claims;
 
@@ -128,7 +128,7 @@ impl Synchronous for OralMessages {
         Tree(root.into_iter().collect())
     }
 
-    fn send(&self, state: &Tree, way: Way) -> Option<Claims> {
+    fn send(&self, state: &Tree, way: Route) -> Option<Claims> {
         let told = state
             .0
             .iter()
@@ -173,11 +173,11 @@ impl Synchronous for OralMessages {
 
     /// Counts the assignments of values to the claims. Claims after the 24th of a message repeat
     /// the values of the first ones.
-    fn lies(&self, state: &Tree, way: Way) -> u32 {
+    fn byzantine_choices(&self, state: &Tree, way: Route) -> u32 {
         self.send(state, way).map_or(1, |claims| 1 << claims.0.len().min(CLAIMS_FREE))
     }
 
-    fn lie(&self, state: &Tree, way: Way, pick: u32) -> Option<Claims> {
+    fn byzantine_message(&self, state: &Tree, way: Route, pick: u32) -> Option<Claims> {
         let mut claims = self.send(state, way)?;
         for (at, (_, value)) in claims.0.iter_mut().enumerate() {
             *value = (pick >> (at % CLAIMS_FREE) & 1) as Bit;

@@ -17,9 +17,9 @@
 pub mod log;
 mod reduce;
 
-use crate::byzantine::{Byzantine, Votes, Word, quorum, tell_all, tolerated};
+use crate::byzantine::{ByzantineProtocol, MessageClaim, Votes, max_faulty, quorum, tell_all};
 use crate::consensus::{Bit, Consensus, Note};
-use crate::invariant::{Invariant, Invariants, OfStates, conflict, differ};
+use crate::invariant::{Invariant, Invariants, StateInvariant, conflict, differ};
 use machine::{Effects, Event, Machine, NodeId, NodeSet, Time};
 use std::fmt::{Display, Formatter, Result};
 
@@ -28,10 +28,10 @@ use std::fmt::{Display, Formatter, Result};
 pub type View = u32;
 
 /// A view and the value that a quorum accepted in that view, proven by the quorum's signatures.
-pub type Prepared = (View, Bit);
+pub type PreparedCertificate = (View, Bit);
 
 /// A process that requests a view change, with its latest prepared certificate.
-pub type Change = (NodeId, Option<Prepared>);
+pub type ViewChangeVote = (NodeId, Option<PreparedCertificate>);
 
 /// The configuration, the same at every process.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -57,9 +57,9 @@ pub enum Message {
     /// The sender knows that a quorum has accepted this value in this view.
     Commit(View, Bit),
     /// A request for this view, with the sender's latest prepared certificate.
-    ViewChange(View, Option<Prepared>),
+    ViewChange(View, Option<PreparedCertificate>),
     /// The new leader's proposal, with the view-change requests that justify it.
-    NewView(View, Bit, Vec<Change>),
+    NewView(View, Bit, Vec<ViewChangeVote>),
     /// The sender's decision.
     Decided(Bit),
 }
@@ -81,11 +81,11 @@ pub struct State {
     changing: bool,
     /// The value accepted in this view.
     accepted: Option<Bit>,
-    prepared: Option<Prepared>,
+    prepared: Option<PreparedCertificate>,
     decided: Option<Bit>,
     votes: Votes<(View, Kind, Bit)>,
     /// The view-change requests received, sorted by view.
-    changes: Vec<(View, Change)>,
+    changes: Vec<(View, ViewChangeVote)>,
 }
 
 impl Pbft {
@@ -93,7 +93,7 @@ impl Pbft {
     #[must_use]
     pub fn new(inputs: Vec<Bit>, patience: Time) -> Self {
         let quorum = quorum(inputs.len());
-        Self { tolerated: tolerated(inputs.len()), inputs, quorum, patience }
+        Self { tolerated: max_faulty(inputs.len()), inputs, quorum, patience }
     }
 
     fn leader(&self, view: View) -> NodeId {
@@ -211,8 +211,8 @@ impl Pbft {
     }
 
     /// Somebody asks for a view. More than can lie are followed, and its leader begins it once a quorum asks.
-    fn ask(&self, state: &mut State, view: View, change: Change, out: &mut Effects<Self>) {
-        let known = |(at, (who, _)): &(View, Change)| (*at, *who) == (view, change.0);
+    fn ask(&self, state: &mut State, view: View, change: ViewChangeVote, out: &mut Effects<Self>) {
+        let known = |(at, (who, _)): &(View, ViewChangeVote)| (*at, *who) == (view, change.0);
         if !state.changes.iter().any(known) {
             let at = state.changes.partition_point(|other| *other < (view, change));
             state.changes.insert(at, (view, change));
@@ -231,7 +231,7 @@ impl Pbft {
     fn lead(&self, state: &mut State, out: &mut Effects<Self>) {
         let (me, view) = (state.me, state.view);
         let asked = state.changes.iter().filter(|(at, _)| *at == view);
-        let asked: Vec<Change> = asked.map(|(_, change)| *change).collect();
+        let asked: Vec<ViewChangeVote> = asked.map(|(_, change)| *change).collect();
         if self.leader(view) != me || !state.changing || asked.len() < self.quorum {
             return;
         }
@@ -243,19 +243,19 @@ impl Pbft {
     }
 
     /// Whether a leader may propose a value after these words.
-    fn follows(&self, value: Bit, changes: &[Change]) -> bool {
+    fn follows(&self, value: Bit, changes: &[ViewChangeVote]) -> bool {
         let askers: NodeSet = changes.iter().map(|(who, _)| *who).collect();
         askers.len() >= self.quorum && last_prepared(changes).is_none_or(|last| last == value)
     }
 }
 
 /// The value that was prepared last, as far as these have seen.
-fn last_prepared(changes: &[Change]) -> Option<Bit> {
+fn last_prepared(changes: &[ViewChangeVote]) -> Option<Bit> {
     changes.iter().filter_map(|(_, prepared)| *prepared).max().map(|(_, value)| value)
 }
 
 impl Invariants for Pbft {
-    const INVARIANTS: &[OfStates<Self>] = &[Invariant {
+    const INVARIANTS: &[StateInvariant<Self>] = &[Invariant {
         id: "one-prepared",
         name: "Unique preparation",
         sentence: "No two values are prepared in one view.",
@@ -319,18 +319,20 @@ impl Consensus for Pbft {
     }
 }
 
-impl Byzantine for Pbft {
-    fn word(msg: &Message) -> Word {
+impl ByzantineProtocol for Pbft {
+    fn claim(msg: &Message) -> MessageClaim {
         match msg {
-            Message::PrePrepare(value) | Message::NewView(_, value, _) => Word::Proposal(*value),
-            Message::Prepare(_, value) | Message::Commit(_, value) | Message::Decided(value) => {
-                Word::Vote(*value)
+            Message::PrePrepare(value) | Message::NewView(_, value, _) => {
+                MessageClaim::Proposal(*value)
             }
-            Message::ViewChange(..) => Word::None,
+            Message::Prepare(_, value) | Message::Commit(_, value) | Message::Decided(value) => {
+                MessageClaim::Vote(*value)
+            }
+            Message::ViewChange(..) => MessageClaim::None,
         }
     }
 
-    fn saying(msg: &Message, value: Bit) -> Message {
+    fn with_value(msg: &Message, value: Bit) -> Message {
         match msg {
             Message::PrePrepare(_) => Message::PrePrepare(value),
             Message::NewView(view, _, changes) => Message::NewView(*view, value, changes.clone()),
@@ -341,7 +343,7 @@ impl Byzantine for Pbft {
         }
     }
 
-    fn denying(msg: &Message) -> Message {
+    fn without_evidence(msg: &Message) -> Message {
         match msg {
             Message::ViewChange(view, _) => Message::ViewChange(*view, None),
             _ => msg.clone(),
@@ -351,7 +353,8 @@ impl Byzantine for Pbft {
     /// Counts the sender's signature and those of attached requests. Each prepared certificate adds
     /// a quorum of signatures.
     fn signatures(&self, msg: &Message) -> u32 {
-        let proof = |prepared: &Option<Prepared>| prepared.map_or(0, |_| self.quorum as u32);
+        let proof =
+            |prepared: &Option<PreparedCertificate>| prepared.map_or(0, |_| self.quorum as u32);
         match msg {
             Message::ViewChange(_, prepared) => 1 + proof(prepared),
             Message::NewView(_, _, changes) => {

@@ -11,7 +11,7 @@
 //! as 0.
 
 use crate::consensus::Bit;
-use crate::consensus::rounds::{Inbox, Synchronous, Way};
+use crate::consensus::rounds::{Inbox, Route, SynchronousProtocol};
 use machine::{NodeId, NodeSet};
 use std::fmt::{Display, Formatter, Result};
 
@@ -77,7 +77,7 @@ fn votes(round: u32) -> bool {
     round % 2 == 1
 }
 
-impl Synchronous for PhaseKing {
+impl SynchronousProtocol for PhaseKing {
     type State = State;
     type Msg = Message;
 
@@ -97,7 +97,7 @@ impl Synchronous for PhaseKing {
         State { prefers: self.inputs[me.index()], votes: 0 }
     }
 
-    fn send(&self, state: &State, way: Way) -> Option<Message> {
+    fn send(&self, state: &State, way: Route) -> Option<Message> {
         if votes(way.round) {
             return Some(Message::Vote(state.prefers));
         }
@@ -133,11 +133,11 @@ impl Synchronous for PhaseKing {
     }
 
     /// Either value; silence is the same as 0.
-    fn lies(&self, _: &State, way: Way) -> u32 {
+    fn byzantine_choices(&self, _: &State, way: Route) -> u32 {
         if votes(way.round) || way.from == self.king(way.round) { 2 } else { 1 }
     }
 
-    fn lie(&self, state: &State, way: Way, pick: u32) -> Option<Message> {
+    fn byzantine_message(&self, state: &State, way: Route, pick: u32) -> Option<Message> {
         let pick = pick as Bit;
         self.send(state, way).map(|honest| match honest {
             Message::Vote(_) => Message::Vote(pick),

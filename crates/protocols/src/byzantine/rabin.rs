@@ -12,16 +12,16 @@
 //! A process that has decided does not relay signed announcements. It instead takes part until the
 //! coin selects the low threshold again, by which time all honest processes have decided.
 
-use crate::byzantine::common_coin::{CommonCoin, Message, Says};
-use crate::byzantine::{Byzantine, Votes, Word, tell_all};
+use crate::byzantine::common_coin::{CommonCoin, Message, Payload};
+use crate::byzantine::{ByzantineProtocol, MessageClaim, Votes, tell_all};
 use crate::consensus::{Bit, Consensus, Note};
-use crate::invariant::{Invariant, Invariants, OfStates, conflict};
+use crate::invariant::{Invariant, Invariants, StateInvariant, conflict};
 use machine::{Effects, Event, Machine, NodeId, NodeSet};
 use std::fmt::{Display, Formatter, Result};
 
 /// Returns the number of Byzantine nodes that `n` processes tolerate: fewer than a tenth.
 #[must_use]
-pub const fn tolerated(n: usize) -> usize {
+pub const fn max_faulty(n: usize) -> usize {
     n.saturating_sub(1) / 10
 }
 
@@ -49,7 +49,7 @@ pub struct State {
 
 impl State {
     fn voters(&self, round: u32) -> [NodeSet; 2] {
-        [0, 1].map(|value| self.votes.of(Message { round, says: Says::Estimate(value) }))
+        [0, 1].map(|value| self.votes.of(Message { round, says: Payload::Estimate(value) }))
     }
 }
 
@@ -58,10 +58,10 @@ impl Rabin {
         debug_assert!(!state.stopped);
         (state.round, state.count) = (state.round + 1, None);
         out.note(Note::Began(state.round));
-        self.say(state, Says::Estimate(state.value), out);
+        self.say(state, Payload::Estimate(state.value), out);
     }
 
-    fn say(&self, state: &mut State, says: Says, out: &mut Effects<Self>) {
+    fn say(&self, state: &mut State, says: Payload, out: &mut Effects<Self>) {
         let msg = Message { round: state.round, says };
         let new = state.votes.add(msg, state.me);
         debug_assert!(new, "a process votes once");
@@ -73,10 +73,10 @@ impl Rabin {
         let n = self.inputs.len();
         let [zeros, ones] = state.voters(state.round).map(NodeSet::len);
         debug_assert!(zeros + ones <= n, "one value of each process counts");
-        let complete = state.count.is_none() && zeros + ones >= n - tolerated(n);
+        let complete = state.count.is_none() && zeros + ones >= n - max_faulty(n);
         if complete {
             (state.value, state.count) = (Bit::from(ones > zeros), Some(ones.max(zeros) as u8));
-            self.say(state, Says::Share, out);
+            self.say(state, Payload::Share, out);
         }
         complete
     }
@@ -84,10 +84,10 @@ impl Rabin {
     /// Opens the coin and ends the round if enough shares are in; returns whether it did.
     fn lottery(&self, state: &mut State, out: &mut Effects<Self>) -> bool {
         let n = self.inputs.len();
-        let shares = state.votes.of(Message { round: state.round, says: Says::Share }).len();
-        let Some(count) = state.count.filter(|_| shares > tolerated(n)) else { return false };
+        let shares = state.votes.of(Message { round: state.round, says: Payload::Share }).len();
+        let Some(count) = state.count.filter(|_| shares > max_faulty(n)) else { return false };
         let (count, coin) = (usize::from(count), (self.coins >> (state.round % 64) & 1) as Bit);
-        let (low, high) = (2 * count >= n, count >= n - 2 * tolerated(n));
+        let (low, high) = (2 * count >= n, count >= n - 2 * max_faulty(n));
         debug_assert!(low || !high);
         if ![low, high][usize::from(coin)] {
             state.value = 0;
@@ -107,7 +107,7 @@ impl Rabin {
 }
 
 impl Invariants for Rabin {
-    const INVARIANTS: &[OfStates<Self>] = &[Invariant {
+    const INVARIANTS: &[StateInvariant<Self>] = &[Invariant {
         id: "kept",
         name: "Persistence",
         sentence: "Once a value is decided, all hold it in every later round.",
@@ -135,7 +135,7 @@ impl Machine for Rabin {
     fn step(&self, _: NodeId, state: &mut State, event: Event<Self>, out: &mut Effects<Self>) {
         let Event::Message { from, msg } = event else { return };
         let [zeros, ones] = state.voters(msg.round);
-        if msg.says == Says::Share || !zeros.union(ones).contains(from) {
+        if msg.says == Payload::Share || !zeros.union(ones).contains(from) {
             state.votes.add(msg, from);
         }
         while !state.stopped && (self.poll(state, out) || self.lottery(state, out)) {}
@@ -157,18 +157,18 @@ impl Consensus for Rabin {
     }
 }
 
-impl Byzantine for Rabin {
-    fn word(msg: &Message) -> Word {
-        CommonCoin::word(msg)
+impl ByzantineProtocol for Rabin {
+    fn claim(msg: &Message) -> MessageClaim {
+        CommonCoin::claim(msg)
     }
 
-    fn saying(msg: &Message, value: Bit) -> Message {
-        CommonCoin::saying(msg, value)
+    fn with_value(msg: &Message, value: Bit) -> Message {
+        CommonCoin::with_value(msg, value)
     }
 
     /// Counts the sender's signature, plus the dealer's on a share.
     fn signatures(&self, msg: &Message) -> u32 {
-        1 + u32::from(msg.says == Says::Share)
+        1 + u32::from(msg.says == Payload::Share)
     }
 }
 

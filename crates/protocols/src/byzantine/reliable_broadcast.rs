@@ -9,9 +9,9 @@
 //! The protocol has no timeouts, so it works under any message delay. A Byzantine sender can
 //! prevent all honest processes from delivering, but it cannot make only some of them deliver.
 
-use crate::byzantine::{Byzantine, Votes, Word, quorum, tell_all, tolerated};
+use crate::byzantine::{ByzantineProtocol, MessageClaim, Votes, max_faulty, quorum, tell_all};
 use crate::consensus::{Bit, Consensus, Note};
-use crate::invariant::{Invariant, Invariants, OfStates, conflict};
+use crate::invariant::{Invariant, Invariants, StateInvariant, conflict};
 use machine::{Effects, Event, Machine, NodeId};
 use std::fmt::{Display, Formatter, Result};
 
@@ -59,7 +59,7 @@ impl State {
 
     /// Returns true if the message can still affect this process.
     #[must_use]
-    pub fn heeds(&self, msg: Message) -> bool {
+    pub fn should_deliver(&self, msg: Message) -> bool {
         match msg {
             Message::Initial(_) => self.echoed.is_none(),
             Message::Echo(_) => self.ready.is_none(),
@@ -75,7 +75,7 @@ impl State {
     }
 
     /// Discards the votes that no later step reads.
-    pub fn forget(&mut self) {
+    pub fn prune(&mut self) {
         let (ready, delivered) = (self.ready.is_some(), self.delivered.is_some());
         self.votes.keep(|msg| !(delivered || ready && matches!(msg, Message::Echo(_))));
     }
@@ -86,12 +86,12 @@ impl ReliableBroadcast {
     #[must_use]
     pub fn new(inputs: Vec<Bit>) -> Self {
         let quorum = quorum(inputs.len());
-        Self { tolerated: tolerated(inputs.len()), inputs, quorum }
+        Self { tolerated: max_faulty(inputs.len()), inputs, quorum }
     }
 
     /// Returns the number of further such messages that a process needs before it acts on them.
     #[must_use]
-    pub fn lacks(&self, state: &State, msg: Message) -> usize {
+    pub fn votes_needed(&self, state: &State, msg: Message) -> usize {
         let needed = match msg {
             Message::Initial(_) => 1,
             Message::Echo(_) => self.quorum,
@@ -141,7 +141,7 @@ impl ReliableBroadcast {
 }
 
 impl Invariants for ReliableBroadcast {
-    const INVARIANTS: &[OfStates<Self>] = &[Invariant {
+    const INVARIANTS: &[StateInvariant<Self>] = &[Invariant {
         id: "one-ready",
         name: "Unique readiness",
         sentence: "All honest processes that are ready are ready for one value.",
@@ -193,15 +193,15 @@ impl Consensus for ReliableBroadcast {
     }
 }
 
-impl Byzantine for ReliableBroadcast {
-    fn word(msg: &Message) -> Word {
+impl ByzantineProtocol for ReliableBroadcast {
+    fn claim(msg: &Message) -> MessageClaim {
         match *msg {
-            Message::Initial(value) => Word::Proposal(value),
-            Message::Echo(value) | Message::Ready(value) => Word::Vote(value),
+            Message::Initial(value) => MessageClaim::Proposal(value),
+            Message::Echo(value) | Message::Ready(value) => MessageClaim::Vote(value),
         }
     }
 
-    fn saying(msg: &Message, value: Bit) -> Message {
+    fn with_value(msg: &Message, value: Bit) -> Message {
         match msg {
             Message::Initial(_) => Message::Initial(value),
             Message::Echo(_) => Message::Echo(value),

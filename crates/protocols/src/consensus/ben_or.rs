@@ -19,7 +19,7 @@
 //! then stops. That is enough, because every process that finishes round `r` has adopted the value,
 //! so every process that finishes round `r + 1` has decided.
 
-use crate::consensus::{Bit, Consensus, Crashed, Note, letter};
+use crate::consensus::{Bit, Consensus, CrashFlag, Note, bit_symbol};
 use machine::{Effects, Event, Machine, NodeId, NodeSet};
 use std::fmt::{Display, Formatter, Result};
 
@@ -65,12 +65,12 @@ pub struct Msg {
     /// The round number, starting at 1.
     pub round: u32,
     /// The payload.
-    pub says: Says,
+    pub says: Payload,
 }
 
 /// The content of a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Says {
+pub enum Payload {
     /// The sender's value: phase 1.
     Report(Bit),
     /// The value the sender proposes, if any: phase 2.
@@ -162,21 +162,21 @@ impl BenOr {
 #[must_use]
 pub fn stage(msg: &Msg) -> (u32, Phase) {
     let phase = match msg.says {
-        Says::Report(_) => Phase::Report,
-        Says::Proposal(_) => Phase::Propose,
-        Says::Ask | Says::Coin(_) => Phase::Flip,
+        Payload::Report(_) => Phase::Report,
+        Payload::Proposal(_) => Phase::Propose,
+        Payload::Ask | Payload::Coin(_) => Phase::Flip,
     };
     (msg.round, phase)
 }
 
 impl Machine for BenOr {
     type State = State;
-    type Disk = Crashed;
+    type Disk = CrashFlag;
     type Msg = Msg;
     type Timer = ();
     type Note = Note;
 
-    fn boot(&self, me: NodeId, crashed: Crashed, out: &mut Effects<Self>) -> State {
+    fn boot(&self, me: NodeId, crashed: CrashFlag, out: &mut Effects<Self>) -> State {
         let mut state = State {
             round: 1,
             phase: if crashed.0 { Phase::Stop } else { Phase::Report },
@@ -197,7 +197,7 @@ impl Machine for BenOr {
             Event::Message { msg, .. } if Some(me) == self.dealer() => self.deal(state, msg, out),
             Event::Message { msg, .. } => self.receive(me, state, msg, out),
             Event::Chosen(bit) if Some(me) == self.dealer() => {
-                let msg = Msg { round: state.round, says: Says::Coin(bit as Bit) };
+                let msg = Msg { round: state.round, says: Payload::Coin(bit as Bit) };
                 self.broadcast(me, msg, out);
                 state.round += 1;
                 self.reveal(state, out);
@@ -208,8 +208,8 @@ impl Machine for BenOr {
         }
     }
 
-    fn crash(&self, _: State) -> Crashed {
-        Crashed(true)
+    fn crash(&self, _: State) -> CrashFlag {
+        CrashFlag(true)
     }
 }
 
@@ -226,12 +226,12 @@ impl BenOr {
             return;
         }
         match msg.says {
-            Says::Report(value) | Says::Proposal(Some(value)) => {
+            Payload::Report(value) | Payload::Proposal(Some(value)) => {
                 state.heard[usize::from(value)] += 1;
             }
-            Says::Proposal(None) => state.heard[2] += 1,
-            Says::Ask => {}
-            Says::Coin(value) => return self.begin(me, state, value, out),
+            Payload::Proposal(None) => state.heard[2] += 1,
+            Payload::Ask => {}
+            Payload::Coin(value) => return self.begin(me, state, value, out),
         }
         debug_assert!(state.heard.iter().sum::<u8>() <= self.wait, "nobody is waited for twice");
         if state.heard.iter().sum::<u8>() == self.wait {
@@ -245,9 +245,9 @@ impl BenOr {
 
     fn report(&self, me: NodeId, state: &mut State, out: &mut Effects<Self>) {
         out.note(Note::Began(state.round));
-        self.broadcast(me, Msg { round: state.round, says: Says::Report(state.value) }, out);
+        self.broadcast(me, Msg { round: state.round, says: Payload::Report(state.value) }, out);
         if let (Coin::CommonEarly, Some(dealer)) = (self.coin, self.dealer()) {
-            out.send(dealer, Msg { round: state.round, says: Says::Ask });
+            out.send(dealer, Msg { round: state.round, says: Payload::Ask });
         }
         state.phase = Phase::Report;
         state.heard = [0; 3];
@@ -257,7 +257,7 @@ impl BenOr {
 
     fn propose(&self, me: NodeId, state: &mut State, out: &mut Effects<Self>) {
         let most = [0, 1].into_iter().find(|v: &Bit| 2 * state.heard[usize::from(*v)] > self.n());
-        self.broadcast(me, Msg { round: state.round, says: Says::Proposal(most) }, out);
+        self.broadcast(me, Msg { round: state.round, says: Payload::Proposal(most) }, out);
         state.phase = Phase::Propose;
         state.heard = [0; 3];
         state.heard[most.map_or(2, usize::from)] = 1;
@@ -266,7 +266,7 @@ impl BenOr {
 
     fn conclude(&self, me: NodeId, state: &mut State, out: &mut Effects<Self>) {
         if let (Coin::Common, Some(dealer)) = (self.coin, self.dealer()) {
-            out.send(dealer, Msg { round: state.round, says: Says::Ask });
+            out.send(dealer, Msg { round: state.round, says: Payload::Ask });
         }
         if state.decided.is_some() {
             state.phase = Phase::Stop;
@@ -333,7 +333,7 @@ impl BenOr {
 
     /// The dealer counts who asked.
     fn deal(&self, state: &mut State, msg: Msg, out: &mut Effects<Self>) {
-        if msg.says != Says::Ask || msg.round < state.round {
+        if msg.says != Payload::Ask || msg.round < state.round {
             return;
         }
         match state.asked.binary_search_by_key(&msg.round, |(round, _)| *round) {
@@ -379,10 +379,10 @@ impl Display for Msg {
     fn fmt(&self, f: &mut Formatter<'_>) -> Result {
         let round = self.round;
         match self.says {
-            Says::Report(value) => write!(f, "R({round}, {value})"),
-            Says::Proposal(value) => write!(f, "P({round}, {})", letter(value)),
-            Says::Ask => write!(f, "ask({round})"),
-            Says::Coin(value) => write!(f, "coin({round}, {value})"),
+            Payload::Report(value) => write!(f, "R({round}, {value})"),
+            Payload::Proposal(value) => write!(f, "P({round}, {})", bit_symbol(value)),
+            Payload::Ask => write!(f, "ask({round})"),
+            Payload::Coin(value) => write!(f, "coin({round}, {value})"),
         }
     }
 }

@@ -10,8 +10,8 @@
 //! several estimates share the latest timestamp, the coordinator takes the one from the process
 //! with the lowest id.
 
-use crate::consensus::{Bit, Consensus, Crashed, Note};
-use crate::detector::{self, Alive, Detector, Detects, Suspicions};
+use crate::consensus::{Bit, Consensus, CrashFlag, Note};
+use crate::detector::{self, Detector, DetectorHost, Heartbeat, Suspicions};
 use machine::{Effects, Event, Machine, NodeId, NodeSet};
 use std::cmp::Ordering;
 use std::fmt::{Display, Formatter};
@@ -62,8 +62,8 @@ impl Display for Message {
     }
 }
 
-impl From<Alive> for Message {
-    fn from(_: Alive) -> Self {
+impl From<Heartbeat> for Message {
+    fn from(_: Heartbeat) -> Self {
         Self::Alive
     }
 }
@@ -83,34 +83,34 @@ pub enum Phase {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct State {
     me: NodeId,
-    crashed: Crashed,
+    crashed: CrashFlag,
     round: Round,
     phase: Phase,
     estimate: Bit,
     /// The round in which it last adopted a proposal (the paper's `ts`).
     since: Round,
     /// Estimates for this round and later ones, for which it is the coordinator.
-    estimates: Said<(Bit, Round)>,
+    estimates: MessagesByRound<(Bit, Round)>,
     /// Proposals of this round and later ones.
-    proposals: Said<Bit>,
+    proposals: MessagesByRound<Bit>,
     /// Replies to this process's proposals in this round and later ones, where true is an ack. A
     /// process that suspects this one may send a nack for a round that this one has not reached.
-    answers: Said<bool>,
+    answers: MessagesByRound<bool>,
     suspicions: Suspicions,
     decided: Option<Bit>,
 }
 
 /// Received values, sorted by round and then by sender.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-struct Said<T>(Vec<(Round, NodeId, T)>);
+struct MessagesByRound<T>(Vec<(Round, NodeId, T)>);
 
-impl<T> Default for Said<T> {
+impl<T> Default for MessagesByRound<T> {
     fn default() -> Self {
         Self(Vec::new())
     }
 }
 
-impl<T: Copy> Said<T> {
+impl<T: Copy> MessagesByRound<T> {
     fn put(&mut self, round: Round, by: NodeId, what: T) {
         match self.0.binary_search_by_key(&(round, by), |&(of, by, _)| (of, by)) {
             Ok(at) => self.0[at].2 = what,
@@ -158,7 +158,7 @@ impl State {
     /// message is too late, `Equal` that it is handled now, and `Greater` that it belongs to a
     /// later phase.
     #[must_use]
-    pub fn when(&self, msg: &Message) -> Ordering {
+    pub fn compare_stage(&self, msg: &Message) -> Ordering {
         let stage = match msg {
             _ if self.decided.is_some() || self.crashed.0 => return Ordering::Less,
             Message::Estimate(round, ..) => (*round, Phase::Estimates),
@@ -170,15 +170,15 @@ impl State {
     }
 
     /// Discards state that no later step reads.
-    pub fn forget(&mut self) {
+    pub fn prune(&mut self) {
         if self.phase != Phase::Estimates {
             self.estimates.forget_before(self.round + 1);
         }
         if self.decided.is_some() {
             (self.round, self.phase, self.estimate, self.since) = (0, Phase::Proposal, 0, 0);
-            self.estimates = Said::default();
-            self.proposals = Said::default();
-            self.answers = Said::default();
+            self.estimates = MessagesByRound::default();
+            self.proposals = MessagesByRound::default();
+            self.answers = MessagesByRound::default();
         }
     }
 
@@ -356,12 +356,12 @@ impl From<detector::Timer> for Timer {
 
 impl Machine for ChandraToueg {
     type State = State;
-    type Disk = Crashed;
+    type Disk = CrashFlag;
     type Msg = Message;
     type Timer = Timer;
     type Note = Note;
 
-    fn boot(&self, me: NodeId, crashed: Crashed, out: &mut Effects<Self>) -> State {
+    fn boot(&self, me: NodeId, crashed: CrashFlag, out: &mut Effects<Self>) -> State {
         let mut state = State {
             me,
             crashed,
@@ -369,9 +369,9 @@ impl Machine for ChandraToueg {
             phase: Phase::Proposal,
             estimate: self.inputs[me.index()],
             since: 0,
-            estimates: Said::default(),
-            proposals: Said::default(),
-            answers: Said::default(),
+            estimates: MessagesByRound::default(),
+            proposals: MessagesByRound::default(),
+            answers: MessagesByRound::default(),
             suspicions: Suspicions::default(),
             decided: None,
         };
@@ -407,12 +407,12 @@ impl Machine for ChandraToueg {
         self.go_on(state, out);
     }
 
-    fn crash(&self, _: State) -> Crashed {
-        Crashed(true)
+    fn crash(&self, _: State) -> CrashFlag {
+        CrashFlag(true)
     }
 }
 
-impl Detects for ChandraToueg {
+impl DetectorHost for ChandraToueg {
     fn processes(&self) -> usize {
         self.inputs.len()
     }

@@ -14,7 +14,7 @@
 //! of early-deciding set-agreement", OPODIS 2006).
 
 use crate::consensus::Bit;
-use crate::consensus::rounds::{Inbox, Synchronous, Way};
+use crate::consensus::rounds::{Inbox, Route, SynchronousProtocol};
 use machine::NodeId;
 use std::fmt::{Display, Formatter, Result};
 
@@ -33,7 +33,7 @@ pub struct FloodMin {
 
 /// The message that a process broadcasts in a round.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Word {
+pub struct Message {
     /// The smallest value that the sender knows.
     pub least: Bit,
     /// True if the sender decides that value in this round.
@@ -44,15 +44,15 @@ pub struct Word {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct State {
     /// The message to send in the next round.
-    pub word: Word,
+    pub word: Message,
     /// The number of processes heard from in the last round, including this one.
     heard: u8,
     done: bool,
 }
 
-impl Synchronous for FloodMin {
+impl SynchronousProtocol for FloodMin {
     type State = State;
-    type Msg = Word;
+    type Msg = Message;
 
     fn processes(&self) -> usize {
         self.inputs.len()
@@ -71,11 +71,11 @@ impl Synchronous for FloodMin {
     }
 
     fn start(&self, me: NodeId) -> State {
-        let word = Word { least: self.inputs[me.index()], decides: false };
+        let word = Message { least: self.inputs[me.index()], decides: false };
         State { word, heard: self.inputs.len() as u8, done: false }
     }
 
-    fn send(&self, state: &State, _: Way) -> Option<Word> {
+    fn send(&self, state: &State, _: Route) -> Option<Message> {
         Some(state.word)
     }
 
@@ -91,7 +91,7 @@ impl Synchronous for FloodMin {
         // Outside the model, where messages are late or lost, a process may hear more than before.
         let sure = state.heard.saturating_sub(heard) < self.k || words().any(|word| word.decides);
         let least = words().map(|word| word.least).chain([state.word.least]).min();
-        state.word = Word { least: least.unwrap_or_default(), decides: self.early && sure };
+        state.word = Message { least: least.unwrap_or_default(), decides: self.early && sure };
         state.heard = heard;
     }
 
@@ -104,17 +104,17 @@ impl Synchronous for FloodMin {
     }
 
     /// Counts one choice for each value and one for silence.
-    fn lies(&self, _: &State, _: Way) -> u32 {
+    fn byzantine_choices(&self, _: &State, _: Route) -> u32 {
         u32::from(self.k) + 2
     }
 
-    fn lie(&self, _: &State, _: Way, pick: u32) -> Option<Word> {
-        pick.checked_sub(1).map(|least| Word { least: least as Bit, decides: false })
+    fn byzantine_message(&self, _: &State, _: Route, pick: u32) -> Option<Message> {
+        pick.checked_sub(1).map(|least| Message { least: least as Bit, decides: false })
     }
 }
 
 /// `1`, or `1!` if the sender decides that value.
-impl Display for Word {
+impl Display for Message {
     fn fmt(&self, f: &mut Formatter<'_>) -> Result {
         write!(f, "{}{}", self.least, if self.decides { "!" } else { "" })
     }

@@ -8,7 +8,7 @@
 //! that t-Resilient Consensus Requires t + 1 Rounds", IPL 71, 1999).
 
 use crate::consensus::Bit;
-use crate::consensus::rounds::{Inbox, Synchronous, Way};
+use crate::consensus::rounds::{Inbox, Route, SynchronousProtocol};
 use machine::NodeId;
 use std::fmt::{Display, Formatter, Result};
 
@@ -58,7 +58,7 @@ impl Display for Values {
     }
 }
 
-impl Synchronous for FloodSet {
+impl SynchronousProtocol for FloodSet {
     type State = Values;
     type Msg = Values;
 
@@ -80,7 +80,7 @@ impl Synchronous for FloodSet {
         values
     }
 
-    fn send(&self, state: &Values, _: Way) -> Option<Values> {
+    fn send(&self, state: &Values, _: Route) -> Option<Values> {
         Some(*state)
     }
 
@@ -99,11 +99,11 @@ impl Synchronous for FloodSet {
     }
 
     /// Counts one choice for each non-empty set of values and one for silence.
-    fn lies(&self, _: &Values, _: Way) -> u32 {
+    fn byzantine_choices(&self, _: &Values, _: Route) -> u32 {
         4
     }
 
-    fn lie(&self, _: &Values, _: Way, pick: u32) -> Option<Values> {
+    fn byzantine_message(&self, _: &Values, _: Route, pick: u32) -> Option<Values> {
         (pick > 0).then_some(Values { known: [pick & 1 == 1, pick & 2 == 2] })
     }
 }

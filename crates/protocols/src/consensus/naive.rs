@@ -5,7 +5,7 @@
 //! Distributed Consensus with One Faulty Process", JACM 1985) prove that no deterministic rule
 //! keeps all three properties in an asynchronous system.
 
-use crate::consensus::{Bit, Consensus, Crashed, Note};
+use crate::consensus::{Bit, Consensus, CrashFlag, Note};
 use machine::{Effects, Event, Machine, NodeId, NodeSet};
 use std::fmt::{Display, Formatter, Result};
 
@@ -24,7 +24,7 @@ pub enum Rule {
 
 /// The configuration, the same at every process.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Naive {
+pub struct NaiveConsensus {
     /// The rule.
     pub rule: Rule,
     /// The input value of each process.
@@ -45,7 +45,7 @@ impl Display for Input {
 /// The state of one process.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct State {
-    crashed: Crashed,
+    crashed: CrashFlag,
     heard: NodeSet,
     least: Bit,
     decided: Option<Bit>,
@@ -71,7 +71,7 @@ impl Display for State {
     }
 }
 
-impl Naive {
+impl NaiveConsensus {
     /// How many inputs a process waits for.
     fn wanted(&self) -> usize {
         match self.rule {
@@ -93,14 +93,14 @@ impl Naive {
     }
 }
 
-impl Machine for Naive {
+impl Machine for NaiveConsensus {
     type State = State;
-    type Disk = Crashed;
+    type Disk = CrashFlag;
     type Msg = Input;
     type Timer = ();
     type Note = Note;
 
-    fn boot(&self, me: NodeId, crashed: Crashed, out: &mut Effects<Self>) -> State {
+    fn boot(&self, me: NodeId, crashed: CrashFlag, out: &mut Effects<Self>) -> State {
         let mut state = State { crashed, heard: NodeSet::default(), least: 1, decided: None };
         if !crashed.0 {
             let input = self.inputs[me.index()];
@@ -122,12 +122,12 @@ impl Machine for Naive {
         }
     }
 
-    fn crash(&self, _: State) -> Crashed {
-        Crashed(true)
+    fn crash(&self, _: State) -> CrashFlag {
+        CrashFlag(true)
     }
 }
 
-impl Consensus for Naive {
+impl Consensus for NaiveConsensus {
     fn inputs(&self) -> &[Bit] {
         &self.inputs
     }

@@ -18,7 +18,7 @@ mod display;
 mod propose;
 
 use crate::consensus::{Bit, Consensus, Note};
-use crate::detector::{self, Alive, Detector, Detects, Suspicions};
+use crate::detector::{self, Detector, DetectorHost, Heartbeat, Suspicions};
 use crate::latency;
 use machine::{Effects, Event, Machine, NodeId, NodeSet, Time};
 use std::ops::RangeInclusive;
@@ -81,8 +81,8 @@ pub enum Message {
     Alive,
 }
 
-impl From<Alive> for Message {
-    fn from(_: Alive) -> Self {
+impl From<Heartbeat> for Message {
+    fn from(_: Heartbeat) -> Self {
         Self::Alive
     }
 }
@@ -185,7 +185,7 @@ impl Paxos {
     #[must_use]
     pub fn latency(&self, round_trips: &[Time]) -> Option<[Time; 2]> {
         let phase = |quorum: u8| {
-            latency::wait(round_trips, |answered| answered.len() >= usize::from(quorum))
+            latency::quorum_latency(round_trips, |answered| answered.len() >= usize::from(quorum))
         };
         Some([phase(self.quorums[0])?, phase(self.quorums[1])?])
     }
@@ -313,7 +313,7 @@ impl Machine for Paxos {
     }
 }
 
-impl Detects for Paxos {
+impl DetectorHost for Paxos {
     fn processes(&self) -> usize {
         self.inputs.len()
     }

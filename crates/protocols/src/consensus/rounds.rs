@@ -12,7 +12,7 @@
 
 pub mod census;
 
-use crate::consensus::{Bit, Consensus, Crashed, Note};
+use crate::consensus::{Bit, Consensus, CrashFlag, Note};
 use machine::{Effects, Event, Machine, NodeId, NodeSet, Time};
 use std::collections::BTreeMap;
 use std::fmt::{Display, Formatter};
@@ -20,7 +20,7 @@ use std::hash::Hash;
 
 /// The round, sender and receiver of a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Way {
+pub struct Route {
     /// The round number, starting at 1.
     pub round: u32,
     /// The sender.
@@ -30,7 +30,7 @@ pub struct Way {
 }
 
 /// A protocol for synchronous rounds.
-pub trait Synchronous: Clone {
+pub trait SynchronousProtocol: Clone {
     /// The state of one process.
     type State: Clone + Eq + Hash;
     /// A protocol message.
@@ -52,13 +52,13 @@ pub trait Synchronous: Clone {
     }
     /// Returns true if messages between Byzantine nodes can matter. They cannot matter if a
     /// Byzantine node can produce every possible message without help.
-    fn liars_confide(&self) -> bool {
+    fn byzantine_nodes_collude(&self) -> bool {
         false
     }
     /// Returns the state of a process before the first round.
     fn start(&self, me: NodeId) -> Self::State;
     /// Returns the message that a process sends on this route, if any.
-    fn send(&self, state: &Self::State, way: Way) -> Option<Self::Msg>;
+    fn send(&self, state: &Self::State, way: Route) -> Option<Self::Msg>;
     /// Processes the messages of one round. The inbox has no message from the process itself.
     fn receive(&self, me: NodeId, state: &mut Self::State, round: u32, inbox: Inbox<'_, Self>);
     /// Returns true if the process decides after this round and skips all later rounds.
@@ -70,19 +70,19 @@ pub trait Synchronous: Clone {
     fn decide(&self, me: NodeId, state: &Self::State) -> Bit;
     /// Returns the number of different messages that a Byzantine node could send on this route,
     /// which is at least 1. Silence counts as one of them where it can matter.
-    fn lies(&self, state: &Self::State, way: Way) -> u32;
+    fn byzantine_choices(&self, state: &Self::State, way: Route) -> u32;
     /// Returns the Byzantine message with index `pick`, or `None` for silence.
-    fn lie(&self, state: &Self::State, way: Way, pick: u32) -> Option<Self::Msg>;
+    fn byzantine_message(&self, state: &Self::State, way: Route, pick: u32) -> Option<Self::Msg>;
 }
 
 /// A message tagged with its round.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct InRound<Msg> {
+pub struct RoundMessage<Msg> {
     round: u32,
     msg: Msg,
 }
 
-impl<Msg> InRound<Msg> {
+impl<Msg> RoundMessage<Msg> {
     /// Returns the round in which the message was sent, starting at 1.
     pub fn round(&self) -> u32 {
         self.round
@@ -90,19 +90,19 @@ impl<Msg> InRound<Msg> {
 }
 
 /// Shows only the payload, because the message's position in a diagram shows the round.
-impl<Msg: Display> Display for InRound<Msg> {
+impl<Msg: Display> Display for RoundMessage<Msg> {
     fn fmt(&self, f: &mut Formatter<'_>) -> std::fmt::Result {
         self.msg.fmt(f)
     }
 }
 
 /// The messages of one round to one process.
-pub struct Inbox<'a, P: Synchronous> {
+pub struct Inbox<'a, P: SynchronousProtocol> {
     all: &'a BTreeMap<(u32, NodeId), P::Msg>,
     round: u32,
 }
 
-impl<'a, P: Synchronous> Inbox<'a, P> {
+impl<'a, P: SynchronousProtocol> Inbox<'a, P> {
     /// Returns the message that `from` sent, if any.
     #[must_use]
     pub fn from(&self, from: NodeId) -> Option<&'a P::Msg> {
@@ -129,7 +129,7 @@ pub enum Faults {
 impl Faults {
     /// Returns the processes that may be faulty.
     #[must_use]
-    pub fn who(self) -> NodeSet {
+    pub fn faulty_nodes(self) -> NodeSet {
         match self {
             Self::Crash(who) | Self::Byzantine(who) => who,
         }
@@ -150,7 +150,7 @@ pub struct Rounds<P> {
 /// The state of a running process.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct State<S, Msg> {
-    part: Part,
+    part: Role,
     /// The current round, starting at 1. At the end, it is one past the last round.
     round: u32,
     inner: S,
@@ -161,7 +161,7 @@ pub struct State<S, Msg> {
 
 /// The role of a process in the fault model.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-enum Part {
+enum Role {
     Correct,
     /// The process may crash. In each round, it first chooses whether to do so.
     Mortal,
@@ -185,7 +185,7 @@ impl<S, Msg> State<S, Msg> {
 
     /// Returns true if the process has crashed, by its own choice or because the driver crashed it.
     pub fn crashed(&self) -> bool {
-        self.part == Part::Dead
+        self.part == Role::Dead
     }
 }
 
@@ -193,8 +193,8 @@ impl<S, Msg> State<S, Msg> {
 impl<S: Display, Msg> Display for State<S, Msg> {
     fn fmt(&self, f: &mut Formatter<'_>) -> std::fmt::Result {
         match self.part {
-            Part::Dead => return write!(f, "crashed in r{}", self.round),
-            Part::Liar(_) => write!(f, "liar ")?,
+            Role::Dead => return write!(f, "crashed in r{}", self.round),
+            Role::Liar(_) => write!(f, "liar ")?,
             _ => {}
         }
         match self.decided {
@@ -207,9 +207,9 @@ impl<S: Display, Msg> Display for State<S, Msg> {
 /// The effect buffer of a process that runs in rounds.
 type Out<P> = Effects<Rounds<P>>;
 /// The state of a process that runs protocol `P` in rounds.
-pub type StateOf<P> = State<<P as Synchronous>::State, <P as Synchronous>::Msg>;
+pub type StateOf<P> = State<<P as SynchronousProtocol>::State, <P as SynchronousProtocol>::Msg>;
 
-impl<P: Synchronous> Rounds<P> {
+impl<P: SynchronousProtocol> Rounds<P> {
     /// Creates a system without faults and with rounds of 100 ms.
     pub fn new(protocol: P) -> Self {
         Self { protocol, faults: Faults::Crash(NodeSet::default()), length: Time::ms(100) }
@@ -223,7 +223,7 @@ impl<P: Synchronous> Rounds<P> {
         };
         let inputs = self.protocol.inputs();
         match self.protocol.sender() {
-            Some(sender) if self.faults.who().contains(sender) => vec![0, 1],
+            Some(sender) if self.faults.faulty_nodes().contains(sender) => vec![0, 1],
             Some(_) => inputs.to_vec(),
             None => {
                 let correct = (0..inputs.len()).filter(|&at| !liars.contains(NodeId(at as u8)));
@@ -236,7 +236,7 @@ impl<P: Synchronous> Rounds<P> {
     fn letters(&self, me: NodeId, state: &StateOf<P>) -> Vec<(NodeId, P::Msg)> {
         let others = NodeSet::first(self.protocol.processes()).iter().filter(|&to| to != me);
         let send = |to| {
-            let way = Way { round: state.round, from: me, to };
+            let way = Route { round: state.round, from: me, to };
             self.protocol.send(&state.inner, way).map(|msg| (to, msg))
         };
         others.filter_map(send).collect()
@@ -247,10 +247,10 @@ impl<P: Synchronous> Rounds<P> {
         out.note(Note::Began(state.round));
         out.set_timer((), self.length..=self.length);
         match state.part {
-            Part::Correct => self.send_some(me, state, u32::MAX, out),
-            Part::Mortal => out.choose(2),
-            Part::Liar(_) => self.lie_from(me, state, NodeId(0), out),
-            Part::Dying | Part::Dead => {}
+            Role::Correct => self.send_some(me, state, u32::MAX, out),
+            Role::Mortal => out.choose(2),
+            Role::Liar(_) => self.lie_from(me, state, NodeId(0), out),
+            Role::Dying | Role::Dead => {}
         }
     }
 
@@ -258,54 +258,55 @@ impl<P: Synchronous> Rounds<P> {
     fn send_some(&self, me: NodeId, state: &StateOf<P>, which: u32, out: &mut Out<P>) {
         for (at, (to, msg)) in self.letters(me, state).into_iter().enumerate() {
             if which == u32::MAX || which >> at & 1 == 1 {
-                out.send(to, InRound { round: state.round, msg });
+                out.send(to, RoundMessage { round: state.round, msg });
             }
         }
     }
 
     /// Asks for the next lie that leaves a choice, sending those before it that leave none.
     fn lie_from(&self, me: NodeId, state: &mut StateOf<P>, to: NodeId, out: &mut Out<P>) {
-        debug_assert!(matches!(state.part, Part::Liar(_)), "only a liar lies");
+        debug_assert!(matches!(state.part, Role::Liar(_)), "only a liar lies");
         for to in (to.0..self.protocol.processes() as u8).map(NodeId).filter(|&to| to != me) {
-            let way = Way { round: state.round, from: me, to };
-            let matters = self.protocol.liars_confide() || !self.faults.who().contains(to);
-            let ways = if matters { self.protocol.lies(&state.inner, way) } else { 1 };
+            let way = Route { round: state.round, from: me, to };
+            let matters =
+                self.protocol.byzantine_nodes_collude() || !self.faults.faulty_nodes().contains(to);
+            let ways = if matters { self.protocol.byzantine_choices(&state.inner, way) } else { 1 };
             if ways > 1 {
-                state.part = Part::Liar(to);
+                state.part = Role::Liar(to);
                 return out.choose(ways);
             }
             self.lie(state, way, 0, out);
         }
         // Nobody is left to lie to; an answer that nobody asked for will find no one.
-        state.part = Part::Liar(NodeId(self.protocol.processes() as u8));
+        state.part = Role::Liar(NodeId(self.protocol.processes() as u8));
     }
 
-    fn lie(&self, state: &StateOf<P>, way: Way, pick: u32, out: &mut Out<P>) {
-        if let Some(msg) = self.protocol.lie(&state.inner, way, pick) {
-            out.send(way.to, InRound { round: way.round, msg });
+    fn lie(&self, state: &StateOf<P>, way: Route, pick: u32, out: &mut Out<P>) {
+        if let Some(msg) = self.protocol.byzantine_message(&state.inner, way, pick) {
+            out.send(way.to, RoundMessage { round: way.round, msg });
         }
     }
 
     fn chosen(&self, me: NodeId, state: &mut StateOf<P>, pick: u32, out: &mut Out<P>) {
         match state.part {
-            Part::Mortal if pick == 0 => self.send_some(me, state, u32::MAX, out),
-            Part::Mortal => {
+            Role::Mortal if pick == 0 => self.send_some(me, state, u32::MAX, out),
+            Role::Mortal => {
                 // All of them would be no crash in this round, but one in the next.
                 let letters = self.letters(me, state).len();
                 assert!(letters < 32, "a crash among at most 32 messages");
-                state.part = Part::Dying;
+                state.part = Role::Dying;
                 out.choose(((1u64 << letters) - 1).max(1) as u32);
             }
-            Part::Dying => {
+            Role::Dying => {
                 self.send_some(me, state, pick, out);
-                state.part = Part::Dead;
+                state.part = Role::Dead;
                 out.cancel_timer(());
             }
-            Part::Liar(to) if to.index() < self.protocol.processes() => {
-                self.lie(state, Way { round: state.round, from: me, to }, pick, out);
+            Role::Liar(to) if to.index() < self.protocol.processes() => {
+                self.lie(state, Route { round: state.round, from: me, to }, pick, out);
                 self.lie_from(me, state, NodeId(to.0 + 1), out);
             }
-            Part::Liar(_) | Part::Correct | Part::Dead => {}
+            Role::Liar(_) | Role::Correct | Role::Dead => {}
         }
     }
 
@@ -318,7 +319,7 @@ impl<P: Synchronous> Rounds<P> {
         if state.round <= self.protocol.rounds() && !self.protocol.is_done(&state.inner) {
             return self.begin(me, state, out);
         }
-        if !matches!(state.part, Part::Liar(_)) {
+        if !matches!(state.part, Role::Liar(_)) {
             let value = self.protocol.decide(me, &state.inner);
             state.decided = Some(value);
             out.note(Note::Decided(value));
@@ -326,19 +327,19 @@ impl<P: Synchronous> Rounds<P> {
     }
 }
 
-impl<P: Synchronous> Machine for Rounds<P> {
+impl<P: SynchronousProtocol> Machine for Rounds<P> {
     type State = StateOf<P>;
-    type Disk = Crashed;
-    type Msg = InRound<P::Msg>;
+    type Disk = CrashFlag;
+    type Msg = RoundMessage<P::Msg>;
     type Timer = ();
     type Note = Note;
 
-    fn boot(&self, me: NodeId, crashed: Crashed, out: &mut Effects<Self>) -> Self::State {
+    fn boot(&self, me: NodeId, crashed: CrashFlag, out: &mut Effects<Self>) -> Self::State {
         let part = match self.faults {
-            _ if crashed.0 => Part::Dead,
-            Faults::Crash(who) if who.contains(me) => Part::Mortal,
-            Faults::Byzantine(who) if who.contains(me) => Part::Liar(NodeId(0)),
-            _ => Part::Correct,
+            _ if crashed.0 => Role::Dead,
+            Faults::Crash(who) if who.contains(me) => Role::Mortal,
+            Faults::Byzantine(who) if who.contains(me) => Role::Liar(NodeId(0)),
+            _ => Role::Correct,
         };
         let inner = self.protocol.start(me);
         let mut state = State { part, round: 1, inner, inbox: BTreeMap::new(), decided: None };
@@ -356,11 +357,11 @@ impl<P: Synchronous> Machine for Rounds<P> {
         out: &mut Effects<Self>,
     ) {
         let is_over = state.decided.is_some() || state.round > self.protocol.rounds();
-        if state.part == Part::Dead || is_over {
+        if state.part == Role::Dead || is_over {
             return;
         }
         match event {
-            Event::Message { from, msg: InRound { round, msg } } => {
+            Event::Message { from, msg: RoundMessage { round, msg } } => {
                 if round >= state.round {
                     state.inbox.insert((round, from), msg);
                 }
@@ -371,12 +372,12 @@ impl<P: Synchronous> Machine for Rounds<P> {
         }
     }
 
-    fn crash(&self, _: Self::State) -> Crashed {
-        Crashed(true)
+    fn crash(&self, _: Self::State) -> CrashFlag {
+        CrashFlag(true)
     }
 }
 
-impl<P: Synchronous> Consensus for Rounds<P> {
+impl<P: SynchronousProtocol> Consensus for Rounds<P> {
     fn inputs(&self) -> &[Bit] {
         self.protocol.inputs()
     }

@@ -14,7 +14,7 @@
 use crate::byzantine::tell_all;
 use crate::consensus::{Bit, Consensus, Note};
 use crate::crdt::Counts;
-use crate::invariant::{Invariant, Invariants, OfStates};
+use crate::invariant::{Invariant, Invariants, StateInvariant};
 use machine::{Effects, Event, Machine, NodeId, Time};
 use std::fmt::{Display, Formatter, Result};
 
@@ -124,7 +124,7 @@ impl Bank {
 }
 
 impl Invariants for Bank {
-    const INVARIANTS: &[OfStates<Self>] = &[Invariant {
+    const INVARIANTS: &[StateInvariant<Self>] = &[Invariant {
         id: "covered",
         name: "Covered rights",
         sentence: "What the branches may still pay without asking is no more than the balance.",

@@ -87,7 +87,7 @@ impl List {
 
     /// Merges incorrectly, by inserting each new element at the index that it has in `other`.
     /// Replicas that merge this way can diverge.
-    pub fn mix(&mut self, other: &Self) {
+    pub fn merge_by_position(&mut self, other: &Self) {
         self.take(other, |mine, at, new| mine.0.insert(at.min(mine.0.len()), new));
     }
 }
@@ -136,8 +136,8 @@ mod tests {
     #[test]
     fn positions_mix_them_up() {
         let [mut a, mut b] = words();
-        a.mix(&b);
-        b.mix(&words()[0]);
+        a.merge_by_position(&b);
+        b.merge_by_position(&words()[0]);
         assert_eq!([a.to_string(), b.to_string()], ["xyzab", "abxyz"]);
     }
 }

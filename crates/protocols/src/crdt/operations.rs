@@ -9,7 +9,7 @@
 //! Deviation from the paper: logs are never trimmed.
 
 use super::list::Element;
-use super::{Data, Join, Replicated, Tag, unite};
+use super::{CrdtValue, Join, StateBasedCrdt, Tag, unite};
 use crate::consensus::{Bit, Consensus, Note};
 use machine::{Effect, Effects, Event, Machine, NodeId};
 use std::fmt::{Display, Formatter, Result};
@@ -29,7 +29,7 @@ pub enum Operation {
     Put(Option<Element>),
 }
 
-impl Data {
+impl CrdtValue {
     /// Returns the operation that a process generates for its update with this number.
     #[must_use]
     pub fn prepare(&self, (me, number): Tag) -> Operation {
@@ -82,7 +82,7 @@ impl Data {
 /// An operation-based CRDT with the same updates and gossip schedule as the state-based one. If
 /// [`StateBasedCrdt::joins`] is false, duplicate operations are applied again.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct ByOperations(pub Replicated);
+pub struct OperationBasedCrdt(pub StateBasedCrdt);
 
 /// Operations in a causal order.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -96,7 +96,7 @@ pub struct State {
     log: Log,
 }
 
-impl ByOperations {
+impl OperationBasedCrdt {
     fn receive(&self, state: &mut State, log: Log) {
         let has = &mut state.replica.has;
         for (tag, operation) in log.0 {
@@ -113,7 +113,7 @@ impl ByOperations {
     }
 
     /// Hands on what the replica does, with the log in place of its state.
-    fn pass_on(log: &Log, mut inner: Effects<Replicated>, out: &mut Effects<Self>) {
+    fn pass_on(log: &Log, mut inner: Effects<StateBasedCrdt>, out: &mut Effects<Self>) {
         for effect in inner.drain() {
             match effect {
                 Effect::Send { to, .. } => out.send(to, log.clone()),
@@ -126,7 +126,7 @@ impl ByOperations {
     }
 }
 
-impl Machine for ByOperations {
+impl Machine for OperationBasedCrdt {
     type State = State;
     type Disk = Option<State>;
     type Msg = Log;
@@ -171,13 +171,13 @@ impl Machine for ByOperations {
     }
 }
 
-impl Consensus for ByOperations {
+impl Consensus for OperationBasedCrdt {
     fn inputs(&self) -> &[Bit] {
         &self.0.inputs
     }
 
     fn decision(state: &State) -> Option<Bit> {
-        Replicated::decision(&state.replica)
+        StateBasedCrdt::decision(&state.replica)
     }
 }
 

@@ -1,7 +1,7 @@
 //! Estimators for the heartbeat timeout after which a sender is suspected. They use only integer
 //! arithmetic.
 
-use crate::transport::Rtt;
+use crate::transport::RttEstimator;
 use machine::Time;
 
 /// A failure detection method.
@@ -60,7 +60,7 @@ impl Tuning {
     /// Returns the resolution of a process's clock.
     #[must_use]
     pub fn tick(&self) -> Time {
-        Time::us((self.beat.as_us() / super::watch::TICKS).max(1))
+        Time::us((self.beat.as_us() / super::monitor::TICKS).max(1))
     }
 }
 
@@ -70,7 +70,7 @@ pub enum Estimate {
     /// No statistics.
     Nothing,
     /// The mean gap and its deviation.
-    Gaps(Rtt),
+    Gaps(RttEstimator),
     /// The number of false suspicions.
     Wrong(u32),
     /// The latest gaps.
@@ -83,14 +83,14 @@ impl Estimate {
     pub fn new(method: Method) -> Self {
         match method {
             Method::Fixed | Method::Swim => Self::Nothing,
-            Method::Adaptive => Self::Gaps(Rtt::new()),
+            Method::Adaptive => Self::Gaps(RttEstimator::new()),
             Method::Additive => Self::Wrong(0),
             Method::Normal | Method::Exponential => Self::Window(Window::default()),
         }
     }
 
     /// Records the time between two consecutive heartbeats. Very long gaps are ignored.
-    pub fn gap(&mut self, tuning: &Tuning, gap: Time) {
+    pub fn record_gap(&mut self, tuning: &Tuning, gap: Time) {
         if gap.as_us() > GAP_MAX * tuning.beat.as_us() {
             return;
         }
@@ -102,7 +102,7 @@ impl Estimate {
     }
 
     /// Records that a suspicion was wrong.
-    pub fn mistaken(&mut self) {
+    pub fn record_false_suspicion(&mut self) {
         if let Self::Wrong(times) = self {
             *times += 1;
         }
@@ -110,7 +110,7 @@ impl Estimate {
 
     /// Returns the time to wait after a heartbeat before suspecting its sender.
     #[must_use]
-    pub fn patience(&self, method: Method, tuning: &Tuning) -> Time {
+    pub fn timeout(&self, method: Method, tuning: &Tuning) -> Time {
         match self {
             Self::Nothing => tuning.timeout,
             Self::Gaps(rtt) => rtt.bound(tuning.tick()).unwrap_or(tuning.timeout),
@@ -144,7 +144,7 @@ impl Estimate {
                 let z = late.saturating_mul(1_000) / deviation.as_us().max(1) as i64;
                 u64::from(phi_milli(z)) * 1_000 / u64::from(tuning.phi_milli.max(1))
             }
-            _ => elapsed.as_us() * 1_000 / self.patience(method, tuning).as_us().max(1),
+            _ => elapsed.as_us() * 1_000 / self.timeout(method, tuning).as_us().max(1),
         };
         share.min(u64::from(u32::MAX)) as u32
     }

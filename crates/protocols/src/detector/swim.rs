@@ -38,7 +38,7 @@ pub enum Status {
 
 /// An update to a process's status. Of two updates about the same process, the greater one wins.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Rumour {
+pub struct MembershipUpdate {
     /// The process that the update is about.
     pub node: NodeId,
     /// The incarnation number. Only that process increments it, in order to refute a suspicion.
@@ -59,7 +59,7 @@ pub struct Msg {
     /// The process being probed.
     pub target: NodeId,
     /// The piggybacked membership updates.
-    pub rumours: Vec<Rumour>,
+    pub rumours: Vec<MembershipUpdate>,
 }
 
 /// The type of a message.
@@ -89,7 +89,7 @@ pub struct State {
     began: Time,
     members: Vec<Member>,
     incarnation: u32,
-    news: Vec<(Rumour, u8)>,
+    news: Vec<(MembershipUpdate, u8)>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -106,7 +106,7 @@ struct Member {
 }
 
 /// A callback that receives the messages that a step sends.
-pub type Send<'a> = &'a mut dyn FnMut(NodeId, Msg);
+pub type SendFn<'a> = &'a mut dyn FnMut(NodeId, Msg);
 
 impl State {
     /// Creates a state with no suspicions, in which the first probe is due immediately.
@@ -166,10 +166,11 @@ impl State {
     }
 
     /// What is passed on next: of `about` first, then what was passed on least often.
-    fn rumours(&mut self, about: NodeId) -> Vec<Rumour> {
+    fn rumours(&mut self, about: NodeId) -> Vec<MembershipUpdate> {
         let told = self.members[about.index()];
-        let rumour = Rumour { node: about, incarnation: told.incarnation, status: told.status };
-        let mut out: Vec<Rumour> =
+        let rumour =
+            MembershipUpdate { node: about, incarnation: told.incarnation, status: told.status };
+        let mut out: Vec<MembershipUpdate> =
             Some(rumour).filter(|rumour| rumour.status > Status::Alive).into_iter().collect();
         let limit = LAMBDA * (usize::BITS - self.members.len().leading_zeros()) as u8;
         machine::sort_by_key(&mut self.news, |(_, times)| *times);
@@ -183,25 +184,25 @@ impl State {
     }
 
     /// A rumour is heard, or begun.
-    fn hear(&mut self, me: NodeId, rumour: Rumour, now: Time) {
+    fn hear(&mut self, me: NodeId, rumour: MembershipUpdate, now: Time) {
         if rumour.node == me {
             if rumour.status > Status::Alive && rumour.incarnation >= self.incarnation {
                 self.incarnation = rumour.incarnation + 1;
                 let (node, incarnation) = (me, self.incarnation);
-                self.pass_on(Rumour { node, incarnation, status: Status::Alive });
+                self.pass_on(MembershipUpdate { node, incarnation, status: Status::Alive });
             }
             return;
         }
         let Some(member) = self.members.get_mut(rumour.node.index()) else { return };
         if (rumour.incarnation, rumour.status) > (member.incarnation, member.status) {
-            let Rumour { incarnation, status, .. } = rumour;
+            let MembershipUpdate { incarnation, status, .. } = rumour;
             debug_assert!(rumour.incarnation >= member.incarnation, "incarnations never fall");
             *member = Member { incarnation, status, since: now };
             self.pass_on(rumour);
         }
     }
 
-    fn pass_on(&mut self, rumour: Rumour) {
+    fn pass_on(&mut self, rumour: MembershipUpdate) {
         self.news.retain(|(old, _)| old.node != rumour.node);
         self.news.push((rumour, 0));
         debug_assert!(self.news.len() <= self.members.len(), "one rumour a process");
@@ -209,13 +210,13 @@ impl State {
 
     fn say(&mut self, me: NodeId, node: NodeId, status: Status, now: Time) {
         let incarnation = self.members[node.index()].incarnation;
-        self.hear(me, Rumour { node, incarnation, status }, now);
+        self.hear(me, MembershipUpdate { node, incarnation, status }, now);
     }
 }
 
 impl Swim {
     /// Advances the detector to `now`: expires suspicions and sends any probes that are due.
-    pub fn tick(&self, me: NodeId, state: &mut State, now: Time, send: Send<'_>) {
+    pub fn tick(&self, me: NodeId, state: &mut State, now: Time, send: SendFn<'_>) {
         debug_assert!(now >= state.began, "time ran backwards");
         for node in state.suspected().iter() {
             if now.saturating_sub(state.members[node.index()].since) >= self.objection {
@@ -231,7 +232,7 @@ impl Swim {
     }
 
     /// A period ends, and the next begins: whoever was probed in vain is suspected.
-    fn probe(&self, me: NodeId, state: &mut State, now: Time, send: Send<'_>) {
+    fn probe(&self, me: NodeId, state: &mut State, now: Time, send: SendFn<'_>) {
         if let Some(probe) = state.probe.take() {
             state.say(me, probe.target, Status::Suspect, now);
         }
@@ -250,7 +251,7 @@ impl Swim {
     }
 
     /// No answer yet: others are asked to probe (3.1).
-    fn ask_others(&self, me: NodeId, state: &mut State, send: Send<'_>) {
+    fn ask_others(&self, me: NodeId, state: &mut State, send: SendFn<'_>) {
         let Some(probe) = state.probe.filter(|probe| !probe.asked) else { return };
         state.probe = Some(Probe { asked: true, ..probe });
         let held = state.failed().union(state.suspected());

@@ -7,26 +7,26 @@
 //! votes   = "(" [number] sum { "," [number] sum } ")"
 //! ```
 
-use super::{Gate, Quorums, all, any, gate, total};
+use super::{Gate, QuorumSystem, all, any, gate, total};
 use machine::NodeId;
 use std::fmt;
 
 /// An error in a quorum expression, with its position.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct BadExpression {
+pub struct ExpressionError {
     /// The column in characters, counted from 1.
     pub column: usize,
     /// A description of the error.
     pub message: String,
 }
 
-impl fmt::Display for BadExpression {
+impl fmt::Display for ExpressionError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "column {}: {}", self.column, self.message)
     }
 }
 
-impl std::error::Error for BadExpression {}
+impl std::error::Error for ExpressionError {}
 
 /// The maximum nesting depth of parentheses.
 pub const DEPTH_MAX: u32 = 24;
@@ -34,9 +34,9 @@ pub const DEPTH_MAX: u32 = 24;
 pub const VOTES_MAX: u32 = 1_000;
 
 /// A function that returns the node with a given name, or an error message.
-type Names<'a> = &'a mut dyn FnMut(&str) -> Result<NodeId, String>;
+type NameResolver<'a> = &'a mut dyn FnMut(&str) -> Result<NodeId, String>;
 
-impl Quorums {
+impl QuorumSystem {
     /// Parses an expression such as `a*b + c*d`, `majority(a, b, c)`, `2 of (a, b, c)` or, with
     /// weights, `3 of (2 a, b, c)`.
     ///
@@ -46,7 +46,7 @@ impl Quorums {
     /// # Errors
     /// Returns the column and a description of the first error if the expression is invalid or
     /// `names` rejects a name.
-    pub fn parse(text: &str, names: Names<'_>) -> Result<Self, BadExpression> {
+    pub fn parse(text: &str, names: NameResolver<'_>) -> Result<Self, ExpressionError> {
         let mut parser = Parser { text, at: 0, depth: 0, names };
         let sum = parser.sum()?;
         match parser.peek() {
@@ -62,7 +62,7 @@ struct Parser<'a, 'b> {
     /// The byte offset of the next character.
     at: usize,
     depth: u32,
-    names: Names<'b>,
+    names: NameResolver<'b>,
 }
 
 impl<'a> Parser<'a, '_> {
@@ -84,7 +84,7 @@ impl<'a> Parser<'a, '_> {
         is
     }
 
-    fn expect(&mut self, expected: &str) -> Result<(), BadExpression> {
+    fn expect(&mut self, expected: &str) -> Result<(), ExpressionError> {
         if self.take(expected) {
             return Ok(());
         }
@@ -99,26 +99,26 @@ impl<'a> Parser<'a, '_> {
         }
     }
 
-    fn wrong(&mut self, message: impl Into<String>) -> BadExpression {
+    fn wrong(&mut self, message: impl Into<String>) -> ExpressionError {
         self.peek();
         let column = self.text[..self.at].chars().count() + 1;
-        BadExpression { column, message: message.into() }
+        ExpressionError { column, message: message.into() }
     }
 
-    fn sum(&mut self) -> Result<Gate, BadExpression> {
+    fn sum(&mut self) -> Result<Gate, ExpressionError> {
         self.series("+", Self::product, any)
     }
 
-    fn product(&mut self) -> Result<Gate, BadExpression> {
+    fn product(&mut self) -> Result<Gate, ExpressionError> {
         self.series("*", Self::one, all)
     }
 
     fn series(
         &mut self,
         between: &str,
-        read: fn(&mut Self) -> Result<Gate, BadExpression>,
+        read: fn(&mut Self) -> Result<Gate, ExpressionError>,
         join: fn(Vec<Gate>) -> Gate,
-    ) -> Result<Gate, BadExpression> {
+    ) -> Result<Gate, ExpressionError> {
         let first = read(self)?;
         if !self.take(between) {
             return Ok(first);
@@ -130,7 +130,7 @@ impl<'a> Parser<'a, '_> {
         Ok(join(of))
     }
 
-    fn one(&mut self) -> Result<Gate, BadExpression> {
+    fn one(&mut self) -> Result<Gate, ExpressionError> {
         if let Some(least) = self.number()? {
             let column = self.at;
             self.expect("of")?;
@@ -167,7 +167,7 @@ impl<'a> Parser<'a, '_> {
     }
 
     /// A number of votes, if one is next.
-    fn number(&mut self) -> Result<Option<u32>, BadExpression> {
+    fn number(&mut self) -> Result<Option<u32>, ExpressionError> {
         let word = self.peek();
         if !word.starts_with(|c: char| c.is_ascii_digit()) {
             return Ok(None);
@@ -183,7 +183,7 @@ impl<'a> Parser<'a, '_> {
         }
     }
 
-    fn votes(&mut self) -> Result<Vec<(u32, Gate)>, BadExpression> {
+    fn votes(&mut self) -> Result<Vec<(u32, Gate)>, ExpressionError> {
         self.expect("(")?;
         let mut of = Vec::new();
         while of.is_empty() || self.take(",") {
@@ -201,8 +201,8 @@ impl<'a> Parser<'a, '_> {
 
     fn within(
         &mut self,
-        read: fn(&mut Self) -> Result<Gate, BadExpression>,
-    ) -> Result<Gate, BadExpression> {
+        read: fn(&mut Self) -> Result<Gate, ExpressionError>,
+    ) -> Result<Gate, ExpressionError> {
         if self.depth == DEPTH_MAX {
             return Err(self.wrong(format!("parentheses are nested more than {DEPTH_MAX} deep")));
         }

@@ -12,17 +12,17 @@ fn letter(name: &str) -> Result<NodeId, String> {
     }
 }
 
-fn parse(text: &str) -> Result<Quorums, BadExpression> {
-    Quorums::parse(text, &mut letter)
+fn parse(text: &str) -> Result<QuorumSystem, ExpressionError> {
+    QuorumSystem::parse(text, &mut letter)
 }
 
-fn read(text: &str) -> Quorums {
+fn read(text: &str) -> QuorumSystem {
     parse(text).unwrap_or_else(|error| panic!("{text}: {error}"))
 }
 
 /// The sets in letters.
-fn listed(quorums: &Quorums) -> Vec<String> {
-    let minimal = quorums.minimal().expect("few");
+fn listed(quorums: &QuorumSystem) -> Vec<String> {
+    let minimal = quorums.minimal_quorums().expect("few");
     minimal.iter().map(|set| set.iter().map(|node| node.to_string()).collect()).collect()
 }
 
@@ -61,7 +61,7 @@ fn mistakes_are_named_with_their_place() {
         ("1a", 1, "\"1a\" is not a node name: a name must begin with a letter"),
         ("é + ü*", 1, "there is no node é"),
     ] {
-        let expected = BadExpression { column, message: message.to_owned() };
+        let expected = ExpressionError { column, message: message.to_owned() };
         assert_eq!(parse(text), Err(expected), "{text}");
     }
     assert!(parse(&"(".repeat(60_000)).is_err());
@@ -69,35 +69,44 @@ fn mistakes_are_named_with_their_place() {
 
 #[test]
 fn sizes_are_those_of_the_papers() {
-    let least = |quorums: &Quorums| quorums.minimal().expect("few")[0].len();
+    let least = |quorums: &QuorumSystem| quorums.minimal_quorums().expect("few")[0].len();
     for (nodes, liars, size) in [(4, 1, 3), (7, 2, 5), (10, 3, 7)] {
-        let quorums = Quorums::dissemination(nodes, liars);
-        let shared = Quorums::meeting(&quorums, &quorums).expect("few").shared().len();
+        let quorums = QuorumSystem::dissemination(nodes, liars);
+        let shared = QuorumSystem::smallest_intersection(&quorums, &quorums)
+            .expect("few")
+            .intersection()
+            .len();
         assert_eq!((least(&quorums), shared), (size, usize::from(liars) + 1));
     }
-    let masking = Quorums::masking(5, 1);
-    let shared = Quorums::meeting(&masking, &masking).expect("few").shared().len();
+    let masking = QuorumSystem::masking(5, 1);
+    let shared =
+        QuorumSystem::smallest_intersection(&masking, &masking).expect("few").intersection().len();
     assert_eq!((least(&masking), shared), (4, 3));
     for side in 2..=5 {
-        let grid = Quorums::grid(side, side);
-        let minimal = grid.minimal().expect("few");
+        let grid = QuorumSystem::grid(side, side);
+        let minimal = grid.minimal_quorums().expect("few");
         assert_eq!(minimal.len(), usize::from(side * side));
         assert!(minimal.iter().all(|set| set.len() == usize::from(2 * side - 1)));
-        assert!(!Quorums::meeting(&grid, &grid).expect("few").shared().is_empty());
+        assert!(
+            !QuorumSystem::smallest_intersection(&grid, &grid)
+                .expect("few")
+                .intersection()
+                .is_empty()
+        );
     }
-    assert_eq!(Quorums::hierarchy(3, 3).minimal().map(|sets| sets.len()), Some(27));
-    assert_eq!(Quorums::majority(16).minimal().map(|sets| sets.len()), Some(11_440));
-    assert_eq!(Quorums::majority(30).minimal(), None);
+    assert_eq!(QuorumSystem::hierarchy(3, 3).minimal_quorums().map(|sets| sets.len()), Some(27));
+    assert_eq!(QuorumSystem::majority(16).minimal_quorums().map(|sets| sets.len()), Some(11_440));
+    assert_eq!(QuorumSystem::majority(30).minimal_quorums(), None);
 }
 
 #[test]
 fn quorums_that_miss_each_other_are_shown() {
-    let (reads, writes) = (Quorums::at_least(2, 5), Quorums::at_least(3, 5));
-    let missed = Quorums::meeting(&reads, &writes).expect("few");
-    assert!(missed.shared().is_empty());
+    let (reads, writes) = (QuorumSystem::at_least(2, 5), QuorumSystem::at_least(3, 5));
+    let missed = QuorumSystem::smallest_intersection(&reads, &writes).expect("few");
+    assert!(missed.intersection().is_empty());
     assert!(reads.is_quorum(missed.read) && writes.is_quorum(missed.write));
     // Flexible Paxos: q1 + q2 = n + 1 is enough.
-    assert_eq!(reads.dual(), Quorums::at_least(4, 5));
+    assert_eq!(reads.dual(), QuorumSystem::at_least(4, 5));
 }
 
 /// Expressions over eight nodes, some with a node in several places.
@@ -127,7 +136,7 @@ proptest! {
     #[test]
     fn minimal_quorums_and_duals_are_what_they_are_defined_to_be(text in expression()) {
         let quorums = read(&text);
-        let (minimal, dual) = (quorums.minimal().expect("few"), quorums.dual());
+        let (minimal, dual) = (quorums.minimal_quorums().expect("few"), quorums.dual());
         for bits in 0..256 {
             let (nodes, others) = (set(bits), set(!bits & 255));
             let has = minimal.iter().any(|quorum| quorum.minus(nodes).is_empty());
@@ -141,15 +150,15 @@ proptest! {
                 prop_assert!(!quorums.is_quorum(less));
             }
         }
-        let meeting = Quorums::meeting(&quorums, &dual).expect("few");
-        prop_assert!(!meeting.shared().is_empty());
+        let meeting = QuorumSystem::smallest_intersection(&quorums, &dual).expect("few");
+        prop_assert!(!meeting.intersection().is_empty());
     }
 
     #[test]
     fn what_is_written_is_read(text in expression()) {
         let quorums = read(&text);
         let again = read(&quorums.to_string());
-        prop_assert_eq!(again.minimal(), quorums.minimal());
+        prop_assert_eq!(again.minimal_quorums(), quorums.minimal_quorums());
     }
 
     #[test]

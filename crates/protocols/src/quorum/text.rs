@@ -1,10 +1,10 @@
 //! Formats quorum systems as expressions.
 
-use super::{Gate, Quorums, total};
+use super::{Gate, QuorumSystem, total};
 use std::fmt::{Display, Formatter, Result};
 
 /// Formats the system in the syntax of [`QuorumSystem::parse`], with nodes named A, B and so on.
-impl Display for Quorums {
+impl Display for QuorumSystem {
     fn fmt(&self, f: &mut Formatter<'_>) -> Result {
         self.0.write(f, false)
     }

@@ -1,10 +1,10 @@
 //! Enums that select one of several stores at run time, so that a program needs only one
 //! instantiation of the simulator for all of them.
 
-use crate::store::client::{OpId, Out, Outcome, Server, ServerEvent, Session};
+use crate::store::client::{OpId, Outcome, Server, ServerEffects, ServerEvent, Session};
 use crate::store::dynamo::Dynamo;
 use crate::store::raft::Raft;
-use machine::{NodeId, Reading, Time};
+use machine::{ClockReading, NodeId, Time};
 use std::hash::{Hash, Hasher};
 use std::ops::RangeInclusive;
 
@@ -49,8 +49,8 @@ macro_rules! one_of {
 
         /// Keeps a separate session for each store.
         impl<$first: Session, $($of: Session),+> Session for ($first, $($of),+) {
-            fn learn(&mut self, news: Self) {
-                $(self.$seen.learn(news.$seen);)+
+            fn merge(&mut self, news: Self) {
+                $(self.$seen.merge(news.$seen);)+
             }
         }
 
@@ -70,7 +70,7 @@ macro_rules! one_of {
                 }
             }
 
-            fn boot(&self, me: NodeId, disk: Self::Disk, out: &mut dyn Out<Self>) -> Self::State {
+            fn boot(&self, me: NodeId, disk: Self::Disk, out: &mut dyn ServerEffects<Self>) -> Self::State {
                 match self {
                     $(Self::$side(store) => {
                         let disk = if let $name::$side(disk) = disk { disk } else { Default::default() };
@@ -84,7 +84,7 @@ macro_rules! one_of {
                 me: NodeId,
                 state: &mut Self::State,
                 event: ServerEvent<Self>,
-                out: &mut dyn Out<Self>,
+                out: &mut dyn ServerEffects<Self>,
             ) {
                 match (self, state) {
                     $((Self::$side(store), $name::$side(state)) => {
@@ -108,16 +108,16 @@ macro_rules! one_of {
                 }
             }
 
-            fn takes(&self, node: NodeId, code: u32) -> bool {
+            fn accepts_command(&self, node: NodeId, code: u32) -> bool {
                 match self {
-                    $(Self::$side(store) => store.takes(node, code),)+
+                    $(Self::$side(store) => store.accepts_command(node, code),)+
                 }
             }
 
-            fn command(&self, state: &mut Self::State, out: &mut dyn Out<Self>) {
+            fn handle_command(&self, state: &mut Self::State, out: &mut dyn ServerEffects<Self>) {
                 match (self, state) {
                     $((Self::$side(store), $name::$side(state)) => {
-                        store.command(state, &mut $part(out));
+                        store.handle_command(state, &mut $part(out));
                     })+
                     _ => debug_assert!(false, "all servers are of one store"),
                 }
@@ -140,10 +140,10 @@ macro_rules! one_of {
 /// Declares the adapter that converts the effects of one store into those of the enum.
 macro_rules! part {
     ($name:ident ($($of:ident)+) $side:ident $mine:ident $seen:tt $part:ident) => {
-        struct $part<'a, $($of: Server),+>(&'a mut dyn Out<$name<$($of),+>>);
+        struct $part<'a, $($of: Server),+>(&'a mut dyn ServerEffects<$name<$($of),+>>);
 
-        impl<$($of: Server),+> Out<$mine> for $part<'_, $($of),+> {
-            fn clock(&self) -> Reading {
+        impl<$($of: Server),+> ServerEffects<$mine> for $part<'_, $($of),+> {
+            fn clock(&self) -> ClockReading {
                 self.0.clock()
             }
 
@@ -151,10 +151,10 @@ macro_rules! part {
                 self.0.send(to, $name::$side(peer));
             }
 
-            fn answer(&mut self, id: OpId, outcome: Outcome, seen: $mine::Session) {
+            fn respond(&mut self, id: OpId, outcome: Outcome, seen: $mine::Session) {
                 let mut all = <$name<$($of),+> as Server>::Session::default();
                 all.$seen = seen;
-                self.0.answer(id, outcome, all);
+                self.0.respond(id, outcome, all);
             }
 
             fn set_timer(&mut self, timer: $mine::Timer, after: RangeInclusive<Time>) {

@@ -1,10 +1,10 @@
 //! Clients of a replicated store, and the interface between clients and servers.
 
-mod ask;
+pub(crate) mod admission;
 mod display;
-pub(crate) mod gate;
+mod requests;
 
-use machine::{Effects, Event, Machine, NodeId, Ratio, Reading, Time};
+use machine::{ClockReading, Effects, Event, Machine, NodeId, Ratio, Time};
 use std::hash::Hash;
 use std::ops::RangeInclusive;
 
@@ -62,18 +62,18 @@ pub enum Outcome {
 /// "Session guarantees", PDIS).
 pub trait Session: Clone + Default + Eq + Hash + Ord {
     /// Merges the token from a response into this token.
-    fn learn(&mut self, news: Self);
+    fn merge(&mut self, news: Self);
 }
 
 /// The empty token, for stores without session guarantees.
 impl Session for () {
-    fn learn(&mut self, (): ()) {}
+    fn merge(&mut self, (): ()) {}
 }
 
 /// A message in a system of servers and clients. `P` is the type of messages between servers, and
 /// `C` is the session token.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Wire<P, C = ()> {
+pub enum WireMessage<P, C = ()> {
     /// A request from a client to a server.
     Request(OpId, Op, C),
     /// A response from a server to a client.
@@ -120,7 +120,7 @@ pub trait Server: Clone {
     }
 
     /// Starts a server from its disk. See [`Machine::boot`].
-    fn boot(&self, me: NodeId, disk: Self::Disk, out: &mut dyn Out<Self>) -> Self::State;
+    fn boot(&self, me: NodeId, disk: Self::Disk, out: &mut dyn ServerEffects<Self>) -> Self::State;
 
     /// Handles one event. See [`Machine::step`].
     fn step(
@@ -128,16 +128,16 @@ pub trait Server: Clone {
         me: NodeId,
         state: &mut Self::State,
         event: ServerEvent<Self>,
-        out: &mut dyn Out<Self>,
+        out: &mut dyn ServerEffects<Self>,
     );
 
     /// Returns true if `node` accepts the external command with this code. By default a server
     /// accepts no commands.
-    fn takes(&self, _node: NodeId, _code: u32) -> bool {
+    fn accepts_command(&self, _node: NodeId, _code: u32) -> bool {
         false
     }
     /// Handles an external command that the server [accepts](Self::accepts_command).
-    fn command(&self, _state: &mut Self::State, _out: &mut dyn Out<Self>) {}
+    fn handle_command(&self, _state: &mut Self::State, _out: &mut dyn ServerEffects<Self>) {}
 
     /// Returns the state that survives a crash. See [`Machine::crash`].
     fn crash(&self, state: Self::State) -> Self::Disk;
@@ -145,11 +145,11 @@ pub trait Server: Clone {
 
 /// The context of one step of a server. A protocol implements its event handlers as methods of this
 /// type.
-pub(crate) struct Turn<'a, S: Server> {
+pub(crate) struct StepContext<'a, S: Server> {
     pub server: &'a S,
     pub me: NodeId,
     pub state: &'a mut S::State,
-    pub out: &'a mut dyn Out<S>,
+    pub out: &'a mut dyn ServerEffects<S>,
 }
 
 /// Returns the server for a client that moves to the next server in the ring after each operation.
@@ -173,16 +173,16 @@ pub enum ServerEvent<S: Server> {
 
 /// The destination of the effects of a server `S`: either its system, or another server that wraps
 /// it.
-pub trait Out<S: Server> {
+pub trait ServerEffects<S: Server> {
     /// Returns the reading of the local clock. See [`Effects::clock`].
-    fn clock(&self) -> Reading {
+    fn clock(&self) -> ClockReading {
         debug_assert!(!S::READS_CLOCK, "whoever drives this server shows it no clock");
-        Reading::default()
+        ClockReading::default()
     }
     /// Sends a message to another server.
     fn send(&mut self, to: NodeId, peer: S::Peer);
     /// Sends a response and a session token to a client.
-    fn answer(&mut self, id: OpId, outcome: Outcome, seen: S::Session);
+    fn respond(&mut self, id: OpId, outcome: Outcome, seen: S::Session);
     /// Sets a timer. See [`Effects::set_timer`].
     fn set_timer(&mut self, timer: S::Timer, after: RangeInclusive<Time>);
     /// Cancels a timer. See [`Effects::cancel_timer`].
@@ -193,17 +193,17 @@ pub trait Out<S: Server> {
     fn note(&mut self, note: S::Note);
 }
 
-impl<S: Server> Out<S> for Effects<System<S>> {
-    fn clock(&self) -> Reading {
+impl<S: Server> ServerEffects<S> for Effects<System<S>> {
+    fn clock(&self) -> ClockReading {
         self.clock()
     }
 
     fn send(&mut self, to: NodeId, peer: S::Peer) {
-        self.send(to, Wire::Peer(peer));
+        self.send(to, WireMessage::Peer(peer));
     }
 
-    fn answer(&mut self, id: OpId, outcome: Outcome, seen: S::Session) {
-        self.send(id.client, Wire::Response(id, outcome, seen));
+    fn respond(&mut self, id: OpId, outcome: Outcome, seen: S::Session) {
+        self.send(id.client, WireMessage::Response(id, outcome, seen));
     }
 
     fn set_timer(&mut self, timer: S::Timer, after: RangeInclusive<Time>) {
@@ -330,14 +330,14 @@ pub enum Pace {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct ClientState<C = ()> {
     number: u32,
-    pending: Option<Pending>,
+    pending: Option<PendingOp>,
     queue: Vec<u32>,
     seen: C,
 }
 
 /// The operation for which a client awaits a response.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-struct Pending {
+struct PendingOp {
     op: Op,
     attempt: u8,
 }
@@ -354,13 +354,13 @@ impl<C> ClientState<C> {
 
     /// Returns the number of operations that the client has started.
     #[must_use]
-    pub fn begun(&self) -> u32 {
+    pub fn op_count(&self) -> u32 {
         self.number
     }
 
     /// Returns the client's session token.
     #[must_use]
-    pub fn seen(&self) -> &C {
+    pub fn session(&self) -> &C {
         &self.seen
     }
 }
@@ -404,7 +404,7 @@ impl<S: Server> Machine for System<S> {
 
     type State = Process<S::State, S::Session>;
     type Disk = ProcessDisk<S::Disk, S::Session>;
-    type Msg = Wire<S::Peer, S::Session>;
+    type Msg = WireMessage<S::Peer, S::Session>;
     type Timer = Timer<S::Timer>;
     type Note = Note<S::Note>;
 
@@ -434,15 +434,15 @@ impl<S: Server> Machine for System<S> {
             Process::Client(client) => return self.step_client(me, client, event, out),
         };
         let event = match event {
-            Event::Message { from, msg: Wire::Peer(msg) } => ServerEvent::Peer(from, msg),
-            Event::Message { msg: Wire::Request(id, op, seen), .. } => {
+            Event::Message { from, msg: WireMessage::Peer(msg) } => ServerEvent::Peer(from, msg),
+            Event::Message { msg: WireMessage::Request(id, op, seen), .. } => {
                 ServerEvent::Request(id, op, seen)
             }
             Event::Timeout(Timer::Server(timer)) => ServerEvent::Timeout(timer),
             Event::Chosen(pick) => ServerEvent::Chosen(pick),
             Event::Command(code) => {
-                if self.server.takes(me, code) {
-                    self.server.command(server, out);
+                if self.server.accepts_command(me, code) {
+                    self.server.handle_command(server, out);
                 }
                 return;
             }

@@ -36,18 +36,18 @@ pub mod merkle;
 
 mod version;
 
+mod anti_entropy;
 mod coordinator;
 mod replica;
 mod state;
-mod sync;
 
 mod display;
-mod few;
+mod small_list;
 
 pub use state::{Disk, Hint, State};
-pub use version::{Conflict, Dot, Sibling, VersionVector, Versions};
+pub use version::{ConflictResolution, Dot, Sibling, VersionVector, Versions};
 
-use crate::store::client::{self, Key, OpId, Out, Outcome, Server, ServerEvent, Value};
+use crate::store::client::{self, Key, OpId, Outcome, Server, ServerEffects, ServerEvent, Value};
 use machine::{NodeId, NodeSet, Time};
 use merkle::Branch;
 use std::ops::RangeInclusive;
@@ -64,7 +64,7 @@ pub struct Dynamo {
     /// W, the number of acknowledgements that a write needs.
     pub w: u8,
     /// The policy for concurrent writes.
-    pub conflict: Conflict,
+    pub conflict: ConflictResolution,
     /// True if a read repairs the stale replicas that it finds.
     pub read_repair: bool,
     /// True if fallback replicas for suspected owners count towards R and W. Requires `handoff`.
@@ -93,7 +93,7 @@ impl Default for Dynamo {
             n: 3,
             r: 2,
             w: 2,
-            conflict: Conflict::Siblings,
+            conflict: ConflictResolution::Siblings,
             read_repair: true,
             sloppy: true,
             handoff: Some(Time::ms(500)),
@@ -108,7 +108,7 @@ impl Default for Dynamo {
 impl Dynamo {
     /// Returns the preference list of `key`: all servers in ring order, with the owners first (sec.
     /// 4.3). The list of key k starts at server k modulo the number of servers.
-    pub fn ring(&self, key: Key) -> impl Iterator<Item = NodeId> {
+    pub fn preference_list(&self, key: Key) -> impl Iterator<Item = NodeId> {
         let servers = u16::from(self.servers.max(1));
         let first = u16::from(key) % servers;
         (0..servers).map(move |step| NodeId(((first + step) % servers) as u8))
@@ -116,7 +116,7 @@ impl Dynamo {
 
     /// Returns the owners of `key`: the first N servers of its preference list.
     pub fn owners(&self, key: Key) -> impl Iterator<Item = NodeId> {
-        self.ring(key).take(self.copies())
+        self.preference_list(key).take(self.copies())
     }
 
     /// Returns true if `server` is an owner of `key`.
@@ -169,7 +169,7 @@ impl Dynamo {
 
 /// A message between servers.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Peer {
+pub enum PeerMessage {
     /// A request to store a write.
     Put {
         /// The client operation.
@@ -337,14 +337,14 @@ pub enum Note {
 impl Server for Dynamo {
     type State = State;
     type Disk = Disk;
-    type Peer = Peer;
+    type Peer = PeerMessage;
     type Timer = Timer;
     type Note = Note;
     type Session = ();
 
-    fn boot(&self, me: NodeId, disk: Disk, out: &mut dyn Out<Self>) -> State {
+    fn boot(&self, me: NodeId, disk: Disk, out: &mut dyn ServerEffects<Self>) -> State {
         let mut state = State { disk, suspected: NodeSet::default(), pending: Vec::new() };
-        let mut turn = Turn { server: self, me, state: &mut state, out };
+        let mut turn = StepContext { server: self, me, state: &mut state, out };
         turn.arm_anti_entropy();
         turn.arm_handoff();
         state
@@ -355,9 +355,9 @@ impl Server for Dynamo {
         me: NodeId,
         state: &mut State,
         event: ServerEvent<Self>,
-        out: &mut dyn Out<Self>,
+        out: &mut dyn ServerEffects<Self>,
     ) {
-        let mut turn = Turn { server: self, me, state, out };
+        let mut turn = StepContext { server: self, me, state, out };
         match event {
             ServerEvent::Request(op, what, ()) => turn.request(op, what),
             ServerEvent::Peer(from, peer) => {
@@ -376,32 +376,34 @@ impl Server for Dynamo {
     }
 }
 
-type Turn<'a> = client::Turn<'a, Dynamo>;
+type StepContext<'a> = client::StepContext<'a, Dynamo>;
 
-impl Turn<'_> {
-    fn peer(&mut self, from: NodeId, peer: Peer) {
+impl StepContext<'_> {
+    fn peer(&mut self, from: NodeId, peer: PeerMessage) {
         match peer {
-            Peer::Put { op, key, versions, owner } => self.put(from, op, (key, &versions), owner),
-            Peer::PutAck { op, key, floor } => self.acknowledged(from, op, key, floor),
-            Peer::Get { op, key } => {
-                let versions = self.known(key);
-                self.send(from, Peer::Got { op, versions });
+            PeerMessage::Put { op, key, versions, owner } => {
+                self.put(from, op, (key, &versions), owner)
             }
-            Peer::Got { op, versions } => self.got(from, op, &versions),
-            Peer::Repair { key, versions } => self.join(key, &versions),
-            Peer::Handoff { key, versions } => self.take_hint(from, key, &versions),
-            Peer::HandoffAck { key, digest } => self.drop_hint(from, key, digest),
-            Peer::Compare(hashes) => self.compare(from, &hashes),
-            Peer::Exchange { copies, answer } => self.exchange(from, &copies, answer),
+            PeerMessage::PutAck { op, key, floor } => self.acknowledged(from, op, key, floor),
+            PeerMessage::Get { op, key } => {
+                let versions = self.known(key);
+                self.send(from, PeerMessage::Got { op, versions });
+            }
+            PeerMessage::Got { op, versions } => self.got(from, op, &versions),
+            PeerMessage::Repair { key, versions } => self.join(key, &versions),
+            PeerMessage::Handoff { key, versions } => self.take_hint(from, key, &versions),
+            PeerMessage::HandoffAck { key, digest } => self.drop_hint(from, key, digest),
+            PeerMessage::Compare(hashes) => self.compare(from, &hashes),
+            PeerMessage::Exchange { copies, answer } => self.exchange(from, &copies, answer),
         }
     }
 
-    fn send(&mut self, to: NodeId, peer: Peer) {
+    fn send(&mut self, to: NodeId, peer: PeerMessage) {
         self.out.send(to, peer);
     }
 
     fn respond(&mut self, op: OpId, outcome: Outcome) {
-        self.out.answer(op, outcome, ());
+        self.out.respond(op, outcome, ());
     }
 
     fn set_timer(&mut self, timer: Timer, after: RangeInclusive<Time>) {

@@ -26,20 +26,20 @@
 
 pub mod invariants;
 
+mod commit;
 mod log;
-mod propose;
-mod recover;
+mod recovery;
 
 mod display;
-mod execute;
+mod execution;
 
 pub use log::{Command, CommandId, Deps, Disk, Phase, Proposal, SERVERS_MAX};
 
 use crate::latency;
-use crate::store::client::{self, Key, OpId, Out, Server, ServerEvent};
+use crate::store::client::{self, Key, OpId, Server, ServerEffects, ServerEvent};
 use log::Session;
 use machine::{NodeId, NodeSet, Time};
-use recover::{Report, Validation};
+use recovery::{Report, Validation};
 use std::ops::RangeInclusive;
 
 /// A ballot number for one command. Ballot 0 belongs to the coordinator. A higher ballot `b`
@@ -94,18 +94,20 @@ impl EPaxos {
     /// majority. Execution may wait longer for dependencies.
     #[must_use]
     pub fn commit_latency(&self, round_trips: &[Time], conflict: bool) -> Option<Time> {
-        let fast = latency::wait(round_trips, |answered| answered.len() >= self.fast_quorum())?;
+        let fast =
+            latency::quorum_latency(round_trips, |answered| answered.len() >= self.fast_quorum())?;
         if !conflict {
             return Some(fast);
         }
-        let slow = latency::wait(round_trips, |answered| answered.len() >= self.majority())?;
+        let slow =
+            latency::quorum_latency(round_trips, |answered| answered.len() >= self.majority())?;
         Some(fast + slow)
     }
 }
 
 /// A message between servers. All names except [`PeerMessage::Waiting`] are those of the paper.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Peer {
+pub enum PeerMessage {
     /// A new command with the conflicts that its coordinator knows.
     PreAccept(CommandId, Command, Deps),
     /// The reply to `PreAccept`, which adds the conflicts that the sender knows.
@@ -131,7 +133,7 @@ pub enum Peer {
     Waiting(CommandId, u8),
 }
 
-impl Peer {
+impl PeerMessage {
     /// Returns the id of the command that the message concerns.
     #[must_use]
     pub fn id(&self) -> CommandId {
@@ -178,7 +180,7 @@ pub enum Note {
 pub struct State {
     disk: Disk,
     /// The commands that the server is trying to commit, sorted by id.
-    leads: Vec<Lead>,
+    leads: Vec<CommitAttempt>,
     /// The keys whose recovery timer is running, in ascending order.
     watched: Vec<Key>,
     recoveries: u32,
@@ -186,14 +188,14 @@ pub struct State {
 
 /// A server's attempt to commit a command in one ballot.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-struct Lead {
+struct CommitAttempt {
     id: CommandId,
     ballot: Ballot,
-    step: Step,
+    step: AttemptPhase,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-enum Step {
+enum AttemptPhase {
     /// Collecting conflicts: the servers that replied, and the union of their dependencies.
     PreAccept(NodeSet, Deps),
     /// Collecting votes: the servers that voted.
@@ -215,31 +217,35 @@ impl State {
     /// obsolete, or if this server has already committed the command, which the sender will also
     /// learn.
     #[must_use]
-    pub fn ignores(&self, peer: &Peer) -> bool {
+    pub fn ignores(&self, peer: &PeerMessage) -> bool {
         let id = peer.id();
         let instance = self.disk.instance(id);
-        let leads = |ballot: Ballot, is: fn(&Step) -> bool| {
+        let leads = |ballot: Ballot, is: fn(&AttemptPhase) -> bool| {
             self.leads.iter().any(|lead| lead.id == id && lead.ballot == ballot && is(&lead.step))
         };
         instance.is_committed()
             || match peer {
-                Peer::PreAccept(..) => instance.ballot > 0 || instance.phase > Phase::PreAccepted,
-                Peer::PreAcceptOk(..) => !leads(0, |step| matches!(step, Step::PreAccept(..))),
-                Peer::AcceptOk(_, ballot) => {
-                    !leads(*ballot, |step| matches!(step, Step::Accept(_)))
+                PeerMessage::PreAccept(..) => {
+                    instance.ballot > 0 || instance.phase > Phase::PreAccepted
                 }
-                Peer::RecoverOk(_, ballot, _) => {
-                    !leads(*ballot, |step| matches!(step, Step::Recover(_) | Step::Validate(_)))
+                PeerMessage::PreAcceptOk(..) => {
+                    !leads(0, |step| matches!(step, AttemptPhase::PreAccept(..)))
                 }
-                Peer::ValidateOk(_, ballot, ..) => {
-                    !leads(*ballot, |step| matches!(step, Step::Validate(_)))
+                PeerMessage::AcceptOk(_, ballot) => {
+                    !leads(*ballot, |step| matches!(step, AttemptPhase::Accept(_)))
                 }
-                Peer::Recover(_, ballot) => instance.ballot >= *ballot,
-                Peer::Accept(_, ballot, _) | Peer::Validate(_, ballot, ..) => {
+                PeerMessage::RecoverOk(_, ballot, _) => !leads(*ballot, |step| {
+                    matches!(step, AttemptPhase::Recover(_) | AttemptPhase::Validate(_))
+                }),
+                PeerMessage::ValidateOk(_, ballot, ..) => {
+                    !leads(*ballot, |step| matches!(step, AttemptPhase::Validate(_)))
+                }
+                PeerMessage::Recover(_, ballot) => instance.ballot >= *ballot,
+                PeerMessage::Accept(_, ballot, _) | PeerMessage::Validate(_, ballot, ..) => {
                     instance.ballot > *ballot
                 }
-                Peer::Waiting(_, alike) => instance.waits >= *alike,
-                Peer::Commit(..) => false,
+                PeerMessage::Waiting(_, alike) => instance.waits >= *alike,
+                PeerMessage::Commit(..) => false,
             }
     }
 
@@ -253,16 +259,16 @@ impl State {
 impl Server for EPaxos {
     type State = State;
     type Disk = Disk;
-    type Peer = Peer;
+    type Peer = PeerMessage;
     type Timer = Timer;
     type Note = Note;
     type Session = ();
 
-    fn boot(&self, me: NodeId, disk: Disk, out: &mut dyn Out<Self>) -> State {
+    fn boot(&self, me: NodeId, disk: Disk, out: &mut dyn ServerEffects<Self>) -> State {
         debug_assert!(me.0 < self.servers, "{me} is no server");
         let mut state = State { disk, leads: Vec::new(), watched: Vec::new(), recoveries: 0 };
         let keys: Vec<Key> = state.disk.keys().collect();
-        let mut turn = Turn { server: self, me, state: &mut state, out };
+        let mut turn = StepContext { server: self, me, state: &mut state, out };
         keys.into_iter().for_each(|key| turn.watch(key, false));
         state
     }
@@ -272,9 +278,9 @@ impl Server for EPaxos {
         me: NodeId,
         state: &mut State,
         event: ServerEvent<Self>,
-        out: &mut dyn Out<Self>,
+        out: &mut dyn ServerEffects<Self>,
     ) {
-        let mut turn = Turn { server: self, me, state, out };
+        let mut turn = StepContext { server: self, me, state, out };
         match event {
             ServerEvent::Request(op, what, ()) => turn.request(op, what),
             ServerEvent::Peer(from, peer) => turn.peer(from, peer),
@@ -288,26 +294,26 @@ impl Server for EPaxos {
     }
 }
 
-type Turn<'a> = client::Turn<'a, EPaxos>;
+type StepContext<'a> = client::StepContext<'a, EPaxos>;
 
-impl Turn<'_> {
-    fn peer(&mut self, from: NodeId, peer: Peer) {
+impl StepContext<'_> {
+    fn peer(&mut self, from: NodeId, peer: PeerMessage) {
         let key = peer.id().key;
         match peer {
-            Peer::PreAccept(id, command, deps) => self.pre_accept(from, id, command, deps),
-            Peer::PreAcceptOk(id, deps) => self.pre_accepted(from, id, deps),
-            Peer::Accept(id, ballot, proposal) => self.accept(from, id, ballot, proposal),
-            Peer::AcceptOk(id, ballot) => self.accepted(from, id, ballot),
-            Peer::Commit(id, proposal) => self.commit(id, proposal),
-            Peer::Recover(id, ballot) => self.promise(from, id, ballot),
-            Peer::RecoverOk(id, ballot, report) => self.reported(from, id, ballot, report),
-            Peer::Validate(id, ballot, command, deps) => {
+            PeerMessage::PreAccept(id, command, deps) => self.pre_accept(from, id, command, deps),
+            PeerMessage::PreAcceptOk(id, deps) => self.pre_accepted(from, id, deps),
+            PeerMessage::Accept(id, ballot, proposal) => self.accept(from, id, ballot, proposal),
+            PeerMessage::AcceptOk(id, ballot) => self.accepted(from, id, ballot),
+            PeerMessage::Commit(id, proposal) => self.commit(id, proposal),
+            PeerMessage::Recover(id, ballot) => self.promise(from, id, ballot),
+            PeerMessage::RecoverOk(id, ballot, report) => self.reported(from, id, ballot, report),
+            PeerMessage::Validate(id, ballot, command, deps) => {
                 self.validate(from, id, ballot, (command, deps));
             }
-            Peer::ValidateOk(id, ballot, doubts, refuted) => {
+            PeerMessage::ValidateOk(id, ballot, doubts, refuted) => {
                 self.validated(from, id, ballot, (doubts, refuted));
             }
-            Peer::Waiting(id, alike) => self.others_wait(id, alike),
+            PeerMessage::Waiting(id, alike) => self.others_wait(id, alike),
         }
         self.watch(key, false);
     }
@@ -337,8 +343,8 @@ impl Turn<'_> {
     }
 
     /// Gets a command committed from now on, or in another way than before.
-    fn take(&mut self, id: CommandId, ballot: Ballot, step: Step) {
-        let lead = Lead { id, ballot, step };
+    fn take(&mut self, id: CommandId, ballot: Ballot, step: AttemptPhase) {
+        let lead = CommitAttempt { id, ballot, step };
         match self.state.leads.binary_search_by_key(&id, |lead| lead.id) {
             Ok(at) => self.state.leads[at] = lead,
             Err(at) => self.state.leads.insert(at, lead),
@@ -359,7 +365,7 @@ impl Turn<'_> {
         NodeSet::first(self.server.servers.into()).without(self.me)
     }
 
-    fn send(&mut self, to: NodeSet, peer: &Peer) {
+    fn send(&mut self, to: NodeSet, peer: &PeerMessage) {
         to.iter().for_each(|server| self.out.send(server, peer.clone()));
     }
 }

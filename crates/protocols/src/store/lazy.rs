@@ -20,11 +20,11 @@
 pub mod invariants;
 
 use crate::store::client::{self, Key, Op, OpId, Outcome, Server, ServerEvent, Value};
-use machine::{NodeId, NodeSet, Reading, Time};
+use machine::{ClockReading, NodeId, NodeSet, Time};
 
 /// The configuration, the same at every server.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Lazy {
+pub struct LazyReplication {
     /// The number of servers.
     pub servers: u8,
     /// The interval between a server's anti-entropy exchanges with the next server.
@@ -70,7 +70,7 @@ pub struct Entry {
 
 /// A message that carries entries from one server to another.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Peer {
+pub struct PeerMessage {
     /// All of the sender's entries, or only the new ones.
     pub entries: Vec<Entry>,
     /// True if the receiver should reply with the entries that the sender lacks.
@@ -119,7 +119,7 @@ impl State {
     }
 }
 
-impl Lazy {
+impl LazyReplication {
     /// Creates a configuration with every mechanism enabled and an anti-entropy interval of 200 ms.
     #[must_use]
     pub fn new(servers: u8) -> Self {
@@ -155,17 +155,17 @@ impl Lazy {
     }
 }
 
-impl Server for Lazy {
+impl Server for LazyReplication {
     type State = State;
     type Disk = State;
-    type Peer = Peer;
+    type Peer = PeerMessage;
     type Timer = Timer;
     type Note = Note;
     type Session = ();
 
     const READS_CLOCK: bool = true;
 
-    fn boot(&self, _: NodeId, disk: State, out: &mut dyn client::Out<Self>) -> State {
+    fn boot(&self, _: NodeId, disk: State, out: &mut dyn client::ServerEffects<Self>) -> State {
         out.set_timer(Timer::Exchange, self.exchange..=self.exchange);
         disk
     }
@@ -175,13 +175,13 @@ impl Server for Lazy {
         me: NodeId,
         state: &mut State,
         event: ServerEvent<Self>,
-        out: &mut dyn client::Out<Self>,
+        out: &mut dyn client::ServerEffects<Self>,
     ) {
-        let mut turn = Turn { server: self, me, state, out };
+        let mut turn = StepContext { server: self, me, state, out };
         match event {
             ServerEvent::Request(op, Op::Read(key), ()) => {
                 let value = turn.state.entry(key).map_or(0, |entry| entry.value);
-                turn.out.answer(op, Outcome::Read(value, 1), ());
+                turn.out.respond(op, Outcome::Read(value, 1), ());
             }
             ServerEvent::Request(op, Op::Write(key, value), ()) => turn.request(op, (key, value)),
             ServerEvent::Peer(from, peer) => turn.hear(from, peer),
@@ -196,9 +196,9 @@ impl Server for Lazy {
     }
 }
 
-type Turn<'a> = client::Turn<'a, Lazy>;
+type StepContext<'a> = client::StepContext<'a, LazyReplication>;
 
-impl Turn<'_> {
+impl StepContext<'_> {
     /// A client writes, or asks again.
     fn request(&mut self, op: OpId, what: (Key, Value)) {
         let last = self.state.writes.iter().find(|write| write.op.client == op.client);
@@ -214,14 +214,14 @@ impl Turn<'_> {
     /// Answers a write; if its timestamp may lie ahead of some clock, once it does not.
     fn acknowledge(&mut self, op: OpId) {
         let Some(write) = self.state.writes.iter_mut().find(|write| write.op == op) else { return };
-        let Reading { time, uncertainty } = self.out.clock();
+        let ClockReading { time, uncertainty } = self.out.clock();
         let passed = write.stamp.time + uncertainty;
         if time <= passed && self.server.has(Mechanism::CommitWait) {
             let wait = passed - time + Time::us(1);
             return self.out.set_timer(Timer::Sure(op), wait..=wait);
         }
         write.acknowledged = true;
-        self.out.answer(op, Outcome::Written, ());
+        self.out.respond(op, Outcome::Written, ());
     }
 
     /// Writes, and tells all others.
@@ -234,7 +234,7 @@ impl Turn<'_> {
         let entry = Entry { key, stamp, value, after };
         self.server.take(self.state, entry.clone());
         for other in NodeSet::first(self.server.servers.into()).without(self.me).iter() {
-            self.out.send(other, Peer { entries: vec![entry.clone()], compares: false });
+            self.out.send(other, PeerMessage { entries: vec![entry.clone()], compares: false });
         }
         stamp
     }
@@ -252,12 +252,12 @@ impl Turn<'_> {
             }
         }
         let next = NodeId((self.me.0 + 1) % self.server.servers);
-        self.out.send(next, Peer { entries: self.state.entries.clone(), compares: true });
+        self.out.send(next, PeerMessage { entries: self.state.entries.clone(), compares: true });
         self.out.set_timer(Timer::Exchange, self.server.exchange..=self.server.exchange);
     }
 
     /// Takes in what another one has, and says what it lacks if it asks.
-    fn hear(&mut self, from: NodeId, Peer { entries, compares }: Peer) {
+    fn hear(&mut self, from: NodeId, PeerMessage { entries, compares }: PeerMessage) {
         if compares {
             let knows = |ours: &&Entry| {
                 entries.iter().any(|one| one.key == ours.key && one.stamp >= ours.stamp)
@@ -265,7 +265,7 @@ impl Turn<'_> {
             let lacks = self.state.entries.iter().filter(|ours| !knows(ours));
             let lacks: Vec<Entry> = lacks.cloned().collect();
             if !lacks.is_empty() {
-                self.out.send(from, Peer { entries: lacks, compares: false });
+                self.out.send(from, PeerMessage { entries: lacks, compares: false });
             }
         }
         // In the order in which the other one has them: causes come first.

@@ -11,7 +11,7 @@
 mod display;
 mod latency;
 mod lease;
-mod noted;
+mod lease_notes;
 mod read;
 
 use crate::store::client::{self, Key, Op, OpId, Outcome, Server, ServerEvent, Session};
@@ -19,7 +19,7 @@ use crate::store::raft::{self, Index, Message, Raft};
 use machine::{NodeId, Ratio, Time};
 use std::ops::RangeInclusive;
 
-type Out<'a> = dyn client::Out<Levels> + 'a;
+type LevelsEffects<'a> = dyn client::ServerEffects<Levels> + 'a;
 
 /// The log length before compaction under snapshot reads. Compaction discards older states.
 const SNAPSHOTS_KEPT: u32 = 1_024;
@@ -32,7 +32,7 @@ pub struct Levels {
     /// The consistency level of reads.
     pub level: Level,
     /// The condition for acknowledging a write.
-    pub acknowledged: Acknowledged,
+    pub acknowledged: WriteConcern,
     /// The initial leader.
     pub leader: NodeId,
     /// True if clients move to the next replica after each operation.
@@ -96,7 +96,7 @@ pub enum Level {
 
 /// The condition for acknowledging a write.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Acknowledged {
+pub enum WriteConcern {
     /// A majority has stored the write, so a change of leader cannot lose it.
     ByMajority,
     /// The leader has stored the write, as with MongoDB's `w: 1`. The write can be lost if the
@@ -107,7 +107,7 @@ pub enum Acknowledged {
 
 /// A message between servers.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Peer {
+pub enum PeerMessage {
     /// A Raft message.
     Raft(Message),
     /// A read that a home replica forwards to the leader.
@@ -165,21 +165,21 @@ impl State {
 
     /// Returns true if a message can have no effect on this server, now or later.
     #[must_use]
-    pub fn ignores(&self, msg: &Peer) -> bool {
-        matches!(msg, Peer::Raft(msg) if self.raft.ignores(msg))
+    pub fn ignores(&self, msg: &PeerMessage) -> bool {
+        matches!(msg, PeerMessage::Raft(msg) if self.raft.ignores(msg))
     }
 }
 
 /// A client's session token.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Seen {
+pub struct SessionToken {
     /// The number of the client's last snapshot. It is 0 except under [`Level::Snapshot`].
     snapshot: u32,
     /// The log position that the client has observed.
     at: Index,
 }
 
-impl Seen {
+impl SessionToken {
     /// A position in the log, outside any snapshot.
     pub(crate) fn at(at: Index) -> Self {
         Self { snapshot: 0, at }
@@ -190,8 +190,8 @@ impl Seen {
     }
 }
 
-impl Session for Seen {
-    fn learn(&mut self, news: Self) {
+impl Session for SessionToken {
+    fn merge(&mut self, news: Self) {
         *self = news.max(*self);
     }
 }
@@ -208,7 +208,7 @@ impl Levels {
         Self {
             raft,
             level,
-            acknowledged: Acknowledged::ByMajority,
+            acknowledged: WriteConcern::ByMajority,
             leader: NodeId(0),
             clients_move: false,
             drift: Ratio::ppm(200),
@@ -219,20 +219,20 @@ impl Levels {
 impl Server for Levels {
     type State = State;
     type Disk = Disk;
-    type Peer = Peer;
+    type Peer = PeerMessage;
     type Timer = Timer;
     type Note = raft::Note;
-    type Session = Seen;
+    type Session = SessionToken;
 
     fn route(&self, home: NodeId, id: OpId) -> NodeId {
         if self.clients_move { client::next_home(home, id, self.raft.servers) } else { home }
     }
 
-    fn boot(&self, me: NodeId, disk: Disk, out: &mut Out) -> State {
-        let mut part = Part { out, replies: Vec::new() };
+    fn boot(&self, me: NodeId, disk: Disk, out: &mut LevelsEffects) -> State {
+        let mut part = EffectsAdapter { out, replies: Vec::new() };
         let mut raft = self.raft.boot(me, disk.raft, &mut part);
         if me == self.leader {
-            self.raft.stand_at_once(&raft, &mut part);
+            self.raft.campaign_immediately(&raft, &mut part);
         }
         if self.leases() {
             debug_assert!(self.raft.pre_vote, "without it nobody remembers whom it promised to");
@@ -243,7 +243,13 @@ impl Server for Levels {
         State { raft, reads: Vec::new(), answered: Vec::new(), freshness }
     }
 
-    fn step(&self, _me: NodeId, state: &mut State, event: ServerEvent<Self>, out: &mut Out) {
+    fn step(
+        &self,
+        _me: NodeId,
+        state: &mut State,
+        event: ServerEvent<Self>,
+        out: &mut LevelsEffects,
+    ) {
         let before = self.lease_status(state);
         match event {
             ServerEvent::Request(id, Op::Read(key), seen) => {
@@ -253,20 +259,22 @@ impl Server for Levels {
                 let request = ServerEvent::Request(id, write, ());
                 self.replicate(state, request, Some((id.client, id)), out);
             }
-            ServerEvent::Peer(from, Peer::Raft(msg)) => self.hear(state, from, msg, out),
-            ServerEvent::Peer(from, Peer::Read(id, key)) => self.lead(state, (from, id, key), out),
-            ServerEvent::Peer(_, Peer::Outcome(id, outcome, at)) => {
-                out.answer(id, outcome, self.seen(id, outcome, at));
+            ServerEvent::Peer(from, PeerMessage::Raft(msg)) => self.hear(state, from, msg, out),
+            ServerEvent::Peer(from, PeerMessage::Read(id, key)) => {
+                self.lead(state, (from, id, key), out)
             }
-            ServerEvent::Peer(from, Peer::HowFar(question)) => {
+            ServerEvent::Peer(_, PeerMessage::Outcome(id, outcome, at)) => {
+                out.respond(id, outcome, self.seen(id, outcome, at));
+            }
+            ServerEvent::Peer(from, PeerMessage::HowFar(question)) => {
                 self.tell(state, from, question, out);
             }
-            ServerEvent::Peer(_, Peer::SoFar(question, index)) => {
+            ServerEvent::Peer(_, PeerMessage::SoFar(question, index)) => {
                 state.freshness.hear(question, index);
             }
             ServerEvent::Timeout(Timer::HowFar) => self.ask(state, out),
             ServerEvent::Timeout(Timer::Raft(timer)) => {
-                if timer == raft::Timer::Heartbeat && state.raft.leads() && self.leases() {
+                if timer == raft::Timer::Heartbeat && state.raft.is_leader() && self.leases() {
                     state.raft.next_round();
                 }
                 self.replicate(state, ServerEvent::Timeout(timer), None, out);
@@ -283,7 +291,7 @@ impl Server for Levels {
 }
 
 impl Levels {
-    fn hear(&self, state: &mut State, from: NodeId, msg: Message, out: &mut Out) {
+    fn hear(&self, state: &mut State, from: NodeId, msg: Message, out: &mut LevelsEffects) {
         // Who holds a lease was promised that nobody else is elected meanwhile (thesis 4.2.3, 6.4.1).
         if self.leases() && matches!(msg, Message::RequestVote(_)) && state.raft.is_led() {
             return;
@@ -302,15 +310,15 @@ impl Levels {
         state: &mut State,
         event: ServerEvent<Raft>,
         write: Option<(NodeId, OpId)>,
-        out: &mut Out,
+        out: &mut LevelsEffects,
     ) {
         let last = state.raft.last_index();
-        let mut part = Part { out, replies: Vec::new() };
+        let mut part = EffectsAdapter { out, replies: Vec::new() };
         self.raft.step(state.raft.me(), &mut state.raft, event, &mut part);
         let mut replies = part.replies;
-        if self.acknowledged == Acknowledged::ByLeader {
+        if self.acknowledged == WriteConcern::ByLeader {
             replies.retain(|(_, _, outcome)| *outcome != Outcome::Written);
-            let taken = write.filter(|_| state.raft.leads() && state.raft.last_index() > last);
+            let taken = write.filter(|_| state.raft.is_leader() && state.raft.last_index() > last);
             replies.extend(taken.map(|(via, id)| (via, id, Outcome::Written)));
         }
         for (via, id, outcome) in replies {
@@ -327,33 +335,41 @@ impl Levels {
         state: &mut State,
         (via, id): (NodeId, OpId),
         (outcome, at): (Outcome, Index),
-        out: &mut Out,
+        out: &mut LevelsEffects,
     ) {
         let seen = self.seen(id, outcome, at);
         if via == id.client {
-            return out.answer(id, outcome, seen);
+            return out.respond(id, outcome, seen);
         }
         if outcome == Outcome::Written && seen.at > 0 {
             self.remind(state, via, out);
         }
-        out.send(via, Peer::Outcome(id, outcome, at));
+        out.send(via, PeerMessage::Outcome(id, outcome, at));
     }
 
     /// Sends Raft's follower a heartbeat, with the commit index.
-    fn remind(&self, state: &mut State, to: NodeId, out: &mut Out) {
-        self.raft.send_heartbeat(&mut state.raft, to, &mut Part { out, replies: Vec::new() });
+    fn remind(&self, state: &mut State, to: NodeId, out: &mut LevelsEffects) {
+        self.raft.send_heartbeat(
+            &mut state.raft,
+            to,
+            &mut EffectsAdapter { out, replies: Vec::new() },
+        );
     }
 
     /// What a client has to remember of an outcome from this position in the log.
-    fn seen(&self, id: OpId, outcome: Outcome, at: Index) -> Seen {
+    fn seen(&self, id: OpId, outcome: Outcome, at: Index) -> SessionToken {
         match (self.level, outcome) {
             (
                 Level::MonotonicReads | Level::ConsistentPrefix | Level::Causal,
                 Outcome::Read(..),
             )
-            | (Level::ReadYourWrites | Level::Causal, Outcome::Written) => Seen { snapshot: 0, at },
-            (Level::Snapshot(_), Outcome::Read(..)) => Seen { snapshot: self.snapshot(id), at },
-            _ => Seen::default(),
+            | (Level::ReadYourWrites | Level::Causal, Outcome::Written) => {
+                SessionToken { snapshot: 0, at }
+            }
+            (Level::Snapshot(_), Outcome::Read(..)) => {
+                SessionToken { snapshot: self.snapshot(id), at }
+            }
+            _ => SessionToken::default(),
         }
     }
 
@@ -365,7 +381,7 @@ impl Levels {
 
     /// Whether reads show what is in a log and not committed.
     fn reads_uncommitted(&self) -> bool {
-        let early = self.acknowledged == Acknowledged::ByLeader;
+        let early = self.acknowledged == WriteConcern::ByLeader;
         self.level == Level::Eventual || early && self.level != Level::Log
     }
 
@@ -377,20 +393,20 @@ impl Levels {
 
 /// The adapter for Raft's effects. It holds back replies to clients and home replicas until their
 /// log position is known.
-struct Part<'a, 'b> {
-    out: &'a mut Out<'b>,
+struct EffectsAdapter<'a, 'b> {
+    out: &'a mut LevelsEffects<'b>,
     replies: Vec<(NodeId, OpId, Outcome)>,
 }
 
-impl client::Out<Raft> for Part<'_, '_> {
+impl client::ServerEffects<Raft> for EffectsAdapter<'_, '_> {
     fn send(&mut self, to: NodeId, msg: Message) {
         match msg {
             Message::Relay(id, outcome) => self.replies.push((to, id, outcome)),
-            msg => self.out.send(to, Peer::Raft(msg)),
+            msg => self.out.send(to, PeerMessage::Raft(msg)),
         }
     }
 
-    fn answer(&mut self, id: OpId, outcome: Outcome, (): ()) {
+    fn respond(&mut self, id: OpId, outcome: Outcome, (): ()) {
         self.replies.push((id.client, id, outcome));
     }
 

@@ -25,12 +25,12 @@ mod storage;
 
 pub use replica::{Lease, Replica};
 pub use service::Service;
-pub use storage::{Copy, Storage};
+pub use storage::{Storage, VersionedValue};
 
 use crate::store::client::{self, Key, OpId, Outcome, Server, ServerEvent, Value};
 use machine::{NodeId, Ratio, Time};
 
-type Out<'a> = dyn client::Out<Lock> + 'a;
+type LockEffects<'a> = dyn client::ServerEffects<Lock> + 'a;
 
 /// The number of a grant, which serves as the fencing token. Each is higher than all earlier ones.
 pub type Epoch = u32;
@@ -54,7 +54,7 @@ pub struct Lock {
 
 /// A message between servers.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Peer {
+pub enum PeerMessage {
     /// A request to acquire or renew the lock, with the replica's current tick.
     Ask(u32),
     /// A grant of the lock, with its token and the tick of the request.
@@ -68,7 +68,7 @@ pub enum Peer {
     /// A new holder's request for all stored data.
     Load(Epoch),
     /// The reply to `Load`.
-    Loaded(Epoch, Vec<(Key, Copy)>),
+    Loaded(Epoch, Vec<(Key, VersionedValue)>),
     /// A write by the holder. Without a key and value, it is a check before a read that the
     /// holder's token is still the highest.
     Act(Epoch, OpId, Option<(Key, Value)>),
@@ -109,7 +109,7 @@ pub enum Note {
         /// The token of the acting replica.
         epoch: Epoch,
         /// The action that took effect.
-        act: Act,
+        act: HolderAction,
         /// True if the holder acted locally, and false if the storage performed the action.
         alone: bool,
     },
@@ -119,7 +119,7 @@ pub enum Note {
 
 /// An action that only the lock holder may perform.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Act {
+pub enum HolderAction {
     /// Load the stored data.
     Load,
     /// Answer a read.
@@ -178,33 +178,33 @@ impl Lock {
     /// duration is shortened so that a slow holder clock cannot outlast a fast clock at the lock
     /// service (Ongaro 2014, section 6.4.1).
     #[must_use]
-    pub fn reliance(&self) -> Time {
+    pub fn holder_lease_duration(&self) -> Time {
         let (right, drift) = (u64::from(Ratio::ONE.as_ppm()), u64::from(self.drift.as_ppm()));
         self.lease * (right - drift) / (right + drift)
     }
 
     /// Returns the number of ticks for which a holder relies on a lease, at least 2.
     #[must_use]
-    pub fn beats(&self) -> u32 {
-        (self.reliance().as_us() / self.renewal.as_us().max(1)).max(2) as u32
+    pub fn ticks_per_lease(&self) -> u32 {
+        (self.holder_lease_duration().as_us() / self.renewal.as_us().max(1)).max(2) as u32
     }
 
     /// Returns the time between two ticks.
     #[must_use]
-    pub fn beat(&self) -> Time {
-        (self.reliance() / u64::from(self.beats())).max(Time::us(1))
+    pub fn tick_interval(&self) -> Time {
+        (self.holder_lease_duration() / u64::from(self.ticks_per_lease())).max(Time::us(1))
     }
 }
 
 impl Server for Lock {
     type State = State;
     type Disk = Disk;
-    type Peer = Peer;
+    type Peer = PeerMessage;
     type Timer = Timer;
     type Note = Note;
     type Session = ();
 
-    fn boot(&self, me: NodeId, disk: Disk, out: &mut Out) -> State {
+    fn boot(&self, me: NodeId, disk: Disk, out: &mut LockEffects) -> State {
         if me == self.service() {
             let last =
                 if let Disk::Grant(epoch, holder) = disk { (epoch, holder) } else { (0, None) };
@@ -222,13 +222,13 @@ impl Server for Lock {
         }
     }
 
-    fn step(&self, me: NodeId, state: &mut State, event: ServerEvent<Self>, out: &mut Out) {
+    fn step(&self, me: NodeId, state: &mut State, event: ServerEvent<Self>, out: &mut LockEffects) {
         match (state, event) {
             (State::Replica(replica), event) => self.step_replica(me, replica, event, out),
-            (State::Service(service), ServerEvent::Peer(from, Peer::Ask(beat))) => {
+            (State::Service(service), ServerEvent::Peer(from, PeerMessage::Ask(beat))) => {
                 self.asked(service, (from, beat), out);
             }
-            (State::Service(service), ServerEvent::Peer(from, Peer::Return(epoch))) => {
+            (State::Service(service), ServerEvent::Peer(from, PeerMessage::Return(epoch))) => {
                 self.returned(service, (from, epoch), out);
             }
             (State::Service(service), ServerEvent::Timeout(Timer::End)) => self.end(service, out),
@@ -239,11 +239,11 @@ impl Server for Lock {
         }
     }
 
-    fn takes(&self, node: NodeId, code: u32) -> bool {
+    fn accepts_command(&self, node: NodeId, code: u32) -> bool {
         node == self.service() && code == 0
     }
 
-    fn command(&self, state: &mut State, out: &mut Out) {
+    fn handle_command(&self, state: &mut State, out: &mut LockEffects) {
         if let State::Service(service) = state {
             service.recall(out);
         }

@@ -15,10 +15,10 @@
 
 pub mod breaker;
 
-use breaker::{Callers, Chain, Fate};
+use breaker::{CallOutcome, CallerConfig, Chain};
 
-use crate::store::client::gate::{Admission, Gate, admit};
-use crate::store::client::{Op, OpId, Out, Outcome, Server, ServerEvent};
+use crate::store::client::admission::{Admission, AdmissionRecord, admit};
+use crate::store::client::{Op, OpId, Outcome, Server, ServerEffects, ServerEvent};
 use machine::{NodeId, NodeSet, Time};
 use std::hash::Hash;
 use std::ops::RangeInclusive;
@@ -60,12 +60,12 @@ pub struct Modes<S> {
     /// True if a server refuses requests in every mode except [`Mode::Target`].
     pub refuses: bool,
     /// The services through which clients reach a server.
-    pub callers: Callers,
+    pub callers: CallerConfig,
 }
 
 /// A message between servers.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Peer<P> {
+pub enum PeerMessage<P> {
     /// A heartbeat.
     Here,
     /// A message of the wrapped store.
@@ -97,7 +97,7 @@ pub enum Note<N> {
     /// The service with this index entered a mode, based on the results of its calls.
     Called(u8, Mode),
     /// A call was a retry, or did not reach the server.
-    Gated(Fate),
+    Gated(CallOutcome),
     /// A note of the wrapped store.
     Store(N),
 }
@@ -106,7 +106,7 @@ pub enum Note<N> {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Disk<D> {
     store: D,
-    gates: Vec<Gate>,
+    gates: Vec<AdmissionRecord>,
     /// True if the server has run before.
     begun: bool,
 }
@@ -122,7 +122,7 @@ impl<D> Disk<D> {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct State<T> {
     store: T,
-    gates: Vec<Gate>,
+    gates: Vec<AdmissionRecord>,
     heard: NodeSet,
     mode: Mode,
     chain: Chain,
@@ -140,7 +140,7 @@ impl<T> State<T> {
     }
 
     /// Returns this server and the peers that it has heard from within the timeout.
-    pub fn heard(&self) -> NodeSet {
+    pub fn reachable(&self) -> NodeSet {
         self.heard
     }
 }
@@ -151,7 +151,7 @@ const BEATS: u64 = 4;
 impl<S: Server> Server for Modes<S> {
     type State = State<S::State>;
     type Disk = Disk<S::Disk>;
-    type Peer = Peer<S::Peer>;
+    type Peer = PeerMessage<S::Peer>;
     type Timer = Timer<S::Timer>;
     type Note = Note<S::Note>;
     type Session = S::Session;
@@ -160,8 +160,9 @@ impl<S: Server> Server for Modes<S> {
         self.store.route(home, id)
     }
 
-    fn boot(&self, me: NodeId, disk: Self::Disk, out: &mut dyn Out<Self>) -> Self::State {
-        let store = self.store.boot(me, disk.store, &mut Part { out, answered: Vec::new() });
+    fn boot(&self, me: NodeId, disk: Self::Disk, out: &mut dyn ServerEffects<Self>) -> Self::State {
+        let store =
+            self.store.boot(me, disk.store, &mut EffectsAdapter { out, answered: Vec::new() });
         // At first all are there. Whoever comes back knows nothing of the others.
         let all = NodeSet::first(self.servers.into());
         let (heard, mode) = match disk.begun {
@@ -186,19 +187,19 @@ impl<S: Server> Server for Modes<S> {
         me: NodeId,
         state: &mut Self::State,
         event: ServerEvent<Self>,
-        out: &mut dyn Out<Self>,
+        out: &mut dyn ServerEffects<Self>,
     ) {
         let event = match event {
             ServerEvent::Request(id, op, seen) => match self.request(state, id, op, out) {
                 Ok(()) => ServerEvent::Request(id, op, seen),
-                Err(Some(outcome)) => return out.answer(id, outcome, seen),
+                Err(Some(outcome)) => return out.respond(id, outcome, seen),
                 Err(None) => return,
             },
             ServerEvent::Peer(from, peer) => {
                 self.hear(state, from, out);
                 match peer {
-                    Peer::Here => return,
-                    Peer::Store(peer) => ServerEvent::Peer(from, peer),
+                    PeerMessage::Here => return,
+                    PeerMessage::Store(peer) => ServerEvent::Peer(from, peer),
                 }
             }
             ServerEvent::Timeout(Timer::Store(timer)) => ServerEvent::Timeout(timer),
@@ -218,7 +219,7 @@ impl<S: Server> Server for Modes<S> {
             }
             ServerEvent::Chosen(pick) => ServerEvent::Chosen(pick),
         };
-        let mut part = Part { out, answered: Vec::new() };
+        let mut part = EffectsAdapter { out, answered: Vec::new() };
         self.store.step(me, &mut state.store, event, &mut part);
         for (id, good) in std::mem::take(&mut part.answered) {
             state.chain.end(id, good, self.callers, &mut self.changes(part.out));
@@ -238,13 +239,13 @@ impl<S: Server> Modes<S> {
         state: &mut State<S::State>,
         id: OpId,
         op: Op,
-        out: &mut dyn Out<Self>,
+        out: &mut dyn ServerEffects<Self>,
     ) -> Result<(), Option<Outcome>> {
         let fate = state.chain.call(id, self.callers, &mut self.changes(out));
-        if fate != Fate::Passed {
+        if fate != CallOutcome::Passed {
             out.note(Note::Gated(fate));
         }
-        let arrives = matches!(fate, Fate::Passed | Fate::Retried);
+        let arrives = matches!(fate, CallOutcome::Passed | CallOutcome::Retried);
         let passes = arrives && (!self.refuses || state.mode == Mode::Target);
         let admission = match op {
             Op::Write(..) => admit(&mut state.gates, id, passes),
@@ -262,14 +263,14 @@ impl<S: Server> Modes<S> {
     }
 
     /// Counts seconds for breakers that go by time.
-    fn tick(&self, out: &mut dyn Out<Self>) {
+    fn tick(&self, out: &mut dyn ServerEffects<Self>) {
         if self.callers.policy.seconds.is_some() {
             out.set_timer(Timer::Second, Time::s(1)..=Time::s(1));
         }
     }
 
     /// Notes how services change, and has those that make no calls rest.
-    fn changes<'a>(&self, out: &'a mut dyn Out<Self>) -> impl FnMut(u8, Mode) + 'a {
+    fn changes<'a>(&self, out: &'a mut dyn ServerEffects<Self>) -> impl FnMut(u8, Mode) + 'a {
         let rest = self.callers.policy.rest;
         move |at, mode| {
             out.note(Note::Called(at, mode));
@@ -279,16 +280,16 @@ impl<S: Server> Modes<S> {
         }
     }
 
-    fn beat(&self, me: NodeId, out: &mut dyn Out<Self>) {
+    fn beat(&self, me: NodeId, out: &mut dyn ServerEffects<Self>) {
         let beat = self.patience / BEATS;
         out.set_timer(Timer::Beat, beat..=beat);
         for other in NodeSet::first(self.servers.into()).without(me).iter() {
-            out.send(other, Peer::Here);
+            out.send(other, PeerMessage::Here);
         }
     }
 
     /// A sign of life.
-    fn hear(&self, state: &mut State<S::State>, from: NodeId, out: &mut dyn Out<Self>) {
+    fn hear(&self, state: &mut State<S::State>, from: NodeId, out: &mut dyn ServerEffects<Self>) {
         out.set_timer(Timer::Silence(from), self.patience..=self.patience);
         if state.heard.insert(from) {
             self.look(state, out);
@@ -296,7 +297,7 @@ impl<S: Server> Modes<S> {
     }
 
     /// Whom it hears has changed.
-    fn look(&self, state: &mut State<S::State>, out: &mut dyn Out<Self>) {
+    fn look(&self, state: &mut State<S::State>, out: &mut dyn ServerEffects<Self>) {
         let majority = 2 * state.heard.len() > usize::from(self.servers);
         match (majority, state.mode) {
             (false, Mode::Target | Mode::Recovery) => {
@@ -314,7 +315,7 @@ impl<S: Server> Modes<S> {
         }
     }
 
-    fn enter(&self, state: &mut State<S::State>, mode: Mode, out: &mut dyn Out<Self>) {
+    fn enter(&self, state: &mut State<S::State>, mode: Mode, out: &mut dyn ServerEffects<Self>) {
         debug_assert!(state.mode != mode, "a change changes something");
         state.mode = mode;
         out.note(Note::Entered(mode, state.heard));
@@ -322,20 +323,20 @@ impl<S: Server> Modes<S> {
 }
 
 /// The adapter for the wrapped store's effects. It records whether each response is a success.
-struct Part<'a, 'b, S: Server> {
-    out: &'a mut (dyn Out<Modes<S>> + 'b),
+struct EffectsAdapter<'a, 'b, S: Server> {
+    out: &'a mut (dyn ServerEffects<Modes<S>> + 'b),
     answered: Vec<(OpId, bool)>,
 }
 
-impl<S: Server> Out<S> for Part<'_, '_, S> {
+impl<S: Server> ServerEffects<S> for EffectsAdapter<'_, '_, S> {
     fn send(&mut self, to: NodeId, peer: S::Peer) {
-        self.out.send(to, Peer::Store(peer));
+        self.out.send(to, PeerMessage::Store(peer));
     }
 
-    fn answer(&mut self, id: OpId, outcome: Outcome, seen: S::Session) {
+    fn respond(&mut self, id: OpId, outcome: Outcome, seen: S::Session) {
         let good = matches!(outcome, Outcome::Written | Outcome::Read(..));
         self.answered.push((id, good));
-        self.out.answer(id, outcome, seen);
+        self.out.respond(id, outcome, seen);
     }
 
     fn set_timer(&mut self, timer: S::Timer, after: RangeInclusive<Time>) {

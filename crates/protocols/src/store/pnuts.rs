@@ -20,19 +20,19 @@ mod record;
 pub use record::{Record, Version};
 
 use crate::latency::Latency;
-use crate::store::client::gate::{Admission, Gate, admit};
+use crate::store::client::admission::{Admission, AdmissionRecord, admit};
 use crate::store::client::{self, Key, Op, OpId, Outcome, Server, ServerEvent, Session};
 use machine::{NodeId, Time};
 
-type Out<'a> = dyn client::Out<Timeline> + 'a;
+type PnutsEffects<'a> = dyn client::ServerEffects<Pnuts> + 'a;
 
 /// The configuration, the same at every server.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Timeline {
+pub struct Pnuts {
     /// The number of servers. The initial master of record k is server k modulo this number.
     pub servers: u8,
     /// The read operation that clients use.
-    pub read: Read,
+    pub read: ReadMode,
     /// The number of consecutive writes through another replica after which that replica becomes
     /// the master. With 0, the master never changes.
     pub moves_after: u8,
@@ -45,7 +45,7 @@ pub struct Timeline {
 
 /// The read operations of PNUTS (section 2.2).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Read {
+pub enum ReadMode {
     /// `read-any` returns any past version of the record and never waits.
     Any,
     /// `read-critical` returns a version at least as new as the last one that the client has seen.
@@ -57,7 +57,7 @@ pub enum Read {
 
 /// A message between servers.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Peer {
+pub enum PeerMessage {
     /// The sender's current copy of a record.
     Update(Key, Record),
     /// The sender's version of each record.
@@ -94,7 +94,7 @@ impl Versions {
 }
 
 impl Session for Versions {
-    fn learn(&mut self, news: Self) {
+    fn merge(&mut self, news: Self) {
         self.0.resize(self.0.len().max(news.0.len()), 0);
         self.0.iter_mut().zip(news.0).for_each(|(seen, news)| *seen = news.max(*seen));
     }
@@ -126,7 +126,7 @@ pub enum Note {
 pub struct Disk {
     /// The records, indexed by key.
     records: Vec<Record>,
-    gates: Vec<Gate>,
+    gates: Vec<AdmissionRecord>,
 }
 
 impl Disk {
@@ -156,10 +156,10 @@ impl State {
     }
 }
 
-impl Timeline {
+impl Pnuts {
     /// Creates a configuration for servers whose round trips are at most `round_trip`.
     #[must_use]
-    pub fn new(servers: u8, round_trip: Time, read: Read) -> Self {
+    pub fn new(servers: u8, round_trip: Time, read: ReadMode) -> Self {
         let sync = Time::ms(50).max(round_trip / 2);
         Self { servers, read, moves_after: 3, sync, clients_move: false }
     }
@@ -176,7 +176,7 @@ impl Timeline {
     ) -> Latency {
         let near = round_trip(home, home);
         let at_master = if home == master { near } else { near + round_trip(home, master) };
-        let read = if self.read == Read::Latest { at_master } else { near };
+        let read = if self.read == ReadMode::Latest { at_master } else { near };
         Latency { read, write: at_master }
     }
 
@@ -193,10 +193,10 @@ impl Timeline {
     }
 }
 
-impl Server for Timeline {
+impl Server for Pnuts {
     type State = State;
     type Disk = Disk;
-    type Peer = Peer;
+    type Peer = PeerMessage;
     type Timer = Timer;
     type Note = Note;
     type Session = Versions;
@@ -205,12 +205,18 @@ impl Server for Timeline {
         if self.clients_move { client::next_home(home, id, self.servers) } else { home }
     }
 
-    fn boot(&self, me: NodeId, disk: Disk, out: &mut Out) -> State {
+    fn boot(&self, me: NodeId, disk: Disk, out: &mut PnutsEffects) -> State {
         out.set_timer(Timer::Sync, self.sync..=self.sync);
         State { me, disk, silent: vec![0; self.servers.into()], turn: me }
     }
 
-    fn step(&self, _me: NodeId, state: &mut State, event: ServerEvent<Self>, out: &mut Out) {
+    fn step(
+        &self,
+        _me: NodeId,
+        state: &mut State,
+        event: ServerEvent<Self>,
+        out: &mut PnutsEffects,
+    ) {
         match event {
             ServerEvent::Request(id, op, seen) => self.request(state, (id, op, &seen), out),
             ServerEvent::Peer(from, peer) => {
@@ -227,18 +233,18 @@ impl Server for Timeline {
     }
 }
 
-impl Timeline {
-    fn hear(&self, state: &mut State, from: NodeId, peer: Peer, out: &mut Out) {
+impl Pnuts {
+    fn hear(&self, state: &mut State, from: NodeId, peer: PeerMessage, out: &mut PnutsEffects) {
         match peer {
-            Peer::Update(key, record) => self.record(state, key).learn(record),
-            Peer::Versions(theirs) => {
+            PeerMessage::Update(key, record) => self.record(state, key).learn(record),
+            PeerMessage::Versions(theirs) => {
                 for (key, record) in (0..).zip(&state.disk.records) {
                     if record.version > theirs.get(key) {
-                        out.send(from, Peer::Update(key, record.clone()));
+                        out.send(from, PeerMessage::Update(key, record.clone()));
                     }
                 }
             }
-            Peer::Forward { id, op, home, record } => {
+            PeerMessage::Forward { id, op, home, record } => {
                 let (me, known) = (state.me, record.version);
                 let mine = self.record(state, op.key());
                 mine.learn(record);
@@ -247,7 +253,7 @@ impl Timeline {
                     self.execute(state, (id, op, home), out);
                 }
             }
-            Peer::Outcome(id, outcome, seen) => out.answer(id, outcome, seen),
+            PeerMessage::Outcome(id, outcome, seen) => out.respond(id, outcome, seen),
         }
     }
 
@@ -261,12 +267,17 @@ impl Timeline {
     }
 
     /// A client that has seen this much asks its home replica.
-    fn request(&self, state: &mut State, (id, op, seen): (OpId, Op, &Versions), out: &mut Out) {
+    fn request(
+        &self,
+        state: &mut State,
+        (id, op, seen): (OpId, Op, &Versions),
+        out: &mut PnutsEffects,
+    ) {
         let key = op.key();
         let (master, version) = (self.record(state, key).master, self.record(state, key).version);
         let enough = match (op, self.read) {
-            (Op::Read(_), Read::Any) => true,
-            (Op::Read(_), Read::Critical) => version >= seen.get(key),
+            (Op::Read(_), ReadMode::Any) => true,
+            (Op::Read(_), ReadMode::Critical) => version >= seen.get(key),
             _ => false,
         };
         let me = state.me;
@@ -284,20 +295,25 @@ impl Timeline {
             Admission::Pass => self.execute(state, (id, op, me), out),
             Admission::Refuse => {
                 out.note(Note::Refused(id));
-                out.answer(id, Outcome::Refused, Versions::default());
+                out.respond(id, Outcome::Refused, Versions::default());
             }
             Admission::Ignore => {}
         }
     }
 
     /// The master executes an operation; others pass it on to whom they take for that.
-    fn execute(&self, state: &mut State, (id, op, home): (OpId, Op, NodeId), out: &mut Out) {
+    fn execute(
+        &self,
+        state: &mut State,
+        (id, op, home): (OpId, Op, NodeId),
+        out: &mut PnutsEffects,
+    ) {
         let (me, key) = (state.me, op.key());
         let record = self.record(state, key);
         if record.master != me {
             let (master, record) = (record.master, record.clone());
             debug_assert!(master.0 < self.servers, "a server is the master");
-            return out.send(master, Peer::Forward { id, op, home, record });
+            return out.send(master, PeerMessage::Forward { id, op, home, record });
         }
         let outcome = match op {
             Op::Read(_) => Outcome::Read(record.value, 1),
@@ -308,7 +324,7 @@ impl Timeline {
                         out.note(Note::HandedOver { key, to });
                     }
                     for to in (0..self.servers).map(NodeId).filter(|&to| to != me) {
-                        out.send(to, Peer::Update(key, record.clone()));
+                        out.send(to, PeerMessage::Update(key, record.clone()));
                     }
                 }
                 Outcome::Written
@@ -323,18 +339,18 @@ impl Timeline {
         state: &mut State,
         (id, op, home): (OpId, Op, NodeId),
         outcome: Outcome,
-        out: &mut Out,
+        out: &mut PnutsEffects,
     ) {
         let seen = Versions::of(op.key(), self.record(state, op.key()).version);
         if home == state.me {
-            out.answer(id, outcome, seen);
+            out.respond(id, outcome, seen);
         } else {
-            out.send(home, Peer::Outcome(id, outcome, seen));
+            out.send(home, PeerMessage::Outcome(id, outcome, seen));
         }
     }
 
     /// Shows the next server round the ring what there is here; it sends what is newer.
-    fn sync(&self, state: &mut State, out: &mut Out) {
+    fn sync(&self, state: &mut State, out: &mut PnutsEffects) {
         out.set_timer(Timer::Sync, self.sync..=self.sync);
         state.silent.iter_mut().for_each(|silent| *silent = silent.saturating_add(1));
         state.turn = NodeId((state.turn.0 + 1) % self.servers);
@@ -343,7 +359,7 @@ impl Timeline {
         }
         if state.turn != state.me {
             let versions = state.disk.records.iter().map(|record| record.version).collect();
-            out.send(state.turn, Peer::Versions(Versions(versions)));
+            out.send(state.turn, PeerMessage::Versions(Versions(versions)));
         }
     }
 

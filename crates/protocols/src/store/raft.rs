@@ -16,31 +16,31 @@
 pub mod invariants;
 
 mod display;
-mod elect;
-mod follow;
-mod lead;
+mod election;
+mod embedding;
+mod follower;
+mod leader;
 mod lease;
 mod log;
 mod message;
-mod part;
-mod serve;
+mod requests;
 mod store;
 
 pub use lease::LeaseNote;
-pub use log::{Command, Entries, Entry, Log, Logged};
+pub use log::{Command, Entries, Entry, Log, LogCommand};
 pub use message::{Append, Ballot, Index, Message, Snapshot, Term};
-pub use store::{Replicated, Store};
+pub use store::{StateMachine, Store};
 
-use crate::store::client::gate::Gate;
+use crate::store::client::admission::AdmissionRecord;
 use crate::store::client::{self, Key, OpId, Server, ServerEvent, Value};
-use lead::{PendingRead, Progress, Waiting};
+use leader::{PendingRead, PendingWrite, Progress};
 use machine::{NodeId, NodeSet, Time};
 use std::hash::{Hash, Hasher};
 use std::marker::PhantomData;
 use std::ops::RangeInclusive;
 
 /// The destination of a Raft server's effects.
-pub(crate) type Out<'a, S> = dyn client::Out<Raft<S>> + 'a;
+pub(crate) type RaftEffects<'a, S> = dyn client::ServerEffects<Raft<S>> + 'a;
 
 /// The configuration, the same at every server. `S` is the replicated state machine.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -118,7 +118,7 @@ impl<S> Raft<S> {
     /// Returns the number of votes that elect a leader. It is at least a majority, so that a term
     /// has at most one leader, and it is large enough to intersect every [`quorum`](Self::quorum).
     #[must_use]
-    pub fn votes(&self) -> usize {
+    pub fn election_quorum(&self) -> usize {
         let servers = usize::from(self.servers);
         if self.lacks(Mechanism::Majority) {
             return self.quorum();
@@ -233,17 +233,17 @@ pub enum Note {
 
 /// The state that survives a crash (thesis figure 3.1, "persistent state", and figure 5.3).
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Disk<S: Replicated = Store> {
+pub struct Disk<S: StateMachine = Store> {
     term: Term,
     voted_for: Option<NodeId>,
     log: Log<S::Command>,
     snapshot: Snapshot<S>,
-    gates: Vec<Gate>,
+    gates: Vec<AdmissionRecord>,
     version: Version,
 }
 
 /// Creates an empty disk.
-impl<S: Replicated> Default for Disk<S> {
+impl<S: StateMachine> Default for Disk<S> {
     fn default() -> Self {
         Self {
             term: 0,
@@ -258,7 +258,7 @@ impl<S: Replicated> Default for Disk<S> {
 
 /// The state of a running server.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct State<S: Replicated = Store> {
+pub struct State<S: StateMachine = Store> {
     me: NodeId,
     disk: Disk<S>,
     role: Role,
@@ -272,7 +272,7 @@ pub struct State<S: Replicated = Store> {
     /// replied since the last quorum check.
     heard: NodeSet,
     progress: Vec<Progress>,
-    waiting: Vec<Waiting>,
+    waiting: Vec<PendingWrite>,
     reads: Vec<PendingRead>,
     round: u32,
     round_acks: NodeSet,
@@ -283,12 +283,12 @@ impl Disk {
     /// Returns true if the log holds the command, or if the snapshot includes it or a later command
     /// of the same client. A command is lost when all disks that contain it are lost.
     #[must_use]
-    pub fn holds(&self, id: OpId) -> bool {
+    pub fn contains_command(&self, id: OpId) -> bool {
         self.snapshot.store.executed(id) || self.log.holds(id)
     }
 }
 
-impl<S: Replicated> State<S> {
+impl<S: StateMachine> State<S> {
     /// Returns the state that would survive a crash.
     #[must_use]
     pub fn disk(&self) -> &Disk<S> {
@@ -378,7 +378,7 @@ impl Hash for Version {
     fn hash<H: Hasher>(&self, _: &mut H) {}
 }
 
-impl<S: Replicated> Server for Raft<S> {
+impl<S: StateMachine> Server for Raft<S> {
     type State = State<S>;
     type Disk = Disk<S>;
     type Peer = Message<S>;
@@ -386,7 +386,7 @@ impl<S: Replicated> Server for Raft<S> {
     type Note = Note;
     type Session = ();
 
-    fn boot(&self, me: NodeId, disk: Disk<S>, out: &mut Out<S>) -> State<S> {
+    fn boot(&self, me: NodeId, disk: Disk<S>, out: &mut RaftEffects<S>) -> State<S> {
         if disk.term > 0 {
             out.note(Note::Restarted { term: disk.term });
         }
@@ -411,7 +411,13 @@ impl<S: Replicated> Server for Raft<S> {
         state
     }
 
-    fn step(&self, _me: NodeId, state: &mut State<S>, event: ServerEvent<Self>, out: &mut Out<S>) {
+    fn step(
+        &self,
+        _me: NodeId,
+        state: &mut State<S>,
+        event: ServerEvent<Self>,
+        out: &mut RaftEffects<S>,
+    ) {
         let (term, voted_for, commit) = (state.disk.term, state.disk.voted_for, state.commit);
         match event {
             ServerEvent::Peer(from, msg) => self.receive(state, from, msg, out),
@@ -436,7 +442,7 @@ impl<S: Replicated> Server for Raft<S> {
             disk.voted_for = None;
         }
         if self.lacks(Mechanism::StoredSession) {
-            disk.snapshot.store.forget(None);
+            disk.snapshot.store.discard_sessions(None);
         }
         if self.lacks(Mechanism::StoredEntry) && disk.log.last_index() > commit {
             disk.log.truncate(commit + 1);
@@ -445,8 +451,14 @@ impl<S: Replicated> Server for Raft<S> {
     }
 }
 
-impl<S: Replicated> Raft<S> {
-    fn receive(&self, state: &mut State<S>, from: NodeId, msg: Message<S>, out: &mut Out<S>) {
+impl<S: StateMachine> Raft<S> {
+    fn receive(
+        &self,
+        state: &mut State<S>,
+        from: NodeId,
+        msg: Message<S>,
+        out: &mut RaftEffects<S>,
+    ) {
         if msg.term().is_some_and(|term| term > state.disk.term) {
             self.become_follower(state, msg.term().unwrap_or_default(), out);
         }
@@ -481,11 +493,11 @@ impl<S: Replicated> Raft<S> {
                 self.install(state, from, (term, round, *snapshot), out);
             }
             Message::Forward(id, op) => self.forwarded(state, (from, id, op), out),
-            Message::Relay(id, outcome) => out.answer(id, outcome, ()),
+            Message::Relay(id, outcome) => out.respond(id, outcome, ()),
         }
     }
 
-    fn set_election_timer(&self, out: &mut Out<S>) {
+    fn set_election_timer(&self, out: &mut RaftEffects<S>) {
         out.set_timer(Timer::Election, self.election.clone());
     }
 }

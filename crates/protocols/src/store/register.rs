@@ -23,12 +23,12 @@
 
 pub mod invariants;
 
-mod coordinate;
+mod coordinator;
 mod display;
 
 use crate::latency;
-use crate::quorum::Quorums;
-use crate::store::client::{self, Key, OpId, Out, Outcome, Server, ServerEvent, Value};
+use crate::quorum::QuorumSystem;
+use crate::store::client::{self, Key, OpId, Outcome, Server, ServerEffects, ServerEvent, Value};
 use machine::{NodeId, NodeSet, Time};
 use std::convert::Infallible;
 
@@ -38,9 +38,9 @@ pub struct Abd {
     /// The number of servers.
     pub servers: u8,
     /// The read quorums.
-    pub reads: Quorums,
+    pub reads: QuorumSystem,
     /// The write quorums.
-    pub writes: Quorums,
+    pub writes: QuorumSystem,
     /// The only server through which clients may write, if there is a single writer. It knows the
     /// latest version without a query.
     pub writer: Option<NodeId>,
@@ -76,8 +76,8 @@ impl Abd {
     pub fn new(servers: u8) -> Self {
         Self {
             servers,
-            reads: Quorums::majority(servers),
-            writes: Quorums::majority(servers),
+            reads: QuorumSystem::majority(servers),
+            writes: QuorumSystem::majority(servers),
             writer: None,
             write_back: WriteBack::Unstored,
             liars: NodeSet::default(),
@@ -92,7 +92,7 @@ impl Abd {
     #[must_use]
     pub fn read_latency(&self, round_trips: &[Time], agree: bool) -> Option<Time> {
         let is_quorum = |answered| self.reads.is_quorum(answered);
-        let (asked, answered) = latency::answers(round_trips, is_quorum)?;
+        let (asked, answered) = latency::fastest_quorum(round_trips, is_quorum)?;
         let holders = if agree { answered } else { NodeSet::default() };
         if !self.writes_back(holders) {
             return Some(asked);
@@ -108,12 +108,13 @@ impl Abd {
         if self.writer.is_some() {
             return Some(stored);
         }
-        let asked = latency::wait(round_trips, |answered| self.reads.is_quorum(answered))?;
+        let asked =
+            latency::quorum_latency(round_trips, |answered| self.reads.is_quorum(answered))?;
         Some(asked + stored)
     }
 
     fn store_latency(&self, round_trips: &[Time]) -> Option<Time> {
-        latency::wait(round_trips, |answered| self.writes.is_quorum(answered))
+        latency::quorum_latency(round_trips, |answered| self.writes.is_quorum(answered))
     }
 }
 
@@ -128,7 +129,7 @@ pub struct Version {
 
 /// A value and its version.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Copy {
+pub struct VersionedValue {
     /// The version of the write.
     pub version: Version,
     /// The value that was written.
@@ -137,12 +138,12 @@ pub struct Copy {
 
 /// The value that Byzantine servers report. No client wrote it, and its version is newer than any
 /// real one.
-pub const FORGED: Copy =
-    Copy { version: Version { counter: 999_999, writer: NodeId(0) }, value: 999_999 };
+pub const FORGED: VersionedValue =
+    VersionedValue { version: Version { counter: 999_999, writer: NodeId(0) }, value: 999_999 };
 
 /// A message between servers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Peer {
+pub enum PeerMessage {
     /// A request for the receiver's value of a key.
     Query {
         /// The client operation.
@@ -155,7 +156,7 @@ pub enum Peer {
         /// The client operation.
         op: OpId,
         /// The sender's value and version.
-        copy: Copy,
+        copy: VersionedValue,
     },
     /// A request to store a value, unless the receiver has a newer one.
     Store {
@@ -164,7 +165,7 @@ pub enum Peer {
         /// The key to write.
         key: Key,
         /// The value and version to store.
-        copy: Copy,
+        copy: VersionedValue,
     },
     /// The acknowledgement of a `Store`. The sender holds that version or a newer one.
     Stored {
@@ -185,7 +186,7 @@ pub enum Note {
         /// The read operation.
         op: OpId,
         /// The value and version that are written back.
-        copy: Copy,
+        copy: VersionedValue,
     },
     /// All servers have replied to a read, but no value has enough support to be accepted.
     Doubts(OpId),
@@ -195,7 +196,7 @@ pub enum Note {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Disk {
     /// The stored values, sorted by key.
-    copies: Vec<(Key, Copy)>,
+    copies: Vec<(Key, VersionedValue)>,
     /// The last operation of each client, sorted by client.
     sessions: Vec<Session>,
 }
@@ -206,7 +207,7 @@ struct Session {
     op: OpId,
     key: Key,
     /// The value that the operation writes or has read, once it is known.
-    copy: Option<Copy>,
+    copy: Option<VersionedValue>,
     outcome: Option<Outcome>,
 }
 
@@ -216,12 +217,12 @@ pub struct State {
     disk: Disk,
     /// The operations that this server coordinates, sorted by client. There is at most one per
     /// client.
-    pending: Vec<Pending>,
+    pending: Vec<PendingOp>,
 }
 
 /// An operation in progress.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-struct Pending {
+struct PendingOp {
     op: OpId,
     key: Key,
     /// The value to write, or `None` for a read.
@@ -232,9 +233,9 @@ struct Pending {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 enum Phase {
     /// The query phase, with the replies so far, sorted by server.
-    Query(Vec<(NodeId, Copy)>),
+    Query(Vec<(NodeId, VersionedValue)>),
     /// The store phase, with the value to store and the servers that have acknowledged it.
-    Store(Copy, NodeSet),
+    Store(VersionedValue, NodeSet),
 }
 
 impl Phase {
@@ -250,26 +251,26 @@ impl Phase {
 impl Disk {
     /// Returns the value and version of `key`. The version is 0 if the key was never written.
     #[must_use]
-    pub fn copy(&self, key: Key) -> Copy {
+    pub fn versioned_value(&self, key: Key) -> VersionedValue {
         let found = self.copies.binary_search_by_key(&key, |(key, _)| *key);
-        found.map_or(Copy::default(), |at| self.copies[at].1)
+        found.map_or(VersionedValue::default(), |at| self.copies[at].1)
     }
 
     /// Holds `copy` from now on, unless it holds a newer one.
-    fn store(&mut self, key: Key, copy: Copy) {
+    fn store(&mut self, key: Key, copy: VersionedValue) {
         match self.copies.binary_search_by_key(&key, |(key, _)| *key) {
             Ok(at) => self.copies[at].1 = self.copies[at].1.max(copy),
             Err(at) => self.copies.insert(at, (key, copy)),
         }
-        debug_assert!(self.copy(key) >= copy, "copies only get newer");
+        debug_assert!(self.versioned_value(key) >= copy, "copies only get newer");
     }
 }
 
 impl State {
     /// Returns the value and version of `key`. The version is 0 if the key was never written.
     #[must_use]
-    pub fn copy(&self, key: Key) -> Copy {
-        self.disk.copy(key)
+    pub fn versioned_value(&self, key: Key) -> VersionedValue {
+        self.disk.versioned_value(key)
     }
 
     /// Returns the keys for which this server stores a value.
@@ -280,14 +281,14 @@ impl State {
     /// Returns true if a message can have no effect, now or later, because it is a reply that its
     /// operation no longer needs.
     #[must_use]
-    pub fn ignores(&self, peer: &Peer) -> bool {
+    pub fn ignores(&self, peer: &PeerMessage) -> bool {
         let asks = |op: &OpId, is: fn(&Phase) -> bool| {
             self.pending.iter().any(|pending| pending.op == *op && is(&pending.phase))
         };
         match peer {
-            Peer::Answer { op, .. } => !asks(op, |phase| matches!(phase, Phase::Query(_))),
-            Peer::Stored { op, .. } => !asks(op, |_| true),
-            Peer::Query { .. } | Peer::Store { .. } => false,
+            PeerMessage::Answer { op, .. } => !asks(op, |phase| matches!(phase, Phase::Query(_))),
+            PeerMessage::Stored { op, .. } => !asks(op, |_| true),
+            PeerMessage::Query { .. } | PeerMessage::Store { .. } => false,
         }
     }
 
@@ -301,12 +302,12 @@ impl State {
 impl Server for Abd {
     type State = State;
     type Disk = Disk;
-    type Peer = Peer;
+    type Peer = PeerMessage;
     type Timer = Infallible;
     type Note = Note;
     type Session = ();
 
-    fn boot(&self, me: NodeId, disk: Disk, _out: &mut dyn Out<Self>) -> State {
+    fn boot(&self, me: NodeId, disk: Disk, _out: &mut dyn ServerEffects<Self>) -> State {
         debug_assert!(me.0 < self.servers, "{me} is no server");
         State { disk, pending: Vec::new() }
     }
@@ -316,9 +317,9 @@ impl Server for Abd {
         me: NodeId,
         state: &mut State,
         event: ServerEvent<Self>,
-        out: &mut dyn Out<Self>,
+        out: &mut dyn ServerEffects<Self>,
     ) {
-        let mut turn = Turn { server: self, me, state, out };
+        let mut turn = StepContext { server: self, me, state, out };
         match event {
             ServerEvent::Request(op, what, ()) => turn.request(op, what),
             ServerEvent::Peer(from, peer) => turn.peer(from, peer),
@@ -332,26 +333,26 @@ impl Server for Abd {
     }
 }
 
-type Turn<'a> = client::Turn<'a, Abd>;
+type StepContext<'a> = client::StepContext<'a, Abd>;
 
-impl Turn<'_> {
-    fn peer(&mut self, from: NodeId, peer: Peer) {
+impl StepContext<'_> {
+    fn peer(&mut self, from: NodeId, peer: PeerMessage) {
         match peer {
-            Peer::Query { op, key } => {
+            PeerMessage::Query { op, key } => {
                 let lies = self.server.liars.contains(self.me);
                 let copy = match (lies, self.server.signed) {
-                    (false, _) => self.state.copy(key),
+                    (false, _) => self.state.versioned_value(key),
                     (true, false) => FORGED,
-                    (true, true) => Copy::default(),
+                    (true, true) => VersionedValue::default(),
                 };
-                self.out.send(from, Peer::Answer { op, copy });
+                self.out.send(from, PeerMessage::Answer { op, copy });
             }
-            Peer::Store { op, key, copy } => {
+            PeerMessage::Store { op, key, copy } => {
                 self.state.disk.store(key, copy);
-                self.out.send(from, Peer::Stored { op, version: copy.version });
+                self.out.send(from, PeerMessage::Stored { op, version: copy.version });
             }
-            Peer::Answer { op, copy } => self.answered(from, op, copy),
-            Peer::Stored { op, version } => self.stored(from, op, version),
+            PeerMessage::Answer { op, copy } => self.answered(from, op, copy),
+            PeerMessage::Stored { op, version } => self.stored(from, op, version),
         }
     }
 }

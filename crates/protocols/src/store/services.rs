@@ -9,10 +9,12 @@
 
 mod call;
 
-use crate::store::client::{Key, Op, OpId, Out, Server, ServerEvent, Session, Turn, Value};
-use crate::store::levels::{self, Levels, Seen};
+use crate::store::client::{
+    Key, Op, OpId, Server, ServerEffects, ServerEvent, Session, StepContext, Value,
+};
+use crate::store::levels::{self, Levels, SessionToken};
 use crate::store::raft;
-use call::{Answer, Call, Part};
+use call::{Call, EffectsAdapter, Response};
 use machine::{NodeId, Ratio, Time};
 
 /// The maximum number of services in a graph.
@@ -99,19 +101,19 @@ impl Service {
 
 /// A session token: a position in the log of each store.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Token([Seen; STORES_MAX]);
+pub struct Token([SessionToken; STORES_MAX]);
 
 impl Token {
     /// The token without what belongs to one client's snapshots, fit to be shared.
     fn shared(self) -> Self {
-        Self(self.0.map(|seen| Seen::at(seen.position())))
+        Self(self.0.map(|seen| SessionToken::at(seen.position())))
     }
 }
 
 impl Session for Token {
-    fn learn(&mut self, news: Self) {
+    fn merge(&mut self, news: Self) {
         for (seen, news) in self.0.iter_mut().zip(&news.0) {
-            seen.learn(*news);
+            seen.merge(*news);
         }
         debug_assert!(*self >= news, "a token covers what it has learnt");
     }
@@ -119,7 +121,7 @@ impl Session for Token {
 
 /// The context that a call carries from one service to the next.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Capsule {
+pub struct CallContext {
     /// The requested operation.
     pub op: Op,
     /// The idempotency key. See [`idempotency_key`].
@@ -133,24 +135,24 @@ pub struct Capsule {
 /// Returns the idempotency key with index `key` for an operation. Index 0 is the client's own key.
 /// Stores use the result as the operation's id.
 #[must_use]
-pub fn keyed(id: OpId, key: u32) -> OpId {
+pub fn idempotency_key(id: OpId, key: u32) -> OpId {
     debug_assert!(id.number > 0 && key < KEYS, "operations share no key");
     OpId { number: (id.number - 1) * KEYS + key + 1, ..id }
 }
 
 /// Returns the id of the operation that an idempotency key belongs to.
 #[must_use]
-pub fn unkeyed(key: OpId) -> OpId {
+pub fn operation_id(key: OpId) -> OpId {
     OpId { number: key.number.div_ceil(KEYS), ..key }
 }
 
 /// A message between two replicas of a store.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Peer {
+pub struct PeerMessage {
     /// The store's index.
     pub store: u8,
     /// The store's message.
-    pub msg: levels::Peer,
+    pub msg: levels::PeerMessage,
     causes: Token,
 }
 
@@ -197,7 +199,7 @@ pub struct State {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 struct Entry {
     place: (u8, Key),
-    answer: Answer,
+    answer: Response,
     expired: bool,
 }
 
@@ -222,7 +224,7 @@ impl State {
     /// Returns the context of an unanswered call from `caller` to `callee`. A caller of `None`
     /// means a client.
     #[must_use]
-    pub fn capsule(&self, caller: Option<u8>, callee: u8) -> Option<Capsule> {
+    pub fn call_context(&self, caller: Option<u8>, callee: u8) -> Option<CallContext> {
         let mut calls =
             self.calls.iter().filter(|call| (call.caller(), call.service()) == (caller, callee));
         calls.find_map(|call| call.capsule(&self.calls))
@@ -242,18 +244,18 @@ impl State {
 impl Server for Services {
     type State = State;
     type Disk = Vec<(levels::Disk, Token)>;
-    type Peer = Peer;
+    type Peer = PeerMessage;
     type Timer = Timer;
     type Note = Note;
     type Session = Token;
 
-    fn boot(&self, me: NodeId, disk: Self::Disk, out: &mut dyn Out<Self>) -> State {
+    fn boot(&self, me: NodeId, disk: Self::Disk, out: &mut dyn ServerEffects<Self>) -> State {
         debug_assert!(self.graph.len() <= SERVICES_MAX, "a path fits a word");
         debug_assert!((1..=STORES_MAX).contains(&self.stores.len()), "a token covers all stores");
         let (mut state, mut disks) = (State::default(), disk.into_iter());
         for (store, levels) in (0..).zip(&self.stores) {
             let (disk, causes) = disks.next().unwrap_or_default();
-            let mut part = Part { out, store, causes, answers: Vec::new() };
+            let mut part = EffectsAdapter { out, store, causes, answers: Vec::new() };
             state.stores.push((levels.boot(me, disk, &mut part), causes));
         }
         state
@@ -264,14 +266,14 @@ impl Server for Services {
         me: NodeId,
         state: &mut State,
         event: ServerEvent<Self>,
-        out: &mut dyn Out<Self>,
+        out: &mut dyn ServerEffects<Self>,
     ) {
-        let mut turn = Turn { server: self, me, state, out };
+        let mut turn = StepContext { server: self, me, state, out };
         match event {
             ServerEvent::Request(id, op, token) => turn.request(id, op, token),
             ServerEvent::Chosen(pick) => turn.drawn(pick),
-            ServerEvent::Peer(from, Peer { store, msg, causes }) => {
-                turn.state.stores[usize::from(store)].1.learn(causes);
+            ServerEvent::Peer(from, PeerMessage { store, msg, causes }) => {
+                turn.state.stores[usize::from(store)].1.merge(causes);
                 turn.step_store(store, ServerEvent::Peer(from, msg));
             }
             ServerEvent::Timeout(Timer::Store(store, timer)) => {

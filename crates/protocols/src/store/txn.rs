@@ -26,32 +26,32 @@ pub mod invariants;
 pub mod latency;
 
 mod client;
-mod coordinate;
+mod coordinator;
 mod display;
-mod lead;
 mod locks;
 mod message;
+mod server;
 mod shard;
 mod snapshot;
 mod stamp;
 
 pub use client::{Client, Workload};
-pub use coordinate::Coordination;
-pub use lead::{Lead, Server};
-pub use locks::{Claim, Locks};
+pub use coordinator::Coordination;
+pub use locks::{LockRequest, LockTable};
 pub use message::{
-    Call, Decision, Message, OPS_MAX, Ops, Reads, Snapshot, Transaction, key, writes,
+    Call, Decision, Message, OPS_MAX, Ops, Reads, Snapshot, Transaction, is_write, key,
 };
+pub use server::{LeaderState, Server};
 pub use shard::{Record, Shard};
-pub use stamp::{Clocks, Stamp};
+pub use stamp::{Clocks, Timestamp};
 
 use crate::store::client::{OpId, Server as _, ServerEvent};
 use crate::store::raft::{self, Raft};
-use lead::Group;
 use machine::{Effects, Event, Machine, NodeId, Time};
+use server::GroupEffects;
 
 /// The destination of a process's effects.
-type Out = Effects<Transactions>;
+type TxnEffects = Effects<Transactions>;
 
 /// The configuration, the same at every process. The servers come first among the processes,
 /// ordered by shard and then by region. The clients follow.
@@ -127,9 +127,9 @@ pub enum Note {
     /// A transaction ended for its client.
     Returned(OpId, Outcome),
     /// A snapshot read found a value in its uncertainty interval, and restarted at this timestamp.
-    Restarted(OpId, Stamp),
+    Restarted(OpId, Timestamp),
     /// A leader has prepared its part.
-    Prepared(OpId, Stamp),
+    Prepared(OpId, Timestamp),
     /// A coordinator has logged its decision but has not announced it yet.
     Decided(OpId, Decision),
     /// The transaction was wounded because an older transaction needs its locks.
@@ -140,7 +140,7 @@ pub enum Note {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Outcome {
     /// The transaction committed at this timestamp with these read results.
-    Committed(Stamp, Reads),
+    Committed(Timestamp, Reads),
     /// The transaction definitely had no effect.
     Aborted,
     /// The transaction may have committed, may commit later, or may never commit.
@@ -186,7 +186,7 @@ impl Transactions {
     /// Returns, for each process, the first shard's server in the same region. This lets a
     /// partition separate whole regions.
     #[must_use]
-    pub fn places(&self) -> Vec<NodeId> {
+    pub fn region_representatives(&self) -> Vec<NodeId> {
         let nodes = (0..self.processes()).map(|node| NodeId(node as u8));
         nodes.map(|node| self.server(0, self.region(node))).collect()
     }
@@ -224,7 +224,7 @@ impl Transactions {
     /// What a transaction read, in its own order, from what each of its shards has read in that order.
     fn gather(&self, ops: &Ops, parts: &[(u8, Reads)]) -> Reads {
         let mut parts: Vec<_> = parts.iter().map(|(shard, reads)| (*shard, reads.iter())).collect();
-        let reads = ops.iter().filter(|op| !writes(**op)).filter_map(|op| {
+        let reads = ops.iter().filter(|op| !is_write(**op)).filter_map(|op| {
             let mut of_shard = parts.iter_mut().filter(|(shard, _)| *shard == self.shard_of(*op));
             of_shard.next()?.1.next().cloned()
         });
@@ -241,20 +241,20 @@ impl Machine for Transactions {
 
     const READS_CLOCK: bool = true;
 
-    fn boot(&self, me: NodeId, disk: Disk, out: &mut Out) -> State {
+    fn boot(&self, me: NodeId, disk: Disk, out: &mut TxnEffects) -> State {
         let Some(shard) = self.shard(me) else {
             return State::Client(self.boot_client(disk.number, out));
         };
-        let (mut group, local) = (Group::new(self, me, out), NodeId(self.region(me)));
+        let (mut group, local) = (GroupEffects::new(self, me, out), NodeId(self.region(me)));
         let raft = self.raft.boot(local, disk.raft, &mut group);
         if self.first_leader(shard) == me {
-            self.raft.stand_at_once(&raft, &mut group);
+            self.raft.campaign_immediately(&raft, &mut group);
         }
         let leaders = (0..self.shards).map(|shard| self.first_leader(shard)).collect();
         State::Server(Box::new(Server::new(me, shard, raft, leaders)))
     }
 
-    fn step(&self, me: NodeId, state: &mut State, event: Event<Self>, out: &mut Out) {
+    fn step(&self, me: NodeId, state: &mut State, event: Event<Self>, out: &mut TxnEffects) {
         let server = match state {
             State::Server(server) => server,
             State::Client(client) => return self.step_client(me, client, event, out),
@@ -281,7 +281,7 @@ impl Machine for Transactions {
     fn crash(&self, state: State) -> Disk {
         match state {
             State::Server(server) => Disk { raft: self.raft.crash(server.into_raft()), number: 0 },
-            State::Client(client) => Disk { number: client.begun(), ..Disk::default() },
+            State::Client(client) => Disk { number: client.transaction_count(), ..Disk::default() },
         }
     }
 }

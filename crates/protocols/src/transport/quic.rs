@@ -9,7 +9,8 @@
 //! round-trip time is the first sample.
 
 use crate::transport::{
-    Inbox, Note, Pace, RECEIVER, Rtt, SENDER, Spans, TICK, Transport, Window, ticks,
+    CongestionWindow, Note, Pacing, RECEIVER, RangeSet, ReceiveBuffer, RttEstimator, SENDER, TICK,
+    TransportConfig, ticks,
 };
 use machine::{Effects, Event, Machine, NodeId, Time};
 use std::collections::VecDeque;
@@ -24,7 +25,7 @@ use recovery::Recovery;
 
 /// A QUIC connection: its configuration and the round-trip time of its handshake.
 #[derive(Clone, Debug)]
-pub struct Quic(pub Transport, pub Time);
+pub struct Quic(pub TransportConfig, pub Time);
 
 /// A QUIC packet.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -34,7 +35,7 @@ pub enum Msg {
         /// Its number.
         number: u32,
         /// The workload bytes in the packet. Each byte's position determines its stream and offset.
-        data: Spans,
+        data: RangeSet,
         /// True if some of the bytes are retransmitted.
         again: bool,
     },
@@ -71,7 +72,7 @@ pub enum State {
     /// The sender.
     Sender(Box<Sender>),
     /// The receiver: its data, and the numbers of packets that have arrived.
-    Receiver(Inbox, Spans),
+    Receiver(ReceiveBuffer, RangeSet),
 }
 
 /// The sender's state.
@@ -79,7 +80,7 @@ pub enum State {
 pub struct Sender {
     recovery: Recovery,
     /// Bytes that have been acknowledged.
-    acked: Spans,
+    acked: RangeSet,
     /// The bytes to retransmit, oldest first.
     again: VecDeque<Range<u32>>,
     /// The flow control limits, and the amount sent against them.
@@ -122,19 +123,19 @@ impl Machine for Quic {
 
     fn boot(&self, me: NodeId, (): (), out: &mut Out) -> State {
         if me != SENDER {
-            return State::Receiver(Inbox::new(self.0.streams), Spans::default());
+            return State::Receiver(ReceiveBuffer::new(self.0.streams), RangeSet::default());
         }
-        let window = Window::quic(self.0.control(), self.0.bytes);
+        let window = CongestionWindow::quic(self.0.control(), self.0.bytes);
         let mut sender = Sender {
-            recovery: Recovery::new(window, Rtt::first(self.1), self.0.bytes),
-            acked: Spans::default(),
+            recovery: Recovery::new(window, RttEstimator::first(self.1), self.0.bytes),
+            acked: RangeSet::default(),
             again: VecDeque::new(),
             credit: Credit::new(&self.0),
             clock: 0,
         };
         match self.0.pace {
-            Pace::Ideal { .. } => self.turn(&mut sender, out),
-            Pace::Window { .. } => {
+            Pacing::Ideal { .. } => self.turn(&mut sender, out),
+            Pacing::Window { .. } => {
                 out.set_timer(Timer::Tick, TICK..=TICK);
                 self.fill(&mut sender, out);
             }
@@ -179,7 +180,7 @@ impl Machine for Quic {
 }
 
 impl Quic {
-    fn send(sender: &mut Sender, (data, again): (Spans, bool), out: &mut Out) {
+    fn send(sender: &mut Sender, (data, again): (RangeSet, bool), out: &mut Out) {
         debug_assert!(data.count() > 0, "an empty packet");
         let number = sender.recovery.send(data.clone(), sender.clock);
         out.send(RECEIVER, Msg::Packet { number, data, again });
@@ -187,7 +188,7 @@ impl Quic {
 
     /// A turn of an ideal sender.
     fn turn(&self, sender: &mut Sender, out: &mut Out) {
-        let Pace::Ideal { every, later } = self.0.pace else { return };
+        let Pacing::Ideal { every, later } = self.0.pace else { return };
         let Some((new, old)) = self.0.ideal_turn(sender.clock, later) else { return };
         sender.clock += 1;
         let old = old.map(|packet| self.0.packet(packet));
@@ -218,8 +219,8 @@ impl Quic {
     }
 
     /// What goes into the next packet, lost bytes before new ones, and whether there are lost ones.
-    fn next_packet(&self, sender: &mut Sender) -> Option<(Spans, bool)> {
-        let (mut data, mut room, mut again) = (Spans::default(), self.0.bytes, false);
+    fn next_packet(&self, sender: &mut Sender) -> Option<(RangeSet, bool)> {
+        let (mut data, mut room, mut again) = (RangeSet::default(), self.0.bytes, false);
         while room > 0 {
             let lost = sender.next_lost(room);
             again |= lost.is_some();
@@ -253,7 +254,7 @@ impl Quic {
 
     /// RFC 9002, appendix A.8, `SetLossDetectionTimer`.
     fn arm(&self, sender: &Sender, out: &mut Out) {
-        if sender.acked.floor() == self.0.all_bytes() {
+        if sender.acked.first_missing() == self.0.all_bytes() {
             for timer in [Timer::Tick, Timer::Loss, Timer::Probe] {
                 out.cancel_timer(timer);
             }

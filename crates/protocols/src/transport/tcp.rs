@@ -10,7 +10,10 @@
 //! which RFC 5681, sec. 4.2, asks for only around losses. The constant in Mathis's formula is
 //! therefore the one for undelayed acknowledgements.
 
-use crate::transport::{Inbox, Note, Pace, Rtt, SENDER, Spans, TICK, Transport, Window, ticks};
+use crate::transport::{
+    CongestionWindow, Note, Pacing, RangeSet, ReceiveBuffer, RttEstimator, SENDER, TICK,
+    TransportConfig, ticks,
+};
 use machine::{Effects, Event, Machine, NodeId, Time};
 
 mod scoreboard;
@@ -19,7 +22,7 @@ use scoreboard::{Phase, Scoreboard};
 
 /// A TCP connection: its configuration and the round-trip time of its handshake.
 #[derive(Clone, Debug)]
-pub struct Tcp(pub Transport, pub Time);
+pub struct Tcp(pub TransportConfig, pub Time);
 
 /// A TCP segment.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -60,22 +63,22 @@ pub enum State {
     /// The sender.
     Sender(Box<Sender>),
     /// The receiver.
-    Receiver(Inbox),
+    Receiver(ReceiveBuffer),
 }
 
 /// The sender's state.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Sender {
     board: Scoreboard,
-    window: Window,
+    window: CongestionWindow,
     /// The first segment that the receiver has no room for yet.
     edge: u32,
-    rtt: Rtt,
+    rtt: RttEstimator,
     /// The number of ticks so far, or of time slots for an ideal sender.
     clock: u32,
     /// The tick at which each segment was last sent.
     sent: Vec<u32>,
-    resent: Spans,
+    resent: RangeSet,
 }
 
 impl Sender {
@@ -97,20 +100,20 @@ impl Machine for Tcp {
 
     fn boot(&self, me: NodeId, (): (), out: &mut Out) -> State {
         if me != SENDER {
-            return State::Receiver(Inbox::new(1));
+            return State::Receiver(ReceiveBuffer::new(1));
         }
         let mut sender = Sender {
             board: Scoreboard::default(),
-            window: Window::tcp(self.0.control(), self.0.bytes),
+            window: CongestionWindow::tcp(self.0.control(), self.0.bytes),
             edge: self.0.buffers().0,
-            rtt: Rtt::first(self.1),
+            rtt: RttEstimator::first(self.1),
             clock: 0,
             sent: Vec::new(),
-            resent: Spans::default(),
+            resent: RangeSet::default(),
         };
         match self.0.pace {
-            Pace::Ideal { .. } => self.turn(&mut sender, out),
-            Pace::Window { .. } => {
+            Pacing::Ideal { .. } => self.turn(&mut sender, out),
+            Pacing::Window { .. } => {
                 out.set_timer(Timer::Tick, TICK..=TICK);
                 self.fill(&mut sender, out);
                 self.arm(&sender, out);
@@ -148,9 +151,9 @@ impl Machine for Tcp {
 
 impl Tcp {
     /// The acknowledgement of the bytes that have arrived, those of segment `latest` last.
-    fn acknowledge(&self, arrived: &Spans, latest: u32) -> Msg {
+    fn acknowledge(&self, arrived: &RangeSet, latest: u32) -> Msg {
         let segment = self.0.bytes;
-        let next = arrived.floor() / segment;
+        let next = arrived.first_missing() / segment;
         let spans = arrived.as_slice().iter();
         let spans = spans.map(|&(start, end)| (start / segment, end / segment));
         let beyond = spans.filter(|(start, _)| *start > next);
@@ -179,7 +182,7 @@ impl Tcp {
 
     /// A turn of an ideal sender.
     fn turn(&self, sender: &mut Sender, out: &mut Out) {
-        let Pace::Ideal { every, later } = self.0.pace else { return };
+        let Pacing::Ideal { every, later } = self.0.pace else { return };
         let Some((new, old)) = self.0.ideal_turn(sender.clock, later) else { return };
         sender.clock += 1;
         if let Some(number) = old.filter(|number| !sender.board.acked.contains(*number)) {
@@ -192,7 +195,7 @@ impl Tcp {
     }
 
     fn acked(&self, sender: &mut Sender, next: u32, sacks: &[(u32, u32)], out: &mut Out) {
-        let before = sender.board.acked.floor();
+        let before = sender.board.acked.first_missing();
         let mut news = sender.board.acked.insert(0..next);
         for &(start, end) in sacks {
             news |= sender.board.acked.insert(start..end);
@@ -204,7 +207,7 @@ impl Tcp {
         if self.0.is_ideal() {
             return;
         }
-        let floor = sender.board.acked.floor();
+        let floor = sender.board.acked.first_missing();
         if floor > before {
             self.advanced(sender, before, floor, out);
         } else if news {
@@ -226,7 +229,7 @@ impl Tcp {
         // so until there is one. RFC 6298, sec. 3 and 5.
         if !sender.resent.contains(floor - 1) {
             sender.rtt.sample(ticks(sender.clock - sender.sent[floor as usize - 1]));
-            sender.rtt.calm();
+            sender.rtt.reset_backoff();
         }
         if !matches!(sender.board.phase, Phase::Fast { .. }) {
             let acked = u64::from(floor - before) * u64::from(self.0.bytes);
@@ -256,7 +259,7 @@ impl Tcp {
 
     /// RFC 6298, (5.1) to (5.3): the timer runs while data is outstanding, anew from each advance.
     fn arm(&self, sender: &Sender, out: &mut Out) {
-        if sender.board.acked.floor() < self.0.packets {
+        if sender.board.acked.first_missing() < self.0.packets {
             let rto = sender.rtt.rto();
             out.set_timer(Timer::Rto, rto..=rto);
         } else {
@@ -266,7 +269,10 @@ impl Tcp {
 
     /// RFC 6298, (5.4) to (5.6); RFC 6675, sec. 5.1.
     fn timed_out(&self, sender: &mut Sender, out: &mut Out) {
-        debug_assert!(sender.board.acked.floor() < self.0.packets, "nothing is left to wait for");
+        debug_assert!(
+            sender.board.acked.first_missing() < self.0.packets,
+            "nothing is left to wait for"
+        );
         sender.window.collapse(self.flight(sender), sender.rtt.backoff() == 0);
         sender.rtt.back_off();
         sender.board.start_over();

@@ -6,14 +6,14 @@ use machine::Time;
 
 /// The round-trip time estimator of Jacobson and Karels. RFC 6298, sec. 2; RFC 9002, sec. 5.3.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Rtt {
+pub struct RttEstimator {
     smoothed: Option<Time>,
     varies: Time,
     latest: Time,
     backoff: u32,
 }
 
-impl Rtt {
+impl RttEstimator {
     /// The minimum retransmission timeout, also used before the first sample. RFC 6298, (2.1) and
     /// (2.4).
     pub const RTO_MIN: Time = Time::s(1);
@@ -64,7 +64,7 @@ impl Rtt {
 
     /// Resets the exponential backoff. TCP does so after a new sample (RFC 6298, sec. 5), and QUIC
     /// after any new acknowledgement (RFC 9002, sec. 6.2.1).
-    pub fn calm(&mut self) {
+    pub fn reset_backoff(&mut self) {
         self.backoff = 0;
     }
 
@@ -118,7 +118,7 @@ impl Rtt {
     }
 }
 
-impl Default for Rtt {
+impl Default for RttEstimator {
     fn default() -> Self {
         Self::new()
     }
@@ -126,7 +126,7 @@ impl Default for Rtt {
 
 /// A congestion control algorithm.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Control {
+pub enum CongestionControl {
     /// The window grows by one segment per round trip, and is halved after a loss. RFC 5681, sec.
     /// 3.1; RFC 9002, sec. 7.
     #[default]
@@ -138,7 +138,7 @@ pub enum Control {
 
 /// The congestion window, in bytes. RFC 5681, sec. 3.1; RFC 9002, sec. 7 and appendix B; RFC 9438.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Window {
+pub struct CongestionWindow {
     cwnd: u64,
     ssthresh: u64,
     segment: u64,
@@ -146,25 +146,25 @@ pub struct Window {
     cubic: Option<Cubic>,
 }
 
-impl Window {
+impl CongestionWindow {
     /// Creates an initial window of ten segments, capped at `bytes` but never below two segments.
     #[must_use]
-    pub fn new(control: Control, segment: u32, bytes: u64) -> Self {
+    pub fn new(control: CongestionControl, segment: u32, bytes: u64) -> Self {
         let segment = u64::from(segment);
         let cwnd = (10 * segment).min(bytes.max(2 * segment));
-        let cubic = (control == Control::Cubic).then(Cubic::default);
+        let cubic = (control == CongestionControl::Cubic).then(Cubic::default);
         Self { cwnd, ssthresh: u64::MAX, segment, cubic }
     }
 
     /// Creates TCP's initial window. RFC 6928, sec. 2.
     #[must_use]
-    pub fn tcp(control: Control, segment: u32) -> Self {
+    pub fn tcp(control: CongestionControl, segment: u32) -> Self {
         Self::new(control, segment, 14_600)
     }
 
     /// Creates QUIC's initial window. RFC 9002, sec. 7.2.
     #[must_use]
-    pub fn quic(control: Control, segment: u32) -> Self {
+    pub fn quic(control: CongestionControl, segment: u32) -> Self {
         Self::new(control, segment, 14_720)
     }
 
@@ -243,7 +243,7 @@ mod tests {
 
     #[test]
     fn rfc_6298_section_2_the_retransmission_timeout() {
-        let mut rtt = Rtt::new();
+        let mut rtt = RttEstimator::new();
         assert_eq!(rtt.rto(), Time::s(1), "(2.1): one second before the first sample");
         rtt.sample(Time::ms(400));
         assert_eq!(rtt.rto(), Time::ms(1_200), "(2.2): SRTT + 4 RTTVAR = R + 4 R/2");
@@ -254,14 +254,14 @@ mod tests {
         assert_eq!(rtt.rto(), Time::ms(2_450), "(5.5): doubled");
         (0..9).for_each(|_| rtt.back_off());
         assert_eq!(rtt.rto(), Time::s(60), "(2.5): a ceiling");
-        let mut fast = Rtt::new();
+        let mut fast = RttEstimator::new();
         (0..99).for_each(|_| fast.sample(Time::ms(10)));
         assert_eq!(fast.rto(), Time::s(1), "(2.4): a floor");
     }
 
     #[test]
     fn rfc_9002_section_6_the_probe_timeout_and_the_time_threshold() {
-        let mut rtt = Rtt::new();
+        let mut rtt = RttEstimator::new();
         assert_eq!(
             rtt.pto(),
             Time::ms(999),
@@ -277,20 +277,20 @@ mod tests {
         assert!(rtt.pto() >= Time::ms(4 * 81), "sec. 6.2.1: doubled with each probe");
     }
 
-    fn reno(segment: u32) -> Window {
-        Window::tcp(Control::NewReno, segment)
+    fn reno(segment: u32) -> CongestionWindow {
+        CongestionWindow::tcp(CongestionControl::NewReno, segment)
     }
 
     #[test]
     fn rfc_6928_and_9002_initial_windows() {
         assert_eq!(reno(1_460).cwnd(), 14_600, "RFC 6928, sec. 2");
         assert_eq!(reno(9_000).cwnd(), 18_000, "two segments at least");
-        let quic = |segment| Window::quic(Control::Cubic, segment).cwnd();
+        let quic = |segment| CongestionWindow::quic(CongestionControl::Cubic, segment).cwnd();
         assert_eq!((quic(1_200), quic(1_472)), (12_000, 14_720), "RFC 9002, sec. 7.2");
     }
 
     /// An acknowledgement of a segment, so long after the start.
-    fn ack(window: &mut Window, now: Time) {
+    fn ack(window: &mut CongestionWindow, now: Time) {
         window.grow(1_000, now, Time::ms(100));
     }
 
@@ -312,8 +312,11 @@ mod tests {
     }
 
     /// A window of 100 segments of 1000 bytes that has just lost one.
-    fn lost() -> Window {
-        let mut cubic = Window { cwnd: 100_000, ..Window::tcp(Control::Cubic, 1_000) };
+    fn lost() -> CongestionWindow {
+        let mut cubic = CongestionWindow {
+            cwnd: 100_000,
+            ..CongestionWindow::tcp(CongestionControl::Cubic, 1_000)
+        };
         cubic.reduce(100_000);
         cubic
     }
@@ -322,7 +325,10 @@ mod tests {
     fn rfc_9438_section_4_6_three_tenths_less_at_a_loss() {
         let cubic = lost();
         assert_eq!((cubic.cwnd(), cubic.ssthresh()), (70_000, 70_000));
-        let mut small = Window { cwnd: 2_000, ..Window::tcp(Control::Cubic, 1_000) };
+        let mut small = CongestionWindow {
+            cwnd: 2_000,
+            ..CongestionWindow::tcp(CongestionControl::Cubic, 1_000)
+        };
         small.reduce(2_000);
         assert_eq!(small.cwnd(), 2_000, "two segments at least");
     }

@@ -89,14 +89,14 @@ impl Axis {
 
     /// Moves the ticks to `values`, such as the measured points, if there is room for all of them.
     #[must_use]
-    pub fn at(mut self, values: &[f64], ticks_max: usize) -> Self {
+    pub fn with_ticks_at(mut self, values: &[f64], ticks_max: usize) -> Self {
         const ALONG: i32 = 1000;
         let mut values = values.to_vec();
         values.sort_by(f64::total_cmp);
         let place = |value: &f64| self.map(*value, (0, ALONG));
         let apart = |pair: &[f64]| place(&pair[1]) - place(&pair[0]) >= ALONG / ticks_max as i32;
         if ticks_max > 0 && values.windows(2).all(apart) {
-            let tick = |value: &f64| Tick { value: *value, label: short(*value) };
+            let tick = |value: &f64| Tick { value: *value, label: format_short(*value) };
             self.ticks = values.iter().map(tick).collect();
         }
         self
@@ -132,7 +132,7 @@ impl Axis {
 
 /// Formats a number with about three digits and no trailing zeros after the decimal point.
 #[must_use]
-pub fn short(value: f64) -> String {
+pub fn format_short(value: f64) -> String {
     let decimals = match value.abs() {
         99.95.. => 0,
         9.995.. => 1,
@@ -291,7 +291,7 @@ mod tests {
     #[test]
     fn numbers_have_three_digits() {
         let values = [0.0, 0.006, 4.14159, 2.5, 41.4159, 99.96, 414.159, 41415.9, -2.0, 1e30];
-        let written = values.map(short);
+        let written = values.map(format_short);
         assert_eq!(written[..5], ["0", "0.01", "4.14", "2.5", "41.4"]);
         assert_eq!(written[5..9], ["100", "414", "41\u{202f}416", "−2"]);
         assert!(!written[9].is_empty(), "a stray number does no harm");

@@ -1,8 +1,8 @@
 //! Heat maps: a grid of numbers in which a larger number has a stronger background colour.
 
-use super::ink::{pen, units, write};
-use super::plane::{Along, Plane};
-use super::{Axis, HEAD, SMALL, short};
+use super::backend::{pen, units, write};
+use super::plane::{AxisCoord, Plane};
+use super::{Axis, HEAD, SMALL, format_short};
 use crate::item::{Hit, Point, Rect, Scene, Style, Token};
 use crate::metrics::{ellipsize, text_width};
 use crate::target::Target;
@@ -10,7 +10,7 @@ use plotters::element::Rectangle;
 use plotters::style::text_anchor::VPos;
 
 /// A heat map.
-pub struct Heat<'a> {
+pub struct HeatMap<'a> {
     /// The name of the quantity, with its unit.
     pub title: &'a str,
     /// A subtitle that explains the numbers.
@@ -51,7 +51,7 @@ const GAP: f32 = 1.0;
 const ALPHA_MAX: f32 = 138.0;
 const ALPHA_MIN: f32 = 14.0;
 
-impl Heat<'_> {
+impl HeatMap<'_> {
     /// Returns the height that the heat map needs at the given width.
     #[must_use]
     pub fn height(&self, width: f32) -> f32 {
@@ -75,7 +75,8 @@ impl Heat<'_> {
         let left = (names.fold(0.0, f32::max) + 10.0).min(rect.w * 0.3);
         let (_, rest) = rect.split_top(ABOVE + lines * LINE);
         let area = Rect::new(rest.x + left, rest.y, rest.w - left, rest.h - BELOW);
-        let (columns, rows) = (Along::new(self.columns, 0.0, &[]), Along::new(self.rows, 0.0, &[]));
+        let (columns, rows) =
+            (AxisCoord::new(self.columns, 0.0, &[]), AxisCoord::new(self.rows, 0.0, &[]));
         let plane = Plane::downwards(area, columns, rows);
         self.names(scene, rect, area);
         let classes = self.classes();
@@ -165,7 +166,7 @@ impl Cell {
     fn number(&self, scene: &mut Scene, plane: &Plane<'_>) {
         let [from, to] = self.corners().map(|(x, y)| plane.point(x, y));
         let rect = Rect::new(from.x, from.y, to.x - from.x, to.y - from.y);
-        let number = self.value.map_or_else(|| "\u{2013}".to_owned(), short);
+        let number = self.value.map_or_else(|| "\u{2013}".to_owned(), format_short);
         let how = if self.value.is_some() { SMALL.middle() } else { SMALL.middle().muted() };
         let number = ellipsize(&number, SMALL.font, rect.w - 2.0 * GAP);
         write(scene, rect.center(), &number, (how, VPos::Center));
@@ -202,7 +203,7 @@ mod tests {
         };
         let cells: Vec<_> = values.iter().enumerate().map(cell).collect();
         let (title, note) = ("p99, ms", "mean of 40 runs");
-        let heat = Heat { title, note, columns: &columns, rows: &rows, cells: &cells };
+        let heat = HeatMap { title, note, columns: &columns, rows: &rows, cells: &cells };
         let mut scene = Scene::default();
         scene.clear(width, heat.height(width));
         let bounds = scene.bounds();

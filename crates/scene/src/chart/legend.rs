@@ -1,12 +1,12 @@
 //! The legend of a chart. Pointing at an entry, or focusing it, dims the other series.
 
 use super::series::{Sample, Series};
-use super::{SMALL, glyph, short};
+use super::{SMALL, format_short, glyph};
 use crate::item::{Hit, Point, Rect, Scene, SeriesId};
 use crate::metrics::{ellipsize, text_width};
 
 /// The legend entry of one series.
-pub struct Key<'a> {
+pub struct LegendEntry<'a> {
     /// The identity of the series.
     pub id: SeriesId,
     /// The series.
@@ -21,14 +21,14 @@ const LINE: f32 = 24.0;
 const SAMPLE: f32 = 26.0;
 
 /// Returns the height that the legend needs at the given width.
-pub fn height(width: f32, keys: &[Key<'_>]) -> f32 {
+pub fn height(width: f32, keys: &[LegendEntry<'_>]) -> f32 {
     places(width, keys).last().map_or(0.0, |last| last.bottom())
 }
 
 /// Where each key is, from the top left corner.
-fn places(width: f32, keys: &[Key<'_>]) -> Vec<Rect> {
+fn places(width: f32, keys: &[LegendEntry<'_>]) -> Vec<Rect> {
     let (mut x, mut y) = (0.0, 0.0);
-    let place = |key: &Key<'_>| {
+    let place = |key: &LegendEntry<'_>| {
         let wide = (SAMPLE + text_width(&key.series.name, SMALL.font) + 4.0).min(width);
         if x > 0.0 && x + wide > width {
             (x, y) = (0.0, y + LINE);
@@ -41,7 +41,7 @@ fn places(width: f32, keys: &[Key<'_>]) -> Vec<Rect> {
 }
 
 /// Draws the legend with its top left corner at `from`.
-pub fn draw(scene: &mut Scene, from: Point, width: f32, keys: &[Key<'_>]) {
+pub fn draw(scene: &mut Scene, from: Point, width: f32, keys: &[LegendEntry<'_>]) {
     for (key, place) in keys.iter().zip(places(width, keys)) {
         let rect = Rect { x: from.x + place.x, y: from.y + place.y, ..place };
         scene.series(key.id, |scene| key.draw(scene, rect));
@@ -49,7 +49,7 @@ pub fn draw(scene: &mut Scene, from: Point, width: f32, keys: &[Key<'_>]) {
     }
 }
 
-impl Key<'_> {
+impl LegendEntry<'_> {
     fn draw(&self, scene: &mut Scene, rect: Rect) {
         let Series { name, trace, shape, token, .. } = self.series;
         let (left, right) = (Point::new(rect.x, rect.center().y), SAMPLE - 7.0);
@@ -73,7 +73,7 @@ impl Key<'_> {
         });
         let range = match low > high {
             true => "nothing was measured".to_owned(),
-            false => format!("{} to {} ({})", short(low), short(high), self.unit),
+            false => format!("{} to {} ({})", format_short(low), format_short(high), self.unit),
         };
         format!("{}: {range}", self.series.name)
     }

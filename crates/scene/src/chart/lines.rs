@@ -1,9 +1,9 @@
 //! Line charts, with confidence bands and theoretical curves.
 
-use super::ink::{pen, point, units, write};
-use super::legend::{self, Key};
-use super::plane::{Along, Mesh, MeshLine, Plane};
-use super::series::{Drawn, Series};
+use super::backend::{pen, point, units, write};
+use super::legend::{self, LegendEntry};
+use super::plane::{AxisCoord, Mesh, MeshLine, Plane};
+use super::series::{PlacedSeries, Series};
 use super::{Axis, HEAD, SMALL};
 use crate::item::{Point, Rect, Scene, SeriesId, Style, Token};
 use crate::metrics::{ellipsize, text_width};
@@ -14,7 +14,7 @@ use plotters_backend::DrawingBackend;
 const GAP: f32 = 4.0;
 
 /// A line chart.
-pub struct Lines<'a> {
+pub struct LineChart<'a> {
     /// The horizontal axis.
     pub x: &'a Axis,
     /// The vertical axis. Its title is the title of the chart.
@@ -43,7 +43,7 @@ const BESIDE: f32 = 12.0;
 /// How long the line of a tick is.
 const TICK: f32 = 5.0;
 
-impl Lines<'_> {
+impl LineChart<'_> {
     /// Draws the chart into `rect`.
     pub fn draw(&self, scene: &mut Scene, rect: Rect) {
         let area = self.area(rect);
@@ -63,7 +63,7 @@ impl Lines<'_> {
         self.scales(scene, rect, (area, &plane));
         self.rules(scene, (area, &plane));
         let drawn: Vec<_> = (0..self.series.len()).map(|at| self.drawn(area, &plane, at)).collect();
-        let targets: Vec<_> = drawn.iter().flat_map(Drawn::targets).collect();
+        let targets: Vec<_> = drawn.iter().flat_map(PlacedSeries::targets).collect();
         for (series, drawn) in (0..).zip(&drawn) {
             let draw = |scene: &mut Scene| drawn.draw(scene, &targets);
             let id = SeriesId { chart, series };
@@ -77,7 +77,7 @@ impl Lines<'_> {
         let hits = scene.hits.len();
         self.draw(scene, rect);
         let points = scene.hits[hits..].iter_mut();
-        let points = points.filter(|hit| SeriesId::of(&hit.target).is_none());
+        let points = points.filter(|hit| SeriesId::from_target(&hit.target).is_none());
         points.for_each(|hit| hit.focusable = false);
     }
 
@@ -87,9 +87,9 @@ impl Lines<'_> {
         self.plane(self.area(rect), &[vec![], vec![]]).point(x, y)
     }
 
-    fn keys(&self, chart: u8) -> Vec<Key<'_>> {
+    fn keys(&self, chart: u8) -> Vec<LegendEntry<'_>> {
         let named = (0..).zip(self.series).filter(|(_, series)| !series.name.is_empty());
-        let key = |(index, series)| Key {
+        let key = |(index, series)| LegendEntry {
             id: SeriesId { chart, series: index },
             series,
             unit: &self.y.title,
@@ -112,19 +112,19 @@ impl Lines<'_> {
     }
 
     fn plane<'a>(&'a self, area: Rect, marked: &'a [Vec<f64>; 2]) -> Plane<'a> {
-        let x = Along::new(self.x, INSET, &marked[0]);
-        Plane::upwards(area, x, Along::new(self.y, 0.0, &marked[1]))
+        let x = AxisCoord::new(self.x, INSET, &marked[0]);
+        Plane::upwards(area, x, AxisCoord::new(self.y, 0.0, &marked[1]))
     }
 
     /// Series number `index`, where it stands.
-    fn drawn<'a>(&'a self, area: Rect, plane: &'a Plane<'a>, index: usize) -> Drawn<'a> {
+    fn drawn<'a>(&'a self, area: Rect, plane: &'a Plane<'a>, index: usize) -> PlacedSeries<'a> {
         let apart = self.x.is_named();
         let from_middle = index as f32 - (self.series.len() as f32 - 1.0) / 2.0;
         let column = self.column(area);
         let beside = from_middle * (column / self.series.len() as f32).min(BESIDE) / column;
         let beside = if apart { f64::from(beside) } else { 0.0 };
         let grounded = self.y.range().start.abs() < 1e-9;
-        Drawn { series: &self.series[index], plane, beside, apart, grounded }
+        PlacedSeries { series: &self.series[index], plane, beside, apart, grounded }
     }
 
     /// How wide the place of a name is.
@@ -220,7 +220,7 @@ impl Lines<'_> {
 
 impl Rule {
     /// Of which axis of a chart it marks a value, and which.
-    fn on<'a>(&self, lines: &Lines<'a>) -> (usize, &'a Axis, f64) {
+    fn on<'a>(&self, lines: &LineChart<'a>) -> (usize, &'a Axis, f64) {
         match *self {
             Rule::Moment(value, _) => (0, lines.x, value),
             Rule::Level(value, _) => (1, lines.y, value),

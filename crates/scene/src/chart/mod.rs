@@ -15,26 +15,26 @@ mod series;
 mod heat;
 mod legend;
 
-mod ink;
+mod backend;
 mod plane;
 
 #[cfg(test)]
 mod tests;
 
-pub use axis::{Axis, Tick, short};
-pub use heat::{Cell, Heat};
-pub use lines::{Lines, Rule};
-pub use rows::{Row, Rows, Span, Spot};
-pub use series::{Sample, Series, Trace};
+pub use axis::{Axis, Tick, format_short};
+pub use heat::{Cell, HeatMap};
+pub use lines::{LineChart, Rule};
+pub use rows::{Row, RowChart, RowMarker, Span};
+pub use series::{Sample, Series, SeriesStyle};
 
-use crate::builder::Lettering;
+use crate::builder::TextStyle;
 use crate::item::{Shape, Style, Token};
 
 /// Ticks, notes and cells.
-const SMALL: Lettering = Lettering::new(11.5);
+const SMALL: TextStyle = TextStyle::new(11.5);
 
 /// What a chart shows.
-const HEAD: Lettering = Lettering::new(13.0).bold();
+const HEAD: TextStyle = TextStyle::new(13.0).bold();
 
 /// How a point is drawn: of what is only lines there is nothing to fill.
 fn glyph(shape: Shape, token: Token) -> Style {

@@ -1,7 +1,7 @@
 //! The plot area: a plotters coordinate system over a rectangle of a scene.
 
 use super::Axis;
-use super::ink::{self, Drawn, Ink, done, units};
+use super::backend::{self, DrawResult, SceneBackend, done, units};
 use crate::item::{Point, Rect, Scene};
 use plotters::coord::CoordTranslate;
 use plotters::coord::cartesian::{self, Cartesian2d};
@@ -12,7 +12,7 @@ use std::ops::Range;
 
 /// An axis as a plotters coordinate along one side of the plot area.
 #[derive(Clone, Copy)]
-pub struct Along<'a> {
+pub struct AxisCoord<'a> {
     axis: &'a Axis,
     /// The margin between each end of the axis and the end of the side, in plotters units.
     inset: i32,
@@ -20,14 +20,14 @@ pub struct Along<'a> {
     marked: &'a [f64],
 }
 
-impl<'a> Along<'a> {
+impl<'a> AxisCoord<'a> {
     /// Creates a coordinate with margins of `inset` pixels and reference lines at `marked`.
     pub fn new(axis: &'a Axis, inset: f32, marked: &'a [f64]) -> Self {
         Self { axis, inset: units(inset), marked }
     }
 }
 
-impl Ranged for Along<'_> {
+impl Ranged for AxisCoord<'_> {
     type FormatOption = NoDefaultFormatting;
     type ValueType = f64;
 
@@ -72,7 +72,7 @@ impl KeyPointHint for Mesh {
 }
 
 /// A grid line, which starts at the bottom edge or the left edge.
-pub type MeshLine<'v, 'a> = cartesian::MeshLine<'v, Along<'a>, Along<'a>>;
+pub type MeshLine<'v, 'a> = cartesian::MeshLine<'v, AxisCoord<'a>, AxisCoord<'a>>;
 
 /// A plot area: two axes over a rectangle of a scene.
 pub struct Plane<'a> {
@@ -80,29 +80,29 @@ pub struct Plane<'a> {
     coordinates: Coordinates<'a>,
 }
 
-type Coordinates<'a> = Cartesian2d<Along<'a>, Along<'a>>;
+type Coordinates<'a> = Cartesian2d<AxisCoord<'a>, AxisCoord<'a>>;
 
 impl<'a> Plane<'a> {
     /// Creates a plot area over `rect` whose y axis points up.
-    pub fn upwards(rect: Rect, x: Along<'a>, y: Along<'a>) -> Self {
+    pub fn upwards(rect: Rect, x: AxisCoord<'a>, y: AxisCoord<'a>) -> Self {
         let (across, down) = sides(rect);
         Self { rect, coordinates: Cartesian2d::new(x, y, (across, down.end..down.start)) }
     }
 
     /// Creates a plot area over `rect` whose y axis points down.
-    pub fn downwards(rect: Rect, x: Along<'a>, y: Along<'a>) -> Self {
+    pub fn downwards(rect: Rect, x: AxisCoord<'a>, y: AxisCoord<'a>) -> Self {
         Self { rect, coordinates: Cartesian2d::new(x, y, sides(rect)) }
     }
 
     /// Returns the position of a data point.
     pub fn point(&self, x: f64, y: f64) -> Point {
-        ink::point(self.coordinates.translate(&(x, y)))
+        backend::point(self.coordinates.translate(&(x, y)))
     }
 
     /// Draws plotters elements, such as the points of a series.
     pub fn draw<'s, E>(&self, scene: &'s mut Scene, elements: impl IntoIterator<Item = E>)
     where
-        E: Drawable<Ink<'s>>,
+        E: Drawable<SceneBackend<'s>>,
         for<'e> &'e E: PointCollection<'e, (f64, f64)>,
     {
         let sheet = self.sheet(scene);
@@ -116,14 +116,14 @@ impl<'a> Plane<'a> {
         &self,
         scene: &mut Scene,
         mesh: Mesh,
-        draw: &mut dyn FnMut(&mut Ink<'_>, MeshLine<'_, 'a>) -> Drawn,
+        draw: &mut dyn FnMut(&mut SceneBackend<'_>, MeshLine<'_, 'a>) -> DrawResult,
     ) {
         done(&self.sheet(scene).draw_mesh(draw, mesh, mesh));
     }
 
-    fn sheet<'s>(&self, scene: &'s mut Scene) -> DrawingArea<Ink<'s>, Coordinates<'a>> {
+    fn sheet<'s>(&self, scene: &'s mut Scene) -> DrawingArea<SceneBackend<'s>, Coordinates<'a>> {
         let (across, down) = sides(self.rect);
-        let whole = Ink(scene).into_drawing_area();
+        let whole = SceneBackend(scene).into_drawing_area();
         let (width, height) = whole.dim_in_pixel();
         let (right, bottom) = (width as i32 - across.end, height as i32 - down.end);
         let area = whole.margin(down.start, bottom, across.start, right);

@@ -1,14 +1,14 @@
 //! Row charts, which compare named alternatives on one horizontal axis.
 
-use super::plane::{Along, Plane};
+use super::plane::{AxisCoord, Plane};
 use super::{Axis, SMALL};
-use crate::builder::Lettering;
+use crate::builder::TextStyle;
 use crate::item::{Hit, Point, Rect, Scene, Shape, Style, Token};
 use crate::metrics::{ellipsize, text_width};
 use crate::target::Target;
 
 /// A chart of stacked rows that share one horizontal axis.
-pub struct Rows<'a> {
+pub struct RowChart<'a> {
     /// The horizontal axis.
     pub x: &'a Axis,
     /// The rows, from top to bottom.
@@ -31,9 +31,9 @@ pub struct Row {
     /// The range of the row's values.
     pub span: Option<Span>,
     /// The markers on the row.
-    pub marks: Vec<Spot>,
+    pub marks: Vec<RowMarker>,
     /// A marker at the right end of the row. Its value is ignored.
-    pub badge: Option<Spot>,
+    pub badge: Option<RowMarker>,
 }
 
 /// A range of values, drawn as a line.
@@ -49,7 +49,7 @@ pub struct Span {
 
 /// A marker for one value on a row.
 #[derive(Clone, Debug)]
-pub struct Spot {
+pub struct RowMarker {
     /// The value.
     pub at: f64,
     /// The id of the legend symbol.
@@ -69,7 +69,7 @@ const GAP: f32 = 10.0;
 /// Room for badges.
 const BADGE: f32 = 22.0;
 
-impl Rows<'_> {
+impl RowChart<'_> {
     /// Draws the chart into `rect`.
     pub fn draw(&self, scene: &mut Scene, rect: Rect) {
         let widths = self.rows.iter().map(|row| text_width(&row.name, SMALL.bold().font));
@@ -78,14 +78,17 @@ impl Rows<'_> {
         let headings = self.rows.iter().filter(|row| !row.heading.is_empty()).count() as f32;
         let height = (area.h - headings * HEADING) / self.rows.len().max(1) as f32;
         let across = Axis::linear("", (0.0, 1.0), 1);
-        let plane =
-            Plane::upwards(area, Along::new(self.x, 4.0, &[]), Along::new(&across, 0.0, &[]));
+        let plane = Plane::upwards(
+            area,
+            AxisCoord::new(self.x, 4.0, &[]),
+            AxisCoord::new(&across, 0.0, &[]),
+        );
         self.scale(scene, area, &plane);
         let mut y = rect.y;
         for row in self.rows {
             if !row.heading.is_empty() {
                 let at = Point::new(rect.x, y + HEADING - 5.0);
-                scene.text(at, row.heading, Lettering::new(11.0).bold().muted());
+                scene.text(at, row.heading, TextStyle::new(11.0).bold().muted());
                 y += HEADING;
             }
             let line = Rect::new(rect.x, y, rect.w, height);
@@ -126,7 +129,7 @@ impl Row {
             let ends = [*low, *high].map(|value| Point::new(x(value), middle));
             scene.line(ends[0], ends[1], Style::stroke(Token::Muted, 1.25));
             let place = Rect::around(ends[0].lerp(ends[1], 0.5), 3.0, 3.0);
-            let hit = Hit::pointer(self.target.clone(), label.clone(), place).sign(sign);
+            let hit = Hit::pointer_only(self.target.clone(), label.clone(), place).symbol(sign);
             scene.add_hit(hit.along(ends[0], ends[1]));
         }
         let marks = self.marks.iter().map(|spot| (x(spot.at), spot));
@@ -134,9 +137,12 @@ impl Row {
             let at = Point::new(x, middle);
             let (shape, size, style) = spot.look;
             scene.mark(at, shape, size, style);
-            let hit =
-                Hit::pointer(self.target.clone(), spot.label.clone(), Rect::around(at, 6.0, 6.0));
-            scene.add_hit(hit.sign(spot.sign));
+            let hit = Hit::pointer_only(
+                self.target.clone(),
+                spot.label.clone(),
+                Rect::around(at, 6.0, 6.0),
+            );
+            scene.add_hit(hit.symbol(spot.sign));
         }
     }
 }

@@ -1,6 +1,6 @@
 //! Chart series: their lines, bands, glyphs and hit regions.
 
-use super::ink::{pen, units};
+use super::backend::{pen, units};
 use super::plane::Plane;
 use crate::item::{Hit, Point, Rect, Scene, Shape, Style, Token};
 use crate::target::Target;
@@ -14,7 +14,7 @@ pub struct Series {
     /// The name in the legend. A series with an empty name has no legend entry.
     pub name: String,
     /// The drawing style.
-    pub trace: Trace,
+    pub trace: SeriesStyle,
     /// The glyph for the points.
     pub shape: Shape,
     /// The colour.
@@ -25,7 +25,7 @@ pub struct Series {
 
 /// The drawing style of a series.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Trace {
+pub enum SeriesStyle {
     /// Measurements: a glyph for each point, with bands, joined by a line on a numeric axis.
     Points,
     /// Unordered measurements: a glyph for each point and no line.
@@ -38,7 +38,7 @@ pub enum Trace {
     Expected,
 }
 
-impl Trace {
+impl SeriesStyle {
     /// The line that joins its points, if any does.
     pub(super) fn line(self, token: Token) -> Option<Style> {
         match self {
@@ -83,7 +83,7 @@ impl Series {
     #[must_use]
     pub fn points(samples: Vec<Sample>) -> Self {
         let (shape, token) = (Shape::Circle, Token::Blue);
-        Self { name: String::new(), trace: Trace::Points, shape, token, samples }
+        Self { name: String::new(), trace: SeriesStyle::Points, shape, token, samples }
     }
 }
 
@@ -100,7 +100,7 @@ impl Sample {
 }
 
 /// A series that is positioned in a plot area and ready to draw.
-pub struct Drawn<'a> {
+pub struct PlacedSeries<'a> {
     /// The series.
     pub series: &'a Series,
     /// The plot area.
@@ -113,7 +113,7 @@ pub struct Drawn<'a> {
     pub grounded: bool,
 }
 
-impl Drawn<'_> {
+impl PlacedSeries<'_> {
     /// Returns the positions of the points that have hit regions.
     pub fn targets(&self) -> impl Iterator<Item = Point> {
         let known = self.series.samples.iter().filter(|sample| sample.value().is_some());
@@ -170,9 +170,9 @@ impl Drawn<'_> {
     fn glyphs(&self, scene: &mut Scene, run: &[Sample]) {
         let Series { trace, shape, token, .. } = *self.series;
         let marked = match trace {
-            Trace::Points | Trace::Cloud => run,
-            Trace::Curve => &run[run.len() - 1..],
-            Trace::Thin | Trace::Expected => &[],
+            SeriesStyle::Points | SeriesStyle::Cloud => run,
+            SeriesStyle::Curve => &run[run.len() - 1..],
+            SeriesStyle::Thin | SeriesStyle::Expected => &[],
         };
         let points = marked.iter().map(|sample| self.coordinates(sample));
         let style: ShapeStyle = pen(Style::fill(token), Some(shape));

@@ -1,6 +1,6 @@
 //! Tests of the scenes that line charts and heat maps produce.
 
-use super::{Axis, Cell, Heat, Lines, Rule, Sample, Series, Trace};
+use super::{Axis, Cell, HeatMap, LineChart, Rule, Sample, Series, SeriesStyle};
 use crate::item::{Item, Rect, Scene, SeriesId, Shape, Token};
 use crate::metrics::text_width;
 use crate::target::Target;
@@ -24,7 +24,7 @@ fn drawn(x: &Axis, ys: &[Option<f64>]) -> Scene {
     let series = [Series::points(samples)];
     let note = "mean and 95 % confidence interval";
     let bounds = scene.bounds();
-    Lines { x, y: &y, note, series: &series, rules: &[] }.draw(&mut scene, bounds);
+    LineChart { x, y: &y, note, series: &series, rules: &[] }.draw(&mut scene, bounds);
     assert_eq!(scene.validate(), Ok(()));
     scene
 }
@@ -86,7 +86,7 @@ fn names_are_not_joined_by_a_line() {
     }
     let series = [Series::points(samples)];
     let bounds = scene.bounds();
-    Lines { x: &x, y: &y, note: "", series: &series, rules: &[] }.draw(&mut scene, bounds);
+    LineChart { x: &x, y: &y, note: "", series: &series, rules: &[] }.draw(&mut scene, bounds);
     assert_eq!(scene.validate(), Ok(()));
     assert_eq!(count(&scene, |item| matches!(item, Item::Path { .. })), 0);
 }
@@ -106,7 +106,7 @@ fn compared(width: f32) -> Scene {
     let of = |name: &str, trace, shape, times: f64| {
         let sample = |(at, x): (usize, f64)| {
             let y = times * 200.0 / x.sqrt();
-            let target = if trace == Trace::Points {
+            let target = if trace == SeriesStyle::Points {
                 Target::parse(&format!("{name}:{at}"))
             } else {
                 Target::default()
@@ -117,13 +117,13 @@ fn compared(width: f32) -> Scene {
         Series { name: name.to_owned(), trace, shape, token: Token::Blue, samples }
     };
     let series = [
-        of("TCP", Trace::Points, Shape::Circle, 0.6),
-        of("QUIC", Trace::Points, Shape::Square, 1.0),
-        of("Mathis", Trace::Expected, Shape::Circle, 0.95),
+        of("TCP", SeriesStyle::Points, Shape::Circle, 0.6),
+        of("QUIC", SeriesStyle::Points, Shape::Square, 1.0),
+        of("Mathis", SeriesStyle::Expected, Shape::Circle, 0.95),
     ];
     let rules = [Rule::Level(300.0, "the link".to_owned()), Rule::Moment(4.0, String::new())];
     let bounds = scene.bounds();
-    Lines { x: &x, y: &y, note: "", series: &series, rules: &rules }.draw(&mut scene, bounds);
+    LineChart { x: &x, y: &y, note: "", series: &series, rules: &rules }.draw(&mut scene, bounds);
     assert_eq!(scene.validate(), Ok(()));
     scene
 }
@@ -158,11 +158,14 @@ fn a_series_steps_back_while_another_of_its_chart_is_pointed_at() {
         count
     };
     assert_eq!([0, 1, 2].map(|series| of(&scene, series)), [3 + 4, 3 + 4, 2 + 1]);
-    scene.pointed = SeriesId::of(&scene.hits[1].target);
-    let back = |chart, series| scene.steps_back(SeriesId { chart, series });
+    scene.pointed = SeriesId::from_target(&scene.hits[1].target);
+    let back = |chart, series| scene.is_dimmed(SeriesId { chart, series });
     assert_eq!([back(0, 0), back(0, 1), back(0, 2), back(1, 0)], [true, false, true, false]);
     assert_eq!(
-        [SeriesId::of(&Target::parse("p:1")), SeriesId::of(&Target::parse("key:x:1"))],
+        [
+            SeriesId::from_target(&Target::parse("p:1")),
+            SeriesId::from_target(&Target::parse("key:x:1"))
+        ],
         [None, None]
     );
     assert_eq!(scene.next_chart(), 1);
@@ -193,7 +196,7 @@ fn a_rule_outside_of_the_axes_is_not_drawn() {
         scene.clear(390.0, 260.0);
         let axis = Axis::linear("a share, %", (0.0, 10.0), 5);
         let bounds = scene.bounds();
-        Lines { x: &axis, y: &axis, note: "", series: &[], rules }.draw(&mut scene, bounds);
+        LineChart { x: &axis, y: &axis, note: "", series: &[], rules }.draw(&mut scene, bounds);
         assert_eq!(scene.validate(), Ok(()));
         count(&scene, |item| matches!(item, Item::Line { .. }))
     };
@@ -209,7 +212,8 @@ fn chart(axes: (&Axis, &Axis), samples: Vec<Sample>, width: f32) -> Scene {
     scene.clear(width, 260.0);
     let series = [Series::points(samples)];
     let bounds = scene.bounds();
-    Lines { x: axes.0, y: axes.1, note: "", series: &series, rules: &[] }.draw(&mut scene, bounds);
+    LineChart { x: axes.0, y: axes.1, note: "", series: &series, rules: &[] }
+        .draw(&mut scene, bounds);
     assert_eq!(scene.validate(), Ok(()));
     scene
 }
@@ -268,7 +272,7 @@ fn overlap(scene: &Scene) -> Option<(String, String)> {
                 crate::Anchor::Middle => at.x - width / 2.0,
                 crate::Anchor::End => at.x - width,
             };
-            let height = 2.0 * font.drop();
+            let height = 2.0 * font.baseline_offset();
             Some((text, Rect::new(left, at.y - height, width, height)))
         }
         _ => None,
@@ -353,8 +357,13 @@ fn heat_cells_cover_the_map_without_overlapping() {
     let cells: Vec<_> = (0..6).map(cell).collect();
     for width in [160.0, 390.0, 900.0] {
         let mut scene = Scene::default();
-        let heat =
-            Heat { title: "p99, ms", note: "means", columns: &columns, rows: &rows, cells: &cells };
+        let heat = HeatMap {
+            title: "p99, ms",
+            note: "means",
+            columns: &columns,
+            rows: &rows,
+            cells: &cells,
+        };
         scene.clear(width, heat.height(width));
         let bounds = scene.bounds();
         heat.draw(&mut scene, bounds);

@@ -6,7 +6,7 @@ use crate::metrics::text_width;
 
 /// A request to place a label near an object.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Wish {
+pub struct LabelRequest {
     /// The centre of the object.
     pub at: Point,
     /// The minimum distance between the label and that centre.
@@ -19,7 +19,7 @@ pub struct Wish {
     pub height: f32,
 }
 
-impl Wish {
+impl LabelRequest {
     /// Creates a request for one line of text.
     #[must_use]
     pub fn of_text(text: &str, font: Font, at: Point) -> Self {
@@ -29,7 +29,7 @@ impl Wish {
 
     /// Sets the minimum distance in pixels and the preferred direction.
     #[must_use]
-    pub fn beyond(self, gap: f32, toward: Point) -> Self {
+    pub fn with_gap(self, gap: f32, toward: Point) -> Self {
         Self { gap, toward, ..self }
     }
 
@@ -51,7 +51,7 @@ impl Wish {
 /// farther out. A label that fits nowhere gets `None`. Draw a label with `text_middle` at the
 /// centre of its rectangle.
 #[must_use]
-pub fn place_labels(bounds: Rect, wishes: &[Wish], taken: &[Rect]) -> Vec<Option<Rect>> {
+pub fn place_labels(bounds: Rect, wishes: &[LabelRequest], taken: &[Rect]) -> Vec<Option<Rect>> {
     let mut taken = taken.to_vec();
     wishes
         .iter()
@@ -68,7 +68,7 @@ const TURNS: [i32; 8] = [0, 1, -1, 2, -2, 3, -3, 4];
 /// Line height as a share of the font's size.
 const LINE_HEIGHT: f32 = 1.2;
 
-fn first_free(bounds: Rect, wish: &Wish, taken: &[Rect]) -> Option<Rect> {
+fn first_free(bounds: Rect, wish: &LabelRequest, taken: &[Rect]) -> Option<Rect> {
     if wish.width > bounds.w || wish.height > bounds.h {
         return None;
     }
@@ -100,8 +100,13 @@ mod tests {
 
     #[test]
     fn a_label_goes_where_it_wishes_if_it_can() {
-        let wish =
-            Wish { at: Point::new(150.0, 100.0), gap: 10.0, toward: UP, width: 40.0, height: 14.0 };
+        let wish = LabelRequest {
+            at: Point::new(150.0, 100.0),
+            gap: 10.0,
+            toward: UP,
+            width: 40.0,
+            height: 14.0,
+        };
         assert_eq!(place_labels(BOUNDS, &[wish], &[]), [Some(Rect::new(130.0, 76.0, 40.0, 14.0))]);
         let [first, second] = place_labels(BOUNDS, &[wish, wish], &[])[..] else {
             panic!("two labels")
@@ -111,20 +116,25 @@ mod tests {
 
     #[test]
     fn a_label_that_has_no_room_gets_none() {
-        let wish =
-            Wish { at: Point::new(150.0, 100.0), gap: 10.0, toward: UP, width: 40.0, height: 14.0 };
+        let wish = LabelRequest {
+            at: Point::new(150.0, 100.0),
+            gap: 10.0,
+            toward: UP,
+            width: 40.0,
+            height: 14.0,
+        };
         assert_eq!(place_labels(BOUNDS, &[wish], &[BOUNDS]), [None]);
-        assert_eq!(place_labels(BOUNDS, &[Wish { width: 400.0, ..wish }], &[]), [None]);
+        assert_eq!(place_labels(BOUNDS, &[LabelRequest { width: 400.0, ..wish }], &[]), [None]);
     }
 
     proptest! {
         #[test]
         fn labels_are_inside_and_apart(things in proptest::collection::vec((0.0_f32..300.0, 0.0_f32..200.0, 0.0_f32..6.0, 10.0_f32..80.0), 1..30)) {
-            let wishes: Vec<Wish> = things
+            let wishes: Vec<LabelRequest> = things
                 .into_iter()
                 .map(|(x, y, angle, width)| {
                     let (sin, cos) = sin_cos(angle);
-                    Wish { at: Point::new(x, y), gap: 6.0, toward: Point::new(cos, sin), width, height: 14.0 }
+                    LabelRequest { at: Point::new(x, y), gap: 6.0, toward: Point::new(cos, sin), width, height: 14.0 }
                 })
                 .collect();
             let obstacle = Rect::new(100.0, 80.0, 50.0, 50.0);

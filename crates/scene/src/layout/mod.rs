@@ -4,6 +4,6 @@ mod labels;
 mod lanes;
 mod ring;
 
-pub use labels::{Wish, place_labels};
+pub use labels::{LabelRequest, place_labels};
 pub use lanes::{Lanes, TimeTick};
-pub use ring::{Place, Ring, ring};
+pub use ring::{Ring, RingSlot, ring};

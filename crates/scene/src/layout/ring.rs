@@ -9,7 +9,7 @@ use crate::item::{Anchor, Point, Rect};
 #[derive(Clone, Debug, PartialEq)]
 pub struct Ring {
     /// The position of each node.
-    pub places: Vec<Place>,
+    pub places: Vec<RingSlot>,
     /// The radius of a node in pixels. It shrinks as the number of nodes grows.
     pub radius: f32,
     /// The interval between labelled nodes that keeps labels 14 pixels high from overlapping.
@@ -18,7 +18,7 @@ pub struct Ring {
 
 /// The position of a node on a ring.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Place {
+pub struct RingSlot {
     /// The centre of the node.
     pub at: Point,
     /// The outward unit vector, which points to where a label or a client goes.
@@ -34,7 +34,7 @@ pub fn ring(rect: Rect, count: usize) -> Ring {
     let center = rect.center();
     let least_half = rect.w.min(rect.h) / 2.0;
     if count <= 1 {
-        let place = Place { at: center, out: Point::new(0.0, -1.0), anchor: Anchor::Middle };
+        let place = RingSlot { at: center, out: Point::new(0.0, -1.0), anchor: Anchor::Middle };
         return Ring {
             places: vec![place; count],
             radius: NODE_RADIUS_MAX.min(least_half),
@@ -57,7 +57,7 @@ pub fn ring(rect: Rect, count: usize) -> Ring {
             ..-0.3 => Anchor::End,
             _ => Anchor::Middle,
         };
-        Place { at: center.offset(rx * sin, -ry * cos), out: Point::new(sin, -cos), anchor }
+        RingSlot { at: center.offset(rx * sin, -ry * cos), out: Point::new(sin, -cos), anchor }
     });
     let apart = (2.0 * least * s).max(0.1);
     Ring {

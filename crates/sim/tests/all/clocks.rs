@@ -1,7 +1,7 @@
 //! Tests local clocks with processes that report their clock readings.
 
-use machine::{Effects, Event, Machine, NodeId, Reading, Time};
-use sim::{Clock, Delay, Happening, Input, Intervention, Network, Observer, Setup, World};
+use machine::{ClockReading, Effects, Event, Machine, NodeId, Time};
+use sim::{Clock, Delay, Input, Intervention, Network, Observer, Setup, SimEvent, World};
 
 /// Notes what its clock shows, every second by that clock.
 #[derive(Clone)]
@@ -12,7 +12,7 @@ impl Machine for Watch {
     type Disk = ();
     type Msg = ();
     type Timer = ();
-    type Note = Reading;
+    type Note = ClockReading;
 
     const READS_CLOCK: bool = true;
 
@@ -33,8 +33,8 @@ impl Machine for Watch {
 struct Told(Vec<(NodeId, u64, u64)>);
 
 impl Observer<Watch> for Told {
-    fn see(&mut self, at: Time, what: &Happening<'_, Watch>) {
-        if let Happening::Noted(node, reading) = what {
+    fn on_event(&mut self, at: Time, what: &SimEvent<'_, Watch>) {
+        if let SimEvent::Noted(node, reading) = what {
             let ms = |time: Time| time.as_us() / 1_000;
             self.0.push((*node, ms(at), ms(reading.time)));
         }

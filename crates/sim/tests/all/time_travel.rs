@@ -3,8 +3,8 @@
 use machine::{Effects, Event, Machine, NodeId, NodeSet, Ratio, Time};
 use proptest::prelude::*;
 use sim::{
-    Crashes, Delay, Happening, Input, Life, Names, Network, Observer, Recorder, Setup, Timeline,
-    World,
+    Delay, Input, Network, NodeNames, Observer, ProcessState, RandomCrashes, Recorder, Setup,
+    SimEvent, Timeline, World,
 };
 use std::hash::Hash;
 
@@ -72,19 +72,19 @@ impl Machine for Gossip {
 struct Short(usize, usize);
 
 impl Observer<Gossip> for Short {
-    fn see(&mut self, _at: Time, _what: &Happening<'_, Gossip>) {
+    fn on_event(&mut self, _at: Time, _what: &SimEvent<'_, Gossip>) {
         self.0 += 1;
     }
 }
 
 impl Recorder<Gossip> for Short {
-    type Page = usize;
+    type Position = usize;
 
-    fn page(&self) -> usize {
+    fn position(&self) -> usize {
         self.0
     }
 
-    fn turn_back(&mut self, page: &usize) {
+    fn rewind_to(&mut self, page: &usize) {
         self.0 = *page;
     }
 
@@ -101,7 +101,7 @@ fn a_run_stops_where_its_record_is_full() {
     assert!(run.exhausted() && run.computed() < END, "{}", run.computed());
 }
 
-const NAMES: Names = Names { servers: 5, nodes: 5 };
+const NAMES: NodeNames = NodeNames { servers: 5, nodes: 5 };
 const END: Time = Time::s(60);
 
 fn setup(seed: u64, ev: &str) -> Setup<Gossip> {
@@ -110,7 +110,7 @@ fn setup(seed: u64, ev: &str) -> Setup<Gossip> {
     setup.network.loss = Ratio::percent(3);
     setup.network.duplication = Ratio::percent(1);
     let (among, every) = (NodeSet::first(5), Time::s(4));
-    setup.crashes = Some(Crashes { among, every, down: Time::ms(200)..=Time::s(2) });
+    setup.crashes = Some(RandomCrashes { among, every, down: Time::ms(200)..=Time::s(2) });
     setup.inputs = NAMES.read_inputs(ev).0;
     setup
 }
@@ -167,10 +167,10 @@ fn stepping_back_and_forth_visits_the_same_events() {
 #[test]
 fn a_step_may_be_to_the_next_event_of_a_kind_however_far() {
     let mut timeline = timeline(3, "pAB@10,h@40");
-    let cut = |what: &Happening<'_, Gossip>| matches!(what, Happening::Rewired(_));
+    let cut = |what: &SimEvent<'_, Gossip>| matches!(what, SimEvent::Rewired(_));
     let mut places = Vec::new();
     for _ in 0..3 {
-        timeline.step_on(cut);
+        timeline.step_forward(cut);
         places.push((timeline.playhead().now(), timeline.playhead().hash()));
     }
     for _ in 0..3 {
@@ -193,7 +193,7 @@ fn an_intervention_in_the_past_is_the_run_of_its_link() {
     let link = NAMES.write_inputs(&timeline.setup().inputs);
     assert_eq!(link, "pDE@20.123456,xA@40,rA@45");
     assert_eq!(timeline.frontier().hash(), hash_at(&setup(5, &link), END));
-    timeline.forget(0);
+    timeline.remove_input(0);
     while timeline.work(1_000) {}
     assert_eq!(timeline.frontier().hash(), hash_at(&setup(5, "xA@40,rA@45"), END));
 }
@@ -203,10 +203,13 @@ fn a_partition_parts_and_a_heal_mends() {
     let setup = setup(11, "pAB.C@1,h@50");
     let mut world = World::new(&setup, &mut ());
     world.run(&setup, Time::s(2), &mut ());
-    assert!(world.cuts().cut(NodeId(0), NodeId(2)) && world.cuts().cut(NodeId(2), NodeId(3)));
-    assert!(!world.cuts().cut(NodeId(3), NodeId(4)));
+    assert!(
+        world.blocked_links().is_blocked(NodeId(0), NodeId(2))
+            && world.blocked_links().is_blocked(NodeId(2), NodeId(3))
+    );
+    assert!(!world.blocked_links().is_blocked(NodeId(3), NodeId(4)));
     world.run(&setup, Time::s(51), &mut ());
-    assert!(!world.cuts().any());
+    assert!(!world.blocked_links().any());
 }
 
 #[test]
@@ -222,7 +225,7 @@ fn a_paused_process_catches_up_and_a_wiped_one_forgets() {
     world.run(&setup, Time::s(2), &mut ());
     assert_ne!(heard(&world, 1), before);
     world.run(&setup, Time::s(3), &mut ());
-    assert!(matches!(world.life(NodeId(2)), Life::Down(disk) if *disk > 0));
+    assert!(matches!(world.process_state(NodeId(2)), ProcessState::Down(disk) if *disk > 0));
     world.run(&setup, Time::us(3_500_000), &mut ());
     assert_eq!(world.state(NodeId(2)).map(|s| s.greatest), Some(0));
 }
@@ -233,8 +236,8 @@ fn a_paused_process_catches_up_and_a_wiped_one_forgets() {
 fn a_timer_that_is_set_anew_after_a_pause_does_not_run_out() {
     struct Complaints(u32);
     impl Observer<Gossip> for Complaints {
-        fn see(&mut self, _: Time, what: &Happening<'_, Gossip>) {
-            self.0 += u32::from(matches!(what, Happening::Noted(..)));
+        fn on_event(&mut self, _: Time, what: &SimEvent<'_, Gossip>) {
+            self.0 += u32::from(matches!(what, SimEvent::Noted(..)));
         }
     }
     let mut setup = setup(19, "zB@1,aB@1.2");
@@ -264,9 +267,11 @@ fn who_is_crashed_by_hand_stays_down() {
 fn messages_can_be_dropped_delayed_and_hurried() {
     let mut timeline = timeline(17, "");
     timeline.seek(Time::s(5));
-    let flight = timeline.playhead().flights().next().expect("something is in flight").clone();
-    let there =
-        |timeline: &Timeline<Gossip, ()>| timeline.playhead().flights().any(|f| f.id == flight.id);
+    let flight =
+        timeline.playhead().in_flight_messages().next().expect("something is in flight").clone();
+    let there = |timeline: &Timeline<Gossip, ()>| {
+        timeline.playhead().in_flight_messages().any(|f| f.id == flight.id)
+    };
     timeline.intervene(NAMES.read(&format!("l{}-300", flight.id.0)).unwrap());
     timeline.seek(flight.due + Time::ms(299));
     assert_eq!(timeline.playhead().now(), Time::s(5), "nothing is computed past the playhead yet");

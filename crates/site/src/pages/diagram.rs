@@ -15,7 +15,7 @@ pub fn render(site: &Site<'_>, entry: &Entry, table: &TextAlternative) -> Result
         let other = ENTRIES.get(position?.checked_add_signed(offset)?)?;
         Some(variables::diagram(other))
     };
-    let related = atlas::plate_of(entry.id).map_or(&[][..], |plate| plate.related);
+    let related = atlas::card_of(entry.id).map_or(&[][..], |plate| plate.related);
     let related = related.iter().filter_map(|id| lab::open::entry(id).ok());
     let content = context! {
         page_id => entry.id,

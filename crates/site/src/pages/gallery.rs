@@ -3,7 +3,7 @@
 use super::{Page, Site, variables};
 use crate::templates::list;
 use anyhow::Result;
-use chapter::atlas::{GROUPS, Group, Plate};
+use chapter::atlas::{AtlasCard, GROUPS, Group};
 use chapter::reference::tours::TOURS;
 use diagrams::ENTRIES;
 use minijinja::{Value, context};
@@ -33,7 +33,7 @@ fn group(group: &Group) -> Value {
     context! { title => group.title, cards }
 }
 
-fn card(&Plate { id, number, question, .. }: &Plate) -> Option<Value> {
+fn card(&AtlasCard { id, number, question, .. }: &AtlasCard) -> Option<Value> {
     let title = lab::open::entry(id).ok()?.title;
     Some(context! { id, number, title, question })
 }

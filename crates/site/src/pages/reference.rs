@@ -8,7 +8,8 @@ use anyhow::Result;
 use chapter::glossary::{TERMS, Term};
 use chapter::reference::tours::QUIZ;
 use chapter::reference::{
-    BOARD, DEBUGGING, DUALITIES, Duality, INSIGHTS, Insight, Pole, Row, Shows, TABLES, Table, cited,
+    BOARD, DEBUGGING, DUALITIES, Duality, Expectation, INSIGHTS, Insight, Pole, Row, TABLES, Table,
+    cited,
 };
 use chapter::{Erratum, errata};
 use diagrams::ENTRIES;
@@ -90,8 +91,8 @@ fn duality(duality: &Duality) -> Value {
     let pole = |it: &Pole| context! { name => it.name, text => it.words, run => run(&it.run) };
     let [a, b] = poles.map(|pole| pole.run.link.replace('%', "%25").replace('&', "%26"));
     let verdicts = poles.map(|pole| match pole.run.shows {
-        Shows::Holds(id) | Shows::Violated(id) | Shows::Says(id, _) => id,
-        Shows::Reads(..) => "none",
+        Expectation::Holds(id) | Expectation::Violated(id) | Expectation::Says(id, _) => id,
+        Expectation::Reads(..) => "none",
     });
     context! {
         id => *id,

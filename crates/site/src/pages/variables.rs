@@ -4,8 +4,8 @@ use super::Site;
 use crate::images;
 use crate::modules::DRAFT_MODULE;
 use crate::templates::{list, strings};
-use chapter::reference::tours::{DISTANCES, Question, Stop, Tour};
-use chapter::reference::{Run, Shows, Source};
+use chapter::reference::tours::{DISTANCES, Question, Tour, TourStep};
+use chapter::reference::{Expectation, Run, Source};
 use figure::Entry;
 use minijinja::{Value, context};
 
@@ -44,7 +44,7 @@ pub fn source(source: &Source) -> Value {
         name => source.name,
         title => source.title,
         venue => source.place,
-        address => source.address(),
+        address => source.url(),
     }
 }
 
@@ -63,10 +63,12 @@ pub fn tour(tour: &Tour) -> Value {
 }
 
 /// Describes a step of a tour or of the quiz.
-pub fn step(step: &Stop) -> Value {
+pub fn step(step: &TourStep) -> Value {
     let (verdict, metric) = match step.run.shows {
-        Shows::Holds(id) | Shows::Violated(id) | Shows::Says(id, _) => (Some(id), None),
-        Shows::Reads(id, _) => (None, Some(id)),
+        Expectation::Holds(id) | Expectation::Violated(id) | Expectation::Says(id, _) => {
+            (Some(id), None)
+        }
+        Expectation::Reads(id, _) => (None, Some(id)),
     };
     context! {
         id => step.id,

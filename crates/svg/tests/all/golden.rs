@@ -3,8 +3,8 @@
 use std::path::Path;
 use std::{env, fs};
 
-use scene::chart::{Axis, Cell, Heat, Lines, Rule, Sample, Series, Trace};
-use scene::{Anchor, Hit, Lettering, Point, Rect, Scene, Shape, Style, Target, Token};
+use scene::chart::{Axis, Cell, HeatMap, LineChart, Rule, Sample, Series, SeriesStyle};
+use scene::{Anchor, Hit, Point, Rect, Scene, Shape, Style, Target, TextStyle, Token};
 use svg::{Coloring, Options, to_svg};
 
 #[test]
@@ -42,7 +42,7 @@ fn a_line_chart() {
     });
     let closed = Series {
         name: "what is expected".to_owned(),
-        trace: Trace::Expected,
+        trace: SeriesStyle::Expected,
         shape: Shape::Circle,
         token: Token::Ink,
         samples: [(50.0, 590.0), (100.0, 260.0), (200.0, 300.0), (400.0, 600.0)]
@@ -55,7 +55,7 @@ fn a_line_chart() {
     scene.clear(640.0, 320.0);
     let note = "mean with its 95 % confidence interval";
     let bounds = scene.bounds();
-    Lines { x: &x, y: &y, note, series: &[measured, closed], rules: &rules }
+    LineChart { x: &x, y: &y, note, series: &[measured, closed], rules: &rules }
         .draw(&mut scene, bounds);
     scene.validate().unwrap();
     golden("lines.svg", &to_svg(&scene, &options(Coloring::Auto, true)));
@@ -75,7 +75,7 @@ fn a_heat_map() {
     };
     let cells: Vec<_> = values.into_iter().enumerate().map(cell).collect();
     let (title, note) = ("p99, ms", "mean of the runs");
-    let heat = Heat { title, note, columns: &columns, rows: &rows, cells: &cells };
+    let heat = HeatMap { title, note, columns: &columns, rows: &rows, cells: &cells };
     let mut scene = Scene::default();
     scene.clear(480.0, heat.height(480.0));
     let bounds = scene.bounds();
@@ -129,14 +129,14 @@ fn sample() -> Scene {
     scene.line(a.offset(0.0, -12.0), b, Style::stroke(Token::Gray, 1.0).dotted());
     for (name, at) in [("A", a), ("B", b)] {
         scene.circle(at, 23.0, node);
-        scene.text_middle(at, name, Lettering::new(16.0).bold().middle());
+        scene.text_middle(at, name, TextStyle::new(16.0).bold().middle());
         scene.add_hit(Hit::new(
             Target::parse(&["n:", name].concat()),
             ["Replica ", name].concat(),
             Rect::around(at, 23.0, 23.0),
         ));
     }
-    scene.add_hit(Hit::pointer(
+    scene.add_hit(Hit::pointer_only(
         Target::parse("m:1"),
         "A vote",
         Rect::around(a.lerp(b, 0.4), 6.0, 6.0),
@@ -160,14 +160,14 @@ fn sample() -> Scene {
     scene.text(
         Point::new(160.0, 16.0),
         "cut \"now\" & here",
-        Lettering::new(12.0).middle().token(Token::Red),
+        TextStyle::new(12.0).middle().token(Token::Red),
     );
     scene.text(
         Point::new(310.0, 190.0),
         "⟨B9 C2⟩",
-        Lettering::new(11.0).anchor(Anchor::End).muted(),
+        TextStyle::new(11.0).anchor(Anchor::End).muted(),
     );
-    scene.text(Point::new(120.0, 190.0), "x=7 → 12 ms", Lettering::new(11.0));
+    scene.text(Point::new(120.0, 190.0), "x=7 → 12 ms", TextStyle::new(11.0));
     scene
 }
 

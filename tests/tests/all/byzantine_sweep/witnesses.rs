@@ -9,25 +9,25 @@ use protocols::byzantine::common_coin::CommonCoin;
 use protocols::byzantine::local_coin::LocalCoin;
 use protocols::byzantine::pbft::Pbft;
 use protocols::byzantine::pbft::log::Log;
-use protocols::byzantine::{Among, Byzantine, Lie};
+use protocols::byzantine::{ByzantineProtocol, ByzantineStrategy, ByzantineSystem};
 use protocols::consensus::Bit;
 use sim::Rng;
 use std::fmt::Display;
-use suite::liars::{keep_witness, pick};
+use suite::byzantine_support::{keep_witness, pick};
 
 /// Receiver, sender, message.
 type Step<M> = (NodeId, NodeId, <M as Machine>::Msg);
 
 /// A run in which no timer runs out, and no process gets to toss a coin of its own.
-struct Run<'a, M: Byzantine> {
-    among: &'a Among<M>,
+struct Run<'a, M: ByzantineProtocol> {
+    among: &'a ByzantineSystem<M>,
     states: Vec<M::State>,
     pending: Vec<Step<M>>,
     taken: Vec<Step<M>>,
 }
 
-impl<'a, M: Byzantine<Msg: Display>> Run<'a, M> {
-    fn new(among: &'a Among<M>) -> Self {
+impl<'a, M: ByzantineProtocol<Msg: Display>> Run<'a, M> {
+    fn new(among: &'a ByzantineSystem<M>) -> Self {
         let mut run = Self { among, states: Vec::new(), pending: Vec::new(), taken: Vec::new() };
         for node in NodeSet::first(among.machine.inputs().len()).iter() {
             let mut out = Effects::default();
@@ -37,7 +37,7 @@ impl<'a, M: Byzantine<Msg: Display>> Run<'a, M> {
         run
     }
 
-    fn send(&mut self, from: NodeId, mut out: Effects<Among<M>>) {
+    fn send(&mut self, from: NodeId, mut out: Effects<ByzantineSystem<M>>) {
         for effect in out.drain() {
             if let Effect::Send { to, msg } = effect {
                 self.pending.push((to, from, msg));
@@ -89,7 +89,7 @@ impl<'a, M: Byzantine<Msg: Display>> Run<'a, M> {
     }
 
     fn lines(&self) -> Vec<String> {
-        let Among { machine, liars, lie } = self.among;
+        let ByzantineSystem { machine, liars, lie } = self.among;
         let mut lines = vec![format!("inputs {:?}; liars {liars} ({lie:?})", machine.inputs())];
         lines.extend(
             self.taken.iter().map(|(to, from, msg)| format!("{to} receives {msg} from {from}")),
@@ -99,7 +99,7 @@ impl<'a, M: Byzantine<Msg: Display>> Run<'a, M> {
     }
 }
 
-fn disagrees<M: Byzantine<Msg: Display>>(
+fn disagrees<M: ByzantineProtocol<Msg: Display>>(
     name: &str,
     (n, liars): (usize, usize),
     make: impl Fn(Vec<Bit>, &mut Rng) -> M,
@@ -107,7 +107,11 @@ fn disagrees<M: Byzantine<Msg: Display>>(
     let failing = (0..20_000).filter_map(|seed| {
         let rng = &mut Rng::new(seed);
         let machine = make((0..n).map(|_| rng.below(2) as Bit).collect(), rng);
-        let among = Among { machine, liars: pick(liars, n, rng), lie: Lie::TwoFaces };
+        let among = ByzantineSystem {
+            machine,
+            liars: pick(liars, n, rng),
+            lie: ByzantineStrategy::TwoFaces,
+        };
         let run = Run::new(&among).at_random(rng);
         run.disagrees().then(|| run.shrunk().lines())
     });
@@ -115,8 +119,9 @@ fn disagrees<M: Byzantine<Msg: Display>>(
 }
 
 /// With one of three silent, every message arrives and nobody decides.
-fn stalls(name: &str, machine: impl Byzantine<Msg: Display>) {
-    let among = Among { machine, liars: NodeSet::first(1), lie: Lie::Silence };
+fn stalls(name: &str, machine: impl ByzantineProtocol<Msg: Display>) {
+    let among =
+        ByzantineSystem { machine, liars: NodeSet::first(1), lie: ByzantineStrategy::Silence };
     let run = Run::new(&among).at_random(&mut Rng::new(0));
     assert!(run.pending.is_empty() && run.decisions().count() == 0, "{name}");
     keep_witness(name, &[run.lines(), vec!["no message is left".to_owned()]].concat());

@@ -2,15 +2,15 @@
 
 use super::{Speaker, Spoken, bits};
 use machine::{NodeSet, Time};
-use protocols::byzantine::approximate::Approximate;
+use protocols::byzantine::approximate::ApproximateAgreement;
 use protocols::byzantine::common_coin::CommonCoin;
 use protocols::byzantine::local_coin::LocalCoin;
 use protocols::byzantine::longest_chain::{Attack, LongestChain};
 use protocols::byzantine::rabin::Rabin;
 use protocols::consensus::gossip::{Exchange, Gossip};
 use protocols::crdt::escrow::{Bank, Rule};
-use protocols::crdt::operations::ByOperations;
-use protocols::crdt::{Data, Replicated};
+use protocols::crdt::operations::OperationBasedCrdt;
+use protocols::crdt::{CrdtValue, StateBasedCrdt};
 
 const ROUND: Time = Time::s(1);
 
@@ -48,7 +48,7 @@ impl Spoken for LocalCoin {
 }
 
 /// The inputs, in hundredths.
-impl Spoken for Approximate {
+impl Spoken for ApproximateAgreement {
     fn read(words: &[&str]) -> Option<Self> {
         words.iter().map(|word| word.parse().ok()).collect::<Option<_>>().map(Self::new)
     }
@@ -97,11 +97,18 @@ impl Spoken for Gossip {
 }
 
 /// The number of replicas of a cart.
-impl Spoken for ByOperations {
+impl Spoken for OperationBasedCrdt {
     fn read(words: &[&str]) -> Option<Self> {
         let (inputs, data) =
-            (vec![1; words.first()?.parse().ok()?], Data::Set(Vec::new(), Vec::new()));
-        Some(Self(Replicated { inputs, data, updates: 2, joins: true, round: ROUND, rounds: 9 }))
+            (vec![1; words.first()?.parse().ok()?], CrdtValue::Set(Vec::new(), Vec::new()));
+        Some(Self(StateBasedCrdt {
+            inputs,
+            data,
+            updates: 2,
+            joins: true,
+            round: ROUND,
+            rounds: 9,
+        }))
     }
 
     fn timer(name: &str) -> Option<()> {
@@ -125,9 +132,9 @@ suite::scripts! {
     Speaker<CommonCoin>: common_coin;
     Speaker<Rabin>: rabin;
     Speaker<LocalCoin>: local_coin;
-    Speaker<Approximate>: approximate;
+    Speaker<ApproximateAgreement>: approximate;
     Speaker<LongestChain>: selfish_mining;
     Speaker<Gossip>: gossip;
-    Speaker<ByOperations>: cart;
+    Speaker<OperationBasedCrdt>: cart;
     Speaker<Bank>: escrow;
 }

@@ -1,6 +1,6 @@
 //! The first tour: why a correct system hangs, and what the obvious fixes cost.
 
-use super::{Stop, Tour, ask};
+use super::{Tour, TourStep, ask};
 use crate::reference::{runs, sources};
 
 pub const TOUR: Tour = Tour {
@@ -24,8 +24,8 @@ pub const TOUR: Tour = Tour {
     ],
 };
 
-const STOPS: &[Stop] = &[
-    Stop {
+const STOPS: &[TourStep] = &[
+    TourStep {
         id: "hang",
         title: "The database that hung",
         story: "Your database keeps its data on five machines, called replicas: A to E. Five seconds into this run three of them freeze, as a machine does while its disk stalls. They wake up 47 seconds later. A and B stay healthy, and both have all the data.",
@@ -43,7 +43,7 @@ const STOPS: &[Stop] = &[
         ),
         source: sources::ONGARO,
     },
-    Stop {
+    TourStep {
         id: "silence",
         title: "Slow, or dead?",
         story: "The first fix that comes to mind is to find out who is dead. Every machine sends a heartbeat every 100 ms, and suspects any other as soon as one is overdue. In this run nobody crashes and no message is lost. For a while, some are a little late.",
@@ -58,7 +58,7 @@ const STOPS: &[Stop] = &[
         ),
         source: sources::CHANDRA_TOUEG,
     },
-    Stop {
+    TourStep {
         id: "wait-for-all",
         title: "Just ask everybody",
         story: "So do not guess who is dead. This store has three replicas, and acknowledges a write when all three have it. C crashes, and then the client c1 writes.",
@@ -73,7 +73,7 @@ const STOPS: &[Stop] = &[
         ),
         source: sources::DYNAMO,
     },
-    Stop {
+    TourStep {
         id: "wait-for-one",
         title: "Then do not wait",
         story: "Try the opposite. Three processes must agree on 0 or 1. Each waits for just one other proposal, and decides the lesser of that and its own. Now one crash cannot stop anybody.",
@@ -88,7 +88,7 @@ const STOPS: &[Stop] = &[
         ),
         source: sources::FLP,
     },
-    Stop {
+    TourStep {
         id: "majority",
         title: "Wait for most",
         story: "Between one and all lies a majority. Return to the five replicas. This time only two of them freeze, and then the client c1 writes through a healthy one.",
@@ -103,7 +103,7 @@ const STOPS: &[Stop] = &[
         ),
         source: sources::ONGARO,
     },
-    Stop {
+    TourStep {
         id: "answer-anyway",
         title: "Answer anyway",
         story: "Suppose you would rather answer than hang. In this store every replica always answers. The network is cut in two. Client c1 overwrites a value on one side and is told that it worked. Afterwards c2 reads on the other side.",
@@ -122,7 +122,7 @@ const STOPS: &[Stop] = &[
         ),
         source: sources::GILBERT_LYNCH,
     },
-    Stop {
+    TourStep {
         id: "refuse",
         title: "The trade-off",
         story: "The clients, the write, the read and the cut are the same. The store runs Raft again.",

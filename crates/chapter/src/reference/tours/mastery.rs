@@ -1,6 +1,6 @@
 //! The third tour: evidence, composition and operation.
 
-use super::{Stop, Tour, ask};
+use super::{Tour, TourStep, ask};
 use crate::reference::{runs, sources};
 
 pub const TOUR: Tour = Tour {
@@ -24,8 +24,8 @@ pub const TOUR: Tour = Tour {
     ],
 };
 
-const STOPS: &[Stop] = &[
-    Stop {
+const STOPS: &[TourStep] = &[
+    TourStep {
         id: "lease",
         title: "Evidence expires",
         story: "Asking a majority for every read is slow. So replica A holds a lease: a lock that is its own for one second. Then A is paused for two seconds. Another replica takes over and accepts a write. A wakes up and goes on where it was: a read is waiting, and behind it the timer that ends the lease.",
@@ -40,7 +40,7 @@ const STOPS: &[Stop] = &[
         ),
         source: sources::GRAY_CHERITON,
     },
-    Stop {
+    TourStep {
         id: "fencing",
         title: "Check where it matters",
         story: "The pause is the same. Now each lease has a number, its fencing token. Every read and write goes to the storage with that token, and the storage remembers the highest one.",
@@ -55,7 +55,7 @@ const STOPS: &[Stop] = &[
         ),
         source: sources::CHUBBY,
     },
-    Stop {
+    TourStep {
         id: "retry",
         title: "A retry is a second request",
         story: "A client writes to a Raft cluster. The acknowledgement is lost, so the client asks again. In between another client overwrites the value. The servers do not remember which requests they have applied.",
@@ -70,7 +70,7 @@ const STOPS: &[Stop] = &[
         ),
         source: sources::ONGARO,
     },
-    Stop {
+    TourStep {
         id: "cache",
         title: "The weakest part decides",
         story: "Your store is linearizable, and you put a cache in front of it. One client reads a value, overwrites it, and reads it again.",
@@ -85,7 +85,7 @@ const STOPS: &[Stop] = &[
         ),
         source: sources::TERRY,
     },
-    Stop {
+    TourStep {
         id: "ages",
         title: "Ages add up",
         story: "Now two caches stand in a row. One keeps a value for 0.8 s, the other for 1 s.",
@@ -100,7 +100,7 @@ const STOPS: &[Stop] = &[
         ),
         source: sources::RFC_9111,
     },
-    Stop {
+    TourStep {
         id: "mode",
         title: "Modes follow beliefs",
         story: "These replicas have a plan for a cut: one that no longer hears a majority changes to a degraded mode and refuses at once. The network is cut after one second.",
@@ -115,7 +115,7 @@ const STOPS: &[Stop] = &[
         ),
         source: sources::CHEN,
     },
-    Stop {
+    TourStep {
         id: "streams",
         title: "Order only what needs it",
         story: "Four independent streams share one connection, and one packet of 60 is lost. TCP delivers all bytes in one order, and 20 % of the frames are late. QUIC keeps an order within each stream only.",
@@ -130,7 +130,7 @@ const STOPS: &[Stop] = &[
         ),
         source: sources::RFC_9000,
     },
-    Stop {
+    TourStep {
         id: "frontier",
         title: "Your design on the frontier",
         story: "You want cheap writes, so two of five replicas store each one, and four must take part in electing a leader. The figure runs many other designs beside yours, which is the yellow diamond.",

@@ -1,11 +1,11 @@
 //! The quiz on anti-patterns. Each step tests a common claim with a run.
 
-use super::{Stop, ask};
+use super::{TourStep, ask};
 use crate::reference::{runs, sources};
 
 /// All steps of the quiz.
-pub const QUIZ: &[Stop] = &[
-    Stop {
+pub const QUIZ: &[TourStep] = &[
+    TourStep {
         id: "impossible",
         title: "“FLP says that consensus is impossible”",
         story: "Three processes run Paxos. Their messages are erratic at first, and on time later.",
@@ -20,7 +20,7 @@ pub const QUIZ: &[Stop] = &[
         ),
         source: sources::DLS,
     },
-    Stop {
+    TourStep {
         id: "pick-two",
         title: "“We picked C and A”",
         story: "A team runs a linearizable store and has decided against partitions. The network is cut all the same.",
@@ -35,7 +35,7 @@ pub const QUIZ: &[Stop] = &[
         ),
         source: sources::GILBERT_LYNCH,
     },
-    Stop {
+    TourStep {
         id: "longer-timeout",
         title: "“Just raise the timeout”",
         story: "Healthy machines were suspected, so the timeout is now five seconds. Then B really crashes.",
@@ -50,7 +50,7 @@ pub const QUIZ: &[Stop] = &[
         ),
         source: sources::CHEN,
     },
-    Stop {
+    TourStep {
         id: "a-bug",
         title: "“It hung, so it is broken”",
         story: "Three of five Raft replicas freeze for 47 seconds, and the cluster serves nobody. Then they come back.",
@@ -65,7 +65,7 @@ pub const QUIZ: &[Stop] = &[
         ),
         source: sources::ONGARO,
     },
-    Stop {
+    TourStep {
         id: "quorums-meet",
         title: "“R + W > N is strong consistency”",
         story: "Of three replicas, two answer each read and two store each write. Two clients read, one after the other, while a write is under way.",
@@ -80,7 +80,7 @@ pub const QUIZ: &[Stop] = &[
         ),
         source: sources::ABD,
     },
-    Stop {
+    TourStep {
         id: "last-writer",
         title: "“The last writer wins, so nothing conflicts”",
         story: "Both sides of a cut accept writes. Afterwards the replicas keep the value with the latest timestamp.",

@@ -1,6 +1,6 @@
 //! The second tour: the theorems, each as a run.
 
-use super::{Stop, Tour, ask};
+use super::{Tour, TourStep, ask};
 use crate::reference::{runs, sources};
 
 pub const TOUR: Tour = Tour {
@@ -24,8 +24,8 @@ pub const TOUR: Tour = Tour {
     ],
 };
 
-const STOPS: &[Stop] = &[
-    Stop {
+const STOPS: &[TourStep] = &[
+    TourStep {
         id: "adversary",
         title: "Undecided for ever",
         story: "Three processes run a protocol that never disagrees, tolerates one crash, and uses neither clocks nor coins. An adversary chooses the order of the messages. It may not lose any, and it crashes nobody.",
@@ -40,7 +40,7 @@ const STOPS: &[Stop] = &[
         ),
         source: sources::FLP,
     },
-    Stop {
+    TourStep {
         id: "by-chance",
         title: "Possible is not likely",
         story: "A state from which both 0 and 1 can still be decided is called bivalent. The adversary keeps the system in such states. Now send it away, and deliver the messages in a random order.",
@@ -55,7 +55,7 @@ const STOPS: &[Stop] = &[
         ),
         source: sources::FLP,
     },
-    Stop {
+    TourStep {
         id: "coin",
         title: "A way out: coins",
         story: "In each round of this protocol, processes vote and look for a majority. Change one line: a process that learns of no majority now tosses a coin for its next vote. Messages may still take any time.",
@@ -74,7 +74,7 @@ const STOPS: &[Stop] = &[
         ),
         source: sources::BEN_OR,
     },
-    Stop {
+    TourStep {
         id: "on-time",
         title: "A way out: time",
         story: "Real systems mostly take another way. Paxos uses timeouts. At first the network is erratic, and the timeouts are wrong. From some moment on, which nobody knows, messages arrive on time.",
@@ -89,7 +89,7 @@ const STOPS: &[Stop] = &[
         ),
         source: sources::DLS,
     },
-    Stop {
+    TourStep {
         id: "rounds",
         title: "Even a perfect network takes rounds",
         story: "Now all messages are on time. In each round every process tells all others the least value that it knows. Three processes crash, one in each round, in the middle of sending. The others decide after three rounds.",
@@ -104,7 +104,7 @@ const STOPS: &[Stop] = &[
         ),
         source: sources::AGUILERA_TOUEG,
     },
-    Stop {
+    TourStep {
         id: "liars",
         title: "When processes lie",
         story: "Four processes run PBFT, and one lies: it tells some 1 and others 0. The protocol asks for three votes of four. To save time, this run asks for two.",
@@ -119,7 +119,7 @@ const STOPS: &[Stop] = &[
         ),
         source: sources::CASTRO_LISKOV,
     },
-    Stop {
+    TourStep {
         id: "distance",
         title: "The price on a good day",
         story: "Nothing fails in this run. The replicas stand in Virginia, Dublin and Singapore, and Virginia leads. A client in Singapore asks the replica next to it for a linearizable read: one that is sure to see the newest value.",
@@ -134,7 +134,7 @@ const STOPS: &[Stop] = &[
         ),
         source: sources::ABADI,
     },
-    Stop {
+    TourStep {
         id: "nearby",
         title: "Promise less",
         story: "The same client now asks for causal consistency. It must never see an effect before its cause, but it may miss a write that it has not heard of.",

@@ -1,12 +1,12 @@
 //! Measures the staleness of the reads in a history.
 
 use crate::history::model::RegisterOp;
-use crate::history::{End, Op};
+use crate::history::{Op, OpStatus};
 use machine::Time;
 
 /// The staleness of the value that one read returned.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Stale {
+pub struct ReadStaleness {
     /// The index of the read among the given operations.
     pub read: usize,
     /// The number of newer acknowledged writes, which is 0 for a fresh read. A write to the same
@@ -39,16 +39,16 @@ pub struct Stale {
 /// let stale = staleness(history.ops())[0];
 /// assert_eq!((stale.versions, stale.behind), (2, Time(70))); // 2 was acknowledged at 30
 /// ```
-pub fn staleness<'a>(ops: impl IntoIterator<Item = &'a Op<RegisterOp>>) -> Vec<Stale> {
+pub fn staleness<'a>(ops: impl IntoIterator<Item = &'a Op<RegisterOp>>) -> Vec<ReadStaleness> {
     let ops: Vec<&Op<RegisterOp>> = ops.into_iter().collect();
-    let writes = Writes::of(&ops);
-    let answered = |op: &Op<RegisterOp>| op.end == End::Ok;
+    let writes = WriteIndex::of(&ops);
+    let answered = |op: &Op<RegisterOp>| op.end == OpStatus::Ok;
     let reads = ops.iter().enumerate().filter(|(_, op)| answered(op));
     reads
         .filter_map(|(read, op)| match op.what {
             RegisterOp::Read(value) => {
                 let (versions, behind) = writes.newer(op, value);
-                Some(Stale { read, versions, behind })
+                Some(ReadStaleness { read, versions, behind })
             }
             RegisterOp::Write(_) | RegisterOp::Cas(..) => None,
         })
@@ -56,18 +56,18 @@ pub fn staleness<'a>(ops: impl IntoIterator<Item = &'a Op<RegisterOp>>) -> Vec<S
 }
 
 /// The writes of a history, sorted for binary search.
-struct Writes<'a> {
+struct WriteIndex<'a> {
     /// The writes that returned, sorted by key and then by return.
     returned: Vec<&'a Op<RegisterOp>>,
     /// The key, value and operation of each write, sorted by key, value and invocation.
     by_value: Vec<(u32, u32, &'a Op<RegisterOp>)>,
 }
 
-impl<'a> Writes<'a> {
+impl<'a> WriteIndex<'a> {
     fn of(ops: &[&'a Op<RegisterOp>]) -> Self {
         let mut by_value: Vec<(u32, u32, &Op<RegisterOp>)> = ops
             .iter()
-            .filter(|op| op.end != End::Failed)
+            .filter(|op| op.end != OpStatus::Failed)
             .filter_map(|&op| match op.what {
                 RegisterOp::Read(_) => None,
                 RegisterOp::Write(value) | RegisterOp::Cas(_, value) => Some((op.key, value, op)),
@@ -75,7 +75,7 @@ impl<'a> Writes<'a> {
             .collect();
         machine::sort_by_key(&mut by_value, |&(key, value, op)| (key, value, op.call));
         let mut returned: Vec<&Op<RegisterOp>> =
-            by_value.iter().map(|&(.., op)| op).filter(|op| op.end == End::Ok).collect();
+            by_value.iter().map(|&(.., op)| op).filter(|op| op.end == OpStatus::Ok).collect();
         machine::sort_by_key(&mut returned, |op| (op.key, op.ret));
         Self { returned, by_value }
     }
@@ -121,8 +121,8 @@ mod tests {
         done(&mut history, 35, 40, Read(0));
         done(&mut history, 45, 50, Read(2));
         let stale = staleness(history.ops());
-        assert_eq!(stale[0], Stale { read: 2, versions: 2, behind: Time(25) });
-        assert_eq!(stale[1], Stale { read: 3, versions: 0, behind: Time::ZERO });
+        assert_eq!(stale[0], ReadStaleness { read: 2, versions: 2, behind: Time(25) });
+        assert_eq!(stale[1], ReadStaleness { read: 3, versions: 0, behind: Time::ZERO });
     }
 
     #[test]

@@ -10,12 +10,12 @@ pub struct Summary {
     /// The number of runs that produced no value.
     pub skipped: usize,
     /// The mean and percentiles, or `None` if `n` is 0.
-    pub of: Option<Values>,
+    pub of: Option<SampleStatistics>,
 }
 
 /// Statistics of a non-empty sample, in the unit of its values.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Values {
+pub struct SampleStatistics {
     /// The arithmetic mean.
     pub mean: f64,
     /// The half-width of the 95% confidence interval of the mean, by Student's t-distribution. It
@@ -34,7 +34,7 @@ impl Summary {
         let mut known: Vec<f64> = values.iter().copied().flatten().collect();
         debug_assert!(known.iter().all(|value| value.is_finite()), "values are finite");
         machine::sort_by_key(&mut known, |value| order(*value));
-        let of = mean(&known).map(|mean| Values {
+        let of = mean(&known).map(|mean| SampleStatistics {
             mean,
             ci95: half_interval(&known, mean),
             p50: percentile(&known, Ratio::percent(50)).unwrap_or(mean),
@@ -79,7 +79,7 @@ fn half_interval(values: &[f64], mean: f64) -> Option<f64> {
     let n = values.len();
     let squares: f64 = values.iter().map(|value| (value - mean) * (value - mean)).sum();
     let deviation = (n > 1).then(|| (squares / (n - 1) as f64).sqrt());
-    deviation.map(|deviation| student(n - 1) * deviation / (n as f64).sqrt())
+    deviation.map(|deviation| student_t_quantile(n - 1) * deviation / (n as f64).sqrt())
 }
 
 /// The 97.5th percentile of the standard normal distribution.
@@ -91,7 +91,7 @@ const Z: f64 = 1.959_964;
 /// Up to ten degrees of freedom, the value comes from table 26.10 of Abramowitz and Stegun 1964.
 /// Above ten, it comes from their expansion around the normal distribution (26.7.5).
 #[must_use]
-pub fn student(freedom: usize) -> f64 {
+pub fn student_t_quantile(freedom: usize) -> f64 {
     const FEW: [f64; 10] = [12.706, 4.303, 3.182, 2.776, 2.571, 2.447, 2.365, 2.306, 2.262, 2.228];
     if let Some(known) = FEW.get(freedom.max(1) - 1) {
         return *known;
@@ -107,7 +107,7 @@ pub fn student(freedom: usize) -> f64 {
 /// Returns the 95% confidence interval of the proportion `count / n`, as bounds between 0 and 1.
 /// `n` must be at least 1. This is the score interval of Wilson 1927.
 #[must_use]
-pub fn wilson(count: usize, n: usize) -> (f64, f64) {
+pub fn wilson_interval(count: usize, n: usize) -> (f64, f64) {
     let n = n as f64;
     let (p, z2) = (count as f64 / n, Z * Z);
     let middle = (p + z2 / (2.0 * n)) / (1.0 + z2 / n);
@@ -157,7 +157,7 @@ mod tests {
         // Abramowitz and Stegun, table 26.10, column 0.975 one-sided.
         let known = [(1, 12.706), (10, 2.228), (11, 2.201), (15, 2.131), (30, 2.042), (120, 1.980)];
         for (freedom, t) in known {
-            assert!((student(freedom) - t).abs() < 0.001, "{freedom}");
+            assert!((student_t_quantile(freedom) - t).abs() < 0.001, "{freedom}");
         }
     }
 
@@ -165,7 +165,7 @@ mod tests {
     fn the_mean_of_a_published_sample_has_its_interval() {
         // NIST/SEMATECH e-Handbook of Statistical Methods, 1.3.5.2, ZARR13.DAT: mean 9.261460 of
         // 195 values with deviation 0.022789, interval 9.258242 to 9.264679.
-        let half = student(194) * 0.022_789 / 195.0_f64.sqrt();
+        let half = student_t_quantile(194) * 0.022_789 / 195.0_f64.sqrt();
         assert!((9.261_460 - half - 9.258_242).abs() < 2e-6, "{half}");
     }
 
@@ -174,9 +174,9 @@ mod tests {
         // Newcombe 1998, table I: 81 of 263, 15 of 148, 0 of 20, 1 of 29.
         let known = [(81, 263, 2553.0, 3662.0), (15, 148, 624.0, 1605.0), (0, 20, 0.0, 1611.0)];
         for (count, n, low, high) in known.into_iter().chain([(1, 29, 61.0, 1718.0)]) {
-            let found = wilson(count, n);
+            let found = wilson_interval(count, n);
             assert_eq!(((found.0 * 1e4).round(), (found.1 * 1e4).round()), (low, high), "{count}");
         }
-        assert!((wilson(20, 20).1 - 1.0).abs() < 1e-9);
+        assert!((wilson_interval(20, 20).1 - 1.0).abs() < 1e-9);
     }
 }

@@ -1,6 +1,6 @@
 //! Finds the access strategy that minimizes the load of a quorum system.
 
-use super::simplex::Program;
+use super::simplex::LinearProgram;
 use machine::{NodeId, NodeSet};
 
 /// The throughput of a node, in operations per second.
@@ -22,7 +22,7 @@ impl Default for Capacity {
 
 /// An optimal distribution of operations over quorums, and the resulting load.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Load {
+pub struct AccessStrategy {
     /// The utilization of the busiest node when the system serves one operation per second.
     pub load: f64,
     /// The read quorums that are used, each with the probability of choosing it.
@@ -31,7 +31,7 @@ pub struct Load {
     pub writes: Vec<(NodeSet, f64)>,
 }
 
-impl Load {
+impl AccessStrategy {
     /// Returns the number of operations per second at which the busiest node is saturated.
     #[must_use]
     pub fn capacity(&self) -> f64 {
@@ -46,12 +46,12 @@ impl Load {
 /// may exceed 1. The read quorums together must serve `share * t` operations, and the write quorums
 /// the rest.
 #[must_use]
-pub fn load(
+pub fn optimal_strategy(
     reads: &[NodeSet],
     writes: &[NodeSet],
     share: f64,
     capacity: impl Fn(NodeId) -> Capacity,
-) -> Load {
+) -> AccessStrategy {
     let nodes = reads.iter().chain(writes).fold(NodeSet::default(), |all, set| all.union(*set));
     let nodes: Vec<_> = nodes.iter().map(|node| (node, capacity(node))).collect();
     // Factors near 1 keep the arithmetic exact enough, whatever the unit.
@@ -73,14 +73,14 @@ pub fn load(
     let mut gain = vec![0.0; width + 1];
     gain[0] = 1.0;
     rows.push(gain);
-    let x = Program { rows }.solve();
+    let x = LinearProgram { rows }.solve();
     let used = |sets: &[NodeSet], x: &[f64]| {
         let total = x.iter().sum::<f64>();
         let used = sets.iter().zip(x).filter(|(_, x)| **x > 1e-9);
         used.map(|(set, x)| (*set, x / total)).collect()
     };
     let (of_reads, of_writes) = x[1..].split_at(reads.len());
-    Load {
+    AccessStrategy {
         load: 1.0 / (x[0] * most),
         reads: used(reads, of_reads),
         writes: used(writes, of_writes),

@@ -5,7 +5,7 @@
 
 /// The problem of maximizing `gain * x` subject to `rows * x <= bounds` and `x >= 0`. The bounds
 /// must not be negative.
-pub(super) struct Program {
+pub(super) struct LinearProgram {
     /// One row for each constraint: its coefficients, followed by its bound. The last row is the
     /// objective, `gain`.
     pub rows: Vec<Vec<f64>>,
@@ -17,7 +17,7 @@ const EPSILON: f64 = 1e-10;
 /// is slower but cannot cycle.
 const PATIENCE: u32 = 50;
 
-impl Program {
+impl LinearProgram {
     /// Returns the optimal `x`. The objective must be bounded.
     pub fn solve(mut self) -> Vec<f64> {
         let (constraints, variables) = (self.rows.len() - 1, self.rows[0].len() - 1);

@@ -22,8 +22,8 @@ fn grid(side: u8) -> Vec<NodeSet> {
     all.map(cross).collect()
 }
 
-fn survival(quorums: &[NodeSet], nodes: u8) -> Survival {
-    Survival::of(quorums, NodeSet::first(usize::from(nodes))).expect("few nodes")
+fn survival(quorums: &[NodeSet], nodes: u8) -> Availability {
+    Availability::new(quorums, NodeSet::first(usize::from(nodes))).expect("few nodes")
 }
 
 /// Equal to the three digits that are printed.
@@ -46,23 +46,23 @@ fn systems_fail_as_often_as_was_computed_elsewhere() {
         (0.1, [1.00e-1, 2.80e-2, 5.23e-2, 8.56e-3, 1.59e-2, 2.73e-3, 8.91e-4, 3.33e-2, 2.49e-2]),
     ] {
         for ((quorums, nodes), printed) in systems.iter().zip(printed) {
-            let found = survival(quorums, *nodes).no_quorum(|_| fails);
+            let found = survival(quorums, *nodes).failure_probability(|_| fails);
             assert!(is_near(found, printed), "{nodes} nodes, p = {fails}: {found}, not {printed}");
         }
     }
     let sixteen = survival(&majority(16), 16);
-    assert!(is_near(sixteen.no_quorum(|_| 0.01), 1.20e-12));
-    assert!(is_near(sixteen.no_quorum(|_| 0.1), 6.13e-5));
+    assert!(is_near(sixteen.failure_probability(|_| 0.01), 1.20e-12));
+    assert!(is_near(sixteen.failure_probability(|_| 0.1), 6.13e-5));
     // Flexible quorums: writes are cheap, elections are not.
-    assert!(is_near(survival(&at_least(2, 5), 5).no_quorum(|_| 0.01), 4.96e-8));
-    assert!(is_near(survival(&at_least(4, 5), 5).no_quorum(|_| 0.01), 9.80e-4));
+    assert!(is_near(survival(&at_least(2, 5), 5).failure_probability(|_| 0.01), 4.96e-8));
+    assert!(is_near(survival(&at_least(4, 5), 5).failure_probability(|_| 0.01), 9.80e-4));
 }
 
 #[test]
 fn each_node_may_fail_in_its_own_way() {
     let either = survival(&at_least(1, 2), 2);
     let fails = |node: NodeId| [0.5, 0.25][node.index()];
-    assert!((either.no_quorum(fails) - 0.125).abs() < 1e-15);
+    assert!((either.failure_probability(fails) - 0.125).abs() < 1e-15);
 }
 
 #[test]
@@ -72,7 +72,7 @@ fn resilience_is_the_smallest_blow_less_one() {
     // Three nodes on a diagonal are in every row.
     assert_eq!(resilience(&grid(3), 9), 2);
     assert_eq!(resilience(&at_least(5, 5), 5), 0);
-    assert!(Survival::of(&[], NodeSet::first(21)).is_none());
+    assert!(Availability::new(&[], NodeSet::first(21)).is_none());
 }
 
 #[test]
@@ -86,16 +86,16 @@ fn load_is_that_of_naor_and_wool() {
         (grid(4), 7.0 / 16.0),
         (grid(5), 9.0 / 25.0),
     ] {
-        let found = load(&quorums, &quorums, 0.5, one);
+        let found = optimal_strategy(&quorums, &quorums, 0.5, one);
         assert!((found.load - expected).abs() < 1e-9, "{} quorums: {found:?}", quorums.len());
         for strategy in [found.reads, found.writes] {
             assert!((strategy.iter().map(|(_, share)| share).sum::<f64>() - 1.0).abs() < 1e-9);
         }
     }
     // Reads of any one node of five spread thinly; writes of all do not.
-    let reads_only = load(&at_least(1, 5), &at_least(5, 5), 1.0, one);
+    let reads_only = optimal_strategy(&at_least(1, 5), &at_least(5, 5), 1.0, one);
     assert!((reads_only.load - 0.2).abs() < 1e-9 && reads_only.writes.is_empty());
-    assert!((load(&at_least(1, 5), &at_least(5, 5), 0.5, one).load - 0.6).abs() < 1e-9);
+    assert!((optimal_strategy(&at_least(1, 5), &at_least(5, 5), 0.5, one).load - 0.6).abs() < 1e-9);
 }
 
 #[test]
@@ -107,15 +107,15 @@ fn capacities_are_counted() {
         let reads = if node.0 < 2 { 100.0 } else { 200.0 };
         Capacity { reads, writes: reads }
     };
-    let found = load(&reads, &writes, 1.0, capacity);
+    let found = optimal_strategy(&reads, &writes, 1.0, capacity);
     assert!((found.capacity() - 300.0).abs() < 1e-6, "{found:?}");
     // Writes use one node of each row in turn: the slower row's two nodes do 200 a second.
-    assert!((load(&reads, &writes, 0.0, capacity).capacity() - 200.0).abs() < 1e-6);
+    assert!((optimal_strategy(&reads, &writes, 0.0, capacity).capacity() - 200.0).abs() < 1e-6);
 }
 
 #[test]
 fn the_fastest_quorum_needs_only_the_near_nodes() {
     let distance = |node: NodeId| [1, 75, 74, 229, 165][node.index()];
-    assert_eq!(fastest(&majority(5), distance).map(|(_, far)| far), Some(75));
-    assert_eq!(fastest(&[], distance), None);
+    assert_eq!(fastest_quorum(&majority(5), distance).map(|(_, far)| far), Some(75));
+    assert_eq!(fastest_quorum(&[], distance), None);
 }

@@ -5,7 +5,7 @@
 //! concurrent writes. [`crate::history::transactions`] has the complete checker.
 
 use super::order::Source;
-use super::{Sessions, is_read};
+use super::{SessionChecker, is_read};
 use crate::history::verdict::Witness;
 
 /// The number of operations before and after a read that are searched for a cycle through it.
@@ -14,7 +14,7 @@ const WINDOW: usize = 64;
 /// The constraint that a total order of all operations must satisfy, in addition to explaining the
 /// values read.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Serial {
+pub enum OrderConstraint {
     /// The order of each session is preserved: sequential consistency. [Lamport 1979]
     Sessions,
     /// The reads in each group of N consecutive operations of a session form a read-only
@@ -22,10 +22,10 @@ pub enum Serial {
     Transactions(u32),
 }
 
-impl Sessions<'_> {
+impl SessionChecker<'_> {
     /// Returns a cycle through the first read that closes one.
     #[must_use]
-    pub fn cycle(&self, serial: Serial) -> Option<Witness> {
+    pub fn find_cycle(&self, serial: OrderConstraint) -> Option<Witness> {
         let (mut counts, mut numbers) = (vec![0; self.sessions], Vec::new());
         for session in &self.session {
             numbers.push(counts[*session as usize]);
@@ -35,8 +35,8 @@ impl Sessions<'_> {
             let (first, second) = (self.ops[a], self.ops[b]);
             self.session[a] == self.session[b]
                 && match serial {
-                    Serial::Sessions => first.precedes(second),
-                    Serial::Transactions(size) => {
+                    OrderConstraint::Sessions => first.precedes(second),
+                    OrderConstraint::Transactions(size) => {
                         is_read(first) && is_read(second) && numbers[a] / size == numbers[b] / size
                     }
                 }

@@ -1,8 +1,8 @@
 //! The source of each value, the order of writes, and indexes for lookups in that order.
 
-use super::Sessions;
+use super::SessionChecker;
 use crate::history::model::RegisterOp;
-use crate::history::{End, Op};
+use crate::history::{Op, OpStatus};
 
 /// The source of an operation's value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -20,7 +20,7 @@ pub(super) enum Source {
 /// The position of a write in the order of writes. The write is older than every write whose
 /// interval begins after this one ends.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Span {
+pub(super) struct WriteInterval {
     pub(super) begin: u64,
     pub(super) end: u64,
     /// The operation that determines the end: the write itself, or a read of its value.
@@ -30,7 +30,7 @@ pub(super) struct Span {
 /// Returns the source of each operation's value.
 pub(super) fn sources(ops: &[&Op<RegisterOp>]) -> Vec<Source> {
     let mut writes: Vec<(u32, u32, u32)> = Vec::new();
-    for (index, op) in ops.iter().enumerate().filter(|(_, op)| op.end != End::Failed) {
+    for (index, op) in ops.iter().enumerate().filter(|(_, op)| op.end != OpStatus::Failed) {
         if let RegisterOp::Write(value) | RegisterOp::Cas(_, value) = op.what {
             writes.push((op.key, value, index as u32));
         }
@@ -48,8 +48,8 @@ pub(super) fn sources(ops: &[&Op<RegisterOp>]) -> Vec<Source> {
         }
     };
     let source = |(index, op): (usize, &&Op<RegisterOp>)| match (op.end, op.what) {
-        (End::Ok, RegisterOp::Read(value)) => read(op, value),
-        (End::Failed, _) | (_, RegisterOp::Read(_)) => Source::Unclear,
+        (OpStatus::Ok, RegisterOp::Read(value)) => read(op, value),
+        (OpStatus::Failed, _) | (_, RegisterOp::Read(_)) => Source::Unclear,
         (_, RegisterOp::Write(_) | RegisterOp::Cas(..)) => Source::Write(index as u32),
     };
     ops.iter().enumerate().map(source).collect()
@@ -57,13 +57,13 @@ pub(super) fn sources(ops: &[&Op<RegisterOp>]) -> Vec<Source> {
 
 /// Returns the interval of each write. A write has taken effect once its value is read, even if it
 /// has not returned.
-pub(super) fn spans(ops: &[&Op<RegisterOp>], source: &[Source]) -> Vec<Span> {
-    let span = |(op, of): (usize, &&Op<RegisterOp>)| Span {
+pub(super) fn spans(ops: &[&Op<RegisterOp>], source: &[Source]) -> Vec<WriteInterval> {
+    let span = |(op, of): (usize, &&Op<RegisterOp>)| WriteInterval {
         begin: of.call.into(),
         end: of.ret.into(),
         shown: op as u32,
     };
-    let mut spans: Vec<Span> = ops.iter().enumerate().map(span).collect();
+    let mut spans: Vec<WriteInterval> = ops.iter().enumerate().map(span).collect();
     for (op, source) in source.iter().enumerate() {
         if let Source::Write(write) = *source
             && let span = &mut spans[write as usize]
@@ -77,7 +77,7 @@ pub(super) fn spans(ops: &[&Op<RegisterOp>], source: &[Source]) -> Vec<Span> {
 
 /// A session's read or write of a key, where the write that produced the value is known.
 #[derive(Clone, Copy)]
-pub(super) struct Step {
+pub(super) struct Access {
     pub(super) session: u32,
     pub(super) key: u32,
     pub(super) ret: u32,
@@ -89,13 +89,13 @@ pub(super) struct Step {
 /// Accesses sorted by session, key and return. For each access, the index also stores the newest
 /// one up to that point.
 #[derive(Default)]
-pub(super) struct Steps {
-    steps: Vec<Step>,
+pub(super) struct AccessIndex {
+    steps: Vec<Access>,
     newest: Vec<u32>,
 }
 
-impl Steps {
-    pub(super) fn of(mut steps: Vec<Step>) -> Self {
+impl AccessIndex {
+    pub(super) fn of(mut steps: Vec<Access>) -> Self {
         machine::sort_by_key(&mut steps, |step| (step.session, step.key, step.ret));
         let mut newest: Vec<u32> = Vec::with_capacity(steps.len());
         for (at, step) in steps.iter().enumerate() {
@@ -110,7 +110,7 @@ impl Steps {
     }
 
     /// Returns the access with the newest write among those that returned before event `until`.
-    pub(super) fn newest(&self, session: u32, key: u32, until: u32) -> Option<&Step> {
+    pub(super) fn newest(&self, session: u32, key: u32, until: u32) -> Option<&Access> {
         let end = self
             .steps
             .partition_point(|step| (step.session, step.key, step.ret) < (session, key, until));
@@ -120,7 +120,7 @@ impl Steps {
 
     /// Returns a session's accesses that returned at or after event `from` and before event
     /// `until`. The index must have a single key.
-    pub(super) fn between(&self, session: u32, from: u32, until: u32) -> &[Step] {
+    pub(super) fn between(&self, session: u32, from: u32, until: u32) -> &[Access] {
         let at =
             |event| self.steps.partition_point(|step| (step.session, step.ret) < (session, event));
         &self.steps[at(from)..at(until.max(from))]
@@ -129,17 +129,17 @@ impl Steps {
 
 /// The writes of each key, sorted by the start of their interval. Each entry stores the write that
 /// ends first from that entry onward.
-pub(super) struct ByBegin {
+pub(super) struct WritesByStart {
     /// The key and start of each write, followed by the end and the operation of the first write to
     /// end.
     writes: Vec<(u32, u64, u64, u32)>,
 }
 
-impl ByBegin {
-    pub(super) fn of(sessions: &Sessions<'_>) -> Self {
+impl WritesByStart {
+    pub(super) fn of(sessions: &SessionChecker<'_>) -> Self {
         let is_write = |op: &usize| sessions.source[*op] == Source::Write(*op as u32);
         let write = |op: usize| {
-            let Span { begin, end, .. } = sessions.span[op];
+            let WriteInterval { begin, end, .. } = sessions.span[op];
             (sessions.ops[op].key, begin, end, op as u32)
         };
         let mut writes: Vec<_> = (0..sessions.ops.len()).filter(is_write).map(write).collect();

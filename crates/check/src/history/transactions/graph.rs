@@ -4,7 +4,7 @@ use machine::Limit;
 
 /// The kind of dependency that orders one transaction before another (Adya 1999, section 4.2).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Kind {
+pub enum DependencyKind {
     /// A write dependency: the first wrote a version, and the second wrote the next version.
     Ww,
     /// A read dependency: the second read a version that the first wrote.
@@ -17,7 +17,7 @@ pub enum Kind {
     Realtime,
 }
 
-impl Kind {
+impl DependencyKind {
     const ALL: [Self; 5] = [Self::Ww, Self::Wr, Self::Rw, Self::Process, Self::Realtime];
 }
 
@@ -27,7 +27,7 @@ const PASS: u32 = 7;
 
 /// The constraint on the anti-dependency edges in a cycle.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Overwritten {
+pub(super) enum AntiDependencyRule {
     /// The cycle has none.
     Never,
     /// The cycle has exactly one.
@@ -40,29 +40,33 @@ pub(super) enum Overwritten {
 
 /// The class of cycles to search for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) struct Rule {
+pub(super) struct CycleRule {
     /// The allowed kinds of edges other than [`DependencyKind::Rw`], as a bit set.
     kinds: u32,
-    rw: Overwritten,
+    rw: AntiDependencyRule,
 }
 
-impl Rule {
+impl CycleRule {
     /// Creates the rule for cycles made of edges of these kinds, and of the anti-dependencies that
     /// `rw` allows.
-    pub(super) fn new(kinds: &[Kind], rw: Overwritten) -> Self {
+    pub(super) fn new(kinds: &[DependencyKind], rw: AntiDependencyRule) -> Self {
         Self { kinds: kinds.iter().map(|&kind| 1 << kind as u32).sum(), rw }
     }
 
     /// Returns the same rule without anti-dependencies, unless the rule allows them without
     /// constraint.
     pub(super) fn plain(self) -> Self {
-        if self.rw == Overwritten::Freely { self } else { Self { rw: Overwritten::Never, ..self } }
+        if self.rw == AntiDependencyRule::Freely {
+            self
+        } else {
+            Self { rw: AntiDependencyRule::Never, ..self }
+        }
     }
 
     /// How a walk stands after an edge, which depends on how it stood before it: whether it came by
     /// [`Kind::Rw`], or for [`Overwritten::Once`] ever took one.
     fn next(self, was: u32, kind: u32) -> Option<u32> {
-        let is_rw = kind == Kind::Rw as u32;
+        let is_rw = kind == DependencyKind::Rw as u32;
         if kind == PASS {
             return Some(was);
         }
@@ -70,10 +74,11 @@ impl Rule {
             return None;
         }
         match (self.rw, is_rw) {
-            (Overwritten::Never, true) => None,
-            (Overwritten::Once | Overwritten::Apart, true) => (was == 0).then_some(1),
-            (Overwritten::Once, false) => Some(was),
-            (Overwritten::Never | Overwritten::Apart, false) | (Overwritten::Freely, _) => Some(0),
+            (AntiDependencyRule::Never, true) => None,
+            (AntiDependencyRule::Once | AntiDependencyRule::Apart, true) => (was == 0).then_some(1),
+            (AntiDependencyRule::Once, false) => Some(was),
+            (AntiDependencyRule::Never | AntiDependencyRule::Apart, false)
+            | (AntiDependencyRule::Freely, _) => Some(0),
         }
     }
 }
@@ -88,29 +93,29 @@ pub(super) struct Graph {
 
 /// The transactions of a cycle, each with the kind of its edge to the next. The last edge leads to
 /// the first transaction.
-pub(super) type Cycle = Vec<(u32, Kind)>;
+pub(super) type Cycle = Vec<(u32, DependencyKind)>;
 
 /// An edge as its source and its target. The kind is packed into the three lowest bits of the
 /// target, because graphs have many edges.
 pub(super) type Edge = (u32, u32);
 
-pub(super) fn edge(from: u32, to: u32, kind: Kind) -> Edge {
+pub(super) fn edge(from: u32, to: u32, kind: DependencyKind) -> Edge {
     (from, to << 3 | kind as u32)
 }
 
 /// A list of edges from which a [`Graph`] is built.
-pub(super) struct Edges {
+pub(super) struct GraphBuilder {
     txns: u32,
     nodes: u32,
     list: Vec<Edge>,
 }
 
-impl Edges {
+impl GraphBuilder {
     pub(super) fn new(txns: usize) -> Self {
         Self { txns: txns as u32, nodes: txns as u32, list: Vec::new() }
     }
 
-    pub(super) fn add(&mut self, from: u32, to: u32, kind: Kind) {
+    pub(super) fn add(&mut self, from: u32, to: u32, kind: DependencyKind) {
         if from != to {
             self.list.push(edge(from, to, kind));
         }
@@ -179,14 +184,14 @@ impl Graph {
     }
 
     /// Returns the successors of a node along the edges that the rule allows.
-    pub(super) fn successors(&self, node: u32, rule: Rule) -> impl Iterator<Item = u32> {
+    pub(super) fn successors(&self, node: u32, rule: CycleRule) -> impl Iterator<Item = u32> {
         let edges = self.edges(2 * node).map(|edge| self.edges[edge as usize]);
         edges.filter(move |edge| rule.next(0, edge & 7).is_some()).map(|edge| edge >> 3)
     }
 
     /// Returns, for each node, the minimum of `of` over the node and all nodes reachable from it.
     /// Auxiliary nodes have no entry in `of`.
-    pub(super) fn dues(&self, rule: Rule, of: &[u32]) -> Vec<u32> {
+    pub(super) fn dues(&self, rule: CycleRule, of: &[u32]) -> Vec<u32> {
         let components = self.components(rule);
         let mut nodes: Vec<u32> = (0..self.nodes() as u32).collect();
         nodes.sort_by_key(|&node| components.of[2 * node as usize]);
@@ -204,13 +209,13 @@ impl Graph {
         self.first[node]..self.first[node + 1]
     }
 
-    fn follow(&self, rule: Rule, state: u32, edge: u32) -> Option<u32> {
+    fn follow(&self, rule: CycleRule, state: u32, edge: u32) -> Option<u32> {
         let edge = self.edges[edge as usize];
         rule.next(state % 2, edge & 7).map(|how| (edge >> 3) * 2 + how)
     }
 
     /// Computes the strongly connected components (Tarjan 1972), without recursion.
-    pub(super) fn components(&self, rule: Rule) -> Components {
+    pub(super) fn components(&self, rule: CycleRule) -> Components {
         const NEW: u32 = u32::MAX;
         let states = 2 * (self.first.len() - 1);
         let (mut low, mut of) = (vec![NEW; states], vec![NEW; states]);
@@ -257,7 +262,7 @@ impl Graph {
     }
 
     /// Returns the transactions that lie on cycles that match the rule.
-    pub(super) fn in_cycles(&self, rule: Rule) -> Vec<u32> {
+    pub(super) fn in_cycles(&self, rule: CycleRule) -> Vec<u32> {
         let components = self.components(rule);
         let nodes = components.cyclic.iter().flatten().map(|state| state / 2);
         let mut txns: Vec<u32> = nodes.filter(|&node| node < self.txns).collect();
@@ -274,14 +279,15 @@ impl Graph {
     /// # Errors
     /// Returns an error if the budget ran out before the search could determine whether a cycle
     /// exists.
-    pub(super) fn cycle(&self, rule: Rule, budget: &mut u64) -> Result<Option<Cycle>, Limit> {
-        let is_once = rule.rw == Overwritten::Once;
-        let around = Rule { rw: if is_once { Overwritten::Apart } else { rule.rw }, ..rule };
+    pub(super) fn cycle(&self, rule: CycleRule, budget: &mut u64) -> Result<Option<Cycle>, Limit> {
+        let is_once = rule.rw == AntiDependencyRule::Once;
+        let around =
+            CycleRule { rw: if is_once { AntiDependencyRule::Apart } else { rule.rw }, ..rule };
         let components = self.components(around);
         *budget = budget.saturating_sub(2 * self.size());
         let is_start = |state: &&u32| state.is_multiple_of(2) && **state / 2 < self.txns;
         let starts = components.cyclic.iter().flatten().filter(is_start);
-        let mut walk = Walk::new(self, rule);
+        let mut walk = CycleSearch::new(self, rule);
         let mut best: Option<Vec<u32>> = None;
         for &start in starts {
             let most = best.as_ref().map_or(usize::MAX, Vec::len);
@@ -298,8 +304,8 @@ impl Graph {
     }
 
     /// A closed path of states, the first not repeated, as transactions and the kinds between them.
-    fn kinds(&self, rule: Rule, path: &[u32]) -> Cycle {
-        let end = if rule.rw == Overwritten::Once { path[0] + 1 } else { path[0] };
+    fn kinds(&self, rule: CycleRule, path: &[u32]) -> Cycle {
+        let end = if rule.rw == AntiDependencyRule::Once { path[0] + 1 } else { path[0] };
         let mut cycle = Cycle::new();
         for (at, &state) in path.iter().enumerate() {
             let next = path.get(at + 1).copied().unwrap_or(end);
@@ -308,7 +314,7 @@ impl Graph {
             if let Some(kind) = kinds.min()
                 && state / 2 < self.txns
             {
-                cycle.push((state / 2, Kind::ALL[kind as usize]));
+                cycle.push((state / 2, DependencyKind::ALL[kind as usize]));
             }
         }
         cycle
@@ -316,17 +322,17 @@ impl Graph {
 }
 
 /// The buffers that successive breadth-first searches for a cycle share.
-struct Walk<'a> {
+struct CycleSearch<'a> {
     graph: &'a Graph,
-    rule: Rule,
+    rule: CycleRule,
     /// For each state, the last search that visited it and its predecessor in that search.
     met: Vec<(u32, u32)>,
     walks: u32,
     queue: Vec<u32>,
 }
 
-impl<'a> Walk<'a> {
-    fn new(graph: &'a Graph, rule: Rule) -> Self {
+impl<'a> CycleSearch<'a> {
+    fn new(graph: &'a Graph, rule: CycleRule) -> Self {
         let met = vec![(0, 0); 2 * (graph.first.len() - 1)];
         Self { graph, rule, met, walks: 0, queue: Vec::new() }
     }
@@ -339,7 +345,7 @@ impl<'a> Walk<'a> {
         inside: &dyn Fn(u32) -> bool,
         budget: &mut u64,
     ) -> Option<Vec<u32>> {
-        let end = if self.rule.rw == Overwritten::Once { start + 1 } else { start };
+        let end = if self.rule.rw == AntiDependencyRule::Once { start + 1 } else { start };
         self.walks += 1;
         self.queue.clear();
         self.queue.push(start);

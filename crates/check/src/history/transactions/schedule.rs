@@ -1,16 +1,16 @@
 //! Guesses the order in which transactions took effect. The guess is a serial execution that runs
 //! first the transactions whose effects were observed first.
 
-use super::facts::{Facts, NOBODY};
-use super::graph::{Graph, Rule};
+use super::graph::{CycleRule, Graph};
+use super::version_table::{NOBODY, VersionTable};
 use std::cmp::Reverse;
 use std::collections::BinaryHeap;
 
 /// A serial execution in progress.
 struct Schedule<'a> {
-    facts: &'a Facts,
+    facts: &'a VersionTable,
     graph: &'a Graph,
-    rule: Rule,
+    rule: CycleRule,
     /// For each node, its deadline: the index in the history by which its effect had been observed.
     due: Vec<u32>,
     /// For each node, the number of predecessors that have not run yet.
@@ -34,7 +34,7 @@ struct Schedule<'a> {
 ///
 /// The execution respects the graph, which must have no cycle that matches the rule. As far as
 /// possible, it also lets each read find the value that it returned.
-pub(super) fn schedule(facts: &Facts, graph: &Graph, rule: Rule) -> Vec<u32> {
+pub(super) fn schedule(facts: &VersionTable, graph: &Graph, rule: CycleRule) -> Vec<u32> {
     let mut schedule = Schedule::new(facts, graph, rule);
     loop {
         schedule.run();
@@ -49,7 +49,7 @@ pub(super) fn schedule(facts: &Facts, graph: &Graph, rule: Rule) -> Vec<u32> {
 }
 
 impl<'a> Schedule<'a> {
-    fn new(facts: &'a Facts, graph: &'a Graph, rule: Rule) -> Self {
+    fn new(facts: &'a VersionTable, graph: &'a Graph, rule: CycleRule) -> Self {
         let mut unread = vec![0; facts.versions.len()];
         facts.reads.iter().for_each(|&(version, _)| unread[version as usize] += 1);
         let mut waits_for = vec![0; graph.nodes()];

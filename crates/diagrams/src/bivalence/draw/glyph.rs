@@ -1,10 +1,10 @@
 //! The symbols for valencies, as in the chapter. Each valency has a shape, a colour and a label.
 
-use crate::bivalence::snapshot::Stand;
+use crate::bivalence::snapshot::ConfigStatus;
 use crate::bivalence::target::BivalenceTarget;
-use crate::bivalence::words;
+use crate::bivalence::text;
 use explore::valency::Valency;
-use scene::{Hit, Lettering, Point, Rect, Scene, Shape, Style, Token, tokens};
+use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token, tokens};
 
 /// The shape, colour and sign of a valency.
 #[must_use]
@@ -20,16 +20,16 @@ pub fn of(valency: Valency) -> (Shape, Token, &'static str) {
 
 /// Draws a configuration; where something is decided, a ring in the colour of decisions stands
 /// round it, and a cross over it where two decided differently.
-pub fn draw(scene: &mut Scene, at: Point, stand: Stand, (size, alpha): (f32, u8)) {
+pub fn draw(scene: &mut Scene, at: Point, stand: ConfigStatus, (size, alpha): (f32, u8)) {
     let (shape, token, sign) = of(stand.valency);
     let reach = if stand.decided == 0 { size } else { size + 4.5 };
     let sign_id = sign_of(stand);
-    let hit = Hit::pointer(
+    let hit = Hit::pointer_only(
         BivalenceTarget::Valency(sign_id),
-        words::stand(stand),
+        text::stand(stand),
         Rect::around(at, reach, reach),
     );
-    scene.add_hit(hit.sign(sign_id));
+    scene.add_hit(hit.symbol(sign_id));
     if stand.decided != 0 {
         let ring = Style::fill(Token::Yellow).outlined(Token::Ink, 1.25).alpha(alpha);
         scene.circle(at, size + 4.5, ring);
@@ -51,14 +51,14 @@ pub fn draw(scene: &mut Scene, at: Point, stand: Stand, (size, alpha): (f32, u8)
             Valency::Undecidable | Valency::Unknown => Token::Ink,
             // What is faded is nearly the ground.
             _ if alpha < 255 && stand.valency != Valency::Bivalent => Token::Ink,
-            _ => tokens::on(token),
+            _ => tokens::text_on(token),
         };
-        scene.text_middle(at, sign, Lettering::new(11.0).bold().middle().token(on));
+        scene.text_middle(at, sign, TextStyle::new(11.0).bold().middle().token(on));
     }
 }
 
 /// Its sign in the legend.
-pub fn sign_of(stand: Stand) -> &'static str {
+pub fn sign_of(stand: ConfigStatus) -> &'static str {
     match (stand.decided, stand.valency) {
         (3, _) => "split",
         (1 | 2, _) => "decided",

@@ -1,22 +1,22 @@
 //! The graph view: all configurations reachable from the run's initial state, in layers.
 
-use super::ground::View;
+use super::viewport::Viewport;
 use super::{Picture, glyph, heading};
-use crate::bivalence::snapshot::Stand;
+use crate::bivalence::snapshot::ConfigStatus;
 use crate::bivalence::target::BivalenceTarget;
-use crate::bivalence::words;
+use crate::bivalence::text;
 use explore::valency::Valency;
-use scene::{Hit, Lettering, Point, Rect, Scene, Style, Token, metrics, number};
+use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token, metrics, number};
 
 /// Where more edges would be drawn, only those between bivalent states are.
 const EDGES_MAX: f32 = 900.0;
 
 /// How what stands below is written, and its lines' height.
-const LEGEND: Lettering = Lettering::new(11.0).muted();
+const LEGEND: TextStyle = TextStyle::new(11.0).muted();
 const LINE: f32 = 16.0;
 
 /// Draws the graph, or as much of it as is in sight, into `area`.
-pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) -> View {
+pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) -> Viewport {
     heading(scene, area, "CONFIGURATIONS");
     let layers = &picture.layers.layers;
     let legend = legend(picture, area.w - 24.0);
@@ -34,7 +34,7 @@ pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) -> View {
     let view = picture.sight.view(body, present.unwrap_or(Point::new(0.5, 0.5)));
     let place = |state| Some(view.at(part(state)?));
     let label = "All configurations that any schedule can reach, the first at the top, each a mark; a red line is this run";
-    scene.add_hit(Hit::pointer(BivalenceTarget::Graph, label, view.seen()));
+    scene.add_hit(Hit::pointer_only(BivalenceTarget::Graph, label, view.seen()));
     scene.clip(view.seen(), |scene| draw_graph(picture, scene, view, &place));
     draw_zoom(picture, scene, area);
     let mut at = Point::new(area.x + 16.0, body.bottom() + LINE);
@@ -48,7 +48,7 @@ pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) -> View {
 fn draw_graph(
     picture: &Picture<'_>,
     scene: &mut Scene,
-    view: View,
+    view: Viewport,
     place: &impl Fn(u32) -> Option<Point>,
 ) {
     let layers = &picture.layers.layers;
@@ -68,9 +68,12 @@ fn draw_graph(
                 if view.zoom > 1.0 || !named {
                     named = true;
                     let rect = Rect::around(at, size + 3.0, size + 3.0);
-                    let hit =
-                        Hit::pointer(BivalenceTarget::State(*state), words::reach(valency), rect);
-                    scene.add_hit(hit.sign(glyph::sign_of(Stand { valency, decided: 0 })));
+                    let hit = Hit::pointer_only(
+                        BivalenceTarget::State(*state),
+                        text::reach(valency),
+                        rect,
+                    );
+                    scene.add_hit(hit.symbol(glyph::sign_of(ConfigStatus { valency, decided: 0 })));
                 }
                 glyph::dot(
                     scene,
@@ -92,7 +95,7 @@ fn draw_zoom(picture: &Picture<'_>, scene: &mut Scene, area: Rect) {
         if way == "in" || picture.sight.zoom > 1 {
             let ring = Rect::around(at, 10.0, 10.0);
             scene.rect(ring, 5.0, Style::stroke(Token::Line, 1.0));
-            scene.text_middle(at, sign, Lettering::new(13.0).middle());
+            scene.text_middle(at, sign, TextStyle::new(13.0).middle());
             scene.add_hit(Hit::new(BivalenceTarget::Zoom(way), label, ring));
             at = at.offset(-26.0, 0.0);
         }
@@ -102,7 +105,7 @@ fn draw_zoom(picture: &Picture<'_>, scene: &mut Scene, area: Rect) {
 fn draw_edges(
     picture: &Picture<'_>,
     scene: &mut Scene,
-    view: View,
+    view: Viewport,
     place: &impl Fn(u32) -> Option<Point>,
 ) {
     let graph = picture.map.search().graph();

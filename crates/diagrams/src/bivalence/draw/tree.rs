@@ -3,27 +3,27 @@
 
 use super::{Picture, glyph, heading};
 use crate::bivalence::game::event;
-use crate::bivalence::play::{Act, By, Choice};
+use crate::bivalence::play::{Chooser, ScheduleInput, UserChoice};
 use crate::bivalence::snapshot::{Branch, Level};
 use crate::bivalence::target::{BivalenceTarget, Deliverable};
-use crate::bivalence::words;
+use crate::bivalence::text;
 use explore::valency::Valency;
 use figure::RunTarget;
-use scene::{Hit, Lettering, Point, Rect, Scene, Style, Token, metrics};
+use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token, metrics};
 
 /// How the name of what happened is written.
-const NAME: Lettering = Lettering::new(11.5).bold();
+const NAME: TextStyle = TextStyle::new(11.5).bold();
 
 /// The line style of a delivery that can happen next.
 pub const PENDING: Style = Style::stroke(Token::Gray, 1.25).dashed();
 
 /// The way that was taken, by whom it was chosen.
-pub fn taken(by: By) -> Style {
-    Style::stroke(if by == By::Chance { Token::Gray } else { Token::Red }, 2.25)
+pub fn taken(by: Chooser) -> Style {
+    Style::stroke(if by == Chooser::Chance { Token::Gray } else { Token::Red }, 2.25)
 }
 
 /// The positions and sizes of the tree's rows.
-struct Plan {
+struct TreeLayout {
     area: Rect,
     top: f32,
     row: f32,
@@ -34,7 +34,7 @@ struct Plan {
     names: f32,
 }
 
-impl Plan {
+impl TreeLayout {
     fn new(area: Rect, levels: &[Level]) -> Self {
         let top = area.y + 64.0;
         let row = ((area.h - 64.0 - 44.0) / levels.len().max(1) as f32).min(92.0);
@@ -65,7 +65,7 @@ impl Plan {
 pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) -> (Rect, f32) {
     heading(scene, area, "SCHEDULE");
     let levels = &picture.snapshot.levels;
-    let plan = Plan::new(area, levels);
+    let plan = TreeLayout::new(area, levels);
     let mut places = vec![Point::new(area.center().x, plan.y(0))];
     for (row, level) in levels.iter().enumerate() {
         let place = level.taken.map(|(at, _)| {
@@ -99,13 +99,13 @@ fn draw_before(picture: &Picture<'_>, scene: &mut Scene, first: Point, size: f32
     scene.line(top, first.offset(0.0, -size), Style::stroke(Token::Red, 2.25).dashed());
     let text =
         if hidden == 1 { "1 delivery before".to_owned() } else { format!("{hidden} before") };
-    scene.text_middle(top.offset(10.0, 2.0), text, Lettering::new(11.0).muted());
+    scene.text_middle(top.offset(10.0, 2.0), text, TextStyle::new(11.0).muted());
     let rect = Rect::around(top.offset(30.0, 0.0), 44.0, 11.0);
     let target = BivalenceTarget::Configuration(hidden - 1);
     scene.add_hit(Hit::new(target, format!("Back to delivery {}", hidden - 1), rect));
 }
 
-fn draw_level(picture: &Picture<'_>, scene: &mut Scene, plan: &Plan, at: (usize, &[Point])) {
+fn draw_level(picture: &Picture<'_>, scene: &mut Scene, plan: &TreeLayout, at: (usize, &[Point])) {
     let (row, places) = at;
     let (level, place) = (&picture.snapshot.levels[row], places[row]);
     if let Some((chosen, by)) = level.taken {
@@ -121,39 +121,39 @@ fn draw_level(picture: &Picture<'_>, scene: &mut Scene, plan: &Plan, at: (usize,
         curve(scene, place.offset(0.0, plan.large), tip, style);
         scene.arrow_head(tip.offset(0.0, -8.0), tip, 5.0, style);
         label_taken(scene, plan, (place, to), (&level.branches[chosen], by));
-        let sign = if by == By::Chance { "drawn" } else { "taken" };
-        let hit = Hit::pointer(
+        let sign = if by == Chooser::Chance { "drawn" } else { "taken" };
+        let hit = Hit::pointer_only(
             BivalenceTarget::Turn(level.step + 1),
             taken_name(&level.branches[chosen]),
             Rect::around(tip, 4.0, 4.0),
         );
-        scene.add_hit(hit.sign(sign).along(place, tip));
+        scene.add_hit(hit.symbol(sign).along(place, tip));
     }
     let current = row + 1 == picture.snapshot.levels.len();
     if current {
         let reach = plan.large * 1.2 + 7.0;
         scene.circle(place, reach, Style::stroke(Token::Ink, 1.75));
-        let hit = Hit::pointer(
+        let hit = Hit::pointer_only(
             RunTarget::Playhead,
             "Here the run stands.",
             Rect::around(place, reach, reach),
         );
-        scene.add_hit(hit.sign("now"));
+        scene.add_hit(hit.symbol("now"));
     }
     glyph::draw(scene, place, level.stand, (plan.large, 255));
     let target = BivalenceTarget::Configuration(level.step);
-    let label = format!("After {}: {}", words::deliveries(level.step), words::stand(level.stand));
+    let label = format!("After {}: {}", text::deliveries(level.step), text::stand(level.stand));
     scene.add_hit(Hit::new(target, label, Rect::around(place, plan.large + 4.0, plan.large + 4.0)));
 }
 
 /// The name of what was delivered, beside its arrow.
 fn label_taken(
     scene: &mut Scene,
-    plan: &Plan,
+    plan: &TreeLayout,
     (from, to): (Point, Point),
-    (branch, by): (&Branch, By),
+    (branch, by): (&Branch, Chooser),
 ) {
-    let token = if by == By::Chance { Token::Muted } else { Token::Red };
+    let token = if by == Chooser::Chance { Token::Muted } else { Token::Red };
     let lettering = NAME.token(token);
     // On the side that its arrow does not come from.
     let left = to.x < from.x;
@@ -171,7 +171,7 @@ fn taken_name(branch: &Branch) -> String {
 
 fn draw_sibling(
     scene: &mut Scene,
-    plan: &Plan,
+    plan: &TreeLayout,
     (from, to): (Point, Point),
     (level, branch): (&Level, &Branch),
 ) {
@@ -181,21 +181,21 @@ fn draw_sibling(
     let alpha = if branch.stand.valency == Valency::Bivalent { 255 } else { 130 };
     glyph::draw(scene, to, branch.stand, (plan.small, alpha));
     let (receiver, sender) = branch.pair();
-    let act = Act { at: level.step, what: Choice::Deliver(receiver, sender) };
+    let act = ScheduleInput { at: level.step, what: UserChoice::Deliver(receiver, sender) };
     let label = format!(
         "{} instead of delivery {}: {}",
         event(receiver, sender),
         level.step + 1,
-        words::stand(branch.stand)
+        text::stand(branch.stand)
     );
     let rect = Rect::around(to, plan.small + 4.0, plan.small + 4.0);
-    scene.add_hit(Hit::pointer(BivalenceTarget::Alternative(act), label, rect));
+    scene.add_hit(Hit::pointer_only(BivalenceTarget::Alternative(act), label, rect));
 }
 
 fn draw_pending(
     picture: &Picture<'_>,
     scene: &mut Scene,
-    (plan, row): (&Plan, usize),
+    (plan, row): (&TreeLayout, usize),
     (now, from): (&Level, Point),
 ) {
     let count = now.branches.len();
@@ -211,7 +211,9 @@ fn draw_pending(
             scene.circle(to, reach, ring);
             let place = Rect::around(to, reach, reach);
             let label = "The delivery that is explained beside the tree.";
-            scene.add_hit(Hit::pointer(BivalenceTarget::Explained, label, place).sign("picked"));
+            scene.add_hit(
+                Hit::pointer_only(BivalenceTarget::Explained, label, place).symbol("picked"),
+            );
         }
         glyph::draw(scene, to, branch.stand, (plan.small.max(9.0), 255));
         let (receiver, sender) = branch.pair();
@@ -220,10 +222,10 @@ fn draw_pending(
         let wide = ((plan.area.w - 24.0) / count as f32).min(82.0);
         draw_name(scene, below, (&name, wide));
         let target = BivalenceTarget::Pending(Deliverable(receiver, sender));
-        let label = format!("{name}: {}", words::effect(branch));
+        let label = format!("{name}: {}", text::effect(branch));
         for (from, to) in along(start, end) {
-            let hit = Hit::pointer(target, &*label, Rect::around(to, 4.0, 4.0));
-            scene.add_hit(hit.sign("pending").along(from, to));
+            let hit = Hit::pointer_only(target, &*label, Rect::around(to, 4.0, 4.0));
+            scene.add_hit(hit.symbol("pending").along(from, to));
         }
         let rect = Rect::around(to.offset(0.0, 9.0), (wide / 2.0 - 1.0).min(30.0), 26.0);
         scene.add_hit(Hit::new(target, label, rect));
@@ -232,7 +234,7 @@ fn draw_pending(
 
 /// The name of an event in so much room: on two lines if it does not fit on one.
 fn draw_name(scene: &mut Scene, at: Point, (name, wide): (&str, f32)) {
-    let lettering = Lettering::new(11.0).middle();
+    let lettering = TextStyle::new(11.0).middle();
     let lines = match name.split_once(' ') {
         Some((first, rest)) if metrics::text_width(name, lettering.font) > wide - 4.0 => {
             vec![first, rest]
@@ -268,7 +270,7 @@ fn along(from: Point, to: Point) -> [(Point, Point); 3] {
 }
 
 /// What stands beside the first configuration and the present one, and the meter.
-fn draw_captions(picture: &Picture<'_>, scene: &mut Scene, plan: &Plan, places: &[Point]) {
+fn draw_captions(picture: &Picture<'_>, scene: &mut Scene, plan: &TreeLayout, places: &[Point]) {
     let snapshot = picture.snapshot;
     let (area, wide) = (plan.area, plan.area.w > 380.0);
     draw_meter(picture, scene, area);
@@ -280,10 +282,10 @@ fn draw_captions(picture: &Picture<'_>, scene: &mut Scene, plan: &Plan, places: 
         wide && plan.x(0, shown) - 20.0 > x + 96.0
     };
     if snapshot.levels[0].step == 0 && room(0) {
-        let inputs = format!("inputs {}", words::inputs(snapshot.start));
-        scene.text_middle(Point::new(x, places[0].y - 8.0), inputs, Lettering::new(12.5).bold());
-        let text = words::reach(snapshot.levels[0].stand.valency);
-        scene.text_middle(Point::new(x, places[0].y + 9.0), text, Lettering::new(11.5).muted());
+        let inputs = format!("inputs {}", text::inputs(snapshot.start));
+        scene.text_middle(Point::new(x, places[0].y - 8.0), inputs, TextStyle::new(12.5).bold());
+        let text = text::reach(snapshot.levels[0].stand.valency);
+        scene.text_middle(Point::new(x, places[0].y + 9.0), text, TextStyle::new(11.5).muted());
     }
     let row = snapshot.levels.len() - 1;
     let pending = match now.branches.len() {
@@ -294,11 +296,11 @@ fn draw_captions(picture: &Picture<'_>, scene: &mut Scene, plan: &Plan, places: 
     if row > 0 && room(row) {
         let y = places[row].y;
         let text = if picture.hand { "your turn" } else { "now" };
-        scene.text_middle(Point::new(x, y - 8.0), text, Lettering::new(12.5).bold());
-        scene.text_middle(Point::new(x, y + 9.0), pending, Lettering::new(11.5).muted());
+        scene.text_middle(Point::new(x, y - 8.0), text, TextStyle::new(12.5).bold());
+        scene.text_middle(Point::new(x, y + 9.0), pending, TextStyle::new(11.5).muted());
     } else if now.branches.is_empty() {
         let below = places[row].offset(0.0, plan.large + 26.0);
-        scene.text_middle(below, pending, Lettering::new(11.5).muted().middle());
+        scene.text_middle(below, pending, TextStyle::new(11.5).muted().middle());
     }
 }
 
@@ -320,6 +322,6 @@ fn draw_meter(picture: &Picture<'_>, scene: &mut Scene, area: Rect) {
         trail.len()
     );
     let rect = Rect::new(at.x - 60.0, at.y - 9.0, right - at.x + 68.0, 18.0);
-    scene.add_hit(Hit::pointer(BivalenceTarget::Trail, label, rect));
-    scene.text_middle(at, text, Lettering::new(11.0).muted().end());
+    scene.add_hit(Hit::pointer_only(BivalenceTarget::Trail, label, rect));
+    scene.text_middle(at, text, TextStyle::new(11.0).muted().end());
 }

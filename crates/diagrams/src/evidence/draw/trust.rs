@@ -4,15 +4,15 @@
 use super::{Picture, Plot, State, bar, say};
 use crate::evidence::diagram::Store;
 use crate::evidence::target::EvidenceTarget;
-use crate::kit::cluster::{Kind, Watched};
+use crate::kit::cluster::{MessageKind, ObservableStore};
 use check::analysis::evidence::Evidence;
 use figure::Server;
 use machine::{NodeId, Time};
-use protocols::store::client::Wire;
+use protocols::store::client::WireMessage;
 use scene::{Hit, Rect, Scene, Token};
 
 /// A period in which a follower trusts a leader because it receives the leader's heartbeats.
-struct Trust {
+struct TrustPeriod {
     by: NodeId,
     of: NodeId,
     made: Time,
@@ -22,13 +22,15 @@ struct Trust {
 
 impl Picture<'_> {
     /// What followers have trusted lately, from the messages that are remembered.
-    fn trusts(&self) -> Vec<Trust> {
-        let mut trusts: Vec<Trust> = Vec::new();
-        let beats = self.stage.run.trail().crossings().filter(|one| {
-            let is_beat = |peer| matches!(Store::kind(peer), Kind::Heartbeat | Kind::Append);
-            let leads = |it: &Evidence| it.ended().is_none_or(|ended| one.ended < ended);
+    fn trusts(&self) -> Vec<TrustPeriod> {
+        let mut trusts: Vec<TrustPeriod> = Vec::new();
+        let beats = self.stage.run.trail().messages().filter(|one| {
+            let is_beat = |peer| {
+                matches!(Store::message_kind(peer), MessageKind::Heartbeat | MessageKind::Append)
+            };
+            let leads = |it: &Evidence| it.end_time().is_none_or(|ended| one.ended < ended);
             one.lost.is_none()
-                && matches!(&one.msg, Wire::Peer(peer) if is_beat(peer))
+                && matches!(&one.msg, WireMessage::Peer(peer) if is_beat(peer))
                 && self.term(one.from, one.ended).is_some_and(leads)
                 && self.term(one.to, one.ended).is_none()
         });
@@ -38,7 +40,7 @@ impl Picture<'_> {
                 Some(one) if one.of == beat.from && !doubted(one.last) => {
                     (one.last, one.beats) = (beat.ended, one.beats + 1);
                 }
-                _ => trusts.push(Trust {
+                _ => trusts.push(TrustPeriod {
                     by: beat.to,
                     of: beat.from,
                     made: beat.ended,
@@ -63,12 +65,12 @@ impl Picture<'_> {
     }
 
     /// From when on it is trusted in vain: it crashed, stands still, or another was elected.
-    fn gone(&self, trust: &Trust) -> Option<Time> {
+    fn gone(&self, trust: &TrustPeriod) -> Option<Time> {
         let absences = self.stage.run.record().record.absences(self.now);
         let absent = absences.into_iter().filter(|(node, ..)| *node == trust.of);
         let absent = absent.map(|(_, span, _)| span).filter(|span| span.1 > trust.last);
         let terms = self.ledger.evidence.iter().filter(|it| it.about == trust.of);
-        let replaced = terms.filter_map(Evidence::ended).filter(|ended| *ended >= trust.made);
+        let replaced = terms.filter_map(Evidence::end_time).filter(|ended| *ended >= trust.made);
         absent.map(|span| span.0).chain(replaced).min()
     }
 }
@@ -101,8 +103,8 @@ impl Plot<'_> {
                     trust.by, trust.of, trust.beats, trust.last
                 );
                 scene.add_hit(
-                    Hit::pointer(EvidenceTarget::Heard(Server(trust.by)), label, rect)
-                        .sign(say::state(state)),
+                    Hit::pointer_only(EvidenceTarget::Heard(Server(trust.by)), label, rect)
+                        .symbol(say::state(state)),
                 );
             }
         }

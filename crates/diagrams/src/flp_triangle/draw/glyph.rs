@@ -6,7 +6,7 @@ use scene::{Point, Scene, Shape, Style, Token, tokens};
 pub fn toggle(scene: &mut Scene, (at, size): (Point, f32), (on, token): (bool, Token)) {
     if on {
         scene.circle(at, size, Style::fill(token).outlined(Token::Surface, 2.0));
-        scene.mark(at, Shape::Check, size * 0.45, Style::stroke(tokens::on(token), 2.0));
+        scene.mark(at, Shape::Check, size * 0.45, Style::stroke(tokens::text_on(token), 2.0));
     } else {
         scene.circle(at, size, Style::stroke(token, 2.0).filled(Token::Surface).dashed());
     }

@@ -5,7 +5,7 @@ use super::Picture;
 use crate::hol::report::TRANSPORTS;
 use crate::hol::target::{HolTarget, LaneId, code};
 use machine::Time;
-use scene::chart::{Axis, Lines, Rule, Sample, Series, Trace, short};
+use scene::chart::{Axis, LineChart, Rule, Sample, Series, SeriesStyle, format_short};
 use scene::number::duration;
 use scene::{Rect, Scene, Shape, Token};
 
@@ -46,11 +46,11 @@ impl Picture<'_> {
                 ..Sample::at(stream as f64, stall.as_ms_f64())
             };
             let samples = measured.stalls.iter().enumerate().map(sample).collect();
-            series.push(named(name, Trace::Points, look, samples));
+            series.push(named(name, SeriesStyle::Points, look, samples));
         }
         let x = Axis::named("stream", (1..=self.load.streams).map(|stream| stream.to_string()));
         let y = axis("time stalled, ms", &series, 5);
-        Lines { x: &x, y: &y, note: "", series: &series, rules: &[] }
+        LineChart { x: &x, y: &y, note: "", series: &series, rules: &[] }
             .draw_beside_a_table(scene, area);
     }
 
@@ -66,22 +66,22 @@ impl Picture<'_> {
             let seen = counts.into_iter().take_while(|(at, _)| *at <= self.now);
             let mut samples: Vec<Sample> = seen.map(sample).collect();
             if let Some(last) = samples.last_mut() {
-                let kilobytes = short(last.y.unwrap_or_default());
+                let kilobytes = format_short(last.y.unwrap_or_default());
                 last.label = format!("{name}: {kilobytes} kB delivered by {} s", self.now);
                 last.target = HolTarget::Curve(LaneId(index)).into();
             }
-            series.push(named(name, Trace::Curve, look, samples));
+            series.push(named(name, SeriesStyle::Curve, look, samples));
         }
         let due =
             (0..).zip(&self.lanes[1].due).filter_map(|(frame, at)| Some(((*at)?, size(frame))));
         let due = self.counts(due).into_iter().map(sample);
         let look = (Shape::Circle, Token::Muted);
-        series.push(named("without loss", Trace::Expected, look, due.collect()));
+        series.push(named("without loss", SeriesStyle::Expected, look, due.collect()));
         let x = Axis::linear("time, s", (0.0, self.end.as_s_f64()), 4);
         let y = axis("delivered, kB", &series, 5);
         let now = self.now.as_s_f64();
         let rules = [Rule::Moment(now, String::new())];
-        let lines = Lines { x: &x, y: &y, note: "", series: &series, rules: &rules };
+        let lines = LineChart { x: &x, y: &y, note: "", series: &series, rules: &rules };
         let ends = (lines.point(area, now, 0.0), lines.point(area, now, y.range().end));
         self.playhead(ends, scene);
         lines.draw_beside_a_table(scene, area);
@@ -103,7 +103,12 @@ impl Picture<'_> {
     }
 }
 
-fn named(name: &str, trace: Trace, (shape, token): (Shape, Token), samples: Vec<Sample>) -> Series {
+fn named(
+    name: &str,
+    trace: SeriesStyle,
+    (shape, token): (Shape, Token),
+    samples: Vec<Sample>,
+) -> Series {
     Series { name: name.to_owned(), trace, shape, token, samples }
 }
 

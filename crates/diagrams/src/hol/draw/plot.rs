@@ -1,14 +1,14 @@
 //! Draws a lane's heading, receive buffer and application rows. `packets` draws the sender and
 //! wire.
 
-use super::{HITS, PACKETS_PLAIN, Picture, hue, some};
+use super::{HITS, PACKETS_PLAIN, Picture, some, stream_style};
 use crate::hol::bars::{Bar, bars};
 use crate::hol::report::TRANSPORTS;
-use crate::hol::run::{Lane, Sending};
-use crate::hol::target::{HolTarget, Numbered, code};
+use crate::hol::run::{Lane, PacketRecord};
+use crate::hol::target::{HolTarget, TargetConstructor, code};
 use machine::Time;
 use scene::layout::Lanes;
-use scene::{Hit, LegendTarget, Lettering, Point, Rect, Scene, Style, Token};
+use scene::{Hit, LegendTarget, Point, Rect, Scene, Style, TextStyle, Token};
 
 /// The style of data that is overdue.
 pub const MISSING: Style = Style::fill(Token::Red);
@@ -28,11 +28,11 @@ pub struct Plot<'a> {
     /// The height of a stream's row.
     pub row: f32,
     /// The visible packets up to the playhead, each with its index in the order of sending.
-    pub shown: Vec<(u32, &'a Sending)>,
+    pub shown: Vec<(u32, &'a PacketRecord)>,
 }
 
 /// The frames of one stream that were delivered to the application at the same time.
-struct Given {
+struct DeliveryBatch {
     stream: u32,
     at: Time,
     /// The first frame of the batch.
@@ -56,8 +56,8 @@ impl Plot<'_> {
     pub fn heading(&self, area: Rect, scene: &mut Scene) {
         let about = ["one ordered byte stream", "each stream ordered by itself"][self.index];
         let at = Point::new(area.x + 14.0, area.y + 20.0);
-        let small = Lettering::new(11.0).muted();
-        scene.text(at, TRANSPORTS[self.index], Lettering::new(13.0).bold());
+        let small = TextStyle::new(11.0).muted();
+        scene.text(at, TRANSPORTS[self.index], TextStyle::new(13.0).bold());
         if area.w > 560.0 {
             let zoom =
                 if self.shown.len() > HITS { "; zoom in to point at each packet" } else { "" };
@@ -70,7 +70,7 @@ impl Plot<'_> {
             scene.rect(Rect::new(x, area.y + 11.0, 12.0, 9.0), 0.0, style);
             scene.text(Point::new(x + 17.0, area.y + 20.0), text, small);
             let hit = Rect::new(x, area.y + 9.0, 66.0, 13.0);
-            scene.add_hit(Hit::pointer(LegendTarget::Symbol(id), text, hit));
+            scene.add_hit(Hit::pointer_only(LegendTarget::Symbol(id), text, hit));
             x += 74.0;
         }
     }
@@ -86,16 +86,16 @@ impl Plot<'_> {
             let y = area.y + stream as f32 * self.row;
             let size = (self.row - 2.0).min(9.0);
             let swatch = Rect::new(area.x - 27.0, y + (self.row - size) / 2.0, 9.0, size);
-            hue::fill(swatch, stream, false, scene);
+            stream_style::fill(swatch, stream, false, scene);
             let number = (stream + 1).to_string();
             let label = format!("Stream {number} over {}", TRANSPORTS[self.index]);
             if self.row >= 10.0 || stream % 2 == 0 {
                 let at = Point::new(area.x - 8.0, y + self.row / 2.0);
-                scene.text_middle(at, number, Lettering::new(11.0).middle().muted());
+                scene.text_middle(at, number, TextStyle::new(11.0).middle().muted());
             }
             let rect = Rect::new(swatch.x, y, area.right() - swatch.x, self.row);
             let target = code(HolTarget::Stream, self.index, stream);
-            scene.add_hit(Hit::pointer(target, label, rect).sign("stream"));
+            scene.add_hit(Hit::pointer_only(target, label, rect).symbol("stream"));
         }
     }
 
@@ -112,14 +112,14 @@ impl Plot<'_> {
             missing.extend(holes.into_iter().map(|bar| place(bar, 0.5)));
         }
         for (bars, style, kind, sign) in [
-            (waiting, WAITING, HolTarget::Waiting as Numbered, "waits"),
+            (waiting, WAITING, HolTarget::Waiting as TargetConstructor, "waits"),
             (missing, MISSING, HolTarget::Missing, "missing"),
         ] {
             bars.iter().for_each(|(_, rect)| scene.rect(*rect, 0.0, style));
             for (bar, rect) in some(&bars) {
                 let label = format!("Stream {}: {sign}", load.stream(bar.frame) + 1);
                 let target = code(kind, self.index, bar.frame);
-                scene.add_hit(Hit::pointer(target, label, *rect).sign(sign));
+                scene.add_hit(Hit::pointer_only(target, label, *rect).symbol(sign));
             }
         }
     }
@@ -131,16 +131,16 @@ impl Plot<'_> {
     }
 
     /// What the application was given within the window, up to the playhead.
-    fn given(&self) -> Vec<Given> {
+    fn given(&self) -> Vec<DeliveryBatch> {
         let from = self.window.from_us.saturating_sub(self.picture.every.as_us());
-        let mut given: Vec<Given> = Vec::new();
+        let mut given: Vec<DeliveryBatch> = Vec::new();
         let first = self.lane.order.partition_point(|(at, _)| at.as_us() < from);
         let order = self.lane.order[first..].iter().take_while(|(at, _)| *at <= self.picture.now);
         for &(at, frame) in order {
             let stream = self.picture.load.stream(frame);
             match given.iter_mut().rev().find(|given| given.stream == stream) {
                 Some(given) if given.at == at => given.count += 1,
-                _ => given.push(Given { stream, at, frame, count: 1 }),
+                _ => given.push(DeliveryBatch { stream, at, frame, count: 1 }),
             }
         }
         given
@@ -150,7 +150,7 @@ impl Plot<'_> {
     pub fn application(&self, area: Rect, scene: &mut Scene) {
         let all = self.given();
         let plain = all.len() > PACKETS_PLAIN;
-        let place = |given: &Given| {
+        let place = |given: &DeliveryBatch| {
             let y = area.y + given.stream as f32 * self.row + 1.0;
             Rect::new(self.x(given.at), y, self.width(), self.row - 2.0)
         };
@@ -162,7 +162,7 @@ impl Plot<'_> {
             let (rect, free) = (place(given), &mut free[given.stream as usize]);
             if rect.x >= *free {
                 *free = rect.x + 0.9 * rect.w;
-                hue::fill(rect, given.stream, plain, scene);
+                stream_style::fill(rect, given.stream, plain, scene);
             }
             if given.count > 1 && self.row >= 11.0 {
                 let next = all[index + 1..].iter().find(|next| next.stream == given.stream);
@@ -173,7 +173,7 @@ impl Plot<'_> {
         for given in some(&all) {
             let label = format!("Stream {}: handed over", given.stream + 1);
             let target = code(HolTarget::Delivered, self.index, given.frame);
-            scene.add_hit(Hit::pointer(target, label, place(given)).sign("given"));
+            scene.add_hit(Hit::pointer_only(target, label, place(given)).symbol("given"));
         }
     }
 
@@ -186,6 +186,6 @@ impl Plot<'_> {
         let (end, now) = (rect.right(), self.x(self.picture.now));
         let left = if (end..end + 20.0).contains(&now) { now } else { end };
         let at = Point::new(left + 3.0, rect.center().y);
-        scene.text_middle(at, format!("\u{d7}{count}"), Lettering::new(11.0));
+        scene.text_middle(at, format!("\u{d7}{count}"), TextStyle::new(11.0));
     }
 }

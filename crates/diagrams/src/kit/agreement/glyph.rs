@@ -1,7 +1,7 @@
 //! The symbols for values, decisions and rounds, used in the views and in their legends.
 
 use protocols::consensus::Bit;
-use scene::{Lettering, Point, Scene, Shape, Style, Token};
+use scene::{Point, Scene, Shape, Style, TextStyle, Token};
 
 /// The style of the cross that marks a crash.
 pub const CRASHED: Style = Style::stroke(Token::Gray, 2.0);
@@ -19,7 +19,7 @@ fn of(value: Bit) -> (Shape, Token) {
 }
 
 /// Returns the id of the legend symbol for a value that a process holds.
-pub fn sign(value: Bit) -> &'static str {
+pub fn symbol_id(value: Bit) -> &'static str {
     match value {
         0 => "zero",
         1 => "one",
@@ -28,7 +28,7 @@ pub fn sign(value: Bit) -> &'static str {
 }
 
 /// Draws a small symbol for a value that a process holds.
-pub fn held(scene: &mut Scene, at: Point, value: Bit) {
+pub fn held_value(scene: &mut Scene, at: Point, value: Bit) {
     let (shape, token) = of(value);
     scene.mark(at, shape, 5.0, Style::fill(token).outlined(Token::Ink, 1.25));
 }
@@ -41,13 +41,13 @@ pub fn value(scene: &mut Scene, at: Point, (value, size): (Bit, f32)) {
         scene.text_middle(
             at,
             value.to_string(),
-            Lettering::new(11.0).bold().middle().token(Token::Night),
+            TextStyle::new(11.0).bold().middle().token(Token::Night),
         );
     }
 }
 
 /// Draws a decision as a yellow ring, with the decided value inside if `bit` is given.
-pub fn decided(scene: &mut Scene, at: Point, (bit, size): (Option<Bit>, f32)) {
+pub fn decision(scene: &mut Scene, at: Point, (bit, size): (Option<Bit>, f32)) {
     scene.circle(at, size * 1.4, Style::fill(Token::Yellow).outlined(Token::Ink, 1.25));
     if let Some(bit) = bit {
         value(scene, at, (bit, size));
@@ -57,7 +57,7 @@ pub fn decided(scene: &mut Scene, at: Point, (bit, size): (Option<Bit>, f32)) {
 /// Draws a stable checkpoint with its sequence number.
 pub fn checkpoint(scene: &mut Scene, at: Point, number: u32) {
     scene.mark(at, Shape::Square, 7.5, Style::fill(Token::Surface).outlined(Token::Blue, 1.75));
-    scene.text_middle(at, number.to_string(), Lettering::new(11.0).bold().middle());
+    scene.text_middle(at, number.to_string(), TextStyle::new(11.0).bold().middle());
 }
 
 /// Draws the tick that marks the start of a round.
@@ -66,6 +66,6 @@ pub fn round(scene: &mut Scene, at: Point) {
 }
 
 /// Draws the cross that marks a Byzantine process.
-pub fn liar(scene: &mut Scene, at: Point, size: f32) {
+pub fn byzantine(scene: &mut Scene, at: Point, size: f32) {
     scene.mark(at, Shape::Cross, size, Style::stroke(Token::Red, size / 2.0));
 }

@@ -1,14 +1,14 @@
 //! The space-time diagram of a consensus run. Each process has a lane with its proposal, its
 //! messages and its decision.
 
-use super::record::{Moment, What};
-use super::{Shown, Story, glyph};
-use crate::kit::lanes::{self, HAIR, Look, SpaceTime, Way};
+use super::record::{EventKind, RecordedEvent};
+use super::{Narrator, ObservableConsensus, glyph};
+use crate::kit::lanes::{self, HAIR, MessageLine, MessageStyle, SpaceTime};
 use crate::kit::target::AgreementTarget;
 use figure::RunTarget;
 use machine::{NodeId, NodeSet, Time};
 use protocols::consensus::Note;
-use scene::{Hit, Lettering, Point, Rect, Scene, Shape, Style, Target, Token, layout, metrics};
+use scene::{Hit, Point, Rect, Scene, Shape, Style, Target, TextStyle, Token, layout, metrics};
 
 /// The shading of the period in which message delays are unbounded.
 pub const UNBOUNDED: Style = Style::fill(Token::Red).alpha(16);
@@ -21,9 +21,9 @@ const WORDS: f32 = 650.0;
 const CROWDED: f32 = 0.14;
 
 /// The input for drawing the space-time diagram of a consensus run.
-pub struct Lanes<'a, P: Shown> {
+pub struct Lanes<'a, P: ObservableConsensus> {
     /// The run and the descriptions of its objects.
-    pub story: Story<'a, P>,
+    pub story: Narrator<'a, P>,
     /// The length of the visible time window.
     pub window: Time,
     /// True if the time axis counts steps. A step lasts one second of virtual time.
@@ -33,14 +33,14 @@ pub struct Lanes<'a, P: Shown> {
     /// The heading.
     pub title: &'a str,
     /// The style of a message, given its content and its delay.
-    pub look: &'a dyn Fn(&P::Msg, Time) -> Look,
+    pub look: &'a dyn Fn(&P::Msg, Time) -> MessageStyle,
     /// The global stabilization time, if message delays were unbounded at first.
     pub gst: Option<Time>,
     /// The text for a value that a process holds, if that value is not a bit.
     pub holds: &'a dyn Fn(NodeId) -> Option<String>,
 }
 
-impl<P: Shown> Lanes<'_, P> {
+impl<P: ObservableConsensus> Lanes<'_, P> {
     /// Draws the lanes into `area`.
     pub fn draw(&self, area: Rect, scene: &mut Scene) {
         let rect = Rect::new(area.x + 64.0, area.y + 38.0, area.w - 80.0, area.h - 62.0);
@@ -63,17 +63,17 @@ impl<P: Shown> Lanes<'_, P> {
     }
 }
 
-struct View<'a, P: Shown> {
+struct View<'a, P: ObservableConsensus> {
     of: &'a Lanes<'a, P>,
     plot: SpaceTime,
-    ended: Vec<Way>,
-    flying: Vec<Way>,
+    ended: Vec<MessageLine>,
+    flying: Vec<MessageLine>,
     /// Each visible message with its line, for labelling. Heartbeats are left out.
-    words: Vec<(Way, &'a P::Msg)>,
+    words: Vec<(MessageLine, &'a P::Msg)>,
     from: Time,
 }
 
-impl<'a, P: Shown> View<'a, P> {
+impl<'a, P: ObservableConsensus> View<'a, P> {
     fn new(of: &'a Lanes<'a, P>, rect: Rect) -> Self {
         let run = of.story.run;
         let world = run.playhead();
@@ -82,27 +82,27 @@ impl<'a, P: Shown> View<'a, P> {
         let (from_us, to_us) = (from.as_us(), to.as_us());
         let lanes = layout::Lanes { rect, count, from_us, to_us };
         let (mut ended, mut flying, mut words) = (Vec::new(), Vec::new(), Vec::new());
-        let crossings = || run.trail().crossings().filter(|crossing| crossing.ended >= from);
+        let crossings = || run.trail().messages().filter(|crossing| crossing.ended >= from);
         let messages = crossings().count() + world.in_flight();
         let plot = SpaceTime::new(lanes, (0..count).map(Some).collect(), world.now(), messages);
-        let mut say = |way: Way, msg: &'a P::Msg| {
+        let mut say = |way: MessageLine, msg: &'a P::Msg| {
             if !P::is_heartbeat(msg) && way.sent >= from {
                 words.push((way, msg));
             }
         };
         for crossing in crossings().filter(|it| it.id.0.is_multiple_of(plot.every)) {
             let (id, ends) = (crossing.id.0, (crossing.from, crossing.to));
-            let lost = crossing.lost.is_some_and(|loss| loss != sim::Loss::Down);
+            let lost = crossing.lost.is_some_and(|loss| loss != sim::LossReason::Down);
             let (sent, until) = (crossing.sent, crossing.ended);
             let look = (of.look)(&crossing.msg, until - sent);
-            let way = Way { id, ends, sent, until, lost, look };
+            let way = MessageLine { id, ends, sent, until, lost, look };
             say(way, &crossing.msg);
             ended.push(way);
         }
-        for flight in world.flights().filter(|it| it.id.0.is_multiple_of(plot.every)) {
+        for flight in world.in_flight_messages().filter(|it| it.id.0.is_multiple_of(plot.every)) {
             let (id, ends, lost) = (flight.id.0, (flight.from, flight.to), flight.doomed.is_some());
             let look = (of.look)(&flight.msg, flight.due - flight.sent);
-            let way = Way { id, ends, sent: flight.sent, until: flight.due, lost, look };
+            let way = MessageLine { id, ends, sent: flight.sent, until: flight.due, lost, look };
             say(way, &flight.msg);
             flying.push(way);
         }
@@ -117,32 +117,34 @@ impl<'a, P: Shown> View<'a, P> {
             scene.line(from, to, HAIR);
             let name = node.to_string();
             let target = Target::from(RunTarget::Process(&name));
-            let words = self.of.story.process(node);
-            let along = Hit::pointer(target.clone(), words.clone(), Rect::around(from, 3.0, 3.0));
-            scene.add_hit(along.along(from, to).sign("process"));
+            let words = self.of.story.describe_process(node);
+            let along =
+                Hit::pointer_only(target.clone(), words.clone(), Rect::around(from, 3.0, 3.0));
+            scene.add_hit(along.along(from, to).symbol("process"));
             let height = self.plot.lanes.height().min(44.0);
             let place = Rect::new(rect.x - 56.0, y - height / 2.0, 50.0, height);
-            scene.add_hit(Hit::new(target.clone(), words.clone(), place).sign("process"));
+            scene.add_hit(Hit::new(target.clone(), words.clone(), place).symbol("process"));
             let size = self.plot.lanes.height().clamp(11.0, 13.0);
-            let lettering = Lettering::new(size).bold().middle();
+            let lettering = TextStyle::new(size).bold().middle();
             if lane.is_multiple_of((size / self.plot.lanes.height()).ceil() as usize) {
                 scene.text_middle(Point::new(rect.x - 44.0, y), name, lettering);
             }
             let at = Point::new(rect.x - 18.0, y);
             if let Some(has) = (self.of.holds)(node).filter(|_| height > 26.0) {
                 let under = Point::new(rect.x - 32.0, y + size + 1.0);
-                scene.text_middle(under, has, Lettering::new(11.0).middle());
+                scene.text_middle(under, has, TextStyle::new(11.0).middle());
             }
             let sign = if record.liars.contains(node) {
-                glyph::liar(scene, at, (height / 2.0).min(5.0));
+                glyph::byzantine(scene, at, (height / 2.0).min(5.0));
                 "liar"
             } else if let Some(value) = proposal {
                 glyph::value(scene, at, (value, (height / 2.0).min(8.0)));
-                glyph::sign(value)
+                glyph::symbol_id(value)
             } else {
                 continue;
             };
-            scene.add_hit(Hit::pointer(target, words, Rect::around(at, 9.0, 9.0)).sign(sign));
+            scene
+                .add_hit(Hit::pointer_only(target, words, Rect::around(at, 9.0, 9.0)).symbol(sign));
         }
     }
 
@@ -150,8 +152,8 @@ impl<'a, P: Shown> View<'a, P> {
     fn draw_bands(&self, scene: &mut Scene) {
         let Some(first) = self.of.bands else { return };
         let (record, mut open) = (self.of.story.record(), (first, Time::ZERO));
-        for moment in record.until(self.plot.now) {
-            if let What::Noted(Note::Began(round)) = moment.what
+        for moment in record.events_until(self.plot.now) {
+            if let EventKind::Noted(Note::Began(round)) = moment.what
                 && round > open.0
                 && !record.liars.contains(moment.node)
             {
@@ -176,11 +178,11 @@ impl<'a, P: Shown> View<'a, P> {
         let name = format!("{} {round}", self.of.story.step);
         if band.w > 16.0 && lanes.height() > 30.0 {
             let label = if band.w > 52.0 { name.clone() } else { round.to_string() };
-            scene.text(Point::new(left + 4.0, band.y + 11.0), label, Lettering::new(11.0).muted());
+            scene.text(Point::new(left + 4.0, band.y + 11.0), label, TextStyle::new(11.0).muted());
         }
         scene.add_hit(
-            Hit::pointer(AgreementTarget::Round(round), name, Rect { h: 14.0, ..band })
-                .sign("band"),
+            Hit::pointer_only(AgreementTarget::Round(round), name, Rect { h: 14.0, ..band })
+                .symbol("band"),
         );
     }
 
@@ -193,13 +195,13 @@ impl<'a, P: Shown> View<'a, P> {
             let before = Rect::new(rect.x, rect.y, x - rect.x, rect.h);
             scene.rect(before, 0.0, UNBOUNDED);
             scene.add_hit(
-                Hit::pointer(AgreementTarget::BeforeGst, "before GST", before).sign("gst"),
+                Hit::pointer_only(AgreementTarget::BeforeGst, "before GST", before).symbol("gst"),
             );
         }
         if x > rect.x && x < rect.right() - 30.0 {
             let top = Point::new(x, rect.y);
             scene.line(top, Point::new(x, rect.bottom()), GST);
-            scene.text(top.offset(4.0, -3.0), "GST", Lettering::new(11.0).bold());
+            scene.text(top.offset(4.0, -3.0), "GST", TextStyle::new(11.0).bold());
         }
     }
 
@@ -207,21 +209,28 @@ impl<'a, P: Shown> View<'a, P> {
     /// many those under way, or none.
     fn draw_words(&self, scene: &mut Scene) {
         let rect = self.plot.lanes.rect;
-        let flies = |way: &Way| way.until > self.plot.now;
+        let flies = |way: &MessageLine| way.until > self.plot.now;
         let fit = |count: usize| count as f32 * WORDS < rect.w * rect.h * CROWDED;
         let under_way = self.words.iter().filter(|(way, _)| flies(way)).count();
         let (all, some) = (fit(self.words.len()), fit(under_way));
         let mut taken: Vec<Rect> = Vec::new();
         for (way, words) in &self.words {
-            if (all || some && flies(way)) && self.plot.share(way) > 0.3 {
+            if (all || some && flies(way)) && self.plot.progress(way) > 0.3 {
                 self.draw_word(scene, &mut taken, (way, &words.to_string()));
             }
         }
     }
 
-    fn draw_word(&self, scene: &mut Scene, taken: &mut Vec<Rect>, (way, words): (&Way, &str)) {
-        let (Some((start, end)), lanes) = (self.plot.way(way), self.plot.lanes) else { return };
-        let lettering = Lettering::new(11.0).middle();
+    fn draw_word(
+        &self,
+        scene: &mut Scene,
+        taken: &mut Vec<Rect>,
+        (way, words): (&MessageLine, &str),
+    ) {
+        let (Some((start, end)), lanes) = (self.plot.endpoints(way), self.plot.lanes) else {
+            return;
+        };
+        let lettering = TextStyle::new(11.0).middle();
         let width = metrics::text_width(words, lettering.font);
         let is_off = |share: &f32| {
             let y = start.lerp(end, *share).y;
@@ -231,7 +240,7 @@ impl<'a, P: Shown> View<'a, P> {
         let at = start.lerp(end, share);
         let at = Point::new(at.x.max(lanes.rect.x + width / 2.0), at.y);
         let place = Rect::around(at, width / 2.0 + 2.0, 7.0);
-        let seen = self.plot.share(way) >= share && end.x - start.x > 12.0;
+        let seen = self.plot.progress(way) >= share && end.x - start.x > 12.0;
         if seen && !taken.iter().any(|other| other.overlaps(place)) {
             scene.rect(place, 2.0, Style::fill(Token::Surface).alpha(225));
             scene.text_middle(at, words, lettering.muted());
@@ -243,15 +252,15 @@ impl<'a, P: Shown> View<'a, P> {
     fn draw_moments(&self, scene: &mut Scene) {
         let record = self.of.story.record();
         let mut down: Vec<Option<Time>> = vec![None; record.proposals.len()];
-        for moment in record.until(self.plot.now) {
+        for moment in record.events_until(self.plot.now) {
             match moment.what {
-                What::Crashed => down[moment.node.index()] = Some(moment.at),
-                What::Restarted => {
+                EventKind::Crashed => down[moment.node.index()] = Some(moment.at),
+                EventKind::Restarted => {
                     if let Some(start) = down[moment.node.index()].take() {
                         self.draw_absence(scene, moment.node, (start, moment.at));
                     }
                 }
-                What::Noted(_) => {}
+                EventKind::Noted(_) => {}
             }
         }
         for (node, start) in NodeSet::first(down.len()).iter().zip(down) {
@@ -259,7 +268,7 @@ impl<'a, P: Shown> View<'a, P> {
                 self.draw_absence(scene, node, (start, self.plot.now));
             }
         }
-        let until = record.until(self.plot.now);
+        let until = record.events_until(self.plot.now);
         let first = until.partition_point(|moment| moment.at < self.from);
         let seen = || until.iter().enumerate().skip(first);
         seen().for_each(|(_, moment)| self.draw_beginning(scene, moment));
@@ -271,71 +280,78 @@ impl<'a, P: Shown> View<'a, P> {
     fn draw_absence(&self, scene: &mut Scene, node: NodeId, (start, end): (Time, Time)) {
         let span = (start.max(self.from), end);
         self.plot.draw_absence(scene, node, span);
-        let places = (self.plot.place(node, span.0), self.plot.place(node, span.1));
+        let places = (self.plot.position(node, span.0), self.plot.position(node, span.1));
         if let (Some(from), Some(to)) = places {
-            let hit = Hit::pointer(
+            let hit = Hit::pointer_only(
                 RunTarget::Process(&node.to_string()),
                 "has crashed",
                 Rect::around(from, 3.0, 3.0),
             );
-            scene.add_hit(hit.along(from, to).sign("crashed"));
+            scene.add_hit(hit.along(from, to).symbol("crashed"));
         }
     }
 
     /// The beginning of a round, with its number over the first lane.
-    fn draw_beginning(&self, scene: &mut Scene, moment: &Moment) {
-        let Some(at) = self.plot.place(moment.node, moment.at) else { return };
-        if let What::Noted(Note::Began(round)) = moment.what {
+    fn draw_beginning(&self, scene: &mut Scene, moment: &RecordedEvent) {
+        let Some(at) = self.plot.position(moment.node, moment.at) else { return };
+        if let EventKind::Noted(Note::Began(round)) = moment.what {
             glyph::round(scene, at);
             if moment.node == NodeId(0) && self.of.bands.is_none() {
-                let label = Lettering::new(11.0).middle().muted();
+                let label = TextStyle::new(11.0).middle().muted();
                 scene.text(at.offset(0.0, -12.0), round.to_string(), label);
             }
         }
     }
 
     /// A crash, or a value that a process holds from then on.
-    fn draw_moment(&self, scene: &mut Scene, moment: &Moment) {
-        let Some(at) = self.plot.place(moment.node, moment.at) else { return };
+    fn draw_moment(&self, scene: &mut Scene, moment: &RecordedEvent) {
+        let Some(at) = self.plot.position(moment.node, moment.at) else { return };
         match moment.what {
-            What::Crashed => scene.mark(at, Shape::Cross, 5.0, glyph::CRASHED),
-            What::Noted(Note::Adopted(held)) => {
+            EventKind::Crashed => scene.mark(at, Shape::Cross, 5.0, glyph::CRASHED),
+            EventKind::Noted(Note::Adopted(held)) => {
                 glyph::value(scene, at, (held, (self.plot.lanes.height() / 2.0).min(5.0)));
             }
-            What::Noted(Note::Stable(number)) => glyph::checkpoint(scene, at, number),
+            EventKind::Noted(Note::Stable(number)) => glyph::checkpoint(scene, at, number),
             _ => {}
         }
     }
 
     /// What happened, as something to point at: `x:` and its place in the record.
-    fn add_hit(&self, scene: &mut Scene, (index, moment): (usize, &Moment)) {
-        let Some(at) = self.plot.place(moment.node, moment.at) else { return };
+    fn add_hit(&self, scene: &mut Scene, (index, moment): (usize, &RecordedEvent)) {
+        let Some(at) = self.plot.position(moment.node, moment.at) else { return };
         let sign = match moment.what {
-            What::Noted(Note::Began(_)) => "round",
-            What::Noted(Note::Adopted(held)) => glyph::sign(held),
-            What::Noted(Note::Stable(_)) => "checkpoint",
-            What::Crashed => "crashed",
+            EventKind::Noted(Note::Began(_)) => "round",
+            EventKind::Noted(Note::Adopted(held)) => glyph::symbol_id(held),
+            EventKind::Noted(Note::Stable(_)) => "checkpoint",
+            EventKind::Crashed => "crashed",
             _ => return,
         };
-        let label = self.of.story.what(moment.node, &moment.what);
-        let hit = Hit::pointer(AgreementTarget::Event(index), label, Rect::around(at, 6.0, 8.0));
-        scene.add_hit(hit.sign(sign));
+        let label = self.of.story.describe_event(moment.node, &moment.what);
+        let hit =
+            Hit::pointer_only(AgreementTarget::Event(index), label, Rect::around(at, 6.0, 8.0));
+        scene.add_hit(hit.symbol(sign));
     }
 
     /// Decisions; a process that has decided carries its decision to the playhead.
     fn draw_decisions(&self, scene: &mut Scene) {
-        for (index, moment) in self.of.story.record().until(self.plot.now).iter().enumerate() {
-            let What::Noted(Note::Decided(value)) = moment.what else { continue };
+        for (index, moment) in self.of.story.record().events_until(self.plot.now).iter().enumerate()
+        {
+            let EventKind::Noted(Note::Decided(value)) = moment.what else { continue };
             let aside = if moment.at < self.from { 13.0 } else { 0.0 };
-            let Some(at) = self.plot.place(moment.node, moment.at.max(self.from)) else { continue };
+            let Some(at) = self.plot.position(moment.node, moment.at.max(self.from)) else {
+                continue;
+            };
             let at = at.offset(aside, 0.0);
             let size = (self.plot.lanes.height() * 0.35).min(9.0);
             let value = self.of.story.valued.then_some(value);
-            glyph::decided(scene, at, (value, size));
-            let label = self.of.story.what(moment.node, &moment.what);
-            let hit =
-                Hit::pointer(AgreementTarget::Event(index), label, Rect::around(at, 12.0, 12.0));
-            scene.add_hit(hit.sign("decided"));
+            glyph::decision(scene, at, (value, size));
+            let label = self.of.story.describe_event(moment.node, &moment.what);
+            let hit = Hit::pointer_only(
+                AgreementTarget::Event(index),
+                label,
+                Rect::around(at, 12.0, 12.0),
+            );
+            scene.add_hit(hit.symbol("decided"));
         }
     }
 }

@@ -4,41 +4,41 @@ use super::glyph;
 use super::lanes::{GST, UNBOUNDED};
 use crate::kit::lanes::HAIR;
 use crate::kit::lanes::{ABSENCE, PLAYHEAD};
-use crate::kit::parts::signs::{self, MIDDLE};
-use figure::{SAMPLE, Sign, words};
+use crate::kit::parts::symbols::{self, MIDDLE};
+use figure::{LegendSymbol, SAMPLE, words};
 use scene::{Point, Rect, Scene, Shape, Style};
 
 /// The symbols in legend order. Each diagram adds symbols for its own kinds of message.
-pub const SIGNS: &[Sign] = &[
-    Sign {
+pub const SIGNS: &[LegendSymbol] = &[
+    LegendSymbol {
         id: "process",
         name: words("process, time to the right"),
         draw: |scene| across(scene, HAIR),
     },
-    Sign {
+    LegendSymbol {
         id: "zero",
         name: words("holds 0; at the left: began with it"),
-        draw: |scene| glyph::held(scene, MIDDLE, 0),
+        draw: |scene| glyph::held_value(scene, MIDDLE, 0),
     },
-    Sign {
+    LegendSymbol {
         id: "one",
         name: words("holds 1; at the left: began with it"),
-        draw: |scene| glyph::held(scene, MIDDLE, 1),
+        draw: |scene| glyph::held_value(scene, MIDDLE, 1),
     },
-    Sign {
+    LegendSymbol {
         id: "decided",
         name: words("decides"),
-        draw: |scene| glyph::decided(scene, MIDDLE, (Some(1), 5.5)),
+        draw: |scene| glyph::decision(scene, MIDDLE, (Some(1), 5.5)),
     },
-    Sign { id: "lost", name: words("not sent: its sender crashed"), draw: signs::lost },
-    Sign {
+    LegendSymbol { id: "lost", name: words("not sent: its sender crashed"), draw: symbols::lost },
+    LegendSymbol {
         id: "round",
         name: words("begins a round, ballot or view"),
         draw: |scene| glyph::round(scene, MIDDLE),
     },
-    Sign { id: "crashed", name: words("crashed"), draw: crashed },
-    Sign { id: "gst", name: words("before GST: no bound on time"), draw: gst },
-    Sign {
+    LegendSymbol { id: "crashed", name: words("crashed"), draw: crashed },
+    LegendSymbol { id: "gst", name: words("before GST: no bound on time"), draw: gst },
+    LegendSymbol {
         id: "playhead",
         name: words("the moment shown"),
         draw: |scene| upright(scene, PLAYHEAD),

@@ -1,12 +1,12 @@
 //! The record of a consensus run, which is written once while the run is simulated.
 
-use super::Shown;
-use figure::fingerprint::{Fingerprint, Observed};
-use figure::run::Timed;
-use figure::{Claim, Standing, Verdict};
+use super::ObservableConsensus;
+use figure::fingerprint::{Fingerprint, ObservedEvent};
+use figure::run::SimRun;
+use figure::{Claim, Verdict, VerdictStatus};
 use machine::{NodeId, NodeSet, Time};
 use protocols::consensus::{Bit, Note};
-use sim::{Happening, Observer, Recorder, World};
+use sim::{Observer, Recorder, SimEvent, World};
 
 /// The validity property: every decided value was proposed.
 pub const VALID: Claim = ("validity", "validity");
@@ -14,7 +14,7 @@ pub const VALID: Claim = ("validity", "validity");
 pub const DECIDED: Claim = ("termination", "all have decided");
 
 /// A consensus run together with its record.
-pub type Ran<P> = Timed<P, Writer<P>>;
+pub type ConsensusRun<P> = SimRun<P, RecordWriter<P>>;
 
 /// The data that checks and views need from a consensus run, in time order.
 #[derive(Clone, Debug, Default)]
@@ -25,7 +25,7 @@ pub struct Record {
     /// counted.
     pub liars: NodeSet,
     /// The events at all processes.
-    pub moments: Vec<Moment>,
+    pub moments: Vec<RecordedEvent>,
     /// The arrival time and the delay of each delivered message, except heartbeats.
     pub arrivals: Vec<(Time, Time)>,
     /// The send time of each message from an honest process, with the running total of signatures.
@@ -33,12 +33,12 @@ pub struct Record {
     sent: Vec<(Time, u64)>,
     /// The first time that all processes began a round in the same states as the previous round,
     /// apart from the round number.
-    pub returned: Option<Return>,
+    pub returned: Option<Recurrence>,
 }
 
 /// The return of a run to an earlier state.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Return {
+pub struct Recurrence {
     /// The time of the return.
     pub at: Time,
     /// The two rounds that begin in the same state.
@@ -47,18 +47,18 @@ pub struct Return {
 
 /// An event at one process.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Moment {
+pub struct RecordedEvent {
     /// The time of the event.
     pub at: Time,
     /// The process at which the event happened.
     pub node: NodeId,
     /// The kind of event.
-    pub what: What,
+    pub what: EventKind,
 }
 
 /// The kinds of recorded event.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum What {
+pub enum EventKind {
     /// The process emitted a note, such as a decision.
     Noted(Note),
     /// The process crashed.
@@ -69,32 +69,32 @@ pub enum What {
 
 impl Record {
     /// Returns the events up to and including `now`.
-    pub fn until(&self, now: Time) -> &[Moment] {
+    pub fn events_until(&self, now: Time) -> &[RecordedEvent] {
         &self.moments[..self.moments.partition_point(|moment| moment.at <= now)]
     }
 
     /// Returns the time, process and value of each decision up to `now`.
     pub fn decisions(&self, now: Time) -> impl Iterator<Item = (Time, NodeId, Bit)> {
-        self.until(now).iter().filter_map(|moment| match moment.what {
-            What::Noted(Note::Decided(value)) => Some((moment.at, moment.node, value)),
+        self.events_until(now).iter().filter_map(|moment| match moment.what {
+            EventKind::Noted(Note::Decided(value)) => Some((moment.at, moment.node, value)),
             _ => None,
         })
     }
 
     /// Returns the run's fingerprint: that of its `messages`, extended with the decisions.
     pub fn fingerprint(&self, messages: Fingerprint) -> Fingerprint {
-        let decided = |(at, node, value)| (at, Observed::Decided { node, value });
+        let decided = |(at, node, value)| (at, ObservedEvent::Decided { node, value });
         messages.with(self.decisions(Time::MAX).map(decided))
     }
 
     /// Returns the processes that are down at `now`.
-    pub fn down(&self, now: Time) -> NodeSet {
+    pub fn down_at(&self, now: Time) -> NodeSet {
         let mut down = NodeSet::default();
-        for moment in self.until(now) {
+        for moment in self.events_until(now) {
             match moment.what {
-                What::Crashed => _ = down.insert(moment.node),
-                What::Restarted => down.remove(moment.node),
-                What::Noted(_) => {}
+                EventKind::Crashed => _ = down.insert(moment.node),
+                EventKind::Restarted => down.remove(moment.node),
+                EventKind::Noted(_) => {}
             }
         }
         down
@@ -104,13 +104,13 @@ impl Record {
     pub fn undecided(&self, now: Time) -> NodeSet {
         let decided = self.decisions(now).map(|(_, node, _)| node).collect();
         let honest = NodeSet::first(self.proposals.len()).minus(self.liars);
-        honest.minus(self.down(now)).minus(decided)
+        honest.minus(self.down_at(now)).minus(decided)
     }
 
     /// Returns the time of the last decision by a process that is up at `now`, or `None` while an
     /// honest process that is up has not decided.
-    pub fn ended(&self, now: Time) -> Option<Time> {
-        let down = self.down(now);
+    pub fn last_decision_time(&self, now: Time) -> Option<Time> {
+        let down = self.down_at(now);
         let counted = self.decisions(now).filter(|(_, node, _)| !down.contains(*node));
         counted.map(|(at, ..)| at).max().filter(|_| self.undecided(now).is_empty())
     }
@@ -118,10 +118,10 @@ impl Record {
     /// Returns the time of the last decision, crash or restart. In a completely recorded run,
     /// nothing of interest happens later. Returns `None` while an honest process that is up has not
     /// decided.
-    pub fn settled(&self) -> Option<Time> {
-        let counts = |moment: &&Moment| match moment.what {
-            What::Noted(note) => matches!(note, Note::Decided(_)),
-            What::Crashed | What::Restarted => true,
+    pub fn end_time(&self) -> Option<Time> {
+        let counts = |moment: &&RecordedEvent| match moment.what {
+            EventKind::Noted(note) => matches!(note, Note::Decided(_)),
+            EventKind::Crashed | EventKind::Restarted => true,
         };
         let last = self.moments.iter().filter(counts).map(|moment| moment.at).max();
         last.filter(|_| self.undecided(Time::MAX).is_empty())
@@ -129,11 +129,11 @@ impl Record {
 
     /// Returns the number of crashes up to `now`.
     pub fn crashes(&self, now: Time) -> usize {
-        self.until(now).iter().filter(|moment| moment.what == What::Crashed).count()
+        self.events_until(now).iter().filter(|moment| moment.what == EventKind::Crashed).count()
     }
 
     /// Returns the arrival time and delay of each message delivered up to `now`.
-    pub fn arrived(&self, now: Time) -> &[(Time, Time)] {
+    pub fn arrivals_until(&self, now: Time) -> &[(Time, Time)] {
         &self.arrivals[..self.arrivals.partition_point(|(at, _)| *at <= now)]
     }
 
@@ -146,8 +146,8 @@ impl Record {
 
     /// Returns the highest round (or view, or ballot) that any process had begun by `now`.
     pub fn rounds(&self, now: Time) -> Option<u32> {
-        let begun = self.until(now).iter().filter_map(|moment| match moment.what {
-            What::Noted(Note::Began(round)) => Some(round),
+        let begun = self.events_until(now).iter().filter_map(|moment| match moment.what {
+            EventKind::Noted(Note::Began(round)) => Some(round),
             _ => None,
         });
         begun.max()
@@ -159,17 +159,17 @@ impl Record {
         let mut decisions = self.decisions(now);
         let Some((_, first, before)) = decisions.next() else {
             let why = "Nobody has decided yet, so no two have decided differently.";
-            return verdict("agreement", Standing::Holds, why.to_owned());
+            return verdict("agreement", VerdictStatus::Holds, why.to_owned());
         };
         if let Some((at, node, value)) = decisions.find(|(.., value)| *value != before) {
             let why = format!("{first} has decided {before}, and {node} decides {value}.");
             let undone = self.decisions(at).any(|(_, who, other)| who == node && other != value);
             let label = if undone { "a decision is undone" } else { "no agreement" };
-            return verdict(label, Standing::Violated, why).since(Some(at));
+            return verdict(label, VerdictStatus::Violated, why).since(Some(at));
         }
         let count = self.decisions(now).count();
         let why = format!("All {count} that have decided have decided {before}.");
-        verdict("agreement", Standing::Holds, why)
+        verdict("agreement", VerdictStatus::Holds, why)
     }
 
     /// Checks validity: every value decided up to `now` is in `proposed`.
@@ -177,18 +177,19 @@ impl Record {
         let mut decisions = self.decisions(now);
         if let Some((at, node, value)) = decisions.find(|(.., it)| !proposed.contains(&Some(*it))) {
             let why = format!("{node} decides {value}, which nobody has proposed.");
-            return Verdict::new(VALID.0, "not valid", Standing::Violated, why).since(Some(at));
+            return Verdict::new(VALID.0, "not valid", VerdictStatus::Violated, why)
+                .since(Some(at));
         }
         let why = "Whatever has been decided so far was proposed by somebody.";
-        Verdict::new(VALID.0, VALID.1, Standing::Holds, why)
+        Verdict::new(VALID.0, VALID.1, VerdictStatus::Holds, why)
     }
 }
 
 /// The observer that writes the record of a consensus run.
-pub struct Writer<P> {
+pub struct RecordWriter<P> {
     /// The record so far.
     pub record: Record,
-    pending: Pending,
+    pending: WriterState,
     /// The protocol, if its messages and signatures are counted.
     counted: Option<P>,
 }
@@ -196,40 +197,40 @@ pub struct Writer<P> {
 /// The state that the writer keeps between steps: the last round that all processes began together,
 /// and the hash of their states at that time.
 #[derive(Clone, Default)]
-struct Pending {
+struct WriterState {
     round: u32,
     stood: Option<u64>,
 }
 
-impl<P: Shown> Writer<P> {
+impl<P: ObservableConsensus> RecordWriter<P> {
     /// Creates a writer with an empty record, given the proposals and the Byzantine processes.
     pub fn new(proposals: Vec<Option<Bit>>, liars: NodeSet) -> Self {
         let record = Record { proposals, liars, ..Record::default() };
-        Self { record, pending: Pending::default(), counted: None }
+        Self { record, pending: WriterState::default(), counted: None }
     }
 
     /// Makes the writer also count the messages and signatures of `protocol`.
-    pub fn counting(self, protocol: P) -> Self {
+    pub fn with_message_counts(self, protocol: P) -> Self {
         Self { counted: Some(protocol), ..self }
     }
 
-    fn moment(&mut self, at: Time, node: NodeId, what: What) {
-        self.record.moments.push(Moment { at, node, what });
+    fn moment(&mut self, at: Time, node: NodeId, what: EventKind) {
+        self.record.moments.push(RecordedEvent { at, node, what });
     }
 }
 
-impl<P: Shown> Observer<P> for Writer<P> {
-    fn see(&mut self, at: Time, what: &Happening<'_, P>) {
+impl<P: ObservableConsensus> Observer<P> for RecordWriter<P> {
+    fn on_event(&mut self, at: Time, what: &SimEvent<'_, P>) {
         match what {
-            Happening::Noted(node, note) => self.moment(at, *node, What::Noted(**note)),
-            Happening::Crashed(node) => self.moment(at, *node, What::Crashed),
-            Happening::Restarted(node, _) => self.moment(at, *node, What::Restarted),
-            Happening::Sent(flight) if !self.record.liars.contains(flight.from) => {
+            SimEvent::Noted(node, note) => self.moment(at, *node, EventKind::Noted(**note)),
+            SimEvent::Crashed(node) => self.moment(at, *node, EventKind::Crashed),
+            SimEvent::Restarted(node, _) => self.moment(at, *node, EventKind::Restarted),
+            SimEvent::Sent(flight) if !self.record.liars.contains(flight.from) => {
                 let Some(protocol) = &self.counted else { return };
                 let before = self.record.sent.last().map_or(0, |last| last.1);
                 self.record.sent.push((at, before + u64::from(protocol.signatures(&flight.msg))));
             }
-            Happening::Arrived(flight) if !P::is_heartbeat(&flight.msg) => {
+            SimEvent::Arrived(flight) if !P::is_heartbeat(&flight.msg) => {
                 self.record.arrivals.push((at, at - flight.sent));
             }
             _ => {}
@@ -242,37 +243,38 @@ impl<P: Shown> Observer<P> for Writer<P> {
     /// The adversary acts the same way in the same state, so such a run repeats forever. States are
     /// compared only when all processes have just begun the same round. The messages in flight are
     /// then the reports that they have just sent, and one late message that its receiver ignores.
-    fn stepped(&mut self, world: &World<P>, _: NodeId) {
-        let Some((round, stands)) = P::stand(world) else { return };
+    fn on_step(&mut self, world: &World<P>, _: NodeId) {
+        let Some((round, stands)) = P::round_state_hash(world) else { return };
         if round == self.pending.round {
             return;
         }
-        let before = std::mem::replace(&mut self.pending, Pending { round, stood: Some(stands) });
+        let before =
+            std::mem::replace(&mut self.pending, WriterState { round, stood: Some(stands) });
         if self.record.returned.is_none() && before.stood == Some(stands) {
             let (at, rounds) = (world.now(), (before.round, round));
-            self.record.returned = Some(Return { at, rounds });
+            self.record.returned = Some(Recurrence { at, rounds });
         }
     }
 }
 
 /// A position in the record, to which the writer can be rewound.
 #[derive(Clone)]
-pub struct Page {
+pub struct RecordPosition {
     lengths: [usize; 3],
-    returned: Option<Return>,
-    pending: Pending,
+    returned: Option<Recurrence>,
+    pending: WriterState,
 }
 
-impl<P: Shown> Recorder<P> for Writer<P> {
-    type Page = Page;
+impl<P: ObservableConsensus> Recorder<P> for RecordWriter<P> {
+    type Position = RecordPosition;
 
-    fn page(&self) -> Page {
+    fn position(&self) -> RecordPosition {
         let r = &self.record;
         let lengths = [r.moments.len(), r.arrivals.len(), r.sent.len()];
-        Page { lengths, returned: r.returned, pending: self.pending.clone() }
+        RecordPosition { lengths, returned: r.returned, pending: self.pending.clone() }
     }
 
-    fn turn_back(&mut self, page: &Page) {
+    fn rewind_to(&mut self, page: &RecordPosition) {
         let [moments, arrivals, sent] = page.lengths;
         self.record.sent.truncate(sent);
         self.record.moments.truncate(moments);

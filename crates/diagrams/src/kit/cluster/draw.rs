@@ -7,38 +7,38 @@ mod history;
 mod lanes;
 mod server;
 
-use super::judge::{Judgement, Zone};
+use super::analysis::{HistoryAnalysis, PartitionSide};
 use super::record::Record;
-use super::snapshot::{Node, Snapshot, Up};
-use super::store::{Kind, Role};
-use crate::kit::lanes::Look;
+use super::snapshot::{ProcessStatus, ProcessView, Snapshot};
+use super::store::{MessageKind, Role};
+use crate::kit::lanes::MessageStyle;
 use figure::{Frame, RunTarget};
 use machine::{NodeId, NodeSet, Time};
-use scene::{Lettering, Point, Rect, Scene, Shape, Style, Target, Token};
-use sim::Names;
+use scene::{Point, Rect, Scene, Shape, Style, Target, TextStyle, Token};
+use sim::NodeNames;
 
 pub use cluster::Layout;
 pub use server::draw_server;
 
 /// The data that the views draw.
-pub struct Picture<'a> {
+pub struct ViewInput<'a> {
     /// The state at the playhead.
     pub snapshot: &'a Snapshot,
     /// The record of the whole run.
     pub record: &'a Record,
     /// The results of checking the history.
-    pub judgement: &'a Judgement,
+    pub judgement: &'a HistoryAnalysis,
     /// The sides of the current partition. The list is empty if there is no partition.
-    pub zones: &'a [Zone],
+    pub zones: &'a [PartitionSide],
     /// The names of the processes.
-    pub names: Names,
+    pub names: NodeNames,
     /// The replicas that the reader has selected.
     pub picked: NodeSet,
     /// The length of the time window in the space-time and history views.
     pub window: Time,
 }
 
-impl Picture<'_> {
+impl ViewInput<'_> {
     /// Draws one view into `area`: the cluster (0), the space-time diagram (1) or the history (2).
     /// Returns the layout if the view is the cluster.
     pub fn draw_view(&self, view: usize, area: Rect, scene: &mut Scene) -> Option<Layout> {
@@ -81,18 +81,18 @@ impl Picture<'_> {
 }
 
 /// The mark of a kind of message: shape, size and style.
-fn glyph(kind: Kind) -> (Shape, f32, Style) {
+fn glyph(kind: MessageKind) -> (Shape, f32, Style) {
     let hollow = |token| Style::stroke(token, 1.5).filled(Token::Surface);
     match kind {
-        Kind::Read => (Shape::Diamond, 5.0, hollow(Token::Cyan)),
-        Kind::Write => (Shape::Square, 4.5, Style::fill(Token::Cyan)),
-        Kind::Answer => (Shape::Circle, 4.0, hollow(Token::Cyan)),
-        Kind::Ask => (Shape::Triangle, 5.0, hollow(Token::Ink)),
-        Kind::Vote => (Shape::TriangleDown, 5.0, Style::fill(Token::Ink)),
-        Kind::Append => (Shape::Circle, 4.5, Style::fill(Token::Ink)),
-        Kind::Ack => (Shape::Circle, 4.0, hollow(Token::Ink)),
-        Kind::Heartbeat => (Shape::Circle, 2.5, Style::fill(Token::Muted)),
-        Kind::Gossip => (Shape::Diamond, 4.0, Style::fill(Token::Muted)),
+        MessageKind::Read => (Shape::Diamond, 5.0, hollow(Token::Cyan)),
+        MessageKind::Write => (Shape::Square, 4.5, Style::fill(Token::Cyan)),
+        MessageKind::Answer => (Shape::Circle, 4.0, hollow(Token::Cyan)),
+        MessageKind::Ask => (Shape::Triangle, 5.0, hollow(Token::Ink)),
+        MessageKind::Vote => (Shape::TriangleDown, 5.0, Style::fill(Token::Ink)),
+        MessageKind::Append => (Shape::Circle, 4.5, Style::fill(Token::Ink)),
+        MessageKind::Ack => (Shape::Circle, 4.0, hollow(Token::Ink)),
+        MessageKind::Heartbeat => (Shape::Circle, 2.5, Style::fill(Token::Muted)),
+        MessageKind::Gossip => (Shape::Diamond, 4.0, Style::fill(Token::Muted)),
     }
 }
 
@@ -100,30 +100,32 @@ fn glyph(kind: Kind) -> (Shape, f32, Style) {
 ///
 /// Client messages are cyan, and heartbeats and gossip are pale. Requests are solid lines, and
 /// responses are dashed. The head of the line is the message's symbol in the cluster view.
-pub fn look(kind: Kind) -> Look {
+pub fn message_style(kind: MessageKind) -> MessageStyle {
     let (shape, size, style) = glyph(kind);
     let line = match kind {
-        Kind::Read | Kind::Write => Style::stroke(Token::Cyan, 1.5),
-        Kind::Answer => Style::stroke(Token::Cyan, 1.25).dashed(),
-        Kind::Ask | Kind::Append => Style::stroke(Token::Ink, 1.0).alpha(190),
-        Kind::Vote | Kind::Ack => Style::stroke(Token::Ink, 1.0).alpha(190).dashed(),
-        Kind::Heartbeat | Kind::Gossip => Style::stroke(Token::Muted, 1.0).alpha(110).dotted(),
+        MessageKind::Read | MessageKind::Write => Style::stroke(Token::Cyan, 1.5),
+        MessageKind::Answer => Style::stroke(Token::Cyan, 1.25).dashed(),
+        MessageKind::Ask | MessageKind::Append => Style::stroke(Token::Ink, 1.0).alpha(190),
+        MessageKind::Vote | MessageKind::Ack => Style::stroke(Token::Ink, 1.0).alpha(190).dashed(),
+        MessageKind::Heartbeat | MessageKind::Gossip => {
+            Style::stroke(Token::Muted, 1.0).alpha(110).dotted()
+        }
     };
-    Look { sign: sign(kind), line, head: (shape, size * 0.6, style) }
+    MessageStyle { sign: sign(kind), line, head: (shape, size * 0.6, style) }
 }
 
 /// The sign of a kind of message in the legend.
-fn sign(kind: Kind) -> &'static str {
+fn sign(kind: MessageKind) -> &'static str {
     match kind {
-        Kind::Read => "read",
-        Kind::Write => "write",
-        Kind::Answer => "answer",
-        Kind::Ask => "ask",
-        Kind::Vote => "vote",
-        Kind::Append => "append",
-        Kind::Ack => "ack",
-        Kind::Heartbeat => "heartbeat",
-        Kind::Gossip => "gossip",
+        MessageKind::Read => "read",
+        MessageKind::Write => "write",
+        MessageKind::Answer => "answer",
+        MessageKind::Ask => "ask",
+        MessageKind::Vote => "vote",
+        MessageKind::Append => "append",
+        MessageKind::Ack => "ack",
+        MessageKind::Heartbeat => "heartbeat",
+        MessageKind::Gossip => "gossip",
     }
 }
 
@@ -151,7 +153,7 @@ pub fn log(scene: &mut Scene, rect: Rect, (last, commit): (u32, u32)) {
 }
 
 /// Draws a short piece of a partition's boundary.
-pub fn cut(scene: &mut Scene, at: Point) {
+pub fn draw_partition_mark(scene: &mut Scene, at: Point) {
     let red = |width| Style::stroke(Token::Red, width);
     scene.line(at.offset(0.0, -7.0), at.offset(0.0, 7.0), red(2.0));
     for down in [-4.0, 0.0, 4.0] {
@@ -170,18 +172,18 @@ pub fn countdown(scene: &mut Scene, at: Point, radius: f32, left: f32) {
 }
 
 /// What a replica is drawn as.
-fn state_sign(node: &Node) -> &'static str {
+fn state_sign(node: &ProcessView) -> &'static str {
     match (node.up, node.face.role) {
-        (Up::Crashed, _) => "crashed",
-        (Up::Paused, _) => "paused",
-        (Up::Running, Role::Leader) => "leader",
-        (Up::Running, Role::Candidate) => "candidate",
-        (Up::Running, _) => "replica",
+        (ProcessStatus::Crashed, _) => "crashed",
+        (ProcessStatus::Paused, _) => "paused",
+        (ProcessStatus::Running, Role::Leader) => "leader",
+        (ProcessStatus::Running, Role::Candidate) => "candidate",
+        (ProcessStatus::Running, _) => "replica",
     }
 }
 
 /// Shades the times when something was cut.
-fn cut_shade(picture: &Picture<'_>, scene: &mut Scene, rect: Rect, x: impl Fn(Time) -> f32) {
+fn cut_shade(picture: &ViewInput<'_>, scene: &mut Scene, rect: Rect, x: impl Fn(Time) -> f32) {
     let wirings = &picture.record.wirings;
     for (index, wiring) in wirings.iter().enumerate().filter(|(_, wiring)| wiring.cut) {
         let end = wirings.get(index + 1).map_or(Time::MAX, |next| next.at).min(picture.snapshot.at);
@@ -196,13 +198,13 @@ fn cut_shade(picture: &Picture<'_>, scene: &mut Scene, rect: Rect, x: impl Fn(Ti
             let (top, bottom) = (Point::new(from, rect.y), Point::new(from, rect.bottom()));
             scene.line(top, bottom, Style::stroke(Token::Red, 1.5));
             if to - from > 26.0 {
-                scene.text(top.offset(4.0, -3.0), "cut", Lettering::new(11.0).bold());
+                scene.text(top.offset(4.0, -3.0), "cut", TextStyle::new(11.0).bold());
             }
         }
     }
 }
 
 /// A process as a target of clicks: `n:A`.
-fn target(names: Names, node: NodeId) -> Target {
+fn target(names: NodeNames, node: NodeId) -> Target {
     RunTarget::Process(&names.name(node)).into()
 }

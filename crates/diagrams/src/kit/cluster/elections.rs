@@ -1,6 +1,6 @@
 //! Statistics of the leader elections in a run.
 
-use super::record::{Record, What};
+use super::record::{EventKind, Record};
 use machine::Time;
 
 /// The election statistics of a run up to some time.
@@ -30,11 +30,11 @@ impl Elections {
         let (mut leader, mut crashed) = (None, None);
         for moment in record.moments.iter().take_while(|moment| moment.at <= now) {
             match moment.what {
-                What::Stood(term) => {
+                EventKind::Stood(term) => {
                     found.stood += 1;
                     *of_term(&mut terms, term) |= 1;
                 }
-                What::Led(term) => {
+                EventKind::Led(term) => {
                     found.won += 1;
                     *of_term(&mut terms, term) |= 2;
                     leader = Some(moment.node);
@@ -43,11 +43,11 @@ impl Elections {
                         found.crashes += 1;
                     }
                 }
-                What::Crashed if leader == Some(moment.node) => {
+                EventKind::Crashed if leader == Some(moment.node) => {
                     leader = None;
                     crashed = Some(moment.at);
                 }
-                What::SteppedDown if leader == Some(moment.node) => leader = None,
+                EventKind::SteppedDown if leader == Some(moment.node) => leader = None,
                 _ => {}
             }
         }
@@ -69,13 +69,13 @@ fn of_term(terms: &mut Vec<u8>, term: u32) -> &mut u8 {
 
 #[cfg(test)]
 mod tests {
-    use super::super::record::Moment;
+    use super::super::record::RecordedEvent;
     use super::*;
     use machine::NodeId;
 
     /// What happened at so many milliseconds to server `node`.
-    fn record(moments: &[(u64, u8, What)]) -> Record {
-        let moment = |(at, node, what): &(u64, u8, What)| Moment {
+    fn record(moments: &[(u64, u8, EventKind)]) -> Record {
+        let moment = |(at, node, what): &(u64, u8, EventKind)| RecordedEvent {
             at: Time::ms(*at),
             node: NodeId(*node),
             what: what.clone(),
@@ -86,11 +86,11 @@ mod tests {
     #[test]
     fn a_split_vote_is_a_term_without_a_leader() {
         let run = record(&[
-            (100, 0, What::Stood(1)),
-            (101, 1, What::Stood(1)),
-            (300, 2, What::Stood(2)),
-            (320, 2, What::Led(2)),
-            (900, 4, What::Stood(3)),
+            (100, 0, EventKind::Stood(1)),
+            (101, 1, EventKind::Stood(1)),
+            (300, 2, EventKind::Stood(2)),
+            (320, 2, EventKind::Led(2)),
+            (900, 4, EventKind::Stood(3)),
         ]);
         let all = Elections::of(&run, Time::s(1));
         assert_eq!((all.stood, all.won, all.terms, all.fruitless), (4, 1, 3, 1));
@@ -101,14 +101,14 @@ mod tests {
     #[test]
     fn only_the_crash_of_a_leader_leaves_none() {
         let run = record(&[
-            (100, 0, What::Led(1)),
-            (200, 1, What::Crashed),
-            (300, 0, What::Crashed),
-            (550, 2, What::Led(2)),
-            (600, 2, What::SteppedDown),
-            (700, 2, What::Crashed),
-            (800, 1, What::Led(3)),
-            (900, 1, What::Crashed),
+            (100, 0, EventKind::Led(1)),
+            (200, 1, EventKind::Crashed),
+            (300, 0, EventKind::Crashed),
+            (550, 2, EventKind::Led(2)),
+            (600, 2, EventKind::SteppedDown),
+            (700, 2, EventKind::Crashed),
+            (800, 1, EventKind::Led(3)),
+            (900, 1, EventKind::Crashed),
         ]);
         let all = Elections::of(&run, Time::s(1));
         assert_eq!((all.leaderless, all.crashes), (Time::ms(250), 1), "the last has no end yet");

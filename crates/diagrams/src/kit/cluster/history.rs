@@ -1,17 +1,17 @@
 //! Export of the client history for external checkers. Each read has the value that the built-in
 //! checker used.
 
-use super::judge::Asked;
+use super::analysis::ClientOperation;
 use super::record::Record;
-use super::words;
-use figure::{Access, Happened, Told};
+use super::text;
+use figure::{Access, HistoryEvent, HistoryEventKind};
 use machine::Time;
 use protocols::store::client::{ClientNote, Op, Outcome};
 use std::collections::BTreeMap;
 
 /// Returns the invocations and returns in time order. Clients are numbered from 0, by subtracting
 /// `servers` from their process ids.
-pub fn history(record: &Record, asked: &[Asked], servers: u32) -> Vec<Happened> {
+pub fn history(record: &Record, asked: &[ClientOperation], servers: u32) -> Vec<HistoryEvent> {
     let by_id: BTreeMap<_, _> = asked.iter().rev().map(|asked| (asked.id, asked)).collect();
     let event = |(at, note): &(Time, ClientNote)| {
         let (ClientNote::Invoked(id, _) | ClientNote::Returned(id, _)) = note;
@@ -23,18 +23,25 @@ pub fn history(record: &Record, asked: &[Asked], servers: u32) -> Vec<Happened> 
 }
 
 /// The beginning of an operation, or how it ended.
-fn happened(at: Time, asked: &Asked, outcome: Option<Outcome>, servers: u32) -> Happened {
+fn happened(
+    at: Time,
+    asked: &ClientOperation,
+    outcome: Option<Outcome>,
+    servers: u32,
+) -> HistoryEvent {
     let (f, key, written) = match asked.op {
         Op::Read(key) => (Access::Read, key, None),
         Op::Write(key, value) => (Access::Write, key, Some(value)),
     };
     let (told, value) = match outcome {
-        None => (Told::Invoke, written),
-        Some(Outcome::Written) => (Told::Ok, written),
-        Some(Outcome::Read(value, _)) => (Told::Ok, Some(value).filter(|value| *value != 0)),
-        Some(Outcome::Refused) => (Told::Fail, written),
-        Some(Outcome::Unknown) => (Told::Info, written),
+        None => (HistoryEventKind::Invoke, written),
+        Some(Outcome::Written) => (HistoryEventKind::Ok, written),
+        Some(Outcome::Read(value, _)) => {
+            (HistoryEventKind::Ok, Some(value).filter(|value| *value != 0))
+        }
+        Some(Outcome::Refused) => (HistoryEventKind::Fail, written),
+        Some(Outcome::Unknown) => (HistoryEventKind::Info, written),
     };
     let process = u32::from(asked.id.client.0) - servers;
-    Happened { at, process, told, f, key: words::key(key), value }
+    HistoryEvent { at, process, told, f, key: text::key(key), value }
 }

@@ -1,111 +1,137 @@
 //! The legend of the cluster, space-time and history views.
 
-use super::draw::{self, look};
-use super::store::Kind;
-use crate::kit::history::{self, Bar, Fate};
+use super::draw::{self, message_style};
+use super::store::MessageKind;
+use crate::kit::history::{self, Bar, OperationStatus};
 use crate::kit::lanes::{HAIR, PLAYHEAD};
-use crate::kit::parts::signs::{self, MIDDLE};
-use figure::{SAMPLE, Sign, words};
-use scene::{Lettering, Point, Rect, Scene, Shape, Style, Token};
+use crate::kit::parts::symbols::{self, MIDDLE};
+use figure::{LegendSymbol, SAMPLE, words};
+use scene::{Point, Rect, Scene, Shape, Style, TextStyle, Token};
 
 /// All symbols of these views, in legend order.
-pub const LEGEND: &[Sign] = &[
-    Sign { id: "replica", name: words("replica"), draw: signs::process },
-    Sign { id: "leader", name: words("leader, or holder of the lock"), draw: signs::leader },
-    Sign { id: "candidate", name: words("candidate"), draw: signs::candidate },
-    Sign {
+pub const LEGEND: &[LegendSymbol] = &[
+    LegendSymbol { id: "replica", name: words("replica"), draw: symbols::process },
+    LegendSymbol {
+        id: "leader",
+        name: words("leader, or holder of the lock"),
+        draw: symbols::leader,
+    },
+    LegendSymbol { id: "candidate", name: words("candidate"), draw: symbols::candidate },
+    LegendSymbol {
         id: "timer",
         name: words("time left until it stands for election"),
         draw: |scene| draw::countdown(scene, MIDDLE, 7.0, 0.7),
     },
-    Sign {
+    LegendSymbol {
         id: "log",
         name: words("end of the log; filled: committed"),
         draw: |scene| draw::log(scene, Rect::around(MIDDLE, 14.0, 4.0), (6, 4)),
     },
-    Sign { id: "crashed", name: words("crashed"), draw: signs::crashed },
-    Sign { id: "paused", name: words("paused"), draw: signs::paused },
-    Sign { id: "client", name: words("client"), draw: client },
-    Sign {
+    LegendSymbol { id: "crashed", name: words("crashed"), draw: symbols::crashed },
+    LegendSymbol { id: "paused", name: words("paused"), draw: symbols::paused },
+    LegendSymbol { id: "client", name: words("client"), draw: client },
+    LegendSymbol {
         id: "version",
         name: words("what it is from: a write, a term or a token"),
         draw: version,
     },
-    Sign { id: "behind", name: words("value is out of date"), draw: behind },
-    Sign { id: "link", name: words("link"), draw: |scene| line(scene, HAIR) },
-    Sign { id: "cut", name: words("network cut"), draw: |scene| draw::cut(scene, MIDDLE) },
-    Sign { id: "one-way", name: words("cut one way"), draw: one_way },
-    Sign {
+    LegendSymbol { id: "behind", name: words("value is out of date"), draw: behind },
+    LegendSymbol { id: "link", name: words("link"), draw: |scene| line(scene, HAIR) },
+    LegendSymbol {
+        id: "cut",
+        name: words("network cut"),
+        draw: |scene| draw::draw_partition_mark(scene, MIDDLE),
+    },
+    LegendSymbol { id: "one-way", name: words("cut one way"), draw: one_way },
+    LegendSymbol {
         id: "side",
         name: words("side of the cut: blue CP, green AP, grey too early to say"),
         draw: side,
     },
-    Sign { id: "read", name: words("read request"), draw: |scene| look(Kind::Read).sample(scene) },
-    Sign {
+    LegendSymbol {
+        id: "read",
+        name: words("read request"),
+        draw: |scene| message_style(MessageKind::Read).sample(scene),
+    },
+    LegendSymbol {
         id: "write",
         name: words("write request"),
-        draw: |scene| look(Kind::Write).sample(scene),
+        draw: |scene| message_style(MessageKind::Write).sample(scene),
     },
-    Sign {
+    LegendSymbol {
         id: "answer",
         name: words("answer to a client"),
-        draw: |scene| look(Kind::Answer).sample(scene),
+        draw: |scene| message_style(MessageKind::Answer).sample(scene),
     },
-    Sign {
+    LegendSymbol {
         id: "ask",
         name: words("vote or read request"),
-        draw: |scene| look(Kind::Ask).sample(scene),
+        draw: |scene| message_style(MessageKind::Ask).sample(scene),
     },
-    Sign { id: "vote", name: words("vote or reply"), draw: |scene| look(Kind::Vote).sample(scene) },
-    Sign {
+    LegendSymbol {
+        id: "vote",
+        name: words("vote or reply"),
+        draw: |scene| message_style(MessageKind::Vote).sample(scene),
+    },
+    LegendSymbol {
         id: "append",
         name: words("write to a replica"),
-        draw: |scene| look(Kind::Append).sample(scene),
+        draw: |scene| message_style(MessageKind::Append).sample(scene),
     },
-    Sign { id: "ack", name: words("acknowledgement"), draw: |scene| look(Kind::Ack).sample(scene) },
-    Sign {
+    LegendSymbol {
+        id: "ack",
+        name: words("acknowledgement"),
+        draw: |scene| message_style(MessageKind::Ack).sample(scene),
+    },
+    LegendSymbol {
         id: "heartbeat",
         name: words("heartbeat"),
-        draw: |scene| look(Kind::Heartbeat).sample(scene),
+        draw: |scene| message_style(MessageKind::Heartbeat).sample(scene),
     },
-    Sign {
+    LegendSymbol {
         id: "gossip",
         name: words("synchronization"),
-        draw: |scene| look(Kind::Gossip).sample(scene),
+        draw: |scene| message_style(MessageKind::Gossip).sample(scene),
     },
-    Sign { id: "lost", name: words("lost message"), draw: signs::lost },
-    Sign {
+    LegendSymbol { id: "lost", name: words("lost message"), draw: symbols::lost },
+    LegendSymbol {
         id: "wrote",
         name: words("write, from call to return"),
-        draw: |s| bar(s, true, Fate::Done, false),
+        draw: |s| bar(s, true, OperationStatus::Done, false),
     },
-    Sign {
+    LegendSymbol {
         id: "got",
         name: words("read, from call to return"),
-        draw: |s| bar(s, false, Fate::Done, false),
+        draw: |s| bar(s, false, OperationStatus::Done, false),
     },
-    Sign {
+    LegendSymbol {
         id: "point",
         name: words("when it can have taken effect"),
-        draw: |scene| history::draw_point(scene, MIDDLE.x, Rect::around(MIDDLE, 5.0, 3.0)),
+        draw: |scene| {
+            history::draw_linearization_point(scene, MIDDLE.x, Rect::around(MIDDLE, 5.0, 3.0))
+        },
     },
-    Sign {
+    LegendSymbol {
         id: "open",
         name: words("waiting for an answer"),
-        draw: |s| bar(s, false, Fate::Open, false),
+        draw: |s| bar(s, false, OperationStatus::Open, false),
     },
-    Sign { id: "refused", name: words("refused"), draw: |s| bar(s, false, Fate::Refused, false) },
-    Sign {
+    LegendSymbol {
+        id: "refused",
+        name: words("refused"),
+        draw: |s| bar(s, false, OperationStatus::Refused, false),
+    },
+    LegendSymbol {
         id: "unknown",
         name: words("given up, outcome unknown"),
-        draw: |s| bar(s, false, Fate::Unknown, false),
+        draw: |s| bar(s, false, OperationStatus::Unknown, false),
     },
-    Sign {
+    LegendSymbol {
         id: "witness",
         name: words("cannot be put in order"),
-        draw: |s| bar(s, false, Fate::Done, true),
+        draw: |s| bar(s, false, OperationStatus::Done, true),
     },
-    Sign {
+    LegendSymbol {
         id: "playhead",
         name: words("the moment shown"),
         draw: |scene| {
@@ -113,7 +139,7 @@ pub const LEGEND: &[Sign] = &[
             scene.line(top, bottom, PLAYHEAD);
         },
     },
-    Sign { id: "thread", name: words("one after the other"), draw: thread },
+    LegendSymbol { id: "thread", name: words("one after the other"), draw: thread },
 ];
 
 fn line(scene: &mut Scene, style: Style) {
@@ -127,7 +153,7 @@ fn client(scene: &mut Scene) {
 }
 
 fn version(scene: &mut Scene) {
-    scene.text_middle(MIDDLE, "A1", Lettering::new(11.0).muted().middle());
+    scene.text_middle(MIDDLE, "A1", TextStyle::new(11.0).muted().middle());
 }
 
 fn behind(scene: &mut Scene) {
@@ -148,10 +174,10 @@ fn side(scene: &mut Scene) {
 }
 
 fn thread(scene: &mut Scene) {
-    history::draw_thread(scene, &[2.0, 26.0].map(|x| Rect::new(x, 7.0, 2.0, 4.0)));
+    history::connect_witness(scene, &[2.0, 26.0].map(|x| Rect::new(x, 7.0, 2.0, 4.0)));
 }
 
-fn bar(scene: &mut Scene, write: bool, fate: Fate, witness: bool) {
+fn bar(scene: &mut Scene, write: bool, fate: OperationStatus, witness: bool) {
     let rect = Rect::around(MIDDLE, 12.0, 7.0);
     let text = if write { "w" } else { "r" }.to_owned();
     history::draw_bar(

@@ -1,11 +1,11 @@
 //! The record of a cluster's run, which is written once while the run is simulated.
 
-use super::store::{self, Cluster, Watched, World, Write};
+use super::store::{self, Cluster, ObservableStore, World, Write};
 use check::analysis::evidence::{Event, Ledger};
 use machine::{NodeId, NodeSet, Time};
-use protocols::store::client::{ClientNote, Key, Note, Op, OpId, Outcome, Value, Wire};
+use protocols::store::client::{ClientNote, Key, Note, Op, OpId, Outcome, Value, WireMessage};
 use protocols::store::modes::Mode;
-use sim::{Happening, Life, Observer, Recorder};
+use sim::{Observer, ProcessState, Recorder, SimEvent};
 
 /// The data that checks and views need from a cluster's run, in time order.
 #[derive(Clone, Debug, Default)]
@@ -15,11 +15,11 @@ pub struct Record {
     /// The clients' invocations and returns.
     pub history: Vec<(Time, ClientNote)>,
     /// All other events, such as crashes and elections.
-    pub moments: Vec<Moment>,
+    pub moments: Vec<RecordedEvent>,
     /// The events about leases and votes, if the store has any.
     pub evidence: Vec<(Time, Event)>,
     /// The initial connectivity and each change to it.
-    pub wirings: Vec<Wiring>,
+    pub wirings: Vec<Connectivity>,
     /// The time of each heal, and the time at which all replicas had converged afterwards.
     pub healings: Vec<(Time, Option<Time>)>,
     /// The acknowledged writes that no replica holds any more, with the time of each loss.
@@ -28,7 +28,7 @@ pub struct Record {
     /// The request or its response was lost in the network.
     pub astray: Vec<u32>,
     /// The first violation of each invariant.
-    pub broken: Vec<(Time, Broken)>,
+    pub broken: Vec<(Time, InvariantViolation)>,
     /// The number of times that the record was rewound.
     pub rewrites: u32,
 }
@@ -36,7 +36,7 @@ pub struct Record {
 impl Record {
     /// Returns the ledger of the lease and vote events up to `now`.
     pub fn evidence_at(&self, now: Time) -> Ledger {
-        Ledger::of(&self.evidence[..self.evidence.partition_point(|(at, _)| *at <= now)])
+        Ledger::from_events(&self.evidence[..self.evidence.partition_point(|(at, _)| *at <= now)])
     }
 
     /// Returns the periods in which a process was paused or down, truncated at `now`. The flag is
@@ -46,13 +46,16 @@ impl Record {
         for moment in self.moments.iter().take_while(|moment| moment.at <= now) {
             let open = absences.iter_mut().rev().find(|one| one.0 == moment.node && one.1.1 == now);
             match moment.what {
-                What::Crashed | What::Paused | What::Restarted(_) | What::Resumed => {
+                EventKind::Crashed
+                | EventKind::Paused
+                | EventKind::Restarted(_)
+                | EventKind::Resumed => {
                     open.into_iter().for_each(|one| one.1.1 = moment.at);
                 }
                 _ => {}
             }
-            if let What::Crashed | What::Paused = moment.what {
-                let is_down = moment.what == What::Crashed;
+            if let EventKind::Crashed | EventKind::Paused = moment.what {
+                let is_down = moment.what == EventKind::Crashed;
                 absences.push((moment.node, (moment.at, now), is_down));
             }
         }
@@ -62,7 +65,7 @@ impl Record {
 
 /// A violation of an invariant.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Broken {
+pub struct InvariantViolation {
     /// The id of the invariant.
     pub id: &'static str,
     /// A description of the witness.
@@ -71,7 +74,7 @@ pub struct Broken {
 
 /// The connectivity of the network from some time on.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Wiring {
+pub struct Connectivity {
     /// The time from which this connectivity applies.
     pub at: Time,
     /// True if any link is cut.
@@ -82,18 +85,18 @@ pub struct Wiring {
 
 /// An event at one process.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Moment {
+pub struct RecordedEvent {
     /// The time of the event.
     pub at: Time,
     /// The process at which the event happened.
     pub node: NodeId,
     /// The kind of event.
-    pub what: What,
+    pub what: EventKind,
 }
 
 /// The kinds of event that are reported to the reader.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum What {
+pub enum EventKind {
     /// The process crashed.
     Crashed,
     /// The process restarted. The flag is true if its disk was lost.
@@ -123,7 +126,7 @@ pub enum What {
     Tended(String),
 }
 
-impl What {
+impl EventKind {
     /// Returns true if the event is a minor line in the event log.
     pub fn is_minor(&self) -> bool {
         matches!(self, Self::Siblings(..) | Self::Tended(_))
@@ -131,23 +134,23 @@ impl What {
 }
 
 /// The observer that writes the record of a run and checks the store's invariants after every step.
-pub struct Writer<S: Watched> {
+pub struct RecordWriter<S: ObservableStore> {
     /// The record so far.
     pub record: Record,
     store: S,
     servers: NodeSet,
-    pending: Pending<S>,
+    pending: WriterState<S>,
 }
 
 /// The state that the writer keeps between steps.
 #[derive(Clone)]
-struct Pending<S: Watched> {
+struct WriterState<S: ObservableStore> {
     ghost: S::Ghost,
     goal: Option<S::Goal>,
     /// The writes that are waiting for a response, at most one for each client.
     writes: Vec<Write>,
     /// The acknowledged writes that are monitored for loss.
-    acknowledged: Vec<Kept>,
+    acknowledged: Vec<AcknowledgedWrite>,
     /// The requests that reached a server and have had no successful response yet.
     owed: Vec<OpId>,
     /// The time of a heal for which the convergence goal has not been computed yet.
@@ -158,7 +161,7 @@ struct Pending<S: Watched> {
 /// An acknowledged write that also represents its client's earlier writes to the same key. It was
 /// made with knowledge of those writes, so they cannot be lost before it is.
 #[derive(Clone, Copy)]
-struct Kept {
+struct AcknowledgedWrite {
     write: Write,
     /// The operation number of the earliest write that this one represents.
     since: u32,
@@ -166,7 +169,7 @@ struct Kept {
     is_old: bool,
 }
 
-impl Kept {
+impl AcknowledgedWrite {
     fn is_of(&self, id: OpId, key: Key) -> bool {
         self.write.0.client == id.client && self.write.1 == key
     }
@@ -175,10 +178,10 @@ impl Kept {
 /// How often it is asked whether a write was lost and whether all have caught up.
 const CHECK_EVERY: Time = Time::ms(5);
 
-impl<S: Watched> Writer<S> {
+impl<S: ObservableStore> RecordWriter<S> {
     /// Creates a writer with an empty record for a run of `store` on `servers`.
     pub fn new(store: S, servers: NodeSet) -> Self {
-        let pending = Pending {
+        let pending = WriterState {
             ghost: store.ghost(),
             goal: None,
             writes: Vec::new(),
@@ -187,13 +190,13 @@ impl<S: Watched> Writer<S> {
             healed: None,
             checked: Time::ZERO,
         };
-        let first = Wiring { at: Time::ZERO, cut: false, components: vec![servers] };
+        let first = Connectivity { at: Time::ZERO, cut: false, components: vec![servers] };
         let record = Record { wirings: vec![first], ..Record::default() };
         Self { record, store, servers, pending }
     }
 
-    fn moment(&mut self, at: Time, node: NodeId, what: What) {
-        self.record.moments.push(Moment { at, node, what });
+    fn moment(&mut self, at: Time, node: NodeId, what: EventKind) {
+        self.record.moments.push(RecordedEvent { at, node, what });
     }
 
     fn heard(&mut self, at: Time, note: ClientNote) {
@@ -214,7 +217,11 @@ impl<S: Watched> Writer<S> {
                 if outcome == Outcome::Written {
                     let old = pending.acknowledged.iter_mut().filter(|old| old.is_of(id, write.1));
                     old.for_each(|old| old.is_old = true);
-                    pending.acknowledged.push(Kept { write, since: id.number, is_old: false });
+                    pending.acknowledged.push(AcknowledgedWrite {
+                        write,
+                        since: id.number,
+                        is_old: false,
+                    });
                 }
             }
             ClientNote::Invoked(..) => {}
@@ -225,15 +232,15 @@ impl<S: Watched> Writer<S> {
     fn passed(&mut self, msg: &store::Msg<S>) {
         let owed = &mut self.pending.owed;
         match msg {
-            Wire::Request(id, ..) if !owed.contains(id) => owed.push(*id),
-            Wire::Response(id, Outcome::Written | Outcome::Read(..), _) => {
+            WireMessage::Request(id, ..) if !owed.contains(id) => owed.push(*id),
+            WireMessage::Response(id, Outcome::Written | Outcome::Read(..), _) => {
                 owed.retain(|owed| owed != id);
             }
             _ => {}
         }
     }
 
-    fn rewired(&mut self, at: Time, cuts: &sim::Cuts) {
+    fn rewired(&mut self, at: Time, cuts: &sim::BlockedLinks) {
         let mut components = cuts.components(self.servers);
         machine::sort_by_key(&mut components, |component| std::cmp::Reverse(component.len()));
         let was_cut = self.record.wirings.last().is_some_and(|wiring| wiring.cut);
@@ -245,8 +252,8 @@ impl<S: Watched> Writer<S> {
         if cut {
             self.pending.goal = None;
         }
-        self.record.wirings.push(Wiring { at, cut, components });
-        self.moment(at, NodeId(0), What::Rewired);
+        self.record.wirings.push(Connectivity { at, cut, components });
+        self.moment(at, NodeId(0), EventKind::Rewired);
     }
 
     /// Looks for lost writes, and whether all have caught up since the network was healed.
@@ -254,11 +261,11 @@ impl<S: Watched> Writer<S> {
         let now = world.now();
         self.pending.checked = now;
         if self.pending.healed.take().is_some() {
-            self.pending.goal = Some(self.store.goal(&|at| store::server(world, at)));
+            self.pending.goal = Some(self.store.convergence_goal(&|at| store::server(world, at)));
         }
         let goal = self.pending.goal.take();
         if let Some(goal) = goal {
-            if self.store.reached(&goal, &|at| store::server(world, at)) {
+            if self.store.has_converged(&goal, &|at| store::server(world, at)) {
                 if let Some(last) = self.record.healings.last_mut() {
                     last.1 = Some(now);
                 }
@@ -272,13 +279,15 @@ impl<S: Watched> Writer<S> {
     fn look_for_lost(&mut self, world: &World<S>) {
         let (servers, ghost) = (self.servers, &self.pending.ghost);
         let held = |writes: &[Write]| {
-            let by = |node| writes.iter().all(|&it| store::holds::<S>(ghost, world.life(node), it));
+            let by = |node| {
+                writes.iter().all(|&it| store::holds::<S>(ghost, world.process_state(node), it))
+            };
             servers.iter().any(by)
         };
         let acknowledged = &mut self.pending.acknowledged;
         hand_over(acknowledged, &held);
         let mut at = 0;
-        while let Some(&Kept { write, since, .. }) = acknowledged.get(at) {
+        while let Some(&AcknowledgedWrite { write, since, .. }) = acknowledged.get(at) {
             if held(&[write]) {
                 at += 1;
                 continue;
@@ -294,7 +303,7 @@ impl<S: Watched> Writer<S> {
                 is_held
             });
             if let Some(write) = still {
-                acknowledged.insert(at, Kept { write, since, is_old: true });
+                acknowledged.insert(at, AcknowledgedWrite { write, since, is_old: true });
                 at += 1;
             }
         }
@@ -302,7 +311,7 @@ impl<S: Watched> Writer<S> {
 }
 
 /// Has the next write of its client stand for each that is old, once some server holds both.
-fn hand_over(acknowledged: &mut Vec<Kept>, held: &dyn Fn(&[Write]) -> bool) {
+fn hand_over(acknowledged: &mut Vec<AcknowledgedWrite>, held: &dyn Fn(&[Write]) -> bool) {
     let mut at = 0;
     while let Some(&old) = acknowledged.get(at) {
         let (id, key, _) = old.write;
@@ -345,50 +354,54 @@ fn written_before(
     })
 }
 
-impl<S: Watched> Observer<Cluster<S>> for Writer<S> {
-    fn see(&mut self, at: Time, what: &Happening<'_, Cluster<S>>) {
+impl<S: ObservableStore> Observer<Cluster<S>> for RecordWriter<S> {
+    fn on_event(&mut self, at: Time, what: &SimEvent<'_, Cluster<S>>) {
         match what {
-            Happening::Noted(_, Note::Client(note)) => self.heard(at, *note),
-            Happening::Noted(node, Note::Server(note)) => {
+            SimEvent::Noted(_, Note::Client(note)) => self.heard(at, *note),
+            SimEvent::Noted(node, Note::Server(note)) => {
                 self.record.evidence.extend(S::evidence(*node, note).map(|event| (at, event)));
-                match S::tell(note) {
-                    Some(What::Siblings(op, values)) => self.record.siblings.push((op, values)),
+                match S::event_kind(note) {
+                    Some(EventKind::Siblings(op, values)) => {
+                        self.record.siblings.push((op, values))
+                    }
                     Some(what) => self.moment(at, *node, what),
                     None => {}
                 }
             }
-            Happening::Crashed(node) => {
+            SimEvent::Crashed(node) => {
                 if !self.record.evidence.is_empty() {
                     self.record.evidence.push((at, Event::Resigned(*node)));
                 }
-                self.moment(at, *node, What::Crashed);
+                self.moment(at, *node, EventKind::Crashed);
             }
-            Happening::Restarted(node, wiped) => self.moment(at, *node, What::Restarted(*wiped)),
-            Happening::Paused(node) => self.moment(at, *node, What::Paused),
-            Happening::Resumed(node) => self.moment(at, *node, What::Resumed),
-            Happening::Rewired(cuts) => self.rewired(at, cuts),
-            Happening::Sent(flight) if matches!(flight.msg, Wire::Response(..)) => {
+            SimEvent::Restarted(node, wiped) => {
+                self.moment(at, *node, EventKind::Restarted(*wiped))
+            }
+            SimEvent::Paused(node) => self.moment(at, *node, EventKind::Paused),
+            SimEvent::Resumed(node) => self.moment(at, *node, EventKind::Resumed),
+            SimEvent::Rewired(cuts) => self.rewired(at, cuts),
+            SimEvent::Sent(flight) if matches!(flight.msg, WireMessage::Response(..)) => {
                 self.passed(&flight.msg);
             }
-            Happening::Arrived(flight) if matches!(flight.msg, Wire::Request(..)) => {
+            SimEvent::Arrived(flight) if matches!(flight.msg, WireMessage::Request(..)) => {
                 self.passed(&flight.msg);
             }
-            Happening::Missed(_)
-            | Happening::Sent(_)
-            | Happening::Arrived(_)
-            | Happening::Lost(..)
-            | Happening::TimedOut(..) => {}
+            SimEvent::Missed(_)
+            | SimEvent::Sent(_)
+            | SimEvent::Arrived(_)
+            | SimEvent::Lost(..)
+            | SimEvent::TimedOut(..) => {}
         }
     }
 
-    fn stepped(&mut self, world: &World<S>, node: NodeId) {
+    fn on_step(&mut self, world: &World<S>, node: NodeId) {
         let servers = |at| store::server(world, at);
-        for broken in self.store.observe(&mut self.pending.ghost, &servers, node) {
+        for broken in self.store.check_invariants(&mut self.pending.ghost, &servers, node) {
             if self.record.broken.iter().all(|(_, before)| before.id != broken.id) {
                 self.record.broken.push((world.now(), broken));
             }
         }
-        let crashed = matches!(world.life(node), Life::Down(_));
+        let crashed = matches!(world.process_state(node), ProcessState::Down(_));
         if world.now() >= self.pending.checked + CHECK_EVERY
             || crashed
             || self.pending.healed.is_some()
@@ -401,25 +414,25 @@ impl<S: Watched> Observer<Cluster<S>> for Writer<S> {
 /// A position to which the writer can be rewound: the length of each list in the record, and the
 /// writer's own state.
 #[derive(Clone)]
-pub struct Page<S: Watched> {
+pub struct RecordPosition<S: ObservableStore> {
     lengths: [usize; 9],
     open_healing: bool,
-    pending: Pending<S>,
+    pending: WriterState<S>,
 }
 
 /// Invocations and returns in a record: with the judge's own notes about 200 MB.
 pub const HISTORY_MAX: usize = 1_000_000;
 
-impl<S: Watched> Recorder<Cluster<S>> for Writer<S> {
-    type Page = Page<S>;
+impl<S: ObservableStore> Recorder<Cluster<S>> for RecordWriter<S> {
+    type Position = RecordPosition<S>;
 
     fn is_full(&self) -> bool {
         self.record.history.len() >= HISTORY_MAX
     }
 
-    fn page(&self) -> Page<S> {
+    fn position(&self) -> RecordPosition<S> {
         let r = &self.record;
-        Page {
+        RecordPosition {
             lengths: [
                 r.history.len(),
                 r.moments.len(),
@@ -436,7 +449,7 @@ impl<S: Watched> Recorder<Cluster<S>> for Writer<S> {
         }
     }
 
-    fn turn_back(&mut self, page: &Page<S>) {
+    fn rewind_to(&mut self, page: &RecordPosition<S>) {
         let r = &mut self.record;
         let [history, moments, wirings, healings, lost, broken, siblings, astray, evidence] =
             page.lengths;

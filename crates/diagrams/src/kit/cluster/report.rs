@@ -1,19 +1,21 @@
 //! The verdicts, metrics, task conditions and timeline marks of a cluster's run.
 
+use super::analysis::{
+    ClientOperation, HistoryAnalysis, PropertyViolation, Tally, connectivity_at,
+};
 use super::elections::Elections;
-use super::judge::{Asked, Contradiction, Judgement, Tally, wiring_at};
-use super::record::{Moment, Record, What};
-use super::store::Rule;
-use super::words;
+use super::record::{EventKind, Record, RecordedEvent};
+use super::store::InvariantInfo;
+use super::text;
 use check::analysis::evidence::Ledger;
 use check::analysis::measure::percentile;
 use check::history::session::Guarantee;
-use figure::reading::us;
-use figure::{Claim, Mark, MarkKind, Reading, Standing, Verdict};
+use figure::metric::us;
+use figure::{Claim, Mark, MarkKind, Metric, Verdict, VerdictStatus};
 use machine::{NodeId, Ratio, Time};
 use protocols::store::client::{Op, OpId, Outcome, Value};
 use scene::number;
-use sim::Names;
+use sim::NodeNames;
 use std::collections::BinaryHeap;
 
 /// The convergence property: replicas agree again after a partition heals.
@@ -21,13 +23,13 @@ pub const CONVERGED: Claim = ("converged", "replicas equal again");
 
 /// The results of a run as of one time, from which a diagram derives its verdicts and metrics.
 #[derive(Clone, Copy)]
-pub struct Known<'a> {
+pub struct ClusterReport<'a> {
     /// The names of the processes.
-    pub(super) names: Names,
+    pub(super) names: NodeNames,
     /// The home replica of each process.
     pub(super) homes: &'a [NodeId],
     /// The store's invariants.
-    pub(super) rules: &'static [Rule],
+    pub(super) rules: &'static [InvariantInfo],
     /// True if the store elects leaders.
     pub(super) has_leaders: bool,
     /// True if the store discards one of two concurrent writes by design.
@@ -35,12 +37,12 @@ pub struct Known<'a> {
     /// The record of the run.
     pub(super) record: &'a Record,
     /// The results of checking the history.
-    pub(super) judgement: &'a Judgement,
+    pub(super) judgement: &'a HistoryAnalysis,
     /// The time that the report describes.
     pub now: Time,
 }
 
-impl Known<'_> {
+impl ClusterReport<'_> {
     /// Returns a client's home replica.
     pub fn home(&self, client: NodeId) -> NodeId {
         self.homes[client.index()]
@@ -49,29 +51,29 @@ impl Known<'_> {
     /// All that was asked, as it had ended by the playhead.
     fn total(&self) -> Tally {
         let mut total = Tally::default();
-        self.judgement.asked().iter().for_each(|asked| total.count(asked, self.now));
+        self.judgement.operations().iter().for_each(|asked| total.count(asked, self.now));
         total
     }
 
     /// Returns the standard verdicts: linearizability, availability, the store's invariants,
     /// durability and convergence.
     pub fn verdicts(&self) -> Vec<Verdict> {
-        let mut verdicts = vec![self.linearizable(), self.answered()];
+        let mut verdicts = vec![self.linearizability(), self.availability()];
         verdicts.extend(self.invariants());
         // Of Raft's, election safety is the one that readers know; the others are told together.
         if self.rules.first().is_some_and(|rule| rule.id == "election-safety") {
             let others = verdicts.split_off(3);
             verdicts.push(together(others));
         }
-        verdicts.push(self.kept());
+        verdicts.push(self.durability());
         verdicts.push(self.converged());
         verdicts
     }
 
     /// Returns the verdict on the linearizability of the client history.
-    pub fn linearizable(&self) -> Verdict {
+    pub fn linearizability(&self) -> Verdict {
         let id = "linearizable";
-        if let Some(found) = self.judgement.contradiction_at(self.now) {
+        if let Some(found) = self.judgement.violation_at(self.now) {
             let these = match found.ops.len() {
                 1 => "this operation".to_owned(),
                 many => format!("these {many} operations"),
@@ -81,40 +83,43 @@ impl Known<'_> {
                 found.why
             );
             let label = "not linearizable".to_owned();
-            return Verdict::new(id, label, Standing::Violated, why).since(Some(found.turned_at));
+            return Verdict::new(id, label, VerdictStatus::Violated, why)
+                .since(Some(found.turned_at));
         }
         let total = self.total();
         let ended = total.ended() + total.astray;
-        let (standing, why) = if self.judgement.judged() <= self.now {
-            (Standing::Unknown, "The history is still being searched.".to_owned())
+        let (standing, why) = if self.judgement.checked_until() <= self.now {
+            (VerdictStatus::Unknown, "The history is still being searched.".to_owned())
         } else if self.judgement.limit().is_some() {
             (
-                Standing::Unknown,
+                VerdictStatus::Unknown,
                 "The search gave up: its budget of steps or memory is spent.".to_owned(),
             )
         } else {
             let why = format!(
                 "An order was found that explains every operation that has ended, {ended} in all, and their real-time order."
             );
-            (Standing::Holds, why)
+            (VerdictStatus::Holds, why)
         };
         Verdict::new(id, "linearizable", standing, why)
     }
 
     /// Returns the verdict on availability as CAP defines it: every request that a non-failing
     /// replica receives gets a response (Gilbert & Lynch 2002, sec. 2).
-    pub fn answered(&self) -> Verdict {
+    pub fn availability(&self) -> Verdict {
         let id = "available";
-        let is_fault = |it: &&Moment| matches!(it.what, What::Crashed | What::Restarted(_));
-        let mut faults: Vec<&Moment> = self.record.moments.iter().filter(is_fault).collect();
+        let is_fault =
+            |it: &&RecordedEvent| matches!(it.what, EventKind::Crashed | EventKind::Restarted(_));
+        let mut faults: Vec<&RecordedEvent> = self.record.moments.iter().filter(is_fault).collect();
         machine::sort_by_key(&mut faults, |fault| fault.node);
-        let failed = |asked: &&Asked| {
+        let failed = |asked: &&ClientOperation| {
             let outcome = asked.ended_by(self.now);
             matches!(outcome, Some(Outcome::Refused | Outcome::Unknown))
                 && !asked.astray
                 && !self.home_was_down(asked, &faults)
         };
-        let failed: Vec<&Asked> = self.judgement.asked().iter().filter(failed).collect();
+        let failed: Vec<&ClientOperation> =
+            self.judgement.operations().iter().filter(failed).collect();
         let total = self.total();
         let lost = match total.astray {
             0 => String::new(),
@@ -128,32 +133,32 @@ impl Known<'_> {
                 "Every request that has ended and reached a live replica was answered in time: {}.{lost}",
                 total.answered
             );
-            return Verdict::new(id, label, Standing::Holds, why);
+            return Verdict::new(id, label, VerdictStatus::Holds, why);
         };
         let refused = first.outcome == Some(Outcome::Refused);
         let why = format!(
             "Requests that reached live replicas and got no value: {}. The first: {} of {}, {}.{lost}",
             failed.len(),
-            words::op(first.op),
+            text::op(first.op),
             self.names.name(first.id.client),
             if refused { "refused" } else { "not answered in time" },
         );
         let label = "not every request answered".to_owned();
-        Verdict::new(id, label, Standing::Violated, why).since(first.ended)
+        Verdict::new(id, label, VerdictStatus::Violated, why).since(first.ended)
     }
 
     /// Whether the replica that a request was made at was down at some time until it ended. One that stands
     /// still has not failed: in an asynchronous system it is slow. (Gilbert & Lynch 2002, sec. 2)
     ///
     /// `faults` has every crash and restart, sorted by node and then by time.
-    fn home_was_down(&self, asked: &Asked, faults: &[&Moment]) -> bool {
+    fn home_was_down(&self, asked: &ClientOperation, faults: &[&RecordedEvent]) -> bool {
         let home = self.home(asked.id.client);
         let after = |at: Time| faults.partition_point(|fault| (fault.node, fault.at) <= (home, at));
         // The last fault before the request, and all faults during it.
         let first = after(asked.invoked).saturating_sub(1);
         let last = after(asked.ended.unwrap_or(self.now));
         let mut relevant = faults[first..last].iter().filter(|fault| fault.node == home);
-        relevant.any(|fault| matches!(fault.what, What::Crashed))
+        relevant.any(|fault| matches!(fault.what, EventKind::Crashed))
     }
 
     /// Returns a verdict for each of the store's invariants.
@@ -161,7 +166,7 @@ impl Known<'_> {
         self.rules.iter().map(|rule| self.rule(rule))
     }
 
-    fn rule(&self, rule: &Rule) -> Verdict {
+    fn rule(&self, rule: &InvariantInfo) -> Verdict {
         let id = rule.id;
         let found =
             self.record.broken.iter().find(|(at, broken)| broken.id == id && *at <= self.now);
@@ -178,18 +183,18 @@ impl Known<'_> {
                     format!("broken: {plain}")
                 };
                 let why = format!("{} {}.", rule.sentence, broken.why);
-                Verdict::new(id, label, Standing::Violated, why).since(Some(*at))
+                Verdict::new(id, label, VerdictStatus::Violated, why).since(Some(*at))
             }
             None => {
                 let why = format!("{} Checked after every step.", rule.sentence);
-                Verdict::new(id, plain, Standing::Holds, why)
+                Verdict::new(id, plain, VerdictStatus::Holds, why)
             }
         }
     }
 
     /// Returns true if a process had crashed or been paused by `now`.
-    pub fn has_stopped(&self) -> bool {
-        let stopped = |what: &What| matches!(what, What::Paused | What::Crashed);
+    pub fn has_crash_or_pause(&self) -> bool {
+        let stopped = |what: &EventKind| matches!(what, EventKind::Paused | EventKind::Crashed);
         self.record.moments.iter().any(|one| one.at <= self.now && stopped(&one.what))
     }
 
@@ -204,13 +209,13 @@ impl Known<'_> {
     }
 
     /// Returns the verdict on durability: no acknowledged write has been lost.
-    pub fn kept(&self) -> Verdict {
+    pub fn durability(&self) -> Verdict {
         let id = "no-lost-write";
         let lost = self.lost();
         let Some((at, write, value)) = lost.first() else {
             let label = "no acknowledged write lost".to_owned();
             let why = "Every acknowledged write is still stored, or was replaced by a write made by someone who had seen it.".to_owned();
-            return Verdict::new(id, label, Standing::Holds, why);
+            return Verdict::new(id, label, VerdictStatus::Holds, why);
         };
         let writes = if lost.len() == 1 { "write" } else { "writes" };
         let fate = if self.discards { "discarded" } else { "lost" };
@@ -224,17 +229,17 @@ impl Known<'_> {
             self.names.name(write.client),
         );
         let label = format!("{} acknowledged {writes} {fate}", lost.len());
-        Verdict::new(id, label, Standing::Violated, why).since(Some(*at))
+        Verdict::new(id, label, VerdictStatus::Violated, why).since(Some(*at))
     }
 
     fn converged(&self) -> Verdict {
         let verdict = |label: &str, standing, why: String, since| {
             Verdict::new(CONVERGED.0, label, standing, why).since(since)
         };
-        if wiring_at(self.record, self.now).cut {
+        if connectivity_at(self.record, self.now).cut {
             return verdict(
                 "replicas equal: not yet, still cut",
-                Standing::Unknown,
+                VerdictStatus::Unknown,
                 "The network is cut.".to_owned(),
                 None,
             );
@@ -242,7 +247,7 @@ impl Known<'_> {
         match self.record.healings.iter().rfind(|(healed, _)| *healed <= self.now) {
             None => verdict(
                 "replicas equal: no cut yet",
-                Standing::Unknown,
+                VerdictStatus::Unknown,
                 "The network has not been cut yet.".to_owned(),
                 None,
             ),
@@ -251,11 +256,11 @@ impl Known<'_> {
                 let why = format!(
                     "Every replica that is up has all that was written before the network was healed, after {took}."
                 );
-                verdict(CONVERGED.1, Standing::Holds, why, Some(*done))
+                verdict(CONVERGED.1, VerdictStatus::Holds, why, Some(*done))
             }
             Some(_) => verdict(
                 "converging",
-                Standing::Unknown,
+                VerdictStatus::Unknown,
                 "Some replica lacks what was written before the network was healed.".to_owned(),
                 None,
             ),
@@ -263,20 +268,20 @@ impl Known<'_> {
     }
 
     /// Returns the standard metrics: availability, staleness, latency, elections and convergence.
-    pub fn readout(&self) -> Vec<Reading> {
+    pub fn metrics(&self) -> Vec<Metric> {
         let total = self.total();
         let sides = self.sides();
         let larger = sides.iter().fold(Tally::default(), |sum, (larger, _)| sum.plus(larger));
         let smaller = sides.iter().fold(Tally::default(), |sum, (_, others)| sum.plus(others));
         let stale = self
             .judgement
-            .asked()
+            .operations()
             .iter()
             .filter(|asked| asked.answered_by(self.now))
             .filter_map(|asked| asked.stale);
         let oldest = stale.clone().map(|stale| stale.behind).max();
         let versions = stale.map(|stale| f64::from(stale.versions)).reduce(f64::max);
-        let count = |id, label, count: u32| Reading::count(id, label, count.into());
+        let count = |id, label, count: u32| Metric::count(id, label, count.into());
         let mut readout = vec![
             share("availability-larger", "answered, larger side", larger),
             share("availability-smaller", "answered, smaller side", smaller),
@@ -287,8 +292,8 @@ impl Known<'_> {
             count("lost", "acknowledged writes lost", self.lost().len() as u32)
                 .note(format!("of {}", total.writes)),
             count("astray", "lost on the way to a replica or back", total.astray),
-            Reading::s("oldest", "staleness, at most", oldest).decimals(2),
-            Reading::new("versions", "versions behind, at most", versions),
+            Metric::s("oldest", "staleness, at most", oldest).decimals(2),
+            Metric::new("versions", "versions behind, at most", versions),
         ];
         self.read_latency(&mut readout);
         if self.has_leaders {
@@ -298,57 +303,58 @@ impl Known<'_> {
         readout
     }
 
-    fn read_latency(&self, readout: &mut Vec<Reading>) {
-        let latencies = self.waits(|_, _| true);
+    fn read_latency(&self, readout: &mut Vec<Metric>) {
+        let latencies = self.latencies(|_, _| true);
         let at = |percent| percentile(&latencies, Ratio::percent(percent)).map(us);
-        readout.push(Reading::ms("p50", "latency p50", at(50)).decimals(1));
-        readout.push(Reading::ms("p99", "latency p99", at(99)).decimals(1));
+        readout.push(Metric::ms("p50", "latency p50", at(50)).decimals(1));
+        readout.push(Metric::ms("p99", "latency p99", at(99)).decimals(1));
     }
 
-    fn read_elections(&self, readout: &mut Vec<Reading>) {
+    fn read_elections(&self, readout: &mut Vec<Metric>) {
         let found = Elections::of(self.record, self.now);
         let mean = |sum: u64, count: u64| (count > 0).then(|| sum as f64 / count as f64);
-        readout.push(Reading::count("elections", "elections", found.stood));
-        readout.push(Reading::count("leaders", "leaders elected", found.won));
+        readout.push(Metric::count("elections", "elections", found.stood));
+        readout.push(Metric::count("leaders", "leaders elected", found.won));
         let terms = mean(found.terms, found.won);
-        readout.push(Reading::new("terms", "terms per leader elected", terms).decimals(2));
-        readout.push(Reading::count("split-votes", "terms without a leader", found.fruitless));
+        readout.push(Metric::new("terms", "terms per leader elected", terms).decimals(2));
+        readout.push(Metric::count("split-votes", "terms without a leader", found.fruitless));
         let without = mean(found.leaderless.as_us(), found.crashes);
-        readout.push(Reading::ms("leaderless", "leaderless after its crash", without));
+        readout.push(Metric::ms("leaderless", "leaderless after its crash", without));
     }
 
-    fn read_convergence(&self, readout: &mut Vec<Reading>) {
+    fn read_convergence(&self, readout: &mut Vec<Metric>) {
         let healed = self
             .record
             .healings
             .iter()
             .rfind(|(_, done)| done.is_some_and(|done| done <= self.now));
         let took = healed.and_then(|(healed, done)| done.map(|done| us(done - *healed)));
-        readout.push(Reading::ms("converge", "time to converge", took));
+        readout.push(Metric::ms("converge", "time to converge", took));
     }
 
     /// Returns the latencies of the successful operations that `chosen` selects, in ascending
     /// order.
-    pub fn waits(&self, chosen: impl Fn(NodeId, Op) -> bool) -> Vec<Time> {
-        self.times(chosen, |asked| asked.ended.map(|ended| ended - asked.invoked))
+    pub fn latencies(&self, chosen: impl Fn(NodeId, Op) -> bool) -> Vec<Time> {
+        self.durations(chosen, |asked| asked.ended.map(|ended| ended - asked.invoked))
     }
 
     /// Applies `time` to each successful operation that `chosen` selects, and returns the results
     /// in ascending order.
-    pub fn times(
+    pub fn durations(
         &self,
         chosen: impl Fn(NodeId, Op) -> bool,
-        time: impl Fn(&Asked) -> Option<Time>,
+        time: impl Fn(&ClientOperation) -> Option<Time>,
     ) -> Vec<Time> {
-        let answered = self.judgement.asked().iter().filter(|asked| asked.answered_by(self.now));
+        let answered =
+            self.judgement.operations().iter().filter(|asked| asked.answered_by(self.now));
         let chosen = answered.filter(|asked| chosen(asked.id.client, asked.op));
         // A heap's sort is a tenth of the code of std's others.
         chosen.filter_map(time).collect::<BinaryHeap<Time>>().into_sorted_vec()
     }
 
     /// Returns a violation of a session guarantee, if one had occurred by `now`.
-    pub fn contradicts(&self, guarantee: Guarantee) -> Option<Contradiction> {
-        self.judgement.contradicts(guarantee).filter(|found| found.turned_at <= self.now)
+    pub fn guarantee_violation(&self, guarantee: Guarantee) -> Option<PropertyViolation> {
+        self.judgement.guarantee_violation(guarantee).filter(|found| found.turned_at <= self.now)
     }
 
     /// Returns the history of the whole run, for other checkers.
@@ -357,23 +363,23 @@ impl Known<'_> {
     }
 
     /// Adds an explanation to a witness that another checker found in that history.
-    pub fn explain(&self, witness: check::Witness) -> Contradiction {
+    pub fn explain(&self, witness: check::Witness) -> PropertyViolation {
         self.judgement.explain(witness)
     }
 
     /// Returns the linearizability violation, if one had occurred by `now`.
-    pub fn contradiction(&self) -> Option<&Contradiction> {
-        self.judgement.contradiction_at(self.now)
+    pub fn linearizability_violation(&self) -> Option<&PropertyViolation> {
+        self.judgement.violation_at(self.now)
     }
 
     /// Returns the first violation of the invariant `id` in the whole run.
-    pub fn broken(&self, id: &str) -> Option<Contradiction> {
+    pub fn invariant_violation(&self, id: &str) -> Option<PropertyViolation> {
         let (at, broken) = self.record.broken.iter().find(|(_, broken)| broken.id == id)?;
-        Some(Contradiction { turned_at: *at, ops: Vec::new(), why: broken.why.clone() })
+        Some(PropertyViolation { turned_at: *at, ops: Vec::new(), why: broken.why.clone() })
     }
 
     /// Returns true if a link is cut at any time in the run.
-    pub fn was_cut(&self) -> bool {
+    pub fn was_partitioned(&self) -> bool {
         self.record.wirings.iter().any(|wiring| wiring.cut)
     }
 
@@ -381,7 +387,7 @@ impl Known<'_> {
     fn sides(&self) -> Vec<(Tally, Tally)> {
         let wirings = &self.record.wirings;
         let mut tallies = vec![<(Tally, Tally)>::default(); wirings.len()];
-        for asked in self.judgement.asked() {
+        for asked in self.judgement.operations() {
             let index = wirings.partition_point(|wiring| wiring.at <= asked.invoked).max(1) - 1;
             if wirings[index].cut {
                 let home = self.home(asked.id.client);
@@ -396,41 +402,41 @@ impl Known<'_> {
 
     /// Returns true if, by `now`, a read had returned a value older than an acknowledged write.
     pub fn has_stale_read(&self) -> bool {
-        let mut asked = self.judgement.asked().iter();
+        let mut asked = self.judgement.operations().iter();
         asked.any(|asked| asked.answered_by(self.now) && asked.stale.is_some())
     }
 
     /// Returns all client operations of the run, in order of invocation.
-    pub fn asked(&self) -> &[Asked] {
-        self.judgement.asked()
+    pub fn operations(&self) -> &[ClientOperation] {
+        self.judgement.operations()
     }
 
     /// Returns true if the history had violated linearizability by `now`.
-    pub fn is_contradicted(&self) -> bool {
-        self.judgement.contradiction_at(self.now).is_some()
+    pub fn violates_linearizability(&self) -> bool {
+        self.judgement.violation_at(self.now).is_some()
     }
 
     /// Returns true if, during one partition, the largest side answered a request while another
     /// side refused one or left one unanswered.
-    pub fn refused_while_others_went_on(&self) -> bool {
+    pub fn smaller_side_refused(&self) -> bool {
         let refused = |tally: &Tally| tally.refused + tally.unanswered > 0;
         self.sides().iter().any(|(larger, others)| larger.answered > 0 && refused(others))
     }
 
     /// Returns true if a leader crashed after a write was acknowledged, a new leader was elected,
     /// and no acknowledged write was lost.
-    pub fn survived_a_leader(&self) -> bool {
+    pub fn survived_leader_crash(&self) -> bool {
         let (mut leader, mut crashed) = (None, None);
         let written = |by: Time| {
-            let asked = self.judgement.asked();
+            let asked = self.judgement.operations();
             asked.iter().any(|asked| asked.ended_by(by.min(self.now)) == Some(Outcome::Written))
         };
         let mut survived = false;
         for moment in self.record.moments.iter().filter(|moment| moment.at <= self.now) {
             match moment.what {
-                What::Led(_) if crashed.is_some_and(|at| at < moment.at) => survived = true,
-                What::Led(_) => leader = Some(moment.node),
-                What::Crashed if leader == Some(moment.node) && written(moment.at) => {
+                EventKind::Led(_) if crashed.is_some_and(|at| at < moment.at) => survived = true,
+                EventKind::Led(_) => leader = Some(moment.node),
+                EventKind::Crashed if leader == Some(moment.node) && written(moment.at) => {
                     crashed = Some(moment.at);
                 }
                 _ => {}
@@ -455,12 +461,12 @@ impl Known<'_> {
         }
         for moment in &self.record.moments {
             let kind = match moment.what {
-                What::Crashed => MarkKind::Crash,
-                What::Restarted(_) => MarkKind::Restart,
-                What::Led(_) => MarkKind::Election,
+                EventKind::Crashed => MarkKind::Crash,
+                EventKind::Restarted(_) => MarkKind::Restart,
+                EventKind::Led(_) => MarkKind::Election,
                 _ => continue,
             };
-            let label = words::what(self.names, moment.node, &moment.what);
+            let label = text::describe_event(self.names, moment.node, &moment.what);
             marks.push(Mark { at: moment.at, kind, label });
         }
         marks
@@ -469,16 +475,18 @@ impl Known<'_> {
 
 /// Several invariants in one chip.
 fn together(verdicts: Vec<Verdict>) -> Verdict {
-    if let Some(fallen) = verdicts.iter().find(|verdict| verdict.standing == Standing::Violated) {
+    if let Some(fallen) =
+        verdicts.iter().find(|verdict| verdict.standing == VerdictStatus::Violated)
+    {
         return fallen.clone();
     }
     let names: Vec<String> = verdicts.into_iter().map(|verdict| verdict.label).collect();
     let why =
         format!("{}: each checked after every step. (Ongaro 2014, figure 3.2)", names.join(", "));
-    Verdict::new("log-safety", "logs agree", Standing::Holds, why)
+    Verdict::new("log-safety", "logs agree", VerdictStatus::Holds, why)
 }
 
 /// The share of requests that were answered.
-fn share(id: &'static str, label: &'static str, tally: Tally) -> Reading {
-    Reading::share(id, label, (tally.answered.into(), tally.ended().into()))
+fn share(id: &'static str, label: &'static str, tally: Tally) -> Metric {
+    Metric::percent(id, label, (tally.answered.into(), tally.ended().into()))
 }

@@ -1,17 +1,17 @@
 //! A search through short runs for histories that are not linearizable.
 
-use super::store::{Cluster, Watched};
-use super::trial::{Heard, Trial};
-use crate::kit::batch::{Batch, Beside};
+use super::store::{Cluster, ObservableStore};
+use super::trial::{HistoryRecorder, Trial};
+use crate::kit::batch::{AuxiliaryRun, Batch};
 
 /// A batch of runs, with the keys of the finished runs and of those that were not linearizable.
-pub struct Search<K, S: Watched> {
-    batch: Batch<K, Cluster<S>, Heard>,
+pub struct ViolationSearch<K, S: ObservableStore> {
+    batch: Batch<K, Cluster<S>, HistoryRecorder>,
     tried: Vec<K>,
     found: Vec<K>,
 }
 
-impl<K: Copy, S: Watched> Search<K, S> {
+impl<K: Copy, S: ObservableStore> ViolationSearch<K, S> {
     /// Creates a search without starting any run.
     pub fn of(runs: impl IntoIterator<Item = Trial<K, S>>) -> Self {
         Self { batch: Batch::new(runs), tried: Vec::new(), found: Vec::new() }
@@ -20,21 +20,21 @@ impl<K: Copy, S: Watched> Search<K, S> {
     /// Simulates at most `events` events, and checks the current run if it ends. Returns true if
     /// runs remain.
     pub fn work(&mut self, events: u32) -> bool {
-        if let Some(Beside { key, record, .. }) = self.batch.work(events) {
-            self.found.extend(record.contradicted_at().map(|_| key));
+        if let Some(AuxiliaryRun { key, record, .. }) = self.batch.work(events) {
+            self.found.extend(record.violation_time().map(|_| key));
             self.tried.push(key);
         }
-        self.batch.left() > 0
+        self.batch.remaining() > 0
     }
 
     /// Returns true if all runs have been checked.
     pub fn is_done(&self) -> bool {
-        self.batch.left() == 0
+        self.batch.remaining() == 0
     }
 
     /// Counts the finished runs that `chosen` selects. Returns the number that were not
     /// linearizable, and the total.
-    pub fn wrong(&self, chosen: impl Fn(K) -> bool) -> (u64, u64) {
+    pub fn violation_counts(&self, chosen: impl Fn(K) -> bool) -> (u64, u64) {
         let wrong = self.found.iter().filter(|key| chosen(**key)).count();
         (wrong as u64, self.tried.iter().filter(|key| chosen(**key)).count() as u64)
     }

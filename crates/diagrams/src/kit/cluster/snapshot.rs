@@ -1,11 +1,11 @@
 //! The state of a run at one time, as plain data. The views draw this data and so do not depend on
 //! the type of the store.
 
-use super::design::Run;
-use super::store::{self, Face, Kind, Role, Watched};
+use super::config::Run;
+use super::store::{self, MessageKind, ObservableStore, Role, ServerView};
 use machine::{NodeId, NodeSet, Time};
 use protocols::store::client::{Op, Process, Timer};
-use sim::{Cuts, Life};
+use sim::{BlockedLinks, ProcessState};
 
 /// The state of a cluster at one time.
 pub struct Snapshot {
@@ -14,13 +14,13 @@ pub struct Snapshot {
     /// The number of servers. Servers come first in `nodes`.
     pub servers: usize,
     /// All processes.
-    pub nodes: Vec<Node>,
+    pub nodes: Vec<ProcessView>,
     /// The links that are cut.
-    pub cuts: Cuts,
+    pub cuts: BlockedLinks,
     /// The messages in flight, in no particular order.
-    pub flights: Vec<Flight>,
+    pub flights: Vec<InFlightView>,
     /// The messages that were recently delivered or lost.
-    pub crossings: Vec<Crossing>,
+    pub crossings: Vec<EndedMessage>,
 }
 
 impl Default for Snapshot {
@@ -29,7 +29,7 @@ impl Default for Snapshot {
             at: Time::ZERO,
             servers: 0,
             nodes: Vec::new(),
-            cuts: Cuts::none(0),
+            cuts: BlockedLinks::none(0),
             flights: Vec::new(),
             crossings: Vec::new(),
         }
@@ -38,15 +38,15 @@ impl Default for Snapshot {
 
 impl Snapshot {
     /// Copies the state at the run's playhead into this snapshot.
-    pub fn take<S: Watched>(&mut self, run: &Run<S>) {
+    pub fn take<S: ObservableStore>(&mut self, run: &Run<S>) {
         let world = run.playhead();
         self.at = world.now();
         self.servers = usize::from(run.setup().machine.workload.servers);
         self.nodes.clear();
         self.nodes.extend(NodeSet::first(world.size()).iter().map(|id| node(run, id)));
-        self.cuts.clone_from(world.cuts());
+        self.cuts.clone_from(world.blocked_links());
         self.flights.clear();
-        self.flights.extend(world.flights().map(|flight| Flight {
+        self.flights.extend(world.in_flight_messages().map(|flight| InFlightView {
             id: flight.id.0,
             ends: (flight.from, flight.to),
             sent: flight.sent,
@@ -55,7 +55,7 @@ impl Snapshot {
             kind: store::kind::<S>(&flight.msg),
         }));
         self.crossings.clear();
-        self.crossings.extend(run.trail().crossings().map(|crossing| Crossing {
+        self.crossings.extend(run.trail().messages().map(|crossing| EndedMessage {
             id: crossing.id.0,
             ends: (crossing.from, crossing.to),
             sent: crossing.sent,
@@ -73,7 +73,7 @@ impl Snapshot {
 
 /// The status of a process.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Up {
+pub enum ProcessStatus {
     /// The process is running.
     Running,
     /// The process is paused.
@@ -84,11 +84,11 @@ pub enum Up {
 
 /// The displayed state of a server or a client.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Node {
+pub struct ProcessView {
     /// The status of the process.
-    pub up: Up,
+    pub up: ProcessStatus,
     /// A server's role, value and version.
-    pub face: Face,
+    pub face: ServerView,
     /// The number of entries in a server's log, and the number that are committed.
     pub log: Option<(u32, u32)>,
     /// The time left on a server's election timer, as a fraction of the longest election timeout.
@@ -101,7 +101,7 @@ pub struct Node {
 
 /// A message in flight.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Flight {
+pub struct InFlightView {
     /// The message id.
     pub id: u32,
     /// The sender and the receiver.
@@ -113,12 +113,12 @@ pub struct Flight {
     /// True if the message will be lost.
     pub doomed: bool,
     /// The kind of message.
-    pub kind: Kind,
+    pub kind: MessageKind,
 }
 
 /// A message that was delivered or lost.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Crossing {
+pub struct EndedMessage {
     /// The message id.
     pub id: u32,
     /// The sender and the receiver.
@@ -130,26 +130,29 @@ pub struct Crossing {
     /// True if the message was lost.
     pub lost: bool,
     /// The kind of message.
-    pub kind: Kind,
+    pub kind: MessageKind,
 }
 
-fn node<S: Watched>(run: &Run<S>, id: NodeId) -> Node {
+fn node<S: ObservableStore>(run: &Run<S>, id: NodeId) -> ProcessView {
     let world = run.playhead();
-    let up = match world.life(id) {
-        Life::Down(_) => Up::Crashed,
-        Life::Up(_) if world.paused(id) => Up::Paused,
-        Life::Up(_) => Up::Running,
+    let up = match world.process_state(id) {
+        ProcessState::Down(_) => ProcessStatus::Crashed,
+        ProcessState::Up(_) if world.paused(id) => ProcessStatus::Paused,
+        ProcessState::Up(_) => ProcessStatus::Running,
     };
-    let (mut face, mut log, mut asks) = (Face::default(), None, None);
+    let (mut face, mut log, mut asks) = (ServerView::default(), None, None);
     match world.state(id) {
-        Some(Process::Server(state)) => (face, log) = (S::face(state), S::log(state)),
+        Some(Process::Server(state)) => {
+            (face, log) = (S::server_view(state), S::log_lengths(state))
+        }
         Some(Process::Client(client)) => asks = client.pending().map(|(op, _)| op),
         None => {}
     }
     let waits = matches!(face.role, Role::Follower | Role::Candidate);
-    let alarm = run.setup().machine.server.alarm().filter(|_| waits).and_then(|(timer, most)| {
-        let left = world.timer(id, Timer::Server(timer))?.saturating_sub(world.now());
-        Some((left.as_us() as f32 / most.as_us().max(1) as f32).min(1.0))
-    });
-    Node { up, face, log, alarm, asks, home: run.setup().places[id.index()] }
+    let alarm =
+        run.setup().machine.server.election_timer().filter(|_| waits).and_then(|(timer, most)| {
+            let left = world.timer(id, Timer::Server(timer))?.saturating_sub(world.now());
+            Some((left.as_us() as f32 / most.as_us().max(1) as f32).min(1.0))
+        });
+    ProcessView { up, face, log, alarm, asks, home: run.setup().places[id.index()] }
 }

@@ -1,31 +1,33 @@
 //! The interface through which diagrams observe a replicated store. Each submodule implements it
 //! for one store or wrapper.
 
-mod around;
 mod dynamo;
 mod either;
 mod lazy;
 mod levels;
 mod lock;
+mod modes;
 mod pbft;
+mod pnuts;
 mod raft;
 mod register;
 mod services;
-mod timeline;
 
-use super::record::{Broken, What};
+use super::record::{EventKind, InvariantViolation};
 use check::analysis::evidence::Event;
 use machine::{Machine, NodeId, Time};
 use protocols::invariant::Invariant;
-use protocols::store::client::{Key, Op, OpId, Process, ProcessDisk, Server, System, Value, Wire};
-use sim::Life;
+use protocols::store::client::{
+    Key, Op, OpId, Process, ProcessDisk, Server, System, Value, WireMessage,
+};
+use sim::ProcessState;
 
 /// A write, as its operation id, key and value.
 pub type Write = (OpId, Key, Value);
 
 /// A replicated store that a diagram can display and check. The trait describes the store's servers
 /// and messages, and defines its invariants, convergence and durability.
-pub trait Watched: Server + 'static {
+pub trait ObservableStore: Server + 'static {
     /// The history (ghost) variables of the invariants. They must be bounded in size, because every
     /// checkpoint clones them.
     type Ghost: Clone;
@@ -33,27 +35,27 @@ pub trait Watched: Server + 'static {
     type Goal: Clone;
 
     /// Returns the invariants, in the order of the paper that defines them.
-    fn rules(&self) -> &'static [Rule] {
+    fn invariants(&self) -> &'static [InvariantInfo] {
         &[]
     }
     /// Returns the initial history variables.
     fn ghost(&self) -> Self::Ghost;
     /// Updates the history variables after a step of `node`, and returns all invariants that are
     /// now violated.
-    fn observe(
+    fn check_invariants(
         &self,
         ghost: &mut Self::Ghost,
         servers: &Servers<'_, Self>,
         node: NodeId,
-    ) -> Vec<Broken>;
+    ) -> Vec<InvariantViolation>;
 
     /// Returns the goal that replicas must reach to converge from their current states.
-    fn goal(&self, servers: &Servers<'_, Self>) -> Self::Goal;
+    fn convergence_goal(&self, servers: &Servers<'_, Self>) -> Self::Goal;
     /// Returns true if the replicas have reached `goal`.
-    fn reached(&self, goal: &Self::Goal, servers: &Servers<'_, Self>) -> bool;
+    fn has_converged(&self, goal: &Self::Goal, servers: &Servers<'_, Self>) -> bool;
     /// Returns true if a server still holds `write`, or a later write that was made with knowledge
     /// of it.
-    fn holds(ghost: &Self::Ghost, kept: Kept<'_, Self>, write: Write) -> bool;
+    fn holds_write(ghost: &Self::Ghost, kept: ServerData<'_, Self>, write: Write) -> bool;
 
     /// Returns true if the servers elect leaders.
     fn has_leaders(&self) -> bool {
@@ -65,24 +67,24 @@ pub trait Watched: Server + 'static {
         None
     }
     /// Returns true if the store discards one of two concurrent writes by design.
-    fn discards(&self) -> bool {
+    fn discards_concurrent_writes(&self) -> bool {
         false
     }
     /// Returns the timer that expires when a server hears from no leader, and its longest timeout.
-    fn alarm(&self) -> Option<(Self::Timer, Time)> {
+    fn election_timer(&self) -> Option<(Self::Timer, Time)> {
         None
     }
 
     /// Returns the displayed state of a server.
-    fn face(state: &Self::State) -> Face;
+    fn server_view(state: &Self::State) -> ServerView;
     /// Returns the number of entries in a server's log and the number that are committed, if the
     /// server keeps a log.
-    fn log(state: &Self::State) -> Option<(u32, u32)> {
+    fn log_lengths(state: &Self::State) -> Option<(u32, u32)> {
         let _ = state;
         None
     }
     /// Describes the rest of a server's state in sentences. The text may be empty.
-    fn detail(state: &Self::State) -> String {
+    fn describe_state(state: &Self::State) -> String {
         let _ = state;
         String::new()
     }
@@ -92,11 +94,11 @@ pub trait Watched: Server + 'static {
         None
     }
     /// Converts a server's note to an event for the record, or returns `None` to ignore it.
-    fn tell(note: &Self::Note) -> Option<What>;
+    fn event_kind(note: &Self::Note) -> Option<EventKind>;
     /// Returns the kind of a message between servers.
-    fn kind(peer: &Self::Peer) -> Kind;
+    fn message_kind(peer: &Self::Peer) -> MessageKind;
     /// Describes a message between servers in a few words.
-    fn describe(peer: &Self::Peer) -> String;
+    fn describe_message(peer: &Self::Peer) -> String;
     /// Returns the client operation that a message serves, if it serves exactly one.
     fn operation(peer: &Self::Peer) -> Option<OpId> {
         let _ = peer;
@@ -108,7 +110,7 @@ pub trait Watched: Server + 'static {
 pub type Servers<'a, S> = dyn Fn(NodeId) -> Option<&'a <S as Server>::State> + 'a;
 
 /// The data that a server holds.
-pub enum Kept<'a, S: Server> {
+pub enum ServerData<'a, S: Server> {
     /// The state of a server that is up.
     Up(&'a S::State),
     /// The disk of a server that is down.
@@ -131,7 +133,7 @@ pub enum Role {
 
 /// The kinds of message. Each kind has its own symbol.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Kind {
+pub enum MessageKind {
     /// A client's read, or a read from a replica.
     Read,
     /// A client's write, or a write to a replica.
@@ -152,7 +154,7 @@ pub enum Kind {
     Gossip,
 }
 
-impl Kind {
+impl MessageKind {
     /// All kinds, in drawing order.
     pub const ALL: [Self; 9] = [
         Self::Heartbeat,
@@ -169,7 +171,7 @@ impl Kind {
 
 /// The displayed state of a server.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Face {
+pub struct ServerView {
     /// The server's role.
     pub role: Role,
     /// True if the server holds a copy of the first register.
@@ -188,7 +190,7 @@ pub struct Face {
 
 /// The id and the text of an invariant, as its verdict shows them.
 #[derive(Clone, Copy, Debug)]
-pub struct Rule {
+pub struct InvariantInfo {
     /// The stable id.
     pub id: &'static str,
     /// The name of the invariant in its paper.
@@ -197,7 +199,7 @@ pub struct Rule {
     pub sentence: &'static str,
 }
 
-impl Rule {
+impl InvariantInfo {
     const fn of<F>(invariant: &Invariant<F>) -> Self {
         Self { id: invariant.id, name: invariant.name, sentence: invariant.sentence }
     }
@@ -220,20 +222,28 @@ pub fn server<S: Server>(world: &World<S>, at: NodeId) -> Option<&S::State> {
 
 /// Returns true if a server, up or down, still holds `write` or a later write that was made with
 /// knowledge of it.
-pub fn holds<S: Watched>(ghost: &S::Ghost, life: &Life<Cluster<S>>, write: Write) -> bool {
+pub fn holds<S: ObservableStore>(
+    ghost: &S::Ghost,
+    life: &ProcessState<Cluster<S>>,
+    write: Write,
+) -> bool {
     match life {
-        Life::Up(Process::Server(state)) => S::holds(ghost, Kept::Up(state), write),
-        Life::Down(ProcessDisk::Server(disk)) => S::holds(ghost, Kept::Down(disk), write),
+        ProcessState::Up(Process::Server(state)) => {
+            S::holds_write(ghost, ServerData::Up(state), write)
+        }
+        ProcessState::Down(ProcessDisk::Server(disk)) => {
+            S::holds_write(ghost, ServerData::Down(disk), write)
+        }
         _ => false,
     }
 }
 
 /// Returns the kind of any message in a cluster.
-pub fn kind<S: Watched>(msg: &Msg<S>) -> Kind {
+pub fn kind<S: ObservableStore>(msg: &Msg<S>) -> MessageKind {
     match msg {
-        Wire::Request(_, Op::Read(_), _) => Kind::Read,
-        Wire::Request(_, Op::Write(..), _) => Kind::Write,
-        Wire::Response(..) => Kind::Answer,
-        Wire::Peer(peer) => S::kind(peer),
+        WireMessage::Request(_, Op::Read(_), _) => MessageKind::Read,
+        WireMessage::Request(_, Op::Write(..), _) => MessageKind::Write,
+        WireMessage::Response(..) => MessageKind::Answer,
+        WireMessage::Peer(peer) => S::message_kind(peer),
     }
 }

@@ -1,24 +1,24 @@
 //! The text alternative of the cluster view.
 
-use super::judge::{Judgement, wiring_at};
+use super::analysis::{HistoryAnalysis, connectivity_at};
 use super::record::Record;
-use super::snapshot::{Node, Snapshot, Up};
+use super::snapshot::{ProcessStatus, ProcessView, Snapshot};
 use super::store::Role;
-use super::words;
+use super::text;
 use figure::TextAlternative;
 use machine::NodeId;
-use sim::Names;
+use sim::NodeNames;
 
 /// Returns a table with a row for each process: its role, its value or pending operation, and the
 /// servers that it can reach.
 pub fn text_alternative(
     snapshot: &Snapshot,
-    judgement: &Judgement,
+    judgement: &HistoryAnalysis,
     record: &Record,
-    names: Names,
+    names: NodeNames,
 ) -> TextAlternative {
-    let components = &wiring_at(record, snapshot.at).components;
-    let row = |(index, node): (usize, &Node)| {
+    let components = &connectivity_at(record, snapshot.at).components;
+    let row = |(index, node): (usize, &ProcessView)| {
         let id = NodeId(index as u8);
         let reaches =
             components.iter().find(|component| component.contains(node.home)).map(|side| {
@@ -30,9 +30,9 @@ pub fn text_alternative(
             names.name(id),
             part(index < snapshot.servers, node).to_owned(),
             if node.face.holds {
-                words::register(0, node.face.value)
+                text::register(0, node.face.value)
             } else {
-                node.asks.map_or_else(|| "nothing".to_owned(), words::op)
+                node.asks.map_or_else(|| "nothing".to_owned(), text::op)
             },
             node.face.version.clone(),
             if behind { "behind" } else { "" }.to_owned(),
@@ -49,14 +49,14 @@ pub fn text_alternative(
 }
 
 /// Returns the word for a process's role, or for its status if it is not running.
-pub fn part(server: bool, node: &Node) -> &'static str {
+pub fn part(server: bool, node: &ProcessView) -> &'static str {
     match (node.up, node.face.role) {
-        (Up::Crashed, _) => "crashed",
-        (Up::Paused, _) => "paused",
-        (Up::Running, _) if !server => "client",
-        (Up::Running, Role::Peer) => "replica",
-        (Up::Running, Role::Follower) => "follower",
-        (Up::Running, Role::Candidate) => "candidate",
-        (Up::Running, Role::Leader) => "leader",
+        (ProcessStatus::Crashed, _) => "crashed",
+        (ProcessStatus::Paused, _) => "paused",
+        (ProcessStatus::Running, _) if !server => "client",
+        (ProcessStatus::Running, Role::Peer) => "replica",
+        (ProcessStatus::Running, Role::Follower) => "follower",
+        (ProcessStatus::Running, Role::Candidate) => "candidate",
+        (ProcessStatus::Running, Role::Leader) => "leader",
     }
 }

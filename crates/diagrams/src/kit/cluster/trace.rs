@@ -1,67 +1,67 @@
 //! The complete event trace of a cluster's run. It is used only for export and is not compiled into
 //! a diagram's page.
 
-use super::store::{Cluster, Msg, Watched};
-use super::words;
-use figure::{Carried, TraceEvent, TraceKind};
+use super::store::{Cluster, Msg, ObservableStore};
+use super::text;
+use figure::{TraceEvent, TraceKind, TraceMessage};
 use machine::{NodeId, Time};
 use protocols::store::client::{self, ClientNote};
-use sim::{Happening, Names, Observer};
+use sim::{NodeNames, Observer, SimEvent};
 
 /// An observer that converts each simulator event to a trace event.
 pub struct Tracer<'a> {
     /// The names of the processes.
-    pub names: Names,
+    pub names: NodeNames,
     /// The callback that receives each trace event.
     pub each: &'a mut dyn FnMut(&TraceEvent),
 }
 
-impl<S: Watched> Observer<Cluster<S>> for Tracer<'_> {
-    fn see(&mut self, at: Time, what: &Happening<'_, Cluster<S>>) {
+impl<S: ObservableStore> Observer<Cluster<S>> for Tracer<'_> {
+    fn on_event(&mut self, at: Time, what: &SimEvent<'_, Cluster<S>>) {
         let name = |node: &NodeId| self.names.name(*node);
-        let message = |flight: &sim::Flight<Msg<S>>| {
-            let text = words::message::<S>(&flight.msg);
+        let message = |flight: &sim::InFlightMessage<Msg<S>>| {
+            let text = text::message::<S>(&flight.msg);
             format!("{}->{} #{} {text}", name(&flight.from), name(&flight.to), flight.id.0)
         };
         let (kind, process, text) = match what {
-            Happening::Sent(flight) => {
+            SimEvent::Sent(flight) => {
                 (TraceKind::Sent, Some(&flight.from), format!("sent {}", message(flight)))
             }
-            Happening::Arrived(flight) => {
+            SimEvent::Arrived(flight) => {
                 (TraceKind::Arrived, Some(&flight.to), format!("arrived {}", message(flight)))
             }
-            Happening::Lost(flight, why) => {
-                (TraceKind::Lost, None, format!("lost {} ({})", message(flight), words::loss(*why)))
+            SimEvent::Lost(flight, why) => {
+                (TraceKind::Lost, None, format!("lost {} ({})", message(flight), text::loss(*why)))
             }
-            Happening::TimedOut(node, _, set) => {
+            SimEvent::TimedOut(node, _, set) => {
                 return (self.each)(&TraceEvent::timeout(at, name(node), *set));
             }
-            Happening::Noted(node, client::Note::Client(note)) => {
+            SimEvent::Noted(node, client::Note::Client(note)) => {
                 (TraceKind::Client, Some(node), format!("client {} {}", name(node), told(*note)))
             }
-            Happening::Noted(node, client::Note::Server(note)) => {
-                let Some(what) = S::tell(note) else { return };
-                let text = format!("server {}", words::what(self.names, *node, &what));
+            SimEvent::Noted(node, client::Note::Server(note)) => {
+                let Some(what) = S::event_kind(note) else { return };
+                let text = format!("server {}", text::describe_event(self.names, *node, &what));
                 (TraceKind::Server, Some(node), text)
             }
-            Happening::Crashed(node) => {
+            SimEvent::Crashed(node) => {
                 (TraceKind::Crash, Some(node), format!("crash {}", name(node)))
             }
-            Happening::Restarted(node, wiped) => {
+            SimEvent::Restarted(node, wiped) => {
                 let disk = if *wiped { " (disk lost)" } else { "" };
                 (TraceKind::Restart, Some(node), format!("restart {}{disk}", name(node)))
             }
-            Happening::Paused(node) => {
+            SimEvent::Paused(node) => {
                 (TraceKind::Pause, Some(node), format!("pause {}", name(node)))
             }
-            Happening::Resumed(node) => {
+            SimEvent::Resumed(node) => {
                 (TraceKind::Resume, Some(node), format!("resume {}", name(node)))
             }
-            Happening::Rewired(cuts) => {
+            SimEvent::Rewired(cuts) => {
                 let state = if cuts.any() { "cut" } else { "whole" };
                 (TraceKind::Network, None, format!("network {state}"))
             }
-            Happening::Missed(what) => {
+            SimEvent::Missed(what) => {
                 let what = self.names.write(what);
                 (TraceKind::Impossible, None, format!("not possible: {what}"))
             }
@@ -73,23 +73,26 @@ impl<S: Watched> Observer<Cluster<S>> for Tracer<'_> {
 }
 
 /// The message that an event is about.
-fn carried<S: Watched>(what: &Happening<'_, Cluster<S>>, names: Names) -> Option<Carried> {
-    let (Happening::Sent(flight) | Happening::Arrived(flight) | Happening::Lost(flight, _)) = what
+fn carried<S: ObservableStore>(
+    what: &SimEvent<'_, Cluster<S>>,
+    names: NodeNames,
+) -> Option<TraceMessage> {
+    let (SimEvent::Sent(flight) | SimEvent::Arrived(flight) | SimEvent::Lost(flight, _)) = what
     else {
         return None;
     };
     let (from, to) = (names.name(flight.from), names.name(flight.to));
-    Some(Carried { id: flight.id.0.into(), from, to })
+    Some(TraceMessage { id: flight.id.0.into(), from, to })
 }
 
 /// A client's note.
 fn told(note: ClientNote) -> String {
     match note {
         ClientNote::Invoked(id, what) => {
-            format!("asks {} (operation {})", words::op(what), id.number)
+            format!("asks {} (operation {})", text::op(what), id.number)
         }
         ClientNote::Returned(id, what) => {
-            format!("is told {} (operation {})", words::outcome(what), id.number)
+            format!("is told {} (operation {})", text::outcome(what), id.number)
         }
     }
 }

@@ -1,52 +1,52 @@
 //! Auxiliary runs of a cluster that record only the client history, to measure latency and check
 //! consistency.
 
-use super::store::{Cluster, Watched};
-use crate::kit::batch::Beside;
-use check::{End, History, Judge, Op as Asked, Register, RegisterOp};
+use super::store::{Cluster, ObservableStore};
+use crate::kit::batch::AuxiliaryRun;
+use check::{History, LinearizabilityChecker, Op as Asked, OpStatus, Register, RegisterOp};
 use machine::Progress;
 use machine::Time;
 use protocols::store::client::{ClientNote, Note, Op, OpId, Outcome};
-use sim::{Happening, Observer};
+use sim::{Observer, SimEvent};
 use std::collections::BinaryHeap;
 
 /// An auxiliary run that records the client history.
-pub type Trial<K, S> = Beside<K, Cluster<S>, Heard>;
+pub type Trial<K, S> = AuxiliaryRun<K, Cluster<S>, HistoryRecorder>;
 
 /// An observer that records the clients' invocations and returns.
 #[derive(Default)]
-pub struct Heard {
+pub struct HistoryRecorder {
     /// The history, in which each client is one process.
     pub history: History<RegisterOp>,
     /// The pending operation of each client, with its index in the history.
     open: Vec<(OpId, Op, u32)>,
 }
 
-impl Heard {
+impl HistoryRecorder {
     /// Returns the time at which the history stopped being linearizable, if it did.
-    pub fn contradicted_at(self) -> Option<Time> {
-        let mut judge = Judge::of(Register::default(), self.history);
+    pub fn violation_time(self) -> Option<Time> {
+        let mut judge = LinearizabilityChecker::from_history(Register::default(), self.history);
         while judge.advance(u64::MAX) == Progress::Working {}
         judge.violations().first().map(|found| found.witness.turned_at)
     }
 
     /// Returns the latencies of the successful operations that `chosen` selects, in ascending
     /// order.
-    pub fn waits(&self, chosen: impl Fn(&Asked<RegisterOp>) -> bool) -> Vec<Time> {
-        let answered = self.history.ops().iter().filter(|op| op.end == End::Ok && chosen(op));
+    pub fn latencies(&self, chosen: impl Fn(&Asked<RegisterOp>) -> bool) -> Vec<Time> {
+        let answered = self.history.ops().iter().filter(|op| op.end == OpStatus::Ok && chosen(op));
         let took = answered.filter_map(|op| op.ended.map(|ended| ended - op.invoked));
         took.collect::<BinaryHeap<Time>>().into_sorted_vec()
     }
 
     /// Treats `id` and `op` as a retry of the client's pending operation. Returns false if the
     /// client has no pending operation.
-    pub fn goes_on(&mut self, id: OpId, op: Op) -> bool {
+    pub fn retry_as(&mut self, id: OpId, op: Op) -> bool {
         let open = self.open.iter_mut().find(|open| open.0.client == id.client);
         open.map(|open| (open.0, open.1) = (id, op)).is_some()
     }
 
     /// Records a client's invocation or return.
-    pub fn hear(&mut self, at: Time, note: ClientNote) {
+    pub fn record_note(&mut self, at: Time, note: ClientNote) {
         match note {
             ClientNote::Invoked(id, op) => {
                 let (key, what) = match op {
@@ -74,10 +74,10 @@ impl Heard {
     }
 }
 
-impl<S: Watched> Observer<Cluster<S>> for Heard {
-    fn see(&mut self, at: Time, what: &Happening<'_, Cluster<S>>) {
-        if let Happening::Noted(_, Note::Client(note)) = what {
-            self.hear(at, *note);
+impl<S: ObservableStore> Observer<Cluster<S>> for HistoryRecorder {
+    fn on_event(&mut self, at: Time, what: &SimEvent<'_, Cluster<S>>) {
+        if let SimEvent::Noted(_, Note::Client(note)) = what {
+            self.record_note(at, *note);
         }
     }
 }

@@ -1,6 +1,6 @@
 //! The world map: coastlines, their projection, and great-circle routes between places.
 
-use geo::Place;
+use geo::Coordinates;
 use scene::{Point, Rect, Scene, Style, Token};
 
 /// The coast lines of Natural Earth in quarters of a degree, from 169 degrees west and 84 north.
@@ -48,7 +48,7 @@ fn coast(path: &str) -> Vec<Point> {
 
 /// The projection of a part of the map onto a rectangle of the scene.
 #[derive(Clone, Copy, Debug)]
-pub struct Chart {
+pub struct Projection {
     area: Rect,
     /// The map coordinates of the rectangle's upper left corner.
     corner: Point,
@@ -57,7 +57,7 @@ pub struct Chart {
 }
 
 /// A place on the map.
-fn on_map(place: Place) -> Point {
+fn on_map(place: Coordinates) -> Point {
     let east = place.longitude as f32 - WEST;
     let east = if east < 0.0 { east + 360.0 } else { east };
     let north = place.latitude as f32;
@@ -67,9 +67,9 @@ fn on_map(place: Place) -> Point {
     Point::new(east, NORTH - if beyond > 0.0 { bent } else { north })
 }
 
-impl Chart {
+impl Projection {
     /// Returns the largest projection that shows all `places` within `area`.
-    pub fn of(places: &[Place], area: Rect) -> Self {
+    pub fn of(places: &[Coordinates], area: Rect) -> Self {
         let points: Vec<Point> = places.iter().map(|place| on_map(*place)).collect();
         let range = |of: fn(&Point) -> f32| {
             let low = points.iter().map(of).fold(f32::MAX, f32::min);
@@ -88,7 +88,7 @@ impl Chart {
     }
 
     /// Returns the position of a place in the scene.
-    pub fn point(&self, place: Place) -> Point {
+    pub fn point(&self, place: Coordinates) -> Point {
         self.place(on_map(place))
     }
 
@@ -108,13 +108,13 @@ impl Chart {
     }
 
     /// Returns the point at the fraction `share` of the route between two places.
-    pub fn along(&self, ends: (Place, Place), share: f32) -> Point {
+    pub fn along(&self, ends: (Coordinates, Coordinates), share: f32) -> Point {
         self.place(course(ends)(share))
     }
 
     /// Returns the route between two places as polylines. A route that leaves one edge of the map
     /// continues from the opposite edge in a new polyline.
-    pub fn way(&self, ends: (Place, Place)) -> Vec<Vec<Point>> {
+    pub fn route(&self, ends: (Coordinates, Coordinates)) -> Vec<Vec<Point>> {
         let (mut parts, mut last) = (vec![Vec::new()], on_map(ends.0));
         for at in shares().map(course(ends)) {
             if (at.x - last.x).abs() > 180.0 {
@@ -129,13 +129,13 @@ impl Chart {
     }
 
     /// Draws the route between two places and returns its polylines.
-    pub fn draw_way(
+    pub fn draw_route(
         &self,
         scene: &mut Scene,
-        ends: (Place, Place),
+        ends: (Coordinates, Coordinates),
         style: Style,
     ) -> Vec<Vec<Point>> {
-        let way = self.way(ends);
+        let way = self.route(ends);
         for part in &way {
             scene.path().polyline(part.iter().copied()).draw(style);
         }
@@ -150,8 +150,8 @@ fn shares() -> impl Iterator<Item = f32> {
 }
 
 /// A great circle on the map, by the share of it. Near the pole, which is as wide as the map, an arc stands for it.
-fn course((from, to): (Place, Place)) -> impl Fn(f32) -> Point {
-    let (circle, start, end) = (from.toward(to), on_map(from), on_map(to));
+fn course((from, to): (Coordinates, Coordinates)) -> impl Fn(f32) -> Point {
+    let (circle, start, end) = (from.great_circle_to(to), on_map(from), on_map(to));
     let great = move |share: f32| on_map(circle(f64::from(share)));
     let over = shares().any(|share| great(share).y < POLAR);
     let rise = f32::midpoint(start.y, end.y) - POLAR;
@@ -169,8 +169,8 @@ mod tests {
     use super::*;
 
     const WORLD: Rect = Rect { x: 0.0, y: 0.0, w: 800.0, h: 400.0 };
-    const TOKYO: Place = Place::new(35.7, 139.7);
-    const SEATTLE: Place = Place::new(47.6, -122.3);
+    const TOKYO: Coordinates = Coordinates::new(35.7, 139.7);
+    const SEATTLE: Coordinates = Coordinates::new(47.6, -122.3);
 
     #[test]
     fn the_land_is_read_whole() {
@@ -183,8 +183,8 @@ mod tests {
 
     #[test]
     fn a_way_over_the_pacific_goes_round_the_edge() {
-        let chart = Chart::of(&[TOKYO, SEATTLE], WORLD);
-        let parts = chart.way((TOKYO, SEATTLE));
+        let chart = Projection::of(&[TOKYO, SEATTLE], WORLD);
+        let parts = chart.route((TOKYO, SEATTLE));
         assert_eq!(parts.len(), 2);
         let ends = [chart.point(TOKYO), chart.point(SEATTLE)];
         assert!(ends.iter().all(|end| WORLD.contains(*end)), "{ends:?}");
@@ -193,15 +193,16 @@ mod tests {
 
     #[test]
     fn a_way_over_the_pole_stays_whole() {
-        let ends = (Place::new(37.4, -78.2), Place::new(1.3, 103.8));
-        let parts = Chart::of(&[ends.0, ends.1, TOKYO], WORLD).way(ends);
+        let ends = (Coordinates::new(37.4, -78.2), Coordinates::new(1.3, 103.8));
+        let parts = Projection::of(&[ends.0, ends.1, TOKYO], WORLD).route(ends);
         assert_eq!(parts.len(), 1, "from Virginia to Singapore");
     }
 
     #[test]
     fn near_places_are_shown_large() {
-        let near = Chart::of(&[Place::new(53.3, -6.3), Place::new(51.5, -0.1)], WORLD);
-        let far = Chart::of(&[TOKYO, SEATTLE], WORLD);
+        let near =
+            Projection::of(&[Coordinates::new(53.3, -6.3), Coordinates::new(51.5, -0.1)], WORLD);
+        let far = Projection::of(&[TOKYO, SEATTLE], WORLD);
         assert!(near.scale > far.scale * 5.0);
     }
 }

@@ -1,14 +1,14 @@
 //! The layout that puts a diagram's own chart next to the world map and a view of the cluster.
 
-use super::{Map, Regions, Spread, World};
-use crate::kit::cluster::{Clustered, Stage};
+use super::{Map, MapView, Regions, Spread};
+use crate::kit::cluster::{ClusterDiagram, DrawContext};
 use figure::Frame;
-use params::With;
+use params::WithTexts;
 use scene::{Point, Rect, Scene, Style, Token};
 
 /// The position of the chart when all views are shown.
 #[derive(Clone, Copy)]
-pub enum Side {
+pub enum ChartPosition {
     /// On the left, with this fraction of the width. The map is above the space-time view.
     Left(f32),
     /// At the top, with this fraction of the height. The map is next to the history view.
@@ -17,18 +17,18 @@ pub enum Side {
 
 /// Draws the views that `frame` requests. View 0 is the chart, view 1 is the map, and the cluster's
 /// space-time and history views follow.
-pub fn draw_views<S, C: Clustered<Params = With<S, Regions>>>(
-    stage: Stage<'_, C>,
+pub fn draw_views<S, C: ClusterDiagram<Params = WithTexts<S, Regions>>>(
+    stage: DrawContext<'_, C>,
     map: &Map,
-    (frame, side): (Frame, Side),
+    (frame, side): (Frame, ChartPosition),
     scene: &mut Scene,
     chart: &dyn Fn(Rect, &mut Scene),
 ) {
     let all = Rect::new(0.0, 0.0, frame.width, frame.height);
     scene.rect(all, 0.0, Style::fill(Token::Surface));
-    let Stage { params, run, watch } = stage;
+    let DrawContext { params, run, watch } = stage;
     let mut draw = |view: usize, area: Rect, scene: &mut Scene| {
-        let world = |watch| World { sites: params.told.sites(), run, watch, map };
+        let world = |watch| MapView { sites: params.told.sites(), run, watch, map };
         match view {
             0 => chart(area, scene),
             1 if world(&*watch).draw(area, scene) => {}
@@ -42,12 +42,12 @@ pub fn draw_views<S, C: Clustered<Params = With<S, Regions>>>(
     let down = |area: Rect| Point::new(area.x, all.h);
     let across = |area: Rect| Point::new(all.w, area.y);
     let (own, land, cluster, view, hairlines) = match side {
-        Side::Left(share) => {
+        ChartPosition::Left(share) => {
             let (own, rest) = all.split_left((all.w * share).round());
             let (land, cluster) = rest.split_top((all.h * 0.54).round());
             (own, land, cluster, 2, [(rest, down(rest)), (cluster, across(cluster))])
         }
-        Side::Above(share) => {
+        ChartPosition::Above(share) => {
             let (own, rest) = all.split_top((all.h * share).round());
             let (land, cluster) = rest.split_left((all.w * 0.45).round());
             (own, land, cluster, 3, [(rest, across(rest)), (cluster, down(cluster))])
@@ -65,15 +65,15 @@ pub fn draw_views<S, C: Clustered<Params = With<S, Regions>>>(
 ///
 /// # Errors
 /// Returns a message that lists the ignored parts, or explains why nothing was accepted.
-pub fn paste<S, C: Clustered<Params = With<S, Regions>>>(
-    params: &mut With<S, Regions>,
+pub fn paste<S, C: ClusterDiagram<Params = WithTexts<S, Regions>>>(
+    params: &mut WithTexts<S, Regions>,
     text: &str,
     spread: impl Fn(&mut S) -> &mut Spread,
 ) -> Result<String, String> {
     let taken = params.told.paste(text);
     if params.told.has_own() {
         *spread(&mut params.set) = Spread::Own;
-        C::settle(params);
+        C::normalize(params);
     }
     taken
 }

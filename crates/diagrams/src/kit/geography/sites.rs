@@ -1,11 +1,11 @@
 //! The regions that the reader chooses, and the network between them.
 
-use crate::kit::cluster::Travel;
+use crate::kit::cluster::NetworkModel;
 use crate::kit::target::MapTarget;
-use figure::{Action, Choice, RunTarget};
+use figure::{Action, MenuItem, RunTarget};
 use geo::{Matrix, Medium, Region, Topology};
 use machine::{NodeId, Ratio, Time};
-use params::{Issue, Text, Texts, choice};
+use params::{TextParams, TextSpec, Warning, choice};
 use protocols::latency::Latency;
 use scene::Target;
 use scene::number;
@@ -52,16 +52,16 @@ impl Default for Regions {
     }
 }
 
-impl Texts for Regions {
-    const ALL: &'static [Text] = &[
-        Text {
+impl TextParams for Regions {
+    const ALL: &'static [TextSpec] = &[
+        TextSpec {
             id: "rtt",
             help: "round-trip times of your own, for `net=own`: each region's name and, in milliseconds, its round trips to those before it, `Oslo,Rome,41,Delhi,140,120`.",
         },
-        Text { id: "in", help: "the regions with a replica, by their ids: `iad.dub.sin`." },
-        Text { id: "lead", help: "the region whose replica leads first: `iad`." },
-        Text { id: "from", help: "the region that you ask from: `sin`." },
-        Text {
+        TextSpec { id: "in", help: "the regions with a replica, by their ids: `iad.dub.sin`." },
+        TextSpec { id: "lead", help: "the region whose replica leads first: `iad`." },
+        TextSpec { id: "from", help: "the region that you ask from: `sin`." },
+        TextSpec {
             id: "users",
             help: "the regions that users ask from, where that is not beside the replicas: `iad.tyo`.",
         },
@@ -74,7 +74,7 @@ impl Texts for Regions {
         }
     }
 
-    fn take(&mut self, index: usize, text: &str) -> Result<(), String> {
+    fn parse_text(&mut self, index: usize, text: &str) -> Result<(), String> {
         if index > 0 {
             self.named[index - 1] = text.trim().to_owned();
             return Ok(());
@@ -101,7 +101,7 @@ impl Regions {
     /// # Errors
     /// Returns a message that lists the ignored parts, or explains why nothing was accepted.
     pub fn paste(&mut self, text: &str) -> Result<String, String> {
-        let (own, issues) = Matrix::paste(text);
+        let (own, issues) = Matrix::from_table(text);
         let Some(own) = own else { return Err(issues.join(" ")) };
         let count = own.regions().len();
         self.own = Some(own);
@@ -112,10 +112,15 @@ impl Regions {
 
     /// Resolves the region ids against the available regions and computes the placement. Returns a
     /// warning for each value that cannot be used.
-    pub fn settle(&mut self, spread: Spread, jitter: Ratio, users: Users) -> Vec<Issue> {
+    pub fn normalize(
+        &mut self,
+        spread: Spread,
+        jitter: Ratio,
+        users: ClientPlacement,
+    ) -> Vec<Warning> {
         let mut issues = Vec::new();
         let mut issue = |at: usize, message| {
-            issues.push(Issue { key: Self::ALL[at].id.to_owned(), message });
+            issues.push(Warning { key: Self::ALL[at].id.to_owned(), message });
         };
         let matrix = self.matrix(spread).unwrap_or_else(|| {
             issue(0, "There are no round-trip times of yours yet: the planet is shown.".to_owned());
@@ -141,7 +146,7 @@ impl Regions {
         }
         if !named_users.is_empty() {
             sites.clients = named_users;
-        } else if users == Users::Usual {
+        } else if users == ClientPlacement::Usual {
             sites.clients = usual;
         }
         sites.from = sites.clients.len() - 1;
@@ -178,7 +183,7 @@ impl Regions {
 
 /// The placement of clients when the link does not specify one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Users {
+pub enum ClientPlacement {
     /// In the regions of the replicas.
     Beside,
     /// In the default regions, regardless of where the replicas are.
@@ -217,7 +222,7 @@ impl Sites {
 
     /// Places `servers` replicas in the matrix's regions in round-robin order, and spreads
     /// `clients` clients evenly over the replicas.
-    pub fn filled(matrix: Matrix, (servers, clients): (usize, usize), jitter: Ratio) -> Self {
+    pub fn round_robin(matrix: Matrix, (servers, clients): (usize, usize), jitter: Ratio) -> Self {
         let regions = matrix.regions().len();
         let clients = (0..clients).map(|client| client * servers / clients % regions).collect();
         let servers = (0..servers).map(|server| server % regions).collect();
@@ -232,7 +237,7 @@ impl Sites {
     }
 
     /// Moves the replicas to `regions`, and makes the first one the leader. Clients do not move.
-    pub fn stand_in(&mut self, regions: &[usize]) {
+    pub fn move_replicas(&mut self, regions: &[usize]) {
         self.leader = 0;
         self.servers = regions.to_vec();
     }
@@ -258,12 +263,12 @@ impl Sites {
     pub fn latency(&self, client: usize, of: impl Fn(NodeId) -> Latency) -> Latency {
         let home = self.home(client);
         let beside = self.round_trip(home, home);
-        let (way, Latency { read, write }) = (self.way(client, home), of(home));
+        let (way, Latency { read, write }) = (self.client_round_trip(client, home), of(home));
         Latency { read: read - beside + way, write: write - beside + way }
     }
 
     /// Returns the round-trip time between a client and a replica.
-    pub fn way(&self, client: usize, server: NodeId) -> Time {
+    pub fn client_round_trip(&self, client: usize, server: NodeId) -> Time {
         let regions = (self.clients[client], self.servers[server.index()]);
         Time::us(self.matrix.round_trip(regions.0, regions.1).as_us())
     }
@@ -274,7 +279,7 @@ impl Sites {
     }
 
     /// What a link has to name: replicas, leader and client where they are not the usual ones.
-    fn named(&self, users: Users) -> [String; 4] {
+    fn named(&self, users: ClientPlacement) -> [String; 4] {
         let usual = Self::usual(self.matrix.clone());
         let id = |region: usize| self.matrix.regions()[region].id.clone();
         let ids = |regions: &[usize]| {
@@ -282,7 +287,7 @@ impl Sites {
         };
         let all = ids(&self.servers);
         // Whether the users are where they would be if only the reader's own region was named.
-        let together = if users == Users::Usual { &usual.servers } else { &self.servers };
+        let together = if users == ClientPlacement::Usual { &usual.servers } else { &self.servers };
         let mut plain = Self { clients: together.clone(), ..usual.clone() };
         plain.ask_from(self.clients[self.from]);
         let beside = plain.clients == self.clients;
@@ -297,12 +302,12 @@ impl Sites {
     }
 
     /// Returns the name of a replica's region.
-    pub fn name(&self, server: usize) -> &str {
+    pub fn region_name(&self, server: usize) -> &str {
         &self.matrix.regions()[self.servers[server]].name
     }
 
     /// Returns the name of the region of the reader's client.
-    pub fn own_name(&self) -> &str {
+    pub fn own_region_name(&self) -> &str {
         &self.matrix.regions()[self.clients[self.from]].name
     }
 
@@ -320,7 +325,7 @@ impl Sites {
     }
 
     /// Returns the one-way delay between the two clients that are farthest apart.
-    pub fn users_apart(&self) -> Time {
+    pub fn max_client_delay(&self) -> Time {
         let ways = self.clients.iter().flat_map(|a| self.clients.iter().map(move |b| (*a, *b)));
         let delays = ways.map(|(a, b)| Time::us(self.matrix.one_way(a, b).as_us()));
         delays.max().unwrap_or(Time::ZERO)
@@ -328,15 +333,15 @@ impl Sites {
 
     /// Returns the same placement with messages travelling at the speed of light in fibre, if all
     /// regions have coordinates.
-    pub fn at_light(&self) -> Option<Self> {
-        Some(Self { matrix: self.matrix.floors(Medium::Fibre)?, ..self.clone() })
+    pub fn at_light_speed(&self) -> Option<Self> {
+        Some(Self { matrix: self.matrix.at_light_speed(Medium::Fibre)?, ..self.clone() })
     }
 
     /// Returns the round-trip time of light in fibre between the reader's client and the leader, if
     /// both regions have coordinates.
-    pub fn light(&self) -> Option<Time> {
+    pub fn light_round_trip(&self) -> Option<Time> {
         let (from, leader) = (self.clients[self.from], self.servers[self.leader]);
-        let one_way = self.matrix.floor(from, leader, Medium::Fibre)?;
+        let one_way = self.matrix.min_delay(from, leader, Medium::Fibre)?;
         Some(Time::us(one_way.rtt().as_us()))
     }
 
@@ -356,15 +361,15 @@ impl Sites {
     pub fn describe(&self, target: &Target) -> Option<String> {
         let region = self.region(target)?;
         let far = self.matrix.round_trip(self.clients[self.from], region).as_us();
-        let (far, from) = (number::duration(far), self.own_name());
+        let (far, from) = (number::duration(far), self.own_region_name());
         Some(format!("{}: {far} from {from} and back", self.matrix.regions()[region].name))
     }
 
     /// Returns the actions for a region.
-    pub fn menu(&self, target: &Target) -> Vec<Choice> {
+    pub fn menu(&self, target: &Target) -> Vec<MenuItem> {
         let Some(region) = self.region(target) else { return Vec::new() };
         let Region { id, name, .. } = &self.matrix.regions()[region];
-        let offer = |query, label| Choice::offered(Action::Set(query), label);
+        let offer = |query, label| MenuItem::in_menu(Action::Set(query), label);
         let mut choices = Vec::new();
         let server = self.servers.iter().position(|server| *server == region);
         if server.is_some_and(|server| server != self.leader) {
@@ -394,7 +399,7 @@ impl Sites {
     }
 }
 
-impl Travel for Sites {
+impl NetworkModel for Sites {
     fn latency(&self) -> Time {
         self.diameter() / 2
     }
@@ -439,9 +444,9 @@ mod tests {
     fn taken(texts: &[(usize, &str)], spread: Spread) -> (Regions, Vec<String>) {
         let mut regions = Regions::default();
         for (index, text) in texts {
-            regions.take(*index, text).expect("it can be read");
+            regions.parse_text(*index, text).expect("it can be read");
         }
-        let issues = regions.settle(spread, Ratio::ZERO, Users::Beside);
+        let issues = regions.normalize(spread, Ratio::ZERO, ClientPlacement::Beside);
         (regions, issues.into_iter().map(|issue| issue.message).collect())
     }
 
@@ -449,7 +454,10 @@ mod tests {
     fn regions_are_named_in_a_link_only_where_they_are_not_the_usual_ones() {
         let (regions, issues) = taken(&[], Spread::Planet);
         assert_eq!((regions.text(1), issues.len()), (None, 0));
-        assert_eq!((regions.sites.name(0), regions.sites.name(2)), ("Virginia", "Singapore"));
+        assert_eq!(
+            (regions.sites.region_name(0), regions.sites.region_name(2)),
+            ("Virginia", "Singapore")
+        );
         let (regions, _) = taken(&[(1, "tyo.syd.fra"), (2, "syd"), (3, "fra")], Spread::Planet);
         let texts = [1, 2, 3].map(|index| regions.text(index).unwrap_or_default());
         assert_eq!(texts, ["tyo.syd.fra", "syd", ""]);
@@ -470,7 +478,7 @@ mod tests {
         let mut regions = Regions::default();
         let said = regions.paste("\tOslo\tRome\nOslo\t1\t41\nRome\t41\t1").expect("a matrix");
         assert_eq!(said, "Regions taken: 2.");
-        regions.settle(Spread::Own, Ratio::ZERO, Users::Beside);
+        regions.normalize(Spread::Own, Ratio::ZERO, ClientPlacement::Beside);
         assert_eq!(regions.sites.diameter(), Time::ms(41));
         let text = regions.text(0).expect("it fits into a link");
         let (again, _) = taken(&[(0, &text)], Spread::Own);

@@ -1,20 +1,20 @@
 //! The interventions that menus offer for a process or a link of a simulated system.
 
-use super::words;
+use super::text;
 use figure::ServerPair;
-use figure::action::{Action, Choice};
+use figure::action::{Action, MenuItem};
 use machine::{Machine, NodeId};
-use sim::{Intervention, Names, World};
+use sim::{Intervention, NodeNames, World};
 
 /// Finds a process by its name.
-pub fn process_named(names: Names, name: &str) -> Option<NodeId> {
+pub fn process_named(names: NodeNames, name: &str) -> Option<NodeId> {
     (0..names.nodes).map(NodeId).find(|node| names.name(*node) == name)
 }
 
 /// Returns the menu entry for an intervention.
-pub fn offer(names: Names, what: &Intervention) -> Choice {
-    let label = words::capital(&words::intervention(names, what));
-    Choice::offered(Action::Intervene(names.write(what)), label)
+pub fn offer(names: NodeNames, what: &Intervention) -> MenuItem {
+    let label = text::capitalize(&text::intervention(names, what));
+    MenuItem::in_menu(Action::Intervene(names.write(what)), label)
 }
 
 /// Returns the interventions that apply to a process in its current state.
@@ -27,11 +27,16 @@ pub fn of_process<M: Machine>(world: &World<M>, node: NodeId) -> [Intervention; 
 }
 
 /// Returns the interventions that apply to the link between two servers.
-pub fn of_link<M: Machine>(world: &World<M>, names: Names, pair: ServerPair) -> Vec<Intervention> {
+pub fn of_link<M: Machine>(
+    world: &World<M>,
+    names: NodeNames,
+    pair: ServerPair,
+) -> Vec<Intervention> {
     let Some((a, b)) = pair.among(names.servers) else {
         return Vec::new();
     };
-    let (forth, back) = (world.cuts().cut(a, b), world.cuts().cut(b, a));
+    let (forth, back) =
+        (world.blocked_links().is_blocked(a, b), world.blocked_links().is_blocked(b, a));
     let choices = [
         (!forth || !back, Intervention::CutLink(a, b)),
         (!forth, Intervention::CutOneWay(a, b)),

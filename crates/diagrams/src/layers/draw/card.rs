@@ -1,19 +1,19 @@
 //! The card for the current node: its assumptions, statement, source and links.
 
-use super::{Map, ROW, button, chip, chip_width};
+use super::{MapView, ROW, button, chip, chip_width};
+use crate::layers::route::{applies, assumptions};
 use crate::layers::target::LayersTarget;
-use crate::layers::way::{applies, assumptions};
 use chapter::layers::Relation;
 use scene::metrics::{text_width, wrap};
-use scene::{Lettering, Point, Rect, Scene};
+use scene::{Point, Rect, Scene, TextStyle};
 
 /// A layout that places boxes from left to right and wraps them into rows.
-struct Flow {
+struct FlowLayout {
     area: Rect,
     last: Rect,
 }
 
-impl Flow {
+impl FlowLayout {
     /// The next box, unless the area is full.
     fn next(&mut self, w: f32, h: f32) -> Option<Rect> {
         let (area, last) = (self.area, self.last);
@@ -26,20 +26,20 @@ impl Flow {
         (self.last.bottom() <= area.bottom()).then_some(self.last)
     }
 
-    fn text(&mut self, scene: &mut Scene, text: String, (w, h): (f32, f32), lettering: Lettering) {
+    fn text(&mut self, scene: &mut Scene, text: String, (w, h): (f32, f32), lettering: TextStyle) {
         if let Some(cell) = self.next(w, h) {
             scene.text_middle(Point::new(cell.x, cell.center().y), text, lettering);
         }
     }
 }
 
-impl Map<'_> {
+impl MapView<'_> {
     /// Draws the card of the present place. If it stands `alone`, its edges are buttons.
     pub(super) fn draw_card(&self, scene: &mut Scene, area: Rect, alone: bool) {
         let (place, area) = (self.way.at(self.now), area.inset(3.0, 0.0));
-        let mut flow = Flow { area, last: Rect { h: 0.0, ..area } };
+        let mut flow = FlowLayout { area, last: Rect { h: 0.0, ..area } };
         let (plain, gone) = (
-            Lettering::new(13.0),
+            TextStyle::new(13.0),
             if applies(self.params, place) { "" } else { ": does not apply" },
         );
         let title = format!("{}, {}{gone}", place.name, place.kind);

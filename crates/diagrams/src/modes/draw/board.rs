@@ -4,18 +4,18 @@
 //! its mode.
 
 use super::bar;
-use crate::kit::cluster::{Stage, server};
-use crate::kit::parts::signs::kept;
-use crate::modes::diagram::{Operation, long};
+use crate::kit::cluster::{DrawContext, server};
+use crate::kit::parts::symbols::check_or_cross;
+use crate::modes::diagram::{OperatingModes, long};
 use crate::modes::target::ModesTarget;
 use figure::{RunTarget, ServerPair};
 use machine::{NodeId, Time};
 use protocols::store::{client, modes};
-use scene::{Hit, Lettering, Point, Rect, Scene, Style, Token};
+use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token};
 
 /// The width of the columns of quorum and mode together.
 const STATUS: f32 = 132.0;
-const SMALL: Lettering = Lettering::new(11.5);
+const SMALL: TextStyle = TextStyle::new(11.5);
 
 /// A gauge that empties as evidence ages; dashed and red once it has expired.
 pub fn gauge(scene: &mut Scene, rect: Rect, left: f32) {
@@ -25,7 +25,7 @@ pub fn gauge(scene: &mut Scene, rect: Rect, left: f32) {
 }
 
 /// Draws a row for each replica.
-pub fn draw(stage: &Stage<'_, Operation>, area: Rect, scene: &mut Scene) {
+pub fn draw(stage: &DrawContext<'_, OperatingModes>, area: Rect, scene: &mut Scene) {
     scene.heading(area, "FRESHNESS OF NEWS, QUORUM, MODE");
     let count = stage.params.replicas as u8;
     let (width, height) =
@@ -47,7 +47,7 @@ pub fn draw(stage: &Stage<'_, Operation>, area: Rect, scene: &mut Scene) {
 }
 
 fn draw_news(
-    stage: &Stage<'_, Operation>,
+    stage: &DrawContext<'_, OperatingModes>,
     (me, of): (NodeId, NodeId),
     rect: Rect,
     scene: &mut Scene,
@@ -57,16 +57,18 @@ fn draw_news(
     let left = ends.map_or(Time::ZERO, |ends| ends.saturating_sub(world.now()));
     gauge(scene, rect, left.as_us() as f32 / stage.params.patience.as_us() as f32);
     let words = format!("{me} trusts its last news of {of} for {} more", long(left));
-    scene.add_hit(Hit::pointer(ModesTarget::News(ServerPair(me, of)), words, rect).sign("news"));
+    scene.add_hit(
+        Hit::pointer_only(ModesTarget::News(ServerPair(me, of)), words, rect).symbol("news"),
+    );
 }
 
-fn draw_status(stage: &Stage<'_, Operation>, me: NodeId, at: Point, scene: &mut Scene) {
+fn draw_status(stage: &DrawContext<'_, OperatingModes>, me: NodeId, at: Point, scene: &mut Scene) {
     let Some(state) = server(stage.run.playhead(), me) else {
         return scene.text_middle(at, "down", SMALL);
     };
     let (heard, all, mode) =
-        (state.heard().len() as u64, stage.params.replicas, state.mode().name());
-    kept(scene, at.offset(6.0, 0.0), 2 * heard > all);
+        (state.reachable().len() as u64, stage.params.replicas, state.mode().name());
+    check_or_cross(scene, at.offset(6.0, 0.0), 2 * heard > all);
     scene.text_middle(at.offset(18.0, 0.0), format!("{heard}/{all}"), SMALL);
     bar(scene, Rect::around(at.offset(60.0, 0.0), 6.0, 6.0), state.mode() as usize, false);
     scene.text_middle(at.offset(72.0, 0.0), mode, SMALL);
@@ -77,6 +79,6 @@ fn draw_status(stage: &Stage<'_, Operation>, me: NodeId, at: Point, scene: &mut 
             format!("{me} hears {heard} of {all}: {mode}"),
             place,
         )
-        .sign(mode),
+        .symbol(mode),
     );
 }

@@ -1,17 +1,17 @@
 //! Draws the modes as a state diagram, with the replicas that are currently in each mode.
 
-use super::{NAMES, Span, bar};
-use crate::kit::parts::signs::arrow;
+use super::{ModePeriod, NAMES, bar};
+use crate::kit::parts::symbols::arrow;
 use crate::modes::target::ModesTarget;
 use machine::{NodeSet, Time};
 use scene::metrics::ellipsize;
-use scene::{Hit, Lettering, Point, Rect, Scene, Style, Token};
+use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token};
 
 /// The height that it needs.
 pub const HEIGHT: f32 = 152.0;
 
 /// Draws it into `area`: target and minority above, recovery and floor below.
-pub fn draw(spans: &[Span], now: Time, area: Rect, scene: &mut Scene) {
+pub fn draw(spans: &[ModePeriod], now: Time, area: Rect, scene: &mut Scene) {
     scene.heading(area, "WHO IS IN WHICH MODE");
     let (w, h) = ((area.w * 0.28).round(), 34.0);
     let (left, right) = (area.x + 16.0, area.right() - 16.0 - w);
@@ -35,7 +35,7 @@ pub fn draw(spans: &[Span], now: Time, area: Rect, scene: &mut Scene) {
     ] {
         arrow(scene, Point::new(x, y), Point::new(to_x, to_y));
     }
-    let (small, between) = (Lettering::new(11.0).muted(), under.midpoint(low) + 4.0);
+    let (small, between) = (TextStyle::new(11.0).muted(), under.midpoint(low) + 4.0);
     scene.text(Point::new(area.center().x, top + 7.0), "hears no majority", small.middle());
     scene.text(Point::new(area.center().x, low + 23.0), "hears a majority", small.middle());
     scene.text(Point::new(left + 14.0, between), "hysteresis over", small);
@@ -43,7 +43,7 @@ pub fn draw(spans: &[Span], now: Time, area: Rect, scene: &mut Scene) {
 }
 
 fn draw_mode(scene: &mut Scene, rect: Rect, mode: usize, who: NodeSet) {
-    let (name, plain) = (NAMES[mode], Lettering::new(11.0));
+    let (name, plain) = (NAMES[mode], TextStyle::new(11.0));
     let (outline, who) = match who.is_empty() {
         true => (Style::stroke(Token::Line, 1.25), "nobody".to_owned()),
         false => (Style::stroke(Token::Ink, 2.0), who.to_string()),
@@ -56,6 +56,7 @@ fn draw_mode(scene: &mut Scene, rect: Rect, mode: usize, who: NodeSet) {
         ellipsize(&who, plain.font, rect.w - 20.0),
         plain.muted(),
     );
-    scene
-        .add_hit(Hit::pointer(ModesTarget::State(name), format!("{name}: {who}"), rect).sign(name));
+    scene.add_hit(
+        Hit::pointer_only(ModesTarget::State(name), format!("{name}: {who}"), rect).symbol(name),
+    );
 }

@@ -3,7 +3,7 @@
 use super::Picture;
 use crate::partitions::belief::{half_life, up_after};
 use crate::partitions::target::DetectorTarget;
-use scene::chart::{Axis, Lines, Sample, Series, Trace, short};
+use scene::chart::{Axis, LineChart, Sample, Series, SeriesStyle, format_short};
 use scene::{Rect, Scene, Shape, Token, number};
 
 /// Beats that are drawn.
@@ -20,7 +20,10 @@ pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
         token,
         samples: (0..=BEATS)
             .map(|beats| Sample {
-                label: format!("up with {} % after {beats} missed", short(100.0 * value(beats))),
+                label: format!(
+                    "up with {} % after {beats} missed",
+                    format_short(100.0 * value(beats))
+                ),
                 target: DetectorTarget::Belief(beats).into(),
                 ..Sample::at(f64::from(beats), 100.0 * value(beats))
             })
@@ -30,12 +33,12 @@ pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
     let series = [
         curve(
             format!("Bayes, {} % lost", share((loss * 1e6) as u64)),
-            (Trace::Points, Shape::Circle, Token::Blue),
+            (SeriesStyle::Points, Shape::Circle, Token::Blue),
             &|beats| up_after(up, loss, beats),
         ),
         curve(
             "halved each half beat, as is often said".to_owned(),
-            (Trace::Expected, Shape::Diamond, Token::Gray),
+            (SeriesStyle::Expected, Shape::Diamond, Token::Gray),
             &half_life,
         ),
     ];
@@ -43,7 +46,7 @@ pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
     let y = Axis::linear("chance that the other is up, %", (0.0, 100.0), 5);
     let note =
         format!("up with {} % before; no process can see the truth", share(params.prior.into()));
-    let chart = Lines { x: &x, y: &y, note: &note, series: &series, rules: &[] };
+    let chart = LineChart { x: &x, y: &y, note: &note, series: &series, rules: &[] };
     chart.draw_beside_a_table(
         scene,
         Rect::new(area.x + 14.0, area.y + 12.0, area.w - 28.0, area.h - 22.0),

@@ -2,15 +2,15 @@
 
 use super::Picture;
 use crate::partitions::cluster::Msg;
+use crate::partitions::ground_truth::{self, LinkState};
 use crate::partitions::target::DetectorTarget;
-use crate::partitions::truth::{self, Line};
 use figure::{RunTarget, ServerPair};
 use machine::NodeId;
-use protocols::detector::watch;
+use protocols::detector::monitor;
 use protocols::store::raft::Role;
 use scene::layout::{Ring, ring};
 use scene::metrics::text_width;
-use scene::{Hit, Lettering, Point, Rect, Scene, Shape, Style, Token};
+use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token};
 
 /// How far the two directions of a link are apart.
 const APART: f32 = 3.0;
@@ -20,19 +20,19 @@ pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
     scene.heading(area, "CLUSTER (NUMBER: HOW MANY SUSPECT IT)");
     let field = Rect { y: area.y + 38.0, h: area.h - 72.0, ..area };
     let nodes = picture.params.nodes as usize;
-    let board = Board { picture, ring: ring(field.inset(44.0, 14.0), nodes) };
+    let board = ClusterView { picture, ring: ring(field.inset(44.0, 14.0), nodes) };
     board.links(scene);
     board.messages(scene);
     board.nodes(scene);
     kinds(picture, area, scene);
 }
 
-struct Board<'a> {
+struct ClusterView<'a> {
     picture: &'a Picture<'a>,
     ring: Ring,
 }
 
-impl Board<'_> {
+impl ClusterView<'_> {
     fn at(&self, node: NodeId) -> Point {
         self.ring.places[node.index()].at
     }
@@ -68,7 +68,8 @@ impl Board<'_> {
             let label = format!("Link {a} to {b}: {}, back: {}", forth.word(), back.word());
             // The worse direction is what one looks for.
             let sign = if forth as u8 > back as u8 { forth } else { back }.sign();
-            let hit = Hit::pointer(RunTarget::Link(ServerPair(a, b)), label, rect).sign(sign);
+            let hit =
+                Hit::pointer_only(RunTarget::Link(ServerPair(a, b)), label, rect).symbol(sign);
             let reach = self.ring.radius + 2.0;
             scene.add_hit(hit.along(from.toward(to, reach), to.toward(from, reach)));
         }
@@ -76,7 +77,7 @@ impl Board<'_> {
 
     fn messages(&self, scene: &mut Scene) {
         let now = self.picture.now();
-        for flight in self.picture.run.playhead().flights() {
+        for flight in self.picture.run.playhead().in_flight_messages() {
             let (from, to) = self.ends((flight.from, flight.to));
             let way = flight.due.saturating_sub(flight.sent).as_us().max(1) as f32;
             let gone = now.saturating_sub(flight.sent).as_us() as f32 / way;
@@ -86,7 +87,8 @@ impl Board<'_> {
             scene.mark(at, shape, size, style);
             let label = format!("Message of {} to {}", flight.from, flight.to);
             let target = RunTarget::Message(flight.id.0);
-            scene.add_hit(Hit::pointer(target, label, Rect::around(at, 4.0, 4.0)).sign(sign));
+            scene
+                .add_hit(Hit::pointer_only(target, label, Rect::around(at, 4.0, 4.0)).symbol(sign));
         }
     }
 
@@ -99,9 +101,9 @@ impl Board<'_> {
             let (crashed, paused) = (down.contains(node), world.paused(node));
             let server = world.state(node).and_then(|state| state.server());
             let role = server.map(protocols::store::raft::State::role);
-            let disc = Disc { crashed, paused, role };
+            let disc = ProcessMarker { crashed, paused, role };
             disc.draw(scene, place.at, radius);
-            let lettering = Lettering::new(14.0).bold().middle();
+            let lettering = TextStyle::new(14.0).bold().middle();
             let lettering = if crashed { lettering.muted() } else { lettering };
             scene.text_middle(place.at, node.to_string(), lettering);
             let by = suspects
@@ -112,12 +114,12 @@ impl Board<'_> {
             if by > 0 {
                 let at = place.at.offset(radius * 0.8, -radius * 0.8);
                 badge(scene, at, by);
-                let hit = Hit::pointer(
+                let hit = Hit::pointer_only(
                     RunTarget::Process(&node.to_string()),
                     format!("{by} suspect {node}"),
                     Rect::around(at, 8.0, 8.0),
                 );
-                scene.add_hit(hit.sign("suspected"));
+                scene.add_hit(hit.symbol("suspected"));
             }
             let term = server.map_or_else(String::new, |server| {
                 let word = match server.role() {
@@ -137,7 +139,7 @@ impl Board<'_> {
             let label = format!("{node}, {state}, suspected by {by}{term}");
             let rect = Rect::around(place.at, radius.max(14.0), radius.max(14.0));
             scene.add_hit(
-                Hit::new(RunTarget::Process(&node.to_string()), label, rect).sign(disc.sign()),
+                Hit::new(RunTarget::Process(&node.to_string()), label, rect).symbol(disc.sign()),
             );
         }
     }
@@ -145,7 +147,7 @@ impl Board<'_> {
 
 /// The appearance of a process.
 #[derive(Clone, Copy)]
-pub struct Disc {
+pub struct ProcessMarker {
     /// True if the process has crashed.
     pub crashed: bool,
     /// True if the process is paused.
@@ -154,7 +156,7 @@ pub struct Disc {
     pub role: Option<Role>,
 }
 
-impl Disc {
+impl ProcessMarker {
     /// Of a process that is up.
     pub const UP: Self = Self { crashed: false, paused: false, role: None };
 
@@ -193,22 +195,22 @@ impl Disc {
 /// How many suspect a process.
 pub fn badge(scene: &mut Scene, at: Point, count: usize) {
     scene.circle(at, 8.0, Style::fill(Token::Ink));
-    let lettering = Lettering::new(11.0).bold().middle().token(Token::Surface);
+    let lettering = TextStyle::new(11.0).bold().middle().token(Token::Surface);
     scene.text_middle(at, count.to_string(), lettering);
 }
 
 /// One direction of a link.
-pub fn link(scene: &mut Scene, (from, to): (Point, Point), line: Line) {
+pub fn link(scene: &mut Scene, (from, to): (Point, Point), line: LinkState) {
     let (token, style) = match line {
-        Line::Good => (Token::Line, crate::kit::lanes::HAIR),
-        Line::Poor => (Token::Yellow, Style::stroke(Token::Muted, 1.25).dashed()),
-        Line::Resting => (Token::Orange, Style::stroke(Token::Orange, 1.25).dashed()),
-        Line::Dead => (Token::Red, Style::stroke(Token::Red, 1.5).dotted()),
+        LinkState::Good => (Token::Line, crate::kit::lanes::HAIR),
+        LinkState::Poor => (Token::Yellow, Style::stroke(Token::Muted, 1.25).dashed()),
+        LinkState::Resting => (Token::Orange, Style::stroke(Token::Orange, 1.25).dashed()),
+        LinkState::Dead => (Token::Red, Style::stroke(Token::Red, 1.5).dotted()),
     };
-    if line == Line::Poor {
+    if line == LinkState::Poor {
         scene.line(from, to, Style::stroke(Token::Yellow, 4.0));
     }
-    if line == Line::Dead {
+    if line == LinkState::Dead {
         // The sender's half is there; the gap is in the middle.
         let middle = from.lerp(to, 0.5);
         scene.line(from, middle.toward(from, 5.0), style);
@@ -221,19 +223,19 @@ pub fn link(scene: &mut Scene, (from, to): (Point, Point), line: Line) {
 }
 
 /// The appearance of a kind of message: its legend symbol id, shape, size and style.
-pub type Kind = (&'static str, Shape, f32, Style);
+pub type MessageStyle = (&'static str, Shape, f32, Style);
 
 /// A heartbeat.
-pub const HEARTBEAT: Kind = ("heartbeat", Shape::Circle, 2.5, Style::fill(Token::Ink));
+pub const HEARTBEAT: MessageStyle = ("heartbeat", Shape::Circle, 2.5, Style::fill(Token::Ink));
 /// SWIM's messages.
-pub const PROBE: Kind = ("probe", Shape::Diamond, 3.0, Style::fill(Token::Cyan));
+pub const PROBE: MessageStyle = ("probe", Shape::Diamond, 3.0, Style::fill(Token::Cyan));
 /// Raft's messages.
-pub const RAFT: Kind = ("raft", Shape::Square, 3.0, Style::fill(Token::Blue));
+pub const RAFT: MessageStyle = ("raft", Shape::Square, 3.0, Style::fill(Token::Blue));
 
 /// The kind of a message.
-pub fn kind(msg: &Msg) -> Kind {
+pub fn kind(msg: &Msg) -> MessageStyle {
     match msg {
-        Msg::Watch(watch::Msg::Swim(_)) => PROBE,
+        Msg::Watch(monitor::Msg::Swim(_)) => PROBE,
         Msg::Watch(_) => HEARTBEAT,
         Msg::Raft(_) => RAFT,
     }
@@ -241,18 +243,19 @@ pub fn kind(msg: &Msg) -> Kind {
 
 /// The five names in the chapter's order, and which of them the switches amount to.
 fn kinds(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
-    let (now, kind) = (picture.now(), truth::Kind::of(picture.params));
+    let (now, kind) = (picture.now(), ground_truth::FaultKind::of(picture.params));
     let on = picture.params.in_trouble() && picture.params.trouble().contains(&now);
-    let present = if on { kind } else { truth::Kind::Healthy };
-    let lettering = Lettering::new(11.0);
-    let widths = truth::Kind::ALL.map(|one| text_width(one.label(), lettering.bold().font) + 16.0);
+    let present = if on { kind } else { ground_truth::FaultKind::Healthy };
+    let lettering = TextStyle::new(11.0);
+    let widths = ground_truth::FaultKind::ALL
+        .map(|one| text_width(one.label(), lettering.bold().font) + 16.0);
     let room = area.w - 24.0;
     let gap = (room - widths.iter().sum::<f32>()) / 5.0;
     // Where they do not fit side by side, the last two have a line of their own.
     let (first, gap) = if gap < 6.0 { (3, 14.0) } else { (5, gap) };
     let start = Point::new(area.x + 18.0, area.bottom() - 16.0);
     let (mut x, mut y) = (start.x, if first == 3 { start.y - 21.0 } else { start.y });
-    for (at, (one, width)) in truth::Kind::ALL.into_iter().zip(widths).enumerate() {
+    for (at, (one, width)) in ground_truth::FaultKind::ALL.into_iter().zip(widths).enumerate() {
         if at == first {
             (x, y) = (start.x, start.y);
         }
@@ -271,7 +274,7 @@ fn kinds(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
         let lettering = if here { lettering.bold() } else { lettering.muted() };
         scene.text_middle(at.offset(9.0, 0.0), one.label(), lettering);
         let rect = Rect::new(at.x - 8.0, y - 10.0, width + 6.0, 20.0);
-        scene.add_hit(Hit::pointer(DetectorTarget::Fault(one.label()), one.label(), rect));
+        scene.add_hit(Hit::pointer_only(DetectorTarget::Fault(one.label()), one.label(), rect));
         x += width + gap;
     }
 }

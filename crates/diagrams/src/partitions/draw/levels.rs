@@ -4,17 +4,17 @@
 //! and the periods in which each detector suspected the other process.
 
 use super::{Picture, look};
-use crate::partitions::record::Levels;
+use crate::partitions::ground_truth::LinkState;
+use crate::partitions::record::SuspicionLevels;
 use crate::partitions::run;
 use crate::partitions::target::DetectorTarget;
-use crate::partitions::truth::Line;
-use crate::partitions::words;
+use crate::partitions::text;
 use check::analysis::quality;
 use figure::ServerPair;
 use machine::Time;
 use protocols::detector::estimate::Method;
-use scene::chart::{Axis, Lines, Rule, Sample, Series, Trace};
-use scene::{Hit, Lettering, Point, Rect, Scene, Style, Token};
+use scene::chart::{Axis, LineChart, Rule, Sample, Series, SeriesStyle};
+use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token};
 use std::ops::Range;
 
 /// The highest level that is drawn, in percent of the threshold.
@@ -43,7 +43,7 @@ pub fn draw(picture: &Picture<'_>, area: Rect, zoom: f32, scene: &mut Scene) {
         series.iter_mut().for_each(|one| one.name.clear());
     }
     let rules = [Rule::Level(100.0, String::new()), Rule::Moment(now.as_s_f64(), String::new())];
-    let chart = Lines { x: &x, y: &y, note: "", series: &series, rules: &rules };
+    let chart = LineChart { x: &x, y: &y, note: "", series: &series, rules: &rules };
     chart.draw_beside_a_table(scene, rect);
     let rows = Rows { picture, chart: &chart, rect, from };
     rows.truth(scene);
@@ -61,11 +61,11 @@ fn curve(picture: &Picture<'_>, method: Method, window: &Range<Time>) -> Series 
     let part = |share: u64| Time::us((window.end - window.start).as_us() / share);
     let shown = thin(&levels[first..last], method as usize, part(COLUMNS));
     let percent = |place: usize| {
-        let levels: Option<&&Levels> = shown.get(place);
+        let levels: Option<&&SuspicionLevels> = shown.get(place);
         levels.map_or(0.0, |levels| f64::from(levels.of[method as usize]) / 10.0)
     };
     let mut samples: Vec<Sample> = Vec::new();
-    let (mut free, words) = (Time::ZERO, words::method(method));
+    let (mut free, words) = (Time::ZERO, text::method(method));
     let gap = part(COLUMNS / 2) + picture.params.beat / 2;
     for (place, here) in shown.iter().enumerate() {
         let before = place.wrapping_sub(1);
@@ -84,12 +84,18 @@ fn curve(picture: &Picture<'_>, method: Method, window: &Range<Time>) -> Series 
         samples.push(sample);
     }
     let (shape, token) = look(method);
-    Series { name: words::short(method).to_owned(), trace: Trace::Curve, shape, token, samples }
+    Series {
+        name: text::short(method).to_owned(),
+        trace: SeriesStyle::Curve,
+        shape,
+        token,
+        samples,
+    }
 }
 
 /// Of every stretch of time its lowest and its highest level, in their order.
-fn thin(levels: &[Levels], method: usize, column: Time) -> Vec<&Levels> {
-    let mut out: Vec<&Levels> = Vec::new();
+fn thin(levels: &[SuspicionLevels], method: usize, column: Time) -> Vec<&SuspicionLevels> {
+    let mut out: Vec<&SuspicionLevels> = Vec::new();
     for part in
         levels.chunk_by(|a, b| a.at.as_us() / column.as_us() == b.at.as_us() / column.as_us())
     {
@@ -104,12 +110,12 @@ fn thin(levels: &[Levels], method: usize, column: Time) -> Vec<&Levels> {
 }
 
 /// The state of a link, in the row that shows it over time.
-pub fn over_time(line: Line) -> Style {
+pub fn over_time(line: LinkState) -> Style {
     match line {
-        Line::Good => Style::fill(Token::Green).alpha(90),
-        Line::Poor => Style::fill(Token::Yellow).outlined(Token::Ink, 1.0),
-        Line::Resting => Style::fill(Token::Orange).alpha(60),
-        Line::Dead => Style::fill(Token::Red),
+        LinkState::Good => Style::fill(Token::Green).alpha(90),
+        LinkState::Poor => Style::fill(Token::Yellow).outlined(Token::Ink, 1.0),
+        LinkState::Resting => Style::fill(Token::Orange).alpha(60),
+        LinkState::Dead => Style::fill(Token::Red),
     }
 }
 
@@ -122,7 +128,7 @@ pub fn suspicion(scene: &mut Scene, rect: Rect, token: Token) {
 /// The rows below the chart, which share its time axis.
 struct Rows<'a> {
     picture: &'a Picture<'a>,
-    chart: &'a Lines<'a>,
+    chart: &'a LineChart<'a>,
     rect: Rect,
     from: Time,
 }
@@ -143,7 +149,7 @@ impl Rows<'_> {
     fn truth(&self, scene: &mut Scene) {
         let ((by, of), now) = (self.picture.params.pair(), self.picture.now());
         let (bar, truth) = (self.bar(0), self.picture.truth);
-        let name = Lettering::new(11.0).end().muted();
+        let name = TextStyle::new(11.0).end().muted();
         let name_at = Point::new(bar.x - 10.0, bar.center().y);
         scene.text_middle(name_at, format!("link {of} to {by}"), name);
         let state = |at| (truth.line((of, by), at), truth.down(at).contains(of));
@@ -162,8 +168,8 @@ impl Rows<'_> {
         }
         let label = format!("The way from {of} to {by}, over time");
         scene.add_hit(
-            Hit::pointer(DetectorTarget::Connectivity(ServerPair(by, of)), label, bar)
-                .sign("state"),
+            Hit::pointer_only(DetectorTarget::Connectivity(ServerPair(by, of)), label, bar)
+                .symbol("state"),
         );
     }
 
@@ -183,13 +189,14 @@ impl Rows<'_> {
                 if right { (Token::Gray, "rightly") } else { (Token::Red, "wrongly") };
             let rect = Rect::new(self.x(at), bar.y, self.x(until) - self.x(at), bar.h);
             suspicion(scene, rect, token);
-            let label = format!("{}: {by} suspects {of} from {at} s on", words::method(method));
+            let label = format!("{}: {by} suspects {of} from {at} s on", text::method(method));
             scene.add_hit(
-                Hit::pointer(DetectorTarget::Detector(method as usize), label, rect).sign(sign),
+                Hit::pointer_only(DetectorTarget::Detector(method as usize), label, rect)
+                    .symbol(sign),
             );
         }
-        let verb = if quality::suspected(&outputs, now) { "suspects" } else { "trusts" };
-        let label = format!("{}: {by} {verb} {of}", words::method(method));
+        let verb = if quality::is_suspected_at(&outputs, now) { "suspects" } else { "trusts" };
+        let label = format!("{}: {by} {verb} {of}", text::method(method));
         let x = bar.x - INDENT - 36.0;
         let whole = Rect::new(x, bar.y - 2.0, self.rect.right() - x, ROW - 1.0);
         scene.add_hit(Hit::new(DetectorTarget::Detector(method as usize), label, whole));
@@ -199,10 +206,10 @@ impl Rows<'_> {
     fn head(&self, bar: Rect, method: Method, scene: &mut Scene) {
         let looked = method == self.picture.params.method();
         let (shape, token) = look(method);
-        let lettering = Lettering::new(11.5).end();
+        let lettering = TextStyle::new(11.5).end();
         let lettering = if looked { lettering.bold() } else { lettering };
         let middle = Point::new(bar.x - 10.0, bar.center().y);
-        scene.text_middle(middle.offset(-12.0, 0.0), words::short(method), lettering);
+        scene.text_middle(middle.offset(-12.0, 0.0), text::short(method), lettering);
         let style = match shape {
             scene::Shape::Check => Style::stroke(token, 2.0),
             _ => Style::fill(token),

@@ -1,16 +1,16 @@
 //! Draws the matrix of which process suspects which, with a last row for their actual state.
 
 use super::{Picture, glyph};
+use crate::partitions::ground_truth::{DetectionOutcome, LinkState};
 use crate::partitions::target::DetectorTarget;
-use crate::partitions::truth::{Line, Worth};
-use crate::partitions::words;
+use crate::partitions::text;
 use figure::{RunTarget, ServerPair};
 use machine::{NodeId, NodeSet};
-use scene::{Hit, Lettering, Point, Rect, Scene, Shape, Style, Token, metrics};
+use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token, metrics};
 
 /// Draws the matrix into `area`.
 pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
-    let method = words::method(picture.params.method()).to_uppercase();
+    let method = text::method(picture.params.method()).to_uppercase();
     scene.heading(area, &format!("WHO SUSPECTS WHOM: {method}"));
     let nodes = picture.params.nodes as usize;
     let (cells, top) = (nodes as f32, area.y + 54.0);
@@ -46,7 +46,7 @@ impl Grid<'_> {
     }
 
     fn heads(&self, scene: &mut Scene) {
-        let lettering = Lettering::new(12.0).bold().middle();
+        let lettering = TextStyle::new(12.0).bold().middle();
         for index in 0..self.picture.params.nodes as usize {
             let name = NodeId(index as u8).to_string();
             let above = self.cell(0, index).center().offset(0.0, -self.side / 2.0 - 9.0);
@@ -55,10 +55,10 @@ impl Grid<'_> {
             scene.text_middle(left, name, lettering);
         }
         let at = self.cell(0, 0).center().offset(-self.side / 2.0 - 22.0, 0.0);
-        scene.text_middle(at, "watcher", Lettering::new(11.0).end().muted());
+        scene.text_middle(at, "watcher", TextStyle::new(11.0).end().muted());
         let last = self.picture.params.nodes as usize - 1;
         let at = self.cell(0, last).center().offset(self.side / 2.0, -self.side / 2.0 - 9.0);
-        scene.text_middle(at, "watched", Lettering::new(11.0).muted());
+        scene.text_middle(at, "watched", TextStyle::new(11.0).muted());
     }
 
     fn cells(&self, scene: &mut Scene) {
@@ -72,7 +72,7 @@ impl Grid<'_> {
                 continue;
             }
             let line = self.picture.truth.line((o, b), now);
-            let worth = Worth::of(suspects[by].contains(o), down.contains(o), line);
+            let worth = DetectionOutcome::of(suspects[by].contains(o), down.contains(o), line);
             if down.contains(b) {
                 scene.line(
                     Point::new(rect.x, rect.bottom()),
@@ -91,9 +91,9 @@ impl Grid<'_> {
             let label = format!("{b} of {o}: {}", worth.word());
             let hit = Hit::new(DetectorTarget::Suspicion(ServerPair(b, o)), label, rect);
             scene.add_hit(match line {
-                Line::Good => hit,
-                Line::Dead => hit.sign("unheard"),
-                _ => hit.sign("hardly-heard"),
+                LinkState::Good => hit,
+                LinkState::Dead => hit.symbol("unheard"),
+                _ => hit.symbol("hardly-heard"),
             });
         }
     }
@@ -104,19 +104,19 @@ impl Grid<'_> {
         let down = self.picture.truth.down(self.picture.now());
         let y = self.origin.y + (nodes as f32 + 0.65) * self.side;
         let at = Point::new(self.origin.x - 8.0, y);
-        scene.text_middle(at, "truth", Lettering::new(11.0).end().muted());
+        scene.text_middle(at, "truth", TextStyle::new(11.0).end().muted());
         for node in NodeSet::first(nodes).iter() {
             let x = self.cell(0, node.index()).center().x;
             let at = Point::new(x, y);
             let (word, shape) =
                 if down.contains(node) { ("down", Shape::Cross) } else { ("up", Shape::Check) };
-            if metrics::text_width(word, Lettering::new(11.0).font) < self.side - 2.0 {
-                scene.text_middle(at, word, Lettering::new(11.0).middle().muted());
+            if metrics::text_width(word, TextStyle::new(11.0).font) < self.side - 2.0 {
+                scene.text_middle(at, word, TextStyle::new(11.0).middle().muted());
             } else {
                 scene.mark(at, shape, 4.0, Style::stroke(Token::Muted, 1.5));
             }
             let rect = Rect::around(at, self.side / 2.0, 9.0);
-            scene.add_hit(Hit::pointer(
+            scene.add_hit(Hit::pointer_only(
                 RunTarget::Process(&node.to_string()),
                 format!("{node} is {word}"),
                 rect,
@@ -126,9 +126,9 @@ impl Grid<'_> {
 }
 
 /// The ground of a cell: whether the watcher hears of the watched.
-pub fn tint(scene: &mut Scene, rect: Rect, line: Line) {
-    if line != Line::Good {
-        let token = if line == Line::Dead { Token::Red } else { Token::Yellow };
+pub fn tint(scene: &mut Scene, rect: Rect, line: LinkState) {
+    if line != LinkState::Good {
+        let token = if line == LinkState::Dead { Token::Red } else { Token::Yellow };
         scene.rect(rect, 0.0, Style::fill(token).alpha(30));
     }
 }
@@ -136,11 +136,11 @@ pub fn tint(scene: &mut Scene, rect: Rect, line: Line) {
 /// What the glyphs mean.
 fn key(at: Point, area: Rect, scene: &mut Scene) {
     let lines = [
-        (Worth::Right, "trusted"),
-        (Worth::Wrong, "suspected, but up"),
-        (Worth::CutOff, "up, but cut off"),
-        (Worth::Found, "suspected, crashed"),
-        (Worth::Missed, "crashed, missed"),
+        (DetectionOutcome::Right, "trusted"),
+        (DetectionOutcome::Wrong, "suspected, but up"),
+        (DetectionOutcome::CutOff, "up, but cut off"),
+        (DetectionOutcome::Found, "suspected, crashed"),
+        (DetectionOutcome::Missed, "crashed, missed"),
     ];
     for (index, (worth, text)) in lines.into_iter().enumerate() {
         let at = at.offset(0.0, index as f32 * 19.0);
@@ -150,11 +150,11 @@ fn key(at: Point, area: Rect, scene: &mut Scene) {
             let size = if shape == Shape::Check { 4.5 } else { 4.0 };
             scene.mark(at.offset(4.0, 0.0), shape, size, style);
         }
-        let lettering = Lettering::new(11.0).muted();
+        let lettering = TextStyle::new(11.0).muted();
         let text = metrics::ellipsize(text, lettering.font, area.right() - at.x - 20.0);
         let width = metrics::text_width(&text, lettering.font);
         scene.text_middle(at.offset(17.0, 0.0), text, lettering);
         let row = Rect::new(at.x - 4.0, at.y - 9.0, width + 22.0, 18.0);
-        scene.add_hit(Hit::pointer(DetectorTarget::Worth(worth as usize), worth.word(), row));
+        scene.add_hit(Hit::pointer_only(DetectorTarget::Worth(worth as usize), worth.word(), row));
     }
 }

@@ -1,17 +1,17 @@
 //! Draws the table that compares every detector under every kind of fault.
 
 use super::Picture;
-use crate::partitions::table::{Cell, Row, note};
+use crate::partitions::table::{Cell, Scenario, note};
 use crate::partitions::target::DetectorTarget;
-use crate::partitions::words;
+use crate::partitions::text;
 use protocols::detector::estimate::Method;
-use scene::chart::short;
-use scene::{Hit, Lettering, Point, Rect, Scene, Shape, Style, Token, metrics, number};
+use scene::chart::format_short;
+use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token, metrics, number};
 
 /// Draws the table into `area`.
 pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
     scene.heading(area, "A RUN OF EACH KIND OF TROUBLE ON A, FOR EACH DETECTOR");
-    let lettering = Lettering::new(11.0).muted();
+    let lettering = TextStyle::new(11.0).muted();
     let text = metrics::ellipsize(note(picture.params), lettering.font, area.w - 28.0);
     scene.text(Point::new(area.x + 16.0, area.y + 43.0), text, lettering);
     let names = (area.w * 0.21).min(112.0);
@@ -19,31 +19,31 @@ pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
     let (width, height) = (rect.w / 6.0, ((rect.h - 26.0) / 7.0).min(64.0));
     for (index, method) in Method::ALL.into_iter().enumerate() {
         let looked = method == picture.params.method();
-        let head = Lettering::new(11.0).middle();
+        let head = TextStyle::new(11.0).middle();
         let at = Point::new(rect.x + (index as f32 + 0.5) * width, rect.y + 12.0);
-        scene.text_middle(at, words::short(method), if looked { head.bold() } else { head });
+        scene.text_middle(at, text::short(method), if looked { head.bold() } else { head });
     }
-    for (index, row) in Row::ALL.into_iter().enumerate() {
+    for (index, row) in Scenario::ALL.into_iter().enumerate() {
         let y = rect.y + 26.0 + index as f32 * height;
         let line = Rect::new(area.x + 8.0, y, area.w - 16.0, height);
         head(row, line, names - 8.0, scene);
         let name = Rect::new(line.x, y, names - 8.0, height);
-        scene.add_hit(Hit::pointer(DetectorTarget::Row(index), row.label(), name));
+        scene.add_hit(Hit::pointer_only(DetectorTarget::Row(index), row.label(), name));
         let Some((_, cells)) = picture.table.rows.get(index) else {
             let at = Point::new(rect.x + 8.0, y + height / 2.0);
-            scene.text_middle(at, "to be run", Lettering::new(11.0).muted());
+            scene.text_middle(at, "to be run", TextStyle::new(11.0).muted());
             continue;
         };
         for (column, cell) in cells.iter().enumerate() {
             let place = Rect::new(rect.x + column as f32 * width, y, width, height);
             draw_cell(row, cell, place, scene);
-            let label = format!("{}, {}", row.label(), words::short(Method::ALL[column]));
-            scene.add_hit(Hit::pointer(DetectorTarget::Cell(index, column), label, place));
+            let label = format!("{}, {}", row.label(), text::short(Method::ALL[column]));
+            scene.add_hit(Hit::pointer_only(DetectorTarget::Cell(index, column), label, place));
         }
     }
 }
 
-fn head(row: Row, line: Rect, width: f32, scene: &mut Scene) {
+fn head(row: Scenario, line: Rect, width: f32, scene: &mut Scene) {
     let (token, shape) = row.look();
     let style = Style::stroke(Token::Line, 1.25);
     scene.line(Point::new(line.x, line.y), Point::new(line.right(), line.y), style);
@@ -53,7 +53,7 @@ fn head(row: Row, line: Rect, width: f32, scene: &mut Scene) {
         _ => Style::fill(token).outlined(Token::Ink, 1.0),
     };
     scene.mark(at, shape, 4.5, style);
-    let lettering = Lettering::new(11.5);
+    let lettering = TextStyle::new(11.5);
     for (index, text) in metrics::wrap(row.label(), lettering.font, width - 20.0).iter().enumerate()
     {
         let lines = metrics::wrap(row.label(), lettering.font, width - 20.0).len() as f32;
@@ -62,16 +62,16 @@ fn head(row: Row, line: Rect, width: f32, scene: &mut Scene) {
     }
 }
 
-fn draw_cell(row: Row, cell: &Cell, place: Rect, scene: &mut Scene) {
+fn draw_cell(row: Scenario, cell: &Cell, place: Rect, scene: &mut Scene) {
     let center = place.center();
     let first =
         cell.noticed.map_or_else(|| "\u{2013}".to_owned(), |at| number::duration(at.as_us()));
     // What is noticed though nothing is wrong is a mistake.
-    let lettering = Lettering::new(12.0).middle();
-    let lettering = if row == Row::Healthy { lettering } else { lettering.bold() };
+    let lettering = TextStyle::new(12.0).middle();
+    let lettering = if row == Scenario::Healthy { lettering } else { lettering.bold() };
     scene.text_middle(center.offset(0.0, -8.0), first, lettering);
-    let rate = format!("{}/min", short(cell.false_milli as f64 / 1e3));
-    scene.text_middle(center.offset(0.0, 8.0), rate, Lettering::new(11.0).middle().muted());
+    let rate = format!("{}/min", format_short(cell.false_milli as f64 / 1e3));
+    scene.text_middle(center.offset(0.0, 8.0), rate, TextStyle::new(11.0).middle().muted());
     if cell.told {
         // Under the numbers; where rows are low, before them.
         let low = place.h < 46.0;

@@ -8,7 +8,7 @@ impl HotStuff {
     /// Returns false if the search can postpone or drop this message without missing a behaviour.
     /// If the sender is Byzantine, `lying` is the number of Byzantine nodes.
     #[must_use]
-    pub fn heeds(&self, state: &State, msg: &Message, lying: Option<usize>) -> bool {
+    pub fn should_deliver(&self, state: &State, msg: &Message, lying: Option<usize>) -> bool {
         // Votes do nothing until they make a certificate, so those for one may as well arrive in a row.
         let begun = state.votes.keys().find(|key| {
             let voters = state.votes.of(*key);
@@ -24,7 +24,7 @@ impl HotStuff {
     }
 
     /// Discards state that no later step reads, assuming that `last` is the final view.
-    pub fn forget(&self, state: &mut State, last: View) {
+    pub fn prune(&self, state: &mut State, last: View) {
         debug_assert!(!self.chained && state.view <= last);
         let known = state.clone();
         let is_open = |view: View| !Self::has_begun(&known, view);

@@ -20,9 +20,9 @@
 //!   change.
 
 use super::{Pbft, View};
-use crate::byzantine::{Byzantine, Votes, Word, tell_all};
+use crate::byzantine::{ByzantineProtocol, MessageClaim, Votes, tell_all};
 use crate::consensus::{Bit, Consensus, Note};
-use crate::invariant::{Invariant, Invariants, OfStates, conflict};
+use crate::invariant::{Invariant, Invariants, StateInvariant, conflict};
 use machine::{Effects, Event, Machine, NodeId, NodeSet};
 use std::fmt::{Display, Formatter, Result};
 
@@ -74,7 +74,7 @@ pub enum Phase {
 
 /// A request for a view. A quorum's signatures prove the checkpoint and each entry.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Change {
+pub struct ViewChange {
     /// The view.
     pub view: View,
     /// The replica that requests the view.
@@ -95,9 +95,9 @@ pub enum Message {
     /// State transfer to a replica that lags: a checkpoint with a quorum's signatures.
     Stable(Checkpoint),
     /// The sender asks for a view.
-    ViewChange(Change),
+    ViewChange(ViewChange),
     /// The start of a view, with the view-change requests that justify it.
-    NewView(View, Vec<Change>),
+    NewView(View, Vec<ViewChange>),
 }
 
 /// The state of one replica.
@@ -117,13 +117,13 @@ pub struct State {
     log: Votes<(Entry, Phase)>,
     prepared: Vec<Entry>,
     checkpoints: Votes<Checkpoint>,
-    changes: Vec<Change>,
+    changes: Vec<ViewChange>,
 }
 
 impl Checkpoint {
     /// Returns true if one checkpoint's requests are a prefix of the other's.
     #[must_use]
-    pub fn agrees(self, other: Self) -> bool {
+    pub fn is_consistent_with(self, other: Self) -> bool {
         let both = self.number.min(other.number);
         self.digest >> (self.number - both) == other.digest >> (other.number - both)
     }
@@ -132,7 +132,7 @@ impl Checkpoint {
 impl State {
     /// Returns the number of sequence numbers for which the log holds messages.
     #[must_use]
-    pub fn held(&self) -> u32 {
+    pub fn log_len(&self) -> u32 {
         self.log.keys().fold(0_u32, |all, (entry, _)| all | 1 << entry.number).count_ones()
     }
 
@@ -186,7 +186,7 @@ impl Log {
             }
             number += 1;
         }
-        debug_assert!(state.held() <= WINDOW, "the log stays between the water marks");
+        debug_assert!(state.log_len() <= WINDOW, "the log stays between the water marks");
     }
 
     /// What the leader proposes. It assigns a number once it has prepared the one before.
@@ -280,11 +280,11 @@ impl Log {
         self.enter(state, view, out);
         state.changing = true;
         let (by, stable, prepared) = (state.me, state.stable, state.prepared.clone());
-        self.say(state, Message::ViewChange(Change { view, by, stable, prepared }), out);
+        self.say(state, Message::ViewChange(ViewChange { view, by, stable, prepared }), out);
     }
 
     /// Takes in a view change. More of them than can be lies are followed, and a quorum begins the view.
-    fn ask(&self, state: &mut State, change: Change, out: &mut Effects<Self>) {
+    fn ask(&self, state: &mut State, change: ViewChange, out: &mut Effects<Self>) {
         if change.stable.number < state.stable.number {
             out.send(change.by, Message::Stable(state.stable));
         }
@@ -308,7 +308,13 @@ impl Log {
     }
 
     /// Begins a view at the latest stable checkpoint, with all that was prepared after it (section 4.4).
-    fn begin(&self, state: &mut State, view: View, changes: &[Change], out: &mut Effects<Self>) {
+    fn begin(
+        &self,
+        state: &mut State,
+        view: View,
+        changes: &[ViewChange],
+        out: &mut Effects<Self>,
+    ) {
         let askers: NodeSet = changes.iter().map(|change| change.by).collect();
         let is_new = view > state.view || view == state.view && state.changing;
         if !is_new || askers.len() < self.pbft.quorum || changes.iter().any(|it| it.view != view) {
@@ -333,12 +339,15 @@ impl Log {
 }
 
 impl Invariants for Log {
-    const INVARIANTS: &[OfStates<Self>] = &[Invariant {
+    const INVARIANTS: &[StateInvariant<Self>] = &[Invariant {
         id: "prefix",
         name: "Total order",
         sentence: "Of two replicas' executed requests, one list begins with the other.",
         falls: |_, all| {
-            conflict(all, |a, b| !a.executed.agrees(b.executed) || !a.executed.agrees(b.stable))
+            conflict(all, |a, b| {
+                !a.executed.is_consistent_with(b.executed)
+                    || !a.executed.is_consistent_with(b.stable)
+            })
         },
     }];
 }
@@ -387,20 +396,20 @@ impl Consensus for Log {
     }
 }
 
-impl Byzantine for Log {
-    fn word(msg: &Message) -> Word {
+impl ByzantineProtocol for Log {
+    fn claim(msg: &Message) -> MessageClaim {
         match msg {
-            Message::Order(Phase::PrePrepare, entry) => Word::Proposal(entry.value),
-            Message::Order(_, entry) => Word::Vote(entry.value),
-            Message::Checkpoint(point) => Word::Vote(point.digest as Bit & 1),
-            Message::Stable(point) => Word::Proof(point.digest as Bit & 1),
+            Message::Order(Phase::PrePrepare, entry) => MessageClaim::Proposal(entry.value),
+            Message::Order(_, entry) => MessageClaim::Vote(entry.value),
+            Message::Checkpoint(point) => MessageClaim::Vote(point.digest as Bit & 1),
+            Message::Stable(point) => MessageClaim::Proof(point.digest as Bit & 1),
             // A two-faced leader shows it to one half only.
-            Message::NewView(..) => Word::Proof(1),
-            Message::ViewChange(_) => Word::None,
+            Message::NewView(..) => MessageClaim::Proof(1),
+            Message::ViewChange(_) => MessageClaim::None,
         }
     }
 
-    fn saying(msg: &Message, value: Bit) -> Message {
+    fn with_value(msg: &Message, value: Bit) -> Message {
         let mut msg = msg.clone();
         match &mut msg {
             Message::Order(_, entry) => entry.value = value,
@@ -410,7 +419,7 @@ impl Byzantine for Log {
         msg
     }
 
-    fn denying(msg: &Message) -> Message {
+    fn without_evidence(msg: &Message) -> Message {
         let mut msg = msg.clone();
         if let Message::ViewChange(change) = &mut msg {
             change.stable = Checkpoint::default();
@@ -423,7 +432,8 @@ impl Byzantine for Log {
     /// request.
     fn signatures(&self, msg: &Message) -> u32 {
         let quorum = self.pbft.quorum as u32;
-        let of = |it: &Change| 1 + quorum * (it.stable.number.min(1) + it.prepared.len() as u32);
+        let of =
+            |it: &ViewChange| 1 + quorum * (it.stable.number.min(1) + it.prepared.len() as u32);
         match msg {
             Message::Stable(_) => 1 + quorum,
             Message::ViewChange(change) => of(change),

@@ -8,7 +8,7 @@ impl Pbft {
     /// Returns false if the search can postpone or drop this message without missing a behaviour.
     /// If the sender is Byzantine, `lying` is the number of Byzantine nodes.
     #[must_use]
-    pub fn heeds(&self, state: &State, msg: &Message, lying: Option<usize>) -> bool {
+    pub fn should_deliver(&self, state: &State, msg: &Message, lying: Option<usize>) -> bool {
         // Reports of a decision do nothing until there are enough, so they may as well arrive in a row.
         let begun = state.votes.keys().find(|(_, kind, _)| *kind == Kind::Decided);
         if begun.is_some_and(|(.., value)| *msg != Message::Decided(value)) {
@@ -37,7 +37,7 @@ impl Pbft {
 
     /// Discards state that no later step reads, assuming that only messages accepted by
     /// [`Self::should_deliver`] arrive.
-    pub fn forget(&self, state: &mut State) {
+    pub fn prune(&self, state: &mut State) {
         debug_assert!(state.view < 2, "there are two views");
         let known = state.clone();
         let leads = |view: View| self.leader(view) == known.me;

@@ -1,29 +1,29 @@
 //! Exhaustive enumeration of a synchronous protocol's executions, over all inputs, all sets of
 //! faulty processes and all their choices.
 
-use super::{Faults, InRound, Rounds, StateOf, Synchronous};
-use crate::consensus::{Bit, Broken, Consensus, broken_set};
+use super::{Faults, RoundMessage, Rounds, StateOf, SynchronousProtocol};
+use crate::consensus::{Bit, Consensus, SafetyViolation, k_set_violations};
 use machine::{Effect, Effects, Event, Machine, NodeId, NodeSet};
 
 /// Runs one execution in lockstep and returns the final states. All messages of a round arrive, and
 /// then the round ends for every process.
 ///
 /// `choose` resolves each choice of a faulty process by returning a number below its argument.
-pub fn execute<P: Synchronous>(
+pub fn execute<P: SynchronousProtocol>(
     system: &Rounds<P>,
     choose: &mut dyn FnMut(u32) -> u32,
 ) -> Vec<StateOf<P>> {
-    watched(system, choose, &mut |_| {})
+    execute_with_observer(system, choose, &mut |_| {})
 }
 
 /// A message in flight: its sender, its receiver and its content.
-pub type Flying<P> = (NodeId, NodeId, InRound<<P as Synchronous>::Msg>);
+pub type InFlightMessage<P> = (NodeId, NodeId, RoundMessage<<P as SynchronousProtocol>::Msg>);
 
 /// Runs one execution like [`execute`], and passes each message to `arrives` on delivery.
-pub fn watched<P: Synchronous>(
+pub fn execute_with_observer<P: SynchronousProtocol>(
     system: &Rounds<P>,
     choose: &mut dyn FnMut(u32) -> u32,
-    arrives: &mut dyn FnMut(&Flying<P>),
+    arrives: &mut dyn FnMut(&InFlightMessage<P>),
 ) -> Vec<StateOf<P>> {
     let nodes = || NodeSet::first(system.protocol.processes()).iter();
     let (mut out, mut flying) = (Effects::default(), Vec::new());
@@ -49,12 +49,12 @@ pub fn watched<P: Synchronous>(
 }
 
 /// Puts messages among those in flight and answers choices, until a process asks for no more.
-fn carry_out<P: Synchronous>(
+fn carry_out<P: SynchronousProtocol>(
     system: &Rounds<P>,
     (me, state): (NodeId, &mut StateOf<P>),
     out: &mut Effects<Rounds<P>>,
     choose: &mut dyn FnMut(u32) -> u32,
-    flying: &mut Vec<Flying<P>>,
+    flying: &mut Vec<InFlightMessage<P>>,
 ) {
     let mut asked = Vec::new();
     while !out.as_slice().is_empty() {
@@ -130,7 +130,7 @@ pub struct Execution {
     /// The choices of the faulty processes, in order.
     pub choices: Vec<u32>,
     /// The violated property.
-    pub broken: Broken,
+    pub broken: SafetyViolation,
 }
 
 /// The counts of a census.
@@ -151,7 +151,7 @@ pub struct Tally {
 impl Tally {
     /// Returns the first execution that violates the given property.
     #[must_use]
-    pub fn first(&self, broken: Broken) -> Option<&Execution> {
+    pub fn first(&self, broken: SafetyViolation) -> Option<&Execution> {
         self.firsts.iter().find(|execution| execution.broken == broken)
     }
 }
@@ -181,7 +181,7 @@ pub struct Census<P, With> {
     tally: Tally,
 }
 
-impl<P: Synchronous, With: Fn(Vec<Bit>) -> P> Census<P, With> {
+impl<P: SynchronousProtocol, With: Fn(Vec<Bit>) -> P> Census<P, With> {
     /// Creates a census of the protocol that `with` builds for each input vector of length
     /// `inputs`.
     pub fn new(inputs: usize, fault: Fault, f: u32, with: With) -> Self {
@@ -206,7 +206,7 @@ impl<P: Synchronous, With: Fn(Vec<Bit>) -> P> Census<P, With> {
             let Some(system) = &self.system else { return true };
             let states = execute(system, &mut |of| self.choices.choose(of));
             // A pattern in which one of the set does not crash was counted with the smaller set.
-            let who = system.faults.who();
+            let who = system.faults.faulty_nodes();
             let counts = self.fault == Fault::Byzantine
                 || who.iter().all(|node| states[node.index()].crashed());
             if counts {
@@ -229,16 +229,16 @@ impl<P: Synchronous, With: Fn(Vec<Bit>) -> P> Census<P, With> {
     pub fn replay(
         &self,
         execution: &Execution,
-        arrives: &mut dyn FnMut(&Flying<P>),
+        arrives: &mut dyn FnMut(&InFlightMessage<P>),
     ) -> Vec<StateOf<P>> {
         let protocol = (self.with)(execution.inputs.clone());
         let system = Rounds { faults: execution.faults, ..Rounds::new(protocol) };
         let mut choices = execution.choices.iter().copied();
-        watched(&system, &mut |_| choices.next().unwrap_or_default(), arrives)
+        execute_with_observer(&system, &mut |_| choices.next().unwrap_or_default(), arrives)
     }
 
     /// Checks all remaining executions without a time limit, and returns the counts.
-    pub fn all(mut self) -> Tally {
+    pub fn run_to_end(mut self) -> Tally {
         while !self.advance(u64::MAX) {}
         self.tally
     }
@@ -247,12 +247,12 @@ impl<P: Synchronous, With: Fn(Vec<Bit>) -> P> Census<P, With> {
         let Some(system) = &self.system else { return };
         self.tally.executions += 1;
         let decided = states.iter().filter_map(Rounds::<P>::decision);
-        let found = broken_set(&system.proposed(), system.protocol.k(), decided);
+        let found = k_set_violations(&system.proposed(), system.protocol.k(), decided);
         self.tally.wrong += u64::from(!found.is_empty());
         for broken in found {
             match broken {
-                Broken::Agreement => self.tally.disagreements += 1,
-                Broken::Validity => self.tally.invalid += 1,
+                SafetyViolation::Agreement => self.tally.disagreements += 1,
+                SafetyViolation::Validity => self.tally.invalid += 1,
             }
             if self.tally.first(broken).is_none() {
                 let (faults, choices) = (system.faults, self.choices.picks());

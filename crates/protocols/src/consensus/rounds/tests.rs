@@ -6,7 +6,7 @@ use super::{Faults, Rounds, census};
 use crate::byzantine::dolev_strong::{Chain, Chains, DolevStrong};
 use crate::byzantine::oral_messages::OralMessages;
 use crate::byzantine::phase_king::PhaseKing;
-use crate::consensus::Broken;
+use crate::consensus::SafetyViolation;
 use crate::consensus::flood_min::FloodMin;
 use crate::consensus::flood_set::FloodSet;
 use machine::NodeId;
@@ -17,25 +17,25 @@ fn counts(tally: &Tally) -> [u64; 3] {
 }
 
 fn flood_set(n: usize, f: u32, rounds: u32) -> Tally {
-    Census::new(n, Fault::Crash, f, |inputs| FloodSet { inputs, rounds }).all()
+    Census::new(n, Fault::Crash, f, |inputs| FloodSet { inputs, rounds }).run_to_end()
 }
 
 fn flood_min(n: usize, (f, k): (u32, u8), rounds: u32, early: bool) -> Tally {
-    Census::new(n, Fault::Crash, f, |inputs| FloodMin { inputs, k, rounds, early }).all()
+    Census::new(n, Fault::Crash, f, |inputs| FloodMin { inputs, k, rounds, early }).run_to_end()
 }
 
 fn oral_messages(processes: usize, f: u32, rounds: u32) -> Tally {
     let with = |order: Vec<u8>| OralMessages { order: [order[0]], processes, rounds };
-    Census::new(1, Fault::Byzantine, f, with).all()
+    Census::new(1, Fault::Byzantine, f, with).run_to_end()
 }
 
 fn dolev_strong(processes: usize, f: u32, rounds: u32) -> Tally {
     let with = |value: Vec<u8>| DolevStrong { value: [value[0]], processes, rounds };
-    Census::new(1, Fault::Byzantine, f, with).all()
+    Census::new(1, Fault::Byzantine, f, with).run_to_end()
 }
 
 fn phase_king(n: usize, f: u32, phases: u32) -> Tally {
-    Census::new(n, Fault::Byzantine, f, |inputs| PhaseKing { inputs, f, phases }).all()
+    Census::new(n, Fault::Byzantine, f, |inputs| PhaseKing { inputs, f, phases }).run_to_end()
 }
 
 #[test]
@@ -172,7 +172,8 @@ fn phase_king_needs_more_than_four_times_the_liars_and_one_king_more() {
 /// FloodSet is not made for liars: one tells a value in the last round that nobody has.
 #[test]
 fn flood_set_does_not_stand_a_liar() {
-    let tally = Census::new(3, Fault::Byzantine, 1, |inputs| FloodSet { inputs, rounds: 2 }).all();
+    let tally =
+        Census::new(3, Fault::Byzantine, 1, |inputs| FloodSet { inputs, rounds: 2 }).run_to_end();
     assert!(tally.invalid > 0, "{tally:?}");
 }
 
@@ -186,7 +187,7 @@ fn the_first_violation_can_be_run_again() {
     let states = execute(&system, &mut |of| *choices.next().filter(|pick| **pick < of).unwrap());
     let shown: Vec<String> = states.iter().map(ToString::to_string).collect();
     assert_eq!(choices.next(), None);
-    assert_eq!(first.broken, Broken::Agreement);
+    assert_eq!(first.broken, SafetyViolation::Agreement);
     assert_eq!(
         shown,
         ["crashed in r2", "{0,1}, decided 0", "{1}, decided 1", "crashed in r1"],
@@ -249,7 +250,7 @@ fn nobody_signs_for_another() {
 /// All messages of one execution, with their senders.
 fn sent(system: &Rounds<DolevStrong>, choices: &mut Choices) -> Vec<(NodeId, Chains)> {
     let mut sent = Vec::new();
-    census::watched(system, &mut |of| choices.choose(of), &mut |(from, _, msg)| {
+    census::execute_with_observer(system, &mut |of| choices.choose(of), &mut |(from, _, msg)| {
         sent.push((*from, msg.msg.clone()));
     });
     sent

@@ -1,6 +1,6 @@
 //! Text formatting of operations, outcomes and messages.
 
-use super::{ClientNote, Note, Op, OpId, Outcome, Wire};
+use super::{ClientNote, Note, Op, OpId, Outcome, WireMessage};
 use std::fmt::{self, Display, Formatter};
 
 /// `F#3`: the client's third operation.
@@ -31,7 +31,7 @@ impl Display for Outcome {
     }
 }
 
-impl<P: Display> Display for Wire<P> {
+impl<P: Display> Display for WireMessage<P> {
     fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
         match self {
             Self::Request(id, op, ()) => write!(f, "Request {id} {op}"),

@@ -39,7 +39,7 @@ impl Client {
 
     fn hears(&mut self, number: u32, outcome: Outcome) -> Vec<ClientNote> {
         let id = OpId { client: self.me, number };
-        let msg = Wire::Response(id, outcome, ());
+        let msg = WireMessage::Response(id, outcome, ());
         notes(self.step(Event::Message { from: NodeId(1), msg }))
     }
 
@@ -62,7 +62,7 @@ fn notes(effects: &[Effect<Store>]) -> Vec<ClientNote> {
 
 fn requests(effects: &[Effect<Store>]) -> Vec<(NodeId, OpId, Op)> {
     let request = |effect: &Effect<Store>| match effect {
-        Effect::Send { to, msg: Wire::Request(id, op, ()) } => Some((*to, *id, *op)),
+        Effect::Send { to, msg: WireMessage::Request(id, op, ()) } => Some((*to, *id, *op)),
         _ => None,
     };
     effects.iter().filter_map(request).collect()

@@ -1,15 +1,15 @@
 //! The coordinator, which sends a request to the owners of its key and responds after R or W
 //! replies (DeCandia et al. 2007, sec. 4.5 and 5).
 
-use super::Turn;
-use super::few::Few;
-use super::state::{Pending, Session, Work};
+use super::StepContext;
+use super::small_list::SmallList;
+use super::state::{PendingRequest, RequestKind, Session};
 use super::version::{Dot, Versions};
-use super::{Note, Peer, Timer};
+use super::{Note, PeerMessage, Timer};
 use crate::store::client::{Key, Op, OpId, Outcome, Value};
 use machine::{NodeId, NodeSet, Time};
 
-impl Turn<'_> {
+impl StepContext<'_> {
     /// A client asks, or asks again.
     pub(super) fn request(&mut self, op: OpId, what: Op) {
         let sessions = &mut self.state.disk.sessions;
@@ -36,8 +36,10 @@ impl Turn<'_> {
             return self.refuse(op, key);
         }
         let work = match what {
-            Op::Read(_) => Work::Read { merged: Versions::default(), current: NodeSet::default() },
-            Op::Write(_, value) => Work::Write(self.write_once(op, key, value)),
+            Op::Read(_) => {
+                RequestKind::Read { merged: Versions::default(), current: NodeSet::default() }
+            }
+            Op::Write(_, value) => RequestKind::Write(self.write_once(op, key, value)),
         };
         self.begin(op, key, work);
     }
@@ -88,7 +90,11 @@ impl Turn<'_> {
     fn healthy(&self, key: Key) -> usize {
         let all = self.server.servers.into();
         let count = if self.server.stand_ins_count() { all } else { self.server.copies() };
-        self.server.ring(key).take(count).filter(|&it| !self.state.suspected.contains(it)).count()
+        self.server
+            .preference_list(key)
+            .take(count)
+            .filter(|&it| !self.state.suspected.contains(it))
+            .count()
     }
 
     /// Refuses without sending the request on; only asks whether the suspected are back.
@@ -98,7 +104,7 @@ impl Turn<'_> {
         self.note(Note::Refused { op });
         let suspected = self.state.suspected;
         for owner in self.server.owners(key).filter(|&it| suspected.contains(it)) {
-            self.send(owner, Peer::Get { op, key });
+            self.send(owner, PeerMessage::Get { op, key });
         }
     }
 
@@ -135,17 +141,17 @@ impl Turn<'_> {
         versions
     }
 
-    fn begin(&mut self, op: OpId, key: Key, work: Work) {
+    fn begin(&mut self, op: OpId, key: Key, work: RequestKind) {
         debug_assert!(self.find(op).is_err(), "{op} is being coordinated");
         let used = |slot: &u16| self.state.pending.iter().any(|other| other.slot == *slot);
-        let mut pending = Pending {
+        let mut pending = PendingRequest {
             op,
             slot: (0..u16::MAX).find(|slot| !used(slot)).unwrap_or(u16::MAX),
             key,
             work,
             asked: NodeSet::default(),
             heard: NodeSet::default(),
-            stand_ins: Few::default(),
+            stand_ins: SmallList::default(),
             answered: false,
             left: self.server.request_timeout,
         };
@@ -159,20 +165,20 @@ impl Turn<'_> {
     }
 
     /// Sends the request to `to`; `owner` is whom it stands in for.
-    fn ask(&mut self, pending: &mut Pending, to: NodeId, owner: Option<NodeId>) {
+    fn ask(&mut self, pending: &mut PendingRequest, to: NodeId, owner: Option<NodeId>) {
         let (op, key) = (pending.op, pending.key);
         debug_assert!(to.0 < self.server.servers, "{to} is no server");
         pending.asked.insert(to);
         match (&pending.work, to == self.me) {
-            (Work::Read { .. }, false) => self.send(to, Peer::Get { op, key }),
-            (Work::Read { .. }, true) => {
+            (RequestKind::Read { .. }, false) => self.send(to, PeerMessage::Get { op, key }),
+            (RequestKind::Read { .. }, true) => {
                 let versions = self.known(key);
                 self.gather(pending, to, &versions);
             }
-            (Work::Write(versions), false) => {
-                self.send(to, Peer::Put { op, key, versions: versions.clone(), owner });
+            (RequestKind::Write(versions), false) => {
+                self.send(to, PeerMessage::Put { op, key, versions: versions.clone(), owner });
             }
-            (Work::Write(versions), true) => {
+            (RequestKind::Write(versions), true) => {
                 // Its own copy was written when the write got its dot.
                 if owner.is_none_or(|owner| self.keep_hint(owner, key, versions)) {
                     pending.heard.insert(to);
@@ -183,7 +189,7 @@ impl Turn<'_> {
 
     /// With a sloppy quorum, the next healthy server round the ring stands in for each suspected
     /// owner (sec. 4.6).
-    fn stand_in(&mut self, pending: &mut Pending) {
+    fn stand_in(&mut self, pending: &mut PendingRequest) {
         if !self.server.stand_ins_count() {
             return;
         }
@@ -194,7 +200,7 @@ impl Turn<'_> {
                 continue;
             }
             let free = |it: &NodeId| !pending.asked.contains(*it) && !silent.contains(*it);
-            let Some(next) = self.server.ring(pending.key).find(free) else { return };
+            let Some(next) = self.server.preference_list(pending.key).find(free) else { return };
             debug_assert!(owner != next, "nobody stands in for itself");
             match old {
                 Some(at) => pending.stand_ins.as_mut_slice()[at].1 = next,
@@ -204,8 +210,8 @@ impl Turn<'_> {
         }
     }
 
-    fn gather(&mut self, pending: &mut Pending, from: NodeId, reply: &Versions) {
-        let Work::Read { merged, current } = &mut pending.work else { return };
+    fn gather(&mut self, pending: &mut PendingRequest, from: NodeId, reply: &Versions) {
+        let RequestKind::Read { merged, current } = &mut pending.work else { return };
         if !pending.heard.insert(from) {
             return;
         }
@@ -218,7 +224,7 @@ impl Turn<'_> {
         }
     }
 
-    fn arm(&mut self, pending: &mut Pending) {
+    fn arm(&mut self, pending: &mut PendingRequest) {
         let wait = self.server.suspect_after.max(Time::us(1)).min(pending.left);
         debug_assert!(wait <= pending.left, "nobody is waited for beyond the end");
         pending.left = pending.left - wait;
@@ -226,15 +232,15 @@ impl Turn<'_> {
     }
 
     /// Answers the client as soon as enough replied; closes when nobody more is awaited.
-    fn settle(&mut self, mut pending: Pending) {
+    fn settle(&mut self, mut pending: PendingRequest) {
         let need = match &pending.work {
-            Work::Read { .. } => self.server.r,
-            Work::Write(_) => self.server.w,
+            RequestKind::Read { .. } => self.server.r,
+            RequestKind::Write(_) => self.server.w,
         };
         if !pending.answered && pending.heard.len() >= usize::from(need) {
             pending.answered = true;
             let outcome = match &pending.work {
-                Work::Read { merged, .. } => {
+                RequestKind::Read { merged, .. } => {
                     self.met(pending.key, merged);
                     let (value, siblings) = merged.read();
                     if siblings > 1 {
@@ -246,7 +252,7 @@ impl Turn<'_> {
                     }
                     Outcome::Read(value, siblings)
                 }
-                Work::Write(_) => Outcome::Written,
+                RequestKind::Write(_) => Outcome::Written,
             };
             self.end(pending.op, outcome);
         }
@@ -261,12 +267,12 @@ impl Turn<'_> {
 
     /// Gives up what is missing, then mends it: stale replicas get the newest versions (sec. 5),
     /// owners that missed a write a hint here.
-    fn close(&mut self, pending: Pending) {
+    fn close(&mut self, pending: PendingRequest) {
         self.cancel_timer(Timer::Request(pending.slot));
         let key = pending.key;
         debug_assert!(self.find(pending.op).is_err(), "what is closed is not pending");
         match pending.work {
-            Work::Read { merged, current } => {
+            RequestKind::Read { merged, current } => {
                 if !pending.answered {
                     self.end(pending.op, Outcome::Refused);
                 }
@@ -275,7 +281,7 @@ impl Turn<'_> {
                     self.repair(key, &merged, pending.heard.minus(current));
                 }
             }
-            Work::Write(versions) => {
+            RequestKind::Write(versions) => {
                 if !pending.answered {
                     self.end(pending.op, Outcome::Unknown);
                 }
@@ -296,7 +302,7 @@ impl Turn<'_> {
         for owner in self.server.owners(key).filter(|&it| stale.contains(it)) {
             // Its own copy has met the newest already.
             if owner != self.me {
-                self.send(owner, Peer::Repair { key, versions: newest.clone() });
+                self.send(owner, PeerMessage::Repair { key, versions: newest.clone() });
             }
             self.note(Note::ReadRepaired { key, replica: owner });
         }

@@ -1,7 +1,7 @@
 //! Text formatting of versions, messages and notes, for traces and event logs.
 
 use super::merkle::{Branch, LEAVES};
-use super::{Note, Peer, State, Versions};
+use super::{Note, PeerMessage, State, Versions};
 use std::fmt::{Display, Formatter, Result};
 
 /// Formats the live values with their dots, then the context: `7@B2 8@C1 [A1 B2 C1]`.
@@ -28,7 +28,7 @@ impl Display for Branch {
     }
 }
 
-impl Display for Peer {
+impl Display for PeerMessage {
     fn fmt(&self, f: &mut Formatter<'_>) -> Result {
         match self {
             Self::Put { op, key, versions, owner } => {

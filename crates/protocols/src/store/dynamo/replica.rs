@@ -1,13 +1,13 @@
 //! The replica, which stores versions, keeps hints for other servers and hands them off.
 
-use super::Turn;
+use super::StepContext;
 use super::state::{Hint, Slot};
-use super::version::{Conflict, Versions};
-use super::{Note, Peer, Timer};
+use super::version::{ConflictResolution, Versions};
+use super::{Note, PeerMessage, Timer};
 use crate::store::client::{Key, OpId};
 use machine::{NodeId, stable_hash};
 
-impl Turn<'_> {
+impl StepContext<'_> {
     /// A coordinator writes; `owner` is whom this server stands in for.
     pub(super) fn put(
         &mut self,
@@ -23,8 +23,8 @@ impl Turn<'_> {
                 let slot = self.state.disk.copies.slot(key);
                 match self.server.conflict {
                     // The slot's floor is about this server's own dots, not the coordinator's.
-                    Conflict::Siblings => slot.versions.counter(from),
-                    Conflict::LastWriterWins => slot.counter(from),
+                    ConflictResolution::Siblings => slot.versions.counter(from),
+                    ConflictResolution::LastWriterWins => slot.counter(from),
                 }
             }
             Some(owner) => {
@@ -34,7 +34,7 @@ impl Turn<'_> {
                 versions.counter(from)
             }
         };
-        self.send(from, Peer::PutAck { op, key, floor });
+        self.send(from, PeerMessage::PutAck { op, key, floor });
     }
 
     /// All this server knows of `key`: its own copy and what it keeps for others.
@@ -62,8 +62,8 @@ impl Turn<'_> {
     /// Another server's clock of `key`: this server's next dot must exceed it.
     pub(super) fn raise(&mut self, key: Key, floor: u32) {
         match self.server.conflict {
-            Conflict::Siblings => self.raise_own(key, floor),
-            Conflict::LastWriterWins => {
+            ConflictResolution::Siblings => self.raise_own(key, floor),
+            ConflictResolution::LastWriterWins => {
                 let slot = self.clock(key);
                 slot.floor = slot.floor.max(floor);
             }
@@ -151,7 +151,7 @@ impl Turn<'_> {
             debug_assert!(hint.owner.0 < self.server.servers);
             if to(hint.owner) {
                 let (owner, key, versions) = (hint.owner, hint.key, hint.versions.clone());
-                self.send(owner, Peer::Handoff { key, versions });
+                self.send(owner, PeerMessage::Handoff { key, versions });
             }
         }
     }
@@ -159,7 +159,7 @@ impl Turn<'_> {
     /// The owner takes what was kept for it.
     pub(super) fn take_hint(&mut self, from: NodeId, key: Key, versions: &Versions) {
         self.join(key, versions);
-        self.send(from, Peer::HandoffAck { key, digest: stable_hash(versions) });
+        self.send(from, PeerMessage::HandoffAck { key, digest: stable_hash(versions) });
     }
 
     /// The owner has it: the hint can go, unless it has grown since.

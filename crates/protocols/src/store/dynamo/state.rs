@@ -1,6 +1,6 @@
 //! The state of a Dynamo server: its replicas, its hints and the requests that it coordinates.
 
-use super::few::Few;
+use super::small_list::SmallList;
 use super::version::{Sibling, VersionVector, Versions};
 use crate::store::client::{Key, OpId, Outcome};
 use machine::{NodeId, NodeSet, Time};
@@ -11,7 +11,7 @@ pub struct State {
     pub(super) disk: Disk,
     pub(super) suspected: NodeSet,
     /// The requests in progress, sorted by operation.
-    pub(super) pending: Vec<Pending>,
+    pub(super) pending: Vec<PendingRequest>,
 }
 
 impl State {
@@ -43,12 +43,12 @@ impl State {
 
     /// Returns the versions of `key` that this server has seen as an owner or as a coordinator.
     #[must_use]
-    pub fn met(&self, key: Key) -> Option<&Versions> {
-        self.all_met().find(|(of, _)| *of == key).map(|(_, versions)| versions)
+    pub fn known_versions(&self, key: Key) -> Option<&Versions> {
+        self.all_known_versions().find(|(of, _)| *of == key).map(|(_, versions)| versions)
     }
 
     /// Returns the versions of every key that this server has seen as an owner or as a coordinator.
-    pub fn all_met(&self) -> impl Iterator<Item = (Key, &Versions)> {
+    pub fn all_known_versions(&self) -> impl Iterator<Item = (Key, &Versions)> {
         let slots = self.disk.copies.0.iter().chain(&self.disk.seen.0);
         slots.map(|slot| (slot.key, &slot.versions))
     }
@@ -95,14 +95,14 @@ pub struct Disk {
 
 impl Disk {
     /// Returns all versions that are stored here as a replica or as a hint.
-    pub fn all_kept(&self) -> impl Iterator<Item = (Key, &Versions)> {
+    pub fn all_stored_versions(&self) -> impl Iterator<Item = (Key, &Versions)> {
         let copies = self.copies.0.iter().map(|slot| (slot.key, &slot.versions));
         copies.chain(self.hints.iter().map(|hint| (hint.key, &hint.versions)))
     }
 
     /// Returns the versions of `key` that are stored here as a replica or as a hint.
-    pub fn kept(&self, key: Key) -> impl Iterator<Item = &Versions> {
-        self.all_kept().filter(move |(of, _)| *of == key).map(|(_, versions)| versions)
+    pub fn stored_versions(&self, key: Key) -> impl Iterator<Item = &Versions> {
+        self.all_stored_versions().filter(move |(of, _)| *of == key).map(|(_, versions)| versions)
     }
 }
 
@@ -170,16 +170,16 @@ pub(super) struct Session {
 
 /// A request that this server coordinates.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub(super) struct Pending {
+pub(super) struct PendingRequest {
     pub(super) op: OpId,
     /// The number of its timer.
     pub(super) slot: u16,
     pub(super) key: Key,
-    pub(super) work: Work,
+    pub(super) work: RequestKind,
     pub(super) asked: NodeSet,
     pub(super) heard: NodeSet,
     /// Pairs of a suspected owner and its fallback replica.
-    pub(super) stand_ins: Few<(NodeId, NodeId), 2>,
+    pub(super) stand_ins: SmallList<(NodeId, NodeId), 2>,
     /// True if the client has its response. Late replies are still used for read repair and
     /// handoff.
     pub(super) answered: bool,
@@ -189,7 +189,7 @@ pub(super) struct Pending {
 
 /// The kind of a request, with the data that is specific to that kind.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub(super) enum Work {
+pub(super) enum RequestKind {
     Read {
         /// The join of all replies.
         merged: Versions,

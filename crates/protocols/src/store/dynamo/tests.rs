@@ -1,7 +1,7 @@
 //! An example of each Dynamo mechanism, with messages delivered in a scripted order.
 
 use super::*;
-use crate::store::client::{self, Op, System, Value, Wire};
+use crate::store::client::{self, Op, System, Value, WireMessage};
 use machine::{Effect, Effects};
 use std::collections::{BTreeSet, VecDeque};
 
@@ -16,7 +16,7 @@ struct Cluster {
     store: Dynamo,
     states: Vec<Option<State>>,
     disks: Vec<Disk>,
-    wires: VecDeque<(NodeId, NodeId, Peer)>,
+    wires: VecDeque<(NodeId, NodeId, PeerMessage)>,
     timers: BTreeSet<(NodeId, Timer)>,
     answers: Vec<(OpId, Outcome)>,
     notes: Vec<(NodeId, Note)>,
@@ -88,12 +88,12 @@ impl Cluster {
     fn carry_out(&mut self, me: NodeId, mut out: Effects<System<Dynamo>>) {
         for effect in out.drain() {
             match effect {
-                Effect::Send { to, msg: Wire::Peer(peer) } => {
+                Effect::Send { to, msg: WireMessage::Peer(peer) } => {
                     assert_ne!(me, to, "nobody writes to itself");
                     self.sent += 1;
                     self.wires.push_back((me, to, peer));
                 }
-                Effect::Send { msg: Wire::Response(op, outcome, ()), .. } => {
+                Effect::Send { msg: WireMessage::Response(op, outcome, ()), .. } => {
                     self.answers.push((op, outcome));
                 }
                 Effect::SetTimer(client::Timer::Server(timer), _) => {
@@ -263,7 +263,7 @@ fn a_coordinator_without_a_copy_replaces_what_it_has_read() {
 
 #[test]
 fn last_writer_wins_loses_an_acknowledged_write() {
-    let mut it = Cluster::new(Dynamo { conflict: Conflict::LastWriterWins, ..bare() });
+    let mut it = Cluster::new(Dynamo { conflict: ConflictResolution::LastWriterWins, ..bare() });
     let first = it.ask(B, Op::Write(0, 2));
     let second = it.ask(A, Op::Write(0, 1));
     it.give_up();
@@ -276,7 +276,7 @@ fn last_writer_wins_loses_an_acknowledged_write() {
 
 #[test]
 fn under_last_writer_wins_an_acknowledgement_moves_the_clock() {
-    let mut it = Cluster::new(Dynamo { conflict: Conflict::LastWriterWins, ..bare() });
+    let mut it = Cluster::new(Dynamo { conflict: ConflictResolution::LastWriterWins, ..bare() });
     (1..=3).for_each(|value| _ = it.write(A, value));
     it.write(D, 4);
     assert_eq!(it.read(C), Outcome::Read(3, 1), "D knew of no write: its stamp was (1, D)");
@@ -452,7 +452,7 @@ fn anti_entropy_sends_only_what_differs() {
     it.step(C, ServerEvent::Chosen(2));
     let mut exchanged = Vec::new();
     while let Some((from, to, peer)) = it.wires.front().cloned() {
-        if let Peer::Exchange { copies, .. } = &peer {
+        if let PeerMessage::Exchange { copies, .. } = &peer {
             exchanged.push(copies.iter().map(|copy| copy.0).collect::<Vec<_>>());
         }
         it.deliver(from, to);

@@ -1,6 +1,6 @@
 //! Versions of a key: dots, version vectors, siblings, and the join of two replicas.
 
-use super::few::Few;
+use super::small_list::SmallList;
 use crate::store::client::Value;
 use machine::NodeId;
 use std::fmt;
@@ -35,7 +35,7 @@ impl fmt::Display for Dot {
 
 /// The policy for concurrent writes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Conflict {
+pub enum ConflictResolution {
     /// Keep all of them until a write that has seen them replaces them (DeCandia et al. 2007,
     /// sec. 4.4).
     Siblings,
@@ -46,7 +46,7 @@ pub enum Conflict {
 /// A version vector (Parker et al. 1983). It has one counter per coordinator and covers all of that
 /// coordinator's writes up to the counter. Entries are sorted by coordinator, and no counter is 0.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct VersionVector(Few<Dot, 4>);
+pub struct VersionVector(SmallList<Dot, 4>);
 
 impl VersionVector {
     /// Returns the counter of `node`, or 0 if none of its writes is known.
@@ -127,7 +127,7 @@ pub struct Sibling {
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Versions {
     context: VersionVector,
-    siblings: Few<Sibling, 2>,
+    siblings: SmallList<Sibling, 2>,
 }
 
 impl Versions {
@@ -170,25 +170,25 @@ impl Versions {
     }
 
     /// Replaces all siblings with a write of `value` that is identified by `dot`.
-    pub fn write(&mut self, dot: Dot, value: Value, conflict: Conflict) {
-        if conflict == Conflict::Siblings {
+    pub fn write(&mut self, dot: Dot, value: Value, conflict: ConflictResolution) {
+        if conflict == ConflictResolution::Siblings {
             self.context.add(dot);
         }
         self.siblings = [Sibling { dot, value }].into_iter().collect();
-        debug_assert!(conflict == Conflict::LastWriterWins || self.context.covers(dot));
+        debug_assert!(conflict == ConflictResolution::LastWriterWins || self.context.covers(dot));
     }
 
     /// Merges the versions of another replica, and returns true if `self` changed.
     ///
     /// The join is associative, commutative and idempotent, so replicas converge even if messages
     /// are reordered or duplicated.
-    pub fn join(&mut self, other: &Self, conflict: Conflict) -> bool {
+    pub fn join(&mut self, other: &Self, conflict: ConflictResolution) -> bool {
         if self == other {
             return false;
         }
         match conflict {
-            Conflict::Siblings => self.join_siblings(other),
-            Conflict::LastWriterWins => {
+            ConflictResolution::Siblings => self.join_siblings(other),
+            ConflictResolution::LastWriterWins => {
                 // Equal stamps with unequal values follow a lost disk; the value then decides.
                 let rank = |versions: &Self| {
                     versions.siblings.first().map(|last| (last.dot.stamp(), last.value))
@@ -205,7 +205,7 @@ impl Versions {
     /// A sibling lives on if both hold it, or if one holds it and the other has not met it: a
     /// context that covers a dot without holding its value says that the value was replaced.
     fn join_siblings(&mut self, other: &Self) -> bool {
-        let mut merged: Few<Sibling, 2> = Few::default();
+        let mut merged: SmallList<Sibling, 2> = SmallList::default();
         let (mut mine, mut theirs) = (self.siblings.iter(), other.siblings.iter());
         let (mut left, mut right) = (mine.next(), theirs.next());
         loop {
@@ -251,7 +251,7 @@ mod tests {
     }
 
     /// Copies as they come about: writes at four replicas, with copies sent between them.
-    fn copies(conflict: Conflict) -> impl Strategy<Value = Vec<Versions>> {
+    fn copies(conflict: ConflictResolution) -> impl Strategy<Value = Vec<Versions>> {
         prop::collection::vec((0..4usize, 0..4usize), 0..24).prop_map(move |steps| {
             let mut copies = vec![Versions::default(); 4];
             for (value, (at, from)) in (1..).zip(steps) {
@@ -268,12 +268,12 @@ mod tests {
         })
     }
 
-    fn both() -> impl Strategy<Value = (Conflict, Vec<Versions>)> {
-        prop_oneof![Just(Conflict::Siblings), Just(Conflict::LastWriterWins)]
+    fn both() -> impl Strategy<Value = (ConflictResolution, Vec<Versions>)> {
+        prop_oneof![Just(ConflictResolution::Siblings), Just(ConflictResolution::LastWriterWins)]
             .prop_flat_map(|conflict| copies(conflict).prop_map(move |copies| (conflict, copies)))
     }
 
-    fn joined(a: &Versions, b: &Versions, conflict: Conflict) -> Versions {
+    fn joined(a: &Versions, b: &Versions, conflict: ConflictResolution) -> Versions {
         let mut joined = a.clone();
         let changed = joined.join(b, conflict);
         assert_eq!(changed, joined != *a, "a join says whether it changed anything");
@@ -322,12 +322,12 @@ mod tests {
                 if at == from {
                     let node = NodeId(at as u8);
                     let counter = copies[at].counter(node) + 1;
-                    copies[at].write(Dot { node, counter }, value, Conflict::Siblings);
+                    copies[at].write(Dot { node, counter }, value, ConflictResolution::Siblings);
                     met_by[value as usize] = known[at].clone();
                     known[at].push(value);
                 } else {
                     let (sent, heard) = (copies[from].clone(), known[from].clone());
-                    copies[at].join(&sent, Conflict::Siblings);
+                    copies[at].join(&sent, ConflictResolution::Siblings);
                     known[at].extend(heard);
                 }
                 let replaced = |value: &u32| {

@@ -1,6 +1,6 @@
 //! Text formatting of commands, messages and states, for traces and event logs.
 
-use super::{Command, CommandId, Deps, Note, Peer, Phase, Proposal, State};
+use super::{Command, CommandId, Deps, Note, PeerMessage, Phase, Proposal, State};
 use machine::NodeId;
 use std::fmt::{Display, Formatter, Result};
 
@@ -44,7 +44,7 @@ impl Display for Proposal {
     }
 }
 
-impl Display for Peer {
+impl Display for PeerMessage {
     fn fmt(&self, f: &mut Formatter<'_>) -> Result {
         match self {
             Self::PreAccept(id, command, deps) => write!(f, "PreAccept {id} {command} {deps}"),
@@ -100,7 +100,7 @@ impl Display for State {
     }
 }
 
-impl Display for super::recover::Report {
+impl Display for super::recovery::Report {
     fn fmt(&self, f: &mut Formatter<'_>) -> Result {
         match (self.vote(), self.alike()) {
             (Some(vote), _) => write!(f, "voted for {vote}"),

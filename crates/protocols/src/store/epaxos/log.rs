@@ -149,7 +149,7 @@ pub(super) struct Session {
 
 /// The commands of one key.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub(super) struct Space {
+pub(super) struct KeyLog {
     key: Key,
     /// The instances, indexed by server and number.
     instances: [Vec<Instance>; SERVERS_MAX],
@@ -159,7 +159,7 @@ pub(super) struct Space {
     pub(super) value: Value,
 }
 
-impl Space {
+impl KeyLog {
     /// Counts on the executed commands without a gap.
     pub(super) fn advance(&mut self) {
         for (server, list) in (0..).map(NodeId).zip(&self.instances) {
@@ -175,7 +175,7 @@ impl Space {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Disk {
     /// The log of each key, sorted by key.
-    spaces: Vec<Space>,
+    spaces: Vec<KeyLog>,
     /// The client sessions, sorted by client.
     pub(super) sessions: Vec<Session>,
 }
@@ -266,22 +266,22 @@ impl Disk {
 
     /// Whether there are commands of a key that have not been executed.
     pub(super) fn is_open(&self, key: Key) -> bool {
-        let open = |space: &Space| {
+        let open = |space: &KeyLog| {
             let servers = (0..).map(NodeId).zip(&space.instances);
             servers.into_iter().any(|(at, list)| space.executed.up_to(at) < list.len() as u32)
         };
         self.space(key).is_some_and(open)
     }
 
-    pub(super) fn space(&self, key: Key) -> Option<&Space> {
+    pub(super) fn space(&self, key: Key) -> Option<&KeyLog> {
         let at = self.spaces.binary_search_by_key(&key, |space| space.key).ok()?;
         Some(&self.spaces[at])
     }
 
-    pub(super) fn space_mut(&mut self, key: Key) -> &mut Space {
+    pub(super) fn space_mut(&mut self, key: Key) -> &mut KeyLog {
         let at = self.spaces.binary_search_by_key(&key, |space| space.key).unwrap_or_else(|at| {
             let (instances, executed) = (Default::default(), Deps::default());
-            self.spaces.insert(at, Space { key, instances, executed, value: 0 });
+            self.spaces.insert(at, KeyLog { key, instances, executed, value: 0 });
             at
         });
         debug_assert!(self.spaces.is_sorted_by(|a, b| a.key < b.key));

@@ -1,13 +1,13 @@
 //! The guarantees of lazy replication, checked after every step. They all hold if every mechanism
 //! is enabled.
 
-use super::{Lazy, Stamp, State};
+use super::{LazyReplication, Stamp, State};
 use crate::store::client::{Key, OpId};
 use machine::NodeId;
 
 /// An invariant whose function explains why the given server violates it.
 pub type Invariant =
-    crate::invariant::Invariant<fn(&Ghost, &Lazy, (NodeId, &State)) -> Option<String>>;
+    crate::invariant::Invariant<fn(&Ghost, &LazyReplication, (NodeId, &State)) -> Option<String>>;
 
 /// Causal order: a server that exposes a value also has its dependencies.
 pub const CAUSES_FIRST: Invariant = Invariant {
@@ -52,7 +52,7 @@ impl Ghost {
     /// invariant with an explanation.
     pub fn observe(
         &mut self,
-        lazy: &Lazy,
+        lazy: &LazyReplication,
         server: (NodeId, &State),
     ) -> Vec<(&'static str, String)> {
         let falls = |it: &Invariant| Some((it.id, (it.falls)(self, lazy, server)?));
@@ -86,14 +86,22 @@ impl Ghost {
 
 /// Checks [`CAUSES_FIRST`]. Returns an explanation if the server exposes a value without its
 /// dependencies.
-pub fn causes_first(_: &Ghost, lazy: &Lazy, (at, state): (NodeId, &State)) -> Option<String> {
+pub fn causes_first(
+    _: &Ghost,
+    lazy: &LazyReplication,
+    (at, state): (NodeId, &State),
+) -> Option<String> {
     let early = state.entries.iter().find(|entry| !lazy.has_causes(state, entry))?;
     Some(format!("{at} shows {} without its cause", early.value))
 }
 
 /// Checks [`LATER_WINS`]. Returns an explanation if a new write has an earlier timestamp than an
 /// acknowledged write to the same key.
-pub fn later_wins(ghost: &Ghost, _: &Lazy, (at, state): (NodeId, &State)) -> Option<String> {
+pub fn later_wins(
+    ghost: &Ghost,
+    _: &LazyReplication,
+    (at, state): (NodeId, &State),
+) -> Option<String> {
     let new = state.writes.iter().filter(|write| !ghost.begun.contains(&write.op));
     let beaten =
         |write: &&super::Write| ghost.latest(write.key).is_some_and(|last| write.stamp < last);
@@ -106,7 +114,11 @@ pub fn later_wins(ghost: &Ghost, _: &Lazy, (at, state): (NodeId, &State)) -> Opt
 
 /// Checks [`NEVER_BACK`]. Returns an explanation if the server exposes a value that it had deleted
 /// or replaced.
-pub fn never_back(ghost: &Ghost, _: &Lazy, (at, state): (NodeId, &State)) -> Option<String> {
+pub fn never_back(
+    ghost: &Ghost,
+    _: &LazyReplication,
+    (at, state): (NodeId, &State),
+) -> Option<String> {
     let back = |key, stamp| {
         let mut shown = ghost.shown.iter().filter(|shown| (shown.0, shown.1) == (at, key));
         shown.any(|(.., last, deleted)| stamp < *last || *deleted && stamp == *last)

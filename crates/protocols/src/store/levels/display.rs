@@ -1,10 +1,10 @@
 //! Text formatting of messages, for traces and event logs.
 
-use super::{Peer, Seen};
-use crate::store::client::Wire;
+use super::{PeerMessage, SessionToken};
+use crate::store::client::WireMessage;
 use std::fmt::{Display, Formatter, Result};
 
-impl Display for Peer {
+impl Display for PeerMessage {
     fn fmt(&self, f: &mut Formatter<'_>) -> Result {
         match self {
             Self::Raft(msg) => msg.fmt(f),
@@ -17,14 +17,14 @@ impl Display for Peer {
 }
 
 /// `7`, or `7 in snapshot 3`.
-impl Display for Seen {
+impl Display for SessionToken {
     fn fmt(&self, f: &mut Formatter<'_>) -> Result {
         write!(f, "{}", self.at)?;
         if self.snapshot > 0 { write!(f, " in snapshot {}", self.snapshot) } else { Ok(()) }
     }
 }
 
-impl Display for Wire<Peer, Seen> {
+impl Display for WireMessage<PeerMessage, SessionToken> {
     fn fmt(&self, f: &mut Formatter<'_>) -> Result {
         match self {
             Self::Request(id, op, seen) => write!(f, "Request {id} {op}, seen {seen}"),

@@ -1,7 +1,7 @@
 //! Closed-form latencies of operations, without faults, jitter or queueing.
 
-use super::{Acknowledged, Level, Levels};
-use crate::latency::{Latency, wait};
+use super::{Level, Levels, WriteConcern};
+use crate::latency::{Latency, quorum_latency};
 use machine::{NodeId, Time};
 
 impl Levels {
@@ -29,8 +29,8 @@ impl Levels {
             Level::ReadIndex | Level::Log => to_leader + quorum,
         };
         let write = match self.acknowledged {
-            Acknowledged::ByMajority => to_leader + quorum,
-            Acknowledged::ByLeader => to_leader,
+            WriteConcern::ByMajority => to_leader + quorum,
+            WriteConcern::ByLeader => to_leader,
         };
         Latency { read: near + read, write: near + write }
     }
@@ -41,7 +41,7 @@ impl Levels {
             if server == self.leader { Time::ZERO } else { round_trip(self.leader, server) }
         };
         let round_trips: Vec<Time> = (0..self.raft.servers).map(NodeId).map(of).collect();
-        let quorum = wait(&round_trips, |answered| answered.len() >= self.raft.quorum());
+        let quorum = quorum_latency(&round_trips, |answered| answered.len() >= self.raft.quorum());
         quorum.unwrap_or_default()
     }
 }

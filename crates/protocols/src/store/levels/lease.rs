@@ -5,7 +5,7 @@
 //! whatever the message delay. It can be wrong only if a process is paused between the check and
 //! the action.
 
-use super::{Level, Levels, Out, Peer, State, Timer};
+use super::{Level, Levels, LevelsEffects, PeerMessage, State, Timer};
 use crate::store::raft::{Index, Message};
 use machine::{NodeId, Ratio, Time};
 
@@ -61,7 +61,7 @@ impl Levels {
     #[must_use]
     pub fn holds_lease(&self, state: &State) -> bool {
         let oldest = (state.raft.round() + 2).saturating_sub(self.lease_beats());
-        state.raft.leads()
+        state.raft.is_leader()
             && state.raft.commit_index() >= state.raft.term_start()
             && self.is_answered(state, oldest.max(1))
     }
@@ -70,7 +70,8 @@ impl Levels {
     /// happen if clock drift stays within its bound and no process is paused.
     #[must_use]
     pub fn is_lease_broken(&self, servers: &[&State]) -> bool {
-        let leads_later = |term| servers.iter().any(|it| it.raft.leads() && it.raft.term() > term);
+        let leads_later =
+            |term| servers.iter().any(|it| it.raft.is_leader() && it.raft.term() > term);
         servers.iter().any(|holder| self.holds_lease(holder) && leads_later(holder.raft.term()))
     }
 
@@ -101,7 +102,7 @@ impl Levels {
             Message::Rejected { term, round, prev, .. } if prev > 0 => (term, round),
             _ => return,
         };
-        if state.raft.leads() && term == state.raft.term() {
+        if state.raft.is_leader() && term == state.raft.term() {
             state.answered.resize(self.raft.servers.into(), 0);
             let last = &mut state.answered[from.index()];
             *last = (round + 1).max(*last);
@@ -123,7 +124,7 @@ impl Levels {
         asked_before + self.question_beats().map_or(0, |(_, beats)| beats)
     }
 
-    pub(super) fn ask_later(&self, out: &mut Out) {
+    pub(super) fn ask_later(&self, out: &mut LevelsEffects) {
         if let Some((beat, _)) = self.question_beats() {
             out.set_timer(Timer::HowFar, beat..=beat);
         }
@@ -136,11 +137,11 @@ impl Levels {
     }
 
     /// Asks the leader how far the log is.
-    pub(super) fn ask(&self, state: &mut State, out: &mut Out) {
+    pub(super) fn ask(&self, state: &mut State, out: &mut LevelsEffects) {
         self.ask_later(out);
         state.freshness.asked += 1;
         if let Some(leader) = state.raft.leader().filter(|&leader| leader != state.raft.me()) {
-            out.send(leader, Peer::HowFar(state.freshness.asked));
+            out.send(leader, PeerMessage::HowFar(state.freshness.asked));
         }
     }
 
@@ -151,11 +152,17 @@ impl Levels {
     }
 
     /// A leader with a lease knows all that is committed; it tells the commit index to Raft's follower too.
-    pub(super) fn tell(&self, state: &mut State, to: NodeId, question: u32, out: &mut Out) {
+    pub(super) fn tell(
+        &self,
+        state: &mut State,
+        to: NodeId,
+        question: u32,
+        out: &mut LevelsEffects,
+    ) {
         if self.holds_lease(state) {
             let index = state.raft.commit_index();
             self.remind(state, to, out);
-            out.send(to, Peer::SoFar(question, index));
+            out.send(to, PeerMessage::SoFar(question, index));
         }
     }
 }

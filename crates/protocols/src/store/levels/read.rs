@@ -1,6 +1,6 @@
 //! Read handling, including the condition that a read waits for at each level.
 
-use super::{Level, Levels, Out, Part, Peer, Seen, State};
+use super::{EffectsAdapter, Level, Levels, LevelsEffects, PeerMessage, SessionToken, State};
 use crate::store::client::{Key, OpId, Outcome};
 use crate::store::raft::LeaseNote;
 use crate::store::raft::{Index, Note};
@@ -34,15 +34,15 @@ impl Levels {
     pub(super) fn request(
         &self,
         state: &mut State,
-        (id, key, seen): (OpId, Key, Seen),
-        out: &mut Out,
+        (id, key, seen): (OpId, Key, SessionToken),
+        out: &mut LevelsEffects,
     ) {
         let via = id.client;
         if self.level.asks_leader() {
             return match state.raft.leader() {
-                None => out.answer(id, Outcome::Refused, Seen::default()),
+                None => out.respond(id, Outcome::Refused, SessionToken::default()),
                 Some(leader) if leader == state.raft.me() => self.lead(state, (via, id, key), out),
-                Some(leader) => out.send(leader, Peer::Read(id, key)),
+                Some(leader) => out.send(leader, PeerMessage::Read(id, key)),
             };
         }
         let question = self.oldest_question(state);
@@ -50,7 +50,7 @@ impl Levels {
         let read = Read { id, key, via, after: seen.at, at: same.then_some(seen.at), question };
         let refuses = matches!(self.level, Level::Bounded { refuses: true, .. });
         if refuses && !self.is_ready(state, &read) {
-            return out.answer(id, Outcome::Refused, Seen::default());
+            return out.respond(id, Outcome::Refused, SessionToken::default());
         }
         state.wait(read);
     }
@@ -60,13 +60,13 @@ impl Levels {
         &self,
         state: &mut State,
         (via, id, key): (NodeId, OpId, Key),
-        out: &mut Out,
+        out: &mut LevelsEffects,
     ) {
         debug_assert!(self.level.asks_leader() && id.client != state.raft.me());
-        if !state.raft.leads() {
+        if !state.raft.is_leader() {
             return self.reply(state, (via, id), (Outcome::Refused, 0), out);
         }
-        let mut part = Part { out, replies: Vec::new() };
+        let mut part = EffectsAdapter { out, replies: Vec::new() };
         let mut after = state.raft.commit_index().max(state.raft.term_start());
         match self.level {
             Level::Log => after = self.raft.mark(&mut state.raft, &mut part),
@@ -79,12 +79,12 @@ impl Levels {
 
     /// Answers all reads that need not wait any more. Those of a leader that was deposed are refused: they
     /// had no effect.
-    pub(super) fn serve(&self, state: &mut State, out: &mut Out) {
+    pub(super) fn serve(&self, state: &mut State, out: &mut LevelsEffects) {
         state.freshness.reach(state.raft.commit_index());
-        if !state.raft.leads() {
+        if !state.raft.is_leader() {
             state.answered.clear();
         }
-        let deposed = self.level.asks_leader() && !state.raft.leads();
+        let deposed = self.level.asks_leader() && !state.raft.is_leader();
         let mut reads = std::mem::take(&mut state.reads);
         reads.retain(|read| {
             if !deposed && !self.is_ready(state, read) {

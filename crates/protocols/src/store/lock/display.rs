@@ -1,9 +1,9 @@
 //! Text formatting of messages and notes, for traces and event logs.
 
-use super::{Act, Note, Peer};
+use super::{HolderAction, Note, PeerMessage};
 use std::fmt::{Display, Formatter, Result};
 
-impl Display for Peer {
+impl Display for PeerMessage {
     fn fmt(&self, f: &mut Formatter<'_>) -> Result {
         match self {
             Self::Ask(beat) => write!(f, "Ask at beat {beat}"),
@@ -25,7 +25,7 @@ impl Display for Peer {
     }
 }
 
-impl Display for Act {
+impl Display for HolderAction {
     fn fmt(&self, f: &mut Formatter<'_>) -> Result {
         match self {
             Self::Load => f.write_str("load"),

@@ -1,6 +1,8 @@
 //! A replica, which requests the lock and serves clients while it believes that it is the holder.
 
-use super::{Act, Copy, Disk, Epoch, Lock, Note, Out, Peer, Timer};
+use super::{
+    Disk, Epoch, HolderAction, Lock, LockEffects, Note, PeerMessage, Timer, VersionedValue,
+};
 use crate::store::client::{Key, Op, OpId, Outcome, ServerEvent};
 use machine::NodeId;
 use std::collections::BTreeMap;
@@ -14,7 +16,7 @@ pub struct Replica {
     /// The lock holder, as far as this replica knows.
     holder: Option<NodeId>,
     lease: Option<Lease>,
-    memory: BTreeMap<u8, Copy>,
+    memory: BTreeMap<u8, VersionedValue>,
     /// The operations that await the storage, each with the node that sent it. There is at most one
     /// per client.
     waiting: Vec<(NodeId, OpId, Op)>,
@@ -40,7 +42,7 @@ impl Replica {
 
     /// Returns the cached value of a key, if the replica relies on a lease and has loaded the data.
     #[must_use]
-    pub fn copy(&self, key: Key) -> Option<Copy> {
+    pub fn versioned_value(&self, key: Key) -> Option<VersionedValue> {
         self.lease.filter(|lease| lease.loaded)?;
         Some(self.cached(key))
     }
@@ -49,16 +51,16 @@ impl Replica {
         Disk::Replica(self.beat, self.returned)
     }
 
-    fn learn(&mut self, key: Key, copy: Copy) {
+    fn learn(&mut self, key: Key, copy: VersionedValue) {
         self.memory.insert(key, copy.max(self.cached(key)));
     }
 
     /// The value of a key in this replica's memory.
-    fn cached(&self, key: u8) -> Copy {
+    fn cached(&self, key: u8) -> VersionedValue {
         self.memory.get(&key).copied().unwrap_or_default()
     }
 
-    fn stop(&mut self, out: &mut Out) {
+    fn stop(&mut self, out: &mut LockEffects) {
         if let Some(lease) = self.lease.take() {
             out.note(Note::Stops(lease.epoch));
         }
@@ -71,13 +73,13 @@ impl Lock {
         &self,
         me: NodeId,
         (last, returned): (u32, Epoch),
-        out: &mut Out,
+        out: &mut LockEffects,
     ) -> Replica {
-        let beat = last + self.beats();
+        let beat = last + self.ticks_per_lease();
         if me == NodeId(0) {
-            out.send(self.service(), Peer::Ask(beat));
+            out.send(self.service(), PeerMessage::Ask(beat));
         }
-        out.set_timer(Timer::Beat, self.beat()..=self.beat());
+        out.set_timer(Timer::Beat, self.tick_interval()..=self.tick_interval());
         let (memory, waiting) = (BTreeMap::new(), Vec::new());
         Replica { beat, returned, holder: None, lease: None, memory, waiting }
     }
@@ -87,14 +89,14 @@ impl Lock {
         me: NodeId,
         it: &mut Replica,
         event: ServerEvent<Self>,
-        out: &mut Out,
+        out: &mut LockEffects,
     ) {
         match event {
             ServerEvent::Timeout(_) => self.count(it, out),
             ServerEvent::Request(id, op, ()) => {
                 let holder = it.holder.filter(|holder| *holder != me && it.lease.is_none());
                 match holder {
-                    Some(holder) => out.send(holder, Peer::Forward(id, op)),
+                    Some(holder) => out.send(holder, PeerMessage::Forward(id, op)),
                     None => self.serve(it, (id.client, id, op), out),
                 }
             }
@@ -103,46 +105,53 @@ impl Lock {
         }
     }
 
-    fn count(&self, it: &mut Replica, out: &mut Out) {
+    fn count(&self, it: &mut Replica, out: &mut LockEffects) {
         it.beat += 1;
         if it.lease.is_some_and(|lease| lease.until <= it.beat) {
             it.stop(out);
         }
         if let Some(lease) = it.lease.filter(|lease| !lease.loaded) {
-            out.send(self.storage(), Peer::Load(lease.epoch));
+            out.send(self.storage(), PeerMessage::Load(lease.epoch));
         }
-        out.send(self.service(), Peer::Ask(it.beat));
-        out.set_timer(Timer::Beat, self.beat()..=self.beat());
+        out.send(self.service(), PeerMessage::Ask(it.beat));
+        out.set_timer(Timer::Beat, self.tick_interval()..=self.tick_interval());
     }
 
-    fn hear(&self, me: NodeId, it: &mut Replica, (from, peer): (NodeId, Peer), out: &mut Out) {
+    fn hear(
+        &self,
+        me: NodeId,
+        it: &mut Replica,
+        (from, peer): (NodeId, PeerMessage),
+        out: &mut LockEffects,
+    ) {
         match peer {
-            Peer::Grant(epoch, asked) => {
+            PeerMessage::Grant(epoch, asked) => {
                 it.holder = Some(me);
-                self.granted(it, epoch, asked + self.beats(), out);
+                self.granted(it, epoch, asked + self.ticks_per_lease(), out);
             }
-            Peer::Deny(holder, asked) => {
-                let old = it.lease.is_some_and(|lease| asked + self.beats() <= lease.until);
+            PeerMessage::Deny(holder, asked) => {
+                let old =
+                    it.lease.is_some_and(|lease| asked + self.ticks_per_lease() <= lease.until);
                 if !old {
                     it.holder = Some(holder);
                     it.stop(out);
                 }
             }
-            Peer::Recall(epoch) => {
+            PeerMessage::Recall(epoch) => {
                 it.returned = it.returned.max(epoch);
                 if it.lease.is_some_and(|lease| lease.epoch <= epoch) {
                     it.stop(out);
                 }
-                out.send(from, Peer::Return(epoch));
+                out.send(from, PeerMessage::Return(epoch));
             }
-            Peer::Loaded(epoch, copies) => {
+            PeerMessage::Loaded(epoch, copies) => {
                 if let Some(lease) = it.lease.as_mut().filter(|lease| lease.epoch == epoch) {
                     lease.loaded = true;
                     copies.into_iter().for_each(|(key, copy)| it.learn(key, copy));
                 }
             }
-            Peer::Done(id, version) => self.done(it, id, version, out),
-            Peer::Fenced(id, highest) => {
+            PeerMessage::Done(id, version) => self.done(it, id, version, out),
+            PeerMessage::Fenced(id, highest) => {
                 if it.lease.is_some_and(|lease| lease.epoch < highest) {
                     it.stop(out);
                 }
@@ -150,14 +159,17 @@ impl Lock {
                     reply(via, id, Outcome::Refused, out);
                 }
             }
-            Peer::Forward(id, op) => self.serve(it, (from, id, op), out),
-            Peer::Outcome(id, outcome) => out.answer(id, outcome, ()),
-            Peer::Ask(_) | Peer::Return(_) | Peer::Load(_) | Peer::Act(..) => {}
+            PeerMessage::Forward(id, op) => self.serve(it, (from, id, op), out),
+            PeerMessage::Outcome(id, outcome) => out.respond(id, outcome, ()),
+            PeerMessage::Ask(_)
+            | PeerMessage::Return(_)
+            | PeerMessage::Load(_)
+            | PeerMessage::Act(..) => {}
         }
     }
 
     /// The lock service says that it has the lock, until a beat that may be past.
-    fn granted(&self, it: &mut Replica, epoch: Epoch, until: u32, out: &mut Out) {
+    fn granted(&self, it: &mut Replica, epoch: Epoch, until: u32, out: &mut LockEffects) {
         if epoch <= it.returned
             || until <= it.beat
             || it.lease.is_some_and(|lease| lease.epoch > epoch)
@@ -169,19 +181,23 @@ impl Lock {
             lease => {
                 *lease = Some(Lease { epoch, until, loaded: false });
                 out.note(Note::Relies(epoch));
-                out.send(self.storage(), Peer::Load(epoch));
+                out.send(self.storage(), PeerMessage::Load(epoch));
             }
         }
     }
 
     /// Does what a client asks, if it takes the lock for its own.
-    fn serve(&self, it: &mut Replica, (via, id, op): (NodeId, OpId, Op), out: &mut Out) {
+    fn serve(&self, it: &mut Replica, (via, id, op): (NodeId, OpId, Op), out: &mut LockEffects) {
         let Some(lease) = it.lease.filter(|lease| lease.loaded) else {
             return reply(via, id, Outcome::Refused, out);
         };
         let write = match op {
             Op::Read(key) if !self.fencing => {
-                out.note(Note::Acted { epoch: lease.epoch, act: Act::Read(id), alone: true });
+                out.note(Note::Acted {
+                    epoch: lease.epoch,
+                    act: HolderAction::Read(id),
+                    alone: true,
+                });
                 return reply(via, id, read(it, key), out);
             }
             Op::Read(_) => None,
@@ -189,15 +205,15 @@ impl Lock {
         };
         it.waiting.retain(|(_, other, _)| other.client != id.client);
         it.waiting.push((via, id, op));
-        out.send(self.storage(), Peer::Act(lease.epoch, id, write));
+        out.send(self.storage(), PeerMessage::Act(lease.epoch, id, write));
     }
 
     /// The storage has written, or says that no token was higher.
-    fn done(&self, it: &mut Replica, id: OpId, version: u32, out: &mut Out) {
+    fn done(&self, it: &mut Replica, id: OpId, version: u32, out: &mut LockEffects) {
         let Some((via, _, op)) = take(&mut it.waiting, id) else { return };
         let outcome = match op {
             Op::Write(key, value) => {
-                it.learn(key, Copy { version, value });
+                it.learn(key, VersionedValue { version, value });
                 Outcome::Written
             }
             Op::Read(key) => read(it, key),
@@ -216,10 +232,10 @@ fn read(it: &Replica, key: Key) -> Outcome {
 }
 
 /// Answers a client, or the replica that passed its request on.
-fn reply(via: NodeId, id: OpId, outcome: Outcome, out: &mut Out) {
+fn reply(via: NodeId, id: OpId, outcome: Outcome, out: &mut LockEffects) {
     if via == id.client {
-        out.answer(id, outcome, ());
+        out.respond(id, outcome, ());
     } else {
-        out.send(via, Peer::Outcome(id, outcome));
+        out.send(via, PeerMessage::Outcome(id, outcome));
     }
 }

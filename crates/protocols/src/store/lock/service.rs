@@ -1,6 +1,6 @@
 //! The lock service, which grants, renews and expires leases.
 
-use super::{Disk, Epoch, Lock, Note, Out, Peer, Timer};
+use super::{Disk, Epoch, Lock, LockEffects, Note, PeerMessage, Timer};
 use machine::NodeId;
 
 /// The state of the lock service.
@@ -26,9 +26,9 @@ impl Service {
     }
 
     /// Asks the holder to give the lock back. If that is lost, the lease ends as it would have.
-    pub(super) fn recall(&self, out: &mut Out) {
+    pub(super) fn recall(&self, out: &mut LockEffects) {
         if let Some(holder) = self.holder {
-            out.send(holder, Peer::Recall(self.epoch));
+            out.send(holder, PeerMessage::Recall(self.epoch));
         }
     }
 
@@ -43,7 +43,7 @@ impl Lock {
     pub(super) fn boot_service(
         &self,
         (epoch, holder): (Epoch, Option<NodeId>),
-        out: &mut Out,
+        out: &mut LockEffects,
     ) -> Service {
         if holder.is_some() {
             out.set_timer(Timer::End, self.lease..=self.lease);
@@ -51,11 +51,16 @@ impl Lock {
         Service { epoch, holder, next: None }
     }
 
-    pub(super) fn asked(&self, service: &mut Service, (from, beat): (NodeId, u32), out: &mut Out) {
+    pub(super) fn asked(
+        &self,
+        service: &mut Service,
+        (from, beat): (NodeId, u32),
+        out: &mut LockEffects,
+    ) {
         match service.holder {
             Some(holder) if holder != from => {
                 service.next = Some((from, beat));
-                out.send(from, Peer::Deny(holder, beat));
+                out.send(from, PeerMessage::Deny(holder, beat));
             }
             Some(_) => self.grant(service, (from, beat), out),
             None => {
@@ -65,15 +70,15 @@ impl Lock {
         }
     }
 
-    fn grant(&self, service: &mut Service, (to, beat): (NodeId, u32), out: &mut Out) {
+    fn grant(&self, service: &mut Service, (to, beat): (NodeId, u32), out: &mut LockEffects) {
         service.holder = Some(to);
         out.note(Note::Granted(service.epoch, to));
         out.set_timer(Timer::End, self.lease..=self.lease);
-        out.send(to, Peer::Grant(service.epoch, beat));
+        out.send(to, PeerMessage::Grant(service.epoch, beat));
     }
 
     /// The holder has not renewed its lease.
-    pub(super) fn end(&self, service: &mut Service, out: &mut Out) {
+    pub(super) fn end(&self, service: &mut Service, out: &mut LockEffects) {
         debug_assert!(service.holder.is_some(), "a promise to nobody does not end");
         out.note(Note::Ended(service.epoch));
         self.pass_on(service, out);
@@ -84,7 +89,7 @@ impl Lock {
         &self,
         service: &mut Service,
         (from, epoch): (NodeId, Epoch),
-        out: &mut Out,
+        out: &mut LockEffects,
     ) {
         if (service.holder, service.epoch) == (Some(from), epoch) {
             out.cancel_timer(Timer::End);
@@ -94,7 +99,7 @@ impl Lock {
     }
 
     /// The lock goes to whoever asked for it last, who is most surely alive.
-    fn pass_on(&self, service: &mut Service, out: &mut Out) {
+    fn pass_on(&self, service: &mut Service, out: &mut LockEffects) {
         service.holder = None;
         if let Some(next) = service.next.take() {
             self.asked(service, next, out);

@@ -41,14 +41,14 @@ impl Policy {
 
     /// Creates a policy that opens after `least` consecutive failures and stays open for `rest`.
     #[must_use]
-    pub fn in_a_row(least: u8, rest: Time) -> Self {
+    pub fn consecutive_failures(least: u8, rest: Time) -> Self {
         Self { least, seconds: None, percent: 100, rest, trials: 1, stagger: 1 }
     }
 }
 
 /// The configuration of the services in front of each server.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Callers {
+pub struct CallerConfig {
     /// The number of services in the chain.
     pub count: u8,
     /// The policy of their circuit breakers.
@@ -61,7 +61,7 @@ pub struct Callers {
 
 /// The result of passing a call through the chain of services.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Fate {
+pub enum CallOutcome {
     /// A first attempt reaches the server.
     Passed,
     /// A retry reaches the server.
@@ -74,10 +74,10 @@ pub enum Fate {
     OverBudget,
 }
 
-impl Fate {
+impl CallOutcome {
     /// Returns a description for readers, as a verb phrase whose subject is the server.
     #[must_use]
-    pub fn words(self) -> &'static str {
+    pub fn description(self) -> &'static str {
         match self {
             Self::Passed => "takes a call",
             Self::Retried => "takes a retry",
@@ -155,62 +155,67 @@ pub(super) struct Chain {
 }
 
 /// A callback that receives the index and the new mode of each service that changes its mode.
-pub(super) type Changed<'a> = dyn FnMut(u8, Mode) + 'a;
+pub(super) type ModeCallback<'a> = dyn FnMut(u8, Mode) + 'a;
 
 impl Chain {
-    pub fn new(callers: Callers) -> Self {
+    pub fn new(callers: CallerConfig) -> Self {
         let breakers = (0..callers.count).map(|_| Breaker::new(Mode::Target)).collect();
         Self { breakers, ..Self::default() }
     }
 
     /// A client calls the outermost service.
-    pub fn call(&mut self, id: OpId, callers: Callers, changed: &mut Changed) -> Fate {
+    pub fn call(
+        &mut self,
+        id: OpId,
+        callers: CallerConfig,
+        changed: &mut ModeCallback,
+    ) -> CallOutcome {
         // What this client asked before came to nothing.
         if let Some(late) = self.calls.iter().copied().find(|call| call.client == id.client) {
             self.end(late, false, callers, changed);
         }
         debug_assert!(self.calls.iter().all(|call| call.client != id.client), "one call a client");
         let fate = self.admit(id, callers);
-        if matches!(fate, Fate::Shed | Fate::OverBudget) {
+        if matches!(fate, CallOutcome::Shed | CallOutcome::OverBudget) {
             return fate;
         }
         if let Some(at) =
             self.breakers.iter_mut().rposition(|breaker| !breaker.lets(callers.policy))
         {
             self.count(at + 1, false, callers, changed);
-            return Fate::Stopped;
+            return CallOutcome::Stopped;
         }
         self.calls.push(id);
         fate
     }
 
     /// Holds a call against the limit on calls in flight and the budget of retries.
-    fn admit(&mut self, id: OpId, callers: Callers) -> Fate {
+    fn admit(&mut self, id: OpId, callers: CallerConfig) -> CallOutcome {
         let (is_retry, one) = (self.last.contains(&id), Ratio::ONE.as_ppm());
         debug_assert!(self.saved <= SAVED_MAX * one);
         self.last.retain(|last| last.client != id.client);
         self.last.push(id);
         if callers.admits > 0 && self.calls.len() >= callers.admits.into() {
-            return Fate::Shed;
+            return CallOutcome::Shed;
         }
         match callers.budget {
-            Some(_) if is_retry && self.saved < one => return Fate::OverBudget,
+            Some(_) if is_retry && self.saved < one => return CallOutcome::OverBudget,
             Some(_) if is_retry => self.saved -= one,
             Some(share) => self.saved = (self.saved + share.as_ppm()).min(SAVED_MAX * one),
             None => {}
         }
-        if is_retry { Fate::Retried } else { Fate::Passed }
+        if is_retry { CallOutcome::Retried } else { CallOutcome::Passed }
     }
 
     /// A call has ended at the server.
-    pub fn end(&mut self, id: OpId, good: bool, callers: Callers, changed: &mut Changed) {
+    pub fn end(&mut self, id: OpId, good: bool, callers: CallerConfig, changed: &mut ModeCallback) {
         let Some(at) = self.calls.iter().position(|call| *call == id) else { return };
         self.calls.swap_remove(at);
         self.count(0, good, callers, changed);
     }
 
     /// Who is open for long enough tries again.
-    pub fn rested(&mut self, at: u8, changed: &mut Changed) {
+    pub fn rested(&mut self, at: u8, changed: &mut ModeCallback) {
         let breaker = &mut self.breakers[usize::from(at)];
         debug_assert_eq!(breaker.mode, Mode::Minority, "only time ends the open state");
         breaker.mode = Mode::Recovery;
@@ -218,7 +223,13 @@ impl Chain {
     }
 
     /// Has all from this one on know how a call ended.
-    fn count(&mut self, from: usize, good: bool, callers: Callers, changed: &mut Changed) {
+    fn count(
+        &mut self,
+        from: usize,
+        good: bool,
+        callers: CallerConfig,
+        changed: &mut ModeCallback,
+    ) {
         for (at, breaker) in (0..).zip(&mut self.breakers).skip(from) {
             let least = callers.policy.least + at * callers.policy.stagger;
             let mode = breaker.ended((self.second, good), Policy { least, ..callers.policy });

@@ -1,7 +1,7 @@
 //! Text formatting of messages and notes, for traces and event logs.
 
-use super::{Note, Peer, Record, Versions};
-use crate::store::client::Wire;
+use super::{Note, PeerMessage, Record, Versions};
+use crate::store::client::WireMessage;
 use std::fmt::{Display, Formatter, Result};
 
 impl Display for Record {
@@ -24,7 +24,7 @@ impl Display for Versions {
     }
 }
 
-impl Display for Peer {
+impl Display for PeerMessage {
     fn fmt(&self, f: &mut Formatter<'_>) -> Result {
         match self {
             Self::Update(key, record) => write!(f, "Update k{key}: {record}"),
@@ -37,7 +37,7 @@ impl Display for Peer {
     }
 }
 
-impl Display for Wire<Peer, Versions> {
+impl Display for WireMessage<PeerMessage, Versions> {
     fn fmt(&self, f: &mut Formatter<'_>) -> Result {
         match self {
             Self::Request(id, op, seen) => write!(f, "Request {id} {op}, seen {seen}"),

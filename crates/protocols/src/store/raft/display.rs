@@ -1,6 +1,6 @@
 //! Text formatting of messages and notes, for traces and event logs.
 
-use super::{Ballot, Command, Entry, Message, Note, Replicated};
+use super::{Ballot, Command, Entry, Message, Note, StateMachine};
 use std::fmt::{Display, Formatter, Result};
 
 impl Display for Command {
@@ -24,7 +24,7 @@ impl Display for Ballot {
     }
 }
 
-impl<S: Replicated<Command: Display>> Display for Message<S> {
+impl<S: StateMachine<Command: Display>> Display for Message<S> {
     fn fmt(&self, f: &mut Formatter<'_>) -> Result {
         let answer = |granted: &bool| if *granted { "granted" } else { "denied" };
         match self {

@@ -26,19 +26,19 @@ pub struct Command {
 }
 
 /// A command that can be stored in a log entry.
-pub trait Logged: Copy + Eq + Ord + Hash + Debug {
+pub trait LogCommand: Copy + Eq + Ord + Hash + Debug {
     /// Returns the id of the client operation.
     fn id(&self) -> OpId;
     /// Returns two words that represent the whole command in the log's checksum.
-    fn words(&self) -> [u64; 2];
+    fn digest_input(&self) -> [u64; 2];
 }
 
-impl Logged for Command {
+impl LogCommand for Command {
     fn id(&self) -> OpId {
         self.id
     }
 
-    fn words(&self) -> [u64; 2] {
+    fn digest_input(&self) -> [u64; 2] {
         let Self { id, key, value } = *self;
         let who = u64::from(id.client.0) << 40 | u64::from(key) << 32 | u64::from(id.number);
         [who + 1, u64::from(value)]
@@ -71,20 +71,20 @@ impl<C> Entries<C> {
 /// A log whose oldest entries may have been dropped (thesis 5).
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Log<C = Command> {
-    base: Mark,
+    base: LogPosition,
     slots: Vec<Slot<C>>,
 }
 
 /// Creates an empty log.
 impl<C> Default for Log<C> {
     fn default() -> Self {
-        Self { base: Mark::default(), slots: Vec::new() }
+        Self { base: LogPosition::default(), slots: Vec::new() }
     }
 }
 
 /// A position in a log, with the term and checksum that later entries build on.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
-pub(super) struct Mark {
+pub(super) struct LogPosition {
     pub(super) index: Index,
     pub(super) term: Term,
     pub(super) digest: u64,
@@ -96,7 +96,7 @@ struct Slot<C> {
     digest: u64,
 }
 
-impl<C: Logged> Log<C> {
+impl<C: LogCommand> Log<C> {
     /// Returns the index just before the first retained entry.
     #[must_use]
     pub fn base(&self) -> Index {
@@ -179,7 +179,7 @@ impl<C: Logged> Log<C> {
     /// Drops all entries up to `index`, which it must hold.
     pub(super) fn compact(&mut self, index: Index) {
         let Some(slot) = self.slot(index) else { return };
-        let base = Mark { index, term: slot.entry.term, digest: slot.digest };
+        let base = LogPosition { index, term: slot.entry.term, digest: slot.digest };
         let last = self.last_index();
         self.slots.drain(..(index - self.base.index) as usize);
         self.base = base;
@@ -187,7 +187,7 @@ impl<C: Logged> Log<C> {
     }
 
     /// Drops everything and starts anew after `base`.
-    pub(super) fn reset(&mut self, base: Mark) {
+    pub(super) fn reset(&mut self, base: LogPosition) {
         debug_assert!(base.index >= self.base.index, "a log never begins earlier than it did");
         self.slots.clear();
         self.base = base;
@@ -199,11 +199,11 @@ impl<C: Logged> Log<C> {
 }
 
 /// The checksum of a log of checksum `before` with `entry` added.
-fn chain<C: Logged>(before: u64, entry: Entry<C>) -> u64 {
+fn chain<C: LogCommand>(before: u64, entry: Entry<C>) -> u64 {
     let mix =
         |sum: u64, word: u64| (sum.rotate_left(23) ^ word).wrapping_mul(0x9E37_79B9_7F4A_7C15);
     let sum = mix(before ^ 0x5851_F42D_4C95_7F2D, u64::from(entry.term));
     let Some(command) = entry.command else { return sum ^ sum >> 32 };
-    let sum = command.words().into_iter().fold(sum, mix);
+    let sum = command.digest_input().into_iter().fold(sum, mix);
     sum ^ sum >> 32
 }

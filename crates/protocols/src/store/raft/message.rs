@@ -1,6 +1,6 @@
 //! The messages between Raft servers.
 
-use super::{Command, Entries, Replicated, Store};
+use super::{Command, Entries, StateMachine, Store};
 use crate::store::client::{Op, OpId, Outcome};
 
 /// A term number. Terms increase, and each has at most one leader (thesis 3.3).
@@ -10,7 +10,7 @@ pub type Index = u32;
 
 /// A message between servers.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Message<S: Replicated = Store> {
+pub enum Message<S: StateMachine = Store> {
     /// A candidate asks for a vote (thesis figure 3.1, RequestVote).
     RequestVote(Ballot),
     /// The reply to `RequestVote`.
@@ -108,7 +108,7 @@ pub struct Snapshot<S = Store> {
     pub store: S,
 }
 
-impl<S: Replicated> Message<S> {
+impl<S: StateMachine> Message<S> {
     /// Returns the term that a receiver in an older term must adopt. Pre-vote requests, granted
     /// pre-votes and messages relayed for clients have no such term.
     #[must_use]

@@ -1,23 +1,23 @@
 //! The replicated state machine interface, and its implementation for registers with client
 //! sessions.
 
-use super::{Command, Logged};
+use super::{Command, LogCommand};
 use crate::store::client::{Key, OpId, Value};
 use machine::NodeId;
 use std::hash::Hash;
 
 /// A deterministic state machine. All servers start from its default value and apply the same
 /// commands in the same order.
-pub trait Replicated: Clone + Default + Eq + Ord + Hash {
+pub trait StateMachine: Clone + Default + Eq + Ord + Hash {
     /// A command that changes the state.
-    type Command: Logged;
+    type Command: LogCommand;
 
     /// Applies a command.
     fn apply(&mut self, command: &Self::Command);
 
     /// Discards the session of the command's client, or all sessions for `None`. The default does
     /// nothing, which suits a state machine without sessions.
-    fn forget(&mut self, command: Option<&Self::Command>) {
+    fn discard_sessions(&mut self, command: Option<&Self::Command>) {
         let _ = command;
     }
 
@@ -44,14 +44,14 @@ struct Session {
     number: u32,
 }
 
-impl Replicated for Store {
+impl StateMachine for Store {
     type Command = Command;
 
     fn apply(&mut self, command: &Command) {
         self.apply(command);
     }
 
-    fn forget(&mut self, command: Option<&Command>) {
+    fn discard_sessions(&mut self, command: Option<&Command>) {
         self.sessions.retain(|session| command.is_some_and(|it| session.client != it.id.client));
     }
 

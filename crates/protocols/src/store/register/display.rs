@@ -1,6 +1,6 @@
 //! Text formatting of values, messages and states, for traces and event logs.
 
-use super::{Copy, Note, Peer, State, Version};
+use super::{Note, PeerMessage, State, Version, VersionedValue};
 use std::fmt::{Display, Formatter, Result};
 
 /// `2A`: the second version, by A; `0` before the first.
@@ -14,13 +14,13 @@ impl Display for Version {
 }
 
 /// The value and its version: `7@2A`.
-impl Display for Copy {
+impl Display for VersionedValue {
     fn fmt(&self, f: &mut Formatter<'_>) -> Result {
         write!(f, "{}@{}", self.value, self.version)
     }
 }
 
-impl Display for Peer {
+impl Display for PeerMessage {
     fn fmt(&self, f: &mut Formatter<'_>) -> Result {
         match self {
             Self::Query { op, key } => write!(f, "Query {op} k{key}"),
@@ -44,7 +44,7 @@ impl Display for Note {
 /// Formats the stored values and the number of operations in progress.
 impl Display for State {
     fn fmt(&self, f: &mut Formatter<'_>) -> Result {
-        self.keys().try_for_each(|key| write!(f, "k{key} {}; ", self.copy(key)))?;
+        self.keys().try_for_each(|key| write!(f, "k{key} {}; ", self.versioned_value(key)))?;
         write!(f, "{} in progress", self.in_progress())
     }
 }

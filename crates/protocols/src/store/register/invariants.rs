@@ -41,8 +41,8 @@ pub const ALL: [&Invariant; 3] = [&ONE_VALUE, &ANSWERS_ARE_STORED, &NOTHING_FORG
 /// version.
 pub fn one_value(_: &Abd, servers: &[Option<&State>]) -> Option<String> {
     let all = (0..).map(NodeId).zip(servers).filter_map(|(at, state)| Some((at, (*state)?)));
-    let copies =
-        all.flat_map(|(at, state)| state.keys().map(move |key| (at, key, state.copy(key))));
+    let copies = all
+        .flat_map(|(at, state)| state.keys().map(move |key| (at, key, state.versioned_value(key))));
     let mut copies: Vec<_> = copies.collect();
     machine::sort_by_key(&mut copies, |(at, key, copy)| (*key, *copy, *at));
     copies.windows(2).find_map(|pair| {
@@ -59,7 +59,7 @@ pub fn answers_are_stored(abd: &Abd, servers: &[Option<&State>]) -> Option<Strin
     let answered = sessions.filter(|session| session.outcome.is_some());
     answered.filter_map(|session| Some((session, session.copy?))).find_map(|(session, copy)| {
         let holds = |state: &Option<&State>| {
-            state.is_none_or(|state| state.copy(session.key).version >= copy.version)
+            state.is_none_or(|state| state.versioned_value(session.key).version >= copy.version)
         };
         let all = (0..).map(NodeId).zip(servers);
         let holders: NodeSet =
@@ -77,7 +77,7 @@ pub fn answers_are_stored(abd: &Abd, servers: &[Option<&State>]) -> Option<Strin
 pub fn nothing_forged(_: &Abd, servers: &[Option<&State>]) -> Option<String> {
     let mut all = (0..).map(NodeId).zip(servers).filter_map(|(at, state)| Some((at, (*state)?)));
     all.find_map(|(at, state)| {
-        let held = state.keys().any(|key| state.copy(key) == FORGED);
+        let held = state.keys().any(|key| state.versioned_value(key) == FORGED);
         let returned = state.disk.sessions.iter().any(|session| session.copy == Some(FORGED));
         (held || returned).then(|| format!("{at} believes {FORGED}"))
     })

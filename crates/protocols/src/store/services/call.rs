@@ -1,11 +1,13 @@
 //! The path of a request down the service graph, and of its response back up.
 
 use super::{
-    Capsule, Entry, Flag, KEYS, Note, PATIENCE, Peer, Role, Service, Services, Timer, Token,
-    is_read, keyed, unkeyed,
+    CallContext, Entry, Flag, KEYS, Note, PATIENCE, PeerMessage, Role, Service, Services, Timer,
+    Token, idempotency_key, is_read, operation_id,
 };
-use crate::store::client::{Op, OpId, Out, Outcome, Server, ServerEvent, Session, Turn, Value};
-use crate::store::levels::{self, Level, Levels, Seen};
+use crate::store::client::{
+    Op, OpId, Outcome, Server, ServerEffects, ServerEvent, Session, StepContext, Value,
+};
+use crate::store::levels::{self, Level, Levels, SessionToken};
 use crate::store::raft;
 use machine::{NodeId, Ratio, Time};
 use std::ops::RangeInclusive;
@@ -36,9 +38,9 @@ impl Call {
     }
 
     /// Its context as the caller sent it, if that still waits. A service keeps what it passes on.
-    pub(super) fn capsule(&self, waiting: &[Self]) -> Option<Capsule> {
+    pub(super) fn capsule(&self, waiting: &[Self]) -> Option<CallContext> {
         let (key, anonymous) = if self.caller().is_none() {
-            (keyed(unkeyed(self.key), 0), false)
+            (idempotency_key(operation_id(self.key), 0), false)
         } else {
             let above = (self.key.client, self.path >> 4);
             waiting
@@ -46,25 +48,30 @@ impl Call {
                 .find(|it| (it.key.client, it.path) == above)
                 .map(|it| (it.key, it.anonymous))?
         };
-        Some(Capsule { op: self.op, key, seen: self.token.0.map(Seen::position), anonymous })
+        Some(CallContext {
+            op: self.op,
+            key,
+            seen: self.token.0.map(SessionToken::position),
+            anonymous,
+        })
     }
 
     /// Another copy of a write may have got through, so its outcome is unknown.
-    fn failure(&self) -> Answer {
+    fn failure(&self) -> Response {
         let outcome = if is_read(self.op) { Outcome::Refused } else { Outcome::Unknown };
-        Answer { outcome, token: Token::default(), store: 0 }
+        Response { outcome, token: Token::default(), store: 0 }
     }
 }
 
 /// An outcome, with the store that produced it and the session token.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub(super) struct Answer {
+pub(super) struct Response {
     outcome: Outcome,
     token: Token,
     store: u8,
 }
 
-impl Answer {
+impl Response {
     pub(super) fn value(&self) -> Option<Value> {
         if let Outcome::Read(value, _) = self.outcome { Some(value) } else { None }
     }
@@ -75,7 +82,7 @@ impl Answer {
     }
 }
 
-impl<'a> Turn<'a, Services> {
+impl<'a> StepContext<'a, Services> {
     fn service(&self, call: &Call) -> &'a Service {
         &self.server.graph[usize::from(call.service())]
     }
@@ -89,12 +96,12 @@ impl<'a> Turn<'a, Services> {
     /// Starts a request. Its client has given up earlier ones.
     pub(super) fn request(&mut self, id: OpId, op: Op, token: Token) {
         debug_assert!(self.state.drawing.is_none(), "draws are answered at once");
-        let is_later = |call: &Call| call.key.client == id.client && unkeyed(call.key) > id;
+        let is_later = |call: &Call| call.key.client == id.client && operation_id(call.key) > id;
         if self.state.calls.iter().any(is_later) {
             return;
         }
         while self.take(&|_, call| call.key.client == id.client).is_some() {}
-        let key = keyed(id, 0);
+        let key = idempotency_key(id, 0);
         self.draw(Call { path: 1, op, key, token, anonymous: false, down: 0, failed: 0 }, 0);
     }
 
@@ -133,7 +140,7 @@ impl<'a> Turn<'a, Services> {
         }
         call.anonymous |= service.has(Flag::Anonymous);
         if service.has(Flag::Rekey) && !is_read(call.op) {
-            call.key = self.mint(unkeyed(call.key));
+            call.key = self.mint(operation_id(call.key));
         }
         self.state.calls.push(call);
         if let Role::Store(store) = service.role {
@@ -154,9 +161,11 @@ impl<'a> Turn<'a, Services> {
         let minted = &mut self.state.minted;
         minted.resize(minted.len().max(id.client.index() + 1), 0);
         let last = &mut minted[id.client.index()];
-        *last = (*last + 1).max(keyed(id, 1).number).min(keyed(id, KEYS - 1).number);
+        *last = (*last + 1)
+            .max(idempotency_key(id, 1).number)
+            .min(idempotency_key(id, KEYS - 1).number);
         let key = OpId { number: *last, ..id };
-        debug_assert_eq!(unkeyed(key), id, "a key names its operation");
+        debug_assert_eq!(operation_id(key), id, "a key names its operation");
         key
     }
 
@@ -164,13 +173,13 @@ impl<'a> Turn<'a, Services> {
         let index = usize::from(store);
         debug_assert!(self.service(call).calls.is_empty(), "a store calls nobody");
         if call.anonymous {
-            self.state.anonymous.get_or_insert(unkeyed(call.key));
+            self.state.anonymous.get_or_insert(operation_id(call.key));
         }
         if self.service(call).has(Flag::Token) && !is_read(call.op) {
-            self.state.stores[index].1.learn(call.token.shared());
+            self.state.stores[index].1.merge(call.token.shared());
         }
         let waits = matches!(self.server.stores[index].level, Level::Causal | Level::Snapshot(_));
-        let seen = if waits { call.token.0[index] } else { Seen::default() };
+        let seen = if waits { call.token.0[index] } else { SessionToken::default() };
         self.step_store(store, ServerEvent::Request(call.key, call.op, seen));
     }
 
@@ -178,29 +187,31 @@ impl<'a> Turn<'a, Services> {
         let index = usize::from(store);
         let (levels, (state, causes)) = (&self.server.stores[index], &mut self.state.stores[index]);
         let relayed = match event {
-            ServerEvent::Peer(_, levels::Peer::Outcome(key, _, at)) => Some((key, at)),
+            ServerEvent::Peer(_, levels::PeerMessage::Outcome(key, _, at)) => Some((key, at)),
             _ => None,
         };
-        let mut part = Part { out: self.out, store, causes: *causes, answers: Vec::new() };
+        let mut part =
+            EffectsAdapter { out: self.out, store, causes: *causes, answers: Vec::new() };
         levels.step(self.me, state, event, &mut part);
         let (here, mut token) = (levels.position(state), *causes);
         for (key, outcome, seen) in part.answers {
             // Caches need the position even at levels whose clients do not.
             let at = relayed.filter(|relayed| relayed.0 == key).map_or(here, |relayed| relayed.1);
-            token.0[index] = if seen == Seen::default() { Seen::at(at) } else { seen };
+            token.0[index] =
+                if seen == SessionToken::default() { SessionToken::at(at) } else { seen };
             let asked = |turn: &Self, call: &Call| {
                 call.key == key && turn.service(call).role == Role::Store(store)
             };
             while let Some(call) = self.take(&asked) {
-                self.reply(&call, Answer { outcome, token, store });
+                self.reply(&call, Response { outcome, token, store });
             }
         }
     }
 
     /// Hands an answer to the caller, which passes on the first success or the last failure.
-    fn reply(&mut self, call: &Call, answer: Answer) {
+    fn reply(&mut self, call: &Call, answer: Response) {
         if call.caller().is_none() {
-            return self.out.answer(unkeyed(call.key), answer.outcome, answer.token);
+            return self.out.respond(operation_id(call.key), answer.outcome, answer.token);
         }
         let above = (call.key.client, call.path >> 4);
         let Some(mut caller) = self.take(&|_, it| (it.key.client, it.path) == above) else {
@@ -219,11 +230,11 @@ impl<'a> Turn<'a, Services> {
         }
     }
 
-    fn fallback(&self, call: &Call) -> Option<Answer> {
+    fn fallback(&self, call: &Call) -> Option<Response> {
         Some(self.entry(call).filter(|_| self.service(call).has(Flag::Fallback))?.answer)
     }
 
-    fn fail(&mut self, call: &Call, failure: Answer) {
+    fn fail(&mut self, call: &Call, failure: Response) {
         debug_assert!(matches!(failure.outcome, Outcome::Refused | Outcome::Unknown));
         let fallback = self.fallback(call);
         if fallback.is_some() {
@@ -241,7 +252,7 @@ impl<'a> Turn<'a, Services> {
     }
 
     /// Puts a successful answer into a cache.
-    fn fill(&mut self, call: &Call, mut answer: Answer) {
+    fn fill(&mut self, call: &Call, mut answer: Response) {
         let service = self.service(call);
         let Role::Cache(life) = service.role else { return };
         if let Op::Write(_, value) = call.op {
@@ -265,19 +276,19 @@ impl<'a> Turn<'a, Services> {
 
 /// The adapter for a store's effects. It collects the responses for the services that called the
 /// store.
-pub(super) struct Part<'a, 'b> {
-    pub out: &'a mut (dyn Out<Services> + 'b),
+pub(super) struct EffectsAdapter<'a, 'b> {
+    pub out: &'a mut (dyn ServerEffects<Services> + 'b),
     pub store: u8,
     pub causes: Token,
-    pub answers: Vec<(OpId, Outcome, Seen)>,
+    pub answers: Vec<(OpId, Outcome, SessionToken)>,
 }
 
-impl Out<Levels> for Part<'_, '_> {
-    fn send(&mut self, to: NodeId, msg: levels::Peer) {
-        self.out.send(to, Peer { store: self.store, msg, causes: self.causes });
+impl ServerEffects<Levels> for EffectsAdapter<'_, '_> {
+    fn send(&mut self, to: NodeId, msg: levels::PeerMessage) {
+        self.out.send(to, PeerMessage { store: self.store, msg, causes: self.causes });
     }
 
-    fn answer(&mut self, id: OpId, outcome: Outcome, seen: Seen) {
+    fn respond(&mut self, id: OpId, outcome: Outcome, seen: SessionToken) {
         self.answers.push((id, outcome, seen));
     }
 

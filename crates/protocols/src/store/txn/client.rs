@@ -1,7 +1,9 @@
 //! Clients, which submit whole transactions and read snapshots.
 
-use super::message::{Call, Decision, Message, OPS_MAX, Ops, Reads, Snapshot, Transaction, writes};
-use super::{Clocks, Note, Out, Outcome, Stamp, Timer, Transactions};
+use super::message::{
+    Call, Decision, Message, OPS_MAX, Ops, Reads, Snapshot, Transaction, is_write,
+};
+use super::{Clocks, Note, Outcome, Timer, Timestamp, Transactions, TxnEffects};
 use crate::store::client::{Key, Op, OpId, Pace, QUEUE_MAX, Value};
 use machine::{Event, NodeId, Ratio, Time};
 
@@ -58,19 +60,19 @@ impl Default for Workload {
 pub struct Client {
     number: u32,
     leaders: Vec<NodeId>,
-    heard: Stamp,
-    pending: Option<Pending>,
+    heard: Timestamp,
+    pending: Option<PendingTransaction>,
     queue: Vec<u32>,
 }
 
 /// The transaction that a client waits for.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-struct Pending {
+struct PendingTransaction {
     all: Transaction,
     code: u32,
     tries: u8,
     /// For a snapshot, its timestamp and the end of its uncertainty interval.
-    at: Option<(Stamp, Stamp)>,
+    at: Option<(Timestamp, Timestamp)>,
     /// The results that the shards of a snapshot have returned.
     parts: Vec<(u8, Reads)>,
 }
@@ -84,20 +86,20 @@ impl Client {
 
     /// Returns the number of transactions that the client has started.
     #[must_use]
-    pub fn begun(&self) -> u32 {
+    pub fn transaction_count(&self) -> u32 {
         self.number
     }
 }
 
 impl Transactions {
-    pub(super) fn boot_client(&self, number: u32, out: &mut Out) -> Client {
+    pub(super) fn boot_client(&self, number: u32, out: &mut TxnEffects) -> Client {
         self.await_next(self.workload.begin, out);
         let leaders = (0..self.shards).map(|shard| self.first_leader(shard)).collect();
-        Client { number, leaders, heard: Stamp::ZERO, pending: None, queue: Vec::new() }
+        Client { number, leaders, heard: Timestamp::ZERO, pending: None, queue: Vec::new() }
     }
 
     /// Sets the timer for the next transaction, not before `from` has passed.
-    fn await_next(&self, from: Time, out: &mut Out) {
+    fn await_next(&self, from: Time, out: &mut TxnEffects) {
         let (least, most) = match &self.workload.pace {
             Pace::Closed { think } => (*think.start(), *think.end()),
             Pace::Rate { interval } => (*interval / 2, *interval + *interval / 2),
@@ -111,7 +113,7 @@ impl Transactions {
         me: NodeId,
         client: &mut Client,
         event: Event<Self>,
-        out: &mut Out,
+        out: &mut TxnEffects,
     ) {
         match event {
             Event::Timeout(Timer::Next) => {
@@ -158,11 +160,11 @@ impl Transactions {
         };
         let ops: Ops = (first..).zip(code.to_le_bytes()).filter_map(op).collect();
         let snapshot = code.to_le_bytes().iter().any(|byte| byte >> 6 == 3);
-        (ops, snapshot && !ops.iter().any(|op| writes(*op)))
+        (ops, snapshot && !ops.iter().any(|op| is_write(*op)))
     }
 
     /// Begins the transaction of a code, or keeps it for later.
-    fn ask(&self, me: NodeId, client: &mut Client, code: u32, out: &mut Out) {
+    fn ask(&self, me: NodeId, client: &mut Client, code: u32, out: &mut TxnEffects) {
         if client.pending.is_none() {
             self.try_code(me, client, (code, out.clock().time, 0), out);
         } else if client.queue.len() < QUEUE_MAX {
@@ -177,7 +179,7 @@ impl Transactions {
         me: NodeId,
         client: &mut Client,
         (code, age, tries): (u32, Time, u8),
-        out: &mut Out,
+        out: &mut TxnEffects,
     ) {
         let (ops, snapshot) = self.ops(me, client.number + 1, code);
         let Some(first) = ops.first() else { return };
@@ -186,30 +188,32 @@ impl Transactions {
         let all = Transaction { age, id, coordinator: self.shard_of(*first), ops };
         out.note(Note::Invoked { id, ops, snapshot });
         let at = snapshot.then(|| self.snapshot_at(client, out));
-        client.pending = Some(Pending { all, code, tries, at, parts: Vec::new() });
+        client.pending = Some(PendingTransaction { all, code, tries, at, parts: Vec::new() });
         self.send(me, client, out);
     }
 
     /// The timestamp of a new snapshot, no earlier than what had ended before, and up to where others may
     /// have been earlier.
-    fn snapshot_at(&self, client: &Client, out: &Out) -> (Stamp, Stamp) {
+    fn snapshot_at(&self, client: &Client, out: &TxnEffects) -> (Timestamp, Timestamp) {
         let clock = out.clock();
         if let Some(age) = self.workload.stale {
-            let at = Stamp::at(clock.earliest().saturating_sub(age));
+            let at = Timestamp::at(clock.earliest().saturating_sub(age));
             return (at, at);
         }
-        let at = Stamp::at(self.clocks.time(clock)).max(client.heard);
-        (at, self.clocks.uncertain(at, clock))
+        let at = Timestamp::at(self.clocks.time(clock)).max(client.heard);
+        (at, self.clocks.uncertainty_limit(at, clock))
     }
 
     /// Sends the transaction, or to each shard that has not answered its part of a snapshot.
-    fn send(&self, me: NodeId, client: &Client, out: &mut Out) {
-        let Some(Pending { all, at, parts, tries, .. }) = &client.pending else { return };
+    fn send(&self, me: NodeId, client: &Client, out: &mut TxnEffects) {
+        let Some(PendingTransaction { all, at, parts, tries, .. }) = &client.pending else {
+            return;
+        };
         let timeout = self.workload.timeout;
         out.set_timer(Timer::Patience, timeout..=timeout);
         let now = match self.clocks {
-            Clocks::Hybrid => client.heard.max(Stamp::at(out.clock().time)),
-            Clocks::TrueTime { .. } => Stamp::ZERO,
+            Clocks::Hybrid => client.heard.max(Timestamp::at(out.clock().time)),
+            Clocks::TrueTime { .. } => Timestamp::ZERO,
         };
         let leader = |shard: u8| client.leaders[usize::from(shard)];
         let Some((at, uncertain)) = *at else {
@@ -228,7 +232,13 @@ impl Transactions {
         }
     }
 
-    fn answered(&self, me: NodeId, client: &mut Client, (by, call): (NodeId, Call), out: &mut Out) {
+    fn answered(
+        &self,
+        me: NodeId,
+        client: &mut Client,
+        (by, call): (NodeId, Call),
+        out: &mut TxnEffects,
+    ) {
         let (Call::Ended(id, ..) | Call::Values(id, ..) | Call::Restart(id, _)) = call else {
             return;
         };
@@ -257,7 +267,7 @@ impl Transactions {
             Call::Ended(_, Decision::Aborted, _) => self.end(me, client, Outcome::Aborted, out),
             Call::Ended(_, Decision::Committed(at), reads) => {
                 // The coordinator that knew the reads is gone.
-                let blind = pending.all.ops.iter().all(|op| writes(*op));
+                let blind = pending.all.ops.iter().all(|op| is_write(*op));
                 let reads = reads.or(blind.then(Reads::new));
                 let outcome = reads.map_or(Outcome::Unknown, |reads| Outcome::Committed(at, reads));
                 self.end(me, client, outcome, out);
@@ -266,7 +276,7 @@ impl Transactions {
         }
     }
 
-    fn unanswered(&self, me: NodeId, client: &mut Client, out: &mut Out) {
+    fn unanswered(&self, me: NodeId, client: &mut Client, out: &mut TxnEffects) {
         let Some(pending) = &mut client.pending else { return };
         pending.tries += 1;
         if pending.tries >= self.workload.attempts {
@@ -278,8 +288,10 @@ impl Transactions {
         self.send(me, client, out);
     }
 
-    fn end(&self, me: NodeId, client: &mut Client, outcome: Outcome, out: &mut Out) {
-        let Some(Pending { all, code, tries, .. }) = client.pending.take() else { return };
+    fn end(&self, me: NodeId, client: &mut Client, outcome: Outcome, out: &mut TxnEffects) {
+        let Some(PendingTransaction { all, code, tries, .. }) = client.pending.take() else {
+            return;
+        };
         let again = outcome == Outcome::Aborted && tries + 1 < self.workload.attempts;
         out.cancel_timer(Timer::Patience);
         out.note(Note::Returned(all.id, outcome));

@@ -1,6 +1,6 @@
 //! The invariants of the transaction protocol, as functions over the servers' shard states.
 
-use super::{Server, Stamp};
+use super::{Server, Timestamp};
 use crate::store::client::OpId;
 
 /// An invariant that compares one server with all running servers.
@@ -74,7 +74,7 @@ pub fn exclusion(at: &Server, _: &[&Server]) -> Option<String> {
 pub fn closed_timestamp(at: &Server, others: &[&Server]) -> Option<String> {
     for other in others.iter().filter(|other| other.shard == at.shard && other.me != at.me) {
         let open = at.store().prepared().iter().chain(other.store().prepared());
-        let open = open.map(|(_, stamp)| *stamp).min().unwrap_or(Stamp::MAX);
+        let open = open.map(|(_, stamp)| *stamp).min().unwrap_or(Timestamp::MAX);
         let closed = at.store().closed().min(other.store().closed());
         for key in 0..at.store().keys().max(other.store().keys()) {
             let past = |server: &Server| {
@@ -96,17 +96,17 @@ pub fn closed_timestamp(at: &Server, others: &[&Server]) -> Option<String> {
 #[derive(Clone, Debug, Default)]
 pub struct ExternalConsistency {
     /// The committed transaction with the latest timestamp, excluding snapshots.
-    last: Option<(Stamp, OpId)>,
-    open: Vec<Open>,
+    last: Option<(Timestamp, OpId)>,
+    open: Vec<OpenTransaction>,
 }
 
 /// A transaction in progress.
 #[derive(Clone, Copy, Debug)]
-struct Open {
+struct OpenTransaction {
     id: OpId,
     snapshot: bool,
     /// The latest committed transaction at the time that this one started.
-    before: Option<(Stamp, OpId)>,
+    before: Option<(Timestamp, OpId)>,
 }
 
 impl ExternalConsistency {
@@ -114,15 +114,15 @@ impl ExternalConsistency {
     /// transaction.
     pub fn begin(&mut self, id: OpId, snapshot: bool) {
         self.open.retain(|open| open.id.client != id.client);
-        self.open.push(Open { id, snapshot, before: self.last });
+        self.open.push(OpenTransaction { id, snapshot, before: self.last });
         debug_assert!(self.open.len() <= usize::from(u8::MAX), "a client has one at a time");
     }
 
     /// Records the end of a transaction, with its timestamp if it committed. Returns an explanation
     /// if the timestamp violates external consistency.
-    pub fn end(&mut self, id: OpId, committed: Option<Stamp>) -> Option<String> {
+    pub fn end(&mut self, id: OpId, committed: Option<Timestamp>) -> Option<String> {
         let place = self.open.iter().position(|open| open.id == id)?;
-        let Open { snapshot, before, .. } = self.open.swap_remove(place);
+        let OpenTransaction { snapshot, before, .. } = self.open.swap_remove(place);
         let at = committed?;
         if !snapshot {
             self.last = self.last.max(Some((at, id)));
@@ -158,8 +158,8 @@ mod tests {
         Transaction { age: Time::ZERO, id, coordinator: 0, ops: [op].into_iter().collect() }
     }
 
-    fn at(ms: u64) -> Stamp {
-        Stamp::at(Time::ms(ms))
+    fn at(ms: u64) -> Timestamp {
+        Timestamp::at(Time::ms(ms))
     }
 
     #[test]

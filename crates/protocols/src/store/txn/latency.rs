@@ -4,17 +4,17 @@ use machine::Time;
 
 /// The round trips that determine a shard's latency for one caller.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Shard {
+pub struct ShardLatency {
     /// The round trip from the caller to the shard's leader.
     pub to: Time,
     /// The leader's round trip to its quorum ([`quorum`]).
     pub quorum: Time,
 }
 
-impl Shard {
+impl ShardLatency {
     /// Returns the time for a request that the leader must log before it responds.
     #[must_use]
-    pub fn logged(self) -> Time {
+    pub fn logged_request(self) -> Time {
         self.to + self.quorum
     }
 }
@@ -33,15 +33,16 @@ pub fn quorum(to_others: &[Time]) -> Time {
 /// commit wait takes twice the clock `uncertainty` and overlaps with logging the decision. Hybrid
 /// logical clocks have no commit wait, so pass zero for them.
 #[must_use]
-pub fn update(from_client: Shard, participants: &[Shard], uncertainty: Time) -> Time {
-    let prepared = participants.iter().map(|shard| shard.logged()).max().unwrap_or_default();
+pub fn update(from_client: ShardLatency, participants: &[ShardLatency], uncertainty: Time) -> Time {
+    let prepared =
+        participants.iter().map(|shard| shard.logged_request()).max().unwrap_or_default();
     from_client.to + prepared + from_client.quorum.max(uncertainty * 2)
 }
 
 /// Returns the latency of a fresh snapshot of the given shards, as seen from the client.
 #[must_use]
-pub fn snapshot(shards: &[Shard]) -> Time {
-    shards.iter().map(|shard| shard.logged()).max().unwrap_or_default()
+pub fn snapshot(shards: &[ShardLatency]) -> Time {
+    shards.iter().map(|shard| shard.logged_request()).max().unwrap_or_default()
 }
 
 #[cfg(test)]
@@ -67,7 +68,7 @@ mod tests {
 
     #[test]
     fn commit_wait_overlaps_the_log() {
-        let shard = |to, quorum| Shard { to: Time::ms(to), quorum: Time::ms(quorum) };
+        let shard = |to, quorum| ShardLatency { to: Time::ms(to), quorum: Time::ms(quorum) };
         let took = |uncertainty| {
             update(shard(10, 20), &[shard(30, 5), shard(1, 9)], Time::ms(uncertainty))
         };

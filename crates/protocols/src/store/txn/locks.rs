@@ -11,7 +11,7 @@ use crate::store::client::OpId;
 
 /// A transaction's granted or waiting request for its locks on one shard.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct Claim {
+pub struct LockRequest {
     /// The shard's part of the transaction.
     pub part: Transaction,
     /// True if the locks are granted.
@@ -28,18 +28,18 @@ pub struct Claim {
 /// The lock requests of a shard, oldest first. The table is not logged. A new leader rebuilds it
 /// from the prepared transactions, and unprepared transactions lose only time.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub struct Locks {
-    claims: Vec<Claim>,
+pub struct LockTable {
+    claims: Vec<LockRequest>,
 }
 
-impl Locks {
+impl LockTable {
     /// Returns the lock requests, oldest first.
     #[must_use]
-    pub fn claims(&self) -> &[Claim] {
+    pub fn requests(&self) -> &[LockRequest] {
         &self.claims
     }
 
-    pub(super) fn claims_mut(&mut self) -> &mut [Claim] {
+    pub(super) fn claims_mut(&mut self) -> &mut [LockRequest] {
         &mut self.claims
     }
 
@@ -53,12 +53,12 @@ impl Locks {
     pub(super) fn claim(&mut self, part: Transaction, holds: bool) {
         debug_assert!(!self.contains(part.id), "{} claims its locks once", part.id);
         let place = self.claims.partition_point(|claim| claim.part < part);
-        let claim = Claim { part, holds, told: false, wounded: false, warned: false };
+        let claim = LockRequest { part, holds, told: false, wounded: false, warned: false };
         self.claims.insert(place, claim);
     }
 
     /// Takes the claims back of those that have ended; true if there were any.
-    pub(super) fn release(&mut self, ended: impl Fn(&Claim) -> bool) -> bool {
+    pub(super) fn release(&mut self, ended: impl Fn(&LockRequest) -> bool) -> bool {
         let before = self.claims.len();
         self.claims.retain(|claim| !ended(claim));
         self.claims.len() < before
@@ -68,7 +68,7 @@ impl Locks {
     /// stand in the way of others.
     pub(super) fn grant(&mut self) -> Option<Transaction> {
         for at in 0..self.claims.len() {
-            let Claim { part, holds, .. } = self.claims[at];
+            let LockRequest { part, holds, .. } = self.claims[at];
             if holds {
                 continue;
             }
@@ -109,18 +109,18 @@ mod tests {
         Transaction { age: Time(age), id, coordinator: 0, ops: ops.iter().copied().collect() }
     }
 
-    fn granted(locks: &mut Locks) -> Vec<u64> {
+    fn granted(locks: &mut LockTable) -> Vec<u64> {
         std::iter::from_fn(|| locks.grant()).map(|part| part.age.as_us()).collect()
     }
 
-    fn wounded(locks: &Locks) -> Vec<u64> {
-        let wounded = locks.claims().iter().filter(|claim| claim.wounded);
+    fn wounded(locks: &LockTable) -> Vec<u64> {
+        let wounded = locks.requests().iter().filter(|claim| claim.wounded);
         wounded.map(|claim| claim.part.age.as_us()).collect()
     }
 
     #[test]
     fn readers_share_and_the_older_wounds_the_younger() {
-        let mut locks = Locks::default();
+        let mut locks = LockTable::default();
         locks.claim(part(5, &[Read(0), Write(1, 1)]), false);
         locks.claim(part(7, &[Read(0)]), false);
         assert_eq!(granted(&mut locks), [5, 7]);

@@ -1,6 +1,6 @@
 //! Transactions and the messages of the transaction protocol.
 
-use super::{Shard, Stamp};
+use super::{Shard, Timestamp};
 use crate::store::client::{Key, Op, OpId, Value};
 use crate::store::raft;
 use machine::{NodeId, Time};
@@ -40,7 +40,7 @@ impl Ops {
     /// Returns true if the two lists share a key that at least one of them writes.
     #[must_use]
     pub fn conflict(&self, other: &Self) -> bool {
-        let conflict = |a: &Op, b: &Op| key(*a) == key(*b) && (writes(*a) || writes(*b));
+        let conflict = |a: &Op, b: &Op| key(*a) == key(*b) && (is_write(*a) || is_write(*b));
         self.iter().any(|a| other.iter().any(|b| conflict(a, b)))
     }
 }
@@ -54,7 +54,7 @@ pub fn key(op: Op) -> Key {
 
 /// Returns true if the operation is a write.
 #[must_use]
-pub fn writes(op: Op) -> bool {
+pub fn is_write(op: Op) -> bool {
     matches!(op, Op::Write(..))
 }
 
@@ -79,7 +79,7 @@ pub type Reads = Vec<Vec<Value>>;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Decision {
     /// The transaction committed at this timestamp.
-    Committed(Stamp),
+    Committed(Timestamp),
     /// The transaction aborted and will never take effect.
     Aborted,
 }
@@ -94,7 +94,7 @@ pub enum Message {
         /// The original sender. A follower forwards the call to its leader, at most once.
         by: NodeId,
         /// The sender's hybrid logical clock, or zero if such clocks are not in use.
-        now: Stamp,
+        now: Timestamp,
         /// The payload.
         call: Call,
     },
@@ -112,7 +112,7 @@ pub enum Call {
         /// The id of the transaction.
         id: OpId,
         /// The prepare timestamp. The commit timestamp must be later.
-        at: Stamp,
+        at: Timestamp,
         /// The results of the participant's reads.
         reads: Reads,
     },
@@ -127,10 +127,10 @@ pub enum Call {
     /// A client requests a snapshot read.
     Read(Snapshot),
     /// A shard returns the results of a snapshot read at this timestamp.
-    Values(OpId, Stamp, Reads),
+    Values(OpId, Timestamp, Reads),
     /// A shard asks the client to restart at this timestamp. It has a value with that timestamp,
     /// which may have been written before the snapshot began.
-    Restart(OpId, Stamp),
+    Restart(OpId, Timestamp),
 }
 
 /// The part of a read-only transaction that belongs to one shard.
@@ -141,10 +141,10 @@ pub struct Snapshot {
     /// The reads on this shard.
     pub ops: Ops,
     /// The timestamp to read at.
-    pub at: Stamp,
+    pub at: Timestamp,
     /// The end of the uncertainty interval. A value with a timestamp up to this one may have been
     /// written before the transaction began.
-    pub uncertain: Stamp,
+    pub uncertain: Timestamp,
     /// True if only the leader may answer. Otherwise any replica that has closed the timestamp may.
     pub fresh: bool,
 }

@@ -1,18 +1,18 @@
 //! The replicated state of a shard: the versions of its keys and the status of its transactions.
 
-use super::Stamp;
+use super::Timestamp;
 use super::message::{Decision, Ops, Reads, Transaction, key};
 use crate::consensus::two_phase_commit::Phase;
 use crate::store::client::{Key, Op, OpId, Value};
-use crate::store::raft::{Logged, Replicated};
+use crate::store::raft::{LogCommand, StateMachine};
 
 /// A record in the log of a shard. Only the first decision for a transaction takes effect.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Record {
     /// The shard has acquired the locks for its part, and awaits the coordinator's decision.
-    Prepare(Transaction, Stamp),
+    Prepare(Transaction, Timestamp),
     /// The part committed at this timestamp.
-    Commit(Transaction, Stamp),
+    Commit(Transaction, Timestamp),
     /// The transaction aborted.
     Abort(OpId),
     /// A closed timestamp. Every timestamp that the shard assigns later is higher.
@@ -21,11 +21,11 @@ pub enum Record {
         /// close.
         by: OpId,
         /// The timestamp.
-        at: Stamp,
+        at: Timestamp,
     },
 }
 
-impl Logged for Record {
+impl LogCommand for Record {
     fn id(&self) -> OpId {
         match self {
             Self::Prepare(part, _) | Self::Commit(part, _) => part.id,
@@ -33,7 +33,7 @@ impl Logged for Record {
         }
     }
 
-    fn words(&self) -> [u64; 2] {
+    fn digest_input(&self) -> [u64; 2] {
         [machine::stable_hash(self), 0]
     }
 }
@@ -43,22 +43,22 @@ impl Logged for Record {
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Shard {
     /// For each key, in order of their timestamps, the elements of a list or the values of a register.
-    versions: Vec<Vec<(Stamp, Value)>>,
-    prepared: Vec<(Transaction, Stamp)>,
+    versions: Vec<Vec<(Timestamp, Value)>>,
+    prepared: Vec<(Transaction, Timestamp)>,
     decisions: Vec<(OpId, Decision)>,
-    closed: Stamp,
-    newest: Stamp,
+    closed: Timestamp,
+    newest: Timestamp,
 }
 
 const _: () = assert!(
-    size_of::<(OpId, Decision)>() == 32 && size_of::<(Stamp, Value)>() == 24,
+    size_of::<(OpId, Decision)>() == 32 && size_of::<(Timestamp, Value)>() == 24,
     "what the module says of its memory"
 );
 
 impl Shard {
     /// Returns the prepared parts that await a decision, with their prepare timestamps.
     #[must_use]
-    pub fn prepared(&self) -> &[(Transaction, Stamp)] {
+    pub fn prepared(&self) -> &[(Transaction, Timestamp)] {
         &self.prepared
     }
 
@@ -89,13 +89,13 @@ impl Shard {
     /// Returns the closed timestamp. Only transactions that are already prepared can still commit
     /// at or below it.
     #[must_use]
-    pub fn closed(&self) -> Stamp {
+    pub fn closed(&self) -> Timestamp {
         self.closed
     }
 
     /// Returns the latest timestamp of any record.
     #[must_use]
-    pub fn newest(&self) -> Stamp {
+    pub fn newest(&self) -> Timestamp {
         self.newest
     }
 
@@ -107,7 +107,7 @@ impl Shard {
 
     /// Returns all versions of a key in timestamp order.
     #[must_use]
-    pub fn versions(&self, key: Key) -> &[(Stamp, Value)] {
+    pub fn versions(&self, key: Key) -> &[(Timestamp, Value)] {
         self.versions.get(usize::from(key)).map_or(&[], Vec::as_slice)
     }
 
@@ -115,7 +115,7 @@ impl Shard {
     /// earlier writes in `ops`. It returns the whole list if `lists` is true, and otherwise only
     /// the last value.
     #[must_use]
-    pub fn read(&self, ops: &Ops, at: Stamp, lists: bool) -> Reads {
+    pub fn read(&self, ops: &Ops, at: Timestamp, lists: bool) -> Reads {
         let read = |(place, op): (usize, &Op)| {
             let Op::Read(of) = *op else { return None };
             let past = self.versions(of).iter().take_while(|(stamp, _)| *stamp <= at);
@@ -134,7 +134,7 @@ impl Shard {
 
     /// Returns the latest timestamp up to `limit` among the versions of the keys in `ops`.
     #[must_use]
-    pub fn latest(&self, ops: &Ops, limit: Stamp) -> Stamp {
+    pub fn latest(&self, ops: &Ops, limit: Timestamp) -> Timestamp {
         let of_key = |op: &Op| {
             let versions = self.versions(key(*op)).iter().rev();
             versions.map(|(stamp, _)| *stamp).find(|stamp| *stamp <= limit)
@@ -150,7 +150,7 @@ impl Shard {
         debug_assert!(self.decision(id).is_some());
     }
 
-    fn install(&mut self, ops: &Ops, at: Stamp) {
+    fn install(&mut self, ops: &Ops, at: Timestamp) {
         for op in ops.iter() {
             let Op::Write(key, value) = *op else { continue };
             let key = usize::from(key);
@@ -167,7 +167,7 @@ impl Shard {
     }
 }
 
-impl Replicated for Shard {
+impl StateMachine for Shard {
     type Command = Record;
 
     fn apply(&mut self, record: &Record) {

@@ -1,15 +1,15 @@
 //! Read-only transactions: each shard is read as of one timestamp, without locks.
 
-use super::lead::Server;
 use super::message::{Call, Snapshot};
-use super::{Out, Record, Stamp, Timer, Transactions};
+use super::server::Server;
+use super::{Record, Timer, Timestamp, Transactions, TxnEffects};
 use crate::store::client::OpId;
 use crate::store::raft::Index;
 use machine::Time;
 
 /// A snapshot read that a server will answer as soon as it can.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct Waiting {
+pub struct PendingSnapshot {
     pub(super) snapshot: Snapshot,
     /// On a leader, the index of the record that closes the snapshot's timestamp.
     closes: Index,
@@ -18,8 +18,9 @@ pub struct Waiting {
 impl Transactions {
     /// Takes a snapshot in. A leader closes its timestamp for writers, and answers when that is committed:
     /// it still led then, and had all that was committed before it was asked.
-    pub(super) fn read(&self, server: &mut Server, snapshot: Snapshot, out: &mut Out) {
-        let is_later = |it: &Waiting| it.snapshot.id == snapshot.id && it.snapshot.at > snapshot.at;
+    pub(super) fn read(&self, server: &mut Server, snapshot: Snapshot, out: &mut TxnEffects) {
+        let is_later =
+            |it: &PendingSnapshot| it.snapshot.id == snapshot.id && it.snapshot.at > snapshot.at;
         if server.snapshots.iter().any(is_later) {
             return; // It has started again since this was sent.
         }
@@ -29,26 +30,31 @@ impl Transactions {
             self.close_up_to(server, (snapshot.id, snapshot.at), out);
             closes = server.raft.last_index();
         }
-        server.snapshots.push(Waiting { snapshot, closes });
+        server.snapshots.push(PendingSnapshot { snapshot, closes });
     }
 
-    fn close_up_to(&self, server: &mut Server, (by, at): (OpId, Stamp), out: &mut Out) {
+    fn close_up_to(&self, server: &mut Server, (by, at): (OpId, Timestamp), out: &mut TxnEffects) {
         server.lead.last = server.lead.last.max(at);
         self.log(server, Record::Close { by, at }, out);
         debug_assert!(server.lead.last >= at, "later timestamps are later");
     }
 
     /// Lets other replicas answer snapshots of up to now.
-    pub(super) fn close_present(&self, server: &mut Server, out: &mut Out) {
+    pub(super) fn close_present(&self, server: &mut Server, out: &mut TxnEffects) {
         out.set_timer(Timer::Close, self.close..=self.close);
-        let at = Stamp::at(out.clock().earliest());
+        let at = Timestamp::at(out.clock().earliest());
         if at > server.store().closed() {
             self.close_up_to(server, (OpId { client: server.me, number: 0 }, at), out);
         }
     }
 
     /// Answers the snapshots that can be read now.
-    pub(super) fn serve_snapshots(&self, server: &mut Server, wait: &mut Time, out: &mut Out) {
+    pub(super) fn serve_snapshots(
+        &self,
+        server: &mut Server,
+        wait: &mut Time,
+        out: &mut TxnEffects,
+    ) {
         let mut at = 0;
         while let Some(waiting) = server.snapshots.get(at).copied() {
             match self.answer(server, waiting, wait, out) {
@@ -63,7 +69,13 @@ impl Transactions {
 
     /// The answer, if there is one yet: when nothing up to the timestamp can change any more, and what is
     /// read is past by every clock.
-    fn answer(&self, server: &Server, of: Waiting, wait: &mut Time, out: &Out) -> Option<Call> {
+    fn answer(
+        &self,
+        server: &Server,
+        of: PendingSnapshot,
+        wait: &mut Time,
+        out: &TxnEffects,
+    ) -> Option<Call> {
         let (store, Snapshot { id, ops, at, uncertain, .. }) = (server.store(), of.snapshot);
         let open = store.prepared().iter();
         let mut open = open.filter(|(part, stamp)| *stamp <= uncertain && part.ops.conflict(&ops));
@@ -75,7 +87,7 @@ impl Transactions {
         if latest > at {
             return Some(Call::Restart(id, latest));
         }
-        let rest = self.clocks.wait(latest, out.clock());
+        let rest = self.clocks.commit_wait(latest, out.clock());
         if rest > Time::ZERO {
             *wait = rest.min(*wait);
             return None;

@@ -1,7 +1,7 @@
 //! Timestamps of transactions, and the clocks that they come from.
 
-pub use machine::Stamp;
-use machine::{Reading, Time};
+pub use machine::Timestamp;
+use machine::{ClockReading, Time};
 
 /// The source of timestamps.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -20,7 +20,7 @@ pub enum Clocks {
 impl Clocks {
     /// Returns the physical time on which a new timestamp is based.
     #[must_use]
-    pub fn time(self, clock: Reading) -> Time {
+    pub fn time(self, clock: ClockReading) -> Time {
         match self {
             Self::TrueTime { .. } => clock.latest(),
             Self::Hybrid => clock.time,
@@ -29,7 +29,7 @@ impl Clocks {
 
     /// Returns the remaining commit wait for a timestamp, or zero if the timestamp may be revealed.
     #[must_use]
-    pub fn wait(self, stamp: Stamp, clock: Reading) -> Time {
+    pub fn commit_wait(self, stamp: Timestamp, clock: ClockReading) -> Time {
         if self != (Self::TrueTime { commit_wait: true }) || clock.earliest() > stamp.time {
             return Time::ZERO;
         }
@@ -40,10 +40,10 @@ impl Clocks {
     /// in that interval may have been written before the snapshot began, because two clocks can
     /// differ by the sum of their errors.
     #[must_use]
-    pub fn uncertain(self, at: Stamp, clock: Reading) -> Stamp {
+    pub fn uncertainty_limit(self, at: Timestamp, clock: ClockReading) -> Timestamp {
         match self {
             Self::TrueTime { .. } => at,
-            Self::Hybrid => Stamp { time: at.time + clock.uncertainty * 2, count: u32::MAX },
+            Self::Hybrid => Timestamp { time: at.time + clock.uncertainty * 2, count: u32::MAX },
         }
     }
 }
@@ -54,12 +54,12 @@ mod tests {
 
     #[test]
     fn commit_wait_ends_when_the_timestamp_is_past_by_every_clock() {
-        let clock = |ms| Reading { time: Time::ms(ms), uncertainty: Time::ms(4) };
+        let clock = |ms| ClockReading { time: Time::ms(ms), uncertainty: Time::ms(4) };
         let clocks = Clocks::TrueTime { commit_wait: true };
-        let stamp = Stamp::ZERO.next(clocks.time(clock(100)));
-        assert_eq!(stamp, Stamp::at(Time::ms(104)));
-        assert_eq!(clocks.wait(stamp, clock(100)), Time::us(8_001), "twice the uncertainty");
-        assert_eq!(clocks.wait(stamp, clock(109)), Time::ZERO);
-        assert_eq!(Clocks::Hybrid.wait(stamp, clock(100)), Time::ZERO);
+        let stamp = Timestamp::ZERO.next(clocks.time(clock(100)));
+        assert_eq!(stamp, Timestamp::at(Time::ms(104)));
+        assert_eq!(clocks.commit_wait(stamp, clock(100)), Time::us(8_001), "twice the uncertainty");
+        assert_eq!(clocks.commit_wait(stamp, clock(109)), Time::ZERO);
+        assert_eq!(Clocks::Hybrid.commit_wait(stamp, clock(100)), Time::ZERO);
     }
 }

@@ -1,6 +1,6 @@
 //! QUIC flow control: the receiver's limits on the number of bytes sent (RFC 9000, sec. 4.1).
 
-use crate::transport::Transport;
+use crate::transport::TransportConfig;
 use std::ops::Range;
 
 /// The sender's flow control credit.
@@ -16,7 +16,7 @@ pub struct Credit {
 
 /// Returns the connection and stream limits that a receiver advertises, given the number of bytes
 /// that its application has read from each stream.
-pub fn given(load: &Transport, read: &[u32]) -> (u32, Vec<u32>) {
+pub fn given(load: &TransportConfig, read: &[u32]) -> (u32, Vec<u32>) {
     let (all, each) = load.buffers();
     let [all, each] = [all, each].map(|packets| packets.saturating_mul(load.bytes));
     let sum: u32 = read.iter().sum();
@@ -25,7 +25,7 @@ pub fn given(load: &Transport, read: &[u32]) -> (u32, Vec<u32>) {
 
 impl Credit {
     /// Creates the credit that the receiver grants initially.
-    pub fn new(load: &Transport) -> Self {
+    pub fn new(load: &TransportConfig) -> Self {
         let none = vec![0; load.streams as usize];
         let (all, each) = given(load, &none);
         Self { all, each, sent: none }
@@ -43,10 +43,10 @@ impl Credit {
     /// Consumes credit for up to `room` bytes, and returns their range. The bytes come from the
     /// stream that has credit and is next in round-robin order. The range does not extend past the
     /// end of a frame.
-    pub fn take(&mut self, load: &Transport, room: u32) -> Option<Range<u32>> {
+    pub fn take(&mut self, load: &TransportConfig, room: u32) -> Option<Range<u32>> {
         let room = room.min(self.all - self.sent.iter().sum::<u32>());
         let next = |(stream, &sent): (u32, &u32)| {
-            let (frame, start) = load.place((stream, load.streams), sent);
+            let (frame, start) = load.locate((stream, load.streams), sent);
             let credit = room.min(self.each[stream as usize] - sent);
             (stream, start..load.frame(frame).end.min(start + credit))
         };
@@ -65,11 +65,11 @@ impl Credit {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::transport::{Control, Pace};
+    use crate::transport::{CongestionControl, Pacing};
 
-    fn load(frame: u32, buffer: u32, stream_buffer: u32) -> Transport {
-        let pace = Pace::Window { control: Control::NewReno, buffer, stream_buffer };
-        Transport { streams: 2, frame, packets: 100, bytes: 1_200, qpack: false, pace }
+    fn load(frame: u32, buffer: u32, stream_buffer: u32) -> TransportConfig {
+        let pace = Pacing::Window { control: CongestionControl::NewReno, buffer, stream_buffer };
+        TransportConfig { streams: 2, frame, packets: 100, bytes: 1_200, qpack: false, pace }
     }
 
     #[test]

@@ -1,6 +1,6 @@
 //! Loss detection and congestion control of RFC 9002, appendices A and B.
 
-use crate::transport::{Rtt, Spans, Window, ticks};
+use crate::transport::{CongestionWindow, RangeSet, RttEstimator, ticks};
 use machine::Time;
 use std::ops::Range;
 
@@ -11,28 +11,28 @@ const PERSISTENT_THRESHOLD: u64 = 3;
 
 /// The status of a sent packet.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-enum Fate {
+enum PacketStatus {
     Flying,
     Acked,
     Lost,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-struct Sent {
-    data: Spans,
+struct SentPacket {
+    data: RangeSet,
     tick: u32,
-    fate: Fate,
+    fate: PacketStatus,
 }
 
 /// The sender's loss recovery state: the sent packets and the congestion window.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Recovery {
-    pub window: Window,
-    pub rtt: Rtt,
+    pub window: CongestionWindow,
+    pub rtt: RttEstimator,
     /// The size of a full packet in bytes.
     bytes: u32,
     /// The sent packets, indexed by packet number.
-    sent: Vec<Sent>,
+    sent: Vec<SentPacket>,
     /// The lowest packet number that may still be in flight.
     open: u32,
     /// `bytes_in_flight`.
@@ -46,7 +46,7 @@ pub struct Recovery {
 impl Recovery {
     /// Creates the state before any packet is sent. `rtt` must already have a sample, which sec.
     /// 7.6.2 requires before persistent congestion can be declared.
-    pub fn new(window: Window, rtt: Rtt, bytes: u32) -> Self {
+    pub fn new(window: CongestionWindow, rtt: RttEstimator, bytes: u32) -> Self {
         Self {
             window,
             rtt,
@@ -61,9 +61,9 @@ impl Recovery {
     }
 
     /// Records a sent packet, and returns its number.
-    pub fn send(&mut self, data: Spans, tick: u32) -> u32 {
+    pub fn send(&mut self, data: RangeSet, tick: u32) -> u32 {
         self.flying += data.count();
-        self.sent.push(Sent { data, tick, fate: Fate::Flying });
+        self.sent.push(SentPacket { data, tick, fate: PacketStatus::Flying });
         self.sent.len() as u32 - 1
     }
 
@@ -78,11 +78,11 @@ impl Recovery {
         let mut largest = None;
         for number in spans.iter().flat_map(|&(start, end)| start.max(self.open)..end) {
             let Some(packet) = self.sent.get_mut(number as usize) else { break };
-            if packet.fate == Fate::Acked {
+            if packet.fate == PacketStatus::Acked {
                 continue;
             }
-            let was_flying = packet.fate == Fate::Flying;
-            packet.fate = Fate::Acked;
+            let was_flying = packet.fate == PacketStatus::Flying;
+            packet.fate = PacketStatus::Acked;
             data.extend(packet.data.iter());
             largest = Some(number);
             if was_flying {
@@ -103,7 +103,7 @@ impl Recovery {
             self.rtt.sample(ticks(tick - self.sent[number as usize].tick));
         }
         if largest.is_some() {
-            self.rtt.calm();
+            self.rtt.reset_backoff();
             self.largest_acked = self.largest_acked.max(largest);
         }
         data
@@ -117,12 +117,12 @@ impl Recovery {
         let mut lost = Vec::new();
         for number in self.open..largest {
             let packet = &mut self.sent[number as usize];
-            if packet.fate != Fate::Flying {
+            if packet.fate != PacketStatus::Flying {
                 continue;
             }
             let due = ticks(packet.tick) + delay;
             if due <= now || largest >= number + PACKET_THRESHOLD {
-                packet.fate = Fate::Lost;
+                packet.fate = PacketStatus::Lost;
                 lost.push(number);
             } else {
                 self.loss_due = Some(self.loss_due.map_or(due, |other| other.min(due)));
@@ -150,7 +150,7 @@ impl Recovery {
         let mut first = lost[0];
         for &number in lost {
             let between = first as usize..number as usize;
-            if self.sent[between].iter().any(|packet| packet.fate == Fate::Acked) {
+            if self.sent[between].iter().any(|packet| packet.fate == PacketStatus::Acked) {
                 first = number;
             }
             let span = self.sent[number as usize].tick - self.sent[first as usize].tick;
@@ -165,20 +165,23 @@ impl Recovery {
     /// The bytes of all packets in flight, added up.
     fn counted(&self) -> u32 {
         let open = self.sent[self.open as usize..].iter();
-        open.filter(|packet| packet.fate == Fate::Flying).map(|packet| packet.data.count()).sum()
+        open.filter(|packet| packet.fate == PacketStatus::Flying)
+            .map(|packet| packet.data.count())
+            .sum()
     }
 
     fn forget_settled(&mut self) {
-        let settled = |packet: &&Sent| packet.fate != Fate::Flying;
+        let settled = |packet: &&SentPacket| packet.fate != PacketStatus::Flying;
         let more = self.sent[self.open as usize..].iter().take_while(settled).count();
         self.open += more as u32;
     }
 
     /// Returns the unacknowledged data of the oldest in-flight packet that has any.
-    pub fn oldest(&self, acked: &Spans) -> Option<Spans> {
-        let flying = self.sent.iter().filter(|packet| packet.fate == Fate::Flying);
-        let open = |packet: &Sent| packet.data.iter().flat_map(|span| acked.gaps(span)).collect();
-        flying.map(open).find(|open: &Spans| open.count() > 0)
+    pub fn oldest(&self, acked: &RangeSet) -> Option<RangeSet> {
+        let flying = self.sent.iter().filter(|packet| packet.fate == PacketStatus::Flying);
+        let open =
+            |packet: &SentPacket| packet.data.iter().flat_map(|span| acked.gaps(span)).collect();
+        flying.map(open).find(|open: &RangeSet| open.count() > 0)
     }
 
     /// Returns the deadlines of the loss timer and the probe timer. At most one is set, and the
@@ -192,19 +195,20 @@ impl Recovery {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::transport::Control;
+    use crate::transport::CongestionControl;
     use std::iter::once;
 
     /// Ten packets sent a millisecond apart, a round trip of 100 ms known.
     fn ten() -> Recovery {
-        let rtt = Rtt::first(Time::ms(100));
-        let mut recovery = Recovery::new(Window::quic(Control::NewReno, 1_200), rtt, 1_200);
+        let rtt = RttEstimator::first(Time::ms(100));
+        let mut recovery =
+            Recovery::new(CongestionWindow::quic(CongestionControl::NewReno, 1_200), rtt, 1_200);
         (0..10).for_each(|tick| _ = recovery.send(nth(tick), tick));
         recovery
     }
 
     /// The data of the n-th packet.
-    fn nth(number: u32) -> Spans {
+    fn nth(number: u32) -> RangeSet {
         once(data(number)).collect()
     }
 
@@ -241,13 +245,14 @@ mod tests {
         assert_eq!(recovery.due(), (None, Some(Time::ms(9 + 100 + 200))));
         recovery.rtt.back_off();
         assert_eq!(recovery.due(), (None, Some(Time::ms(9 + 2 * 300))));
-        assert_eq!(recovery.oldest(&Spans::default()), Some(nth(0)));
+        assert_eq!(recovery.oldest(&RangeSet::default()), Some(nth(0)));
     }
 
     #[test]
     fn rfc_9002_section_7_6_persistent_congestion() {
-        let rtt = Rtt::first(Time::ms(100));
-        let mut recovery = Recovery::new(Window::quic(Control::NewReno, 1_200), rtt, 1_200);
+        let rtt = RttEstimator::first(Time::ms(100));
+        let mut recovery =
+            Recovery::new(CongestionWindow::quic(CongestionControl::NewReno, 1_200), rtt, 1_200);
         // Three probe timeouts are 3 * (100 + 4 * 50) = 900 ms; nothing arrives for longer.
         for tick in [0, 300, 600, 901, 1_000, 1_001, 1_002] {
             recovery.send(nth(tick), tick);

@@ -1,7 +1,7 @@
 //! The sender's SACK scoreboard, which tracks each segment's status and selects the next segment to
 //! send (RFC 6675).
 
-use crate::transport::Spans;
+use crate::transport::RangeSet;
 
 /// Duplicate acknowledgements that mean a loss. RFC 6675, sec. 2.
 const DUP_THRESH: u32 = 3;
@@ -27,7 +27,7 @@ pub enum Phase {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Scoreboard {
     /// The segments acknowledged cumulatively or selectively.
-    pub acked: Spans,
+    pub acked: RangeSet,
     /// The first segment that has never been sent.
     pub next: u32,
     /// The number of consecutive duplicate acknowledgements that carried new information.
@@ -47,7 +47,7 @@ pub struct Scoreboard {
 impl Default for Scoreboard {
     fn default() -> Self {
         Self {
-            acked: Spans::default(),
+            acked: RangeSet::default(),
             next: 0,
             duplicates: 0,
             limited: 0,
@@ -62,7 +62,7 @@ impl Scoreboard {
     /// Returns FlightSize in segments, for use in reducing the window. It excludes segments sent by
     /// Limited Transmit. RFC 5681, sec. 3.2, (2).
     pub fn flight(&self) -> u32 {
-        self.next - self.acked.floor() - self.limited
+        self.next - self.acked.first_missing() - self.limited
     }
 
     /// Resets the duplicate and Limited Transmit counts after the cumulative acknowledgement has
@@ -80,7 +80,7 @@ impl Scoreboard {
     /// Returns true if fast recovery must begin (RFC 6675, sec. 5). It never begins during recovery
     /// from a timeout.
     pub fn must_recover(&self) -> bool {
-        let first = self.acked.floor();
+        let first = self.acked.first_missing();
         let lost = self.duplicates >= DUP_THRESH || first < self.lost_below();
         self.phase == Phase::Open && first < self.next && lost
     }
@@ -88,7 +88,7 @@ impl Scoreboard {
     /// Starts fast recovery, and returns the segment to retransmit immediately. RFC 6675, sec. 5,
     /// (4).
     pub fn recover(&mut self) -> u32 {
-        let first = self.acked.floor();
+        let first = self.acked.first_missing();
         self.phase = Phase::Fast { point: self.next };
         self.high = first + 1;
         debug_assert!(first < self.next, "nothing is under way");
@@ -99,7 +99,7 @@ impl Scoreboard {
     pub fn start_over(&mut self) {
         self.advanced();
         self.phase = Phase::Timeout { point: self.next };
-        self.high = self.acked.floor();
+        self.high = self.acked.first_missing();
         debug_assert!(self.high <= self.next, "nothing is sent again that was not sent");
     }
 
@@ -124,7 +124,7 @@ impl Scoreboard {
             let resent = self.phase != Phase::Open && segment < self.high;
             u32::from(segment >= lost_below) + u32::from(resent)
         };
-        let open = self.acked.floor()..self.next;
+        let open = self.acked.first_missing()..self.next;
         open.filter(|segment| !self.acked.contains(*segment)).map(under_way).sum()
     }
 
@@ -132,7 +132,7 @@ impl Scoreboard {
     pub fn next_segment(&mut self, end: u32) -> Option<u32> {
         let new = Some(self.next).filter(|segment| *segment < end);
         let hole = |below: u32| {
-            (self.high.max(self.acked.floor())..below)
+            (self.high.max(self.acked.first_missing())..below)
                 .find(|segment| !self.acked.contains(*segment))
         };
         match self.phase {
@@ -149,7 +149,7 @@ impl Scoreboard {
     /// Rule (4): the last segment outstanding, once in a recovery. Its acknowledgement tells what
     /// became of those before it.
     fn rescued(&mut self, point: u32) -> Option<u32> {
-        let may = self.rescue.is_none_or(|rescue| self.acked.floor() > rescue);
+        let may = self.rescue.is_none_or(|rescue| self.acked.first_missing() > rescue);
         let last = self.next.checked_sub(1).filter(|last| may && !self.acked.contains(*last))?;
         self.rescue = Some(point);
         Some(last)

@@ -3,18 +3,18 @@
 
 use super::border::Border;
 use super::server::draw_server;
-use super::{Picture, glyph, target};
-use crate::kit::cluster::judge::{Zone, cut_since};
-use crate::kit::cluster::snapshot::{Flight, Node, Up};
-use crate::kit::cluster::store::{Kind, Role};
-use crate::kit::cluster::words;
+use super::{ViewInput, glyph, target};
+use crate::kit::cluster::analysis::{PartitionSide, cut_since};
+use crate::kit::cluster::snapshot::{InFlightView, ProcessStatus, ProcessView};
+use crate::kit::cluster::store::{MessageKind, Role};
+use crate::kit::cluster::text;
 use crate::kit::lanes::HAIR;
-use crate::kit::parts::words::nodes;
+use crate::kit::parts::text::nodes;
 use crate::kit::target::ClusterTarget;
 use figure::{RunTarget, ServerPair};
 use machine::{NodeId, NodeSet, Time};
-use scene::layout::{Place, Ring, ring};
-use scene::{Anchor, Hit, Lettering, Point, Rect, Scene, Shape, Style, Token, metrics, number};
+use scene::layout::{Ring, RingSlot, ring};
+use scene::{Anchor, Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token, metrics, number};
 
 /// The positions of the processes in the most recently drawn cluster view.
 #[derive(Clone, Debug, Default)]
@@ -47,8 +47,8 @@ impl Layout {
 const HITS_MAX: usize = 400;
 
 /// The input and layout for one drawing of the cluster view.
-struct Board<'a> {
-    picture: &'a Picture<'a>,
+struct ClusterView<'a> {
+    picture: &'a ViewInput<'a>,
     area: Rect,
     ring: Ring,
     /// The positions of the servers, followed by those of the clients.
@@ -56,13 +56,13 @@ struct Board<'a> {
 }
 
 /// Draws the cluster view into `area` and returns its layout.
-pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) -> Layout {
+pub fn draw(picture: &ViewInput<'_>, area: Rect, scene: &mut Scene) -> Layout {
     let field = Rect { y: area.y + 40.0, h: area.h - 86.0, ..area };
     let servers = picture.snapshot.servers;
     // What is said of a replica stands outside the ring.
     let margin = if servers > 24 { (30.0, 30.0) } else { (72.0, (field.h * 0.25).min(58.0)) };
     let ring = ring(field.inset(margin.0, margin.1), servers);
-    let mut board = Board { picture, area, places: Vec::new(), ring };
+    let mut board = ClusterView { picture, area, places: Vec::new(), ring };
     board.places = board.ring.places.iter().map(|place| place.at).collect();
     for client in servers..picture.snapshot.nodes.len() {
         let place = board.client_place(client, field);
@@ -87,7 +87,7 @@ fn turned(out: Point, degrees: f32) -> Point {
     Point::new(out.x * cos - out.y * sin, out.x * sin + out.y * cos)
 }
 
-impl Board<'_> {
+impl ClusterView<'_> {
     fn now(&self) -> Time {
         self.picture.snapshot.at
     }
@@ -117,7 +117,7 @@ impl Board<'_> {
     }
 
     /// Where a client would stand on what is said of a replica.
-    fn face(&self, place: &Place) -> Rect {
+    fn face(&self, place: &RingSlot) -> Rect {
         const WIDTH: f32 = 60.0;
         let reach = self.ring.radius + 12.0;
         let at = place.at.offset(place.out.x * reach, place.out.y * reach);
@@ -134,7 +134,7 @@ impl Board<'_> {
     /// The two sides of a cut, tinted by what was measured on each, and the boundary between.
     fn draw_zones(&self, scene: &mut Scene, field: Rect) {
         let zones = self.picture.zones;
-        let tint = |zone: &Zone| zone.token.map(|token| Style::fill(token).alpha(26));
+        let tint = |zone: &PartitionSide| zone.token.map(|token| Style::fill(token).alpha(26));
         let Some((largest, others)) = zones.split_first() else { return };
         if let Some(style) = tint(largest) {
             scene.rect(field, 0.0, style);
@@ -173,7 +173,7 @@ impl Board<'_> {
         for a in 0..snapshot.servers {
             for b in a + 1..snapshot.servers {
                 let (from, to) = (NodeId(a as u8), NodeId(b as u8));
-                let cut = (snapshot.cuts.cut(from, to), snapshot.cuts.cut(to, from));
+                let cut = (snapshot.cuts.is_blocked(from, to), snapshot.cuts.is_blocked(to, from));
                 if many && cut == (false, false) {
                     continue;
                 }
@@ -228,12 +228,12 @@ impl Board<'_> {
             // Off the middle, where many links meet.
             let rect = Rect::around(from.lerp(to, 0.42), 10.0, 10.0);
             let cuts = &self.picture.snapshot.cuts;
-            let sign = match (cuts.cut(ends.0, ends.1), cuts.cut(ends.1, ends.0)) {
+            let sign = match (cuts.is_blocked(ends.0, ends.1), cuts.is_blocked(ends.1, ends.0)) {
                 (false, false) => "link",
                 (true, true) => "cut",
                 _ => "one-way",
             };
-            let hit = Hit::pointer(link, label, rect).sign(sign);
+            let hit = Hit::pointer_only(link, label, rect).symbol(sign);
             let reach = self.ring.radius + 2.0;
             let mut hit = hit.along(from.toward(to, reach), to.toward(from, reach));
             hit.focusable = self.is_picked(ends);
@@ -257,7 +257,7 @@ impl Board<'_> {
     fn draw_messages(&self, scene: &mut Scene) {
         let flights = &self.picture.snapshot.flights;
         // Kind by kind, since a painter draws a run of equal marks in one go.
-        for kind in Kind::ALL {
+        for kind in MessageKind::ALL {
             let (shape, size, style) = glyph(kind);
             let size = if flights.len() > 600 { size * 0.5 } else { size };
             for flight in flights.iter().filter(|flight| flight.kind == kind) {
@@ -277,14 +277,14 @@ impl Board<'_> {
             let rect = Rect::around(self.flight_place(flight), 9.0, 9.0);
             let (from, to) = (names.name(flight.ends.0), names.name(flight.ends.1));
             let label = format!("Message from {from} to {to}");
-            let hit = Hit::pointer(RunTarget::Message(flight.id), label, rect);
-            let mut hit = hit.sign(super::sign(flight.kind));
+            let hit = Hit::pointer_only(RunTarget::Message(flight.id), label, rect);
+            let mut hit = hit.symbol(super::sign(flight.kind));
             hit.focusable = self.is_picked(flight.ends);
             scene.add_hit(hit);
         }
     }
 
-    fn flight_place(&self, flight: &Flight) -> Point {
+    fn flight_place(&self, flight: &InFlightView) -> Point {
         let (from, to) = (self.places[flight.ends.0.index()], self.places[flight.ends.1.index()]);
         let whole = (flight.due.as_us().saturating_sub(flight.sent.as_us())).max(1) as f32;
         let part = self.now().as_us().saturating_sub(flight.sent.as_us()) as f32 / whole;
@@ -304,8 +304,8 @@ impl Board<'_> {
             let at = from.lerp(to, 0.5);
             scene.mark(at, Shape::Cross, 4.0, Style::stroke(Token::Red, 2.0));
             let place = Rect::around(at, 7.0, 7.0);
-            let hit = Hit::pointer(RunTarget::Message(crossing.id), "message lost", place);
-            scene.add_hit(hit.sign(crate::kit::lanes::LOST));
+            let hit = Hit::pointer_only(RunTarget::Message(crossing.id), "message lost", place);
+            scene.add_hit(hit.symbol(crate::kit::lanes::LOST));
         }
     }
 
@@ -314,14 +314,14 @@ impl Board<'_> {
             let (id, node) = (NodeId(index as u8), &self.picture.snapshot.nodes[index]);
             draw_server(self.picture, scene, (place.at, self.ring.radius), id);
             if let Some(left) =
-                node.alarm.filter(|_| node.up == Up::Running && self.ring.radius >= 9.0)
+                node.alarm.filter(|_| node.up == ProcessStatus::Running && self.ring.radius >= 9.0)
             {
                 let reach =
                     self.ring.radius + if node.face.role == Role::Candidate { 8.0 } else { 4.0 };
                 super::countdown(scene, place.at, reach, left);
                 let label = "The time until it stands for election, unless it hears a leader.";
                 let top = Rect::around(place.at.offset(0.0, -reach), 4.0, 3.0);
-                scene.add_hit(Hit::pointer(ClusterTarget::Timer, label, top).sign("timer"));
+                scene.add_hit(Hit::pointer_only(ClusterTarget::Timer, label, top).symbol("timer"));
             }
             let labelled = self.ring.radius >= 9.0 || index.is_multiple_of(self.ring.label_every);
             if labelled && self.picture.snapshot.servers <= 24 {
@@ -331,9 +331,9 @@ impl Board<'_> {
     }
 
     /// The replica's value and version, outside the ring; a value that is behind has a red mark.
-    fn draw_face(&self, scene: &mut Scene, field: Rect, place: &Place, node: &Node) {
+    fn draw_face(&self, scene: &mut Scene, field: Rect, place: &RingSlot, node: &ProcessView) {
         let face = &node.face;
-        if node.up == Up::Crashed || !face.holds && face.version.is_empty() {
+        if node.up == ProcessStatus::Crashed || !face.holds && face.version.is_empty() {
             return;
         }
         let reach = self.ring.radius + if face.role == Role::Leader { 14.0 } else { 10.0 };
@@ -341,7 +341,7 @@ impl Board<'_> {
         // Two lines, which grow away from the replica.
         let lean = (place.out.y - 1.0) / 2.0;
         let first = at.offset(0.0, 11.0 + lean * if node.log.is_some() { 40.0 } else { 28.0 });
-        let mut value = if face.holds { words::register(0, face.value) } else { String::new() };
+        let mut value = if face.holds { text::register(0, face.value) } else { String::new() };
         if face.siblings > 1 {
             value.push_str(&format!(" +{}", face.siblings - 1));
         }
@@ -358,7 +358,7 @@ impl Board<'_> {
             let x = point.x.min(bounds.right() - width + left).max(bounds.x + left);
             Point::new(x, point.y)
         };
-        let lettering = Lettering::new(12.5).bold().anchor(place.anchor);
+        let lettering = TextStyle::new(12.5).bold().anchor(place.anchor);
         let behind = face.holds && self.picture.judgement.behind(face.value, self.now());
         if behind {
             let width = metrics::text_width(&value, lettering.font);
@@ -368,26 +368,26 @@ impl Board<'_> {
             };
             scene.mark(mark, Shape::TriangleDown, 3.5, Style::fill(Token::Red));
             let label = "A newer value has been acknowledged to a client.";
-            let hit = Hit::pointer(ClusterTarget::Behind, label, Rect::around(mark, 6.0, 6.0));
-            scene.add_hit(hit.sign("behind"));
+            let hit = Hit::pointer_only(ClusterTarget::Behind, label, Rect::around(mark, 6.0, 6.0));
+            scene.add_hit(hit.symbol("behind"));
         }
         let width = metrics::text_width(&value, lettering.font);
         if !value.is_empty() {
             let at = nudge(first, width);
             let rect = Rect::new(at.x - before(width), at.y - 11.0, width, 13.0);
             let label = if face.value == 0 { "nothing stored" } else { "stored" };
-            let hit = Hit::pointer(ClusterTarget::Value, format!("{value}: {label}"), rect);
-            scene.add_hit(hit.sign("version"));
+            let hit = Hit::pointer_only(ClusterTarget::Value, format!("{value}: {label}"), rect);
+            scene.add_hit(hit.symbol("version"));
             scene.text(at, value, lettering);
         }
-        let small = Lettering::new(11.0).muted().anchor(place.anchor);
+        let small = TextStyle::new(11.0).muted().anchor(place.anchor);
         let width = metrics::text_width(&face.version, small.font);
         if !face.version.is_empty() && width <= VERSION_MAX {
             let at = nudge(first.offset(0.0, 14.0), width);
             scene.text(at, face.version.clone(), small);
             let rect = Rect::new(at.x - before(width), at.y - 10.0, width, 12.0);
             let label = format!("{}: {}", face.version, face.about);
-            scene.add_hit(Hit::pointer(ClusterTarget::Version, label, rect).sign("version"));
+            scene.add_hit(Hit::pointer_only(ClusterTarget::Version, label, rect).symbol("version"));
         }
         if let Some(log) = node.log {
             let width = super::LOG.0;
@@ -395,7 +395,7 @@ impl Board<'_> {
             let rect = Rect::new(at.x, at.y, width, super::LOG.1);
             super::log(scene, rect, log);
             let label = format!("The end of its log: {} entries, {} committed", log.0, log.1);
-            scene.add_hit(Hit::pointer(ClusterTarget::Log, label, rect).sign("log"));
+            scene.add_hit(Hit::pointer_only(ClusterTarget::Log, label, rect).symbol("log"));
         }
     }
 
@@ -409,16 +409,16 @@ impl Board<'_> {
             let rect = Rect::around(at, 15.0, 12.0);
             scene.rect(rect, 4.0, style);
             let name = self.picture.names.name(id);
-            scene.text_middle(at, name.clone(), Lettering::new(12.5).bold().middle());
+            scene.text_middle(at, name.clone(), TextStyle::new(12.5).bold().middle());
             let doing = node
                 .asks
-                .map_or_else(|| "idle".to_owned(), |op| format!("waits for {}", words::op(op)));
+                .map_or_else(|| "idle".to_owned(), |op| format!("waits for {}", text::op(op)));
             let label = format!(
                 "Client {name}, at home at {}, {doing}",
                 self.picture.names.name(node.home)
             );
             let hit = Hit::new(target(self.picture.names, id), label, rect);
-            scene.add_hit(hit.sign("client"));
+            scene.add_hit(hit.symbol("client"));
         }
     }
 
@@ -430,13 +430,13 @@ impl Board<'_> {
             let at = Point::new(self.area.right() - 16.0, self.area.y + 25.0);
             let width = metrics::text_width(&text, scene::Font { size: 12.0, bold: true });
             let mark = at.offset(-width - 9.0, -4.0);
-            super::cut(scene, mark);
+            super::draw_partition_mark(scene, mark);
             let place = Rect::new(mark.x - 6.0, at.y - 12.0, width + 15.0, 16.0);
             let label = "Messages between the sides of the cut are lost.";
-            scene.add_hit(Hit::pointer(ClusterTarget::Partition, label, place).sign("cut"));
-            scene.text(at, text, Lettering::new(12.0).bold().end());
+            scene.add_hit(Hit::pointer_only(ClusterTarget::Partition, label, place).symbol("cut"));
+            scene.text(at, text, TextStyle::new(12.0).bold().end());
         }
-        let mut columns: Vec<(i32, &Zone)> = self
+        let mut columns: Vec<(i32, &PartitionSide)> = self
             .picture
             .zones
             .iter()
@@ -454,7 +454,7 @@ impl Board<'_> {
         scene: &mut Scene,
         field: Rect,
         (index, count): (usize, usize),
-        zone: &Zone,
+        zone: &PartitionSide,
     ) {
         let width = (self.area.w - 32.0) / count as f32;
         let at = Point::new(self.area.x + 16.0 + width * index as f32, field.bottom() + 17.0);
@@ -463,14 +463,14 @@ impl Board<'_> {
         let place = Rect::new(at.x, at.y - 12.0, (width - 8.0).max(12.0), 30.0);
         let [detail, short] = &zone.details;
         let label = format!("{}: {detail}", zone.title);
-        scene.add_hit(Hit::pointer(ClusterTarget::Side(index), label, place).sign("side"));
+        scene.add_hit(Hit::pointer_only(ClusterTarget::Side(index), label, place).symbol("side"));
         let font = scene::Font { size: 12.5, bold: true };
         let fits = metrics::text_width(&zone.title, font) <= width - 22.0;
         // "AP: answers, stale" or, where many sides share the width, "AP".
         let title =
             if fits { &zone.title } else { zone.title.split(':').next().unwrap_or_default() };
         let title = metrics::ellipsize(title, font, width - 22.0);
-        scene.text(at.offset(17.0, 0.0), title, Lettering::new(12.5).bold());
+        scene.text(at.offset(17.0, 0.0), title, TextStyle::new(12.5).bold());
         let members = nodes(self.picture.names, zone.side);
         let font = scene::Font { size: 11.0, bold: false };
         // In a narrow column what was measured comes before who is on that side.
@@ -478,7 +478,7 @@ impl Board<'_> {
         let fits = |text: &String| metrics::text_width(text, font) <= width - 8.0;
         let detail = ways.into_iter().find(fits).unwrap_or_else(|| short.clone());
         let detail = metrics::ellipsize(&detail, font, width - 8.0);
-        scene.text(at.offset(0.0, 16.0), detail, Lettering::new(11.0).muted());
+        scene.text(at.offset(0.0, 16.0), detail, TextStyle::new(11.0).muted());
     }
 
     /// Where a side's replicas are, from left to right.

@@ -1,22 +1,22 @@
 //! The client history view: a bar for each operation, and an explanation if the history is not
 //! linearizable.
 
-use super::{Picture, cut_shade};
-use crate::kit::cluster::judge::Asked;
-use crate::kit::cluster::words;
-use crate::kit::history::{self, Bar, Fate};
+use super::{ViewInput, cut_shade};
+use crate::kit::cluster::analysis::ClientOperation;
+use crate::kit::cluster::text;
+use crate::kit::history::{self, Bar, OperationStatus};
 use crate::kit::target::HistoryTarget;
 use figure::RunTarget;
 use machine::{NodeId, Time};
 use protocols::store::client::{Op, Outcome};
 use scene::layout::Lanes;
-use scene::{Hit, Lettering, Point, Rect, Scene, Shape, Style, Token, metrics};
+use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token, metrics};
 
 /// Draws the history into `area`.
-pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
+pub fn draw(picture: &ViewInput<'_>, area: Rect, scene: &mut Scene) {
     scene.heading(area, "CLIENT HISTORY");
     let (from, to) = picture.span();
-    let witness = picture.judgement.contradiction_at(picture.snapshot.at);
+    let witness = picture.judgement.violation_at(picture.snapshot.at);
     let why = witness.map_or_else(Vec::new, |witness| reason(&witness.why, area.w - 52.0));
     let foot = 14.0 + 15.0 * why.len() as f32;
     let rect = Rect::new(area.x + 44.0, area.y + 38.0, area.w - 60.0, area.h - 38.0 - foot);
@@ -28,10 +28,10 @@ pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
     });
     let ops = witness.map_or(&[][..], |witness| &witness.ops);
     scene.clip(Rect { x: rect.x - 2.0, w: rect.w + 4.0, ..rect }, |scene| {
-        let all = picture.judgement.asked();
+        let all = picture.judgement.operations();
         let of_witness = ops.iter().filter_map(|&op| all.get(op as usize));
         let rects = of_witness.map(|op| place(picture, &lanes, op)).collect::<Vec<_>>();
-        history::draw_thread(scene, &rects);
+        history::connect_witness(scene, &rects);
         draw_bars(picture, scene, &lanes, ops);
     });
     crate::kit::lanes::playhead(scene, &lanes, picture.snapshot.at);
@@ -41,17 +41,17 @@ pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
 }
 
 /// Where an operation's bar is, at the moment of the picture.
-fn place(picture: &Picture<'_>, lanes: &Lanes, asked: &Asked) -> Rect {
+fn place(picture: &ViewInput<'_>, lanes: &Lanes, asked: &ClientOperation) -> Rect {
     let now = picture.snapshot.at;
     let end = asked.ended.map_or(now, |ended| ended.min(now));
     let lane = asked.id.client.index() - picture.snapshot.servers;
     history::bar_rect(lanes, lane, (asked.invoked.as_us(), end.as_us()))
 }
 
-fn draw_bars(picture: &Picture<'_>, scene: &mut Scene, lanes: &Lanes, witness: &[u32]) {
+fn draw_bars(picture: &ViewInput<'_>, scene: &mut Scene, lanes: &Lanes, witness: &[u32]) {
     let (now, (from, _)) = (picture.snapshot.at, picture.span());
     let points = picture.judgement.points();
-    let all = picture.judgement.asked();
+    let all = picture.judgement.operations();
     let first = all.partition_point(|asked| asked.invoked + LONGEST < from);
     let shown = all.iter().enumerate().skip(first);
     for (index, asked) in shown.take_while(|(_, asked)| asked.invoked <= now) {
@@ -82,12 +82,13 @@ fn draw_bars(picture: &Picture<'_>, scene: &mut Scene, lanes: &Lanes, witness: &
         );
         if let Some(at) = points.get(index).copied().flatten().filter(|at| *at <= now) {
             let at = lanes.x(at.as_us());
-            history::draw_point(scene, at, rect);
+            history::draw_linearization_point(scene, at, rect);
             let place = Rect::new(at - 3.0, rect.bottom(), 6.0, 7.0);
             let label = "It can have taken effect at this moment.";
             if lanes.rect.x <= place.x && place.bottom() <= scene.height {
                 scene.add_hit(
-                    Hit::pointer(HistoryTarget::LinearizationPoint, label, place).sign("point"),
+                    Hit::pointer_only(HistoryTarget::LinearizationPoint, label, place)
+                        .symbol("point"),
                 );
             }
         }
@@ -104,7 +105,7 @@ fn add_hit(
 ) {
     let (left, right) = (rect.x.max(lanes.rect.x), rect.right().min(lanes.rect.right()));
     let place = Rect { x: left, w: (right - left).max(1.0), ..rect };
-    scene.add_hit(Hit::pointer(RunTarget::Operation(index), text, place).sign(sign));
+    scene.add_hit(Hit::pointer_only(RunTarget::Operation(index), text, place).symbol(sign));
 }
 
 /// What the bar of an operation is drawn as.
@@ -122,28 +123,28 @@ fn bar_sign(op: Op, outcome: Option<Outcome>, witness: bool) -> &'static str {
 /// No bar is drawn that began longer ago: a client's patience ends sooner.
 const LONGEST: Time = Time::s(120);
 
-fn fate(outcome: Option<Outcome>) -> Fate {
+fn fate(outcome: Option<Outcome>) -> OperationStatus {
     match outcome {
-        None => Fate::Open,
-        Some(Outcome::Unknown) => Fate::Unknown,
-        Some(Outcome::Refused) => Fate::Refused,
-        Some(_) => Fate::Done,
+        None => OperationStatus::Open,
+        Some(Outcome::Unknown) => OperationStatus::Unknown,
+        Some(Outcome::Refused) => OperationStatus::Refused,
+        Some(_) => OperationStatus::Done,
     }
 }
 
 /// What the bar says: `w x=7`, `r x=4`, `r x: refused`.
-fn label(asked: &Asked, outcome: Option<Outcome>) -> String {
+fn label(asked: &ClientOperation, outcome: Option<Outcome>) -> String {
     match (asked.op, outcome) {
         (Op::Read(key), Some(Outcome::Read(value, siblings))) => {
             let more = match siblings {
                 0 | 1 => String::new(),
                 many => format!(" +{}", many - 1),
             };
-            format!("r {}{more}", words::register(key, value))
+            format!("r {}{more}", text::register(key, value))
         }
-        (op, Some(Outcome::Refused)) => format!("{}: refused", words::op(op)),
-        (op, Some(Outcome::Unknown)) => format!("{} ?", words::op(op)),
-        (op, _) => words::op(op),
+        (op, Some(Outcome::Refused)) => format!("{}: refused", text::op(op)),
+        (op, Some(Outcome::Unknown)) => format!("{} ?", text::op(op)),
+        (op, _) => text::op(op),
     }
 }
 
@@ -153,7 +154,7 @@ fn brief(label: &str) -> String {
     label.chars().next().map_or_else(String::new, String::from) + value
 }
 
-const REASON: Lettering = Lettering::new(11.5).bold();
+const REASON: TextStyle = TextStyle::new(11.5).bold();
 
 /// The lines of a reason: each clause begins one.
 fn reason(why: &str, width: f32) -> Vec<String> {
@@ -170,7 +171,7 @@ fn draw_reason(scene: &mut Scene, area: Rect, (why, lines): (&str, &[String])) {
     let at = Point::new(area.x + 22.0, area.bottom() + 1.0 - height);
     scene.mark(at, Shape::Cross, 4.0, Style::stroke(Token::Red, 2.0));
     let place = Rect::new(at.x - 7.0, at.y - 9.0, area.w - 30.0, height + 2.0);
-    scene.add_hit(Hit::pointer(HistoryTarget::Explanation, why, place).sign("witness"));
+    scene.add_hit(Hit::pointer_only(HistoryTarget::Explanation, why, place).symbol("witness"));
     for (line, text) in lines.iter().enumerate() {
         scene.text_middle(at.offset(12.0, 15.0 * line as f32), text.as_str(), REASON);
     }

@@ -1,16 +1,16 @@
 //! The space-time view of a cluster: a lane for each process, with messages as slanted lines.
 
-use super::{Picture, cut_shade, look};
-use crate::kit::cluster::record::What;
-use crate::kit::cluster::words;
-use crate::kit::lanes::{self, HAIR, SpaceTime, Way};
+use super::{ViewInput, cut_shade, message_style};
+use crate::kit::cluster::record::EventKind;
+use crate::kit::cluster::text;
+use crate::kit::lanes::{self, HAIR, MessageLine, SpaceTime};
 use crate::kit::target::ClusterTarget;
 use machine::{NodeId, Time};
 use scene::layout::Lanes;
-use scene::{Hit, Lettering, Point, Rect, Scene, Shape, Style, Token, metrics};
+use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token, metrics};
 
 /// Draws the lanes into `area`.
-pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
+pub fn draw(picture: &ViewInput<'_>, area: Rect, scene: &mut Scene) {
     let rect = Rect::new(area.x + 44.0, area.y + 38.0, area.w - 60.0, area.h - 62.0);
     let plot = Plot::new(picture, rect);
     let title = match plot.lines.every {
@@ -33,14 +33,14 @@ const LANES_MAX: usize = 16;
 
 /// The input and layout for one drawing of the space-time view.
 struct Plot<'a> {
-    picture: &'a Picture<'a>,
+    picture: &'a ViewInput<'a>,
     lines: SpaceTime,
     /// The process of each lane. Replicas are in order, and each client follows its home replica.
     order: Vec<NodeId>,
 }
 
 impl<'a> Plot<'a> {
-    fn new(picture: &'a Picture<'a>, rect: Rect) -> Self {
+    fn new(picture: &'a ViewInput<'a>, rect: Rect) -> Self {
         let snapshot = picture.snapshot;
         let all = snapshot.nodes.len();
         let shown = if all <= LANES_MAX { all } else { snapshot.servers };
@@ -79,10 +79,10 @@ impl<'a> Plot<'a> {
             let what = if server { "Replica" } else { "Client" };
             let place = Rect::around(Point::new(rect.x - 16.0, y), 14.0, lanes.height() / 2.0);
             let target = super::target(self.picture.names, node);
-            let hit = Hit::pointer(target, format!("{what} {name}"), place);
-            scene.add_hit(hit.sign(if server { "replica" } else { "client" }));
+            let hit = Hit::pointer_only(target, format!("{what} {name}"), place);
+            scene.add_hit(hit.symbol(if server { "replica" } else { "client" }));
             if lane.is_multiple_of(every) {
-                let lettering = Lettering::new(if server { 13.0 } else { 11.0 }).middle();
+                let lettering = TextStyle::new(if server { 13.0 } else { 11.0 }).middle();
                 let lettering = if server { lettering.bold() } else { lettering.muted() };
                 let at = Point::new(rect.x - 16.0, y);
                 scene.text_middle(at, name, lettering);
@@ -94,23 +94,24 @@ impl<'a> Plot<'a> {
         let snapshot = self.picture.snapshot;
         let from = self.picture.span().0;
         let shown = snapshot.crossings.iter().filter(|crossing| crossing.ended >= from);
-        let ended = shown.map(|crossing| Way {
+        let ended = shown.map(|crossing| MessageLine {
             id: crossing.id,
             ends: crossing.ends,
             sent: crossing.sent,
             until: crossing.ended,
             lost: crossing.lost,
-            look: look(crossing.kind),
+            look: message_style(crossing.kind),
         });
-        let flying = snapshot.flights.iter().map(|flight| Way {
+        let flying = snapshot.flights.iter().map(|flight| MessageLine {
             id: flight.id,
             ends: flight.ends,
             sent: flight.sent,
             until: flight.due,
             lost: flight.doomed,
-            look: look(flight.kind),
+            look: message_style(flight.kind),
         });
-        let (ended, flying): (Vec<Way>, Vec<Way>) = (ended.collect(), flying.collect());
+        let (ended, flying): (Vec<MessageLine>, Vec<MessageLine>) =
+            (ended.collect(), flying.collect());
         self.lines.draw_messages(scene, &ended, &flying);
     }
 
@@ -123,11 +124,11 @@ impl<'a> Plot<'a> {
         for moment in &moments[..until] {
             let node = moment.node;
             match moment.what {
-                What::Crashed | What::Paused => {
+                EventKind::Crashed | EventKind::Paused => {
                     down.retain(|(other, _)| *other != node);
                     down.push((node, moment.at));
                 }
-                What::Restarted(_) | What::Resumed => {
+                EventKind::Restarted(_) | EventKind::Resumed => {
                     if let Some(index) = down.iter().position(|(other, _)| *other == node) {
                         let (_, start) = down.swap_remove(index);
                         self.lines.draw_absence(scene, node, (start.max(from), moment.at));
@@ -144,32 +145,32 @@ impl<'a> Plot<'a> {
         }
     }
 
-    fn draw_moment(&self, scene: &mut Scene, node: NodeId, at: Time, what: &What) {
+    fn draw_moment(&self, scene: &mut Scene, node: NodeId, at: Time, what: &EventKind) {
         let Some(at) =
-            self.lines.place(node, at).filter(|at| at.x <= self.lines.lanes.rect.right())
+            self.lines.position(node, at).filter(|at| at.x <= self.lines.lanes.rect.right())
         else {
             return;
         };
         let add = |sign, scene: &mut Scene| {
-            let label = words::what(self.picture.names, node, what);
-            let hit = Hit::pointer(ClusterTarget::Event, label, Rect::around(at, 7.0, 7.0));
-            scene.add_hit(hit.sign(sign));
+            let label = text::describe_event(self.picture.names, node, what);
+            let hit = Hit::pointer_only(ClusterTarget::Event, label, Rect::around(at, 7.0, 7.0));
+            scene.add_hit(hit.symbol(sign));
         };
         match what {
-            What::Led(term) => {
+            EventKind::Led(term) => {
                 let ring = Style::stroke(Token::Ink, 1.5).filled(Token::Surface);
                 scene.mark(at, Shape::Circle, 5.5, ring);
                 scene.mark(at, Shape::Circle, 2.5, Style::fill(Token::Ink));
                 let label = format!("leads term {term}");
                 let dy = if at.y < self.lines.lanes.rect.y + 18.0 { 14.0 } else { -6.0 };
-                let (from, lettering) = (at.offset(8.0, dy), Lettering::new(11.0));
+                let (from, lettering) = (at.offset(8.0, dy), TextStyle::new(11.0));
                 let width = metrics::text_width(&label, lettering.font);
                 let paper = Rect::new(from.x - 2.0, from.y - 10.0, width + 4.0, 13.0);
                 scene.rect(paper, 2.0, Style::fill(Token::Surface).alpha(220));
                 scene.text(from, label, lettering);
                 add("leader", scene);
             }
-            What::Crashed => {
+            EventKind::Crashed => {
                 scene.mark(at, Shape::Cross, 5.0, Style::stroke(Token::Gray, 2.0));
                 add("crashed", scene);
             }

@@ -1,15 +1,15 @@
 //! The symbol of a replica, which is used on the ring and on the world map.
 
-use super::{Picture, state_sign, target};
-use crate::kit::cluster::snapshot::{Node, Up};
+use super::{ViewInput, state_sign, target};
+use crate::kit::cluster::snapshot::{ProcessStatus, ProcessView};
 use crate::kit::cluster::store::Role;
-use crate::kit::cluster::words;
+use crate::kit::cluster::text;
 use machine::NodeId;
-use scene::{Hit, Lettering, Point, Rect, Scene, Shape, Style, Token};
+use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token};
 
 /// Draws a replica with its name and role at the given position.
 pub fn draw_server(
-    picture: &Picture<'_>,
+    picture: &ViewInput<'_>,
     scene: &mut Scene,
     (at, radius): (Point, f32),
     id: NodeId,
@@ -17,7 +17,7 @@ pub fn draw_server(
     let node = &picture.snapshot.nodes[id.index()];
     let ink =
         Style::stroke(Token::Ink, if radius > 12.0 { 1.75 } else { 1.25 }).filled(Token::Surface);
-    let body = if node.up == Up::Crashed {
+    let body = if node.up == ProcessStatus::Crashed {
         Style::stroke(Token::Gray, 1.5).dashed().filled(Token::Surface)
     } else {
         ink
@@ -35,23 +35,26 @@ pub fn draw_server(
     }
     let name = picture.names.name(id);
     match node.up {
-        Up::Crashed => {
+        ProcessStatus::Crashed => {
             scene.mark(at, Shape::Cross, radius * 0.62, Style::stroke(Token::Gray, 2.0));
         }
-        Up::Paused => scene.mark(
+        ProcessStatus::Paused => scene.mark(
             at.offset(0.0, -radius * 0.5),
             Shape::Bars,
             radius * 0.26,
             Style::stroke(Token::Ink, 2.0),
         ),
-        Up::Running => {}
+        ProcessStatus::Running => {}
     }
     if radius >= 9.0 {
         let size = (radius * 0.7).clamp(11.0, 16.0);
-        let dy = if node.up == Up::Paused { radius * 0.25 } else { 0.0 };
-        let lettering = Lettering::new(size).bold().middle();
-        let lettering =
-            if node.up == Up::Crashed { lettering.token(Token::Gray) } else { lettering };
+        let dy = if node.up == ProcessStatus::Paused { radius * 0.25 } else { 0.0 };
+        let lettering = TextStyle::new(size).bold().middle();
+        let lettering = if node.up == ProcessStatus::Crashed {
+            lettering.token(Token::Gray)
+        } else {
+            lettering
+        };
         scene.text_middle(at.offset(0.0, dy), name.clone(), lettering);
     }
     let label = match node.face.apart {
@@ -60,22 +63,22 @@ pub fn draw_server(
     };
     let place = Rect::around(at, radius.max(9.0), radius.max(9.0));
     let hit = Hit::new(target(picture.names, id), label, place);
-    scene.add_hit(hit.sign(state_sign(node)));
+    scene.add_hit(hit.symbol(state_sign(node)));
 }
 
 /// What a replica is, aloud.
-fn state_words(node: &Node) -> String {
+fn state_words(node: &ProcessView) -> String {
     match (node.up, node.face.role) {
-        (Up::Crashed, _) => "crashed".to_owned(),
-        (Up::Paused, _) => "paused".to_owned(),
-        (Up::Running, role) => {
+        (ProcessStatus::Crashed, _) => "crashed".to_owned(),
+        (ProcessStatus::Paused, _) => "paused".to_owned(),
+        (ProcessStatus::Running, role) => {
             let role = match role {
                 Role::Peer => "running",
                 Role::Follower => "follower",
                 Role::Candidate => "candidate",
                 Role::Leader => "leader",
             };
-            format!("{role}, {} {}", words::register(0, node.face.value), node.face.version)
+            format!("{role}, {} {}", text::register(0, node.face.value), node.face.version)
         }
     }
 }

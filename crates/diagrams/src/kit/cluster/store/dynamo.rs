@@ -1,18 +1,21 @@
 //! `ObservableStore` for Dynamo.
 
-use super::{Broken, Face, Kept, Kind, Role, Servers, Watched, What, Write};
-use crate::kit::cluster::words;
+use super::{
+    EventKind, InvariantViolation, MessageKind, ObservableStore, Role, ServerData, ServerView,
+    Servers, Write,
+};
+use crate::kit::cluster::text;
 use machine::{NodeId, NodeSet};
 use protocols::store::client::{Key, OpId, Value};
 use protocols::store::dynamo::{
-    Conflict, Disk, Dot, Dynamo, Note, Peer, State, VersionVector, Versions,
+    ConflictResolution, Disk, Dot, Dynamo, Note, PeerMessage, State, VersionVector, Versions,
 };
 
 /// The history variables that detect lost writes: the dot of each write, and the value that the
 /// write replaced on the server that created it.
 #[derive(Clone, Default)]
 pub struct Lineage {
-    born: Vec<Born>,
+    born: Vec<WriteOrigin>,
     /// The sorted values of those writes. With `dots`, they identify a new write without a linear
     /// search.
     values: Vec<Value>,
@@ -24,7 +27,7 @@ pub struct Lineage {
 }
 
 #[derive(Clone, Copy)]
-struct Born {
+struct WriteOrigin {
     value: Value,
     key: Key,
     dot: Dot,
@@ -44,7 +47,7 @@ impl Lineage {
             return;
         }
         for sibling in versions.siblings() {
-            self.add(Born { value: sibling.value, key, dot: sibling.dot, replaced });
+            self.add(WriteOrigin { value: sibling.value, key, dot: sibling.dot, replaced });
         }
         match entry {
             Some(index) => self.last[index].2 = value,
@@ -52,7 +55,7 @@ impl Lineage {
         }
     }
 
-    fn add(&mut self, new: Born) {
+    fn add(&mut self, new: WriteOrigin) {
         let Err(place) = self.values.binary_search(&new.value) else { return };
         self.values.insert(place, new.value);
         if self.born.len() >= BORN_MAX
@@ -68,7 +71,7 @@ impl Lineage {
         self.born.push(new);
     }
 
-    fn born(&self, value: Value) -> Option<Born> {
+    fn born(&self, value: Value) -> Option<WriteOrigin> {
         self.born.iter().rev().find(|born| born.value == value).copied()
     }
 
@@ -76,11 +79,11 @@ impl Lineage {
     /// knowledge of it.
     pub fn held(&self, disk: &Disk, (_, key, value): Write) -> bool {
         let Some(write) = self.born(value) else { return true };
-        disk.kept(key).any(|versions| self.kept(versions, write))
+        disk.stored_versions(key).any(|versions| self.kept(versions, write))
     }
 
     /// Whether `versions` hold the write, or one that was made knowing it.
-    fn kept(&self, versions: &Versions, write: Born) -> bool {
+    fn kept(&self, versions: &Versions, write: WriteOrigin) -> bool {
         let live = || versions.siblings().iter().map(|sibling| sibling.value);
         if live().any(|value| value == write.value) {
             return true;
@@ -115,7 +118,7 @@ impl Lineage {
 #[derive(Clone)]
 pub struct Goal(Vec<(Key, Versions)>);
 
-impl Watched for Dynamo {
+impl ObservableStore for Dynamo {
     type Ghost = Lineage;
     type Goal = Goal;
 
@@ -123,28 +126,29 @@ impl Watched for Dynamo {
         Lineage::default()
     }
 
-    fn holds(ghost: &Lineage, kept: Kept<'_, Self>, write: Write) -> bool {
+    fn holds_write(ghost: &Lineage, kept: ServerData<'_, Self>, write: Write) -> bool {
         match kept {
-            Kept::Up(state) => ghost.held(state.disk(), write),
-            Kept::Down(disk) => ghost.held(disk, write),
+            ServerData::Up(state) => ghost.held(state.disk(), write),
+            ServerData::Down(disk) => ghost.held(disk, write),
         }
     }
 
-    fn discards(&self) -> bool {
-        self.conflict == Conflict::LastWriterWins
+    fn discards_concurrent_writes(&self) -> bool {
+        self.conflict == ConflictResolution::LastWriterWins
     }
 
-    fn observe(
+    fn check_invariants(
         &self,
         ghost: &mut Lineage,
         servers: &Servers<'_, Self>,
         node: NodeId,
-    ) -> Vec<Broken> {
+    ) -> Vec<InvariantViolation> {
         let Some(state) = servers(node) else { return Vec::new() };
         // After a lost disk it no longer knows what it held.
-        ghost.last.retain(|(of, key, _)| *of != node || state.met(*key).is_some());
-        for (key, versions) in state.all_met() {
-            let mut same = state.all_met().filter(|(other, _)| *other == key).skip(1).peekable();
+        ghost.last.retain(|(of, key, _)| *of != node || state.known_versions(*key).is_some());
+        for (key, versions) in state.all_known_versions() {
+            let mut same =
+                state.all_known_versions().filter(|(other, _)| *other == key).skip(1).peekable();
             if same.peek().is_none() {
                 ghost.look(node, key, versions);
                 continue;
@@ -156,10 +160,10 @@ impl Watched for Dynamo {
         Vec::new()
     }
 
-    fn face(state: &State) -> Face {
+    fn server_view(state: &State) -> ServerView {
         let hint = state.hints().iter().find(|hint| hint.key == 0);
         let kept = state.versions(0).or(hint.map(|hint| &hint.versions));
-        let Some(versions) = kept else { return Face::default() };
+        let Some(versions) = kept else { return ServerView::default() };
         let (value, siblings) = versions.read();
         let mut version = match versions.siblings() {
             [last] if versions.context().dots().is_empty() => last.dot.to_string(),
@@ -173,82 +177,84 @@ impl Watched for Dynamo {
             version = format!("hint for {}", hint.owner);
             about = "this value is kept until that replica can be reached";
         }
-        Face { role: Role::Peer, holds: true, value, siblings, version, about, apart: "" }
+        ServerView { role: Role::Peer, holds: true, value, siblings, version, about, apart: "" }
     }
 
-    fn kind(peer: &Peer) -> Kind {
+    fn message_kind(peer: &PeerMessage) -> MessageKind {
         match peer {
-            Peer::Get { .. } => Kind::Read,
-            Peer::Put { .. } => Kind::Write,
-            Peer::Got { .. } | Peer::PutAck { .. } => Kind::Answer,
-            Peer::Repair { .. } | Peer::Handoff { .. } => Kind::Append,
-            Peer::HandoffAck { .. } => Kind::Ack,
-            Peer::Compare(_) | Peer::Exchange { .. } => Kind::Gossip,
+            PeerMessage::Get { .. } => MessageKind::Read,
+            PeerMessage::Put { .. } => MessageKind::Write,
+            PeerMessage::Got { .. } | PeerMessage::PutAck { .. } => MessageKind::Answer,
+            PeerMessage::Repair { .. } | PeerMessage::Handoff { .. } => MessageKind::Append,
+            PeerMessage::HandoffAck { .. } => MessageKind::Ack,
+            PeerMessage::Compare(_) | PeerMessage::Exchange { .. } => MessageKind::Gossip,
         }
     }
 
-    fn operation(peer: &Peer) -> Option<OpId> {
+    fn operation(peer: &PeerMessage) -> Option<OpId> {
         match peer {
-            Peer::Put { op, .. }
-            | Peer::PutAck { op, .. }
-            | Peer::Get { op, .. }
-            | Peer::Got { op, .. } => Some(*op),
+            PeerMessage::Put { op, .. }
+            | PeerMessage::PutAck { op, .. }
+            | PeerMessage::Get { op, .. }
+            | PeerMessage::Got { op, .. } => Some(*op),
             _ => None,
         }
     }
 
-    fn describe(peer: &Peer) -> String {
-        let value = |key: &Key, versions: &Versions| words::register(*key, versions.read().0);
+    fn describe_message(peer: &PeerMessage) -> String {
+        let value = |key: &Key, versions: &Versions| text::register(*key, versions.read().0);
         match peer {
-            Peer::Put { key, versions, owner: None, .. } => format!("put {}", value(key, versions)),
-            Peer::Put { key, versions, owner: Some(owner), .. } => {
+            PeerMessage::Put { key, versions, owner: None, .. } => {
+                format!("put {}", value(key, versions))
+            }
+            PeerMessage::Put { key, versions, owner: Some(owner), .. } => {
                 format!("put {} as a hint for {owner}", value(key, versions))
             }
-            Peer::PutAck { key, .. } => format!("stored {}", words::key(*key)),
-            Peer::Get { key, .. } => format!("get {}", words::key(*key)),
-            Peer::Got { versions, .. } => format!("has {}", versions.read().0),
-            Peer::Repair { key, versions } => format!("repair {}", value(key, versions)),
-            Peer::Handoff { key, versions } => format!("hand over {}", value(key, versions)),
-            Peer::HandoffAck { key, .. } => format!("taken {}", words::key(*key)),
-            Peer::Compare(hashes) => format!("compare {} hashes", hashes.len()),
-            Peer::Exchange { copies, .. } => format!("exchange {} keys", copies.len()),
+            PeerMessage::PutAck { key, .. } => format!("stored {}", text::key(*key)),
+            PeerMessage::Get { key, .. } => format!("get {}", text::key(*key)),
+            PeerMessage::Got { versions, .. } => format!("has {}", versions.read().0),
+            PeerMessage::Repair { key, versions } => format!("repair {}", value(key, versions)),
+            PeerMessage::Handoff { key, versions } => format!("hand over {}", value(key, versions)),
+            PeerMessage::HandoffAck { key, .. } => format!("taken {}", text::key(*key)),
+            PeerMessage::Compare(hashes) => format!("compare {} hashes", hashes.len()),
+            PeerMessage::Exchange { copies, .. } => format!("exchange {} keys", copies.len()),
         }
     }
 
-    fn tell(note: &Note) -> Option<What> {
-        Some(What::Tended(match note {
+    fn event_kind(note: &Note) -> Option<EventKind> {
+        Some(EventKind::Tended(match note {
             Note::Suspected { server } => {
-                return Some(What::Said(format!("suspects {server}")));
+                return Some(EventKind::Said(format!("suspects {server}")));
             }
             Note::SiblingsFound { key, siblings } => {
-                format!("holds {siblings} values of {} at once", words::key(*key))
+                format!("holds {siblings} values of {} at once", text::key(*key))
             }
             Note::Merged { key, siblings } => {
-                format!("replaces {siblings} values of {}", words::key(*key))
+                format!("replaces {siblings} values of {}", text::key(*key))
             }
             Note::ReadRepaired { key, replica } => {
-                format!("repairs {} at {replica}", words::key(*key))
+                format!("repairs {} at {replica}", text::key(*key))
             }
-            Note::HintStored { owner, key } => format!("keeps {} for {owner}", words::key(*key)),
+            Note::HintStored { owner, key } => format!("keeps {} for {owner}", text::key(*key)),
             Note::HintRefused { owner, .. } => format!("has no room for a hint for {owner}"),
-            Note::HandedOff { owner, key } => format!("hands {} over to {owner}", words::key(*key)),
+            Note::HandedOff { owner, key } => format!("hands {} over to {owner}", text::key(*key)),
             Note::AntiEntropySynced { partner, keys } => {
                 let s = if *keys == 1 { "" } else { "s" };
                 format!("brings {keys} key{s} up to date with {partner}, found by Merkle trees")
             }
             Note::CounterLost { key, .. } => {
-                format!("has lost its disk and re-used version numbers of {}", words::key(*key))
+                format!("has lost its disk and re-used version numbers of {}", text::key(*key))
             }
-            Note::SiblingsRead { op, values } => return Some(What::Siblings(*op, *values)),
+            Note::SiblingsRead { op, values } => return Some(EventKind::Siblings(*op, *values)),
             Note::Unsuspected { .. } | Note::Refused { .. } => return None,
         }))
     }
 
-    fn goal(&self, servers: &Servers<'_, Self>) -> Goal {
+    fn convergence_goal(&self, servers: &Servers<'_, Self>) -> Goal {
         let mut goals: Vec<(Key, Versions)> = Vec::new();
         for at in NodeSet::first(self.servers.into()).iter() {
             let Some(state) = servers(at) else { continue };
-            for (key, versions) in state.disk().all_kept() {
+            for (key, versions) in state.disk().all_stored_versions() {
                 match goals.iter_mut().find(|(of, _)| *of == key) {
                     Some((_, joined)) => _ = joined.join(versions, self.conflict),
                     None => goals.push((key, versions.clone())),
@@ -258,15 +264,15 @@ impl Watched for Dynamo {
         Goal(goals)
     }
 
-    fn reached(&self, goal: &Goal, servers: &Servers<'_, Self>) -> bool {
+    fn has_converged(&self, goal: &Goal, servers: &Servers<'_, Self>) -> bool {
         let newest =
             |versions: &Versions| versions.siblings().iter().map(|last| last.dot.stamp()).max();
         goal.0.iter().all(|(key, wanted)| {
             self.owners(*key).filter_map(servers).all(|state| {
                 let Some(versions) = state.versions(*key) else { return false };
                 match self.conflict {
-                    Conflict::Siblings => versions.context().descends(wanted.context()),
-                    Conflict::LastWriterWins => newest(versions) >= newest(wanted),
+                    ConflictResolution::Siblings => versions.context().descends(wanted.context()),
+                    ConflictResolution::LastWriterWins => newest(versions) >= newest(wanted),
                 }
             })
         })

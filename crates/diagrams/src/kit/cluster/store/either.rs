@@ -1,7 +1,10 @@
 //! `ObservableStore` for the enums of several stores, so that a diagram can offer a choice of
 //! store.
 
-use super::{Broken, Face, Kept, Kind, Rule, Servers, Watched, What, Write};
+use super::{
+    EventKind, InvariantInfo, InvariantViolation, MessageKind, ObservableStore, ServerData,
+    ServerView, Servers, Write,
+};
 use check::analysis::evidence::Event;
 use machine::{NodeId, Time};
 use protocols::store::any::{Either, OneOfFive, OneOfThree};
@@ -19,13 +22,13 @@ macro_rules! those {
 
 macro_rules! watched {
     ($name:ident<$($of:ident),+>; $($side:ident $mine:ident),+) => {
-        impl<$($of: Watched),+> Watched for $name<$($of),+> {
+        impl<$($of: ObservableStore),+> ObservableStore for $name<$($of),+> {
             type Ghost = $name<$($of::Ghost),+>;
             type Goal = $name<$($of::Goal),+>;
 
-            fn rules(&self) -> &'static [Rule] {
+            fn invariants(&self) -> &'static [InvariantInfo] {
                 match self {
-                    $(Self::$side(it) => it.rules(),)+
+                    $(Self::$side(it) => it.invariants(),)+
                 }
             }
 
@@ -35,44 +38,44 @@ macro_rules! watched {
                 }
             }
 
-            fn observe(
+            fn check_invariants(
                 &self,
                 ghost: &mut Self::Ghost,
                 servers: &Servers<'_, Self>,
                 node: NodeId,
-            ) -> Vec<Broken> {
+            ) -> Vec<InvariantViolation> {
                 match (self, ghost) {
                     $((Self::$side(store), $name::$side(ghost)) => {
-                        store.observe(ghost, those!($name, $side, servers), node)
+                        store.check_invariants(ghost, those!($name, $side, servers), node)
                     })+
                     _ => Vec::new(),
                 }
             }
 
-            fn goal(&self, servers: &Servers<'_, Self>) -> Self::Goal {
+            fn convergence_goal(&self, servers: &Servers<'_, Self>) -> Self::Goal {
                 match self {
                     $(Self::$side(store) => {
-                        $name::$side(store.goal(those!($name, $side, servers)))
+                        $name::$side(store.convergence_goal(those!($name, $side, servers)))
                     })+
                 }
             }
 
-            fn reached(&self, goal: &Self::Goal, servers: &Servers<'_, Self>) -> bool {
+            fn has_converged(&self, goal: &Self::Goal, servers: &Servers<'_, Self>) -> bool {
                 match (self, goal) {
                     $((Self::$side(store), $name::$side(goal)) => {
-                        store.reached(goal, those!($name, $side, servers))
+                        store.has_converged(goal, those!($name, $side, servers))
                     })+
                     _ => false,
                 }
             }
 
-            fn holds(ghost: &Self::Ghost, kept: Kept<'_, Self>, write: Write) -> bool {
+            fn holds_write(ghost: &Self::Ghost, kept: ServerData<'_, Self>, write: Write) -> bool {
                 match (ghost, kept) {
-                    $(($name::$side(ghost), Kept::Up($name::$side(state))) => {
-                        $mine::holds(ghost, Kept::Up(state), write)
+                    $(($name::$side(ghost), ServerData::Up($name::$side(state))) => {
+                        $mine::holds_write(ghost, ServerData::Up(state), write)
                     }
-                    ($name::$side(ghost), Kept::Down($name::$side(disk))) => {
-                        $mine::holds(ghost, Kept::Down(disk), write)
+                    ($name::$side(ghost), ServerData::Down($name::$side(disk))) => {
+                        $mine::holds_write(ghost, ServerData::Down(disk), write)
                     })+
                     _ => false,
                 }
@@ -90,35 +93,35 @@ macro_rules! watched {
                 }
             }
 
-            fn discards(&self) -> bool {
+            fn discards_concurrent_writes(&self) -> bool {
                 match self {
-                    $(Self::$side(it) => it.discards(),)+
+                    $(Self::$side(it) => it.discards_concurrent_writes(),)+
                 }
             }
 
-            fn alarm(&self) -> Option<(Self::Timer, Time)> {
+            fn election_timer(&self) -> Option<(Self::Timer, Time)> {
                 match self {
                     $(Self::$side(store) => {
-                        store.alarm().map(|(timer, most)| ($name::$side(timer), most))
+                        store.election_timer().map(|(timer, most)| ($name::$side(timer), most))
                     })+
                 }
             }
 
-            fn log(state: &Self::State) -> Option<(u32, u32)> {
+            fn log_lengths(state: &Self::State) -> Option<(u32, u32)> {
                 match state {
-                    $($name::$side(it) => $mine::log(it),)+
+                    $($name::$side(it) => $mine::log_lengths(it),)+
                 }
             }
 
-            fn detail(state: &Self::State) -> String {
+            fn describe_state(state: &Self::State) -> String {
                 match state {
-                    $($name::$side(it) => $mine::detail(it),)+
+                    $($name::$side(it) => $mine::describe_state(it),)+
                 }
             }
 
-            fn face(state: &Self::State) -> Face {
+            fn server_view(state: &Self::State) -> ServerView {
                 match state {
-                    $($name::$side(it) => $mine::face(it),)+
+                    $($name::$side(it) => $mine::server_view(it),)+
                 }
             }
 
@@ -128,15 +131,15 @@ macro_rules! watched {
                 }
             }
 
-            fn tell(note: &Self::Note) -> Option<What> {
+            fn event_kind(note: &Self::Note) -> Option<EventKind> {
                 match note {
-                    $($name::$side(it) => $mine::tell(it),)+
+                    $($name::$side(it) => $mine::event_kind(it),)+
                 }
             }
 
-            fn kind(peer: &Self::Peer) -> Kind {
+            fn message_kind(peer: &Self::Peer) -> MessageKind {
                 match peer {
-                    $($name::$side(it) => $mine::kind(it),)+
+                    $($name::$side(it) => $mine::message_kind(it),)+
                 }
             }
 
@@ -146,9 +149,9 @@ macro_rules! watched {
                 }
             }
 
-            fn describe(peer: &Self::Peer) -> String {
+            fn describe_message(peer: &Self::Peer) -> String {
                 match peer {
-                    $($name::$side(it) => $mine::describe(it),)+
+                    $($name::$side(it) => $mine::describe_message(it),)+
                 }
             }
         }

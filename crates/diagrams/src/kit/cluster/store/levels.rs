@@ -1,11 +1,14 @@
 //! `ObservableStore` for the Raft-based store with selectable consistency levels.
 
-use super::{Broken, Face, Kept, Kind, Rule, Servers, Watched, What, Write};
-use crate::kit::cluster::words;
-use check::analysis::evidence::{self, Act, Event};
+use super::{
+    EventKind, InvariantInfo, InvariantViolation, MessageKind, ObservableStore, ServerData,
+    ServerView, Servers, Write,
+};
+use crate::kit::cluster::text;
+use check::analysis::evidence::{self, Action, Event};
 use machine::NodeId;
 use protocols::store::client::{OpId, Outcome};
-use protocols::store::levels::{Levels, Peer, State};
+use protocols::store::levels::{Levels, PeerMessage, State};
 use protocols::store::raft::LeaseNote;
 use protocols::store::raft::{self, Note, Raft};
 
@@ -16,39 +19,41 @@ macro_rules! raft {
     };
 }
 
-impl Watched for Levels {
-    type Ghost = <Raft as Watched>::Ghost;
-    type Goal = <Raft as Watched>::Goal;
+impl ObservableStore for Levels {
+    type Ghost = <Raft as ObservableStore>::Ghost;
+    type Goal = <Raft as ObservableStore>::Goal;
 
-    fn rules(&self) -> &'static [Rule] {
-        self.raft.rules()
+    fn invariants(&self) -> &'static [InvariantInfo] {
+        self.raft.invariants()
     }
 
     fn ghost(&self) -> Self::Ghost {
         self.raft.ghost()
     }
 
-    fn observe(
+    fn check_invariants(
         &self,
         ghost: &mut Self::Ghost,
         servers: &Servers<'_, Self>,
         node: NodeId,
-    ) -> Vec<Broken> {
-        self.raft.observe(ghost, raft!(servers), node)
+    ) -> Vec<InvariantViolation> {
+        self.raft.check_invariants(ghost, raft!(servers), node)
     }
 
-    fn goal(&self, servers: &Servers<'_, Self>) -> raft::Index {
-        self.raft.goal(raft!(servers))
+    fn convergence_goal(&self, servers: &Servers<'_, Self>) -> raft::Index {
+        self.raft.convergence_goal(raft!(servers))
     }
 
-    fn reached(&self, goal: &raft::Index, servers: &Servers<'_, Self>) -> bool {
-        self.raft.reached(goal, raft!(servers))
+    fn has_converged(&self, goal: &raft::Index, servers: &Servers<'_, Self>) -> bool {
+        self.raft.has_converged(goal, raft!(servers))
     }
 
-    fn holds(ghost: &Self::Ghost, kept: Kept<'_, Self>, write: Write) -> bool {
+    fn holds_write(ghost: &Self::Ghost, kept: ServerData<'_, Self>, write: Write) -> bool {
         match kept {
-            Kept::Up(state) => Raft::holds(ghost, Kept::Up(state.raft()), write),
-            Kept::Down(disk) => Raft::holds(ghost, Kept::Down(disk.raft()), write),
+            ServerData::Up(state) => Raft::holds_write(ghost, ServerData::Up(state.raft()), write),
+            ServerData::Down(disk) => {
+                Raft::holds_write(ghost, ServerData::Down(disk.raft()), write)
+            }
         }
     }
 
@@ -60,8 +65,8 @@ impl Watched for Levels {
         self.raft.leader(raft!(servers))
     }
 
-    fn face(state: &State) -> Face {
-        Raft::face(state.raft())
+    fn server_view(state: &State) -> ServerView {
+        Raft::server_view(state.raft())
     }
 
     fn evidence(node: NodeId, note: &Note) -> Option<Event> {
@@ -75,39 +80,39 @@ impl Watched for Levels {
             LeaseNote::Stops(term) => Event::Stops(term),
             LeaseNote::Read(term, id) => {
                 let of = Some((id.client, id.number));
-                Event::Acted(term, Act { kind: evidence::Kind::Read, of, shared: false })
+                Event::Acted(term, Action { kind: evidence::ActionKind::Read, of, shared: false })
             }
         })
     }
 
-    fn tell(note: &Note) -> Option<What> {
-        Raft::tell(note)
+    fn event_kind(note: &Note) -> Option<EventKind> {
+        Raft::event_kind(note)
     }
 
-    fn kind(peer: &Peer) -> Kind {
+    fn message_kind(peer: &PeerMessage) -> MessageKind {
         match peer {
-            Peer::Raft(message) => Raft::kind(message),
-            Peer::Read(..) | Peer::HowFar(_) => Kind::Read,
-            Peer::Outcome(..) | Peer::SoFar(..) => Kind::Answer,
+            PeerMessage::Raft(message) => Raft::message_kind(message),
+            PeerMessage::Read(..) | PeerMessage::HowFar(_) => MessageKind::Read,
+            PeerMessage::Outcome(..) | PeerMessage::SoFar(..) => MessageKind::Answer,
         }
     }
 
-    fn operation(peer: &Peer) -> Option<OpId> {
+    fn operation(peer: &PeerMessage) -> Option<OpId> {
         match peer {
-            Peer::Raft(message) => Raft::operation(message),
-            Peer::Read(id, _) | Peer::Outcome(id, ..) => Some(*id),
-            Peer::HowFar(_) | Peer::SoFar(..) => None,
+            PeerMessage::Raft(message) => Raft::operation(message),
+            PeerMessage::Read(id, _) | PeerMessage::Outcome(id, ..) => Some(*id),
+            PeerMessage::HowFar(_) | PeerMessage::SoFar(..) => None,
         }
     }
 
-    fn describe(peer: &Peer) -> String {
+    fn describe_message(peer: &PeerMessage) -> String {
         match peer {
-            Peer::Raft(message) => Raft::describe(message),
-            Peer::Read(_, key) => format!("read {} for a client", words::key(*key)),
-            Peer::Outcome(_, Outcome::Written, _) => "written".to_owned(),
-            Peer::Outcome(_, outcome, _) => words::outcome(*outcome),
-            Peer::HowFar(_) => "asks how far the log is".to_owned(),
-            Peer::SoFar(_, index) => format!("committed up to #{index}"),
+            PeerMessage::Raft(message) => Raft::describe_message(message),
+            PeerMessage::Read(_, key) => format!("read {} for a client", text::key(*key)),
+            PeerMessage::Outcome(_, Outcome::Written, _) => "written".to_owned(),
+            PeerMessage::Outcome(_, outcome, _) => text::outcome(*outcome),
+            PeerMessage::HowFar(_) => "asks how far the log is".to_owned(),
+            PeerMessage::SoFar(_, index) => format!("committed up to #{index}"),
         }
     }
 }

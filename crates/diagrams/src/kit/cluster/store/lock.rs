@@ -1,44 +1,52 @@
 //! `ObservableStore` for replicas that serve requests under a leased lock. The servers are the
 //! replicas, the lock service and the storage.
 
-use super::{Broken, Face, Kept, Kind, Role, Servers, Watched, What, Write};
-use crate::kit::cluster::words;
+use super::{
+    EventKind, InvariantViolation, MessageKind, ObservableStore, Role, ServerData, ServerView,
+    Servers, Write,
+};
+use crate::kit::cluster::text;
 use check::analysis::evidence::{self, Event};
 use machine::{NodeId, NodeSet};
 use protocols::store::client::{Op, OpId, Outcome};
-use protocols::store::lock::{Act, Disk, Lock, Note, Peer, State};
+use protocols::store::lock::{Disk, HolderAction, Lock, Note, PeerMessage, State};
 
 /// An act, as its judge wants it.
-fn judged(act: Act) -> (evidence::Kind, Option<OpId>) {
+fn judged(act: HolderAction) -> (evidence::ActionKind, Option<OpId>) {
     match act {
-        Act::Load => (evidence::Kind::Load, None),
-        Act::Read(id) => (evidence::Kind::Read, Some(id)),
-        Act::Write(id) => (evidence::Kind::Write, Some(id)),
+        HolderAction::Load => (evidence::ActionKind::Load, None),
+        HolderAction::Read(id) => (evidence::ActionKind::Read, Some(id)),
+        HolderAction::Write(id) => (evidence::ActionKind::Write, Some(id)),
     }
 }
 
-impl Watched for Lock {
+impl ObservableStore for Lock {
     type Ghost = ();
     type Goal = ();
 
     fn ghost(&self) {}
 
-    fn observe(&self, (): &mut (), _: &Servers<'_, Self>, _: NodeId) -> Vec<Broken> {
+    fn check_invariants(
+        &self,
+        (): &mut (),
+        _: &Servers<'_, Self>,
+        _: NodeId,
+    ) -> Vec<InvariantViolation> {
         Vec::new()
     }
 
-    fn goal(&self, _: &Servers<'_, Self>) {}
+    fn convergence_goal(&self, _: &Servers<'_, Self>) {}
 
     /// Always returns true, because the single storage server has no replica to catch up with.
-    fn reached(&self, (): &(), _: &Servers<'_, Self>) -> bool {
+    fn has_converged(&self, (): &(), _: &Servers<'_, Self>) -> bool {
         true
     }
 
     /// Returns true if the storage has executed the write, even if it was overwritten later.
-    fn holds((): &(), kept: Kept<'_, Self>, (id, ..): Write) -> bool {
+    fn holds_write((): &(), kept: ServerData<'_, Self>, (id, ..): Write) -> bool {
         match kept {
-            Kept::Up(State::Storage(storage)) | Kept::Down(Disk::Storage(storage)) => {
-                storage.has_done(id)
+            ServerData::Up(State::Storage(storage)) | ServerData::Down(Disk::Storage(storage)) => {
+                storage.has_executed(id)
             }
             _ => false,
         }
@@ -52,39 +60,56 @@ impl Watched for Lock {
         });
         holder.or_else(|| {
             let mut replicas = NodeSet::first(self.replicas.into()).iter();
-            replicas
-                .find(|at| servers(*at).is_some_and(|state| Self::face(state).role == Role::Leader))
+            replicas.find(|at| {
+                servers(*at).is_some_and(|state| Self::server_view(state).role == Role::Leader)
+            })
         })
     }
 
-    fn face(state: &State) -> Face {
+    fn server_view(state: &State) -> ServerView {
         match state {
             State::Replica(replica) => {
                 let lease = replica.lease();
                 let role = if lease.is_some() { Role::Leader } else { Role::Follower };
-                let copy = replica.copy(0);
+                let copy = replica.versioned_value(0);
                 let version =
                     lease.map_or_else(String::new, |lease| format!("token {}", lease.epoch));
                 let value = copy.unwrap_or_default().value;
                 let about = "the number of the lease by which it holds the lock";
-                Face { role, holds: copy.is_some(), value, siblings: 1, version, about, apart: "" }
+                ServerView {
+                    role,
+                    holds: copy.is_some(),
+                    value,
+                    siblings: 1,
+                    version,
+                    about,
+                    apart: "",
+                }
             }
-            State::Service(_) => Face {
+            State::Service(_) => ServerView {
                 version: "lock".to_owned(),
                 about: "it hands out the lock, by leases",
                 apart: "lock service",
-                ..Face::default()
+                ..ServerView::default()
             },
             State::Storage(storage) => {
-                let (value, version) = (storage.copy(0).value, "storage".to_owned());
+                let (value, version) = (storage.versioned_value(0).value, "storage".to_owned());
                 let about = "it refuses whoever comes with an older token";
                 let apart = "storage";
-                Face { role: Role::Peer, holds: true, value, siblings: 1, version, about, apart }
+                ServerView {
+                    role: Role::Peer,
+                    holds: true,
+                    value,
+                    siblings: 1,
+                    version,
+                    about,
+                    apart,
+                }
             }
         }
     }
 
-    fn detail(state: &State) -> String {
+    fn describe_state(state: &State) -> String {
         match state {
             State::Replica(replica) => replica.lease().map_or_else(
                 || "It passes requests on to the holder of the lock.".to_owned(),
@@ -97,7 +122,7 @@ impl Watched for Lock {
                 },
             ),
             State::Storage(storage) => {
-                format!("The highest token it has seen is {}.", storage.highest())
+                format!("The highest token it has seen is {}.", storage.highest_token())
             }
         }
     }
@@ -112,14 +137,14 @@ impl Watched for Lock {
             Note::Acted { epoch, act, alone } => {
                 let (kind, of) = judged(act);
                 let of = of.map(|id| (id.client, id.number));
-                Event::Acted(epoch, evidence::Act { kind, of, shared: !alone })
+                Event::Acted(epoch, evidence::Action { kind, of, shared: !alone })
             }
             Note::Fenced(epoch, _) => Event::Refused(epoch),
         })
     }
 
-    fn tell(note: &Note) -> Option<What> {
-        Some(What::Said(match note {
+    fn event_kind(note: &Note) -> Option<EventKind> {
+        Some(EventKind::Said(match note {
             Note::Ended(epoch) => format!("lets the lease of token {epoch} end"),
             Note::Returned(epoch) => format!("has the lock of token {epoch} back"),
             Note::Relies(epoch) => format!("has the lock, with token {epoch}"),
@@ -129,48 +154,54 @@ impl Watched for Lock {
         }))
     }
 
-    fn kind(peer: &Peer) -> Kind {
+    fn message_kind(peer: &PeerMessage) -> MessageKind {
         match peer {
-            Peer::Ask(_) => Kind::Heartbeat,
-            Peer::Grant(..) | Peer::Deny(..) | Peer::Return(_) => Kind::Vote,
-            Peer::Recall(_) | Peer::Load(_) | Peer::Act(_, _, None) => Kind::Ask,
-            Peer::Act(..) => Kind::Append,
-            Peer::Loaded(..) | Peer::Done(..) | Peer::Fenced(..) => Kind::Ack,
-            Peer::Forward(_, Op::Read(_)) => Kind::Read,
-            Peer::Forward(..) => Kind::Write,
-            Peer::Outcome(..) => Kind::Answer,
+            PeerMessage::Ask(_) => MessageKind::Heartbeat,
+            PeerMessage::Grant(..) | PeerMessage::Deny(..) | PeerMessage::Return(_) => {
+                MessageKind::Vote
+            }
+            PeerMessage::Recall(_) | PeerMessage::Load(_) | PeerMessage::Act(_, _, None) => {
+                MessageKind::Ask
+            }
+            PeerMessage::Act(..) => MessageKind::Append,
+            PeerMessage::Loaded(..) | PeerMessage::Done(..) | PeerMessage::Fenced(..) => {
+                MessageKind::Ack
+            }
+            PeerMessage::Forward(_, Op::Read(_)) => MessageKind::Read,
+            PeerMessage::Forward(..) => MessageKind::Write,
+            PeerMessage::Outcome(..) => MessageKind::Answer,
         }
     }
 
-    fn operation(peer: &Peer) -> Option<OpId> {
+    fn operation(peer: &PeerMessage) -> Option<OpId> {
         match peer {
-            Peer::Act(_, id, _)
-            | Peer::Done(id, _)
-            | Peer::Fenced(id, _)
-            | Peer::Forward(id, _)
-            | Peer::Outcome(id, _) => Some(*id),
+            PeerMessage::Act(_, id, _)
+            | PeerMessage::Done(id, _)
+            | PeerMessage::Fenced(id, _)
+            | PeerMessage::Forward(id, _)
+            | PeerMessage::Outcome(id, _) => Some(*id),
             _ => None,
         }
     }
 
-    fn describe(peer: &Peer) -> String {
+    fn describe_message(peer: &PeerMessage) -> String {
         match peer {
-            Peer::Ask(_) => "asks for the lock".to_owned(),
-            Peer::Grant(epoch, _) => format!("you have the lock, with token {epoch}"),
-            Peer::Deny(holder, _) => format!("{holder} has the lock"),
-            Peer::Recall(_) => "give the lock back".to_owned(),
-            Peer::Return(epoch) => format!("gives back token {epoch}"),
-            Peer::Load(epoch) => format!("read all, with token {epoch}"),
-            Peer::Loaded(..) => "all that is stored".to_owned(),
-            Peer::Act(epoch, _, Some((key, value))) => {
-                format!("write {}, with token {epoch}", words::register(*key, *value))
+            PeerMessage::Ask(_) => "asks for the lock".to_owned(),
+            PeerMessage::Grant(epoch, _) => format!("you have the lock, with token {epoch}"),
+            PeerMessage::Deny(holder, _) => format!("{holder} has the lock"),
+            PeerMessage::Recall(_) => "give the lock back".to_owned(),
+            PeerMessage::Return(epoch) => format!("gives back token {epoch}"),
+            PeerMessage::Load(epoch) => format!("read all, with token {epoch}"),
+            PeerMessage::Loaded(..) => "all that is stored".to_owned(),
+            PeerMessage::Act(epoch, _, Some((key, value))) => {
+                format!("write {}, with token {epoch}", text::register(*key, *value))
             }
-            Peer::Act(epoch, ..) => format!("is token {epoch} still the highest?"),
-            Peer::Done(..) => "done".to_owned(),
-            Peer::Fenced(_, highest) => format!("refused: token {highest} was here"),
-            Peer::Forward(_, op) => format!("{} for a client", words::op(*op)),
-            Peer::Outcome(_, Outcome::Written) => "written".to_owned(),
-            Peer::Outcome(_, outcome) => words::outcome(*outcome),
+            PeerMessage::Act(epoch, ..) => format!("is token {epoch} still the highest?"),
+            PeerMessage::Done(..) => "done".to_owned(),
+            PeerMessage::Fenced(_, highest) => format!("refused: token {highest} was here"),
+            PeerMessage::Forward(_, op) => format!("{} for a client", text::op(*op)),
+            PeerMessage::Outcome(_, Outcome::Written) => "written".to_owned(),
+            PeerMessage::Outcome(_, outcome) => text::outcome(*outcome),
         }
     }
 }

@@ -1,24 +1,27 @@
 //! `ObservableStore` for PBFT with Byzantine replicas.
 
-use super::{Broken, Face, Kept, Kind, Rule, Servers, Watched, What, Write};
+use super::{
+    EventKind, InvariantInfo, InvariantViolation, MessageKind, ObservableStore, ServerData,
+    ServerView, Servers, Write,
+};
 use machine::NodeId;
 use protocols::byzantine::pbft::{Message, Pbft, State};
-use protocols::byzantine::{Among, Byzantine, Word};
+use protocols::byzantine::{ByzantineProtocol, ByzantineSystem, MessageClaim};
 use protocols::consensus::{Bit, Consensus, Note};
-use protocols::store::decider::Decider;
+use protocols::store::consensus_server::ConsensusServer;
 
-static RULES: [Rule; 1] = [Rule {
+static RULES: [InvariantInfo; 1] = [InvariantInfo {
     id: "agreement",
     name: "Agreement",
     sentence: "No two honest replicas decide differently.",
 }];
 
-impl Watched for Decider<Among<Pbft>> {
+impl ObservableStore for ConsensusServer<ByzantineSystem<Pbft>> {
     /// The first decision of an honest replica.
     type Ghost = Option<(NodeId, Bit)>;
     type Goal = ();
 
-    fn rules(&self) -> &'static [Rule] {
+    fn invariants(&self) -> &'static [InvariantInfo] {
         &RULES
     }
 
@@ -26,58 +29,58 @@ impl Watched for Decider<Among<Pbft>> {
         None
     }
 
-    fn observe(
+    fn check_invariants(
         &self,
         first: &mut Self::Ghost,
         servers: &Servers<'_, Self>,
         node: NodeId,
-    ) -> Vec<Broken> {
+    ) -> Vec<InvariantViolation> {
         let honest = servers(node).filter(|_| !self.0.liars.contains(node));
         let Some(value) = honest.and_then(Pbft::decision) else { return Vec::new() };
         let (other, decided) = *first.get_or_insert((node, value));
         if decided == value {
             return Vec::new();
         }
-        vec![Broken {
+        vec![InvariantViolation {
             id: RULES[0].id,
             why: format!("{other} decided {decided}, {node} decided {value}"),
         }]
     }
 
-    fn goal(&self, _: &Servers<'_, Self>) {}
+    fn convergence_goal(&self, _: &Servers<'_, Self>) {}
 
-    fn reached(&self, (): &(), _: &Servers<'_, Self>) -> bool {
+    fn has_converged(&self, (): &(), _: &Servers<'_, Self>) -> bool {
         true
     }
 
     /// Always returns true, because this system acknowledges no writes.
-    fn holds(_: &Self::Ghost, _: Kept<'_, Self>, _: Write) -> bool {
+    fn holds_write(_: &Self::Ghost, _: ServerData<'_, Self>, _: Write) -> bool {
         true
     }
 
-    fn face(state: &State) -> Face {
+    fn server_view(state: &State) -> ServerView {
         let version = ["undecided", "decided 0", "decided 1"];
         let version = version[Pbft::decision(state).map_or(0, |value| usize::from(value) + 1)];
-        Face { version: version.to_owned(), about: "its decision", ..Face::default() }
+        ServerView { version: version.to_owned(), about: "its decision", ..ServerView::default() }
     }
 
-    fn tell(note: &Note) -> Option<What> {
-        Some(What::Said(match note {
+    fn event_kind(note: &Note) -> Option<EventKind> {
+        Some(EventKind::Said(match note {
             Note::Began(view) => format!("changes to view {view}"),
             Note::Decided(value) => format!("decides {value}"),
             _ => return None,
         }))
     }
 
-    fn kind(peer: &Message) -> Kind {
-        match Pbft::word(peer) {
-            Word::Proposal(_) => Kind::Append,
-            Word::Vote(_) => Kind::Vote,
-            _ => Kind::Ask,
+    fn message_kind(peer: &Message) -> MessageKind {
+        match Pbft::claim(peer) {
+            MessageClaim::Proposal(_) => MessageKind::Append,
+            MessageClaim::Vote(_) => MessageKind::Vote,
+            _ => MessageKind::Ask,
         }
     }
 
-    fn describe(peer: &Message) -> String {
+    fn describe_message(peer: &Message) -> String {
         peer.to_string()
     }
 }

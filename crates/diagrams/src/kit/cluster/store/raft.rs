@@ -1,7 +1,10 @@
 //! `ObservableStore` for Raft.
 
-use super::{Broken, Face, Kept, Kind, Role, Rule, Servers, Watched, What, Write};
-use crate::kit::cluster::words::{self, register};
+use super::{
+    EventKind, InvariantInfo, InvariantViolation, MessageKind, ObservableStore, Role, ServerData,
+    ServerView, Servers, Write,
+};
+use crate::kit::cluster::text::{self, register};
 use check::analysis::evidence::Event;
 use machine::{NodeId, NodeSet, Time};
 use protocols::store::client::{Op, OpId};
@@ -9,9 +12,9 @@ use protocols::store::raft::invariants::{self, Ghost};
 use protocols::store::raft::{self, Entry, Message, Note, Raft, State};
 
 /// The servers and their count, adapted to the interface that Raft's invariants use.
-struct Seen<'a, 'b>(&'a Servers<'b, Raft>, u8);
+struct RaftServers<'a, 'b>(&'a Servers<'b, Raft>, u8);
 
-impl invariants::Servers for Seen<'_, '_> {
+impl invariants::Servers for RaftServers<'_, '_> {
     fn count(&self) -> u8 {
         self.1
     }
@@ -21,12 +24,12 @@ impl invariants::Servers for Seen<'_, '_> {
     }
 }
 
-const RULES: [Rule; 5] = [
-    Rule::of(&invariants::ELECTION_SAFETY),
-    Rule::of(&invariants::LEADER_APPEND_ONLY),
-    Rule::of(&invariants::LOG_MATCHING),
-    Rule::of(&invariants::LEADER_COMPLETENESS),
-    Rule::of(&invariants::STATE_MACHINE_SAFETY),
+const RULES: [InvariantInfo; 5] = [
+    InvariantInfo::of(&invariants::ELECTION_SAFETY),
+    InvariantInfo::of(&invariants::LEADER_APPEND_ONLY),
+    InvariantInfo::of(&invariants::LOG_MATCHING),
+    InvariantInfo::of(&invariants::LEADER_COMPLETENESS),
+    InvariantInfo::of(&invariants::STATE_MACHINE_SAFETY),
 ];
 
 /// Those that are up.
@@ -35,11 +38,11 @@ fn all<'a>(store: &Raft, servers: &Servers<'a, Raft>) -> impl Iterator<Item = (N
     NodeSet::first(store.servers.into()).iter().filter_map(at)
 }
 
-impl Watched for Raft {
+impl ObservableStore for Raft {
     type Ghost = Ghost;
     type Goal = raft::Index;
 
-    fn rules(&self) -> &'static [Rule] {
+    fn invariants(&self) -> &'static [InvariantInfo] {
         &RULES
     }
 
@@ -47,26 +50,34 @@ impl Watched for Raft {
         Ghost::default()
     }
 
-    fn observe(&self, ghost: &mut Ghost, servers: &Servers<'_, Self>, node: NodeId) -> Vec<Broken> {
+    fn check_invariants(
+        &self,
+        ghost: &mut Ghost,
+        servers: &Servers<'_, Self>,
+        node: NodeId,
+    ) -> Vec<InvariantViolation> {
         if node.0 >= self.servers {
             return Vec::new();
         }
-        let fallen = ghost.observe_at(node, &Seen(servers, self.servers));
-        fallen.into_iter().map(|it| Broken { id: it.invariant.id, why: it.why }).collect()
+        let fallen = ghost.observe_at(node, &RaftServers(servers, self.servers));
+        fallen
+            .into_iter()
+            .map(|it| InvariantViolation { id: it.invariant.id, why: it.why })
+            .collect()
     }
 
-    fn goal(&self, servers: &Servers<'_, Self>) -> raft::Index {
+    fn convergence_goal(&self, servers: &Servers<'_, Self>) -> raft::Index {
         all(self, servers).map(|(_, state)| state.commit_index()).max().unwrap_or(0)
     }
 
-    fn reached(&self, goal: &raft::Index, servers: &Servers<'_, Self>) -> bool {
+    fn has_converged(&self, goal: &raft::Index, servers: &Servers<'_, Self>) -> bool {
         all(self, servers).all(|(_, state)| state.commit_index() >= *goal)
     }
 
-    fn holds(_: &Ghost, kept: Kept<'_, Self>, (id, ..): Write) -> bool {
+    fn holds_write(_: &Ghost, kept: ServerData<'_, Self>, (id, ..): Write) -> bool {
         match kept {
-            Kept::Up(state) => state.disk().holds(id),
-            Kept::Down(disk) => disk.holds(id),
+            ServerData::Up(state) => state.disk().contains_command(id),
+            ServerData::Down(disk) => disk.contains_command(id),
         }
     }
 
@@ -79,7 +90,7 @@ impl Watched for Raft {
         leads.max_by_key(|(_, state)| state.term()).map(|(node, _)| node)
     }
 
-    fn face(state: &State) -> Face {
+    fn server_view(state: &State) -> ServerView {
         let role = match state.role() {
             raft::Role::Follower => Role::Follower,
             raft::Role::PreCandidate | raft::Role::Candidate => Role::Candidate,
@@ -88,18 +99,18 @@ impl Watched for Raft {
         let version = format!("term {}, #{}", state.term(), state.commit_index());
         let about = "its term, and how many entries of its log are committed; a new leader begins with an empty one";
         let value = state.value(0);
-        Face { role, holds: true, value, siblings: 1, version, about, apart: "" }
+        ServerView { role, holds: true, value, siblings: 1, version, about, apart: "" }
     }
 
-    fn alarm(&self) -> Option<(raft::Timer, Time)> {
+    fn election_timer(&self) -> Option<(raft::Timer, Time)> {
         Some((raft::Timer::Election, *self.election.end()))
     }
 
-    fn log(state: &State) -> Option<(u32, u32)> {
+    fn log_lengths(state: &State) -> Option<(u32, u32)> {
         Some((state.last_index(), state.commit_index()))
     }
 
-    fn detail(state: &State) -> String {
+    fn describe_state(state: &State) -> String {
         let (last, commit, term) = (state.last_index(), state.commit_index(), state.term());
         let vote = state.voted_for().map_or_else(
             || format!("No vote in term {term}."),
@@ -120,16 +131,18 @@ impl Watched for Raft {
         out
     }
 
-    fn kind(peer: &Message) -> Kind {
+    fn message_kind(peer: &Message) -> MessageKind {
         match peer {
-            Message::RequestVote(_) | Message::RequestPreVote(_) => Kind::Ask,
-            Message::Vote { .. } | Message::PreVote { .. } => Kind::Vote,
-            Message::Append(append) if append.entries.as_slice().is_empty() => Kind::Heartbeat,
-            Message::Append(_) | Message::InstallSnapshot { .. } => Kind::Append,
-            Message::Appended { .. } | Message::Rejected { .. } => Kind::Ack,
-            Message::Forward(_, Op::Read(_)) => Kind::Read,
-            Message::Forward(..) => Kind::Write,
-            Message::Relay(..) => Kind::Answer,
+            Message::RequestVote(_) | Message::RequestPreVote(_) => MessageKind::Ask,
+            Message::Vote { .. } | Message::PreVote { .. } => MessageKind::Vote,
+            Message::Append(append) if append.entries.as_slice().is_empty() => {
+                MessageKind::Heartbeat
+            }
+            Message::Append(_) | Message::InstallSnapshot { .. } => MessageKind::Append,
+            Message::Appended { .. } | Message::Rejected { .. } => MessageKind::Ack,
+            Message::Forward(_, Op::Read(_)) => MessageKind::Read,
+            Message::Forward(..) => MessageKind::Write,
+            Message::Relay(..) => MessageKind::Answer,
         }
     }
 
@@ -143,19 +156,19 @@ impl Watched for Raft {
         })
     }
 
-    fn tell(note: &Note) -> Option<What> {
+    fn event_kind(note: &Note) -> Option<EventKind> {
         Some(match note {
-            Note::StartedElection { term } => What::Stood(*term),
-            Note::BecameLeader { term } => What::Led(*term),
-            Note::SteppedDown { .. } => What::SteppedDown,
+            Note::StartedElection { term } => EventKind::Stood(*term),
+            Note::BecameLeader { term } => EventKind::Led(*term),
+            Note::SteppedDown { .. } => EventKind::SteppedDown,
             Note::StartedPreVote { term } => {
-                What::Said(format!("asks whether it could win term {term}"))
+                EventKind::Said(format!("asks whether it could win term {term}"))
             }
             Note::Truncated { from } => {
-                What::Said(format!("throws away its log from entry {from} on"))
+                EventKind::Said(format!("throws away its log from entry {from} on"))
             }
             Note::InstalledSnapshot { index } => {
-                What::Said(format!("takes over a snapshot up to entry {index}"))
+                EventKind::Said(format!("takes over a snapshot up to entry {index}"))
             }
             Note::Restarted { .. }
             | Note::Voted { .. }
@@ -178,7 +191,7 @@ impl Watched for Raft {
         }
     }
 
-    fn describe(peer: &Message) -> String {
+    fn describe_message(peer: &Message) -> String {
         match peer {
             Message::RequestVote(ballot) => format!("vote for me in term {}", ballot.term),
             Message::Vote { granted: true, term } => format!("you have my vote in term {term}"),
@@ -202,8 +215,8 @@ impl Watched for Raft {
             Message::InstallSnapshot { snapshot, .. } => {
                 format!("all there is up to entry {}", snapshot.index)
             }
-            Message::Forward(_, what) => format!("{} for a client", words::op(*what)),
-            Message::Relay(_, came) => words::outcome(*came),
+            Message::Forward(_, what) => format!("{} for a client", text::op(*what)),
+            Message::Relay(_, came) => text::outcome(*came),
         }
     }
 }

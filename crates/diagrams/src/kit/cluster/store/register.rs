@@ -1,15 +1,18 @@
 //! `ObservableStore` for the register of Attiya, Bar-Noy and Dolev (ABD).
 
-use super::{Broken, Face, Kept, Kind, Role, Rule, Servers, Watched, What, Write};
-use crate::kit::cluster::words;
+use super::{
+    EventKind, InvariantInfo, InvariantViolation, MessageKind, ObservableStore, Role, ServerData,
+    ServerView, Servers, Write,
+};
+use crate::kit::cluster::text;
 use machine::{NodeId, NodeSet};
 use protocols::store::client::{Key, OpId};
 use protocols::store::register::invariants::{ANSWERS_ARE_STORED, Invariant, NOTHING_FORGED};
-use protocols::store::register::{Abd, Copy, Note, Peer, State};
+use protocols::store::register::{Abd, Note, PeerMessage, State, VersionedValue};
 
 const CHECKED: [&Invariant; 2] = [&ANSWERS_ARE_STORED, &NOTHING_FORGED];
 
-static RULES: [Rule; 2] = [Rule::of(CHECKED[0]), Rule::of(CHECKED[1])];
+static RULES: [InvariantInfo; 2] = [InvariantInfo::of(CHECKED[0]), InvariantInfo::of(CHECKED[1])];
 
 /// What has happened where an invariant fell.
 fn why(fallen: &Invariant) -> &'static str {
@@ -29,10 +32,10 @@ fn all<'a>(abd: &Abd, servers: &Servers<'a, Abd>) -> Vec<Option<&'a State>> {
 }
 
 /// The newest copies of a moment, by key.
-fn newest(abd: &Abd, servers: &Servers<'_, Abd>) -> Vec<(Key, Copy)> {
-    let mut newest: Vec<(Key, Copy)> = Vec::new();
+fn newest(abd: &Abd, servers: &Servers<'_, Abd>) -> Vec<(Key, VersionedValue)> {
+    let mut newest: Vec<(Key, VersionedValue)> = Vec::new();
     for state in all(abd, servers).into_iter().flatten() {
-        for (key, copy) in state.keys().map(|key| (key, state.copy(key))) {
+        for (key, copy) in state.keys().map(|key| (key, state.versioned_value(key))) {
             match newest.iter_mut().find(|(of, _)| *of == key) {
                 Some((_, known)) => *known = copy.max(*known),
                 None => newest.push((key, copy)),
@@ -42,27 +45,27 @@ fn newest(abd: &Abd, servers: &Servers<'_, Abd>) -> Vec<(Key, Copy)> {
     newest
 }
 
-impl Watched for Abd {
+impl ObservableStore for Abd {
     /// The version of each recently written value.
-    type Ghost = Vec<(Key, Copy)>;
-    type Goal = Vec<(Key, Copy)>;
+    type Ghost = Vec<(Key, VersionedValue)>;
+    type Goal = Vec<(Key, VersionedValue)>;
 
-    fn rules(&self) -> &'static [Rule] {
+    fn invariants(&self) -> &'static [InvariantInfo] {
         &RULES
     }
 
-    fn ghost(&self) -> Vec<(Key, Copy)> {
+    fn ghost(&self) -> Vec<(Key, VersionedValue)> {
         Vec::new()
     }
 
-    fn observe(
+    fn check_invariants(
         &self,
-        ghost: &mut Vec<(Key, Copy)>,
+        ghost: &mut Vec<(Key, VersionedValue)>,
         servers: &Servers<'_, Self>,
         node: NodeId,
-    ) -> Vec<Broken> {
+    ) -> Vec<InvariantViolation> {
         let Some(state) = servers(node) else { return Vec::new() };
-        for copy in state.keys().map(|key| (key, state.copy(key))) {
+        for copy in state.keys().map(|key| (key, state.versioned_value(key))) {
             if !ghost.iter().rev().any(|known| *known == copy) {
                 if ghost.len() == COPIES_MAX {
                     ghost.remove(0);
@@ -72,70 +75,84 @@ impl Watched for Abd {
         }
         let servers = all(self, servers);
         let broken = |it: &&&Invariant| (it.falls)(self, &servers).is_some();
-        let said = |it: &&Invariant| Broken { id: it.id, why: why(it).to_owned() };
+        let said = |it: &&Invariant| InvariantViolation { id: it.id, why: why(it).to_owned() };
         CHECKED.iter().filter(broken).map(said).collect()
     }
 
-    fn holds(ghost: &Vec<(Key, Copy)>, kept: Kept<'_, Self>, (_, key, value): Write) -> bool {
+    fn holds_write(
+        ghost: &Vec<(Key, VersionedValue)>,
+        kept: ServerData<'_, Self>,
+        (_, key, value): Write,
+    ) -> bool {
         let written = ghost.iter().find(|(of, copy)| (*of, copy.value) == (key, value));
         let Some((_, written)) = written else { return true };
         let copy = match kept {
-            Kept::Up(state) => state.copy(key),
-            Kept::Down(disk) => disk.copy(key),
+            ServerData::Up(state) => state.versioned_value(key),
+            ServerData::Down(disk) => disk.versioned_value(key),
         };
         copy.version >= written.version
     }
 
-    fn goal(&self, servers: &Servers<'_, Self>) -> Vec<(Key, Copy)> {
+    fn convergence_goal(&self, servers: &Servers<'_, Self>) -> Vec<(Key, VersionedValue)> {
         newest(self, servers)
     }
 
-    fn reached(&self, goal: &Vec<(Key, Copy)>, servers: &Servers<'_, Self>) -> bool {
-        let has = |state: &State| goal.iter().all(|(key, copy)| state.copy(*key) >= *copy);
+    fn has_converged(
+        &self,
+        goal: &Vec<(Key, VersionedValue)>,
+        servers: &Servers<'_, Self>,
+    ) -> bool {
+        let has =
+            |state: &State| goal.iter().all(|(key, copy)| state.versioned_value(*key) >= *copy);
         all(self, servers).into_iter().flatten().all(has)
     }
 
-    fn face(state: &State) -> Face {
-        let copy = state.copy(0);
-        let version =
-            if copy == Copy::default() { String::new() } else { copy.version.to_string() };
+    fn server_view(state: &State) -> ServerView {
+        let copy = state.versioned_value(0);
+        let version = if copy == VersionedValue::default() {
+            String::new()
+        } else {
+            copy.version.to_string()
+        };
         let (value, about) =
             (copy.value, "its number and writer: of two values the higher is newer");
-        Face { role: Role::Peer, holds: true, value, siblings: 1, version, about, apart: "" }
+        ServerView { role: Role::Peer, holds: true, value, siblings: 1, version, about, apart: "" }
     }
 
-    fn tell(note: &Note) -> Option<What> {
-        Some(What::Said(match note {
+    fn event_kind(note: &Note) -> Option<EventKind> {
+        Some(EventKind::Said(match note {
             Note::Refused(_) => "refuses a write: only one replica takes them".to_owned(),
             Note::WritesBack { copy, .. } => format!("stores {} before it answers", copy.value),
             Note::Doubts(_) => "can believe no answer".to_owned(),
         }))
     }
 
-    fn kind(peer: &Peer) -> Kind {
+    fn message_kind(peer: &PeerMessage) -> MessageKind {
         match peer {
-            Peer::Query { .. } => Kind::Ask,
-            Peer::Answer { .. } => Kind::Vote,
-            Peer::Store { .. } => Kind::Append,
-            Peer::Stored { .. } => Kind::Ack,
+            PeerMessage::Query { .. } => MessageKind::Ask,
+            PeerMessage::Answer { .. } => MessageKind::Vote,
+            PeerMessage::Store { .. } => MessageKind::Append,
+            PeerMessage::Stored { .. } => MessageKind::Ack,
         }
     }
 
-    fn operation(peer: &Peer) -> Option<OpId> {
+    fn operation(peer: &PeerMessage) -> Option<OpId> {
         match peer {
-            Peer::Query { op, .. }
-            | Peer::Answer { op, .. }
-            | Peer::Store { op, .. }
-            | Peer::Stored { op, .. } => Some(*op),
+            PeerMessage::Query { op, .. }
+            | PeerMessage::Answer { op, .. }
+            | PeerMessage::Store { op, .. }
+            | PeerMessage::Stored { op, .. } => Some(*op),
         }
     }
 
-    fn describe(peer: &Peer) -> String {
+    fn describe_message(peer: &PeerMessage) -> String {
         match peer {
-            Peer::Query { key, .. } => format!("which {} do you hold?", words::key(*key)),
-            Peer::Answer { copy, .. } => format!("has {}", copy.value),
-            Peer::Store { key, copy, .. } => format!("store {}", words::register(*key, copy.value)),
-            Peer::Stored { .. } => "stored".to_owned(),
+            PeerMessage::Query { key, .. } => format!("which {} do you hold?", text::key(*key)),
+            PeerMessage::Answer { copy, .. } => format!("has {}", copy.value),
+            PeerMessage::Store { key, copy, .. } => {
+                format!("store {}", text::register(*key, copy.value))
+            }
+            PeerMessage::Stored { .. } => "stored".to_owned(),
         }
     }
 }

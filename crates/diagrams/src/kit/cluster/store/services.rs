@@ -1,13 +1,18 @@
 //! `ObservableStore` for a graph of services. The views show the first store, but all stores are
 //! checked.
 
-use super::{Broken, Face, Kept, Kind, Rule, Servers, Watched, What, Write};
-use crate::kit::cluster::words;
+use super::{
+    EventKind, InvariantInfo, InvariantViolation, MessageKind, ObservableStore, ServerData,
+    ServerView, Servers, Write,
+};
+use crate::kit::cluster::text;
 use machine::NodeId;
 use protocols::store::client::{Op, OpId};
 use protocols::store::levels::Levels;
 use protocols::store::raft::{self, Index};
-use protocols::store::services::{KEYS, Note, Peer, STORES_MAX, Services, State, keyed, unkeyed};
+use protocols::store::services::{
+    KEYS, Note, PeerMessage, STORES_MAX, Services, State, idempotency_key, operation_id,
+};
 
 /// One store's part of the servers.
 macro_rules! store {
@@ -19,7 +24,7 @@ macro_rules! store {
 /// The history variables of one store.
 #[derive(Clone, Default)]
 pub struct Ghost {
-    raft: <Levels as Watched>::Ghost,
+    raft: <Levels as ObservableStore>::Ghost,
     /// The index up to which the committed log has been read.
     read: Index,
     /// The last idempotency key that was executed, by client.
@@ -38,7 +43,7 @@ impl Ghost {
             let client = write.id.client.index();
             self.executed.resize(self.executed.len().max(client + 1), 0);
             let last = OpId { number: self.executed[client], ..write.id };
-            if last < write.id && unkeyed(last) == unkeyed(write.id) {
+            if last < write.id && operation_id(last) == operation_id(write.id) {
                 repeated = Some(Op::Write(write.key, write.value));
             }
             self.executed[client] = last.number.max(write.id.number);
@@ -47,53 +52,70 @@ impl Ghost {
     }
 }
 
-impl Watched for Services {
+impl ObservableStore for Services {
     type Ghost = [Ghost; STORES_MAX];
     type Goal = [Index; STORES_MAX];
 
-    fn rules(&self) -> &'static [Rule] {
-        self.stores[0].rules()
+    fn invariants(&self) -> &'static [InvariantInfo] {
+        self.stores[0].invariants()
     }
 
     fn ghost(&self) -> Self::Ghost {
         Default::default()
     }
 
-    fn observe(
+    fn check_invariants(
         &self,
         ghost: &mut Self::Ghost,
         servers: &Servers<'_, Self>,
         node: NodeId,
-    ) -> Vec<Broken> {
+    ) -> Vec<InvariantViolation> {
         let (mut broken, state) = (Vec::new(), servers(node));
         for (index, store) in self.stores.iter().enumerate() {
             let ghost = &mut ghost[index];
-            broken.append(&mut store.observe(&mut ghost.raft, store!(servers, index), node));
+            broken.append(&mut store.check_invariants(
+                &mut ghost.raft,
+                store!(servers, index),
+                node,
+            ));
             if let Some(op) = state.and_then(|state| ghost.repeated(state.store(index).raft())) {
-                broken
-                    .push(Broken { id: "idempotence", why: words::op(op) + " was executed twice" });
+                broken.push(InvariantViolation {
+                    id: "idempotence",
+                    why: text::op(op) + " was executed twice",
+                });
             }
         }
         if state.and_then(State::anonymous).is_some() {
-            broken
-                .push(Broken { id: "auth", why: "a store got a call without identity".to_owned() });
+            broken.push(InvariantViolation {
+                id: "auth",
+                why: "a store got a call without identity".to_owned(),
+            });
         }
         broken
     }
 
-    fn goal(&self, servers: &Servers<'_, Self>) -> Self::Goal {
-        std::array::from_fn(|at| self.stores.get(at).map_or(0, |it| it.goal(store!(servers, at))))
+    fn convergence_goal(&self, servers: &Servers<'_, Self>) -> Self::Goal {
+        std::array::from_fn(|at| {
+            self.stores.get(at).map_or(0, |it| it.convergence_goal(store!(servers, at)))
+        })
     }
 
-    fn reached(&self, goal: &Self::Goal, servers: &Servers<'_, Self>) -> bool {
-        self.stores.iter().enumerate().all(|(at, it)| it.reached(&goal[at], store!(servers, at)))
+    fn has_converged(&self, goal: &Self::Goal, servers: &Servers<'_, Self>) -> bool {
+        self.stores
+            .iter()
+            .enumerate()
+            .all(|(at, it)| it.has_converged(&goal[at], store!(servers, at)))
     }
 
-    fn holds(_: &Self::Ghost, kept: Kept<'_, Self>, (id, ..): Write) -> bool {
+    fn holds_write(_: &Self::Ghost, kept: ServerData<'_, Self>, (id, ..): Write) -> bool {
         // Most writes have the first idempotency key, so every store is searched for that key first.
-        (0..KEYS).map(|key| keyed(id, key)).any(|id| match kept {
-            Kept::Up(state) => state.stores().any(|store| store.raft().disk().holds(id)),
-            Kept::Down(disks) => disks.iter().any(|(disk, _)| disk.raft().holds(id)),
+        (0..KEYS).map(|key| idempotency_key(id, key)).any(|id| match kept {
+            ServerData::Up(state) => {
+                state.stores().any(|store| store.raft().disk().contains_command(id))
+            }
+            ServerData::Down(disks) => {
+                disks.iter().any(|(disk, _)| disk.raft().contains_command(id))
+            }
         })
     }
 
@@ -105,32 +127,32 @@ impl Watched for Services {
         self.stores[0].leader(store!(servers, 0))
     }
 
-    fn face(state: &State) -> Face {
-        Levels::face(state.store(0))
+    fn server_view(state: &State) -> ServerView {
+        Levels::server_view(state.store(0))
     }
 
-    fn tell(note: &Note) -> Option<What> {
+    fn event_kind(note: &Note) -> Option<EventKind> {
         Some(match note {
-            Note::Store(0, note) => return Levels::tell(note),
+            Note::Store(0, note) => return Levels::event_kind(note),
             Note::Store(..) => return None,
-            Note::Hit(at) => What::Tended(format!("answers from cache {}", at + 1)),
-            Note::Failed(at) => What::Tended(format!("gets an error from service {}", at + 1)),
+            Note::Hit(at) => EventKind::Tended(format!("answers from cache {}", at + 1)),
+            Note::Failed(at) => EventKind::Tended(format!("gets an error from service {}", at + 1)),
             Note::Degraded(at) => {
-                What::Said(format!("answers from cache {}: degraded, may be stale", at + 1))
+                EventKind::Said(format!("answers from cache {}: degraded, may be stale", at + 1))
             }
         })
     }
 
-    fn kind(peer: &Peer) -> Kind {
-        Levels::kind(&peer.msg)
+    fn message_kind(peer: &PeerMessage) -> MessageKind {
+        Levels::message_kind(&peer.msg)
     }
 
-    fn operation(peer: &Peer) -> Option<OpId> {
-        Levels::operation(&peer.msg).map(unkeyed)
+    fn operation(peer: &PeerMessage) -> Option<OpId> {
+        Levels::operation(&peer.msg).map(operation_id)
     }
 
-    fn describe(peer: &Peer) -> String {
-        Levels::describe(&peer.msg)
+    fn describe_message(peer: &PeerMessage) -> String {
+        Levels::describe_message(&peer.msg)
             + ["", " (second store)", " (third store)"][usize::from(peer.store)]
     }
 }

@@ -34,7 +34,7 @@ impl Servers for &[Option<&State>] {
 /// The history variables of the five properties. Its size is bounded.
 #[derive(Clone, Debug, Default)]
 pub struct Ghost {
-    seen: Vec<Seen>,
+    seen: Vec<ObservedServer>,
     leaders: VecDeque<(Term, NodeId)>,
     votes: VecDeque<Vote>,
     /// The checksum of the log up to each committed index, from `start` on. It is `None` if the
@@ -47,7 +47,7 @@ pub struct Ghost {
 
 /// The state of a server when it was last observed.
 #[derive(Clone, Copy, Debug, Default)]
-struct Seen {
+struct ObservedServer {
     version: Option<u32>,
     term: Term,
     voted_for: Option<NodeId>,
@@ -55,12 +55,12 @@ struct Seen {
     last: Index,
     digest: u64,
     base: Index,
-    lost: Option<Lost>,
+    lost: Option<LostDisk>,
 }
 
 /// The term and the last log index on a disk that was lost.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) struct Lost {
+pub(super) struct LostDisk {
     pub(super) term: Term,
     pub(super) last: Index,
 }
@@ -79,7 +79,7 @@ impl Ghost {
     /// state has changed.
     pub fn observe_at(&mut self, at: NodeId, servers: &dyn Servers) -> Vec<Violation> {
         if self.seen.len() <= at.index() {
-            self.seen.resize(at.index() + 1, Seen::default());
+            self.seen.resize(at.index() + 1, ObservedServer::default());
         }
         debug_assert!(at.0 < servers.count(), "{at} is no server");
         let seen = &mut self.seen[at.index()];
@@ -230,7 +230,7 @@ impl Ghost {
     }
 
     /// The servers that lost a disk, and what was on it.
-    pub(super) fn lost(&self) -> impl Iterator<Item = (NodeId, Lost)> + '_ {
+    pub(super) fn lost(&self) -> impl Iterator<Item = (NodeId, LostDisk)> + '_ {
         (0..).zip(&self.seen).filter_map(|(at, seen)| Some((NodeId(at), seen.lost?)))
     }
 
@@ -240,14 +240,14 @@ impl Ghost {
     }
 }
 
-impl Seen {
+impl ObservedServer {
     /// Terms never fall, and a vote once given stands, as long as the disk does.
     fn notice_lost_disk(&mut self, state: &State) {
         let moved = state.term() == self.term && state.voted_for() != self.voted_for;
         if state.term() < self.term || moved && self.voted_for.is_some() {
             // A disk lost twice had most on it the first time.
             let last = self.last.max(self.lost.map_or(0, |lost| lost.last));
-            self.lost = Some(Lost { term: self.term, last });
+            self.lost = Some(LostDisk { term: self.term, last });
         }
     }
 }

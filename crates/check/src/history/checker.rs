@@ -1,0 +1,492 @@
+//! An incremental linearizability checker for histories with several keys.
+
+use crate::history::linearization::Search;
+use crate::history::model::{Model, Register};
+use crate::history::verdict::{Budget, LinearizationPoint, Verdict, Witness};
+use crate::history::witness::Shrinker;
+use crate::history::{History, Op, OpStatus};
+use machine::Time;
+use machine::{Limit, Progress};
+
+/// The linearizability checker for registers, as used in a live run.
+pub type RegisterChecker = LinearizabilityChecker<Register>;
+
+/// A linearizability checker that follows a growing history. It checks each object separately
+/// (Herlihy and Wing 1990, Theorem 1).
+///
+/// Recording an event does not check it. [`LinearizabilityChecker::advance`] does that work, a
+/// bounded number of steps at a time.
+///
+/// ```
+/// use check::{LiveCheck, Standing};
+/// use machine::Progress;
+/// use check::RegisterOp::{Read, Write};
+/// use machine::Time;
+/// let mut check = LiveCheck::default();
+/// let (x, y) = (0, 1);
+/// let write = check.invoke(Time(1), 0, x, Write(7));
+/// check.ok(write, Time(2), Write(7));
+/// let read = check.invoke(Time(3), 1, x, Read(0));
+/// let other = check.invoke(Time(3), 2, y, Write(8));
+/// check.ok(read, Time(4), Read(0));
+/// while check.advance(100) == Progress::Working {}
+/// assert_eq!(check.standing(), Standing::Violated);
+/// assert_eq!(check.violations()[0].witness.ops, [write, read]);
+/// ```
+#[derive(Clone)]
+pub struct LinearizabilityChecker<M: Model> {
+    model: M,
+    budget: Budget,
+    /// The checker of each key, in ascending order of key.
+    parts: Vec<KeyChecker<M>>,
+    /// For each operation, its key and its id within that key's history.
+    ops: Vec<(u32, u32)>,
+    last: Time,
+    /// The index of the key whose turn is next. A turn has `share` steps.
+    turn: usize,
+    share: u64,
+    /// The total memory of the searches of all keys, in bytes.
+    bytes: usize,
+}
+
+#[derive(Clone)]
+struct KeyChecker<M: Model> {
+    key: u32,
+    search: Search<M>,
+    /// The ids of this key's operations in the whole history.
+    ids: Vec<u32>,
+    shrink: Option<Shrinker<M>>,
+    /// The steps spent on shrinking attempts that found no contradiction.
+    vain: u64,
+    /// The number of events that the search had consumed when shrinking last found no
+    /// contradiction.
+    cleared: usize,
+}
+
+/// The number of steps that a search may spend on one event before the checker looks for a
+/// contradiction directly. A failing search must try all orders from the beginning, but most
+/// contradictions involve only recent operations.
+const STEPS_ON_EVENT_MAX: u64 = 4_000;
+
+/// The number of steps in a key's first turn.
+const SHARE_MIN: u64 = 1_000;
+/// The number of steps in the longest turn, which is far more than an easy key needs in total.
+const SHARE_MAX: u64 = 1 << 20;
+
+/// The current result of checking a history against a consistency model.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Status {
+    /// All recorded events were checked, and the history satisfies the model.
+    Holds,
+    /// The history violates the model.
+    Violated,
+    /// The check has not finished, because of the given limit.
+    Unknown(Limit),
+}
+
+/// A key whose history is not linearizable.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Violation {
+    /// The key.
+    pub key: u32,
+    /// The proof of the violation. Its operation ids refer to the whole history.
+    pub witness: Witness,
+}
+
+impl Default for RegisterChecker {
+    fn default() -> Self {
+        Self::new(Register::default())
+    }
+}
+
+impl<M: Model> LinearizabilityChecker<M> {
+    /// Creates a checker with an empty history.
+    pub fn new(model: M) -> Self {
+        let budget = Budget::default();
+        Self {
+            model,
+            budget,
+            parts: Vec::new(),
+            ops: Vec::new(),
+            last: Time::ZERO,
+            turn: 0,
+            share: SHARE_MIN,
+            bytes: 0,
+        }
+    }
+
+    /// Creates a checker for a complete history. Pending operations get an unknown outcome.
+    pub fn from_history(model: M, mut history: History<M::Op>) -> Self {
+        history.close();
+        let mut judge = Self::new(model);
+        for (index, event) in history.log().iter().enumerate() {
+            let (op, at) = (history.op(event.op), history.time(index));
+            match op.end {
+                _ if !event.end => _ = judge.invoke(at, op.process, op.key, op.what.clone()),
+                OpStatus::Ok => judge.ok(event.op, at, op.what.clone()),
+                OpStatus::Failed => judge.fail(event.op, at),
+                OpStatus::Unknown | OpStatus::Pending => judge.info(event.op, at),
+            }
+        }
+        judge
+    }
+
+    /// Sets the budget. The step limit applies to each key.
+    #[must_use]
+    pub fn with_budget(mut self, budget: Budget) -> Self {
+        self.budget = budget;
+        for part in &mut self.parts {
+            part.search.set_budget(budget);
+        }
+        self
+    }
+
+    /// Records an invocation, like [`History::invoke`].
+    pub fn invoke(&mut self, at: Time, process: u32, key: u32, what: M::Op) -> u32 {
+        let at = self.clock(at);
+        let id = self.ops.len() as u32;
+        let index = match self.parts.binary_search_by_key(&key, |part| part.key) {
+            Ok(index) => index,
+            Err(index) => {
+                let search = Search::new(self.model.clone(), History::default());
+                let search = search.with_budget(self.budget);
+                self.parts.insert(index, KeyChecker::new(key, search));
+                index
+            }
+        };
+        let part = &mut self.parts[index];
+        debug_assert_eq!(part.key, key);
+        let local = part.search.invoke(at, process, key, what);
+        part.ids.push(id);
+        debug_assert_eq!(local as usize + 1, part.ids.len(), "an id an operation");
+        self.ops.push((key, local));
+        id
+    }
+
+    /// Records a return, like [`History::ok`].
+    pub fn ok(&mut self, op: u32, at: Time, what: M::Op) {
+        let at = self.clock(at);
+        let (search, op) = self.part_of(op);
+        search.ok(op, at, what);
+    }
+
+    /// Records a failure, like [`History::fail`].
+    pub fn fail(&mut self, op: u32, at: Time) {
+        let at = self.clock(at);
+        let (search, op) = self.part_of(op);
+        search.fail(op, at);
+    }
+
+    /// Records an unknown outcome, like [`History::info`].
+    pub fn info(&mut self, op: u32, at: Time) {
+        let at = self.clock(at);
+        let (search, op) = self.part_of(op);
+        search.info(op, at);
+    }
+
+    /// Continues the check for about `steps` steps.
+    ///
+    /// The keys take turns, and the turns grow longer in each round. A key that is hard to check
+    /// therefore cannot hide a violation that is easy to find in another key.
+    pub fn advance(&mut self, steps: u64) -> Progress {
+        self.take_turns(steps, false)
+    }
+
+    /// Continues the check like [`LinearizabilityChecker::advance`], but stops at the first key
+    /// with a violation, once its witness is fully shrunk.
+    pub fn advance_until_violation(&mut self, steps: u64) -> Progress {
+        let refuted = |part: &&mut KeyChecker<M>| part.search.violation_time().is_some();
+        if let Some(part) = self.parts.iter_mut().find(refuted) {
+            return part.advance(steps);
+        }
+        self.take_turns(steps, true)
+    }
+
+    /// Gives the keys turns for so many steps, or until one of them is refuted.
+    fn take_turns(&mut self, steps: u64, until_refuted: bool) -> Progress {
+        let (mut left, mut done) = (steps, 0);
+        while done < self.parts.len() {
+            if self.turn >= self.parts.len() {
+                self.turn = 0;
+                self.share = (self.share * 2).min(SHARE_MAX);
+            }
+            let part = &mut self.parts[self.turn];
+            let before = (part.steps(), part.search.bytes());
+            let progress = part.advance(left.min(self.share));
+            debug_assert!(part.steps() >= before.0, "work is never undone");
+            let spent = part.steps() - before.0;
+            self.bytes = self.bytes + part.search.bytes() - before.1;
+            if until_refuted && part.search.violation_time().is_some() {
+                return progress;
+            }
+            self.make_room();
+            if progress == Progress::Done {
+                done += 1;
+            } else {
+                done = 0;
+                if spent >= left {
+                    return Progress::Working;
+                }
+            }
+            left = left.saturating_sub(spent);
+            self.turn += 1;
+        }
+        Progress::Done
+    }
+
+    /// Where the searches together take more memory than they may, the one that can spare most does.
+    fn make_room(&mut self) {
+        if self.bytes <= self.budget.bytes / 2 {
+            return;
+        }
+        if let Some(part) = self.parts.iter_mut().max_by_key(|part| part.search.spare()) {
+            self.bytes -= part.search.bytes();
+            part.search.make_room();
+            self.bytes += part.search.bytes();
+        }
+    }
+
+    /// Returns the current status of the whole history.
+    #[must_use]
+    pub fn status(&self) -> Status {
+        if self.parts.iter().any(|part| part.search.violation_time().is_some()) {
+            return Status::Violated;
+        }
+        match self.limit() {
+            Some(limit) => Status::Unknown(limit),
+            None if self.checked_until() == Time::MAX => Status::Holds,
+            None => Status::Unknown(Limit::Slice),
+        }
+    }
+
+    /// Returns the status of each key, in ascending order of key.
+    pub fn key_statuses(&self) -> impl Iterator<Item = (u32, Status)> {
+        self.parts.iter().map(|part| (part.key, part.standing()))
+    }
+
+    /// Returns the limit that stopped the search of some key, if any, regardless of the status of
+    /// the other keys.
+    #[must_use]
+    pub fn limit(&self) -> Option<Limit> {
+        self.parts.iter().find_map(|part| part.search.limit())
+    }
+
+    /// Returns the time up to which every key has been checked, or [`Time::MAX`] if nothing is left
+    /// to check.
+    ///
+    /// A key with a violation is not checked further.
+    #[must_use]
+    pub fn checked_until(&self) -> Time {
+        let open = self.parts.iter().filter(|part| !part.search.is_finished());
+        open.map(|part| part.search.checked_until()).min().unwrap_or(Time::MAX)
+    }
+
+    /// Returns the keys that are not linearizable, ordered by the time of the violation.
+    ///
+    /// A witness is the whole violating prefix until shrinking starts. [`Witness::minimal`] is set
+    /// once it is minimal.
+    #[must_use]
+    pub fn violations(&self) -> Vec<Violation> {
+        let mut found: Vec<Violation> =
+            self.parts.iter().filter_map(KeyChecker::violation).collect();
+        machine::sort_by_key(&mut found, |violation| violation.witness.turned_at);
+        found
+    }
+
+    /// Returns a partial linearization for the key with the earliest violation.
+    ///
+    /// The result orders the operations of the witness, except the last to return, along with any
+    /// others that they need. That last operation fits nowhere in the order and is appended at the
+    /// end. The result is empty unless the witness is minimal.
+    #[must_use]
+    pub fn partial_linearization(&self) -> Vec<u32> {
+        let refuted = self.parts.iter().filter(|part| part.search.violation_time().is_some());
+        let first = refuted.min_by_key(|part| part.search.violation_time());
+        let Some((part, shrink)) = first.and_then(|part| Some((part, part.shrink.as_ref()?)))
+        else {
+            return Vec::new();
+        };
+        shrink.attempt().into_iter().map(|op| part.ids[op as usize]).collect()
+    }
+
+    /// Returns the linearization points found so far, grouped by key. They form a linearization of
+    /// each key that has no known violation.
+    #[must_use]
+    pub fn points(&self) -> Vec<LinearizationPoint> {
+        let of_part = |part: &KeyChecker<M>| -> Vec<LinearizationPoint> {
+            let global = |point: LinearizationPoint| LinearizationPoint {
+                op: part.ids[point.op as usize],
+                ..point
+            };
+            part.search.points().into_iter().map(global).collect()
+        };
+        self.parts.iter().flat_map(of_part).collect()
+    }
+
+    /// Returns the verdict so far, with the earliest violation or with the linearization points in
+    /// chronological order.
+    #[must_use]
+    pub fn verdict(&self) -> Verdict {
+        match self.status() {
+            Status::Unknown(limit) => Verdict::Unknown { limit },
+            Status::Holds => {
+                // Those of one moment stay in their order.
+                let mut points: Vec<_> = self.points().into_iter().enumerate().collect();
+                machine::sort_by_key(&mut points, |(place, point)| (point.at, *place));
+                Verdict::Linearizable {
+                    points: points.into_iter().map(|(_, point)| point).collect(),
+                }
+            }
+            Status::Violated => {
+                let witness = self.violations().swap_remove(0).witness;
+                Verdict::NotLinearizable { witness }
+            }
+        }
+    }
+
+    /// Returns the operation with the given id. Its `call` and `ret` count only the events of its
+    /// key.
+    #[must_use]
+    pub fn op(&self, op: u32) -> &Op<M::Op> {
+        let (key, local) = self.ops[op as usize];
+        self.parts[self.index(key)].search.history().op(local)
+    }
+
+    /// Returns all operations in order of invocation. See [`LinearizabilityChecker::op`].
+    pub fn ops(&self) -> impl Iterator<Item = &Op<M::Op>> {
+        (0..self.ops.len() as u32).map(|op| self.op(op))
+    }
+
+    /// Returns the number of operations.
+    #[must_use]
+    pub fn len(&self) -> usize {
+        self.ops.len()
+    }
+
+    /// Returns true if there are no operations.
+    #[must_use]
+    pub fn is_empty(&self) -> bool {
+        self.ops.is_empty()
+    }
+
+    /// Returns the number of steps taken so far.
+    #[must_use]
+    pub fn steps(&self) -> u64 {
+        self.parts.iter().map(KeyChecker::steps).sum()
+    }
+
+    /// Returns the memory that the searches use, in bytes, excluding the history.
+    #[must_use]
+    pub fn bytes(&self) -> usize {
+        self.bytes
+    }
+
+    fn clock(&mut self, at: Time) -> Time {
+        self.last = self.last.max(at);
+        debug_assert!(self.last >= at);
+        self.last
+    }
+
+    fn index(&self, key: u32) -> usize {
+        self.parts.partition_point(|part| part.key < key)
+    }
+
+    fn part_of(&mut self, op: u32) -> (&mut Search<M>, u32) {
+        let (key, local) = self.ops[op as usize];
+        let index = self.index(key);
+        debug_assert!(
+            self.parts[index].key == key && (local as usize) < self.parts[index].ids.len()
+        );
+        (&mut self.parts[index].search, local)
+    }
+}
+
+impl<M: Model> KeyChecker<M> {
+    fn new(key: u32, search: Search<M>) -> Self {
+        Self { key, search, ids: Vec::new(), shrink: None, vain: 0, cleared: 0 }
+    }
+
+    fn steps(&self) -> u64 {
+        self.search.steps() + self.vain + self.shrink.as_ref().map_or(0, Shrinker::steps)
+    }
+
+    fn advance(&mut self, steps: u64) -> Progress {
+        let until = self.steps().saturating_add(steps);
+        loop {
+            let left = until.saturating_sub(self.steps());
+            if let Some(shrink) = &mut self.shrink {
+                if shrink.advance(left) == Progress::Working {
+                    return Progress::Working;
+                }
+                if shrink.is_proven() {
+                    self.search.convict();
+                    return Progress::Done;
+                }
+                self.vain += shrink.steps();
+                debug_assert!(
+                    self.cleared < self.search.events_consumed(),
+                    "an event is cleared once"
+                );
+                self.cleared = self.search.events_consumed();
+                self.shrink = None;
+                continue;
+            }
+            let progress = self.search.advance(left.min(STEPS_ON_EVENT_MAX));
+            let lost = self.search.steps_on_event() >= STEPS_ON_EVENT_MAX
+                && self.cleared < self.search.events_consumed();
+            if self.search.violation_time().is_some() || progress == Progress::Working && lost {
+                self.shrink = Some(Shrinker::new(&self.search));
+            } else if progress == Progress::Done || self.steps() >= until {
+                return progress;
+            }
+        }
+    }
+
+    fn standing(&self) -> Status {
+        match (self.search.violation_time(), self.search.limit()) {
+            (Some(_), _) => Status::Violated,
+            (None, Some(limit)) => Status::Unknown(limit),
+            (None, None) if self.search.is_finished() => Status::Holds,
+            (None, None) => Status::Unknown(Limit::Slice),
+        }
+    }
+
+    fn violation(&self) -> Option<Violation> {
+        let turned_at = self.search.violation_time()?;
+        let (ops, minimal) = match &self.shrink {
+            Some(shrink) => {
+                let ops = shrink.kept().into_iter().map(|op| self.ids[op as usize]).collect();
+                (ops, shrink.is_minimal())
+            }
+            None => (self.ids[..self.search.invocations_consumed()].to_vec(), false),
+        };
+        Some(Violation { key: self.key, witness: Witness { ops, turned_at, minimal } })
+    }
+}
+
+/// Checks a complete history for linearizability. It runs until there is a verdict or the budget is
+/// exhausted.
+///
+/// ```
+/// use check::judge;
+/// use check::{Budget, History, Register, Verdict};
+/// use check::RegisterOp::{Read, Write};
+/// use machine::Time;
+/// let mut history = History::default();
+/// let write = history.invoke(Time(0), 0, 0, Write(7));
+/// let read = history.invoke(Time(10), 1, 0, Read(7));
+/// history.ok(read, Time(20), Read(7)); // the write took effect before it was acknowledged
+/// history.ok(write, Time(30), Write(7));
+/// let Verdict::Linearizable { points } = judge(Register::default(), history, Budget::default())
+/// else { panic!() };
+/// assert_eq!(points.iter().map(|point| point.op).collect::<Vec<_>>(), [write, read]);
+/// ```
+pub fn check_linearizability<M: Model>(
+    model: M,
+    history: History<M::Op>,
+    budget: Budget,
+) -> Verdict {
+    let mut judge = LinearizabilityChecker::from_history(model, history).with_budget(budget);
+    while judge.advance(u64::MAX) == Progress::Working {}
+    judge.verdict()
+}

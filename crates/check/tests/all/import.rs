@@ -1,0 +1,372 @@
+//! Tests imported histories whose verdicts are known.
+
+use check::Status;
+use check::history::transactions::IsolationLevel as Isolation;
+use check::import::{CheckOptions, CheckResult, Format, ModelName, parse, start_check};
+use machine::Progress;
+use proptest::prelude::*;
+
+fn judged(text: &str, model: &str, init: Option<&str>) -> Result<CheckResult, String> {
+    let events = parse(text, Format::Auto).map_err(|error| error.to_string())?;
+    let judging = start_check(&events, &CheckOptions { init, ..CheckOptions::new(model.parse()?) });
+    let mut judging = judging.map_err(|error| error.to_string())?;
+    while judging.advance(50) == Progress::Working {}
+    let found = judging.report();
+    if found.standing == Status::Holds {
+        assert!(judging.linearization().len() <= found.operations);
+    }
+    Ok(found)
+}
+
+fn file(name: &str, model: &str) -> CheckResult {
+    let path = format!("{}/../../tests/histories/{name}", env!("CARGO_MANIFEST_DIR"));
+    let text = std::fs::read_to_string(&path).expect(&path);
+    judged(&text, model, None).expect(name)
+}
+
+#[test]
+fn a_stale_read() {
+    let found = file("register-stale.edn", "register");
+    assert_eq!((found.standing, found.operations), (Status::Violated, 5));
+    assert_eq!(found.turned_line, Some(11));
+    assert_eq!(
+        found.why,
+        "process 2: read 4 (line 10) began after process 0: write 7 (line 5) had returned; \
+         process 0: write 7 (line 5) began after process 0: write 4 (line 2) had returned"
+    );
+}
+
+#[test]
+fn a_new_old_inversion_on_one_of_two_keys() {
+    let found = file("register-inversion.edn", "register");
+    let texts: Vec<&str> = found.witness.iter().map(|op| op.text.as_str()).collect();
+    assert_eq!(texts, ["write x 1", "read x 2", "read x 1"]);
+    assert_eq!((found.minimal, found.turned_line), (true, Some(9)));
+}
+
+#[test]
+fn a_write_that_timed_out_may_have_happened() {
+    assert_eq!(file("cas-timeout.log", "cas-register").standing, Status::Holds);
+}
+
+#[test]
+fn a_refused_write_was_read() {
+    let found = file("register-refused-then-read.log", "register");
+    assert_eq!(found.why, "no earlier or concurrent operation explains process 1: read 1 (line 2)");
+}
+
+#[test]
+fn two_cas_from_one_value() {
+    let found = file("cas-twice.log", "cas-register");
+    let why =
+        "no valid order exists for process 1: cas [1 2] (line 3), process 2: cas [1 3] (line 4)";
+    assert_eq!((found.why.as_str(), found.turned_line), (why, Some(7)));
+}
+
+#[test]
+fn appends_are_found_in_the_order_that_explains_the_reads() {
+    assert_eq!(file("kv-appends.edn", "kv").standing, Status::Holds);
+    let lost = file("kv-lost-append.json", "kv");
+    assert_eq!((lost.standing, lost.witness.len()), (Status::Violated, 2));
+}
+
+#[test]
+fn two_holders_of_a_lock() {
+    let found = file("mutex-two-holders.json", "mutex");
+    assert_eq!((found.standing, found.turned_line), (Status::Violated, Some(8)));
+}
+
+#[test]
+fn a_transaction_misses_the_earlier_of_two_writes() {
+    let found = file("transactions-causal-reverse.edn", "multi-register");
+    assert_eq!((found.standing, found.witness.len()), (Status::Violated, 3));
+}
+
+#[test]
+fn a_history_turns_at_a_return_and_not_when_a_client_gives_up() {
+    let found = judged(
+        "0 :invoke :write 1
+         1 :invoke :read nil
+         0 :ok :write 1
+         2 :invoke :write 2
+         1 :ok :read 2
+         3 :invoke :read nil
+         3 :ok :read 1
+         2 :info :write 2",
+        "register",
+        None,
+    );
+    let found = found.unwrap();
+    assert_eq!(found.witness.len(), 4, "{:?}", found.witness);
+    assert_eq!(found.turned_line, Some(7));
+}
+
+#[test]
+fn a_contradiction_of_many_operations_is_not_told_one_by_one() {
+    // Thirteen letters were appended and twelve are found: without any one append, all is well.
+    let append = "0 :invoke :append \"a\"\n0 :ok :append \"a\"\n";
+    let get = format!("0 :invoke :get nil\n0 :ok :get \"{}\"", "a".repeat(12));
+    let found = judged(&(append.repeat(13) + &get), "kv", None).unwrap();
+    assert_eq!((found.witness.len(), found.minimal), (14, true));
+    assert_eq!(found.why, "the contradiction is among these 14 operations");
+}
+
+#[test]
+fn the_nemesis_is_left_out_and_other_processes_are_numbers() {
+    let of = |process: &str| {
+        let op = |kind| format!("{{:process {process}, :type {kind}, :f :read, :value nil}}");
+        let found = judged(&(op(":invoke") + &op(":ok")), "register", None)?;
+        Ok::<_, String>(found.operations)
+    };
+    assert_eq!(of("3"), Ok(1));
+    assert_eq!([of(":nemesis"), of("\"nemesis\""), of(":setup")], [Ok(0), Ok(0), Ok(0)]);
+    for (process, shown) in [("p1", "p1"), ("\"1\"", "\"1\""), ("nil", "nil"), ("-1", "-1")] {
+        let error = of(process).unwrap_err();
+        let expected = "line 1, column 1: \"process\" is not a number below 2^32: ";
+        assert_eq!(error, expected.to_string() + shown);
+    }
+}
+
+#[test]
+fn a_queue_keeps_the_order_and_a_set_what_was_added() {
+    let queue = "0 :invoke :enqueue 1\n0 :ok :enqueue 1\n0 :invoke :enqueue 2\n0 :ok :enqueue 2\n\
+                 1 :invoke :dequeue nil\n1 :ok :dequeue 2";
+    let found = judged(queue, "fifo-queue", None).unwrap();
+    assert_eq!((found.standing, found.witness.len()), (Status::Violated, 3));
+    let set = |read: &str| {
+        let text =
+            format!("0 :invoke :add 1\n0 :ok :add 1\n1 :invoke :read nil\n1 :ok :read {read}");
+        judged(&text, "set", None).map(|found| found.standing)
+    };
+    assert_eq!([set("#{1}"), set("#{}")], [Ok(Status::Holds), Ok(Status::Violated)]);
+    assert!(
+        set("3").unwrap_err().ends_with("expected the elements that the read returned, found 3")
+    );
+}
+
+/// Three transactions of lists: what the third read of x, and what it appended.
+fn lists(read: &str, appended: u32) -> String {
+    format!(
+        "0 :invoke :txn [[:append x 1]]\n0 :ok :txn [[:append x 1]]\n\
+         1 :invoke :txn [[:append x 2]]\n1 :ok :txn [[:append x 2]]\n\
+         2 :invoke :txn [[:r x nil] [:append y {appended}]]\n\
+         2 :ok :txn [[:r x {read}] [:append y {appended}]]"
+    )
+}
+
+#[test]
+fn transactions_are_judged_by_every_model() {
+    let fresh = judged(&lists("[1 2]", 1), "list-append", None).unwrap();
+    assert!(fresh.models.iter().all(|(_, standing)| *standing == Status::Holds));
+    let stale = judged(&lists("[1]", 1), "list-append", None).unwrap();
+    assert_eq!(
+        stale.why,
+        "G-single-realtime: line 5 read x before line 3 wrote 2 to it; line 3 had returned before line 5 began"
+    );
+    let standing = |model| {
+        stale.models.iter().find(|(other, _)| *other == model).map(|(_, standing)| *standing)
+    };
+    assert_eq!(standing(Isolation::Serializable), Some(Status::Holds));
+    assert_eq!((stale.standing, stale.witness.len()), (Status::Violated, 2));
+    let errors = [
+        (
+            lists("3", 1),
+            "line 6, column 1: expected [:append key element] or [:r key list], found [:r x 3]",
+        ),
+        (
+            lists("[1]", 1).replace("y 1", "x 1"),
+            "line 5, column 1: 1 was already written to x on line 1; each write to a key must use \
+             a unique value",
+        ),
+    ];
+    for (text, error) in errors {
+        assert_eq!(judged(&text, "list-append", None).unwrap_err(), error);
+    }
+}
+
+#[test]
+fn versions_of_registers_are_heeded() {
+    // Nothing else tells whether 1 or 2 was the newer.
+    let stands = |one: &str, two: &str| {
+        let write = |process, value: &str| {
+            format!(
+                "{process} :invoke :txn [[:w x {value}]]\n{process} :ok :txn [[:w x {value}]]\n"
+            )
+        };
+        let read = |process, value: &str| {
+            format!("{process} :invoke :txn [[:r x nil]]\n{process} :ok :txn [[:r x {value}]]\n")
+        };
+        let text = write(0, one) + &write(1, two) + &read(2, "1") + &read(2, "2");
+        let found = judged(&text, "rw-register", None).unwrap();
+        found.models.iter().filter(|(_, standing)| *standing == Status::Holds).count()
+    };
+    assert_eq!((stands("1", "2"), stands("1 1", "2 2"), stands("1 2", "2 1")), (8, 8, 6));
+}
+
+#[test]
+fn the_initial_value_can_be_set() {
+    let read = "0 :invoke :read nil\n0 :ok :read 5";
+    let stands = |model, init| judged(read, model, init).map(|found| found.standing);
+    assert_eq!(stands("register", None), Ok(Status::Violated));
+    assert_eq!(stands("register", Some("5")), Ok(Status::Holds));
+    let release = "0 :invoke :release\n0 :ok :release";
+    let stands = |init| judged(release, "mutex", init).map(|found| found.standing);
+    assert_eq!(stands(None), Ok(Status::Violated));
+    assert_eq!(stands(Some("held")), Ok(Status::Holds));
+    let get = r#"{"process":0,"type":"invoke","f":"get"} {"process":0,"type":"ok","f":"get","value":"a\u00e9"}"#;
+    let stands = |init| judged(get, "kv", init).map(|found| found.standing);
+    assert_eq!(stands(Some("\"aé\"")), Ok(Status::Holds));
+    let txn = "{:process 0 :type :invoke :f :txn :value [[:r :y nil]]}
+               {:process 0 :type :ok :f :txn :value [[:r :y 2]]}";
+    let stands = |init| judged(txn, "multi-register", init).map(|found| found.standing);
+    assert_eq!(stands(Some("{x 1, y 2}")), Ok(Status::Holds));
+    assert_eq!(stands(Some("{\"y\": 3}")), Ok(Status::Violated));
+}
+
+#[test]
+fn a_read_of_nothing_says_nothing_where_there_is_a_value_from_the_start() {
+    let nothing = "0 :invoke :write 1\n0 :ok :write 1\n1 :invoke :read nil\n1 :ok :read nil";
+    let stands = |init| judged(nothing, "register", init).map(|found| found.standing);
+    assert_eq!([stands(None), stands(Some("0"))], [Ok(Status::Violated), Ok(Status::Holds)]);
+    let txn = "0 :invoke :txn [[:w x 1]]\n0 :ok :txn [[:w x 1]]
+               1 :invoke :txn [[:r x nil]]\n1 :ok :txn [[:r x nil]]";
+    let stands = |init| judged(txn, "multi-register", init).map(|found| found.standing);
+    assert_eq!([stands(None), stands(Some("{x 5}"))], [Ok(Status::Violated), Ok(Status::Holds)]);
+}
+
+#[test]
+fn a_read_of_a_write_that_failed_is_explained() {
+    let found = judged(
+        "0 :invoke :write 1\n0 :ok :write 1\n1 :invoke :write 638\n1 :fail :write 638
+         0 :invoke :read nil\n0 :ok :read 638",
+        "register",
+        None,
+    );
+    let notes = found.unwrap().notes;
+    assert!(
+        notes[0]
+            .starts_with("process 0: read 638 (line 5) returned the value of process 1: write 638")
+    );
+}
+
+#[test]
+fn times_that_go_back_are_told() {
+    let at = |time: u32, kind: &str| {
+        format!("{{:process 0, :type :{kind}, :f :write, :value 1, :time {time}000}}")
+    };
+    let notes = |times: [u32; 2]| {
+        let text = at(times[0], "invoke") + &at(times[1], "ok");
+        judged(&text, "register", None).unwrap().notes
+    };
+    assert_eq!(notes([3, 5]), [""; 0]);
+    let said = "1 line has an earlier time than a preceding line, by up to 0.002 s; the check \
+                used the order of the lines";
+    assert_eq!(notes([5_000, 3_000]), [said]);
+}
+
+#[test]
+fn errors_name_the_line_and_what_was_expected() {
+    let error = |text: &str, model: &str| judged(text, model, None).unwrap_err();
+    assert_eq!(
+        error("0 :ok :read 1", "register"),
+        "line 1, column 1: process 0 completes read without having invoked it"
+    );
+    assert_eq!(
+        error("0 :invoke :write 1\n0 :invoke :read nil", "register"),
+        "line 2, column 1: process 0 invokes read while its write from line 1 is still pending"
+    );
+    assert_eq!(
+        error("0 :invoke :write 1\n0 :ok :read nil", "register"),
+        "line 2, column 1: process 0 completes read, but it invoked write on line 1"
+    );
+    assert_eq!(
+        error("\n0 :invoke :cas [1 2]", "register"),
+        "line 2, column 1: unknown operation \"cas\"; this model supports read, write"
+    );
+    assert_eq!(
+        error("0 :invoke :cas 3", "cas-register"),
+        "line 1, column 1: a cas needs the value [old new], found 3"
+    );
+    assert_eq!(
+        error("0 :invoke :write {:a 1}", "register"),
+        "line 1, column 1: expected a number, a string, a keyword or nil, found {:a 1}"
+    );
+    assert_eq!(
+        error("{:process 0, :type :invoke\n :f :read", "register"),
+        "line 2, column 10: expected '}', found the end of the input"
+    );
+    assert_eq!(
+        error("{\"process\": 0,\n \"type\" \"ok\"}", "register"),
+        "line 2, column 9: expected ':' after \"type\""
+    );
+    assert_eq!(
+        error("{:process 0, :f :read}", "register"),
+        "line 1, column 1: \"type\" is missing"
+    );
+    assert_eq!(
+        error("dear diary", "register"),
+        "line 1, column 1: expected operation maps, JSON, CSV with the header \
+         process,type,f,key,value, or lines such as \"0 :invoke :read nil\""
+    );
+    assert_eq!(
+        error("0 :invoke :write \"a", "register"),
+        "line 1, column 20: expected '\"', found the end of the input"
+    );
+    assert_eq!(
+        error("4294967296 :invoke :read nil", "register"),
+        "line 1, column 1: the process is not a number below 2^32: 4294967296"
+    );
+    assert_eq!(
+        error(
+            "{\"process\": 0, \"type\": \"ok\", \"f\": \"read\", \"value\": 1, \"value\": 2}",
+            "register"
+        ),
+        "line 1, column 1: \"value\" is given twice"
+    );
+    assert!(error("", "queue").starts_with("unknown model \"queue\""));
+}
+
+#[test]
+fn deep_nesting_is_an_error_and_not_a_crash() {
+    for open in ["[", "{", "(", "#{", "#a ", "#_ ", "{:a ", "{\"a\":", "[{\"a\":["] {
+        for format in [Format::Auto, Format::JepsenEdn, Format::JepsenLog, Format::Json] {
+            assert!(parse(&open.repeat(100_000), format).is_err(), "{open} {format:?}");
+        }
+        assert!(
+            parse(&("0 :ok :read ".to_string() + &open.repeat(100_000)), Format::Auto).is_err()
+        );
+    }
+}
+
+proptest! {
+    /// Pieces of the formats in any order, and any text at all, are judged or refused.
+    #[test]
+    fn no_text_brings_the_reader_down(
+        pieces in prop::collection::vec(prop_oneof![
+            Just("{:process 0, :type :invoke, :f :read, :value nil}".to_string()),
+            Just("{:process 0, :type :ok, :f :read, :value [1 2]}".to_string()),
+            Just("{\"process\":1,\"type\":\"invoke\",\"f\":\"cas\",\"value\":[1,[2]]}".to_string()),
+            Just("1 :invoke :txn [[:r x 1] [:w y]]\n".to_string()),
+            Just("2 :invoke :txn [[:r x nil] [:append x 1]]\n".to_string()),
+            Just("2 :ok :txn [[:r x [1]] [:append x 1]]\n".to_string()),
+            Just("3 :invoke :txn [[:w x 1 7] [:r x 1]]\n3 :ok :txn [[:w x 1 7] [:r x 1]]\n".to_string()),
+            Just("1 :info :txn".to_string()),
+            "[\\[\\]{}()\"#\\\\:;, \n]{1,3}",
+            ".{0,4}",
+        ], 0..8),
+    ) {
+        let text = pieces.concat();
+        for (model, _) in ModelName::ALL {
+            for format in [Format::Auto, Format::JepsenEdn, Format::JepsenLog, Format::Json] {
+                if let Ok(events) = parse(&text, format) {
+                    let question = CheckOptions::new(model.parse().unwrap());
+                    let judging = start_check(&events, &CheckOptions { init: Some(&text), ..question });
+                    if let Ok(mut judging) = judging.or_else(|_| start_check(&events, &question)) {
+                        prop_assert_eq!(judging.advance(100_000), Progress::Done);
+                        judging.report();
+                    }
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,62 @@
+//! The chart of the probability that a run is still undecided, with exact and measured values.
+
+use super::explanation::draw_words;
+use super::{Picture, heading};
+use crate::bivalence::probability::{CurveUnit, UndecidedCurves};
+use crate::bivalence::target::BivalenceTarget;
+use crate::bivalence::text;
+use check::analysis::measure::wilson_interval;
+use scene::chart::{Axis, LineChart, Sample, Series, SeriesStyle};
+use scene::{Rect, Scene, Shape, Token};
+
+/// Draws it.
+pub(super) fn draw(picture: &Picture<'_>, scene: &mut Scene, area: Rect) {
+    let Some(odds) = picture.odds else {
+        heading(scene, area, "HOW LIKELY A RUN IS UNDECIDED");
+        let lines = if picture.has_rounds {
+            ["Being worked out.", ""]
+        } else {
+            ["By this rule a run has no rounds:", "there is nothing to count."]
+        };
+        return draw_words(scene, area, lines.map(str::to_owned));
+    };
+    let (chart, _) = area.split_top(area.h - 42.0);
+    let last = odds.adversary.len() - 1;
+    let title = match odds.after {
+        CurveUnit::Rounds => "Undecided after so many rounds, %",
+        CurveUnit::Settled => "Undecided after so many deliveries, %",
+    };
+    let x = Axis::linear("", (0.0, last as f64), 8);
+    let y = Axis::linear(title, (0.0, 100.0), 4);
+    let series = [
+        exact("chance", (SeriesStyle::Expected, Token::Ink), &odds.chance),
+        measured(odds),
+        exact("adversary", (SeriesStyle::Curve, Token::Red), &odds.adversary),
+    ];
+    LineChart { x: &x, y: &y, note: "", series: &series, rules: &[] }
+        .draw_beside_a_table(scene, chart.inset(14.0, 6.0));
+    draw_words(scene, area, text::odds(odds));
+}
+
+fn exact(name: &str, (trace, token): (SeriesStyle, Token), shares: &[f64]) -> Series {
+    let shares = shares.iter().enumerate();
+    let samples = shares.map(|(at, share)| Sample::at(at as f64, 100.0 * share)).collect();
+    Series { name: name.to_owned(), trace, shape: Shape::Diamond, token, samples }
+}
+
+/// If chance picks, as measured.
+fn measured(odds: &UndecidedCurves) -> Series {
+    let runs = odds.runs().max(1);
+    let sample = |at: usize| {
+        let count = odds.undecided(at);
+        let (low, high) = wilson_interval(count, runs);
+        Sample {
+            band: Some((100.0 * low, 100.0 * high)),
+            label: odds.row(at).join(", "),
+            target: BivalenceTarget::Odds(at).into(),
+            ..Sample::at(at as f64, 100.0 * count as f64 / runs as f64)
+        }
+    };
+    let samples = (0..odds.adversary.len()).map(sample).collect();
+    Series { name: "measured".to_owned(), ..Series::points(samples) }
+}

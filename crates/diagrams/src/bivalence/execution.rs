@@ -1,0 +1,230 @@
+//! Executes a run on the real state machines.
+//!
+//! The state graph merges equivalent configurations and renumbers rounds. The process states and
+//! messages that the user sees therefore come from this execution.
+
+use super::fault_model::{FaultModel, FaultModelView, ProcessState};
+use super::game::{Delivery, PROCESSES, suspected};
+use super::protocol::{Disk, Msg, Protocol, ProtocolView};
+use explore::{Disposition, View};
+use machine::{Effect, Effects, Event, Machine, NodeId};
+use protocols::consensus::{Consensus, Note, bit_symbol};
+use std::hash::{Hash, Hasher};
+
+/// The state of a process, formatted for display.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct ProcessSummary {
+    /// The current phase, such as `round 3, report`.
+    pub phase: String,
+    /// The last message sent, such as `R(3, 1)`.
+    pub sent: String,
+    /// The current value, such as `x = 1`.
+    pub value: String,
+    /// The decided value, if any.
+    pub decided: Option<u8>,
+    /// True if the process has crashed.
+    pub dead: bool,
+}
+
+/// A message that has been sent but not yet delivered.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct PendingMessage {
+    /// The message's number in the order of sending, from 0.
+    pub id: u32,
+    /// The sender.
+    pub from: NodeId,
+    /// The receiver.
+    pub to: NodeId,
+    /// The message as text.
+    pub says: String,
+    /// The step at which the message was sent.
+    pub since: u32,
+    /// True if the receiver would process the message now rather than in a later phase.
+    pub now: bool,
+}
+
+/// The states of all processes and the messages in flight, at one step of a run.
+#[derive(Clone)]
+pub struct Execution {
+    machine: FaultModel<Protocol>,
+    view: FaultModelView<ProtocolView>,
+    states: Vec<ProcessState<Protocol>>,
+    sent: Vec<Option<Msg>>,
+    /// The messages in flight, as sender, receiver, message and `(since, id)`. See
+    /// [`PendingMessage::since`] and [`PendingMessage::id`].
+    letters: Vec<(NodeId, NodeId, Msg, (u32, u32))>,
+    count: u32,
+    notes: Vec<(NodeId, Note)>,
+}
+
+impl Execution {
+    /// All of them, as they begin.
+    pub fn start(
+        machine: FaultModel<Protocol>,
+        view: FaultModelView<ProtocolView>,
+        nodes: usize,
+    ) -> Self {
+        let mut run = Self {
+            view,
+            states: Vec::new(),
+            sent: vec![None; nodes],
+            letters: Vec::new(),
+            count: 0,
+            notes: Vec::new(),
+            machine,
+        };
+        for node in (0..nodes as u8).map(NodeId) {
+            let mut out = Effects::default();
+            let state = run.machine.boot(node, Disk::default(), &mut out);
+            run.states.push(state);
+            run.follow(node, out, (0, 0));
+        }
+        run
+    }
+
+    /// The message of a delivery. If the graph counts rounds in another way, it is the one that would
+    /// be read now.
+    pub fn find(&self, what: &Delivery, shift: u32) -> Option<usize> {
+        let own = |(from, to): (&NodeId, &NodeId)| (*from, *to) == (what.from, what.to);
+        let said = self.letters.iter().position(|(from, to, msg, _)| {
+            let mut shifted = msg.clone();
+            if shift > 0 {
+                self.view.shift(&mut shifted, shift);
+            }
+            own((from, to)) && self.view.describe_message(&shifted) == what.says
+        });
+        let is_read = |to: &NodeId, from, msg: &Msg| {
+            self.view.disposition(*to, &self.states[to.index()], from, msg) == Disposition::Now
+        };
+        said.filter(|at| {
+            let (from, to, msg, _) = &self.letters[*at];
+            is_read(to, *from, msg)
+        })
+        .or_else(|| {
+            self.letters
+                .iter()
+                .position(|(from, to, msg, _)| own((from, to)) && is_read(to, *from, msg))
+        })
+    }
+
+    /// Its detector makes a process give up whom it waits for.
+    fn suspect(&mut self, me: NodeId, step: u32) {
+        let alive = self.states[me.index()].as_ref();
+        let commands = alive.map(|alive| self.machine.inner.suspicion(&alive.state));
+        for code in commands.into_iter().flatten() {
+            let mut out = Effects::default();
+            self.machine.step(me, &mut self.states[me.index()], Event::Command(code), &mut out);
+            self.follow(me, out, (0, step));
+        }
+    }
+
+    /// Does what a process asked for, and lets all that came too late arrive: it changes nothing.
+    fn follow(&mut self, me: NodeId, mut out: Effects<FaultModel<Protocol>>, at: (u32, u32)) {
+        let (outcome, step) = at;
+        let mut effects: Vec<_> = out.drain().collect();
+        while !effects.is_empty() {
+            for effect in std::mem::take(&mut effects) {
+                match effect {
+                    Effect::Send { to, msg } => {
+                        self.sent[me.index()] = Some(msg.clone());
+                        self.letters.push((me, to, msg, (step, self.count)));
+                        self.count += 1;
+                    }
+                    Effect::Choose { .. } => {
+                        let mut out = Effects::default();
+                        let state = &mut self.states[me.index()];
+                        self.machine.step(me, state, Event::Chosen(outcome), &mut out);
+                        effects.extend(out.drain());
+                    }
+                    Effect::Note(note) => self.notes.push((me, note)),
+                    Effect::SetTimer(..) | Effect::CancelTimer(_) => {}
+                }
+            }
+        }
+        let (view, states) = (&self.view, &self.states);
+        self.letters.retain(|(from, to, msg, _)| {
+            let state = states.get(to.index());
+            state.is_none_or(|state| view.disposition(*to, state, *from, msg) != Disposition::Never)
+        });
+    }
+
+    /// Delivers a message, the rounds of which are shifted by so many, at a step.
+    pub fn deliver(&mut self, what: &Delivery, shift: u32, step: u32) {
+        if what.is_clock() {
+            let state = &mut self.states[what.to.index()];
+            let mut out = Effects::default();
+            return self.machine.step(what.to, state, Event::Timeout(()), &mut out);
+        }
+        self.notes.clear();
+        if suspected(what.from).is_some() {
+            return self.suspect(what.to, step);
+        }
+        let Some(at) = self.find(what, shift) else { return };
+        let (from, to, msg, _) = self.letters.remove(at);
+        let mut out = Effects::default();
+        let state = &mut self.states[to.index()];
+        self.machine.step(to, state, Event::Message { from, msg }, &mut out);
+        self.follow(to, out, (what.outcome, step));
+    }
+
+    /// How the processes stand.
+    pub fn faces(&self) -> Vec<ProcessSummary> {
+        let face = |(alive, sent): (&ProcessState<Protocol>, &Option<Msg>)| {
+            let Some(alive) = alive else {
+                return ProcessSummary { dead: true, ..ProcessSummary::default() };
+            };
+            let (mut phase, value) = alive.state.show();
+            if alive.patient {
+                phase.push_str(alive.state.settled());
+            }
+            let sent = sent
+                .as_ref()
+                .map_or_else(String::new, |msg| said(&self.view.describe_message(msg)));
+            ProcessSummary {
+                phase,
+                sent,
+                value,
+                decided: Protocol::decision(&alive.state),
+                dead: false,
+            }
+        };
+        self.states.iter().zip(&self.sent).take(usize::from(PROCESSES)).map(face).collect()
+    }
+
+    /// The messages that are still of use, oldest first.
+    pub fn letters(&self) -> Vec<PendingMessage> {
+        let letter =
+            |(from, to, msg, (since, id)): &(NodeId, NodeId, Msg, (u32, u32))| PendingMessage {
+                id: *id,
+                from: *from,
+                to: *to,
+                says: said(&self.view.describe_message(msg)),
+                since: *since,
+                now: self.view.disposition(*to, &self.states[to.index()], *from, msg)
+                    == Disposition::Now,
+            };
+        self.letters.iter().map(letter).collect()
+    }
+
+    /// What the processes said of themselves in the last step.
+    pub fn notes(&self) -> &[(NodeId, Note)] {
+        &self.notes
+    }
+
+    /// A hash of all states, and of the messages on their way.
+    pub fn hash(&self) -> u64 {
+        let mut hasher = machine::StableHasher::default();
+        self.states.hash(&mut hasher);
+        // In which order they stand here, no process could tell.
+        let mut letters: Vec<_> =
+            self.letters.iter().map(|it| (it.0, it.1, &it.2, it.3.0)).collect();
+        machine::sort(&mut letters);
+        letters.hash(&mut hasher);
+        hasher.finish()
+    }
+}
+
+/// A message as it is printed: nothing proposed is a bottom.
+fn said(text: &str) -> String {
+    text.replace("none", &bit_symbol(None).to_string())
+}

@@ -1,0 +1,151 @@
+//! Wraps a state machine so that one process can crash before its first step, and so that processes
+//! can have clocks that eventually become reliable.
+
+use explore::{Disposition, View};
+use machine::{Effect, Effects, Event, Machine, NodeId, Time};
+
+/// A state machine with an optional initial crash and optional clocks. The `dead` process never
+/// takes a step.
+#[derive(Clone)]
+pub struct FaultModel<M> {
+    /// The state machine that the other processes run.
+    pub inner: M,
+    /// The state machine that a process runs once its clock is reliable, or `None` without clocks.
+    /// It can wait for every correct process, because a missed deadline then proves a crash.
+    ///
+    /// Until then, the adversary can make a timeout expire arbitrarily early, which is the same as
+    /// not waiting (Dwork, Lynch and Stockmeyer 1988: messages are timely after the global
+    /// stabilization time).
+    pub patient: Option<M>,
+    /// The process that has crashed, if any.
+    pub dead: Option<NodeId>,
+}
+
+/// The state of a process that has not crashed.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct RunningProcess<S> {
+    /// True once the process's clock is reliable.
+    pub patient: bool,
+    /// The state of the wrapped machine.
+    pub state: S,
+}
+
+impl<M: Machine> FaultModel<M> {
+    /// Hands on what the inner machine asks for; it has no timers of its own.
+    fn hand_on(from: &mut Effects<M>, to: &mut Effects<Self>) {
+        for effect in from.drain() {
+            match effect {
+                Effect::Send { to: whom, msg } => to.send(whom, msg),
+                Effect::Choose { of } => to.choose(of),
+                Effect::Note(note) => to.note(note),
+                Effect::SetTimer(..) | Effect::CancelTimer(_) => {}
+            }
+        }
+    }
+}
+
+impl<M: Machine> Machine for FaultModel<M> {
+    /// `None` for the crashed process.
+    type State = Option<RunningProcess<M::State>>;
+    type Disk = M::Disk;
+    type Msg = M::Msg;
+    /// The only timer. It expires when the clock becomes reliable.
+    type Timer = ();
+    type Note = M::Note;
+
+    fn boot(&self, me: NodeId, disk: M::Disk, out: &mut Effects<Self>) -> Self::State {
+        if self.dead == Some(me) {
+            return None;
+        }
+        if self.patient.is_some() {
+            out.set_timer((), Time::ZERO..=Time::MAX);
+        }
+        let mut effects = Effects::default();
+        let state = self.inner.boot(me, disk, &mut effects);
+        Self::hand_on(&mut effects, out);
+        Some(RunningProcess { patient: false, state })
+    }
+
+    fn step(
+        &self,
+        me: NodeId,
+        state: &mut Self::State,
+        event: Event<Self>,
+        out: &mut Effects<Self>,
+    ) {
+        let Some(alive) = state else { return };
+        let event = match event {
+            Event::Timeout(()) => {
+                alive.patient = true;
+                return;
+            }
+            Event::Message { from, msg } => Event::Message { from, msg },
+            Event::Command(code) => Event::Command(code),
+            Event::Chosen(choice) => Event::Chosen(choice),
+        };
+        let mut effects = Effects::default();
+        let machine = self.patient.as_ref().filter(|_| alive.patient).unwrap_or(&self.inner);
+        machine.step(me, &mut alive.state, event, &mut effects);
+        Self::hand_on(&mut effects, out);
+    }
+
+    fn crash(&self, state: Self::State) -> M::Disk {
+        state.map(|alive| self.inner.crash(alive.state)).unwrap_or_default()
+    }
+}
+
+/// The wrapped machine's view for the model checker. The crashed process receives nothing and
+/// decides nothing.
+#[derive(Clone)]
+pub struct FaultModelView<V>(pub V);
+
+impl<M: Machine, V: View<M>> View<FaultModel<M>> for FaultModelView<V> {
+    fn steps_read_inputs(&self) -> bool {
+        self.0.steps_read_inputs()
+    }
+
+    fn disposition(
+        &self,
+        me: NodeId,
+        state: &ProcessState<M>,
+        from: NodeId,
+        msg: &M::Msg,
+    ) -> Disposition {
+        state
+            .as_ref()
+            .map_or(Disposition::Never, |alive| self.0.disposition(me, &alive.state, from, msg))
+    }
+
+    fn round(&self, state: &ProcessState<M>) -> Option<u32> {
+        self.0.round(&state.as_ref()?.state)
+    }
+
+    fn period(&self) -> u32 {
+        self.0.period()
+    }
+
+    fn canonical(&self, state: &mut ProcessState<M>, rounds: u32) {
+        if let Some(alive) = state {
+            self.0.canonical(&mut alive.state, rounds);
+        }
+    }
+
+    fn shift(&self, msg: &mut M::Msg, rounds: u32) {
+        self.0.shift(msg, rounds);
+    }
+
+    fn decided(&self, me: NodeId, state: &ProcessState<M>) -> Option<u8> {
+        self.0.decided(me, &state.as_ref()?.state)
+    }
+
+    fn may_end(&self, me: NodeId, state: &ProcessState<M>) -> bool {
+        state.as_ref().is_none_or(|alive| self.0.may_end(me, &alive.state))
+    }
+
+    fn describe_message(&self, msg: &M::Msg) -> String {
+        self.0.describe_message(msg)
+    }
+}
+
+/// The state of a process, or `None` if it has crashed.
+pub type ProcessState<M> = Option<RunningProcess<<M as Machine>::State>>;

@@ -1,0 +1,275 @@
+//! The phrases for deliveries, valencies and explanations. The event log, the drawing and the
+//! tables share them, so that they use the same terms.
+
+use super::game::{event, name, suspected};
+use super::params::Player;
+use super::play::{Chooser, Run, UserChoice};
+use super::probability::{CurveUnit, UndecidedCurves};
+use super::snapshot::{Branch, ConfigStatus, DelayExplanation, Endpoints};
+use super::state_graph::StateGraph;
+use explore::valency::Valency;
+use protocols::consensus::Note;
+use scene::number;
+
+/// `1 1 0`.
+#[must_use]
+pub fn inputs(start: u32) -> String {
+    let digit = |at: u32| if start >> (2 - at) & 1 == 1 { "1" } else { "0" };
+    (0..3).map(digit).collect::<Vec<_>>().join(" ")
+}
+
+/// `9 deliveries`.
+#[must_use]
+pub fn deliveries(count: u32) -> String {
+    if count == 1 { "1 delivery".to_owned() } else { format!("{count} deliveries") }
+}
+
+/// What can be decided, in a few words.
+#[must_use]
+pub fn reach(valency: Valency) -> &'static str {
+    match valency {
+        Valency::Bivalent => "0 or 1 possible",
+        Valency::Zero => "only 0 possible",
+        Valency::One => "only 1 possible",
+        Valency::Undecidable => "no decision possible",
+        Valency::Unknown => "not known",
+    }
+}
+
+/// The same in two.
+#[must_use]
+pub fn short(valency: Valency) -> &'static str {
+    match valency {
+        Valency::Bivalent => "both",
+        Valency::Zero => "only 0",
+        Valency::One => "only 1",
+        Valency::Undecidable => "none",
+        Valency::Unknown => "unknown",
+    }
+}
+
+/// How a configuration stands.
+#[must_use]
+pub fn stand(stand: ConfigStatus) -> String {
+    match stand.decided {
+        0 => reach(stand.valency).to_owned(),
+        3 => "two decided differently".to_owned(),
+        decided => format!("{} is decided, {}", decided >> 1, reach(stand.valency)),
+    }
+}
+
+/// What a pending delivery would do.
+#[must_use]
+pub fn effect(branch: &Branch) -> String {
+    if branch.tossed && branch.stand.valency == Valency::Bivalent {
+        return "a coin is tossed; what stays possible depends on it".to_owned();
+    }
+    let coin = if branch.tossed { "a coin is tossed, and " } else { "" };
+    let does = match (branch.stand.decided, branch.stand.valency) {
+        (3, _) => "two have decided differently",
+        (1, _) => "0 is decided",
+        (2, _) => "1 is decided",
+        (_, Valency::Bivalent) => "both decisions stay possible",
+        (_, Valency::Zero) => "only 0 stays possible",
+        (_, Valency::One) => "only 1 stays possible",
+        (_, Valency::Undecidable) => "no decision stays possible",
+        (_, Valency::Unknown) => "not known",
+    };
+    [coin, does].concat()
+}
+
+/// A pending event where a sentence needs a noun: `p2 → p1`, `p2's suspicion`.
+#[must_use]
+pub fn noun((to, from): Endpoints) -> String {
+    match suspected(from) {
+        Some(_) => format!("{}'s suspicion", name(to)),
+        None => event(to, from),
+    }
+}
+
+/// Two lines on why an event has to wait, or what it does.
+#[must_use]
+pub fn why(why: &DelayExplanation, now: ConfigStatus) -> [String; 2] {
+    let name = event(why.pair.0, why.pair.1);
+    let made = if suspected(why.pair.1).is_some() { "Made" } else { "Delivered" };
+    let only = short(why.now.valency);
+    match (now.valency, why.now.valency) {
+        _ if why.now.decided != 0 && why.way.is_empty() => {
+            [format!("{made} now, {name} decides {}.", why.now.decided >> 1), String::new()]
+        }
+        (Valency::Bivalent, Valency::Bivalent) => {
+            [format!("{made} now, both decisions stay possible:"), "it need not wait.".to_owned()]
+        }
+        (Valency::Bivalent, _) if why.way.is_empty() => {
+            [format!("{made} now, it leaves {only} possible."), String::new()]
+        }
+        (Valency::Bivalent, _) => {
+            let first: Vec<String> =
+                why.way.iter().map(|((to, from), _)| event(*to, *from)).collect();
+            let first = if why.late { &first[..] } else { &first[..first.len() - 1] };
+            let first = match first {
+                [] => "Another message".to_owned(),
+                [one] => one.clone(),
+                [one, rest @ ..] => format!("{one} and {} more", rest.len()),
+            };
+            [format!("{made} now, {only} can be decided."), format!("{first} first, and both can.")]
+        }
+        (valency, _) => [
+            format!("The future is settled: {}.", reach(valency)),
+            "Only a coin not yet tossed could have changed it.".to_owned(),
+        ],
+    }
+}
+
+/// Two lines on the chain of inputs.
+#[must_use]
+pub fn chain(order: &[u32], valencies: &[Valency], turning: Option<usize>) -> [String; 2] {
+    let bivalent = valencies.iter().filter(|valency| **valency == Valency::Bivalent).count();
+    let Some(at) = turning else {
+        return [
+            "All inputs lead to the same:".to_owned(),
+            "what is decided does not depend on them.".to_owned(),
+        ];
+    };
+    let (a, b) = (order[at], order[at + 1]);
+    let process = 3 - (a ^ b).trailing_zeros();
+    let first = format!("{} and {} differ in p{process} alone.", inputs(a), inputs(b));
+    let second = match bivalent {
+        0 => format!("If p{process} crashes, nobody can tell them apart."),
+        1 => "1 start is bivalent.".to_owned(),
+        many => format!("{many} of 8 starts are bivalent."),
+    };
+    [first, second]
+}
+
+/// Two lines on how likely runs are undecided.
+#[must_use]
+pub fn odds(odds: &UndecidedCurves) -> [String; 2] {
+    let last = odds.adversary.len() - 1;
+    match (odds.after, odds.at_most()) {
+        (CurveUnit::Settled, Some((most, measured))) => [
+            format!("Whoever picks, one decides within {}.", deliveries(most as u32)),
+            format!("Of {} runs the longest took {measured}.", odds.runs()),
+        ],
+        _ => {
+            let (half, end) = (odds.adversary[last / 2], odds.adversary[last]);
+            let first = format!(
+                "By chance, {} are undecided after {last} rounds.",
+                percent(odds.chance[last])
+            );
+            let second = match percent(end) {
+                _ if end >= 1.0 => "With an adversary all are.".to_owned(),
+                kept if end >= half => {
+                    format!("With an adversary {kept}, as many as after {} rounds.", last / 2)
+                }
+                kept => format!("With an adversary {kept}, and ever fewer."),
+            };
+            [first, second]
+        }
+    }
+}
+
+/// What a message says, from its notation: `P(2, 1)` is a proposal of 1. Rounds are left out: where configurations
+/// come again, they are counted anew.
+#[must_use]
+pub fn spoken(says: &str) -> String {
+    let parts = says.strip_suffix(')').and_then(|rest| rest.split_once('('));
+    let Some((kind, rest)) = parts else { return says.to_owned() };
+    let (round, value) = rest.split_once(',').map_or((rest, ""), |(a, b)| (a, b.trim()));
+    match (kind, value) {
+        ("R", _) => format!("its value is {value}"),
+        ("P", "\u{22a5}") => "it proposes nothing".to_owned(),
+        ("P", _) => format!("it proposes {value}"),
+        ("E", _) => {
+            let value = value.split_once('@').map_or(value, |(value, _)| value);
+            format!("it would take {value}")
+        }
+        ("ack", _) => "it accepts the proposal".to_owned(),
+        ("nack", _) => "it refuses the proposal".to_owned(),
+        ("D", _) => format!("{round} is decided"),
+        _ => says.to_owned(),
+    }
+}
+
+/// What a mark of the pictures means.
+#[must_use]
+pub fn meaning(sign: &str) -> &'static str {
+    match sign {
+        "both" => "Some schedules from here decide 0, others 1: the configuration is bivalent.",
+        "zero" => "Whatever arrives next, only 0 can be decided from here.",
+        "one" => "Whatever arrives next, only 1 can be decided from here.",
+        "decided" => "Somebody has decided here.",
+        "split" => "One process has decided 0 here, and another 1.",
+        _ => "No schedule from here leads to a decision.",
+    }
+}
+
+/// What a reason among the views is about.
+#[must_use]
+pub fn reason(lens: &str) -> &'static str {
+    match lens {
+        "diamond" => {
+            "Two deliveries to different processes can change places: the result is the same."
+        }
+        "inputs" => "Which inputs leave the outcome open to the order of messages. (Lemma 2)",
+        "odds" => "How likely a run is still undecided, in random order and against an adversary.",
+        _ => "Why a message may have to wait, and what goes first. (Lemma 3)",
+    }
+}
+
+/// `5.2 %`.
+#[must_use]
+pub fn percent(share: f64) -> String {
+    [&number::decimal(share * 100.0, 1), "\u{202f}%"].concat()
+}
+
+/// What the reader chose.
+#[must_use]
+pub fn choice(choice: UserChoice) -> String {
+    match choice {
+        UserChoice::Deliver(to, from) => match suspected(from) {
+            Some(whom) => format!("let {} suspect {}", name(to), name(whom)),
+            None => format!("deliver {}", event(to, from)),
+        },
+        UserChoice::Play(Player::Adversary) => "let the adversary play".to_owned(),
+        UserChoice::Play(Player::Chance) => "let chance play".to_owned(),
+        UserChoice::Play(Player::Hand) => "choose each delivery yourself".to_owned(),
+        UserChoice::Decide(value) => format!("take the shortest way to {value}"),
+    }
+}
+
+/// A delivery of a run, and what came of it.
+#[must_use]
+pub fn turn(map: &StateGraph, run: &Run, step: u32) -> String {
+    let turn = &run.turns[step as usize];
+    let live = &run.lives[step as usize + 1];
+    let who = match turn.by {
+        Chooser::Hand | Chooser::Shortcut => "by hand",
+        Chooser::Adversary => "the adversary",
+        Chooser::Chance => "chance",
+    };
+    let mut line = format!("{who}, delivery {}: {}", step + 1, event(turn.what.to, turn.what.from));
+    if suspected(turn.what.from).is_some() {
+        line.push_str("; ");
+        line.push_str(&turn.what.says);
+    }
+    for (node, note) in live.notes() {
+        let said = match note {
+            Note::Decided(value) => format!("{} decides {value}", name(*node)),
+            Note::Flipped(value) if map.tosses() => {
+                format!("the coin of {} shows {value}", name(*node))
+            }
+            _ => continue,
+        };
+        line.push_str("; ");
+        line.push_str(&said);
+    }
+    if turn.settled {
+        line.push_str("; from here ");
+        line.push_str(&map.game().oracle_name());
+        line.push_str(" can be trusted");
+    }
+    line.push_str("; ");
+    line.push_str(&stand(map.stand(turn.to)));
+    line
+}

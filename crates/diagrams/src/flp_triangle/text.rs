@@ -1,0 +1,19 @@
+//! The terms and the time format that the event log and the tooltips use for a run.
+
+use super::claim::Witness;
+use super::params::Params;
+use super::protocol::Protocol;
+use super::run::Run;
+use crate::kit::agreement::{DECIDES, Narrator};
+use machine::Time;
+use scene::number;
+
+/// The run, to be told.
+pub fn story<'a>(params: &Params, run: &'a Run) -> Narrator<'a, Protocol> {
+    Narrator { run, step: Witness::of(params).step(), decides: DECIDES, valued: true, says: ms }
+}
+
+/// A moment in milliseconds.
+pub fn ms(at: Time) -> String {
+    format!("{} ms", number::decimal(at.as_us() as f64 / 1_000.0, 1))
+}

@@ -1,0 +1,231 @@
+//! The text of a consensus run: its event log, the descriptions of the objects that a reader can
+//! point at, and the relations between those objects.
+
+use super::record::{EventKind, RecordedEvent};
+use super::{ConsensusRun, ObservableConsensus, Record};
+use crate::kit::target::AgreementTarget;
+use figure::diagram::{self, message_jumps};
+use figure::{LogLine, RunTarget};
+use machine::{NodeId, NodeSet, Time};
+use protocols::consensus::{Bit, Note};
+use scene::Target;
+
+/// The default verb forms for [`Narrator::decides`].
+pub const DECIDES: [&str; 2] = ["decides", "decided"];
+
+/// A consensus run together with the terms that are used to describe it.
+pub struct Narrator<'a, P: ObservableConsensus> {
+    /// The run, at its playhead.
+    pub run: &'a ConsensusRun<P>,
+    /// The protocol's word for a round, such as "view" or "ballot".
+    pub step: &'static str,
+    /// The verb for deciding, in the present and the past tense.
+    pub decides: [&'static str; 2],
+    /// True if descriptions of a decision include the decided value.
+    pub valued: bool,
+    /// The function that formats a time or a duration, for example as `20 ms`.
+    pub says: fn(Time) -> String,
+}
+
+impl<P: ObservableConsensus> Clone for Narrator<'_, P> {
+    fn clone(&self) -> Self {
+        *self
+    }
+}
+
+impl<P: ObservableConsensus> Copy for Narrator<'_, P> {}
+
+/// A message that is in flight, delivered or lost.
+pub struct MessageView<'a, P: ObservableConsensus> {
+    /// The message id.
+    pub id: u32,
+    /// The sender and the receiver.
+    pub ends: (NodeId, NodeId),
+    /// The send time.
+    pub sent: Time,
+    /// The time of arrival or loss, which may be in the future.
+    pub until: Time,
+    fate: &'static str,
+    /// The content.
+    pub msg: &'a P::Msg,
+}
+
+impl<'a, P: ObservableConsensus> Narrator<'a, P> {
+    /// Returns the record of the run.
+    pub fn record(self) -> &'a Record {
+        &self.run.record().record
+    }
+
+    /// Describes an event at `node`.
+    pub fn describe_event(self, node: NodeId, what: &EventKind) -> String {
+        match what {
+            EventKind::Noted(Note::Began(number)) => {
+                format!("{node} begins {} {number}", self.step)
+            }
+            EventKind::Noted(Note::Flipped(value)) => format!("{node} {} {value}", P::COIN),
+            EventKind::Noted(Note::Decided(value)) => {
+                format!("{node} {}{}", self.decides[0], self.value(*value))
+            }
+            EventKind::Noted(note) => format!("{node} {note}"),
+            EventKind::Crashed => format!("{node} crashes"),
+            EventKind::Restarted => format!("{node} restarts"),
+        }
+    }
+
+    fn value(self, value: Bit) -> String {
+        if self.valued { format!(" {value}") } else { String::new() }
+    }
+
+    /// Describes a process at the playhead: its proposal, and its state or decision.
+    pub fn describe_process(self, node: NodeId) -> String {
+        let (world, record) = (self.run.playhead(), self.record());
+        let proposal = record.proposals[node.index()];
+        let begun =
+            proposal.map_or_else(|| node.to_string(), |value| format!("{node} proposed {value}"));
+        let and = if proposal.is_some() { " and" } else { "" };
+        if record.liars.contains(node) {
+            return format!("{node} lies");
+        }
+        let decided = record.decisions(world.now()).find(|(_, who, _)| *who == node);
+        match (world.state(node), decided) {
+            (None, _) => format!("{begun}{and} has crashed"),
+            (_, Some((at, _, value))) => {
+                let (decided, value) = (self.decides[1], self.value(value));
+                format!("{begun}{and} {decided}{value} at {}", (self.says)(at))
+            }
+            (Some(state), None) => format!("{begun}, undecided: {}", P::describe_state(state)),
+        }
+    }
+
+    /// Returns the messages in flight, followed by those that were recently delivered or lost.
+    pub fn messages(self) -> impl Iterator<Item = MessageView<'a, P>> {
+        let flying = self.run.playhead().in_flight_messages().map(|flight| MessageView {
+            id: flight.id.0,
+            ends: (flight.from, flight.to),
+            sent: flight.sent,
+            until: flight.due,
+            fate: "due",
+            msg: &flight.msg,
+        });
+        let ended = self.run.trail().messages().map(|crossing| MessageView {
+            id: crossing.id.0,
+            ends: (crossing.from, crossing.to),
+            sent: crossing.sent,
+            until: crossing.ended,
+            fate: match crossing.lost {
+                None => "arrived",
+                Some(sim::LossReason::Dropped) => P::DROPPED,
+                Some(sim::LossReason::Down) => "not received, as its receiver had crashed,",
+                Some(_) => "lost",
+            },
+            msg: &crossing.msg,
+        });
+        flying.chain(ended)
+    }
+
+    /// Finds a message by its id.
+    pub fn message(self, id: u32) -> Option<MessageView<'a, P>> {
+        self.messages().find(|found| found.id == id)
+    }
+
+    fn moment(self, index: usize) -> Option<&'a RecordedEvent> {
+        self.record().moments.get(index)
+    }
+
+    /// The process of a name.
+    fn node(self, name: &str) -> Option<NodeId> {
+        let all = NodeSet::first(self.record().proposals.len());
+        all.iter().find(|node| node.to_string() == name)
+    }
+
+    /// Returns the log lines for the events after `from`, up to and including `to`. The start of a
+    /// round and the adoption of a value are marked as minor.
+    pub fn log_lines(self, (from, to): (Time, Time)) -> Vec<LogLine> {
+        let new = self.record().events_until(to).iter().filter(|moment| moment.at > from);
+        let line = |moment: &RecordedEvent| {
+            let words = self.describe_event(moment.node, &moment.what);
+            match moment.what {
+                EventKind::Noted(Note::Began(_) | Note::Adopted(_)) => {
+                    LogLine::minor(moment.at, words)
+                }
+                _ => LogLine::new(moment.at, words),
+            }
+        };
+        new.map(line).collect()
+    }
+
+    /// Returns a log line for each message delivered or lost after `from`, up to and including
+    /// `to`.
+    pub fn detail_log_lines(self, (from, to): (Time, Time)) -> Vec<LogLine> {
+        let new = self.run.trail().messages().filter(|one| one.ended > from && one.ended <= to);
+        let line = |one: &sim::MessageRecord<P::Msg>| {
+            let (what, took) = (P::describe_message(&one.msg), (self.says)(one.ended - one.sent));
+            let words = match one.lost {
+                None => format!("{} receives from {}, after {took}: {what}", one.to, one.from),
+                Some(_) => format!("{} does not receive from {}: {what}", one.to, one.from),
+            };
+            LogLine::minor(one.ended, words)
+        };
+        new.map(line).collect()
+    }
+
+    /// Returns the full description of a message, an event or a process.
+    pub fn describe(self, target: &Target) -> Option<String> {
+        match (target.decode(), target.decode()) {
+            (Some(RunTarget::Message(id)), _) => {
+                self.message(id).map(|MessageView { id, ends, sent, until, fate, msg }| {
+                    let (what, [sent, until]) =
+                        (P::describe_message(msg), [sent, until].map(self.says));
+                    let (from, to) = ends;
+                    format!("{from} to {to}, #{id}: {what}. Sent at {sent}, {fate} at {until}.")
+                })
+            }
+            (_, Some(AgreementTarget::Event(id))) => self.moment(id).map(|moment| {
+                format!(
+                    "{}, at {}",
+                    self.describe_event(moment.node, &moment.what),
+                    (self.says)(moment.at)
+                )
+            }),
+            (Some(RunTarget::Process(name)), _) => {
+                self.node(name).map(|node| self.describe_process(node))
+            }
+            _ => None,
+        }
+    }
+
+    /// Returns the times of a message or an event that the reader can jump to.
+    pub fn time_jumps(self, target: &Target) -> Vec<diagram::TimeJump> {
+        match (target.decode(), target.decode()) {
+            (Some(RunTarget::Message(id)), _) => self
+                .message(id)
+                .map_or_else(Vec::new, |found| message_jumps((found.sent, found.until))),
+            (_, Some(AgreementTarget::Event(id))) => {
+                self.moment(id).map(|moment| (moment.at, "Go there")).into_iter().collect()
+            }
+            _ => Vec::new(),
+        }
+    }
+
+    /// Returns the events that a message caused, or the messages that caused an event.
+    pub fn related_targets(self, target: &Target) -> Vec<Target> {
+        match (target.decode(), target.decode()) {
+            (Some(RunTarget::Message(id)), _) => self.message(id).map_or_else(Vec::new, |found| {
+                let moments = self.record().moments.iter().enumerate();
+                let set_off = moments
+                    .filter(|(_, moment)| moment.at == found.until && moment.node == found.ends.1)
+                    .map(|(index, _)| AgreementTarget::Event(index).into());
+                set_off.collect()
+            }),
+            (_, Some(AgreementTarget::Event(id))) => {
+                self.moment(id).map_or_else(Vec::new, |moment| {
+                    let its = self
+                        .messages()
+                        .filter(|found| found.until == moment.at && found.ends.1 == moment.node);
+                    its.map(|found| RunTarget::Message(found.id).into()).collect()
+                })
+            }
+            _ => Vec::new(),
+        }
+    }
+}

@@ -1,0 +1,245 @@
+//! The configuration of a cluster, and the simulator runs that are built from it.
+
+use super::param_groups::{Clients, Faults, Network as Links, Pace, Partition, Shape};
+use super::record::RecordWriter;
+use super::store::{self, Cluster, ObservableStore, World};
+use super::trial::{HistoryRecorder, Trial};
+use figure::run::SimRun;
+use machine::{NodeId, NodeSet, Time};
+use protocols::store::client::{self, System, Workload};
+use sim::{
+    Clock, Delay, Input, Intervention, Network, NodeNames, PlannedIntervention, RandomCrashes,
+    Setup,
+};
+
+/// A run of a store together with its record.
+pub type Run<S> = SimRun<Cluster<S>, RecordWriter<S>>;
+
+/// The configuration of a run: a replicated store, its network, its faults and its clients.
+pub struct ClusterConfig<'a, S> {
+    /// The store.
+    pub server: S,
+    /// The number of servers.
+    pub servers: u64,
+    /// The model of message delays and losses.
+    pub network: &'a dyn NetworkModel,
+    /// The scheduled partition and the random crashes.
+    pub faults: &'a Faults,
+    /// The clients and their workload.
+    pub clients: &'a Clients,
+    /// The clock of each process. Processes beyond the end of the list have accurate clocks.
+    pub clocks: Vec<Clock>,
+    /// The time at which clients start.
+    pub begin: Time,
+    /// The length of the run.
+    pub length: Time,
+    /// The seed of all random choices.
+    pub seed: u64,
+}
+
+/// A model of the network between the processes of a cluster.
+pub trait NetworkModel {
+    /// Returns the typical one-way delay between two distant servers.
+    fn latency(&self) -> Time;
+    /// Returns the home replica of each client. An empty list spreads the clients evenly.
+    fn homes(&self) -> Vec<NodeId> {
+        Vec::new()
+    }
+    /// Builds the simulator's network. Servers have the lowest process ids, and clients follow.
+    fn network(&self, servers: usize, clients: usize) -> Network;
+}
+
+/// Links between servers use the configured delay. Links of clients take a tenth of the latency.
+impl NetworkModel for Links {
+    fn latency(&self) -> Time {
+        self.latency
+    }
+
+    fn network(&self, servers: usize, clients: usize) -> Network {
+        let Self { latency, jitter, shape, loss, duplication } = *self;
+        let spread = jitter.of(latency);
+        let (floor, typical) = (latency - spread, spread);
+        let delay = match shape {
+            Shape::Fixed => Delay::Fixed(latency),
+            Shape::Uniform => Delay::Uniform(floor, latency + spread),
+            Shape::Exponential => Delay::Exponential { floor, mean: typical },
+            Shape::LogNormal => Delay::LogNormal { floor, median: typical, sigma_milli: 1_000 },
+        };
+        let near = Delay::Fixed((latency / 10).max(Time::us(1)));
+        let all = servers + clients;
+        let is_near = |link: usize| link / all >= servers || link % all >= servers;
+        let kinds = (0..all * all).map(|link| u8::from(is_near(link))).collect();
+        let delays = vec![delay, near];
+        Network { delays, kinds, loss, duplication, unstable: None, fault_windows: Vec::new() }
+    }
+}
+
+/// The number of default time windows for which delivered and lost messages are kept, so that the
+/// reader can zoom out.
+pub const TRAIL_WINDOWS: u64 = 4;
+
+impl<S: ObservableStore> ClusterConfig<'_, S> {
+    /// Builds the run with the interventions `inputs` and a limit of `events` events.
+    pub fn run(&self, inputs: Vec<Input>, events: u64) -> Run<S> {
+        let servers = NodeSet::first(self.servers as usize);
+        let writer = RecordWriter::new(self.server.clone(), servers);
+        let mut setup = self.setup();
+        setup.inputs = inputs;
+        setup.limits.events = events;
+        SimRun::new(setup, self.length, self.window() * TRAIL_WINDOWS, writer)
+    }
+
+    /// Builds an auxiliary run that lasts until `end` and records only the client history.
+    pub fn trial<K>(&self, key: K, end: Time) -> Trial<K, S> {
+        Trial { key, setup: self.setup(), end, record: HistoryRecorder::default() }
+    }
+
+    /// Returns, for each client, the typical round-trip time to its home replica and the round-trip
+    /// times from that replica to every replica. Closed-form latency estimates use these times.
+    pub fn round_trips(&self) -> Vec<(Time, Vec<Time>)> {
+        let workload = self.workload();
+        let (servers, nodes) = (workload.servers, workload.processes());
+        let network = self.network.network(servers.into(), workload.clients.into());
+        let between = |a: NodeId, b: NodeId| {
+            let ways = [(a, b), (b, a)].map(|(from, to)| network.delay(from, to, nodes).typical());
+            if a == b { Time::ZERO } else { ways[0] + ways[1] }
+        };
+        let of = |client: u8| {
+            let home = workload.home(NodeId(client));
+            let replicas = (0..servers).map(|server| between(home, NodeId(server)));
+            (between(NodeId(client), home), replicas.collect())
+        };
+        (servers..nodes as u8).map(of).collect()
+    }
+
+    /// Returns the names of the processes.
+    pub fn names(&self) -> NodeNames {
+        names_of(self.servers, self.clients.count)
+    }
+
+    /// How much time the lanes show at first: a handful of round trips, fewer where there are many lanes.
+    fn window(&self) -> Time {
+        let latencies = (160 / self.servers).clamp(3, 18);
+        // What is done by hand is done slowly.
+        let least = if self.clients.pace == Pace::Manual { Time::ms(1_200) } else { Time::ms(50) };
+        (self.network.latency() * latencies).max(least).min(Time::s(20))
+    }
+
+    fn workload(&self) -> Workload {
+        let mean = 1_000_000_000 / self.clients.rate.max(1);
+        Workload {
+            servers: self.servers as u8,
+            clients: self.clients.count as u8,
+            keys: self.clients.keys as u8,
+            read_share: self.clients.reads,
+            pace: match self.clients.pace {
+                Pace::Rate => client::Pace::Rate { interval: Time::us(mean) },
+                Pace::Closed => client::Pace::Closed { think: Time::ZERO..=Time::us(mean * 2) },
+                Pace::Manual => client::Pace::Manual,
+            },
+            begin: self.begin,
+            timeout: self.clients.timeout,
+            attempts: self.clients.tries as u8,
+            homes: self.network.homes(),
+        }
+    }
+
+    fn setup(&self) -> Setup<Cluster<S>> {
+        let workload = self.workload();
+        let nodes = workload.processes();
+        let network = self.network.network(workload.servers.into(), workload.clients.into());
+        let home = |node: u8| {
+            if node < workload.servers { NodeId(node) } else { workload.home(NodeId(node)) }
+        };
+        let places = (0..nodes as u8).map(home).collect();
+        let server = self.server.clone();
+        let mut setup = Setup::new(System { server, workload }, nodes, self.seed, network);
+        (setup.places, setup.crashes, setup.plan) = (places, self.crashes(), self.plan());
+        setup.clocks.clone_from(&self.clocks);
+        setup
+    }
+
+    fn crashes(&self) -> Option<RandomCrashes> {
+        let Faults { crashes, down, .. } = *self.faults;
+        (crashes > 0).then(|| RandomCrashes {
+            among: NodeSet::first(self.servers as usize),
+            every: Time::us(60_000_000_000 / crashes),
+            down: down..=down,
+        })
+    }
+
+    fn plan(&self) -> Vec<PlannedIntervention<Cluster<S>>> {
+        let Faults { partition, cut_at, cut_for, .. } = *self.faults;
+        if partition == Partition::None {
+            return Vec::new();
+        }
+        let heal =
+            PlannedIntervention { at: cut_at + cut_for, what: |_, _| vec![Intervention::Heal] };
+        vec![PlannedIntervention { at: cut_at, what: cut(partition) }, heal]
+    }
+}
+
+/// Returns the names of a run's processes.
+pub fn names<S: ObservableStore>(run: &Run<S>) -> NodeNames {
+    let workload = &run.setup().machine.workload;
+    names_of(workload.servers.into(), workload.clients.into())
+}
+
+/// Returns the name of one process of a run.
+pub fn process_name<S: ObservableStore>(run: &Run<S>, node: NodeId) -> String {
+    names(run).name(node)
+}
+
+/// How so many servers and clients are called.
+fn names_of(servers: u64, clients: u64) -> NodeNames {
+    NodeNames { servers: servers as u8, nodes: (servers + clients) as u8 }
+}
+
+/// Returns the typical one-way delay of the slowest link.
+pub fn latency<S: ObservableStore>(run: &Run<S>) -> Time {
+    run.setup().network.delays.iter().map(Delay::typical).max().unwrap_or(Time::ZERO)
+}
+
+type PartitionPlan<S> = fn(&World<S>, &Setup<Cluster<S>>) -> Vec<Intervention>;
+
+/// The servers from `first` on.
+fn servers_from<S: ObservableStore>(setup: &Setup<Cluster<S>>, first: u8) -> NodeSet {
+    (first..setup.machine.workload.servers).map(NodeId).collect()
+}
+
+/// What a preset cuts.
+fn cut<S: ObservableStore>(partition: Partition) -> PartitionPlan<S> {
+    match partition {
+        Partition::None => |_, _| Vec::new(),
+        Partition::Minority => |_, setup| {
+            let servers = setup.machine.workload.servers;
+            vec![Intervention::Part(vec![servers_from(setup, servers / 2 + 1)])]
+        },
+        Partition::Middle => |_, setup| {
+            let servers = setup.machine.workload.servers;
+            let mut groups = vec![servers_from(setup, servers.div_ceil(2))];
+            if servers % 2 == 1 {
+                groups.push([NodeId(servers / 2)].into_iter().collect());
+            }
+            vec![Intervention::Part(groups)]
+        },
+        Partition::Leader => |world, setup| {
+            let leader = setup.machine.server.leader(&|at| store::server(world, at));
+            let leader = leader.unwrap_or(NodeId(0));
+            vec![Intervention::Part(vec![[leader].into_iter().collect()])]
+        },
+        Partition::OneWay => |_, setup| {
+            let first = setup.machine.workload.servers / 2 + 1;
+            let minority = servers_from(setup, first);
+            let others = servers_from(setup, 0).minus(minority);
+            let pairs = minority.iter().flat_map(|a| others.iter().map(move |b| (a, b)));
+            pairs.map(|(from, to)| Intervention::CutOneWay(from, to)).collect()
+        },
+        Partition::Bridge => |_, setup| {
+            let middle = setup.machine.workload.servers / 2;
+            let right = servers_from(setup, middle + 1);
+            let pairs = right.iter().flat_map(|b| (0..middle).map(move |a| (NodeId(a), b)));
+            pairs.map(|(a, b)| Intervention::CutLink(a, b)).collect()
+        },
+    }
+}

@@ -1,0 +1,114 @@
+//! `ObservableStore` for the wrapper that adds operating modes to another store.
+
+use super::{
+    EventKind, InvariantInfo, InvariantViolation, MessageKind, ObservableStore, ServerData,
+    ServerView, Servers, Write,
+};
+use check::analysis::evidence::Event;
+use machine::{NodeId, Time};
+use protocols::store::client::OpId;
+use protocols::store::modes::{self, Modes};
+
+impl<S: ObservableStore> ObservableStore for Modes<S> {
+    type Ghost = S::Ghost;
+    type Goal = S::Goal;
+
+    fn invariants(&self) -> &'static [InvariantInfo] {
+        self.store.invariants()
+    }
+
+    fn ghost(&self) -> S::Ghost {
+        self.store.ghost()
+    }
+
+    fn check_invariants(
+        &self,
+        ghost: &mut S::Ghost,
+        servers: &Servers<'_, Self>,
+        node: NodeId,
+    ) -> Vec<InvariantViolation> {
+        self.store.check_invariants(ghost, &|at| servers(at).map(modes::State::store), node)
+    }
+
+    fn convergence_goal(&self, servers: &Servers<'_, Self>) -> S::Goal {
+        self.store.convergence_goal(&|at| servers(at).map(modes::State::store))
+    }
+
+    fn has_converged(&self, goal: &S::Goal, servers: &Servers<'_, Self>) -> bool {
+        self.store.has_converged(goal, &|at| servers(at).map(modes::State::store))
+    }
+
+    fn holds_write(ghost: &S::Ghost, kept: ServerData<'_, Self>, write: Write) -> bool {
+        match kept {
+            ServerData::Up(state) => S::holds_write(ghost, ServerData::Up(state.store()), write),
+            ServerData::Down(disk) => S::holds_write(ghost, ServerData::Down(disk.store()), write),
+        }
+    }
+
+    fn has_leaders(&self) -> bool {
+        self.store.has_leaders()
+    }
+
+    fn leader(&self, servers: &Servers<'_, Self>) -> Option<NodeId> {
+        self.store.leader(&|at| servers(at).map(modes::State::store))
+    }
+
+    fn discards_concurrent_writes(&self) -> bool {
+        self.store.discards_concurrent_writes()
+    }
+
+    fn election_timer(&self) -> Option<(Self::Timer, Time)> {
+        self.store.election_timer().map(|(timer, most)| (modes::Timer::Store(timer), most))
+    }
+
+    fn log_lengths(state: &Self::State) -> Option<(u32, u32)> {
+        S::log_lengths(state.store())
+    }
+
+    fn server_view(state: &Self::State) -> ServerView {
+        S::server_view(state.store())
+    }
+
+    fn evidence(node: NodeId, note: &Self::Note) -> Option<Event> {
+        match note {
+            modes::Note::Store(note) => S::evidence(node, note),
+            _ => None,
+        }
+    }
+
+    fn describe_state(state: &Self::State) -> String {
+        let (mode, heard) = (state.mode().name(), state.reachable());
+        let mode = format!("Its mode is {mode}: it hears {heard}.");
+        [mode, S::describe_state(state.store())].join(" ")
+    }
+
+    fn event_kind(note: &Self::Note) -> Option<EventKind> {
+        match note {
+            modes::Note::Store(note) => S::event_kind(note),
+            modes::Note::Entered(mode, heard) => Some(EventKind::Entered(*mode, *heard)),
+            modes::Note::Gated(fate) => Some(EventKind::Tended(fate.description().to_owned())),
+            modes::Note::Called(at, mode) => Some(EventKind::Called(*at, *mode)),
+        }
+    }
+
+    fn message_kind(peer: &Self::Peer) -> MessageKind {
+        match peer {
+            modes::PeerMessage::Here => MessageKind::Heartbeat,
+            modes::PeerMessage::Store(peer) => S::message_kind(peer),
+        }
+    }
+
+    fn operation(peer: &Self::Peer) -> Option<OpId> {
+        match peer {
+            modes::PeerMessage::Here => None,
+            modes::PeerMessage::Store(peer) => S::operation(peer),
+        }
+    }
+
+    fn describe_message(peer: &Self::Peer) -> String {
+        match peer {
+            modes::PeerMessage::Here => "I am here".to_owned(),
+            modes::PeerMessage::Store(peer) => S::describe_message(peer),
+        }
+    }
+}

@@ -1,0 +1,103 @@
+//! `ObservableStore` for PNUTS, which provides per-record timeline consistency.
+
+use super::{
+    EventKind, InvariantViolation, MessageKind, ObservableStore, Role, ServerData, ServerView,
+    Servers, Write,
+};
+use crate::kit::cluster::text;
+use machine::{NodeId, NodeSet};
+use protocols::store::client::{Key, Op, OpId};
+use protocols::store::pnuts::{Disk, Note, PeerMessage, Pnuts, State, Version};
+
+/// The version of each record that all replicas must reach.
+type Versions = Vec<(Key, Version)>;
+
+/// Records that are looked at.
+const KEYS: Key = 64;
+
+/// The version that a disk has of a record.
+fn version(disk: &Disk, key: Key) -> Version {
+    disk.record(key).map_or(0, |record| record.version)
+}
+
+impl ObservableStore for Pnuts {
+    type Ghost = ();
+    type Goal = Versions;
+
+    fn ghost(&self) {}
+
+    fn check_invariants(
+        &self,
+        (): &mut (),
+        _: &Servers<'_, Self>,
+        _: NodeId,
+    ) -> Vec<InvariantViolation> {
+        Vec::new()
+    }
+
+    fn convergence_goal(&self, servers: &Servers<'_, Self>) -> Versions {
+        let all = || NodeSet::first(self.servers.into()).iter().filter_map(servers);
+        let newest = |key| all().map(|state| version(state.disk(), key)).max().unwrap_or(0);
+        (0..KEYS).map(|key| (key, newest(key))).filter(|(_, version)| *version > 0).collect()
+    }
+
+    fn has_converged(&self, goal: &Versions, servers: &Servers<'_, Self>) -> bool {
+        let mut all = NodeSet::first(self.servers.into()).iter().filter_map(servers);
+        all.all(|state| goal.iter().all(|(key, wanted)| version(state.disk(), *key) >= *wanted))
+    }
+
+    /// Returns true if the record includes the write. The record's master orders all writes, so
+    /// every later version was written with knowledge of it.
+    fn holds_write((): &(), kept: ServerData<'_, Self>, (id, key, _): Write) -> bool {
+        let disk = match kept {
+            ServerData::Up(state) => state.disk(),
+            ServerData::Down(disk) => disk,
+        };
+        disk.record(key).is_some_and(|record| record.has_executed(id))
+    }
+
+    fn server_view(state: &State) -> ServerView {
+        let Some(record) = state.disk().record(0) else { return ServerView::default() };
+        let version = format!("version {} of {}", record.version, record.master);
+        let (value, about) = (record.value, "counted by the record's master");
+        ServerView { role: Role::Peer, holds: true, value, siblings: 1, version, about, apart: "" }
+    }
+
+    fn event_kind(note: &Note) -> Option<EventKind> {
+        match note {
+            Note::HandedOver { key, to } => Some(EventKind::Said(format!(
+                "hands {} over to {to}, its new master",
+                text::key(*key)
+            ))),
+            Note::Refused(_) => None,
+        }
+    }
+
+    fn message_kind(peer: &PeerMessage) -> MessageKind {
+        match peer {
+            PeerMessage::Update(..) => MessageKind::Append,
+            PeerMessage::Versions(_) => MessageKind::Gossip,
+            PeerMessage::Forward { op: Op::Read(_), .. } => MessageKind::Read,
+            PeerMessage::Forward { .. } => MessageKind::Write,
+            PeerMessage::Outcome(..) => MessageKind::Answer,
+        }
+    }
+
+    fn operation(peer: &PeerMessage) -> Option<OpId> {
+        match peer {
+            PeerMessage::Forward { id, .. } | PeerMessage::Outcome(id, ..) => Some(*id),
+            _ => None,
+        }
+    }
+
+    fn describe_message(peer: &PeerMessage) -> String {
+        match peer {
+            PeerMessage::Update(key, record) => {
+                format!("update {}, version {}", text::register(*key, record.value), record.version)
+            }
+            PeerMessage::Versions(_) => "compare versions".to_owned(),
+            PeerMessage::Forward { op, .. } => format!("{} for a client", text::op(*op)),
+            PeerMessage::Outcome(_, outcome, _) => text::outcome(*outcome),
+        }
+    }
+}

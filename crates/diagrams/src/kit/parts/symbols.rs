@@ -1,0 +1,61 @@
+//! The legend symbols that several diagrams share.
+
+use figure::SAMPLE;
+use scene::{Point, Scene, Shape, Style, Token};
+
+/// The centre of a legend sample.
+pub const MIDDLE: Point = Point { x: SAMPLE.0 / 2.0, y: SAMPLE.1 / 2.0 };
+
+/// Draws a running process.
+pub fn process(scene: &mut Scene) {
+    scene.circle(MIDDLE, 6.5, Style::stroke(Token::Ink, 1.5).filled(Token::Surface));
+}
+
+/// Draws a leader.
+pub fn leader(scene: &mut Scene) {
+    scene.circle(MIDDLE, 4.5, Style::stroke(Token::Ink, 1.5).filled(Token::Surface));
+    scene.circle(MIDDLE, 7.5, Style::stroke(Token::Ink, 1.5));
+}
+
+/// Draws a candidate.
+pub fn candidate(scene: &mut Scene) {
+    scene.circle(MIDDLE, 4.5, Style::stroke(Token::Ink, 1.5).filled(Token::Surface));
+    scene.circle(MIDDLE, 7.5, Style::stroke(Token::Ink, 1.5).dashed());
+}
+
+/// Draws a crashed process.
+pub fn crashed(scene: &mut Scene) {
+    scene.circle(MIDDLE, 6.5, Style::stroke(Token::Gray, 1.5).dashed().filled(Token::Surface));
+    scene.mark(MIDDLE, Shape::Cross, 4.0, Style::stroke(Token::Gray, 2.0));
+}
+
+/// Draws a paused process.
+pub fn paused(scene: &mut Scene) {
+    process(scene);
+    scene.mark(MIDDLE, Shape::Bars, 2.5, Style::stroke(Token::Ink, 2.0));
+}
+
+/// Draws a green check mark if a guarantee was `kept`, and a red cross otherwise.
+pub fn check_or_cross(scene: &mut Scene, at: Point, kept: bool) {
+    if kept {
+        scene.mark(at, Shape::Check, 4.5, Style::stroke(Token::Green, 2.0));
+    } else {
+        lost_at(at, scene);
+    }
+}
+
+/// Draws a lost message.
+pub fn lost(scene: &mut Scene) {
+    lost_at(MIDDLE, scene);
+}
+
+/// Draws a lost message at the point `at`.
+pub fn lost_at(at: Point, scene: &mut Scene) {
+    scene.mark(at, Shape::Cross, 4.0, Style::stroke(Token::Red, 2.0));
+}
+
+/// Draws a transition of a state diagram.
+pub fn arrow(scene: &mut Scene, from: Point, to: Point) {
+    scene.line(from, to, Style::stroke(Token::Muted, 1.25));
+    scene.arrow_head(from, to, 5.0, Style::fill(Token::Muted));
+}

@@ -1,0 +1,82 @@
+//! The text for processes, registers and interventions. Event logs, menus and tables share it so
+//! that their wording agrees.
+
+use machine::NodeSet;
+use protocols::store::client::{Key, Value};
+use sim::{Intervention, NodeNames};
+
+/// Returns a register's name: x, y, z, u, v, w, then k6, k7 and so on.
+pub fn key(key: Key) -> String {
+    match b"xyzuvw".get(usize::from(key)) {
+        Some(letter) => char::from(*letter).to_string(),
+        None => format!("k{key}"),
+    }
+}
+
+/// Formats a register and its value: `x=7`, or `x=–` if it was never written.
+pub fn register(name: Key, value: Value) -> String {
+    if value == 0 { format!("{}=\u{2013}", key(name)) } else { format!("{}={value}", key(name)) }
+}
+
+/// Describes an intervention: `crash A`. A command to a client is described as a read or a write of
+/// a register.
+pub fn intervention(names: NodeNames, what: &Intervention) -> String {
+    let name = |node: &_| names.name(*node);
+    match what {
+        Intervention::Crash(node) => format!("crash {}", name(node)),
+        Intervention::Restart { node, wiped: false } => format!("restart {}", name(node)),
+        Intervention::Restart { node, wiped: true } => {
+            format!("restart {} without its disk", name(node))
+        }
+        Intervention::Pause(node) => format!("pause {}", name(node)),
+        Intervention::Resume(node) => format!("resume {}", name(node)),
+        Intervention::Pace { node, percent: 100 } => format!("set {}'s clock right", name(node)),
+        Intervention::Pace { node, percent } => {
+            format!("have {}'s clock run at {percent} %", name(node))
+        }
+        Intervention::Part(groups) => format!("part {} from the others", parted(names, groups)),
+        Intervention::CutOneWay(a, b) => format!("cut {} to {}, one way", name(a), name(b)),
+        Intervention::CutLink(a, b) => format!("cut {} from {}", name(a), name(b)),
+        Intervention::Mend(a, b) => format!("mend the link between {} and {}", name(a), name(b)),
+        Intervention::Heal => "heal the network".to_owned(),
+        Intervention::Drop(id) => format!("drop message {}", id.0),
+        Intervention::Delay { id, by } => format!("delay message {} by {} s", id.0, by),
+        Intervention::Deliver(id) => format!("deliver message {} now", id.0),
+        // Of servers a lock service alone is asked for something.
+        Intervention::Command { node, .. } if node.0 < names.servers => {
+            format!("have {} take the lock back", name(node))
+        }
+        Intervention::Command { node, code } => {
+            let verb = if code % 2 == 0 { "read" } else { "write" };
+            format!("let {} {verb} {}", name(node), key((code / 2) as Key))
+        }
+    }
+}
+
+/// The groups of a partition by their members; many by their number.
+fn parted(names: NodeNames, groups: &[NodeSet]) -> String {
+    if groups.iter().any(|group| group.len() > 8) {
+        let count: usize = groups.iter().map(|group| group.len()).sum();
+        return format!("{count} replicas");
+    }
+    groups.iter().map(|group| nodes(names, *group)).collect::<Vec<_>>().join(" | ")
+}
+
+/// Capitalizes the first letter, as in the label of a button.
+pub fn capitalize(text: &str) -> String {
+    let mut letters = text.chars();
+    let first = letters.next().map(|letter| letter.to_ascii_uppercase());
+    first.into_iter().chain(letters).collect()
+}
+
+/// Returns the names of a set of processes: `A B C`.
+pub fn nodes(names: NodeNames, set: NodeSet) -> String {
+    let mut all = String::new();
+    for node in set.iter() {
+        if !all.is_empty() {
+            all.push(' ');
+        }
+        all.push_str(&names.name(node));
+    }
+    all
+}

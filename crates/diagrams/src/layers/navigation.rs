@@ -1,0 +1,136 @@
+//! Handles clicks on the map, and tracks which tasks the user has completed with them.
+
+use super::focus::Settings;
+use super::params::{RouteStart, Subject};
+use super::route::{applies, is_weaker};
+use super::target::LayersTarget;
+use chapter::layers::{Layer, MapNode, map_node};
+use figure::{Action, MenuItem};
+use params::Parameters;
+use scene::Target;
+
+/// The most results of a search that are offered.
+const RESULTS: usize = 4;
+
+/// The user's navigation state since the figure was opened.
+#[derive(Default)]
+pub struct Navigation {
+    /// The layer selected in the list view.
+    pub tab: Option<usize>,
+    /// The last three selections, oldest first.
+    selected: [Option<&'static MapNode>; 3],
+    /// For each of the four ways around FLP, true once the user has applied it alone.
+    escapes: [bool; 4],
+}
+
+fn holds(params: &Settings, id: &str) -> bool {
+    map_node(id).is_some_and(|place| applies(params, place))
+}
+
+impl Navigation {
+    /// Takes note of new settings.
+    pub fn see(&mut self, params: &Settings) {
+        let (set, new) = (&params.set, params.told.place());
+        if new.map(|it| it.id) != self.selected[2].map(|it| it.id) {
+            (self.selected, self.tab) = ([self.selected[1], self.selected[2], new], None);
+        }
+        let ways = [
+            !set.asynchrony,
+            !set.crashes && !set.liars_about,
+            !set.determinism,
+            is_weaker(params),
+        ];
+        if ways.iter().filter(|taken| **taken).count() == 1 {
+            self.escapes.iter_mut().zip(ways).for_each(|(found, taken)| *found |= taken);
+        }
+    }
+
+    /// How many ways out of FLP were found.
+    pub fn escapes(&self) -> u64 {
+        self.escapes.iter().filter(|found| **found).count() as u64
+    }
+
+    /// The tasks of the map.
+    pub fn tasks(&self, params: &Settings) -> Vec<(&'static str, bool)> {
+        let (map, [first, before, last]) = (params.set.show == Subject::Map, self.selected);
+        let leads = |from: Option<&MapNode>, to: Option<&MapNode>| {
+            from.zip(to).is_some_and(|(from, to)| from.edges().any(|edge| edge.to().id == to.id))
+        };
+        let stays = |it: &MapNode| {
+            it.layer == Layer::Truth && it.kind != "definition" && it.needs[0].is_empty()
+        };
+        let pair = [before, last].map(|it| it.map_or("", |it| it.id));
+        vec![
+            ("escape", self.escapes() == 4),
+            ("stays", last.is_some_and(stays)),
+            ("code", leads(first, before) && leads(before, last)),
+            (
+                "confused",
+                pair.contains(&"light")
+                    && pair.iter().any(|id| ["flp", "cap", "pacelc", "silence"].contains(id)),
+            ),
+            ("neither", map && !holds(params, "flp") && !holds(params, "cap")),
+            ("liars", map && params.set.liars_about && !holds(params, "liars")),
+        ]
+    }
+
+    /// What can be done with a target of the map.
+    pub fn menu(&self, params: &Settings, target: &Target) -> Option<Vec<MenuItem>> {
+        let action = match target.decode()? {
+            LayersTarget::Layer(at) => Action::Look(at.to_string()),
+            LayersTarget::Choice(id, at) => {
+                choices(params, map_node(id)?).into_iter().nth(at)?.action
+            }
+            LayersTarget::Place(id) if params.told.place().is_some_and(|it| it.id == id) => {
+                match self.tab {
+                    Some(_) => Action::Look("card".to_owned()),
+                    None => return Some(choices(params, map_node(id)?)),
+                }
+            }
+            // A protocol of the workbench starts at once.
+            LayersTarget::Place(id) => match map_node(id).map(|it| (it.layer, run(params, it)))? {
+                (Layer::Running, run @ Action::Set(_)) => run,
+                _ => select(id),
+            },
+            _ => return None,
+        };
+        Some(vec![MenuItem::direct(action, "Show it")])
+    }
+}
+
+/// The results of the search.
+pub fn results(params: &Settings) -> Vec<MenuItem> {
+    let found = params.told.found().into_iter().take(RESULTS);
+    found.map(|it| MenuItem::in_menu(select(it.id), format!("Go to {}", it.name))).collect()
+}
+
+fn select(id: &str) -> Action {
+    Action::Set(format!("show=map&at={id}"))
+}
+
+/// Opens the run of a place, here or on its own page.
+fn run(params: &Settings, place: &MapNode) -> Action {
+    if !place.run.starts_with("layers?") {
+        return Action::Open(place.run.to_owned());
+    }
+    let change = params.set.running(place.run).diff_query(&params.set);
+    Action::Set(format!("{change}&at={}", place.id))
+}
+
+/// The run of a place, then the rows that mention it, then the way from there.
+fn choices(params: &Settings, place: &MapNode) -> Vec<MenuItem> {
+    let mut all = vec![MenuItem::in_menu(run(params, place), "See it run")];
+    for row in place.mentions() {
+        all.push(MenuItem::in_menu(
+            Action::Open(format!("chapter?#{}-{}", row.ids.0, row.ids.1)),
+            row.label(),
+        ));
+    }
+    if RouteStart::ALL.iter().any(|truth| truth.id() == place.id) {
+        all.push(MenuItem::in_menu(
+            Action::Set(format!("at=&from={}", place.id)),
+            "Begin the way here",
+        ));
+    }
+    all
+}

@@ -1,0 +1,114 @@
+//! PBFT with several requests on the workbench: the check that logs agree, the checkpoint metrics,
+//! and an example.
+
+use super::params::{Params, Subject};
+use super::protocol::State;
+use super::workbench::Workbench;
+use crate::kit::agreement::EventKind;
+use figure::{Metric, Preset, Step, Verdict, VerdictStatus, step};
+use machine::{NodeSet, Time};
+use protocols::byzantine::pbft::log::PERIOD;
+use protocols::consensus::Note;
+
+/// The maximum number of requests in a run.
+pub const REQUESTS_MAX: u64 = 12;
+
+/// The example that shows checkpoints.
+pub const PRESET: Preset = Preset::new(
+    "checkpoints",
+    "PBFT: checkpoints keep the log short",
+    "show=pbft&f=0&requests=6",
+    CHECKPOINTS,
+)
+.with_question(
+    0,
+    "How much of its log may B discard next?",
+    &[
+        ("requests 1 and 2", "B has stable checkpoint #2"),
+        ("request 3 as well", "B has stable checkpoint #3"),
+    ],
+);
+
+static CHECKPOINTS: &[Step] = &[
+    step(
+        Time::ms(5_500),
+        "A orders six requests. All have executed two and announce their state. Request 3 is under way.",
+        &["n:A", "control:requests"],
+    ),
+    step(
+        Time::ms(6_500),
+        "Three equal announcements make checkpoint 2 stable. Each replica discards its log up to there, and now accepts numbers 3 to 6.",
+        &["sign:checkpoint"],
+    ),
+    step(
+        Time::ms(10_500),
+        "Checkpoint 4 moves the water marks again. If A failed, a view change would carry this checkpoint, and only what was prepared after it.",
+        &["sign:checkpoint", "n:A"],
+    ),
+];
+
+impl Params {
+    /// Whether PBFT orders a sequence of requests instead of making one decision.
+    pub fn has_log(&self) -> bool {
+        self.show == Subject::Pbft && self.requests > 1
+    }
+
+    /// The messages of the normal case: three phases for each request, and all to all for each checkpoint.
+    pub fn log_messages(&self) -> u64 {
+        let pairs = self.processes * (self.processes - 1);
+        pairs * (2 * self.requests + self.requests.div_ceil(PERIOD.into()))
+    }
+}
+
+impl Workbench<'_> {
+    /// Whether honest replicas have executed the same request at each sequence number.
+    pub fn same_logs(self) -> Verdict {
+        let record = self.story().record();
+        let mut executed = [0; machine::NODES_MAX];
+        let mut firsts = [None; REQUESTS_MAX as usize + 1];
+        for moment in
+            record.events_until(self.now).iter().filter(|it| !record.liars.contains(it.node))
+        {
+            let (node, number) = (moment.node, &mut executed[moment.node.index()]);
+            let value = match moment.what {
+                EventKind::Noted(Note::Adopted(value)) => {
+                    *number += 1;
+                    value
+                }
+                EventKind::Noted(Note::Decided(value)) => value,
+                // State transfer skips requests.
+                EventKind::Noted(Note::Stable(stable)) => {
+                    *number = stable.max(*number);
+                    continue;
+                }
+                _ => continue,
+            };
+            let (first, other) = *firsts[*number as usize].get_or_insert((node, value));
+            if other != value {
+                let why =
+                    format!("As request #{number}, {first} has {other} and {node} has {value}.");
+                let verdict =
+                    Verdict::new("agreement", "no agreement", VerdictStatus::Violated, why);
+                return verdict.since(Some(moment.at));
+            }
+        }
+        let why = "Honest replicas have executed the same request at each sequence number.";
+        Verdict::new("agreement", "agreement", VerdictStatus::Holds, why)
+    }
+
+    /// The latest stable checkpoint and the longest log, among honest replicas that are up.
+    pub fn checkpoints(self) -> [Metric; 2] {
+        let honest =
+            NodeSet::first(self.params.processes as usize).minus(self.story().record().liars);
+        let (mut stable, mut held) = (0, 0);
+        for node in honest.iter() {
+            if let Some(State::Log(state)) = self.run.playhead().state(node) {
+                (stable, held) = (stable.max(state.stable.number), held.max(state.log_len()));
+            }
+        }
+        [
+            Metric::count("checkpoint", "stable checkpoint", u64::from(stable)),
+            Metric::count("logged", "requests in the log", u64::from(held)),
+        ]
+    }
+}

@@ -1,0 +1,184 @@
+//! The properties that are checked in a workbench run, and their verdicts.
+
+use super::Workbench;
+use crate::kit::agreement::{DECIDED, VALID};
+use crate::layers::params::Subject;
+use crate::layers::protocol::{Protocol, State};
+use crate::layers::setup::{liars, values};
+use check::analysis::convergence::find_divergence;
+use figure::{Claim, Verdict, VerdictStatus};
+use machine::{NodeId, NodeSet};
+use protocols::byzantine::approximate::CLOSE;
+use scene::number;
+
+/// The claim that replicas with the same updates hold the same data.
+pub const CONVERGENCE: Claim = ("convergence", "same updates, same data");
+/// The claim that the final values of approximate agreement are within 1 of each other.
+pub const CLOSENESS: Claim = ("close", "all within 1 of each other");
+/// The claim that either all honest processes deliver a broadcast or none does.
+pub const TOTALITY: Claim = ("totality", "totality");
+/// The claim that the bank's balance is not negative.
+pub const COVERED: Claim = ("covered", "not overdrawn");
+
+impl Workbench<'_> {
+    /// What was checked.
+    pub fn verdicts(self) -> Vec<Verdict> {
+        let record = self.story().record();
+        if matches!(self.params.show, Subject::Gossip | Subject::Data) {
+            let (label, standing, since) = match record.last_decision_time(self.now) {
+                None => ("not all know all", VerdictStatus::Unknown, None),
+                since => ("all know all", VerdictStatus::Holds, since),
+            };
+            let why = "Who was told knows it. Nobody learns that all do.";
+            let known = Verdict::new(DECIDED.0, label, standing, why).since(since);
+            let convergence = (self.params.show == Subject::Data).then(|| self.convergence());
+            return convergence.into_iter().chain([known]).collect();
+        }
+        match &self.run.setup().machine {
+            Protocol::Close(_) => vec![self.closeness(), self.termination()],
+            Protocol::Bank(bank) => {
+                vec![covered(bank.balance(self.branches())), self.termination()]
+            }
+            Protocol::Chain(_) => vec![self.finality(), self.validity(), self.termination()],
+            Protocol::Broadcast(_) => {
+                vec![self.agreement(), self.validity(), self.totality(), self.termination()]
+            }
+            _ => vec![self.agreement(), self.validity(), self.termination()],
+        }
+    }
+
+    /// Agreement under proof of work: it can fail, but is never certain.
+    fn finality(self) -> Verdict {
+        let verdict = self.agreement();
+        if verdict.standing == VerdictStatus::Violated {
+            return verdict;
+        }
+        let why = "No decision has been undone, but a longer chain can still appear.";
+        Verdict::new(verdict.id, "agreement so far", VerdictStatus::Unknown, why)
+    }
+
+    /// Whether all honest processes deliver if one does.
+    fn totality(self) -> Verdict {
+        let (record, world) = (self.story().record(), self.run.playhead());
+        let waiting = record.undecided(self.now);
+        let Some((_, first, _)) = record.decisions(self.now).next().filter(|_| !waiting.is_empty())
+        else {
+            let why = "All honest processes that are up have delivered, or none has.";
+            return Verdict::new(TOTALITY.0, TOTALITY.1, VerdictStatus::Holds, why);
+        };
+        let paused = NodeSet::first(world.size()).iter().any(|node| world.paused(node));
+        let (label, standing, but) = if paused || world.in_flight() > 0 {
+            ("only some have delivered", VerdictStatus::Unknown, "may still follow")
+        } else {
+            ("no totality", VerdictStatus::Violated, "cannot follow: no message is left")
+        };
+        Verdict::new(
+            TOTALITY.0,
+            label,
+            standing,
+            format!("{first} has delivered, and {waiting} {but}."),
+        )
+    }
+
+    /// Whether no more different values were decided than may be.
+    fn agreement(self) -> Verdict {
+        if self.params.has_log() {
+            return self.same_logs();
+        }
+        let record = self.story().record();
+        let mut values: Vec<_> = record.decisions(self.now).map(|one| one.2).collect();
+        machine::sort(&mut values);
+        values.dedup();
+        let most = if self.params.show == Subject::Flood { self.params.values as usize } else { 1 };
+        if most == 1 {
+            return record.agreement(self.now);
+        }
+        let why = format!("{} different values are decided; {most} may be.", values.len());
+        if values.len() > most {
+            return Verdict::new("agreement", "no agreement", VerdictStatus::Violated, why);
+        }
+        Verdict::new("agreement", "agreement", VerdictStatus::Holds, why)
+    }
+
+    /// Whether what was decided was proposed. Who leads may lie about what it proposes; a coin is tossed between
+    /// values of honest processes, and a broadcast is of its sender alone.
+    fn validity(self) -> Verdict {
+        let record = self.story().record();
+        let all = NodeSet::first(record.proposals.len());
+        let honest = all.minus(record.liars);
+        let proposed: Vec<_> = honest.iter().map(|node| record.proposals[node.index()]).collect();
+        let free = match self.params.show {
+            Subject::Broadcast => record.liars.contains(NodeId(0)),
+            Subject::Coin | Subject::Rabin | Subject::Local => false,
+            _ => !record.liars.is_empty(),
+        };
+        if free {
+            let why =
+                "Who lies may propose anything, and that may be decided: no more is promised.";
+            return Verdict::new(VALID.0, VALID.1, VerdictStatus::Holds, why);
+        }
+        record.validity(self.now, &proposed)
+    }
+
+    fn termination(self) -> Verdict {
+        let record = self.story().record();
+        if let Some(at) = record.last_decision_time(self.now) {
+            let why = "Every honest process that is up has decided.";
+            return Verdict::new(DECIDED.0, DECIDED.1, VerdictStatus::Holds, why).since(Some(at));
+        }
+        let waiting = record.undecided(self.now);
+        let why = format!("{waiting} may still decide: a run that is cut here refutes nothing.");
+        Verdict::new(DECIDED.0, "not all have decided", VerdictStatus::Unknown, why)
+    }
+
+    /// Whether who has had the same updates has the same data.
+    fn convergence(self) -> Verdict {
+        let all = NodeSet::first(self.params.processes as usize);
+        let held: Vec<_> = all.iter().filter_map(|node| Some((node, self.held(node)?))).collect();
+        let states: Vec<_> = held.iter().map(|(_, has)| (&has.seen, &has.data)).collect();
+        let Some((one, other)) = find_divergence(&states) else {
+            let why = "Whoever has had the same updates has the same data, in whatever order and however often they came. (Shapiro et al. 2011)";
+            return Verdict::new(CONVERGENCE.0, CONVERGENCE.1, VerdictStatus::Holds, why);
+        };
+        let say = |at: usize| format!("{} has {}", held[at].0, held[at].1.data);
+        let why = format!("{}, and {}, from the same updates.", say(one), say(other));
+        Verdict::new(CONVERGENCE.0, "no convergence", VerdictStatus::Violated, why)
+    }
+
+    /// Whether the honest ended close to each other, between what they began with.
+    fn closeness(self) -> Verdict {
+        let honest = NodeSet::first(self.params.processes as usize).minus(liars(self.params));
+        let began = values(self.params);
+        let began: Vec<u32> = honest.iter().map(|node| began[node.index()]).collect();
+        let ended = honest.iter().filter_map(|node| match self.run.playhead().state(node)? {
+            State::Close(state) if state.is_done() => Some(state.now.value),
+            _ => None,
+        });
+        let ended: Vec<u32> = ended.collect();
+        let range = |values: &[u32]| (values.iter().min().copied(), values.iter().max().copied());
+        let ((least, most), (low, high)) = (range(&began), range(&ended));
+        let apart = high.zip(low).map_or(0, |(high, low)| high - low);
+        let outside = !ended.is_empty() && (low < least || high > most);
+        let why = format!(
+            "Those that have ended are {} apart, and {} what the honest began with. That they come close is promised if fewer than a fifth lie. (Dolev et al. 1986)",
+            number::decimal(f64::from(apart) / 100.0, 2),
+            if outside { "outside" } else { "within" }
+        );
+        let verdict = |label, standing| Verdict::new(CLOSENESS.0, label, standing, why);
+        if apart > CLOSE || outside {
+            verdict("not close", VerdictStatus::Violated)
+        } else {
+            verdict(CLOSENESS.1, VerdictStatus::Holds)
+        }
+    }
+}
+
+fn covered(balance: i64) -> Verdict {
+    let (label, standing) = if balance < 0 {
+        ("overdrawn", VerdictStatus::Violated)
+    } else {
+        (COVERED.1, VerdictStatus::Holds)
+    };
+    let why = format!("After all that the branches have paid, the balance is {balance}.");
+    Verdict::new(COVERED.0, label, standing, why)
+}

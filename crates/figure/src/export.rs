@@ -1,0 +1,167 @@
+//! The data that a run exports: its trace and its client history.
+
+use machine::Time;
+use scene::Target;
+use serde::Serialize;
+
+/// An event in the trace of a run.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct TraceEvent {
+    /// The time of the event.
+    pub at: Time,
+    /// The kind of event.
+    pub kind: TraceKind,
+    /// The process at which the event happened, or `None` for an event in the network.
+    pub process: Option<String>,
+    /// The message that the event concerns.
+    pub message: Option<TraceMessage>,
+    /// The description that follows the time in a plain-text trace.
+    pub text: String,
+    /// The targets that show the event, besides its process (`n:NAME`) and its message (`m:ID`).
+    pub targets: Vec<Target>,
+    /// For a timeout, the time at which its timer was set.
+    pub set: Option<Time>,
+}
+
+impl TraceEvent {
+    /// Creates an event without a message, a timer or extra targets.
+    #[must_use]
+    pub fn new(at: Time, kind: TraceKind, process: Option<String>, text: String) -> Self {
+        Self { at, kind, process, message: None, text, targets: Vec::new(), set: None }
+    }
+
+    /// Creates the event for the expiry of a timer that was set at time `set`.
+    #[must_use]
+    pub fn timeout(at: Time, process: String, set: Time) -> Self {
+        let text = format!("timeout {process}");
+        Self { set: Some(set), ..Self::new(at, TraceKind::Timeout, Some(process), text) }
+    }
+
+    /// Creates an event about a message. The processes get their default names: `A`, `B` and so on.
+    #[must_use]
+    pub fn of_message<M: std::fmt::Display>(
+        at: Time,
+        kind: TraceKind,
+        (verb, flight): (&str, &sim::InFlightMessage<M>),
+    ) -> Self {
+        let (from, to, id) = (flight.from.to_string(), flight.to.to_string(), flight.id.0);
+        let text = format!("{verb} {from}->{to} #{id} {}", flight.msg);
+        let process = match kind {
+            TraceKind::Sent => Some(from.clone()),
+            TraceKind::Arrived => Some(to.clone()),
+            _ => None,
+        };
+        let message = Some(TraceMessage { id: id.into(), from, to });
+        Self { message, ..Self::new(at, kind, process, text) }
+    }
+}
+
+/// The message that a trace event refers to.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct TraceMessage {
+    /// The message id, which is the same in its send, arrival and loss events.
+    pub id: u64,
+    /// The sender.
+    pub from: String,
+    /// The receiver.
+    pub to: String,
+}
+
+/// The kind of a trace event.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "lowercase")]
+pub enum TraceKind {
+    /// A message was sent.
+    Sent,
+    /// A message arrived, or was queued for a paused process.
+    Arrived,
+    /// A message was lost.
+    Lost,
+    /// A timer expired.
+    Timeout,
+    /// A failure detector began to suspect a process, possibly because the adversary forced it to.
+    Suspected,
+    /// A failure detector stopped suspecting a process.
+    Trusted,
+    /// A client invoked an operation or received a response.
+    Client,
+    /// A server logged an event.
+    Server,
+    /// A process crashed.
+    Crash,
+    /// A process restarted.
+    Restart,
+    /// A process was paused.
+    Pause,
+    /// A process resumed.
+    Resume,
+    /// The network was partitioned or healed.
+    Network,
+    /// An intervention was not possible.
+    Impossible,
+}
+
+/// An event in a client history, in the form that consistency checkers read.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct HistoryEvent {
+    /// The time of the event.
+    pub at: Time,
+    /// The index of the client, from 0.
+    pub process: u32,
+    /// The kind of event: an invocation or one of three completions.
+    pub told: HistoryEventKind,
+    /// The kind of operation.
+    pub f: Access,
+    /// The name of the register.
+    pub key: String,
+    /// The value to write or the value that was read. It is `None` if unknown or absent.
+    pub value: Option<u32>,
+}
+
+/// The kind of a history event, as in Jepsen's `:type` field.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "lowercase")]
+pub enum HistoryEventKind {
+    /// The operation begins.
+    Invoke,
+    /// The operation took effect.
+    Ok,
+    /// The operation definitely did not take effect.
+    Fail,
+    /// The outcome of the operation is unknown.
+    Info,
+}
+
+impl HistoryEventKind {
+    /// Returns the name used in history files.
+    #[must_use]
+    pub fn as_str(self) -> &'static str {
+        match self {
+            Self::Invoke => "invoke",
+            Self::Ok => "ok",
+            Self::Fail => "fail",
+            Self::Info => "info",
+        }
+    }
+}
+
+/// The kind of an operation on a register.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "lowercase")]
+pub enum Access {
+    /// A read.
+    Read,
+    /// A write.
+    Write,
+}
+
+impl Access {
+    /// Returns the name used in history files.
+    #[must_use]
+    pub fn as_str(self) -> &'static str {
+        match self {
+            Self::Read => "read",
+            Self::Write => "write",
+        }
+    }
+}

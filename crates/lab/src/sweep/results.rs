@@ -1,0 +1,267 @@
+//! The result of a sweep, with one row per setting, and its JSON and CSV forms.
+
+use super::{Column, Error, Outcomes, Plan, WorstCriterion, WorstRun, format_exact};
+use crate::{csv, open};
+use check::analysis::measure::{SampleStatistics, Summary};
+use figure::VerdictStatus;
+use figure::metric::Amount;
+use params::Link;
+use serde::{Serialize, Serializer};
+
+/// The options for presenting a sweep's result.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct ResultOptions {
+    /// The ids of the metrics to include, or `None` for all.
+    pub readout: Option<Vec<String>>,
+    /// The criterion for the worst run. The default is the setting's first verdict.
+    pub worst: Option<WorstCriterion>,
+}
+
+/// The verdict statuses, in the order of their counts in a row.
+pub const STANDINGS: [VerdictStatus; 3] =
+    [VerdictStatus::Holds, VerdictStatus::Violated, VerdictStatus::Unknown];
+
+/// The result of one setting.
+pub struct Row<'a> {
+    /// The value of each varied parameter.
+    pub values: &'a [String],
+    /// The setting's link, without a seed.
+    pub link: &'a str,
+    /// The number of runs.
+    pub n: usize,
+    /// The statistics of each metric.
+    pub readout: Vec<(&'a Column, Summary)>,
+    /// For each verdict, the number of runs with each status of [`STANDINGS`].
+    pub verdicts: Vec<(&'a Column, [usize; 3])>,
+    /// The worst run, if anything was measured.
+    pub worst: Option<WorstRun>,
+}
+
+impl ResultOptions {
+    /// Checks that the plan has the metrics and verdicts that these options name.
+    ///
+    /// # Errors
+    /// Fails if an id is unknown, or if the options ask for the minimum of a verdict.
+    pub fn check(&self, plan: &Plan) -> Result<(), Error> {
+        let ids = |all: Vec<&Column>| all.into_iter().map(|column| column.id.clone()).collect();
+        let readout: Vec<String> = ids(plan.columns());
+        let absent = self.readout.iter().flatten().find(|id| !readout.contains(id));
+        if let Some(id) = absent {
+            return Err(Error::NoReadout { id: id.clone(), there: readout });
+        }
+        let Some(WorstCriterion { id, least }) = &self.worst else { return Ok(()) };
+        let mut there: Vec<String> = ids(plan.verdicts());
+        let is_verdict = there.contains(id);
+        if *least && is_verdict {
+            let first = readout.first().or(there.first()).cloned().unwrap_or_default();
+            return Err(Error::LeastVerdict { id: id.clone(), first });
+        }
+        there.extend(readout);
+        if there.contains(id) { Ok(()) } else { Err(Error::NoWorst { id: id.clone(), there }) }
+    }
+
+    /// Summarizes the outcomes, with one row per setting.
+    ///
+    /// # Errors
+    /// Fails if a link in the plan names no known diagram, or a diagram without a seed.
+    pub fn rows<'a>(&self, plan: &'a Plan, outcomes: &Outcomes) -> Result<Vec<Row<'a>>, Error> {
+        (0..plan.settings.len()).map(|row| self.row(plan, row, outcomes)).collect()
+    }
+
+    /// Returns the criterion for a setting's worst run: the requested one, or else its first
+    /// verdict.
+    #[must_use]
+    pub fn worst_criterion(&self, plan: &Plan, row: usize) -> WorstCriterion {
+        let first = || plan.settings[row].verdicts.first().map(|column| column.id.clone());
+        self.worst
+            .clone()
+            .unwrap_or_else(|| WorstCriterion { id: first().unwrap_or_default(), least: false })
+    }
+
+    fn row<'a>(&self, plan: &'a Plan, row: usize, outcomes: &Outcomes) -> Result<Row<'a>, Error> {
+        let (setting, each) = (&plan.settings[row], plan.seed_count());
+        let all = &outcomes[row * each..][..each];
+        let runs: Vec<_> = all.iter().flatten().collect();
+        let columns = setting.readout.iter().enumerate();
+        let columns = columns.filter(|(_, column)| self.has(&column.id));
+        let readout = columns.map(|(at, column)| {
+            let values: Vec<_> = runs.iter().map(|run| run.values[at].map(Amount::get)).collect();
+            (column, Summary::of(&values))
+        });
+        let verdicts = setting.verdicts.iter().enumerate().map(|(at, column)| {
+            let count = |standing| runs.iter().filter(|run| run.verdicts[at] == standing).count();
+            (column, STANDINGS.map(count))
+        });
+        Ok(Row {
+            values: &setting.values,
+            link: &setting.link,
+            n: runs.len(),
+            readout: readout.collect(),
+            verdicts: verdicts.collect(),
+            worst: self.worst_criterion(plan, row).find(plan, row, all)?,
+        })
+    }
+
+    fn has(&self, readout: &String) -> bool {
+        self.readout.as_ref().is_none_or(|ids| ids.contains(readout))
+    }
+
+    /// Returns the result in the documented JSON format.
+    #[must_use]
+    pub fn result<'a>(&self, plan: &'a Plan, rows: &'a [Row<'a>]) -> SweepResult<'a> {
+        SweepResult {
+            link: &plan.link,
+            seeds: [plan.seeds.start, plan.seeds.end],
+            worst: self.worst_criterion(plan, 0).id,
+            rows: rows.iter().map(|row| SweepRow::of(plan, row)).collect(),
+        }
+    }
+
+    /// Returns the result as CSV, with a header line and one line per setting.
+    #[must_use]
+    pub fn csv(&self, plan: &Plan, rows: &[Row<'_>]) -> String {
+        let readout = plan.columns().into_iter().filter(|column| self.has(&column.id));
+        let readout: Vec<&str> = readout.map(|column| column.id.as_str()).collect();
+        let verdicts: Vec<&str> =
+            plan.verdicts().into_iter().map(|column| column.id.as_str()).collect();
+        let mut head: Vec<String> = plan.vary.iter().map(|(key, _)| key.clone()).collect();
+        head.push("n".to_owned());
+        for id in &readout {
+            head.extend(["n", "mean", "ci95", "p50", "p99"].map(|of| format!("{id}.{of}")));
+        }
+        for id in &verdicts {
+            head.extend(STANDINGS.map(|of| format!("{id}.{}", of.as_str())));
+        }
+        head.push("worst".to_owned());
+        let lines = rows.iter().map(|row| row.cells(&readout, &verdicts));
+        [head].into_iter().chain(lines).map(|cells| csv(cells) + "\n").collect()
+    }
+}
+
+impl Row<'_> {
+    /// Returns a sentence that summarizes the row, if the diagram provides one.
+    #[must_use]
+    pub fn summary(&self) -> Option<String> {
+        let (link, _) = Link::parse(self.link);
+        let says = open::entry(&link.diagram).ok()?.says?;
+        says(&|id| {
+            let found = self.readout.iter().find(|(column, _)| column.id == id);
+            found.map(|(_, summary)| *summary)
+        })
+    }
+
+    /// In a line of CSV; empty where this setting has no such readout or verdict.
+    fn cells(&self, readout: &[&str], verdicts: &[&str]) -> Vec<String> {
+        let mut cells = self.values.to_vec();
+        cells.push(self.n.to_string());
+        for id in readout {
+            let found = self.readout.iter().find(|(column, _)| column.id == *id);
+            let n = found.map(|(_, summary)| summary.n.to_string()).unwrap_or_default();
+            cells.push(n);
+            cells.extend(format_exact(found.and_then(|(_, summary)| summary.of)));
+        }
+        for id in verdicts {
+            let found = self.verdicts.iter().find(|(column, _)| column.id == *id);
+            let count = |at: usize| found.map(|(_, counts)| counts[at].to_string());
+            cells.extend([0, 1, 2].map(|at| count(at).unwrap_or_default()));
+        }
+        cells.push(self.worst.as_ref().map(|worst| worst.link.clone()).unwrap_or_default());
+        cells
+    }
+}
+
+/// A sweep's result, for the page and `bivalent sweep --json`.
+#[derive(Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "Swept"))]
+pub struct SweepResult<'a> {
+    link: &'a str,
+    /// The first seed, and the seed after the last.
+    seeds: [u64; 2],
+    /// The id of the verdict or metric that determines the worst run.
+    worst: String,
+    rows: Vec<SweepRow<'a>>,
+}
+
+/// The result of one setting.
+#[derive(Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "SweptRow"))]
+pub struct SweepRow<'a> {
+    #[serde(serialize_with = "as_object")]
+    #[cfg_attr(feature = "types", ts(type = "Record<string, string>"))]
+    setting: Vec<(&'a str, &'a str)>,
+    link: &'a str,
+    n: usize,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "types", ts(optional))]
+    says: Option<String>,
+    readout: Vec<MetricSummary<'a>>,
+    verdicts: Vec<VerdictCounts<'a>>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "types", ts(optional))]
+    worst: Option<&'a WorstRun>,
+}
+
+/// The statistics of a metric over the runs of a setting.
+#[derive(Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "SweptReading"))]
+pub struct MetricSummary<'a> {
+    id: &'a str,
+    label: &'a str,
+    unit: &'a str,
+    n: usize,
+    skipped: usize,
+    #[cfg_attr(feature = "types", ts(type = "number | null"))]
+    mean: Option<Amount>,
+    #[cfg_attr(feature = "types", ts(type = "number | null"))]
+    ci95: Option<Amount>,
+    #[cfg_attr(feature = "types", ts(type = "number | null"))]
+    p50: Option<Amount>,
+    #[cfg_attr(feature = "types", ts(type = "number | null"))]
+    p99: Option<Amount>,
+}
+
+/// The number of a setting's runs with each status of a verdict.
+#[derive(Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "SweptVerdict"))]
+pub struct VerdictCounts<'a> {
+    id: &'a str,
+    holds: usize,
+    violated: usize,
+    unknown: usize,
+}
+
+impl<'a> SweepRow<'a> {
+    fn of(plan: &'a Plan, row: &'a Row<'a>) -> Self {
+        let keys = plan.vary.iter().map(|(key, _)| &**key);
+        let verdict = |(column, [holds, violated, unknown]): &(&'a Column, [usize; 3])| {
+            let (holds, violated, unknown) = (*holds, *violated, *unknown);
+            VerdictCounts { id: &column.id, holds, violated, unknown }
+        };
+        Self {
+            setting: keys.zip(row.values.iter().map(|value| &**value)).collect(),
+            link: row.link,
+            n: row.n,
+            says: row.summary(),
+            readout: row.readout.iter().map(MetricSummary::of).collect(),
+            verdicts: row.verdicts.iter().map(verdict).collect(),
+            worst: row.worst.as_ref(),
+        }
+    }
+}
+
+impl<'a> MetricSummary<'a> {
+    fn of((column, summary): &(&'a Column, Summary)) -> Self {
+        let Column { id, label, unit } = column;
+        let Summary { n, skipped, of } = *summary;
+        let amount = |of_values: fn(&SampleStatistics) -> f64| {
+            of.as_ref().map(of_values).and_then(Amount::new)
+        };
+        let (mean, p50, p99) = (amount(|of| of.mean), amount(|of| of.p50), amount(|of| of.p99));
+        let ci95 = of.and_then(|of| of.ci95).and_then(Amount::new);
+        Self { id, label, unit, n, skipped, mean, ci95, p50, p99 }
+    }
+}
+
+fn as_object<S: Serializer>(pairs: &[(&str, &str)], to: S) -> Result<S::Ok, S::Error> {
+    to.collect_map(pairs.iter().copied())
+}

@@ -1,0 +1,295 @@
+//! The rules for model checking PBFT, HotStuff and Bracha's broadcast with Byzantine processes,
+//! which may send any message that they can sign.
+//!
+//! Signatures cannot be forged. A Byzantine process can present a certificate exactly if the
+//! matching votes that honest processes have sent, plus the votes of all Byzantine processes, form
+//! a quorum. All other messages are offered even if they are invalid, so the protocol must reject
+//! them.
+
+use explore::PoolRules;
+use machine::{NodeId, NodeSet};
+use protocols::byzantine::hotstuff::{self, Certificate, HotStuff, Phase};
+use protocols::byzantine::pbft::{self, Pbft, PreparedCertificate, ViewChangeVote};
+use protocols::byzantine::reliable_broadcast as bracha;
+use protocols::byzantine::reliable_broadcast::ReliableBroadcast;
+use protocols::consensus::{Bit, Consensus};
+
+/// The rules for a leader-based protocol whose search stops at a given view.
+#[derive(Clone)]
+pub struct BoundedRules<M> {
+    /// The protocol that honest processes run.
+    pub machine: M,
+    /// The last view to search: 0 or 1.
+    pub last: u32,
+}
+
+const VALUES: [Bit; 2] = [0, 1];
+
+/// The liars, and who has signed such a message.
+fn signers<T>(liars: NodeSet, signed: &[(NodeId, T)], such: impl Fn(&T) -> bool) -> NodeSet {
+    liars.union(signed.iter().filter(|(_, msg)| such(msg)).map(|(by, _)| *by).collect())
+}
+
+impl BoundedRules<Pbft> {
+    /// What liars can claim to have prepared in view 0.
+    fn claims(
+        &self,
+        liars: NodeSet,
+        signed: &[(NodeId, pbft::Message)],
+    ) -> Vec<Option<PreparedCertificate>> {
+        use pbft::Message::{PrePrepare, Prepare};
+        let proved = VALUES.into_iter().filter(|&value| {
+            let by =
+                signers(liars, signed, |msg| [PrePrepare(value), Prepare(0, value)].contains(msg));
+            by.contains(NodeId(0)) && by.len() >= self.machine.quorum
+        });
+        [None].into_iter().chain(proved.map(|value| Some((0, value)))).collect()
+    }
+
+    /// Every set of view changes that liars can show, with at most one of each process.
+    fn proofs(
+        &self,
+        liars: NodeSet,
+        signed: &[(NodeId, pbft::Message)],
+    ) -> Vec<Vec<ViewChangeVote>> {
+        let honest = signed.iter().filter_map(|(by, msg)| match msg {
+            pbft::Message::ViewChange(_, prepared) => Some((*by, *prepared)),
+            _ => None,
+        });
+        let claims = self.claims(liars, signed);
+        let own = liars.iter().flat_map(|liar| claims.iter().map(move |claim| (liar, *claim)));
+        let mut sets: Vec<Vec<ViewChangeVote>> = vec![Vec::new()];
+        for change in honest.chain(own) {
+            let open = sets.iter().filter(|set| set.iter().all(|(by, _)| *by != change.0));
+            let larger: Vec<_> = open.map(|set| [&set[..], &[change]].concat()).collect();
+            sets.extend(larger);
+        }
+        sets
+    }
+}
+
+impl PoolRules for BoundedRules<Pbft> {
+    type Machine = Pbft;
+    type State = pbft::State;
+    type Msg = pbft::Message;
+
+    fn machine(&self) -> &Pbft {
+        &self.machine
+    }
+
+    fn roles(&self) -> usize {
+        self.last as usize + 1
+    }
+
+    fn is_evidence(&self, _: NodeId, msg: &Self::Msg) -> bool {
+        use pbft::Message::{PrePrepare, Prepare, ViewChange};
+        matches!(msg, PrePrepare(_) | Prepare(0, _) | ViewChange(..))
+    }
+
+    fn byzantine_messages(&self, liars: NodeSet, signed: &[(NodeId, Self::Msg)]) -> Vec<Self::Msg> {
+        use pbft::Message::{Commit, Decided, NewView, PrePrepare, Prepare, ViewChange};
+        let mut all = Vec::new();
+        for value in VALUES {
+            all.extend([PrePrepare(value), Decided(value)]);
+            all.extend(
+                (0..=self.last).flat_map(|view| [Prepare(view, value), Commit(view, value)]),
+            );
+        }
+        if self.last > 0 {
+            all.extend(self.claims(liars, signed).into_iter().map(|claim| ViewChange(1, claim)));
+        }
+        // A new view bears its leader's signature.
+        if self.last > 0 && liars.contains(NodeId(1)) {
+            for proof in self.proofs(liars, signed) {
+                all.extend(VALUES.map(|value| NewView(1, value, proof.clone())));
+            }
+        }
+        all
+    }
+
+    fn is_relevant(&self, state: &Self::State, msg: &Self::Msg, lying: Option<usize>) -> bool {
+        self.machine.should_deliver(state, msg, lying)
+    }
+
+    fn may_time_out(&self, state: &Self::State) -> bool {
+        state.view() < self.last
+    }
+
+    fn prune(&self, state: &mut Self::State) {
+        self.machine.prune(state);
+    }
+
+    fn rename(state: &mut Self::State, names: &[NodeId]) {
+        state.rename(names);
+    }
+
+    fn rename_message(msg: &mut Self::Msg, names: &[NodeId]) {
+        msg.rename(names);
+    }
+
+    fn decided(state: &Self::State) -> Option<u8> {
+        Pbft::decision(state)
+    }
+
+    fn describe_message(msg: &Self::Msg) -> String {
+        use pbft::Message::{Commit, NewView, Prepare, ViewChange};
+        let seen = |it: &Option<PreparedCertificate>| {
+            it.map_or("nothing".to_owned(), |it| it.1.to_string())
+        };
+        match msg {
+            Prepare(view, _) | Commit(view, _) => format!("{msg} in view {view}"),
+            ViewChange(_, prepared) => format!("view-change with {} prepared", seen(prepared)),
+            NewView(_, value, changes) => {
+                let changes =
+                    changes.iter().map(|(by, prepared)| format!("{by}: {}", seen(prepared)));
+                format!("new-view {value} ({})", changes.collect::<Vec<_>>().join(", "))
+            }
+            _ => msg.to_string(),
+        }
+    }
+}
+
+impl BoundedRules<HotStuff> {
+    /// All that can be voted for.
+    fn ballots(&self) -> impl Iterator<Item = Certificate> {
+        let phases = [Phase::Prepare, Phase::PreCommit, Phase::Commit];
+        let rounds = (0..=self.last).flat_map(move |view| phases.map(|phase| (view, phase)));
+        rounds.flat_map(|(view, phase)| VALUES.map(|value| Certificate { view, phase, value }))
+    }
+}
+
+impl PoolRules for BoundedRules<HotStuff> {
+    type Machine = HotStuff;
+    type State = hotstuff::State;
+    type Msg = hotstuff::Message;
+
+    fn machine(&self) -> &HotStuff {
+        &self.machine
+    }
+
+    fn roles(&self) -> usize {
+        self.last as usize + 1
+    }
+
+    /// Treats a forwarded certificate as redundant. Either the leader of its view has already sent
+    /// it to all processes, or the Byzantine processes created it.
+    fn is_redundant(&self, from: NodeId, msg: &Self::Msg) -> bool {
+        matches!(msg, hotstuff::Message::Certified(it) if it.view != u32::from(from.0))
+    }
+
+    fn is_evidence(&self, from: NodeId, msg: &Self::Msg) -> bool {
+        match msg {
+            hotstuff::Message::Certified(_) => !self.is_redundant(from, msg),
+            _ => matches!(msg, hotstuff::Message::Vote(..)),
+        }
+    }
+
+    fn byzantine_messages(&self, liars: NodeSet, signed: &[(NodeId, Self::Msg)]) -> Vec<Self::Msg> {
+        use hotstuff::Message::{Certified, NewView, Propose, Vote};
+        let vote = |it: Certificate| Vote(it.view, it.phase, it.value);
+        let made = self.ballots().filter(|&it| {
+            signed.iter().any(|(_, msg)| *msg == Certified(it))
+                || signers(liars, signed, |msg| *msg == vote(it)).len() >= self.machine.quorum
+        });
+        let mut all: Vec<_> = self.ballots().map(vote).collect();
+        for shown in [None].into_iter().chain(made.map(Some)) {
+            all.extend(shown.map(Certified));
+            all.extend((1..=self.last).map(|view| NewView(view, shown)));
+            // A proposal bears its leader's signature.
+            for view in (0..=self.last).filter(|view| liars.contains(NodeId(*view as u8))) {
+                all.extend(VALUES.map(|value| Propose(view, value, shown)));
+            }
+        }
+        all
+    }
+
+    fn is_relevant(&self, state: &Self::State, msg: &Self::Msg, lying: Option<usize>) -> bool {
+        self.machine.should_deliver(state, msg, lying)
+    }
+
+    fn may_time_out(&self, state: &Self::State) -> bool {
+        state.view() < self.last
+    }
+
+    fn prune(&self, state: &mut Self::State) {
+        self.machine.prune(state, self.last);
+    }
+
+    fn rename(state: &mut Self::State, names: &[NodeId]) {
+        state.rename(names);
+    }
+
+    fn decided(state: &Self::State) -> Option<u8> {
+        HotStuff::decision(state)
+    }
+
+    fn describe_message(msg: &Self::Msg) -> String {
+        use hotstuff::Message::{Certified, NewView, Propose, Vote};
+        let certificate = |it: Certificate| format!("{} in view {}", Certified(it), it.view);
+        let with = |it: Option<_>| it.map_or(String::new(), |it| format!(" ({})", certificate(it)));
+        match *msg {
+            NewView(_, known) => format!("new-view{}", with(known)),
+            Propose(view, _, after) => format!("{msg} in view {view}{}", with(after)),
+            Vote(view, phase, value) => {
+                let phase = ["prepare", "pre-commit", "commit"][phase as usize];
+                format!("{phase} {value} in view {view}")
+            }
+            Certified(it) => certificate(it),
+        }
+    }
+}
+
+/// The rules for Bracha's reliable broadcast, which uses no signatures.
+#[derive(Clone)]
+pub struct BrachaRules(pub ReliableBroadcast);
+
+impl PoolRules for BrachaRules {
+    type Machine = ReliableBroadcast;
+    type State = bracha::State;
+    type Msg = bracha::Message;
+
+    const TOTALITY: bool = true;
+
+    fn machine(&self) -> &ReliableBroadcast {
+        &self.0
+    }
+
+    fn roles(&self) -> usize {
+        1
+    }
+
+    fn is_evidence(&self, _: NodeId, _: &Self::Msg) -> bool {
+        false
+    }
+
+    fn byzantine_messages(&self, _: NodeSet, _: &[(NodeId, Self::Msg)]) -> Vec<Self::Msg> {
+        use bracha::Message::{Echo, Initial, Ready};
+        VALUES.into_iter().flat_map(|value| [Initial(value), Echo(value), Ready(value)]).collect()
+    }
+
+    fn is_relevant(&self, state: &Self::State, msg: &Self::Msg, lying: Option<usize>) -> bool {
+        // Liars can vote at any time, so they may as well vote last.
+        state.should_deliver(*msg)
+            && lying.is_none_or(|liars| self.0.votes_needed(state, *msg) <= liars)
+    }
+
+    fn may_time_out(&self, _: &Self::State) -> bool {
+        false
+    }
+
+    fn prune(&self, state: &mut Self::State) {
+        state.prune();
+    }
+
+    fn rename(state: &mut Self::State, names: &[NodeId]) {
+        state.rename(names);
+    }
+
+    fn decided(state: &Self::State) -> Option<u8> {
+        ReliableBroadcast::decision(state)
+    }
+
+    fn describe_message(msg: &Self::Msg) -> String {
+        msg.to_string()
+    }
+}

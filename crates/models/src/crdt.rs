@@ -1,0 +1,69 @@
+//! A model of state-based CRDTs. It covers every order of updates and merges, and every choice of
+//! gossip partner.
+
+use crate::exploration::{Inputs, Model};
+use crate::keys::{CrdtParams, MergeRule};
+use check::analysis::convergence::find_divergence;
+use explore::{Process, Property, PropertyKind, System, View};
+use machine::{NodeId, Time};
+use protocols::crdt::{Message, State, StateBasedCrdt};
+
+/// Of what a read returns, and of the whole state with its tags and tombstones.
+static PROPERTIES: [Property; 2] = [
+    Property { name: "convergence", kind: PropertyKind::Always },
+    Property { name: "same metadata", kind: PropertyKind::Always },
+];
+
+/// The view that checks convergence: replicas with the same updates must have the same data.
+struct ConvergenceView;
+
+impl View<StateBasedCrdt> for ConvergenceView {
+    fn may_end(&self, _: NodeId, _: &State) -> bool {
+        true
+    }
+
+    fn properties(&self) -> &[Property] {
+        &PROPERTIES
+    }
+
+    fn holds(&self, _: u8, _: bool, all: &[&Process<StateBasedCrdt>]) -> u8 {
+        let states = all.iter().filter_map(|process| process.state());
+        let held: Vec<_> = states.map(|state| (&state.has.seen, &state.has.data)).collect();
+        if find_divergence(&held).is_none() {
+            return 0b11;
+        }
+        let read: Vec<_> = held.iter().map(|(seen, data)| (seen, data.to_string())).collect();
+        u8::from(find_divergence(&read).is_none())
+    }
+
+    fn describe_message(&self, msg: &Message) -> String {
+        format!("the state “{msg}”")
+    }
+
+    fn describe_timeout(&self, _: NodeId, (): &()) -> (&'static str, String) {
+        ("replica", "begins a round".to_owned())
+    }
+
+    fn result(&self, _: NodeId, state: &State) -> Option<String> {
+        (state.has.seen.sum() > 0).then(|| format!("has “{}”", state.has))
+    }
+}
+
+/// Builds the model. In each round, a replica applies an update if it has one left, and sends its
+/// state to any one other replica.
+pub fn model(given: &CrdtParams) -> Model {
+    let nodes = given.replicas as usize;
+    let machine = StateBasedCrdt {
+        inputs: vec![0; nodes],
+        data: given.data.empty(),
+        updates: given.updates as u32,
+        joins: given.merge == MergeRule::Join,
+        round: Time::s(1),
+        rounds: given.rounds as u32,
+    };
+    let leaves_out = "Each replica has a fixed list of updates. A lost message is modelled as a \
+                      message that has not arrived yet. Rounds after the last update resend the \
+                      same updates.";
+    let search = Box::new(System::new(vec![machine], nodes, ConvergenceView));
+    Model { search, inputs: Inputs::default(), valency: false, leaves_out: leaves_out.to_owned() }
+}

@@ -1,0 +1,326 @@
+//! A generic model of a replicated store. Each server has a local client, which issues at most one
+//! operation at an arbitrary time.
+//!
+//! Clients notify each other of their results. With a single write, an execution is linearizable
+//! exactly if no client reads the old value after a notice of the new value. The notices capture
+//! real-time order: if one operation ends before another begins, its notice can also arrive before
+//! the other begins.
+//!
+//! Session guarantees apply to a single client that moves between servers. To model that client, a
+//! notice also carries the session token ([`client::Session`](protocols::store::client::Session)).
+
+use crate::exploration::{Inputs, Model};
+use crate::keys::ReadGuarantee;
+use explore::{Disposition, Faults, Process, Property, PropertyKind, System, View};
+use machine::{Effects, Event, Machine, NodeId, NodeSet, Time};
+use protocols::store::client::{
+    Op, OpId, Outcome, Server, ServerEffects, ServerEvent, Session, Value,
+};
+use std::fmt::Display;
+use std::ops::RangeInclusive;
+
+/// What is written; before, the register holds 0.
+const NEW: Value = 1;
+
+/// A store and its clients. The first server's client writes, and the next `readers` clients read.
+#[derive(Clone)]
+pub struct StoreSystem<S> {
+    /// The protocol that the servers run.
+    pub store: S,
+    /// The number of servers.
+    pub servers: u8,
+    /// The number of clients that read.
+    pub readers: u8,
+    /// The servers whose timers can fire.
+    pub timed: NodeSet,
+    /// The guarantee that reads are checked against.
+    pub promise: ReadGuarantee,
+    /// The node id of the first client, for a store that distinguishes clients from servers by id.
+    /// With 0, each client has the id of its server.
+    pub clients_from: u8,
+}
+
+/// The model checker's view of a store: ignored messages, enabled timers and properties.
+pub struct StoreView<S: Server> {
+    /// A predicate that is true if a message can never again change the server's state.
+    pub ignores: fn(&S::State, &S::Peer) -> bool,
+    /// A predicate that is true if the server's client may start, or its timer may fire, now.
+    pub may_happen: fn(NodeId, &S::State, Timer<S::Timer>) -> bool,
+    /// The number of readers that must have a result for a run to end. With 0, runs continue.
+    pub until_read: u8,
+    /// The read guarantee, followed by the store's invariants in the order of their bits.
+    pub properties: Vec<Property>,
+    /// A function that returns a bit mask of the invariants that hold for the given servers.
+    pub holds: fn(&[Option<&S::State>]) -> u8,
+}
+
+impl<S: Server> StoreView<S> {
+    /// Creates a view that checks only the given read guarantee.
+    #[must_use]
+    pub fn new(promise: ReadGuarantee, ignores: fn(&S::State, &S::Peer) -> bool) -> Self {
+        let properties = vec![Property { name: promise.label(), kind: PropertyKind::Always }];
+        Self { ignores, may_happen: |_, _, _| true, until_read: 0, properties, holds: |_| 0 }
+    }
+
+    /// Adds the named invariants. `holds` returns one bit for each name, in the same order.
+    #[must_use]
+    pub fn with(mut self, names: &[&'static str], holds: fn(&[Option<&S::State>]) -> u8) -> Self {
+        self.properties
+            .extend(names.iter().map(|&name| Property { name, kind: PropertyKind::Always }));
+        Self { holds, ..self }
+    }
+}
+
+impl<S: Server + 'static> StoreSystem<S>
+where
+    System<Self, StoreView<S>>: Send + Sync,
+    S::Peer: Display,
+{
+    /// Builds the model. `leaves_out` is appended to the note on the limits of the search.
+    #[must_use]
+    pub fn model(self, told: StoreView<S>, faults: Faults, leaves_out: &str) -> Model {
+        let nodes = usize::from(self.servers);
+        let system = System::new(vec![self], nodes, told).with_faults(faults);
+        let leaves_out =
+            format!("The search covers one write and one read per reader.{leaves_out}");
+        Model { search: Box::new(system), inputs: Inputs::default(), valency: false, leaves_out }
+    }
+}
+
+/// The combined state of a server and its local client.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct NodeState<T, C> {
+    server: T,
+    client: Client<C>,
+}
+
+/// The state of a client.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+pub struct Client<C> {
+    /// True if the client has started its operation or has no operation.
+    asked: bool,
+    /// The newest value that the client was notified of before it started.
+    told: Value,
+    /// The client's session token.
+    seen: C,
+    /// The value that the client read or wrote, once its operation has ended.
+    got: Option<Value>,
+}
+
+/// A message between servers or between clients.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum Message<P, C> {
+    /// A message of the store's protocol.
+    Peer(P),
+    /// A notice that the sender's operation has ended, with the value that it read or wrote. The
+    /// notice carries the sender's session token if a session guarantee is checked.
+    Told(Value, C),
+}
+
+/// A timer, which the model checker may fire at any time.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum Timer<T> {
+    /// The start of the client's operation.
+    Ask,
+    /// A timer of the server.
+    Server(T),
+}
+
+impl<S: Server> StoreSystem<S> {
+    fn op(&self, me: NodeId) -> Option<Op> {
+        match me.0 {
+            0 => Some(Op::Write(0, NEW)),
+            _ => (me.0 <= self.readers).then_some(Op::Read(0)),
+        }
+    }
+
+    fn serve(
+        &self,
+        me: NodeId,
+        NodeState { server, client }: &mut NodeState<S::State, S::Session>,
+        event: ServerEvent<S>,
+        out: &mut Effects<Self>,
+    ) {
+        let mut beside = EffectsAdapter { out, timed: self.timed.contains(me), outcome: None };
+        self.store.step(me, server, event, &mut beside);
+        let (got, seen) = match beside.outcome {
+            Some((Outcome::Read(value, _), seen)) => (value, seen),
+            Some((Outcome::Written, seen)) => (NEW, seen),
+            Some((Outcome::Refused | Outcome::Unknown, _)) | None => return,
+        };
+        debug_assert!(client.got.is_none(), "a client is answered once");
+        client.got = Some(got);
+        client.seen.merge(seen);
+        if !self.promise.counts(me.0 == 0) {
+            return;
+        }
+        let carried = Some(&client.seen).filter(|_| self.promise != ReadGuarantee::Linearizable);
+        let others = NodeSet::first(self.servers.into()).iter().filter(|&other| other != me);
+        for other in others {
+            out.send(other, Message::Told(got, carried.cloned().unwrap_or_default()));
+        }
+    }
+}
+
+/// An adapter that forwards a server's effects and keeps its response for the local client.
+struct EffectsAdapter<'a, S: Server> {
+    out: &'a mut Effects<StoreSystem<S>>,
+    timed: bool,
+    outcome: Option<(Outcome, S::Session)>,
+}
+
+impl<S: Server> ServerEffects<S> for EffectsAdapter<'_, S> {
+    fn send(&mut self, to: NodeId, peer: S::Peer) {
+        self.out.send(to, Message::Peer(peer));
+    }
+
+    fn respond(&mut self, _: OpId, outcome: Outcome, seen: S::Session) {
+        self.outcome = Some((outcome, seen));
+    }
+
+    fn set_timer(&mut self, timer: S::Timer, after: RangeInclusive<Time>) {
+        if self.timed {
+            self.out.set_timer(Timer::Server(timer), after);
+        }
+    }
+
+    fn cancel_timer(&mut self, timer: S::Timer) {
+        self.out.cancel_timer(Timer::Server(timer));
+    }
+
+    fn choose(&mut self, of: u32) {
+        self.out.choose(of);
+    }
+
+    fn note(&mut self, _: S::Note) {}
+}
+
+impl<S: Server> Machine for StoreSystem<S> {
+    type State = NodeState<S::State, S::Session>;
+    type Disk = (S::Disk, Client<S::Session>);
+    type Msg = Message<S::Peer, S::Session>;
+    type Timer = Timer<S::Timer>;
+    type Note = ();
+
+    /// Starts a server and its client. A client that crashed during its operation does not retry.
+    fn boot(&self, me: NodeId, (disk, client): Self::Disk, out: &mut Effects<Self>) -> Self::State {
+        if self.op(me).is_some() && !client.asked {
+            out.set_timer(Timer::Ask, Time::ZERO..=Time::ZERO);
+        }
+        let client = Client { asked: client.asked || self.op(me).is_none(), ..client };
+        let timed = self.timed.contains(me);
+        let server = self.store.boot(me, disk, &mut EffectsAdapter { out, timed, outcome: None });
+        NodeState { server, client }
+    }
+
+    fn step(
+        &self,
+        me: NodeId,
+        pair: &mut Self::State,
+        event: Event<Self>,
+        out: &mut Effects<Self>,
+    ) {
+        let event = match event {
+            Event::Message { from, msg: Message::Peer(peer) } => ServerEvent::Peer(from, peer),
+            Event::Message { msg: Message::Told(value, seen), .. } => {
+                pair.client.seen.merge(seen);
+                return pair.client.told = pair.client.told.max(value);
+            }
+            Event::Timeout(Timer::Server(timer)) => ServerEvent::Timeout(timer),
+            Event::Timeout(Timer::Ask) => {
+                let Some(op) = self.op(me) else { return };
+                pair.client.asked = true;
+                let id = OpId { client: NodeId(self.clients_from + me.0), number: 1 };
+                ServerEvent::Request(id, op, pair.client.seen.clone())
+            }
+            Event::Chosen(pick) => ServerEvent::Chosen(pick),
+            Event::Command(_) => return,
+        };
+        self.serve(me, pair, event, out);
+    }
+
+    fn crash(&self, pair: Self::State) -> Self::Disk {
+        (self.store.crash(pair.server), pair.client)
+    }
+}
+
+impl<S: Server> View<StoreSystem<S>> for StoreView<S>
+where
+    S::Peer: Display,
+{
+    fn steps_read_inputs(&self) -> bool {
+        false
+    }
+
+    fn disposition(
+        &self,
+        _me: NodeId,
+        pair: &NodeState<S::State, S::Session>,
+        _from: NodeId,
+        msg: &Message<S::Peer, S::Session>,
+    ) -> Disposition {
+        let ignored = match msg {
+            Message::Peer(peer) => (self.ignores)(&pair.server, peer),
+            // Word of the old value obliges nobody.
+            Message::Told(value, _) => pair.client.asked || *value <= pair.client.told,
+        };
+        if ignored { Disposition::Never } else { Disposition::Now }
+    }
+
+    fn may_time_out(
+        &self,
+        me: NodeId,
+        pair: &NodeState<S::State, S::Session>,
+        timer: Timer<S::Timer>,
+        _all: &[&Process<StoreSystem<S>>],
+    ) -> bool {
+        (self.may_happen)(me, &pair.server, timer)
+    }
+
+    fn is_over(&self, processes: &[&Process<StoreSystem<S>>]) -> bool {
+        let answered = |process: &&Process<StoreSystem<S>>| {
+            process.state().is_some_and(|pair| pair.client.got.is_some())
+        };
+        self.until_read > 0 && processes[1..=usize::from(self.until_read)].iter().all(answered)
+    }
+
+    /// Allows a run to end in any state, because a client waits forever if its server or a quorum
+    /// has crashed.
+    fn may_end(&self, _me: NodeId, _pair: &NodeState<S::State, S::Session>) -> bool {
+        true
+    }
+
+    fn properties(&self) -> &[Property] {
+        &self.properties
+    }
+
+    fn holds(&self, _decided: u8, _end: bool, processes: &[&Process<StoreSystem<S>>]) -> u8 {
+        let mut clients = processes.iter().map(|process| match process {
+            Process::Up(pair, _) => &pair.client,
+            Process::Down((_, client)) => client,
+        });
+        let old = clients.any(|client| client.got.is_some_and(|got| got < client.told));
+        let servers = processes.iter().map(|process| process.state().map(|pair| &pair.server));
+        let servers: Vec<Option<&S::State>> = servers.collect();
+        u8::from(!old) | (self.holds)(&servers) << 1
+    }
+
+    fn describe_message(&self, msg: &Message<S::Peer, S::Session>) -> String {
+        match msg {
+            Message::Peer(peer) => peer.to_string(),
+            Message::Told(value, _) => format!("a notice that the register held {value}"),
+        }
+    }
+
+    fn describe_timeout(&self, node: NodeId, timer: &Timer<S::Timer>) -> (&'static str, String) {
+        match timer {
+            Timer::Ask if node.0 == 0 => ("the client of", format!("writes {NEW}")),
+            Timer::Ask => ("the client of", "reads".to_owned()),
+            Timer::Server(_) => ("a timer of", "runs out".to_owned()),
+        }
+    }
+
+    fn result(&self, _me: NodeId, pair: &NodeState<S::State, S::Session>) -> Option<String> {
+        pair.client.got.map(|value| format!("answers {value}"))
+    }
+}

@@ -1,0 +1,75 @@
+//! Models of protocols that run in synchronous rounds. These models enumerate and check every
+//! execution instead of searching a state graph.
+
+use crate::exploration::{ExecutionCounter, ExecutionCounts};
+use crate::witness::{NodeNamer, Witness};
+use protocols::byzantine::dolev_strong::DolevStrong;
+use protocols::byzantine::oral_messages::OralMessages;
+use protocols::byzantine::phase_king::PhaseKing;
+use protocols::consensus::flood_min::FloodMin;
+use protocols::consensus::flood_set::FloodSet;
+use protocols::consensus::rounds::SynchronousProtocol;
+use protocols::consensus::rounds::census::{Census, Fault};
+use protocols::consensus::{Bit, SafetyViolation};
+use std::fmt::Display;
+
+/// Enumerates the executions of FloodSet for all inputs and every pattern of at most `f` crashes.
+pub fn flood_set(n: u32, f: u32, rounds: u32) -> Box<dyn ExecutionCounter> {
+    let with = move |inputs| FloodSet { inputs, rounds };
+    Box::new(Census::new(n as usize, Fault::Crash, f, with))
+}
+
+/// Enumerates the executions of FloodMin for all inputs over k + 1 values and every pattern of at
+/// most `f` crashes.
+pub fn flood_min(n: u32, f: u32, (k, rounds, early): (u8, u32, bool)) -> Box<dyn ExecutionCounter> {
+    let with = move |inputs| FloodMin { inputs, k, rounds, early };
+    Box::new(Census::new(n as usize, Fault::Crash, f, with))
+}
+
+/// Enumerates the executions of the oral messages algorithm for both orders of the commander and
+/// every behaviour of `f` Byzantine processes.
+pub fn oral_messages(n: u32, f: u32, rounds: u32) -> Box<dyn ExecutionCounter> {
+    let processes = n as usize;
+    let with = move |order: Vec<Bit>| OralMessages { order: [order[0]], processes, rounds };
+    Box::new(Census::new(1, Fault::Byzantine, f, with))
+}
+
+/// Enumerates the executions of Dolev-Strong broadcast for both values and all messages that `f`
+/// Byzantine processes can sign.
+pub fn dolev_strong(n: u32, f: u32, rounds: u32) -> Box<dyn ExecutionCounter> {
+    let processes = n as usize;
+    let with = move |value: Vec<Bit>| DolevStrong { value: [value[0]], processes, rounds };
+    Box::new(Census::new(1, Fault::Byzantine, f, with))
+}
+
+/// Enumerates the executions of phase king for all inputs and every behaviour of `f` Byzantine
+/// processes.
+pub fn phase_king(n: u32, f: u32, phases: u32) -> Box<dyn ExecutionCounter> {
+    let with = move |inputs| PhaseKing { inputs, f, phases };
+    Box::new(Census::new(n as usize, Fault::Byzantine, f, with))
+}
+
+impl<P: SynchronousProtocol, With: Fn(Vec<Bit>) -> P> ExecutionCounter for Census<P, With>
+where
+    Self: Send,
+    P::Msg: Display,
+{
+    fn advance(&mut self, most: u64) -> bool {
+        Self::advance(self, most)
+    }
+
+    fn counts(&self) -> ExecutionCounts {
+        let tally = self.tally();
+        ExecutionCounts {
+            executions: tally.executions,
+            disagreements: tally.disagreements,
+            invalid: tally.invalid,
+            wrong: tally.wrong,
+        }
+    }
+
+    fn first_violation(&self, broken: SafetyViolation, name: NodeNamer) -> Option<Witness> {
+        let execution = self.tally().first(broken)?;
+        Some(Witness::of_execution(self, execution, name))
+    }
+}

@@ -1,0 +1,421 @@
+//! The macros that declare parameters, and the trait that they implement. The macros generate only
+//! glue code. The logic is in ordinary functions over `&[Spec]`.
+
+/// Declares a struct of parameters.
+///
+/// ```
+/// # #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+/// # pub struct Time(u64);
+/// # impl From<u64> for Time { fn from(us: u64) -> Self { Self(us) } }
+/// # impl From<Time> for u64 { fn from(time: Time) -> Self { time.0 } }
+/// # type Ratio = Time;
+/// use params::{Declared, choice, ms, params, percent, secs};
+///
+/// choice! {
+///     /// What the store gives up in a partition.
+///     pub enum Mode {
+///         /// The minority refuses.
+///         Cp "cp" => "consistent (CP)",
+///         /// Both sides answer.
+///         Ap "ap" => "available (AP)",
+///     }
+/// }
+///
+/// params! {
+///     /// A replicated store.
+///     pub struct Store {
+///         /// What is given up in a partition. [Gilbert 2002, theorem 1]
+///         "mode" mode: Choice(Mode) = Mode::Cp;
+///         /// Servers in the cluster. [Ongaro 2014, sec. 5.1]
+///         "n" replicas: Count("servers") = 5, in 3..=9, link 101, step 2;
+///         /// One-way latency of every link.
+///         "lat" latency: Duration = ms(20), in ms(1)..=secs(2), log;
+///         /// Messages lost on every link.
+///         "loss" loss: Share = percent(2), in 0..=percent(50), label "message loss", more;
+///         /// Sends a dead replica's writes to another. [DeCandia 2007, sec. 4.6]
+///         "hints" hints: Switch = true, label "hinted handoff", when ("mode", "ap");
+///     }
+/// }
+///
+/// let (store, issues) = Store::from_pairs(&[("loss".into(), "0.5%".into())]);
+/// assert_eq!((store.replicas, u64::from(store.loss), issues.len()), (5, 5_000, 0));
+/// ```
+///
+/// Each line has an id, a field, a kind and a default, followed by options in any order. Each
+/// option is a method of [`Spec`](crate::Spec): `in RANGE`, `link MAX`, `step STEP`, `log`,
+/// `label TEXT`, `more`, `when (ID, VALUE)`, `group TEXT`, `fault`. [`check`](crate::check) rejects
+/// an invalid declaration at compile time.
+///
+/// The kinds are the variants of [`Kind`](crate::Kind). A `Switch` field is a `bool`, and a
+/// `Choice` field is the given enum. `Duration` and `Share` fields use the types `Time` and `Ratio`
+/// that are in scope. These types must convert from and into a `u64` of microseconds and of parts
+/// per million, respectively. Every other field is a `u64`.
+///
+/// # Groups
+///
+/// Parameters that several structs share are declared once in a separate struct, and embedded with
+/// `field: Group(Struct)`. Lines in braces override a parameter's default, range or label. The
+/// option `hide` removes a parameter from controls and links, so that it keeps its value. Options
+/// after the braces apply to every parameter of the group. Ids have no group prefix: a link
+/// contains `lat=5ms`.
+///
+/// ```
+/// # #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+/// # pub struct Time(u64);
+/// # impl From<u64> for Time { fn from(us: u64) -> Self { Self(us) } }
+/// # impl From<Time> for u64 { fn from(time: Time) -> Self { time.0 } }
+/// # type Ratio = Time;
+/// use params::{Declared, ms, params, percent, secs};
+///
+/// params! {
+///     /// How messages travel.
+///     pub struct Network {
+///         /// One-way latency of every link.
+///         "lat" latency: Duration = ms(20), in ms(1)..=secs(2), log;
+///         /// Messages lost on every link.
+///         "loss" loss: Share = 0, in 0..=percent(50);
+///         /// Messages that arrive twice.
+///         "dup" duplication: Share = 0, in 0..=percent(50);
+///     }
+/// }
+///
+/// params! {
+///     /// Servers that elect a leader.
+///     pub struct Election {
+///         /// Servers in the cluster.
+///         "n" servers: Count("servers") = 5, in 3..=9;
+///         /// The links between them.
+///         network: Group(Network) {
+///             "lat" = ms(5), in ms(1)..=ms(100);
+///             "dup", hide;
+///         };
+///     }
+/// }
+///
+/// let (election, issues) = Election::from_pairs(&[("loss".into(), "2%".into())]);
+/// assert_eq!((election.network.latency, election.network.loss), (Time(5_000), Time(20_000)));
+/// assert_eq!((issues.len(), Election::SPECS.len()), (0, 3));
+/// assert_eq!((Election::SPECS[0].group, Election::SPECS[1].group), ("", "Network"));
+/// ```
+#[macro_export]
+macro_rules! params {
+    (@type Switch) => { bool };
+    (@type Duration) => { Time };
+    (@type Share) => { Ratio };
+    (@type Choice $options:ident) => { $options };
+    (@type Group $group:ident) => { $group };
+    (@type $kind:ident $($unit:literal)?) => { u64 };
+
+    (@kind Choice $options:ident) => { $crate::Kind::Choice($options::OPTIONS) };
+    (@kind $kind:ident $unit:literal) => { $crate::Kind::$kind { unit: $unit } };
+    (@kind $kind:ident) => { $crate::Kind::$kind };
+
+    (@option $spec:ident in $range:expr) => { $spec.range($range) };
+    (@option $spec:ident $option:ident $($value:expr)?) => { $spec.$option($($value)?) };
+
+    (@default Group ($group:ident) { $({ $id:literal $(= $default:expr)? })* } ()) => {{
+        #[allow(unused_mut, reason = "a group may be taken as it is")]
+        let mut group = $group::default();
+        $($(
+            $crate::Parameters::set_unclamped(&mut group, const { $crate::index_of($group::SPECS, $id) }, $default as u64);
+        )?)*
+        group
+    }};
+    (@default Duration () {} ($default:expr)) => { Time::from($default) };
+    (@default Share () {} ($default:expr)) => { Ratio::from($default) };
+    (@default $kind:ident ($($of:tt)?) {} ($default:expr)) => { $default };
+
+    (@value Choice $field:expr) => { $field as u64 };
+    (@value $kind:ident $field:expr) => { u64::from($field) };
+
+    (@from Switch () $value:ident) => { $value != 0 };
+    (@from Duration () $value:ident) => { Time::from($value) };
+    (@from Share () $value:ident) => { Ratio::from($value) };
+    (@from Choice ($options:ident) $value:ident) => { $options::nearest($value) };
+    (@from $kind:ident ($($unit:literal)?) $value:ident) => { $value };
+
+    // The specs of one line, which are one or those of a group.
+    (
+        @specs Group ($group:ident)
+        { $({ $id:literal $(= $default:expr)? $(, $to:ident $($what:expr)?)* })* }
+        [$($doc:literal)*] () $field:ident () $(, $option:ident $($value:expr)?)*
+    ) => {{
+        const SPECS: [$crate::Spec; $group::SPECS.len()] = {
+            let mut specs = $crate::with_heading($group::SPECS, stringify!($group));
+            let mut at = 0;
+            while at < specs.len() {
+                let spec = specs[at];
+                $( let spec = $crate::params!(@option spec $option $($value)?); )*
+                specs[at] = spec;
+                at += 1;
+            }
+            $(
+                let at = $crate::index_of(&specs, $id);
+                let spec = specs[at];
+                $( let spec = spec.preset($default as u64); )?
+                $( let spec = $crate::params!(@option spec $to $($what)?); )*
+                specs[at] = spec;
+            )*
+            specs
+        };
+        &SPECS
+    }};
+    (
+        @specs $kind:ident ($($of:tt)?) {}
+        [$($doc:literal)*] ($id:literal) $field:ident ($default:expr)
+        $(, $option:ident $($value:expr)?)*
+    ) => {
+        &[{
+            let kind = $crate::params!(@kind $kind $($of)?);
+            let spec = $crate::Spec::new($id, concat!($($doc),*), kind, $default as u64);
+            let spec = spec.label(stringify!($field));
+            $( let spec = $crate::params!(@option spec $option $($value)?); )*
+            spec
+        }]
+    };
+
+    // Reads or writes number `at` of one line, or passes over the line.
+    (@read $this:ident $at:ident $field:ident Group $group:ident) => {
+        if $at < $group::SPECS.len() {
+            return $this.$field.get($at);
+        }
+        $at -= $group::SPECS.len();
+    };
+    (@read $this:ident $at:ident $field:ident $kind:ident $($of:tt)?) => {
+        if $at == 0 {
+            return $crate::params!(@value $kind $this.$field);
+        }
+        $at -= 1;
+    };
+    (@write $this:ident $at:ident $value:ident $field:ident Group $group:ident) => {
+        if $at < $group::SPECS.len() {
+            return $crate::Parameters::set_unclamped(&mut $this.$field, $at, $value);
+        }
+        $at -= $group::SPECS.len();
+    };
+    (@write $this:ident $at:ident $value:ident $field:ident $kind:ident $($of:tt)?) => {
+        if $at == 0 {
+            $this.$field = $crate::params!(@from $kind ($($of)?) $value);
+            return;
+        }
+        $at -= 1;
+    };
+
+    (
+        $(#[$meta:meta])*
+        $vis:vis struct $name:ident {
+            $(
+                $(#[doc = $doc:literal])*
+                $($id:literal)? $field:ident: $kind:ident $(($of:tt))?
+                $({ $( $other:literal $(= $otherwise:expr)? $(, $to:ident $($what:expr)?)*; )* })?
+                $(= $default:expr)? $(, $option:ident $($value:expr)?)*;
+            )*
+        }
+    ) => {
+        $(#[$meta])*
+        #[derive(Clone, Debug, PartialEq, Eq)]
+        $vis struct $name {
+            $( $(#[doc = $doc])* pub $field: $crate::params!(@type $kind $($of)?), )*
+        }
+
+        impl Default for $name {
+            fn default() -> Self {
+                Self { $(
+                    $field: $crate::params!(
+                        @default $kind ($($of)?) { $($({ $other $(= $otherwise)? })*)? } ($($default)?)
+                    ),
+                )* }
+            }
+        }
+
+        const _: () = $crate::check($name::SPECS);
+
+        #[allow(dead_code, reason = "not every user needs every way to its parameters")]
+        impl $name {
+            const LINES: &'static [&'static [$crate::Spec]] = &[$(
+                $crate::params!(
+                    @specs $kind ($($of)?)
+                    { $($({ $other $(= $otherwise)? $(, $to $($what)?)* })*)? }
+                    [$($doc)*] ($($id)?) $field ($($default)?) $(, $option $($value)?)*
+                )
+            ),*];
+
+            /// The specs of the parameters, in declaration order.
+            pub const SPECS: &'static [$crate::Spec] = {
+                const SPECS: [$crate::Spec; $crate::visible_count($name::LINES)] =
+                    $crate::visible_specs($name::LINES);
+                &SPECS
+            };
+
+            /// Returns the value of the parameter at `index`, or 0 if `index` is out of range.
+            #[must_use]
+            pub fn get(&self, index: usize) -> u64 {
+                $crate::Parameters::get(self, index)
+            }
+
+            /// Sets the parameter at `index` to the allowed value nearest to `value`.
+            pub fn set(&mut self, index: usize, value: u64) {
+                $crate::Parameters::set(self, index, value);
+            }
+        }
+
+        impl $crate::Parameters for $name {
+            const SPECS: &'static [$crate::Spec] = $name::SPECS;
+            const PLACES: &'static [usize] = {
+                const PLACES: [usize; $crate::visible_count($name::LINES)] = $crate::visible_positions($name::LINES);
+                &PLACES
+            };
+
+            #[allow(unused_assignments, reason = "nothing comes after the last line")]
+            fn read(&self, mut at: usize) -> u64 {
+                $( $crate::params!(@read self at $field $kind $($of)?); )*
+                0
+            }
+
+            #[allow(unused_assignments, reason = "nothing comes after the last line")]
+            fn write(&mut self, mut at: usize, value: u64) {
+                $( $crate::params!(@write self at value $field $kind $($of)?); )*
+            }
+        }
+    };
+}
+
+/// Declares the enum of a `Choice` parameter. Each option has a variant, an id and a label.
+///
+/// The enum needs at least one option. An option's doc comment becomes its help text. See
+/// [`params!`](crate::params!) for an example.
+#[macro_export]
+macro_rules! choice {
+    (
+        $(#[$meta:meta])*
+        $vis:vis enum $name:ident {
+            $( $(#[doc = $doc:literal])* $variant:ident $id:literal => $label:literal ),+ $(,)?
+        }
+    ) => {
+        $(#[$meta])*
+        #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+        $vis enum $name {
+            $( $(#[doc = $doc])* $variant, )+
+        }
+
+        const _: () = $crate::check_options($name::OPTIONS);
+
+        #[allow(dead_code, reason = "not every user needs every way to its options")]
+        impl $name {
+            /// Every value, in declaration order.
+            pub const ALL: &'static [Self] = &[$(Self::$variant),+];
+            /// The id, label and help text of each option.
+            pub const OPTIONS: &'static [$crate::Opt] = &[$($crate::Opt {
+                id: $id,
+                label: $label,
+                help: $crate::help(concat!($($doc),*)),
+            }),+];
+
+            /// Returns the id that links use.
+            #[must_use]
+            pub const fn id(self) -> &'static str {
+                Self::OPTIONS[self as usize].id
+            }
+
+            /// Returns the display name.
+            #[must_use]
+            pub const fn label(self) -> &'static str {
+                Self::OPTIONS[self as usize].label
+            }
+
+            /// Returns the option at `index`, or the last option if `index` is out of range.
+            #[must_use]
+            pub fn nearest(index: u64) -> Self {
+                let last = Self::ALL.len() - 1;
+                Self::ALL[usize::try_from(index).map_or(last, |index| index.min(last))]
+            }
+        }
+    };
+}
+
+/// A set of parameters, usually a struct declared with [`params!`](crate::params!).
+pub trait Parameters: Clone + Default + PartialEq {
+    /// The specs of the parameters, in declaration order.
+    const SPECS: &'static [crate::Spec];
+    /// The position of each parameter among all declared parameters, including hidden ones.
+    #[doc(hidden)]
+    const PLACES: &'static [usize];
+    /// The text parameters. See [`WithTexts`](crate::WithTexts).
+    const TEXTS: &'static [crate::TextSpec] = &[];
+
+    /// Returns the value at position `place`, or 0 if the position is out of range.
+    #[doc(hidden)]
+    fn read(&self, place: usize) -> u64;
+    /// Stores `value` at position `place`. The caller must ensure that the value is allowed.
+    #[doc(hidden)]
+    fn write(&mut self, place: usize, value: u64);
+
+    /// Sets the parameter at `index` without clamping, because an embedding struct may allow a
+    /// different range.
+    #[doc(hidden)]
+    fn set_unclamped(&mut self, index: usize, value: u64) {
+        if let Some(&place) = Self::PLACES.get(index) {
+            self.write(place, value);
+        }
+    }
+
+    /// Returns the value of the parameter at `index`, or 0 if `index` is out of range.
+    fn get(&self, index: usize) -> u64 {
+        Self::PLACES.get(index).map_or(0, |&place| self.read(place))
+    }
+
+    /// Sets the parameter at `index` to the allowed value nearest to `value`.
+    fn set(&mut self, index: usize, value: u64) {
+        if let Some(spec) = Self::SPECS.get(index) {
+            self.set_unclamped(index, spec.clamp(value));
+        }
+    }
+
+    /// Applies the pairs of a link to the defaults, and returns warnings for invalid pairs.
+    #[must_use]
+    fn from_pairs(pairs: &[(String, String)]) -> (Self, Vec<crate::Warning>) {
+        let (values, issues) = crate::from_pairs(Self::SPECS, pairs);
+        let mut this = Self::default();
+        for (index, value) in values.into_iter().enumerate() {
+            this.set(index, value);
+        }
+        (this, issues)
+    }
+
+    /// Returns the link pairs of the values that differ from their defaults, in declaration order.
+    #[must_use]
+    fn to_pairs(&self) -> Vec<(String, String)> {
+        crate::to_pairs(Self::SPECS, &|index| self.get(index))
+    }
+
+    /// Returns a query string with the values of `self` that differ from `before`.
+    #[must_use]
+    fn diff_query(&self, before: &Self) -> String {
+        let changed = (0..Self::SPECS.len()).filter(|at| self.get(*at) != before.get(*at));
+        let pair = |at: usize| {
+            let spec = &Self::SPECS[at];
+            (spec.id.to_owned(), spec.text(self.get(at)))
+        };
+        crate::Link { pairs: changed.map(pair).collect(), ..crate::Link::default() }.query()
+    }
+
+    /// Parses `text` and sets the parameter `id` to the nearest allowed value.
+    ///
+    /// # Errors
+    /// Returns a warning if the value was adjusted, or if `id` or `text` is invalid and nothing was
+    /// changed.
+    fn set_text(&mut self, id: &str, text: &str) -> Result<(), crate::Warning> {
+        let index = crate::find(Self::SPECS, id)?;
+        let (value, issue) = Self::SPECS[index].parse(text, self.get(index));
+        self.set(index, value);
+        issue.map_or(Ok(()), Err)
+    }
+
+    /// Returns the value of the parameter `id` in link form, or `None` if it has no value or does
+    /// not exist.
+    #[must_use]
+    fn text(&self, id: &str) -> Option<String> {
+        let index = crate::find(Self::SPECS, id).ok()?;
+        Some(Self::SPECS[index].text(self.get(index)))
+    }
+}

@@ -1,0 +1,150 @@
+//! Text parameters, for user input that a number cannot express.
+
+use crate::{Link, Parameters, Spec, Warning};
+
+/// The description of one text parameter.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct TextSpec {
+    /// The key in a link. It never changes, and must differ from the ids of the other parameters.
+    pub id: &'static str,
+    /// The help text, with an example.
+    pub help: &'static str,
+}
+
+/// The parsed values of text parameters, such as a user's own round-trip times or quorums.
+pub trait TextParams: Clone + Default + PartialEq {
+    /// The descriptions of the text parameters.
+    const ALL: &'static [TextSpec];
+
+    /// Returns the parameter at `index` in link form, or `None` if it is not set.
+    fn text(&self, index: usize) -> Option<String>;
+
+    /// Sets the parameter at `index` from as much of `text` as can be parsed.
+    ///
+    /// # Errors
+    /// Returns a message that names the ignored part, or explains why the whole text was rejected.
+    fn parse_text(&mut self, index: usize, text: &str) -> Result<(), String>;
+}
+
+/// A set of numeric parameters combined with text parameters.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct WithTexts<P, T> {
+    /// The numeric parameters.
+    pub set: P,
+    /// The text parameters.
+    pub told: T,
+}
+
+fn place<T: TextParams>(key: &str) -> Option<usize> {
+    T::ALL.iter().position(|text| text.id == key)
+}
+
+impl<P: Parameters, T: TextParams> WithTexts<P, T> {
+    fn take(&mut self, index: usize, text: &str) -> Result<(), Warning> {
+        let issue = |message| Warning { key: T::ALL[index].id.to_owned(), message };
+        self.told.parse_text(index, text).map_err(issue)
+    }
+}
+
+impl<P: Parameters, T: TextParams> Parameters for WithTexts<P, T> {
+    const SPECS: &'static [Spec] = P::SPECS;
+    const PLACES: &'static [usize] = P::PLACES;
+    const TEXTS: &'static [TextSpec] = T::ALL;
+
+    fn read(&self, place: usize) -> u64 {
+        self.set.read(place)
+    }
+
+    fn write(&mut self, place: usize, value: u64) {
+        self.set.write(place, value);
+    }
+
+    fn from_pairs(pairs: &[(String, String)]) -> (Self, Vec<Warning>) {
+        let (texts, pairs): (Vec<_>, Vec<_>) =
+            pairs.iter().cloned().partition(|(key, _)| place::<T>(key).is_some());
+        let (set, mut issues) = P::from_pairs(&pairs);
+        let mut this = Self { set, told: T::default() };
+        for (key, text) in &texts {
+            let taken = place::<T>(key).map_or(Ok(()), |index| this.take(index, text));
+            issues.extend(taken.err());
+        }
+        (this, issues)
+    }
+
+    fn to_pairs(&self) -> Vec<(String, String)> {
+        let mut pairs = self.set.to_pairs();
+        for (index, text) in T::ALL.iter().enumerate() {
+            pairs.extend(self.told.text(index).map(|told| (text.id.to_owned(), told)));
+        }
+        pairs
+    }
+
+    fn diff_query(&self, before: &Self) -> String {
+        let mut pairs = Link::parse(&self.set.diff_query(&before.set)).0.pairs;
+        for (index, text) in T::ALL.iter().enumerate() {
+            let told = self.told.text(index);
+            if told != before.told.text(index) {
+                pairs.push((text.id.to_owned(), told.unwrap_or_default()));
+            }
+        }
+        Link { pairs, ..Link::default() }.query()
+    }
+
+    fn set_text(&mut self, id: &str, text: &str) -> Result<(), Warning> {
+        match place::<T>(id) {
+            Some(index) => self.take(index, text),
+            None => self.set.set_text(id, text),
+        }
+    }
+
+    fn text(&self, id: &str) -> Option<String> {
+        match place::<T>(id) {
+            Some(index) => self.told.text(index),
+            None => self.set.text(id),
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    crate::params! {
+        /// A cluster.
+        struct Cluster {
+            /// Servers.
+            "n" servers: Count("servers") = 5, in 3..=9;
+        }
+    }
+
+    /// Who leads.
+    #[derive(Clone, Debug, Default, PartialEq)]
+    struct Names(String);
+
+    impl TextParams for Names {
+        const ALL: &'static [TextSpec] = &[TextSpec { id: "lead", help: "Who leads: `iad`." }];
+
+        fn text(&self, _: usize) -> Option<String> {
+            (!self.0.is_empty()).then(|| self.0.clone())
+        }
+
+        fn parse_text(&mut self, _: usize, text: &str) -> Result<(), String> {
+            self.0 = text.chars().take(3).collect();
+            if text.len() > 3 { Err(format!("{text} is too long.")) } else { Ok(()) }
+        }
+    }
+
+    #[test]
+    fn a_text_goes_through_a_link_beside_the_numbers() {
+        let pair = |key: &str, value: &str| (key.to_owned(), value.to_owned());
+        let pairs = [pair("n", "7"), pair("lead", "iad")];
+        let (mut both, issues) = WithTexts::<Cluster, Names>::from_pairs(&pairs);
+        assert_eq!((both.set.servers, both.told.0.as_str(), issues.len()), (7, "iad", 0));
+        assert_eq!(both.to_pairs(), pairs);
+        let before = both.clone();
+        let issue = both.set_text("lead", "dublin").expect_err("it is too long");
+        assert_eq!((issue.key.as_str(), both.text("lead").as_deref()), ("lead", Some("dub")));
+        assert_eq!(both.diff_query(&before), "v=1&lead=dub");
+        assert!(both.set_text("who", "x").is_err(), "there is no such parameter");
+    }
+}

@@ -1,0 +1,134 @@
+//! Evidence from a majority that one process, the subject, is alive.
+//!
+//! At every heartbeat, the subject writes the heartbeat's number to all other processes. Signed
+//! acknowledgements from a majority form a quorum certificate (Castro and Liskov 1999, section
+//! 4.2), which the subject broadcasts. Unsigned acknowledgements prove nothing to a third party, so
+//! without signatures each process reads from a majority itself (Gifford 1979). In both cases, a
+//! process trusts the subject for a fixed lifetime after it learns of a new heartbeat.
+
+use machine::{Effects, Event, Machine, NodeId, NodeSet, Time};
+
+/// The process that the evidence is about.
+pub const SUBJECT: NodeId = NodeId(0);
+
+/// The configuration, the same at every process.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Attestation {
+    /// The number of processes, at least three.
+    pub nodes: u8,
+    /// The time between two rounds.
+    pub beat: Time,
+    /// The time for which evidence stays valid.
+    pub life: Time,
+    /// True if acknowledgements are signed, and therefore transferable.
+    pub signed: bool,
+}
+
+/// A message between two processes.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum Message {
+    /// A request with its round number. It is a write if the subject sends it, and a read
+    /// otherwise.
+    Ask(u32),
+    /// A response: the round, and the subject's latest heartbeat that the sender stores.
+    Answer(u32, u32),
+    /// A certificate that a majority has stored this heartbeat.
+    Certificate(u32),
+}
+
+/// The timers of a process.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum Timer {
+    /// The next round is due.
+    Beat,
+    /// Its evidence expires.
+    Expiry,
+}
+
+/// The note that a process emits when its evidence expires and it stops trusting the subject.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct EvidenceExpiry;
+
+/// The state of one process.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+pub struct State {
+    round: u32,
+    /// The last round that each process has answered.
+    answered: Vec<u32>,
+    /// The subject's latest heartbeat that this process stores. The next field is the latest for
+    /// which it has evidence.
+    stored: u32,
+    proven: u32,
+}
+
+impl Attestation {
+    fn tell_all(&self, me: NodeId, msg: Message, out: &mut Effects<Self>) {
+        NodeSet::first(self.nodes.into()).without(me).iter().for_each(|to| out.send(to, msg));
+    }
+
+    /// Counts an answer; whether it completes a majority with the process itself.
+    fn completes(&self, state: &mut State, from: NodeId, round: u32) -> bool {
+        debug_assert!(round <= state.round, "no round is answered before it begins");
+        let last = &mut state.answered[from.index()];
+        let is_new = round > *last;
+        *last = round.max(*last);
+        is_new
+            && state.answered.iter().filter(|last| **last >= round).count()
+                == usize::from(self.nodes / 2)
+    }
+
+    fn trust(&self, state: &mut State, beat: u32, out: &mut Effects<Self>) {
+        if beat > state.proven {
+            state.proven = beat;
+            out.set_timer(Timer::Expiry, self.life..=self.life);
+        }
+    }
+}
+
+impl Machine for Attestation {
+    type State = State;
+    /// Its last round.
+    type Disk = u32;
+    type Msg = Message;
+    type Timer = Timer;
+    type Note = EvidenceExpiry;
+
+    fn boot(&self, me: NodeId, round: u32, out: &mut Effects<Self>) -> State {
+        debug_assert!(self.nodes >= 3 && self.beat < self.life);
+        if me == SUBJECT || !self.signed {
+            out.set_timer(Timer::Beat, self.beat..=self.beat);
+        }
+        State { round, answered: vec![0; self.nodes.into()], ..State::default() }
+    }
+
+    fn step(&self, me: NodeId, state: &mut State, event: Event<Self>, out: &mut Effects<Self>) {
+        match event {
+            Event::Timeout(Timer::Beat) => {
+                state.round += 1;
+                self.tell_all(me, Message::Ask(state.round), out);
+                out.set_timer(Timer::Beat, self.beat..=self.beat);
+            }
+            Event::Timeout(Timer::Expiry) => out.note(EvidenceExpiry),
+            Event::Message { from, msg: Message::Ask(round) } => {
+                if from == SUBJECT {
+                    state.stored = state.stored.max(round);
+                }
+                out.send(from, Message::Answer(round, state.stored));
+            }
+            Event::Message { from, msg: Message::Answer(round, beat) } => {
+                state.stored = state.stored.max(beat);
+                match self.completes(state, from, round) {
+                    true if self.signed => self.tell_all(me, Message::Certificate(round), out),
+                    true if me != SUBJECT => self.trust(state, state.stored, out),
+                    _ => {}
+                }
+            }
+            Event::Message { msg: Message::Certificate(beat), .. } => self.trust(state, beat, out),
+            Event::Command(_) | Event::Chosen(_) => {}
+        }
+    }
+
+    fn crash(&self, state: State) -> u32 {
+        state.round
+    }
+}

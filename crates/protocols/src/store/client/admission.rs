@@ -1,0 +1,51 @@
+//! Admission of writes at a home replica, which ensures that a refused write is never executed.
+
+use super::OpId;
+use machine::NodeId;
+use std::cmp::Ordering;
+
+/// The last write that a home replica received from a client, stored on disk. A refused write must
+/// not be executed if the network later delivers a duplicate of the request. A write that was
+/// already forwarded can no longer be refused.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub(crate) struct AdmissionRecord {
+    client: NodeId,
+    number: u32,
+    refused: bool,
+}
+
+/// A home replica's decision about a write.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Admission {
+    /// Forward the write.
+    Pass,
+    /// Refuse the write.
+    Refuse,
+    /// Do not respond. The write cannot be forwarded now, but a duplicate may be in progress.
+    Ignore,
+}
+
+/// Decides whether to admit a write, and records the write if it is new. `passes` is true if the
+/// home replica can forward writes at present.
+pub(crate) fn admit(gates: &mut Vec<AdmissionRecord>, id: OpId, passes: bool) -> Admission {
+    let new = AdmissionRecord { client: id.client, number: id.number, refused: !passes };
+    let at = match gates.binary_search_by_key(&id.client, |gate| gate.client) {
+        Ok(at) => at,
+        Err(at) => {
+            gates.insert(at, AdmissionRecord { number: 0, ..new });
+            debug_assert!(gates.is_sorted_by(|a, b| a.client < b.client), "one gate a client");
+            at
+        }
+    };
+    let gate = &mut gates[at];
+    let order = id.number.cmp(&gate.number);
+    if order == Ordering::Greater {
+        *gate = new;
+    }
+    match order {
+        Ordering::Less => Admission::Ignore,
+        _ if gate.refused => Admission::Refuse,
+        _ if passes => Admission::Pass,
+        _ => Admission::Ignore,
+    }
+}

@@ -1,0 +1,59 @@
+//! The handling of client requests at a home replica.
+
+use super::{Message, Note, Raft, RaftEffects, Role, State, StateMachine, leader};
+use crate::store::client::admission::{Admission, admit};
+use crate::store::client::{Op, OpId, Outcome};
+use machine::NodeId;
+
+impl<S: StateMachine> Raft<S> {
+    /// A client asks its home replica.
+    pub(super) fn request(&self, state: &mut State<S>, id: OpId, op: Op, out: &mut RaftEffects<S>) {
+        if let Op::Write(..) = op {
+            match admit(&mut state.disk.gates, id, state.leader.is_some()) {
+                Admission::Pass => {}
+                Admission::Refuse => return refuse(id, out),
+                Admission::Ignore => return,
+            }
+        }
+        match state.leader {
+            None => refuse(id, out),
+            Some(leader) if leader == state.me => self.execute(state, (id.client, id, op), out),
+            Some(leader) => out.send(leader, Message::Forward(id, op)),
+        }
+    }
+
+    /// A home replica passes a request on. A server that does not lead says so of a read; of a
+    /// write it cannot say that no copy was executed, and is silent.
+    pub(super) fn forwarded(
+        &self,
+        state: &mut State<S>,
+        (from, id, op): (NodeId, OpId, Op),
+        out: &mut RaftEffects<S>,
+    ) {
+        if state.role == Role::Leader {
+            self.execute(state, (from, id, op), out);
+        } else if let Op::Read(_) = op {
+            out.send(from, Message::Relay(id, Outcome::Refused));
+        }
+    }
+
+    fn execute(
+        &self,
+        state: &mut State<S>,
+        (via, id, op): (NodeId, OpId, Op),
+        out: &mut RaftEffects<S>,
+    ) {
+        match op {
+            Op::Read(key) => self.read(state, (via, id, key), out),
+            Op::Write(key, value) => match S::write(id, key, value) {
+                Some(command) => self.propose_write(state, (via, command), out),
+                None => leader::reply(out, via, id, Outcome::Refused),
+            },
+        }
+    }
+}
+
+fn refuse<S: StateMachine>(id: OpId, out: &mut RaftEffects<S>) {
+    out.note(Note::Refused(id));
+    leader::reply(out, id.client, id, Outcome::Refused);
+}

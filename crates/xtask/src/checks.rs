@@ -1,0 +1,183 @@
+//! The checks of `cargo xtask test` and `cargo xtask check`. They run cheapest first, and stop at the
+//! first failure.
+
+use crate::{browser, built, release, scripts, size};
+use anyhow::{Context, Result};
+use clap::ValueEnum;
+use std::fmt::Write;
+use std::process::Command;
+use std::time::Instant;
+use xtask::engine::Engine;
+use xtask::tools::{self, Requirement, command};
+
+/// The steps, in the order in which they run.
+#[derive(Clone, Copy, PartialEq, Eq, ValueEnum)]
+pub(crate) enum Step {
+    /// rustfmt
+    Format,
+    /// Prettier, ESLint and the type checker on the scripts
+    Scripts,
+    /// The licences and sources of dependencies
+    Licences,
+    /// Clippy, for the native code and for the WebAssembly modules
+    Lints,
+    /// The native tests, with all seeds
+    Tests,
+    /// rustdoc and the examples in doc comments
+    Docs,
+    /// Build the site
+    Site,
+    /// Each page's download size
+    Size,
+    /// The TypeScript declarations of the WebAssembly modules
+    Types,
+    /// The validity of the site's HTML
+    Html,
+    /// The spelling of the site and the docs
+    Spelling,
+    /// Pack the release
+    Release,
+    /// All browser tests, in Chromium
+    Chromium,
+    /// The engine-specific browser tests in Firefox, if it is installed
+    Firefox,
+    /// The engine-specific browser tests in WebKit, if it is installed
+    Webkit,
+}
+
+/// Selects the native tests: everything but the browser tests and the doc tests.
+const NATIVE_TESTS: &str = "test --lib --bins --test all";
+
+impl Step {
+    fn name(self) -> String {
+        self.to_possible_value().map(|value| value.get_name().to_owned()).unwrap_or_default()
+    }
+
+    fn needs(self, all_browsers: bool) -> Vec<Requirement> {
+        let browser = |engine| vec![Requirement::Browser(engine), Requirement::Epub];
+        match self {
+            Self::Scripts | Self::Html => vec![Requirement::Npm],
+            Self::Licences => vec![Requirement::Deny],
+            Self::Lints => vec![Requirement::WasmTarget],
+            Self::Site | Self::Types => vec![Requirement::Site],
+            Self::Spelling => vec![Requirement::Spelling],
+            Self::Chromium => browser(Engine::Chromium),
+            Self::Firefox if all_browsers => browser(Engine::Firefox),
+            Self::Webkit if all_browsers => browser(Engine::WebKit),
+            _ => Vec::new(),
+        }
+    }
+
+    /// Runs the step. A step that needs the site or the release builds it unless it is up to date.
+    fn run(self, all_browsers: bool) -> Result<()> {
+        let site_then = |check: &dyn Fn() -> Result<()>| built().and_then(|()| check());
+        let browse = |engine, all_tests| {
+            site_then(&release::pack).and_then(|()| browser::in_engine(engine, all_tests))
+        };
+        match self {
+            Self::Format => tools::run(&mut cargo("fmt --all --check")),
+            Self::Scripts => scripts::check(),
+            Self::Licences => {
+                tools::run(command("cargo-deny").args(["check", "bans", "licenses", "sources"]))
+            }
+            Self::Lints => lint_native().and_then(|()| lint_modules()),
+            Self::Tests => tools::run(cargo(NATIVE_TESTS).args(["--", "--include-ignored"])),
+            Self::Docs => docs(),
+            Self::Site => built(),
+            Self::Size => site_then(&size::check),
+            Self::Types => site_then(&scripts::declared),
+            Self::Html => site_then(&html),
+            Self::Spelling => site_then(&spelling),
+            Self::Release => site_then(&release::pack),
+            Self::Chromium => browse(Engine::Chromium, true),
+            Self::Firefox => browse(Engine::Firefox, all_browsers),
+            Self::Webkit => browse(Engine::WebKit, all_browsers),
+        }
+    }
+}
+
+/// Runs the steps in `only`, or all steps if it is empty.
+pub(crate) fn test(only: &[Step], all_browsers: bool) -> Result<()> {
+    let mut steps = Step::value_variants().to_vec();
+    steps.retain(|step| only.is_empty() || only.contains(step));
+    tools::install(&steps.iter().flat_map(|step| step.needs(all_browsers)).collect::<Vec<_>>())?;
+    let mut times = Times::default();
+    steps.iter().try_for_each(|step| times.run(&step.name(), || step.run(all_browsers)))?;
+    times.finish();
+    Ok(())
+}
+
+/// Runs the quick checks, which skip the native tests that are marked as slow.
+pub(crate) fn check() -> Result<()> {
+    tools::install(&[Requirement::Npm])?;
+    let mut times = Times::default();
+    times.run("format", || Step::Format.run(false))?;
+    times.run("scripts", scripts::check)?;
+    times.run("lints", lint_native)?;
+    times.run("tests", || {
+        tools::run(cargo(NATIVE_TESTS).arg("-q").env("BIVALENT_FEW_SEEDS", "1"))
+    })?;
+    times.finish();
+    Ok(())
+}
+
+/// The time that each step has taken.
+#[derive(Default)]
+struct Times {
+    table: String,
+    seconds: f32,
+}
+
+impl Times {
+    fn run(&mut self, name: &str, step: impl FnOnce() -> Result<()>) -> Result<()> {
+        println!("\n=== {name}");
+        let start = Instant::now();
+        let result = step();
+        let seconds = start.elapsed().as_secs_f32();
+        self.seconds += seconds;
+        let _ = writeln!(self.table, "{seconds:>8.1} s  {name}");
+        if result.is_err() {
+            print!("\n{}", self.table);
+        }
+        result.with_context(|| {
+            format!("{name} failed; repeat it with `cargo xtask test --only {name}`")
+        })
+    }
+
+    fn finish(self) {
+        println!("\n{}\nall steps passed in {:.0} s", self.table, self.seconds);
+    }
+}
+
+fn lint_native() -> Result<()> {
+    tools::run(&mut cargo("clippy --workspace --all-targets --all-features -- -D warnings"))
+}
+
+/// Lints the pages' modules as they ship: for WebAssembly, and without any feature.
+fn lint_modules() -> Result<()> {
+    let modules = "clippy --package bivalent_web --target wasm32-unknown-unknown -- -D warnings";
+    tools::run(&mut cargo(modules))
+}
+
+fn docs() -> Result<()> {
+    tools::run(&mut cargo("test --doc"))?;
+    // With the features of the lints, so that their checked dependencies are reused.
+    tools::run(cargo("doc --workspace --all-features --no-deps").env("RUSTDOCFLAGS", "-D warnings"))
+}
+
+fn html() -> Result<()> {
+    tools::run(command("html-validate").args(["--preset", "standard", "dist"]))
+}
+
+fn spelling() -> Result<()> {
+    let mut codespell = command("codespell");
+    codespell.args(["--ignore-words-list", "abd,cachin,crate,edn,golab,mattern,pease"]);
+    codespell.args(["--skip", "*.js,*.css,*.wasm,*.png,licences.txt"]);
+    tools::run(codespell.args(["dist", "docs", "README.md", "ARCHITECTURE.md", "CHANGELOG.md"]))
+}
+
+fn cargo(args: &str) -> Command {
+    let mut cargo = command("cargo");
+    cargo.args(args.split(' '));
+    cargo
+}
