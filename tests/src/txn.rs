@@ -1,6 +1,6 @@
 //! Runs sharded transactions in the simulator and checks their correctness.
 
-use check::history::transactions::{IsolationChecker as Judge, IsolationLevel, Step};
+use check::history::transactions::{IsolationChecker, IsolationLevel, Step};
 use check::{History, Status};
 use machine::Progress;
 use machine::{NodeId, Time};
@@ -76,7 +76,8 @@ impl TxnRecorder {
     /// Panics if a value was written twice.
     #[must_use]
     pub fn standing(&self, model: IsolationLevel) -> Status {
-        let mut judge = Judge::new(self.history.clone()).expect("values are written once");
+        let mut judge =
+            IsolationChecker::new(self.history.clone()).expect("values are written once");
         while judge.advance(100_000) == Progress::Working {}
         judge.status(model)
     }

@@ -3,8 +3,8 @@
 pub mod clocks;
 pub mod convergence;
 pub mod evidence;
-pub mod measure;
 pub mod mining;
 pub mod pbs;
 pub mod quality;
 pub mod quorum;
+pub mod statistics;

@@ -6,6 +6,7 @@ pub mod checker;
 pub mod linearization;
 pub mod model;
 pub mod session;
+pub mod staleness;
 pub mod transactions;
 pub mod verdict;
 pub mod witness;

@@ -3,7 +3,7 @@
 use crate::Figure;
 use crate::diagram::Diagram;
 use crate::live::LiveFigure;
-use check::analysis::measure::Summary;
+use check::analysis::statistics::Summary;
 use machine::{NodeId, Time};
 use params::{Kind, Link, Parameters, Spec, Warning};
 use scene::Scene;

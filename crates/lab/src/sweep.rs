@@ -12,7 +12,7 @@ mod suggestions;
 mod summary;
 
 pub use chart::{PlotOptions, plot};
-pub use check::analysis::measure::Summary;
+pub use check::analysis::statistics::Summary;
 pub use plan::{ChartSummary, Column, Plan, PlanSummary, Setting, SweepRequest};
 pub use results::{
     MetricSummary, ResultOptions, Row, STANDINGS, SweepResult, SweepRow, VerdictCounts,

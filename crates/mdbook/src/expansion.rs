@@ -1,6 +1,7 @@
 //! Replacement of the `bivalent` code blocks in a chapter with figures.
 
 use crate::block::{Block, BlockError};
+use crate::output::{OutputTarget, literal};
 use crate::reference::ReferenceWriter;
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
@@ -10,15 +11,6 @@ use params::Link;
 use pulldown_cmark::{CodeBlockKind, Event, Options, Parser, Tag, TagEnd};
 use std::ops::Range;
 use svg::Coloring;
-
-/// The output target of a book: its format, and the site that its figures refer to.
-#[derive(Clone, Copy)]
-pub struct OutputTarget<'a> {
-    /// True for HTML, which gets live figures. Every other format gets static images.
-    pub html: bool,
-    /// The URL of the Bivalent site, with a trailing slash.
-    pub base: Option<&'a str>,
-}
 
 /// A still's size, in CSS pixels.
 const STILL: (f32, f32) = (640.0, 360.0);
@@ -219,18 +211,6 @@ fn plate(link: &Link, caption: &str, picture: &str, base: Option<&str>) -> Strin
     let plain = literal(caption);
     let Some(base) = base else { return format!("![{plain}]({picture})  \n*{plain}*") };
     format!("![{plain}]({picture})  \n[*{plain}*](<{base}{}/?{}>)", link.diagram, link.query())
-}
-
-/// Escapes text so that Markdown renders it literally, without emphasis, links or HTML.
-pub fn literal(text: &str) -> String {
-    let mut out = String::new();
-    for char in text.chars() {
-        if char.is_ascii_punctuation() && !",.:;".contains(char) {
-            out.push('\\');
-        }
-        out.push(char);
-    }
-    out
 }
 
 fn escaped(text: &str) -> String {

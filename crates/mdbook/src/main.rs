@@ -15,6 +15,7 @@
 
 mod block;
 mod expansion;
+mod output;
 mod reference;
 
 use anyhow::{Context, Result, bail};

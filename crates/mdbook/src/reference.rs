@@ -2,7 +2,7 @@
 //! `table results`. Each block expands to Markdown, in which figures are ordinary `bivalent`
 //! blocks.
 
-use crate::expansion::{OutputTarget, literal};
+use crate::output::{OutputTarget, literal};
 use chapter::reference::tours::{self, DISTANCES, QUIZ, Question, TOURS, Tour, TourStep};
 use chapter::reference::{
     DEBUGGING, DUALITIES, Duality, INSIGHTS, Insight, Row, Run, Source, TABLES, Table,

@@ -3,7 +3,7 @@
 
 use crate::exploration::{Inputs, Model};
 use crate::keys::{FaultKind, PnutsParams};
-use explore::{Faults, Process, Property, PropertyKind, System as Explored, View};
+use explore::{Faults, Process, Property, PropertyKind, System as TransitionSystem, View};
 use machine::{NodeId, NodeSet, Ratio, Time};
 use protocols::store::client::Process::{Client, Server};
 use protocols::store::client::{self, Pace, System, Workload};
@@ -88,7 +88,8 @@ pub fn model(given: &PnutsParams) -> Model {
         FaultKind::Loss => Faults { losses: 1, ..Faults::default() },
     };
     let view = PnutsView { each: given.writes as u32, retries: given.trouble != FaultKind::None };
-    let system = Explored::new(vec![System { server, workload }], nodes, view).with_faults(faults);
+    let system =
+        TransitionSystem::new(vec![System { server, workload }], nodes, view).with_faults(faults);
     let leaves_out =
         "The search does not cover background synchronization between servers.".to_owned();
     Model { search: Box::new(system), inputs: Inputs::default(), valency: false, leaves_out }

@@ -6,7 +6,7 @@
 
 use crate::exploration::{Inputs, Model};
 use crate::keys::{TxnParams, TxnWorkload};
-use check::history::transactions::{IsolationChecker as Judge, IsolationLevel as Isolation, Step};
+use check::history::transactions::{IsolationChecker, IsolationLevel as Isolation, Step};
 use check::{History, Status};
 use explore::{Faults, Process, Property, PropertyKind, System, View};
 use machine::Progress;
@@ -213,7 +213,7 @@ fn is_serializable<'a>(clients: impl Iterator<Item = &'a LastTransaction>) -> bo
             Some(Outcome::Unknown) | None => {}
         }
     }
-    let Ok(mut judge) = Judge::new(history) else { return false };
+    let Ok(mut judge) = IsolationChecker::new(history) else { return false };
     while judge.advance(1_000) == Progress::Working {}
     judge.status(Isolation::Serializable) == Status::Holds
 }

@@ -312,8 +312,8 @@ fn chandra_toueg_is_safe_and_decides_after_gst() {
 #[test]
 fn heartbeats_are_eventually_perfect() {
     #[derive(Default)]
-    struct Wrong([[u32; 4]; 4]);
-    impl Observer<ChandraToueg> for Wrong {
+    struct FalseSuspicions([[u32; 4]; 4]);
+    impl Observer<ChandraToueg> for FalseSuspicions {
         fn on_event(&mut self, _: Time, what: &SimEvent<'_, ChandraToueg>) {
             if let SimEvent::Noted(me, Note::Suspects(node)) = what {
                 self.0[me.index()][node.index()] += 1;
@@ -327,7 +327,7 @@ fn heartbeats_are_eventually_perfect() {
         let network = Network::uniform(Delay::Uniform(Time::ms(1), Time::ms(400)));
         let mut setup = Setup::new(machine, 4, seed, network);
         setup.inputs = vec![Input { at: Time::s(2), what: Intervention::Crash(NodeId(0)) }];
-        let mut wrong = Wrong::default();
+        let mut wrong = FalseSuspicions::default();
         let mut world = World::new(&setup, &mut wrong);
         world.run(&setup, Time::s(60), &mut wrong);
         // About the crashed it is also right once.

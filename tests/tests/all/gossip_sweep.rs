@@ -8,9 +8,9 @@ use sim::{Delay, Network, Observer, Setup, SimEvent, World};
 const ROUND: Time = Time::s(1);
 
 /// Who knows it, and since when.
-struct Heard(Vec<Time>);
+struct ArrivalTimes(Vec<Time>);
 
-impl Observer<Gossip> for Heard {
+impl Observer<Gossip> for ArrivalTimes {
     fn on_event(&mut self, at: Time, what: &SimEvent<'_, Gossip>) {
         if let SimEvent::Noted(NodeId(_), Note::Decided(1)) = what {
             self.0.push(at);
@@ -26,7 +26,7 @@ fn rounds(n: usize, exchange: Exchange) -> f64 {
         let machine = Gossip { inputs, exchange, round: ROUND, rounds: 60 };
         // What is told in a round is known in the next.
         let setup = Setup::new(machine, n, seed, Network::uniform(Delay::Fixed(ROUND / 10)));
-        let mut heard = Heard(Vec::new());
+        let mut heard = ArrivalTimes(Vec::new());
         World::new(&setup, &mut heard).run(&setup, ROUND * 60, &mut heard);
         assert_eq!(heard.0.len(), n, "seed {seed}");
         heard.0.iter().max().map_or(0.0, |last| last.as_s_f64().ceil())

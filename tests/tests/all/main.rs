@@ -2,6 +2,7 @@
 
 mod approximate_sweep;
 mod ben_or_sweep;
+mod byzantine_explored;
 mod byzantine_sweep;
 mod clocks_sweep;
 mod coins_sweep;
@@ -21,7 +22,6 @@ mod interface;
 mod lazy_sweep;
 mod levels_latency;
 mod levels_sweep;
-mod liars_explored;
 mod lock_sweep;
 mod longest_chain_sweep;
 mod pbft_log;

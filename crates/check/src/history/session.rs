@@ -31,8 +31,8 @@
 mod cycle;
 mod order;
 
-use crate::analysis::measure::{ReadStaleness, staleness};
 use crate::history::model::RegisterOp;
+use crate::history::staleness::{ReadStaleness, staleness};
 use crate::history::verdict::Witness;
 use crate::history::{NEVER, Op, OpStatus};
 pub use cycle::OrderConstraint;

@@ -8,7 +8,7 @@ use super::play::{self, Run, ScheduleInput, UserChoice};
 use super::probability::UndecidedCurves;
 use super::state_graph::StateGraph;
 use figure::fingerprint::{Fingerprint, ObservedEvent};
-use figure::run::{Notation, Run as Driven};
+use figure::run::{Notation, Run as RunTrait};
 use machine::{StableHasher, Time};
 use params::Warning;
 use protocols::consensus::Note;
@@ -149,7 +149,7 @@ pub fn step_of(at: Time) -> u32 {
     (at.as_us() / Time::s(1).as_us()) as u32
 }
 
-impl Driven for Schedule {
+impl RunTrait for Schedule {
     type Notation = ScheduleNotation;
     fn warns_of_late_inputs(&self) -> bool {
         true

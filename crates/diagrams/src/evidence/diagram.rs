@@ -7,7 +7,7 @@ use super::{ENTRY, text};
 use crate::kit::cluster::{ClusterConfig, ClusterDiagram, ClusterReport, DrawContext, Run};
 use crate::kit::parts::menu::{offer, process_named};
 use check::analysis::evidence::{ActionKind, Ledger};
-use check::analysis::measure::percentile;
+use check::analysis::statistics::percentile;
 use figure::diagram::TimeJump;
 use figure::metric::us;
 use figure::{

@@ -2,7 +2,7 @@
 
 use super::bounds::{ImpossibleRegions, draw_label};
 use super::designs::Designs;
-use super::params::{Axis as By, Params};
+use super::params::{Axis as AxisChoice, Params};
 use super::target::FrontierTarget;
 use super::trials::Measurement;
 use crate::kit::parts::symbols::MIDDLE;
@@ -77,7 +77,7 @@ const LEAST: f64 = 0.5;
 const HONEST: f64 = 50.0;
 
 impl Chart<'_> {
-    fn axes(&self) -> [By; 2] {
+    fn axes(&self) -> [AxisChoice; 2] {
         [self.params.set.x, self.params.set.y]
     }
 
@@ -91,8 +91,8 @@ impl Chart<'_> {
             let values = self.designs.measured().map(|one| one.value(by).max(LEAST));
             // As wide from the first designs on as it will be.
             let usual = match by {
-                By::Honest => (HONEST, LEAST),
-                By::Read | By::Write => (1.0, 1_000.0),
+                AxisChoice::Honest => (HONEST, LEAST),
+                AxisChoice::Read | AxisChoice::Write => (1.0, 1_000.0),
                 _ => (f64::MAX, LEAST),
             };
             let (low, high) = values
@@ -167,8 +167,9 @@ impl Chart<'_> {
     }
 
     fn in_words(&self, one: &Measurement) -> String {
-        let value =
-            |by: By| format!("{} {} {}", by.label(), number::decimal(one.value(by), 1), by.unit());
+        let value = |by: AxisChoice| {
+            format!("{} {} {}", by.label(), number::decimal(one.value(by), 1), by.unit())
+        };
         let [x, y] = self.axes().map(value);
         format!("{}: {x}, {y}", one.plan.in_words(&self.params.told.sites().matrix))
     }

@@ -9,7 +9,7 @@ use crate::kit::cluster::param_groups::{Clients, Faults, Pace, Partition};
 use crate::kit::cluster::{ClusterConfig, HistoryRecorder, Trial};
 use crate::kit::geography::Sites;
 use crate::kit::setups;
-use check::analysis::measure::percentile;
+use check::analysis::statistics::percentile;
 use check::history::session::{Guarantee, SessionChecker, Verdict};
 use check::{Budget, Op, OpStatus, Register, RegisterOp};
 use figure::metric::us;

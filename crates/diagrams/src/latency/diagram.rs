@@ -9,13 +9,13 @@ use super::text_alternative;
 use crate::kit::cluster::{ClusterConfig, ClusterDiagram, ClusterReport, DrawContext, Run};
 use crate::kit::geography::{self, ChartPosition, ClientPlacement, Map, Sites, Spread, draw_views};
 use crate::kit::setups;
-use check::analysis::measure::percentile;
+use check::analysis::statistics::percentile;
 use figure::diagram::Preserved;
 use figure::metric::us;
 use figure::{Action, Entry, Frame, MenuItem, Metric, TextAlternative, Verdict, VerdictStatus};
 use machine::{NodeId, Ratio, Time};
 use params::Warning;
-use protocols::latency::Latency as Waits;
+use protocols::latency::Latency as LatencyModel;
 use protocols::store::any::Either::{self, Left, Right};
 use protocols::store::client::Op;
 use protocols::store::levels::{Level, Levels, WriteConcern};
@@ -67,7 +67,7 @@ pub fn store(settings: &Settings, sites: &Sites) -> Store {
 }
 
 /// How long a client waits by the closed form; for a register, where all replicas have the same copy.
-pub fn expected(settings: &Settings, sites: &Sites, client: usize) -> Waits {
+pub fn expected(settings: &Settings, sites: &Sites, client: usize) -> LatencyModel {
     let store = store(settings, sites);
     sites.latency(client, |home| match &store {
         Left(levels) => levels.latency(home, &|a, b| sites.round_trip(a, b)),
@@ -78,13 +78,13 @@ pub fn expected(settings: &Settings, sites: &Sites, client: usize) -> Waits {
             let far: Vec<Time> = (0..abd.servers).map(NodeId).map(far).collect();
             let [read, write] = [abd.read_latency(&far, true), abd.write_latency(&far)]
                 .map(|wait| near + wait.unwrap_or_default());
-            Waits { read, write }
+            LatencyModel { read, write }
         }
     })
 }
 
 /// What the closed form says of the reader's own client.
-fn form(params: &Params) -> Waits {
+fn form(params: &Params) -> LatencyModel {
     let sites = params.told.sites();
     expected(&params.set, sites, sites.from)
 }

@@ -7,7 +7,7 @@ use super::params::{ConsistencyLevel, Params};
 use super::transactions::{self, PairHistory};
 use crate::kit::cluster::ClusterDiagram;
 use check::History;
-use check::history::transactions::{IsolationChecker as Judge, IsolationLevel, Step};
+use check::history::transactions::{IsolationChecker, IsolationLevel, Step};
 use figure::VerdictStatus;
 use machine::Progress;
 use machine::Time;
@@ -110,7 +110,7 @@ fn a_pair_is_a_linearizable_register_exactly_if_its_transactions_are_strictly_se
         let mut both = Both { pairs: trial.record, ..Both::default() };
         World::new(&setup, &mut both).run(&setup, trial.end, &mut both);
         let pairs = costs::kept(way, &params.set, &both.pairs.heard).0;
-        let mut judge = Judge::new(both.history).expect("values are written once");
+        let mut judge = IsolationChecker::new(both.history).expect("values are written once");
         while judge.advance(100_000) == Progress::Working {}
         let strict = match judge.status(IsolationLevel::StrictSerializable) {
             check::Status::Holds => VerdictStatus::Holds,

@@ -11,7 +11,7 @@ use crate::kit::batch::AuxiliaryRun;
 use crate::kit::cluster::{HistoryRecorder, NetworkModel};
 use crate::kit::geography::Sites;
 use machine::{NodeId, Time};
-use protocols::latency::Latency as Waits;
+use protocols::latency::Latency as LatencyModel;
 use protocols::store::client::{ClientNote, OpId, Outcome, Pace, Value};
 use protocols::store::txn::latency::{self, ShardLatency};
 use protocols::store::txn::{self, Note, Reads, Transactions, Workload};
@@ -57,7 +57,7 @@ pub fn trial<K>(
     let mut setup = Setup::new(machine, nodes, params.set.seed, network(params));
     setup.clocks = vec![Clock { uncertainty: params.set.uncertainty, ..Clock::default() }; nodes];
     for client in 0..clients {
-        let Waits { read, write } = expected(sites, params.set.uncertainty, client);
+        let LatencyModel { read, write } = expected(sites, params.set.uncertainty, client);
         let (node, mut at) = (NodeId((2 * servers + client) as u8), begin);
         for number in 0..(count / clients) as u32 {
             let writes = number % 2 == 0;
@@ -96,14 +96,14 @@ fn network(params: &Params) -> Network {
 }
 
 /// How long a client waits for a transaction, without jitter and if nobody else wants its pair.
-pub fn expected(sites: &Sites, uncertainty: Time, client: usize) -> Waits {
+pub fn expected(sites: &Sites, uncertainty: Time, client: usize) -> LatencyModel {
     let leader = NodeId(sites.leader as u8);
     let others = (0..sites.servers.len() as u8).map(NodeId).filter(|server| *server != leader);
     let others: Vec<Time> = others.map(|server| sites.round_trip(leader, server)).collect();
     let quorum = latency::quorum(&others);
     let (far, near) = (sites.client_round_trip(client, leader), sites.round_trip(leader, leader));
     let shard = |to| ShardLatency { to, quorum };
-    Waits {
+    LatencyModel {
         read: latency::snapshot(&[shard(far)]),
         write: latency::update(shard(far), &[shard(near)], uncertainty),
     }

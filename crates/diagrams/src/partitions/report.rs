@@ -3,8 +3,8 @@
 use super::ground_truth::{DetectionOutcome, FaultKind, GroundTruth, LinkState};
 use super::params::Params;
 use super::record::{ProcessEventKind, Record};
-use check::analysis::measure::mean;
 use check::analysis::quality::{DetectorTrace, QualityOfService};
+use check::analysis::statistics::mean;
 use figure::metric::us;
 use figure::{Claim, Mark, MarkKind, Metric, Verdict, VerdictStatus};
 use machine::{NodeId, NodeSet, Ratio, Time};

@@ -1,6 +1,6 @@
 //! Summarizes the false suspicion rate and detection time of many runs in one sentence.
 
-use check::analysis::measure::Summary;
+use check::analysis::statistics::Summary;
 use scene::number;
 
 /// How often a detector is wrong, and how soon it is right, where both were measured: the rate of

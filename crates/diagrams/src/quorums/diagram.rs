@@ -9,7 +9,7 @@ use super::system::{self, QuorumAnalysis};
 use crate::kit::cluster::{
     ClientOperation, ClusterConfig, ClusterDiagram, ClusterReport, DrawContext,
 };
-use check::analysis::measure::percentile;
+use check::analysis::statistics::percentile;
 use figure::metric::us;
 use figure::{Action, Claim, Entry, Frame, MenuItem, Metric, Verdict, VerdictStatus};
 use machine::{NodeId, NodeSet, Ratio, Time};

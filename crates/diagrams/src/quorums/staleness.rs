@@ -4,8 +4,8 @@
 
 use super::params::{DelayProfile, QuorumKind, Settings};
 use super::target::{FrozenSample, QuorumTarget};
-use check::analysis::measure::wilson_interval;
 use check::analysis::pbs::{DelaySampler, LatencyFit, QuorumSizes, Trials};
+use check::analysis::statistics::wilson_interval;
 use figure::Metric;
 use scene::chart::{Axis, LineChart, Sample, Series, SeriesStyle, format_short};
 use scene::{Rect, Scene, Shape, Token};

@@ -2,7 +2,7 @@
 
 use super::{Column, Error, Plan, Row};
 use crate::open;
-use check::analysis::measure::{SampleStatistics, wilson_interval};
+use check::analysis::statistics::{SampleStatistics, wilson_interval};
 use figure::Chart;
 use params::{Kind, Link, Scale, Spec};
 use scene::chart::{Axis, Cell, HeatMap, LineChart, Sample, Series, SeriesStyle, format_short};

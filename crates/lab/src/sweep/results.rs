@@ -2,7 +2,7 @@
 
 use super::{Column, Error, Outcomes, Plan, WorstCriterion, WorstRun, format_exact};
 use crate::{csv, open};
-use check::analysis::measure::{SampleStatistics, Summary};
+use check::analysis::statistics::{SampleStatistics, Summary};
 use figure::VerdictStatus;
 use figure::metric::Amount;
 use params::Link;

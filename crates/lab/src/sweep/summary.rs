@@ -1,7 +1,7 @@
 //! Selection of a setting's worst run, and formatting of statistics.
 
 use super::{Error, Outcome, Plan};
-use check::analysis::measure::SampleStatistics;
+use check::analysis::statistics::SampleStatistics;
 use figure::VerdictStatus;
 use figure::metric::Amount;
 use serde::Serialize;
@@ -118,7 +118,7 @@ fn thousandths(number: f64) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use check::analysis::measure::Summary;
+    use check::analysis::statistics::Summary;
 
     #[test]
     fn programs_get_numbers_to_the_last_bit_and_people_thousandths() {

@@ -30,9 +30,9 @@ impl Machine for Watch {
 
 /// When which process noted what, all but the uncertainty in milliseconds.
 #[derive(Default)]
-struct Told(Vec<(NodeId, u64, u64)>);
+struct ClockNotes(Vec<(NodeId, u64, u64)>);
 
-impl Observer<Watch> for Told {
+impl Observer<Watch> for ClockNotes {
     fn on_event(&mut self, at: Time, what: &SimEvent<'_, Watch>) {
         if let SimEvent::Noted(node, reading) = what {
             let ms = |time: Time| time.as_us() / 1_000;
@@ -44,7 +44,7 @@ impl Observer<Watch> for Told {
 fn told(clocks: Vec<Clock>, inputs: Vec<Input>) -> [Vec<(u64, u64)>; 2] {
     let mut setup = Setup::new(Watch, 2, 1, Network::uniform(Delay::Fixed(Time::ms(1))));
     (setup.clocks, setup.inputs) = (clocks, inputs);
-    let mut told = Told::default();
+    let mut told = ClockNotes::default();
     World::new(&setup, &mut told).run(&setup, Time::ms(3_500), &mut told);
     [0, 1].map(|node| {
         let of_node = told.0.iter().filter(|(of, ..)| *of == NodeId(node));

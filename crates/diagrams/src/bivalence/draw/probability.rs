@@ -5,7 +5,7 @@ use super::{Picture, heading};
 use crate::bivalence::probability::{CurveUnit, UndecidedCurves};
 use crate::bivalence::target::BivalenceTarget;
 use crate::bivalence::text;
-use check::analysis::measure::wilson_interval;
+use check::analysis::statistics::wilson_interval;
 use scene::chart::{Axis, LineChart, Sample, Series, SeriesStyle};
 use scene::{Rect, Scene, Shape, Token};
 

@@ -2,9 +2,9 @@
 
 use super::record::{Connectivity, Record};
 use super::text;
-use check::analysis::measure::{ReadStaleness, staleness};
 use check::history::session::{Guarantee, SessionChecker, Verdict};
-use check::{History, Op as Checked, RegisterChecker, RegisterOp};
+use check::history::staleness::{ReadStaleness, staleness};
+use check::{History, Op as HistoryOp, RegisterChecker, RegisterOp};
 use machine::Progress;
 use machine::{NodeId, NodeSet, Time};
 use protocols::store::client::{ClientNote, Key, Op, OpId, Outcome, Value};
@@ -322,7 +322,7 @@ impl HistoryAnalysis {
     }
 
     /// An operation with its client and when it began: `c1's r x=4 (1.20 s)`.
-    fn in_words(&self, key: Key, op: &Checked<RegisterOp>) -> String {
+    fn in_words(&self, key: Key, op: &HistoryOp<RegisterOp>) -> String {
         let what = match op.what {
             RegisterOp::Write(value) => text::op(Op::Write(key, value)),
             RegisterOp::Read(value) => format!("r {}", text::register(key, value)),
@@ -337,7 +337,7 @@ impl HistoryAnalysis {
         self.settled = true;
         let first = self.check.violations().into_iter().next();
         self.contradiction = first.map(|violation| {
-            let ops: Vec<&Checked<RegisterOp>> =
+            let ops: Vec<&HistoryOp<RegisterOp>> =
                 violation.witness.ops.iter().map(|&op| self.check.op(op)).collect();
             let key = violation.key as Key;
             let why = check::history::witness::explain(&ops, &|op| self.in_words(key, op));

@@ -8,7 +8,7 @@ use super::record::{EventKind, Record, RecordedEvent};
 use super::store::InvariantInfo;
 use super::text;
 use check::analysis::evidence::Ledger;
-use check::analysis::measure::percentile;
+use check::analysis::statistics::percentile;
 use check::history::session::Guarantee;
 use figure::metric::us;
 use figure::{Claim, Mark, MarkKind, Metric, Verdict, VerdictStatus};

@@ -3,7 +3,7 @@
 
 use super::store::{Cluster, ObservableStore};
 use crate::kit::batch::AuxiliaryRun;
-use check::{History, LinearizabilityChecker, Op as Asked, OpStatus, Register, RegisterOp};
+use check::{History, LinearizabilityChecker, Op as HistoryOp, OpStatus, Register, RegisterOp};
 use machine::Progress;
 use machine::Time;
 use protocols::store::client::{ClientNote, Note, Op, OpId, Outcome};
@@ -32,7 +32,7 @@ impl HistoryRecorder {
 
     /// Returns the latencies of the successful operations that `chosen` selects, in ascending
     /// order.
-    pub fn latencies(&self, chosen: impl Fn(&Asked<RegisterOp>) -> bool) -> Vec<Time> {
+    pub fn latencies(&self, chosen: impl Fn(&HistoryOp<RegisterOp>) -> bool) -> Vec<Time> {
         let answered = self.history.ops().iter().filter(|op| op.end == OpStatus::Ok && chosen(op));
         let took = answered.filter_map(|op| op.ended.map(|ended| ended - op.invoked));
         took.collect::<BinaryHeap<Time>>().into_sorted_vec()

@@ -25,7 +25,7 @@ pub struct ReadStaleness {
 /// to be comparable only between operations on the same key.
 ///
 /// ```
-/// use check::analysis::measure::staleness;
+/// use check::history::staleness::staleness;
 /// use check::History;
 /// use check::RegisterOp::{Read, Write};
 /// use machine::Time;
