@@ -231,7 +231,6 @@ pub fn cited() -> BTreeSet<&'static Source> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::errata;
 
     #[test]
     fn there_are_as_many_as_the_page_says() {
@@ -246,7 +245,6 @@ mod tests {
                 assert_eq!(row.cells.len(), head.len(), "{at}");
                 assert!(row.cells.iter().all(|cell| !cell.is_empty()), "{at}");
                 assert!(!row.sources.is_empty(), "{at}");
-                assert!(row.said.is_empty() || errata::find(row.said).is_some(), "{at}");
             }
         }
         assert!(INSIGHTS.iter().all(|it| !it.sources.is_empty() && !it.runs.is_empty()));
@@ -274,14 +272,5 @@ mod tests {
     fn the_last_table_has_a_row_for_each_duality() {
         let rows = TABLES.last().expect("tables").rows.iter().map(|row| row.id);
         assert!(rows.eq(DUALITIES.iter().map(|duality| duality.id)));
-    }
-
-    #[test]
-    fn what_the_tables_correct_stands_in_one_of_them() {
-        let said = TABLES.iter().flat_map(|table| table.rows).map(|row| row.said);
-        let said = said.collect::<BTreeSet<_>>();
-        for erratum in errata::TABLES {
-            assert!(said.contains(erratum.said), "{}", erratum.said);
-        }
     }
 }

@@ -16,25 +16,25 @@
 //! - [`Schedule`] is a path through the state graph, such as a shortest counterexample.
 //!
 //! ```
-//! use explore::{By, Limits, Look, Model, Search, Successors};
+//! use explore::{Actor, Limits, StateInfo, Model, Search, Successors};
 //!
 //! /// Two processes that each count to two.
 //! struct Counters;
 //! impl Model for Counters {
 //!     fn initial(&mut self, out: &mut Successors) {
-//!         out.push(&[0, 0], By::ENVIRONMENT);
+//!         out.push(&[0, 0], Actor::ENVIRONMENT);
 //!     }
 //!     fn expand(&mut self, state: &[u32], out: &mut Successors) {
 //!         for process in 0..2 {
 //!             let mut next = [state[0], state[1]];
 //!             next[process] += 1;
 //!             if next[process] <= 2 {
-//!                 out.push(&next, By::process(process as u8));
+//!                 out.push(&next, Actor::process(process as u8));
 //!             }
 //!         }
 //!     }
-//!     fn look(&mut self, state: &[u32]) -> Look {
-//!         Look { end: state == [2, 2], ..Look::default() }
+//!     fn inspect(&mut self, state: &[u32]) -> StateInfo {
+//!         StateInfo { end: state == [2, 2], ..StateInfo::default() }
 //!     }
 //!     fn processes(&self) -> u8 {
 //!         2

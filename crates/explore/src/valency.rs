@@ -7,22 +7,22 @@
 //! valency is unknown otherwise.
 //!
 //! ```
-//! use explore::{By, Limits, Look, Model, Search, Successors};
+//! use explore::{Actor, Limits, StateInfo, Model, Search, Successors};
 //! use explore::valency::{Valencies, Valency};
 //!
 //! /// The scheduler lets one of two processes go first, and what it has is decided.
 //! struct FirstWins;
 //! impl Model for FirstWins {
 //!     fn initial(&mut self, out: &mut Successors) {
-//!         out.push(&[2], By::ENVIRONMENT);
+//!         out.push(&[2], Actor::ENVIRONMENT);
 //!     }
 //!     fn expand(&mut self, state: &[u32], out: &mut Successors) {
 //!         for value in (0..2).filter(|_| state == [2]) {
-//!             out.push(&[value], By::process(value as u8));
+//!             out.push(&[value], Actor::process(value as u8));
 //!         }
 //!     }
-//!     fn look(&mut self, state: &[u32]) -> Look {
-//!         Look { decided: if state == [2] { 0 } else { 1 << state[0] }, end: true, holds: 0 }
+//!     fn inspect(&mut self, state: &[u32]) -> StateInfo {
+//!         StateInfo { decided: if state == [2] { 0 } else { 1 << state[0] }, end: true, holds: 0 }
 //!     }
 //!     fn processes(&self) -> u8 {
 //!         2
@@ -32,7 +32,7 @@
 //!     }
 //! }
 //!
-//! let search = Search::new(FirstWins, Limits::default()).finished();
+//! let search = Search::new(FirstWins, Limits::default()).run_to_end();
 //! let graph = search.graph();
 //! let valencies = Valencies::of(graph);
 //! assert_eq!(valencies.of_state(0), Valency::Bivalent);

@@ -240,7 +240,7 @@ pub const fn step(at: Time, words: &'static str, see: &'static [&'static str]) -
     Step { at, words: self::words(words), see: told(see) }
 }
 
-/// Whether an entry has the words that a page reads from `texts.json` ([`crate::wire::Texts`]) while its
+/// Whether an entry has the words that a page reads from `texts.json` while its
 /// figure is live already. A page's own module does without them.
 const TELLS: bool = cfg!(feature = "files");
 

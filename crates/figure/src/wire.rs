@@ -5,8 +5,7 @@
 //! every frame. The TypeScript declarations in `web/types/wire.d.ts` are generated from these
 //! types.
 
-use crate::{Clock, Entry, Figure, Gesture, Preset, Task, View};
-use chapter::Erratum;
+use crate::{Clock, Entry, Figure, Gesture, Preset, View};
 use params::{Kind, Opt, Scale, Spec, Warning};
 use serde::Serialize;
 use std::collections::BTreeMap;
@@ -118,53 +117,6 @@ impl Schema {
 
 /// The id of the link text that holds a search query. A diagram with this text has a search field.
 pub const SEARCH: &str = "find";
-
-/// What a page reads of a diagram after its figure is live: `texts.json`.
-#[derive(Serialize)]
-#[cfg_attr(feature = "types", derive(ts_rs::TS))]
-pub struct Texts {
-    /// The examples, whole.
-    presets: &'static [Preset],
-    /// The kinds of target whose causal past a reader can ask for, besides verdicts.
-    causal: &'static [&'static str],
-    /// The Socratic prompt.
-    prompt: &'static str,
-    /// The signs of its pictures: an id, and what it stands for.
-    legend: Vec<(&'static str, &'static str)>,
-    tasks: &'static [Task],
-    errata: &'static [Erratum],
-    /// What the diagram simplifies, a sentence each.
-    simplified: &'static [&'static str],
-    /// What readouts and verdicts mean, by their ids.
-    #[cfg_attr(feature = "types", ts(type = "Record<string, string>"))]
-    measures: BTreeMap<&'static str, &'static str>,
-    /// What parameters mean, by their ids.
-    #[cfg_attr(feature = "types", ts(type = "Record<string, string>"))]
-    helps: BTreeMap<&'static str, &'static str>,
-    /// The key that a search field sets.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[cfg_attr(feature = "types", ts(optional))]
-    search: Option<&'static str>,
-}
-
-impl Texts {
-    /// The texts of a diagram.
-    #[must_use]
-    pub fn of(entry: &Entry) -> Self {
-        Self {
-            presets: entry.presets,
-            causal: entry.causal,
-            prompt: entry.prompt,
-            legend: entry.legend.iter().map(|sign| (sign.id, sign.name)).collect(),
-            tasks: entry.tasks,
-            errata: chapter::errata::of(entry.id),
-            simplified: chapter::simplifications::of(entry.id),
-            measures: chapter::measures::of(entry.id).into_iter().collect(),
-            helps: entry.specs.iter().map(|spec| (spec.id, spec.help)).collect(),
-            search: entry.texts.iter().map(|text| text.id).find(|id| *id == SEARCH),
-        }
-    }
-}
 
 /// The result of importing a pasted list of samples.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]

@@ -20,8 +20,9 @@ mod reference;
 
 use anyhow::{Context, Result, bail};
 use clap::{Parser, Subcommand};
-use expansion::{OutputTarget, expand};
+use expansion::expand;
 use mdbook_preprocessor::parse_input;
+use output::OutputTarget;
 use std::io::{self, Write};
 use std::process::ExitCode;
 

@@ -54,8 +54,9 @@ impl<'a> ReferenceWriter<'a> {
         };
         let row = |row: &Row| format!("{}|\n", cells(row.cells));
         let note = |row: &Row| {
-            let said = chapter::errata::find(row.said);
-            let said = said.map(|it| format!("Often said: {} In fact: {} ", it.said, it.right));
+            let said = lessons::erratum(row.said);
+            let said =
+                said.map(|it| format!("Often said: {} In fact: {} ", it.claim, it.correction));
             let [name, said] = [row.cells[0], &said.unwrap_or_default()].map(literal);
             let field = |(name, text): (&&str, &&str)| {
                 format!("  - **{}:** {}\n", literal(name), literal(text))

@@ -11,7 +11,7 @@
 //! ```
 //! use machine::Progress;
 //! use explore::valency::Valency;
-//! let mut exploration = crate::start("ben-or coin=zero", 1_000_000).unwrap();
+//! let mut exploration = models::start("ben-or coin=zero", 1_000_000).unwrap();
 //! while exploration.work(10_000) == Progress::Working {}
 //! let report = exploration.report();
 //! assert_eq!((report.states, report.edges, report.depth), (980, 2_514, 12));

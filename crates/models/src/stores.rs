@@ -119,9 +119,10 @@ pub fn levels(given: &LevelsParams) -> Result<Model, &'static str> {
     let (readers, timed) = (given.readers as u8, NodeSet::first(2));
     let store =
         StoreSystem { store, servers: 3, readers, timed, promise: given.promise, clients_from: 3 };
-    let leaves_out = " B leads first, and A perhaps after it. Nobody sends heartbeats, a run ends with the last \
-                      read, and who needs the leader asks a server that takes itself for it. Levels that rest on \
-                      clocks are not searched.";
+    let leaves_out = " B is the first leader, and A may succeed it. No heartbeats are sent, and a \
+                      run ends with the last read. A client that needs the leader asks any server \
+                      that believes it is the leader. Levels that depend on clocks are not \
+                      searched.";
     Ok(store.model(told, Faults::default(), leaves_out))
 }
 

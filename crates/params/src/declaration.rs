@@ -9,7 +9,7 @@
 /// # impl From<u64> for Time { fn from(us: u64) -> Self { Self(us) } }
 /// # impl From<Time> for u64 { fn from(time: Time) -> Self { time.0 } }
 /// # type Ratio = Time;
-/// use params::{Declared, choice, ms, params, percent, secs};
+/// use params::{Parameters, choice, ms, params, percent, secs};
 ///
 /// choice! {
 ///     /// What the store gives up in a partition.
@@ -65,7 +65,7 @@
 /// # impl From<u64> for Time { fn from(us: u64) -> Self { Self(us) } }
 /// # impl From<Time> for u64 { fn from(time: Time) -> Self { time.0 } }
 /// # type Ratio = Time;
-/// use params::{Declared, ms, params, percent, secs};
+/// use params::{Parameters, ms, params, percent, secs};
 ///
 /// params! {
 ///     /// How messages travel.

@@ -21,10 +21,10 @@ pub struct Latency {
 ///
 /// ```
 /// use machine::Time;
-/// use protocols::latency::wait;
+/// use protocols::latency::quorum_latency;
 /// let virginia = [0, 68, 227].map(Time::ms); // itself, Dublin, Singapore
-/// assert_eq!(wait(&virginia, |answered| answered.len() >= 2), Some(Time::ms(68)));
-/// assert_eq!(wait(&virginia, |answered| answered.len() >= 4), None);
+/// assert_eq!(quorum_latency(&virginia, |answered| answered.len() >= 2), Some(Time::ms(68)));
+/// assert_eq!(quorum_latency(&virginia, |answered| answered.len() >= 4), None);
 /// ```
 pub fn quorum_latency(round_trips: &[Time], enough: impl Fn(NodeSet) -> bool) -> Option<Time> {
     fastest_quorum(round_trips, enough).map(|(time, _)| time)

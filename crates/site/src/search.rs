@@ -3,9 +3,9 @@
 use crate::catalogue;
 use crate::pages::compare;
 use crate::pages::reference::{SECTIONS, row_id, slug};
+use chapter::glossary;
 use chapter::reference::tours::{QUIZ, TOURS, TourStep};
 use chapter::reference::{DEBUGGING, DUALITIES, INSIGHTS, TABLES};
-use chapter::{atlas, glossary};
 use diagrams::ENTRIES;
 
 /// A search entry: its title, its kind, its address within the site, and extra keywords.
@@ -18,7 +18,7 @@ fn item(title: &str, kind: &str, address: String, words: &str) -> Item {
 /// Returns all search entries, with the most important first.
 pub fn index() -> Vec<Item> {
     let figures = ENTRIES.iter().map(|it| {
-        let question = atlas::card_of(it.id).map_or("", |plate| plate.question);
+        let question = &lessons::of(it.id).question;
         item(it.title, "Figure", format!("{}/", it.id), &[it.id, question, it.purpose].join(" "))
     });
     let terms = glossary::TERMS.iter().map(|it| {

@@ -32,6 +32,7 @@ const SOURCES: &[&str] = &[
     "README.md",
     "Trunk.toml",
     "clippy.toml",
+    "content",
     "crates",
     "deny.toml",
     "docs",

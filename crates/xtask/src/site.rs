@@ -18,11 +18,12 @@ use std::process::{Command, Stdio};
 const SMALL: &[&str] = &["-Oz", "--reorder-functions-by-name", "--strip-producers"];
 
 /// What the site is built from.
-pub const SOURCES: [&str; 9] = [
+pub const SOURCES: [&str; 10] = [
     ".cargo",
     "Cargo.lock",
     "Cargo.toml",
     "Trunk.toml",
+    "content",
     "crates",
     "docs",
     "rust-toolchain.toml",

@@ -20,6 +20,7 @@ mod golden;
 mod gossip_sweep;
 mod interface;
 mod lazy_sweep;
+mod lessons;
 mod levels_latency;
 mod levels_sweep;
 mod lock_sweep;

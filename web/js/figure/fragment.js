@@ -1,5 +1,5 @@
 // The fragment of a figure's address. It names the open panel and then holds long settings, compressed:
-// `#lanes`, `#z=eJwr…` or `#sweep?seeds=40&z=eJwr…`. crates/params/src/link/packed.rs reads the settings.
+// `#lanes`, `#z=eJwr…` or `#sweep?seeds=40&z=eJwr…`. crates/params/src/link/compression.rs reads the settings.
 
 /** A longer `key=value` pair moves from the query to the fragment, because servers limit the length of a query. */
 const PAIR_MAX = 300;

@@ -104,26 +104,3 @@ pub const SOURCES: &[Source] = &[
     source("RFC 9114", "HTTP/3", "IETF"),
     source("RFC 9293", "Transmission Control Protocol (TCP)", "IETF"),
 ];
-
-#[cfg(test)]
-mod tests {
-    use crate::{errata, glossary};
-
-    /// By the number of an RFC, or else by first author and year. What has neither is no paper.
-    fn key(citation: &str) -> Option<(&str, &str)> {
-        let citation = citation.find("RFC ").map_or(citation, |at| &citation[at..]);
-        let mut words = citation.split([' ', ',', ')']);
-        let author = words.find(|word| word.starts_with(char::is_uppercase))?;
-        Some((author, words.find(|word| word.len() > 2 && word.parse::<u16>().is_ok())?))
-    }
-
-    #[test]
-    fn what_errata_and_terms_cite_is_among_the_sources() {
-        let listed: Vec<_> =
-            crate::reference::cited().iter().filter_map(|it| key(it.name)).collect();
-        let errata = errata::ALL.iter().flat_map(|(_, all)| *all).chain(errata::TABLES);
-        let cited = errata.map(|it| it.source).chain(glossary::TERMS.iter().map(|it| it.source));
-        let keys = cited.flat_map(|all| all.split(';')).filter_map(key);
-        assert_eq!(keys.filter(|key| !listed.contains(key)).collect::<Vec<_>>(), []);
-    }
-}

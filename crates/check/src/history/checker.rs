@@ -18,11 +18,11 @@ pub type RegisterChecker = LinearizabilityChecker<Register>;
 /// bounded number of steps at a time.
 ///
 /// ```
-/// use check::{LiveCheck, Standing};
+/// use check::{RegisterChecker, Status};
 /// use machine::Progress;
 /// use check::RegisterOp::{Read, Write};
 /// use machine::Time;
-/// let mut check = LiveCheck::default();
+/// let mut check = RegisterChecker::default();
 /// let (x, y) = (0, 1);
 /// let write = check.invoke(Time(1), 0, x, Write(7));
 /// check.ok(write, Time(2), Write(7));
@@ -30,7 +30,7 @@ pub type RegisterChecker = LinearizabilityChecker<Register>;
 /// let other = check.invoke(Time(3), 2, y, Write(8));
 /// check.ok(read, Time(4), Read(0));
 /// while check.advance(100) == Progress::Working {}
-/// assert_eq!(check.standing(), Standing::Violated);
+/// assert_eq!(check.status(), Status::Violated);
 /// assert_eq!(check.violations()[0].witness.ops, [write, read]);
 /// ```
 #[derive(Clone)]
@@ -468,7 +468,7 @@ impl<M: Model> KeyChecker<M> {
 /// exhausted.
 ///
 /// ```
-/// use check::judge;
+/// use check::check_linearizability;
 /// use check::{Budget, History, Register, Verdict};
 /// use check::RegisterOp::{Read, Write};
 /// use machine::Time;
@@ -477,7 +477,7 @@ impl<M: Model> KeyChecker<M> {
 /// let read = history.invoke(Time(10), 1, 0, Read(7));
 /// history.ok(read, Time(20), Read(7)); // the write took effect before it was acknowledged
 /// history.ok(write, Time(30), Write(7));
-/// let Verdict::Linearizable { points } = judge(Register::default(), history, Budget::default())
+/// let Verdict::Linearizable { points } = check_linearizability(Register::default(), history, Budget::default())
 /// else { panic!() };
 /// assert_eq!(points.iter().map(|point| point.op).collect::<Vec<_>>(), [write, read]);
 /// ```

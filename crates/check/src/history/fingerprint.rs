@@ -11,8 +11,8 @@ use std::rc::Rc;
 /// 10^-24 for a megabyte.
 ///
 /// ```
-/// use check::history::model::Text;
-/// assert_eq!(Text::from("ab").with(&"c".into()), "abc".into());
+/// use check::history::model::TextFingerprint;
+/// assert_eq!(TextFingerprint::from("ab").concat(&"c".into()), "abc".into());
 /// ```
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct TextFingerprint {

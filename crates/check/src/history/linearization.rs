@@ -78,7 +78,7 @@ enum StopReason {
 /// let read = search.invoke(Time(3), 1, 0, Read(0));
 /// search.ok(read, Time(4), Read(0)); // the write is lost
 /// while search.advance(1_000) == Progress::Working {}
-/// assert_eq!(search.turned_at(), Some(Time(4)));
+/// assert_eq!(search.violation_time(), Some(Time(4)));
 /// ```
 #[derive(Clone)]
 pub struct Search<M: Model> {

@@ -14,7 +14,7 @@
 //! orders writes by clocks that disagree with real time must supply its order.
 //!
 //! ```
-//! use check::history::session::{Guarantee, Sessions, Verdict};
+//! use check::history::session::{Guarantee, SessionChecker, Verdict};
 //! use check::{History, RegisterOp::{Read, Write}};
 //! use machine::Time;
 //! let mut history = History::default();
@@ -22,9 +22,9 @@
 //!     let op = history.invoke(Time(at), process, 0, what);
 //!     history.ok(op, Time(at + 1), what);
 //! }
-//! let sessions = Sessions::new(history.ops());
-//! assert_eq!(sessions.judge(Guarantee::ReadYourWrites), Verdict::Holds);
-//! let Verdict::Violated(witness) = sessions.judge(Guarantee::MonotonicReads) else { panic!() };
+//! let sessions = SessionChecker::new(history.ops());
+//! assert_eq!(sessions.check(Guarantee::ReadYourWrites), Verdict::Holds);
+//! let Verdict::Violated(witness) = sessions.check(Guarantee::MonotonicReads) else { panic!() };
 //! assert_eq!(witness.ops, [0, 1, 2, 3]); // 2 was read, and then 1, which is older
 //! ```
 

@@ -10,9 +10,9 @@
 //! some version order explains the history, and it is violated only if none does.
 //!
 //! ```
-//! use check::history::transactions::{Model, Transactions};
-//! use check::history::transactions::Step::{Append, List};
-//! use check::{History, Standing};
+//! use check::history::transactions::{IsolationLevel, IsolationChecker};
+//! use check::history::transactions::Access::{Append, List};
+//! use check::{History, Status};
 //! use machine::Progress;
 //! use machine::Time;
 //! let (x, y) = (0, 1);
@@ -22,12 +22,12 @@
 //! let two = history.invoke(Time(1), 1, 0, vec![Append(y, 2)]);
 //! history.ok(one, Time(2), vec![List(y, vec![]), Append(x, 1)]);
 //! history.ok(two, Time(3), vec![List(x, vec![]), Append(y, 2)]);
-//! let mut judge = Transactions::new(history)?;
+//! let mut judge = IsolationChecker::new(history)?;
 //! while judge.advance(1_000) == Progress::Working {}
-//! assert_eq!(judge.standing(Model::SnapshotIsolation), Standing::Holds);
-//! assert_eq!(judge.standing(Model::Serializable), Standing::Violated);
+//! assert_eq!(judge.status(IsolationLevel::SnapshotIsolation), Status::Holds);
+//! assert_eq!(judge.status(IsolationLevel::Serializable), Status::Violated);
 //! assert_eq!(judge.anomalies()[0].name, "G2-item");
-//! # Ok::<(), crate::history::transactions::Twice>(())
+//! # Ok::<(), check::history::transactions::DuplicateWrite>(())
 //! ```
 
 mod graph;

@@ -2,7 +2,7 @@
 
 use super::run::{Lane, PacketRecord};
 use super::text;
-use check::analysis::measure;
+use check::analysis::statistics;
 use figure::metric::us;
 use machine::{Ratio, Time};
 use protocols::transport::TransportConfig;
@@ -139,12 +139,12 @@ fn wrong(load: &TransportConfig, lane: &Lane, now: Time) -> Option<(Time, u32)> 
 impl Measurements {
     /// How late frames are on average, in microseconds.
     pub fn mean(&self) -> Option<f64> {
-        measure::mean(&self.late.iter().map(|late| us(*late)).collect::<Vec<_>>())
+        statistics::mean(&self.late.iter().map(|late| us(*late)).collect::<Vec<_>>())
     }
 
     /// How late all but a hundredth are at most.
     pub fn p99(&self) -> Option<Time> {
-        measure::percentile(&self.late, Ratio::percent(99))
+        statistics::percentile(&self.late, Ratio::percent(99))
     }
 
     /// How many streams stalled.

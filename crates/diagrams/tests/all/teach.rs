@@ -8,7 +8,9 @@ use params::Link;
 use scene::{Item, Point, Rect, Scene, Shape, Target};
 use std::collections::BTreeSet;
 
+/// Finds a diagram, and prints its id so that a failure names the diagram.
 fn entry(id: &str) -> &'static Entry {
+    println!("{id}");
     ENTRIES.iter().find(|entry| entry.id == id).expect("the diagram")
 }
 
@@ -145,62 +147,64 @@ fn legend(id: &str) {
 }
 
 /// Every readout, verdict and task is explained.
-fn words(id: &str) {
+fn definitions(id: &str) {
     let entry = entry(id);
-    let defined: BTreeSet<_> = chapter::measures::of(id).iter().map(|(id, _)| *id).collect();
+    let defined = lessons::of(id).definitions();
     for preset in entry.presets {
         let mut figure = opened(entry, preset.query);
         figure.seek(figure.end());
         let report = figure.report();
         let ids = report.readout.iter().map(|reading| reading.id);
         for id in ids.chain(report.verdicts.iter().map(|verdict| verdict.id)) {
-            assert!(defined.contains(id), "{}: {id} is not defined", entry.id);
+            assert!(defined.contains_key(id), "{}: {id} is not defined", entry.id);
         }
     }
-    assert!(!chapter::simplifications::of(id).is_empty(), "what is simplified");
     for task in entry.tasks {
         assert!(task.hints.iter().all(|hint| !hint.is_empty()), "{} has no hints", task.id);
     }
 }
 
-macro_rules! teaches {
-    ($($name:ident: $id:literal => $($(#[$attribute:meta])* $what:ident)*;)*) => { $(
-        mod $name {
-            $(
-                #[test]
-                $(#[$attribute])*
-                fn $what() {
-                    super::$what($id);
-                }
-            )*
-        }
-    )* };
-}
+/// The diagrams whose examples take many seconds to compute.
+const SLOW: [&str; 1] = ["frontier"];
 
-// What is not listed is still owed.
-teaches! {
-    flp_triangle: "flp-triangle" => narrations questions legend words;
-    bivalence: "bivalence" => narrations questions legend words;
-    cap: "cap" => narrations questions legend words;
-    pacelc: "pacelc" => narrations questions legend words;
-    evidence: "evidence" => narrations questions legend words;
-    guarantees: "guarantees" => narrations questions legend words;
-    modes: "modes" => narrations questions legend words;
-    guardian: "guardian" => narrations questions legend words;
-    latency: "latency" => narrations questions legend words;
-    hol: "hol" => narrations questions legend words;
-    partitions: "partitions" => narrations questions legend words;
-    evidence_cost: "evidence-cost" => narrations questions legend words;
-    layers: "layers" => narrations questions legend words;
-    frontier: "frontier" =>
-        #[ignore = "slow: cargo xtask test"] narrations
-        #[ignore = "slow: cargo xtask test"] questions
-        #[ignore = "slow: cargo xtask test"] legend
-        #[ignore = "slow: cargo xtask test"] words;
-    quorums: "quorums" => narrations questions legend words;
+fn quick() -> impl Iterator<Item = &'static str> {
+    ENTRIES.iter().map(|entry| entry.id).filter(|id| !SLOW.contains(id))
 }
 
 #[test]
-fn no_diagram_is_left_out() {
-    assert_eq!(ENTRIES.len(), 15, "a new diagram has a line above");
+fn steps_point_at_things_that_exist() {
+    quick().for_each(narrations);
+}
+
+#[test]
+fn each_question_has_one_right_answer() {
+    quick().for_each(questions);
+}
+
+#[test]
+fn every_mark_is_in_the_legend() {
+    quick().for_each(legend);
+}
+
+#[test]
+fn metrics_verdicts_and_tasks_are_explained() {
+    quick().for_each(definitions);
+}
+
+#[test]
+#[ignore = "slow: cargo xtask test"]
+fn slow_diagrams_have_valid_steps_and_questions() {
+    for id in SLOW {
+        narrations(id);
+        questions(id);
+    }
+}
+
+#[test]
+#[ignore = "slow: cargo xtask test"]
+fn slow_diagrams_have_a_legend_and_definitions() {
+    for id in SLOW {
+        legend(id);
+        definitions(id);
+    }
 }

@@ -3,7 +3,6 @@
 use super::{Page, Site, variables};
 use crate::templates::{list, strings};
 use anyhow::Result;
-use chapter::atlas;
 use diagrams::ENTRIES;
 use figure::{Entry, TextAlternative};
 use minijinja::context;
@@ -15,7 +14,7 @@ pub fn render(site: &Site<'_>, entry: &Entry, table: &TextAlternative) -> Result
         let other = ENTRIES.get(position?.checked_add_signed(offset)?)?;
         Some(variables::diagram(other))
     };
-    let related = atlas::card_of(entry.id).map_or(&[][..], |plate| plate.related);
+    let related = &lessons::of(entry.id).related;
     let related = related.iter().filter_map(|id| lab::open::entry(id).ok());
     let content = context! {
         page_id => entry.id,

@@ -3,9 +3,9 @@
 use super::{Page, Site, variables};
 use crate::templates::list;
 use anyhow::Result;
-use chapter::atlas::{AtlasCard, GROUPS, Group};
 use chapter::reference::tours::TOURS;
 use diagrams::ENTRIES;
+use figure::Entry;
 use minijinja::{Value, context};
 
 const PAGE: Page<'_> = Page {
@@ -23,17 +23,20 @@ pub fn render(site: &Site<'_>) -> Result<String> {
         live => variables::live_figure(site, ENTRIES[0]),
         first => variables::diagram(ENTRIES[0]),
         tours => list(TOURS, variables::tour),
-        groups => list(GROUPS, group),
+        groups => list(ENTRIES.chunk_by(|a, b| group_title(a) == group_title(b)), group),
     };
     site.render(&PAGE, content)
 }
 
-fn group(group: &Group) -> Value {
-    let cards: Value = group.plates.iter().filter_map(card).collect();
-    context! { title => group.title, cards }
+fn group_title(entry: &Entry) -> &'static str {
+    &lessons::of(entry.id).group
 }
 
-fn card(&AtlasCard { id, number, question, .. }: &AtlasCard) -> Option<Value> {
-    let title = lab::open::entry(id).ok()?.title;
-    Some(context! { id, number, title, question })
+/// Lists the cards of consecutive diagrams that share a heading.
+fn group(entries: &[&Entry]) -> Value {
+    context! { title => group_title(entries[0]), cards => list(entries.iter().copied(), card) }
+}
+
+fn card(&Entry { id, number, title, .. }: &Entry) -> Value {
+    context! { id, number, title, question => &lessons::of(id).question }
 }

@@ -11,9 +11,9 @@ use chapter::reference::{
     BOARD, DEBUGGING, DUALITIES, Duality, Expectation, INSIGHTS, Insight, Pole, Row, TABLES, Table,
     cited,
 };
-use chapter::{Erratum, errata};
 use diagrams::ENTRIES;
 use figure::Entry;
+use lessons::Erratum;
 use minijinja::{Value, context};
 
 /// The page's address, title and description.
@@ -69,7 +69,7 @@ fn table(table: &Table) -> Value {
             runs => list(row.runs, run),
             sources => list(row.sources, source),
             unmeasured => row.unmeasured,
-            erratum => errata::find(row.said).map(erratum),
+            erratum => lessons::erratum(row.said).map(erratum),
         }
     };
     context! {
@@ -105,17 +105,18 @@ fn duality(duality: &Duality) -> Value {
 }
 
 fn erratum(erratum: &Erratum) -> Value {
-    context! { claim => erratum.said, correction => erratum.right, source => erratum.source }
+    context! { claim => &erratum.claim, correction => &erratum.correction, source => &erratum.source }
 }
 
 fn diagram_errata(&Entry { id, title, .. }: &Entry) -> Value {
-    context! { id, title, errata => list(errata::of(id), erratum) }
+    context! { id, title, errata => list(&lessons::of(id).errata, erratum) }
 }
 
 /// Lists the errata that belong to a table row and not to a diagram.
 fn table_errata() -> Value {
     let rows = TABLES.iter().flat_map(|table| table.rows.iter().map(move |row| (table, row)));
-    let rows = rows.filter(|(_, row)| errata::TABLES.iter().any(|it| it.said == row.said));
+    let rows =
+        rows.filter(|(_, row)| lessons::table_errata().iter().any(|it| it.claim == row.said));
     list(rows, |(table, row)| context! { row_id => row_id(table, row), claim => row.said })
 }
 

@@ -1,0 +1,120 @@
+//! Reads the lesson files in `content/`, which hold the prose around each diagram.
+//!
+//! The files are embedded at build time. Only the site generator and the book preprocessor use this
+//! crate, so editing a lesson never rebuilds a WebAssembly module. It never runs a diagram.
+
+mod texts;
+
+pub use texts::Texts;
+
+use serde::de::DeserializeOwned;
+use serde::{Deserialize, Serialize};
+use std::collections::BTreeMap;
+use std::sync::LazyLock;
+
+/// The id and the text of each file in `content/lessons/`.
+const FILES: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/files.rs"));
+
+static LESSONS: LazyLock<BTreeMap<&str, Lesson>> = LazyLock::new(|| {
+    FILES.iter().map(|(id, text)| (*id, parse(&format!("lessons/{id}.toml"), text))).collect()
+});
+
+static STORE_DEFINITIONS: LazyLock<BTreeMap<String, String>> = LazyLock::new(|| {
+    parse("store-definitions.toml", include_str!("../../../content/store-definitions.toml"))
+});
+
+static TABLE_ERRATA: LazyLock<ErrataFile> = LazyLock::new(|| {
+    parse("table-errata.toml", include_str!("../../../content/table-errata.toml"))
+});
+
+/// The contents of `content/lessons/ID.toml`.
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields, rename_all = "kebab-case")]
+pub struct Lesson {
+    /// The heading under which the gallery lists the diagram. Consecutive diagrams share a heading.
+    pub group: String,
+    /// The question that the diagram answers, shown on its gallery card.
+    pub question: String,
+    /// The ids of related diagrams.
+    #[serde(default)]
+    pub related: Vec<String>,
+    /// The ways in which the diagram simplifies its sources, one sentence each.
+    pub simplifications: Vec<String>,
+    /// Common misconceptions about the diagram's subject.
+    #[serde(default)]
+    pub errata: Vec<Erratum>,
+    /// The definitions of the diagram's own metrics and verdicts, by id.
+    #[serde(default)]
+    definitions: BTreeMap<String, String>,
+    /// True if the diagram also has the metrics and verdicts of `content/store-definitions.toml`.
+    #[serde(default)]
+    uses_store_definitions: bool,
+}
+
+impl Lesson {
+    /// Returns the definition of each metric and verdict of the diagram, by id.
+    #[must_use]
+    pub fn definitions(&self) -> BTreeMap<&str, &str> {
+        let shared = STORE_DEFINITIONS.iter().filter(|_| self.uses_store_definitions);
+        self.definitions.iter().chain(shared).map(|(id, text)| (&**id, &**text)).collect()
+    }
+}
+
+/// A common misconception and its correction.
+#[derive(Debug, PartialEq, Eq, Deserialize, Serialize)]
+#[serde(deny_unknown_fields)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub struct Erratum {
+    /// The mistaken claim.
+    #[serde(rename(serialize = "said"))]
+    #[cfg_attr(feature = "types", ts(rename = "said"))]
+    pub claim: String,
+    /// The correct statement.
+    #[serde(rename(serialize = "right"))]
+    #[cfg_attr(feature = "types", ts(rename = "right"))]
+    pub correction: String,
+    /// The source of the correction.
+    pub source: String,
+}
+
+/// A file that holds only errata.
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct ErrataFile {
+    errata: Vec<Erratum>,
+}
+
+/// Returns the lesson of a diagram.
+///
+/// # Panics
+/// The diagram has no lesson file, or a lesson file is malformed. The tests rule out both.
+#[must_use]
+pub fn of(id: &str) -> &'static Lesson {
+    LESSONS.get(id).unwrap_or_else(|| panic!("content/lessons/{id}.toml does not exist"))
+}
+
+/// Returns the ids of all lessons, in alphabetical order.
+pub fn ids() -> impl Iterator<Item = &'static str> {
+    FILES.iter().map(|(id, _)| *id)
+}
+
+/// Returns the errata that belong to the reference tables and to no diagram.
+#[must_use]
+pub fn table_errata() -> &'static [Erratum] {
+    &TABLE_ERRATA.errata
+}
+
+/// Returns the errata of all diagrams, followed by those of the reference tables.
+pub fn all_errata() -> impl Iterator<Item = &'static Erratum> {
+    LESSONS.values().flat_map(|lesson| &lesson.errata).chain(table_errata())
+}
+
+/// Returns the erratum that corrects exactly this claim.
+#[must_use]
+pub fn erratum(claim: &str) -> Option<&'static Erratum> {
+    all_errata().find(|erratum| erratum.claim == claim)
+}
+
+fn parse<T: DeserializeOwned>(file: &str, text: &str) -> T {
+    toml::from_str(text).unwrap_or_else(|error| panic!("content/{file}: {error}"))
+}

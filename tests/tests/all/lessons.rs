@@ -1,0 +1,56 @@
+//! The lesson files agree with the diagrams and with the chapter's reference.
+
+use chapter::glossary;
+use chapter::reference::{self, DEBUGGING, TABLES};
+use diagrams::ENTRIES;
+use std::collections::BTreeSet;
+
+#[test]
+fn each_diagram_has_one_lesson() {
+    let diagrams: BTreeSet<_> = ENTRIES.iter().map(|entry| entry.id).collect();
+    assert_eq!(lessons::ids().collect::<BTreeSet<_>>(), diagrams);
+    for id in &diagrams {
+        let lesson = lessons::of(id);
+        assert!(!lesson.simplifications.is_empty(), "{id} lists no simplification");
+        for other in &lesson.related {
+            assert!(diagrams.contains(&**other) && other != id, "{id} is related to {other}");
+        }
+    }
+}
+
+#[test]
+fn diagrams_are_numbered_in_order_and_groups_are_not_split() {
+    assert!(ENTRIES.iter().map(|entry| usize::from(entry.number)).eq(1..=ENTRIES.len()));
+    let mut groups: Vec<_> = ENTRIES.iter().map(|entry| &lessons::of(entry.id).group).collect();
+    groups.dedup();
+    assert_eq!(groups.iter().collect::<BTreeSet<_>>().len(), groups.len(), "{groups:?}");
+}
+
+#[test]
+fn table_rows_and_errata_match() {
+    let rows = TABLES.iter().chain([&DEBUGGING]).flat_map(|table| table.rows);
+    let claims: BTreeSet<_> = rows.map(|row| row.said).filter(|claim| !claim.is_empty()).collect();
+    for claim in &claims {
+        assert!(lessons::erratum(claim).is_some(), "no erratum corrects {claim:?}");
+    }
+    for erratum in lessons::table_errata() {
+        assert!(claims.contains(&*erratum.claim), "no row cites {:?}", erratum.claim);
+    }
+}
+
+/// Identifies a paper by its RFC number, or else by its first author and year.
+fn paper(citation: &str) -> Option<(&str, &str)> {
+    let citation = citation.find("RFC ").map_or(citation, |at| &citation[at..]);
+    let mut words = citation.split([' ', ',', ')']);
+    let author = words.find(|word| word.starts_with(char::is_uppercase))?;
+    Some((author, words.find(|word| word.len() > 2 && word.parse::<u16>().is_ok())?))
+}
+
+#[test]
+fn errata_and_glossary_cite_listed_sources() {
+    let listed: Vec<_> = reference::cited().iter().filter_map(|it| paper(it.name)).collect();
+    let errata = lessons::all_errata().map(|erratum| &*erratum.source);
+    let cited = errata.chain(glossary::TERMS.iter().map(|term| term.source));
+    let papers = cited.flat_map(|all| all.split(';')).filter_map(paper);
+    assert_eq!(papers.filter(|paper| !listed.contains(paper)).collect::<Vec<_>>(), []);
+}
