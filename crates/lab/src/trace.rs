@@ -38,7 +38,7 @@ pub const SHIVIZ_PARSER: &str = r"(?<host>\S*) (?<clock>{.*})\n(?<event>.*)";
 pub fn write(figure: &dyn Figure, form: TraceFormat, line: &mut dyn FnMut(&str)) {
     match form {
         TraceFormat::Text => {
-            figure.trace(&mut |event| line(&format!("{} {}", event.at, event.text)))
+            figure.trace(&mut |event| line(&format!("{} {}", event.at, event.text)));
         }
         TraceFormat::Json => figure.trace(&mut |event| line(&object(event))),
         TraceFormat::Shiviz => {

@@ -323,7 +323,7 @@ mod tests {
             let (mut figure, _) = open::link(link).expect("a run");
             image::run_to_end(figure.as_mut());
             let log = crate::collect_lines(|line| {
-                trace::write(figure.as_ref(), trace::TraceFormat::Shiviz, line)
+                trace::write(figure.as_ref(), trace::TraceFormat::Shiviz, line);
             });
             let clock = |line: &str| serde_json::from_str(line.split_once(' ')?.1).ok();
             let clocks: Vec<BTreeMap<String, u64>> = log.lines().filter_map(clock).collect();

@@ -264,7 +264,7 @@ pub const fn check(specs: &[Spec]) {
         assert!(is_id(spec.id), "an id is written with a-z, 0-9 and -");
         assert!(
             !is_one_of(spec.id, &crate::link::RESERVED),
-            "v, ev, t and play are the link's own"
+            "the id is one of the link's reserved keys"
         );
         assert!(
             !spec.label.is_empty() && spec.help.is_empty() != crate::HELP,

@@ -131,7 +131,7 @@ impl<M: ByzantineProtocol> ByzantineSystem<M> {
             (ByzantineStrategy::Silence, _) => {}
             (ByzantineStrategy::Denial, _) => out.send(to, M::without_evidence(msg)),
             (ByzantineStrategy::TwoFaces, MessageClaim::Proposal(_)) => {
-                out.send(to, M::with_value(msg, side))
+                out.send(to, M::with_value(msg, side));
             }
             (ByzantineStrategy::TwoFaces, MessageClaim::Vote(_)) => {
                 for value in [side, 1 - side] {

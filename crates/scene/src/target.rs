@@ -114,7 +114,7 @@ macro_rules! integer_fields {
     ($($integer:ty),*) => {$(
         impl Field<'_> for $integer {
             fn write(&self, out: &mut String) {
-                (*self as u64).write(out);
+                u64::try_from(*self).unwrap_or(u64::MAX).write(out);
             }
 
             fn read(text: &str) -> Option<Self> {

@@ -70,7 +70,7 @@ impl Intervention {
     pub(crate) fn rewire(&self, cuts: &mut BlockedLinks, with_guests: impl Fn(NodeSet) -> NodeSet) {
         match self {
             Self::Part(groups) => {
-                groups.iter().for_each(|&group| cuts.partition(with_guests(group)))
+                groups.iter().for_each(|&group| cuts.partition(with_guests(group)));
             }
             Self::CutOneWay(from, to) => cuts.block(*from, *to),
             Self::CutLink(a, b) => {

@@ -175,7 +175,7 @@ impl Spoken for Dynamo {
                 Some(("r", n)) => store.r = number(n)?,
                 Some(("w", n)) => store.w = number(n)?,
                 None if *word == "last-writer-wins" => {
-                    store.conflict = ConflictResolution::LastWriterWins
+                    store.conflict = ConflictResolution::LastWriterWins;
                 }
                 None if *word == "read-repair" => store.read_repair = true,
                 None if *word == "hints" => store.handoff = Some(Time::ms(500)),

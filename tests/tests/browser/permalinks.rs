@@ -124,7 +124,7 @@ fn pasted_regions_survive_undo_reload_back_exports_and_sharing() {
     reader.press_named("CSV");
     figure::image::run_to_end(native.as_mut());
     let csv = lab::collect_lines(|line| {
-        lab::history::write(&native.history(), lab::history::HistoryFormat::Csv, line)
+        lab::history::write(&native.history(), lab::history::HistoryFormat::Csv, line);
     });
     assert!(reader.has_file("latency-history.csv") == csv, "the export is of another run");
     reader.press_named("Close");

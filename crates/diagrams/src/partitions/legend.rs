@@ -23,7 +23,7 @@ pub const LEGEND: &[LegendSymbol] = &[
         id: "candidate",
         name: words("stands for election"),
         draw: |scene| {
-            disc(scene, ProcessMarker { role: Some(Role::Candidate), ..ProcessMarker::UP })
+            disc(scene, ProcessMarker { role: Some(Role::Candidate), ..ProcessMarker::UP });
         },
     },
     LegendSymbol {

@@ -269,7 +269,7 @@ impl ReportInput<'_> {
             match moment.what {
                 ProcessEventKind::Crashed => mark(at, MarkKind::Crash, format!("{node} crashes")),
                 ProcessEventKind::Restarted => {
-                    mark(at, MarkKind::Restart, format!("{node} restarts"))
+                    mark(at, MarkKind::Restart, format!("{node} restarts"));
                 }
                 ProcessEventKind::Led(term) if at >= free => {
                     free = at + apart;

@@ -72,7 +72,7 @@ impl Observer<Cluster> for Tracer<'_> {
                 self.of_process(at, TraceKind::Restart, *node, &ProcessEventKind::Restarted);
             }
             SimEvent::Paused(node) => {
-                self.of_process(at, TraceKind::Pause, *node, &ProcessEventKind::Paused)
+                self.of_process(at, TraceKind::Pause, *node, &ProcessEventKind::Paused);
             }
             SimEvent::Resumed(node) => {
                 self.of_process(at, TraceKind::Resume, *node, &ProcessEventKind::Resumed);

@@ -133,7 +133,7 @@ fn a_detector_that_changes_its_mind_is_told_with_the_process_that_watches() {
 fn a_contradiction_is_in_the_picture_and_in_its_table() {
     let events = whole(STALE).history();
     let outside = judged(&lab::collect_lines(|line| {
-        history::write(&events, history::HistoryFormat::Edn, line)
+        history::write(&events, history::HistoryFormat::Edn, line);
     }));
     let found = outside.result();
     let drawn = found.draw(found.first_shown_event(), 0.0);

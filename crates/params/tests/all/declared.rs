@@ -165,7 +165,7 @@ fn unsound_declarations_do_not() {
     assert_eq!(fails(&[COUNT.step(0)]), "a step is above 0");
     assert_eq!(fails(&[COUNT.range(0..=9).log()]), "a log scale starts above 0");
     assert_eq!(fails(&[COUNT, COUNT]), "two parameters have the same id");
-    assert_eq!(fails(&[Spec { id: "t", ..COUNT }]), "v, ev, t and play are the link's own");
+    assert_eq!(fails(&[Spec { id: "t", ..COUNT }]), "the id is one of the link's reserved keys");
     assert_eq!(fails(&[Spec { id: "a b", ..COUNT }]), "an id is written with a-z, 0-9 and -");
     assert_eq!(fails(&[Spec { help: "", ..COUNT }]), "label and doc comment are needed");
     let wide = Spec::new("n", "Help.", Kind::Duration, 5);

@@ -382,7 +382,7 @@ impl StepContext<'_> {
     fn peer(&mut self, from: NodeId, peer: PeerMessage) {
         match peer {
             PeerMessage::Put { op, key, versions, owner } => {
-                self.put(from, op, (key, &versions), owner)
+                self.put(from, op, (key, &versions), owner);
             }
             PeerMessage::PutAck { op, key, floor } => self.acknowledged(from, op, key, floor),
             PeerMessage::Get { op, key } => {

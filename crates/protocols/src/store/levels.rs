@@ -261,7 +261,7 @@ impl Server for Levels {
             }
             ServerEvent::Peer(from, PeerMessage::Raft(msg)) => self.hear(state, from, msg, out),
             ServerEvent::Peer(from, PeerMessage::Read(id, key)) => {
-                self.lead(state, (from, id, key), out)
+                self.lead(state, (from, id, key), out);
             }
             ServerEvent::Peer(_, PeerMessage::Outcome(id, outcome, at)) => {
                 out.respond(id, outcome, self.seen(id, outcome, at));

@@ -108,7 +108,7 @@ pub const LEGEND: &[LegendSymbol] = &[
         id: "point",
         name: words("when it can have taken effect"),
         draw: |scene| {
-            history::draw_linearization_point(scene, MIDDLE.x, Rect::around(MIDDLE, 5.0, 3.0))
+            history::draw_linearization_point(scene, MIDDLE.x, Rect::around(MIDDLE, 5.0, 3.0));
         },
     },
     LegendSymbol {

@@ -362,7 +362,7 @@ impl<S: ObservableStore> Observer<Cluster<S>> for RecordWriter<S> {
                 self.record.evidence.extend(S::evidence(*node, note).map(|event| (at, event)));
                 match S::event_kind(note) {
                     Some(EventKind::Siblings(op, values)) => {
-                        self.record.siblings.push((op, values))
+                        self.record.siblings.push((op, values));
                     }
                     Some(what) => self.moment(at, *node, what),
                     None => {}
@@ -375,7 +375,7 @@ impl<S: ObservableStore> Observer<Cluster<S>> for RecordWriter<S> {
                 self.moment(at, *node, EventKind::Crashed);
             }
             SimEvent::Restarted(node, wiped) => {
-                self.moment(at, *node, EventKind::Restarted(*wiped))
+                self.moment(at, *node, EventKind::Restarted(*wiped));
             }
             SimEvent::Paused(node) => self.moment(at, *node, EventKind::Paused),
             SimEvent::Resumed(node) => self.moment(at, *node, EventKind::Resumed),

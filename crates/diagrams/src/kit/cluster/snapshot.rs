@@ -143,7 +143,7 @@ fn node<S: ObservableStore>(run: &Run<S>, id: NodeId) -> ProcessView {
     let (mut face, mut log, mut asks) = (ServerView::default(), None, None);
     match world.state(id) {
         Some(Process::Server(state)) => {
-            (face, log) = (S::server_view(state), S::log_lengths(state))
+            (face, log) = (S::server_view(state), S::log_lengths(state));
         }
         Some(Process::Client(client)) => asks = client.pending().map(|(op, _)| op),
         None => {}
