@@ -1,6 +1,6 @@
-//! A small static server for the built site, with the headers a careful host would send.
+//! A small static server for the built site, with the recommended security headers.
 //!
-//! It serves files below one folder to this machine alone, and nothing else.
+//! It serves only the files below one folder, and only on the loopback interface.
 
 use anyhow::{Context, Result};
 use http_body_util::Full;
@@ -22,19 +22,19 @@ use std::thread;
 /// site's own scripts and styles, none of them inline, and requires trusted types.
 const POLICY: &str = include_str!("../../site/content-security-policy.txt").trim_ascii_end();
 
-/// How many ports are tried from the wanted one on.
+/// The number of consecutive ports to try.
 const PORTS_TRIED: u16 = 50;
 
-/// What is escaped in the name of a folder.
+/// The characters that are percent-encoded in a folder's name.
 const ESCAPED: &AsciiSet = &NON_ALPHANUMERIC.remove(b'-').remove(b'_').remove(b'.').remove(b'~');
 
-/// Paths that are answered with a text, or with nothing, whatever the folder has.
+/// Paths that get a fixed response, or no file, regardless of the folder's contents.
 pub type Instead = &'static [(&'static str, Option<&'static str>)];
 
-/// The files that were asked for.
+/// The files that were requested.
 type Served = Arc<Mutex<BTreeSet<PathBuf>>>;
 
-/// Serves in the background until the process ends.
+/// A server that runs in the background until the process ends.
 #[derive(Clone, Debug)]
 pub struct Server {
     served: Served,
@@ -46,15 +46,15 @@ impl Server {
     /// port 0 takes any.
     ///
     /// # Errors
-    /// If no port can be had.
+    /// No port is free.
     pub fn start(root: &Path, port: u16) -> Result<Self> {
         Self::start_with(root, port, &[])
     }
 
-    /// The same, with some paths answered otherwise.
+    /// Like `start`, but with fixed responses for some paths.
     ///
     /// # Errors
-    /// If no port can be had.
+    /// No port is free.
     pub fn start_with(root: &Path, port: u16, instead: Instead) -> Result<Self> {
         let listener = listen(port)?;
         let address = listener.local_addr()?;
@@ -67,13 +67,13 @@ impl Server {
         Ok(Self { served, address })
     }
 
-    /// The files that it has served, to pages and to their workers.
+    /// Returns the files served so far, to pages and to their workers.
     #[must_use]
     pub fn served(&self) -> BTreeSet<PathBuf> {
         self.served.lock().expect("no holder panics").clone()
     }
 
-    /// The site's address, with a slash at its end.
+    /// Returns the site's address, with a trailing slash.
     #[must_use]
     pub fn url(&self) -> String {
         format!("http://{}/", self.address)
@@ -87,7 +87,7 @@ fn listen(port: u16) -> Result<TcpListener> {
         .with_context(|| format!("ports {port} to {last} are taken"))
 }
 
-/// What is sent back.
+/// The response to a request.
 #[derive(Debug, PartialEq, Eq)]
 enum Reply {
     File(PathBuf),

@@ -1,4 +1,4 @@
-//! What is pressed stays under the pointer until it is let go.
+//! A control does not move between the press and the release of the pointer.
 
 use crate::reader::Reader;
 

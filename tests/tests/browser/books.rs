@@ -1,4 +1,5 @@
-//! The sample book, built by mdBook itself: its live figures, its stills, and builds that fail.
+//! The sample book, built by mdBook: its live figures, its static images, and builds that must
+//! fail.
 
 use flate2::{Compression, read::GzEncoder};
 use serde_json::json;

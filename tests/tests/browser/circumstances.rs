@@ -1,4 +1,4 @@
-//! What becomes of a figure under its circumstances: seen or not, resized, robbed of its canvas.
+//! A figure copes with being hidden, being resized and losing its canvas.
 
 use crate::reader::Reader;
 use serde_json::json;

@@ -1,4 +1,4 @@
-//! Two runs beside each other, opened from a figure and from a link.
+//! The comparison of two runs, opened from a figure and from a link.
 
 use crate::reader::Reader;
 use suite::site;

@@ -1,4 +1,4 @@
-//! What is set and typed: the nearest run, and the reason why.
+//! Invalid values in the controls are replaced by the nearest valid value, with an explanation.
 
 use crate::reader::Reader;
 

@@ -1,4 +1,4 @@
-//! Partitions and who notices: an engineer breaks links by hand, brings her numbers, and asks many runs.
+//! The `partitions` diagram: breaking network links, pasting latencies and running a sweep.
 
 use crate::reader::{Reader, strings};
 use serde_json::json;

@@ -1,4 +1,4 @@
-//! Figures in pages of somebody else's: the element and the frame.
+//! Figures in other people's pages: the element and the iframe.
 
 use crate::share::KEEPS_FILES;
 use serde_json::{Value, json};

@@ -1,4 +1,4 @@
-//! A reader holds the holder of a lease until it is over, lets it go, and sees what it does.
+//! The `evidence` diagram: pausing a lease holder until its lease expires, and resuming it.
 
 use crate::reader::Reader;
 

@@ -1,4 +1,4 @@
-//! A reader drags her evidence to where it costs her least.
+//! The `evidence-cost` diagram: dragging the lifetime to the cheapest value.
 
 use crate::reader::Reader;
 

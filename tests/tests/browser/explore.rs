@@ -1,4 +1,4 @@
-//! The panel that explores: every schedule, searched in a worker as the command line searches.
+//! The model checker's panel, whose worker finds the same results as the command.
 
 use crate::reader::{Reader, strings};
 

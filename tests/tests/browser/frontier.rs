@@ -1,4 +1,4 @@
-//! Thousands of designs are measured while a reader looks on, and one of them becomes hers.
+//! The `frontier` diagram: measuring thousands of designs, and selecting one.
 
 use crate::reader::Reader;
 use serde_json::json;

@@ -1,4 +1,4 @@
-//! What words mean: one tap away, on every page.
+//! The glossary popovers on every page.
 
 use crate::reader::Reader;
 use serde_json::json;

@@ -1,4 +1,4 @@
-//! A reader puts a cache in front of a linearizable store, and misses what she wrote.
+//! The `guarantees` diagram: a cache in front of a linearizable store causes stale reads.
 
 use crate::reader::Reader;
 

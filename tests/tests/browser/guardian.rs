@@ -1,4 +1,4 @@
-//! A reader leaves a mechanism out, puts it back, and opens a run that was found without it.
+//! The `guardian` diagram: disabling a mechanism, enabling it, and opening a counterexample.
 
 use crate::reader::Reader;
 

@@ -1,4 +1,4 @@
-//! What can be done to a run by hand.
+//! Interventions made with the pointer.
 
 use crate::reader::Reader;
 use suite::browser::key;

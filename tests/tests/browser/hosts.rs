@@ -1,4 +1,5 @@
-//! Pages of others as they come: those that move, scale, distrust and spell in ways of their own.
+//! The element in difficult host pages, such as those with transforms, strict policies or other
+//! encodings.
 
 use crate::embedding::{chapter_with, of_figure, reads, sees_live, shares};
 use crate::share::KEEPS_FILES;

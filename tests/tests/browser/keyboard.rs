@@ -1,4 +1,4 @@
-//! Everything again, with nothing but keys.
+//! Operating a figure with the keyboard alone.
 
 use crate::reader::Reader;
 use suite::browser::key;

@@ -1,4 +1,4 @@
-//! Somebody plans a store for her regions, and sees whom a read waits for.
+//! The `latency` diagram: placing replicas in regions, and inspecting the latency of a read.
 
 use crate::quorums::types;
 use crate::reader::Reader;

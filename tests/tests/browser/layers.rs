@@ -1,4 +1,4 @@
-//! A reader asks which truths follow from what she assumes, and opens a run that shows one.
+//! The `layers` diagram: changing the assumptions, and opening the run of a theorem.
 
 use crate::reader::Reader;
 use suite::browser::{Screen, Theme, key};

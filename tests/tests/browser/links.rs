@@ -1,4 +1,4 @@
-//! A link is the run: made, opened, repaired.
+//! Creating links, opening them, and repairing invalid ones.
 
 use crate::reader::{Reader, strings};
 use suite::browser::{Screen, Theme};

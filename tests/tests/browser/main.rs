@@ -1,5 +1,5 @@
-//! The site as a reader meets it, in Chromium or in the engine that `BIVALENT_BROWSER` names. Needs
-//! the built site and the browser: `cargo xtask test`.
+//! The browser tests. They run in Chromium, or in the engine that `BIVALENT_BROWSER` names, and
+//! need the built site: run `cargo xtask test`.
 
 mod aim;
 mod books;

@@ -1,4 +1,4 @@
-//! A reader cuts the network and sees who notices when, and what clients are told meanwhile.
+//! The `modes` diagram: when replicas detect a partition, and which responses the clients receive.
 
 use crate::reader::Reader;
 

@@ -1,4 +1,4 @@
-//! After the first visit: no network, a newer version, one that arrives in pieces; and paper.
+//! Offline use, complete and partial updates of the site, and printing.
 
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;

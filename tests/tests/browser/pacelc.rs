@@ -1,4 +1,4 @@
-//! The ocean is cut, and each store refuses or answers.
+//! The `pacelc` diagram: each store refuses or answers requests during a partition.
 
 use crate::reader::{Reader, strings};
 

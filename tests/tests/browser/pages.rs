@@ -1,4 +1,4 @@
-//! Every page: what it says, on which screens it stands, and what it does without its means.
+//! Every page: its content, its layout on each screen, and its fallbacks when a feature is missing.
 
 use crate::reader::strings;
 use suite::browser::{Browser, BrowserConfig, Screen, Theme};

@@ -1,4 +1,4 @@
-//! A reader picks who is enough, and sees what that gives away.
+//! The `quorums` diagram: choosing a quorum system, and seeing its trade-offs.
 
 use crate::reader::Reader;
 use serde_json::json;

@@ -1,4 +1,4 @@
-//! A reader before a figure: what they look at, and what they do to it.
+//! A simulated reader, with helpers to inspect and operate a figure.
 
 use serde_json::{Value, json};
 use std::ops::Deref;

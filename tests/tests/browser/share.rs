@@ -1,5 +1,4 @@
-//! What a reader takes away from a run, and what they bring: links, lines of code, files, and a
-//! history of their own.
+//! The Share dialog (links, embed code and exported files), and the import of histories.
 
 use crate::reader::{Reader, strings};
 use serde_json::{Value, json};

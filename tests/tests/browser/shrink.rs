@@ -1,4 +1,4 @@
-//! The panel that finds the smallest run with a verdict.
+//! The panel that finds a minimal counterexample.
 
 use crate::reader::Reader;
 use serde_json::json;

@@ -1,4 +1,4 @@
-//! What a new reader does: cuts the network, and sees what that makes of the store.
+//! A new reader's first steps: partitioning the network, and watching the store's reaction.
 
 use crate::reader::Reader;
 use suite::browser::{Screen, Theme};

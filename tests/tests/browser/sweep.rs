@@ -1,4 +1,4 @@
-//! The panel that sweeps: many runs in workers, measured as the command line measures them.
+//! The sweep panel, whose workers produce the same results as the command.
 
 use crate::reader::{Reader, strings};
 use lab::sweep::{Plan, ResultOptions, SweepRequest, WorstCriterion, run};

@@ -1,4 +1,4 @@
-//! TCP beside QUIC: a packet dropped by hand, the runs worth opening, numbers typed, many runs.
+//! The `hol` diagram: dropping a packet, opening examples, typing values and running a sweep.
 
 use crate::reader::{Reader, strings};
 use suite::browser::{Capability, Screen, Theme};

@@ -1,4 +1,4 @@
-//! A reader plays against a protocol: first for ever, then against a coin.
+//! The `bivalence` diagram: playing the adversary against deterministic and randomized protocols.
 
 use crate::reader::Reader;
 use suite::browser::{Capability, Screen, Theme};

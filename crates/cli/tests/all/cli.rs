@@ -1,4 +1,4 @@
-//! The command as its users call it: what it prints, and what its exit status says.
+//! The output and exit status of each command.
 
 use crate::call::{bivalent, call, folder, root};
 use expect_test::{Expect, expect, expect_file};

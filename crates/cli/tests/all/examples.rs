@@ -1,5 +1,5 @@
-//! The example histories in static/histories/: each is judged as static/README.md says it is, under
-//! the model that the page's panel names.
+//! Each history in static/histories/ gets the verdict that static/README.md states, under the model
+//! that the page selects for it.
 
 use std::fs;
 use std::path::PathBuf;

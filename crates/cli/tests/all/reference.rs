@@ -1,5 +1,4 @@
-//! What the chapter's reference says of its runs: each link opens as it stands, and its run has what
-//! it is said to show.
+//! Each link in the reference chapter opens without warnings, and its run shows the claimed result.
 
 use chapter::reference::{BOARD, DEBUGGING, DUALITIES, Expectation, INSIGHTS, Run, TABLES, tours};
 use figure::image;

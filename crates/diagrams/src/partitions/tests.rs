@@ -65,8 +65,8 @@ fn on_a_ring_every_process_learns_of_a_crash_and_of_two() {
 
 const DETECTORS: [&str; 6] = ["fixed", "jk", "add", "phi", "phi-exp", "swim"];
 
-/// What a detector made of the rest of a run: mistakes made after `from`, whether one stood then or
-/// at the end, and whether every crash is found.
+/// A detector's behaviour in the rest of a run: its mistakes after `from`, its false suspicions at
+/// that time and at the end, and whether it found every crash.
 struct Rest {
     mistakes: f64,
     accurate: bool,

@@ -1,4 +1,4 @@
-//! The undecided run, as a reader plays it.
+//! The `bivalence` diagram, in which a reader schedules the messages.
 
 use figure::Figure;
 use figure::{Action, Entry, Frame, Report, VerdictStatus};

@@ -1,4 +1,4 @@
-//! What a reader of the CAP diagram sees, as runs of links.
+//! The verdicts and metrics of the CAP diagram for known links.
 
 use diagrams::ENTRIES;
 use figure::Entry;

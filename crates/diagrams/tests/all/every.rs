@@ -1,4 +1,4 @@
-//! What every diagram answers alike, tried on all of them.
+//! Properties that every diagram must have.
 
 use diagrams::ENTRIES;
 use figure::VerdictStatus::Holds;

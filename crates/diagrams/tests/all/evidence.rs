@@ -1,4 +1,4 @@
-//! Evidence, what it costs, and modes of operation, held against what the literature says of them.
+//! The `evidence`, `evidence-cost` and `modes` diagrams agree with the literature.
 
 use crate::reader::{achieved, amount, labels, measured, run, violated};
 use scene::Target;

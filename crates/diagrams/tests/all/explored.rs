@@ -1,4 +1,4 @@
-//! What the explorer finds, replayed in a diagram and judged there.
+//! The model checker's counterexamples replay in a diagram with the same verdict.
 
 use figure::VerdictStatus::{Unknown, Violated};
 use machine::Progress;

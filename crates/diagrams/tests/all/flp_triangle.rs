@@ -1,4 +1,4 @@
-//! What a reader of the FLP triangle sees, as runs of links.
+//! The verdicts and metrics of the FLP triangle for known links.
 
 use diagrams::ENTRIES;
 use figure::Entry;

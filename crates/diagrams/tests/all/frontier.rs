@@ -1,4 +1,4 @@
-//! What a reader of the frontier sees, and who measures it.
+//! The designs of the `frontier` diagram, and their measurement in work items.
 
 use diagrams::ENTRIES;
 use figure::Entry;

@@ -1,4 +1,4 @@
-//! What a reader of the guardians sees, as runs of links.
+//! The verdicts and metrics of the `guardian` diagram for known links.
 
 use crate::reader::{achieved, amount, finish, labels, measured, run, violated};
 use diagrams::guardian::ENTRY;

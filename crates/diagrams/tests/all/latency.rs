@@ -1,4 +1,4 @@
-//! What a reader of the latency diagram sees and does, as runs of links.
+//! The metrics and actions of the `latency` diagram for known links.
 
 use diagrams::ENTRIES;
 use figure::Entry;

@@ -1,4 +1,4 @@
-//! What a reader of the quorums diagram sees, as runs of links.
+//! The verdicts and metrics of the `quorums` diagram for known links.
 
 use diagrams::ENTRIES;
 use figure::Entry;

@@ -1,4 +1,4 @@
-//! Runs of links, and what a reader finds at their end.
+//! Helpers that run a link to its end and read the results.
 
 use diagrams::ENTRIES;
 use figure::{Figure, Frame, VerdictStatus};

@@ -1,4 +1,5 @@
-//! What each diagram teaches: every mark has a name, every narration is true of its run.
+//! The teaching content of each diagram: every mark is in the legend, and every example's steps
+//! match its run.
 
 use diagrams::ENTRIES;
 use figure::{Entry, Figure};
