@@ -1,19 +1,19 @@
 // Made from the Rust types by `UPDATE=1 cargo test --test all declarations`.
 
 /**
- * What a site has: `catalogue.json`.
+ * The index of a site's contents: `catalogue.json`.
  */
 export type Catalogue = {
 /**
- * Its diagrams, in the chapter's order.
+ * The diagrams, in the chapter's order.
  */
 figures: Array<Listed>,
 /**
- * What each module weighs with its script, in bytes as `gzip -9` makes them, by its name.
+ * The size of each module and its script in bytes after `gzip -9`, by module name.
  */
 weights: Record<string, number>,
 /**
- * The stills of its examples, by the links of their runs.
+ * The static images of the examples, by link.
  */
 stills: Record<string, string>,
 /**
@@ -21,53 +21,53 @@ stills: Record<string, string>,
  */
 version: string,
 /**
- * The folder of this release's unchanging copy, such as `v/0.2.0/`, if the site has one.
+ * The folder of this release's immutable copy, such as `v/0.2.0/`, if the site has one.
  */
 pinned: string | null, };
 
 /**
- * What a gallery shows of a diagram.
+ * The summary of a diagram in a gallery.
  */
 export type Listed = {
 /**
- * Its id.
+ * The diagram's id.
  */
 id: string,
 /**
- * The chapter's number.
+ * The diagram's number in the chapter.
  */
 number: number,
 /**
- * Heading.
+ * The title.
  */
 title: string,
 /**
- * One line under it.
+ * A one-line summary that appears under the title.
  */
 purpose: string, };
 
 /**
- * A diagram, whole, as a page needs it to build its controls and texts.
+ * The description of a diagram from which a page builds its controls.
  */
 export type Schema = { id: string, number: number, title: string,
 /**
- * The parameter whose control stands above the picture.
+ * The id of the parameter whose control appears above the picture.
  */
 choice?: string, specs: Array<Parameter>,
 /**
- * Its examples, without their words.
+ * The examples, without their narration texts.
  */
 presets: Array<Preset>,
 /**
- * What a step of the playhead is; absent where it counts virtual time.
+ * The name of one playhead step. It is absent if the playhead counts virtual time.
  */
 clock?: string,
 /**
- * Whether it has no playhead.
+ * True if the diagram has no playhead.
  */
 still: boolean,
 /**
- * What to do in the picture.
+ * Usage instructions for the picture.
  */
 hint: string,
 /**
@@ -75,7 +75,7 @@ hint: string,
  */
 gesture?: Gesture, views: Array<View>,
 /**
- * Whether its runs have a client history.
+ * True if runs have a client history.
  */
 history: boolean,
 /**
@@ -83,76 +83,76 @@ history: boolean,
  */
 models: Array<string>,
 /**
- * What can be pasted, and an example of it or its form.
+ * A description of the samples that a reader can paste, and an example or their format.
  */
 samples?: [string, string], };
 
 /**
- * A correction that reaches the screen.
+ * A common misconception and its correction.
  */
 export type Erratum = {
 /**
- * What is often said.
+ * The mistaken claim.
  */
 said: string,
 /**
- * What is so.
+ * The correct statement.
  */
 right: string,
 /**
- * The source.
+ * The source of the correction.
  */
 source: string, };
 
 /**
- * A word that a reader may lack.
+ * A glossary entry.
  */
 export type Term = {
 /**
- * As it is listed.
+ * The term as the glossary lists it.
  */
 name: string,
 /**
- * Other words by which a text means it, in lower case.
+ * Other forms of the term that appear in texts, in lower case.
  */
 forms: Array<string>,
 /**
- * What it means.
+ * The definition.
  */
 meaning: string,
 /**
- * Who defined it, and where.
+ * The source of the definition.
  */
 source: string, };
 
 /**
- * A parameter, as a page needs it for its control.
+ * The description of a parameter from which a page builds its control.
  */
 export type Parameter = { id: string, label: string, kind: KindName, unit: string,
 /**
- * As in a link.
+ * The default value in link syntax.
  */
 default: string, min: number, max: number, step: number, scale: Scale,
 /**
- * Shown at once, not under "More".
+ * True if the control is always visible instead of under "More".
  */
 primary: boolean,
 /**
- * The heading that it stands under with others.
+ * The heading of the parameter's group.
  */
 group: string,
 /**
- * The parameter and the value of it, as in a link, under which it is shown.
+ * The condition for showing the control: a parameter's id and its value in link syntax.
  */
 when?: [string, string], options?: Array<Opt>, };
 
 /**
- * A parameter's [`Kind`] by its name.
+ * The name of a parameter's [`Kind`].
  */
 export type KindName = "count" | "duration" | "share" | "rate" | "switch" | "choice" | "seed";
 
 /**
- * How a control's length maps to values.
+ * The mapping from a control's position to values.
  */
 export type Scale = "linear" | "log";
 
@@ -161,20 +161,20 @@ export type Scale = "linear" | "log";
  */
 export type Opt = {
 /**
- * As in a link: stable for ever.
+ * The value in a link, which never changes.
  */
 id: string,
 /**
- * For people.
+ * The display name.
  */
 label: string, };
 
 /**
- * What a page reads of a diagram after its figure is live: `texts.json`.
+ * The texts of a diagram that its WebAssembly module leaves out.
  */
 export type Texts = {
 /**
- * The examples, whole.
+ * The examples, with their captions and questions.
  */
 presets: Array<Preset>,
 /**
@@ -182,32 +182,32 @@ presets: Array<Preset>,
  */
 causal: Array<string>,
 /**
- * The Socratic prompt.
+ * An open question for the reader.
  */
 prompt: string,
 /**
- * The signs of its pictures: an id, and what it stands for.
+ * The id and the name of each legend symbol.
  */
 legend: Array<[string, string]>, tasks: Array<Task>, errata: Array<Erratum>,
 /**
- * What the diagram simplifies, a sentence each.
+ * The diagram's simplifications, one sentence each.
  */
 simplified: Array<string>,
 /**
- * What readouts and verdicts mean, by their ids.
+ * The definitions of the metrics and verdicts, by id.
  */
 measures: Record<string, string>,
 /**
- * What parameters mean, by their ids.
+ * The help texts of the parameters, by id.
  */
 helps: Record<string, string>,
 /**
- * The key that a search field sets.
+ * The link key that the page's search field sets, if the page has one.
  */
 search?: string, };
 
 /**
- * Something to try.
+ * An exercise for the reader.
  */
 export type Task = {
 /**
@@ -215,16 +215,16 @@ export type Task = {
  */
 id: string,
 /**
- * What is to be achieved.
+ * The goal.
  */
 words: string,
 /**
- * What helps, from a nudge to the way itself.
+ * Two hints: a small nudge, then the solution.
  */
 hints: [string, string], };
 
 /**
- * An example: a run worth opening, and what it shows, step by step.
+ * An example run with a step-by-step narration.
  */
 export type Preset = {
 /**
@@ -232,7 +232,7 @@ export type Preset = {
  */
 id: string,
 /**
- * On its button: what will be seen.
+ * The button text, which describes what the run shows.
  */
 label: string,
 /**
@@ -240,11 +240,11 @@ label: string,
  */
 query: string,
 /**
- * A narration, in order of time; the run waits for the reader at each step.
+ * The narration in time order. Playback pauses at each step.
  */
 steps: Array<Step>,
 /**
- * What the reader is asked before the run shows it.
+ * A question that asks the reader to predict what the run will do.
  */
 question?: Question, };
 
@@ -253,25 +253,25 @@ question?: Question, };
  */
 export type Step = {
 /**
- * When.
+ * The time at which playback pauses.
  */
 at: number,
 /**
- * What happens, and where to look.
+ * The narration text.
  */
 words: string,
 /**
- * What to look at, lit meanwhile: targets of hits (`n:A`, `o:3`), or parts of the page: `verdict:ID`,
- * `readout:ID`, `control:ID`.
+ * The items to highlight during the step: targets in the picture (`n:A`, `o:3`) or parts of
+ * the page (`verdict:ID`, `readout:ID`, `control:ID`).
  */
 see: Array<string>, };
 
 /**
- * A prediction: asked at a step, answered by what the run tells up to the next one.
+ * A prediction question. It is asked at one step, and the run answers it before the next step.
  */
 export type Question = {
 /**
- * The step that it is asked at, by its index; the next one reveals the answer.
+ * The index of the step at which the question is asked. The next step reveals the answer.
  */
 step: number,
 /**
@@ -279,18 +279,18 @@ step: number,
  */
 words: string,
 /**
- * The answers offered: on the button, and what a line of the feed between the two steps contains
- * where this is the right one.
+ * The possible answers, each as a button label and a search text. An answer is correct if an
+ * event log line between the two steps contains its search text.
  */
 answers: Array<[string, string]>, };
 
 /**
- * The drag gesture that a picture supports; see [`Figure::drawn`].
+ * The drag gesture that a picture supports. See [`Figure::gesture_action`].
  */
 export type Gesture = "idle" | "loop" | "drag" | "pan";
 
 /**
- * One way to look at a run.
+ * One view of a run.
  */
 export type View = {
 /**
@@ -298,108 +298,108 @@ export type View = {
  */
 id: string,
 /**
- * On its tab.
+ * The text of the view's tab.
  */
 label: string, };
 
 /**
- * The value of a parameter: raw, as in a link, and for people.
+ * The value of a parameter in three forms: raw, in link syntax, and for display.
  */
 export type Value = { raw: number, text: string, display: string, };
 
 /**
- * Something in a link or a control that could not be taken as it stood.
+ * A warning that a value from a link or a control was adjusted or ignored.
  */
 export type Issue = {
 /**
- * The key it is about.
+ * The key that the warning is about.
  */
 key: string,
 /**
- * What was asked, and what was done instead: a sentence for the reader.
+ * A message for the user that names the problem and the action taken.
  */
 message: string, };
 
 /**
- * An intervention that was made.
+ * An intervention in a run, as the page lists it.
  */
 export type Intervened = {
 /**
- * When.
+ * The time of the intervention.
  */
 at: number,
 /**
- * As in a link.
+ * The code of the intervention in link syntax.
  */
 code: string,
 /**
- * In words.
+ * A description for the reader.
  */
 label: string, };
 
 /**
- * Something that can be done to a target in the picture.
+ * An action that is available on a target in the picture.
  */
 export type Choice = {
 /**
- * What it does.
+ * The action to apply.
  */
 action: Action,
 /**
- * On its button.
+ * The text of the button.
  */
 label: string,
 /**
- * Whether pointing at the target alone does it; the others are offered in a menu.
+ * True if a click on the target applies the action at once. Other items appear in a menu.
  */
 direct: boolean, };
 
 /**
- * Something that a reader can do, to the run or to how it is looked at.
+ * A reader's action, which changes either the run or the view of it.
  */
 export type Action = { "kind": "intervene", "code": string } | { "kind": "set", "code": string } | { "kind": "look", "code": string } | { "kind": "seek", "code": string } | { "kind": "open", "code": string };
 
 /**
- * What came of a pasted list of samples.
+ * The result of importing a pasted list of samples.
  */
 export type Pasted = {
 /**
- * Whether all of it was taken.
+ * True if all samples were imported.
  */
 whole: boolean,
 /**
- * What was taken, and what was left out.
+ * A message that describes the imported and skipped samples.
  */
 said: string, };
 
 /**
- * A hit region, its rectangle in whole CSS pixels.
+ * A hit region, with its rectangle in whole CSS pixels.
  */
 export type Hit = { target: string, label: string, x: number, y: number, w: number, h: number, };
 
 /**
- * All that is known at the playhead.
+ * The results of a run at the playhead.
  */
 export type Report = {
 /**
- * The chips.
+ * The verdicts.
  */
 verdicts: Array<Verdict>,
 /**
- * The measurements.
+ * The metrics.
  */
 readout: Array<Reading>,
 /**
- * Which of [`Entry::tasks`](crate::Entry::tasks) the run has achieved.
+ * Ids from [`Entry::tasks`](crate::Entry::tasks), each with true if the task is completed.
  */
 tasks: Array<[string, boolean]>,
 /**
- * Marks of the whole run, as far as computed.
+ * The timeline marks for the whole computed part of the run.
  */
 marks: Array<Mark>, };
 
 /**
- * One verdict chip.
+ * The result of checking one property, with an explanation. The page shows it as a chip.
  */
 export type Verdict = {
 /**
@@ -407,33 +407,33 @@ export type Verdict = {
  */
 id: string,
 /**
- * A few words: "not linearizable".
+ * A short label, such as "not linearizable".
  */
 label: string,
 /**
- * The verdict.
+ * The status of the property.
  */
 standing: Standing,
 /**
- * What was checked, and what was found: a sentence, with the witness.
+ * A sentence that explains the check and its result, including the witness.
  */
 why: string,
 /**
- * When it turned, if it did.
+ * The time at which the status changed, if it did.
  */
 since?: number,
 /**
- * Whether the run was to have it: what was given up on purpose is no fault.
+ * True if the configuration promises the property. Otherwise a violation is expected.
  */
 asked: boolean, };
 
 /**
- * Three-valued, always: what was searched, not what was hoped.
+ * The result of checking a property. An unfinished check is `Unknown`, never `Holds`.
  */
 export type Standing = "holds" | "violated" | "unknown";
 
 /**
- * A reading as it is written: [`Reading::amount`] with its text beside it.
+ * The serialized form of a metric, which has both the exact value and the display text.
  */
 export type Reading = {
 /**
@@ -441,40 +441,40 @@ export type Reading = {
  */
 id: string,
 /**
- * What was measured.
+ * The name of the quantity.
  */
 label: string,
 /**
- * The amount, unrounded, in `unit`; null where there was nothing to measure.
+ * The unrounded value in `unit`, or null if there was nothing to measure.
  */
 value: number | null,
 /**
- * The amount's unit; may be empty.
+ * The unit. It may be empty.
  */
 unit: string,
 /**
- * What it is out of, or how it is known; may be empty.
+ * A qualifier, such as a total or a method. It may be empty.
  */
 note: string,
 /**
- * The amount rounded for people, or a dash.
+ * The rounded value for display, or a dash.
  */
 text: string, };
 
 /**
- * A line of the feed: something that happened.
+ * A line of the event log.
  */
 export type FeedLine = {
 /**
- * When.
+ * The time of the event.
  */
 at: number,
 /**
- * What: a sentence without its full stop.
+ * The description of the event: a sentence without its full stop.
  */
 words: string,
 /**
- * Whether it is one of many, such as a message that arrives: the feed can do without it.
+ * True for a routine event, such as a message arrival, which the log may omit.
  */
 minor: boolean, };
 
@@ -483,174 +483,174 @@ minor: boolean, };
  */
 export type Mark = {
 /**
- * When.
+ * The time of the event.
  */
 at: number,
 /**
- * What.
+ * The kind of event.
  */
 kind: MarkKind,
 /**
- * In words.
+ * A description for the reader.
  */
 label: string, };
 
 /**
- * What a timeline mark stands for; each has a shape of its own.
+ * The kind of a timeline mark. Each kind has its own shape.
  */
 export type MarkKind = "cut" | "heal" | "crash" | "restart" | "election" | "verdict" | "act";
 
 /**
- * A table that says what the picture shows.
+ * A table with the same content as the picture, for assistive technology.
  */
 export type TextAlternative = {
 /**
- * What it is a table of.
+ * The caption.
  */
 caption: string,
 /**
- * Column heads.
+ * The column headers.
  */
 head: Array<string>,
 /**
- * Rows of as many cells.
+ * The rows, each with one cell per column.
  */
 rows: Array<Array<string>>, };
 
 /**
- * A model and its keys, as a page and `bivalent explore --list --json` list it.
+ * A model and its keys, as listed by a page and by `bivalent explore --list --json`.
  */
 export type ListedModel = { name: string, about: string, keys: Array<ListedKey>, };
 
 /**
- * Something that can be set.
+ * A key of a [`ListedModel`].
  */
 export type ListedKey = { name: string, about: string,
 /**
- * What it may be, in words.
+ * The allowed values as text, such as `3..7` or `no|yes`.
  */
 values: string,
 /**
- * What it may be, if it is one of some words.
+ * The ids of the options, if the key is a choice.
  */
 words?: Array<string>, default: string, };
 
 /**
- * How far a slice of work has got.
+ * The status of an exploration after a slice of work.
  */
 export type Worked = {
 /**
- * How far the exploration is.
+ * The progress counters.
  */
 far: Far,
 /**
- * Whether it is done, or at its budget.
+ * True if the exploration is complete or has reached its budget.
  */
 done: boolean, };
 
 /**
- * How far an exploration has got.
+ * The progress counters of an exploration.
  */
 export type Far = {
 /**
- * States found.
+ * The number of states found.
  */
 states: number,
 /**
- * Edges found.
+ * The number of transitions found.
  */
 edges: number,
 /**
- * How many actions the farthest state is away from an initial one.
+ * The distance from the initial states to the farthest state found, in actions.
  */
 depth: number,
 /**
- * States found and not yet expanded.
+ * The number of states found but not yet expanded.
  */
 frontier: number,
 /**
- * Executions counted.
+ * The number of executions checked.
  */
 executions: number,
 /**
- * The most memory taken so far.
+ * The peak memory use so far, in bytes.
  */
 bytes: number, };
 
 /**
- * A report as a page takes it and `bivalent explore --json` documents it.
+ * The JSON form of a report, which pages receive and `bivalent explore --json` prints.
  */
 export type Explored = { model: string, states: number, edges: number, depth: number, decided: number, valency?: Counts, initial: Record<string, Valency>, violations: Array<Violation>,
 /**
- * What holds; absent if the search was cut.
+ * The properties that hold. Absent if the search is incomplete.
  */
 holds?: Array<string>,
 /**
- * What a search that was cut did not find violated.
+ * The properties for which an incomplete search found no violation.
  */
 unknown?: Array<string>, deadlocks: number, executions?: number, violating?: number, complete: boolean, conclusions: Array<string>,
 /**
- * How long it took.
+ * The duration of the exploration, in seconds.
  */
 seconds: number, };
 
 /**
- * Something that is violated.
+ * A violated property and its counterexample.
  */
 export type Violation = {
 /**
- * What.
+ * The name of the property.
  */
 property: string,
 /**
- * In how many states, or executions.
+ * The number of states or executions that violate the property.
  */
 count: number,
 /**
- * A shortest run that shows it, in words.
+ * A shortest counterexample, as lines of text.
  */
 witness: Array<string>,
 /**
- * The line of it from which on it goes on for ever, if it is endless.
+ * The index of the line at which the cycle starts, if the counterexample is infinite.
  */
 cycle?: number,
 /**
- * The link that replays it, if a diagram runs this model.
+ * A link that replays the counterexample, if a diagram runs this model.
  */
 link?: string, };
 
 /**
- * How many states have which valency.
+ * The number of states of each valency.
  */
 export type Counts = {
 /**
- * 0-valent.
+ * The number of 0-valent states.
  */
 zero: number,
 /**
- * 1-valent.
+ * The number of 1-valent states.
  */
 one: number,
 /**
- * Bivalent.
+ * The number of bivalent states.
  */
 bivalent: number,
 /**
- * Without a reachable decision.
+ * The number of states from which no decision is reachable.
  */
 undecidable: number,
 /**
- * Not searched to the end.
+ * The number of states whose valency is unknown.
  */
 unknown: number, };
 
 /**
- * Which of the values 0 and 1 can still be decided.
+ * The decision values, 0 and 1, that are still reachable from a configuration.
  */
 export type Valency = "zero" | "one" | "bivalent" | "undecidable" | "unknown";
 
 /**
- * A parameter that can be varied, with values to begin with.
+ * A parameter that can be varied, with suggested values.
  */
 export type Offer = {
 /**
@@ -658,50 +658,50 @@ export type Offer = {
  */
 id: string,
 /**
- * Its name.
+ * The parameter's label.
  */
 label: string,
 /**
- * Its unit.
+ * The parameter's unit.
  */
 unit: string,
 /**
- * Values, separated by commas.
+ * The suggested values, separated by commas.
  */
 values: string, };
 
 /**
- * A plan as a page shows it before it runs.
+ * The summary of a plan that a page shows before the sweep starts.
  */
 export type Planned = {
 /**
- * How many runs there are.
+ * The number of runs.
  */
 runs: number, charts: Array<PlannedChart>, readout: Array<Column>, verdicts: Array<Column>, issues: Array<string>, };
 
 /**
- * A chart that these runs can be drawn as.
+ * A chart that is available for a sweep.
  */
 export type PlannedChart = { id: string, label: string, unit: string,
 /**
- * The ids of its readouts that these runs have.
+ * The ids of the chart's metrics that the runs have.
  */
 of: Array<string>, };
 
 /**
- * A readout or a verdict that every run of a setting has.
+ * A metric or a verdict that every run of a setting has.
  */
 export type Column = {
 /**
- * Its id.
+ * The id of the metric or verdict.
  */
 id: string,
 /**
- * What is measured; of a verdict what is so where it holds.
+ * The name of the metric, or the label that the verdict has when it holds.
  */
 label: string,
 /**
- * Its unit; empty of what is counted.
+ * The unit. It is empty for counts.
  */
 unit: string, };
 
@@ -710,90 +710,91 @@ unit: string, };
  */
 export type Swept = { link: string,
 /**
- * The first, and the one after the last.
+ * The first seed, and the seed after the last.
  */
 seeds: [number, number],
 /**
- * The verdict or readout by which runs are the worst.
+ * The id of the verdict or metric that determines the worst run.
  */
 worst: string, rows: Array<SweptRow>, };
 
 /**
- * A setting's result.
+ * The result of one setting.
  */
 export type SweptRow = { setting: Record<string, string>, link: string, n: number, says?: string, readout: Array<SweptReading>, verdicts: Array<SweptVerdict>, worst?: Found, };
 
 /**
- * A readout over the runs of a setting.
+ * The statistics of a metric over the runs of a setting.
  */
 export type SweptReading = { id: string, label: string, unit: string, n: number, skipped: number, mean: number | null, ci95: number | null, p50: number | null, p99: number | null, };
 
 /**
- * How many runs of a setting have each standing.
+ * The number of a setting's runs with each status of a verdict.
  */
 export type SweptVerdict = { id: string, holds: number, violated: number, unknown: number, };
 
 /**
- * A worst run.
+ * The worst run of a setting.
  */
 export type Found = {
 /**
- * Its seed.
+ * The run's seed.
  */
 seed: number,
 /**
- * Its link.
+ * The link to the run.
  */
 link: string,
 /**
- * Its verdict, or its value to the nearest thousandth.
+ * The status of the verdict, or the value of the metric rounded to three decimals.
  */
 found: string,
 /**
- * Its value, where a readout makes it the worst.
+ * The exact value, if the criterion is a metric.
  */
 value?: number, };
 
 /**
- * The first event that one run has and the other has not, in this place.
+ * The first position at which the traces of two runs differ.
  */
 export type Parting = {
 /**
- * The earlier moment of the two, in microseconds.
+ * The earlier of the two events' times, in microseconds.
  */
 at: number,
 /**
- * What happened in each run, and when; nothing where it had ended.
+ * The time and description of the event in each run. It is empty if that run has ended.
  */
 events: [string, string], };
 
 /**
- * The values between two links that differ in one parameter.
+ * The intermediate values between two links that differ in one parameter.
  */
 export type Between = {
 /**
- * The parameter.
+ * The parameter's id.
  */
 id: string,
 /**
- * Its label.
+ * The parameter's label.
  */
 label: string,
 /**
- * From the first link's value to the second's: as in a link, and for people.
+ * The values from the first link's to the second's, each in link syntax and for display.
  */
 values: Array<[string, string]>, };
 
 /**
- * The answer to "why?".
+ * The causal past of an event.
  */
 export type Past = {
 /**
- * How many events happened before the event.
+ * The number of events that happened before the event.
  */
 events: number,
 /**
- * The targets of their processes, operations and messages, each with its first moment in microseconds.
+ * The targets of their processes, operations and messages, each with its earliest time in
+ * microseconds.
  */
 targets: Array<[number, string]>,
 /**
@@ -806,105 +807,105 @@ path: Array<Cause>, };
  */
 export type Cause = {
 /**
- * When, in microseconds.
+ * The time in microseconds.
  */
 at: number,
 /**
- * What happened.
+ * The description of the event.
  */
 words: string,
 /**
- * The target of its message, operation or process.
+ * The target of the event's message, operation or process.
  */
 target: string, };
 
 /**
- * A judgement as a page shows it.
+ * The result of a check, as a page shows it.
  */
 export type Told = { standing: Standing, label: string,
 /**
- * What ended the search before it was decided; empty if nothing did.
+ * The reason for an unknown verdict. It is empty if the verdict is known.
  */
 limit: string, operations: number, steps: number,
 /**
- * The event that a picture should begin with.
+ * The event at which the first window of the picture should start.
  */
 start: number,
 /**
- * A sentence that the witness ends; empty if there is none.
+ * The sentence that introduces the witness. It is empty if there is no witness.
  */
 heading: string,
 /**
- * Of each operation of the witness whose it is, what, where it stands, and when it was.
+ * The process, text, line numbers and times of each operation in the witness.
  */
 witness: Array<[string, string, string, string]>,
 /**
- * Why, and what else a reader should know, in sentences.
+ * The explanation and further notes, as sentences.
  */
 why: Array<string>,
 /**
- * What the list below is a list of; empty if there is none.
+ * The heading for `keys`. It is empty if that list is empty.
  */
 parts: string,
 /**
- * How each key stands, where there are several, or the history by each model of isolation.
+ * The status of each key if there are several, or of the history under each isolation level.
  */
 keys: Array<ToldKey>,
 /**
- * A picture of the dependencies that contradict each other; empty if there are none.
+ * An SVG picture of the dependency cycle. It is empty if there is no cycle.
  */
 cycle: string, };
 
 /**
- * How a key of a history stands, or the history by a model of isolation.
+ * The status of one key of a history, or of the history under one isolation level.
  */
 export type ToldKey = { key: string, standing: Standing, label: string, };
 
 /**
- * What is drawn at a time.
+ * The picture of one window of a history, and its layout.
  */
 export type Drawing = {
 /**
- * The picture; it takes its colours from the page around it.
+ * The picture as inline SVG, which takes its colours from the page.
  */
 svg: string,
 /**
- * The same in words.
+ * The same content as a table.
  */
 alternative: TextAlternative,
 /**
- * The names of the lanes, from the top.
+ * The names of the lanes, from top to bottom.
  */
 lanes: Array<string>,
 /**
- * How high a lane is, and the axis over them, in CSS pixels.
+ * The height of a lane and of the axis above the lanes, in CSS pixels.
  */
 height: number,
 /**
- * Where the first event stands from the left, and how far the next is from it, in CSS pixels.
+ * The x coordinate of the first event, in CSS pixels.
  */
 left: number,
 /**
- * See [`Drawing::left`].
+ * The distance between consecutive events, in CSS pixels.
  */
 step: number,
 /**
- * The first and the last event of what matters: the contradiction, or the whole history.
+ * The first and last event of the witness, or of the whole history if there is no witness.
  */
 matter: [number, number],
 /**
- * The first event that is drawn.
+ * The index of the first event in the window.
  */
 first: number,
 /**
- * The first that is not.
+ * The index after the last event in the window.
  */
 last: number,
 /**
- * How many events there are.
+ * The number of events in the history.
  */
 events: number,
 /**
- * Where the contradiction begins, from the left, in CSS pixels.
+ * The x coordinate at which the witness begins, in CSS pixels.
  */
 focus?: number, };

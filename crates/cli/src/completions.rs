@@ -9,7 +9,7 @@ use std::io::Write;
 #[derive(clap::Args)]
 #[command(after_help = NOTES)]
 pub struct Args {
-    /// The shell that will load the script
+    /// The target shell
     shell: Shell,
 }
 

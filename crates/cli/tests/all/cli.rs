@@ -100,7 +100,7 @@ fn until_is_the_length_of_the_run() {
     assert_eq!(short.json()["until"], 200_000);
     assert_eq!(short.json()["issues"][0]["key"], "len");
     expect![[r#"
-        note: run length: "200ms" is below the smallest value; it became 1 s.
+        note: run length: "200ms" is below the minimum; it was set to 1 s.
     "#]]
     .assert_eq(&short.err);
 }
@@ -157,9 +157,9 @@ fn histories_that_do_not_hold_in_each_form() {
             returned; process 0: write 7 (line 5) began after process 0: write 4 (line 2)
             had returned.
 
-            Step by step: write 4 (line 2) leaves 4, write 7 (line 5) leaves 7; read 4 (line
-            10) fits nowhere in that order. Before line 11 the history has an order that
-            explains it.
+            Step by step: write 4 (line 2) gives the state 4, write 7 (line 5) gives the
+            state 7; read 4 (line 10) cannot be placed anywhere in that order. Before line
+            11, the history has a valid order.
         "#]],
     );
     judged(
@@ -171,12 +171,12 @@ fn histories_that_do_not_hold_in_each_form() {
               process 1  cas [1 2]  lines 3 to 5
               process 2  cas [1 3]  lines 4 to 7
 
-            Why: no order explains process 1: cas [1 2] (line 3), process 2: cas [1 3] (line
-            4).
+            Why: no valid order exists for process 1: cas [1 2] (line 3), process 2: cas [1
+            3] (line 4).
 
-            Step by step: write 1 (line 1) leaves 1, cas [1 2] (line 3) leaves 2; cas [1 3]
-            (line 4) fits nowhere in that order. Before line 7 the history has an order that
-            explains it.
+            Step by step: write 1 (line 1) gives the state 1, cas [1 2] (line 3) gives the
+            state 2; cas [1 3] (line 4) cannot be placed anywhere in that order. Before line
+            7, the history has a valid order.
         "#]],
     );
     judged(
@@ -191,8 +191,9 @@ fn histories_that_do_not_hold_in_each_form() {
             Why: process 0: get k "b" (line 6) began after process 0: append k "a" (line 2)
             had returned.
 
-            Step by step: append k "a" (line 2) leaves k = "a"; get k "b" (line 6) fits
-            nowhere in that order. Before line 7 the history has an order that explains it.
+            Step by step: append k "a" (line 2) gives the state k = "a"; get k "b" (line 6)
+            cannot be placed anywhere in that order. Before line 7, the history has a valid
+            order.
         "#]],
     );
 }
@@ -331,7 +332,7 @@ fn a_spent_budget_is_no_verdict() {
     expect![[r#"
         ? unknown
           4 operations, 0 steps
-          The budget of 0 s is spent.
+          The search reached its time limit of 0 s.
     "#]]
     .assert_eq(&spent.out);
 }
@@ -476,7 +477,7 @@ fn a_garbled_link_gives_the_nearest_run_and_says_so() {
     let run = bivalent("run cap?n=400&mode=both&colour=red&ev=xZ9@1,h@0.5&seed=7");
     assert!(run.status < 3);
     expect![[r#"
-        note: replicas: "400" is above the largest value; it became 101 replicas.
+        note: replicas: "400" is above the maximum; it was set to 101 replicas.
         note: during a partition: "both" is not one of cp, ap; it stays available (AP).
         note: There is no parameter "colour", so it was ignored.
         note: "xZ9" names a process that is not there: left out.
@@ -549,7 +550,7 @@ fn a_bad_line_is_named() {
         bad.err
     };
     expect![[r#"
-        bivalent: standard input:3:1: process 1 ends read that it has not invoked
+        bivalent: standard input:3:1: process 1 completes read without having invoked it
     "#]]
     .assert_eq(&named(b"0 :invoke :write 1\n0 :ok :write 1\n1 :ok :read 1\n"));
     expect![[r#"
@@ -557,7 +558,7 @@ fn a_bad_line_is_named() {
     "#]]
     .assert_eq(&named(b"{\"process\": 0,\n \"type\" \"ok\"}"));
     expect![[r#"
-        bivalent: standard input:2: this line is not text in UTF-8
+        bivalent: standard input:2: this line is not valid UTF-8
     "#]]
     .assert_eq(&named(b"0 :invoke :read nil\n\xff\xfe\n"));
 }

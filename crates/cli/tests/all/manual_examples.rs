@@ -133,8 +133,8 @@ fn has_tests(package: &str, args: &[&str]) -> bool {
 
 /// Looks up a task, its flags and its steps in the source of `cargo xtask`.
 fn is_valid_task(task: &str, args: &[&str]) -> bool {
-    let (main, gate) = (read("crates/xtask/src/main.rs"), read("crates/xtask/src/gate.rs"));
-    let (main, gate) = (main.to_lowercase(), gate.to_lowercase());
+    let (main, checks) = (read("crates/xtask/src/main.rs"), read("crates/xtask/src/checks.rs"));
+    let (main, checks) = (main.to_lowercase(), checks.to_lowercase());
     let fields = between(&main, &format!("\n    {task} {{"), "}").concat();
     let is_task = !fields.is_empty() || main.contains(&format!("\n    {task},"));
     let is_flag =
@@ -143,7 +143,7 @@ fn is_valid_task(task: &str, args: &[&str]) -> bool {
     let mut steps = only.flat_map(|pair| pair[1].split(','));
     is_task
         && args.iter().filter_map(|arg| arg.strip_prefix("--")).all(is_flag)
-        && steps.all(|step| gate.contains(&format!("\n    {step},")))
+        && steps.all(|step| checks.contains(&format!("\n    {step},")))
 }
 
 #[test]
