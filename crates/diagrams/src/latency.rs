@@ -9,7 +9,8 @@
 //! - `diagram` configures the main run and computes the verdicts and metrics.
 //! - `params` declares the parameters.
 //! - `costs` measures every way of reading and writing, and checks its guarantee.
-//! - `transactions` sets up the run for transactions over two shards.
+//! - `transactions` sets up the run for transactions over two shards, and `request_order` sorts
+//!   its requests.
 //! - `draw` draws the chart, and `text_alternative` presents it as a table.
 //! - `target` lists the objects that a user can point at.
 
@@ -17,6 +18,7 @@ mod costs;
 mod diagram;
 mod draw;
 mod params;
+mod request_order;
 mod target;
 #[cfg(test)]
 mod tests;

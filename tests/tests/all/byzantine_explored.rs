@@ -134,7 +134,8 @@ impl<'a, R: PoolRules> Plain<'a, R> {
     /// Follows a script, each line of which has to be possible.
     fn replay(rules: &'a R, n: usize, script: &str) -> Self {
         let (first, rest) = script.split_once('\n').expect("who lies");
-        let liars = first.bytes().filter(u8::is_ascii_uppercase).map(|name| NodeId(name - b'A'));
+        let names = first.split([' ', ',']).filter(|word| word.len() == 1).flat_map(str::bytes);
+        let liars = names.map(|name| NodeId(name - b'A'));
         let mut run = Self::new(rules, n, liars.collect());
         let words = |(node, what): &Step<R>| match what {
             Some((from, msg)) => {

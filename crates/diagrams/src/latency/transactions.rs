@@ -67,7 +67,7 @@ pub fn trial<K>(
             at += pause + if writes { write } else { read };
         }
     }
-    machine::sort_by_key(&mut setup.inputs, |input| input.at);
+    super::request_order::sort(&mut setup.inputs);
     let end = setup.inputs.last().map_or(begin, |last| last.at);
     AuxiliaryRun {
         key,

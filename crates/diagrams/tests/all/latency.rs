@@ -84,3 +84,12 @@ fn the_run_shown_goes_on_when_clocks_become_uncertain() {
     finish(figure.as_mut());
     assert_ne!(figure.hash(), hash, "another leader, another run");
 }
+
+/// The link corpus does not cover auxiliary runs. These values are from release 0.1.0.
+#[test]
+#[ignore = "slow: cargo xtask test"]
+fn simultaneous_transactions_start_in_their_published_order() {
+    let report = report("level=primary&jitter=8.7%&eps=6.266ms&rate=3.416&seed=61515");
+    let text = |id| report.readout.iter().find(|metric| metric.id == id).expect(id).text();
+    assert_eq!([text("txn-read"), text("txn-write")], ["300.0", "365.8"]);
+}
