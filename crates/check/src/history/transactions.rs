@@ -11,7 +11,7 @@
 //!
 //! ```
 //! use check::history::transactions::{IsolationLevel, IsolationChecker};
-//! use check::history::transactions::Access::{Append, List};
+//! use check::history::transactions::Step::{Append, List};
 //! use check::{History, Status};
 //! use machine::Progress;
 //! use machine::Time;
