@@ -4,142 +4,145 @@ import type * as wire from "./wire";
 /* eslint-disable */
 
 /**
- * Two runs, on their way to their ends.
+ * A comparison of two runs, which computes them incrementally.
  */
 export class Compare {
     free(): void;
     [Symbol.dispose](): void;
     /**
-     * The values between both links, if they differ in one parameter.
+     * Returns the intermediate values between the links, if they differ in exactly one parameter.
      */
     between(): wire.Between | undefined;
     /**
-     * The parameters, verdicts and readings that differ.
+     * Returns a table of the parameters, interventions, verdicts and metrics that differ.
      */
     differences(): wire.TextAlternative;
     /**
      * Opens two links.
      *
      * # Errors
-     * Their runs cannot be compared.
+     * Fails if a link names no known diagram, or if the links name different diagrams.
      */
     constructor(one: string, other: string);
     /**
-     * The first event that differs.
+     * Returns the first difference between the traces, if there is one.
      */
     parting(): wire.Parting | undefined;
     /**
-     * Computes on; false when both are done.
+     * Computes one more slice. Returns false once both runs are complete.
      */
     work(): boolean;
 }
 
 /**
- * A search of a model, or a count of its executions, under way.
+ * An incremental search of a model's states, or an incremental count of its executions.
  */
 export class Exploring {
     free(): void;
     [Symbol.dispose](): void;
     /**
-     * Begins with a model, given as on the command line, and forgets the one before. Processes are called
-     * as in the pictures of a diagram, given by its id.
+     * Starts to explore a model and discards the previous one. `spec` has the command line's
+     * syntax. Processes are named as in the diagram with the id `diagram`.
      *
      * # Errors
-     * What is wrong, after the name of its key, or `budget`, and a colon where it is one field's.
+     * Fails if an argument is invalid. If one field is at fault, the message starts with its key
+     * (or `budget`) and a colon.
      */
     begin(spec: string, budget: string, diagram: string): void;
     /**
-     * The models, as `bivalent explore --list --json` writes them.
+     * Returns the models, as `bivalent explore --list --json` prints them.
      */
     models(): wire.ListedModel[];
     /**
-     * Of no model yet.
+     * Creates an explorer without a model.
      */
     constructor();
     /**
-     * The run of a violation that was reported, by its place, drawn as SVG to be put into a page.
+     * Renders the counterexample of the reported violation at index `at` as inline SVG.
      *
      * # Errors
-     * There is no such violation.
+     * Fails if there is no such violation.
      */
     picture(at: number): string;
     /**
-     * What was found so far, as `bivalent explore --json` writes it, with the seconds it took.
+     * Returns the results so far, as `bivalent explore --json` prints them. `seconds` is the
+     * elapsed time to report.
      *
      * # Errors
-     * Nothing was begun.
+     * Fails if no exploration has been started.
      */
     report(seconds: number): wire.Explored;
     /**
-     * Works on: expands so many states, or judges so many executions. How far it is then.
+     * Expands `steps` more states, or checks that many executions. Returns the progress.
      *
      * # Errors
-     * Nothing was begun.
+     * Fails if no exploration has been started.
      */
     work(steps: number): wire.Worked;
 }
 
 /**
- * A history that somebody else wrote down, under judgement.
+ * An imported history and the state of its check.
  */
 export class Outside {
     free(): void;
     [Symbol.dispose](): void;
     /**
-     * Searches on; the steps taken so far, or nothing when it is decided or has given up.
+     * Continues the search. Returns the number of steps so far, or `undefined` once the search has
+     * reached a verdict or a limit.
      */
     advance(): number | undefined;
     /**
-     * The picture of a window of events, so many CSS pixels from each other, or with 0 as far as their
-     * words need.
+     * Draws the window that starts at event `first`, with events `step` CSS pixels apart. A `step`
+     * of 0 fits the spacing to the labels.
      */
     draw(first: number, step: number): wire.Drawing;
     /**
-     * Reads a history of `model`, with what was there at first, or nothing.
+     * Parses a history for `model`. `init` is the initial value, and may be empty.
      *
      * # Errors
-     * It is none: what is wrong, and in which line.
+     * Fails if `model` or `init` is invalid, or if the history is empty or malformed. An error in
+     * the history names its line.
      */
     constructor(text: string, model: string, init: string);
     /**
-     * The same picture as an SVG file.
+     * Renders the same window as a standalone SVG file.
      */
     picture(first: number, step: number, dark: boolean): string;
     /**
-     * What is known.
+     * Returns the result of the check so far.
      */
     told(): wire.Told;
 }
 
 /**
- * A run, a playhead on it, and the scene last drawn.
+ * A live figure and its most recently drawn scene.
  */
 export class Player {
     free(): void;
     [Symbol.dispose](): void;
     /**
-     * Does what a choice's action says, given as its kind and its code; answers with the issue, if
-     * there is one.
+     * Applies an action, given its kind and its code. Returns a warning if there is one.
      */
     act(kind: string, code: string): wire.Issue | undefined;
     /**
-     * How far it is computed.
+     * Returns the time up to which the run is computed.
      */
     computed(): number;
     /**
-     * What a hit's target is, in full.
+     * Returns a full description of a target.
      */
     describe(target: string): string | undefined;
     /**
-     * The action that a trail in the picture means, given as x and y in turn.
+     * Returns the action for a pointer trail, given as alternating x and y coordinates.
      */
     drawn(trail: Float32Array): wire.Action | undefined;
     /**
-     * Where the run ends.
+     * Returns the end time of the run.
      */
     end(): number;
     /**
-     * How many events the run has so far.
+     * Returns the number of events computed so far.
      */
     events(): number;
     /**
@@ -147,12 +150,12 @@ export class Player {
      */
     fits_in_link(): boolean;
     /**
-     * Takes an intervention back.
+     * Removes the intervention at `index`.
      */
     forget(index: number): void;
     /**
-     * How large it is drawn, in CSS pixels and device pixels each; one view by its index, or all
-     * for a negative one.
+     * Sets the size in CSS pixels, the device pixel ratio and the index of the view. A negative
+     * index shows all views.
      */
     frame(width: number, height: number, ratio: number, view: number): void;
     /**
@@ -160,52 +163,52 @@ export class Player {
      */
     has_fingerprint(): boolean;
     /**
-     * Whether its link names a moment.
+     * Returns true if the link names a playhead time.
      */
     has_moment(): boolean;
     /**
-     * The hash of the run, in sixteen hexadecimal digits. Computes what is missing.
+     * Computes the rest of the run and returns its hash as 16 hexadecimal digits.
      */
     hash(): string;
     /**
-     * What is at a place of the picture last drawn; a finger reaches farther.
+     * Returns the hit region at a point of the last drawn picture. Touch has a larger tolerance.
      */
     hit(x: number, y: number, touch: boolean): wire.Hit | undefined;
     /**
-     * What in the picture last drawn takes part in keyboard order; nothing if it is
-     * as it was.
+     * Returns the focusable hit regions of the last drawn picture, or `undefined` if they have not
+     * changed.
      */
     hits(): wire.Hit[] | undefined;
     /**
-     * The interventions so far.
+     * Returns the run's interventions in time order.
      */
     interventions(): wire.Intervened[];
     /**
-     * What the link asked for and did not get, and which limits the run has met.
+     * Returns the warnings about invalid link values and about limits that the run has hit.
      */
     issues(): wire.Issue[];
     /**
-     * Lights up targets, with what is related to them, or all of a sign (`sign:ID`); of a chart's
-     * series, the others step back.
+     * Highlights targets and their related targets. `sign:ID` selects everything drawn with that
+     * legend symbol. Highlighting a chart series dims the other series.
      */
     light(targets: string[]): void;
     /**
-     * The link to this run; with the moment if asked for.
+     * Returns the link to this run. With `with_moment`, it includes the playhead time.
      */
     link(with_moment: boolean): string;
     /**
-     * What can be done with a target, or with the figure as a whole (`""`).
+     * Returns the actions available on a target, or on the whole figure (`""`).
      */
     menu(target: string): wire.Choice[];
     /**
      * Opens a link.
      *
      * # Errors
-     * That there is no such diagram.
+     * Fails if this module does not contain the diagram.
      */
     constructor(link: string);
     /**
-     * The playhead.
+     * Returns the time of the playhead.
      */
     now(): number;
     /**
@@ -213,35 +216,37 @@ export class Player {
      */
     paint(context: CanvasRenderingContext2D, dark: boolean): void;
     /**
-     * Takes a pasted list of samples, and says what of it was taken or left out.
+     * Imports a pasted list of samples, and reports which were imported or skipped.
      */
     paste(text: string): wire.Pasted;
     /**
-     * The link to share. It carries the run's fingerprint once the run is computed.
+     * Returns the link to share. It carries the run's fingerprint once the run is computed.
      */
     permalink(with_moment: boolean): string;
     /**
-     * Whether its link wants it to play at once.
+     * Returns true if the link asks for playback to start at once.
      */
     plays(): boolean;
     /**
-     * What is known at the playhead; nothing if it is as it was.
+     * Returns the report at the playhead, or `undefined` if it has not changed.
      */
     report(): wire.Report | undefined;
     /**
-     * Runs units in a worker, for [`Player::share`] of the page's player with the same link.
+     * Runs work items in a worker. Pass the results to [`Player::share`] on the page's player for
+     * the same link.
      */
     run_units(units: Uint32Array): Float32Array;
     /**
-     * Draws a sample of a sign of the legend.
+     * Draws a sample of the legend symbol at `index`.
      */
     sample(context: CanvasRenderingContext2D, index: number, ratio: number, dark: boolean): void;
     /**
-     * What has happened since the last call, oldest first; after a step, every event.
+     * Returns the event log lines since the previous call, oldest first. After a forward step, the
+     * lines also cover routine events.
      */
     say(): wire.FeedLine[];
     /**
-     * All that is fixed about its diagram.
+     * Returns the static description of the diagram.
      */
     schema(): wire.Schema;
     /**
@@ -249,15 +254,15 @@ export class Player {
      */
     seek(to: number): void;
     /**
-     * Sets a parameter and runs anew; answers with the issue, if there is one.
+     * Sets a parameter and recomputes the run. Returns a warning if there is one.
      */
     set(id: string, text: string): wire.Issue | undefined;
     /**
-     * Takes the results of units of its work that workers have run, and names so many others.
+     * Stores the results of work items from workers, and returns up to `count` pending items.
      */
     share(results: Float32Array, count: number): Uint32Array;
     /**
-     * The signs in the picture last drawn, by their places in the legend.
+     * Returns the indices of the legend symbols that appear in the last drawn picture.
      */
     signs(): Uint32Array;
     /**
@@ -265,198 +270,200 @@ export class Player {
      */
     step(forward: boolean): void;
     /**
-     * The picture in words.
+     * Returns the content of the picture as a table.
      */
     text_alternative(): wire.TextAlternative;
     /**
-     * The value of one, written as in a link.
+     * Returns the value of one parameter in link syntax.
      */
     value(id: string): string | undefined;
     /**
-     * Its parameters' values, in the schema's order.
+     * Returns the values of all parameters, in the schema's order.
      */
     values(): wire.Value[];
     /**
-     * A view by its index in which one of these targets is drawn, `first` if it is there.
+     * Returns the index of a view that shows one of the targets, preferring the view `first`.
      */
     view_of(targets: string[], first: number): number | undefined;
     /**
-     * Computes on, for about so many events; false when all is done.
+     * Computes about `events` more events, then auxiliary runs. Returns true while work remains.
      */
     work(events: number): boolean;
     /**
-     * How much more time it shows than by itself.
+     * Sets the visible time span, as a multiple of the default span.
      */
     zoom(zoom: number): void;
 }
 
 /**
- * A search for it, under way.
+ * An incremental search for a minimal counterexample.
  */
 export class Shrink {
     free(): void;
     [Symbol.dispose](): void;
     /**
-     * The link to the smallest run so far.
+     * Returns the link to the smallest counterexample so far.
      */
     link(): string;
     /**
-     * Begins with a link's run and a verdict that is violated in it.
+     * Starts from a link's run and the id of a violated verdict.
      *
      * # Errors
-     * It is not.
+     * Fails if the link names no known diagram, or if the verdict is not violated.
      */
     constructor(link: string, verdict: string);
     /**
-     * What was gained so far.
+     * Returns a text that compares the smallest counterexample with the original run.
      */
     says(): string;
     /**
-     * Tries more runs, for about so many milliseconds; false when there is none left to try.
+     * Tries reductions for about `milliseconds`. Returns false if none is left.
      */
     work(milliseconds: number): boolean;
 }
 
 /**
- * What is to be run, and what came of it so far.
+ * The plan of a sweep and its outcomes so far.
  */
 export class Sweep {
     free(): void;
     [Symbol.dispose](): void;
     /**
-     * The command that does the same.
+     * Returns the command line that runs this sweep.
      *
      * # Errors
-     * Nothing is planned.
+     * Fails if there is no plan.
      */
     command(worst: string): string;
     /**
-     * The same as a table, as `bivalent sweep --csv` writes it.
+     * Returns the result, as `bivalent sweep --csv` prints it.
      *
      * # Errors
-     * As [`Sweep::rows`].
+     * Fails in the same cases as [`Sweep::rows`].
      */
     csv(worst: string): string;
     /**
-     * How many of the runs taken were too large to be computed to their end.
+     * Returns the number of stored runs that a limit stopped before their end.
      */
     incomplete(): number;
     /**
-     * Without a plan.
+     * Creates a sweep without a plan.
      */
     constructor();
     /**
-     * The parameters of a link's diagram that can be varied, each with values to begin with. Those
-     * that mean nothing in this run are left out; that of the diagram's first chart comes first.
+     * Returns the parameters that can be varied, each with suggested values. Parameters that do
+     * not apply to the link's run are omitted. The parameter of the diagram's first chart comes
+     * first.
      *
      * # Errors
-     * That there is no such diagram.
+     * Fails if the link names no known diagram.
      */
     parameters(link: string): wire.Offer[];
     /**
-     * The same as a file of its own, in light or dark.
+     * Renders the same plot as a standalone SVG file, in the light or dark theme.
      *
      * # Errors
-     * As [`Sweep::rows`].
+     * Fails in the same cases as [`Sweep::plot`].
      */
     picture(of: string, worst: string, width: number, dark: boolean): string;
     /**
-     * Plans: so many seeds, from 0, for every combination of the values in `vary`, which are
-     * written as for `bivalent sweep --vary`. What was run is forgotten.
+     * Plans a sweep and discards earlier outcomes. Every combination of the values in `vary` runs
+     * with `seeds` seeds, from 0. `vary` has the syntax of `bivalent sweep --vary`.
      *
      * # Errors
-     * What is wrong, after the id of its parameter, or `seeds`, and a colon.
+     * Fails if the sweep is invalid. If one field is at fault, the message starts with its
+     * parameter id (or `seeds`) and a colon.
      */
     plan(link: string, seeds: string, vary: string[]): wire.Planned;
     /**
-     * The chart of a readout's mean, or of the share of runs in which a verdict holds, as SVG to be
-     * put into a page.
+     * Plots a metric's mean, or the share of runs in which a verdict holds, as inline SVG.
      *
      * # Errors
-     * As [`Sweep::rows`].
+     * Fails in the same cases as [`Sweep::rows`], or if `of` cannot be plotted.
      */
     plot(of: string, worst: string, width: number): string;
     /**
-     * What came of it, as `bivalent sweep --json` says it; `worst` as for its option.
+     * Returns the result, as `bivalent sweep --json` prints it. `worst` has the syntax of
+     * `--worst`.
      *
      * # Errors
-     * Nothing is planned, or no run has such a readout.
+     * Fails if there is no plan, or if `worst` is invalid for these runs.
      */
     rows(worst: string): wire.Swept;
     /**
-     * Makes `count` runs, beginning with the one that is made as number `from`. Of each: its
-     * number, whether it was computed to its end, its amounts (NaN where nothing was measured), its
-     * verdicts.
+     * Computes `count` runs, starting at position `from` of the execution order. For each run, the
+     * result holds its index, a flag for reaching its end, its values (NaN if nothing was
+     * measured) and its verdict codes.
      *
      * # Errors
-     * Nothing is planned.
+     * Fails if there is no plan.
      */
     run(from: number, count: number): Float64Array;
     /**
-     * Takes what [`Sweep::run`] gave, of the same plan.
+     * Stores outcomes that [`Sweep::run`] returned for the same plan.
      *
      * # Errors
-     * Nothing is planned, or it is of another plan.
+     * Fails if there is no plan, or if the outcomes do not fit the plan.
      */
     take(runs: Float64Array): void;
 }
 
 /**
- * A link's whole run, to be written out.
+ * A link's run, computed to its end for export.
  */
 export class Whole {
     free(): void;
     [Symbol.dispose](): void;
     /**
-     * A link as a QR code, in SVG.
+     * Renders a link as a QR code in SVG.
      *
      * # Errors
-     * It is too long for one.
+     * Fails if the link is too long for a QR code.
      */
     code(link: string): string;
     /**
-     * What clients asked and were told, as `edn`, `json` or `csv`.
+     * Exports the client history as `edn`, `json` or `csv`.
      *
      * # Errors
-     * There is no such form, or the browser has no room for the file.
+     * Fails if the format is unknown, or if the browser cannot allocate the file.
      */
     history(form: string): Blob;
     /**
-     * Opens a link; its run is computed by [`Whole::work`].
+     * Opens a link. [`Whole::work`] then computes its run.
      *
      * # Errors
-     * That there is no such diagram.
+     * Fails if the link names no known diagram.
      */
     constructor(link: string);
     /**
-     * The picture at the link's moment as an SVG file.
+     * Renders the picture at the link's playhead time as a standalone SVG file.
      */
     svg(width: number, height: number, dark: boolean): string;
     /**
-     * Every event, as `text`, `json` or `shiviz`.
+     * Exports the trace as `text`, `json` or `shiviz`.
      *
      * # Errors
-     * There is no such form, or the browser has no room for the file.
+     * Fails if the format is unknown, or if the browser cannot allocate the file.
      */
     trace(form: string): Blob;
     /**
-     * The causal past of a target at a moment, as in `o:3@1.5`.
+     * Returns the causal past for a target and a time, such as `o:3@1.5`.
      *
      * # Errors
-     * Why there is none.
+     * Fails if the query is malformed, or if its target has no event up to that time.
      */
     why(question: string): wire.Past;
     /**
-     * Computes on; how much of the run is computed, up to 1, which says that all is done.
+     * Computes one more slice and returns the progress, from 0 to 1. Only a finished run gives 1.
      */
     work(): number;
 }
 
 /**
- * The hash of a link's run, in sixteen hexadecimal digits: the same as natively.
+ * Returns the hash of a link's run as 16 hexadecimal digits. Native builds give the same hash.
  *
  * # Errors
- * That there is no such diagram.
+ * Fails if this module does not contain the diagram.
  */
 export function run_hash(link: string): string;
 
