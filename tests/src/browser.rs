@@ -30,16 +30,17 @@ pub use engines::Capability;
 /// The timeout for anything that a test waits for in a page.
 const PATIENCE: Duration = Duration::from_secs(240);
 
-/// A script that discards the next click unless it reaches the element given as the argument.
-/// Afterwards, `endClickGuard()` returns true if a click was discarded.
+/// Discards the next click if its press misses the element given as the argument. Afterwards,
+/// `endClickGuard()` returns true if the press missed. The click's own target would not do for this
+/// test, because pointer capture can redirect it.
 const DISCARD_STRAY_CLICK: &str = "const [aim] = arguments; let stray = false; \
-    const guard = event => { \
-      const path = event.composedPath(); \
-      stray = !path.includes(aim) && !path.includes(aim.closest('select')); \
+    const guards = new AbortController(); \
+    const options = { capture: true, once: true, signal: guards.signal }; \
+    addEventListener('pointerdown', event => { stray = !event.composedPath().includes(aim); }, options); \
+    addEventListener('click', event => { \
       if (stray) { event.preventDefault(); event.stopImmediatePropagation(); } \
-    }; \
-    addEventListener('click', guard, { capture: true, once: true }); \
-    window.endClickGuard = () => { removeEventListener('click', guard, true); return stray; }";
+    }, options); \
+    window.endClickGuard = () => { guards.abort(); return stray; }";
 
 /// The timeout for a script that a test runs in a page.
 const SCRIPT: Duration = Duration::from_secs(280);

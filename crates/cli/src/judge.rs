@@ -41,7 +41,7 @@ pub struct Args {
     format: Format,
     /// Time limit of the search, not counting the time to read the file. A
     /// bare number means seconds. The search also stops when it uses
-    /// 1 GB of memory
+    /// 1 GiB of memory
     #[arg(long, verbatim_doc_comment, value_name = "TIME", default_value = "60s", value_parser = duration,
           allow_hyphen_values = true)]
     budget: Time,

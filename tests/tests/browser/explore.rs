@@ -87,6 +87,8 @@ fn every_schedule_of_ben_or_is_told_in_words() {
     opens_the_panel(&reader, &["ben-or", "wait-one"]);
     let options = "return [...document.querySelector('.explore select').options].map(o => o.value)";
     assert_eq!(strings(&reader.run(options, &[])), ["ben-or", "wait-one"]);
+    let about = models::MODELS.iter().find(|model| model.name == "ben-or").expect("a model").about;
+    assert_eq!(reader.text(".explore .about"), about);
     reader.sets("coin", "parity");
     reader.sees(".explore code", "bivalent explore ben-or coin=parity --budget 2000000");
     reader.press_named("Start");

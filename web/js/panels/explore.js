@@ -91,7 +91,7 @@ class Panel extends Below {
 
   fillKeys() {
     const { about, keys } = this.chosen;
-    text(this.about, `${about[0].toUpperCase()}${about.slice(1)}.`);
+    text(this.about, about);
     this.keys = keys.map((key) => ({ key, field: this.keyField(key) }));
     this.lines.replaceChildren(...this.keys.map(({ field }) => field.el));
   }

@@ -48,7 +48,7 @@ fn diagram(entry: &Entry) -> String {
 pub fn models() -> String {
     let mut out = String::new();
     for model in MODELS {
-        let _ = writeln!(out, "\n### `{}`\n\n{}.\n", model.name, model.about);
+        let _ = writeln!(out, "\n### `{}`\n\n{}\n", model.name, model.about);
         out.push_str("| Key | Default | Values | Meaning |\n|---|---|---|---|\n");
         for spec in model.specs {
             let (key, help, default) = (spec.id, spec.help, spec.text(spec.default));
