@@ -183,7 +183,7 @@ fn the_shell_names_no_diagram() {
         })
     };
     for file in files(&root().join("web"), &["js", "css", "html", "rs"]) {
-        let text = without_comments(&without_tests(&read(&file)));
+        let text = without_tests(&read(&file));
         for entry in diagrams::ENTRIES {
             assert!(!named(&text, entry.id), "{} names `{}`", file.display(), entry.id);
         }

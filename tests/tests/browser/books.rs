@@ -55,8 +55,7 @@ fn the_sample_chapter_has_every_diagram_in_print_and_in_epub() {
     pandoc(&options.into_iter().chain(pages).collect::<Vec<_>>());
     pandoc(&["../book.epub", "--wrap=none", "-o", "../epub.html"]);
     let (print, epub) = (made.read("html/print.html"), made.read("epub.html"));
-    // The sample book shows the first fifteen diagrams. A later diagram need not appear in it.
-    for figure::Entry { id, .. } in &diagrams::ENTRIES[..15] {
+    for figure::Entry { id, .. } in diagrams::ENTRIES {
         assert!(print.contains(&format!("<bivalent-figure src=\"{id}")), "{id} is not in print");
         assert!(epub.contains(&format!("{}{id}/", server.url())), "{id} is not in the EPUB");
     }

@@ -1,4 +1,4 @@
-//! The WebAssembly module for the diagram `bivalence`.
+//! The WebAssembly module of one diagram.
 
 fn main() {
     bivalent_web::run(vec![&diagrams::bivalence::ENTRY]);

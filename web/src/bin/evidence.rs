@@ -1,4 +1,4 @@
-//! The WebAssembly module for the diagram `evidence`.
+//! The WebAssembly module of one diagram.
 
 fn main() {
     bivalent_web::run(vec![&diagrams::evidence::ENTRY]);

@@ -1,4 +1,4 @@
-//! The WebAssembly module for the diagram `flp-triangle`.
+//! The WebAssembly module of one diagram.
 
 fn main() {
     bivalent_web::run(vec![&diagrams::flp_triangle::ENTRY]);

@@ -1,4 +1,4 @@
-//! The WebAssembly module for the diagram `layers`.
+//! The WebAssembly module of one diagram.
 
 fn main() {
     bivalent_web::run(vec![&diagrams::layers::ENTRY]);

@@ -1,4 +1,4 @@
-//! The WebAssembly module for the diagram `quorums`.
+//! The WebAssembly module of one diagram.
 
 fn main() {
     bivalent_web::run(vec![&diagrams::quorums::ENTRY]);
