@@ -193,7 +193,7 @@ impl<'a> RunJson<'a> {
 
 impl<'a> VerdictJson<'a> {
     fn of(verdict: &'a Verdict) -> Self {
-        let Verdict { id, label, standing, why, since, asked } = verdict;
+        let Verdict { id, label, standing, why, since, asked, .. } = verdict;
         let witness = if *standing == VerdictStatus::Violated { why } else { "" };
         Self { id, verdict: *standing, label, why, witness, since: *since, asked: *asked }
     }

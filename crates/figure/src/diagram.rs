@@ -53,6 +53,12 @@ pub trait Diagram: Sized + 'static {
         Vec::new()
     }
 
+    /// Updates the parameters that follow from a reader's change from `before` to `after`, such as
+    /// the switches that a preset implies. [`Diagram::normalize`] runs afterwards.
+    fn propagate_change(before: &Self::Params, after: &mut Self::Params) {
+        let _ = (before, after);
+    }
+
     /// Checks that an intervention is valid at all in a run with these parameters.
     ///
     /// # Errors

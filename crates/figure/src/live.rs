@@ -200,6 +200,7 @@ impl<D: Diagram> LiveFigure<D> {
         for (id, text) in pairs {
             wrong = wrong.or(params.set_text(id, text).err());
         }
+        D::propagate_change(&self.params, &mut params);
         let settled = D::normalize(&mut params);
         let unsettled_before = D::normalize(&mut self.params.clone());
         let new = settled.into_iter().find(|issue| !unsettled_before.contains(issue));

@@ -47,6 +47,9 @@ pub struct Verdict {
     pub since: Option<Time>,
     /// True if the configuration promises the property. Otherwise a violation is expected.
     pub asked: bool,
+    /// True if the run has not tested the property yet, so that it holds only vacuously. The page
+    /// then shows a waiting symbol instead of a tick. The status is unaffected.
+    pub waiting: bool,
 }
 
 impl Verdict {
@@ -58,7 +61,18 @@ impl Verdict {
         why: impl Into<String>,
     ) -> Self {
         let (label, why) = (label.into(), why.into());
-        Self { id, label, standing, why, since: None, asked: true }
+        Self { id, label, standing, why, since: None, asked: true, waiting: false }
+    }
+
+    /// Marks a verdict that holds as [waiting](Self::waiting) unless the run has `tested` the
+    /// property. `why` then replaces the explanation, and names the event that is still missing.
+    #[must_use]
+    pub fn waiting_unless(mut self, tested: bool, why: &str) -> Self {
+        if !tested && self.standing == VerdictStatus::Holds {
+            self.waiting = true;
+            why.clone_into(&mut self.why);
+        }
+        self
     }
 
     /// Sets the time at which the status changed.

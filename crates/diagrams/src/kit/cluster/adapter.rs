@@ -39,6 +39,12 @@ pub trait ClusterDiagram: Default + 'static {
         Vec::new()
     }
 
+    /// Updates the parameters that follow from a reader's change.
+    /// See [`Diagram::propagate_change`].
+    fn propagate_change(before: &Self::Params, after: &mut Self::Params) {
+        let _ = (before, after);
+    }
+
     /// Returns the verdicts on the checked properties.
     fn verdicts(&self, params: &Self::Params, known: &ClusterReport<'_>) -> Vec<Verdict> {
         let _ = params;
@@ -213,6 +219,10 @@ impl<C: ClusterDiagram> Diagram for ClusterAdapter<C> {
 
     fn normalize(params: &mut C::Params) -> Vec<Warning> {
         C::normalize(params)
+    }
+
+    fn propagate_change(before: &C::Params, after: &mut C::Params) {
+        C::propagate_change(before, after);
     }
 
     fn check_intervention(params: &C::Params, input: &Input) -> Result<(), String> {
