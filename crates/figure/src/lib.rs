@@ -10,6 +10,7 @@ pub mod action;
 pub mod diagram;
 pub mod entry;
 pub mod fingerprint;
+mod link_inputs;
 pub mod live;
 pub mod metric;
 pub mod report;
@@ -70,7 +71,8 @@ pub trait Figure {
     /// nothing.
     ///
     /// # Errors
-    /// Returns a warning if the value is invalid or was replaced by the nearest valid value.
+    /// Returns a warning if the value is invalid, if it was replaced by the nearest valid value, or
+    /// if the change removed interventions.
     fn set_param(&mut self, id: &str, text: &str) -> Result<(), Warning>;
     /// Imports a pasted list of samples (see [`Entry::samples`]) and returns a summary of it.
     ///

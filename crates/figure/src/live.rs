@@ -5,9 +5,10 @@
 
 use crate::action::{Action, InterventionRecord, MenuItem};
 use crate::diagram::{Diagram, Preserved, RunAt, RunPlan, TimeJump};
-use crate::entry::{Clock, Entry};
+use crate::entry::Entry;
 #[cfg(feature = "files")]
 use crate::export::{HistoryEvent, TraceEvent};
+use crate::link_inputs::{describe_time, removal_warning, valid_inputs};
 use crate::report::{LogLine, Mark, MarkKind, Report, TextAlternative, VerdictStatus};
 use crate::run::{InputOf, Notation, Run};
 use crate::target::CausalTarget;
@@ -64,7 +65,7 @@ impl<D: Diagram> LiveFigure<D> {
         let (mut params, mut issues) = D::Params::from_pairs(&link.pairs);
         issues.extend(D::normalize(&mut params));
         issues.extend(D::ENTRY.linked_view(link).err());
-        let inputs = taken::<D>(&params, &link.ev, &mut issues);
+        let inputs = valid_inputs::<D>(&params, &link.ev, &mut issues);
         let mut live = Self {
             run: D::build_run(RunPlan { params: &params, inputs, events }),
             events,
@@ -146,12 +147,12 @@ impl<D: Diagram> LiveFigure<D> {
         };
         for input in self.run.inputs().iter().filter(late) {
             let (code, at) = (notation.write(input), notation.time_of(input));
-            let end = aloud::<D>(end);
+            let end = describe_time::<D>(end);
             let message = format!("{code}@{at} is after the end of the run at {end}.");
             self.issues.push(Warning { key: "ev".to_owned(), message });
         }
         if let Some(at) = self.wanted.filter(|at| self.named && *at > end) {
-            let (at, end) = (aloud::<D>(at), aloud::<D>(end));
+            let (at, end) = (describe_time::<D>(at), describe_time::<D>(end));
             let message = format!("{at} is after the end of the run: {end} is shown.");
             self.issues.push(Warning { key: "t".to_owned(), message });
         }
@@ -167,13 +168,17 @@ impl<D: Diagram> LiveFigure<D> {
 
     /// Runs anew with other parameters; the playhead is to be where it was. With other interventions, `ev`, it
     /// is another run, to be seen from its beginning.
-    fn rerun(&mut self, params: D::Params, ev: Option<String>) {
+    ///
+    /// Returns a warning if the new parameters rule out an intervention, which is then removed.
+    fn rerun(&mut self, params: D::Params, ev: Option<String>) -> Option<Warning> {
         let before = std::mem::replace(&mut self.params, params);
         self.shared = None;
         let keeps = D::preserved_on_change(&before, &self.params);
         if keeps == Preserved::Run && ev.is_none() {
-            return self.look();
+            self.look();
+            return None;
         }
+        let old = if ev.is_none() { self.run.inputs().len() } else { 0 };
         let (now, ev) = if keeps == Preserved::Nothing || ev.is_some() {
             (Time::ZERO, ev.unwrap_or_default())
         } else {
@@ -181,7 +186,8 @@ impl<D: Diagram> LiveFigure<D> {
             (self.wanted.unwrap_or_else(|| self.run.now()), ev)
         };
         // Processes that are gone take their interventions with them.
-        let inputs = taken::<D>(&self.params, &ev, &mut Vec::new());
+        let inputs = valid_inputs::<D>(&self.params, &ev, &mut Vec::new());
+        let removed = old.saturating_sub(inputs.len());
         D::rebuild_run(
             RunPlan { params: &self.params, inputs, events: self.events },
             &mut self.run,
@@ -190,6 +196,7 @@ impl<D: Diagram> LiveFigure<D> {
         self.diagram.on_new_run(&self.params);
         self.look();
         self.want(self.run.known_end().map_or(now, |end| now.min(end)));
+        removal_warning(removed)
     }
 
     /// Sets some parameters, in one go, and the interventions if they are given. What is wrong with one keeps no
@@ -204,10 +211,9 @@ impl<D: Diagram> LiveFigure<D> {
         let settled = D::normalize(&mut params);
         let unsettled_before = D::normalize(&mut self.params.clone());
         let new = settled.into_iter().find(|issue| !unsettled_before.contains(issue));
-        if params != self.params || ev.is_some() {
-            self.rerun(params, ev);
-        }
-        wrong.or(new).map_or(Ok(()), Err)
+        let changed = params != self.params || ev.is_some();
+        let removed = if changed { self.rerun(params, ev) } else { None };
+        wrong.or(new).or(removed).map_or(Ok(()), Err)
     }
 
     fn intervene(&mut self, code: &str) -> Result<(), String> {
@@ -228,43 +234,6 @@ impl<D: Diagram> LiveFigure<D> {
     }
 }
 
-/// The interventions of an `ev` that can be done in a run of these parameters; what is left out is
-/// said.
-fn taken<D: Diagram>(
-    params: &D::Params,
-    ev: &str,
-    issues: &mut Vec<Warning>,
-) -> Vec<InputOf<D::Run>> {
-    let notation = D::notation(params);
-    let (mut inputs, bad) = notation.read_all(ev);
-    let issue = |message| Warning { key: "ev".to_owned(), message };
-    issues.extend(bad.into_iter().map(|bad| issue(format!("{bad}: left out."))));
-    inputs.retain(|input| match D::check_intervention(params, input) {
-        Ok(()) => true,
-        Err(why) => {
-            issues.push(issue(format!("{}: left out. {why}", notation.write(input))));
-            false
-        }
-    });
-    inputs
-}
-
-/// A moment as links hold it.
-fn moment<D: Diagram>(at: Time) -> String {
-    match D::ENTRY.clock {
-        Clock::Steps(_) => (at.as_us() / Time::s(1).as_us()).to_string(),
-        Clock::Time | Clock::Still => at.to_string(),
-    }
-}
-
-/// A moment for people: `2.5 s`, `delivery 12`.
-fn aloud<D: Diagram>(at: Time) -> String {
-    match D::ENTRY.clock {
-        Clock::Steps(name) => format!("{name} {}", moment::<D>(at)),
-        Clock::Time | Clock::Still => format!("{at} s"),
-    }
-}
-
 impl<D: Diagram> Figure for LiveFigure<D> {
     fn entry(&self) -> &'static Entry {
         D::ENTRY
@@ -281,10 +250,11 @@ impl<D: Diagram> Figure for LiveFigure<D> {
     fn paste_samples(&mut self, text: &str) -> Result<String, Warning> {
         let mut params = self.params.clone();
         let taken = D::paste_samples(&mut params, text);
-        if params != self.params {
-            self.rerun(params, None);
-        }
-        taken.map_err(|message| Warning { key: "samples".to_owned(), message })
+        let removed = if params == self.params { None } else { self.rerun(params, None) };
+        let note = removed.map(|warning| format!(" {}", warning.message)).unwrap_or_default();
+        taken
+            .map(|summary| summary + &note)
+            .map_err(|message| Warning { key: "samples".to_owned(), message })
     }
 
     fn link(&self, with_moment: bool) -> Link {

@@ -82,7 +82,7 @@ fn draw_summary(figure: &dyn Figure, panel: &mut Scene) {
     let verdicts = figure.report().verdicts;
     // A violated property is more informative than one that holds.
     let worst = verdicts.iter().find(|verdict| verdict.standing == VerdictStatus::Violated);
-    if let Some(verdict) = worst.or(verdicts.first()) {
+    if let Some(verdict) = worst.or(verdicts.iter().find(|verdict| !verdict.waiting)) {
         let token = match verdict.standing {
             VerdictStatus::Holds => Token::Blue,
             VerdictStatus::Violated => Token::Red,

@@ -23,9 +23,13 @@ export class Edits {
     figure.stage.tip.before(this.refusal);
   }
 
-  /** Takes note of an action that led from a link to the run at hand. */
-  made(link) {
-    show(this.refusal, false);
+  /**
+   * Records an action, so that it can be undone.
+   * @param {string | undefined} link the link before the action
+   * @param {boolean} warned true if the action's warning must stay visible
+   */
+  made(link, warned) {
+    show(this.refusal, warned);
     if (link === this.figure.plain) return;
     // What a control has changed meanwhile is not undone with it.
     if (link !== this.after) this.before = [];

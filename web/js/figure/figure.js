@@ -418,12 +418,14 @@ export class Figure {
     }
     const [before, issue] = [this.plain, this.call("act", kind, code)];
     if (issue) this.notes?.edits.refuse(issue.message);
-    if (issue) return this.status(issue.message);
+    // A change of settings can take effect and still have a warning.
+    if (issue && this.call("link", false) === before) return this.status(issue.message);
     const now = this.call("now");
     const deed = this.rerun(now)?.findLast(({ at }) => at === now);
     if (kind === "look" || kind === "seek") return;
-    this.notes?.edits.made(before);
-    if (deed) this.status(`${this.says(now)}: ${deed.label}`);
+    this.notes?.edits.made(before, Boolean(issue));
+    if (issue) this.status(issue.message);
+    else if (deed) this.status(`${this.says(now)}: ${deed.label}`);
     // Who was given the next steps makes them.
     if (this.entry.clock && !this.playing && !stillness.matches && this.call("end") > now) this.toggle();
   }

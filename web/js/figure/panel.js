@@ -120,11 +120,13 @@ export class Panel {
     }
     // What was not asked for is no fault.
     const given = !verdict.asked && verdict.standing !== "holds";
-    text(el.sign, given ? "–" : SIGNS[verdict.standing]);
+    text(el.sign, given ? "–" : verdict.waiting ? "…" : SIGNS[verdict.standing]);
     el.sign.title = given ? "So it is, and no fault: nobody asked for more" : "";
     el.classList.toggle("given", given);
+    el.classList.toggle("waiting", verdict.waiting);
     text(el.words, verdict.label);
-    text(el.standing, ` (${WORDS[verdict.standing]})`);
+    text(el.standing, verdict.waiting ? " (not tested yet)" : ` (${WORDS[verdict.standing]})`);
+    el.standing.className = verdict.waiting ? "untested" : "hide";
     text(el.why, verdict.why);
     show(el.see, verdict.since != null);
     text(el.see, `Show it, at ${this.figure.says(verdict.since)}`);

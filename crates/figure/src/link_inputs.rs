@@ -1,0 +1,49 @@
+//! Reads the interventions of a link, and words the warnings about them.
+
+use crate::diagram::Diagram;
+use crate::entry::Clock;
+use crate::run::{InputOf, Notation};
+use machine::Time;
+use params::Warning;
+
+/// Returns the interventions in `ev` that are possible with these parameters, and adds a warning
+/// for each of the others.
+pub fn valid_inputs<D: Diagram>(
+    params: &D::Params,
+    ev: &str,
+    warnings: &mut Vec<Warning>,
+) -> Vec<InputOf<D::Run>> {
+    let notation = D::notation(params);
+    let (mut inputs, bad) = notation.read_all(ev);
+    warnings.extend(bad.into_iter().map(|bad| warning(format!("{bad}: left out."))));
+    inputs.retain(|input| match D::check_intervention(params, input) {
+        Ok(()) => true,
+        Err(why) => {
+            warnings.push(warning(format!("{}: left out. {why}", notation.write(input))));
+            false
+        }
+    });
+    inputs
+}
+
+/// Returns the warning that a change of settings has removed `count` interventions, if it has.
+pub fn removal_warning(count: usize) -> Option<Warning> {
+    let subject = match count {
+        0 => return None,
+        1 => "One intervention does not fit the new settings, and was".to_owned(),
+        _ => format!("{count} interventions do not fit the new settings, and were"),
+    };
+    Some(warning(format!("{subject} removed.")))
+}
+
+/// Formats a time for a reader, such as `2.5 s` or `delivery 12`.
+pub fn describe_time<D: Diagram>(at: Time) -> String {
+    match D::ENTRY.clock {
+        Clock::Steps(name) => format!("{name} {}", at.as_us() / Time::s(1).as_us()),
+        Clock::Time | Clock::Still => format!("{at} s"),
+    }
+}
+
+fn warning(message: String) -> Warning {
+    Warning { key: "ev".to_owned(), message }
+}
