@@ -190,6 +190,12 @@ one_of!(
 );
 
 one_of!(
+    /// One of four, like [`Either`].
+    OneOfFour (A B C D), First;
+    First A 0 First4, Second B 1 Second4, Third C 2 Third4, Fourth D 3 Fourth4
+);
+
+one_of!(
     /// One of five, like [`Either`].
     OneOfFive (A B C D E), First;
     First A 0 First5, Second B 1 Second5, Third C 2 Third5, Fourth D 3 Fourth5, Fifth E 4 Fifth5

@@ -35,7 +35,7 @@ mod execution;
 
 pub use log::{Command, CommandId, Deps, Disk, Phase, Proposal, SERVERS_MAX};
 
-use crate::latency;
+use crate::latency::{self, Latency};
 use crate::store::client::{self, Key, OpId, Server, ServerEffects, ServerEvent};
 use log::Session;
 use machine::{NodeId, NodeSet, Time};
@@ -59,6 +59,8 @@ pub struct EPaxos {
     pub recoveries_max: u32,
     /// True if a command that became a no-op is proposed again. Otherwise it is refused.
     pub retries: bool,
+    /// True if clients move to the next replica after each operation.
+    pub clients_move: bool,
 }
 
 impl EPaxos {
@@ -67,7 +69,15 @@ impl EPaxos {
     pub fn new(servers: u8) -> Self {
         debug_assert!((1..=SERVERS_MAX).contains(&servers.into()), "1 to 9 servers");
         let patience = Time::ms(800)..=Time::ms(1_600);
-        Self { servers, patience, recoveries_max: u32::MAX, retries: true }
+        Self { servers, patience, recoveries_max: u32::MAX, retries: true, clients_move: false }
+    }
+
+    /// Creates a configuration for a network whose longest round trip between servers is
+    /// `diameter`. The recovery timeout is four to eight such round trips, and at least 40 ms.
+    #[must_use]
+    pub fn for_network(servers: u8, diameter: Time) -> Self {
+        let unit = diameter.max(Time::ms(10));
+        Self { patience: unit * 4..=unit * 8, ..Self::new(servers) }
     }
 
     /// Returns the size of a slow-path quorum.
@@ -102,6 +112,19 @@ impl EPaxos {
         let slow =
             latency::quorum_latency(round_trips, |answered| answered.len() >= self.majority())?;
         Some(fast + slow)
+    }
+
+    /// Returns the latencies of a client whose home replica is `home`, without conflicts, faults
+    /// or jitter. Reads and writes both take the fast path. `round_trip` gives the round trip
+    /// between two servers. For a server and itself, it gives the round trip between a client and
+    /// its home replica.
+    #[must_use]
+    pub fn latency(&self, home: NodeId, round_trip: &dyn Fn(NodeId, NodeId) -> Time) -> Latency {
+        let to = |server| if server == home { Time::ZERO } else { round_trip(home, server) };
+        let round_trips: Vec<Time> = (0..self.servers).map(NodeId).map(to).collect();
+        let commit = self.commit_latency(&round_trips, false).unwrap_or_default();
+        let total = round_trip(home, home) + commit;
+        Latency { read: total, write: total }
     }
 }
 
@@ -263,6 +286,10 @@ impl Server for EPaxos {
     type Timer = Timer;
     type Note = Note;
     type Session = ();
+
+    fn route(&self, home: NodeId, id: OpId) -> NodeId {
+        if self.clients_move { client::next_home(home, id, self.servers) } else { home }
+    }
 
     fn boot(&self, me: NodeId, disk: Disk, out: &mut dyn ServerEffects<Self>) -> State {
         debug_assert!(me.0 < self.servers, "{me} is no server");

@@ -3,6 +3,7 @@
 
 mod dynamo;
 mod either;
+mod epaxos;
 mod lazy;
 mod levels;
 mod lock;

@@ -197,6 +197,36 @@ impl Disk {
         self.beyond(key, Deps::default())
     }
 
+    /// Returns true if the log contains `command`, and no recovery has replaced it by a no-op.
+    /// The search starts with the newest command of each coordinator.
+    #[must_use]
+    pub fn contains(&self, key: Key, command: Command) -> bool {
+        let Some(KeyLog { instances, .. }) = self.space(key) else { return false };
+        let longest = instances.iter().map(Vec::len).max().unwrap_or(0);
+        (0..longest).any(|age| {
+            let mut of_that_age = instances.iter().filter_map(|list| list.iter().nth_back(age));
+            of_that_age.any(|instance| instance.command() == Some(command))
+        })
+    }
+
+    /// Returns the last executed write of each key and coordinator.
+    #[must_use]
+    pub fn last_writes(&self) -> Vec<CommandId> {
+        let is_executed_write = |instance: &Instance| {
+            instance.phase == Phase::Executed
+                && instance.command().is_some_and(|command| command.write.is_some())
+        };
+        let mut writes = Vec::new();
+        for space in &self.spaces {
+            for (server, list) in (0..).map(NodeId).zip(&space.instances) {
+                if let Some(at) = list.iter().rposition(is_executed_write) {
+                    writes.push(CommandId { key: space.key, number: at as u32 + 1, server });
+                }
+            }
+        }
+        writes
+    }
+
     /// Those that have not been executed, and some that have.
     pub(super) fn recent(&self, key: Key) -> impl Iterator<Item = (CommandId, &Instance)> {
         self.beyond(key, self.space(key).map_or_else(Deps::default, |space| space.executed))

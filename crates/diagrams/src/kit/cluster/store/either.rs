@@ -7,7 +7,7 @@ use super::{
 };
 use check::analysis::evidence::Event;
 use machine::{NodeId, Time};
-use protocols::store::any::{Either, OneOfFive, OneOfThree};
+use protocols::store::any::{Either, OneOfFive, OneOfFour, OneOfThree};
 use protocols::store::client::OpId;
 
 /// The servers, all of which are of this side.
@@ -160,4 +160,5 @@ macro_rules! watched {
 
 watched!(Either<L, R>; Left L, Right R);
 watched!(OneOfThree<A, B, C>; First A, Second B, Third C);
+watched!(OneOfFour<A, B, C, D>; First A, Second B, Third C, Fourth D);
 watched!(OneOfFive<A, B, C, D, E>; First A, Second B, Third C, Fourth D, Fifth E);
