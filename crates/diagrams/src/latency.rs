@@ -72,7 +72,7 @@ pub static ENTRY: Entry = Entry {
             words: "Read linearizably, without jitter, in less time than any leader would need.",
             hints: [
                 "Whatever you try, count the messages that the answer had to wait for.",
-                "Nobody can: who answers without hearing from the others may miss a write, and messages take their time. That is what a lower bound is.",
+                "It cannot be done. With a lease, a leader in the nearest replica's region already answers reads locally, and distant writes pay instead. The lower bound applies to the sum: a read plus a write take at least one message delay between the replicas.",
             ],
         },
     ]),
@@ -133,6 +133,12 @@ static PRESETS: &[Preset] = &[
         0,
         "You read x. Whom will the leader ask before it answers?",
         &[("nobody", "c1 reads nothing"), ("a majority", "c1 waits")],
+    ),
+    Preset::new(
+        "epaxos",
+        "EPaxos writes without a leader",
+        "level=epaxos&pace=manual&len=3s&ev=ic3-1@1,ic1-1@2,ic3-1@2",
+        EPAXOS,
     ),
 ];
 
@@ -197,5 +203,29 @@ static LEASE: &[Step] = &[
         Time::ms(2_000),
         "The client in Singapore pays: its write took 295 ms, to Virginia and on to a majority.",
         &["n:C"],
+    ),
+];
+
+/// A write on the fast path of EPaxos, then a conflicting write on the slow path.
+static EPAXOS: &[Step] = &[
+    step(
+        Time::ms(1_001),
+        "You write x in Singapore. EPaxos has no leader, so the replica beside you coordinates the write.",
+        &["n:C"],
+    ),
+    step(
+        Time::ms(1_200),
+        "Dublin reports no conflict, so the write commits on the fast path in 166.5 ms. Through a leader in Virginia it would take 295 ms.",
+        &["readout:write", "way:epaxos-write"],
+    ),
+    step(
+        Time::ms(2_100),
+        "Now you and a client in Virginia write x at the same time. Dublin receives the write from Virginia first.",
+        &["n:B"],
+    ),
+    step(
+        Time::ms(2_400),
+        "Dublin reports the conflict, so your write needs a second round trip to fix the order. This slow path takes 332 ms in total.",
+        &["readout:write-p99", "verdict:linearizable"],
     ),
 ];

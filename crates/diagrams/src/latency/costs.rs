@@ -27,6 +27,8 @@ pub enum Strategy {
     Write(AckPolicy),
     /// A write to [`ConsistencyLevel::Register`], which has no leader.
     WriteRegister,
+    /// A write to [`ConsistencyLevel::EPaxos`], which has no leader.
+    WriteEPaxos,
     /// A transaction that reads or writes two keys in two shards.
     Transaction {
         /// True if the transaction writes.
@@ -40,13 +42,14 @@ impl Strategy {
         let reads = ConsistencyLevel::ALL.iter().map(|level| Self::Read(*level));
         let writes = AckPolicy::ALL.iter().map(|ack| Self::Write(*ack));
         let transactions = [false, true].map(|writes| Self::Transaction { writes });
-        reads.chain(writes).chain([Self::WriteRegister]).chain(transactions)
+        reads.chain(writes).chain([Self::WriteRegister, Self::WriteEPaxos]).chain(transactions)
     }
 
     /// The one in whose run it is measured.
     fn run(self) -> Self {
         match self {
             Self::WriteRegister => Self::Read(ConsistencyLevel::Register),
+            Self::WriteEPaxos => Self::Read(ConsistencyLevel::EPaxos),
             Self::Transaction { .. } => Self::Transaction { writes: false },
             _ => self,
         }
@@ -58,6 +61,7 @@ impl Strategy {
             Self::Read(level) => level.id(),
             Self::Write(acknowledge) => acknowledge.id(),
             Self::WriteRegister => "abd-write",
+            Self::WriteEPaxos => "epaxos-write",
             Self::Transaction { writes: false } => "txn-read",
             Self::Transaction { writes: true } => "txn-write",
         }
@@ -68,13 +72,10 @@ impl Strategy {
         match self {
             Self::Read(level) => Some(format!("level={}", level.id())),
             Self::Write(acknowledge) => {
-                let level = match shown.level {
-                    ConsistencyLevel::Register => ConsistencyLevel::ReadIndex,
-                    level => level,
-                };
+                let level = if shown.level.has_leader() { shown.level } else { ConsistencyLevel::ReadIndex };
                 Some(format!("ack={}&level={}", acknowledge.id(), level.id()))
             }
-            Self::WriteRegister => Some(format!("level={}", ConsistencyLevel::Register.id())),
+            Self::WriteRegister | Self::WriteEPaxos => self.run().query(shown),
             Self::Transaction { .. } => None,
         }
     }
@@ -85,6 +86,7 @@ impl Strategy {
             Self::Read(level) => level.label(),
             Self::Write(acknowledge) => acknowledge.label(),
             Self::WriteRegister => "a majority, without leader",
+            Self::WriteEPaxos => "EPaxos has committed it",
             Self::Transaction { writes: false } => "strictly serializable read",
             Self::Transaction { writes: true } => "strictly serializable write",
         }
@@ -97,11 +99,10 @@ impl Strategy {
 
     /// Whether the run shown is like this.
     pub fn is_of(self, settings: &Settings) -> bool {
-        let register = settings.level == ConsistencyLevel::Register;
         match self {
             Self::Read(level) => settings.level == level,
-            Self::Write(acknowledge) => settings.acknowledge == acknowledge && !register,
-            Self::WriteRegister => register,
+            Self::Write(acknowledge) => settings.acknowledge == acknowledge && settings.level.has_leader(),
+            Self::WriteRegister | Self::WriteEPaxos => self.run().is_of(settings),
             Self::Transaction { .. } => false,
         }
     }
@@ -112,7 +113,7 @@ impl Strategy {
         match self {
             Self::Read(of) => level = of,
             Self::Write(when) => acknowledge = when,
-            Self::WriteRegister | Self::Transaction { .. } => {}
+            Self::WriteRegister | Self::WriteEPaxos | Self::Transaction { .. } => {}
         }
         Settings { level, acknowledge, ..settings.clone() }
     }
@@ -194,9 +195,11 @@ impl Costs {
         self.rows.extend(ways.map(|way| cost(params, way, heard)));
     }
 
-    /// How long half of the reader's own operations of every way take.
+    /// Returns the median latency of each strategy at the reader's client. The metrics of EPaxos
+    /// come last, because the order of CSV columns is part of the public interface.
     pub fn readout(&self) -> impl Iterator<Item = Metric> {
-        Strategy::all().map(|way| {
+        const LAST: [Strategy; 2] = [Strategy::Read(ConsistencyLevel::EPaxos), Strategy::WriteEPaxos];
+        Strategy::all().filter(|way| !LAST.contains(way)).chain(LAST).map(|way| {
             let half = self.of(way).and_then(|cost| cost.own).map(|(half, _)| us(half));
             let note = if way.writes() { "write, p50" } else { "read, p50" };
             Metric::ms(way.id(), way.label(), half).decimals(1).note(note).auxiliary()
@@ -228,8 +231,8 @@ fn trial(way: Strategy, params: &Params) -> Option<Trial<Strategy, Store>> {
         rate: 1_000_000_000 / PAUSE.as_us(),
         reads: Ratio::percent(50),
         count,
-        // A read of a register that is being written takes twice as long: half of them must not meet any.
-        keys: if settings.level == ConsistencyLevel::Register { 64 } else { 2 },
+        // Without a leader, a conflict adds a round trip. With many keys, conflicts are rare.
+        keys: if settings.level.has_leader() { 2 } else { 64 },
         pace: Pace::Closed,
         timeout: Time::s(60),
         ..settings.clients
@@ -287,7 +290,8 @@ pub fn guarantee(settings: &Settings) -> Option<Guarantee> {
         | ConsistencyLevel::Lease
         | ConsistencyLevel::ReadIndex
         | ConsistencyLevel::Log
-        | ConsistencyLevel::Register => return None,
+        | ConsistencyLevel::Register
+        | ConsistencyLevel::EPaxos => return None,
     })
 }
 
@@ -314,7 +318,7 @@ pub fn kept(
             return judged(Some(!failed), "every write acknowledged");
         }
         Strategy::Transaction { .. } => "strictly serializable",
-        Strategy::Read(_) | Strategy::WriteRegister => "linearizable",
+        Strategy::Read(_) | Strategy::WriteRegister | Strategy::WriteEPaxos => "linearizable",
     };
     if let Some(guarantee) = guarantee(settings) {
         let holds = match SessionChecker::new(all).check(guarantee) {

@@ -3,7 +3,7 @@
 use super::ENTRY;
 use super::costs::{self, Costs, Strategy};
 use super::draw::Chart;
-use super::params::{AckPolicy, ConsistencyLevel, Params, Settings};
+use super::params::{AckPolicy, ConsistencyLevel, LOCAL_WRITES, Params, Settings};
 use super::target::LatencyTarget;
 use super::text_alternative;
 use crate::kit::cluster::{ClusterConfig, ClusterDiagram, ClusterReport, DrawContext, Run};
@@ -16,8 +16,9 @@ use figure::{Action, Entry, Frame, MenuItem, Metric, TextAlternative, Verdict, V
 use machine::{NodeId, Ratio, Time};
 use params::Warning;
 use protocols::latency::Latency as LatencyModel;
-use protocols::store::any::Either::{self, Left, Right};
+use protocols::store::any::OneOfThree::{self, First, Second, Third};
 use protocols::store::client::Op;
+use protocols::store::epaxos::EPaxos;
 use protocols::store::levels::{Level, Levels, WriteConcern};
 use protocols::store::register::Abd;
 use scene::{Scene, Target};
@@ -29,8 +30,9 @@ pub struct Latency {
     map: Map,
 }
 
-/// The simulated store: a leader-based store at the selected level, or a leaderless register.
-pub type Store = Either<Levels, Abd>;
+/// The simulated store: a leader-based store at the selected level, a leaderless register, or
+/// EPaxos.
+pub type Store = OneOfThree<Levels, Abd, EPaxos>;
 
 /// How many operations read one state with [`ConsistencyLevel::Snapshot`].
 pub const TRANSACTION: u8 = 4;
@@ -52,13 +54,17 @@ pub fn store(settings: &Settings, sites: &Sites) -> Store {
         ConsistencyLevel::Lease => Level::Lease,
         ConsistencyLevel::ReadIndex => Level::ReadIndex,
         ConsistencyLevel::Log => Level::Log,
-        ConsistencyLevel::Register => return Right(Abd::new(servers)),
+        ConsistencyLevel::Register => return Second(Abd::new(servers)),
+        ConsistencyLevel::EPaxos => {
+            let store = EPaxos::for_network(servers, sites.diameter());
+            return Third(EPaxos { clients_move: settings.clients_move, ..store });
+        }
     };
     let acknowledged = match settings.acknowledge {
         AckPolicy::Majority => WriteConcern::ByMajority,
         AckPolicy::Leader => WriteConcern::ByLeader,
     };
-    Left(Levels {
+    First(Levels {
         acknowledged,
         leader: NodeId(sites.leader as u8),
         clients_move: settings.clients_move,
@@ -66,12 +72,13 @@ pub fn store(settings: &Settings, sites: &Sites) -> Store {
     })
 }
 
-/// How long a client waits by the closed form; for a register, where all replicas have the same copy.
+/// Returns a client's latency by the closed form. The leaderless stores are assumed to have no
+/// concurrent operations on the key.
 pub fn expected(settings: &Settings, sites: &Sites, client: usize) -> LatencyModel {
     let store = store(settings, sites);
     sites.latency(client, |home| match &store {
-        Left(levels) => levels.latency(home, &|a, b| sites.round_trip(a, b)),
-        Right(abd) => {
+        First(levels) => levels.latency(home, &|a, b| sites.round_trip(a, b)),
+        Second(abd) => {
             let near = sites.round_trip(home, home);
             let far =
                 |server| if server == home { Time::ZERO } else { sites.round_trip(home, server) };
@@ -80,6 +87,7 @@ pub fn expected(settings: &Settings, sites: &Sites, client: usize) -> LatencyMod
                 .map(|wait| near + wait.unwrap_or_default());
             LatencyModel { read, write }
         }
+        Third(epaxos) => epaxos.latency(home, &|a, b| sites.round_trip(a, b)),
     })
 }
 
@@ -118,18 +126,10 @@ impl ClusterDiagram for Latency {
     }
 
     fn preserved_on_change(before: &Params, after: &Params) -> Preserved {
-        let placed = |params: &Params| {
-            let sites = params.told.sites();
-            (params.set.spread, sites.servers.clone(), sites.clients.clone())
-        };
         // Transactions alone, which run beside, are told how far clocks may be wrong.
         let mut same = after.clone();
         same.set.uncertainty = before.set.uncertainty;
-        match (same == *before, placed(before) == placed(after)) {
-            (true, _) => Preserved::Run,
-            (false, true) => Preserved::Inputs,
-            _ => Preserved::Nothing,
-        }
+        if same == *before { Preserved::Run } else { Preserved::Inputs }
     }
 
     /// Costs know by themselves what they are of.
@@ -156,7 +156,11 @@ impl ClusterDiagram for Latency {
         if !params.set.level.is_linearizable() && linearizable.standing == VerdictStatus::Violated {
             linearizable.label = "not linearizable, nor promised to be".to_owned();
         }
-        verdicts.extend([linearizable, known.availability(), known.durability()]);
+        let mut available = known.availability();
+        if params.set.level.allows_local_writes() && available.standing == VerdictStatus::Violated {
+            available.why = format!("{} {LOCAL_WRITES}", available.why);
+        }
+        verdicts.extend([linearizable, available, known.durability()]);
         verdicts
     }
 
@@ -183,7 +187,9 @@ impl ClusterDiagram for Latency {
                 known.latencies(|who, op| who == client && matches!(op, Op::Write(..)) == writes);
             let at = |percent| percentile(&waits, Ratio::percent(percent)).map(us);
             let expected = if writes { form.write } else { form.read };
-            readout.push(Metric::ms(ids[0], labels[0], at(50)).decimals(1));
+            let caveat = writes && params.set.level.allows_local_writes();
+            let note = if caveat { "through Raft; this level allows local writes" } else { "" };
+            readout.push(Metric::ms(ids[0], labels[0], at(50)).decimals(1).note(note));
             readout.push(Metric::ms(ids[1], labels[1], Some(us(expected))).decimals(1));
             tails.push(Metric::ms(ids[2], labels[2], at(99)).decimals(1));
         }
@@ -286,5 +292,7 @@ fn promised(set: &Settings, known: &ClusterReport<'_>) -> Option<Verdict> {
         )
         .since(Some(broken.turned_at)),
     };
-    Some(verdict)
+    let mut operations = known.operations().iter();
+    let has_read = operations.any(|it| matches!(it.op, Op::Read(_)) && it.answered_by(known.now));
+    Some(verdict.waiting_unless(has_read, "No read has returned yet."))
 }

@@ -1,7 +1,7 @@
 //! Draws the latency chart, with one row for each way of reading or writing.
 
 use super::costs::{Cost, Costs, Strategy};
-use super::params::Params;
+use super::params::{LOCAL_WRITES, Params};
 use super::target::LatencyTarget;
 use crate::kit::parts::symbols::MIDDLE;
 use figure::metric::us;
@@ -110,18 +110,22 @@ fn rows(params: &Params, costs: &Costs) -> Vec<Row> {
     let row = |way: Strategy| {
         let (heading, label) = match way {
             Strategy::Read(_) => ("READS, BY WHAT THEY PROMISE", "run the store like this"),
-            Strategy::Write(_) | Strategy::WriteRegister => {
+            Strategy::Write(_) | Strategy::WriteRegister | Strategy::WriteEPaxos => {
                 ("WRITES, ACKNOWLEDGED WHEN", "run the store like this")
             }
             Strategy::Transaction { .. } => {
                 ("TRANSACTIONS OVER TWO SHARDS", "two keys at once; measured beside the run shown")
             }
         };
+        let mut label = format!("{}: {label}", way.label());
+        if matches!(way, Strategy::Read(level) if level.allows_local_writes()) {
+            label = format!("{label}. {LOCAL_WRITES}");
+        }
         let cost = costs.of(way);
         Row {
             name: way.label().to_owned(),
             target: LatencyTarget::Way(way.id()).into(),
-            label: format!("{}: {label}", way.label()),
+            label,
             chosen: way.is_of(&params.set),
             heading: if std::mem::replace(&mut last, heading) == heading { "" } else { heading },
             span: cost.and_then(span),

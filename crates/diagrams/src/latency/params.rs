@@ -8,15 +8,15 @@ use params::{WithTexts, choice, ms, params, percent, rate, secs};
 choice! {
     /// What a read promises.
     pub enum ConsistencyLevel {
-        /// All replicas agree at last; a read may be old, or of a write that vanishes. Any replica answers at once. [Terry 1995]
+        /// Replicas converge once writes stop. Any replica answers a read at once, so the value may be stale or later lost. Writes go through Raft here, but the level does not require that. [Terry 1995]
         Eventual "eventual" => "eventual",
-        /// No read of a client is older than one before. [Terry 1994]
+        /// A client never reads an older state than it has read before. Writes go through Raft here, but the level does not require that. [Terry 1994]
         MonotonicReads "monotonic" => "monotonic reads",
-        /// A client's reads show its own writes. [Terry 1994]
+        /// A client's reads show its own writes. Writes go through Raft here, but the level does not require that. [Terry 1994]
         ReadYourWrites "ryw" => "read your writes",
         /// What a client reads are ever longer prefixes of one order of writes. [Terry 2013]
         Prefix "prefix" => "consistent prefix",
-        /// Who sees an effect sees its causes. [Ahamad 1995]
+        /// A client that sees a write also sees the writes that it depends on. Writes go through Raft here, but the level does not require that. [Ahamad 1995]
         Causal "causal" => "causal",
         /// Four operations in a row read one state, as a reading transaction does under snapshot isolation. [Berenson 1995]
         Snapshot "snapshot" => "snapshot",
@@ -32,13 +32,30 @@ choice! {
         Log "log" => "linearizable by the log",
         /// Linearizable, without leaders and clocks: a majority is asked, and told what not all of it has. Writes ask first too. [Attiya 1995]
         Register "abd" => "linearizable by quorums",
+        /// Linearizable without a leader. The nearest replica commits a read or a write in one round trip to a fast quorum. A conflict with a concurrent command can add a second round trip. [Moraru 2013]
+        EPaxos "epaxos" => "linearizable by EPaxos",
     }
 }
+
+/// The caveat for the levels that [allow local writes](ConsistencyLevel::allows_local_writes).
+pub const LOCAL_WRITES: &str = "This diagram sends writes through Raft. A store that offers only \
+                                this level can acknowledge them at the client's own replica.";
 
 impl ConsistencyLevel {
     /// Whether one order of all operations, in real time, explains them.
     pub fn is_linearizable(self) -> bool {
-        matches!(self, Self::Lease | Self::ReadIndex | Self::Log | Self::Register)
+        matches!(self, Self::Lease | Self::ReadIndex | Self::Log | Self::Register | Self::EPaxos)
+    }
+
+    /// Returns true if the store at this level has a leader.
+    pub fn has_leader(self) -> bool {
+        !matches!(self, Self::Register | Self::EPaxos)
+    }
+
+    /// Returns true if a store can provide this level and still acknowledge writes at the client's
+    /// own replica (Bailis et al. 2013). The simulated store sends them through Raft nevertheless.
+    pub fn allows_local_writes(self) -> bool {
+        matches!(self, Self::Eventual | Self::MonotonicReads | Self::ReadYourWrites | Self::Causal)
     }
 }
 
@@ -67,7 +84,7 @@ params! {
         "age" age: Duration = ms(100), in ms(10)..=secs(10), link secs(60), log, label "staleness allowed", when ("level", "bounded");
         /// A read that would be too old is refused, instead of waiting for the leader.
         "refuse" refuses: Switch = false, label "refuse rather than wait", more, when ("level", "bounded");
-        /// How far a clock may be wrong, as its process is told. A transaction that writes waits twice as long before anybody is told of it, which is hidden where its majority takes longer. [Corbett 2012]
+        /// The bound on clock error in the transaction rows. As in Spanner, a commit waits for twice this bound, and the wait overlaps with replication. Strict serializability itself needs no clocks. [Corbett 2012]
         "eps" uncertainty: Duration = ms(4), in 0..=ms(250), link secs(10), label "clock uncertainty", more;
         /// After each operation a client goes on to the next replica.
         "move" clients_move: Switch = false, label "clients move", more;

@@ -2,7 +2,7 @@
 
 use diagrams::ENTRIES;
 use figure::Entry;
-use figure::{Figure, Report};
+use figure::{Figure, Metric, Report, Verdict, VerdictStatus};
 use params::Link;
 use scene::Target;
 
@@ -39,6 +39,7 @@ fn each_task_but_the_impossible_one_can_be_done() {
     for query in [
         "lead=dub",
         "level=abd",
+        "level=epaxos",
         "level=log&ev=xA@2",
         "level=lease&ev=xA@2",
         "level=index&in=sin.tyo.syd",
@@ -92,4 +93,166 @@ fn simultaneous_transactions_start_in_their_published_order() {
     let report = report("level=primary&jitter=8.7%&eps=6.266ms&rate=3.416&seed=61515");
     let text = |id| report.readout.iter().find(|metric| metric.id == id).expect(id).text();
     assert_eq!([text("txn-read"), text("txn-write")], ["300.0", "365.8"]);
+}
+
+/// Opens a link at the end of its main run, without the auxiliary runs.
+fn run(link: &str) -> Box<dyn Figure> {
+    let link = Link::parse(link).0;
+    let entry = ENTRIES.iter().find(|entry| entry.id == link.diagram).expect("a diagram");
+    let mut figure = entry.open(&link);
+    while figure.work(10_000) {}
+    figure.seek(figure.end());
+    assert_eq!(figure.warnings(), [], "{link}");
+    figure
+}
+
+fn metric<'a>(report: &'a Report, id: &str) -> &'a Metric {
+    report.readout.iter().find(|metric| metric.id == id).expect(id)
+}
+
+fn verdict<'a>(report: &'a Report, id: &str) -> &'a Verdict {
+    report.verdicts.iter().find(|verdict| verdict.id == id).expect(id)
+}
+
+/// Returns the number of commands that EPaxos committed on the fast path and on the slow path.
+fn paths(figure: &mut dyn Figure) -> [usize; 2] {
+    let lines = figure.take_log_lines();
+    ["fast path", "slow path"].map(|path| lines.iter().filter(|it| it.words.contains(path)).count())
+}
+
+#[test]
+fn epaxos_takes_one_round_trip_to_a_fast_quorum_without_conflicts() {
+    // The client is in Singapore. Its fast quorum is 2 of 3, 3 of 5 and 5 of 7 replicas.
+    for (regions, client) in
+        [("iad.dub.sin", 3), ("iad.dub.tyo.syd.sin", 5), ("iad.dub.tyo.syd.fra.sea.sin", 7)]
+    {
+        let requests = format!("ic{client}-1@1,ic{client}-0@2");
+        let mut figure =
+            run(&format!("latency?level=epaxos&in={regions}&pace=manual&len=3s&ev={requests}"));
+        let report = figure.report();
+        let times = ["read", "write", "read-form", "write-form"];
+        let times = times.map(|id| metric(&report, id).text());
+        assert!(times.iter().all(|time| *time == times[0]), "{regions}: {times:?}");
+        assert_eq!(paths(figure.as_mut()), [2, 0], "{regions}");
+    }
+    let write = |level: &str| {
+        let link = format!("latency?level={level}&pace=manual&len=3s&ev=ic3-1@1");
+        metric(&run(&link).report(), "write").text()
+    };
+    assert_eq!([write("epaxos"), write("index")], ["166.5", "295.0"]);
+}
+
+#[test]
+fn only_conflicting_commands_take_the_slow_path_of_epaxos() {
+    // Virginia's command reaches Dublin before the command from Singapore does.
+    for (requests, id, latency, expected) in [
+        ("ic1-1@1,ic3-1@1", "write", "332.0", [1, 1]),
+        ("ic1-1@1,ic3-0@1", "read", "332.0", [1, 1]),
+        ("ic1-0@1,ic3-0@1", "read", "166.5", [2, 0]),
+    ] {
+        let mut figure = run(&format!("latency?level=epaxos&pace=manual&len=3s&ev={requests}"));
+        assert_eq!(metric(&figure.report(), id).text(), latency, "{requests}");
+        assert_eq!(paths(figure.as_mut()), expected, "{requests}");
+    }
+}
+
+#[test]
+fn epaxos_is_linearizable_and_keeps_its_writes_under_faults() {
+    for seed in 0..4 {
+        for faults in [
+            "jitter=50%",
+            "part=minority&jitter=20%",
+            "part=bridge&in=iad.dub.tyo.syd.sin&move=on",
+            "in=iad.dub.lon.fra&keys=2&ev=xA@3,rA@6,zB@7,aB@9",
+            "net=continents&ev=xA@2,xB@2.1,rA@8",
+        ] {
+            let link = format!("latency?level=epaxos&seed={seed}&{faults}");
+            let report = run(&link).report();
+            for id in ["linearizable", "no-lost-write"] {
+                assert_eq!(verdict(&report, id).standing, VerdictStatus::Holds, "{link}: {id}");
+            }
+            for id in ["reads", "writes"] {
+                let answered: u32 = metric(&report, id).text().parse().expect("a count");
+                assert!(answered >= 10, "{link}: {answered} {id}");
+            }
+        }
+    }
+}
+
+#[test]
+fn epaxos_loses_a_write_only_with_the_last_disk_that_holds_it() {
+    let durability = |wipes: &str| {
+        let link = format!("latency?level=epaxos&pace=manual&len=3s&ev=ic3-1@1,{wipes},ic1-0@2.5");
+        verdict(&run(&link).report(), "no-lost-write").standing
+    };
+    assert_eq!(durability("xA@2,xB@2,xC@2,wA@2.1,wB@2.1"), VerdictStatus::Holds);
+    assert_eq!(durability("xA@2,xB@2,xC@2,wA@2.1,wB@2.1,wC@2.1"), VerdictStatus::Violated);
+}
+
+#[test]
+fn the_metrics_of_epaxos_follow_those_of_earlier_releases() {
+    let report = run("latency?pace=manual&len=2s").report();
+    let ids: Vec<&str> = report.readout.iter().map(|metric| metric.id).collect();
+    assert!(ids.ends_with(&["txn-write", "epaxos", "epaxos-write"]), "{ids:?}");
+}
+
+/// Changes the placement in several ways, and checks that the interventions remain.
+fn assert_placement_keeps_interventions(diagram: &str) {
+    let events = "ic1-1@1,ic2-0@1.1,xB@1.5";
+    for (id, value) in
+        [("net", "continents"), ("in", "iad.dub.sin.tyo"), ("lead", "dub"), ("from", "dub")]
+    {
+        let mut figure = run(&format!("{diagram}?net=planet&ev={events}"));
+        let before = figure.link(false).to_string();
+        figure.set_param(id, value).expect("a valid value");
+        let link = figure.link(false);
+        assert_ne!(link.to_string(), before, "{diagram}: {id} has changed");
+        assert_eq!(link.ev, events, "{diagram}: {id}={value}");
+        assert_eq!(figure.hash(), run(&link.to_string()).hash(), "{link}");
+    }
+}
+
+#[test]
+fn a_new_placement_keeps_the_interventions() {
+    assert_placement_keeps_interventions("latency");
+    let mut figure = run("latency?pace=manual&len=3s&ev=ic1-1@1,ic3-0@1.1");
+    let warning = figure.set_param("in", "iad.dub").expect_err("one request is dropped");
+    assert_eq!(warning.key, "ev");
+    assert_eq!(figure.link(false).ev, "ic1-1@1", "the third client no longer exists");
+}
+
+#[test]
+fn a_new_placement_keeps_the_interventions_in_the_other_diagrams_with_regions() {
+    assert_placement_keeps_interventions("pacelc");
+    assert_placement_keeps_interventions("frontier");
+}
+
+#[test]
+fn weak_levels_attribute_slow_and_failed_writes_to_raft() {
+    for (level, is_weak) in
+        [("eventual", true), ("monotonic", true), ("ryw", true), ("causal", true), ("log", false)]
+    {
+        let link = format!("latency?level={level}&part=minority&pace=manual&len=6s");
+        let report = run(&format!("{link}&ev=ic3-1@2,ic3-1@3.2")).report();
+        let (write, available) = (metric(&report, "write"), verdict(&report, "available"));
+        assert_eq!(write.text(), "295.0", "{level}");
+        assert_eq!(available.standing, VerdictStatus::Violated, "{level}");
+        assert_eq!([write.note.contains("Raft"), available.why.contains("Raft")], [is_weak; 2]);
+    }
+}
+
+#[test]
+fn the_promise_of_a_level_waits_for_the_first_read() {
+    let mut figure = run("latency?level=causal&pace=manual&len=3s&ev=ic1-1@1,ic3-0@2");
+    assert!(!verdict(&figure.report(), "promise").waiting);
+    figure.seek(figure.end() / 2);
+    assert!(verdict(&figure.report(), "promise").waiting, "only the write has returned");
+}
+
+#[test]
+#[ignore = "slow: cargo xtask test"]
+fn commit_wait_adds_latency_only_if_it_outlasts_replication() {
+    let write = |eps| metric(&report(&format!("eps={eps}&len=2s")), "txn-write").text();
+    assert_eq!([write("0"), write("4ms")], ["364.0", "364.0"]);
+    assert!(write("200ms").parse::<f64>().expect("a number") > 600.0);
 }
