@@ -72,7 +72,11 @@ impl Strategy {
         match self {
             Self::Read(level) => Some(format!("level={}", level.id())),
             Self::Write(acknowledge) => {
-                let level = if shown.level.has_leader() { shown.level } else { ConsistencyLevel::ReadIndex };
+                let level = if shown.level.has_leader() {
+                    shown.level
+                } else {
+                    ConsistencyLevel::ReadIndex
+                };
                 Some(format!("ack={}&level={}", acknowledge.id(), level.id()))
             }
             Self::WriteRegister | Self::WriteEPaxos => self.run().query(shown),
@@ -86,7 +90,7 @@ impl Strategy {
             Self::Read(level) => level.label(),
             Self::Write(acknowledge) => acknowledge.label(),
             Self::WriteRegister => "a majority, without leader",
-            Self::WriteEPaxos => "EPaxos has committed it",
+            Self::WriteEPaxos => "EPaxos has executed it",
             Self::Transaction { writes: false } => "strictly serializable read",
             Self::Transaction { writes: true } => "strictly serializable write",
         }
@@ -101,7 +105,9 @@ impl Strategy {
     pub fn is_of(self, settings: &Settings) -> bool {
         match self {
             Self::Read(level) => settings.level == level,
-            Self::Write(acknowledge) => settings.acknowledge == acknowledge && settings.level.has_leader(),
+            Self::Write(acknowledge) => {
+                settings.acknowledge == acknowledge && settings.level.has_leader()
+            }
             Self::WriteRegister | Self::WriteEPaxos => self.run().is_of(settings),
             Self::Transaction { .. } => false,
         }
@@ -198,7 +204,8 @@ impl Costs {
     /// Returns the median latency of each strategy at the reader's client. The metrics of EPaxos
     /// come last, because the order of CSV columns is part of the public interface.
     pub fn readout(&self) -> impl Iterator<Item = Metric> {
-        const LAST: [Strategy; 2] = [Strategy::Read(ConsistencyLevel::EPaxos), Strategy::WriteEPaxos];
+        const LAST: [Strategy; 2] =
+            [Strategy::Read(ConsistencyLevel::EPaxos), Strategy::WriteEPaxos];
         Strategy::all().filter(|way| !LAST.contains(way)).chain(LAST).map(|way| {
             let half = self.of(way).and_then(|cost| cost.own).map(|(half, _)| us(half));
             let note = if way.writes() { "write, p50" } else { "read, p50" };
