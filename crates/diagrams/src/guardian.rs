@@ -293,7 +293,11 @@ static MAJORITY: &[Step] = &[
         "c3 wrote x=3 there. D and E have it, and that counts as stored.",
         &["n:c3"],
     ),
-    step(Time::ms(1_890), "B still leads the others.", &["n:B", "n:c1"]),
+    step(
+        Time::ms(1_890),
+        "B still leads the others. This is split brain: B leads term 1 while D leads term 2.",
+        &["n:B", "n:c1"],
+    ),
     step(
         Time::ms(2_050),
         "c1 read x=1. Two groups that share no server cannot know of each other. With majorities, in the same run below, c3 was refused instead.",

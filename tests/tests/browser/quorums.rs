@@ -18,7 +18,7 @@ pub(crate) fn types(reader: &Reader, quorums: &str) {
 fn a_reader_types_quorums_that_miss_each_other_and_opens_a_run_that_goes_back_in_time() {
     let reader = Reader::at_a_desk("quorums/?n=5");
     reader.pauses();
-    reader.sees_verdict("every read meets every write");
+    reader.sees_verdict("read and write quorums overlap");
     reader.goes_to(4.0);
     reader.sees_verdict("linearizable");
 

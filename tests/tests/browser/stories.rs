@@ -80,7 +80,7 @@ fn a_reader_cuts_a_consistent_store_and_its_minority_refuses() {
     // When it is healed by hand, the replicas agree again.
     reader.press_named("Heal the network");
     reader.goes_to(4.0);
-    reader.sees_verdict("replicas equal again");
+    reader.sees_verdict("converged after the partition");
     reader.finds_nothing_wrong("after the story");
 }
 

@@ -75,7 +75,7 @@ fn a_run_for_people_has_its_verdicts_and_a_table() {
     let run = bivalent(&format!("run {PROOF_AP}"));
     let has = |line: &str| assert!(run.out.contains(line), "{line:?} is not in\n{}", run.out);
     has("\n✗ not linearizable, since 1.1");
-    has("\n✓ every request answered\n");
+    has("\n✓ no request failed at a live replica\n");
     let is_row = |line: &str| line.split_whitespace().eq(["writes", "answered", "2"]);
     assert!(run.out.lines().any(is_row), "{}", run.out);
     has(", hash ");

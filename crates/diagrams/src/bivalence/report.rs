@@ -34,7 +34,13 @@ pub struct ReportInput<'a> {
 impl ReportInput<'_> {
     /// What was checked.
     pub fn verdicts(&self) -> Vec<Verdict> {
-        vec![self.decided(), self.agreement(), self.validity(), self.fair()]
+        let (decided, missing) = (self.first().is_some(), "No process has decided yet.");
+        vec![
+            self.decided(),
+            self.agreement().waiting_unless(decided, missing),
+            self.validity().waiting_unless(decided, missing),
+            self.fair().waiting_unless(self.now > 0, "No message has been delivered yet."),
+        ]
     }
 
     fn stuck(&self) -> bool {

@@ -10,8 +10,7 @@ use super::target::{Call, ChainTarget};
 use super::violations::{Findings, Violations};
 use super::{ENTRY, draw};
 use crate::kit::cluster::{
-    CONVERGED, ClientOperation, ClusterConfig, ClusterDiagram, ClusterReport, DrawContext,
-    PropertyViolation, Run,
+    CONVERGED, ClusterConfig, ClusterDiagram, ClusterReport, DrawContext, PropertyViolation, Run,
 };
 use figure::{
     Action, Claim, Entry, Frame, MenuItem, Metric, RunTarget, TextAlternative, Verdict,
@@ -25,7 +24,7 @@ use scene::{Point, Rect, Scene, Target};
 use std::cell::OnceCell;
 
 /// That the run kept the meet of the services' vectors.
-pub const CEILING: Claim = ("ceiling", "as good as its parts");
+pub const CEILING: Claim = ("ceiling", "weakest part's guarantees kept");
 /// That it kept what the rules of composition leave.
 pub const COMPOSED: Claim = ("composed", "composed vector kept");
 /// That no client missed a write of its own.
@@ -57,12 +56,16 @@ pub fn answered(known: &ClusterReport<'_>) -> (u64, u64) {
 
 /// Whether a client has read a register after writing it.
 fn has_read_back(known: &ClusterReport<'_>) -> bool {
-    let answered = known.operations().iter().filter(|asked| asked.answered_by(known.now));
-    answered.clone().filter(|write| matches!(write.op, Op::Write(..))).any(|write| {
-        let follows =
-            |read: &&ClientOperation| read.id.client == write.id.client && read.id > write.id;
-        answered.clone().filter(follows).any(|read| read.op == Op::Read(write.op.key()))
-    })
+    let mut written = Vec::new();
+    for asked in known.operations().iter().filter(|asked| asked.answered_by(known.now)) {
+        let register = (asked.id.client, asked.op.key());
+        match (asked.op, written.contains(&register)) {
+            (Op::Read(_), true) => return true,
+            (Op::Write(..), false) => written.push(register),
+            _ => {}
+        }
+    }
+    false
 }
 
 /// The axis that was contradicted first, by a moment. The scope only repeats another.
@@ -214,10 +217,16 @@ impl ClusterDiagram for Guarantees {
         let ceiling = findings.and_then(|found| first(&found.ceiling, now));
         let composed = findings.and_then(|found| first(&found.composed, now));
         let missed = self.missed(now).map(|found| (OWN_WRITES.1, found));
+        let (read, no_read) = (known.has_answered_read(), "No read has returned a value yet.");
         let mut verdicts = vec![
-            self.verdict(CEILING, "less than its parts", ceiling),
-            self.verdict(COMPOSED, "composed vector broken", composed),
-            self.verdict(OWN_WRITES, "own write missed", missed),
+            self.verdict(CEILING, "weaker than its weakest part", ceiling)
+                .waiting_unless(read, no_read),
+            self.verdict(COMPOSED, "composed vector broken", composed)
+                .waiting_unless(read, no_read),
+            self.verdict(OWN_WRITES, "own write missed", missed).waiting_unless(
+                has_read_back(known),
+                "No client has read a key after writing it yet.",
+            ),
         ];
         verdicts.extend(known.verdicts());
         verdicts.retain(|verdict| verdict.id != CONVERGED.0);

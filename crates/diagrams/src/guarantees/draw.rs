@@ -170,6 +170,7 @@ fn measured(
         },
         _ if whole.ceiling[axis] == 0 || own.findings.is_none() => "–",
         _ if own.below(axis, known.now).is_some() => "violated",
+        _ if !known.has_answered_read() => "–",
         _ => "kept",
     };
     word.to_owned()

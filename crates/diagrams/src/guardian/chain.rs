@@ -38,7 +38,7 @@ static CHAINS: &[Chain] = &[
     Chain {
         of: Guard::Majority,
         threat: "The network is cut: servers are up on both sides.",
-        invariant: "One leader a term, and one value at each place of the log.",
+        invariant: "One leader per term, and every read sees all committed writes.",
         mechanism: "More than half must agree. Two majorities share a server.",
         evidence: "Votes, or acknowledgements, of a majority in one term.",
         action: "Lead. Tell a client that its write is done.",

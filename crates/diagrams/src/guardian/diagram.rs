@@ -23,6 +23,7 @@ use protocols::store::any::OneOfFive::{self, Fifth, First, Fourth, Second, Third
 use protocols::store::consensus_server::ConsensusServer;
 use protocols::store::lazy::{self, LazyReplication};
 use protocols::store::lock::Lock;
+use protocols::store::raft::invariants::{ELECTION_SAFETY, LEADER_COMPLETENESS};
 use protocols::store::raft::{Mechanism, Raft};
 use protocols::store::register::{Abd, WriteBack};
 use scene::{Scene, Target};
@@ -141,7 +142,7 @@ fn server(params: &Params) -> (Store, Time, Vec<Clock>) {
         Guard::Pbft => (Fifth(ConsensusServer(pbft(params))), Time::ZERO, Vec::new()),
         Guard::Fencing => {
             let (lease, renewal) = (Time::s(1), Time::ms(200));
-            let lock = Lock { replicas: n, lease, renewal, drift: ASSUMED, fencing: on };
+            let lock = Lock { lease, renewal, drift: ASSUMED, fencing: on, ..Lock::new(n) };
             let drift = DRIFT.as_ppm().cast_signed();
             let clock = |rate_ppm| Clock { rate_ppm, ..Clock::default() };
             let mut clocks = vec![clock(-drift); n.into()];
@@ -185,7 +186,14 @@ pub fn at_stake(guard: Guard, known: &ClusterReport<'_>) -> Verdict {
         Some(id) => verdict.id == id,
         None => verdict.standing == VerdictStatus::Violated && !known.violates_linearizability(),
     });
-    its.unwrap_or_else(|| known.linearizability())
+    let verdict = its.unwrap_or_else(|| known.linearizability());
+    // Two mechanisms are put to the test by elections alone, before any client reads.
+    let invariant = match guard {
+        Guard::Vote if verdict.waiting => ELECTION_SAFETY.id,
+        Guard::OwnTerm if verdict.waiting => LEADER_COMPLETENESS.id,
+        _ => return verdict,
+    };
+    known.invariants().find(|it| it.id == invariant).unwrap_or(verdict)
 }
 
 impl Guardian {
@@ -259,13 +267,13 @@ impl ClusterDiagram for Guardian {
         if !self.twin.as_ref().is_some_and(is_its) {
             self.twin = Some(ControlRun::new(params, &self.inputs));
         }
-        if let Some(twin) = &mut self.twin
-            && twin.work(events)
-        {
-            return true;
-        }
         if let Some(twin) = &mut self.twin {
+            let working = twin.work(events);
+            // The control run is drawn while it is computed, so it always needs a snapshot.
             twin.seek(self.now);
+            if working {
+                return true;
+            }
         }
         if self.hunt(params).is_none() {
             self.hunt = Some(SeedSearch::new(params.guard));

@@ -147,7 +147,7 @@ fn say(scene: &mut Scene, area: Rect, on: bool, verdict: &Verdict) {
     }
     let at = Point::new(area.right() - 14.0, area.y + 21.0);
     let mark = at.offset(-text_width(&text, lettering.font) - 11.0, 0.0);
-    if verdict.standing != VerdictStatus::Unknown {
+    if verdict.standing != VerdictStatus::Unknown && !verdict.waiting {
         check_or_cross(scene, mark, verdict.standing == VerdictStatus::Holds);
     }
     let rect = Rect::new(mark.x - 8.0, at.y - 9.0, at.x - mark.x + 8.0, 18.0);

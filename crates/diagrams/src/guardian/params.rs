@@ -56,9 +56,9 @@ params! {
     /// A run with a mechanism, or without it.
     pub struct Params {
         /// What keeps a promise: the run beside the one you change is the same, but for this.
-        "guard" guard: Choice(Guard) = Guard::Majority, label "mechanism";
+        "guard" guard: Choice(Guard) = Guard::Majority, label "mechanism under test";
         /// Whether the mechanism is in place in the run that you change.
-        "on" on: Switch = false, label "in place";
+        "on" on: Switch = false, label "mechanism enabled";
         /// Replicas of the store.
         "n" replicas: Count("replicas") = 5, in 3..=7, link 12, label "replicas";
         /// Replicas that lie, the first leader and then the last ones: they propose two values and vote for both. PBFT tolerates fewer than a third.

@@ -42,6 +42,9 @@ pub struct Measurements {
     pub held: u32,
     /// The first frame that waited only for other streams' data.
     pub first_held: Option<BlockedFrame>,
+    /// True if a frame could have been delivered while an earlier frame of another stream was
+    /// missing. Only then can one stream wait for another.
+    pub overtaken: bool,
     /// The time and number of the first frame that was delivered out of order, twice, or before it
     /// arrived.
     pub wrong: Option<(Time, u32)>,
@@ -64,12 +67,15 @@ pub fn measure(load: &TransportConfig, lane: &Lane, now: Time) -> Measurements {
         out.lost += u32::from(sending.lost.is_some() && sending.ended <= now);
     }
     let (mut ready, mut over) = (vec![Some(Time::ZERO); streams], vec![Time::ZERO; streams]);
+    let mut last_arrival = Time::ZERO;
     for frame in 0..load.all_frames() {
         let (index, stream) = (frame as usize, load.stream(frame) as usize);
         let seen = |at: Option<Time>| at.filter(|at| *at <= now);
         let arrived = seen(lane.arrived[index]);
         let delivered = seen(lane.delivered[index]);
         ready[stream] = ready[stream].zip(arrived).map(|(own, at)| own.max(at));
+        out.overtaken |= ready[stream].is_some_and(|ready| ready < last_arrival);
+        last_arrival = last_arrival.max(arrived.unwrap_or(Time::MAX));
         let Some(due) = seen(lane.due[index]) else { continue };
         let (until, over) = (delivered.unwrap_or(now), &mut over[stream]);
         let late = until.saturating_sub(due);

@@ -55,7 +55,8 @@ impl ReportInput<'_> {
                 format!(
                     "Each of the {frames} frames delivered so far came after it had arrived, once, and after all before it on its stream."
                 ),
-            ),
+            )
+            .waiting_unless(frames > 0, "No frame has been delivered yet."),
             Some((at, frame)) => Verdict::new(
                 id,
                 format!("{name} delivers out of order"),
@@ -74,6 +75,11 @@ impl ReportInput<'_> {
                 format!("{name}: no stream waits for another"),
                 VerdictStatus::Holds,
                 "Every frame was delivered as soon as it and all before it on its own stream had arrived.",
+            )
+            .waiting_unless(
+                measured.overtaken,
+                "No frame has been ready for delivery while an earlier frame of another stream \
+                 was missing. That takes a lost or reordered packet.",
             );
         };
         let until = held.until.filter(|until| *until <= self.now);

@@ -24,6 +24,7 @@ mod detection;
 mod elections;
 #[cfg(feature = "files")]
 mod history;
+mod invariants;
 mod report;
 
 mod adapter;
@@ -36,6 +37,8 @@ mod text_alternative;
 
 pub use adapter::{ClusterDiagram, DrawContext, entry};
 pub use analysis::{ClientOperation, PropertyViolation};
+pub use analysis::HistoryAnalysis;
+pub use record::{Record, RecordWriter};
 pub use config::{ClusterConfig, NetworkModel, Run, process_name};
 pub use draw::{draw_partition_mark, message_style};
 pub use legend::LEGEND;

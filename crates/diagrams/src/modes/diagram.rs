@@ -158,7 +158,9 @@ fn contract(params: &Params, known: &ClusterReport<'_>) -> Verdict {
         None => {
             let why =
                 "Clients of replicas in each mode were told what that mode promises.".to_owned();
+            let tested = (0..NAMES.len()).any(|mode| is_tested(policy, mode, &told[mode]));
             verdict(VerdictStatus::Holds, KEPT.1, why)
+                .waiting_unless(tested, "No response has tested a mode's promise yet.")
         }
         Some(mode) => {
             let ResponseCounts { answered, stale, refused, unanswered } = told[mode];
@@ -187,6 +189,14 @@ pub fn keeps(policy: Policy, mode: usize, told: &ResponseCounts) -> bool {
         (Policy::Cp, 0) => told.stale == 0,
         (Policy::Cp, _) => told.answered == 0,
         (Policy::Ap, _) => told.refused + told.unanswered == 0,
+    }
+}
+
+/// Returns true if a request in this mode has ended in a way that tests the mode's promise.
+pub fn is_tested(policy: Policy, mode: usize, told: &ResponseCounts) -> bool {
+    match (policy, mode) {
+        (Policy::Cp, 0) => told.answered > 0,
+        _ => *told != ResponseCounts::default(),
     }
 }
 

@@ -6,7 +6,7 @@
 mod board;
 mod states;
 
-use super::diagram::{OperatingModes, keeps, long, promise};
+use super::diagram::{OperatingModes, is_tested, keeps, long, promise};
 use super::params::Policy;
 use super::periods::{self, BreakerPeriod, FLOOR, ModePeriod, NAMES, ResponseCounts};
 use super::target::ModesTarget;
@@ -309,7 +309,9 @@ impl<'a> Picture<'a> {
                 scene.text(counts_at, ellipsize(&counts, small.font, room), small);
             }
             let mark = Point::new(area.right() - 18.0, y + 8.0);
-            check_or_cross(scene, mark, keeps(policy, mode, told));
+            if is_tested(policy, mode, told) {
+                check_or_cross(scene, mark, keeps(policy, mode, told));
+            }
             let place = Rect::new(area.x + 12.0, y, area.w - 24.0, height - 6.0);
             let label = format!("{words}: {counts}");
             scene.add_hit(

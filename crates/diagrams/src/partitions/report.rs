@@ -104,6 +104,10 @@ impl ReportInput<'_> {
                 "nobody alive is suspected now",
                 VerdictStatus::Holds,
                 "No process that is up is suspected by one that is up.",
+            )
+            .waiting_unless(
+                self.now >= self.params.beat,
+                "The first heartbeat interval has not passed yet.",
             ),
             Some((by, of)) => {
                 let line = self.truth.line((of, by), self.now);

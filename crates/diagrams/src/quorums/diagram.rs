@@ -19,7 +19,7 @@ use protocols::store::register::{self, Abd};
 use scene::{Scene, Target};
 
 /// That no read can miss a write.
-pub const MEET: Claim = ("meet", "every read meets every write");
+pub const MEET: Claim = ("meet", "read and write quorums overlap");
 
 /// The quorums diagram.
 #[derive(Default)]
@@ -226,7 +226,7 @@ fn readings(found: &QuorumAnalysis) -> (Vec<Metric>, [Metric; 4]) {
 fn meet(found: &QuorumAnalysis) -> Verdict {
     let id = MEET.0;
     let Some(meeting) = found.meeting else {
-        let (label, why) = ("quorums meet".to_owned(), "They are too many to compare.".to_owned());
+        let (label, why) = (MEET.1.to_owned(), "They are too many to compare.".to_owned());
         return Verdict::new(id, label, VerdictStatus::Unknown, why);
     };
     let names =

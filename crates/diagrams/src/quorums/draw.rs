@@ -128,7 +128,7 @@ impl Picture<'_> {
         });
         let Some((read, write)) = read.zip(write) else {
             let meeting = params.told.found().meeting?;
-            return Some((meeting, ["read", "write"].map(str::to_owned)));
+            return Some((meeting, ["a read quorum:", "a write quorum:"].map(str::to_owned)));
         };
         // "c3, r x=1:", so that nobody takes an older write for a newer one.
         let name = |asked: &ClientOperation, value| {

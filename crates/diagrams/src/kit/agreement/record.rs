@@ -67,6 +67,9 @@ pub enum EventKind {
     Restarted,
 }
 
+/// The explanation of a verdict that waits for the first decision.
+const NO_DECISION: &str = "No process has decided yet.";
+
 impl Record {
     /// Returns the events up to and including `now`.
     pub fn events_until(&self, now: Time) -> &[RecordedEvent] {
@@ -158,8 +161,8 @@ impl Record {
         let verdict = |label, standing, why| Verdict::new("agreement", label, standing, why);
         let mut decisions = self.decisions(now);
         let Some((_, first, before)) = decisions.next() else {
-            let why = "Nobody has decided yet, so no two have decided differently.";
-            return verdict("agreement", VerdictStatus::Holds, why.to_owned());
+            return verdict("agreement", VerdictStatus::Holds, String::new())
+                .waiting_unless(false, NO_DECISION);
         };
         if let Some((at, node, value)) = decisions.find(|(.., value)| *value != before) {
             let why = format!("{first} has decided {before}, and {node} decides {value}.");
@@ -182,6 +185,7 @@ impl Record {
         }
         let why = "Whatever has been decided so far was proposed by somebody.";
         Verdict::new(VALID.0, VALID.1, VerdictStatus::Holds, why)
+            .waiting_unless(self.decisions(now).next().is_some(), NO_DECISION)
     }
 }
 

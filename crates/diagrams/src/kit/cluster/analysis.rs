@@ -240,7 +240,8 @@ impl HistoryAnalysis {
         let (refused, stale) = (anywhere(|t| t.refused), anywhere(|t| t.stale));
         let consistent = self.violation_at(now).is_none();
         let zone = |(side, tally): (&NodeSet, &Tally)| {
-            let (token, title) = tally.name(refused, stale, consistent);
+            let majority = 2 * side.len() > self.servers as usize;
+            let (token, title) = tally.name((refused, stale), consistent, majority);
             let waiting = match tally.waiting {
                 0 => String::new(),
                 waiting => format!(", {waiting} open"),
@@ -429,9 +430,15 @@ impl Tally {
         self.answered + self.refused + self.unanswered
     }
 
-    /// What a side does by these numbers, given what was seen on any side and whether the whole
-    /// history is consistent so far.
-    fn name(&self, refused: bool, stale: bool, consistent: bool) -> (Option<Token>, &'static str) {
+    /// Classifies one side of a partition by its counts. `refused` and `stale` are true if any side
+    /// refused a request or returned a stale value. `consistent` is true if the whole history is
+    /// linearizable so far, and `majority` if this side has most of the servers.
+    fn name(
+        &self,
+        (refused, stale): (bool, bool),
+        consistent: bool,
+        majority: bool,
+    ) -> (Option<Token>, &'static str) {
         let failed = self.refused + self.unanswered;
         match (failed > 0, self.stale > 0) {
             (true, true) => (Some(Token::Gray), "neither: refuses some, answers stale"),
@@ -447,9 +454,10 @@ impl Tally {
             }
             (false, false) if self.answered == 0 => (None, "nothing asked since"),
             (false, false) if stale => (Some(Token::Green), "AP: answers"),
-            (false, false) if refused && consistent => {
+            (false, false) if refused && consistent && majority => {
                 (Some(Token::Blue), "CP: serves (has a majority)")
             }
+            (false, false) if refused && consistent => (Some(Token::Blue), "CP: serves"),
             (false, false) => (None, "answers"),
         }
     }

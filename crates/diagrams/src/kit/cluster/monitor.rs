@@ -418,7 +418,13 @@ impl ClusterMonitor {
             homes: &run.setup().places,
             rules: store.invariants(),
             has_leaders: store.has_leaders(),
+            leaders: if now == run.playhead().now() {
+                super::snapshot::leaders(run)
+            } else {
+                NodeSet::default()
+            },
             discards: store.discards_concurrent_writes(),
+            timeout: run.setup().machine.workload.timeout,
             record: &run.record().record,
             judgement: &self.judgement,
             now,

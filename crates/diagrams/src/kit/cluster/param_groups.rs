@@ -69,8 +69,8 @@ params! {
 params! {
     /// What goes wrong: one cut, and crashes at random.
     pub struct Faults {
-        /// Which links the partition cuts.
-        "part" partition: Choice(Partition) = Partition::Minority, label "partition", fault;
+        /// The links that the scheduled partition cuts. Interventions can cut other links.
+        "part" partition: Choice(Partition) = Partition::Minority, label "scheduled partition", fault;
         /// When the partition starts.
         "at" cut_at: Duration = secs(1), in 0..=secs(60), link secs(3600), label "partition starts", more;
         /// How long the partition lasts.

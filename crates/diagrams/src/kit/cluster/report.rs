@@ -12,14 +12,17 @@ use check::analysis::statistics::percentile;
 use check::history::session::Guarantee;
 use figure::metric::us;
 use figure::{Claim, Mark, MarkKind, Metric, Verdict, VerdictStatus};
-use machine::{NodeId, Ratio, Time};
+use machine::{NodeId, NodeSet, Ratio, Time};
 use protocols::store::client::{Op, OpId, Outcome, Value};
 use scene::number;
 use sim::NodeNames;
 use std::collections::BinaryHeap;
 
 /// The convergence property: replicas agree again after a partition heals.
-pub const CONVERGED: Claim = ("converged", "replicas equal again");
+pub const CONVERGED: Claim = ("converged", "converged after the partition");
+
+/// The explanation of a verdict that waits for the first write.
+pub(super) const NO_WRITE: &str = "No write has been acknowledged yet.";
 
 /// The results of a run as of one time, from which a diagram derives its verdicts and metrics.
 #[derive(Clone, Copy)]
@@ -32,8 +35,12 @@ pub struct ClusterReport<'a> {
     pub(super) rules: &'static [InvariantInfo],
     /// True if the store elects leaders.
     pub(super) has_leaders: bool,
+    /// The servers that act as leader at the playhead. Empty in a report on any other time.
+    pub(super) leaders: NodeSet,
     /// True if the store discards one of two concurrent writes by design.
     pub(super) discards: bool,
+    /// The time that a client waits for a response before it retries or gives up.
+    pub(super) timeout: Time,
     /// The record of the run.
     pub(super) record: &'a Record,
     /// The results of checking the history.
@@ -48,8 +55,19 @@ impl ClusterReport<'_> {
         self.homes[client.index()]
     }
 
-    /// All that was asked, as it had ended by the playhead.
-    fn total(&self) -> Tally {
+    /// Returns true if a read had returned a value by `now`.
+    pub fn has_answered_read(&self) -> bool {
+        let mut operations = self.operations().iter();
+        operations.any(|asked| matches!(asked.ended_by(self.now), Some(Outcome::Read(..))))
+    }
+
+    /// Returns true if a write had been acknowledged by the time `by`.
+    fn has_acknowledged_write(&self, by: Time) -> bool {
+        self.operations().iter().any(|asked| asked.ended_by(by) == Some(Outcome::Written))
+    }
+
+    /// Counts all operations by their outcome at `now`.
+    pub(super) fn total(&self) -> Tally {
         let mut total = Tally::default();
         self.judgement.operations().iter().for_each(|asked| total.count(asked, self.now));
         total
@@ -59,12 +77,7 @@ impl ClusterReport<'_> {
     /// durability and convergence.
     pub fn verdicts(&self) -> Vec<Verdict> {
         let mut verdicts = vec![self.linearizability(), self.availability()];
-        verdicts.extend(self.invariants());
-        // Of Raft's, election safety is the one that readers know; the others are told together.
-        if self.rules.first().is_some_and(|rule| rule.id == "election-safety") {
-            let others = verdicts.split_off(3);
-            verdicts.push(together(others));
-        }
+        verdicts.extend(self.summarized_invariants());
         verdicts.push(self.durability());
         verdicts.push(self.converged());
         verdicts
@@ -102,6 +115,7 @@ impl ClusterReport<'_> {
             (VerdictStatus::Holds, why)
         };
         Verdict::new(id, "linearizable", standing, why)
+            .waiting_unless(total.reads > 0, "No read has returned a value yet.")
     }
 
     /// Returns the verdict on availability as CAP defines it: every request that a non-failing
@@ -128,12 +142,16 @@ impl ClusterReport<'_> {
             ),
         };
         let Some(first) = failed.iter().min_by_key(|asked| asked.ended) else {
-            let label = "every request answered".to_owned();
+            let label = "no request failed at a live replica";
             let why = format!(
                 "Every request that has ended and reached a live replica was answered in time: {}.{lost}",
                 total.answered
             );
-            return Verdict::new(id, label, VerdictStatus::Holds, why);
+            let verdict = Verdict::new(id, label, VerdictStatus::Holds, why);
+            return match self.missing_answer(&faults) {
+                Some(missing) => verdict.waiting_unless(false, &(missing + &lost)),
+                None => verdict,
+            };
         };
         let refused = first.outcome == Some(Outcome::Refused);
         let why = format!(
@@ -147,6 +165,30 @@ impl ClusterReport<'_> {
         Verdict::new(id, label, VerdictStatus::Violated, why).since(first.ended)
     }
 
+    /// Explains why availability is still in doubt: no request has been answered yet, or a request
+    /// to a live replica is overdue. A request is overdue after the client's timeout, or after
+    /// twice the longest response time so far.
+    fn missing_answer(&self, faults: &[&RecordedEvent]) -> Option<String> {
+        let answered = self.operations().iter().filter(|asked| asked.answered_by(self.now));
+        let Some(slowest) = answered.filter_map(|asked| Some(asked.ended? - asked.invoked)).max()
+        else {
+            return Some("No request has been answered yet.".to_owned());
+        };
+        let usual = (slowest * 2).min(self.timeout);
+        let overdue = self.operations().iter().find(|asked| {
+            asked.invoked + usual < self.now
+                && asked.ended_by(self.now).is_none()
+                && !self.home_was_down(asked, faults)
+        })?;
+        Some(format!(
+            "{}'s request {} has been open since {} s, which is unusually long. It may still be \
+             answered.",
+            self.names.name(overdue.id.client),
+            text::op(overdue.op),
+            number::seconds(overdue.invoked.as_us(), 3),
+        ))
+    }
+
     /// Whether the replica that a request was made at was down at some time until it ended. One that stands
     /// still has not failed: in an asynchronous system it is slow. (Gilbert & Lynch 2002, sec. 2)
     ///
@@ -156,40 +198,9 @@ impl ClusterReport<'_> {
         let after = |at: Time| faults.partition_point(|fault| (fault.node, fault.at) <= (home, at));
         // The last fault before the request, and all faults during it.
         let first = after(asked.invoked).saturating_sub(1);
-        let last = after(asked.ended.unwrap_or(self.now));
+        let last = after(asked.ended.map_or(self.now, |ended| ended.min(self.now)));
         let mut relevant = faults[first..last].iter().filter(|fault| fault.node == home);
         relevant.any(|fault| matches!(fault.what, EventKind::Crashed))
-    }
-
-    /// Returns a verdict for each of the store's invariants.
-    pub fn invariants(&self) -> impl Iterator<Item = Verdict> {
-        self.rules.iter().map(|rule| self.rule(rule))
-    }
-
-    fn rule(&self, rule: &InvariantInfo) -> Verdict {
-        let id = rule.id;
-        let found =
-            self.record.broken.iter().find(|(at, broken)| broken.id == id && *at <= self.now);
-        let plain = if id == "election-safety" {
-            "one leader per term".to_owned()
-        } else {
-            rule.name.to_owned()
-        };
-        match found {
-            Some((at, broken)) => {
-                let label = if id == "election-safety" {
-                    "two leaders in a term".to_owned()
-                } else {
-                    format!("broken: {plain}")
-                };
-                let why = format!("{} {}.", rule.sentence, broken.why);
-                Verdict::new(id, label, VerdictStatus::Violated, why).since(Some(*at))
-            }
-            None => {
-                let why = format!("{} Checked after every step.", rule.sentence);
-                Verdict::new(id, plain, VerdictStatus::Holds, why)
-            }
-        }
     }
 
     /// Returns true if a process had crashed or been paused by `now`.
@@ -215,7 +226,8 @@ impl ClusterReport<'_> {
         let Some((at, write, value)) = lost.first() else {
             let label = "no acknowledged write lost".to_owned();
             let why = "Every acknowledged write is still stored, or was replaced by a write made by someone who had seen it.".to_owned();
-            return Verdict::new(id, label, VerdictStatus::Holds, why);
+            return Verdict::new(id, label, VerdictStatus::Holds, why)
+                .waiting_unless(self.has_acknowledged_write(self.now), NO_WRITE);
         };
         let writes = if lost.len() == 1 { "write" } else { "writes" };
         let fate = if self.discards { "discarded" } else { "lost" };
@@ -238,7 +250,7 @@ impl ClusterReport<'_> {
         };
         if connectivity_at(self.record, self.now).cut {
             return verdict(
-                "replicas equal: not yet, still cut",
+                "convergence: still partitioned",
                 VerdictStatus::Unknown,
                 "The network is cut.".to_owned(),
                 None,
@@ -246,7 +258,7 @@ impl ClusterReport<'_> {
         }
         match self.record.healings.iter().rfind(|(healed, _)| *healed <= self.now) {
             None => verdict(
-                "replicas equal: no cut yet",
+                "convergence: no partition yet",
                 VerdictStatus::Unknown,
                 "The network has not been cut yet.".to_owned(),
                 None,
@@ -256,7 +268,10 @@ impl ClusterReport<'_> {
                 let why = format!(
                     "Every replica that is up has all that was written before the network was healed, after {took}."
                 );
-                verdict(CONVERGED.1, VerdictStatus::Holds, why, Some(*done))
+                verdict(CONVERGED.1, VerdictStatus::Holds, why, Some(*done)).waiting_unless(
+                    self.has_acknowledged_write(*healed),
+                    "No write had been acknowledged when the partition healed.",
+                )
             }
             Some(_) => verdict(
                 "converging",
@@ -427,10 +442,7 @@ impl ClusterReport<'_> {
     /// and no acknowledged write was lost.
     pub fn survived_leader_crash(&self) -> bool {
         let (mut leader, mut crashed) = (None, None);
-        let written = |by: Time| {
-            let asked = self.judgement.operations();
-            asked.iter().any(|asked| asked.ended_by(by.min(self.now)) == Some(Outcome::Written))
-        };
+        let written = |by: Time| self.has_acknowledged_write(by);
         let mut survived = false;
         for moment in self.record.moments.iter().filter(|moment| moment.at <= self.now) {
             match moment.what {
@@ -471,19 +483,6 @@ impl ClusterReport<'_> {
         }
         marks
     }
-}
-
-/// Several invariants in one chip.
-fn together(verdicts: Vec<Verdict>) -> Verdict {
-    if let Some(fallen) =
-        verdicts.iter().find(|verdict| verdict.standing == VerdictStatus::Violated)
-    {
-        return fallen.clone();
-    }
-    let names: Vec<String> = verdicts.into_iter().map(|verdict| verdict.label).collect();
-    let why =
-        format!("{}: each checked after every step. (Ongaro 2014, figure 3.2)", names.join(", "));
-    Verdict::new("log-safety", "logs agree", VerdictStatus::Holds, why)
 }
 
 /// The share of requests that were answered.

@@ -133,6 +133,15 @@ pub struct EndedMessage {
     pub kind: MessageKind,
 }
 
+/// Returns the servers that act as leader at the run's playhead.
+pub fn leaders<S: ObservableStore>(run: &Run<S>) -> NodeSet {
+    let leads = |id: &NodeId| {
+        let state = store::server(run.playhead(), *id);
+        state.is_some_and(|state| S::server_view(state).role == Role::Leader)
+    };
+    NodeSet::first(run.setup().machine.workload.servers.into()).iter().filter(leads).collect()
+}
+
 fn node<S: ObservableStore>(run: &Run<S>, id: NodeId) -> ProcessView {
     let world = run.playhead();
     let up = match world.process_state(id) {

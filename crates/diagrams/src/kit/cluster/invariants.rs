@@ -1,0 +1,123 @@
+//! The verdicts on a store's invariants, and the events that put each invariant to the test.
+
+use super::record::EventKind;
+use super::report::{ClusterReport, NO_WRITE};
+use super::store::InvariantInfo;
+use figure::{Verdict, VerdictStatus};
+use machine::NodeId;
+use protocols::store::lazy::invariants::{CAUSES_FIRST, LATER_WINS};
+use protocols::store::raft::invariants::ELECTION_SAFETY;
+use protocols::store::register::invariants::NOTHING_FORGED;
+
+impl ClusterReport<'_> {
+    /// Returns a verdict for each of the store's invariants.
+    pub fn invariants(&self) -> impl Iterator<Item = Verdict> {
+        self.rules.iter().map(|rule| self.invariant(rule))
+    }
+
+    /// Returns the same verdicts, but with Raft's four log invariants merged into one.
+    pub(super) fn summarized_invariants(&self) -> Vec<Verdict> {
+        let mut verdicts: Vec<Verdict> = self.invariants().collect();
+        if self.is_raft() {
+            let logs = verdicts.split_off(1);
+            verdicts.push(self.log_safety(&logs));
+        }
+        verdicts
+    }
+
+    fn is_raft(&self) -> bool {
+        self.rules.first().is_some_and(|rule| rule.id == ELECTION_SAFETY.id)
+    }
+
+    fn invariant(&self, rule: &InvariantInfo) -> Verdict {
+        let id = rule.id;
+        let is_election = id == ELECTION_SAFETY.id;
+        let found =
+            self.record.broken.iter().find(|(at, broken)| broken.id == id && *at <= self.now);
+        if let Some((at, broken)) = found {
+            let label = if is_election {
+                "two leaders in a term".to_owned()
+            } else {
+                format!("broken: {}", rule.name)
+            };
+            let why = format!("{} {}.", rule.sentence, broken.why);
+            return Verdict::new(id, label, VerdictStatus::Violated, why).since(Some(*at));
+        }
+        let holds = |label| {
+            let why = format!("{} Checked after every step.", rule.sentence);
+            Verdict::new(id, label, VerdictStatus::Holds, why)
+        };
+        if is_election && let Some(rivals) = self.rival_leaders() {
+            let why = format!("{rivals} Raft forbids two leaders only in the same term.");
+            return holds("two leaders, in different terms").waiting_unless(false, &why);
+        }
+        let (tested, missing) = self.test_of(id);
+        holds(if is_election { "one leader per term" } else { rule.name })
+            .waiting_unless(tested, &format!("{} {missing}", rule.sentence))
+    }
+
+    /// Returns true if the run has tested the invariant `id` by `now`, with a sentence that names
+    /// the missing event for the case that it has not.
+    fn test_of(&self, id: &str) -> (bool, &'static str) {
+        if self.is_raft() {
+            let elected = self.events().any(|(_, what)| matches!(what, EventKind::Led(_)));
+            (elected, "No leader has been elected yet.")
+        } else if id == "agreement" {
+            let decided = self.events().any(
+                |(_, what)| matches!(what, EventKind::Said(text) if text.starts_with("decides")),
+            );
+            (decided, "No replica has decided yet.")
+        } else if id == NOTHING_FORGED.id {
+            (self.has_answered_read(), "No read has returned a value yet.")
+        } else if id == CAUSES_FIRST.id || id == LATER_WINS.id {
+            (self.total().writes > 1, "Fewer than two writes have been acknowledged so far.")
+        } else {
+            (self.total().writes > 0, NO_WRITE)
+        }
+    }
+
+    /// Merges the verdicts on Raft's log invariants: the first violation, or else one summary.
+    fn log_safety(&self, logs: &[Verdict]) -> Verdict {
+        if let Some(broken) = logs.iter().find(|log| log.standing == VerdictStatus::Violated) {
+            return broken.clone();
+        }
+        let names: Vec<&str> = logs.iter().map(|log| log.label.as_str()).collect();
+        let why = format!(
+            "{}: each checked after every step. (Ongaro 2014, figure 3.2)",
+            names.join(", ")
+        );
+        let label = "no committed entries conflict";
+        let verdict = Verdict::new("log-safety", label, VerdictStatus::Holds, why);
+        if let Some(rivals) = self.rival_leaders() {
+            let why = format!(
+                "{rivals} Their logs may differ, but the two leaders have not committed different \
+                 entries at the same index."
+            );
+            return verdict.waiting_unless(false, &why);
+        }
+        let (tested, missing) = self.test_of(verdict.id);
+        verdict.waiting_unless(tested, missing)
+    }
+
+    /// Names two servers that both act as leader at `now`, if there are two.
+    fn rival_leaders(&self) -> Option<String> {
+        let mut leaders: Vec<(NodeId, u32)> = Vec::new();
+        for (node, what) in self.events() {
+            if let EventKind::Led(term) = what
+                && self.leaders.contains(node)
+            {
+                leaders.retain(|(leader, _)| *leader != node);
+                leaders.push((node, *term));
+            }
+        }
+        let [(old, old_term), .., (new, new_term)] = leaders[..] else { return None };
+        let (old, new) = (self.names.name(old), self.names.name(new));
+        Some(format!("{old} still leads term {old_term}, and {new} leads term {new_term}."))
+    }
+
+    /// Returns the events up to `now`, each with the process at which it happened.
+    fn events(&self) -> impl Iterator<Item = (NodeId, &EventKind)> {
+        let events = self.record.moments.iter().take_while(|event| event.at <= self.now);
+        events.map(|event| (event.node, &event.what))
+    }
+}

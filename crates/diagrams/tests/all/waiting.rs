@@ -1,0 +1,227 @@
+//! A check shows a tick only after the run has tested it, and no label contradicts the picture.
+
+use crate::reader::{labels, run};
+use diagrams::ENTRIES;
+use figure::{Entry, Figure, Frame, Verdict, VerdictStatus};
+use machine::Time;
+use scene::{Item, Scene, Shape};
+
+/// The verdicts that describe the configuration alone, by diagram. They need no event of the run.
+const OF_THE_CONFIGURATION: [(&str, &str); 4] =
+    [("quorums", "meet"), ("layers", "possible"), ("layers", "flp"), ("layers", "cap")];
+
+/// The examples whose processes decide at time zero, before any message, with the verdicts that
+/// those decisions test.
+const DECIDED_AT_ONCE: [(&str, [&str; 2]); 2] = [
+    ("flp-triangle?safe=off&lose=validity", ["agreement", "termination"]),
+    ("bivalence?protocol=always-zero&inputs=111", ["agreement", "decided"]),
+];
+
+fn entry(id: &str) -> &'static Entry {
+    ENTRIES.iter().find(|entry| entry.id == id).expect(id)
+}
+
+/// Returns the link of a diagram's example.
+fn example(diagram: &str, id: &str) -> String {
+    let preset = entry(diagram).presets.iter().find(|preset| preset.id == id).expect(id);
+    format!("{diagram}?{}", preset.query)
+}
+
+/// Runs a link, and moves the playhead to `ms` milliseconds.
+fn at(link: &str, ms: u64) -> Box<dyn Figure> {
+    let mut figure = run(link);
+    figure.seek(Time::ms(ms));
+    figure
+}
+
+fn verdict(figure: &dyn Figure, id: &str) -> Verdict {
+    figure.report().verdicts.into_iter().find(|verdict| verdict.id == id).expect(id)
+}
+
+fn has_tick(verdict: &Verdict) -> bool {
+    verdict.standing == VerdictStatus::Holds && !verdict.waiting
+}
+
+/// Asserts that the verdict `id` holds but is waiting, and returns its explanation.
+#[track_caller]
+fn waits(figure: &dyn Figure, id: &str) -> String {
+    let found = verdict(figure, id);
+    assert!(found.waiting && found.standing == VerdictStatus::Holds, "{found:?}");
+    found.why
+}
+
+#[track_caller]
+fn ticks(figure: &dyn Figure, id: &str) {
+    let found = verdict(figure, id);
+    assert!(has_tick(&found), "{found:?}");
+}
+
+/// Counts the ticks that are drawn on hit regions for which `chosen` is true.
+fn drawn_ticks(figure: &mut dyn Figure, chosen: fn(&scene::Hit) -> bool) -> usize {
+    let mut count = 0;
+    for view in 0..figure.entry().views.len() {
+        let mut scene = Scene::default();
+        figure.draw(Frame { width: 900.0, height: 560.0, view: Some(view), zoom: 1.0 }, &mut scene);
+        let is_chosen = |at| scene.hits.iter().any(|hit| chosen(hit) && hit.rect.contains(at));
+        let is_tick = |item: &&Item| match item {
+            Item::Mark { at, shape: Shape::Check, .. } => is_chosen(*at),
+            _ => false,
+        };
+        count += scene.items.iter().filter(is_tick).count();
+    }
+    count
+}
+
+#[test]
+#[ignore = "slow: cargo xtask test"]
+fn no_verdict_on_the_run_has_a_tick_at_time_zero() {
+    let mut ticked = Vec::new();
+    for entry in ENTRIES {
+        for query in entry.presets.iter().map(|preset| preset.query).chain([""]) {
+            let link = format!("{}?{query}", entry.id);
+            let decided = DECIDED_AT_ONCE.iter().find(|(example, _)| *example == link);
+            for verdict in at(&link, 0).report().verdicts.iter().filter(|it| has_tick(it)) {
+                let is_tested = OF_THE_CONFIGURATION.contains(&(entry.id, verdict.id))
+                    || decided.is_some_and(|(_, ids)| ids.contains(&verdict.id));
+                if !is_tested {
+                    ticked.push(format!("{}: {link}", verdict.id));
+                }
+            }
+        }
+    }
+    assert!(ticked.is_empty(), "{}", ticked.join("\n"));
+}
+
+#[test]
+fn each_check_of_a_store_waits_for_the_event_that_tests_it() {
+    let link = "cap?mode=cp&part=none&pace=manual&len=3s&ev=ic1-1@1,ic1-0@2";
+    let mut figure = run(link);
+    for (id, ms) in [
+        ("election-safety", 0),
+        ("log-safety", 0),
+        ("available", 1_000),
+        ("no-lost-write", 1_000),
+        ("linearizable", 2_000),
+    ] {
+        figure.seek(Time::ms(ms));
+        waits(figure.as_ref(), id);
+        figure.seek(Time::ms(ms + 900));
+        ticks(figure.as_ref(), id);
+    }
+}
+
+#[test]
+fn availability_waits_while_all_requests_are_open() {
+    let link = example("quorums", "inversion").replace("ev=", "lat=73ms&loss=9%&ev=pC@0.25,");
+    assert_eq!(waits(at(&link, 300).as_ref(), "available"), "No request has been answered yet.");
+    let figure = at(&link, 810);
+    waits(figure.as_ref(), "available");
+    assert_eq!(verdict(figure.as_ref(), "available").label, "no request failed at a live replica");
+}
+
+#[test]
+fn availability_waits_while_a_request_is_overdue() {
+    let link = "quorums?n=3&r=2&w=2&pace=manual&jitter=0%&len=2s&ev=ic1-1@0.05,pA@0.3,ic1-1@0.4";
+    ticks(at(link, 450).as_ref(), "available");
+    let why = waits(at(link, 700).as_ref(), "available");
+    assert!(why.starts_with("c1's request w x=4 has been open since 0.400 s"), "{why}");
+    assert_eq!(verdict(run(link).as_ref(), "available").standing, VerdictStatus::Violated);
+    // A crashed replica owes no answer.
+    ticks(at(&link.replace("pA", "xA"), 700).as_ref(), "available");
+}
+
+#[test]
+fn convergence_waits_if_nothing_was_written() {
+    waits(run("cap?mode=cp&reads=100%&len=4s").as_ref(), "converged");
+    ticks(run("cap?mode=cp&len=4s").as_ref(), "converged");
+}
+
+#[test]
+fn a_stream_check_waits_until_a_frame_overtakes_another() {
+    let link = example("hol", "one");
+    for id in ["tcp-held", "quic-held"] {
+        waits(at(&link, 200).as_ref(), id);
+        waits(run("hol?loss=0%").as_ref(), id);
+    }
+    let mut figure = run(&link);
+    ticks(figure.as_ref(), "quic-held");
+    ticks(figure.as_ref(), "tcp-order");
+    for step in 0..=200 {
+        figure.seek(Time::us(figure.end().as_us() * step / 200));
+        assert!(!has_tick(&verdict(figure.as_ref(), "tcp-held")), "at {} s", figure.now());
+    }
+}
+
+#[test]
+fn agreement_waits_for_a_decision() {
+    for id in ["agreement", "validity"] {
+        waits(run("bivalence").as_ref(), id);
+        waits(run("flp-triangle").as_ref(), id);
+        ticks(run("bivalence?player=chance").as_ref(), id);
+        ticks(run("flp-triangle?async=off").as_ref(), id);
+    }
+    let pbft = example("guardian", "pbft") + "&on=on";
+    waits(at(&pbft, 100).as_ref(), "agreement");
+    ticks(run(&pbft).as_ref(), "agreement");
+}
+
+#[test]
+fn two_leaders_are_named_and_get_no_tick() {
+    let link = example("guardian", "majority");
+    ticks(at(&link, 700).as_ref(), "election-safety");
+    let figure = at(&link, 1_890);
+    assert_eq!(
+        verdict(figure.as_ref(), "election-safety").label,
+        "two leaders, in different terms"
+    );
+    for id in ["election-safety", "log-safety"] {
+        let why = waits(figure.as_ref(), id);
+        assert!(why.starts_with("B still leads term 1, and D leads term 2."), "{why}");
+    }
+    // After the heal, B learns of the later term and becomes a follower.
+    let healed = run(&(link + ",h@2"));
+    assert_eq!(verdict(healed.as_ref(), "election-safety").label, "one leader per term");
+    ticks(healed.as_ref(), "election-safety");
+}
+
+#[test]
+fn guarantees_name_the_weakest_part_and_wait_for_a_read() {
+    let link = example("guarantees", "cache");
+    for id in ["ceiling", "composed", "own-writes"] {
+        waits(at(&link, 800).as_ref(), id);
+        ticks(at(&link, 1_000).as_ref(), id);
+    }
+    assert_eq!(
+        verdict(at(&link, 1_400).as_ref(), "ceiling").label,
+        "weakest part's guarantees kept"
+    );
+}
+
+#[test]
+fn pictures_draw_no_tick_for_an_untested_check() {
+    let promise = |hit: &scene::Hit| hit.sign == "promise";
+    assert_eq!(drawn_ticks(at("modes?part=none", 0).as_mut(), promise), 0);
+    // Without a partition, only the target mode serves requests.
+    assert_eq!(drawn_ticks(run("modes?part=none").as_mut(), promise), 1);
+
+    let result = |hit: &scene::Hit| hit.target.to_string().starts_with("said:");
+    let link = example("guardian", "vote") + "&on=on";
+    assert_eq!(drawn_ticks(at(&link, 0).as_mut(), result), 0);
+    assert_eq!(drawn_ticks(run(&link).as_mut(), result), 1);
+}
+
+#[test]
+fn an_example_quorum_is_not_labelled_as_an_operation() {
+    let link = example("quorums", "inversion");
+    assert_eq!(labels(at(&link, 365).as_mut(), "write-quorum"), ["a write quorum: A C"]);
+    let used = labels(at(&link, 450).as_mut(), "write-quorum");
+    assert!(used[0].starts_with("c1, w x=1: A"), "{used:?}");
+}
+
+#[test]
+fn controls_do_not_claim_to_show_the_state_of_the_run() {
+    let label = |diagram, id| entry(diagram).specs.iter().find(|it| it.id == id).expect(id).label;
+    assert_eq!(label("modes", "part"), "scheduled partition");
+    assert_eq!(label("guardian", "part"), "scheduled partition");
+    assert_eq!(label("guardian", "guard"), "mechanism under test");
+}
