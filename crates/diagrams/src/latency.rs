@@ -139,6 +139,14 @@ static PRESETS: &[Preset] = &[
         "EPaxos writes without a leader",
         "level=epaxos&pace=manual&len=3s&ev=ic3-1@1,ic1-1@2,ic3-1@2",
         EPAXOS,
+    )
+    .with_question(
+        2,
+        "How many round trips will your write need this time?",
+        &[
+            ("one: the fast path", "C commits a command on the fast path"),
+            ("two: the slow path", "C commits a command on the slow path"),
+        ],
     ),
 ];
 
