@@ -8,7 +8,7 @@ use machine::{NodeId, NodeSet, Time};
 use protocols::byzantine::common_coin::CommonCoin;
 use protocols::byzantine::hotstuff::HotStuff;
 use protocols::byzantine::local_coin::LocalCoin;
-use protocols::byzantine::pbft::Pbft;
+use protocols::byzantine::pbft::{Pbft, ViewTimer};
 use protocols::byzantine::rabin::Rabin;
 use protocols::byzantine::reliable_broadcast::ReliableBroadcast;
 use protocols::byzantine::{ByzantineProtocol, ByzantineStrategy, ByzantineSystem, max_faulty};
@@ -169,6 +169,20 @@ fn broadcast(inputs: Vec<Bit>, _: &mut Rng) -> ReliableBroadcast {
 #[test]
 fn pbft_agrees_and_ends_among_f_liars() {
     is_right(pbft);
+}
+
+#[test]
+#[ignore = "slow: cargo xtask test"]
+fn pbft_agrees_and_ends_with_the_timer_of_its_paper() {
+    // Short timeouts cause many view changes, which overlap with decisions.
+    for trial @ (_, seed) in trials(&LIES).filter(|(_, seed)| *seed < 1_000) {
+        let (n, patience) = (size(seed, THOROUGH), Time::s(1 + seed % 8));
+        let outcome = run(n, max_faulty(n), trial, |inputs, _| Pbft {
+            timer: ViewTimer::AfterQuorum,
+            ..Pbft::new(inputs, patience)
+        });
+        assert!(outcome.is_safe() && outcome.ends(), "{trial:?}: {outcome:?}");
+    }
 }
 
 #[test]

@@ -2,10 +2,10 @@
 
 use figure::VerdictStatus;
 use machine::{Effect, Effects, Event, Machine, NodeId, NodeSet, Time};
-use protocols::byzantine::pbft::Pbft;
 use protocols::byzantine::pbft::log::{
     Checkpoint, Entry, Log, Message, Phase, State, ViewChange, WINDOW,
 };
+use protocols::byzantine::pbft::{Pbft, ViewTimer};
 use protocols::byzantine::{ByzantineStrategy, ByzantineSystem, max_faulty};
 use sim::{Delay, Network, Observer, Rng, Setup, SimEvent, UnstablePeriod, World};
 use suite::byzantine_support::{self, LIES, trials};
@@ -49,11 +49,16 @@ impl Observer<ByzantineSystem<Log>> for Seen {
 }
 
 /// A run with random inputs and liars, and with timeouts that are too short before GST.
-fn run(n: usize, faulty: usize, (lie, seed): (ByzantineStrategy, u64)) -> Seen {
+fn run(n: usize, faulty: usize, trial: (ByzantineStrategy, u64)) -> Seen {
+    run_with(ViewTimer::AfterRequest, n, faulty, trial)
+}
+
+fn run_with(timer: ViewTimer, n: usize, faulty: usize, trial: (ByzantineStrategy, u64)) -> Seen {
+    let (lie, seed) = trial;
     let mut rng = Rng::new(seed);
     let inputs = (0..n).map(|_| rng.below(2) as u8).collect();
     let liars = byzantine_support::pick(faulty, n, &mut rng);
-    let machine = Log { pbft: Pbft::new(inputs, Time::s(5)), requests: REQUESTS };
+    let machine = Log { pbft: Pbft { timer, ..Pbft::new(inputs, Time::s(5)) }, requests: REQUESTS };
     let mut network = Network::uniform(Delay::Uniform(Time::ms(100), Time::s(1)));
     let delay = Delay::Exponential { floor: Time::ms(100), mean: Time::s(2) };
     network.unstable = Some(UnstablePeriod { until: Time::s(60), delay });
@@ -85,6 +90,17 @@ fn is_right(lie: ByzantineStrategy) {
     if all_seeds() {
         assert_eq!(held, WINDOW, "the high water mark is reached and never passed");
         assert!(carried > 100, "only {carried} view changes began from a checkpoint");
+    }
+}
+
+#[test]
+#[ignore = "slow: cargo xtask test"]
+fn logs_agree_and_end_with_the_timer_of_the_paper() {
+    for (lie, seed) in trials(&LIES).filter(|(_, seed)| *seed < 300) {
+        let n = [4, 4, 5, 7][seed as usize % 4];
+        let seen = run_with(ViewTimer::AfterQuorum, n, max_faulty(n), (lie, seed));
+        assert!(!seen.differs && seen.fallen.is_none(), "{lie:?}, seed {seed}");
+        assert_eq!(seen.done, NodeSet::first(n).minus(seen.liars), "{lie:?}, seed {seed}");
     }
 }
 

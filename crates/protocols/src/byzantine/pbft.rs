@@ -13,6 +13,10 @@
 //! - A process that has decided answers view-change requests with its decision, and f + 1 such
 //!   answers are accepted as proof. In the paper, a replica fetches a checkpoint (section 4.3).
 //! - The leader's input takes the place of a client's request.
+//! - By default, a process starts the next timer as soon as it requests a view.
+//!   [`ViewTimer::AfterQuorum`] selects the paper's rule.
+//! - Every message counts as signed. The paper signs only view-change and new-view messages, and
+//!   authenticates the others with message authentication codes (section 5.2).
 
 pub mod log;
 mod reduce;
@@ -33,6 +37,18 @@ pub type PreparedCertificate = (View, Bit);
 /// A process that requests a view change, with its latest prepared certificate.
 pub type ViewChangeVote = (NodeId, Option<PreparedCertificate>);
 
+/// The moment at which a process that has requested a view starts the timer for that view.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum ViewTimer {
+    /// When it sends its request. An isolated process therefore enters ever higher views.
+    AfterRequest,
+    /// When a quorum has requested the view, as in section 4.5.2.
+    ///
+    /// A request for a later view also counts, because its sender may have skipped this view. A
+    /// waiting process sends no further request, so the others notify it when they decide.
+    AfterQuorum,
+}
+
 /// The configuration, the same at every process.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Pbft {
@@ -45,6 +61,8 @@ pub struct Pbft {
     pub tolerated: usize,
     /// The timeout in view 0. It doubles with each later view (section 4.5.2).
     pub patience: Time,
+    /// The rule that starts the timer during a view change.
+    pub timer: ViewTimer,
 }
 
 /// A message between two processes.
@@ -93,7 +111,20 @@ impl Pbft {
     #[must_use]
     pub fn new(inputs: Vec<Bit>, patience: Time) -> Self {
         let quorum = quorum(inputs.len());
-        Self { tolerated: max_faulty(inputs.len()), inputs, quorum, patience }
+        let timer = ViewTimer::AfterRequest;
+        Self { tolerated: max_faulty(inputs.len()), inputs, quorum, patience, timer }
+    }
+
+    /// Returns true if the timer of a requested view may run, given the view and the sender of
+    /// each request received.
+    fn may_time(&self, view: View, requests: impl Iterator<Item = (View, NodeId)>) -> bool {
+        let senders = requests.filter(|(at, _)| *at >= view).map(|(_, who)| who);
+        self.timer == ViewTimer::AfterRequest || senders.collect::<NodeSet>().len() >= self.quorum
+    }
+
+    fn is_timed(&self, state: &State) -> bool {
+        let requests = state.changes.iter().map(|(view, (who, _))| (*view, *who));
+        !state.changing || self.may_time(state.view, requests)
     }
 
     fn leader(&self, view: View) -> NodeId {
@@ -122,7 +153,7 @@ impl Pbft {
             Message::NewView(view, value, changes) => {
                 let new = view > state.view || view == state.view && state.changing;
                 if new && from == self.leader(view) && self.follows(value, &changes) {
-                    self.enter(state, view, out);
+                    self.enter(state, view, false, out);
                     self.accept(state, value, out);
                 }
             }
@@ -131,7 +162,7 @@ impl Pbft {
                 state.votes.add(what, from);
                 // Of so many one at least is honest.
                 if state.votes.of(what).len() > self.tolerated {
-                    Self::decide(state, value, out);
+                    self.decide(state, value, out);
                 }
             }
         }
@@ -173,38 +204,45 @@ impl Pbft {
             tell_all(self, me, &Message::Commit(view, value), out);
         }
         if state.prepared == prepared && by(state, Kind::Commit) >= self.quorum {
-            Self::decide(state, value, out);
+            self.decide(state, value, out);
         }
     }
 
-    fn decide(state: &mut State, value: Bit, out: &mut Effects<Self>) {
+    fn decide(&self, state: &mut State, value: Bit, out: &mut Effects<Self>) {
         if state.decided.is_none() {
             state.decided = Some(value);
             out.cancel_timer(());
             out.note(Note::Decided(value));
+            if self.timer == ViewTimer::AfterQuorum {
+                let waiting: NodeSet = state.changes.iter().map(|(_, (who, _))| *who).collect();
+                for to in waiting.without(state.me).iter() {
+                    out.send(to, Message::Decided(value));
+                }
+            }
         }
     }
 
     /// Asks for a view: the one at hand does not decide in time, or not for enough others.
     fn leave(&self, state: &mut State, view: View, out: &mut Effects<Self>) {
         debug_assert!(view > state.view, "views rise");
-        self.enter(state, view, out);
-        state.changing = true;
+        self.enter(state, view, true, out);
         let (me, prepared) = (state.me, state.prepared);
         tell_all(self, me, &Message::ViewChange(view, prepared), out);
         self.ask(state, view, (me, prepared), out);
     }
 
-    fn enter(&self, state: &mut State, view: View, out: &mut Effects<Self>) {
+    fn enter(&self, state: &mut State, view: View, changing: bool, out: &mut Effects<Self>) {
         debug_assert!(view >= state.view, "views rise");
-        (state.view, state.changing, state.accepted) = (view, false, None);
+        (state.view, state.changing, state.accepted) = (view, changing, None);
         out.note(Note::Began(view));
         self.wait(state, out);
     }
 
-    /// Waits for a decision, unless there is one.
+    /// Restarts the timer, unless the process has decided or must first wait for a quorum.
     fn wait(&self, state: &State, out: &mut Effects<Self>) {
-        if state.decided.is_none() {
+        if !self.is_timed(state) {
+            out.cancel_timer(());
+        } else if state.decided.is_none() {
             let patience = self.patience * (1 << state.view.min(16));
             out.set_timer((), patience..=patience);
         }
@@ -213,9 +251,13 @@ impl Pbft {
     /// Somebody asks for a view. More than can lie are followed, and its leader begins it once a quorum asks.
     fn ask(&self, state: &mut State, view: View, change: ViewChangeVote, out: &mut Effects<Self>) {
         let known = |(at, (who, _)): &(View, ViewChangeVote)| (*at, *who) == (view, change.0);
+        let was_timed = self.is_timed(state);
         if !state.changes.iter().any(known) {
             let at = state.changes.partition_point(|other| *other < (view, change));
             state.changes.insert(at, (view, change));
+        }
+        if !was_timed {
+            self.wait(state, out);
         }
         debug_assert!(state.changes.is_sorted());
         let later = state.changes.iter().filter(|(at, _)| *at > state.view);

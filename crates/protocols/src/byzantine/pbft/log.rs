@@ -18,8 +18,9 @@
 //! - The last request also has a checkpoint.
 //! - Rejected messages are not resent. A lagging replica catches up at a checkpoint or in a view
 //!   change.
+//! - Timers and signatures differ from the paper in the same way as for [`Pbft`].
 
-use super::{Pbft, View};
+use super::{Pbft, View, ViewTimer};
 use crate::byzantine::{ByzantineProtocol, MessageClaim, Votes, tell_all};
 use crate::consensus::{Bit, Consensus, Note};
 use crate::invariant::{Invariant, Invariants, StateInvariant, conflict};
@@ -254,12 +255,25 @@ impl Log {
         if let Some(value) = Self::decision(state) {
             out.cancel_timer(());
             out.note(Note::Decided(value));
+            if self.pbft.timer == ViewTimer::AfterQuorum {
+                let waiting: NodeSet = state.changes.iter().map(|change| change.by).collect();
+                for to in waiting.without(state.me).iter() {
+                    out.send(to, Message::Stable(point));
+                }
+            }
         }
     }
 
-    /// Starts the timer for the next request.
+    fn is_timed(&self, state: &State) -> bool {
+        let requests = state.changes.iter().map(|change| (change.view, change.by));
+        !state.changing || self.pbft.may_time(state.view, requests)
+    }
+
+    /// Starts the timer for the next request, unless the replica must first wait for a quorum.
     fn wait(&self, state: &State, out: &mut Effects<Self>) {
-        if !state.done {
+        if !self.is_timed(state) {
+            out.cancel_timer(());
+        } else if !state.done {
             let patience = self.pbft.patience * (1 << state.view.min(16));
             out.set_timer((), patience..=patience);
         }
@@ -277,8 +291,8 @@ impl Log {
 
     fn leave(&self, state: &mut State, view: View, out: &mut Effects<Self>) {
         debug_assert!(view > state.view, "views rise");
-        self.enter(state, view, out);
         state.changing = true;
+        self.enter(state, view, out);
         let (by, stable, prepared) = (state.me, state.stable, state.prepared.clone());
         self.say(state, Message::ViewChange(ViewChange { view, by, stable, prepared }), out);
     }
@@ -288,8 +302,12 @@ impl Log {
         if change.stable.number < state.stable.number {
             out.send(change.by, Message::Stable(state.stable));
         }
+        let was_timed = self.is_timed(state);
         if !state.changes.iter().any(|known| (known.view, known.by) == (change.view, change.by)) {
             state.changes.push(change);
+        }
+        if !was_timed {
+            self.wait(state, out);
         }
         let view = state.view;
         let later = state.changes.iter().filter(|change| change.view > view);
@@ -320,8 +338,8 @@ impl Log {
         if !is_new || askers.len() < self.pbft.quorum || changes.iter().any(|it| it.view != view) {
             return;
         }
-        self.enter(state, view, out);
         state.changing = false;
+        self.enter(state, view, out);
         changes.iter().for_each(|change| self.stabilize(state, change.stable, out));
         for number in self.window(state) {
             let (mut latest, mut is_used) = ((0, 0), false);
