@@ -12,7 +12,7 @@ pub use nodes::PLACES;
 /// An assumption about the processes and their network.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Assumption {
-    /// Messages and steps may take any time.
+    /// Messages and steps may take any time. Otherwise, their delays have a known bound.
     Asynchrony,
     /// Processes may crash.
     Crashes,
@@ -22,12 +22,12 @@ pub enum Assumption {
     Signatures,
     /// Processes make no random choices.
     Determinism,
-    /// Messages may be lost, so the network can be partitioned.
+    /// Messages may be lost, so the network can be partitioned. The losses end at an unknown time.
     Losses,
     /// Clock drift has a known bound.
     Clocks,
-    /// More than half of all processes are correct.
-    Majority,
+    /// Fewer than one in k processes is faulty: n > k f.
+    FaultyBelow(u8),
 }
 
 /// A layer of the map.
@@ -101,6 +101,13 @@ mod tests {
             assert!(!one.source.is_empty() && one.words.ends_with(['.', '?']), "{}", one.id);
         }
         assert!(PLACES.is_sorted_by_key(|one| one.layer as u8));
+    }
+
+    #[test]
+    fn no_design_escapes_physics() {
+        for edge in EDGES.iter().filter(|edge| edge.from().kind == "physics") {
+            assert_ne!(edge.relation, Relation::Escapes, "{}", edge.sentence());
+        }
     }
 
     #[test]

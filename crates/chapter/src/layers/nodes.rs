@@ -1,12 +1,16 @@
 //! The nodes of the map.
 
 use super::Assumption::{
-    Asynchrony, Clocks, Crashes, Determinism, Liars, Losses, Majority, Signatures,
+    Asynchrony, Clocks, Crashes, Determinism, FaultyBelow, Liars, Losses, Signatures,
 };
 use super::Layer::{Design, Running, Truth};
 use super::{Assumption, MapNode};
 
 const ALWAYS: &[&[(Assumption, bool)]] = &[&[]];
+const MAJORITY: (Assumption, bool) = (FaultyBelow(2), true);
+const TWO_THIRDS: (Assumption, bool) = (FaultyBelow(3), true);
+/// Reliable channels, for a protocol that never resends a message.
+const RELIABLE: (Assumption, bool) = (Losses, false);
 
 /// All nodes, ordered by layer.
 pub static PLACES: &[MapNode] = &[
@@ -15,7 +19,7 @@ pub static PLACES: &[MapNode] = &[
         name: "FLP",
         layer: Truth,
         kind: "theorem",
-        words: "If messages may take any time and one process may crash, no deterministic protocol is sure to end in agreement.",
+        words: "If messages may take any time and one process may crash, no deterministic consensus protocol terminates in every run.",
         source: "Fischer, Lynch & Paterson 1985",
         needs: &[
             &[(Asynchrony, true), (Crashes, true), (Determinism, true)],
@@ -28,7 +32,7 @@ pub static PLACES: &[MapNode] = &[
         name: "f + 1 rounds",
         layer: Truth,
         kind: "theorem",
-        words: "Where messages are on time, agreement in spite of f faults takes f + 1 rounds at worst, and no fewer will do.",
+        words: "In synchronous rounds, a deterministic consensus protocol that tolerates f faults among n > f + 1 processes needs f + 1 rounds in the worst case.",
         source: "Fischer & Lynch 1982; Dolev & Strong 1983",
         needs: &[
             &[(Asynchrony, false), (Crashes, true), (Determinism, true)],
@@ -41,7 +45,7 @@ pub static PLACES: &[MapNode] = &[
         name: "n + f² messages",
         layer: Truth,
         kind: "theorem",
-        words: "Deterministic agreement among f liars has runs with messages in proportion to n + f², with signatures too.",
+        words: "A deterministic protocol that tolerates f Byzantine nodes sends on the order of n + f² messages in the worst case, even with signatures.",
         source: "Dolev & Reischuk 1985",
         needs: &[&[(Liars, true), (Determinism, true)]],
         run: "layers?show=pbft&n=13&f=4",
@@ -51,17 +55,17 @@ pub static PLACES: &[MapNode] = &[
         name: "n > 3f",
         layer: Truth,
         kind: "theorem",
-        words: "f liars can prevent agreement unless there are more than three times as many processes; signatures help only where messages are on time.",
+        words: "Consensus with f Byzantine nodes needs n > 3f processes, unless messages are signed and their delay has a known bound.",
         source: "Pease, Shostak & Lamport 1980; Dwork, Lynch & Stockmeyer 1988",
         needs: &[&[(Liars, true), (Signatures, false)], &[(Liars, true), (Asynchrony, true)]],
-        run: "quorums?system=masking&liars=2",
+        run: "guardian?guard=pbft&on=on&n=6&f=2",
     },
     MapNode {
         id: "silence",
         name: "slow or crashed",
         layer: Truth,
         kind: "theorem",
-        words: "Where messages may take any time, no silence is long enough to prove a crash.",
+        words: "If messages may take any time, no timeout can distinguish a crashed process from a slow one.",
         source: "Chandra & Toueg 1996",
         needs: &[&[(Asynchrony, true), (Crashes, true)]],
         run: "partitions",
@@ -71,7 +75,7 @@ pub static PLACES: &[MapNode] = &[
         name: "reads + writes",
         layer: Truth,
         kind: "theorem",
-        words: "If all see the operations in one order, a read and a write take together at least as long as a message.",
+        words: "In a sequentially consistent store, the worst-case latencies of a read and a write add up to at least one message delay.",
         source: "Lipton & Sandberg 1988; Attiya & Welch 1994",
         needs: ALWAYS,
         run: "frontier",
@@ -87,11 +91,21 @@ pub static PLACES: &[MapNode] = &[
         run: "latency",
     },
     MapNode {
+        id: "generals",
+        name: "two generals",
+        layer: Truth,
+        kind: "theorem",
+        words: "If any message may be lost, no protocol can guarantee that two processes agree by a deadline, even if neither crashes.",
+        source: "Akkoyunlu, Ekanadham & Huber 1975; Gray 1978",
+        needs: &[&[(Losses, true)]],
+        run: "layers?show=flood&bad=0&drop=50%25&seed=1",
+    },
+    MapNode {
         id: "cap",
         name: "CAP",
         layer: Truth,
         kind: "theorem",
-        words: "While the network is cut, a register cannot be linearizable and answer every request.",
+        words: "If the network can be partitioned, a replicated register cannot both be linearizable and answer every request at every running replica.",
         source: "Gilbert & Lynch 2002",
         needs: &[&[(Losses, true)]],
         run: "cap",
@@ -111,7 +125,7 @@ pub static PLACES: &[MapNode] = &[
         name: "CALM",
         layer: Truth,
         kind: "theorem",
-        words: "What only ever grows needs no coordination; what may have to be taken back does.",
+        words: "A problem has a consistent solution without coordination exactly if it is monotonic: more input never retracts an output.",
         source: "Hellerstein & Alvaro 2020",
         needs: ALWAYS,
         run: "cap?mode=ap&merge=siblings",
@@ -131,9 +145,9 @@ pub static PLACES: &[MapNode] = &[
         name: "rounds",
         layer: Design,
         kind: "design",
-        words: "If every message arrives within a known time, who was not heard in a round has crashed.",
+        words: "If every message arrives within a known time, a process that is silent for a whole round is faulty.",
         source: "Lynch 1996, section 6.2",
-        needs: &[&[(Asynchrony, false)]],
+        needs: &[&[(Asynchrony, false), RELIABLE]],
         run: "flp-triangle?async=off&time=always",
     },
     MapNode {
@@ -143,7 +157,7 @@ pub static PLACES: &[MapNode] = &[
         kind: "design",
         words: "Toss a coin where nothing else decides: nobody can plan for what is not known yet.",
         source: "Ben-Or 1983",
-        needs: &[&[(Determinism, false), (Majority, true)]],
+        needs: &[&[(Determinism, false), MAJORITY]],
         run: "flp-triangle?det=off",
     },
     MapNode {
@@ -151,9 +165,9 @@ pub static PLACES: &[MapNode] = &[
         name: "outvote liars",
         layer: Design,
         kind: "design",
-        words: "Make quorums so large that any two share more honest replicas than there can be liars.",
+        words: "Make quorums so large that any two share an honest process (n > 3f). To mask unsigned data, they must share f + 1 honest processes (n > 4f).",
         source: "Malkhi & Reiter 1998",
-        needs: &[&[(Liars, true), (Majority, true)]],
+        needs: &[&[(Liars, true), TWO_THIRDS]],
         run: "guardian?guard=masking",
     },
     MapNode {
@@ -163,7 +177,7 @@ pub static PLACES: &[MapNode] = &[
         kind: "design",
         words: "Suspect who is silent, and do only what is safe if that is wrong; it ends once messages are on time.",
         source: "Chandra & Toueg 1996",
-        needs: &[&[(Asynchrony, false), (Majority, true)]],
+        needs: &[&[(Asynchrony, false), MAJORITY]],
         run: "partitions?raft=on",
     },
     MapNode {
@@ -173,7 +187,7 @@ pub static PLACES: &[MapNode] = &[
         kind: "design",
         words: "Any two majorities share somebody, who knows what the other one decided.",
         source: "Gifford 1979",
-        needs: &[&[(Majority, true), (Liars, false)]],
+        needs: &[&[MAJORITY, (Liars, false)]],
         run: "quorums",
     },
     MapNode {
@@ -233,7 +247,7 @@ pub static PLACES: &[MapNode] = &[
         kind: "protocol",
         words: "All end close to each other, without a clock and without a coin: a weaker problem, which FLP does not forbid.",
         source: "Dolev et al. 1986",
-        needs: &[&[(Majority, true)]],
+        needs: &[&[(FaultyBelow(5), true), RELIABLE]],
         run: "layers?show=close&n=6",
     },
     MapNode {
@@ -241,9 +255,9 @@ pub static PLACES: &[MapNode] = &[
         name: "reliable broadcast",
         layer: Running,
         kind: "protocol",
-        words: "What one honest process hears from a liar, all do, or nobody does, without any clock.",
+        words: "If one honest process delivers a value, all honest processes deliver that value, even if the sender is Byzantine. No clock is needed.",
         source: "Bracha 1987",
-        needs: &[&[(Majority, true)]],
+        needs: &[&[TWO_THIRDS, RELIABLE]],
         run: "layers?show=bracha",
     },
     MapNode {
@@ -253,7 +267,7 @@ pub static PLACES: &[MapNode] = &[
         kind: "protocol",
         words: "For f + 1 rounds each tells all others every input that it has heard of.",
         source: "Lynch 1996, section 6.2",
-        needs: &[&[(Asynchrony, false), (Liars, false)]],
+        needs: &[&[(Asynchrony, false), (Liars, false), RELIABLE]],
         run: "flp-triangle?async=off&time=always&n=4",
     },
     MapNode {
@@ -263,7 +277,7 @@ pub static PLACES: &[MapNode] = &[
         kind: "protocol",
         words: "At most k values are decided, which takes a round for every k crashes and one more, and less if fewer crash.",
         source: "Chaudhuri et al. 2000; Dolev, Reischuk & Strong 1990",
-        needs: &[&[(Asynchrony, false), (Liars, false)]],
+        needs: &[&[(Asynchrony, false), (Liars, false), RELIABLE]],
         run: "layers?show=flood",
     },
     MapNode {
@@ -273,7 +287,7 @@ pub static PLACES: &[MapNode] = &[
         kind: "protocol",
         words: "Report, propose, and toss a coin where there is no proposal: with probability 1 it ends.",
         source: "Ben-Or 1983",
-        needs: &[&[(Determinism, false), (Majority, true), (Liars, false)]],
+        needs: &[&[(Determinism, false), MAJORITY, (Liars, false), RELIABLE]],
         run: "bivalence?player=chance",
     },
     MapNode {
@@ -283,7 +297,7 @@ pub static PLACES: &[MapNode] = &[
         kind: "protocol",
         words: "Rabin's agreement among fewer liars than a tenth: a coin picks how many votes keep a value.",
         source: "Rabin 1983",
-        needs: &[&[(Determinism, false), (Signatures, true), (Majority, true)]],
+        needs: &[&[(Determinism, false), (Signatures, true), (FaultyBelow(10), true), RELIABLE]],
         run: "layers?show=rabin&n=11",
     },
     MapNode {
@@ -291,9 +305,9 @@ pub static PLACES: &[MapNode] = &[
         name: "common coin",
         layer: Running,
         kind: "protocol",
-        words: "Agreement among liars without any clock: a coin that nobody knows beforehand, and all see alike.",
+        words: "Byzantine agreement without clocks. All processes see the same random coin, which must stay secret until the round's candidate value is fixed.",
         source: "Cachin, Kursawe & Shoup 2000; Mostéfaoui et al. 2014",
-        needs: &[&[(Determinism, false), (Majority, true)]],
+        needs: &[&[(Determinism, false), TWO_THIRDS, RELIABLE]],
         run: "layers?show=coin&bound=on",
     },
     MapNode {
@@ -303,7 +317,7 @@ pub static PLACES: &[MapNode] = &[
         kind: "protocol",
         words: "Bracha's agreement among liars, by coins that each tosses alone, ends when enough of them fall alike, which takes the longer the more there are.",
         source: "Bracha 1987",
-        needs: &[&[(Determinism, false), (Majority, true)]],
+        needs: &[&[(Determinism, false), TWO_THIRDS, RELIABLE]],
         run: "layers?show=local",
     },
     MapNode {
@@ -313,7 +327,7 @@ pub static PLACES: &[MapNode] = &[
         kind: "protocol",
         words: "Who finds a block by luck adds it to the longest chain; what lies deep is seldom undone, and never for sure.",
         source: "Nakamoto 2008",
-        needs: &[&[(Determinism, false), (Asynchrony, false), (Majority, true)]],
+        needs: &[&[(Determinism, false), (Asynchrony, false), MAJORITY, RELIABLE]],
         run: "layers?show=chain&n=5&f=2&len=45&seed=1",
     },
     MapNode {
@@ -323,7 +337,7 @@ pub static PLACES: &[MapNode] = &[
         kind: "protocol",
         words: "A register among liars: what fewer than f + 1 replicas say does not count.",
         source: "Malkhi & Reiter 1998",
-        needs: &[&[(Liars, true), (Majority, true)]],
+        needs: &[&[(Liars, true), (FaultyBelow(4), true)]],
         run: "quorums?system=masking&liars=1",
     },
     MapNode {
@@ -333,7 +347,7 @@ pub static PLACES: &[MapNode] = &[
         kind: "protocol",
         words: "Agreement among liars: all tell all what the leader said, and then that they know.",
         source: "Castro & Liskov 1999",
-        needs: &[&[(Asynchrony, false), (Majority, true)]],
+        needs: &[&[(Asynchrony, false), TWO_THIRDS]],
         run: "layers?show=pbft",
     },
     MapNode {
@@ -343,7 +357,7 @@ pub static PLACES: &[MapNode] = &[
         kind: "protocol",
         words: "Agreement among liars with few messages: all sign to the leader, who shows their signatures as one.",
         source: "Yin et al. 2019",
-        needs: &[&[(Asynchrony, false), (Signatures, true), (Majority, true)]],
+        needs: &[&[(Asynchrony, false), (Signatures, true), TWO_THIRDS]],
         run: "layers?show=hotstuff",
     },
     MapNode {
@@ -353,7 +367,7 @@ pub static PLACES: &[MapNode] = &[
         kind: "protocol",
         words: "One leader a term, a log that all follow, and a majority for every step.",
         source: "Ongaro 2014",
-        needs: &[&[(Asynchrony, false), (Majority, true), (Liars, false)]],
+        needs: &[&[(Asynchrony, false), MAJORITY, (Liars, false)]],
         run: "cap?mode=cp",
     },
     MapNode {
@@ -363,7 +377,7 @@ pub static PLACES: &[MapNode] = &[
         kind: "protocol",
         words: "Higher ballots respect what lower ones may have chosen.",
         source: "Lamport 1998",
-        needs: &[&[(Asynchrony, false), (Majority, true), (Liars, false)]],
+        needs: &[&[(Asynchrony, false), MAJORITY, (Liars, false)]],
         run: "flp-triangle?async=off",
     },
     MapNode {
@@ -383,7 +397,7 @@ pub static PLACES: &[MapNode] = &[
         kind: "protocol",
         words: "A linearizable register without a leader, a clock or consensus: read, and write back.",
         source: "Attiya, Bar-Noy & Dolev 1995",
-        needs: &[&[(Majority, true), (Liars, false)]],
+        needs: &[&[MAJORITY, (Liars, false)]],
         run: "guardian?guard=write-back&on=on&n=3",
     },
     MapNode {
@@ -393,7 +407,7 @@ pub static PLACES: &[MapNode] = &[
         kind: "mechanism",
         words: "After too many failed calls a service refuses at once, and tries again later.",
         source: "Nygard 2007",
-        needs: ALWAYS,
+        needs: &[&[(Liars, false)]],
         run: "modes?callers=1",
     },
     MapNode {

@@ -8,14 +8,14 @@ use super::focus::Settings;
 use super::navigation::{Navigation, results};
 use super::normalize::settle;
 use super::params::Subject;
-use super::route::{applies, missing};
+use super::route::{applies, assumptions, missing};
 use super::run::Run;
 use super::setup::STEP;
 use super::target::LayersTarget;
 use super::workbench::{CLOSENESS, CONVERGENCE, COVERED, TOTALITY, Workbench};
 use crate::kit::agreement::DECIDED;
 use crate::kit::parts::text as common;
-use chapter::layers::{Layer, MapNode, PLACES, map_node};
+use chapter::layers::{Assumption, Layer, MapNode, PLACES, map_node};
 use figure::diagram::{Diagram, Preserved, RunAt, RunPlan, TimeJump};
 use figure::fingerprint::Fingerprint;
 use figure::work_items::WorkItems;
@@ -272,22 +272,38 @@ fn named(target: &Target) -> Option<&'static MapNode> {
     map_node(id)
 }
 
+/// Returns the first consensus protocol of the map that works under the assumptions.
+fn consensus_protocol(params: &Settings) -> Option<&'static MapNode> {
+    let all = ["raft", "paxos", "ben-or", "flood-set", "pbft", "hotstuff", "common-coin"];
+    all.into_iter().filter_map(map_node).find(|one| applies(params, one))
+}
+
+/// Reports whether a protocol of the map reaches agreement, and under which conditions.
+fn possible(params: &Settings) -> Verdict {
+    if let Some(one) = consensus_protocol(params) {
+        let needs: Vec<_> = assumptions(params, one).iter().map(|it| it.0).collect();
+        let when = if params.set.losses { " once messages get through again" } else { "" };
+        let MapNode { name, source, .. } = one;
+        let why = format!("{name} decides{when}. It needs: {}. ({source})", needs.join(", "));
+        return Verdict::new("possible", CLAIMS[0].1, VerdictStatus::Holds, why);
+    }
+    let mut reliable = params.clone();
+    reliable.set.losses = false;
+    let remedy = match consensus_protocol(&reliable) {
+        // Retransmission turns losses into unbounded delays.
+        Some(one) if !one.needs[0].contains(&(Assumption::Asynchrony, false)) => {
+            format!(" Agreement by {} would work if every lost message were resent.", one.name)
+        }
+        Some(one) => format!(" {} would work if no message were lost.", one.name),
+        None => String::new(),
+    };
+    let why =
+        format!("No protocol on this map guarantees agreement under these assumptions.{remedy}");
+    Verdict::new("possible", "no protocol here is sure to agree", VerdictStatus::Violated, why)
+}
+
 /// Whether agreement can be had, and which of the two theorems applies.
 fn of_map(params: &Settings) -> Vec<Verdict> {
-    let consensus = ["raft", "paxos", "ben-or", "flood-set", "pbft", "hotstuff", "common-coin"];
-    let sure = consensus.into_iter().filter_map(map_node).find(|one| applies(params, one));
-    let agreement = match sure {
-        Some(one) => {
-            let why = format!("{} reaches it under these assumptions. ({})", one.name, one.source);
-            Verdict::new("possible", CLAIMS[0].1, VerdictStatus::Holds, why)
-        }
-        None => Verdict::new(
-            "possible",
-            "no protocol here is sure to agree",
-            VerdictStatus::Violated,
-            "Nothing on this map reaches agreement for certain under these assumptions.",
-        ),
-    };
     // That a theorem applies is no fault.
     let of = |id: &'static str, applies: &str, (_, spared): Claim| {
         let place = map_node(id).expect("it is on the map");
@@ -299,7 +315,7 @@ fn of_map(params: &Settings) -> Vec<Verdict> {
         }
         Verdict::new(id, spared, VerdictStatus::Holds, format!("It needs {}.", lacks.join(" and ")))
     };
-    vec![agreement, of("flp", "FLP applies", CLAIMS[1]), of("cap", "CAP applies", CLAIMS[2])]
+    vec![possible(params), of("flp", "FLP applies", CLAIMS[1]), of("cap", "CAP applies", CLAIMS[2])]
 }
 
 /// What a place says, and why it does not apply if it does not.

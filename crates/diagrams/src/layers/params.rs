@@ -50,6 +50,16 @@ choice! {
 }
 
 choice! {
+    /// The moment at which a PBFT replica starts the timer of a view that it has requested.
+    pub enum TimerStart {
+        /// As soon as it sends its view-change message. An isolated replica enters ever higher views.
+        Request "request" => "after its own request",
+        /// After it has 2f + 1 view-change messages, as in the paper. [Castro & Liskov 1999, sec. 4.5.2]
+        Quorum "quorum" => "after 2f + 1 requests",
+    }
+}
+
+choice! {
     /// How processes lie.
     pub enum ByzantineBehaviour {
         /// They tell the first half 1 and the others 0, and vote for both.
@@ -154,6 +164,24 @@ choice! {
         Calm "calm" => "CALM",
         /// Two questions to a store. [Abadi 2012]
         Pacelc "pacelc" => "PACELC",
+        /// If messages may be lost, agreement cannot be guaranteed by a deadline. [Gray 1978]
+        Generals "generals" => "two generals",
+    }
+}
+
+choice! {
+    /// The bound on the share of faulty processes.
+    pub enum FaultBound {
+        /// n > 2f for crashes, and n > 3f if there are Byzantine nodes.
+        Usual "usual" => "half (a third if Byzantine)",
+        /// n > 3f.
+        Third "third" => "a third",
+        /// n > 4f.
+        Quarter "quarter" => "a quarter",
+        /// n > 5f.
+        Fifth "fifth" => "a fifth",
+        /// n > 10f.
+        Tenth "tenth" => "a tenth",
     }
 }
 
@@ -168,7 +196,7 @@ params! {
         "show" show: Choice(Subject) = Subject::Map, label "shown";
         /// The truth that the way begins at: from there to a design that lives with it, and to what runs.
         "from" from: Choice(RouteStart) = RouteStart::Flp, label "begin at", when ("show", "map");
-        /// Messages and steps may take any time.
+        /// Messages and steps may take any time. Off: their delays have a known bound.
         "async" asynchrony: Switch = true, label "asynchrony", when ("show", "map"), group "Assumed";
         /// Processes may crash.
         "crash" crashes: Switch = true, label "crashes", when ("show", "map"), group "Assumed";
@@ -178,12 +206,14 @@ params! {
         "sign" signatures: Switch = false, label "signatures", when ("show", "map"), group "Assumed";
         /// Nobody tosses a coin.
         "det" determinism: Switch = true, label "determinism", when ("show", "map"), group "Assumed";
-        /// Messages may be lost, so that the network can be cut.
+        /// Messages may be lost, so the network can be partitioned. The losses end at an unknown time.
         "loss" losses: Switch = true, label "lost messages", when ("show", "map"), group "Assumed";
         /// Clocks run at a pace that is known within a bound.
         "clock" clocks: Switch = false, label "clocks that keep time", when ("show", "map"), group "Assumed";
-        /// More than half of all processes are right.
-        "most" majority: Switch = true, label "a majority is right", when ("show", "map"), group "Assumed";
+        /// More than half of all processes are correct, or more than two thirds if there are Byzantine nodes. Off: all processes but one may be faulty.
+        "most" majority: Switch = true, label "a majority is correct", when ("show", "map"), group "Assumed";
+        /// The bound on the share of faulty processes. Some protocols need more than a correct majority. The bound applies only if a majority is correct.
+        "faulty" faulty: Choice(FaultBound) = FaultBound::Usual, label "faulty share is below", when ("show", "map"), group "Assumed";
         /// Processes, A, B, C and so on; up to 100 can be typed. The first half and one more would propose 1, the others 0.
         "n" processes: Count("processes") = 4, in 4..=13, link 100, label "processes", when RUNS, group "Processes";
         /// How many of them lie: A first, then the last, then B, and so on. Fewer than a third can be lived with.
@@ -228,7 +258,7 @@ params! {
         "skew" skew: Share = percent(20), in 0..=percent(100), label "clocks differ by", more, when ("show", "data"), group "Time";
         /// What processes do when they pick another one, once a step.
         "meet" meet: Choice(GossipMode) = GossipMode::Both, label "they", when ("show", "gossip"), group "Processes";
-        /// The share of messages that is lost. Only gossip and requests between branches are repeated: the other protocols assume reliable channels, and may stall.
+        /// The share of messages that is lost. Gossip and requests between branches are repeated, and PBFT and HotStuff try again in the next view. The other protocols assume reliable channels, and may stall or disagree.
         "drop" loss: Share = 0, in 0..=percent(50), label "message loss", more, when RUNS, group "Faults";
         /// How many honest processes crash, from the first one on. They count against the same limit as liars.
         "down" down: Count("processes") = 0, in 0..=6, link 99, label "processes that crash", more, when RUNS, group "Faults";
@@ -236,6 +266,8 @@ params! {
         "when" crash_step: Count("steps") = 1, in 1..=60, label "they crash in step", more, when RUNS, group "Faults";
         /// How long a leader has to bring about a decision, in steps; each next one has twice as long.
         "wait" patience: Count("steps") = 9, in 2..=60, label "timeout", more, when ("show", "pbft|hotstuff"), group "Time";
+        /// The moment at which a replica starts the timer of a view that it has requested.
+        "timer" timer: Choice(TimerStart) = TimerStart::Request, label "view-change timer starts", more, when ("show", "pbft"), group "Time";
         /// How much less than a step a message may take.
         "spread" spread: Share = percent(0), in 0..=percent(90), label "delay spread", more, when RUNS, group "Time";
         /// The global stabilization time, in steps: before it, messages may take any time. [Dwork, Lynch & Stockmeyer 1988]
@@ -295,7 +327,21 @@ impl Params {
             Assumption::Determinism => self.determinism,
             Assumption::Losses => self.losses,
             Assumption::Clocks => self.clocks,
-            Assumption::Majority => self.majority,
+            Assumption::FaultyBelow(k) => {
+                let no_faults = !self.crashes && !self.liars_about;
+                no_faults || self.majority && k <= self.processes_per_fault()
+            }
+        }
+    }
+
+    /// Returns the k of the assumed bound n > k f.
+    fn processes_per_fault(&self) -> u8 {
+        match self.faulty {
+            FaultBound::Usual if !self.liars_about => 2,
+            FaultBound::Usual | FaultBound::Third => 3,
+            FaultBound::Quarter => 4,
+            FaultBound::Fifth => 5,
+            FaultBound::Tenth => 10,
         }
     }
 }
@@ -317,7 +363,11 @@ pub fn in_words(what: Assumption, is: bool) -> &'static str {
         (Assumption::Losses, false) => "no lost messages",
         (Assumption::Clocks, true) => "clocks that keep time",
         (Assumption::Clocks, false) => "no clocks",
-        (Assumption::Majority, true) => "a correct majority",
-        (Assumption::Majority, false) => "no majority",
+        (Assumption::FaultyBelow(..=2), true) => "a correct majority",
+        (Assumption::FaultyBelow(3), true) => "n > 3f",
+        (Assumption::FaultyBelow(4), true) => "n > 4f",
+        (Assumption::FaultyBelow(5), true) => "n > 5f",
+        (Assumption::FaultyBelow(_), true) => "n > 10f",
+        (Assumption::FaultyBelow(_), false) => "no bound on faults",
     }
 }

@@ -65,6 +65,7 @@ impl Workbench<'_> {
     pub fn same_logs(self) -> Verdict {
         let record = self.story().record();
         let mut executed = [0; machine::NODES_MAX];
+        let mut compared = false;
         let mut firsts = [None; REQUESTS_MAX as usize + 1];
         for moment in
             record.events_until(self.now).iter().filter(|it| !record.liars.contains(it.node))
@@ -84,6 +85,7 @@ impl Workbench<'_> {
                 _ => continue,
             };
             let (first, other) = *firsts[*number as usize].get_or_insert((node, value));
+            compared |= first != node;
             if other != value {
                 let why =
                     format!("As request #{number}, {first} has {other} and {node} has {value}.");
@@ -94,6 +96,7 @@ impl Workbench<'_> {
         }
         let why = "Honest replicas have executed the same request at each sequence number.";
         Verdict::new("agreement", "agreement", VerdictStatus::Holds, why)
+            .waiting_unless(compared, "No two honest replicas have executed a request yet.")
     }
 
     /// The latest stable checkpoint and the longest log, among honest replicas that are up.

@@ -15,16 +15,17 @@ pub static PRESETS: &[Preset] = &[
                 ("neither, if it is well made", "nothing"),
             ],
         ),
-    Preset::new("coins", "Out of FLP by a coin", "det=off", steps::COINS).with_question(
+    Preset::new("coins", "Out of FLP by a coin", "det=off&loss=off", steps::COINS).with_question(
         0,
         "Which design does that leave?",
         &[("timeouts", "timeouts:"), ("a coin", "coins:")],
     ),
-    Preset::new("liars", "Among liars", "lie=on&from=liars", steps::LIARS).with_question(
-        0,
-        "What still works among liars?",
-        &[("majorities", "majorities:"), ("larger quorums", "outvote liars:")],
-    ),
+    Preset::new("liars", "Among liars", "lie=on&from=liars&faulty=quarter", steps::LIARS)
+        .with_question(
+            0,
+            "What still works among liars?",
+            &[("majorities", "majorities:"), ("larger quorums", "outvote liars:")],
+        ),
     Preset::new(
         "pbft",
         "PBFT: its leader says 1 to some and 0 to others",

@@ -2,7 +2,7 @@
 
 use super::params::{
     ByzantineBehaviour, GossipMode, HotStuffMode, MiningAttack, Params, PaymentRule, QuorumSize,
-    ReplicationMode, Subject,
+    ReplicationMode, Subject, TimerStart,
 };
 use super::protocol::Protocol;
 use super::schedule::{network, plan};
@@ -13,8 +13,8 @@ use protocols::byzantine::common_coin::CommonCoin;
 use protocols::byzantine::hotstuff::HotStuff;
 use protocols::byzantine::local_coin::LocalCoin;
 use protocols::byzantine::longest_chain::{Attack, LongestChain};
-use protocols::byzantine::pbft::Pbft;
 use protocols::byzantine::pbft::log::Log;
+use protocols::byzantine::pbft::{Pbft, ViewTimer};
 use protocols::byzantine::rabin::Rabin;
 use protocols::byzantine::reliable_broadcast::ReliableBroadcast;
 use protocols::byzantine::{ByzantineProtocol, ByzantineStrategy, ByzantineSystem, quorum};
@@ -90,6 +90,10 @@ fn protocol(params: &Params) -> Protocol {
     let inputs: Vec<Bit> = proposals(params).into_iter().map(Option::unwrap_or_default).collect();
     let quorum = quorum(inputs.len()) - usize::from(params.quorum == QuorumSize::Small);
     let patience = STEP * params.patience;
+    let timer = match params.timer {
+        TimerStart::Request => ViewTimer::AfterRequest,
+        TimerStart::Quorum => ViewTimer::AfterQuorum,
+    };
     let coins = machine::hash_words(&[params.seed as u32]);
     match params.show {
         Subject::HotStuff => {
@@ -102,7 +106,7 @@ fn protocol(params: &Params) -> Protocol {
             Protocol::HotStuff(among(params, machine))
         }
         Subject::Pbft if params.has_log() => {
-            let pbft = Pbft { quorum, ..Pbft::new(inputs, patience) };
+            let pbft = Pbft { quorum, timer, ..Pbft::new(inputs, patience) };
             Protocol::Log(among(params, Log { pbft, requests: params.requests as u32 }))
         }
         Subject::Broadcast => {
@@ -139,7 +143,7 @@ fn protocol(params: &Params) -> Protocol {
         }
         Subject::Data => Protocol::Data(replicated(params, inputs)),
         Subject::Pbft | Subject::Map => {
-            Protocol::Pbft(among(params, Pbft { quorum, ..Pbft::new(inputs, patience) }))
+            Protocol::Pbft(among(params, Pbft { quorum, timer, ..Pbft::new(inputs, patience) }))
         }
     }
 }

@@ -103,6 +103,22 @@ fn faults_and_schedulers_cost_time_but_not_agreement() {
 }
 
 #[test]
+fn with_the_timer_of_the_paper_an_isolated_pbft_replica_stays_in_view_1() {
+    for requests in [1, 4] {
+        let view = |timer| {
+            let query = format!("show=pbft&f=0&requests={requests}&len=200&ev=pD@0&timer={timer}");
+            page(&query).reads("rounds") as u32
+        };
+        assert_eq!([view("request"), view("quorum")], [4, 1], "{requests} requests");
+        // The leaders of views 0 and 1 crash, so the timer of view 1 must start and expire.
+        let page = page(&format!(
+            "show=pbft&n=7&f=0&down=2&requests={requests}&timer=quorum&len=99&ev=pA@0"
+        ));
+        assert_eq!((page.standing("termination"), page.reads("rounds") as u32), (Holds, 2));
+    }
+}
+
+#[test]
 fn every_protocol_runs_outside_its_model() {
     let all =
         "pbft hotstuff bracha coin rabin local flood chain close gossip data data&by=ops bank";
@@ -120,6 +136,25 @@ fn monitors_find_what_breaks() {
     assert_eq!(page("show=bank").standing("covered"), Holds);
     assert_eq!(page("show=bank&pay=merge").standing("covered"), Violated);
     assert_eq!(page("show=chain&f=0&deep=6").standing("agreement"), Unknown, "never certain");
+}
+
+#[test]
+fn a_check_waits_until_the_run_has_tested_it() {
+    for (query, id) in [
+        ("show=pbft", "validity"),
+        ("show=pbft&requests=4", "agreement"),
+        ("show=flood&k=2&n=7", "agreement"),
+        ("show=bracha", "totality"),
+        ("show=close&n=6", "close"),
+        ("show=data", "convergence"),
+    ] {
+        let mut page = page(query);
+        for (at, waiting) in [(page.0.end(), false), (Time::s(1), true)] {
+            page.0.seek(at);
+            let verdict = page.0.report().verdicts.into_iter().find(|it| it.id == id).expect(id);
+            assert_eq!((verdict.standing, verdict.waiting), (Holds, waiting), "{query} at {at:?}");
+        }
+    }
 }
 
 #[test]

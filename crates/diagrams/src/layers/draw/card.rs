@@ -43,8 +43,10 @@ impl MapView<'_> {
             if applies(self.params, place) { "" } else { ": does not apply" },
         );
         let title = format!("{}, {}{gone}", place.name, place.kind);
-        let width = text_width(&title, plain.bold().font) + 6.0;
-        flow.text(scene, title, (width, ROW), plain.bold());
+        for line in wrap(&title, plain.bold().font, area.w) {
+            let width = text_width(&line, plain.bold().font) + 6.0;
+            flow.text(scene, line, (width, ROW), plain.bold());
+        }
         for one in assumptions(self.params, place) {
             if let Some(cell) = flow.next(chip_width(one.0), ROW) {
                 chip(scene, Point::new(cell.x, cell.center().y), one);

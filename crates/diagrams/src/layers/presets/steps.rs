@@ -57,7 +57,7 @@ pub static PBFT: &[Step] = &[
     ),
     step(
         Time::s(13),
-        "C and D showed B what they had seen, so B had to propose 0. The lie cost time and messages, but not agreement.",
+        "The view-change messages showed B that 0 was prepared, so B had to propose 0. The lie cost time and messages, but not agreement.",
         &["verdict:agreement", "readout:steps"],
     ),
 ];
@@ -140,7 +140,7 @@ pub static BROADCAST: &[Step] = &[
     ),
     step(
         Time::s(3),
-        "All have 0. Whatever A says, all honest processes take the same for its value, or none takes any.",
+        "B, C and D deliver 0. With n > 3f and no lost messages, either all honest processes deliver the same value or none delivers.",
         &["sign:decided", "verdict:agreement"],
     ),
 ];
@@ -163,8 +163,8 @@ pub static COIN: &[Step] = &[
     ),
     step(
         Time::s(6),
-        "In the next round all say 1, and C decides as well. However late messages are, it ends with probability 1.",
-        &["verdict:termination"],
+        "In the next round, all processes send 1, and C also decides. This version from 2014 can be stalled forever by an adversary that orders messages and reads the coin early. Binding the value first prevents that.",
+        &["verdict:termination", "control:bound"],
     ),
 ];
 
@@ -281,7 +281,7 @@ pub static TWICE: &[Step] = &[
 pub static TEXT: &[Step] = &[
     step(
         Time::s(2),
-        "Four processes write in one text, all of them at its front. Under each name stands what it has.",
+        "Four processes edit one text concurrently. Each process's copy appears under its name.",
         &["n:A", "n:B", "n:C", "n:D"],
     ),
     step(
@@ -327,18 +327,22 @@ pub static COINS: &[Step] = &[
         "FLP speaks of deterministic protocols. Here a process may toss a coin, and the theorem fades.",
         &["place:flp", "verdict:flp", "control:det"],
     ),
-    step(Time::s(3), "What is left is a protocol that ends with probability 1.", &["place:ben-or"]),
+    step(
+        Time::s(3),
+        "If no message is lost and a majority is correct, Ben-Or's protocol terminates with probability 1.",
+        &["place:ben-or"],
+    ),
 ];
 
 pub static LIARS: &[Step] = &[
     step(
         Time::ZERO,
-        "Some processes lie. Majorities are no longer enough, and most protocols are out of the question.",
+        "Some processes are Byzantine. Two majorities may now share only a Byzantine node, so protocols that tolerate only crashes fail.",
         &["place:liars", "place:majorities", "readout:running"],
     ),
     step(
         Time::s(2),
-        "Quorums that share more honest replicas than there are liars still work.",
+        "Larger quorums still work. With n > 4f, any two share f + 1 honest replicas, which outvote the f Byzantine nodes.",
         &["place:byzantine"],
     ),
 ];
@@ -351,7 +355,7 @@ pub static SHOWN: &[Step] = &[step(
 
 pub static RABIN: &[Step] = &[step(
     Time::ms(4_000),
-    "Each process counts votes, and only then does a dealt coin pick the threshold. A liar cannot split the others at both thresholds, so a few rounds are enough on average. (Rabin 1983)",
+    "Each process counts votes, and only then does a dealt coin pick the threshold. With n > 10f, Byzantine nodes cannot split the others at both thresholds, so a few rounds are enough on average. (Rabin 1983)",
     &["sign:band", "readout:rounds"],
 )];
 

@@ -47,6 +47,11 @@ impl Workbench<'_> {
         }
     }
 
+    /// Returns the number of decisions of honest processes so far.
+    fn decided(self) -> usize {
+        self.story().record().decisions(self.now).count()
+    }
+
     /// Agreement under proof of work: it can fail, but is never certain.
     fn finality(self) -> Verdict {
         let verdict = self.agreement();
@@ -64,7 +69,8 @@ impl Workbench<'_> {
         let Some((_, first, _)) = record.decisions(self.now).next().filter(|_| !waiting.is_empty())
         else {
             let why = "All honest processes that are up have delivered, or none has.";
-            return Verdict::new(TOTALITY.0, TOTALITY.1, VerdictStatus::Holds, why);
+            return Verdict::new(TOTALITY.0, TOTALITY.1, VerdictStatus::Holds, why)
+                .waiting_unless(self.decided() > 0, "No honest process has delivered yet.");
         };
         let paused = NodeSet::first(world.size()).iter().any(|node| world.paused(node));
         let (label, standing, but) = if paused || world.in_flight() > 0 {
@@ -97,7 +103,10 @@ impl Workbench<'_> {
         if values.len() > most {
             return Verdict::new("agreement", "no agreement", VerdictStatus::Violated, why);
         }
-        Verdict::new("agreement", "agreement", VerdictStatus::Holds, why)
+        Verdict::new("agreement", "agreement", VerdictStatus::Holds, why).waiting_unless(
+            self.decided() > most,
+            "Too few processes have decided to exceed the limit.",
+        )
     }
 
     /// Whether what was decided was proposed. Who leads may lie about what it proposes; a coin is tossed between
@@ -115,7 +124,8 @@ impl Workbench<'_> {
         if free {
             let why =
                 "Who lies may propose anything, and that may be decided: no more is promised.";
-            return Verdict::new(VALID.0, VALID.1, VerdictStatus::Holds, why);
+            return Verdict::new(VALID.0, VALID.1, VerdictStatus::Holds, why)
+                .waiting_unless(self.decided() > 0, "No honest process has decided yet.");
         }
         record.validity(self.now, &proposed)
     }
@@ -138,7 +148,11 @@ impl Workbench<'_> {
         let states: Vec<_> = held.iter().map(|(_, has)| (&has.seen, &has.data)).collect();
         let Some((one, other)) = find_divergence(&states) else {
             let why = "Whoever has had the same updates has the same data, in whatever order and however often they came. (Shapiro et al. 2011)";
-            return Verdict::new(CONVERGENCE.0, CONVERGENCE.1, VerdictStatus::Holds, why);
+            return Verdict::new(CONVERGENCE.0, CONVERGENCE.1, VerdictStatus::Holds, why)
+                .waiting_unless(
+                    self.decided() > 1,
+                    "No two replicas have received all updates yet.",
+                );
         };
         let say = |at: usize| format!("{} has {}", held[at].0, held[at].1.data);
         let why = format!("{}, and {}, from the same updates.", say(one), say(other));
@@ -169,6 +183,7 @@ impl Workbench<'_> {
             verdict("not close", VerdictStatus::Violated)
         } else {
             verdict(CLOSENESS.1, VerdictStatus::Holds)
+                .waiting_unless(ended.len() > 1, "Fewer than two honest processes have finished.")
         }
     }
 }
