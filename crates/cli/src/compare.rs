@@ -48,9 +48,12 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
         for event in &parting.events {
             write!(out, "{}", wrapped(&ended(event), 2))?;
         }
-        writeln!(out)?;
+    } else {
+        writeln!(out, "Both runs have the same events.")?;
     }
-    differences.rows.insert(0, differences.head);
-    write!(out, "{}", table(&[Align::Left; 3], &differences.rows))?;
+    if !differences.rows.is_empty() {
+        differences.rows.insert(0, differences.head);
+        write!(out, "\n{}", table(&[Align::Left; 3], &differences.rows))?;
+    }
     Ok(ExitStatus::Violated)
 }

@@ -1,13 +1,14 @@
 //! Comparison of two runs of one diagram: their differences and the point where they diverge.
 
+mod rows;
+
 use crate::open::{self, UnknownDiagram};
 use crate::why;
-use figure::{Clock, Metric, TextAlternative, Verdict};
-use figure::{Figure, image};
+use figure::{Clock, Figure, TextAlternative, TraceEvent, Verdict, image};
 use machine::{Time, stable_hash};
 use params::{Scale, Spec, Warning};
+use rows::Field;
 use serde::Serialize;
-use std::collections::BTreeSet;
 
 /// The reason why two links cannot be compared.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
@@ -81,24 +82,41 @@ impl Comparison {
     }
 
     /// Returns the first difference between the traces, or `None` if they are identical.
+    ///
+    /// One extra message changes the numbers of many others. A message number therefore counts as a
+    /// difference only if the traces differ in nothing else.
     #[must_use]
     pub fn divergence(&self) -> Option<Divergence> {
+        let first = self
+            .first_difference(unnumbered_text)
+            .or_else(|| self.first_difference(|event| event.text.clone()))?;
+        let events = self.runs.each_ref().map(|run| event(run.as_ref(), first));
+        let at = events.iter().flatten().map(|event| event.at).min()?;
+        let lines = |describe: fn(&TraceEvent) -> String| {
+            let line =
+                |event: &TraceEvent| format!("{}: {}", self.moment(event.at), describe(event));
+            events.each_ref().map(|event| event.as_ref().map(line).unwrap_or_default())
+        };
+        // The sentence for an event omits details that its line in the trace has.
+        let sentences = Some(lines(why::words)).filter(|[one, other]| one != other);
+        let events = sentences.unwrap_or_else(|| lines(|event| event.text.clone()));
+        Some(Divergence { at: at.as_us(), events })
+    }
+
+    /// Returns the index of the first event whose time or `text` differs between the traces.
+    fn first_difference(&self, text: fn(&TraceEvent) -> String) -> Option<usize> {
         let [one, other] = &self.runs;
-        let mut seen = Vec::new();
-        one.trace(&mut |event| seen.push(stable_hash(&(event.at, &event.text))));
+        let hash = |event: &TraceEvent| stable_hash(&(event.at, text(event)));
+        let mut hashes = Vec::new();
+        one.trace(&mut |event| hashes.push(hash(event)));
         let (mut count, mut first) = (0, None);
         other.trace(&mut |event| {
-            let same = seen.get(count) == Some(&stable_hash(&(event.at, &event.text)));
-            first = first.or((!same).then_some(count));
+            if first.is_none() && hashes.get(count) != Some(&hash(event)) {
+                first = Some(count);
+            }
             count += 1;
         });
-        let first = first.or((count < seen.len()).then_some(count))?;
-        let events = [one, other].map(|run| event(run.as_ref(), first));
-        let at = events.iter().flatten().map(|(at, _)| *at).min()?;
-        let says = |event: Option<(Time, String)>| {
-            event.map_or_else(String::new, |(at, text)| format!("{}: {text}", self.moment(at)))
-        };
-        Some(Divergence { at: at.as_us(), events: events.map(says) })
+        first.or((count < hashes.len()).then_some(count))
     }
 
     /// A moment as the diagram counts.
@@ -109,15 +127,21 @@ impl Comparison {
         }
     }
 
-    fn verdict(&self, verdict: &Verdict) -> (&str, String) {
+    fn verdict(&self, verdict: &Verdict) -> Field {
         let since =
             verdict.since.map(|at| format!(" since {}", self.moment(at))).unwrap_or_default();
-        (verdict.id, format!("{} {}{since}", crate::glyph(verdict.standing), verdict.label))
+        let text = format!("{} {}{since}", crate::glyph(verdict.standing), verdict.label);
+        Field::new(verdict.id, verdict.id, text)
     }
 
-    /// Returns the intermediate values between the links, if they differ in exactly one parameter.
+    /// Returns the intermediate values between the links, if they differ in exactly one parameter
+    /// and that parameter is not a text.
     #[must_use]
     pub fn interpolation(&self) -> Option<Interpolation> {
+        let [one, other] = &self.runs;
+        if one.entry().texts.iter().any(|it| one.param_value(it.id) != other.param_value(it.id)) {
+            return None;
+        }
         let ends = |spec: &Spec| {
             self.runs
                 .each_ref()
@@ -133,31 +157,16 @@ impl Comparison {
     /// Returns a table of the parameters, interventions, verdicts and metrics that differ.
     #[must_use]
     pub fn differences(&self) -> TextAlternative {
-        let mut rows = self.parameters();
-        let reports = self.runs.each_ref().map(|run| run.report());
-        let verdicts =
-            reports.each_ref().map(|report| report.verdicts.iter().map(|it| self.verdict(it)));
-        rows.extend(differing(&verdicts.map(Iterator::collect)));
-        let readings = reports.each_ref().map(|report| report.readout.iter().map(reading));
-        rows.extend(differing(&readings.map(Iterator::collect)));
+        let runs = self.runs.each_ref().map(Box::as_ref);
+        let reports = runs.map(Figure::report);
+        let groups = [
+            runs.map(rows::settings),
+            reports.each_ref().map(|it| it.verdicts.iter().map(|it| self.verdict(it)).collect()),
+            reports.each_ref().map(|it| it.readout.iter().map(rows::metric).collect()),
+        ];
+        let rows = groups.iter().flat_map(rows::differing).collect();
         let head = ["difference", "first run", "second run"].map(str::to_owned).into();
         TextAlternative { caption: "Differences".to_owned(), head, rows }
-    }
-
-    fn parameters(&self) -> Vec<Vec<String>> {
-        let [one, other] = &self.runs;
-        let specs = one.entry().specs.iter();
-        let values = [one, other].map(|run| {
-            let value = |spec: &Spec| {
-                Some((spec.label, spec.display(spec.parse(&run.param_value(spec.id)?, 0).0)))
-            };
-            let done = run.interventions();
-            let done = done.iter().map(|deed| deed.label.as_str()).collect::<Vec<_>>().join(", ");
-            let none = || "none".to_owned();
-            let done = if done.is_empty() { none() } else { done };
-            specs.clone().filter_map(value).chain([("interventions", done)]).collect()
-        });
-        differing(&values)
     }
 }
 
@@ -175,35 +184,24 @@ fn steps(spec: &Spec, [from, to]: [u64; 2]) -> Vec<u64> {
     values
 }
 
-/// Event number `index` of a run.
-fn event(run: &dyn Figure, index: usize) -> Option<(Time, String)> {
+/// Returns the event at `index` in the trace of a run.
+fn event(run: &dyn Figure, index: usize) -> Option<TraceEvent> {
     let (mut at, mut found) = (0, None);
     run.trace(&mut |event| {
         if at == index {
-            found = Some((event.at, why::words(event)));
+            found = Some(event.clone());
         }
         at += 1;
     });
     found
 }
 
-fn reading(reading: &Metric) -> (&str, String) {
-    // What was not measured has no unit.
-    let unit = reading.amount.map(|_| reading.unit_text()).unwrap_or_default();
-    (reading.label, format!("{} {unit}", reading.text()).trim_end().to_owned())
-}
-
-/// A row for each name under which the two sides have something else, in the order of the first side.
-fn differing(sides: &[Vec<(&str, String)>; 2]) -> Vec<Vec<String>> {
-    let mut told = BTreeSet::new();
-    let names = sides.iter().flatten().map(|(name, _)| *name).filter(|name| told.insert(*name));
-    let row = |name: &str| [name.to_owned(), of(&sides[0], name), of(&sides[1], name)];
-    names.map(row).filter(|row| row[1] != row[2]).map(Vec::from).collect()
-}
-
-fn of(side: &[(&str, String)], name: &str) -> String {
-    let found = side.iter().find(|(known, _)| *known == name);
-    found.map_or_else(|| "\u{2013}".to_owned(), |(_, value)| value.clone())
+/// Returns the text of an event without the number of its message.
+fn unnumbered_text(event: &TraceEvent) -> String {
+    match &event.message {
+        Some(message) => event.text.replacen(&format!("#{} ", message.id), "", 1),
+        None => event.text.clone(),
+    }
 }
 
 #[cfg(test)]

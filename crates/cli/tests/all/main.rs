@@ -3,6 +3,7 @@
 mod call;
 mod cli;
 mod closed_pipe;
+mod compare;
 mod completions;
 mod earlier_versions;
 mod examples;

@@ -1,5 +1,6 @@
-//! Metrics, shrinking and exports of whole runs.
+//! Comparisons, metrics, shrinking and exports of whole runs.
 
+mod compare;
 mod readouts;
 mod shrink;
 mod written;
