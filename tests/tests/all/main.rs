@@ -4,6 +4,7 @@ mod approximate_sweep;
 mod ben_or_sweep;
 mod byzantine_explored;
 mod byzantine_sweep;
+mod citations;
 mod clocks_sweep;
 mod coins_sweep;
 mod consensus_scripts;

@@ -57,7 +57,7 @@ pub const CHARRON_BOST_SCHIPER: Source = source(
     "Uniform consensus is harder than consensus",
     "Journal of Algorithms 51(1)",
 )
-.at("https://doi.org/10.1016/j.jalgor.2003.11.001");
+.at("https://infoscience.epfl.ch/record/88273/files/CBS04.pdf");
 pub const AMDUR: Source = source(
     "Amdur, Weber & Hadzilacos 1992",
     "On the message complexity of binary Byzantine agreement under crash failures",
@@ -301,31 +301,23 @@ pub const SPANNER: Source =
         .at("https://www.usenix.org/conference/osdi12/technical-sessions/presentation/corbett");
 pub const BREWER: Source = source("Brewer 2017", "Spanner, TrueTime and the CAP theorem", "Google")
     .at("https://research.google/pubs/spanner-truetime-and-the-cap-theorem/");
-pub const COCKROACH: Source = source(
-    "Cockroach Labs",
-    "Follower reads",
-    "cockroachlabs.com/docs/v25.1/follower-reads, read in 2026",
-);
-pub const COSMOS: Source = source(
-    "Microsoft",
-    "Consistency levels in Azure Cosmos DB",
-    "learn.microsoft.com/azure/cosmos-db/consistency-levels, read in 2026",
-);
-pub const MONGO: Source = source(
-    "MongoDB",
-    "Read concern and write concern",
-    "mongodb.com/docs/manual/reference/read-concern, read in 2026",
-);
-pub const CASSANDRA: Source = source(
-    "Apache Cassandra",
-    "Dynamo: tunable consistency",
-    "cassandra.apache.org/doc, read in 2026",
-);
+pub const COCKROACH: Source =
+    source("Cockroach Labs", "Follower reads", "CockroachDB documentation, v25.1")
+        .at("https://www.cockroachlabs.com/docs/v25.1/follower-reads");
+pub const COSMOS: Source =
+    source("Microsoft", "Consistency levels in Azure Cosmos DB", "Azure documentation")
+        .at("https://learn.microsoft.com/azure/cosmos-db/consistency-levels");
+pub const MONGO: Source = source("MongoDB", "Read concern and write concern", "MongoDB manual")
+    .at("https://www.mongodb.com/docs/manual/reference/read-concern/");
+pub const CASSANDRA: Source =
+    source("Apache Cassandra", "Dynamo: tunable consistency", "Cassandra documentation")
+        .at("https://cassandra.apache.org/doc/latest/cassandra/architecture/dynamo.html");
 pub const KAFKA: Source = source(
     "Apache Kafka",
     "Producer and topic configuration: acks, min.insync.replicas",
-    "kafka.apache.org/documentation, read in 2026",
-);
+    "Kafka documentation",
+)
+.at("https://kafka.apache.org/documentation/");
 pub const ALQURAAN: Source = source(
     "Alquraan et al. 2018",
     "An analysis of network-partitioning failures in cloud systems",
