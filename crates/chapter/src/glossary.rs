@@ -34,7 +34,7 @@ pub const TERMS: &[Term] = &[
         "additive back-off",
         &["additive"],
         "A timeout that grows by the same amount after each mistake. If messages are late by no more than some bound, though nobody knows it, the timeout passes that bound at last, and there are no more mistakes.",
-        "Chandra & Toueg 1996, section 9.2",
+        "Chandra & Toueg 1996, section 9",
     ),
     term(
         "adversary",
@@ -261,7 +261,7 @@ pub const TERMS: &[Term] = &[
     term(
         "lease",
         &["leases"],
-        "A right that ends by itself after a time, such as to answer reads alone. It is safe as long as clocks run at nearly the same rate.",
+        "A right that ends by itself after a time, such as to answer reads alone. It is safe for reads if clocks run at nearly the same rate, even during a pause, and the holder checks its clock for each read. A write to another service can arrive after the lease has ended, so it also needs a fencing token.",
         "Gray & Cheriton 1989",
     ),
     term(
@@ -315,7 +315,7 @@ pub const TERMS: &[Term] = &[
     term(
         "phi",
         &["phi accrual", "accrual"],
-        "How suspicious a silence is: minus the common logarithm of the probability that a heartbeat comes this late or later. At phi 3, by its model, one suspicion in 1,000 is wrong.",
+        "A suspicion level: minus the base-10 logarithm of the probability that a heartbeat of a live process arrives this late or later. By the detector's model, one such heartbeat in 1,000 is late enough to reach phi 3. Phi does not give the probability that a suspicion is wrong.",
         "Hayashibara et al. 2004",
     ),
     term(
@@ -440,9 +440,15 @@ pub const TERMS: &[Term] = &[
         "Chandra & Toueg 1996",
     ),
     term(
+        "vector clock",
+        &["vector clocks"],
+        "A timestamp with one counter per process. A process increments its own counter at each event, and takes the maximum of each counter when a message arrives. One event happened before another exactly if its vector is smaller. A version vector looks the same, but counts only writes to a piece of data.",
+        "Charron-Bost 1991",
+    ),
+    term(
         "version vector",
-        &["version vectors", "vector clock", "vector clocks"],
-        "For each server the number of its writes that a version includes. Of two versions the one that is at least as large everywhere replaces the other; if neither is, they are siblings.",
+        &["version vectors"],
+        "One counter per server, which gives the number of that server's writes that a version includes. A version replaces another if none of its counters is smaller. If neither replaces the other, they are siblings. The Dynamo paper calls its version vectors vector clocks.",
         "Parker et al. 1983",
     ),
     term(

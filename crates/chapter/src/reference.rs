@@ -66,13 +66,26 @@ pub struct Run {
     pub words: &'static str,
     /// The link that opens the run.
     pub link: &'static str,
-    /// The result that the run must have for the description to be true.
+    /// The main result that the description names. Pages display this verdict or metric.
     pub shows: Expectation,
+    /// The other results that the run must have for the description to be true.
+    pub also: &'static [Expectation],
+    /// Text that the main verdict's explanation must contain, or an empty string. It identifies the
+    /// cause if the verdict can be violated in several ways.
+    pub reason: &'static str,
     /// The id of the view to open, if it is not the diagram's first view.
     pub view: Option<&'static str>,
 }
 
 impl Run {
+    const fn and(self, also: &'static [Expectation]) -> Self {
+        Self { also, ..self }
+    }
+
+    const fn because(self, reason: &'static str) -> Self {
+        Self { reason, ..self }
+    }
+
     const fn seen_in(self, view: &'static str) -> Self {
         Self { view: Some(view), ..self }
     }

@@ -174,7 +174,7 @@ pub const COINS: Table = Table {
             &[sources::CKS],
             &[runs::BOUND_COIN],
         )
-        .but("the paper's signed justifications and threshold cryptography. The run binds its value before an ideal threshold coin is shown, as the paper does, but by unsigned votes."),
+        .but("this protocol itself, with its signed justifications and threshold cryptography. The run shows a later protocol by Most\u{e9}faoui et al. It also fixes the candidate value before it reveals an ideal threshold coin, but its votes are unsigned."),
         row(
             "mostefaoui",
             &[
@@ -188,7 +188,7 @@ pub const COINS: Table = Table {
             &[sources::MOSTEFAOUI],
             &[runs::BYZANTINE_COIN, runs::EARLY_COIN, runs::BOUND_COIN],
         )
-        .but("the mean of rounds, which takes a sweep over seeds."),
+        .but("the journal protocol of 2015, which no diagram runs. The runs show the conference version of 2014, which an adversary can stall forever, and MacBrough's repair of that version."),
         row(
             "bitcoin",
             &[

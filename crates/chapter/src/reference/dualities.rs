@@ -1,5 +1,6 @@
 //! The seven dualities: a table of the conditions for each trade-off, and a pair of runs for each.
 
+use super::Expectation::{Holds, Reads, Says};
 use super::runs::{holds, reads, says, violated};
 use super::{Duality, Pole, Run, Table, row, runs, sources};
 
@@ -19,7 +20,8 @@ pub const DUALITIES: &[Duality] = &[
                     "Waiting for twelve blocks",
                     ("agreement", "agreement so far"),
                     "layers?show=chain&n=5&f=2&len=45&seed=1&deep=12&t=12",
-                ),
+                )
+                .and(&[Says("termination", "not all have decided"), Reads("undone", "32.8 %")]),
             ),
             pole(
                 "Liveness",
@@ -28,7 +30,8 @@ pub const DUALITIES: &[Duality] = &[
                     "After one block: the decision is undone",
                     "agreement",
                     "layers?show=chain&n=5&f=2&len=45&seed=1&deep=1&t=12",
-                ),
+                )
+                .and(&[Holds("termination"), Reads("undone", "79.5 %")]),
             ),
         ],
     },
@@ -42,7 +45,9 @@ pub const DUALITIES: &[Duality] = &[
                     "A read needs three of five, and gets no answer",
                     "available",
                     "quorums?n=5&w=3&wb=never&pace=manual&timeout=200ms&tries=1&len=1s&ev=ic1-1@0.05,pDE@0.25,ic1-1@0.3,ic3-0@0.5&t=0.85&r=3",
-).seen_in("history"),
+                )
+                .and(&[Holds("meet"), Reads("stale", "0")])
+                .seen_in("history"),
             ),
             pole(
                 "Availability",
@@ -51,7 +56,9 @@ pub const DUALITIES: &[Duality] = &[
                     "A read needs one, and gets an old value",
                     "linearizable",
                     "quorums?n=5&w=3&wb=never&pace=manual&timeout=200ms&tries=1&len=1s&ev=ic1-1@0.05,pDE@0.25,ic1-1@0.3,ic3-0@0.5&t=0.85&r=1",
-).seen_in("history"),
+                )
+                .and(&[Holds("available"), Reads("stale", "1")])
+                .seen_in("history"),
             ),
         ],
     },
@@ -65,7 +72,8 @@ pub const DUALITIES: &[Duality] = &[
                     "A read in Singapore that may be 10 ms old takes",
                     ("read", "218.1 ms"),
                     "latency?level=bounded&len=6s&age=10ms&t=6",
-                ),
+                )
+                .and(&[Holds("promise")]),
             ),
             pole(
                 "Speed of reads",
@@ -74,7 +82,8 @@ pub const DUALITIES: &[Duality] = &[
                     "One that may be 2 s old takes",
                     ("read", "1.0 ms"),
                     "latency?level=bounded&len=6s&age=2s&t=6",
-                ),
+                )
+                .and(&[Holds("promise")]),
             ),
         ],
     },
@@ -88,7 +97,8 @@ pub const DUALITIES: &[Duality] = &[
                     "Three of five store a write, and one order explains all",
                     "linearizable",
                     "quorums?n=5&r=3&net=continents&w=3&t=4",
-                ),
+                )
+                .and(&[Reads("write", "52.5 ms")]),
             ),
             pole(
                 "Speed of writes",
@@ -97,7 +107,8 @@ pub const DUALITIES: &[Duality] = &[
                     "One stores it, and no order does",
                     "linearizable",
                     "quorums?n=5&r=3&net=continents&w=1&t=4",
-                ),
+                )
+                .and(&[Reads("write", "26.6 ms")]),
             ),
         ],
     },
@@ -111,7 +122,8 @@ pub const DUALITIES: &[Duality] = &[
                     "No side has a majority, and all writes wait",
                     "available",
                     "cap?mode=cp&part=middle&t=2.4",
-                ),
+                )
+                .and(&[Reads("availability-larger", "0 %"), Reads("availability-smaller", "0 %")]),
             ),
             pole(
                 "Confluence",
@@ -145,7 +157,8 @@ pub const DUALITIES: &[Duality] = &[
                     "A linearizable read within a region",
                     ("read", "1.3 ms"),
                     "latency?level=lease&len=6s&net=region&t=6",
-                ),
+                )
+                .and(&[Holds("linearizable")]),
             ),
             pole(
                 "The same everywhere",
@@ -154,7 +167,8 @@ pub const DUALITIES: &[Duality] = &[
                     "The same read from Singapore",
                     ("read", "226.0 ms"),
                     "latency?level=lease&len=6s&net=planet&t=6",
-                ),
+                )
+                .and(&[Holds("linearizable")]),
             ),
         ],
     },
@@ -222,7 +236,7 @@ pub const TABLE: Table = Table {
             ],
             "",
             &[sources::ABADI, sources::LIPTON_SANDBERG],
-            &[runs::TRANSACTION, runs::LEADER_ALONE],
+            &[runs::MAJORITY_WRITE, runs::LEADER_WRITE, runs::LEADER_ALONE],
         ),
         row(
             "coordination",
@@ -235,7 +249,7 @@ pub const TABLE: Table = Table {
             ],
             "A counter needs a leader.",
             &[sources::CALM, sources::COORDINATION, sources::SHAPIRO],
-            &[runs::ONE_ORDER, runs::MERGED, runs::ADDED_UP],
+            &[runs::ONE_ORDER, runs::MERGED, runs::ADDED_UP, runs::OVERDRAWN, runs::ESCROW],
         ),
         row(
             "determinism",

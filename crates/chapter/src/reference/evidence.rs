@@ -65,7 +65,7 @@ pub const EVIDENCE: Table = Table {
             &[
                 "Lease",
                 "Nobody else was given this right until then.",
-                "At its time, by a clock that may drift no more than was assumed.",
+                "When its duration has passed. The holder's clock must keep running during a pause, and must not drift more than assumed.",
                 "A round trip to whoever grants it, for each renewal.",
                 "Nobody.",
             ],
@@ -84,7 +84,7 @@ pub const EVIDENCE: Table = Table {
             ],
             "",
             &[sources::CHUBBY],
-            &[runs::FENCED],
+            &[runs::LATE_WRITE, runs::FENCED],
         ),
         row(
             "coin",
@@ -123,7 +123,7 @@ pub const EVIDENCE: Table = Table {
             ],
             "Leases, certificates and vector clocks get around CAP.",
             &[sources::CLOCK_SIZE],
-            &[runs::NO_CAUSE],
+            &[runs::VECTOR_CLOCKS, runs::NO_CAUSE],
         ),
         row(
             "merkle",
@@ -137,7 +137,8 @@ pub const EVIDENCE: Table = Table {
             "",
             &[sources::RFC_9162, sources::DYNAMO],
             &[runs::HEALED],
-        ),
+        )
+        .but("a proof of inclusion, which no diagram runs. The run uses Merkle trees only to find differences between replicas."),
         row(
             "session",
             &[
@@ -149,7 +150,7 @@ pub const EVIDENCE: Table = Table {
             ],
             "Read your writes needs the leader.",
             &[sources::TERRY],
-            &[runs::OWN_WRITES],
+            &[runs::SESSION_TOKEN],
         ),
     ],
 };

@@ -47,7 +47,7 @@ pub const INSIGHTS: &[Insight] = &[
         question: "A server loses its disk, and comes back under its old name with an empty one. All messages are on time. What can go wrong?",
         answer: "It can vote a second time in a term, or be counted among a majority that stored an entry. So two may lead in one term, and what was acknowledged may be lost.",
         sources: &[sources::ONGARO],
-        runs: &[runs::FORGOTTEN_VOTE],
+        runs: &[runs::FORGOTTEN_VOTE, runs::TOO_MANY_LIARS],
     },
     Insight {
         thesis: "CAP is a choice for the time of a cut",
@@ -65,7 +65,7 @@ pub const INSIGHTS: &[Insight] = &[
         question: "Reads never go back in time. Does everybody see what they have written themselves?",
         answer: "No. Who writes to one replica and reads from another may miss the write, though no read is older than the one before. Neither promise contains the other.",
         sources: &[sources::VIOTTI, sources::HAT, sources::TERRY],
-        runs: &[runs::CAUSAL],
+        runs: &[runs::CAUSAL_PARTITIONED],
     },
     Insight {
         thesis: "Available means answered, not right",
@@ -128,7 +128,7 @@ pub const INSIGHTS: &[Insight] = &[
         question: "A hospital wants the newest record of a patient. If the network is cut, it wants the one that is there, with a warning. Which class is that?",
         answer: "PA/EC. Nothing about it contradicts itself.",
         sources: &[sources::ABADI],
-        runs: &[runs::SLOPPY],
+        runs: &[runs::MAJORITY_IF_REACHABLE],
     },
     Insight {
         thesis: "Latency has a price that can be worked out",
@@ -209,7 +209,7 @@ pub const INSIGHTS: &[Insight] = &[
         question: "Five servers decide with eight messages. Somebody measures one message for each command. Is the bound broken?",
         answer: "No: eight commands went with each decision.",
         sources: &[sources::AMDUR, sources::ONGARO],
-        runs: &[runs::HOTSTUFF_MESSAGES],
+        runs: &[runs::ONE_DECISION, runs::OVERLAPPING],
     },
     Insight {
         thesis: "Ask whether it is physics, a theorem or a design",
@@ -218,14 +218,14 @@ pub const INSIGHTS: &[Insight] = &[
         question: "A write to another continent takes 80 ms. A cut-off replica refuses reads. An election takes two seconds. Which is which?",
         answer: "Most of the 80 ms is physics. That it must refuse or risk being wrong is a theorem; that it refuses is a design. The two seconds are a timeout that somebody chose.",
         sources: &[sources::FLP, sources::GILBERT_LYNCH],
-        runs: &[runs::ESCAPE],
+        runs: &[runs::LIGHT, runs::ESCAPE],
     },
     Insight {
         thesis: "Where a bound is proved, nothing is free any more",
         why: "Short of the frontier a design can still get better in one thing at no cost in another. On it there are only trades. So first find out whether you are there.",
         model: "A map with a coast: inland you can walk any way, on the shore you have to choose.",
-        question: "Of five servers two are to be enough to store a write. How many must a new leader ask?",
-        answer: "Four: the two kinds of quorum have to meet, so together they must be more than five.",
+        question: "Any two of five servers are enough to store a write. How many servers must a new leader ask?",
+        answer: "Four. The servers that it asks must overlap every possible pair, so the two sizes must add up to more than five. This bound assumes that any set of the right size is a quorum. A grid allows only certain sets, and its quorums can be smaller.",
         sources: &[sources::HOWARD, sources::LIPTON_SANDBERG],
         runs: &[runs::FRONTIER],
     },

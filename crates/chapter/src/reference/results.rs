@@ -59,9 +59,9 @@ pub const RESULTS: Table = Table {
             ],
             "With signatures 2f + 1 processes are enough against f liars.",
             &[sources::PEASE, sources::DLS, sources::BRACHA_TOUEG],
-            &[runs::THIRD, runs::ONE_VOTE_LESS],
+            &[runs::THIRD, runs::TOO_FEW_PROCESSES],
         )
-        .but("the synchronous protocols with signatures, which no page runs."),
+        .but("that every protocol fails at n = 3f, which takes the proof. No diagram runs the synchronous protocols with signatures."),
         row(
             "waiting",
             &[
@@ -72,7 +72,7 @@ pub const RESULTS: Table = Table {
             ],
             "PACELC is an impossibility theorem.",
             &[sources::LIPTON_SANDBERG, sources::ATTIYA_WELCH, sources::ABADI, sources::GOLAB],
-            &[runs::INDEX, runs::EVENTUAL],
+            &[runs::LEASE_NEAR, runs::MAJORITY_WRITE],
         ),
         row(
             "coins",
@@ -130,8 +130,9 @@ pub const BOUNDS: Table = Table {
             ],
             "",
             &[sources::PEASE, sources::DLS, sources::CASTRO_LISKOV],
-            &[runs::THIRD, runs::ONE_VOTE_LESS, runs::TOO_MANY_LIARS],
-        ),
+            &[runs::THIRD, runs::TOO_FEW_PROCESSES],
+        )
+        .but("that every protocol fails at n = 3f, which takes the proof. The runs show PBFT."),
         row(
             "byzantine",
             &[
@@ -155,7 +156,7 @@ pub const BOUNDS: Table = Table {
             ],
             "",
             &[sources::LIPTON_SANDBERG, sources::ATTIYA_WELCH],
-            &[runs::LEASE_NEAR],
+            &[runs::LEASE_NEAR, runs::MAJORITY_WRITE],
         ),
         row(
             "light",

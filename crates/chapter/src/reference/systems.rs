@@ -5,74 +5,78 @@ use super::{Table, row, runs, sources};
 pub const SYSTEMS: Table = Table {
     id: "systems",
     title: "What stores do",
-    about: "PC or PA: does it refuse or answer while it is cut off? EC or EL: does it wait for others otherwise? The class belongs to a configuration, not to a product. Each run is of a store that is set up likewise, not of the product.",
-    head: &["Store", "Cut off from a majority", "Otherwise", "Class", "What changes it"],
+    about: "During a partition, a PC store refuses requests to preserve its usual consistency, and a PA store gives up consistency. Otherwise, an EC store waits to be consistent, and an EL store gives up consistency for lower latency. The class belongs to a configuration, not to a product. Each run simulates a replication mechanism, not the product's code.",
+    head: &["Store", "During a partition", "Otherwise", "Class", "What changes it"],
     rows: &[
         row(
             "spanner",
             &[
                 "Spanner",
-                "Refuses.",
+                "The minority refuses writes and up-to-date reads.",
                 "Writes wait for a majority, and until their timestamp has surely passed.",
                 "PC/EC.",
                 "Reads at a timestamp that has passed need not ask the leader.",
             ],
             "Spanner moves the boundary of CAP.",
             &[sources::SPANNER, sources::BREWER],
-            &[runs::LOG],
-        ),
+            &[runs::LEASEHOLDER],
+        )
+        .but("commit wait, and reads at other replicas. Spanner can read at any replica that is up to date, but the simulated store reads only at the leader."),
         row(
             "cockroach",
             &[
                 "CockroachDB",
-                "Refuses.",
+                "The minority refuses writes and up-to-date reads.",
                 "Writes wait for a majority, reads for whoever has the lease.",
                 "PC/EC.",
                 "Follower reads: any replica answers, with values a few seconds old.",
             ],
             "CockroachDB is PC/EL.",
             &[sources::COCKROACH],
-            &[runs::LOG],
+            &[runs::LEASEHOLDER],
         ),
         row(
             "bigtable",
             &[
                 "BigTable, HBase, VoltDB",
-                "Refuse.",
+                "Refuse requests for records whose server is unreachable.",
                 "Wait for the one server, or all the copies, that a record has.",
                 "PC/EC.",
-                "Nothing, as Abadi lists them.",
+                "Abadi lists no such setting. HBase has since added timeline-consistent reads from secondary replicas, which may be stale.",
             ],
             "",
             &[sources::ABADI],
-            &[runs::LOG],
-        ),
+            &[],
+        )
+        .but("these stores. No diagram simulates their replication."),
         row(
             "mongo",
             &[
                 "MongoDB",
-                "Refuses writes and linearizable reads. Other reads are answered, and may be old.",
+                "The minority cannot complete majority writes or linearizable reads. It answers other reads, which may be stale.",
                 "Writes wait for a majority, unless set otherwise; reads may ask the primary or a secondary.",
-                "PC/EC with linearizable reads; PC/EL with reads from secondaries. Abadi had it as PA/EC in 2012.",
+                "PC/EC with linearizable reads; PC/EL with reads from secondaries. PA/EC with write concern w:1, as Abadi listed it in 2012.",
                 "Write concern, read concern, read preference.",
             ],
             "MongoDB is PC/EL, or PA/EC.",
             &[sources::MONGO, sources::ABADI],
-            &[runs::LEADER_ALONE],
-        ),
+            &[runs::LOG, runs::FOLLOWER, runs::LEADER_ALONE],
+        )
+        .but("MongoDB's own replication protocol. The runs use Raft, which that protocol resembles."),
         row(
             "kafka",
             &[
                 "Kafka",
-                "Refuses writes, if two copies are demanded.",
-                "Writes wait for all copies that are in step.",
+                "Refuses writes if the in-sync replica set shrinks below min.insync.replicas. The replicas hold no majority vote.",
+                "With acks=all, writes wait for every in-sync replica. Consumers receive only committed messages.",
                 "PC/EC with acks=all and min.insync.replicas=2.",
                 "With acks=1 the leader alone acknowledges, and what it acknowledged can be lost.",
             ],
             "",
             &[sources::KAFKA],
-            &[runs::LEADER_ALONE],
-        ),
+            &[],
+        )
+        .but("Kafka. No simulated store has an in-sync replica set."),
         row(
             "dynamo",
             &[
@@ -80,51 +84,54 @@ pub const SYSTEMS: Table = Table {
                 "Answer, with stand-ins for copies that cannot be reached.",
                 "Wait for as many copies as R and W say.",
                 "PA/EL.",
-                "R and W. With one of three nobody waits. With two, half of the reads wait for another region, which is EC.",
+                "R and W. Larger values make requests wait for more replicas, but do not make the store linearizable.",
             ],
             "",
             &[sources::DYNAMO, sources::ABADI],
-            &[runs::NEAREST, runs::SLOPPY],
+            &[runs::DYNAMO],
         ),
         row(
             "cassandra",
             &[
                 "Cassandra",
-                "Answers at level ONE, refuses at QUORUM.",
+                "The minority answers at level ONE, and refuses at QUORUM.",
                 "Waits for one copy, or for two of three.",
-                "PA/EL as it comes.",
-                "The level of each request. Even QUORUM is not linearizable.",
+                "PA/EL at the default level ONE. PC/EC at QUORUM, if the clocks agree.",
+                "The level of each request. Even QUORUM does not guarantee linearizability, because wall-clock timestamps order the writes.",
             ],
             "R + W > N gives strong consistency.",
             &[sources::CASSANDRA, sources::ABADI],
-            &[runs::NEAREST, runs::QUORUM],
-        ),
+            &[runs::CASSANDRA_ONE, runs::CASSANDRA_QUORUM],
+        )
+        .but("the effect of clock skew. The simulated clocks are exact."),
         row(
             "dynamodb",
             &[
                 "DynamoDB",
-                "Writes and consistent reads are refused. Default reads may be answered.",
+                "The minority refuses writes and consistent reads. It may answer default reads.",
                 "Writes wait for a majority. Default reads ask any copy.",
-                "PA/EL for default reads, PC/EC for the rest.",
+                "PC/EC with consistent reads. PC/EL with default reads, often listed as PA/EL because the reads remain available.",
                 "ConsistentRead. Global tables take writes in every region, and the last writer wins, unless they are set to be strongly consistent.",
             ],
             "DynamoDB uses vector clocks and hinted handoff.",
             &[sources::DYNAMO_DB],
             &[runs::FOLLOWER],
-        ).but("the class of default reads alone. A run is classed by all its operations, and refused writes make it PC."),
+        )
+        .but("consistent reads and global tables. The simulated replicas are in several regions, whereas those of a DynamoDB table share one region."),
         row(
             "cosmos",
             &[
                 "Cosmos DB",
                 "As its level says: strong refuses.",
-                "As its level says: with strong, writes wait for other regions.",
-                "From PC/EC to PA/EL.",
+                "At the strong level, writes wait for other regions. At weaker levels, they commit at three of four replicas in the local region.",
+                "PC/EC at the strong level. At the session level, PC/EL with one write region and PA/EL with several.",
                 "One of five levels for the account. A request may ask for less.",
             ],
             "",
             &[sources::COSMOS],
-            &[runs::SESSION],
-        ),
+            &[runs::COSMOS],
+        )
+        .but("the other levels, or a failover, which can lose recent writes. One simulated node represents the four replicas of a region."),
         row(
             "pnuts",
             &[
@@ -140,10 +147,14 @@ pub const SYSTEMS: Table = Table {
         ),
     ],
 };
+
+const IMPLIED_BY_CAUSAL: &str =
+    "this level alone during a partition. The second run is causally consistent, which implies it.";
+
 pub const LATENCY: Table = Table {
     id: "latency",
     title: "What consistency costs",
-    about: "How many round trips between regions an answer waits for. A round trip to a quorum takes as long as its slowest member, however many there are. The times are those of somebody in Singapore, with the leader in Virginia and another copy in Dublin.",
+    about: "How many round trips between regions an answer waits for. A round trip to a quorum takes as long as its slowest member, however many there are. The table gives the cost that each level requires, and a store may pay more. The times are for a client in Singapore, with the leader in Virginia and another replica in Dublin. That store sends every write through Raft, even at the four weakest levels, which do not require it. Its reads are local at those levels, but its writes take 295 ms and fail during a partition.",
     head: &["Level", "What a client is promised", "Round trips", "Cut off from a majority"],
     rows: &[
         row(
@@ -151,15 +162,16 @@ pub const LATENCY: Table = Table {
             &["Eventual", "All replicas agree some day.", "None.", "Answers."],
             "",
             &[sources::HAT],
-            &[runs::EVENTUAL],
+            &[runs::EVENTUAL, runs::ONE_REPLICA],
         ),
         row(
             "monotonic",
             &["Monotonic reads", "No read is older than one before.", "None.", "Answers."],
             "Consistency levels lie on one scale of strength.",
             &[sources::TERRY, sources::HAT],
-            &[runs::MONOTONIC],
-        ),
+            &[runs::MONOTONIC, runs::CAUSAL_PARTITIONED],
+        )
+        .but(IMPLIED_BY_CAUSAL),
         row(
             "own",
             &[
@@ -170,8 +182,9 @@ pub const LATENCY: Table = Table {
             ],
             "Read your writes needs the leader.",
             &[sources::TERRY, sources::HAT],
-            &[runs::OWN_WRITES],
-        ),
+            &[runs::OWN_WRITES, runs::CAUSAL_PARTITIONED],
+        )
+        .but(IMPLIED_BY_CAUSAL),
         row(
             "causal",
             &[
@@ -182,8 +195,9 @@ pub const LATENCY: Table = Table {
             ],
             "Causal consistency takes a round trip between regions.",
             &[sources::AHAMAD, sources::HAT],
-            &[runs::CAUSAL],
-        ),
+            &[runs::CAUSAL, runs::CAUSAL_PARTITIONED],
+        )
+        .but("the latency of a causal write. Writes in the second run wait for no other replica, but they wait out the uncertainty of clocks, which causal consistency does not require."),
         row(
             "atomic",
             &["Read atomic", "Nobody sees half of a transaction.", "None.", "Answers."],
@@ -208,13 +222,14 @@ pub const LATENCY: Table = Table {
             &[
                 "Snapshot isolation, serializable",
                 "Transactions see one state; or act as if one after the other.",
-                "One to commit, at least.",
-                "Refuses.",
+                "At least one to commit a transaction that writes. None to read an older snapshot.",
+                "Refuses to commit writes. Can still read an older snapshot.",
             ],
             "",
             &[sources::BERENSON, sources::HAT],
             &[runs::SNAPSHOT],
-        ),
+        )
+        .but("a commit, or a partition. The run shows snapshot reads only."),
         row(
             "sequential",
             &[
@@ -232,24 +247,25 @@ pub const LATENCY: Table = Table {
             &[
                 "Linearizable",
                 "The same, and the order agrees with the clock on the wall.",
-                "To the leader, and one more unless it has a lease. Without a leader one or two to a majority.",
+                "To the leader, and one more unless it has a lease. Without a leader, one or two to a quorum.",
                 "Refuses.",
             ],
             "A linearizable operation takes a round trip for each replica.",
             &[sources::HERLIHY_WING, sources::ONGARO, sources::ABD],
-            &[runs::LEASE_FAR, runs::INDEX],
+            &[runs::LEASE_FAR, runs::INDEX, runs::INDEX_PARTITIONED, runs::EPAXOS_FAST, runs::EPAXOS_SLOW],
         ),
         row(
             "strict",
             &[
                 "Strictly serializable",
                 "The same for transactions.",
-                "Two to a majority if they touch several shards, and the wait for the doubt of clocks.",
+                "At least one to a majority. Two-phase commit across shards takes two. The level needs no synchronized clocks, but Spanner uses them and waits out their uncertainty (commit wait). That wait overlaps with replication.",
                 "Refuses.",
             ],
             "",
-            &[sources::SPANNER],
-            &[runs::TRANSACTION],
-        ),
+            &[sources::SPANNER, sources::FOUNDATION_DB],
+            &[runs::TRANSACTION, runs::COMMIT_WAIT],
+        )
+        .but("a design without clocks, or a partition. Both runs use two-phase commit with commit wait. In the first run, replication hides the whole wait."),
     ],
 };
