@@ -195,6 +195,7 @@ fn any_store(seed: u64) -> Dynamo {
         anti_entropy: Some(Time::ms(400)),
         suspect_after: Time::ms(60),
         request_timeout: Time::ms(250),
+        ..Dynamo::default()
     }
 }
 

@@ -22,9 +22,9 @@
 //! - If an owner misses a write and no fallback replica stores it, the coordinator keeps a hint.
 //!   Such a hint does not count towards W.
 //! - A retried write keeps its dot, so it is not a second write.
-//! - The paper picks the last writer by wall clock (sec. 6.1).
-//!   [`ConflictResolution::LastWriterWins`] uses Lamport timestamps, because these servers read no
-//!   clock. A write may lose to an earlier one if its coordinator has seen few other writes.
+//! - The paper picks the last writer by wall clock (sec. 6.1), as [`Timestamps::WallClock`] does.
+//!   The default is [`Timestamps::Lamport`], under which a write may lose to an earlier one if its
+//!   coordinator has seen few other writes.
 //!
 //! A server that loses its disk numbers its writes from 1 again, and nothing in the paper prevents
 //! this. Other servers mistake the new write for one that they have seen, so an acknowledged write
@@ -65,8 +65,12 @@ pub struct Dynamo {
     pub w: u8,
     /// The policy for concurrent writes.
     pub conflict: ConflictResolution,
+    /// The source of the timestamps under [`ConflictResolution::LastWriterWins`].
+    pub timestamps: Timestamps,
     /// True if a read repairs the stale replicas that it finds.
     pub read_repair: bool,
+    /// The rule for when a coordinator has enough replies.
+    pub completion: Completion,
     /// True if fallback replicas for suspected owners count towards R and W. Requires `handoff`.
     pub sloppy: bool,
     /// The retry interval of hinted handoff. `None` disables hints.
@@ -85,6 +89,28 @@ pub struct Dynamo {
     pub request_timeout: Time,
 }
 
+/// The source of the timestamps that decide which write is the last.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Timestamps {
+    /// A counter that exceeds every timestamp that the coordinator has seen (Lamport 1978).
+    Lamport,
+    /// The coordinator's clock in microseconds, as in Cassandra. A clock that lags behind a
+    /// timestamp that the coordinator has seen is treated as if it had just passed that timestamp.
+    WallClock,
+}
+
+/// The rule for when a coordinator has enough replies to answer a client.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Completion {
+    /// A read needs R replies, and a write needs W acknowledgements.
+    Replies,
+    /// In addition, a read waits until R replicas hold its result. This is Cassandra's blocking
+    /// read repair. It requires `read_repair`.
+    BlockingRepair,
+    /// Like `BlockingRepair`, but R and W shrink to the number of replicas that are not suspected.
+    Downgrading,
+}
+
 /// The paper's usual settings: (N, R, W) = (3, 2, 2), all mechanisms on, for a local network.
 impl Default for Dynamo {
     fn default() -> Self {
@@ -94,7 +120,9 @@ impl Default for Dynamo {
             r: 2,
             w: 2,
             conflict: ConflictResolution::Siblings,
+            timestamps: Timestamps::Lamport,
             read_repair: true,
+            completion: Completion::Replies,
             sloppy: true,
             handoff: Some(Time::ms(500)),
             hints_max: 256,
@@ -341,6 +369,8 @@ impl Server for Dynamo {
     type Timer = Timer;
     type Note = Note;
     type Session = ();
+
+    const READS_CLOCK: bool = true;
 
     fn boot(&self, me: NodeId, disk: Disk, out: &mut dyn ServerEffects<Self>) -> State {
         let mut state = State { disk, suspected: NodeSet::default(), pending: Vec::new() };

@@ -31,6 +31,8 @@ type PnutsEffects<'a> = dyn client::ServerEffects<Pnuts> + 'a;
 pub struct Pnuts {
     /// The number of servers. The initial master of record k is server k modulo this number.
     pub servers: u8,
+    /// The initial master of all records, if they share one.
+    pub write_region: Option<NodeId>,
     /// The read operation that clients use.
     pub read: ReadMode,
     /// The number of consecutive writes through another replica after which that replica becomes
@@ -161,7 +163,7 @@ impl Pnuts {
     #[must_use]
     pub fn new(servers: u8, round_trip: Time, read: ReadMode) -> Self {
         let sync = Time::ms(50).max(round_trip / 2);
-        Self { servers, read, moves_after: 3, sync, clients_move: false }
+        Self { servers, write_region: None, read, moves_after: 3, sync, clients_move: false }
     }
 
     /// Returns the latencies of a client whose home replica is `home`, while `master` is the master
@@ -181,7 +183,7 @@ impl Pnuts {
     }
 
     /// Returns the servers that consider themselves the master of a record. There is at most one,
-    /// unless a disk was lost.
+    /// unless a disk was lost. The result assumes that [`Pnuts::write_region`] is not set.
     pub fn masters<'a>(
         servers: u8,
         key: Key,
@@ -261,7 +263,8 @@ impl Pnuts {
     fn record<'a>(&self, state: &'a mut State, key: Key) -> &'a mut Record {
         let records = &mut state.disk.records;
         while records.len() <= usize::from(key) {
-            records.push(Record::new(records.len() as Key, self.servers));
+            let first = self.write_region.map_or(records.len() as Key, |master| master.0);
+            records.push(Record::new(first, self.servers));
         }
         &mut records[usize::from(key)]
     }

@@ -4,8 +4,8 @@
 use super::StepContext;
 use super::small_list::SmallList;
 use super::state::{PendingRequest, RequestKind, Session};
-use super::version::{Dot, Versions};
-use super::{Note, PeerMessage, Timer};
+use super::version::{ConflictResolution, Dot, Versions};
+use super::{Completion, Note, PeerMessage, Timer, Timestamps};
 use crate::store::client::{Key, Op, OpId, Outcome, Value};
 use machine::{NodeId, NodeSet, Time};
 
@@ -32,7 +32,7 @@ impl StepContext<'_> {
             Op::Read(key) => (key, self.server.r),
             Op::Write(key, _) => (key, self.server.w),
         };
-        if self.healthy(key) < usize::from(need) {
+        if self.healthy(key) < self.quorum(key, need) {
             return self.refuse(op, key);
         }
         let work = match what {
@@ -97,6 +97,25 @@ impl StepContext<'_> {
             .count()
     }
 
+    /// Returns the number of replies that a request needs now, given the configured R or W.
+    fn quorum(&self, key: Key, configured: u8) -> usize {
+        match self.server.completion {
+            Completion::Downgrading => self.healthy(key).max(1).min(configured.into()),
+            Completion::Replies | Completion::BlockingRepair => configured.into(),
+        }
+    }
+
+    /// Returns the lowest timestamp for a new write. The clock stops after 35 minutes, which leaves
+    /// half of the counter's range for later writes.
+    fn earliest_timestamp(&self) -> u32 {
+        match (self.server.conflict, self.server.timestamps) {
+            (ConflictResolution::LastWriterWins, Timestamps::WallClock) => {
+                self.out.clock().time.as_us().min((u32::MAX / 2).into()) as u32
+            }
+            _ => 0,
+        }
+    }
+
     /// Refuses without sending the request on; only asks whether the suspected are back.
     fn refuse(&mut self, op: OpId, key: Key) {
         let started = self.session(op).is_some_and(|session| session.write.is_some());
@@ -113,7 +132,7 @@ impl StepContext<'_> {
         if let Some(versions) = self.session(op).and_then(|session| session.write.clone()) {
             return versions;
         }
-        let conflict = self.server.conflict;
+        let (conflict, earliest) = (self.server.conflict, self.earliest_timestamp());
         let disk = &mut self.state.disk;
         let mut versions =
             disk.copies.get(key).map_or_else(Versions::default, |it| it.versions.clone());
@@ -123,7 +142,7 @@ impl StepContext<'_> {
         let (me, owns) = (self.me, self.server.owns(self.me, key));
         let replaced = versions.siblings().len();
         let slot = if owns { disk.copies.slot(key) } else { disk.seen.slot(key) };
-        let counter = slot.counter(me).max(versions.counter(me)) + 1;
+        let counter = (slot.counter(me).max(versions.counter(me)) + 1).max(earliest);
         debug_assert!(versions.counter(me) < counter, "a dot is given once");
         versions.write(Dot { node: me, counter }, value, conflict);
         debug_assert_eq!(
@@ -175,11 +194,11 @@ impl StepContext<'_> {
                 let versions = self.known(key);
                 self.gather(pending, to, &versions);
             }
-            (RequestKind::Write(versions), false) => {
+            (RequestKind::Write(versions) | RequestKind::WriteBack(versions), false) => {
                 self.send(to, PeerMessage::Put { op, key, versions: versions.clone(), owner });
             }
-            (RequestKind::Write(versions), true) => {
-                // Its own copy was written when the write got its dot.
+            (RequestKind::Write(versions) | RequestKind::WriteBack(versions), true) => {
+                // Its own copy was written when the write got its dot, or before the write-back.
                 if owner.is_none_or(|owner| self.keep_hint(owner, key, versions)) {
                     pending.heard.insert(to);
                 }
@@ -231,16 +250,39 @@ impl StepContext<'_> {
         self.set_timer(Timer::Request(pending.slot), wait..=wait);
     }
 
+    /// Starts the write-back of a read that has `need` replies, unless that many replicas already
+    /// hold its result.
+    fn write_back(&mut self, pending: &mut PendingRequest, need: usize) {
+        let RequestKind::Read { merged, current } = &pending.work else { return };
+        if pending.answered || pending.heard.len() < need || current.len() >= need {
+            return;
+        }
+        let (merged, current) = (merged.clone(), *current);
+        self.met(pending.key, &merged);
+        pending.work = RequestKind::WriteBack(merged);
+        (pending.asked, pending.heard) = (current, current);
+        for owner in self.server.owners(pending.key).filter(|&it| !current.contains(it)) {
+            self.ask(pending, owner, None);
+        }
+        // The timer restarts, so that no replica is suspected before it can acknowledge.
+        pending.left = pending.left.max(self.server.suspect_after);
+        self.arm(pending);
+    }
+
     /// Answers the client as soon as enough replied; closes when nobody more is awaited.
     fn settle(&mut self, mut pending: PendingRequest) {
         let need = match &pending.work {
-            RequestKind::Read { .. } => self.server.r,
+            RequestKind::Read { .. } | RequestKind::WriteBack(_) => self.server.r,
             RequestKind::Write(_) => self.server.w,
         };
-        if !pending.answered && pending.heard.len() >= usize::from(need) {
+        let need = self.quorum(pending.key, need);
+        if self.server.completion != Completion::Replies {
+            self.write_back(&mut pending, need);
+        }
+        if !pending.answered && pending.heard.len() >= need {
             pending.answered = true;
             let outcome = match &pending.work {
-                RequestKind::Read { merged, .. } => {
+                RequestKind::Read { merged, .. } | RequestKind::WriteBack(merged) => {
                     self.met(pending.key, merged);
                     let (value, siblings) = merged.read();
                     if siblings > 1 {
@@ -279,6 +321,11 @@ impl StepContext<'_> {
                 if self.server.read_repair {
                     self.met(key, &merged);
                     self.repair(key, &merged, pending.heard.minus(current));
+                }
+            }
+            RequestKind::WriteBack(_) => {
+                if !pending.answered {
+                    self.end(pending.op, Outcome::Refused);
                 }
             }
             RequestKind::Write(versions) => {

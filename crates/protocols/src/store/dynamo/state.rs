@@ -197,4 +197,6 @@ pub(super) enum RequestKind {
         current: NodeSet,
     },
     Write(Versions),
+    /// The second phase of a read with blocking read repair, which writes the result back.
+    WriteBack(Versions),
 }

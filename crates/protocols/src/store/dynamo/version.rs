@@ -7,9 +7,9 @@ use std::fmt;
 
 /// The identifier of a write: the `counter`-th write of its key that `node` coordinated.
 ///
-/// Under [`ConflictResolution::LastWriterWins`] it is a Lamport timestamp instead (Lamport 1978).
-/// Then `counter` exceeds every counter that the coordinator has seen, and `node` breaks ties. No
-/// clock is read.
+/// Under [`ConflictResolution::LastWriterWins`] it is a timestamp instead (see
+/// [`Timestamps`](super::Timestamps)). Then `counter` exceeds every counter that the coordinator
+/// has seen, and `node` breaks ties.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Dot {
     /// The coordinator.
@@ -39,7 +39,7 @@ pub enum ConflictResolution {
     /// Keep all of them until a write that has seen them replaces them (DeCandia et al. 2007,
     /// sec. 4.4).
     Siblings,
-    /// Keep the one with the greatest Lamport timestamp; the others, acknowledged or not, are lost.
+    /// Keep the one with the greatest timestamp; the others, acknowledged or not, are lost.
     LastWriterWins,
 }
 

@@ -8,7 +8,8 @@ use crate::kit::cluster::text;
 use machine::{NodeId, NodeSet};
 use protocols::store::client::{Key, OpId, Value};
 use protocols::store::dynamo::{
-    ConflictResolution, Disk, Dot, Dynamo, Note, PeerMessage, State, VersionVector, Versions,
+    Completion, ConflictResolution, Disk, Dot, Dynamo, Note, PeerMessage, State, Timestamps,
+    VersionVector, Versions,
 };
 
 /// The history variables that detect lost writes: the dot of each write, and the value that the
@@ -24,6 +25,8 @@ pub struct Lineage {
     twins: Vec<(Key, Dot)>,
     /// The value that each server last held for each key.
     last: Vec<(NodeId, Key, Value)>,
+    /// True if the server that is being observed creates [ordered](WriteOrigin::is_ordered) writes.
+    creates_ordered: bool,
 }
 
 #[derive(Clone, Copy)]
@@ -32,6 +35,9 @@ struct WriteOrigin {
     key: Key,
     dot: Dot,
     replaced: Value,
+    /// True if the write has a wall-clock timestamp and a quorum that every read quorum overlaps.
+    /// Such writes take effect in timestamp order, so one overwrites another without losing it.
+    is_ordered: bool,
 }
 
 /// Writes remembered; what is older is not called lost.
@@ -47,7 +53,8 @@ impl Lineage {
             return;
         }
         for sibling in versions.siblings() {
-            self.add(WriteOrigin { value: sibling.value, key, dot: sibling.dot, replaced });
+            let (dot, is_ordered) = (sibling.dot, self.creates_ordered);
+            self.add(WriteOrigin { value: sibling.value, key, dot, replaced, is_ordered });
         }
         match entry {
             Some(index) => self.last[index].2 = value,
@@ -79,7 +86,11 @@ impl Lineage {
     /// knowledge of it.
     pub fn held(&self, disk: &Disk, (_, key, value): Write) -> bool {
         let Some(write) = self.born(value) else { return true };
+        let overwrites = |later: &WriteOrigin| {
+            later.is_ordered && later.key == key && later.dot.stamp() > write.dot.stamp()
+        };
         disk.stored_versions(key).any(|versions| self.kept(versions, write))
+            || write.is_ordered && self.born.iter().rev().any(overwrites)
     }
 
     /// Whether `versions` hold the write, or one that was made knowing it.
@@ -144,6 +155,11 @@ impl ObservableStore for Dynamo {
         node: NodeId,
     ) -> Vec<InvariantViolation> {
         let Some(state) = servers(node) else { return Vec::new() };
+        ghost.creates_ordered = self.discards_concurrent_writes()
+            && self.timestamps == Timestamps::WallClock
+            && !self.sloppy
+            && self.r + self.w > self.n
+            && (self.completion != Completion::Downgrading || state.suspected().is_empty());
         // After a lost disk it no longer knows what it held.
         ghost.last.retain(|(of, key, _)| *of != node || state.known_versions(*key).is_some());
         for (key, versions) in state.all_known_versions() {
@@ -172,7 +188,7 @@ impl ObservableStore for Dynamo {
         if !version.is_empty() {
             version = format!("\u{27e8}{version}\u{27e9}");
         }
-        let mut about = "the replica that took this write in, and its count of writes";
+        let mut about = "the coordinator of this write, and its write counter or timestamp";
         if let (None, Some(hint)) = (state.versions(0), hint) {
             version = format!("hint for {}", hint.owner);
             about = "this value is kept until that replica can be reached";
