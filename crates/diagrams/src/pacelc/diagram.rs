@@ -1,8 +1,10 @@
 //! Configures the selected store and its regions, and provides its verdicts, metrics and tasks.
 
 use super::ENTRY;
+use super::class::{self, PA_EC, PA_EL, PC_EL};
+use super::cost::Cost;
 use super::draw::Tree;
-use super::measurements::{self, Measurement, Measurements};
+use super::measurements::{Measurement, Measurements};
 use super::params::{Params, Settings};
 use super::target::PacelcTarget;
 use super::text_alternative;
@@ -52,8 +54,15 @@ impl ClusterDiagram for Pacelc {
         issues
     }
 
+    fn propagate_change(before: &Params, after: &mut Params) {
+        let (before, after) = (&before.set, &mut after.set);
+        let by_switch = after.store == before.store && after.switches() != before.switches();
+        let store = if by_switch { class::representative(after.switches()) } else { after.store };
+        after.select(store);
+    }
+
     fn preserved_on_change(before: &Params, after: &Params) -> Preserved {
-        let run = |params: &Params| params.set.clone().without_prices();
+        let run = |params: &Params| params.set.without_prices();
         let placed = |params: &Params| params.told.sites().clone();
         match (placed(before) == placed(after), run(before) == run(after)) {
             (true, true) => Preserved::Run,
@@ -80,7 +89,8 @@ impl ClusterDiagram for Pacelc {
     }
 
     fn verdicts(&self, params: &Params, known: &ClusterReport<'_>) -> Vec<Verdict> {
-        let mut verdicts = vec![class(self.leaves.of(params.set.store))];
+        let mut verdicts =
+            vec![self.leaves.of(params.set.store).map_or_else(measuring, Measurement::verdict)];
         verdicts.extend(known.verdicts());
         verdicts
     }
@@ -89,28 +99,30 @@ impl ClusterDiagram for Pacelc {
         let mut readout = known.metrics();
         let first = ["p50", "availability-smaller", "stale"];
         machine::sort_by_key(&mut readout, |one| !first.contains(&one.id));
-        let cost = self.leaves.of(params.set.store).map(|found| found.cost(&params.set) / 1e6);
-        readout.insert(
-            0,
-            Metric::new("cost", "cost a year", cost).unit("million $").decimals(2).auxiliary(),
-        );
+        let cost = self.leaves.of(params.set.store).and_then(|found| found.cost(&params.set));
+        let metric = Metric::new("cost", "yearly cost", cost.map(|cost| cost.mean))
+            .unit("million $")
+            .decimals(cost.map_or(0, Cost::decimals))
+            .note(cost.map(Cost::margin_text).unwrap_or_default());
+        readout.insert(0, metric.auxiliary());
         readout
     }
 
     fn tasks(&self, params: &Params, known: &ClusterReport<'_>) -> Vec<(&'static str, bool)> {
-        let shown = self.leaves.of(params.set.store).map(Measurement::leaf);
+        let store = params.set.store;
+        let shown = self.leaves.of(store).and_then(Measurement::class);
         let lost = known.durability().standing == VerdictStatus::Violated;
         let cheapest = |set: &Settings| {
-            let found = self.leaves.found.iter();
-            found.min_by(|a, b| a.cost(set).total_cmp(&b.cost(set))).map(Measurement::leaf)
+            let costs = self.leaves.shown(store).filter_map(|it| Some((it.cost(set)?.mean, it)));
+            costs.min_by(|a, b| a.0.total_cmp(&b.0)).map(|(_, found)| found.leaf())
         };
-        let usual = params.set.clone().without_prices();
-        let complete = self.leaves.found.len() == Setup::ALL.len();
+        let usual = params.set.without_prices();
+        let complete = self.leaves.is_complete(store);
         vec![
-            ("pcel", shown == Some((true, false))),
-            ("paec", shown == Some((false, true))),
-            ("pael", shown == Some((false, false))),
-            ("lose", params.set.store == Setup::Leader && lost),
+            ("pcel", shown == Some(PC_EL)),
+            ("paec", shown == Some(PA_EC)),
+            ("pael", shown == Some(PA_EL)),
+            ("lose", store == Setup::Leader && lost),
             ("cheapest", complete && cheapest(&params.set) != cheapest(&usual)),
         ]
     }
@@ -141,24 +153,8 @@ impl ClusterDiagram for Pacelc {
     }
 }
 
-/// The class of the store that is shown, by what it did.
-fn class(found: Option<&Measurement>) -> Verdict {
-    let Some(found) = found else {
-        return Verdict::new(
-            "class",
-            "class: being measured",
-            VerdictStatus::Unknown,
-            "Every store is run under the same cut.",
-        );
-    };
-    let cut = if found.refuses { "refused most writes" } else { "answered most writes" };
-    let wait = if found.waits_for_others { "waited for other regions" } else { "did not wait" };
-    Verdict::new(
-        "class",
-        format!("behaved as {}", measurements::name(found.leaf())),
-        VerdictStatus::Holds,
-        format!(
-            "During the cut the smaller side {cut}; while the network was whole half of the reads {wait}."
-        ),
-    )
+/// Returns the verdict on the class while the test runs are unfinished.
+fn measuring() -> Verdict {
+    let why = "The store's test runs have not finished yet.";
+    Verdict::new("class", "class: being measured", VerdictStatus::Unknown, why)
 }

@@ -1,11 +1,15 @@
 //! Draws the PACELC decision tree, with each store in the leaf that matches its behaviour.
 
-use super::measurements::{self, LEAVES, Measurement, Measurements, PacelcClass};
+use super::class::{
+    self, DuringPartition, LEAVES, Otherwise, PA_EC, PA_EL, PC_EC, PC_EL, PacelcClass,
+};
+use super::cost::Cost;
+use super::experiment::Shares;
+use super::measurements::{Measurement, Measurements};
 use super::params::Settings;
 use super::target::PacelcTarget;
 use super::text_alternative::percent;
 use crate::kit::parts::symbols::MIDDLE;
-use crate::kit::setups::Setup;
 use figure::{LegendSymbol, SAMPLE, VerdictStatus, words};
 use scene::metrics::{ellipsize, text_width};
 use scene::{Anchor, Font, Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token, number};
@@ -37,7 +41,7 @@ pub const SIGNS: &[LegendSymbol] = &[
     },
     LegendSymbol {
         id: "unjudged",
-        name: words("not judged"),
+        name: words("not tested"),
         draw: |s| mark(s, MIDDLE, VerdictStatus::Unknown),
     },
 ];
@@ -74,6 +78,11 @@ impl Tree<'_> {
         self.leaves.of(self.set.store).map(Measurement::leaf)
     }
 
+    /// Returns the measured stores in a leaf.
+    fn stores(&self, leaf: PacelcClass) -> Vec<&Measurement> {
+        self.leaves.shown(self.set.store).filter(|found| found.leaf() == leaf).collect()
+    }
+
     /// Draws it.
     pub fn draw(&self, area: Rect, scene: &mut Scene) {
         scene.heading(area, "TWO QUESTIONS TO A STORE, ANSWERED BY WHAT IT DID");
@@ -84,11 +93,11 @@ impl Tree<'_> {
         let width = inner.w / 4.0;
         let foot = (inner.h - 34.0 - 3.0 * STORE).clamp(96.0, 118.0);
         let root = Point::new(inner.center().x, inner.y + 12.0);
-        for (cut, refuses) in [(0, true), (1, false)] {
+        for (cut, &partitioned) in DuringPartition::ALL.iter().enumerate() {
             let at = Point::new(inner.x + width * (2.0 * cut as f32 + 1.0), inner.y + foot * 0.52);
-            let lit = self.shown().is_some_and(|leaf| leaf.0 == refuses);
-            branch(scene, (root, at), lit, if refuses { "it refuses" } else { "it takes them" });
-            for (which, waits) in [(0, true), (1, false)] {
+            let lit = self.shown().is_some_and(|leaf| leaf.0 == partitioned);
+            branch(scene, (root, at), lit, partitioned.label());
+            for (which, &otherwise) in Otherwise::ALL.iter().enumerate() {
                 let index = cut * 2 + which;
                 let card = Rect::new(
                     inner.x + width * index as f32 + 4.0,
@@ -97,19 +106,18 @@ impl Tree<'_> {
                     inner.h - foot,
                 );
                 let top = Point::new(card.center().x, card.y);
-                let lit = self.shown() == Some((refuses, waits));
-                branch(scene, (at, top), lit, if waits { "it waits" } else { "it does not" });
-                self.draw_leaf(card, (refuses, waits), scene);
+                let lit = self.shown() == Some((partitioned, otherwise));
+                branch(scene, (at, top), lit, otherwise.label());
+                self.draw_leaf(card, (partitioned, otherwise), scene);
             }
-            question(scene, at, "Otherwise: does it wait for others?");
+            question(scene, at, "Otherwise: consistent or fast?");
         }
-        question(scene, root, "Cut off: does it refuse writes, or take them?");
+        question(scene, root, "During a partition: consistent or available?");
     }
 
     /// The leaves below each other.
     fn draw_list(&self, area: Rect, scene: &mut Scene) {
-        let count =
-            |leaf: PacelcClass| self.leaves.found.iter().filter(|one| one.leaf() == leaf).count();
+        let count = |leaf: PacelcClass| self.stores(leaf).len();
         let all: usize = LEAVES.iter().map(|leaf| count(*leaf).max(1)).sum();
         let store = ((area.h - 4.0 * 30.0) / all as f32).min(STORE);
         let mut y = area.y;
@@ -125,29 +133,28 @@ impl Tree<'_> {
         let width = if lit { 2.0 } else { 1.25 };
         let token = if lit { Token::Ink } else { Token::Line };
         scene.rect(card, 6.0, Style::stroke(token, width).filled(Token::Surface));
-        let name = measurements::name(leaf);
+        let name = class::name(leaf);
         let head = Point::new(card.x + 10.0, card.y + 13.0);
         scene.text_middle(head, name, TextStyle::new(13.0).bold());
         let place = Rect::new(card.x, card.y, 56.0, 24.0);
         let words = match leaf {
-            (true, true) => "refuses when cut off, waits otherwise",
-            (true, false) => "refuses when cut off, does not wait otherwise",
-            (false, true) => "answers when cut off, waits otherwise",
-            (false, false) => "answers when cut off, does not wait otherwise",
+            PC_EC => "consistent during a partition, consistent otherwise",
+            PC_EL => "consistent during a partition, fast otherwise",
+            PA_EC => "available during a partition, consistent otherwise",
+            PA_EL => "available during a partition, fast otherwise",
         };
         scene.add_hit(
             Hit::pointer_only(PacelcTarget::from(leaf), format!("{name}: {words}"), place)
                 .symbol("leaf"),
         );
         let mut at = card.y + 24.0;
-        let here: Vec<&Measurement> =
-            self.leaves.found.iter().filter(|one| one.leaf() == leaf).collect();
+        let here = self.stores(leaf);
         let height = ((card.h - 26.0) / here.len().max(1) as f32).min(STORE);
         for found in &here {
             self.draw_store(Rect::new(card.x, at, card.w, height), found, scene);
             at += height;
         }
-        if here.is_empty() && self.leaves.found.len() == Setup::ALL.len() {
+        if here.is_empty() && self.leaves.is_complete(self.set.store) {
             let at = Point::new(card.x + 10.0, card.y + 36.0);
             scene.text_middle(at, "none of these", TextStyle::new(12.0).muted());
         }
@@ -162,19 +169,21 @@ impl Tree<'_> {
         let lines = LINES.iter().filter(|least| place.h >= **least).count();
         let first =
             Point::new(place.x + 22.0, place.y + if lines > 0 { 10.0 } else { place.h / 2.0 });
-        mark(scene, Point::new(place.x + 12.0, first.y), found.linearizable);
-        let sign = ["agrees", "contradicts", "unjudged"][found.linearizable as usize];
+        let status = found.class().map_or(VerdictStatus::Unknown, |_| found.linearizable);
+        mark(scene, Point::new(place.x + 12.0, first.y), status);
+        let sign = ["agrees", "contradicts", "unjudged"][status as usize];
         let font = Font { size: 12.0, bold: chosen };
         let name = ellipsize(found.store.label(), font, place.w - 28.0);
         let lettering = if chosen { TextStyle::new(12.0).bold() } else { TextStyle::new(12.0) };
         let room = place.w - 40.0 - text_width(&name, font);
         scene.text_middle(first, name, lettering);
-        let (refused, stale) = found.sides[1].shares();
-        let half = found.waits.map_or(0, |[half, ..]| half.as_us());
-        let cost = number::decimal(found.cost(set) / 1e6, 1);
-        let took = number::duration(half);
-        let cut = format!("cut off: {} refused, {} stale", percent(refused), percent(stale));
-        let words = [format!("{took}, {cost} M$ a year"), cut];
+        let [median, slow] =
+            found.latency.unwrap_or_default().map(|time| number::duration(time.as_us()));
+        let cost = found.cost(set).map(Cost::text);
+        let words = match &cost {
+            Some(cost) => [format!("{median}, {cost} M$ a year"), outcomes(found.sides[1])],
+            None => ["not tested".to_owned(), "class not tested".to_owned()],
+        };
         let small = TextStyle::new(11.0).muted();
         if lines < 2 && text_width(&words[0], small.font) <= room {
             let end = Point::new(place.x + place.w - 10.0, first.y);
@@ -186,21 +195,23 @@ impl Tree<'_> {
             let text = ellipsize(text, small.font, place.w - 28.0);
             scene.text_middle(first.offset(0.0, 15.0 * f32::from(line)), text, small);
         }
-        let slow = found.waits.map_or(0, |[_, slow, _]| slow.as_us());
-        let (refused_there, stale_there) = found.sides[0].shares();
         let label = format!(
-            "{}: half of its answers within {}, 99 of 100 within {}; on the smaller side of the cut {} refused, {} stale, on the larger {} and {}; {cost} million $ a year",
+            "{}: median latency {median}, p90 {slow}; minority side {}; majority side {}; {}",
             found.store.label(),
-            number::duration(half),
-            number::duration(slow),
-            percent(refused),
-            percent(stale),
-            percent(refused_there),
-            percent(stale_there),
+            outcomes(found.sides[1]),
+            outcomes(found.sides[0]),
+            cost.map_or_else(|| "class not tested".to_owned(), |it| it + " million $ a year"),
         );
         let hit = Hit::new(PacelcTarget::Store(found.store.id()), label, place.inset(2.0, 1.0));
         scene.add_hit(hit.symbol(sign));
     }
+}
+
+/// Describes the outcomes on one side of the partition.
+fn outcomes(side: Shares) -> String {
+    let lost =
+        if side.lost > 0.0 { format!(", {} lost", percent(side.lost)) } else { String::new() };
+    format!("{} refused, {} stale{lost}", percent(side.failed), percent(side.stale))
 }
 
 /// A branch of the tree, with the answer that it stands for.

@@ -1,204 +1,222 @@
-//! Runs every store under the same workload and partition, and derives its PACELC class from the
-//! results.
+//! Runs the same experiment on every store, and derives each store's PACELC class from the results.
+//!
+//! An anomaly in a history proves that a store gives up consistency, but its absence proves less.
+//! If a store is designed to give up consistency and no run shows it, the class is not tested.
 
-use super::diagram;
+use super::class::{self, DuringPartition, Otherwise, PacelcClass};
+use super::cost::Cost;
+use super::experiment::{Consistency, Experiment, Observation, Shares};
 use super::params::{Params, Settings};
 use crate::kit::batch::Batch;
-use crate::kit::cluster::HistoryRecorder;
-use crate::kit::cluster::param_groups::Pace;
-use crate::kit::geography::Sites;
+use crate::kit::cluster::{Cluster, RecordWriter};
 use crate::kit::setups::{AnyStore, Setup};
 use check::analysis::statistics::percentile;
-use check::history::staleness::staleness;
-use check::{Budget, Op, OpStatus, Register, RegisterOp};
-use figure::VerdictStatus;
-use machine::{NodeId, Ratio, Time};
-use protocols::store::client::System;
+use figure::{Verdict, VerdictStatus};
+use machine::{Ratio, Time};
+use std::collections::BinaryHeap;
 
-/// The behaviour of one store in an auxiliary run.
-#[derive(Clone, Debug, PartialEq)]
+/// The number of test runs of each store. Each run has its own seed.
+const RUNS: u64 = 4;
+
+/// One half of a class with the evidence for it, or the reason why the runs did not test it.
+type Finding<T> = Result<(T, &'static str), &'static str>;
+
+/// The behaviour of one store in its test runs.
 pub struct Measurement {
     /// The store configuration.
     pub store: Setup,
-    /// The median, 99th percentile and mean of the latency outside the partition.
-    pub waits: Option<[Time; 3]>,
-    /// True if the median read took more than twice a round trip within a region.
-    pub waits_for_others: bool,
-    /// The outcomes of the requests made during the partition, on the larger and on the smaller
-    /// side.
-    pub sides: [Tally; 2],
-    /// True if most writes on the smaller side failed.
-    pub refuses: bool,
-    /// The result of checking the history for linearizability.
+    /// The median and the 90th percentile of the latency before the partition.
+    pub latency: Option<[Time; 2]>,
+    /// The outcomes of the requests during the partition, on the majority and on the minority side.
+    pub sides: [Shares; 2],
+    /// The result of checking the histories for linearizability.
     pub linearizable: VerdictStatus,
-}
-
-/// The outcomes of a set of requests.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Tally {
-    /// The number of requests that were refused or timed out.
-    pub failed: u32,
-    /// The number of successful requests.
-    pub answered: u32,
-    /// The number of successful requests that returned a stale value.
-    pub stale: u32,
-}
-
-impl Tally {
-    fn plus(self, other: Self) -> Self {
-        let [failed, answered, stale] =
-            [self.failed + other.failed, self.answered + other.answered, self.stale + other.stale];
-        Self { failed, answered, stale }
-    }
-
-    /// The shares that failed and that were stale.
-    pub fn shares(self) -> (f64, f64) {
-        let all = f64::from((self.failed + self.answered).max(1));
-        (f64::from(self.failed) / all, f64::from(self.stale) / all)
-    }
-}
-
-/// What judging one history may take.
-const BUDGET: Budget = Budget { steps: 1_000_000, bytes: 16 << 20 };
-
-/// A PACELC class, which is a leaf of the decision tree. The first flag is true if the store
-/// refuses writes during a partition (PC). The second is true if it waits for other replicas
-/// otherwise (EC).
-pub type PacelcClass = (bool, bool);
-
-/// The leaves, from left to right.
-pub const LEAVES: [PacelcClass; 4] = [(true, true), (true, false), (false, true), (false, false)];
-
-/// What a leaf is called. [Abadi 2012]
-pub fn name(leaf: PacelcClass) -> &'static str {
-    match leaf {
-        (true, true) => "PC/EC",
-        (true, false) => "PC/EL",
-        (false, true) => "PA/EC",
-        (false, false) => "PA/EL",
-    }
+    partitioned: Finding<DuringPartition>,
+    otherwise: Finding<Otherwise>,
+    runs: Vec<Observation>,
+    /// The length of each half of the test partition.
+    half: Time,
 }
 
 impl Measurement {
-    /// The leaf that it hangs on.
-    pub fn leaf(&self) -> PacelcClass {
-        (self.refuses, self.waits_for_others)
+    fn new(store: Setup, runs: Vec<Observation>, half: Time) -> Self {
+        let latencies = runs.iter().flat_map(|run| &run.latencies).copied();
+        let latencies = latencies.collect::<BinaryHeap<Time>>().into_sorted_vec();
+        let at = |percent| percentile(&latencies, Ratio::percent(percent));
+        let sides = [false, true].map(|in_minority| {
+            let clients = runs.iter().flat_map(|run| &run.clients);
+            let side = clients.filter(|client| client.in_minority == in_minority);
+            let halves: Vec<Shares> = side.filter_map(|client| client.halves).flatten().collect();
+            Shares::mean(&halves).unwrap_or_default()
+        });
+        let (designed_p, designed_e) = class::intended(store);
+        let otherwise = classify_healthy(&runs, designed_e);
+        let was_consistent = matches!(otherwise, Ok((Otherwise::Consistent, _)));
+        Self {
+            store,
+            latency: at(50).zip(at(90)).map(<[Time; 2]>::from),
+            sides,
+            linearizable: match runs.iter().map(|run| run.overall).max() {
+                Some(Consistency::Linearizable) => VerdictStatus::Holds,
+                Some(Consistency::Violated) => VerdictStatus::Violated,
+                _ => VerdictStatus::Unknown,
+            },
+            partitioned: classify_partition(&runs, designed_p, was_consistent, sides),
+            otherwise,
+            runs,
+            half,
+        }
     }
 
-    /// What it costs a year, in dollars, by the reader's prices: what waiting loses of the revenue, and
-    /// what refused requests and wrong answers cost during partitions.
-    pub fn cost(&self, set: &Settings) -> f64 {
-        let mean = self.waits.map_or(0.0, |[_, _, mean]| mean.as_s_f64());
-        let waiting = set.revenue as f64 * 1_000.0 * set.slow.as_f64() * mean / 0.1;
-        let both = self.sides[0].plus(self.sides[1]);
-        let (failed, stale) = both.shares();
-        let requests = set.load as f64 * set.cuts as f64 * set.cut.as_s_f64();
-        let prices = [set.refusal, set.wrong].map(|price| price as f64 / 1_000.0);
-        waiting + requests * (failed * prices[0] + stale * prices[1])
+    /// Returns the measured class, or `None` if the runs did not test one of its halves.
+    pub fn class(&self) -> Option<PacelcClass> {
+        Some((self.partitioned.ok()?.0, self.otherwise.ok()?.0))
+    }
+
+    /// Returns the store's leaf in the tree. A half that was not tested follows the store's design.
+    pub fn leaf(&self) -> PacelcClass {
+        let (p, e) = class::intended(self.store);
+        (self.partitioned.map_or(p, |it| it.0), self.otherwise.map_or(e, |it| it.0))
+    }
+
+    /// Returns the yearly cost at the reader's prices. A store whose class was not tested has no
+    /// cost, because the runs would omit the anomalies that it pays for.
+    pub fn cost(&self, set: &Settings) -> Option<Cost> {
+        self.class().and_then(|_| Cost::of(&self.runs, self.half, set))
+    }
+
+    /// Returns the verdict that names the class.
+    pub fn verdict(&self) -> Verdict {
+        let label = self.class().map_or_else(
+            || "class not tested".to_owned(),
+            |class| format!("behaved as {}", class::name(class)),
+        );
+        let why = format!(
+            "The store ran {RUNS} separate tests, with the leader's region on the minority side of a partition. {} {}",
+            self.otherwise.map_or_else(|reason| reason, |it| it.1),
+            self.partitioned.map_or_else(|reason| reason, |it| it.1),
+        );
+        Verdict::new("class", label, VerdictStatus::Holds, why.as_str())
+            .waiting_unless(self.class().is_some(), &why)
+    }
+}
+
+/// Derives EC or EL from the histories before the partition.
+fn classify_healthy(runs: &[Observation], designed: Otherwise) -> Finding<Otherwise> {
+    let sum = |of: fn(&Observation) -> usize| runs.iter().map(of).sum::<usize>();
+    let (reads, requests) = (sum(|run| run.reads), sum(|run| run.latencies.len()));
+    let consistency = runs.iter().map(|run| run.before).max();
+    if consistency == Some(Consistency::Violated) {
+        Ok((
+            Otherwise::Fast,
+            "Before the partition, reads returned stale or conflicting values (EL).",
+        ))
+    } else if reads == 0 || reads == requests {
+        Err("Before the partition, the store did not serve both reads and writes.")
+    } else if designed == Otherwise::Fast && sum(|run| run.remote_reads) * 2 < reads {
+        Ok((Otherwise::Fast, "Before the partition, most reads consulted only one replica (EL)."))
+    } else if designed == Otherwise::Fast {
+        Err("The store allows inconsistent reads on a healthy network, but none occurred.")
+    } else if consistency == Some(Consistency::Linearizable) {
+        Ok((Otherwise::Consistent, "Before the partition, every history was linearizable (EC)."))
+    } else {
+        Err("The linearizability checker exhausted its budget.")
+    }
+}
+
+/// Derives PC or PA. A store is PC if the partition adds no kind of anomaly: no lost write, no
+/// conflicting writes, and no stale read unless reads can be stale on a healthy network too.
+fn classify_partition(
+    runs: &[Observation],
+    designed: DuringPartition,
+    was_consistent: bool,
+    sides: [Shares; 2],
+) -> Finding<DuringPartition> {
+    use DuringPartition::{Available, Consistent};
+    let consistency = runs.iter().map(|run| run.overall).max();
+    if runs.iter().any(|run| run.lost > 0) {
+        Ok((Available, "The partition caused the loss of acknowledged writes (PA)."))
+    } else if runs.iter().any(|run| run.diverged) {
+        Ok((Available, "During the partition, both sides accepted writes to the same key (PA)."))
+    } else if was_consistent && consistency == Some(Consistency::Violated) {
+        Ok((Available, "The partition broke linearizability (PA)."))
+    } else if designed == Available {
+        Err(
+            "The store allows writes on both sides of a partition, but no two such writes conflicted. The minority may be too small or too slow to form a quorum.",
+        )
+    } else if sides.iter().all(|side| side.failed <= 0.0) {
+        Err(
+            "No request failed or conflicted, so the store never had to choose between consistency and availability.",
+        )
+    } else if !was_consistent {
+        Ok((
+            Consistent,
+            "During the partition, requests failed, but no write was lost or conflicted (PC). Reads could still be stale.",
+        ))
+    } else if consistency == Some(Consistency::Linearizable) {
+        Ok((
+            Consistent,
+            "During the partition, requests failed, but the histories stayed linearizable and no write was lost (PC).",
+        ))
+    } else {
+        Err("The linearizability checker exhausted its budget.")
     }
 }
 
 /// The measurements of all stores, which are computed incrementally.
 #[derive(Default)]
 pub struct Measurements {
-    /// The settings and regions of the measurements, with the selected store and prices normalized.
-    of: Option<(Settings, Sites)>,
-    batch: Option<Batch<Setup, System<AnyStore>, HistoryRecorder>>,
-    /// The finished measurements, in the order of [`Setup::ALL`].
-    pub found: Vec<Measurement>,
+    experiment: Option<Experiment>,
+    /// The remaining runs of the store that is being measured.
+    batch: Option<Batch<Setup, Cluster<AnyStore>, RecordWriter<AnyStore>>>,
+    /// The observations of that store's finished runs.
+    runs: Vec<Observation>,
+    found: Vec<Measurement>,
 }
 
 impl Measurements {
-    /// Measures on; true while there is more to do.
+    /// Simulates at most `events` events, and returns true if work remains. The selected store is
+    /// measured first.
     pub fn work(&mut self, params: &Params, events: u32) -> bool {
-        let same = Settings { store: Setup::Log, ..params.set.clone() }.without_prices();
-        let of = (same, params.told.sites().clone());
-        if self.of.as_ref() != Some(&of) {
-            *self = Self { of: Some(of), ..Self::default() };
+        let experiment = Experiment::new(&params.set, params.told.sites());
+        if self.experiment.as_ref() != Some(&experiment) {
+            *self = Self { experiment: Some(experiment.clone()), ..Self::default() };
         }
-        let trial = |store: &Setup| {
-            let mut set = Settings { store: *store, ..params.set.clone() };
-            set.clients.pace = Pace::Closed;
-            diagram::design(&set, params.told.sites()).trial(*store, set.length)
-        };
-        let batch = self.batch.get_or_insert_with(|| Batch::new(Setup::ALL.iter().map(trial)));
-        if let Some(ended) = batch.work(events) {
-            self.found.push(found(params, ended.key, &ended.record));
+        let selected = params.set.store;
+        let Some(store) = self.missing(selected) else { return false };
+        let runs = (0..RUNS).map(|index| experiment.run(store, index));
+        let batch = self.batch.get_or_insert_with(|| Batch::new(runs));
+        if let Some(run) = batch.work(events) {
+            self.runs.push(experiment.observe(&run));
+            if batch.remaining() == 0 {
+                let runs = std::mem::take(&mut self.runs);
+                self.found.push(Measurement::new(run.key, runs, experiment.half()));
+                self.batch = None;
+            }
         }
-        batch.remaining() > 0
+        !self.is_complete(selected)
     }
 
-    /// What was found of a store.
+    fn missing(&self, selected: Setup) -> Option<Setup> {
+        [selected].into_iter().chain(shown_stores(selected)).find(|&it| self.of(it).is_none())
+    }
+
+    /// Returns true if all stores that the tree shows have been measured.
+    pub fn is_complete(&self, selected: Setup) -> bool {
+        self.missing(selected).is_none()
+    }
+
+    /// Returns the measurement of a store, if it is finished.
     pub fn of(&self, store: Setup) -> Option<&Measurement> {
         self.found.iter().find(|found| found.store == store)
     }
-}
 
-impl Settings {
-    /// The same run at no price: prices change what is shown, and nothing that is measured.
-    pub fn without_prices(self) -> Self {
-        let Self { revenue, slow, refusal, wrong, load, cuts, cut, .. } = Self::default();
-        Self { revenue, slow, refusal, wrong, load, cuts, cut, ..self }
+    /// Returns the finished measurements of the stores that the tree shows.
+    pub fn shown(&self, selected: Setup) -> impl Iterator<Item = &Measurement> {
+        shown_stores(selected).filter_map(|store| self.of(store))
     }
 }
 
-fn found(params: &Params, store: Setup, heard: &HistoryRecorder) -> Measurement {
-    let (set, sites) = (&params.set, params.told.sites());
-    let servers = sites.servers.len();
-    let cut = (set.faults.cut_at, set.faults.cut_at + set.faults.cut_for);
-    let whole = |op: &Op<RegisterOp>| {
-        op.ended.is_some_and(|ended| ended < cut.0) || op.invoked > cut.1 + set.clients.timeout
-    };
-    let waits = heard.latencies(whole);
-    let at = |percent| percentile(&waits, Ratio::percent(percent));
-    let mean = waits.iter().fold(Time::ZERO, |sum, wait| sum + *wait) / waits.len().max(1) as u64;
-    let reads = heard.latencies(|op| whole(op) && !is_write(op));
-    // A client's own replica is in its region, or as far from all as any other.
-    let near = (0..servers as u8).map(|at| sites.round_trip(NodeId(at), NodeId(at))).max();
-    let near = near.unwrap_or(Time::ZERO) * 2;
-    let (sides, smaller) = tallies(heard, cut, sites);
-    Measurement {
-        store,
-        waits: at(50).zip(at(99)).map(|(half, slow)| [half, slow, mean]),
-        waits_for_others: percentile(&reads, Ratio::percent(50)).is_some_and(|wait| wait > near),
-        sides,
-        refuses: smaller.failed > smaller.answered,
-        linearizable: linearizable(heard),
-    }
-}
-
-fn is_write(op: &Op<RegisterOp>) -> bool {
-    matches!(op.what, RegisterOp::Write(_))
-}
-
-/// What became of the requests made during a cut on either side, the larger first, and of the writes on
-/// the smaller.
-fn tallies(heard: &HistoryRecorder, cut: (Time, Time), sites: &Sites) -> ([Tally; 2], Tally) {
-    let servers = sites.servers.len();
-    let stale = staleness(heard.history.ops());
-    let (mut sides, mut smaller) = ([Tally::default(); 2], Tally::default());
-    for (index, op) in heard.history.ops().iter().enumerate() {
-        if op.invoked < cut.0 || op.invoked >= cut.1 || op.end == OpStatus::Pending {
-            continue;
-        }
-        let home = sites.home(op.process as usize - servers).index();
-        let answered = op.end == OpStatus::Ok;
-        let old = stale.iter().any(|stale| stale.read == index && stale.versions > 0);
-        let one =
-            Tally { failed: u32::from(!answered), answered: answered.into(), stale: old.into() };
-        let side = usize::from(home > servers / 2);
-        sides[side] = sides[side].plus(one);
-        if side == 1 && is_write(op) {
-            smaller = smaller.plus(one);
-        }
-    }
-    (sides, smaller)
-}
-
-fn linearizable(heard: &HistoryRecorder) -> VerdictStatus {
-    match check::check_linearizability(Register::default(), heard.history.clone(), BUDGET) {
-        check::Verdict::Linearizable { .. } => VerdictStatus::Holds,
-        check::Verdict::NotLinearizable { .. } => VerdictStatus::Violated,
-        check::Verdict::Unknown { .. } => VerdictStatus::Unknown,
-    }
+fn shown_stores(selected: Setup) -> impl Iterator<Item = Setup> {
+    Setup::ALL.iter().copied().filter(move |&store| store == selected || class::is_listed(store))
 }

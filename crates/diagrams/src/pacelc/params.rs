@@ -1,15 +1,21 @@
 //! The diagram's parameters.
 
+use super::class::{self, DuringPartition, Otherwise, PacelcClass};
 use crate::kit::cluster::param_groups::{Clients, Faults};
 use crate::kit::geography::{Regions, Spread};
 use crate::kit::setups::Setup;
 use machine::{Ratio, Time};
-use params::{WithTexts, params, percent, rate, secs};
+use params::{Parameters, Spec, Warning, WithTexts, params, percent, rate, secs};
+use std::ops::{Deref, DerefMut};
 
 params! {
     /// A store, a cut, and what they cost.
     pub struct Settings {
-        /// How the store that is shown is set up.
+        /// The property that the store keeps during a partition. Together with `e`, it selects a store.
+        "p" partitioned: Choice(DuringPartition) = DuringPartition::Consistent, label "During a partition";
+        /// The property that the store keeps while the network is healthy. Together with `p`, it selects a store.
+        "e" otherwise: Choice(Otherwise) = Otherwise::Consistent, label "Otherwise";
+        /// The store configuration. Choosing a store moves both switches to the class that it is designed for.
         "store" store: Choice(Setup) = Setup::Log, label "store";
         /// The regions that there are. Measured: Azure, median of 30 days to 9 April 2024. Click a region on the map to place a replica.
         "net" spread: Choice(Spread) = Spread::Continents, label "regions";
@@ -35,6 +41,8 @@ params! {
         "refusal" refusal: Rate("$") = 50, in 0..=rate(100), label "price of a refused request", more, group "Your costs";
         /// What a wrong answer costs. Illustrative.
         "wrong" wrong: Rate("$") = 500, in 0..=rate(1_000), label "price of a wrong answer", more, group "Your costs";
+        /// The cost of losing one acknowledged write. Illustrative.
+        "lost-write" lost_write: Rate("$") = rate(5), in 0..=rate(10_000), label "price of a lost write", more, group "Your costs";
         /// Requests a second, of all users. Illustrative.
         "load" load: Count("requests/s") = 1_000, in 1..=1_000_000, log, label "requests a second", more, group "Your costs";
         /// Partitions in a year. Illustrative.
@@ -49,4 +57,87 @@ params! {
 }
 
 /// The settings together with the regions that the user selects.
-pub type Params = WithTexts<Settings, Regions>;
+pub type Params = WithTexts<Coupled, Regions>;
+
+impl Settings {
+    /// Returns the class that the two switches show.
+    pub fn switches(&self) -> PacelcClass {
+        (self.partitioned, self.otherwise)
+    }
+
+    /// Selects a store, and moves the switches to its class.
+    pub fn select(&mut self, store: Setup) {
+        self.store = store;
+        (self.partitioned, self.otherwise) = class::intended(store);
+    }
+
+    /// Returns the settings with the default prices. Prices do not affect any run.
+    pub fn without_prices(&self) -> Self {
+        let Self { revenue, slow, refusal, wrong, lost_write, load, cuts, cut, .. } =
+            Self::default();
+        Self { revenue, slow, refusal, wrong, lost_write, load, cuts, cut, ..self.clone() }
+    }
+}
+
+/// Settings in which the store and the switches agree. A link needs to name only the store or only
+/// the switches, so parsing must distinguish a missing key from a default value.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Coupled(Settings);
+
+impl Deref for Coupled {
+    type Target = Settings;
+
+    fn deref(&self) -> &Settings {
+        &self.0
+    }
+}
+
+impl DerefMut for Coupled {
+    fn deref_mut(&mut self) -> &mut Settings {
+        &mut self.0
+    }
+}
+
+impl Parameters for Coupled {
+    const SPECS: &'static [Spec] = Settings::SPECS;
+    const PLACES: &'static [usize] = Settings::PLACES;
+
+    fn read(&self, place: usize) -> u64 {
+        self.0.read(place)
+    }
+
+    fn write(&mut self, place: usize, value: u64) {
+        self.0.write(place, value);
+    }
+
+    /// A store in the link overrides the switches.
+    fn from_pairs(pairs: &[(String, String)]) -> (Self, Vec<Warning>) {
+        let (mut set, mut warnings) = Settings::from_pairs(pairs);
+        let has = |key: &str, value: &str| pairs.iter().any(|it| it.0 == key && it.1 == value);
+        let named = set.store != Settings::default().store || has("store", set.store.id());
+        let linked = [("p", set.partitioned.id()), ("e", set.otherwise.id())];
+        set.select(if named { set.store } else { class::representative(set.switches()) });
+        for ((key, value), now) in
+            linked.into_iter().zip([set.partitioned.id(), set.otherwise.id()])
+        {
+            if value != now && has(key, value) {
+                let message = format!(
+                    "{key}={value} contradicts store={}, which is designed as {}. The figure runs that store and ignores {key}.",
+                    set.store.id(),
+                    class::name(set.switches()),
+                );
+                warnings.push(Warning { key: key.to_owned(), message });
+            }
+        }
+        (Self(set), warnings)
+    }
+
+    /// Names the switches if they imply the store, and the store otherwise.
+    fn to_pairs(&self) -> Vec<(String, String)> {
+        let implied = self.store == class::representative(self.switches());
+        let redundant: &[&str] = if implied { &["store"] } else { &["p", "e"] };
+        let mut pairs = self.0.to_pairs();
+        pairs.retain(|(key, _)| !redundant.contains(&key.as_str()));
+        pairs
+    }
+}

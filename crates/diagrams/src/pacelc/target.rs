@@ -1,6 +1,6 @@
 //! The objects in this diagram that a user can point at.
 
-use super::measurements::PacelcClass;
+use super::class::{PA_EC, PA_EL, PC_EC, PC_EL, PacelcClass};
 use scene::targets;
 
 targets! {
@@ -25,10 +25,10 @@ targets! {
 impl From<PacelcClass> for PacelcTarget<'_> {
     fn from(leaf: PacelcClass) -> Self {
         match leaf {
-            (true, true) => Self::PcEc,
-            (true, false) => Self::PcEl,
-            (false, true) => Self::PaEc,
-            (false, false) => Self::PaEl,
+            PC_EC => Self::PcEc,
+            PC_EL => Self::PcEl,
+            PA_EC => Self::PaEc,
+            PA_EL => Self::PaEl,
         }
     }
 }

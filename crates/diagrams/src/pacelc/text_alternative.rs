@@ -1,6 +1,9 @@
 //! The text alternative of the decision tree: a table of each store's behaviour.
 
-use super::measurements::{self, Measurement, Measurements};
+use super::class;
+use super::cost::Cost;
+use super::experiment::Shares;
+use super::measurements::{Measurement, Measurements};
 use super::params::Params;
 use figure::TextAlternative;
 use machine::Time;
@@ -11,41 +14,40 @@ pub fn percent(share: f64) -> String {
     format!("{} %", number::decimal(share * 100.0, 0))
 }
 
-/// A row for each store that is measured.
+/// Returns a table with a row for each measured store.
 pub fn text_alternative(params: &Params, leaves: &Measurements) -> TextAlternative {
     let row = |found: &Measurement| {
-        let wait = found.waits.map(|[half, slow, _]| [half, slow].map(Time::as_us));
-        let wait = wait.map_or_else(
-            || "\u{2013}".to_owned(),
-            |[half, slow]| format!("{} to {}", number::duration(half), number::duration(slow)),
-        );
-        let both = |share: fn((f64, f64)) -> f64| {
-            let [larger, smaller] = found.sides.map(|side| percent(share(side.shares())));
-            format!("{smaller}, {larger}")
+        let latency = found.latency.map(|times| times.map(Time::as_us).map(number::duration));
+        let both = |share: fn(Shares) -> f64| {
+            let [majority, minority] = found.sides.map(|side| percent(share(side)));
+            format!("{minority}, {majority}")
         };
+        let dash = || "\u{2013}".to_owned();
         vec![
             found.store.label().to_owned(),
-            measurements::name(found.leaf()).to_owned(),
-            wait,
-            both(|(refused, _)| refused),
-            both(|(_, stale)| stale),
+            found.class().map_or("not tested", class::name).to_owned(),
+            latency.map_or_else(dash, |[median, slow]| format!("{median} to {slow}")),
+            both(|side| side.failed),
+            both(|side| side.stale),
             found.linearizable.as_str().to_owned(),
-            format!("{} million $", number::decimal(found.cost(&params.set) / 1e6, 2)),
+            found.cost(&params.set).map_or_else(dash, Cost::text),
+            both(|side| side.lost),
         ]
     };
     TextAlternative {
-        caption: "What each store did under the same cut".to_owned(),
+        caption: "Results of each store under the same test partition".to_owned(),
         head: [
             "store",
-            "behaved as",
-            "answers took, p50 to p99",
-            "refused, smaller side and larger",
-            "stale, smaller side and larger",
+            "measured class",
+            "latency, p50 to p90",
+            "refused, minority and majority",
+            "stale, minority and majority",
             "linearizable",
-            "cost a year",
+            "yearly cost in million $",
+            "lost writes, minority and majority",
         ]
         .map(str::to_owned)
         .into(),
-        rows: leaves.found.iter().map(row).collect(),
+        rows: leaves.shown(params.set.store).map(row).collect(),
     }
 }

@@ -1,0 +1,80 @@
+//! The four PACELC classes (Abadi 2012), and the class that each store is designed for.
+
+use crate::kit::setups::Setup;
+use params::choice;
+
+choice! {
+    /// The property that a store keeps during a partition.
+    pub enum DuringPartition {
+        /// PC: the store refuses requests, so that its consistency does not weaken.
+        Consistent "consistent" => "consistent",
+        /// PA: the store accepts requests on both sides, and its consistency weakens.
+        Available "available" => "available",
+    }
+}
+
+choice! {
+    /// The property that a store keeps while the network is healthy.
+    pub enum Otherwise {
+        /// EC: requests wait for other replicas, and the history is linearizable.
+        Consistent "consistent" => "consistent",
+        /// EL: the store gives up linearizability for lower latency.
+        Fast "fast" => "fast",
+    }
+}
+
+/// A PACELC class, which is a leaf of the decision tree.
+pub type PacelcClass = (DuringPartition, Otherwise);
+
+/// The class that always chooses consistency.
+pub const PC_EC: PacelcClass = (DuringPartition::Consistent, Otherwise::Consistent);
+/// The class that chooses consistency during a partition and low latency otherwise.
+pub const PC_EL: PacelcClass = (DuringPartition::Consistent, Otherwise::Fast);
+/// The class that chooses availability during a partition and consistency otherwise.
+pub const PA_EC: PacelcClass = (DuringPartition::Available, Otherwise::Consistent);
+/// The class that chooses availability during a partition and low latency otherwise.
+pub const PA_EL: PacelcClass = (DuringPartition::Available, Otherwise::Fast);
+
+/// The leaves, from left to right.
+pub const LEAVES: [PacelcClass; 4] = [PC_EC, PC_EL, PA_EC, PA_EL];
+
+/// Returns the name of a class.
+pub fn name(class: PacelcClass) -> &'static str {
+    match class {
+        PC_EC => "PC/EC",
+        PC_EL => "PC/EL",
+        PA_EC => "PA/EC",
+        PA_EL => "PA/EL",
+    }
+}
+
+/// Returns the class that a store is designed for. The switches show this class.
+pub fn intended(store: Setup) -> PacelcClass {
+    match store {
+        Setup::Log | Setup::Lease | Setup::CassandraQuorum => PC_EC,
+        Setup::Bounded
+        | Setup::Follower
+        | Setup::Session
+        | Setup::Timeline
+        | Setup::Cosmos
+        | Setup::Strict => PC_EL,
+        Setup::Downgrade | Setup::Leader => PA_EC,
+        Setup::CassandraOne | Setup::Dynamo | Setup::Sloppy | Setup::One => PA_EL,
+    }
+}
+
+/// Returns the store that the switches select for a class.
+pub fn representative(class: PacelcClass) -> Setup {
+    match class {
+        PC_EC => Setup::Log,
+        PC_EL => Setup::Bounded,
+        PA_EC => Setup::Downgrade,
+        PA_EL => Setup::CassandraOne,
+    }
+}
+
+/// Returns true if the tree always shows the store. The other stores are variants that match no
+/// product, and appear only while they are selected.
+pub fn is_listed(store: Setup) -> bool {
+    !matches!(store, Setup::Session | Setup::Strict | Setup::Sloppy | Setup::One)
+}

@@ -1,0 +1,256 @@
+//! One test run of a store, and the observations that its history yields.
+//!
+//! The run has a healthy period, a partition and a recovery. The partition puts the leader on the
+//! minority side, because only then can a store with a leader lose writes.
+
+use super::diagram;
+use super::params::Settings;
+use crate::kit::batch::AuxiliaryRun;
+use crate::kit::cluster::param_groups::{Pace, Partition};
+use crate::kit::cluster::{
+    ClientOperation, Cluster, HistoryAnalysis, ObservableStore, Record, RecordWriter,
+};
+use crate::kit::geography::Sites;
+use crate::kit::setups::{self, AnyStore, Setup};
+use machine::{NodeId, NodeSet, Time};
+use protocols::store::client::{Key, Op, Outcome};
+use sim::{Input, Intervention};
+
+/// A test run, with the store that it tests as its key.
+pub type TestRun = AuxiliaryRun<Setup, Cluster<AnyStore>, RecordWriter<AnyStore>>;
+
+/// The highest request rate of a client in a test run, in requests per second.
+const RATE_MAX: u64 = 20;
+
+/// The schedule of the test runs. It is the same for all stores.
+#[derive(Clone, PartialEq)]
+pub struct Experiment {
+    /// The workload and the first seed. All other settings have their default values.
+    set: Settings,
+    sites: Sites,
+    /// The replicas on the minority side of the partition.
+    minority: NodeSet,
+    /// The start of the partition.
+    start: Time,
+    /// The length of each half of the partition. An election fits into the first half.
+    half: Time,
+}
+
+/// The shares of a set of requests that had each bad outcome.
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
+pub struct Shares {
+    /// The share of requests that were refused or timed out.
+    pub failed: f64,
+    /// The share of requests that returned a stale value.
+    pub stale: f64,
+    /// The share of requests that were acknowledged writes and were lost.
+    pub lost: f64,
+}
+
+impl Shares {
+    /// Returns the mean of each share, or `None` for an empty list.
+    pub fn mean(all: &[Self]) -> Option<Self> {
+        let mean = |of: fn(&Self) -> f64| all.iter().map(of).sum::<f64>() / all.len() as f64;
+        (!all.is_empty()).then(|| Self {
+            failed: mean(|it| it.failed),
+            stale: mean(|it| it.stale),
+            lost: mean(|it| it.lost),
+        })
+    }
+}
+
+/// The consistency of a part of a history. A later variant is worse.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Consistency {
+    /// The history is linearizable, and no read returned siblings.
+    Linearizable,
+    /// The checker exhausted its budget.
+    Unknown,
+    /// The history is not linearizable, or a read returned siblings.
+    Violated,
+}
+
+/// The observations of one client.
+#[derive(Clone, Debug)]
+pub struct ClientResult {
+    /// True if the client is on the minority side.
+    pub in_minority: bool,
+    /// The client's mean latency before the partition, in seconds.
+    pub latency: Option<f64>,
+    /// The outcomes of its requests in the first and in the second half of the partition.
+    pub halves: Option<[Shares; 2]>,
+}
+
+/// The observations of one test run.
+#[derive(Clone, Debug)]
+pub struct Observation {
+    /// The results of each client.
+    pub clients: Vec<ClientResult>,
+    /// The latencies of the requests that succeeded before the partition.
+    pub latencies: Vec<Time>,
+    /// The number of reads among those requests.
+    pub reads: usize,
+    /// The number of those reads that took more than two round trips to the nearest replica.
+    pub remote_reads: usize,
+    /// The consistency of the history before the partition.
+    pub before: Consistency,
+    /// The consistency of the whole history.
+    pub overall: Consistency,
+    /// True if both sides of the partition acknowledged writes to the same key.
+    pub diverged: bool,
+    /// The number of acknowledged writes that were lost because of the partition.
+    pub lost: usize,
+}
+
+impl Experiment {
+    /// Creates the experiment for the workload and the regions of a figure.
+    pub fn new(figure: &Settings, sites: &Sites) -> Self {
+        let mut set =
+            Settings { clients: figure.clients.clone(), seed: figure.seed, ..Settings::default() };
+        set.clients.pace = Pace::Closed;
+        set.clients.rate = set.clients.rate.min(params::rate(RATE_MAX));
+        set.faults.partition = Partition::None;
+        let (servers, leader) = (sites.servers.len(), NodeId(sites.leader as u8));
+        let mut nearest: Vec<NodeId> = NodeSet::first(servers).iter().collect();
+        machine::sort_by_key(&mut nearest, |&it| (it != leader, sites.round_trip(leader, it), it));
+        let minority = nearest.into_iter().take((servers - 1) / 2).collect();
+        let half = (setups::heartbeat(sites) * 20).max(Time::s(2));
+        let start = setups::client_start_time(sites) + half;
+        Self { set, sites: sites.clone(), minority, start, half }
+    }
+
+    /// Returns the length of each half of the partition.
+    pub fn half(&self) -> Time {
+        self.half
+    }
+
+    fn heal(&self) -> Time {
+        self.start + self.half * 2
+    }
+
+    fn in_minority(&self, client: NodeId) -> bool {
+        self.minority.contains(self.sites.home(client.index() - self.sites.servers.len()))
+    }
+
+    fn clients(&self) -> impl Iterator<Item = NodeId> {
+        let servers = self.sites.servers.len();
+        (servers..servers + self.sites.clients.len()).map(|client| NodeId(client as u8))
+    }
+
+    /// Returns the test run of `store` with this index.
+    pub fn run(&self, store: Setup, index: u64) -> TestRun {
+        let seed = machine::stable_hash(&(self.set.seed, index));
+        let set = Settings { store, seed, ..self.set.clone() };
+        let config = diagram::design(&set, &self.sites);
+        let end = self.heal() + setups::heartbeat(&self.sites) * 8;
+        let mut setup = config.trial((), end).setup;
+        if !self.minority.is_empty() {
+            let what = Intervention::Part(vec![self.minority]);
+            setup.inputs.push(Input { at: self.start, what });
+            // One write reaches the minority before any replica can detect the partition.
+            if let Some(node) = self.clients().find(|client| self.in_minority(*client)) {
+                let what = Intervention::Command { node, code: 1 };
+                setup.inputs.push(Input { at: self.start + Time::ms(1), what });
+            }
+            setup.inputs.push(Input { at: self.heal(), what: Intervention::Heal });
+        }
+        let record = RecordWriter::new(config.server, NodeSet::first(self.sites.servers.len()));
+        AuxiliaryRun { key: store, setup, end, record }
+    }
+
+    /// Checks the history of a finished run.
+    pub fn observe(&self, run: &TestRun) -> Observation {
+        let record = &run.record.record;
+        let mut analysis = HistoryAnalysis::new(self.sites.servers.len() as u32);
+        while analysis.work(record, true) {}
+        let ops = analysis.operations();
+        let consistency = |until: Time| {
+            let has_siblings =
+                |op: &ClientOperation| matches!(op.ended_by(until), Some(Outcome::Read(_, 2..)));
+            if analysis.violation_at(until).is_some() || ops.iter().any(has_siblings) {
+                Consistency::Violated
+            } else if analysis.limit().is_some() {
+                Consistency::Unknown
+            } else {
+                Consistency::Linearizable
+            }
+        };
+        let diverged = self.diverged_keys(ops);
+        let discards = run.setup.machine.server.discards_concurrent_writes();
+        // Last-writer-wins also discards writes without a partition. Only a conflict between the
+        // two sides counts here.
+        let is_lost = |op: &ClientOperation| {
+            (!discards || diverged.contains(&op.op.key())) && self.lost_at_heal(record, op)
+        };
+        let healthy = || ops.iter().filter(|op| op.answered_by(self.start));
+        let reads = || healthy().filter(|op| matches!(op.op, Op::Read(_)));
+        Observation {
+            clients: self.clients().map(|client| self.client(client, ops, &is_lost)).collect(),
+            latencies: healthy().map(latency).collect(),
+            reads: reads().count(),
+            remote_reads: reads().filter(|op| self.is_remote(op)).count(),
+            before: consistency(self.start),
+            overall: consistency(Time::MAX),
+            diverged: !diverged.is_empty(),
+            lost: ops.iter().filter(|op| is_lost(op)).count(),
+        }
+    }
+
+    fn is_remote(&self, op: &ClientOperation) -> bool {
+        let client = op.id.client.index() - self.sites.servers.len();
+        latency(op) > self.sites.client_round_trip(client, self.sites.home(client)) * 2
+    }
+
+    /// Returns true if `op` is a write from before the heal that was lost after the heal.
+    fn lost_at_heal(&self, record: &Record, op: &ClientOperation) -> bool {
+        op.invoked < self.heal()
+            && record.lost.iter().any(|&(at, id, _)| id == op.id && at >= self.heal())
+    }
+
+    /// Returns the keys for which both sides acknowledged a write during the partition.
+    fn diverged_keys(&self, ops: &[ClientOperation]) -> Vec<Key> {
+        let written = |key: Key, in_minority: bool| {
+            ops.iter().any(|op| {
+                op.op.key() == key
+                    && op.invoked >= self.start
+                    && op.ended_by(self.heal()) == Some(Outcome::Written)
+                    && self.in_minority(op.id.client) == in_minority
+            })
+        };
+        let keys = 0..self.set.clients.keys as Key;
+        keys.filter(|&key| written(key, true) && written(key, false)).collect()
+    }
+
+    fn client(
+        &self,
+        client: NodeId,
+        ops: &[ClientOperation],
+        is_lost: &dyn Fn(&ClientOperation) -> bool,
+    ) -> ClientResult {
+        let own = || ops.iter().filter(|op| op.id.client == client);
+        let outcome = |op: &ClientOperation| Shares {
+            failed: f64::from(!op.answered_by(self.heal())),
+            stale: f64::from(op.answered_by(self.heal()) && op.stale.is_some()),
+            lost: f64::from(is_lost(op)),
+        };
+        let shares = |from: Time, until: Time| {
+            let within = own().filter(|op| (from..until).contains(&op.invoked));
+            Shares::mean(&within.map(outcome).collect::<Vec<_>>())
+        };
+        // A request succeeds only if it ends before the heal, so the last requests are left out.
+        let (middle, last) =
+            (self.start + self.half, self.heal() - setups::heartbeat(&self.sites) * 5);
+        let (first, second) = (shares(self.start, middle), shares(middle, last));
+        let healthy = own().filter(|op| op.answered_by(self.start));
+        let latencies: Vec<f64> = healthy.map(|op| latency(op).as_s_f64()).collect();
+        ClientResult {
+            in_minority: self.in_minority(client),
+            latency: check::analysis::statistics::mean(&latencies),
+            halves: first.or(second).zip(second.or(first)).map(<[Shares; 2]>::from),
+        }
+    }
+}
+
+fn latency(op: &ClientOperation) -> Time {
+    op.ended.map_or(Time::ZERO, |ended| ended - op.invoked)
+}

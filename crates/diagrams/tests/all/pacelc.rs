@@ -1,0 +1,195 @@
+//! The `pacelc` diagram: measured classes, the two switches, product mechanisms and costs.
+
+use crate::reader::{achieved, amount, finish, measured, run, violated};
+use figure::{Figure, Metric, Verdict};
+
+/// The links of the four switch positions, with the class of each.
+const SWITCHES: [(&str, &str); 4] = [
+    ("p=consistent&e=consistent", "PC/EC"),
+    ("p=consistent&e=fast", "PC/EL"),
+    ("p=available&e=consistent", "PA/EC"),
+    ("p=available&e=fast", "PA/EL"),
+];
+
+fn verdict(figure: &dyn Figure) -> Verdict {
+    figure.report().verdicts.into_iter().find(|it| it.id == "class").expect("a class")
+}
+
+/// Opens a link, and measures only the selected store.
+fn classified(query: &str) -> Box<dyn Figure> {
+    let mut figure = run(&format!("pacelc?{query}"));
+    while verdict(figure.as_ref()).label == "class: being measured" {
+        figure.work_auxiliary(100_000);
+    }
+    figure
+}
+
+fn assert_class(query: &str, class: &str) {
+    let found = verdict(classified(query).as_ref());
+    assert_eq!(found.label, format!("behaved as {class}"), "{query}: {}", found.why);
+    assert!(!found.waiting, "{query}");
+}
+
+fn cost(query: &str) -> Metric {
+    classified(query).report().readout.into_iter().find(|it| it.id == "cost").expect("a cost")
+}
+
+fn dollars(query: &str) -> f64 {
+    cost(query).amount.expect(query).get() * 1e6
+}
+
+fn choices(figure: &dyn Figure) -> String {
+    ["p", "e", "store"].map(|id| figure.param_value(id).expect(id)).join(" ")
+}
+
+#[test]
+#[ignore = "slow: cargo xtask test"]
+fn each_switch_position_runs_a_store_of_that_class() {
+    for net in ["zone", "region", "continent", "continents", "planet"] {
+        for seed in 1..=3 {
+            for (switches, class) in SWITCHES {
+                assert_class(&format!("{switches}&net={net}&seed={seed}"), class);
+            }
+        }
+    }
+}
+
+#[test]
+fn each_store_behaves_as_its_class() {
+    let classes = [
+        ("log lease cassandra-quorum", "PC/EC"),
+        ("bounded follower session timeline cosmos strict", "PC/EL"),
+        ("downgrade leader", "PA/EC"),
+        ("cassandra-one dynamo sloppy one", "PA/EL"),
+    ];
+    for (stores, class) in classes {
+        stores.split(' ').for_each(|store| assert_class(&format!("store={store}"), class));
+    }
+}
+
+#[test]
+fn a_leader_that_acknowledges_alone_is_never_partition_consistent() {
+    for query in ["seed=1", "seed=2", "lead=iad", "net=zone", "net=planet", "at=30s"] {
+        assert_class(&format!("store=leader&{query}"), "PA/EC");
+    }
+}
+
+#[test]
+fn a_partition_that_tests_nothing_gives_no_class_and_no_cost() {
+    // One replica of three cannot form a sloppy quorum, and one replica alone has no minority.
+    for query in ["store=sloppy&net=planet", "store=dynamo&net=planet", "in=dub", "reads=100%"] {
+        let found = verdict(classified(query).as_ref());
+        assert_eq!((found.label.as_str(), found.waiting), ("class not tested", true), "{query}");
+        assert_eq!(cost(query).amount, None, "{query}");
+    }
+}
+
+#[test]
+fn the_switches_and_the_store_follow_each_other() {
+    let steps = [
+        (("p", "consistent"), "consistent fast bounded"),
+        (("e", "consistent"), "consistent consistent log"),
+        (("store", "one"), "available fast one"),
+        (("e", "consistent"), "available consistent downgrade"),
+        (("store", "leader"), "available consistent leader"),
+        (("e", "fast"), "available fast cassandra-one"),
+        (("store", "log"), "consistent consistent log"),
+    ];
+    let mut figure = run("pacelc?store=one");
+    assert_eq!(choices(figure.as_ref()), "available fast one");
+    for ((id, value), expected) in steps {
+        assert_eq!(figure.set_param(id, value), Ok(()));
+        let link = figure.link(false).to_string();
+        let reopened = run(&link);
+        assert_eq!([choices(figure.as_ref()), choices(reopened.as_ref())], [expected; 2], "{link}");
+        assert!(reopened.warnings().is_empty() && figure.fits_in_link(), "{link}");
+    }
+}
+
+#[test]
+fn a_switch_that_contradicts_the_store_is_reported() {
+    for (query, keys, expected) in [
+        ("store=one&p=consistent", "p", "available fast one"),
+        ("store=log&p=available&e=fast", "p e", "consistent consistent log"),
+        ("store=one&p=available", "", "available fast one"),
+    ] {
+        let figure = run(&format!("pacelc?{query}"));
+        let warned: Vec<&str> = figure.warnings().iter().map(|it| it.key.as_str()).collect();
+        assert_eq!(warned.join(" "), keys, "{query}");
+        assert_eq!(choices(figure.as_ref()), expected, "{query}");
+    }
+}
+
+#[test]
+fn cassandra_at_quorum_is_linearizable_with_exact_clocks() {
+    assert!(amount(run("pacelc?store=strict").as_ref(), "stale") > 0.0);
+    for seed in 1..=6 {
+        let figure = run(&format!("pacelc?store=cassandra-quorum&rate=20&keys=1&seed={seed}"));
+        assert!(amount(figure.as_ref(), "reads") > 100.0, "seed {seed}");
+        assert_eq!(violated(figure.as_ref()), ["available"], "seed {seed}");
+    }
+}
+
+#[test]
+fn siblings_keep_the_writes_that_timestamps_discard() {
+    assert_eq!(violated(run("pacelc?store=dynamo").as_ref()), ["linearizable"]);
+    for store in ["cassandra-one", "downgrade"] {
+        let figure = run(&format!("pacelc?store={store}"));
+        assert_eq!(violated(figure.as_ref()), ["linearizable", "no-lost-write"], "{store}");
+    }
+}
+
+#[test]
+fn a_downgrading_quorum_has_no_anomaly_without_a_partition() {
+    let figure = run("pacelc?store=downgrade&rate=20&keys=1&at=30s");
+    assert!(amount(figure.as_ref(), "writes") > 100.0);
+    assert_eq!(violated(figure.as_ref()), [""; 0]);
+}
+
+#[test]
+fn leases_and_local_commits_avoid_the_round_trip_to_a_majority() {
+    let median = |query: &str| amount(run(&format!("pacelc?users=dub&{query}")).as_ref(), "p50");
+    assert!(median("store=lease&reads=100%") < 2.0 && median("store=log&reads=100%") > 10.0);
+    assert!(median("store=cosmos&reads=0%") < 2.0 && median("store=session&reads=0%") > 10.0);
+}
+
+#[test]
+fn only_stores_that_lose_writes_pay_for_them() {
+    let only_losses = |store| dollars(&format!("store={store}&slow=0%&refusal=0&wrong=0"));
+    for store in ["leader", "cassandra-one", "downgrade"] {
+        assert!(only_losses(store) > 1_000.0, "{store}");
+    }
+    for store in ["log", "cassandra-quorum", "dynamo", "timeline"] {
+        assert!(only_losses(store) <= 0.0, "{store}");
+    }
+}
+
+#[test]
+fn every_region_offers_the_same_load() {
+    // Two of five regions are refused: 40 % of 7.2 million requests, at one dollar each.
+    let refused = dollars("slow=0%&refusal=1") / 7.2e6;
+    assert!((0.40..0.41).contains(&refused), "{refused}");
+}
+
+#[test]
+fn the_cost_has_no_more_digits_than_its_margin() {
+    for (switches, _) in SWITCHES {
+        let cost = cost(switches);
+        let margin = cost.note.strip_prefix("\u{b1} ").expect("a margin");
+        let decimals = margin.split_once('.').map_or(0, |(_, decimals)| decimals.len());
+        assert_eq!(decimals, cost.decimals as usize, "{switches}");
+        let digits = margin.trim_start_matches(['0', '.']);
+        assert_eq!(digits.len(), 1, "{switches}: {} {}", cost.text(), cost.note);
+    }
+}
+
+#[test]
+fn the_hint_for_the_cheapest_class_works() {
+    let mut figure = measured("pacelc");
+    assert!(!achieved(figure.as_ref(), "cheapest"));
+    for id in ["wrong", "lost-write"] {
+        figure.set_param(id, "0").expect(id);
+    }
+    finish(figure.as_mut());
+    assert!(achieved(figure.as_ref(), "cheapest"));
+}
