@@ -252,7 +252,13 @@ pub const LATENCY: Table = Table {
             ],
             "A linearizable operation takes a round trip for each replica.",
             &[sources::HERLIHY_WING, sources::ONGARO, sources::ABD],
-            &[runs::LEASE_FAR, runs::INDEX, runs::INDEX_PARTITIONED, runs::EPAXOS_FAST, runs::EPAXOS_SLOW],
+            &[
+                runs::LEASE_FAR,
+                runs::INDEX,
+                runs::INDEX_PARTITIONED,
+                runs::EPAXOS_FAST,
+                runs::EPAXOS_SLOW,
+            ],
         ),
         row(
             "strict",
