@@ -1,4 +1,4 @@
-//! Diagram 15, the frontier: about two thousand store designs, each measured by simulation, and the
+//! Diagram 15, the frontier: over two thousand store designs, each measured by simulation, and the
 //! Pareto frontier of those that no other design beats.
 //!
 //! A design is a store configuration together with the regions of its replicas. Each design is
@@ -10,6 +10,7 @@
 //! - `params` declares the parameters, and `store` the store configurations.
 //! - `plans` enumerates the designs.
 //! - `trials` measures one design, and `load` counts the messages per replica.
+//! - `measurement` holds the results of one design, and compares two designs.
 //! - `designs` schedules the measurements and computes the frontier.
 //! - `draw` draws the chart, and `bounds` shades the regions that theorems rule out.
 //! - `text_alternative` presents the chart as a table.
@@ -19,6 +20,7 @@ mod store;
 
 mod designs;
 mod load;
+mod measurement;
 mod plans;
 mod trials;
 
@@ -38,7 +40,7 @@ use machine::Time;
 pub static ENTRY: Entry = Entry {
     title: "The frontier of designs",
     purpose: words(
-        "Some designs are beaten by another in everything; the rest are trade-offs. See where yours stands among two thousand, and what would move it.",
+        "Some designs are beaten by another in everything; the rest are trade-offs. Compare your design with over two thousand others.",
     ),
     hint: "Click a design on the frontier to make it yours, or a region on the map to move a replica.",
     prompt: words("What would you give up to be faster, and who would notice?"),
@@ -138,7 +140,7 @@ static YOURS: &[Step] = &[
 
 static MEET: &[Step] = &[step(
     Time::ms(3_000),
-    "The same designs by how many replicas a write needs, and how many a read or a new leader needs. In the red region one can miss the other, and no store is linearizable. With five replicas, writes that need two leave elections that need four. (Howard, Malkhi & Spiegelman 2016)",
+    "The axes now show the configured quorum sizes. In these designs, any W of the N replicas can store a write, and any R can serve a read or elect a leader. Such threshold quorums always overlap only if R + W > N, which rules out the red region. Grid quorums can be smaller. (Howard, Malkhi & Spiegelman 2016)",
     &["sign:proved", "sign:named"],
 )];
 
@@ -150,7 +152,7 @@ static LIARS: &[Step] = &[
     ),
     step(
         Time::ms(3_000),
-        "Two quorums of three share two replicas, so that an honest one is always heard. With less than two thirds of them honest no store is right, signed or not. (Martin, Alvisi & Dahlin 2002)",
+        "Any two quorums of three share two replicas, so at least one shared replica is honest. If messages can be arbitrarily late, more than two thirds of the replicas must be honest, even with signed values. (Martin, Alvisi & Dahlin 2002)",
         &["sign:proved"],
     ),
 ];

@@ -19,6 +19,9 @@ pub struct ImpossibleRegions<'a> {
 /// An impossibility result: the target of its region and the tooltip that states it.
 type Bound = (FrontierTarget, &'static str);
 
+/// The label of a region: its position, and its second line, which names the main assumption.
+pub type RegionLabel = (Point, &'static str);
+
 const UNSURE: Bound = (
     FrontierTarget::UncertaintyBound,
     "No linearizable store: delays that are not certain by u cost a read u/4 at least and a write u/2 (Attiya & Welch 1994)",
@@ -33,26 +36,29 @@ const MESSAGE: Bound = (
 );
 const MEET: Bound = (
     FrontierTarget::ProvedBound,
-    "No linearizable store: a read, or the election of who answers it, must meet every write, so that both together need more than all replicas (Gifford 1979; Howard, Malkhi & Spiegelman 2016)",
+    "No linearizable store with threshold quorums: if any R of N replicas can serve a read or elect a leader, and any W can store a write, overlap requires R + W > N. Grid quorums can be smaller (Gifford 1979; Howard, Malkhi & Spiegelman 2016)",
 );
 const LIARS: Bound = (
     FrontierTarget::ProvedBound,
-    "No linearizable store: of n replicas f may lie only if n > 3f, whether copies are signed or not (Martin, Alvisi & Dahlin 2002)",
+    "No linearizable store if messages can be arbitrarily late: tolerating f Byzantine replicas requires more than 3f replicas, even with signed values (Martin, Alvisi & Dahlin 2002)",
 );
 
 impl ImpossibleRegions<'_> {
-    /// Shades it; where there is room to say what it is.
-    pub fn draw(&self, scene: &mut Scene) -> Option<Point> {
+    /// Shades the regions, and returns the label of the main region if one is visible.
+    pub fn draw(&self, scene: &mut Scene) -> Option<RegionLabel> {
         let axes = [self.params.set.x, self.params.set.y];
         let honest = axes.map(|by| if by == Axis::Honest { 200.0 / 3.0 } else { 0.0 });
         let honest = self.draw_below(scene, honest, LIARS);
-        match axes {
-            [Axis::Read, Axis::Write] | [Axis::Write, Axis::Read] => self.draw_time(scene),
-            [Axis::Reads, Axis::Writes] | [Axis::Writes, Axis::Reads] => {
-                self.draw_sum(scene, 100.0, MEET)
+        let (middle, assumption) = match axes {
+            [Axis::Read, Axis::Write] | [Axis::Write, Axis::Read] => {
+                (self.draw_time(scene), "can be here")
             }
-            _ => honest,
-        }
+            [Axis::Reads, Axis::Writes] | [Axis::Writes, Axis::Reads] => {
+                (self.draw_sum(scene, 100.0, MEET), "with threshold quorums")
+            }
+            _ => (honest, "if messages can be late"),
+        };
+        Some((middle?, assumption))
     }
 
     /// However good the network is, light in fibre takes its time.
@@ -110,10 +116,10 @@ impl ImpossibleRegions<'_> {
 
 const SHADE: Style = Style::fill(Token::Red).alpha(34);
 
-/// Says what it is that is shaded.
-pub fn draw_label(scene: &mut Scene, at: Point) {
+/// Draws the label of a shaded region.
+pub fn draw_label(scene: &mut Scene, (at, assumption): RegionLabel) {
     let (lettering, paper) = (TextStyle::new(11.5).middle(), Style::fill(Token::Surface));
-    scene.rect(Rect::around(at.offset(0.0, 3.0), 64.0, 17.0), 3.0, paper.alpha(150));
+    scene.rect(Rect::around(at.offset(0.0, 3.0), 68.0, 17.0), 3.0, paper.alpha(150));
     scene.text(at, "no linearizable store", lettering);
-    scene.text(at.offset(0.0, 15.0), "can be here", lettering);
+    scene.text(at.offset(0.0, 15.0), assumption, lettering);
 }

@@ -1,17 +1,47 @@
 //! Schedules the measurement of all designs, and computes their Pareto frontier.
 
+use super::measurement::Measurement;
 use super::params::{Axis, Params, Settings};
 use super::plans::{self, NAMED, Plan};
 use super::store::StoreKind;
-use super::trials::{Measurement, Trials};
+use super::trials::Trials;
 use figure::work_items::WorkItems;
+use geo::Matrix;
 use machine::Time;
+use params::Parameters;
+use std::cell::{Ref, RefCell};
+
+/// The owner of the designs. Every access names the current parameters and first fits the designs
+/// to them, so no caller can see a plan or a result that belongs to earlier parameters.
+#[derive(Default)]
+pub struct DesignCache(RefCell<Designs>);
+
+impl DesignCache {
+    /// Returns the designs for `params`.
+    pub fn get(&self, params: &Params) -> Ref<'_, Designs> {
+        if !self.0.borrow().fits(params) {
+            self.0.borrow_mut().fit(params);
+        }
+        self.0.borrow()
+    }
+
+    /// Returns the designs for `params`, in order to measure them.
+    pub fn get_mut(&mut self, params: &Params) -> &mut Designs {
+        let designs = self.0.get_mut();
+        if !designs.fits(params) {
+            designs.fit(params);
+        }
+        designs
+    }
+}
 
 /// All designs and their measurements, which are computed incrementally.
 #[derive(Default)]
 pub struct Designs {
     /// The parameters for which the designs were generated.
     params: Option<Params>,
+    /// A hash of the [`conditions`] under which the designs are measured.
+    conditions: u64,
     /// Every design. The index is both the design's number and that of its work item.
     plans: Vec<Plan>,
     /// The number of designs, at the start of `plans`, that do not depend on the user's design.
@@ -61,15 +91,20 @@ impl Designs {
         named.filter_map(|((name, ..), number)| Some((*name, self.of(*number)?)))
     }
 
-    /// Makes the designs those of these parameters. What was measured and is still asked for stays.
-    pub fn fit(&mut self, params: &Params) {
-        if self.params.as_ref() == Some(params) {
-            return;
-        }
-        if !self.params.as_ref().is_some_and(|before| measures_alike(before, params)) {
-            let plans = plans::tried(&params.told.sites().matrix);
+    fn fits(&self, params: &Params) -> bool {
+        self.params.as_ref() == Some(params)
+    }
+
+    /// Generates the designs for `params`, and keeps the measurements that are still valid.
+    fn fit(&mut self, params: &Params) {
+        let now = conditions(params);
+        if self.params.as_ref().is_none_or(|before| conditions(before) != now) {
+            let (settings, matrix, clients) = now;
+            let conditions =
+                machine::stable_hash(&(settings.to_pairs(), matrix.to_link(), indices(clients)));
+            let plans = plans::tried(matrix);
             let (tried, measured) = (plans.len(), vec![None; plans.len()]);
-            *self = Self { plans, tried, measured, ..Self::default() };
+            *self = Self { conditions, plans, tried, measured, ..Self::default() };
         }
         let known: Vec<Measurement> = self.measured.drain(self.tried..).flatten().collect();
         self.plans.truncate(self.tried);
@@ -86,15 +121,24 @@ impl Designs {
         (self.now, self.params) = (None, Some(params.clone()));
     }
 
-    /// Measures on; true while there is more to do.
-    pub fn work(&mut self, params: &Params, events: u32) -> bool {
-        self.fit(params);
+    /// Returns a hash of everything that the result of design `number` depends on. The hash is
+    /// split into two 24-bit integers, which `f32` represents exactly.
+    fn stamp(&self, number: usize) -> Option<[f32; 2]> {
+        let plan = self.plans.get(number)?;
+        let hash =
+            machine::stable_hash(&(self.conditions, plan.store.id(), indices(&plan.regions)));
+        Some([hash, hash >> 24].map(|part| (part & 0xff_ffff) as f32))
+    }
+
+    /// Simulates about `events` more events. Returns true while work remains.
+    pub fn work(&mut self, events: u32) -> bool {
         // Somebody else may have been faster.
         let Some((number, trials)) = self.now.as_mut().filter(|one| self.measured[one.0].is_none())
         else {
             let asked = self.asked.iter().copied().find(|at| self.measured[*at].is_none());
             let next = asked.or_else(|| self.next_pending(1).pop());
-            self.now = next.map(|next| (next, Trials::new(params, &self.plans[next])));
+            let start = |(next, params): (usize, _)| (next, Trials::new(params, &self.plans[next]));
+            self.now = next.zip(self.params.as_ref()).map(start);
             return next.is_some();
         };
         if let Some(found) = trials.work(events) {
@@ -103,14 +147,20 @@ impl Designs {
         true
     }
 
-    /// Those that no other is ahead of, from left to right; of linearizable ones only, if asked.
+    /// Returns the designs that have the best means and that no design beats, from left to right.
+    /// With `linearizable`, only linearizable designs compete.
     pub fn frontier(&self, axes: [Axis; 2], linearizable: bool) -> Vec<&Measurement> {
+        let rivals = || self.measured().filter(|one| one.linearizable || !linearizable);
         let mut unbeaten: Vec<&Measurement> = Vec::new();
-        for one in self.measured().filter(|one| one.linearizable || !linearizable) {
-            if !unbeaten.iter().any(|other| other.is_ahead(one, axes)) {
-                unbeaten.retain(|other| !one.is_ahead(other, axes));
+        for one in rivals() {
+            if !unbeaten.iter().any(|other| other.has_better_means(one, axes)) {
+                unbeaten.retain(|other| !one.has_better_means(other, axes));
                 unbeaten.push(one);
             }
+        }
+        // Configured values have no uncertainty, so their means have already decided.
+        if !axes.iter().all(|axis| axis.is_configured()) {
+            unbeaten.retain(|one| !rivals().any(|other| other.beats(one, axes)));
         }
         machine::sort_by_key(&mut unbeaten, |one| one.value(axes[0]).to_bits());
         unbeaten
@@ -126,7 +176,8 @@ impl Designs {
     }
 }
 
-/// A design's runs are a unit.
+/// A work item measures one design. Its result is the design's number, its stamp and its
+/// measurement. A result with a different stamp belongs to other parameters, and is ignored.
 impl WorkItems for Designs {
     fn next_pending(&mut self, count: usize) -> Vec<usize> {
         let turns = (self.turn..self.plans.len()).chain(0..self.turn);
@@ -141,29 +192,35 @@ impl WorkItems for Designs {
         let run = |unit: &usize| {
             let mut trials = Trials::new(params, self.plans.get(*unit)?);
             let found = std::iter::repeat_with(|| trials.work(SLICE)).flatten().next()?;
-            Some([*unit as f32].into_iter().chain(found.to_numbers()).collect::<Vec<_>>())
+            let head = [*unit as f32].into_iter().chain(self.stamp(*unit)?);
+            Some(head.chain(found.to_numbers()).collect::<Vec<_>>())
         };
         units.iter().filter_map(run).flatten().collect()
     }
 
     fn add_results(&mut self, results: &[f32]) {
-        for result in results.chunks_exact(Measurement::WIDTH + 1) {
-            let unit = result[0] as usize;
-            if let Some(plan) = self.plans.get(unit) {
-                self.measured[unit] = Some(Measurement::from_numbers(plan.clone(), &result[1..]));
+        for result in results.chunks_exact(3 + Measurement::WIDTH) {
+            let (unit, stamp) = (result[0] as usize, [result[1], result[2]].map(f32::to_bits));
+            if self.stamp(unit).is_some_and(|wanted| wanted.map(f32::to_bits) == stamp) {
+                let plan = self.plans[unit].clone();
+                self.measured[unit] = Some(Measurement::from_numbers(plan, &result[3..]));
             }
         }
     }
 }
 
-/// Whether designs come to the same with both: what is looked at and what is the reader's own do not matter.
-fn measures_alike(a: &Params, b: &Params) -> bool {
-    let like = |set: &Settings| {
-        let (store, x, y) = (StoreKind::Lease, Axis::Read, Axis::Write);
-        Settings { store, x, y, length: Time::ZERO, ..set.clone() }
-    };
-    let [from, to] = [a, b].map(|params| params.told.sites());
-    like(&a.set) == like(&b.set) && from.matrix == to.matrix && from.clients == to.clients
+/// Returns the parameters that affect a design's measurement: the settings, the network and the
+/// regions of the clients. The axes and the user's own design and run length have no effect.
+fn conditions(params: &Params) -> (Settings, &Matrix, &[usize]) {
+    let (store, x, y) = (StoreKind::Lease, Axis::Read, Axis::Write);
+    let settings = Settings { store, x, y, length: Time::ZERO, ..params.set.clone() };
+    let sites = params.told.sites();
+    (settings, &sites.matrix, &sites.clients)
+}
+
+/// Converts region indices to bytes, whose hash is the same on 32-bit and 64-bit platforms.
+fn indices(regions: &[usize]) -> Vec<u8> {
+    regions.iter().map(|region| *region as u8).collect()
 }
 
 #[cfg(test)]
@@ -195,13 +252,26 @@ mod tests {
     }
 
     #[test]
+    fn a_small_difference_within_the_intervals_is_a_tie() {
+        let axes = [Axis::Read, Axis::Write];
+        let (lucky, fast) = (design([1.054, 317.0], 0.02), design([1.078, 1.08], 0.02));
+        assert!(fast.beats(&lucky, axes) && !lucky.beats(&fast, axes));
+        let all = Designs { measured: vec![Some(lucky), Some(fast.clone())], ..Designs::default() };
+        assert_eq!(all.frontier(axes, true), [&fast]);
+
+        let mut noisy = design([10.0, 300.0], 1.0);
+        noisy.values[Axis::Write as usize].1 = 280.0;
+        assert!(!noisy.beats(&design([20.0, 50.0], 1.0), axes), "a wide interval is no advantage");
+    }
+
+    #[test]
     fn a_unit_without_a_result_has_its_turn_again() {
         let mut designs = Designs::default();
         designs.fit(&Params::default());
         let all = designs.count();
         let first = designs.next_pending(2);
         assert_eq!((first.as_slice(), designs.next_pending(all).len()), (&[0, 1][..], all));
-        let result: Vec<f32> = [1.0].into_iter().chain([0.0; Measurement::WIDTH]).collect();
+        let result = designs.run(&[1]);
         designs.add_results(&result);
         assert_eq!(designs.next_pending(all).iter().filter(|unit| first.contains(unit)).count(), 1);
         assert_eq!(designs.measured().count(), 1);

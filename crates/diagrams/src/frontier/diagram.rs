@@ -1,7 +1,7 @@
 //! Runs the user's design as the main run, and compares it with all other designs.
 
 use super::ENTRY;
-use super::designs::Designs;
+use super::designs::DesignCache;
 use super::draw::Chart;
 use super::params::{Axis, Params};
 use super::plans;
@@ -26,7 +26,7 @@ pub const FOUND: Claim = ("frontier", "on the frontier");
 /// The frontier diagram.
 #[derive(Default)]
 pub struct Frontier {
-    designs: Designs,
+    designs: DesignCache,
     map: Map,
 }
 
@@ -68,23 +68,18 @@ impl ClusterDiagram for Frontier {
         let (x, y) = (before.set.x, before.set.y);
         let mut same = after.clone();
         (same.set.x, same.set.y) = (x, y);
-        match (same == *before, same.told.sites() == before.told.sites()) {
-            (true, _) => Preserved::Run,
-            (false, true) => Preserved::Inputs,
-            _ => Preserved::Nothing,
-        }
+        if same == *before { Preserved::Run } else { Preserved::Inputs }
     }
 
-    /// The designs know by themselves what they are of.
+    /// Keeps the designs, because the cache discards those that no longer fit the parameters.
     fn on_new_run(&mut self) {}
 
     fn work_auxiliary(&mut self, params: &Params, events: u32) -> bool {
-        self.designs.work(params, events)
+        self.designs.get_mut(params).work(events)
     }
 
     fn work_items(&mut self, params: &Params) -> Option<&mut dyn WorkItems> {
-        self.designs.fit(params);
-        Some(&mut self.designs)
+        Some(self.designs.get_mut(params))
     }
 
     fn paste_samples(params: &mut Params, text: &str) -> Result<String, String> {
@@ -92,7 +87,8 @@ impl ClusterDiagram for Frontier {
     }
 
     fn draw(&mut self, stage: DrawContext<'_, Self>, frame: Frame, into: &mut Scene) {
-        let chart = Chart { params: stage.params, designs: &self.designs };
+        let designs = self.designs.get(stage.params);
+        let chart = Chart { params: stage.params, designs: &designs };
         let draw = |area, into: &mut Scene| chart.draw(area, into);
         draw_views(stage, &self.map, (frame, ChartPosition::Left(0.54)), into, &draw);
     }
@@ -106,8 +102,9 @@ impl ClusterDiagram for Frontier {
         ]
     }
 
-    fn metrics(&self, _params: &Params, known: &ClusterReport<'_>) -> Vec<Metric> {
-        let own = self.designs.own();
+    fn metrics(&self, params: &Params, known: &ClusterReport<'_>) -> Vec<Metric> {
+        let designs = self.designs.get(params);
+        let own = designs.own();
         let ids = [
             "own-read",
             "own-write",
@@ -123,10 +120,11 @@ impl ClusterDiagram for Frontier {
             .zip(Axis::ALL)
             .map(|(id, axis)| {
                 let value = own.map(|own| own.value(*axis));
-                Metric::new(id, axis.label(), value).unit(axis.unit()).decimals(1).auxiliary()
+                let metric = Metric::new(id, axis.label(), value).unit(axis.unit()).decimals(1);
+                metric.note(if axis.is_configured() { "configured" } else { "" }).auxiliary()
             })
             .collect();
-        let (done, all) = (self.designs.measured().count(), self.designs.count());
+        let (done, all) = (designs.measured().count(), designs.count());
         let tried = Metric::count("tried", "designs measured", done as u64);
         readout.push(tried.note(format!("of {all}")).auxiliary());
         readout.extend(known.metrics().into_iter().filter(|one| one.id == "stale"));
@@ -137,7 +135,7 @@ impl ClusterDiagram for Frontier {
         let unbeaten = self.standing(params).standing == VerdictStatus::Holds;
         let sites = params.told.sites();
         let far = sites.diameter() > Time::ms(50);
-        let of = |axis| self.designs.own().map(|own| own.value(axis));
+        let of = |axis| self.designs.get(params).own().map(|own| own.value(axis));
         let quick = of(Axis::Write).is_some_and(|write| write < 100.0);
         let both = of(Axis::Read).zip(of(Axis::Write)).map(|(read, write)| read + write);
         let passed = both.is_some_and(|both| both < least(params));
@@ -159,13 +157,14 @@ impl ClusterDiagram for Frontier {
     fn menu(&self, params: &Params, target: &Target) -> Vec<MenuItem> {
         let sites = params.told.sites();
         let Some(FrontierTarget::Design(at)) = target.decode() else { return sites.menu(target) };
-        let found = self.designs.of(at);
+        let designs = self.designs.get(params);
+        let found = designs.of(at);
         let make = |query| MenuItem::direct(Action::Set(query), "Make this your design");
         found.map(|one| make(one.plan.query(&sites.matrix))).into_iter().collect()
     }
 
     fn text_alternative(&self, params: &Params) -> Option<TextAlternative> {
-        Some(text_alternative::text_alternative(params, &self.designs))
+        Some(text_alternative::text_alternative(params, &self.designs.get(params)))
     }
 }
 
@@ -179,17 +178,19 @@ pub fn least(params: &Params) -> f64 {
 impl Frontier {
     /// Whether the reader's own design is on the frontier, and what beats it if it is not.
     fn standing(&self, params: &Params) -> Verdict {
-        let (done, all) = (self.designs.measured().count(), self.designs.count());
+        let designs = self.designs.get(params);
+        let (done, all) = (designs.measured().count(), designs.count());
         let verdict = |label: &str, standing, why| Verdict::new(FOUND.0, label, standing, why);
-        let Some(own) = self.designs.own() else {
+        let Some(own) = designs.own() else {
             let why = "Your design is being measured.".to_owned();
             return verdict("frontier: being measured", VerdictStatus::Unknown, why);
         };
-        let Some((better, changes)) = self.designs.better([params.set.x, params.set.y]) else {
-            let none = if own.linearizable { "no linearizable one" } else { "none" };
+        let Some((better, changes)) = designs.better([params.set.x, params.set.y]) else {
+            let none = if own.linearizable { "no linearizable design" } else { "none" };
             let so_far = if done < all { " so far" } else { "" };
             let why = format!(
-                "Of the {done} designs measured{so_far}, {none} is as good in both and surely better in one."
+                "Of the {done} designs measured{so_far}, {none} is clearly better on one axis \
+                 and at least tied on the other."
             );
             let standing = if done < all { VerdictStatus::Unknown } else { VerdictStatus::Holds };
             let label = if done < all { "unbeaten so far" } else { FOUND.1 };
@@ -197,7 +198,10 @@ impl Frontier {
         };
         let what = better.plan.in_words(&params.told.sites().matrix);
         let change = if changes == 1 { "one change" } else { "several changes" };
-        let why = format!("With {change} it is better in one and no worse in the other: {what}.");
+        let why = format!(
+            "With {change}, your design would be better on one axis and at least tied on the \
+             other: {what}."
+        );
         verdict("behind the frontier", VerdictStatus::Violated, why)
     }
 }

@@ -2,9 +2,9 @@
 
 use super::bounds::{ImpossibleRegions, draw_label};
 use super::designs::Designs;
+use super::measurement::Measurement;
 use super::params::{Axis as AxisChoice, Params};
 use super::target::FrontierTarget;
-use super::trials::Measurement;
 use crate::kit::parts::symbols::MIDDLE;
 use figure::{LegendSymbol, words};
 use scene::chart::{Axis, LineChart, Sample, Series, SeriesStyle};
@@ -32,7 +32,7 @@ pub const SIGNS: &[LegendSymbol] = &[
     },
     LegendSymbol {
         id: "proved",
-        name: words("no linearizable store, by proof; darker: by several"),
+        name: words("ruled out under a theorem's assumptions; darker: by several"),
         draw: |scene| {
             scene.rect(Rect::around(MIDDLE, 12.0, 6.0), 0.0, Style::fill(Token::Red).alpha(40));
         },
@@ -97,7 +97,7 @@ impl Chart<'_> {
             };
             let (low, high) = values
                 .fold(usual, |(low, high): (f64, f64), value| (low.min(value), high.max(value)));
-            Axis::log(format!("{}, {}", by.label(), by.unit()), (low.min(high), high), 6)
+            Axis::log(by.title(), (low.min(high), high), 6)
         });
         let series = [
             self.series("best of all found", false, (Token::Green, Shape::Square)),

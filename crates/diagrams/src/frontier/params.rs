@@ -9,26 +9,42 @@ use params::{WithTexts, choice, params, percent, rate, secs};
 choice! {
     /// What a design is measured by; less is better.
     pub enum Axis {
-        /// 99 of 100 reads of all users take at most this long.
-        Read "read" => "reads, p99",
-        /// 99 of 100 writes of all users take at most this long.
-        Write "write" => "writes, p99",
+        /// The latency of the slowest read in a run, averaged over the runs.
+        Read "read" => "slowest read",
+        /// The latency of the slowest write in a run, averaged over the runs.
+        Write "write" => "slowest write",
         /// The longest that a read missed an acknowledged write.
         Stale "stale" => "staleness",
         /// The share of requests that fail in the seconds after the leader's region, or the first, is lost.
         Lost "lost" => "failed when a region is lost",
         /// Messages that the busiest replica receives and sends for each request. Heartbeats do not count.
         Load "load" => "load of the busiest replica",
-        /// The share of the replicas that hold a write before it is acknowledged.
+        /// The configured share of replicas that must hold a write before it is acknowledged.
         Writes "stored" => "replicas that a write needs",
-        /// The share of the replicas that a read asks, or a new leader before it answers reads.
+        /// The configured share of replicas that a read contacts, or that a new leader needs.
         Reads "asked" => "replicas that a read or a new leader needs",
-        /// The share of the replicas that must be honest. The others may lie.
+        /// The configured share of replicas that must be honest. The others may be Byzantine.
         Honest "honest" => "replicas that must be honest",
     }
 }
 
 impl Axis {
+    /// Returns true if the value is read from a design's configuration instead of being measured.
+    pub fn is_configured(self) -> bool {
+        matches!(self, Self::Writes | Self::Reads | Self::Honest)
+    }
+
+    /// Returns true if the value is a duration.
+    pub fn is_time(self) -> bool {
+        matches!(self, Self::Read | Self::Write | Self::Stale)
+    }
+
+    /// Returns the title of a chart axis or a table column.
+    pub fn title(self) -> String {
+        let origin = if self.is_configured() { " (configured)" } else { "" };
+        format!("{}, {}{origin}", self.label(), self.unit())
+    }
+
     /// What its values are counted in.
     pub fn unit(self) -> &'static str {
         match self {

@@ -27,15 +27,17 @@ pub const NAMED: [(&str, StoreKind, usize); 4] = [
 ];
 
 /// What is tried with three replicas, wherever they are, and with five.
-const OF_THREE: [StoreKind; 6] = [
+const OF_THREE: [StoreKind; 7] = [
     StoreKind::Lease,
     StoreKind::Follower,
     StoreKind::Leader,
     StoreKind::Strict,
     StoreKind::One,
     StoreKind::Register,
+    StoreKind::EPaxos,
 ];
-const OF_FIVE: [StoreKind; 3] = [StoreKind::Lease, StoreKind::Flexible, StoreKind::Follower];
+const OF_FIVE: [StoreKind; 4] =
+    [StoreKind::Lease, StoreKind::Flexible, StoreKind::Follower, StoreKind::EPaxos];
 
 impl Plan {
     /// A store with replicas there, the first of which leads if any does.
@@ -107,10 +109,14 @@ pub fn tried(matrix: &Matrix) -> Vec<Plan> {
         for five in fives(matrix, leader, &others) {
             // One more than three for each liar.
             let four = Plan::new(StoreKind::Signed, five[..4].to_vec());
-            if !all.contains(&four) {
-                all.push(four);
+            for plan in
+                [four].into_iter().chain(OF_FIVE.map(|store| Plan::new(store, five.clone())))
+            {
+                // Without a leader, different leaders can give the same design.
+                if plan.store.leads() || !all.contains(&plan) {
+                    all.push(plan);
+                }
             }
-            all.extend(OF_FIVE.iter().map(|store| Plan::new(*store, five.clone())));
         }
     }
     // A step that shares no factor with the count visits each once.
@@ -147,7 +153,11 @@ mod tests {
     #[test]
     fn every_design_is_tried_once() {
         let all = tried(&Topology::Planet.matrix());
-        assert!((1_900..2_300).contains(&all.len()), "{}", all.len());
+        let (epaxos, others): (Vec<_>, Vec<_>) =
+            all.iter().partition(|plan| plan.store == StoreKind::EPaxos);
+        assert!((1_900..2_300).contains(&others.len()), "{}", others.len());
+        let of_three = epaxos.iter().filter(|plan| plan.regions.len() == 3);
+        assert_eq!(of_three.count(), 11 * 10 * 9 / 6, "every three of the eleven regions");
         let mut keys: Vec<String> = all.iter().map(|plan| format!("{plan:?}")).collect();
         keys.sort();
         keys.dedup();

@@ -5,8 +5,9 @@ use crate::kit::setups::{dynamo, levels};
 use machine::{NodeId, NodeSet, Time};
 use params::choice;
 use protocols::quorum::QuorumSystem;
-use protocols::store::any::OneOfThree::{self, First, Second, Third};
+use protocols::store::any::OneOfFour::{self, First, Fourth, Second, Third};
 use protocols::store::dynamo::Dynamo;
+use protocols::store::epaxos::EPaxos;
 use protocols::store::levels::{Level, Levels, WriteConcern};
 use protocols::store::register::Abd;
 
@@ -21,23 +22,25 @@ choice! {
         Flexible "flexible" => "small write quorums",
         /// A majority stores writes, the nearest replica answers reads. MongoDB's secondary reads.
         Follower "follower" => "majority writes, nearest reads",
-        /// The leader acknowledges by itself. MongoDB with w:1, Kafka with acks=1.
+        /// The leader acknowledges a write before replicating it, as in MongoDB with w:1.
         Leader "leader" => "the leader alone",
-        /// Leaderless, 2 of 3 owners must answer. Cassandra at QUORUM.
+        /// Leaderless: 2 of a key's 3 owners must answer. The highest Lamport timestamp wins.
         Strict "strict" => "quorums of the owners",
-        /// Leaderless, 2 replicas must answer, whichever they are. Dynamo, Riak. [DeCandia 2007]
+        /// Leaderless: any 2 replicas must answer, as in Dynamo, but without its siblings. [DeCandia 2007]
         Sloppy "sloppy" => "quorums of whoever answers",
-        /// Leaderless, the nearest replica answers. Cassandra at ONE, Dynamo with R=W=1.
+        /// Leaderless: the nearest replica answers (R = W = 1). The highest Lamport timestamp wins.
         One "one" => "the nearest replica",
         /// Leaderless, a majority answers, and a read stores what it found before it answers. [Attiya, Bar-Noy & Dolev 1995]
         Register "register" => "majorities without a leader",
         /// The same with signed copies, and quorums so large that less than a third of the replicas may lie. As many do. [Malkhi & Reiter 1998]
         Signed "signed" => "signed copies, against liars",
+        /// Leaderless consensus: the nearest replica commits a request in one round trip, or in two if requests conflict. [Moraru, Andersen & Kaminsky 2013]
+        EPaxos "epaxos" => "EPaxos",
     }
 }
 
-/// A store that runs any of the three protocols that designs use.
-pub type AnyStore = OneOfThree<Levels, Dynamo, Abd>;
+/// A store that runs any of the four protocols that designs use.
+pub type AnyStore = OneOfFour<Levels, Dynamo, Abd, EPaxos>;
 
 /// The fractions of its replicas that a design depends on.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -58,7 +61,7 @@ impl StoreKind {
 
     /// Whether it promises to be linearizable.
     pub fn is_linearizable(self) -> bool {
-        let leaderless = matches!(self, Self::Register | Self::Signed);
+        let leaderless = matches!(self, Self::Register | Self::Signed | Self::EPaxos);
         leaderless || matches!(self, Self::Lease | Self::Log | Self::Flexible)
     }
 
@@ -95,6 +98,7 @@ impl StoreKind {
                     ..Abd::new(servers)
                 })
             }
+            Self::EPaxos => Fourth(EPaxos::for_network(servers, sites.diameter())),
         }
     }
 }
@@ -121,6 +125,11 @@ pub fn needs(store: &AnyStore) -> ReplicaRequirements {
             };
             let honest = share(usize::from(abd.servers) - abd.liars.len(), abd.servers);
             ReplicaRequirements { writes: least(&abd.writes), reads: least(&abd.reads), honest }
+        }
+        Fourth(epaxos) => {
+            // The fast quorum may be larger, but a majority is enough to commit.
+            let majority = share(epaxos.majority(), epaxos.servers);
+            ReplicaRequirements { writes: majority, reads: majority, honest: 1.0 }
         }
     }
 }

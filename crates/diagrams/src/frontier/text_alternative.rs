@@ -2,8 +2,8 @@
 //! products, and the designs on the frontier.
 
 use super::designs::Designs;
+use super::measurement::Measurement;
 use super::params::{Axis, Params};
-use super::trials::Measurement;
 use figure::TextAlternative;
 use scene::number;
 
@@ -23,7 +23,7 @@ pub fn text_alternative(params: &Params, designs: &Designs) -> TextAlternative {
     };
     let others = frontier.into_iter().map(|one| row(one, kind(one)));
     let mut head = vec!["design".to_owned(), "set-up; regions, leader first".to_owned()];
-    head.extend(Axis::ALL.iter().map(|axis| format!("{}, {}", axis.label(), axis.unit())));
+    head.extend(Axis::ALL.iter().map(|axis| axis.title()));
     TextAlternative {
         caption: format!("{} of {} designs measured", designs.measured().count(), designs.count()),
         head,

@@ -1,6 +1,7 @@
 //! Measures one design in several auxiliary runs.
 
 use super::load::LoadCounter;
+use super::measurement::{AXES, Measurement};
 use super::params::{Axis, Params};
 use super::plans::Plan;
 use super::store::{self, AnyStore, ReplicaRequirements};
@@ -8,66 +9,11 @@ use crate::kit::batch::{AuxiliaryRun, Batch};
 use crate::kit::cluster::param_groups::{Clients, Faults, Pace, Partition};
 use crate::kit::cluster::{Cluster, ClusterConfig, HistoryRecorder, Trial};
 use crate::kit::setups;
-use check::analysis::statistics::{mean, percentile, student_t_quantile};
+use check::analysis::statistics::{mean, student_t_quantile};
 use check::history::staleness::staleness;
 use check::{Budget, Op, OpStatus, Register, RegisterOp};
 use machine::{NodeId, Ratio, Time};
 use sim::{Input, Intervention, Observer, SimEvent};
-
-/// How many axes there are.
-const AXES: usize = Axis::ALL.len();
-
-/// The measured results of one design.
-#[derive(Clone, Debug, PartialEq)]
-pub struct Measurement {
-    /// The design.
-    pub plan: Plan,
-    /// For each [`Axis`], the mean over the runs and the half-width of its 95 % confidence
-    /// interval.
-    pub values: [(f32, f32); AXES],
-    /// True if the design promises linearizability and the history of every run was linearizable.
-    pub linearizable: bool,
-}
-
-impl Measurement {
-    /// How many numbers hold what was measured.
-    pub const WIDTH: usize = 2 * AXES + 1;
-
-    /// Its value by an axis.
-    pub fn value(&self, axis: Axis) -> f64 {
-        self.values[axis as usize].0.into()
-    }
-
-    /// Whether it is as good as another in everything and better in something, by the means measured.
-    pub fn is_ahead(&self, other: &Self, axes: [Axis; 2]) -> bool {
-        let compared = axes.map(|axis| self.value(axis).total_cmp(&other.value(axis)));
-        compared.iter().all(|it| it.is_le()) && compared.iter().any(|it| it.is_lt())
-    }
-
-    /// Whether it is as good as another in everything and surely better in something: better than the
-    /// uncertainty of both.
-    pub fn beats(&self, other: &Self, axes: [Axis; 2]) -> bool {
-        let better = |axis: Axis| {
-            let ((a, give), (b, take)) = (self.values[axis as usize], other.values[axis as usize]);
-            a + give + take < b
-        };
-        let no_worse = |axis: Axis| self.value(axis) <= other.value(axis);
-        axes.iter().all(|axis| no_worse(*axis)) && axes.iter().any(|axis| better(*axis))
-    }
-
-    /// What was measured, as numbers.
-    pub fn to_numbers(&self) -> impl Iterator<Item = f32> {
-        let values = self.values.iter().flat_map(|(mean, half)| [*mean, *half]);
-        values.chain([f32::from(u8::from(self.linearizable))])
-    }
-
-    /// What those numbers say of a plan.
-    pub fn from_numbers(plan: Plan, numbers: &[f32]) -> Self {
-        let number = |at: usize| numbers.get(at).copied().unwrap_or_default();
-        let values = std::array::from_fn(|axis| (number(2 * axis), number(2 * axis + 1)));
-        Self { plan, values, linearizable: number(2 * AXES) > 0.0 }
-    }
-}
 
 /// The auxiliary runs of one design, one per seed.
 pub struct Trials {
@@ -76,6 +22,7 @@ pub struct Trials {
     came_to: Vec<[f64; AXES]>,
     linearizable: bool,
     needs: ReplicaRequirements,
+    jitter: Ratio,
 }
 
 impl Trials {
@@ -88,6 +35,7 @@ impl Trials {
             plan: plan.clone(),
             runs: Batch::new(trials),
             came_to: Vec::new(),
+            jitter: params.set.jitter,
             linearizable: plan.store.is_linearizable(),
         }
     }
@@ -105,7 +53,13 @@ impl Trials {
         let value = |axis: usize| {
             let all: Vec<f64> = self.came_to.iter().map(|run| run[axis]).collect();
             let middle = mean(&all).unwrap_or(0.0);
-            (middle as f32, interval(&all, middle) as f32)
+            // A single run has no confidence interval, but jitter still makes its times uncertain.
+            let uncertainty = if all.len() == 1 && Axis::ALL[axis].is_time() {
+                middle * f64::from(self.jitter.as_ppm()) / 1e6 / 2.0
+            } else {
+                interval(&all, middle)
+            };
+            (middle as f32, uncertainty as f32)
         };
         let values = std::array::from_fn(value);
         Measurement { plan: self.plan.clone(), values, linearizable: self.linearizable }
@@ -171,14 +125,16 @@ fn values(
     let lost = end - LOST_AFTER;
     let before = |op: &Op<RegisterOp>| op.ended.is_some_and(|ended| ended < lost);
     let ms = |time: Time| time.as_us() as f64 / 1_000.0;
+    let ops = heard.history.ops();
+    // Requests that time out count too. Otherwise a design would gain by not answering them.
     let slow = |writes: bool| {
-        let waits = heard.latencies(|op| before(op) && is_write(op) == writes);
-        percentile(&waits, Ratio::percent(99)).map_or(0.0, ms)
+        let chosen = ops.iter().filter(|op| before(op) && is_write(op) == writes);
+        chosen.filter_map(|op| Some(op.ended? - op.invoked)).max().map_or(0.0, ms)
     };
-    let stale = staleness(heard.history.ops().iter().filter(|op| before(op)));
-    let oldest = stale.iter().filter(|one| one.versions > 0).map(|one| one.behind).max();
-    let after =
-        heard.history.ops().iter().filter(|op| op.invoked > lost && op.end != OpStatus::Pending);
+    // A read may return the value of a write that ends later, so only the reads are filtered.
+    let stale = staleness(ops).into_iter().filter(|one| before(&ops[one.read]));
+    let oldest = stale.filter(|one| one.versions > 0).map(|one| one.behind).max();
+    let after = ops.iter().filter(|op| op.invoked > lost && op.end != OpStatus::Pending);
     let (failed, all) = after.fold((0_u32, 0_u32), |(failed, all), op| {
         (failed + u32::from(op.end != OpStatus::Ok), all + 1)
     });

@@ -2,8 +2,9 @@
 
 use diagrams::ENTRIES;
 use figure::Entry;
-use figure::{Action, Figure, Report, VerdictStatus};
+use figure::{Action, Figure, Frame, Report, VerdictStatus};
 use params::Link;
+use scene::Scene;
 
 fn entry() -> &'static Entry {
     ENTRIES.iter().find(|entry| entry.id == "frontier").expect("the diagram is there")
@@ -30,6 +31,159 @@ fn done(report: &Report) -> Vec<&str> {
 
 fn standing(report: &Report, id: &str) -> VerdictStatus {
     report.verdicts.iter().find(|verdict| verdict.id == id).expect(id).standing
+}
+
+fn metric(report: &Report, id: &str) -> f64 {
+    let metric = report.readout.iter().find(|metric| metric.id == id).expect(id);
+    metric.amount.expect(id).get()
+}
+
+/// Returns the report as soon as the link's own design is measured.
+fn own_design(link: &str) -> Report {
+    let mut figure = opened(link);
+    while metric(&figure.report(), "tried") < 1.0 {
+        figure.work_auxiliary(100_000);
+    }
+    figure.report()
+}
+
+fn drawn(figure: &mut dyn Figure) -> Scene {
+    let mut scene = Scene::default();
+    figure.draw(Frame { width: 915.0, height: 472.0, view: None, zoom: 1.0 }, &mut scene);
+    scene
+}
+
+#[test]
+fn a_read_of_an_unfinished_write_is_not_stale() {
+    let report = own_design("frontier?store=follower&lead=dub&runs=1");
+    assert!(metric(&report, "own-stale") < 0.001, "{:#?}", report.readout);
+    let report = own_design("frontier?store=one&runs=1");
+    assert!(metric(&report, "own-stale") > 1.0, "reads that miss a write still count");
+}
+
+#[test]
+fn a_request_that_times_out_counts_as_slow() {
+    // Singapore's users need about 295 ms for a write, and Virginia's about 70 ms.
+    let report = own_design("frontier?runs=1&timeout=200ms");
+    assert!((199.0..201.0).contains(&metric(&report, "own-write")), "{:#?}", report.readout);
+}
+
+#[test]
+#[ignore = "slow: cargo xtask test"]
+fn jitter_does_not_put_a_design_on_the_frontier() {
+    let link = "frontier?store=follower&in=iad.sea.dub.sin.tyo&lead=iad&users=iad.dub.sin";
+    let mut figure = opened(link);
+    assert_eq!(standing(&finish(figure.as_mut()), "frontier"), VerdictStatus::Violated);
+    let rows = figure.text_alternative().rows;
+    let unbeaten = rows.iter().filter(|row| row[0].starts_with("unbeaten"));
+    let designs: Vec<&str> = unbeaten.map(|row| row[1].as_str()).collect();
+    assert!(!designs.is_empty());
+    assert!(designs.iter().all(|it| it.starts_with("the nearest replica")), "{designs:#?}");
+}
+
+#[test]
+fn epaxos_takes_one_round_trip_unless_requests_conflict() {
+    // A single client has no conflicts. Singapore's nearest other replica is 165 ms away.
+    let write = |query: &str| metric(&own_design(&format!("frontier?{query}")), "own-write");
+    let alone = write("store=epaxos&users=sin&jitter=0%&runs=1");
+    assert!((165.0..167.0).contains(&alone), "{alone}");
+    let through_leader = write("store=lease&users=sin&jitter=0%&runs=1");
+    assert!((294.0..296.0).contains(&through_leader), "{through_leader}");
+    let contended = write("store=epaxos&keys=1&jitter=0%&runs=1");
+    assert!(contended > 330.0, "{contended}");
+}
+
+#[test]
+fn epaxos_competes_as_a_linearizable_design() {
+    // On these axes, majorities of three are on the frontier of the linearizable designs.
+    let mut figure = opened("frontier?store=epaxos&net=continent&runs=1&x=stored&y=asked");
+    let report = finish(figure.as_mut());
+    for verdict in ["frontier", "linearizable", "available", "no-lost-write"] {
+        assert_eq!(standing(&report, verdict), VerdictStatus::Holds, "{verdict}");
+    }
+    set(figure.as_mut(), "store=lease");
+    let scene = drawn(figure.as_mut());
+    assert!(scene.hits.iter().any(|hit| hit.label.contains("EPaxos; ")), "it is always measured");
+}
+
+#[test]
+fn changing_the_regions_keeps_the_interventions() {
+    let mut figure = opened("frontier?runs=1&ev=xA@4");
+    figure.set_param("net", "continents").expect("a valid value");
+    assert_eq!(figure.link(false).ev, "xA@4");
+}
+
+#[test]
+fn configured_values_and_maxima_are_labelled_as_such() {
+    let figure = opened("frontier?net=continent&runs=1");
+    let metrics = figure.report().readout;
+    let configured = metrics.iter().filter(|metric| metric.note == "configured");
+    let ids: Vec<&str> = configured.map(|metric| metric.id).collect();
+    assert_eq!(ids, ["own-stored", "own-asked", "own-honest"]);
+    let head = figure.text_alternative().head;
+    assert_eq!(head.iter().filter(|title| title.ends_with("(configured)")).count(), 3);
+    assert_eq!([metrics[0].label, metrics[1].label], ["slowest read", "slowest write"]);
+}
+
+/// The rows and columns of a 3 × 3 grid are linearizable quorums with R + W = 6 < 9.
+#[test]
+fn the_quorum_bound_is_stated_for_threshold_quorums_because_a_grid_escapes_it() {
+    let link = "quorums?system=own&n=9&reads-of=A*B*C;D*E*F;G*H*I&writes-of=A*D*G;B*E*H;C*F*I";
+    let quorums = ENTRIES.iter().find(|entry| entry.id == "quorums").expect("the diagram");
+    let mut grid = quorums.open(&Link::parse(link).0);
+    while grid.work(100_000) {}
+    grid.seek(grid.end());
+    let report = grid.report();
+    for verdict in ["meet", "linearizable", "available"] {
+        assert_eq!(standing(&report, verdict), VerdictStatus::Holds, "{verdict}");
+    }
+    assert!((metric(&report, "survives") - 2.0).abs() < 0.001);
+    assert!((metric(&report, "load") - 100.0 / 3.0).abs() < 0.1, "quorums of three in nine");
+
+    let mut figure = opened("frontier?net=continents&runs=1&x=stored&y=asked");
+    finish(figure.as_mut());
+    let scene = drawn(figure.as_mut());
+    let bound = scene.hits.iter().find(|hit| hit.label.starts_with("No linearizable store"));
+    assert!(bound.expect("a red region").label.contains("with threshold quorums"));
+}
+
+#[test]
+fn designs_of_earlier_settings_are_never_shown() {
+    let mut figure = opened("frontier?runs=1");
+    for _ in 0..60 {
+        figure.work_auxiliary(100_000);
+    }
+    assert!(metric(&figure.report(), "tried") > 10.0);
+    figure.set_param("net", "continents").expect("a valid value");
+    // No background work happens between the change and the next frame.
+    drawn(figure.as_mut());
+    let fresh = opened(&figure.link(false).to_string());
+    assert_eq!(figure.text_alternative(), fresh.text_alternative());
+    assert_eq!(standing(&figure.report(), "frontier"), VerdictStatus::Unknown);
+}
+
+#[test]
+fn late_results_count_only_if_their_design_and_conditions_are_unchanged() {
+    // The user's design is not an enumerated one, so another choice of store reuses its number.
+    let link = "frontier?net=continents&runs=1&store=log";
+    let mut worker = opened(link);
+    let items = worker.work_items().expect("work items");
+    let pending = items.next_pending(usize::MAX);
+    let results = items.run(&pending);
+    let accepted = |id: &str, value: &str| {
+        let mut page = opened(link);
+        page.set_param(id, value).expect("a valid value");
+        page.work_items().expect("work items").add_results(&results);
+        page.report()
+    };
+    let changes = [("net", "continent"), ("seed", "8"), ("jitter", "20%"), ("users", "dub")];
+    for (id, value) in changes {
+        assert!(metric(&accepted(id, value), "tried") < 1.0, "{id}");
+    }
+    assert_eq!(metric(&accepted("x", "load"), "tried") as usize, pending.len());
+    let report = accepted("store", "one");
+    assert_eq!(metric(&report, "tried") as usize, pending.len() - 1);
+    assert_eq!(report.readout[0].amount, None, "the new design is not measured yet");
 }
 
 /// Units that others run, in another order and not all of them, come to what the figure itself would find.
