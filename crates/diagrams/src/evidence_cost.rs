@@ -7,7 +7,8 @@
 //!
 //! - This file holds the diagram's entry, its examples and their tours.
 //! - `diagram` configures the main run and computes the metrics.
-//! - `costs` performs the auxiliary runs and converts their results into yearly costs.
+//! - `runs` configures and observes the auxiliary runs.
+//! - `costs` collects their results and converts them into yearly costs.
 //! - `params` declares the parameters.
 //! - `draw` draws the two charts.
 //! - `target` lists the objects that a user can point at.
@@ -16,6 +17,7 @@ mod costs;
 mod diagram;
 mod draw;
 mod params;
+mod runs;
 mod target;
 
 use crate::kit::cluster::{self, LEGEND};
@@ -102,7 +104,7 @@ static PRESETS: &[Preset] = &[
 static CRASH: &[Step] = &[
     step(
         Time::ms(800),
-        "A serves clients as long as it holds a lease of a second, and asks for more three times a second. That is the yellow point.",
+        "A to E are the five replicas, F is the lock service, and G is the storage. A renews its one-second lease twice a second, and the other replicas ask for the lock just as often. The yellow point counts all these requests and their replies.",
         &["yours", "n:A"],
     ),
     step(
@@ -112,7 +114,7 @@ static CRASH: &[Step] = &[
     ),
     step(
         Time::ms(2_300),
-        "A was believed to hold the lock until its lease was over. Then another replica asked, and got it. Nobody was served meanwhile.",
+        "A was believed to hold the lock until its lease was over. F then granted the lock to a replica that had asked for it. No client was served in the meantime.",
         &["readout:dead"],
     ),
     step(

@@ -26,13 +26,8 @@ const DRIFT: Ratio = Ratio::percent(1);
 
 /// What is run.
 pub fn design(params: &Params) -> ClusterConfig<'_, Lock> {
-    let server = Lock {
-        replicas: params.replicas as u8,
-        lease: params.life,
-        renewal: params.life / 3,
-        drift: DRIFT,
-        fencing: false,
-    };
+    let mut server = Lock { lease: params.life, drift: DRIFT, ..Lock::new(params.replicas as u8) };
+    server.renewal = server.holder_lease_duration() / params.renewals;
     ClusterConfig {
         server,
         servers: params.replicas + 2,
@@ -85,21 +80,22 @@ impl ClusterDiagram for EvidenceCost {
 
     fn metrics(&self, params: &Params, known: &ClusterReport<'_>) -> Vec<Metric> {
         let own = self.costs.own(params);
-        let dollars = |id, label, value: Option<f64>| {
-            Metric::new(id, label, value).unit("$").decimals(0).auxiliary()
+        let estimate = |id, label, value: Option<f64>| {
+            let (value, places) = value.map(costs::rounded).unzip();
+            Metric::new(id, label, value).decimals(places.unwrap_or(0)).auxiliary()
         };
-        let of =
-            |cost: &Cost| costs::a_year(params, cost.rate, cost.dead.map_or(0.0, Time::as_s_f64));
-        let best = own.and_then(|own| costs::best(params, own));
+        let yearly = |own: &Cost| Some(costs::a_year(params, own.rate, own.dead?.as_s_f64()));
+        let cost = own.filter(|own| own.usable).and_then(yearly);
+        let note = if own.is_some_and(|own| !own.usable) { costs::UNUSABLE } else { "" };
+        let dead = own.and_then(|own| own.dead).map(|dead| us(dead) / 1e3);
+        // The rate is an exact count, so only its display is rounded.
+        let rate = own.map(|own| own.rate);
+        let places = rate.map_or(0, |rate| costs::rounded(rate).1);
         let mut readout = vec![
-            dollars("cost", "yours costs a year", own.map(of)),
-            Metric::new("best", "cheapest lifetime", best).unit("s").decimals(2).auxiliary(),
-            Metric::new("rate", "messages", own.map(|own| own.rate))
-                .decimals(1)
-                .unit("/s")
-                .auxiliary(),
-            Metric::ms("dead", "believed after a crash", own.and_then(|own| own.dead).map(us))
-                .auxiliary(),
+            estimate("cost", "yours costs a year", cost).unit("$").note(note),
+            estimate("best", "cheapest lifetime", self.costs.cheapest_lifetime(params)).unit("s"),
+            Metric::new("rate", "messages", rate).decimals(places).unit("/s").auxiliary(),
+            estimate("dead", "believed after a crash", dead).unit("ms"),
         ];
         readout.extend(
             known
@@ -111,8 +107,8 @@ impl ClusterDiagram for EvidenceCost {
     }
 
     fn tasks(&self, params: &Params, _known: &ClusterReport<'_>) -> Vec<(&'static str, bool)> {
-        let own = self.costs.own(params);
-        let best = own.and_then(|own| costs::best(params, own));
+        let own = self.costs.own(params).filter(|own| own.usable);
+        let best = self.costs.cheapest_lifetime(params);
         let near = best.is_some_and(|best| (best / params.life.as_s_f64() - 1.0).abs() < 0.2);
         let quick = own.is_some_and(|own| own.dead.is_some_and(|dead| dead < Time::ms(500)));
         vec![("least", near), ("quick", quick), ("long", best.is_some_and(|best| best > 30.0))]
@@ -126,19 +122,17 @@ impl ClusterDiagram for EvidenceCost {
 
     fn text_alternative(&self, params: &Params) -> Option<TextAlternative> {
         let row = |cost: &Cost| {
-            let dead = cost
-                .dead
-                .map_or_else(|| "\u{2013}".to_owned(), |dead| number::duration(dead.as_us()));
+            let note = if cost.usable { String::new() } else { format!(" ({})", costs::UNUSABLE) };
             vec![
                 cost.kind.label().to_owned(),
-                number::duration(cost.life.as_us()),
-                number::decimal(cost.rate, 2),
-                dead,
+                number::duration(cost.life.as_us()) + &note,
+                costs::format_rounded(cost.rate),
+                cost.dead_text(),
             ]
         };
         let costs = EvidenceKind::ALL.iter().flat_map(|kind| self.costs.of(*kind));
         Some(TextAlternative {
-            caption: format!("What evidence costs among {} processes", params.replicas),
+            caption: format!("The cost of evidence among {} replicas", params.replicas),
             head: ["evidence", "lasts", "messages a second", "believed after a crash"]
                 .map(str::to_owned)
                 .into(),

@@ -9,9 +9,9 @@ use crate::kit::cluster::DrawContext;
 use crate::kit::parts::symbols::MIDDLE;
 use figure::{Frame, LegendSymbol, words};
 use machine::Time;
-use scene::chart::{Axis, LineChart, Rule, Sample, Series, SeriesStyle, format_short};
+use scene::chart::{Axis, LineChart, Rule, Sample, Series, SeriesStyle};
 use scene::layout::{LabelRequest, place_labels};
-use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token, number};
+use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token};
 
 /// What the diagram draws besides the signs of every cluster.
 pub const SIGNS: &[LegendSymbol] = &[
@@ -31,6 +31,8 @@ fn own(scene: &mut Scene, at: Point) {
 }
 
 const DAY: f64 = 86_400.0;
+/// The longest lifetime in [`IN_USE`], in seconds.
+const LONGEST: f64 = 200.0 * DAY;
 /// The most messages a day that the chart shows.
 const TOP: f64 = 1e9;
 
@@ -59,7 +61,7 @@ const IN_USE: [(&str, f64, f64, &str); 6] = [
     ("Let's Encrypt", 90.0 * DAY, 2.0, "certificate of 90 days, the default in 2026"),
     (
         "TLS, at most",
-        200.0 * DAY,
+        LONGEST,
         2.0,
         "certificate of 200 days, from 15 March 2026 (CA/B Forum, ballot SC-081v3)",
     ),
@@ -91,30 +93,36 @@ impl DragHandle {
     }
 }
 
-/// Evidence in use elsewhere, with its names where there is room beside what is taken.
-fn draw_in_use(
-    scene: &mut Scene,
-    rect: Rect,
-    place: &dyn Fn(f64, f64) -> Point,
-    mut taken: Vec<Rect>,
-) {
+/// The lifetime in seconds at which the labels beside the measured curves start.
+const LABEL_COLUMN: f64 = 60.0;
+
+/// Draws the settings of real systems, each with a line to its label. The labels do not depend on
+/// the measurements, so they stay in place while the curves are computed.
+fn draw_in_use(scene: &mut Scene, rect: Rect, place: &dyn Fn(f64, f64) -> Point) {
     let (shape, size, style) = ELSEWHERE;
     let lettering = TextStyle::new(11.5).middle();
     let places = IN_USE.map(|(_, life, messages, _)| place(life, messages / life));
-    let wish = |(place, (name, ..)): (&Point, &(&str, f64, f64, &str))| {
-        LabelRequest::of_text(name, lettering.font, *place)
-            .with_gap(size + 4.0, Point::new(1.0, 0.0))
-    };
-    let wishes: Vec<LabelRequest> = places.iter().zip(&IN_USE).map(wish).collect();
-    taken.extend(places.map(|at| Rect::around(at, size, size)));
+    let wishes = IN_USE.map(|(name, life, messages, _)| {
+        let toward = match life {
+            ..LABEL_COLUMN => Point::new(1.0, 0.0),
+            ..LONGEST => Point::new(-1.0, 0.0),
+            _ => Point::new(0.0, 1.0),
+        };
+        let anchor = place(life.max(LABEL_COLUMN), messages / life);
+        LabelRequest::of_text(name, lettering.font, anchor).with_gap(size + 4.0, toward)
+    });
+    let taken = places.map(|at| Rect::around(at, size, size));
     let [top, foot] = [place(0.1, TOP / DAY), place(2e7, 1e-3 / DAY)];
     let area = Rect::new(top.x, top.y, rect.right() - top.x, foot.y - top.y);
     let labels = place_labels(area, &wishes, &taken);
     for (((name, .., source), at), label) in IN_USE.iter().zip(places).zip(labels) {
-        scene.mark(at, shape, size, style);
         if let Some(label) = label {
+            let x = at.x.clamp(label.x - 2.0, label.right() + 2.0);
+            let end = Point::new(x, at.y.clamp(label.y, label.bottom()));
+            scene.line(at, end, Style::stroke(Token::Ink, 1.25));
             scene.text_middle(label.center(), *name, lettering);
         }
+        scene.mark(at, shape, size, style);
         let words = format!("{name}: {source}");
         let hit = Hit::pointer_only(CostTarget::InUse(name), words, Rect::around(at, 7.0, 7.0));
         scene.add_hit(hit.symbol("elsewhere"));
@@ -174,39 +182,31 @@ impl Charts<'_> {
         let params = self.stage.params;
         let x = Axis::log("evidence lasts, in seconds", (0.1, 2e7), 9);
         let y = Axis::log("messages a day, of all together", (1e-3, TOP), 7);
-        let mut series: Vec<Series> = EvidenceKind::ALL
-            .iter()
-            .map(|kind| self.series(*kind, |cost| Some(cost.rate * DAY)))
-            .collect();
-        let own = self.costs.own(params);
-        let best = own.and_then(|own| Some((own, costs::best(params, own)?)));
+        let mut series = self.series(&|cost| Some(cost.rate * DAY));
+        let best = self.costs.reference(params).zip(self.costs.cheapest_lifetime(params));
         for (times, name) in
             [(1.0, "equal cost: your least, \u{d7}10, \u{d7}100"), (10.0, ""), (100.0, "")]
         {
-            series.extend(best.map(|best| self.as_dear(best, times, name)));
+            // The legend lists these lines from the start, so that the chart keeps its size.
+            series.push(Series {
+                name: name.to_owned(),
+                trace: SeriesStyle::Expected,
+                shape: Shape::Circle,
+                token: Token::Muted,
+                samples: best.map_or_else(Vec::new, |best| self.as_dear(best, times)),
+            });
         }
         let rules = best.map(|(_, best)| {
-            Rule::Moment(best, format!("cheapest for you: {} s", format_short(best)))
+            Rule::Moment(best, format!("cheapest for you: {} s", costs::format_rounded(best)))
         });
         let chart = LineChart { x: &x, y: &y, note: "", series: &series, rules: rules.as_slice() };
         chart.draw(scene, rect);
         let place = |life: f64, rate: f64| chart.point(rect, life, rate * DAY);
-        // Where nothing is drawn yet: off the curves, and off what is said of the cheapest at the top.
-        let curves = series.iter().flat_map(|series| &series.samples);
-        let curves =
-            curves.filter_map(|one| Some(Rect::around(place(one.x, one.y? / DAY), 5.0, 5.0)));
-        let top = place(best.map_or(0.1, |(_, best)| best), TOP / DAY);
-        let taken = curves.chain([Rect::new(top.x, top.y, 140.0, 16.0)]).collect();
-        draw_in_use(scene, rect, &place, taken);
-        let own = own?;
+        draw_in_use(scene, rect, &place);
+        let own = self.costs.own(params)?;
         let at = place(own.life.as_s_f64(), own.rate);
         self::own(scene, at);
-        let label = format!(
-            "Yours, {} for {}: {} messages a second",
-            own.kind.label(),
-            number::duration(own.life.as_us()),
-            number::decimal(own.rate, 1)
-        );
+        let label = format!("Yours, {}", own.description());
         scene.add_hit(
             Hit::new(CostTarget::Yours, label, Rect::around(at, 9.0, 9.0)).symbol("yours"),
         );
@@ -220,33 +220,40 @@ impl Charts<'_> {
         let x = Axis::log("evidence lasts, in seconds", (0.1, 30.0), 6);
         let y = Axis::log("believed for so many seconds more", (0.05, 60.0), 4);
         let dead = |cost: &costs::Cost| cost.dead.map(|dead| dead.as_s_f64().max(0.05));
-        let unnamed =
-            |kind: &EvidenceKind| Series { name: String::new(), ..self.series(*kind, dead) };
-        let series: Vec<Series> = EvidenceKind::ALL.iter().map(unnamed).collect();
+        let mut series = self.series(&dead);
+        series.iter_mut().for_each(|series| series.name.clear());
         LineChart { x: &x, y: &y, note: "", series: &series, rules: &[] }.draw(scene, rect);
     }
 
-    fn series(&self, kind: EvidenceKind, value: impl Fn(&costs::Cost) -> Option<f64>) -> Series {
-        let sample = |cost: &costs::Cost| Sample {
-            x: cost.life.as_s_f64(),
-            y: value(cost),
-            band: None,
-            label: format!(
-                "{} that lasts {}: {} messages a second, believed for {} after a crash",
-                kind.label(),
-                number::duration(cost.life.as_us()),
-                number::decimal(cost.rate, 2),
-                cost.dead.map_or_else(|| "?".to_owned(), |dead| number::duration(dead.as_us())),
-            ),
-            target: CostTarget::Cost(kind.id(), cost.life.as_us() / 1_000).into(),
-        };
-        let samples = self.costs.of(kind).into_iter().map(sample).collect();
-        let (token, shape) = kind.look();
-        Series { name: kind.label().to_owned(), trace: SeriesStyle::Points, shape, token, samples }
+    /// Returns a curve through the usable points of each kind, and a series of all unusable points.
+    fn series(&self, value: &dyn Fn(&costs::Cost) -> Option<f64>) -> Vec<Series> {
+        let (mut all, mut unusable) = (Vec::new(), Vec::new());
+        for kind in EvidenceKind::ALL {
+            let mut samples = Vec::new();
+            for cost in self.costs.of(*kind) {
+                if cost.usable { &mut samples } else { &mut unusable }.push(Sample {
+                    x: cost.life.as_s_f64(),
+                    y: value(cost),
+                    band: None,
+                    label: cost.description(),
+                    target: CostTarget::Cost(kind.id(), cost.life.as_us() / 1_000).into(),
+                });
+            }
+            let ((token, shape), name) = (kind.look(), kind.label().to_owned());
+            all.push(Series { name, trace: SeriesStyle::Points, shape, token, samples });
+        }
+        all.push(Series {
+            name: "unusable".to_owned(),
+            trace: SeriesStyle::Cloud,
+            shape: Shape::Cross,
+            token: Token::Red,
+            samples: unusable,
+        });
+        all
     }
 
-    /// An iso-cost line: all that costs so many times as much as the reader's kind at its cheapest.
-    fn as_dear(&self, (own, best): (&costs::Cost, f64), times: f64, name: &str) -> Series {
+    /// Returns the line on which the yearly cost is `times` the lowest cost of the selected kind.
+    fn as_dear(&self, (own, best): (&costs::Cost, f64), times: f64) -> Vec<Sample> {
         let params = self.stage.params;
         let life = own.life.as_s_f64();
         let dead = own.dead.map_or(0.0, Time::as_s_f64) / life;
@@ -257,14 +264,6 @@ impl Charts<'_> {
                 (least - costs::a_year(params, 0.0, dead * at)) / costs::a_year(params, 1.0, 0.0);
             Sample { x: at, y: (rate > 1e-7).then_some(rate * DAY), ..Sample::default() }
         };
-        let samples = (0..=66).map(sample).take_while(|sample| sample.y.is_some()).collect();
-        let name = name.to_owned();
-        Series {
-            name,
-            trace: SeriesStyle::Expected,
-            shape: Shape::Circle,
-            token: Token::Muted,
-            samples,
-        }
+        (0..=66).map(sample).take_while(|sample| sample.y.is_some()).collect()
     }
 }

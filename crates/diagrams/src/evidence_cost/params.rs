@@ -28,10 +28,13 @@ params! {
     pub struct Params {
         /// What tells the others that somebody is there. The yellow point is yours.
         "kind" kind: Choice(EvidenceKind) = EvidenceKind::Lease, label "evidence";
-        /// For how long it is good. It is renewed three times in that time. Drag the yellow point, or set it here.
+        /// The time for which the evidence stays valid. Drag the yellow point, or set it here.
         "life" life: Duration = secs(1), in ms(100)..=secs(30), link secs(600), log, label "it lasts";
-        /// Replicas that serve clients; the same number of processes sends heartbeats.
-        "n" replicas: Count("replicas") = 5, in 3..=9, link 20, label "replicas";
+        /// The number of times that every kind of evidence is renewed within its lifetime.
+        "renewals" renewals: Count("renewals") = 2, in 2..=7, label "renewals per lifetime";
+        /// The number of replicas that serve clients. The picture shows two more servers: the lock
+        /// service and the storage. The other kinds of evidence run among the replicas alone.
+        "n" replicas: Count("replicas") = 5, in 3..=9, link 20, label "replicas (plus lock and storage)";
         /// What a million messages cost. Illustrative: put in your own.
         "price" price: Count("$") = 1, in 1..=1_000, log, label "$ for a million messages", group "Your costs";
         /// What a minute costs in which somebody is relied on who is gone. Illustrative: put in your own.
@@ -50,14 +53,9 @@ params! {
 }
 
 impl Params {
-    /// When the holder crashes in the runs that measure: in the middle between two renewals.
-    pub fn crash(&self) -> Time {
-        self.network.latency * 8 + self.life * 2 + self.life / 6
-    }
-
-    /// By then the next one has the lease.
+    /// Returns the length of the main run: a little over four lifetimes, and eight round trips.
     pub fn end(&self) -> Time {
-        self.crash() + self.life * 2 + self.network.latency * 8
+        self.life * 4 + self.life / 6 + self.network.latency * 16
     }
 }
 

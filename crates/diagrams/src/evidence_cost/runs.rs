@@ -1,0 +1,207 @@
+//! The auxiliary runs, one for each kind of evidence and lifetime.
+//!
+//! All kinds follow the same [`Schedule`]. Their messages are counted over a whole number of
+//! renewal intervals, and the monitored process then crashes halfway between two renewals.
+
+use super::diagram::design;
+use super::params::{EvidenceKind, Params};
+use crate::kit::batch::{AuxiliaryRun, Batch};
+use crate::kit::cluster::param_groups::{Pace, Shape};
+use crate::kit::cluster::{Cluster, NetworkModel};
+use machine::{Machine, Time};
+use protocols::detector::attestation::{Attestation, SUBJECT};
+use protocols::detector::estimate::{Method, Tuning};
+use protocols::detector::monitor::{HeartbeatMonitor, HeartbeatTopology, Msg, TICKS};
+use protocols::detector::swim::Swim;
+use protocols::store::client::Note;
+use protocols::store::lock::{self, Lock};
+use sim::{Input, Intervention, Observer, Setup, SimEvent};
+
+/// An auxiliary run. Its key is the kind of evidence and the lifetime.
+pub type Run<M> = AuxiliaryRun<(EvidenceKind, Time), M, Meter>;
+
+/// The number of lifetimes over which messages are counted.
+const LIFETIMES: u64 = 8;
+/// The largest number of renewal intervals before the count starts.
+const WARM_UP_MAX: u64 = 100;
+
+/// The times of a measurement.
+#[derive(Clone, Copy, Default)]
+struct Schedule {
+    /// The start of the message count.
+    from: Time,
+    /// The end of the message count, and the time of the crash.
+    crash: Time,
+    /// The end of the run.
+    end: Time,
+}
+
+impl Schedule {
+    /// Plans a run in which the subject renews its evidence at `first`, and then every `interval`.
+    fn new(params: &Params, first: Time, interval: Time) -> Self {
+        // The count starts once the replies to the first renewals are under way.
+        let delays = params.network.latency * 4;
+        let warm_up = interval * (delays.as_us() / interval.as_us() + 1).min(WARM_UP_MAX);
+        let from = first + warm_up + interval / 2;
+        let counted = interval * (LIFETIMES * params.renewals);
+        // On a ring, the news of the crash needs up to one interval per process.
+        let end = from + counted * 2 + interval * params.replicas + warm_up;
+        Self { from, crash: from + counted, end }
+    }
+
+    fn run<M: Machine>(self, key: (EvidenceKind, Time), mut setup: Setup<M>) -> Run<M> {
+        setup.inputs = vec![Input { at: self.crash, what: Intervention::Crash(SUBJECT) }];
+        AuxiliaryRun {
+            key,
+            setup,
+            end: self.end,
+            record: Meter { schedule: self, ..Meter::default() },
+        }
+    }
+}
+
+/// An observer that counts messages before the crash, and records when the crash was detected.
+/// Index 1 of each array is for SWIM, which shares a run with heartbeats. Index 0 is for all others.
+#[derive(Default)]
+pub struct Meter {
+    schedule: Schedule,
+    sent: [u32; 2],
+    detected: [Option<Time>; 2],
+    /// The time of the subject's first heartbeat.
+    first_heartbeat: Option<Time>,
+}
+
+impl Meter {
+    /// Returns the messages per second, and the time from the crash to its detection.
+    pub fn result(&self, kind: EvidenceKind) -> (f64, Option<Time>) {
+        let (index, Schedule { from, crash, .. }) =
+            (usize::from(kind == EvidenceKind::Swim), self.schedule);
+        let rate = f64::from(self.sent[index]) / (crash - from).as_s_f64();
+        (rate, self.detected[index].map(|at| at - crash))
+    }
+
+    fn count(&mut self, index: usize, at: Time) {
+        self.sent[index] += u32::from((self.schedule.from..self.schedule.crash).contains(&at));
+    }
+
+    fn detect(&mut self, index: usize, at: Time) {
+        if at >= self.schedule.crash {
+            self.detected[index] = Some(at);
+        }
+    }
+}
+
+impl Observer<Attestation> for Meter {
+    fn on_event(&mut self, at: Time, what: &SimEvent<'_, Attestation>) {
+        match what {
+            SimEvent::Sent(_) => self.count(0, at),
+            SimEvent::Noted(..) => self.detect(0, at),
+            _ => {}
+        }
+    }
+}
+
+impl Observer<HeartbeatMonitor> for Meter {
+    fn on_event(&mut self, at: Time, what: &SimEvent<'_, HeartbeatMonitor>) {
+        match what {
+            SimEvent::Sent(flight) => {
+                if flight.from == SUBJECT && matches!(flight.msg, Msg::Alive(_)) {
+                    self.first_heartbeat.get_or_insert(at);
+                }
+                self.count(usize::from(matches!(flight.msg, Msg::Swim(_))), at);
+            }
+            SimEvent::Noted(_, note) if note.node == SUBJECT && note.suspects => {
+                match note.method {
+                    Method::Fixed => self.detect(0, at),
+                    Method::Swim => self.detect(1, at),
+                    _ => {}
+                }
+            }
+            _ => {}
+        }
+    }
+}
+
+/// Under a lock, the crash counts as detected when the next holder relies on its lease.
+impl Observer<Cluster<Lock>> for Meter {
+    fn on_event(&mut self, at: Time, what: &SimEvent<'_, Cluster<Lock>>) {
+        match what {
+            SimEvent::Sent(_) => self.count(0, at),
+            SimEvent::Noted(_, Note::Server(lock::Note::Relies(_)))
+                if self.detected[0].is_none() =>
+            {
+                self.detect(0, at);
+            }
+            _ => {}
+        }
+    }
+}
+
+/// Returns the heartbeat interval, rounded down to a whole number of the monitor's clock ticks.
+fn interval(params: &Params) -> Time {
+    params.life / (params.renewals * TICKS) * TICKS
+}
+
+fn swim(params: &Params) -> Swim {
+    let period = interval(params);
+    Swim { period, wait: period / 3, proxies: 3, objection: period }
+}
+
+/// Returns false if a reply cannot be expected before the timeout for it. SWIM then falls back to
+/// indirect probes of healthy processes, and a lease expires at its holder between renewals.
+pub fn is_usable(params: &Params, kind: EvidenceKind) -> bool {
+    let network = &params.network;
+    match kind {
+        // Each late reply multiplies SWIM's traffic, so the timeout must allow for the jitter.
+        EvidenceKind::Swim => {
+            let is_fixed = network.shape == Shape::Fixed;
+            let jitter = if is_fixed { Time::ZERO } else { network.jitter.of(network.latency) };
+            swim(params).wait >= (network.latency + jitter) * 2
+        }
+        EvidenceKind::Lease => {
+            design(params).server.tick_interval() * (params.renewals - 1) >= network.latency * 2
+        }
+        _ => true,
+    }
+}
+
+fn setup<M: Machine>(params: &Params, machine: M) -> Setup<M> {
+    let nodes = params.replicas as usize;
+    Setup::new(machine, nodes, params.seed, params.network.network(nodes, 0))
+}
+
+/// Builds a run of heartbeats, on a ring or all to all, in which the processes also run SWIM.
+pub fn heartbeats(params: &Params, kind: EvidenceKind) -> Run<HeartbeatMonitor> {
+    let (beat, key) = (interval(params), (kind, params.life));
+    let is_ring = kind == EvidenceKind::Ring;
+    let monitor = HeartbeatMonitor {
+        nodes: params.replicas as u8,
+        tuning: Tuning { beat, timeout: params.life, phi_milli: 8_000 },
+        hold: Time::ZERO,
+        spread: if is_ring { HeartbeatTopology::Ring } else { HeartbeatTopology::All },
+        swim: swim(params),
+    };
+    // Each process starts at a random time in the first interval. A short run with the same seed
+    // finds the subject's start.
+    let start =
+        AuxiliaryRun { key, setup: setup(params, monitor), end: beat, record: Meter::default() };
+    let first = Batch::new([start]).work(u32::MAX).and_then(|run| run.record.first_heartbeat);
+    Schedule::new(params, first.unwrap_or(beat), beat).run(key, setup(params, monitor))
+}
+
+/// Builds a run of quorum reads or certificates.
+pub fn quorums(params: &Params, kind: EvidenceKind) -> Run<Attestation> {
+    let (beat, life) = (interval(params), params.life);
+    let signed = kind == EvidenceKind::Certificate;
+    let machine = Attestation { nodes: params.replicas as u8, beat, life, signed };
+    Schedule::new(params, Time::ZERO, beat).run((kind, life), setup(params, machine))
+}
+
+/// Builds the main run with idle clients, so that every message serves the lock.
+pub fn lease(params: &Params) -> Run<Cluster<Lock>> {
+    let mut params = params.clone();
+    params.clients.pace = Pace::Manual;
+    let design = design(&params);
+    let schedule = Schedule::new(&params, Time::ZERO, design.server.tick_interval());
+    schedule.run((EvidenceKind::Lease, params.life), design.trial((), schedule.end).setup)
+}

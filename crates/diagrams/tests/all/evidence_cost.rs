@@ -1,0 +1,120 @@
+//! The `evidence-cost` diagram measures all kinds of evidence under the same conditions.
+
+use crate::reader::{amount, finish, measured, run};
+use figure::{Figure, Frame};
+use scene::{Item, Point, Scene};
+
+fn assert_near(found: f64, expected: f64, tolerance: f64, what: &str) {
+    assert!((found / expected - 1.0).abs() <= tolerance, "{what}: {found}, not {expected}");
+}
+
+/// Returns a function that selects a kind of evidence and reads one of its metrics.
+fn by_kind(query: &str) -> impl FnMut(&str, &str) -> f64 + use<> {
+    let mut figure = measured(&format!("evidence-cost?{query}"));
+    move |kind, metric| {
+        assert_eq!(figure.apply_action(&figure::Action::Set(format!("kind={kind}"))), Ok(()));
+        finish(figure.as_mut());
+        amount(figure.as_ref(), metric)
+    }
+}
+
+fn drawn(figure: &mut dyn Figure) -> Scene {
+    let mut scene = Scene::default();
+    figure.draw(Frame { width: 915.0, height: 472.0, view: None, zoom: 1.0 }, &mut scene);
+    scene
+}
+
+#[cfg(feature = "files")]
+#[test]
+fn the_rate_of_a_lease_is_the_traffic_of_the_lock_service_in_the_trace() {
+    for renewals in [2, 3] {
+        let figure = measured(&format!("evidence-cost?renewals={renewals}"));
+        // Three lease periods of the holder, which last 980 ms each.
+        let window = machine::Time::ms(400)..machine::Time::ms(400 + 3 * 980);
+        let (mut messages, mut by_holder) = (0_u32, 0);
+        figure.trace(&mut |event| {
+            let route = event.text.strip_prefix("sent ").and_then(|text| text.split(' ').next());
+            if let Some(route) = route.filter(|_| window.contains(&event.at)) {
+                messages += u32::from(route.contains('F'));
+                by_holder += u32::from(route == "A->F");
+            }
+        });
+        assert_eq!(by_holder, 3 * renewals);
+        assert_near(amount(figure.as_ref(), "rate"), f64::from(messages) / 2.94, 0.005, "rate");
+    }
+}
+
+/// The messages of one round among seven replicas follow from each protocol's definition.
+#[test]
+fn every_kind_sends_one_round_of_messages_per_renewal() {
+    let rounds =
+        [("all", 42), ("ring", 7), ("swim", 14), ("lease", 14), ("reads", 84), ("certificate", 18)];
+    for renewals in [2, 3] {
+        let mut metric = by_kind(&format!("n=7&renewals={renewals}"));
+        for (kind, round) in rounds {
+            // A holder shortens its lease by 2 % to allow for clock drift.
+            let lifetime = if kind == "lease" { 0.98 } else { 1.0 };
+            assert_near(metric(kind, "rate"), f64::from(renewals * round) / lifetime, 0.01, kind);
+        }
+    }
+}
+
+/// The evidence outlives the crash by its lifetime, minus half a renewal interval, plus the delay
+/// of the messages that renewed it. A heartbeat monitor's clock adds up to one tick of 16 ms.
+#[test]
+fn the_crash_is_halfway_between_two_renewals() {
+    for seed in 1..=3 {
+        let mut metric = by_kind(&format!("jitter=0%&seed={seed}"));
+        for (kind, hops) in [("all", 1.0), ("lease", 2.0), ("certificate", 3.0)] {
+            assert_near(metric(kind, "dead"), 750.0 + 20.0 * hops, 0.03, kind);
+        }
+    }
+}
+
+#[test]
+fn a_timeout_below_a_round_trip_is_marked_and_does_not_affect_the_cheapest_lifetime() {
+    let mut short = measured("evidence-cost?kind=swim&renewals=3&life=100ms");
+    let cost = short.report().readout.remove(0);
+    assert!(cost.amount.is_none() && cost.note.starts_with("unusable"), "{cost:?}");
+    let hits = drawn(short.as_mut()).hits;
+    let marked = |start: &str| {
+        let hit = hits.iter().find(|hit| hit.label.starts_with(start));
+        hit.expect(start).label.contains("unusable")
+    };
+    let lives = ["100 ms", "300 ms", "1 s"];
+    assert_eq!(lives.map(|life| marked(&format!("SWIM, lifetime {life}"))), [true, true, false]);
+    let long = measured("evidence-cost?kind=swim&renewals=3&life=3s");
+    assert_near(amount(short.as_ref(), "best"), amount(long.as_ref(), "best"), 0.0, "best");
+
+    // Costly crashes favour a short lifetime. The probe timeout is a sixth of it, and needs 50 ms.
+    let urgent = measured("evidence-cost?kind=swim&harm=100000&crashes=10000");
+    assert_near(amount(urgent.as_ref(), "best"), 0.3, 0.001, "best");
+}
+
+#[test]
+fn the_cheapest_lifetime_costs_less_than_half_or_twice_that_lifetime() {
+    let figure = measured("evidence-cost");
+    let texts: Vec<_> = figure.report().readout[..4].iter().map(figure::Metric::text).collect();
+    assert_eq!(texts[..3], ["650", "10", "20"]);
+    let cost = |life| amount(measured(&format!("evidence-cost?life={life}s")).as_ref(), "cost");
+    let least = cost(10);
+    assert!(least < cost(5) && least < cost(20));
+}
+
+#[test]
+fn the_labels_of_real_systems_stay_in_place_while_the_curves_are_measured() {
+    let places = |figure: &mut dyn Figure| {
+        let scene = drawn(figure);
+        ["etcd", "Kubernetes", "Spanner, Chubby"].map(|name| -> Point {
+            let place = scene.items.iter().find_map(|item| match item {
+                Item::Text { at, text, .. } if text == name => Some(*at),
+                _ => None,
+            });
+            place.expect(name)
+        })
+    };
+    let mut figure = run("evidence-cost");
+    let before = places(figure.as_mut());
+    finish(figure.as_mut());
+    assert_eq!(places(figure.as_mut()), before);
+}
