@@ -29,7 +29,7 @@ use machine::Time;
 pub static ENTRY: Entry = Entry {
     title: "The life of evidence",
     purpose: words(
-        "A server acts on what it believes: that a lock is its own, say. Beliefs expire, and a server that was paused does not know. Pause one, let it go on, and see what it does.",
+        "A server acts on evidence, such as a lease on a lock. The lease can expire between the server's check and its action. Pause the lock holder, resume it, and see which actions are still safe.",
     ),
     hint: "Click a replica to pause or crash it, or a link to cut it. A is the first to get the lock.",
     prompt: words("What lets your servers act, until when is it true, and who checks?"),
@@ -39,15 +39,15 @@ pub static ENTRY: Entry = Entry {
             id: "two",
             words: "Have two replicas take the lock for their own at the same time, though each keeps to the rules.",
             hints: [
-                "A replica that stands still does not count the time.",
+                "By default, the holder counts timer ticks, and this clock stops during a pause.",
                 "Pause the holder for two seconds, and let it go on.",
             ],
         },
         Task {
             id: "harmless",
-            words: "Make such a pause harmless.",
+            words: "Make such a pause harmless without relying on any clock.",
             hints: [
-                "Somebody who never forgets has to check what the holder does.",
+                "Even a clock that keeps running cannot stop a write that the holder has already checked. The storage has to reject the write.",
                 "Let the storage check the lease, by its token; then pause the holder for two seconds, and let it go on.",
             ],
         },
@@ -97,8 +97,22 @@ static SIGNS: [LegendSymbol; LEGEND.len() + draw::SIGNS.len()] =
 
 static PRESETS: &[Preset] = &[
     Preset::new(
+        "late-write",
+        "A paused holder sends a late write",
+        "clock=monotonic&buffer=200ms&pace=manual&jitter=0%&timeout=3s&len=3500ms&ev=ic1-1@0.7,zA@0.8,ic3-1@2,aA@2.8,ic3-0@2.9,iD-0@3,ic3-0@3.3",
+        LATE_WRITE,
+    )
+    .with_question(2, "A resumes. What happens to the write that it checked before the pause?", LATE_WRITE_ANSWERS),
+    Preset::new(
+        "fenced-write",
+        "A fencing token stops the late write",
+        "check=storage&clock=monotonic&buffer=200ms&pace=manual&jitter=0%&timeout=3s&len=3500ms&ev=ic1-1@0.7,zA@0.8,ic3-1@2,aA@2.8,ic3-0@2.9,iD-0@3,ic3-0@3.3",
+        FENCED_WRITE,
+    )
+    .with_question(1, "A resumes and sends its write with token 1. What happens to the write?", LATE_WRITE_ANSWERS),
+    Preset::new(
         "paused",
-        "A paused holder answers a read",
+        "A clock that stops allows a stale read",
         "pace=manual&jitter=0%&len=3500ms&ev=ic1-1@0.3,zA@0.8,ic3-1@2,ic1-0@2.5,aA@2.8",
         PAUSED,
     )
@@ -108,8 +122,19 @@ static PRESETS: &[Preset] = &[
             ("nothing: A refuses", "c1 is refused"),
         ]),
     Preset::new(
+        "monotonic",
+        "A clock that keeps running prevents the stale read",
+        "clock=monotonic&pace=manual&jitter=0%&len=3500ms&ev=ic1-1@0.3,zA@0.8,ic3-1@2,ic1-0@2.5,aA@2.8",
+        MONOTONIC,
+    )
+    .with_question(0, "A resumes. What will c1 read?", &[
+        ("x=1, which was replaced", "c1 reads 1"),
+        ("x=3, the newest value", "c1 reads 3"),
+        ("nothing: A refuses", "c1 is refused"),
+    ]),
+    Preset::new(
         "fenced",
-        "The same pause, checked by token",
+        "The storage checks the token for reads too",
         "check=storage&pace=manual&jitter=0%&len=3500ms&ev=ic1-1@0.3,zA@0.8,ic3-1@2,ic1-0@2.5,aA@2.8",
         FENCED,
     ).with_question(1, "A goes on. What will it tell c1, who wants to read x?", &[("x=1, as before", "c1 reads 1"), ("x=3, which is newer", "c1 reads 3"), ("nothing: c1 is refused", "c1 is refused")]),
@@ -146,11 +171,69 @@ static PRESETS: &[Preset] = &[
     ).with_question(0, "A cannot renew its lease any more. Will two replicas have the lock at once?", &[("yes, as before", "two holders at once"), ("no: A gives it up in time", "A gives the lock up")]),
 ];
 
-/// A process that stands still counts no time.
+const LATE_WRITE_ANSWERS: &[(&str, &str)] = &[
+    ("the storage accepts it", "c1's write is acknowledged"),
+    ("it is rejected", "c1 is refused"),
+];
+
+/// A pause between the lease check and a write, as in Kleppmann (2016).
+static LATE_WRITE: &[Step] = &[
+    step(
+        Time::ms(500),
+        "The lock service, D, has granted replica A a one-second lease, which A renews. A measures the lease on a monotonic clock, which keeps running while A is paused.",
+        &["sign:active", "sign:promise", "control:clock"],
+    ),
+    step(
+        Time::ms(850),
+        "c1 asked A to write x=1. A checked its clock, and the lease was valid. Before A could send the write to the storage, a long garbage collection paused it.",
+        &["sign:paused", "n:c1"],
+    ),
+    step(
+        Time::ms(2_300),
+        "A's lease has expired, and C holds the lock with token 2. c3 has written x=3 through C.",
+        &["sign:expired", "n:C", "n:c3"],
+    ),
+    step(
+        Time::ms(2_860),
+        "A resumed and sent its write. The storage, E, overwrote x=3 while C held the lock. Another clock check would not help, because the pause can come after the last check.",
+        &["sign:late", "n:E", "verdict:in-time"],
+    ),
+    step(
+        Time::ms(3_400),
+        "c3 read x=3 from C's memory. Then the lock changed hands, the new holder loaded the storage, and c3 read x=1. No client wrote between these reads. Let the storage check the token, and run the example again.",
+        &["verdict:linearizable", "control:check"],
+    ),
+];
+
+/// The same pause, with fencing tokens.
+static FENCED_WRITE: &[Step] = &[
+    step(
+        Time::ms(850),
+        "Again A checks its lease on a clock that keeps running, and is paused before it sends the write. Each write carries a fencing token, the number of its lease. The storage now checks the token.",
+        &["sign:paused", "control:check", "n:E"],
+    ),
+    step(
+        Time::ms(2_200),
+        "A's lease has expired, and C holds the lock. The storage, E, has seen C's token 2.",
+        &["sign:expired", "n:C"],
+    ),
+    step(
+        Time::ms(2_860),
+        "E rejected the write, because token 1 is lower than token 2. This check needs no clock, and it happens where the write takes effect.",
+        &["sign:fenced", "verdict:in-time"],
+    ),
+    step(
+        Time::ms(3_400),
+        "c3 reads x=3 both before and after the lock changes hands. The history is linearizable.",
+        &["verdict:linearizable"],
+    ),
+];
+
+/// A holder that counts timer ticks misses the time of a pause.
 static PAUSED: &[Step] = &[
     step(
         Time::ms(500),
-        "Replica A has the lock. D, the lock service, promised it to nobody else for a second; A asks for more in time, again and again. c1 has written x=1.",
+        "The lock service, D, has granted replica A a one-second lease. A measures the lease by counting timer ticks, so its clock stops during a pause. c1 has written x=1.",
         &["sign:active", "sign:promise"],
     ),
     step(
@@ -160,22 +243,36 @@ static PAUSED: &[Step] = &[
     ),
     step(
         Time::ms(2_200),
-        "The lease is over, and C has the next one, with token 2. c3 has written x=3 through C. A knows nothing of this: to A, no time has passed.",
+        "The lease is over, and C has the next one, with token 2. c3 has written x=3 through C. A counts no ticks while it is paused.",
         &["sign:expired", "n:C", "n:c3"],
     ),
     step(Time::ms(2_790), "c1 wants to read x, and asks A.", &["n:c1", "n:A"]),
     step(
         Time::ms(2_830),
-        "A answered from its memory, with a right that it no longer had. No order of these operations explains that. Choose above that the storage checks the token, and run it again.",
-        &["sign:late", "verdict:in-time", "verdict:linearizable", "control:check"],
+        "A's clock missed the pause, so A answered from its memory with a stale value. A clock that keeps running would have prevented this read. Choose that clock, and run the example again.",
+        &["sign:late", "verdict:in-time", "verdict:linearizable", "control:clock"],
     ),
 ];
 
-/// Fencing tokens.
+/// The same pause, with a clock that keeps running.
+static MONOTONIC: &[Step] = &[
+    step(
+        Time::ms(2_790),
+        "Again A is paused until its lease has expired, and a read from c1 is waiting. This time, A's clock keeps running during the pause.",
+        &["sign:paused", "control:clock", "n:c1"],
+    ),
+    step(
+        Time::ms(2_900),
+        "A read its clock, found the lease expired, and refused. A pause after a successful check would be harmless too: the value was current at the check, when the read had already begun.",
+        &["verdict:in-time", "verdict:linearizable"],
+    ),
+];
+
+/// Fencing tokens also protect the reads of a holder whose clock stops.
 static FENCED: &[Step] = &[
     step(
         Time::ms(500),
-        "Now whatever the holder does goes to the storage, E, with the number of its lease: a fencing token.",
+        "A's clock stops during a pause, so A cannot check a read by itself. Before each read, it asks the storage, E, to check its fencing token.",
         &["control:check", "n:E"],
     ),
     step(
@@ -190,7 +287,7 @@ static FENCED: &[Step] = &[
     ),
     step(
         Time::ms(3_200),
-        "The price: every read waits for the storage. Compare the time that reads take.",
+        "Every read now waits for the storage. A clock that keeps running would protect reads without this round trip, but writes would still need the token.",
         &["readout:read", "verdict:in-time"],
     ),
 ];
@@ -234,7 +331,7 @@ static LEADER: &[Step] = &[
     ),
     step(
         Time::ms(2_850),
-        "A counted no time while it was paused, and answered on its expired lease. Let a majority check each read, and the same run is safe.",
+        "A measures its lease in timer ticks, which stopped during the pause, so it answered on an expired lease. A clock that keeps running would prevent this read. So does asking a majority before each read.",
         &["sign:late", "verdict:linearizable", "control:check"],
     ),
 ];

@@ -20,7 +20,7 @@ fn a_paused_holder_acts_on_an_expired_lease_until_the_storage_checks_it() {
     reader.click(".above option[value=storage]");
     reader.goes_to(5.0);
     reader.sees_verdict("linearizable");
-    reader.sees(".tasks .done", "Make such a pause harmless.");
+    reader.sees(".tasks .done", "Make such a pause harmless without relying on any clock.");
     reader.finds_nothing_wrong("after a pause");
 }
 
@@ -42,6 +42,6 @@ fn a_paused_raft_leader_reads_by_its_lease_until_a_majority_checks() {
     reader.click(".above option[value=majority]");
     reader.goes_to(3.5);
     reader.sees_verdict("nothing done on expired evidence");
-    reader.sees(".tasks .done", "Make such a pause harmless.");
+    reader.sees(".tasks .done", "Make such a pause harmless without relying on any clock.");
     reader.finds_nothing_wrong("after a leader's pause");
 }

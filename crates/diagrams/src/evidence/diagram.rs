@@ -1,7 +1,7 @@
 //! Configures the replicated service, and provides its menus, verdicts, metrics and tasks.
 
 use super::draw::Picture;
-use super::params::{Params, Validator};
+use super::params::{HolderClock, Params, Validator};
 use super::target::EvidenceTarget;
 use super::{ENTRY, text};
 use crate::kit::cluster::{ClusterConfig, ClusterDiagram, ClusterReport, DrawContext, Run};
@@ -47,6 +47,8 @@ fn store(params: &Params) -> Store {
         renewal: params.renewal,
         drift: params.assumed,
         fencing: params.checks == Validator::Storage,
+        monotonic_clock: params.clock == HolderClock::Monotonic,
+        write_delay: params.buffer,
     };
     if !params.is_raft() {
         return Either::Left(lock);
@@ -282,6 +284,7 @@ fn in_time(ledger: &Ledger) -> Verdict {
     let found = ledger.late_actions().next().map(|acted| (acted.at, text::judged(ledger, acted)));
     let good = "By true time, which no process has, all evidence was still good when something was done on it. Leases expire; the votes and answers of a majority do not.";
     unless((IN_TIME.0, IN_TIME.1, "done on an expired lease"), good, found)
+        .waiting_unless(!ledger.acts.is_empty(), "No replica has acted on a lease or a vote yet.")
 }
 
 fn one_holder(ledger: &Ledger) -> Verdict {
@@ -289,7 +292,8 @@ fn one_holder(ledger: &Ledger) -> Verdict {
         (
             at,
             format!(
-                "{} and {} both relied on a lease, with {} and {}.",
+                "{} and {} both relied on a lease, with {} and {}. A paused replica counts as \
+                 relying on its lease until it resumes and notices the expiry.",
                 old.about,
                 new.about,
                 text::epoch(&old),
@@ -299,6 +303,7 @@ fn one_holder(ledger: &Ledger) -> Verdict {
     });
     let good = "At no moment of true time did two replicas rely on a lease.";
     unless(("one-holder", "one holder at a time", "two holders at once"), good, found)
+        .waiting_unless(!ledger.relied.is_empty(), "No replica has relied on a lease yet.")
 }
 
 fn ascending(ledger: &Ledger) -> Verdict {
@@ -306,5 +311,11 @@ fn ascending(ledger: &Ledger) -> Verdict {
         (at, format!("The storage served token {low} after it had served token {high}."))
     });
     let good = "The storage never served a lower token after a higher one.";
+    let mut served = ledger.acts.iter().filter(|acted| acted.act.shared).map(|acted| acted.on);
+    let tested = served.next().is_some_and(|first| served.any(|on| on != first));
     unless(("ascending", "tokens only rise", "an old token was served"), good, found)
+        .waiting_unless(
+            tested || !ledger.refused.is_empty(),
+            "The storage has not seen two tokens yet.",
+        )
 }

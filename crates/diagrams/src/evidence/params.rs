@@ -8,14 +8,28 @@ use params::{Warning, choice, ms, params, percent, secs};
 choice! {
     /// Who checks that evidence is still good when something is done on it.
     pub enum Validator {
-        /// Its holder alone, by its own clock. Reads are answered from its memory.
+        /// Only the holder checks the lease, on the clock chosen under "holder's clock". It answers
+        /// reads from its memory.
         Holder "holder" => "its holder, by the clock",
         /// The storage too, by the fencing token that comes with every read and write. [Kleppmann 2016]
         Storage "storage" => "the storage, by the token",
         /// A majority, which elects a leader and is asked again before each read and for each write. There is no lock then. [Ongaro 2014, sec. 6.4]
         Majority "majority" => "a majority, by its votes",
-        /// Raft's leader, by its own clock: a majority has promised not to elect another for a time, so it answers reads from its memory. [Ongaro 2014, sec. 6.4.1]
+        /// A majority promises not to elect another leader for some time, so the Raft leader
+        /// answers reads from its memory. It counts that time in timer ticks, which stop during a
+        /// pause. [Ongaro 2014, sec. 6.4.1]
         Leader "leader" => "a Raft leader, by its lease",
+    }
+}
+
+choice! {
+    /// The clock on which the lock holder measures its lease.
+    pub enum HolderClock {
+        /// The holder counts timer ticks. The count stops while the process is paused.
+        Ticks "ticks" => "stops during a pause",
+        /// The holder reads a monotonic clock before each action. The clock keeps running while the
+        /// process is paused.
+        Monotonic "monotonic" => "keeps running",
     }
 }
 
@@ -24,6 +38,12 @@ params! {
     pub struct Params {
         /// Who checks that evidence is still good when something is done on it.
         "check" checks: Choice(Validator) = Validator::Holder, label "who checks";
+        /// The clock on which the lock holder measures its lease. A clock that keeps running during
+        /// a pause prevents stale reads, but not late writes.
+        "clock" clock: Choice(HolderClock) = HolderClock::Ticks, label "holder's clock", when ("check", "holder|storage");
+        /// The longest time for which the holder buffers a write after checking its lease. A pause
+        /// in this interval makes the write late. [Kleppmann 2016]
+        "buffer" buffer: Duration = 0, in 0..=ms(500), link secs(60), label "write buffer delay", more, when ("check", "holder|storage");
         /// For how long the lock service promises the lock to nobody else. Chubby: 12 s; Kubernetes: 15 s. Under a majority: for how long at most a leader's heartbeat is trusted.
         "lease" lease: Duration = secs(1), in ms(200)..=secs(20), link secs(600), log, label "lease lasts";
         /// How often the holder asks for more time, about. Kubernetes: 2 s. Under a majority: how often the leader sends a heartbeat.

@@ -1,10 +1,75 @@
-//! The `evidence`, `evidence-cost` and `modes` diagrams agree with the literature.
+//! The `evidence` and `modes` diagrams agree with the literature.
 
-use crate::reader::{achieved, amount, labels, measured, run, violated};
+use crate::reader::{achieved, amount, labels, run, violated};
 use scene::Target;
 
 const PAUSE: &str =
     "pace=manual&jitter=0%&len=3500ms&ev=ic1-1@0.3,pA@0.8,zA@0.8,ic3-1@2.3,ic1-0@2.5,aA@2.8";
+
+fn example(id: &str) -> String {
+    let preset = diagrams::evidence::ENTRY.presets.iter().find(|preset| preset.id == id);
+    format!("evidence?{}", preset.expect(id).query)
+}
+
+#[test]
+fn a_late_write_is_accepted_despite_a_running_clock_unless_it_is_fenced() {
+    let link = example("late-write");
+    assert!(link.contains("clock=monotonic"));
+    let mut figure = run(&link);
+    assert_eq!(violated(figure.as_ref()), ["in-time", "linearizable", "one-holder", "ascending"]);
+    let late = labels(figure.as_mut(), "late");
+    assert!(matches!(&late[..], [only] if only.starts_with("A write was stored")), "{late:?}");
+
+    assert_eq!(example("fenced-write"), link.replace('?', "?check=storage&"));
+    let figure = run(&example("fenced-write"));
+    assert_eq!(violated(figure.as_ref()), ["one-holder", "available"]);
+    assert_eq!(amount(figure.as_ref(), "fenced") as u32, 1);
+
+    let unpaused = run(&link.replace("zA@0.8,", "").replace("aA@2.8,", ""));
+    assert_eq!(violated(unpaused.as_ref()), [""; 0]);
+}
+
+#[test]
+fn a_running_clock_prevents_the_stale_read_that_a_stopped_clock_allows() {
+    assert_eq!(example("monotonic"), example("paused").replace('?', "?clock=monotonic&"));
+    let [stopped, running] = ["paused", "monotonic"].map(|id| violated(run(&example(id)).as_ref()));
+    assert_eq!(stopped, ["in-time", "linearizable", "one-holder"]);
+    assert_eq!(running, ["one-holder", "available"]);
+}
+
+/// The pause starts at a different point of the renewal cycle for each seed.
+#[test]
+fn under_random_pauses_a_running_clock_protects_reads_and_only_fencing_protects_writes() {
+    let failures = |settings: &str, verdict| {
+        let fails = |seed: &u64| {
+            let pause = 500 + 13 * seed;
+            let [pause, resume] = [pause, pause + 900 + 20 * seed].map(|ms| ms as f64 / 1e3);
+            let link = format!(
+                "evidence?{settings}&drift=1%&timeout=3s&len=4s&seed={seed}&ev=zA@{pause},aA@{resume}"
+            );
+            violated(run(&link).as_ref()).contains(&verdict)
+        };
+        (0..40).filter(fails).count()
+    };
+    assert!(failures("reads=100%", "in-time") > 20);
+    assert_eq!(failures("reads=100%&clock=monotonic", "in-time"), 0);
+    assert!(failures("clock=monotonic&buffer=100ms", "linearizable") > 5);
+    assert_eq!(failures("clock=monotonic&buffer=100ms&check=storage", "linearizable"), 0);
+}
+
+#[test]
+fn verdicts_wait_until_the_run_has_tested_them() {
+    let mut figure = run(&example("fenced-write"));
+    let mut waiting = |ms| {
+        figure.seek(machine::Time::ms(ms));
+        let verdicts = figure.report().verdicts.into_iter().filter(|it| it.waiting);
+        let own = ["in-time", "one-holder", "ascending"];
+        verdicts.map(|it| it.id).filter(|id| own.contains(id)).collect::<Vec<_>>()
+    };
+    assert_eq!(waiting(10), ["in-time", "one-holder", "ascending"]);
+    assert_eq!(waiting(500), ["ascending"]);
+    assert_eq!(waiting(2_200), [""; 0]);
+}
 
 #[test]
 fn a_paused_leader_reads_on_an_expired_lease_unless_a_majority_checks() {
@@ -57,17 +122,6 @@ fn an_impossible_lease_and_a_drift_beyond_range_are_named() {
         let figure = run(&format!("evidence?len=1s&{query}"));
         let [issue] = figure.warnings() else { panic!("{query}: {:?}", figure.warnings()) };
         assert!(issue.key == key && issue.message.contains(words), "{issue:?}");
-    }
-}
-
-/// Three rounds a second among seven: 2n(n - 1) messages each, or 3(n - 1).
-#[test]
-fn quorum_reads_cost_the_square_of_what_certificates_do() {
-    for (kind, round) in [("reads", 84.0), ("certificate", 18.0)] {
-        let figure = measured(&format!("evidence-cost?kind={kind}&n=7"));
-        let (rate, dead) = (amount(figure.as_ref(), "rate"), amount(figure.as_ref(), "dead"));
-        assert!((rate / (3.0 * round) - 1.0).abs() < 0.03, "{kind}: {rate}");
-        assert!((830.0..1_250.0).contains(&dead), "{kind}: {dead}");
     }
 }
 

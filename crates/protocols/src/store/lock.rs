@@ -14,9 +14,12 @@
 //! 10.4). A holder that returns the lock stops using it, so the next holder need not wait for the
 //! lease to expire.
 //!
-//! The holder measures time in timer ticks, as etcd's Raft library does. A paused process counts no
-//! ticks, so it resumes in the belief that it still holds the lock. The only protection is
-//! [`Lock::fencing`], which makes the storage check the token of every action of a holder.
+//! By default, the holder counts timer ticks, as etcd's Raft library does. This clock stops with
+//! the process, so a paused holder resumes in the belief that its lease is still valid. With
+//! [`Lock::monotonic_clock`], the holder reads a clock that keeps running, which makes its reads
+//! safe. No clock makes its writes safe, because a pause or a slow network can delay a write after
+//! the holder has checked its lease. [`Lock::fencing`] makes the storage reject such a write once
+//! it has seen the token of a later holder.
 
 mod display;
 mod replica;
@@ -50,6 +53,12 @@ pub struct Lock {
     /// True if the storage checks fencing tokens. A read then also asks the storage whether the
     /// reader's token is the highest.
     pub fencing: bool,
+    /// True if a replica reads a clock that keeps running while the process is paused. Otherwise it
+    /// counts timer ticks, which stop with the process.
+    pub monotonic_clock: bool,
+    /// The longest time for which the holder buffers a write after checking its lease. If it is
+    /// zero, the holder checks the lease and sends the write in one step.
+    pub write_delay: Time,
 }
 
 /// A message between servers.
@@ -89,6 +98,8 @@ pub enum Timer {
     Beat,
     /// The lease expires at the lock service.
     End,
+    /// The holder's buffered writes are due to be sent.
+    Flush,
 }
 
 /// An event concerning the lock or its use. The token identifies the grant.
@@ -158,8 +169,15 @@ impl Lock {
     /// Creates a configuration with one-second leases and no fencing.
     #[must_use]
     pub fn new(replicas: u8) -> Self {
-        let (lease, renewal) = (Time::s(1), Time::ms(200));
-        Self { replicas, lease, renewal, drift: Ratio::percent(1), fencing: false }
+        Self {
+            replicas,
+            lease: Time::s(1),
+            renewal: Time::ms(200),
+            drift: Ratio::percent(1),
+            fencing: false,
+            monotonic_clock: false,
+            write_delay: Time::ZERO,
+        }
     }
 
     /// Returns the node id of the lock service.
@@ -203,6 +221,8 @@ impl Server for Lock {
     type Timer = Timer;
     type Note = Note;
     type Session = ();
+
+    const READS_CLOCK: bool = true;
 
     fn boot(&self, me: NodeId, disk: Disk, out: &mut LockEffects) -> State {
         if me == self.service() {

@@ -3,14 +3,16 @@
 use super::{
     Disk, Epoch, HolderAction, Lock, LockEffects, Note, PeerMessage, Timer, VersionedValue,
 };
-use crate::store::client::{Key, Op, OpId, Outcome, ServerEvent};
-use machine::NodeId;
+use crate::store::client::{Key, Op, OpId, Outcome, ServerEvent, Value};
+use machine::{NodeId, Time};
 use std::collections::BTreeMap;
 
 /// The state of a replica.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Replica {
     beat: u32,
+    /// The time on the monotonic clock at which the current tick began, if that clock is used.
+    ticked: Time,
     /// The last token that the replica returned. Delayed grants up to this token are ignored.
     returned: Epoch,
     /// The lock holder, as far as this replica knows.
@@ -20,6 +22,9 @@ pub struct Replica {
     /// The operations that await the storage, each with the node that sent it. There is at most one
     /// per client.
     waiting: Vec<(NodeId, OpId, Op)>,
+    /// The writes that passed the lease check and have not been sent. There is at most one per
+    /// client.
+    buffered: Vec<(Epoch, OpId, (Key, Value))>,
 }
 
 /// A lease that a replica believes it holds.
@@ -60,6 +65,14 @@ impl Replica {
         self.memory.get(&key).copied().unwrap_or_default()
     }
 
+    /// Counts `ticks` more ticks, and stops relying on the lease if it has expired.
+    fn advance(&mut self, ticks: u32, out: &mut LockEffects) {
+        self.beat += ticks;
+        if self.lease.is_some_and(|lease| lease.until <= self.beat) {
+            self.stop(out);
+        }
+    }
+
     fn stop(&mut self, out: &mut LockEffects) {
         if let Some(lease) = self.lease.take() {
             out.note(Note::Stops(lease.epoch));
@@ -80,8 +93,16 @@ impl Lock {
             out.send(self.service(), PeerMessage::Ask(beat));
         }
         out.set_timer(Timer::Beat, self.tick_interval()..=self.tick_interval());
-        let (memory, waiting) = (BTreeMap::new(), Vec::new());
-        Replica { beat, returned, holder: None, lease: None, memory, waiting }
+        Replica {
+            beat,
+            ticked: if self.monotonic_clock { out.clock().time } else { Time::ZERO },
+            returned,
+            holder: None,
+            lease: None,
+            memory: BTreeMap::new(),
+            waiting: Vec::new(),
+            buffered: Vec::new(),
+        }
     }
 
     pub(super) fn step_replica(
@@ -91,7 +112,15 @@ impl Lock {
         event: ServerEvent<Self>,
         out: &mut LockEffects,
     ) {
+        if self.monotonic_clock {
+            self.read_clock(it, out);
+        }
         match event {
+            ServerEvent::Timeout(Timer::Flush) => {
+                for (epoch, id, write) in it.buffered.drain(..) {
+                    out.send(self.storage(), PeerMessage::Act(epoch, id, Some(write)));
+                }
+            }
             ServerEvent::Timeout(_) => self.count(it, out),
             ServerEvent::Request(id, op, ()) => {
                 let holder = it.holder.filter(|holder| *holder != me && it.lease.is_none());
@@ -105,16 +134,26 @@ impl Lock {
         }
     }
 
+    /// Counts the ticks that have passed on the monotonic clock, including those of a pause.
+    fn read_clock(&self, it: &mut Replica, out: &mut LockEffects) {
+        let tick = self.tick_interval();
+        let ticks = out.clock().time.saturating_sub(it.ticked).as_us() / tick.as_us();
+        it.ticked += tick * ticks;
+        it.advance(ticks as u32, out);
+    }
+
     fn count(&self, it: &mut Replica, out: &mut LockEffects) {
-        it.beat += 1;
-        if it.lease.is_some_and(|lease| lease.until <= it.beat) {
-            it.stop(out);
+        let mut next = self.tick_interval();
+        if self.monotonic_clock {
+            next = (it.ticked + next).saturating_sub(out.clock().time);
+        } else {
+            it.advance(1, out);
         }
         if let Some(lease) = it.lease.filter(|lease| !lease.loaded) {
             out.send(self.storage(), PeerMessage::Load(lease.epoch));
         }
         out.send(self.service(), PeerMessage::Ask(it.beat));
-        out.set_timer(Timer::Beat, self.tick_interval()..=self.tick_interval());
+        out.set_timer(Timer::Beat, next..=next);
     }
 
     fn hear(
@@ -205,7 +244,14 @@ impl Lock {
         };
         it.waiting.retain(|(_, other, _)| other.client != id.client);
         it.waiting.push((via, id, op));
-        out.send(self.storage(), PeerMessage::Act(lease.epoch, id, write));
+        let Some(write) = write.filter(|_| self.write_delay > Time::ZERO) else {
+            return out.send(self.storage(), PeerMessage::Act(lease.epoch, id, write));
+        };
+        if it.buffered.is_empty() {
+            out.set_timer(Timer::Flush, self.write_delay..=self.write_delay);
+        }
+        it.buffered.retain(|(_, other, _)| other.client != id.client);
+        it.buffered.push((lease.epoch, id, write));
     }
 
     /// The storage has written, or says that no token was higher.

@@ -94,7 +94,7 @@ impl ObservableStore for Lock {
             },
             State::Storage(storage) => {
                 let (value, version) = (storage.versioned_value(0).value, "storage".to_owned());
-                let about = "it refuses whoever comes with an older token";
+                let about = "it stores the data, and checks tokens only if fencing is on";
                 let apart = "storage";
                 ServerView {
                     role: Role::Peer,
