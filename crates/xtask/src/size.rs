@@ -12,14 +12,22 @@ use xtask::site;
 /// not counted.
 const BUDGET: usize = 300_000;
 
+/// The pages that have a larger budget. `latency` compares four families of protocols, and its
+/// module contains them all.
+const LARGER_BUDGETS: [(&str, usize); 1] = [("latency/", 315_000)];
+
+fn budget_of(page: &str) -> usize {
+    LARGER_BUDGETS.iter().find(|(name, _)| *name == page).map_or(BUDGET, |(_, bytes)| *bytes)
+}
+
 /// Prints the size of each page, and fails if one exceeds the budget.
 pub(crate) fn check() -> Result<()> {
     let sizes = page_sizes(&site::dist())?;
     for (page, bytes) in &sizes {
         println!("{:>5} KB  {page}", bytes.div_ceil(1000));
     }
-    let over: Vec<_> = sizes.iter().filter(|(_, bytes)| **bytes > BUDGET).collect();
-    ensure!(over.is_empty(), "these pages load more than {BUDGET} bytes: {over:?}");
+    let over: Vec<_> = sizes.iter().filter(|(page, bytes)| **bytes > budget_of(page)).collect();
+    ensure!(over.is_empty(), "these pages exceed their budgets: {over:?}");
     Ok(())
 }
 
