@@ -425,7 +425,12 @@ since?: number,
 /**
  * True if the configuration promises the property. Otherwise a violation is expected.
  */
-asked: boolean, };
+asked: boolean,
+/**
+ * True if the run has not tested the property yet, so that it holds only vacuously. The page
+ * then shows a waiting symbol instead of a tick. The status is unaffected.
+ */
+waiting: boolean, };
 
 /**
  * The result of checking a property. An unfinished check is `Unknown`, never `Holds`.

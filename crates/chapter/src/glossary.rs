@@ -34,7 +34,7 @@ pub const TERMS: &[Term] = &[
         "additive back-off",
         &["additive"],
         "A timeout that grows by the same amount after each mistake. If messages are late by no more than some bound, though nobody knows it, the timeout passes that bound at last, and there are no more mistakes.",
-        "Chandra & Toueg 1996, section 9",
+        "Chandra & Toueg 1996, figure 10",
     ),
     term(
         "adversary",
@@ -443,7 +443,7 @@ pub const TERMS: &[Term] = &[
         "vector clock",
         &["vector clocks"],
         "A timestamp with one counter per process. A process increments its own counter at each event, and takes the maximum of each counter when a message arrives. One event happened before another exactly if its vector is smaller. A version vector looks the same, but counts only writes to a piece of data.",
-        "Charron-Bost 1991",
+        "Charron-Bost 1991; Baquero 2011",
     ),
     term(
         "version vector",

@@ -50,9 +50,6 @@ impl Source {
         if let Some(number) = self.name.strip_prefix("RFC ") {
             return format!("https://www.rfc-editor.org/rfc/rfc{number}");
         }
-        if let Some((page, _)) = self.place.split_once(", read in") {
-            return format!("https://{page}");
-        }
         let words = self.title.split(|letter: char| !letter.is_ascii_alphanumeric());
         let words: Vec<_> = words.filter(|word| !word.is_empty()).collect();
         format!("https://scholar.google.com/scholar?q={}", words.join("+"))

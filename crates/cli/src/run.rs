@@ -206,7 +206,7 @@ fn format_report(figure: &mut dyn Figure, report: &Report) -> String {
     out.push_str(&format!("{events} events in {now} s, hash {hash:016x}\n\n"));
     for verdict in &report.verdicts {
         let since = verdict.since.map(|at| format!(", since {at} s")).unwrap_or_default();
-        out.push_str(&format!("{} {}{since}\n", lab::glyph(verdict.standing), verdict.label));
+        out.push_str(&format!("{} {}{since}\n", lab::verdict_glyph(verdict), verdict.label));
         out.push_str(&wrapped(&verdict.why, 4));
     }
     out.push('\n');

@@ -130,7 +130,7 @@ impl Comparison {
     fn verdict(&self, verdict: &Verdict) -> Field {
         let since =
             verdict.since.map(|at| format!(" since {}", self.moment(at))).unwrap_or_default();
-        let text = format!("{} {}{since}", crate::glyph(verdict.standing), verdict.label);
+        let text = format!("{} {}{since}", crate::verdict_glyph(verdict), verdict.label);
         Field::new(verdict.id, verdict.id, text)
     }
 

@@ -21,7 +21,7 @@ pub mod import;
 pub use import::ImportedHistory;
 pub use open::UnknownDiagram;
 
-use figure::VerdictStatus;
+use figure::{Verdict, VerdictStatus};
 use serde::Serialize;
 
 /// Returns the symbol that the page's verdict chips show for a status.
@@ -32,6 +32,12 @@ pub fn glyph(standing: VerdictStatus) -> char {
         VerdictStatus::Violated => '✗',
         VerdictStatus::Unknown => '?',
     }
+}
+
+/// Returns the symbol for a verdict. A property that the run has not tested gets no tick.
+#[must_use]
+pub fn verdict_glyph(verdict: &Verdict) -> char {
+    if verdict.waiting { '…' } else { glyph(verdict.standing) }
 }
 
 /// Collects the lines that `hand_out` emits into one string, each followed by a newline.

@@ -36,13 +36,13 @@ pub(crate) mod text;
 mod text_alternative;
 
 pub use adapter::{ClusterDiagram, DrawContext, entry};
-pub use analysis::{ClientOperation, PropertyViolation};
 pub use analysis::HistoryAnalysis;
-pub use record::{Record, RecordWriter};
+pub use analysis::{ClientOperation, PropertyViolation};
 pub use config::{ClusterConfig, NetworkModel, Run, process_name};
 pub use draw::{draw_partition_mark, message_style};
 pub use legend::LEGEND;
 pub use record::HISTORY_MAX;
+pub use record::{Record, RecordWriter};
 pub use report::{CONVERGED, ClusterReport};
 pub use search::ViolationSearch;
 pub use snapshot::{EndedMessage, InFlightView};

@@ -64,11 +64,8 @@ impl ClusterDiagram for Pacelc {
     fn preserved_on_change(before: &Params, after: &Params) -> Preserved {
         let run = |params: &Params| params.set.without_prices();
         let placed = |params: &Params| params.told.sites().clone();
-        match (placed(before) == placed(after), run(before) == run(after)) {
-            (true, true) => Preserved::Run,
-            (true, false) => Preserved::Inputs,
-            _ => Preserved::Nothing,
-        }
+        let same_run = placed(before) == placed(after) && run(before) == run(after);
+        if same_run { Preserved::Run } else { Preserved::Inputs }
     }
 
     /// The leaves know by themselves what they are of.

@@ -19,13 +19,13 @@ pub const RUNNING_CLOCK: Run = holds(
 pub const LATE_WRITE: Run = violated(
     "The holder is paused after it checks its lease, and the storage accepts its late write",
     "ascending",
-    "evidence?clock=monotonic&buffer=200ms&pace=manual&jitter=0%&timeout=3s&len=3500ms&ev=ic1-1@0.7,zA@0.8,ic3-1@2,aA@2.8,ic3-0@3.1",
+    "evidence?clock=monotonic&buffer=200ms&pace=manual&jitter=0%&timeout=3s&len=3500ms&ev=ic1-1@0.7,zA@0.8,ic3-1@2,aA@2.8,ic3-0@2.9,iD-0@3,ic3-0@3.3",
 )
-.and(&[Violated("in-time"), Reads("late", "1")]);
+.and(&[Violated("in-time"), Violated("linearizable"), Reads("late", "1")]);
 pub const FENCED: Run = holds(
     "The storage checks fencing tokens, and rejects the late write",
     "ascending",
-    "evidence?check=storage&clock=monotonic&buffer=200ms&pace=manual&jitter=0%&timeout=3s&len=3500ms&ev=ic1-1@0.7,zA@0.8,ic3-1@2,aA@2.8,ic3-0@3.1",
+    "evidence?check=storage&clock=monotonic&buffer=200ms&pace=manual&jitter=0%&timeout=3s&len=3500ms&ev=ic1-1@0.7,zA@0.8,ic3-1@2,aA@2.8,ic3-0@2.9,iD-0@3,ic3-0@3.3",
 )
 .and(&[Reads("fenced", "1"), Holds("in-time"), Holds("linearizable")]);
 pub const DRIFT: Run = violated(

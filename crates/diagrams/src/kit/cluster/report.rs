@@ -225,7 +225,7 @@ impl ClusterReport<'_> {
         let lost = self.lost();
         let Some((at, write, value)) = lost.first() else {
             let label = "no acknowledged write lost".to_owned();
-            let why = "Every acknowledged write is still stored, or was replaced by a write made by someone who had seen it.".to_owned();
+            let why = "Every acknowledged write is still stored, or was replaced by a write that had seen it or that came later at a strict quorum.".to_owned();
             return Verdict::new(id, label, VerdictStatus::Holds, why)
                 .waiting_unless(self.has_acknowledged_write(self.now), NO_WRITE);
         };

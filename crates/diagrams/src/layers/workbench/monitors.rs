@@ -37,7 +37,10 @@ impl Workbench<'_> {
         match &self.run.setup().machine {
             Protocol::Close(_) => vec![self.closeness(), self.termination()],
             Protocol::Bank(bank) => {
-                vec![covered(bank.balance(self.branches())), self.termination()]
+                let paid = self.branches().any(|branch| branch.paid > 0);
+                let covered = covered(bank.balance(self.branches()))
+                    .waiting_unless(paid, "No branch has paid a withdrawal yet.");
+                vec![covered, self.termination()]
             }
             Protocol::Chain(_) => vec![self.finality(), self.validity(), self.termination()],
             Protocol::Broadcast(_) => {
