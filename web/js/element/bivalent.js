@@ -56,9 +56,9 @@ const STILL =
   "img,::slotted([slot=poster]){display:block;width:100%;height:auto}img{aspect-ratio:16/9}.stand{position:relative}" +
   // What comes into sight is live a moment later, and as high then, so that the text after it stays.
   "figcaption{font-size:14px;line-height:1.4;padding-top:4px}" +
-  ":host{container-type:inline-size}.root{--high:900px;--foot:78px}" +
-  "@container (min-width:620px){.root{--high:760px;--foot:42px}}" +
-  ".small{--high:440px;--foot:0px}.small>figcaption{box-sizing:border-box;min-height:40px}@container (max-width:479.98px){.small{--high:484px}}" +
+  ":host{container-type:inline-size}.root{--high:560px;--foot:73px}" +
+  "@container (min-width:620px){.root{--high:480px;--foot:36px}}@container (min-width:860px){.root{--high:600px}}" +
+  ".root.small{--high:440px;--foot:0px}.small>figcaption{box-sizing:border-box;min-height:40px}@container (max-width:479.98px){.root.small{--high:484px}}" +
   "@media screen{.coming{height:calc(var(--high) + var(--foot))}.coming img,.coming ::slotted(img){max-height:100%;object-fit:contain}" +
   // The stills of two runs share the place of one.
   ":host([against]) .coming{display:flex}:host([against]) .coming ::slotted(img){min-width:0}" +
@@ -226,6 +226,8 @@ class BivalentFigure extends HTMLElement {
     this.figure = new Figure(box, whole, { Player, module, base, host: this, themed: this.frame });
     if (!this.figure.player) return this.figure;
     if (!playing && !linked) this.figure.pause();
+    // A paused figure shows the moment that makes its point, unless its link names another.
+    this.figure.resting ||= !playing && !linked && !this.figure.arriving;
     this.dress();
     this.dispatchEvent(new CustomEvent("ready"));
     return this.figure;
@@ -266,6 +268,8 @@ class BivalentFigure extends HTMLElement {
       plate: figure.stage.el.parentNode,
     };
     for (const name of Object.keys(named)) named[name].part = name;
+    figure.panel.headline.el.part = "result";
+    figure.panel.onOpen = () => this.small || this.open(true);
     this.switch = make("button", {
       type: "button",
       textContent: "Controls",
@@ -329,7 +333,7 @@ class BivalentFigure extends HTMLElement {
     const { entry } = this.figure;
     this.figure.tell(0);
     const known = {
-      view: entry.views.map(({ id }) => id),
+      view: [...entry.views.map(({ id }) => id), "all"],
       params: entry.specs.map(({ id }) => id),
       transport: ["full", "play", "none"],
       verdicts: this.figure.report.verdicts.map(({ id }) => id),
@@ -347,18 +351,20 @@ class BivalentFigure extends HTMLElement {
     const { figure, frame } = this;
     if (!this.small) return;
     this.check();
-    // The page's own text tells what there is to see.
-    figure.guide.narrate(null);
-    figure.controls.above?.remove();
     const [view] = this.names("view") ?? [];
-    if (view) figure.stage.show(view);
-    frame.classList.toggle("alone", Boolean(view));
-    figure.panel.only = this.names("verdicts");
+    if (view) figure.stage.lookAt(view);
+    const { panel, controls } = figure;
+    panel.only = this.names("verdicts");
+    if (panel.only) panel.headline.el.replaceWith(panel.chips);
+    panel.headline.why.remove();
     figure.stage.only = this.names("actions");
+    figure.stage.deeds.prepend(figure.stage.part);
     frame.dataset.transport = this.getAttribute("transport") ?? "full";
-    const params = this.names("params") ?? [];
-    const rows = params.map((id) => figure.controls.rows.find(({ spec }) => spec.id === id)?.el);
-    if (params.length) figure.stage.pin.append(make("div", { className: "controls params" }, ...rows.filter(Boolean)));
+    const rows = (this.names("params") ?? []).map((id) => controls.rows.find(({ spec }) => spec.id === id)?.el);
+    controls.el.replaceChildren(...rows.filter(Boolean));
+    controls.el.classList.add("params");
+    controls.el.hidden = !controls.el.firstChild;
+    panel.show(figure.report);
     figure.anew();
   }
 
@@ -388,9 +394,6 @@ class BivalentFigure extends HTMLElement {
   open(on) {
     this.frame.classList.toggle("open", on);
     this.switch?.setAttribute("aria-expanded", on);
-    if (!this.figure) return;
-    this.figure.unfolded = on;
-    for (const section of this.figure.sections) section.open ||= on;
   }
 
   failed(error) {
@@ -405,7 +408,6 @@ class BivalentFigure extends HTMLElement {
 
   end() {
     this.steps?.disconnect();
-    this.frame.classList.remove("alone");
     this.figure?.close();
     this.pair?.close();
     this.pair = this.figure = this.starting = this.turn = null;

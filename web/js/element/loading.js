@@ -52,7 +52,6 @@ function run(link) {
 /** The picture for a link: a still of this very run if the site has one, otherwise the title, which claims nothing. */
 export async function picture(link) {
   const [id] = link.split("?");
-  if (run(link) === id) return `${id}/poster.svg`;
   const stills = await listed().then(
     (site) => Object.entries(site.stills),
     () => [],

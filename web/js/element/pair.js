@@ -51,8 +51,6 @@ export class Pair {
 
   /** @param {Figure} figure */
   watch(figure) {
-    // A narration is of one run.
-    figure.guide.narrate(null);
     figure.onTold = () => this.mark(figure);
     // Only the same view of both can be compared.
     figure.stage.onLook = (view) => {

@@ -2,7 +2,7 @@
 // has happened, what is often said, what is simplified.
 
 import { openAt } from "./menu.js";
-import { button, currentPanel, dark, h, list, mark, show } from "./shell.js";
+import { button, currentPanel, dark, h, list, mark, section, show } from "./shell.js";
 import { marks as marksOf, samples } from "./legend.js";
 
 /** Lines of the feed that are kept in sight. */
@@ -29,15 +29,14 @@ export async function about(figure) {
   figure.notes.addTexts(texts);
 }
 
-/** Has the address name the view or the reason that was opened last, and opens the one that it names. */
+/** Opens the view or the verdict that the address names, and keeps the open verdict in the address. */
 function remember(figure) {
   const { stage, panel, entry } = figure;
   const named = currentPanel();
   if (named === "present") figure.later("present");
   const view = entry.views.findIndex(({ id }) => id === named);
   if (view >= 0) stage.look(view);
-  for (const chip of panel.chips.children) chip.open ||= chip.verdict.id === named;
-  stage.tabs.addEventListener("click", () => mark(entry.views[stage.view].id, true));
+  panel.openVerdict(named);
   panel.chips.addEventListener("toggle", ({ target }) => mark(target.verdict.id, target.open), true);
 }
 
@@ -63,20 +62,22 @@ export function pinch(area, zoomBy) {
 function explain(figure, opener, words) {
   const popover = h(
     "div.menu.meaning",
-    { popover: "auto", role: "dialog", tabIndex: -1, "aria-label": "What this means" },
+    { popover: "auto", role: "dialog", tabIndex: -1, "aria-label": "Definition" },
     h("p", {}, words),
   );
   openAt(figure.root, opener.getBoundingClientRect(), popover);
   popover.focus();
 }
 
-/** The signs that are in the picture now: under it, or where there is room beside it. */
+/** The legend, which lists the symbols that are in the picture now. */
 class Legend {
   constructor(figure, signs) {
     this.figure = figure;
     this.signs = signs;
     this.items = h("ul");
-    this.el = h("details.legend", {}, h("summary", {}, "How to read it"), this.items);
+    this.el = section("Legend", this.items);
+    this.el.classList.add("legend");
+    figure.sections?.append(this.el);
     this.el.addEventListener("toggle", () => this.show());
     show(this.el, signs.length > 0);
   }
@@ -84,7 +85,6 @@ class Legend {
   show() {
     const { figure } = this;
     if (!figure.player) return;
-    this.settle();
     if (!this.el.open) return;
     const signs = [...figure.call("signs")];
     const marks = marksOf(figure);
@@ -92,16 +92,6 @@ class Legend {
     if (known === this.known) return;
     this.known = known;
     this.items.replaceChildren(...samples(figure, signs, this.signs), ...marks);
-  }
-
-  /** Puts it in its place. Beside a narrated run it stands open, where the controls are otherwise. */
-  settle() {
-    const { panel, root, stage, wide: beside } = this.figure;
-    const place = beside ? panel.el : stage.pin;
-    if (this.el.parentElement !== place) place.append(this.el);
-    const guided = root.classList.contains("guided");
-    if (this.guided !== guided) this.el.open = beside && guided;
-    this.guided = guided;
   }
 }
 
@@ -111,14 +101,14 @@ class Feed {
     this.figure = figure;
     this.lines = h("ol");
     this.all = h("input", { type: "checkbox", onchange: () => this.show() });
-    this.none = h("p", {}, "Nothing yet: play the run, or step through it.");
+    this.none = h("p", {}, "No events yet. Play the run, or step through it.");
     this.el = h(
       "section.feed",
       {},
-      h("h2", {}, "What happened"),
-      h("label.check", {}, this.all, " every event"),
+      h("h2", {}, "Event log"),
+      h("label.check", {}, this.all, " Show routine events"),
       this.none,
-      h("div.scroll", { tabIndex: 0, role: "region", "aria-label": "What happened" }, this.lines),
+      h("div.scroll", { tabIndex: 0, role: "region", "aria-label": "Event log" }, this.lines),
     );
   }
 
@@ -142,7 +132,7 @@ class Feed {
       this.figure.seek(at);
     };
     const jump = button(this.figure.says(at), go);
-    jump.title = "Go there";
+    jump.title = "Go to this moment";
     return h("li", {}, jump, h("span", {}, words));
   }
 }

@@ -17,7 +17,7 @@ export const search = (link) => (link.includes("?") ? link.slice(link.indexOf("?
 export function permalink(figure, here) {
   const link = figure.call("permalink", here);
   if (!here) return link;
-  return link + figure.stage.viewKeys(true) + (figure.asked ? `&why=${figure.asked.question}` : "");
+  return link + figure.stage.viewKeys() + (figure.asked ? `&why=${figure.asked.question}` : "");
 }
 
 /**
@@ -42,7 +42,10 @@ export class AddressBar {
   /** @param {Figure} figure */
   constructor(figure) {
     this.figure = figure;
-    addEventListener("popstate", () => figure.load(withData(figure.entry.id + location.search, location.hash)) && figure.started());
+    /** The link that the page opens with if its address has no query. */
+    const opening = `${figure.entry.id}?${document.body.dataset.first}`;
+    const linked = () => (location.search ? withData(figure.entry.id + location.search, location.hash) : opening);
+    addEventListener("popstate", () => figure.load(linked()) && figure.started());
   }
 
   /** Makes a link a new entry of the browser's history. */
@@ -56,9 +59,11 @@ export class AddressBar {
     if (this.timer || figure.arriving) return;
     this.timer = setTimeout(async () => {
       this.timer = 0;
+      // An untouched page keeps its short address.
+      if (!location.search && (figure.previewing || !figure.examples.length) && !figure.touched && !figure.stage.viewKeys()) return;
       const run = figure.link(!figure.playing);
       if (run == null) return;
-      const view = figure.stage.viewKeys(false);
+      const view = figure.stage.viewKeys();
       const link = view && !run.includes("?") ? `${run}?v=1${view}` : run + view;
       if (link === figure.opened) return;
       figure.opened = link;

@@ -3,8 +3,9 @@
 // or moves only what it is put on.
 
 import { button, clamp, h, list, s, show, text, wheeled, zoomButtons } from "./dom.js";
+import { ALL_VIEWS, Tabs } from "./tabs.js";
 
-/** Narrower than this, the views take turns. */
+/** The smallest width at which all views fit side by side, in CSS pixels. */
 export const SIDE_BY_SIDE = 620;
 
 /** What a finger hits for sure, in CSS pixels. (WCAG 2.2, 2.5.8) */
@@ -25,15 +26,12 @@ export class Stage {
   pointed;
   /** @type {((view: number) => void) | null} called when another view has its turn */
   onLook = null;
-  /** @type {number | null} the link's moment if the link chose a view; tabs then show on a wide screen too */
-  linkedAt = null;
 
   /** @param {Figure} figure */
   constructor(figure) {
     this.figure = figure;
+    /** The index of the view that is shown. The main picture has the index 0. */
     this.view = 0;
-    /** @type {number | null} the view that is shown alone */
-    this.single = null;
     /** @type {string[] | null} the actions that are offered, by the first word of their labels; null for all */
     this.only = null;
     /** How much more time the picture shows than by itself. */
@@ -42,29 +40,24 @@ export class Stage {
     this.height = 0;
     /** Its CSS zoom; asking for that lays out the page. */
     this.enlarged = 1;
-    this.canvas = h("canvas", { role: "img", "aria-label": `${figure.entry.title}: the run` });
+    this.canvas = h("canvas", { role: "img", "aria-label": figure.entry.title });
     this.hits = h("div.hits", { role: "group", "aria-label": "In the picture" });
     this.tip = h("div.tip", { hidden: true });
     this.loop = s("polyline", {});
     this.overlay = s("svg", { class: "loop", "aria-hidden": "true" }, this.loop);
     this.area = h("div.area", {}, this.canvas, this.overlay, this.hits, this.tip);
-    this.tabs = this.makeTabs();
-    this.part = button("Draw a boundary", () => this.setDrawing(!this.drawing));
+    this.tabs = new Tabs(figure.entry.views, (view) => this.look(view));
+    this.part = button("Draw a partition", () => this.setDrawing(!this.drawing));
     this.part.setAttribute("aria-pressed", "false");
     this.part.hidden = true;
-    this.part.title = "Draw a loop round some of them to cut them off";
+    this.part.title = "Draw a loop around some nodes to partition them from the others";
     this.acts = h("div.acts");
-    this.showAll = button("Show all views", () => this.leaveLinkedView());
-    this.showAll.hidden = true;
     const { gesture } = figure.entry;
     this.gesture = gesture;
-    this.pin = h(
-      "div.pin",
-      {},
-      this.tabs,
-      this.area,
-      h("div.deeds", {}, this.showAll, this.part, this.acts, this.makeZoom(), h("small", {}, figure.entry.hint)),
-    );
+    /** The actions on the whole figure, and the tools for the picture. The side panel shows both. */
+    this.deeds = h("div.deeds", {}, this.acts);
+    this.tools = h("div.tools", {}, this.part, this.makeZoom());
+    this.pin = h("div.pin", {}, this.tabs.el, this.area);
     this.el = h("div.stage", {}, this.pin);
     this.listen();
   }
@@ -88,74 +81,33 @@ export class Stage {
     this.frame();
   }
 
-  makeTabs() {
-    const tabs = this.figure.entry.views.map((view, at) =>
-      h("button", { type: "button", role: "tab", onclick: () => this.look(at) }, view.label),
-    );
-    const el = h("div.tabs", { role: "tablist", "aria-label": "Views", hidden: true }, ...tabs);
-    el.addEventListener("keydown", (event) => {
-      const step = { ArrowRight: 1, ArrowLeft: -1 }[event.key];
-      if (!step) return;
-      event.preventDefault();
-      event.stopPropagation();
-      this.look((this.view + step + tabs.length) % tabs.length);
-      tabs[this.view].focus();
-    });
-    return el;
-  }
-
-  /** Shows the view of an id, and no other. */
-  show(id) {
-    const at = this.figure.entry.views.findIndex((view) => view.id === id);
-    if (at < 0) return;
-    this.single = at;
-    this.frame();
-  }
-
   /** @param {URLSearchParams} query a link's query, whose view and zoom are to be shown */
   restore(query) {
-    const at = this.figure.entry.views.findIndex(({ id }) => id === query.get("view"));
     this.zoom = query.get("zoom") === "all" ? Infinity : clamp(Number(query.get("zoom")) || 1, 1 / 64, 64);
-    this.linkedAt = at < 0 ? null : Math.round(Number(query.get("t")) * 1e6);
-    if (at >= 0) this.look(at);
+    this.lookAt(query.get("view"));
   }
 
-  leaveLinkedView() {
-    this.linkedAt = null;
-    this.frame();
-    this.hits.tabIndex = -1;
-    this.hits.focus({ preventScroll: true });
+  /** Returns the link keys for the current view and zoom, each with its `&`. */
+  viewKeys() {
+    const zoom = this.zoom === Infinity ? "all" : Number(this.zoom.toPrecision(4));
+    return (this.view ? `&view=${this.tabs.idOf(this.view)}` : "") + (zoom === 1 ? "" : `&zoom=${zoom}`);
   }
 
   /**
-   * The link keys for the current view and zoom, each with its `&`.
-   * @param {boolean} always also name a view that is shown alone only because the screen is narrow
+   * Shows the view with an id, or else the main picture.
+   * @param {string | null | undefined} id
    */
-  viewKeys(always) {
-    const at = this.single ?? (!this.tabs.hidden && (always || this.linkedAt != null) ? this.view : null);
-    const zoom = this.zoom === Infinity ? "all" : Number(this.zoom.toPrecision(4));
-    return (at == null ? "" : `&view=${this.figure.entry.views[at].id}`) + (zoom === 1 ? "" : `&zoom=${zoom}`);
+  lookAt(id) {
+    this.look(this.tabs.indexOf(id) ?? 0);
   }
 
-  /** Where views take turns, shows one in which something of these targets is drawn. */
-  turnTo(targets) {
-    // At a link's own moment, the sender's view takes precedence.
-    const linked = this.linkedAt != null && (this.figure.arriving || this.figure.moment === this.linkedAt);
-    if (this.tabs.hidden || !targets.length || linked) return;
-    const view = this.figure.call("view_of", targets, this.view);
-    if (view != null && view !== this.view) this.look(view);
-  }
-
-  /** Shows one view, where they take turns. */
-  look(at) {
+  /** @param {number} view the index of the view to show */
+  look(view) {
     this.point(null);
-    this.view = at;
-    [...this.tabs.children].forEach((tab, index) => {
-      tab.setAttribute("aria-selected", index === at);
-      tab.tabIndex = index === at ? 0 : -1;
-    });
+    this.view = view;
     this.frame();
-    this.onLook?.(at);
+    this.figure.told = 0;
+    this.onLook?.(view);
   }
 
   /** Follows the size of its place, until `signal` says to stop. */
@@ -212,20 +164,14 @@ export class Stage {
   frame(ratio = this.fineness) {
     if (!this.width) return;
     const narrow = this.width < SIDE_BY_SIDE;
-    const turns = this.single == null && (narrow || this.linkedAt != null) && this.figure.entry.views.length > 1;
-    show(this.showAll, turns && !narrow);
-    if (this.tabs.hidden === turns) {
-      show(this.tabs, turns);
-      if (turns) {
-        this.look(this.view);
-        return this.turnTo(this.figure.lights.guide ?? []);
-      }
-    }
+    const view = narrow && this.view === ALL_VIEWS ? 0 : this.view;
+    show(this.tabs.all, !narrow);
+    this.tabs.select(view);
     this.ratio = ratio;
     const [width, height] = [Math.round(this.width * this.ratio), Math.round(this.height * this.ratio)];
     if (this.canvas.width !== width) this.canvas.width = width;
     if (this.canvas.height !== height) this.canvas.height = height;
-    this.figure.call("frame", this.width, this.height, this.ratio, turns ? this.view : (this.single ?? -1));
+    this.figure.call("frame", this.width, this.height, this.ratio, view);
     this.figure.call("zoom", this.zoom);
     this.figure.changed();
   }
@@ -372,7 +318,7 @@ export class Stage {
     this.drawing = on;
     this.area.classList.toggle("drawing", on);
     this.part.setAttribute("aria-pressed", on);
-    if (on) this.figure.status("Draw a loop round some of them with a finger or the mouse.");
+    if (on) this.figure.status("Draw a loop around some nodes with a finger or the mouse.");
   }
 
   /** Where an event is in the scene, in CSS pixels. */
@@ -463,7 +409,7 @@ export class Stage {
     if (this.drawing) this.setDrawing(false);
     const action = this.means(trail);
     if (action) this.figure.act(action);
-    else if (this.gesture === "loop") this.figure.status("The loop goes round none or all of them, so there is nothing to part.");
+    else if (this.gesture === "loop") this.figure.status("The loop must enclose some of the nodes, but not all of them.");
   }
 
   /** What is at a place of the scene, with its rectangle in the window. */

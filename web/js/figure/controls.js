@@ -47,25 +47,16 @@ export class Controls {
   constructor(figure) {
     this.figure = figure;
     this.rows = figure.entry.specs.map((spec) => this.row(spec));
-    const { choice } = figure.entry;
-    const rows = this.rows.filter(({ spec }) => spec.id !== choice);
-    const more = groups(rows.filter(({ spec }) => !spec.primary));
-    /** What the page is about: it stands above the picture. */
-    this.above = this.rows.find(({ spec }) => spec.id === choice)?.el ?? null;
-    this.above?.classList.add("above");
+    const { controls, choices } = figure.entry;
+    const visible = controls.flatMap((id) => this.rows.filter(({ spec }) => spec.id === id));
+    // An embedded figure shows only the diagram's own choice until its controls are opened.
+    for (const { el } of visible.slice(0, choices)) el.classList.add("own");
     this.help = h("p.help", { "aria-hidden": "true" });
-    this.el = h(
-      "div.controls",
-      {},
-      ...rows.filter(({ spec }) => spec.primary).map(({ el }) => el),
-      (this.end = h(
-        "p.end",
-        {},
-        button("Reset all", () => this.reset()),
-      )),
-      more.length ? h("details.more", {}, h("summary", {}, "More controls"), ...more) : null,
-      this.help,
-    );
+    this.end = h("p.end", {}, button("Reset all settings", () => this.reset()));
+    /** The controls that are always visible. */
+    this.el = h("div.controls", {}, ...visible.map(({ el }) => el));
+    /** The controls under "More settings". */
+    this.more = h("div.controls", {}, ...groups(this.rows.filter((row) => !visible.includes(row))), this.end, this.help);
   }
 
   /** @param {Parameter} spec */
@@ -76,7 +67,7 @@ export class Controls {
     row.label = h("label", { htmlFor: id }, spec.label, unit(spec));
     const parts = (this[spec.kind] ?? this.amount).call(this, row);
     for (const part of parts) part.setAttribute("aria-describedby", `${id}-help ${id}-error`);
-    row.el = h(`div.row.${spec.kind}`, {}, row.legend ? null : row.label, ...parts, row.help, row.error);
+    row.el = h(`div.row.${spec.kind}`, {}, row.label, ...parts, row.help, row.error);
     row.el.dataset.see = `control:${spec.id}`;
     // What it means stands in one line at the foot, so that nothing moves under the hand.
     const help = () => {
@@ -151,16 +142,15 @@ export class Controls {
     );
     const labels = row.spec.options.map(({ label }, at) => h("label", {}, radios[at], h("span", {}, label)));
     row.put = ({ text: value }) => radios.forEach((radio) => (radio.checked = radio.value === value));
-    row.legend = true;
     row.label = h("span.name", { id: `${row.id}-name` }, row.spec.label);
-    return [h("div.segments", { role: "radiogroup", "aria-labelledby": `${row.id}-name` }, row.label, ...labels)];
+    return [h("div.segments", { role: "radiogroup", "aria-labelledby": `${row.id}-name` }, ...labels)];
   }
 
   seed(row) {
     const field = h("input", { type: "text", id: row.id, inputMode: "numeric", autocomplete: "off" });
     field.addEventListener("change", () => this.typed(row, field));
     const dice = button(
-      "Another seed",
+      "Choose a random seed",
       () => this.set(row, String(Math.floor(Math.random() * 1e4))),
       "M2 2h12v12H2zm3 3h2v2H5zm4 4h2v2H9z",
     );

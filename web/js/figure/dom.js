@@ -59,6 +59,27 @@ export function button(label, onclick, path, tag = "button") {
   return el;
 }
 
+/**
+ * Makes a folded section of the side panel. It scrolls into view when the reader opens it.
+ * @param {string} title
+ * @param {...Node} content
+ * @returns {HTMLDetailsElement}
+ */
+export function section(title, ...content) {
+  const onclick = () => el.open || requestAnimationFrame(() => reveal(el));
+  const el = h("details.section", {}, h("summary", { onclick }, title), ...content);
+  return el;
+}
+
+/**
+ * Scrolls the side panel, but not the page, so that an element is near the panel's top.
+ * @param {HTMLElement} el
+ */
+export function reveal(el) {
+  const side = el.closest(".side");
+  if (side) side.scrollTop += el.getBoundingClientRect().top - side.getBoundingClientRect().top - side.clientHeight / 3;
+}
+
 /** Names a button that shows a picture only. */
 export function name(el, label) {
   el.setAttribute("aria-label", label);
@@ -119,9 +140,9 @@ export const zoomButtons = (by, all) =>
   h(
     "span.buttons.zoom",
     {},
-    button("Less time", () => by(1 / 2), "M7 2a5 5 0 1 1 0 10A5 5 0 0 1 7 2zm0 2.5v5M4.5 7h5M10.6 10.6L14 14", "button.line"),
-    button("More time", () => by(2), "M7 2a5 5 0 1 1 0 10A5 5 0 0 1 7 2zM4.5 7h5M10.6 10.6L14 14", "button.line"),
-    button("All of it", all, "M2 3v10M14 3v10M4 8h8M6 6L4 8l2 2m4-4l2 2-2 2", "button.line"),
+    button("Zoom in", () => by(1 / 2), "M7 2a5 5 0 1 1 0 10A5 5 0 0 1 7 2zm0 2.5v5M4.5 7h5M10.6 10.6L14 14", "button.line"),
+    button("Zoom out", () => by(2), "M7 2a5 5 0 1 1 0 10A5 5 0 0 1 7 2zM4.5 7h5M10.6 10.6L14 14", "button.line"),
+    button("Show the whole run", all, "M2 3v10M14 3v10M4 8h8M6 6L4 8l2 2m4-4l2 2-2 2", "button.line"),
   );
 
 /** Puts a range's thumb, and draws its track in ink up to there. */

@@ -1,10 +1,10 @@
 // One live figure: a run in the wasm module, and the parts of the page that show and drive it.
 // Nothing is shared between two figures on one page but the module itself.
 
-import { AddressBar, same, search } from "./address.js";
+import { AddressBar, search } from "./address.js";
 import { Stage } from "./canvas.js";
 import { Controls } from "./controls.js";
-import { clamp, h, seconds } from "./dom.js";
+import { clamp, h, seconds, section } from "./dom.js";
 import { Guide } from "./guide.js";
 import { Loop } from "./loop.js";
 import { later } from "./modules.js";
@@ -18,7 +18,7 @@ import { Voice } from "./voice.js";
 
 let figures = 0;
 
-/** @import { Answer, Args, Methods, Player, Preset, Report, Schema } from "../../types/page.d.ts" */
+/** @import { Answer, Args, Example, Methods, Player, Report, Schema } from "../../types/page.d.ts" */
 
 export class Figure {
   /** @type {Player | null} what runs; none after it has failed or was closed */
@@ -35,8 +35,16 @@ export class Figure {
   transport;
   /** @type {import("./notes.js").Notes | null} what stands under it, once that is loaded */
   notes = null;
-  /** @type {Preset | null | undefined} the example that is open */
-  preset;
+  /** @type {Example[]} the diagram's examples, once its texts are loaded */
+  examples = [];
+  /** @type {Record<string, string>} the file with the precomputed results of a link, by link */
+  precomputed = {};
+  /** True if the link named no moment and the reader has not moved the playhead. */
+  fresh = false;
+  /** True while the playhead rests at the moment that makes the run's point. Playback then starts from the beginning. */
+  previewing = false;
+  /** @type {number | null} the time that the opened link names */
+  linkedAt = null;
   /** @type {Guide} */
   guide;
   until = new AbortController();
@@ -55,7 +63,7 @@ export class Figure {
   /** Whether the reader has opened or changed a run: what the page opens by itself achieves nothing. */
   touched = false;
   /** @type {Report} what was known when it last changed */
-  report = { verdicts: [], readout: [], tasks: [], marks: [] };
+  report = { headline: { tone: "waiting", title: "", sentence: "" }, verdicts: [], readout: [], tasks: [], marks: [] };
   /** @type {Record<string, string[]>} what is lit, by who lights it */
   lights = {};
   /** @type {(() => void) | null} called when report and feed are up to date */
@@ -83,11 +91,7 @@ export class Figure {
     this.themed = themed;
     this.caption = caption;
     this.uid = `f${++figures}`;
-    /** Whether readout and controls stand open however narrow it is. */
-    this.unfolded = false;
     this.seen = true;
-    /** @type {any[]} the parts that can be folded */
-    this.sections = [];
     root.classList.add("figure");
     if (!this.load(link)) return;
     this.build();
@@ -99,7 +103,7 @@ export class Figure {
     /** What is told of it, once that is read. */
     this.texts = loadTexts(this);
     // Who cannot be told of the run sees it all the same.
-    this.texts.catch(() => this.guide.end());
+    this.texts.catch(() => {});
   }
 
   /** Puts the run of a link in place of the one at hand; false if there is no such run. */
@@ -126,15 +130,11 @@ export class Figure {
     this.transport = new Transport(this);
     this.transport.el.hidden = this.entry.still;
     this.guide = new Guide(this);
-    const section = (title, el) => h("details.section", {}, h("summary", {}, title), el);
-    this.sections = [section("Measured", this.panel.el), section("Controls", this.controls.el)];
     this.stage.pin.append(this.guide.el);
-    if (this.controls.above) this.stage.pin.prepend(this.controls.above);
-    this.root.replaceChildren(
-      this.notice.el,
-      h("div.plate", {}, this.stage.el, this.panel.chips, this.transport.el, ...this.sections),
-      this.voice.el,
-    );
+    /** The folded parts of the side panel. */
+    this.sections = h("div.sections", {}, section("More settings", this.stage.tools, this.controls.more), this.panel.el);
+    this.side = h("div.side", {}, this.panel.headline.el, this.controls.el, this.stage.deeds, this.sections);
+    this.root.replaceChildren(this.notice.el, h("div.plate", {}, this.stage.el, this.side, this.transport.el), this.voice.el);
   }
 
   /** Paints what is in sight; what is not rests. */
@@ -169,27 +169,46 @@ export class Figure {
     this.arriving = this.call("has_moment");
     // Where nothing moves by itself, a run that is not narrated is first seen past its middle, and not at its empty start.
     this.resting = stillness.matches && this.call("plays") && !this.arriving;
+    this.fresh = !this.arriving && !query.has("play") && !query.has("why");
+    this.previewing = false;
+    this.linkedAt = this.arriving ? Math.round(Number(query.get("t")) * 1e6) : null;
     this.known();
     this.asked?.close();
     if (query.has("why")) this.later("why", query.get("why"));
     this.want = this.at = null;
     this.position = this.call("now");
     this.voice.hush();
-    const preset = this.entry.presets.find((preset) => same(this.entry, new URLSearchParams(preset.query), query));
-    this.opens(preset);
     this.stage.restore(query);
-    this.guide.narrate(preset);
     this.controls.show(this.call("values"));
     this.notes?.showDeeds(this.call("interventions"));
     this.notice.showIssues(this.call("issues"), true);
     this.stage.frame();
     this.anew();
+    this.guide.recognize(this.linkedAt);
   }
 
-  /** @param {Preset | null | undefined} preset the example that is open from now on */
-  opens(preset) {
-    this.preset = preset;
-    this.notes?.showOpen(preset);
+  /**
+   * Shows a moment of a run, paused, without counting as a change by the reader.
+   * @param {string} link the run's link, in the form that `plain` has
+   * @param {number} at
+   */
+  showMoment(link, at) {
+    this.pause();
+    this.asked?.close();
+    if (link !== this.plain) {
+      const { opened } = this;
+      if (!this.load(link)) return;
+      // The address bar has yet to follow.
+      this.opened = opened;
+      this.known();
+      this.voice.hush();
+      this.notice.showIssues([], true);
+      this.stage.frame();
+      this.refresh(at);
+    }
+    this.seek(at);
+    // The end of a run that was just opened may still be unknown.
+    this.want = this.position = at;
   }
 
   /** Takes note of which run this is; whether it is another than before. */
@@ -198,7 +217,18 @@ export class Figure {
     this.plain = this.call("link", false);
     const other = this.plain !== before;
     if (other && before) this.emit("change", { link: this.plain });
+    if (other) this.loadPrecomputed();
     return other;
+  }
+
+  /** Fetches the results that the site build has computed for this run, if there are any. */
+  loadPrecomputed() {
+    if (!this.precomputed[this.plain ?? ""]) return;
+    // If the script cannot be loaded, the figure computes the results itself.
+    later("precomputed").then(
+      ({ loadPrecomputed }) => loadPrecomputed(this),
+      () => {},
+    );
   }
 
   // Calls into the module. A panic there is a message here, and the end of this figure alone.
@@ -267,7 +297,7 @@ export class Figure {
     if (time < (this.at ?? 0)) this.voice.back(time);
     this.at = time;
     this.voice.hear();
-    this.guide.showAt(time);
+    this.guide.followPlayhead(time);
     this.dirty = true;
     this.onMoved?.(time);
   }
@@ -341,8 +371,10 @@ export class Figure {
   }
 
   toggle() {
+    this.fresh = false;
     if (this.playing) return this.pause();
-    if (this.moment >= this.call("end")) this.seek(0);
+    if (this.previewing || this.moment >= this.call("end")) this.seek(0);
+    this.resting = false;
     this.position = this.moment;
     this.playing = true;
     this.loop.wake();
@@ -362,7 +394,7 @@ export class Figure {
   }
 
   seek(time) {
-    this.arriving = false;
+    this.arriving = this.fresh = this.resting = this.previewing = false;
     this.position = this.want = clamp(time, 0, this.call("end"));
     this.seekUnseen();
     this.told = 0;
@@ -383,6 +415,7 @@ export class Figure {
   step(forward) {
     this.pause();
     this.want = null;
+    this.fresh = this.resting = this.previewing = false;
     this.call("step", forward);
     this.voice.last = 0;
     this.changed();
@@ -391,7 +424,7 @@ export class Figure {
   /** Sets a parameter; the issue there is with it, or null. The playhead stays where it is. */
   set(id, value) {
     const [now, events] = [this.moment, this.call("events")];
-    const seen = Boolean(this.entry.clock) && now >= this.call("end");
+    const seen = Boolean(this.entry.clock) && !this.previewing && now >= this.call("end");
     const issue = this.call("set", id, value);
     this.rerun(now);
     // Whoever has seen the end of one run sees another one from its beginning.
@@ -412,6 +445,7 @@ export class Figure {
 
   /** Does what a choice or a gesture means: an intervention, parameters set, or another look. */
   act({ kind, code }) {
+    if (kind === "example") return this.openExample(code);
     if (kind === "open") {
       const [id, query] = code.split("?");
       return void open(new URL(`${id}/${query ? `?${query}` : ""}`, this.base), this.page ? "_self" : "_blank");
@@ -440,12 +474,20 @@ export class Figure {
   rerun(now) {
     if (!this.player) return null;
     this.touched = true;
+    this.fresh = this.resting = this.previewing = false;
     if (this.known()) {
       this.asked?.close();
       this.voice.hush();
-      this.opens(null);
-      this.guide.narrate(null);
+      this.guide.suspend();
     }
+    return this.refresh(now);
+  }
+
+  /**
+   * Updates the controls and the picture after the run has changed, and returns its interventions.
+   * @param {number} now the time to show
+   */
+  refresh(now) {
     this.controls.show(this.call("values"));
     // What rests under the pointer may be something else now.
     this.stage.point(null);
@@ -457,9 +499,19 @@ export class Figure {
     return deeds;
   }
 
-  /** Opens an example, and brings it into sight. */
-  openPreset({ query }) {
-    const link = `${this.entry.id}?${query}`;
+  /** @param {string} id the example to open, at its opening moment */
+  openExample(id) {
+    const step = this.examples.find((example) => example.id === id)?.steps[0];
+    if (!step) return;
+    const { link, at, view } = step;
+    this.openLink(`${link}${link.includes("?") ? "" : "?v=1"}&t=${at / 1e6}${view ? `&view=${view}` : ""}`);
+  }
+
+  /**
+   * Opens a link to this diagram, and scrolls the figure into view.
+   * @param {string} link
+   */
+  openLink(link) {
     this.addressBar?.push(link);
     if (!this.load(link)) return;
     this.touched = true;

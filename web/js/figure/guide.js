@@ -1,178 +1,271 @@
-// A narrated run: captions that wait for the reader, and what each names lit.
+// The caption under the picture, and the guide that leads through the steps of an example.
 
 import { button, h, show, text } from "./dom.js";
 
-/** Seconds that the run takes from one caption to the next, about. */
-const WALK = 2.5;
+/** The approximate time, in seconds, that playback takes from one step to the next. */
+const STEP_SECONDS = 2.5;
 
-/** @import { Preset } from "../../types/page.d.ts" */
+/** The index of an example's opening moment. Its guided steps follow. */
+const OPENING = 0;
+
+/** @import { Example, Step, Task } from "../../types/page.d.ts" */
 /** @import { Figure } from "./figure.js" */
 
 export class Guide {
-  /** @type {Preset["steps"]} */
-  steps = [];
-  /** @type {Preset["question"]} */
-  question;
-  /** The caption shown; -1 before the first. */
-  step = -1;
-  /** @type {number | null} the answer that the reader chose, by its place */
-  chosen = null;
-  /** @type {import("./notes.js").Notes["tasks"][0] | null} the task that is proposed, once the captions are read */
+  /** @type {Example | null} the example that is open, or that was open before the reader changed the run */
+  example = null;
+  /** The index of the current step in `example.steps`. */
+  index = OPENING;
+  /** True while the figure shows the run of the current step. */
+  active = false;
+  /** @type {string | null} the reader's prediction; empty if the reader skipped the question */
+  prediction = null;
+  /** @type {Task | null} the task that is proposed after the last step */
   task = null;
-  /** @type {HTMLDetailsElement[]} what is folded open for what a caption names */
-  opened = [];
-  /** @type {((el: HTMLElement) => void) | null} called with a caption that was written anew */
+  /** The number of the task's hints that the reader has asked for. */
+  hints = 0;
+  /** @type {Task | null} the task that the reader has just completed */
+  completed = null;
+  /** @type {((el: HTMLElement) => void) | null} called after the caption has changed */
   onWords = null;
-  /** @type {(() => void) | null} asks the question, and says whether it was answered right: see question.js */
-  asks = null;
 
   /** @param {Figure} figure */
   constructor(figure) {
     this.figure = figure;
-    this.words = h("p.serif", { role: "status" });
+    this.words = h("p.serif", { role: "status" }, figure.caption);
     this.outcome = h("p.outcome", { role: "status", hidden: true });
-    this.count = h("small");
-    this.back = button("Previous", () => this.go(-1));
-    this.on = button("Continue", () => this.next());
-    this.on.classList.add("go");
-    this.skip = button("Skip", () => this.end());
-    this.skip.title = "Leave the guide, and see all there is";
     this.asked = h("b", { hidden: true });
     this.answers = h("div.answers", { role: "group", hidden: true });
+    this.count = h("small");
+    this.back = button("Back", () => this.goTo(this.index - 1));
+    this.forward = button("Next", () => this.next(), null, "button.go");
+    this.all = button("Show all tasks", () => figure.notes?.invite());
+    for (const el of [this.back, this.forward, this.all]) el.hidden = true;
     this.el = h(
       "div.caption",
-      { role: "group", "aria-label": "Guided run", hidden: true },
-      this.outcome,
-      this.words,
-      this.asked,
-      h("div.steps", {}, this.count, this.answers, this.back, this.on, this.skip),
+      { role: "group", "aria-label": "Guide" },
+      h("div.words", {}, this.outcome, this.words, this.asked),
+      h("div.steps", {}, this.count, this.answers, this.back, this.all, this.forward),
     );
   }
 
-  /**
-   * Narrates the run by an example, or not at all.
-   * @param {Preset | null | undefined} preset
-   */
-  narrate(preset) {
-    if (preset?.steps.length) this.task = null;
-    this.el.classList.toggle("brief", this.task != null);
-    this.id = preset?.id;
-    this.steps = preset?.steps ?? [];
-    this.question = preset?.question;
-    this.step = -1;
-    this.chosen = null;
-    this.light([]);
-    // Who follows a link to a moment has the captions beside all else; a run told from its start has the screen.
-    const told = this.steps.length > 0;
-    const whole = told && !this.figure.arriving;
-    this.figure.controls.free(() => {
-      show(this.el, told || this.task != null);
-      this.figure.root.classList.toggle("guided", whole);
-    });
-    if (!whole) return;
-    // The picture is that of which the first caption speaks.
-    this.figure.playing = false;
-    if (this.steps[0].at > 0) this.figure.seek(this.steps[0].at);
+  /** @returns {Step | undefined} the current step, unless the reader has left its run */
+  get step() {
+    return this.active ? this.example?.steps[this.index] : undefined;
   }
 
-  /**
-   * Takes the words of the narrations, which come after the run.
-   * @param {Preset[]} presets
-   */
-  learn(presets) {
-    const preset = presets.find(({ id }) => id === this.id);
-    if (!preset || !this.steps.length) return;
-    this.steps = preset.steps;
-    this.question = preset.question;
-    if (this.step < 0) return;
-    this.step = -1;
-    this.showAt(this.figure.moment);
+  /** True if the reader is past the opening, so that playback pauses at each step. */
+  get guiding() {
+    return this.active && this.index > OPENING && !this.task;
   }
 
-  /** The moment at which the run is to wait, if it comes from `from`. */
-  stop(from) {
-    return this.steps.find(({ at }) => at > from)?.at ?? null;
-  }
-
-  /** Whether the run stands at a caption that the reader has not gone on from. */
+  /** True if playback is paused at a step. */
   get waits() {
-    return this.steps.length > 0 && !this.figure.playing;
+    return this.guiding && !this.figure.playing;
   }
 
-  /** Shows the caption that belongs to the playhead; on the way to the first one that one. */
-  showAt(now) {
-    if (!this.steps.length) return;
-    const step = Math.max(
-      this.steps.findLastIndex(({ at }) => at <= now),
-      0,
-    );
-    if (step === this.step) return;
-    this.step = step;
-    const { length } = this.steps;
-    text(this.count, `${step + 1} of ${length}`);
-    text(this.words, this.steps[step].words || (step ? "" : this.figure.caption));
-    this.onWords?.(this.el);
-    this.light(this.steps[step].see);
-    this.asks?.();
-    this.back.disabled = step <= 0;
-    text(this.on, step === length - 1 ? "Now you" : "Continue");
-    text(this.skip, "Skip");
+  /**
+   * Shows the example that the figure's link belongs to, if there is one. The figure calls this
+   * method when it has opened a link, and when the examples have arrived.
+   * @param {number | null} moment the time that the link names, if any
+   */
+  recognize(moment) {
+    const { examples, plain, fresh, touched } = this.figure;
+    /** @param {Step} step */
+    const isShown = ({ link, at }) => link === plain && at === moment;
+    const exact = examples.find(({ steps }) => steps.some(isShown));
+    this.example = exact ?? examples.find(({ steps }) => steps[OPENING].link === plain) ?? null;
+    this.index = exact?.steps.findIndex(isShown) ?? OPENING;
+    this.active = Boolean(exact);
+    this.prediction = this.task = null;
+    if (exact && this.index === OPENING && !touched) this.figure.previewing = true;
+    if (this.example && !exact && fresh) this.goTo(OPENING, true);
+    else this.render();
   }
 
-  /** Goes on to the next caption; from the last one to what the reader can try, and to hints for that. */
-  next() {
-    if (this.task) return this.figure.notes?.hint();
-    const next = this.steps[this.step + 1];
-    if (!next) return this.finish();
-    if (this.figure.still) return this.figure.seek(next.at);
-    // Who has read the first caption need not wait for its moment.
-    const { at } = this.steps[this.step];
-    if (this.figure.moment < at) this.figure.seek(at);
-    this.pace();
-    if (!this.figure.playing) this.figure.toggle();
+  /** Pauses the guide, because the reader has changed the run or asked for something else. */
+  suspend() {
+    this.active = false;
+    this.render();
   }
 
-  /** Sets a speed that takes the run to the next caption in a few seconds. */
-  pace() {
-    const from = this.steps[this.step]?.at ?? 0;
-    const to = this.steps[this.step + 1]?.at ?? from;
-    if (to > from) this.figure.transport.setSpeed((to - from) / WALK / 1e6);
-  }
-
-  go(way) {
-    const step = this.steps[this.step + way];
+  /**
+   * Shows a step at once.
+   * @param {number} index
+   * @param {boolean} [keepView] true to stay in the current view
+   */
+  goTo(index, keepView = false) {
+    const step = this.example?.steps[index];
     if (!step) return;
-    this.figure.pause();
-    this.figure.seek(step.at);
+    // Opening another run ends the current step.
+    this.active = false;
+    this.figure.showMoment(step.link, step.at);
+    if (!keepView) this.figure.stage.lookAt(step.view);
+    this.figure.previewing = index === OPENING;
+    this.enter(index);
   }
 
-  /** Leaves the run to the reader. */
-  end() {
-    const { task } = this;
+  /** @param {number} index the step that the figure has reached */
+  enter(index) {
+    if (index < this.index) this.prediction = null;
+    this.index = index;
+    this.active = true;
     this.task = null;
-    this.narrate(null);
-    if (task) return this.figure.notes?.invite();
-    if (!this.figure.playing && !this.figure.still) this.figure.toggle();
+    this.render();
   }
 
+  /** Does what the main button says: starts or resumes the guide, continues it, or gives a hint. */
+  next() {
+    const { figure, step } = this;
+    if (this.task) return this.giveHint();
+    if (!step) return this.index > OPENING ? this.goTo(this.index) : this.start();
+    const following = this.example?.steps[this.index + 1];
+    if (!following) return this.finish();
+    if (figure.still || figure.playing || !this.following) return this.goTo(this.index + 1);
+    figure.stage.lookAt(following.view);
+    figure.light("guide", []);
+    figure.transport.setSpeed((following.at - step.at) / STEP_SECONDS / 1e6);
+    figure.toggle();
+  }
+
+  /** Starts the guide of the open example, or else of the diagram's first example. */
+  start() {
+    if (!this.example?.steps[OPENING + 1]) [this.example] = this.figure.examples;
+    this.goTo(OPENING + 1);
+  }
+
+  /** @returns {Step | undefined} the next step, if playback of the current run reaches it */
+  get following() {
+    const { step } = this;
+    const next = this.example?.steps[this.index + 1];
+    return this.guiding && step && next?.link === step.link && next.at > step.at ? next : undefined;
+  }
+
+  /**
+   * Returns the time at which playback must pause, or null if it may go on.
+   * @param {number} from the time of the playhead
+   */
+  stop(from) {
+    const times = [this.step?.at, this.following?.at];
+    return (this.guiding ? times.find((at) => at != null && at > from) : null) ?? null;
+  }
+
+  /**
+   * Keeps the caption in step with a playhead that is played or dragged.
+   * @param {number} now
+   */
+  followPlayhead(now) {
+    const { index: before, example } = this;
+    if (!this.guiding || !example || this.figure.want != null) return;
+    while (this.following && this.following.at <= now) this.index++;
+    /** @param {Step} earlier @param {Step} current */
+    const isEarlier = (earlier, current) => now < current.at && earlier.link === current.link && earlier.at < current.at;
+    while (this.index > OPENING + 1 && isEarlier(example.steps[this.index - 1], example.steps[this.index])) this.index--;
+    if (this.index === before) return;
+    const reached = this.index;
+    this.index = before;
+    this.figure.stage.lookAt(example.steps[reached].view);
+    this.enter(reached);
+  }
+
+  /** Ends the guide with the first task that the reader has not completed. */
   finish() {
     const { report, notes } = this.figure;
-    this.narrate(null);
-    // What she was led through need not be done again.
+    // The reader need not repeat what the guide has demonstrated.
     notes?.showTasks(report.tasks, "Seen");
     notes?.propose();
   }
 
-  /** Lights up what the caption names, and brings it into sight: its view, or what it is folded into. */
-  light(targets) {
-    const { figure } = this;
-    figure.light("guide", targets);
-    figure.stage.turnTo(targets);
-    for (const el of this.opened) el.open = false;
-    /** @type {NodeListOf<HTMLElement>} */
-    const lit = figure.root.querySelectorAll(".lit");
-    const folded = [...lit].map((el) => el.parentElement?.closest("details:not([open])"));
-    this.opened = /** @type {HTMLDetailsElement[]} */ (folded.filter(Boolean));
-    for (const el of this.opened) el.open = true;
+  /** @param {Task | null} task the task to propose, or null if all tasks are completed */
+  propose(task) {
+    this.completed = this.task;
+    this.task = task;
+    this.hints = 0;
+    this.example = null;
+    this.index = OPENING;
+    this.suspend();
+  }
+
+  giveHint() {
+    this.hints++;
+    this.render();
+  }
+
+  /** @param {string} answer the reader's prediction; empty to see the answer without predicting */
+  predict(answer) {
+    this.prediction = answer;
+    this.render();
+    this.forward.focus({ preventScroll: true });
+    this.next();
+  }
+
+  /** Updates the caption, the buttons and the highlights. */
+  render() {
+    // A caption that changes its height under a pressed pointer would move the click's target.
+    this.figure.controls.free(() => {
+      const focused = this.el.matches(":focus-within");
+      if (this.task) this.renderTask(this.task);
+      else if (this.step) this.renderStep(this.step);
+      else this.renderIdle();
+      show(this.all, Boolean(this.task));
+      if (focused && !this.el.querySelector(":focus:not([hidden],[hidden] *)")) this.el.querySelector(".steps button:not([hidden],[hidden] *)")?.focus({ preventScroll: true });
+      this.onWords?.(this.el);
+    });
+    this.figure.light("guide", this.step?.highlight.map((item) => (/^(result$|control:)/.test(item) ? item : `focus:${item}`)) ?? []);
+    this.figure.notes?.showOpen(this.active ? this.example : null);
+  }
+
+  /** @param {Step} step */
+  renderStep({ caption, question }) {
+    const last = (this.example?.steps.length ?? 1) - 1;
+    const asking = question && this.prediction == null ? question : null;
+    const label = this.index === last ? "Try it yourself" : this.index === OPENING ? "Start the guide" : "Next";
+    this.fill({ words: caption, asked: asking?.text, count: this.index === OPENING ? "" : `${this.index} of ${last}`, label: asking ? "" : label });
+    show(this.back, this.index > OPENING && !asking);
+    if (asking) {
+      const choices = asking.answers.map((answer) => button(answer, () => this.predict(answer)));
+      const skip = button("Show the answer", () => this.predict(""));
+      this.answers.replaceChildren(...choices, skip);
+      this.answers.setAttribute("aria-label", asking.text);
+      show(this.answers, true);
+    }
+    const correct = this.example?.steps[this.index - 1]?.question?.correct;
+    if (!correct || !this.prediction) return;
+    const right = this.prediction === correct;
+    this.showOutcome(right, right ? "Your prediction was right." : `The answer is: ${correct}.`);
+  }
+
+  /** @param {Task} task */
+  renderTask({ goal, hints }) {
+    this.fill({ words: `Your turn: ${goal}`, asked: hints[this.hints - 1], label: this.hints < hints.length ? "Show a hint" : "" });
+    if (this.completed) this.showOutcome(true, `Done: ${this.completed.goal}`);
+  }
+
+  renderIdle() {
+    const { examples, entry, caption } = this.figure;
+    if (!examples.length) this.fill({ words: caption || entry.hint });
+    else if (this.index > OPENING) this.fill({ words: `The guide is paused. ${entry.hint}`, label: "Resume the guide" });
+    else this.fill({ words: entry.hint, label: "Start the guide" });
+  }
+
+  /**
+   * Sets the texts, and hides the parts that have none.
+   * @param {{ words: string, asked?: string, count?: string, label?: string }} texts
+   */
+  fill({ words, asked = "", count = "", label = "" }) {
+    text(this.words, words);
+    text(this.asked, asked);
+    text(this.count, count);
+    text(this.forward, label);
+    show(this.asked, Boolean(asked));
+    show(this.forward, Boolean(label));
+    for (const el of [this.back, this.answers, this.outcome]) show(el, false);
+  }
+
+  /** @param {boolean} good @param {string} words */
+  showOutcome(good, words) {
+    this.outcome.classList.toggle("good", good);
+    text(this.outcome, `${good ? "✓" : "✕"} ${words}`);
+    show(this.outcome, true);
   }
 }

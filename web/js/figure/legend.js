@@ -22,23 +22,21 @@ function sample(figure, index, [id, name]) {
 
 /** What the marks over the slider stand for, in a legend. */
 const KINDS = {
-  cut: "network cut; pink while it lasts",
-  heal: "network mended",
+  cut: "partition (shaded while it lasts)",
+  heal: "partition healed",
   crash: "crash",
   restart: "restart",
   election: "new leader",
-  verdict: "a check fails",
-  act: "done by hand, or by the example",
+  verdict: "a check is violated",
+  act: "other intervention",
 };
 
-/** An item for each kind of mark that is over the time slider, and for what a caption lights up. */
-export function marks({ transport, guide }) {
+/** An item for each kind of mark that is over the time slider. */
+export function marks({ transport }) {
   const kinds = Object.keys(GLYPHS).filter((kind) => transport.marks.some((mark) => mark.kind === kind));
-  const items = kinds.map((kind) => {
+  return kinds.map((kind) => {
     const glyph = s("path", { class: kind, d: `M15 9${GLYPHS[kind]}` });
     const sample = s("svg", { class: "sample", "aria-hidden": "true" }, glyph);
     return h("li", { title: "Over the time slider" }, sample, KINDS[kind]);
   });
-  const spoken = guide.steps.length > 0 && h("li", {}, h("i.lit", { "aria-hidden": "true" }), "what the caption speaks of");
-  return spoken ? [...items, spoken] : items;
 }

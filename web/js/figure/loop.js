@@ -9,8 +9,6 @@ import { later } from "./modules.js";
 const TELL = 125;
 /** Events in the first slice of a run's work; later ones are as long as there is time for. */
 const SLICE = 250;
-/** How far into a run its pictures are taken, as a share of it. */
-const TELLING = 0.55;
 
 /** How long all figures together have computed in the frame of a time, in milliseconds; when one was told of last. */
 let shared = { time: 0, spent: 0, told: 0 };
@@ -95,8 +93,11 @@ export class Loop {
     figure.told = 0;
     figure.dirty = true;
     figure.notice.showIssues(figure.call("issues"));
-    if (figure.resting && !figure.guide.steps.length && !figure.at) figure.seek(TELLING * figure.call("end"));
-    figure.resting = false;
+    if (!figure.resting) return;
+    const { fresh } = figure;
+    figure.seek(figure.call("representative_time"));
+    // If the link turns out to be an example, the example's own moment replaces this one.
+    Object.assign(figure, { fresh, previewing: true });
   }
 
   /** Moves the playhead: to where it is wanted, or on; or follows it to where the figure put it. */

@@ -3,10 +3,9 @@
 
 import { Edits } from "./edits.js";
 import { pressed } from "./keys.js";
-import { asks } from "./question.js";
 import { button, h, show, stored, text } from "./shell.js";
 
-/** @import { Intervened, Preset, Task, TextAlternative, Texts } from "../../types/page.d.ts" */
+/** @import { Example, Intervened, Task, TextAlternative, Texts } from "../../types/page.d.ts" */
 /** @import { Figure } from "./figure.js" */
 
 /** How long notes wait for their styles, in milliseconds. Without, they are plain. */
@@ -40,15 +39,14 @@ export class Notes {
     this.alternative = h(
       "details.alternative",
       {},
-      h("summary", {}, "The picture in words"),
-      h("div.scroll", { tabIndex: 0, role: "region", "aria-label": "The picture in words" }, this.table),
+      h("summary", {}, "The picture as a table"),
+      h("div.scroll", { tabIndex: 0, role: "region", "aria-label": "The picture as a table" }, this.table),
     );
     this.alternative.addEventListener("toggle", () => this.showAlternative());
-    this.first = h("div", {}, ...[this.makeTasks(), this.makePresets(), this.mine].filter(Boolean));
-    this.second = h("div", {}, section("Question", h("p.serif.question", {}, prompt)));
+    this.first = h("div", {}, ...[this.makeTasks(), this.makeExamples(), this.mine].filter(Boolean));
+    this.second = h("div", {}, section("Think about it", h("p.serif.question", {}, prompt)));
     this.el = h("div.notes", {}, this.first, this.second, this.alternative);
     this.count();
-    asks(figure.guide);
     if (figure.entry.samples) figure.later("samples");
     if (search && figure.page) this.makeSearch(search);
     /** @type {any} */
@@ -61,7 +59,7 @@ export class Notes {
   why(target) {
     const { figure } = this;
     const pick = () => figure.later("why", `${target}@${Math.round(figure.moment) / 1e6}`);
-    return this.causal.includes(target?.split(":")[0]) ? [{ label: "Why? Show what led to it", pick }] : [];
+    return this.causal.includes(target?.split(":")[0]) ? [{ label: "Show the causes", pick }] : [];
   }
 
   /** Puts that choice into a verdict's reason, when it is first opened. */
@@ -88,10 +86,10 @@ export class Notes {
 
   makeTasks() {
     this.far = h("p.far", { role: "status" });
-    const again = button("Start again", () => this.forget());
+    const again = button("Reset the tasks", () => this.forget());
     this.again = h("span", {}, " ", again);
     const list = h("ul.tasks", {}, ...this.tasks.map(({ el }) => el));
-    const el = section("Now you", list, h("p", {}, this.far, this.again));
+    const el = section("Try it yourself", list, h("p", {}, this.far, this.again));
     el.classList.add("you");
     el.tabIndex = -1;
     show(el, this.tasks.length > 0);
@@ -99,7 +97,7 @@ export class Notes {
   }
 
   /** @param {Task} task */
-  task({ id, words, hints }, done) {
+  task({ id, goal, hints }, done) {
     const help = h("p.hint", { hidden: true });
     let shown = 0;
     const hint = button("Hint", () => {
@@ -107,10 +105,10 @@ export class Notes {
       show(help, true);
       show(hint, shown < hints.length);
     });
-    hint.setAttribute("aria-label", `Hint: ${words}`);
-    const el = h("li", {}, h("i", { "aria-hidden": "true" }), h("div", {}, h("span", {}, words), h("span.hide"), " ", hint, help));
+    hint.setAttribute("aria-label", `Hint: ${goal}`);
+    const el = h("li", {}, h("i", { "aria-hidden": "true" }), h("div", {}, h("span", {}, goal), h("span.hide"), " ", hint, help));
     show(hint, hints.some(Boolean));
-    const task = { id, words, hints, done: false, el };
+    const task = { id, goal, hints, done: false, el };
     this.mark(task, done);
     return task;
   }
@@ -137,39 +135,13 @@ export class Notes {
     this.count();
   }
 
-  /** Proposes the next task where the captions stood, so that the picture stays in sight. */
+  /** Proposes the next task in the caption, so that the picture stays in view. */
   propose() {
     const { guide } = this.figure;
     const before = guide.task;
-    guide.task = this.tasks.find(({ done }) => !done) ?? null;
-    if (!guide.task) {
-      guide.narrate(null);
-      // Who has just done the last one is not led away from the picture.
-      if (!before) this.invite();
-      return;
-    }
-    text(guide.words, `Now you: ${guide.task.words}`);
-    text(guide.outcome, before ? `✓ Done: ${before.words}` : "");
-    guide.outcome.classList.add("good");
-    text(guide.count, "");
-    text(guide.on, "Hint");
-    text(guide.skip, "All tasks");
-    guide.el.classList.add("brief");
-    for (const el of [guide.answers, guide.back, guide.asked]) show(el, false);
-    for (const el of [guide.el, guide.on, guide.skip]) show(el, true);
-    show(guide.outcome, Boolean(before));
-    guide.onWords?.(guide.el);
-  }
-
-  /** Shows the next hint for that task. */
-  hint() {
-    const { asked, on, task } = this.figure.guide;
-    /** @type {string[]} */
-    const hints = task?.hints ?? [];
-    const shown = hints.indexOf(asked.textContent) + 1;
-    text(asked, hints[shown] ?? "");
-    show(asked, true);
-    show(on, shown + 1 < hints.length);
+    guide.propose(this.tasks.find(({ done }) => !done) ?? null);
+    // A reader who has just completed the last task stays with the picture.
+    if (!guide.task && !before) this.invite();
   }
 
   /** Brings the tasks into sight. */
@@ -180,22 +152,22 @@ export class Notes {
     el?.focus({ preventScroll: true });
   }
 
-  makePresets() {
-    const { presets } = this.figure.entry;
-    const open = (preset) => {
-      const steps = preset.steps.length > 1 ? h("small", {}, ` guided, ${preset.steps.length} steps`) : null;
-      return h("button", { type: "button", onclick: () => this.figure.openPreset(preset) }, preset.label, steps);
+  makeExamples() {
+    /** @param {Example} example */
+    const opener = ({ id, title, steps }) => {
+      const count = steps.length > 1 ? h("small", {}, ` ${steps.length - 1} steps`) : null;
+      return h("button", { type: "button", onclick: () => this.figure.openExample(id) }, title, count);
     };
-    this.presets = presets.map((preset) => ({ preset, el: open(preset) }));
-    return presets.length ? section("Examples", h("div.presets", {}, ...this.presets.map(({ el }) => el))) : null;
+    this.examples = this.figure.examples.map((example) => ({ example, el: opener(example) }));
+    return section("Examples", h("div.presets", {}, ...this.examples.map(({ el }) => el)));
   }
 
   /**
    * Marks the example that is open.
-   * @param {Preset | null | undefined} open
+   * @param {Example | null} open
    */
   showOpen(open) {
-    for (const { preset, el } of this.presets ?? []) el.setAttribute("aria-current", String(preset.id === open?.id));
+    for (const { example, el } of this.examples ?? []) el.setAttribute("aria-current", String(example === open));
   }
 
   /**
@@ -207,8 +179,8 @@ export class Notes {
       h(
         "li.serif",
         {},
-        h("p", {}, h("small", {}, "You may read: "), said),
-        h("p", {}, h("small", {}, "In fact: "), right),
+        h("p", {}, h("small", {}, "Claim: "), said),
+        h("p", {}, h("small", {}, "Correction: "), right),
         h("p.source", {}, source),
       );
     const list = (title, items) => {
@@ -217,9 +189,9 @@ export class Notes {
       el.className = "errata";
       this.alternative.before(el);
     };
-    list("Often said, and not so", errata.map(erratum));
+    list("Common misconceptions", errata.map(erratum));
     list(
-      "What is simplified",
+      "Simplifications",
       simplified.map((words) => h("li.serif", {}, h("p", {}, words))),
     );
   }
@@ -233,12 +205,12 @@ export class Notes {
     for (const task of found) {
       if (!task) continue;
       this.mark(task, true);
-      this.figure.status(`✓ ${how}: ${task.words}`);
+      this.figure.status(`✓ ${how}: ${task.goal}`);
       this.figure.emit("task", { id: task.id });
     }
     if (!found.some(Boolean)) return;
     this.count();
-    if (this.figure.guide.task?.done) this.propose();
+    if (this.tasks.some((task) => task.done && task === this.figure.guide.task)) this.propose();
   }
 
   /** @param {Intervened[]} deeds */
@@ -251,7 +223,7 @@ export class Notes {
     this.deeds.replaceChildren(
       ...deeds.map(({ at, label }, index) => {
         const jump = button(this.figure.says(at), () => this.figure.seek(at));
-        jump.title = "Go there";
+        jump.title = "Go to this moment";
         const undo = button(`Undo: ${label}`, () => this.figure.forget(index), "M4 4l8 8m0-8l-8 8", "button.line");
         return h("li", {}, jump, h("span", {}, label), undo);
       }),

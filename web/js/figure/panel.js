@@ -1,12 +1,11 @@
-// What is known at the playhead: verdict chips and the readout.
+// The results at the playhead: the main result, and all checks and metrics.
 
-import { button, h, list, show, text } from "./dom.js";
+import { button, h, list, reveal, section, show, text } from "./dom.js";
+import { HeadlineBox } from "./headline.js";
 
 export const SIGNS = { holds: "✓", violated: "✕", unknown: "?" };
 /** A verdict is shown this much after it turned, in microseconds, so that what turned it is in sight. */
 const AFTER = 10_000;
-/** Measurements that are shown at first sight. */
-const FIRST = 5;
 export const WORDS = { holds: "holds", violated: "violated", unknown: "unknown" };
 
 /** @import { Report, Verdict } from "../../types/page.d.ts" */
@@ -20,11 +19,24 @@ export class Panel {
   constructor(figure) {
     this.figure = figure;
     this.chips = h("div.chips", { role: "group", "aria-label": "Verdicts" });
-    this.first = h("tbody");
-    this.others = h("tbody");
-    const table = (caption, body) => h("table", {}, h("caption.hide", {}, caption), body);
-    this.more = h("details.more", { hidden: true }, h("summary", {}, "More measured"), table("More measured", this.others));
-    this.el = h("div", {}, table("Measured so far", this.first), this.more);
+    this.metrics = h("tbody");
+    this.headline = new HeadlineBox((id) => this.openVerdict(id));
+    this.el = section("All checks", this.chips, h("table", {}, h("caption.hide", {}, "Metrics"), this.metrics));
+    /** @type {(() => void) | null} called before a verdict is opened */
+    this.onOpen = null;
+  }
+
+  /**
+   * Opens the explanation of a verdict, and moves the focus there.
+   * @param {string} id
+   */
+  openVerdict(id) {
+    const chip = this.chips.kept?.get(id);
+    if (!chip) return;
+    this.onOpen?.();
+    this.el.open = chip.open = true;
+    reveal(chip);
+    chip.firstChild.focus();
   }
 
   /**
@@ -51,7 +63,8 @@ export class Panel {
   }
 
   /** @param {Report} report */
-  show({ verdicts, readout }) {
+  show({ headline, verdicts, readout }) {
+    this.headline.show(headline);
     const { only } = this;
     list(this.chips, only ? verdicts.filter(({ id }) => only.includes(id)) : verdicts, {
       key: ({ id }) => id,
@@ -60,9 +73,7 @@ export class Panel {
     });
     // What has not been measured yet takes no room from the controls.
     const measured = readout.filter(({ text }) => /\d/.test(text));
-    this.showRows(this.first, measured.slice(0, FIRST));
-    this.showRows(this.others, measured.slice(FIRST));
-    show(this.more, measured.length > FIRST);
+    this.showRows(this.metrics, measured);
   }
 
   showRows(body, readings) {
@@ -70,15 +81,16 @@ export class Panel {
       key: ({ id }) => id,
       make: (reading) => this.row(reading),
       update: (el, { text: amount, unit, note }) => {
-        const [number, small] = el.lastChild.children;
+        const [number, symbol, small] = el.lastChild.children;
         text(number, amount);
-        text(small, [unit, note].filter(Boolean).join(" "));
+        text(symbol, unit ? ` ${unit}` : "");
+        text(small, note ?? "");
       },
     });
   }
 
   row({ id, label }) {
-    const row = h("tr", {}, h("th", { scope: "row" }, label), h("td", {}, h("span"), " ", h("small")));
+    const row = h("tr", {}, h("th", { scope: "row" }, label), h("td", {}, h("span"), h("span"), h("small")));
     row.dataset.id = id;
     row.dataset.see = `readout:${id}`;
     this.define(row);
@@ -98,7 +110,7 @@ export class Panel {
     const el = h(
       "details.chip",
       { name: `${this.figure.uid}-why` },
-      h("summary", {}, sign, words, standing, h("span.why", {}, "why")),
+      h("summary", {}, sign, words, standing, h("span.why", {}, "Why?")),
       h("div", {}, why, what, see),
     );
     Object.assign(el, { sign, words, standing, why, what, see });
@@ -121,7 +133,7 @@ export class Panel {
     // What was not asked for is no fault.
     const given = !verdict.asked && verdict.standing !== "holds";
     text(el.sign, given ? "–" : verdict.waiting ? "…" : SIGNS[verdict.standing]);
-    el.sign.title = given ? "So it is, and no fault: nobody asked for more" : "";
+    el.sign.title = given ? "This configuration does not promise the property" : "";
     el.classList.toggle("given", given);
     el.classList.toggle("waiting", verdict.waiting);
     text(el.words, verdict.label);
@@ -129,6 +141,6 @@ export class Panel {
     el.standing.className = verdict.waiting ? "untested" : "hide";
     text(el.why, verdict.why);
     show(el.see, verdict.since != null);
-    text(el.see, `Show it, at ${this.figure.says(verdict.since)}`);
+    text(el.see, `Go to ${this.figure.says(verdict.since)}`);
   }
 }

@@ -16,11 +16,14 @@ export async function loadTexts(figure) {
   if (!answer.ok) throw new Error(`texts.json: ${answer.status}`);
   /** @type {Texts} */
   const texts = await answer.json();
-  figure.entry.presets = texts.presets;
-  figure.guide.learn(texts.presets);
+  if (!figure.player) return texts;
+  figure.examples = texts.examples;
+  figure.precomputed = texts.precomputed;
+  figure.loadPrecomputed();
   const notes = (figure.notes = new Notes(figure, texts));
   figure.root.append(notes.el);
-  notes.showOpen(figure.preset);
+  // The reader may have left the link's moment while the texts were loading.
+  figure.guide.recognize(figure.arriving || figure.moment === figure.linkedAt ? figure.linkedAt : null);
   notes.showDeeds(figure.call("interventions") ?? []);
   figure.anew();
   return texts;

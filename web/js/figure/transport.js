@@ -36,7 +36,7 @@ export class Transport {
     this.end = 1;
     this.play = button("Play", () => figure.playOrNext(), PLAY, "button.play");
     this.time = h("output.time", {}, figure.says(0));
-    this.range = h("input", { type: "range", min: 0, max: 1, step: 1000, value: 0, "aria-label": "Moment of the run" });
+    this.range = h("input", { type: "range", min: 0, max: 1, step: 1000, value: 0, "aria-label": "Time in the run" });
     this.range.addEventListener("input", () => figure.seek(Number(this.range.value)));
     this.range.addEventListener("keydown", (event) => this.key(event));
     this.bars = Object.fromEntries(["cuts", "done", ...Object.keys(GLYPHS)].map((kind) => [kind, s("path", { class: kind })]));
@@ -66,10 +66,10 @@ export class Transport {
     return h(
       "div.buttons",
       {},
-      button("Back to the start", () => figure.seek(0), "M2 2h2.5v12H2zM14 2v12L5.5 8z"),
-      button("One event back", () => figure.step(false), "M11.5 2v12L3 8z"),
+      button("Go to the start", () => figure.seek(0), "M2 2h2.5v12H2zM14 2v12L5.5 8z"),
+      button("Step back one event", () => figure.step(false), "M11.5 2v12L3 8z"),
       this.play,
-      button("One event on", () => figure.step(true), "M2 2h2.5v12H2zM6 2l8.5 6L6 14z"),
+      button("Step forward one event", () => figure.step(true), "M2 2h2.5v12H2zM6 2l8.5 6L6 14z"),
     );
   }
 
@@ -77,8 +77,8 @@ export class Transport {
     return h(
       "div.buttons.jump",
       {},
-      button("Mark before", () => this.jump(-1), "M10 3L5 8l5 5", "button.line"),
-      button("Mark after", () => this.jump(1), "M6 3l5 5-5 5", "button.line"),
+      button("Go to the previous mark", () => this.jump(-1), "M10 3L5 8l5 5", "button.line"),
+      button("Go to the next mark", () => this.jump(1), "M6 3l5 5-5 5", "button.line"),
     );
   }
 
@@ -86,7 +86,7 @@ export class Transport {
     this.speed = h("input", { type: "range", min: 0, max: SPEEDS.length - 1, step: 1, "aria-label": "Speed" });
     this.speed.addEventListener("input", () => this.setSpeed(SPEEDS[this.speed.value]));
     this.speedText = h("output");
-    return h("label.speed", {}, h("span", {}, "speed"), this.speed, this.speedText);
+    return h("label.speed", {}, h("span", {}, "Speed"), this.speed, this.speedText);
   }
 
   /** Takes the nearest speed there is, in virtual seconds per second. */

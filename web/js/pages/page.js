@@ -19,12 +19,10 @@ else {
 /** The page's figure. */
 async function opened() {
   const { Player } = await module(id ?? "");
-  // Without a link of its own, a page opens on its narrated run.
+  // Without a link of its own, a page opens on its first example.
   const { first, told } = document.body.dataset;
   const linked = page && withData(location.search, location.hash);
   const query = linked || (first ? `?${first}` : "");
-  // What the first screen has besides the picture: the page's head, and the foot of the figure.
-  if (page) live.style.setProperty("--above", `${live.offsetTop + 57}px`);
   return new Figure(live, id + query, { Player, base: root, page: Boolean(page), caption: linked ? "" : told });
 }
 

@@ -46,7 +46,7 @@ export class Below {
     const [diagram, query] = event.target.closest("[data-link]")?.dataset.link.split("?") ?? [];
     if (diagram !== this.figure.entry.id || event.ctrlKey || event.metaKey || event.shiftKey) return;
     event.preventDefault();
-    this.figure.openPreset({ query: query ?? "" });
+    this.figure.openLink(`${diagram}?${query ?? ""}`);
     this.figure.root.scrollIntoView();
     this.figure.status("The run is open.");
   }

@@ -111,7 +111,7 @@ class Files {
     );
   }
 
-  /** As large as the figure is, if its views have room side by side. */
+  /** The size of an exported picture: the figure's own, unless the screen is narrow. */
   get size() {
     const { width, height } = this.figure.stage;
     return width < SIDE_BY_SIDE ? [915, 472] : [width, height];
@@ -119,7 +119,7 @@ class Files {
 
   svg() {
     const theme = dark(this.figure.themed);
-    this.written("Picture as SVG", `${this.id}.svg`, "image/svg+xml", "svg", ...this.size, theme);
+    this.written("Picture as SVG", `${this.id}.svg`, "image/svg+xml", "svg", ...this.size, this.figure.stage.view, theme);
   }
 
   /** Painted by the figure itself, twice as fine as its pixels, with its address below. */
@@ -132,7 +132,7 @@ class Files {
     context.font = "10px system-ui,sans-serif";
     const lines = broken(context, address, width - 16);
     const foot = height - 14 * lines.length;
-    figure.call("frame", width, foot, 2, -1);
+    figure.call("frame", width, foot, 2, figure.stage.view);
     context.save();
     figure.call("paint", context, dark(figure.themed));
     context.restore();

@@ -16,8 +16,9 @@ const IN_SIGHT = 1000;
  */
 export async function why(figure, question) {
   figure.asked?.close();
-  figure.guide.task = null;
-  figure.guide.narrate(null);
+  figure.guide.suspend();
+  // The main picture shows few messages, and the causes are chains of messages.
+  if (!figure.stage.view && figure.stage.tabs.indexOf("lanes")) figure.stage.lookAt("lanes");
   figure.pause();
   const answer = (figure.asked = new Answer(figure, question));
   await answer.find();
@@ -41,7 +42,7 @@ export class Answer {
     const close = button("Close", () => this.close());
     const onkeydown = ({ key }) => key === "Escape" && this.close();
     const steps = h("div.steps", {}, this.count, this.effect, this.cause, close);
-    this.el = h("div.caption.brief.causes", { role: "group", "aria-label": "Why?", tabIndex: -1, onkeydown }, this.words, steps);
+    this.el = h("div.caption.causes", { role: "group", "aria-label": "Why?", tabIndex: -1, onkeydown }, this.words, steps);
     figure.stage.pin.append(this.el);
     this.el.focus({ preventScroll: true });
   }
