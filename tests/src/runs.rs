@@ -9,7 +9,7 @@ use params::Link;
 pub fn links() -> Vec<String> {
     let of_entry = |entry: &'static figure::Entry| {
         let seeds = (1..=3).map(|seed| format!("seed={seed}"));
-        let presets = entry.presets.iter().map(|preset| preset.query.to_owned());
+        let presets = lessons::of(entry.id).examples.iter().map(|preset| preset.query().to_owned());
         let queries = [String::new()].into_iter().chain(seeds).chain(presets);
         queries.map(|query| format!("{}?{query}", entry.id))
     };

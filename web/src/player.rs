@@ -179,6 +179,12 @@ impl Player {
         from_time(self.figure.end())
     }
 
+    /// Returns a good time at which to show the computed run while it is paused.
+    #[must_use]
+    pub fn representative_time(&self) -> f64 {
+        from_time(self.figure.representative_time())
+    }
+
     /// Returns the time up to which the run is computed.
     #[must_use]
     pub fn computed(&self) -> f64 {
@@ -286,17 +292,6 @@ impl Player {
         let targets = parse_targets(targets);
         self.scene.pointed = targets.iter().find_map(SeriesId::from_target);
         self.figure.set_highlights(targets);
-    }
-
-    /// Returns the index of a view that shows one of the targets, preferring the view `first`.
-    pub fn view_of(&mut self, targets: Vec<String>, first: usize) -> Option<usize> {
-        let targets = parse_targets(targets);
-        let mut scene = Scene::default();
-        let views = 0..self.figure.entry().views.len();
-        [first].into_iter().chain(views).find(|view| {
-            self.figure.draw(Frame { view: Some(*view), ..self.frame }, &mut scene);
-            scene.hits.iter().any(|hit| targets.iter().any(|target| hit.matches(target)))
-        })
     }
 
     /// Returns a full description of a target.

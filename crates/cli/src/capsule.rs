@@ -91,8 +91,12 @@ mod tests {
     #[test]
     fn capsules_of_a_run_are_valid() {
         let entry = diagrams::ENTRIES.iter().find(|entry| entry.id == "modes").expect("modes");
-        let example = entry.presets.iter().find(|preset| preset.id == "chain").expect("chain");
-        let link = format!("modes?{}", example.query);
+        let example = lessons::of(entry.id)
+            .examples
+            .iter()
+            .find(|preset| preset.id == "chain")
+            .expect("chain");
+        let link = format!("modes?{}", example.query());
         let mut figure: Box<dyn Figure> = entry.open(&params::Link::parse(&link).0);
         while figure.work(10_000) {}
         figure.seek(figure.end());

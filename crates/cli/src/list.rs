@@ -39,8 +39,13 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
     for entry in ENTRIES {
         writeln!(out, "{:>2}  {}  {}", entry.number, entry.id, entry.title)?;
         write!(out, "{}", text::wrapped(entry.purpose, 4))?;
-        for preset in entry.presets {
-            writeln!(out, "    {}:\n      {}?{}", preset.label, entry.id, preset.query)?;
+        for example in &lessons::of(entry.id).examples {
+            writeln!(
+                out,
+                "    {}:
+      {}",
+                example.title, example.link
+            )?;
         }
     }
     Ok(ExitStatus::Holds)

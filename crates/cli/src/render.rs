@@ -18,7 +18,7 @@ pub struct Args {
     /// A link such as cap or cap?n=7&seed=3, or the full URL of a diagram's page
     link: String,
     /// The time to draw: 3s, 200ms, or a bare number of seconds. The default is
-    /// the time in the link, or else a time past the middle of the run
+    /// the time in the link, or else the moment that makes the run's point
     #[arg(long, verbatim_doc_comment, value_name = "TIME", value_parser = text::duration, allow_hyphen_values = true)]
     at: Option<Time>,
     /// The output file, whose name must end in .svg or .png; - writes SVG to
@@ -36,8 +36,9 @@ pub struct Args {
     /// per side and 67 million pixels in total [default: 1]
     #[arg(long, verbatim_doc_comment, value_name = "N", value_parser = scale)]
     scale: Option<f32>,
-    /// The view to draw [default: the view in the link, or all views side by side]
-    #[arg(long, value_name = "ID")]
+    /// The view to draw, or all for all views side by side. The default is the
+    /// view in the link, or else the main picture
+    #[arg(long, verbatim_doc_comment, value_name = "ID")]
     view: Option<String>,
 }
 
@@ -71,15 +72,18 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
     let link = &args.link;
     let (mut figure, _) = open::link(link)?;
     let (parsed, _) = params::Link::parse(link);
-    let view = args.view.as_ref().map(|id| view(figure.entry(), id)).transpose()?;
-    let view = view.or(figure.entry().linked_view(&parsed).unwrap_or_default());
+    let entry = figure.entry();
+    let view = match &args.view {
+        Some(id) => view(entry, id)?,
+        None => entry.view_index(parsed.view.as_deref()).unwrap_or(Some(0)),
+    };
     // A run of many events is not at its link's moment before it is computed.
     let moment = parsed.moment.map(|us| Time::us(us).min(figure.end()));
-    let at = args.at.or(moment).unwrap_or_else(|| image::representative_time(figure.as_ref()));
-    if at > figure.end() {
+    if let Some(at) = args.at.filter(|at| *at > figure.end()) {
         bail!("--at {at} s is too late: the run ends at {} s", figure.end());
     }
     open::complete(figure.as_mut());
+    let at = args.at.or(moment).unwrap_or_else(|| lessons::opening_time(figure.as_ref()));
     figure.seek(at);
     let (width, height) = args.size;
     let address = image::replay_url(figure.as_ref(), link);
@@ -157,9 +161,10 @@ fn scale(typed: &str) -> Result<f32> {
     read.ok_or_else(|| anyhow!("expected a number from {least} to {most}"))
 }
 
-/// The index of a diagram's view.
-fn view(entry: &Entry, id: &str) -> Result<usize> {
-    let ids = entry.views.iter().map(|view| view.id);
-    let found = ids.clone().position(|known| known == id);
-    found.ok_or_else(|| anyhow!("{} has no view {id:?}{}", entry.id, text::suggestion(id, ids)))
+/// Returns the value of [`Frame::view`] for the id of a view.
+fn view(entry: &Entry, id: &str) -> Result<Option<usize>> {
+    let suggestion = || text::suggestion(id, entry.view_ids());
+    entry
+        .view_index(Some(id))
+        .map_err(|_| anyhow!("{} has no view {id:?}{}", entry.id, suggestion()))
 }

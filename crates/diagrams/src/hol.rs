@@ -26,7 +26,6 @@ mod bars;
 mod diagram;
 mod draw;
 mod legend;
-mod presets;
 mod target;
 mod text;
 
@@ -35,7 +34,7 @@ mod tests;
 
 pub use run::END;
 
-use figure::{Chart, Curve, Entry, Task, View, told, words};
+use figure::{Chart, Curve, Entry, View, words};
 
 /// The diagram's catalogue entry: its title, tasks, examples, legend, views and charts.
 pub static ENTRY: Entry = Entry {
@@ -44,37 +43,7 @@ pub static ENTRY: Entry = Entry {
         "One lost packet stops every stream over TCP, and over QUIC those that it carried. Drop one, then see who waits.",
     ),
     hint: "Click a packet to drop it, or to hear of it.",
-    prompt: words(
-        "How does head-of-line blocking affect your application, and how many of its streams would have to wait?",
-    ),
-    tasks: told(&[
-        Task {
-            id: "all",
-            words: "Lose one packet so that every TCP stream waits, and one of QUIC's.",
-            hints: [
-                "The packets of a run carry one stream each, in turns.",
-                "Set the packet loss to 0 %, click one packet early in the run, and play on.",
-            ],
-        },
-        Task {
-            id: "two",
-            words: "Lose one packet so that two of QUIC's streams wait.",
-            hints: [
-                "A packet can carry pieces of two frames.",
-                "Set the frame size to 600 bytes and the packet loss to 0 %, undo what else was lost under \"Your interventions\", and lose one packet.",
-            ],
-        },
-        Task {
-            id: "enough",
-            words: "Add streams until another one changes nothing: over QUIC only lost packets are late.",
-            hints: [
-                "The more streams take turns, the later comes the next packet of the same stream.",
-                "Set streams to 12 and play to the end.",
-            ],
-        },
-    ]),
-    choice: Some("mode"),
-    presets: presets::PRESETS,
+    controls: &["mode", "cc", "k"],
     legend: legend::LEGEND,
     views: &[
         View { id: "tcp", label: "TCP" },

@@ -31,7 +31,6 @@ mod navigation;
 mod normalize;
 mod params;
 mod pbft_log;
-mod presets;
 mod protocol;
 mod route;
 mod run;
@@ -41,8 +40,7 @@ mod target;
 mod workbench;
 
 use crate::kit::agreement;
-use figure::{Clock, Entry, LegendSymbol, Task, View, concat_legends, told, words};
-use presets::PRESETS;
+use figure::{Clock, Entry, LegendSymbol, View, concat_legends, words};
 
 /// The diagram's catalogue entry: its title, tasks, examples, legend and views.
 pub static ENTRY: Entry = Entry {
@@ -51,78 +49,8 @@ pub static ENTRY: Entry = Entry {
         "Some things are true whatever you build, others follow from what you assume. Change that, and see which truths fade and which designs become possible.",
     ),
     hint: "Click a place, a process or a message: see what can be done with it.",
-    prompt: words(
-        "Which of your system's limits are laws, and which are only assumptions that nobody has questioned?",
-    ),
-    choice: Some("show"),
+    controls: &["show", "from", "async"],
     clock: Clock::Steps("step"),
-    tasks: told(&[
-        Task {
-            id: "escape",
-            words: "Make FLP disappear in four different ways, one at a time.",
-            hints: [
-                "It speaks of consensus by deterministic protocols, of crashes, and of messages that may take any time.",
-                "Switch asynchrony, crashes and determinism off and on again, each alone. Then select “a weaker problem”.",
-            ],
-        },
-        Task {
-            id: "stays",
-            words: "Select a limit that none of the eight assumptions removes.",
-            hints: [
-                "Look for a truth without assumptions beside its name.",
-                "Select the speed of light.",
-            ],
-        },
-        Task {
-            id: "code",
-            words: "Go from a truth to code in three taps.",
-            hints: [
-                "Follow the edges: a truth, a design, an implementation.",
-                "Tap FLP, then timeouts, then HotStuff.",
-            ],
-        },
-        Task {
-            id: "confused",
-            words: "Select two truths in a row that are often both called physics, though only one is.",
-            hints: [
-                "A theorem falls with its assumptions; physics does not.",
-                "Select FLP, and then the speed of light.",
-            ],
-        },
-        Task {
-            id: "neither",
-            words: "Find assumptions under which neither FLP nor CAP applies.",
-            hints: [
-                "CAP speaks of networks that can be cut.",
-                "Switch off lost messages, and one of the three that FLP needs.",
-            ],
-        },
-        Task {
-            id: "liars",
-            words: "Live with liars, and with fewer than three honest processes to each.",
-            hints: [
-                "What is signed cannot be forged; that alone does not do it.",
-                "Switch on liars and signatures, and switch off asynchrony.",
-            ],
-        },
-        Task {
-            id: "among",
-            words: "Have a protocol agree though one of its processes lies.",
-            hints: [
-                "Four processes can live with one liar.",
-                "Show PBFT above the picture, and play to the end.",
-            ],
-        },
-        Task {
-            id: "split",
-            words: "Have two honest processes decide differently.",
-            hints: [
-                "It takes more liars than a third, or too few votes.",
-                "Show PBFT, and have one vote too few decide.",
-            ],
-        },
-    ]),
-    presets: PRESETS,
     claims: diagram::CLAIMS,
     models: &["pbft", "hotstuff", "bracha", "broadcast", "flood-min", "epaxos", "crdt"],
     views: &[View { id: "map", label: "Map" }],

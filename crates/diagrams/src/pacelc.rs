@@ -19,13 +19,12 @@ mod draw;
 mod experiment;
 mod measurements;
 mod params;
-mod presets;
 mod target;
 mod text_alternative;
 
 use crate::kit::cluster::{self, LEGEND};
 use crate::kit::geography;
-use figure::{Entry, LegendSymbol, Task, View, concat_legends, told, words};
+use figure::{Entry, LegendSymbol, View, concat_legends, words};
 
 /// The diagram's entry.
 pub static ENTRY: Entry = Entry {
@@ -34,52 +33,8 @@ pub static ENTRY: Entry = Entry {
         "During a partition, a store chooses consistency or availability. Otherwise, it chooses consistency or low latency. Make both choices, and see what they cost.",
     ),
     hint: "Click a store to run it, or a region on the map to move a replica.",
-    prompt: words("What does your own store do on the other 364 days of the year?"),
-    choice: Some("p"),
+    controls: &["p", "e", "store"],
     samples: Some(("Your own round-trip times", "a table of regions, in ms")),
-    tasks: told(&[
-        Task {
-            id: "pcel",
-            words: "Run a PC/EL store, which refuses writes during a partition and serves fast reads otherwise.",
-            hints: [
-                "The nearest replica serves its reads, but its writes need a leader or a master.",
-                "Click one of the stores in the leaf PC/EL.",
-            ],
-        },
-        Task {
-            id: "paec",
-            words: "Run a PA/EC store, which gives up consistency only during a partition.",
-            hints: [
-                "The store must accept writes even when it cannot reach a majority.",
-                "Click one of the stores in the leaf PA/EC.",
-            ],
-        },
-        Task {
-            id: "pael",
-            words: "Run a PA/EL store, which gives up consistency even on a healthy network.",
-            hints: [
-                "Its reads may return stale or conflicting values at any time.",
-                "Click one of the stores in the leaf PA/EL.",
-            ],
-        },
-        Task {
-            id: "lose",
-            words: "Make a store with a leader lose a write that it has acknowledged.",
-            hints: [
-                "A write that only the leader has goes with the leader.",
-                "Choose \"leader only (w:1)\", move the leader to America, and play until the partition heals.",
-            ],
-        },
-        Task {
-            id: "cheapest",
-            words: "Find prices at which another leaf is the cheapest.",
-            hints: [
-                "Latency costs money every day. Refusals, wrong answers and lost writes are charged only during partitions.",
-                "Under \"Your costs\", set the prices of a wrong answer and of a lost write to zero.",
-            ],
-        },
-    ]),
-    presets: presets::PRESETS,
     views: VIEWS,
     legend: &SIGNS,
     claims: &[("class", "class measured"), cluster::CONVERGED],

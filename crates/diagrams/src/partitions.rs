@@ -14,14 +14,12 @@
 //! - `latency_samples` parses the latencies that a user pastes.
 //! - `draw`, `legend` and `target` hold the views, the legend symbols and the tooltips.
 //! - `text`, `text_alternative`, `summary` and `trace` produce the textual output.
-//! - `presets` holds the examples and their tours.
 
 mod belief;
 mod cluster;
 mod ground_truth;
 mod latency_samples;
 mod params;
-mod presets;
 mod record;
 mod report;
 mod run;
@@ -42,7 +40,7 @@ mod tests;
 
 pub use latency_samples::{LONGEST, SAMPLES_MAX};
 
-use figure::{Chart, Curve, Entry, Task, View, told, words};
+use figure::{Chart, Curve, Entry, View, words};
 
 /// The diagram's entry.
 pub static ENTRY: Entry = Entry {
@@ -51,37 +49,7 @@ pub static ENTRY: Entry = Entry {
         "Networks lose or delay messages, in one direction or both, for good or for a while. Set the fault, and see how long each detector is wrong.",
     ),
     hint: "Click a process or a link to break it.",
-    prompt: words(
-        "How does your system detect each kind, and which of them does it take for a crash?",
-    ),
-    tasks: told(&[
-        Task {
-            id: "wrong",
-            words: "Have a process suspected that is up, over a link that works.",
-            hints: [
-                "A timeout shorter than the gap between two heartbeats is always wrong.",
-                "Choose the fixed timeout as detector, and set the timeout to 100 ms.",
-            ],
-        },
-        Task {
-            id: "unseen",
-            words: "Cut a link one way so that nobody who waits for heartbeats notices.",
-            hints: [
-                "A heartbeat can only miss a link that it does not use.",
-                "Under More controls send heartbeats round a ring, then choose the link of A and B alone, towards A.",
-            ],
-        },
-        Task {
-            id: "calm",
-            words: "Let A's links flap under Raft without causing an election.",
-            hints: [
-                "A follower that waits longer than a failure lasts does not stand for election.",
-                "Switch on flapping and Raft underneath, then set the election timeout to 1.5 s, or use pre-vote.",
-            ],
-        },
-    ]),
-    choice: Some("det"),
-    presets: presets::PRESETS,
+    controls: &["det", "on", "way"],
     legend: legend::LEGEND,
     views: &[
         View { id: "cluster", label: "Cluster" },

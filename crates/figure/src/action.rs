@@ -19,6 +19,8 @@ pub enum Action {
     Seek(String),
     /// A link to another run, possibly of another diagram. The page opens it.
     Open(String),
+    /// The id of an example in the diagram's lesson. The page opens it.
+    Example(String),
 }
 
 impl Action {
@@ -33,6 +35,7 @@ impl Action {
             "look" => Some(Self::Look(code)),
             "seek" => Some(Self::Seek(code)),
             "open" => Some(Self::Open(code)),
+            "example" => Some(Self::Example(code)),
             _ => None,
         }
     }

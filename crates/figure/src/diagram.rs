@@ -7,7 +7,7 @@ use crate::export::{HistoryEvent, TraceEvent};
 use crate::report::{LogLine, Mark, MarkKind, Metric, TextAlternative, Verdict};
 use crate::run::{InputOf, Notation, Run};
 use crate::work_items::WorkItems;
-use crate::{Fingerprint, Frame};
+use crate::{Fingerprint, Frame, Headline};
 use machine::Time;
 use params::{Parameters, Warning};
 use scene::{Point, Scene, Target};
@@ -169,8 +169,13 @@ pub trait Diagram: Sized + 'static {
     fn verdicts(&self, at: RunAt<'_, Self>) -> Vec<Verdict>;
     /// Returns the metrics measured up to `at.now`.
     fn metrics(&self, at: RunAt<'_, Self>) -> Vec<Metric>;
-    /// Returns ids from [`Entry::tasks`], each with true if the run has completed that task by
-    /// `at.now`.
+    /// Returns the main result at `at.now`, given the verdicts and metrics at that time.
+    fn headline(&self, at: RunAt<'_, Self>, verdicts: &[Verdict], metrics: &[Metric]) -> Headline {
+        let _ = (at, metrics);
+        Headline::from_verdicts(verdicts)
+    }
+    /// Returns the id of each task in the diagram's lesson, with true if the run has completed that
+    /// task by `at.now`.
     fn tasks(&self, at: RunAt<'_, Self>) -> Vec<(&'static str, bool)> {
         let _ = at;
         Vec::new()

@@ -1,10 +1,10 @@
-//! The static description of a diagram: its texts, parameters, views and examples.
+//! The static description of a diagram: its title, parameters, views and legend.
 
 use crate::Figure;
 use crate::diagram::Diagram;
 use crate::live::LiveFigure;
 use check::analysis::statistics::Summary;
-use machine::{NodeId, Time};
+use machine::NodeId;
 use params::{Kind, Link, Parameters, Spec, Warning};
 use scene::Scene;
 use serde::Serialize;
@@ -19,31 +19,27 @@ pub struct Entry {
     pub title: &'static str,
     /// A one-line summary that appears under the title.
     pub purpose: &'static str,
-    /// The Socratic prompt.
-    pub prompt: &'static str,
-    /// Exercises that a run can complete. Their ids appear in
-    /// [`Report::tasks`](crate::report::Report::tasks).
-    pub tasks: &'static [Task],
     /// The parameters.
     pub specs: &'static [Spec],
     /// The free-text values that a link may hold in addition to the parameters.
     pub texts: &'static [params::TextSpec],
-    /// The id of the main parameter, whose control appears above the picture.
-    pub choice: Option<&'static str>,
-    /// The examples. A page that is opened without a link shows the first.
-    pub presets: &'static [Preset],
+    /// The ids of the parameters whose controls are always visible, in order. The diagram's own
+    /// choice comes first. At most six may apply at once. The others are under "More settings".
+    pub controls: &'static [&'static str],
+    /// The number of leading `controls` that an embedded figure shows by default.
+    pub choices: usize,
     /// The legend symbols, in order. Every drawn [`scene::Hit`] names one of them.
     pub legend: &'static [LegendSymbol],
     /// The unit in which the playhead moves.
     pub clock: Clock,
-    /// The views, in reading order.
+    /// The views, in the order of their tabs. The first is the main picture.
     pub views: &'static [View],
     /// True if clients use registers. Runs then have a history to export, and an imported history
     /// can be checked and drawn in the same way.
     pub history: bool,
     /// The kinds of target whose causal past a reader can ask for, besides verdicts.
     pub causal: &'static [&'static str],
-    /// Usage instructions that appear under the picture.
+    /// One sentence of instructions, which appears under the picture when no guide is running.
     pub hint: &'static str,
     /// The drag gesture that the picture supports.
     pub gesture: Gesture,
@@ -75,12 +71,10 @@ impl Entry {
             number,
             title: "",
             purpose: "",
-            prompt: "",
-            tasks: &[],
-            choice: None,
+            controls: &[],
+            choices: 1,
             specs: D::Params::SPECS,
             texts: D::Params::TEXTS,
-            presets: &[],
             legend: &[],
             clock: Clock::Time,
             views: &[],
@@ -104,17 +98,26 @@ impl Entry {
         self.specs.iter().find(|spec| spec.kind == Kind::Seed)
     }
 
-    /// Returns the index of the view that a link names, if it names one.
+    /// Returns the value of [`Frame::view`](crate::Frame::view) for a view's id. No id means the
+    /// main picture, and the id `all` means all views together.
     ///
     /// # Errors
     /// Returns a warning if the diagram has no such view.
-    pub fn linked_view(&self, link: &Link) -> Result<Option<usize>, Warning> {
-        let Some(id) = &link.view else { return Ok(None) };
+    pub fn view_index(&self, id: Option<&str>) -> Result<Option<usize>, Warning> {
+        let Some(id) = id else { return Ok(Some(0)) };
+        if id == ALL_VIEWS {
+            return Ok(None);
+        }
         self.views.iter().position(|view| view.id == id).map(Some).ok_or_else(|| {
-            let ids = self.views.iter().map(|view| view.id).collect::<Vec<_>>().join(", ");
+            let ids = self.view_ids().collect::<Vec<_>>().join(", ");
             let message = format!("The link names an unknown view. The views are: {ids}.");
             Warning { key: "view".to_owned(), message }
         })
+    }
+
+    /// Returns every id that [`Entry::view_index`] accepts.
+    pub fn view_ids(&self) -> impl Iterator<Item = &'static str> + Clone {
+        self.views.iter().map(|view| view.id).chain([ALL_VIEWS])
     }
 
     /// Opens a link. Invalid link values are reported in [`Figure::warnings`].
@@ -129,6 +132,9 @@ impl Entry {
         (self.start)(link, events)
     }
 }
+
+/// The id of the layout that shows all views together.
+const ALL_VIEWS: &str = "all";
 
 /// A verdict's id and its label when it holds.
 pub type Claim = (&'static str, &'static str);
@@ -163,111 +169,11 @@ pub enum Clock {
     Steps(&'static str),
 }
 
-/// An exercise for the reader.
-#[derive(Serialize)]
-#[cfg_attr(feature = "types", derive(ts_rs::TS))]
-pub struct Task {
-    /// Stable id.
-    pub id: &'static str,
-    /// The goal.
-    pub words: &'static str,
-    /// Two hints: a small nudge, then the solution.
-    pub hints: [&'static str; 2],
-}
-
-/// An example run with a step-by-step narration.
-#[derive(Serialize)]
-#[cfg_attr(feature = "types", derive(ts_rs::TS))]
-pub struct Preset {
-    /// Stable id.
-    pub id: &'static str,
-    /// The button text, which describes what the run shows.
-    pub label: &'static str,
-    /// The link's query, without `v`.
-    pub query: &'static str,
-    /// The narration in time order. Playback pauses at each step.
-    pub steps: &'static [Step],
-    /// A question that asks the reader to predict what the run will do.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[cfg_attr(feature = "types", ts(optional))]
-    pub question: Option<Question>,
-}
-
-impl Preset {
-    /// Creates an example without a question.
-    #[must_use]
-    pub const fn new(
-        id: &'static str,
-        label: &'static str,
-        query: &'static str,
-        steps: &'static [Step],
-    ) -> Self {
-        Self { id, label: words(label), query, steps, question: None }
-    }
-
-    /// Adds a [`Question`] to the example.
-    #[must_use]
-    pub const fn with_question(
-        mut self,
-        step: usize,
-        words: &'static str,
-        answers: &'static [(&'static str, &'static str)],
-    ) -> Self {
-        if TELLS {
-            self.question = Some(Question { step, words, answers });
-        }
-        self
-    }
-}
-
-/// A step of a narration.
-#[derive(Serialize)]
-#[cfg_attr(feature = "types", derive(ts_rs::TS))]
-pub struct Step {
-    /// The time at which playback pauses.
-    #[cfg_attr(feature = "types", ts(type = "number"))]
-    pub at: Time,
-    /// The narration text.
-    pub words: &'static str,
-    /// The items to highlight during the step: targets in the picture (`n:A`, `o:3`) or parts of
-    /// the page (`verdict:ID`, `readout:ID`, `control:ID`).
-    pub see: &'static [&'static str],
-}
-
-/// A step of a narration, as a line of a table.
-#[must_use]
-pub const fn step(at: Time, words: &'static str, see: &'static [&'static str]) -> Step {
-    Step { at, words: self::words(words), see: told(see) }
-}
-
-/// Whether an entry has the words that a page reads from `texts.json` while its
-/// figure is live already. A page's own module does without them.
-const TELLS: bool = cfg!(feature = "files");
-
-/// Such words.
+/// Returns a text that pages read from `texts.json`. A diagram's own WebAssembly module gets an
+/// empty string instead, which keeps the download small.
 #[must_use]
 pub const fn words(text: &'static str) -> &'static str {
-    if TELLS { text } else { "" }
-}
-
-/// A list that is such words alone.
-#[must_use]
-pub const fn told<T>(all: &'static [T]) -> &'static [T] {
-    if TELLS { all } else { &[] }
-}
-
-/// A prediction question. It is asked at one step, and the run answers it before the next step.
-#[derive(Serialize)]
-#[cfg_attr(feature = "types", derive(ts_rs::TS))]
-pub struct Question {
-    /// The index of the step at which the question is asked. The next step reveals the answer.
-    pub step: usize,
-    /// The question.
-    pub words: &'static str,
-    /// The possible answers, each as a button label and a search text. An answer is correct if an
-    /// event log line between the two steps contains its search text.
-    #[cfg_attr(feature = "types", ts(type = "Array<[string, string]>"))]
-    pub answers: &'static [(&'static str, &'static str)],
+    if cfg!(feature = "files") { text } else { "" }
 }
 
 /// A legend symbol: a mark, line or shape, and its meaning.

@@ -4,7 +4,6 @@
 
 use crate::Figure;
 use crate::Frame;
-use machine::Time;
 use params::Warning;
 use scene::metrics::{ellipsize, text_width};
 use scene::{Address, Hit, Point, Scene, TextStyle};
@@ -22,13 +21,6 @@ pub fn run_to_end(figure: &mut dyn Figure) -> Option<Warning> {
         key: "len".to_owned(),
         message: format!("The run stops at {computed} s: more than {events} events are not made."),
     })
-}
-
-/// Returns a good time for a static image: 55% of the way through the run. At that point a fault
-/// has usually occurred and recovery is not yet complete.
-#[must_use]
-pub fn representative_time(figure: &dyn Figure) -> Time {
-    Time::us(figure.end().as_us() / 100 * 55)
 }
 
 /// Renders the run at the playhead as a standalone SVG file.

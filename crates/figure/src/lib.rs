@@ -10,6 +10,8 @@ pub mod action;
 pub mod diagram;
 pub mod entry;
 pub mod fingerprint;
+mod headline;
+mod highlight;
 mod link_inputs;
 pub mod live;
 pub mod metric;
@@ -30,18 +32,18 @@ use scene::{Point, Scene, Target};
 
 pub use crate::action::{Action, InterventionRecord, MenuItem};
 pub use crate::entry::{
-    Chart, Claim, Clock, Curve, Entry, Gesture, LegendSymbol, Preset, Question, SAMPLE, Step, Task,
-    View, concat_legends, step, told, words,
+    Chart, Claim, Clock, Curve, Entry, Gesture, LegendSymbol, SAMPLE, View, concat_legends, words,
 };
 #[cfg(feature = "files")]
 pub use crate::export::{
     Access, HistoryEvent, HistoryEventKind, TraceEvent, TraceKind, TraceMessage,
 };
 pub use crate::fingerprint::Fingerprint;
+pub use crate::headline::{Headline, Tone};
 pub use crate::report::{
     LogLine, Mark, MarkKind, Metric, Report, TextAlternative, Verdict, VerdictStatus,
 };
-pub use crate::target::{CausalTarget, RunTarget, Server, ServerPair};
+pub use crate::target::{CausalTarget, FocusTarget, RunTarget, Server, ServerPair};
 pub use crate::work_items::WorkItems;
 
 /// The size of a picture and the views that it shows.
@@ -113,6 +115,13 @@ pub trait Figure {
     fn end(&self) -> Time;
     /// Returns the time up to which the run is computed.
     fn computed_until(&self) -> Time;
+    /// Returns a good time for a static image of the computed run. That is shortly after the first
+    /// violation, or else past the middle, when a fault has usually occurred and is not yet over.
+    fn representative_time(&self) -> Time {
+        let hundredth = Time::us(self.end().as_us() / 100);
+        let violation = self.report().marks.into_iter().find(|it| it.kind == MarkKind::Verdict);
+        violation.map_or(hundredth * 55, |mark| self.end().min(mark.at + hundredth * 2))
+    }
     /// Moves the playhead to `to`, but not past [`Figure::computed_until`].
     fn seek(&mut self, to: Time);
     /// Moves the playhead forward or backward by one event.
@@ -139,7 +148,8 @@ pub trait Figure {
     /// Sets the targets to highlight in later scenes. Related targets are highlighted too.
     ///
     /// The target `sign:ID` selects everything drawn with that legend symbol. If any target has the
-    /// form `past:TARGET`, everything except those targets is dimmed.
+    /// form `past:TARGET`, everything except those targets is dimmed. The form `focus:TARGET` does the
+    /// same more lightly, and draws no frame.
     fn set_highlights(&mut self, targets: Vec<Target>);
     /// Returns the actions that a reader can take on a target.
     fn menu(&self, target: &Target) -> Vec<MenuItem>;

@@ -8,10 +8,10 @@ use crate::diagram::{Diagram, Preserved, RunAt, RunPlan, TimeJump};
 use crate::entry::Entry;
 #[cfg(feature = "files")]
 use crate::export::{HistoryEvent, TraceEvent};
+use crate::highlight::highlight;
 use crate::link_inputs::{describe_time, removal_warning, valid_inputs};
 use crate::report::{LogLine, Mark, MarkKind, Report, TextAlternative, VerdictStatus};
 use crate::run::{InputOf, Notation, Run};
-use crate::target::CausalTarget;
 use crate::work_items::WorkItems;
 use crate::{Figure, Fingerprint, Frame};
 use machine::Time;
@@ -64,7 +64,7 @@ impl<D: Diagram> LiveFigure<D> {
     pub fn start(link: &Link, events: u64) -> Box<dyn Figure> {
         let (mut params, mut issues) = D::Params::from_pairs(&link.pairs);
         issues.extend(D::normalize(&mut params));
-        issues.extend(D::ENTRY.linked_view(link).err());
+        issues.extend(D::ENTRY.view_index(link.view.as_deref()).err());
         let inputs = valid_inputs::<D>(&params, &link.ev, &mut issues);
         let mut live = Self {
             run: D::build_run(RunPlan { params: &params, inputs, events }),
@@ -353,7 +353,7 @@ impl<D: Diagram> Figure for LiveFigure<D> {
                 let whole = query.split('&').any(|pair| pair.starts_with("ev="));
                 self.change(&link.pairs, whole.then_some(link.ev))
             }
-            Action::Open(_) => Ok(()),
+            Action::Open(_) | Action::Example(_) => Ok(()),
             Action::Seek(to) => {
                 self.seek(to.parse().map_or(self.now(), Time::us));
                 Ok(())
@@ -410,23 +410,16 @@ impl<D: Diagram> Figure for LiveFigure<D> {
     fn draw(&mut self, frame: Frame, into: &mut Scene) {
         into.clear(frame.width, frame.height);
         self.diagram.draw(at(&self.params, &self.run), frame, into);
-        if self.lit.is_empty() {
-            return;
-        }
-        let past = self.lit.iter().filter_map(Target::decode);
-        let past: Vec<Target> = past.map(|CausalTarget::Past(target)| target).collect();
-        if !past.is_empty() {
-            into.dim_except(|hit| past.contains(&hit.target));
-        }
-        let related = |target: &Target| self.diagram.related_targets(self.at(), target);
-        let related: Vec<Target> = self.lit.iter().flat_map(related).collect();
-        into.highlight(|hit| self.lit.iter().chain(&related).any(|target| hit.matches(target)));
+        highlight(into, &self.lit, &|target| self.diagram.related_targets(self.at(), target));
     }
 
     fn report(&self) -> Report {
+        let (verdicts, readout) =
+            (self.diagram.verdicts(self.at()), self.diagram.metrics(self.at()));
         Report {
-            verdicts: self.diagram.verdicts(self.at()),
-            readout: self.diagram.metrics(self.at()),
+            headline: self.diagram.headline(self.at(), &verdicts, &readout),
+            verdicts,
+            readout,
             tasks: self.diagram.tasks(self.at()),
             marks: self.marks(),
         }

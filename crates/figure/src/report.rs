@@ -1,5 +1,6 @@
 //! The results of a run at one time: verdicts, metrics, log lines, marks and the text alternative.
 
+use crate::Headline;
 pub use crate::metric::{Amount, Metric};
 use machine::Time;
 use serde::Serialize;
@@ -146,12 +147,14 @@ pub struct Mark {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Report {
+    /// The main result.
+    pub headline: Headline,
     /// The verdicts.
     pub verdicts: Vec<Verdict>,
     /// The metrics.
     #[cfg_attr(feature = "types", ts(as = "Vec<crate::metric::MetricJson<'static>>"))]
     pub readout: Vec<Metric>,
-    /// Ids from [`Entry::tasks`](crate::Entry::tasks), each with true if the task is completed.
+    /// The ids of the lesson's tasks, each with true if the task is completed.
     pub tasks: Vec<(&'static str, bool)>,
     /// The timeline marks for the whole computed part of the run.
     pub marks: Vec<Mark>,

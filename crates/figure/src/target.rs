@@ -27,6 +27,12 @@ targets! {
         /// A target in the causal past of the event. Everything outside that past is dimmed.
         Past(Target) = "past",
     }
+
+    /// A highlight of a guided step.
+    pub enum FocusTarget {
+        /// A target that the step's caption is about. The rest of the picture is dimmed.
+        Focus(Target) = "focus",
+    }
 }
 
 /// A server as a field of a target, written as its name: `A` to `Z`, then `A1`, and so on.

@@ -5,7 +5,7 @@
 //! every frame. The TypeScript declarations in `web/types/wire.d.ts` are generated from these
 //! types.
 
-use crate::{Clock, Entry, Figure, Gesture, Preset, View};
+use crate::{Clock, Entry, Figure, Gesture, View};
 use params::{Kind, Opt, Scale, Spec, Warning};
 use serde::Serialize;
 use std::collections::BTreeMap;
@@ -58,13 +58,11 @@ pub struct Schema {
     id: &'static str,
     number: u8,
     title: &'static str,
-    /// The id of the parameter whose control appears above the picture.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[cfg_attr(feature = "types", ts(optional))]
-    choice: Option<&'static str>,
+    /// The ids of the parameters whose controls are always visible, in order.
+    controls: &'static [&'static str],
+    /// The number of leading `controls` that an embedded figure shows by default.
+    choices: usize,
     specs: Vec<Parameter>,
-    /// The examples, without their narration texts.
-    presets: &'static [Preset],
     /// The name of one playhead step. It is absent if the playhead counts virtual time.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "types", ts(optional))]
@@ -100,9 +98,9 @@ impl Schema {
             id: entry.id,
             number: entry.number,
             title: entry.title,
-            choice: entry.choice,
+            controls: entry.controls,
+            choices: entry.choices,
             specs: entry.specs.iter().map(Parameter::of).collect(),
-            presets: entry.presets,
             clock,
             still: entry.clock == Clock::Still,
             hint: entry.hint,
@@ -153,8 +151,6 @@ pub struct Parameter {
     max: u64,
     step: u64,
     scale: Scale,
-    /// True if the control is always visible instead of under "More".
-    primary: bool,
     /// The heading of the parameter's group.
     group: &'static str,
     /// The condition for showing the control: a parameter's id and its value in link syntax.
@@ -172,23 +168,9 @@ impl Parameter {
             Kind::Choice(options) => Some(options),
             _ => None,
         };
-        let Spec { id, label, min, max, step, scale, primary, when, group, .. } = *spec;
+        let Spec { id, label, min, max, step, scale, when, group, .. } = *spec;
         let (kind, unit, default) = (KindName::of(spec.kind), spec.unit(), spec.text(spec.default));
-        Self {
-            id,
-            label,
-            kind,
-            unit,
-            default,
-            min,
-            max,
-            step,
-            scale,
-            primary,
-            group,
-            when,
-            options,
-        }
+        Self { id, label, kind, unit, default, min, max, step, scale, group, when, options }
     }
 }
 

@@ -1,23 +1,29 @@
-//! Reads the lesson files in `content/`, which hold the prose around each diagram.
+//! Reads the lesson files in `content/`, which hold each diagram's examples, tasks and prose.
 //!
-//! The files are embedded at build time. Only the site generator and the book preprocessor use this
-//! crate, so editing a lesson never rebuilds a WebAssembly module. It never runs a diagram.
+//! The files are embedded at build time. No WebAssembly module includes this crate, so editing a
+//! lesson never rebuilds a module.
 
+mod example;
+mod expectations;
 mod texts;
 
-pub use texts::Texts;
+pub use example::{Example, Question, Step, Task};
+pub use expectations::Expectations;
+pub use texts::{ExampleText, Texts};
 
+use figure::Figure;
+use machine::Time;
+use params::Link;
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
-use std::sync::LazyLock;
+use std::sync::{LazyLock, OnceLock};
 
 /// The id and the text of each file in `content/lessons/`.
 const FILES: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/files.rs"));
 
-static LESSONS: LazyLock<BTreeMap<&str, Lesson>> = LazyLock::new(|| {
-    FILES.iter().map(|(id, text)| (*id, parse(&format!("lessons/{id}.toml"), text))).collect()
-});
+/// Each lesson is parsed when it is first needed.
+static LESSONS: [OnceLock<Lesson>; FILES.len()] = [const { OnceLock::new() }; FILES.len()];
 
 static STORE_DEFINITIONS: LazyLock<BTreeMap<String, String>> = LazyLock::new(|| {
     parse("store-definitions.toml", include_str!("../../../content/store-definitions.toml"))
@@ -35,6 +41,12 @@ pub struct Lesson {
     pub group: String,
     /// The question that the diagram answers, shown on its gallery card.
     pub question: String,
+    /// An open question that connects the diagram with the reader's own system.
+    pub prompt: String,
+    /// The examples. A page that is opened without a link shows the first.
+    pub examples: Vec<Example>,
+    /// The exercises.
+    pub tasks: Vec<Task>,
     /// The ids of related diagrams.
     #[serde(default)]
     pub related: Vec<String>,
@@ -52,6 +64,21 @@ pub struct Lesson {
 }
 
 impl Lesson {
+    /// Returns the example that the diagram's page opens with.
+    ///
+    /// # Panics
+    /// The lesson has no example. The tests rule that out.
+    #[must_use]
+    pub fn first_example(&self) -> &Example {
+        &self.examples[0]
+    }
+
+    /// Returns the example with this id.
+    #[must_use]
+    pub fn example(&self, id: &str) -> Option<&Example> {
+        self.examples.iter().find(|example| example.id == id)
+    }
+
     /// Returns the definition of each metric and verdict of the diagram, by id.
     #[must_use]
     pub fn definitions(&self) -> BTreeMap<&str, &str> {
@@ -90,7 +117,19 @@ struct ErrataFile {
 /// The diagram has no lesson file, or a lesson file is malformed. The tests rule out both.
 #[must_use]
 pub fn of(id: &str) -> &'static Lesson {
-    LESSONS.get(id).unwrap_or_else(|| panic!("content/lessons/{id}.toml does not exist"))
+    let index = ids().position(|known| known == id);
+    let index = index.unwrap_or_else(|| panic!("content/lessons/{id}.toml does not exist"));
+    LESSONS[index].get_or_init(|| parse(&format!("lessons/{id}.toml"), FILES[index].1))
+}
+
+/// Returns the moment that makes the point of a computed run: the opening of the example that has
+/// this run, or else [`Figure::representative_time`].
+#[must_use]
+pub fn opening_time(figure: &dyn Figure) -> Time {
+    let (entry, link) = (figure.entry(), figure.link(false));
+    let has_run = |it: &&Example| entry.open(&Link::parse(&it.link).0).link(false) == link;
+    let example = of(entry.id).examples.iter().find(has_run);
+    example.map_or_else(|| figure.representative_time(), |example| example.at)
 }
 
 /// Returns the ids of all lessons, in alphabetical order.
@@ -106,7 +145,7 @@ pub fn table_errata() -> &'static [Erratum] {
 
 /// Returns the errata of all diagrams, followed by those of the reference tables.
 pub fn all_errata() -> impl Iterator<Item = &'static Erratum> {
-    LESSONS.values().flat_map(|lesson| &lesson.errata).chain(table_errata())
+    ids().flat_map(|id| &of(id).errata).chain(table_errata())
 }
 
 /// Returns the erratum that corrects exactly this claim.

@@ -1,8 +1,9 @@
 //! The file `texts.json`, which a page loads once its figure is live.
 
-use crate::Erratum;
+use crate::{Erratum, Example, Step, Task};
+use figure::Entry;
 use figure::wire::SEARCH;
-use figure::{Entry, Preset, Task};
+use params::Link;
 use serde::Serialize;
 use std::collections::BTreeMap;
 
@@ -11,7 +12,10 @@ use std::collections::BTreeMap;
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Texts {
     /// The examples, with their captions and questions.
-    presets: &'static [Preset],
+    examples: Vec<ExampleText>,
+    /// The name of the file with a run's precomputed results, by link.
+    #[cfg_attr(feature = "types", ts(type = "Record<string, string>"))]
+    precomputed: BTreeMap<String, String>,
     /// The kinds of target whose causal past a reader can ask for, besides verdicts.
     causal: &'static [&'static str],
     /// An open question for the reader.
@@ -37,19 +41,44 @@ pub struct Texts {
 impl Texts {
     /// Collects the texts of a diagram from its entry and its lesson.
     #[must_use]
-    pub fn of(entry: &Entry) -> Self {
+    pub fn of(entry: &Entry, precomputed: BTreeMap<String, String>) -> Self {
         let lesson = crate::of(entry.id);
         Self {
-            presets: entry.presets,
+            examples: lesson.examples.iter().map(|it| ExampleText::of(entry, it)).collect(),
+            precomputed,
             causal: entry.causal,
-            prompt: entry.prompt,
+            prompt: &lesson.prompt,
             legend: entry.legend.iter().map(|symbol| (symbol.id, symbol.name)).collect(),
-            tasks: entry.tasks,
+            tasks: &lesson.tasks,
             errata: &lesson.errata,
             simplified: &lesson.simplifications,
             measures: lesson.definitions(),
             helps: entry.specs.iter().map(|spec| (spec.id, spec.help)).collect(),
             search: entry.texts.iter().map(|text| text.id).find(|id| *id == SEARCH),
         }
+    }
+}
+
+/// An example in the form that a page uses.
+#[derive(Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "Example"))]
+pub struct ExampleText {
+    /// The example's id.
+    id: &'static str,
+    /// The text of the example's button.
+    title: &'static str,
+    /// The opening moment, followed by the guided steps. Each link is written as the figure writes
+    /// it, so that a page can compare links as strings.
+    steps: Vec<Step>,
+}
+
+impl ExampleText {
+    fn of(entry: &Entry, example: &'static Example) -> Self {
+        let normalized = |step: Step| {
+            let link = entry.open(&Link::parse(&step.link).0).link(false).to_string();
+            Step { link, ..step }
+        };
+        let steps = example.opening_and_steps().into_iter().map(normalized).collect();
+        Self { id: &example.id, title: &example.title, steps }
     }
 }

@@ -125,7 +125,7 @@ impl Block {
         figure.seek(figure.end());
         self.keeps(figure.as_ref())?;
         let moment = link.moment.map(machine::Time::us);
-        figure.seek(moment.unwrap_or_else(|| image::representative_time(figure.as_ref())));
+        figure.seek(moment.unwrap_or_else(|| figure.representative_time()));
         Ok(figure)
     }
 

@@ -177,10 +177,9 @@ fn printed(figure: &dyn Figure, block: &Block) -> Link {
 
 /// The still as an address that needs no file beside the book.
 fn still(figure: &mut dyn Figure, block: &Block) -> String {
-    let is_asked = |id: &str| block.attributes.contains(&("view", id.to_owned()));
-    let linked = figure.entry().linked_view(&Link::parse(&block.link).0).unwrap_or_default();
-    let view = figure.entry().views.iter().position(|view| is_asked(view.id));
-    let view = view.or(linked).or(Some(0));
+    let attribute = block.attributes.iter().find(|(name, _)| *name == "view");
+    let id = attribute.map(|(_, id)| id.clone()).or(Link::parse(&block.link).0.view);
+    let view = figure.entry().view_index(id.as_deref()).unwrap_or(Some(0));
     let (width, height) = STILL;
     let svg = image::render_svg(figure, Frame { width, height, view, zoom: 1.0 }, Coloring::Auto);
     format!("data:image/svg+xml;base64,{}", STANDARD.encode(svg))

@@ -31,7 +31,7 @@
 ///         /// One-way latency of every link.
 ///         "lat" latency: Duration = ms(20), in ms(1)..=secs(2), log;
 ///         /// Messages lost on every link.
-///         "loss" loss: Share = percent(2), in 0..=percent(50), label "message loss", more;
+///         "loss" loss: Share = percent(2), in 0..=percent(50), label "message loss";
 ///         /// Sends a dead replica's writes to another. [DeCandia 2007, sec. 4.6]
 ///         "hints" hints: Switch = true, label "hinted handoff", when ("mode", "ap");
 ///     }
@@ -43,7 +43,7 @@
 ///
 /// Each line has an id, a field, a kind and a default, followed by options in any order. Each
 /// option is a method of [`Spec`](crate::Spec): `in RANGE`, `link MAX`, `step STEP`, `log`,
-/// `label TEXT`, `more`, `when (ID, VALUE)`, `group TEXT`, `fault`. [`check`](crate::check) rejects
+/// `label TEXT`, `when (ID, VALUE)`, `group TEXT`, `fault`. [`check`](crate::check) rejects
 /// an invalid declaration at compile time.
 ///
 /// The kinds are the variants of [`Kind`](crate::Kind). A `Switch` field is a `bool`, and a

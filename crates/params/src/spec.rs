@@ -33,8 +33,6 @@ pub struct Spec {
     pub step: u64,
     /// The mapping from the control's position to values.
     pub scale: Scale,
-    /// True if the control is shown directly, and false if it is under "More".
-    pub primary: bool,
     /// The condition for showing the control: another parameter's id and its required value in link
     /// form. Alternative values are separated by `|`, as in `pbft|hotstuff`.
     pub when: Option<(&'static str, &'static str)>,
@@ -112,7 +110,7 @@ impl Spec {
             Kind::Seed => (LARGEST, 1),
         };
         let help = crate::help(help);
-        let (scale, primary, when) = (Scale::Linear, true, None);
+        let (scale, when) = (Scale::Linear, None);
         let (label, min, link_max) = (id, 0, max);
         let (group, hidden, fault) = ("", false, false);
         Self {
@@ -126,7 +124,6 @@ impl Spec {
             link_max,
             step,
             scale,
-            primary,
             when,
             group,
             hidden,
@@ -171,13 +168,6 @@ impl Spec {
     #[must_use]
     pub const fn label(mut self, label: &'static str) -> Self {
         self.label = label;
-        self
-    }
-
-    /// Moves the control under "More" (`more`).
-    #[must_use]
-    pub const fn more(mut self) -> Self {
-        self.primary = false;
         self
     }
 

@@ -6,10 +6,12 @@
 mod batches;
 mod builder;
 pub mod chart;
+mod emphasis;
 mod geometry;
 mod hit;
 mod item;
 pub mod layout;
+mod legibility;
 pub mod metrics;
 pub mod number;
 mod shape;

@@ -109,7 +109,7 @@ fn numbers(segment: &Segment) -> Vec<f32> {
 }
 
 /// The box of a text's letters: capitals' height above the baseline, no depth below.
-fn text_box(at: Point, text: &str, font: Font, anchor: Anchor) -> Rect {
+pub(crate) fn text_box(at: Point, text: &str, font: Font, anchor: Anchor) -> Rect {
     let width = text_width(text, font);
     let x = match anchor {
         Anchor::Start => at.x,

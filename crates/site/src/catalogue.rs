@@ -3,8 +3,9 @@
 use crate::{files, images, modules};
 use anyhow::Result;
 use diagrams::ENTRIES;
+use figure::Entry;
 use figure::wire::{Catalogue, DiagramSummary};
-use figure::{Entry, Preset};
+use lessons::Example;
 use params::Link;
 use std::path::Path;
 
@@ -12,8 +13,12 @@ use std::path::Path;
 pub const RELEASES_FOLDER: &str = "v";
 
 /// Returns every example with its diagram.
-pub fn examples() -> impl Iterator<Item = (&'static Entry, &'static Preset)> {
-    ENTRIES.iter().flat_map(|entry| entry.presets.iter().map(|preset| (*entry, preset)))
+pub fn examples() -> impl Iterator<Item = (&'static Entry, &'static Example)> {
+    let of_entry = |entry: &&'static Entry| {
+        let entry = *entry;
+        lessons::of(entry.id).examples.iter().map(move |example| (entry, example))
+    };
+    ENTRIES.iter().flat_map(of_entry)
 }
 
 /// Writes the catalogue of the site in `dir`. A page that embeds several diagrams uses the module
@@ -22,10 +27,11 @@ pub fn write(dir: &Path) -> Result<()> {
     // A draft has only one module, and that module is slow to compress.
     let names = if modules::is_draft(dir) { Vec::new() } else { modules::names(dir)? };
     let sizes = names.iter().map(|name| Ok((name.clone(), modules::gzipped_size(dir, name)?)));
-    let stills = examples().map(|(entry, preset)| {
-        let run = entry.open(&Link::parse(preset.query).0).link(false);
-        (run.to_string(), images::example_path(entry, preset))
-    });
+    let normalized = |entry: &Entry, link| entry.open(&Link::parse(link).0).link(false).to_string();
+    let defaults = ENTRIES.iter().map(|it| (normalized(it, it.id), images::default_path(it)));
+    let examples = examples()
+        .map(|(entry, it)| (normalized(entry, &it.link), images::example_path(entry, it)));
+    let stills = defaults.chain(examples);
     let version = env!("CARGO_PKG_VERSION");
     let release = format!("{RELEASES_FOLDER}/{version}/");
     let catalogue = Catalogue {

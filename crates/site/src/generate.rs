@@ -2,13 +2,14 @@
 
 use crate::files::write;
 use crate::pages::{self, Site, manual};
+use crate::precomputed::Precomputed;
 use crate::{catalogue, images, metadata, modules, offline, search, social_card};
 use anyhow::{Context, Result, ensure};
 use chapter::glossary;
 use chapter::reference::tours;
 use diagrams::ENTRIES;
 use figure::{Entry, Figure, image};
-use lessons::Texts;
+use lessons::{Example, Texts};
 use params::Link;
 use scene::tokens;
 use std::fs;
@@ -49,7 +50,8 @@ pub fn build(dir: &Path, options: Options<'_>) -> Result<()> {
     let site = Site::new(options.base, offline::version(dir)?, modules::is_draft(dir))?;
     let builder = Builder { dir, options, site };
     in_parallel(ENTRIES, |entry| builder.write_diagram(entry))?;
-    builder.write_static_images()?;
+    builder.write_example_images()?;
+    builder.write_tour_images()?;
     builder.write_other_pages()?;
     // This step is last because it lists all the other files.
     offline::write_lists(dir)
@@ -90,7 +92,14 @@ impl Builder<'_> {
         for warning in ended_early.iter().chain(figure.replay_warning()) {
             (self.options.warn)(&warning.message);
         }
-        figure.seek(image::representative_time(figure.as_ref()));
+        figure.seek(figure.representative_time());
+        figure
+    }
+
+    /// Computes an example's whole run and seeks to its opening moment.
+    fn opening(&self, entry: &Entry, example: &Example) -> Box<dyn Figure> {
+        let mut figure = self.complete_run(entry, &example.link);
+        figure.seek(example.at);
         figure
     }
 
@@ -99,31 +108,47 @@ impl Builder<'_> {
     fn write_diagram(&self, entry: &Entry) -> Result<()> {
         let file = |name: &str| format!("{}/{name}", entry.id);
         let complete = self.wants_all_images(entry);
-        let mut figure = if complete { self.complete_run(entry, "") } else { main_run(entry) };
+        let example = lessons::of(entry.id).first_example();
+        let mut figure =
+            if complete { self.opening(entry, example) } else { main_run(entry, example) };
         let page = pages::diagram::render(&self.site, entry, &figure.text_alternative())?;
         self.write(&file("index.html"), page)?;
         self.write(&file("poster.svg"), images::poster(figure.as_mut(), None))?;
         self.write(&file("cover.svg"), images::cover(entry))?;
+        let mut precomputed = Precomputed::default();
         if complete {
             self.write(&file("card.png"), social_card::for_diagram(figure.as_mut())?)?;
+            let mut default = self.complete_run(entry, "");
+            self.write(&images::default_path(entry), images::poster(default.as_mut(), None))?;
+            precomputed = Precomputed::of(entry);
         }
-        self.write(&file("texts.json"), serde_json::to_string(&Texts::of(entry))?)?;
+        for (name, bytes) in &precomputed.files {
+            self.write(&file(name), bytes)?;
+        }
+        let texts = Texts::of(entry, precomputed.index);
+        self.write(&file("texts.json"), serde_json::to_string(&texts)?)?;
         self.write(&file("oembed.json"), metadata::oembed(&self.site, entry)?)
     }
 
-    /// Writes a static image of every example and every tour step.
-    fn write_static_images(&self) -> Result<()> {
-        let examples = catalogue::examples().map(|(entry, preset)| {
-            (images::example_path(entry, preset), format!("{}?{}", entry.id, preset.query), None)
-        });
-        let steps = tours::all_steps()
-            .map(|step| (images::step_path(step), step.run.link.to_owned(), step.run.view));
-        in_parallel(&examples.chain(steps).collect::<Vec<_>>(), |(path, link, view)| {
-            let entry = lab::open::entry(&Link::parse(link).0.diagram)?;
+    /// Writes a static image of every example.
+    fn write_example_images(&self) -> Result<()> {
+        let wanted = catalogue::examples().filter(|(entry, _)| self.wants_all_images(entry));
+        in_parallel(&wanted.collect::<Vec<_>>(), |(entry, example)| {
+            let view = example.opening().view;
+            let image = images::poster(self.opening(entry, example).as_mut(), view.as_deref());
+            self.write(&images::example_path(entry, example), image)
+        })
+    }
+
+    /// Writes a static image of every tour step.
+    fn write_tour_images(&self) -> Result<()> {
+        in_parallel(&tours::all_steps().collect::<Vec<_>>(), |step| {
+            let entry = lab::open::entry(&Link::parse(step.run.link).0.diagram)?;
             if !self.wants_all_images(entry) {
                 return Ok(());
             }
-            self.write(path, images::poster(self.complete_run(entry, link).as_mut(), *view))
+            let mut figure = self.complete_run(entry, step.run.link);
+            self.write(&images::step_path(step), images::poster(figure.as_mut(), step.run.view))
         })
     }
 
@@ -131,7 +156,9 @@ impl Builder<'_> {
     fn write_other_pages(&self) -> Result<()> {
         let site = &self.site;
         self.write("index.html", pages::gallery::render(site)?)?;
-        self.write("card.png", social_card::for_site(self.complete_run(ENTRIES[0], "").as_mut())?)?;
+        let first = pages::gallery::featured();
+        let mut figure = self.opening(first, lessons::of(first.id).first_example());
+        self.write("card.png", social_card::for_site(figure.as_mut())?)?;
         self.write(&pages::reference::PAGE.file(), pages::reference::render(site)?)?;
         self.write(&pages::tours::PAGE.file(), pages::tours::render(site)?)?;
         self.write(&pages::compare::PAGE.file(), pages::compare::render(site)?)?;
@@ -146,11 +173,11 @@ impl Builder<'_> {
     }
 }
 
-/// Computes a diagram's default run without its auxiliary runs.
-fn main_run(entry: &Entry) -> Box<dyn Figure> {
-    let mut figure = entry.open(&Link::default());
+/// Computes an example without its auxiliary runs, and seeks to its opening moment.
+fn main_run(entry: &Entry, example: &Example) -> Box<dyn Figure> {
+    let mut figure = entry.open(&Link::parse(&example.link).0);
     while figure.work(image::SLICE) {}
-    figure.seek(image::representative_time(figure.as_ref()));
+    figure.seek(example.at);
     figure
 }
 

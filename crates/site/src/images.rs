@@ -2,19 +2,25 @@
 
 use chapter::reference::tours::TourStep;
 use figure::image::render_svg;
-use figure::{Entry, Figure, Frame, Preset};
+use figure::{Entry, Figure, Frame};
+use lessons::Example;
 use scene::{Scene, TextStyle};
 use svg::Coloring;
 
 /// The width and height of a static image, in CSS pixels.
-pub const POSTER_SIZE: (u16, u16) = (640, 360);
+pub const POSTER_SIZE: (u16, u16) = (816, 459);
 
 /// The name of the folders that hold the images of examples and tour steps.
 pub const FOLDER: &str = "stills";
 
 /// Returns the path of an example's image within the site.
-pub fn example_path(entry: &Entry, preset: &Preset) -> String {
-    format!("{}/{FOLDER}/{}.svg", entry.id, preset.id)
+pub fn example_path(entry: &Entry, example: &Example) -> String {
+    format!("{}/{FOLDER}/{}.svg", entry.id, example.id)
+}
+
+/// Returns the path of the image of a diagram's default run within the site.
+pub fn default_path(entry: &Entry) -> String {
+    format!("{}/default.svg", entry.id)
 }
 
 /// Returns the path of a tour step's image within the site.
@@ -22,11 +28,10 @@ pub fn step_path(step: &TourStep) -> String {
     format!("tours/{FOLDER}/{}.svg", step.id)
 }
 
-/// Draws one view of a run at its playhead. The default is the first view, because the image is
-/// too small for all views side by side.
+/// Draws one view of a run at its playhead. The default is the main picture.
 pub fn poster(figure: &mut dyn Figure, view: Option<&str>) -> String {
     let (width, height) = (POSTER_SIZE.0.into(), POSTER_SIZE.1.into());
-    let view = figure.entry().views.iter().position(|it| Some(it.id) == view).or(Some(0));
+    let view = figure.entry().view_index(view).unwrap_or(Some(0));
     render_svg(figure, Frame { width, height, view, zoom: 1.0 }, Coloring::Auto)
 }
 

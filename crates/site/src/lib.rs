@@ -13,6 +13,7 @@ mod metadata;
 mod modules;
 mod offline;
 mod pages;
+pub mod precomputed;
 pub mod raster;
 mod search;
 mod social_card;

@@ -16,9 +16,10 @@ const WORKER: &str = "sw.js";
 /// Files and folders that are not cached: the worker itself, files that only other programs and
 /// sites request, rarely read pages such as the manual, and the copies of releases, which have
 /// their own workers.
-const NOT_CACHED: [&str; 11] = [
+const NOT_CACHED: [&str; 12] = [
     WORKER,
     "card.png",
+    "default.svg",
     "oembed.json",
     "sitemap.xml",
     "404.html",

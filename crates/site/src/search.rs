@@ -33,8 +33,8 @@ pub fn index() -> Vec<Item> {
 
 fn examples() -> impl Iterator<Item = Item> {
     catalogue::examples().map(|(entry, preset)| {
-        let address = format!("{}/?{}", entry.id, preset.query.replace('%', "%25"));
-        item(preset.label, &format!("Example in {}", entry.title), address, "")
+        let address = format!("{}/?{}", entry.id, preset.query().replace('%', "%25"));
+        item(&preset.title, &format!("Example in {}", entry.title), address, "")
     })
 }
 

@@ -3,7 +3,7 @@
 use crate::raster;
 use anyhow::Result;
 use figure::Figure;
-use figure::{Frame, VerdictStatus};
+use figure::{Frame, Headline, Tone};
 use scene::metrics::wrap;
 use scene::{Point, Rect, Scene, Style, TextStyle, Token};
 use svg::{Coloring, Options};
@@ -79,18 +79,14 @@ fn draw_summary(figure: &dyn Figure, panel: &mut Scene) {
     let max_lines = if bottom > 250.0 { 4 } else { 5 };
     let summary = sentences(entry.purpose, max_lines, purpose);
     let bottom = paragraph(panel, bottom + 12.0, summary, purpose);
-    let verdicts = figure.report().verdicts;
-    // A violated property is more informative than one that holds.
-    let worst = verdicts.iter().find(|verdict| verdict.standing == VerdictStatus::Violated);
-    if let Some(verdict) = worst.or(verdicts.iter().find(|verdict| !verdict.waiting)) {
-        let token = match verdict.standing {
-            VerdictStatus::Holds => Token::Blue,
-            VerdictStatus::Violated => Token::Red,
-            VerdictStatus::Unknown => Token::Muted,
-        };
-        let label = format!("{} {}", lab::glyph(verdict.standing), verdict.label);
-        paragraph(panel, bottom + 30.0, &label, TextStyle::new(30.0).bold().token(token));
-    }
+    let Headline { tone, title, .. } = figure.report().headline;
+    let (symbol, token) = match tone {
+        Tone::Holds => ("✓ ", Token::Blue),
+        Tone::Violated => ("✕ ", Token::Red),
+        Tone::Waiting | Tone::Measured => ("", Token::Ink),
+    };
+    let style = TextStyle::new(30.0).bold().token(token);
+    paragraph(panel, bottom + 30.0, &format!("{symbol}{title}"), style);
 }
 
 /// Returns the leading sentences that fit into `max_lines`, and always at least one.

@@ -22,7 +22,7 @@ const CORE: [(&str, &str); 15] = [
     ("models", "check explore machine params protocols"),
     ("figure", "check machine params scene sim svg"),
     ("diagrams", "chapter check explore figure geo machine models params protocols scene sim"),
-    ("lessons", "figure"),
+    ("lessons", "figure machine params"),
     ("lab", "check diagrams explore figure machine models params scene svg"),
 ];
 
@@ -31,8 +31,8 @@ const EDGES: [(&str, &str); 7] = [
     ("site", "chapter diagrams figure lab lessons params scene svg"),
     (
         "bivalent",
-        "chapter check diagrams explore figure geo lab machine models params protocols scene sim \
-         site svg",
+        "chapter check diagrams explore figure geo lab lessons machine models params protocols scene \
+         sim site svg",
     ),
     ("mdbook-bivalent", "chapter diagrams figure lessons machine params svg"),
     ("bivalent_web", "check diagrams figure lab machine models params scene svg"),

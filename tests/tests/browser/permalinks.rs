@@ -113,7 +113,7 @@ fn pasted_regions_survive_undo_reload_back_exports_and_sharing() {
     reader.reload();
     reader.sees_a_figure();
     assert_eq!(reader.run_hash(), hash, "after a reload");
-    reader.press_named(diagrams::latency::ENTRY.presets[0].label);
+    reader.press_named(lessons::of(diagrams::latency::ENTRY.id).examples[0].title.as_str());
     reader.wait_for("the example", "return !location.hash");
     reader.run("history.back()", &[]);
     reader.wait_for("the table again", "return location.hash.startsWith('#z=')");

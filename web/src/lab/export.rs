@@ -48,11 +48,12 @@ impl Whole {
         1.0
     }
 
-    /// Renders the picture at the link's playhead time as a standalone SVG file.
-    pub fn svg(&mut self, width: f32, height: f32, dark: bool) -> String {
+    /// Renders the picture at the link's playhead time as a standalone SVG file. `view` is the
+    /// index of a view, or negative for all views.
+    pub fn svg(&mut self, width: f32, height: f32, view: i32, dark: bool) -> String {
         let theme = if dark { Coloring::Dark } else { Coloring::Light };
         let address = image::replay_url(self.figure.as_ref(), &self.opened);
-        let frame = Frame { width, height, view: None, zoom: 1.0 };
+        let frame = Frame { width, height, view: usize::try_from(view).ok(), zoom: 1.0 };
         image::render_svg_with_url(self.figure.as_mut(), frame, theme, &address)
     }
 

@@ -14,7 +14,8 @@ pub fn diagrams() -> String {
 }
 
 fn diagram(entry: &Entry) -> String {
-    let Entry { id, title, purpose, specs, texts, presets, views, .. } = entry;
+    let Entry { id, title, purpose, specs, texts, views, .. } = entry;
+    let presets = &lessons::of(id).examples;
     let mut out = format!("\n## `{id}`\n\n**{title}.** {purpose}\n");
     let views: Vec<_> =
         views.iter().map(|view| format!("`{}` ({})", view.id, view.label)).collect();
@@ -38,8 +39,8 @@ fn diagram(entry: &Entry) -> String {
     if !presets.is_empty() {
         out.push_str("\n**Examples:**\n");
     }
-    for preset in *presets {
-        let _ = writeln!(out, "\n{}:\n\n```text\n{id}?{}\n```", preset.label, preset.query);
+    for preset in presets {
+        let _ = writeln!(out, "\n{}:\n\n```text\n{id}?{}\n```", preset.title, preset.query());
     }
     out
 }

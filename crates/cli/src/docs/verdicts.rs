@@ -12,7 +12,7 @@ const EVENTS: u32 = 200;
 
 /// Returns the ids in the order of their first appearance, starting with the default run.
 pub fn ids(entry: &Entry) -> Vec<&'static str> {
-    let examples = entry.presets.iter().map(|preset| preset.query.to_owned());
+    let examples = lessons::of(entry.id).examples.iter().map(|preset| preset.query().to_owned());
     let variants = entry.specs.iter().flat_map(variants);
     let queries = [String::new()].into_iter().chain(examples).chain(variants);
     let mut ids = Vec::new();

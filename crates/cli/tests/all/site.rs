@@ -30,14 +30,14 @@ fn a_site_has_a_page_and_a_poster_for_every_diagram() {
         let head = page.split("<body").next().expect("a head");
         assert!(head.contains(&format!("<title>{} · Bivalent</title>", entry.title)), "{head}");
         let id = entry.id;
-        let first = entry.presets[0].query.replace('&', "&amp;");
+        let first = lessons::of(entry.id).examples[0].query().replace('&', "&amp;");
         let data = format!("data-page=\"{id}\" data-live=\"{id}\" data-first=\"{first}\"");
         assert!(page.contains(&data), "{page}");
         assert!(page.contains("<nav class=\"way\""), "{page}");
         let texts: Value = serde_json::from_str(&read("texts.json")).expect("JSON");
         assert!(texts["errata"][0]["said"].is_string(), "{texts}");
         assert!(head.contains(&format!("href=\"../{id}_bg.wasm\"")), "its module is late: {head}");
-        for words in [entry.purpose, entry.prompt, "./poster.svg", "<caption>"] {
+        for words in [entry.purpose, &lessons::of(entry.id).prompt, "./poster.svg", "<caption>"] {
             assert!(page.contains(words), "{words} is not in {page}");
         }
         // The policy forbids inline scripts and styles. Their files are one folder up.
@@ -106,14 +106,19 @@ fn has_a_still_of_every_example(dir: &Path) {
     let stills = catalogue["stills"].as_object().expect("stills");
     for entry in diagrams::ENTRIES {
         let of = |link: &&String| link.split('?').next() == Some(entry.id);
-        assert_eq!(stills.keys().filter(of).count(), entry.presets.len(), "{}", entry.id);
+        assert_eq!(
+            stills.keys().filter(of).count(),
+            lessons::of(entry.id).examples.len(),
+            "{}",
+            entry.id
+        );
     }
     for (link, file) in stills {
         let file = fs::read_to_string(dir.join(file.as_str().expect("a file"))).expect(link);
         if link.starts_with("cap?") {
             let (mut figure, _) = lab::open::link(link).expect(link);
             image::run_to_end(figure.as_mut());
-            figure.seek(image::representative_time(figure.as_ref()));
+            figure.seek(figure.representative_time());
             let frame = Frame { width: 640.0, height: 360.0, view: Some(0), zoom: 1.0 };
             let drawn = image::render_svg(figure.as_mut(), frame, svg::Coloring::Auto);
             assert!(file == drawn, "{link} has another run's still");

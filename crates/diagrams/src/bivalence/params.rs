@@ -107,9 +107,9 @@ params! {
         /// A way out: every process has a failure detector, and the coordinators of the rounds take turns. After so many deliveries the first process that has not crashed is suspected by nobody any more; nobody knows when that is. Before, and of the others always, anybody may be suspected at any time; a suspicion counts as a delivery. [Chandra & Toueg 1996, section 2.4, class ◇S]
         "accurate" accurate: Count("deliveries") = 12, in 1..=100, link 2_000, label "accurate after", when ("protocol", "chandra-toueg");
         /// How many deliveries the adversary or chance plays.
-        "len" length: Count("deliveries") = 24, in 1..=200, link 2_000, label "run length", more, group "Run";
+        "len" length: Count("deliveries") = 24, in 1..=200, link 2_000, label "run length", group "Run";
         /// The number that all chance in the run is drawn from.
-        "seed" seed: Seed = 7, label "seed", more, group "Run";
+        "seed" seed: Seed = 7, label "seed", group "Run";
     }
 }
 

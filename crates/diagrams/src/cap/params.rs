@@ -47,20 +47,20 @@ params! {
         /// Who asks, and how often.
         clients: Group(Clients);
         /// Time between two heartbeats of a leader. [Ongaro 2014, sec. 3.4]
-        "hb" heartbeat: Duration = ms(40), in ms(5)..=secs(1), link secs(60), log, label "heartbeat interval", more, when ("mode", "cp");
+        "hb" heartbeat: Duration = ms(40), in ms(5)..=secs(1), link secs(60), log, label "heartbeat interval", when ("mode", "cp");
         /// A server asks whether it could win before it disturbs a leader. [Ongaro 2014, sec. 9.6]
-        "prevote" pre_vote: Switch = false, label "pre-vote", more, when ("mode", "cp");
+        "prevote" pre_vote: Switch = false, label "pre-vote", when ("mode", "cp");
         /// What the store does with two concurrent writes to a key.
-        "merge" conflict: Choice(Conflict) = Conflict::Siblings, label "conflicts", more, when ("mode", "ap");
+        "merge" conflict: Choice(Conflict) = Conflict::Siblings, label "conflicts", when ("mode", "ap");
         /// A read that finds copies behind brings them up to date. [DeCandia 2007, sec. 5]
-        "repair" read_repair: Switch = true, label "read repair", more, when ("mode", "ap");
+        "repair" read_repair: Switch = true, label "read repair", when ("mode", "ap");
         /// When a copy cannot be reached another replica takes its place, with a hint for whom. Off: a request that cannot reach its quorum fails. [DeCandia 2007, sec. 4.6]
-        "sloppy" sloppy: Switch = true, label "hinted handoff", more, when ("mode", "ap");
+        "sloppy" sloppy: Switch = true, label "hinted handoff", when ("mode", "ap");
         /// Time between two comparisons of Merkle trees with another replica; 0 turns anti-entropy off. [DeCandia 2007, sec. 4.7]
-        "sync" anti_entropy: Duration = ms(200), in 0..=secs(10), link secs(60), label "anti-entropy interval", more, when ("mode", "ap");
+        "sync" anti_entropy: Duration = ms(200), in 0..=secs(10), link secs(60), label "anti-entropy interval", when ("mode", "ap");
         /// The length of the run.
-        "len" length: Duration = secs(4), in secs(1)..=secs(60), link secs(3600), log, label "run length", more, group "Run";
+        "len" length: Duration = secs(4), in secs(1)..=secs(60), link secs(3600), log, label "run length", group "Run";
         /// The number that all chance in the run is drawn from.
-        "seed" seed: Seed = 7, label "seed", more, group "Run";
+        "seed" seed: Seed = 7, label "seed", group "Run";
     }
 }

@@ -43,7 +43,7 @@ params! {
         "clock" clock: Choice(HolderClock) = HolderClock::Ticks, label "holder's clock", when ("check", "holder|storage");
         /// The longest time for which the holder buffers a write after checking its lease. A pause
         /// in this interval makes the write late. [Kleppmann 2016]
-        "buffer" buffer: Duration = 0, in 0..=ms(500), link secs(60), label "write buffer delay", more, when ("check", "holder|storage");
+        "buffer" buffer: Duration = 0, in 0..=ms(500), link secs(60), label "write buffer delay", when ("check", "holder|storage");
         /// For how long the lock service promises the lock to nobody else. Chubby: 12 s; Kubernetes: 15 s. Under a majority: for how long at most a leader's heartbeat is trusted.
         "lease" lease: Duration = secs(1), in ms(200)..=secs(20), link secs(600), log, label "lease lasts";
         /// How often the holder asks for more time, about. Kubernetes: 2 s. Under a majority: how often the leader sends a heartbeat.
@@ -59,13 +59,13 @@ params! {
         /// How messages travel.
         network: Group(Network) { "dup", hide; };
         /// What goes wrong.
-        faults: Group(Faults) { "part" = 0, more; };
+        faults: Group(Faults) { "part" = 0; };
         /// Who asks, and how often.
         clients: Group(Clients) { "keys", hide; };
         /// The length of the run.
-        "len" length: Duration = secs(6), in secs(1)..=secs(60), link secs(600), log, label "run length", more, group "Run";
+        "len" length: Duration = secs(6), in secs(1)..=secs(60), link secs(600), log, label "run length", group "Run";
         /// The number that all chance in the run is drawn from.
-        "seed" seed: Seed = 7, label "seed", more, group "Run";
+        "seed" seed: Seed = 7, label "seed", group "Run";
     }
 }
 

@@ -48,7 +48,7 @@ params! {
         /// Who asks, and how often.
         clients: Group(Clients) { "keys", hide; };
         /// The number that all chance in the run is drawn from.
-        "seed" seed: Seed = 7, label "seed", more, group "Run";
+        "seed" seed: Seed = 7, label "seed", group "Run";
     }
 }
 

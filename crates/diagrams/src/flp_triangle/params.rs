@@ -61,16 +61,16 @@ params! {
         /// Time of a message: the mean without a bound, the bound with one.
         "lat" latency: Duration = ms(20), in ms(2)..=ms(200), link secs(1), log, label "latency", group "Network";
         /// Which process crashes, in runs with a crash.
-        "who" victim: Choice(Victim) = Victim::Telling, label "crashing process", more, when ("crash", "on"), group "Faults";
+        "who" victim: Choice(Victim) = Victim::Telling, label "crashing process", when ("crash", "on"), group "Faults";
         /// When it crashes.
-        "at" crash_at: Duration = ms(10), in 0..=secs(1), link secs(60), label "crash time", more, when ("crash", "on"), group "Faults";
+        "at" crash_at: Duration = ms(10), in 0..=secs(1), link secs(60), label "crash time", when ("crash", "on"), group "Faults";
         /// The global stabilization time: messages are on time from then on. [Dwork, Lynch & Stockmeyer 1988]
-        "gst" gst: Duration = ms(300), in 0..=secs(2), link secs(60), label "GST", more, when ("async", "off"), group "Network";
+        "gst" gst: Duration = ms(300), in 0..=secs(2), link secs(60), label "GST", when ("async", "off"), group "Network";
         /// How much less than its bound a message may take.
-        "spread" spread: Share = percent(50), in 0..=percent(90), label "delay spread", more, when ("async", "off"), group "Network";
+        "spread" spread: Share = percent(50), in 0..=percent(90), label "delay spread", when ("async", "off"), group "Network";
         /// The length of the run.
-        "len" length: Duration = secs(1), in ms(200)..=secs(10), link secs(60), log, label "run length", more, group "Run";
+        "len" length: Duration = secs(1), in ms(200)..=secs(10), link secs(60), log, label "run length", group "Run";
         /// The number that all chance in the run is drawn from.
-        "seed" seed: Seed = 7, label "seed", more, group "Run";
+        "seed" seed: Seed = 7, label "seed", group "Run";
     }
 }

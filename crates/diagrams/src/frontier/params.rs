@@ -67,25 +67,25 @@ params! {
         /// The regions that there are. Measured: Azure, median of 30 days to 9 April 2024. Click a region on the map to move a replica.
         "net" spread: Choice(Spread) = Spread::Planet, label "regions";
         /// How far delays spread around those measured, as a share of each.
-        "jitter" jitter: Share = percent(10), in 0..=percent(50), label "jitter", more;
+        "jitter" jitter: Share = percent(10), in 0..=percent(50), label "jitter";
         /// Runs of each design, each with a seed of its own.
-        "runs" runs: Count("runs") = 3, in 1..=9, label "runs of each design", more;
+        "runs" runs: Count("runs") = 3, in 1..=9, label "runs of each design";
         /// What goes wrong in your own run.
-        faults: Group(Faults) { "part" = 0, more; "at" = secs(4), more; "for" = secs(4), more; "crash", hide; "down", hide; };
+        faults: Group(Faults) { "part" = 0; "at" = secs(4); "for" = secs(4); "crash", hide; "down", hide; };
         /// The clients, one in each region with users.
         clients: Group(Clients) {
             "clients", hide;
             "pace" = 1;
-            "rate" = rate(10), more;
-            "reads" = percent(50), more;
-            "keys" = 2, more;
-            "timeout" = secs(1), more;
+            "rate" = rate(10);
+            "reads" = percent(50);
+            "keys" = 2;
+            "timeout" = secs(1);
             "tries" = 1, hide;
         };
         /// The length of your own run.
-        "len" length: Duration = secs(10), in secs(2)..=secs(60), link secs(600), log, label "run length", more, group "Run";
+        "len" length: Duration = secs(10), in secs(2)..=secs(60), link secs(600), log, label "run length", group "Run";
         /// The number that all chance is drawn from.
-        "seed" seed: Seed = 7, label "seed", more, group "Run";
+        "seed" seed: Seed = 7, label "seed", group "Run";
     }
 }
 

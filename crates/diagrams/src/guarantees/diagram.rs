@@ -114,8 +114,7 @@ impl Guarantees {
 
     fn counterexample(&self, params: &Params, axis: u8) -> Option<Vec<MenuItem>> {
         let id = (*self.computed(params).1[0].examples.get(usize::from(axis))?)?;
-        let preset = ENTRY.presets.iter().find(|preset| preset.id == id)?;
-        let open = Action::Open(format!("guarantees?{}", preset.query));
+        let open = Action::Example(id.to_owned());
         Some(vec![MenuItem::direct(open, "Open the counterexample")])
     }
 }

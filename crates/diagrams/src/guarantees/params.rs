@@ -43,13 +43,13 @@ params! {
         /// How messages travel.
         network: Group(Network);
         /// What goes wrong.
-        faults: Group(Faults) { "part" = 0, more; };
+        faults: Group(Faults) { "part" = 0; };
         /// Who asks, and how often.
         clients: Group(Clients) { "reads" = percent(70); };
         /// The length of the run.
-        "len" length: Duration = secs(4), in secs(1)..=secs(20), link secs(600), log, label "run length", more, group "Run";
+        "len" length: Duration = secs(4), in secs(1)..=secs(20), link secs(600), log, label "run length", group "Run";
         /// The number that all chance in the run is drawn from.
-        "seed" seed: Seed = 7, label "seed", more, group "Run";
+        "seed" seed: Seed = 7, label "seed", group "Run";
     }
 }
 

@@ -66,7 +66,7 @@ params! {
         /// Votes that decide where the mechanism is left out. With it they are 3 of 4, 4 of 5, 5 of 7.
         "q" quorum: Count("votes") = 3, in 2..=7, link 12, label "quorum without it", when ("guard", "pbft");
         /// A server that hears of no leader for this long, up to twice this long, stands for election, where there are leaders. [Ongaro 2014, sec. 3.4]
-        "et" election: Duration = ms(150), in ms(20)..=secs(2), link secs(60), log, label "election timeout", more;
+        "et" election: Duration = ms(150), in ms(20)..=secs(2), link secs(60), log, label "election timeout";
         /// How messages travel.
         network: Group(Network);
         /// What goes wrong.
@@ -74,10 +74,10 @@ params! {
         /// Who asks, and how often.
         clients: Group(Clients);
         /// Seeds that the search tries under faults, each with the mechanism and without.
-        "seeds" seeds: Count("seeds") = 200, in 100..=10_000, log, label "seeds searched", more, group "Run";
+        "seeds" seeds: Count("seeds") = 200, in 100..=10_000, log, label "seeds searched", group "Run";
         /// The length of the run.
-        "len" length: Duration = secs(3), in secs(1)..=secs(20), link secs(600), log, label "run length", more, group "Run";
+        "len" length: Duration = secs(3), in secs(1)..=secs(20), link secs(600), log, label "run length", group "Run";
         /// The number that all chance in the run is drawn from.
-        "seed" seed: Seed = 7, label "seed", more, group "Run";
+        "seed" seed: Seed = 7, label "seed", group "Run";
     }
 }

@@ -40,29 +40,29 @@ params! {
         /// Share of packets lost on the way to the receiver. TCP and QUIC lose packets of the same numbers.
         "loss" loss: Share = percent(2), in 0..=percent(30), label "packet loss", fault;
         /// How many packets are lost in a row, on average; 1 for each by itself. [Gilbert 1960]
-        "burst" burst: Count("packets") = 1, in 1..=20, label "burst length", more, group "Network";
+        "burst" burst: Count("packets") = 1, in 1..=20, label "burst length", group "Network";
         /// Delay from a packet's first transmission to its retransmission, half a packet-time longer than the round trip.
         "d" later: Count("packet-times") = 12, in 1..=60, label "retransmitted after", when ("mode", "ideal");
         /// The round trip without queues.
         "rtt" rtt: Duration = ms(200), in ms(4)..=secs(1), log, label "round trip", when ("mode", "window");
         /// Packets that the drop-tail queue before the link holds; a packet that finds it full is lost.
-        "queue" queue: Count("packets") = 32, in 1..=500, log, label "queue limit", when ("mode", "window"), more, group "Network";
+        "queue" queue: Count("packets") = 32, in 1..=500, log, label "queue limit", when ("mode", "window"), group "Network";
         /// Each stream's header block refers to table entries whose insertion travelled in the same packet as the head of the stream before, and the receiver allows that many blocked streams: the worst case. An encoder may avoid every such reference. [RFC 9204, secs. 2.1.2, 2.2.1]
-        "qpack" qpack: Switch = false, label "QPACK over QUIC", more, group "Protocol";
+        "qpack" qpack: Switch = false, label "QPACK over QUIC", group "Protocol";
         /// Packets that the receiver has room for beyond what its application has read: TCP's receive window, QUIC's credit for the connection. [RFC 9293, sec. 3.8.6; RFC 9000, sec. 4.1]
-        "rwnd" buffer: Count("packets") = 2_000, in 4..=2_000, log, label "connection window", when ("mode", "window"), more, group "Protocol";
+        "rwnd" buffer: Count("packets") = 2_000, in 4..=2_000, log, label "connection window", when ("mode", "window"), group "Protocol";
         /// The same for each stream of QUIC. [RFC 9000, sec. 4.1]
-        "swnd" stream_buffer: Count("packets") = 2_000, in 1..=2_000, log, label "QUIC stream window", when ("mode", "window"), more, group "Protocol";
+        "swnd" stream_buffer: Count("packets") = 2_000, in 1..=2_000, log, label "QUIC stream window", when ("mode", "window"), group "Protocol";
         /// Share of packets that are delayed on the way and arrive after later ones.
-        "reorder" reorder: Share = 0, in 0..=percent(30), label "reordering", more, group "Network", fault;
+        "reorder" reorder: Share = 0, in 0..=percent(30), label "reordering", group "Network", fault;
         /// How many packet-times longer a reordered packet takes.
-        "by" behind: Count("packet-times") = 4, in 1..=60, label "reordering delay", more, group "Network";
+        "by" behind: Count("packet-times") = 4, in 1..=60, label "reordering delay", group "Network";
         /// Packets' worth of data, of 1200 bytes each.
-        "n" packets: Count("packets") = 60, in 8..=400, link 4_000, log, label "data to send", more, group "Run";
+        "n" packets: Count("packets") = 60, in 8..=400, link 4_000, log, label "data to send", group "Run";
         /// How long the link takes for a packet of 1200 bytes.
-        "pt" every: Duration = ms(20), in ms(1)..=ms(100), log, label "packet-time", more, group "Network";
+        "pt" every: Duration = ms(20), in ms(1)..=ms(100), log, label "packet-time", group "Network";
         /// The number that all chance in the run is drawn from.
-        "seed" seed: Seed = 3, label "seed", more, group "Run";
+        "seed" seed: Seed = 3, label "seed", group "Run";
     }
 }
 

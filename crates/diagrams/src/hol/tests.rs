@@ -479,8 +479,8 @@ fn goodput_under_periodic_loss_is_that_of_mathis() {
 
 #[test]
 fn every_preset_draws_in_every_view_at_every_moment() {
-    for preset in super::ENTRY.presets {
-        let (link, _) = params::Link::parse(&format!("hol?{}", preset.query));
+    for preset in &lessons::of(super::ENTRY.id).examples {
+        let (link, _) = params::Link::parse(&format!("hol?{}", preset.query()));
         let mut figure = super::ENTRY.open(&link);
         assert_eq!(figure.warnings(), [], "{}", preset.id);
         let end = figure.end().as_us();

@@ -83,13 +83,13 @@ params! {
         /// The longest time that a read may miss an acknowledged write.
         "age" age: Duration = ms(100), in ms(10)..=secs(10), link secs(60), log, label "staleness allowed", when ("level", "bounded");
         /// A read that would be too old is refused, instead of waiting for the leader.
-        "refuse" refuses: Switch = false, label "refuse rather than wait", more, when ("level", "bounded");
+        "refuse" refuses: Switch = false, label "refuse rather than wait", when ("level", "bounded");
         /// The bound on clock error in the transaction rows. As in Spanner, a commit waits for twice this bound, and the wait overlaps with replication. Strict serializability itself needs no clocks. [Corbett 2012]
-        "eps" uncertainty: Duration = ms(4), in 0..=ms(250), link secs(10), label "clock uncertainty", more;
+        "eps" uncertainty: Duration = ms(4), in 0..=ms(250), link secs(10), label "clock uncertainty";
         /// After each operation a client goes on to the next replica.
-        "move" clients_move: Switch = false, label "clients move", more;
+        "move" clients_move: Switch = false, label "clients move";
         /// What goes wrong.
-        faults: Group(Faults) { "part" = 0; "at" = secs(3), more; "for" = secs(3); "crash", hide; "down", hide; };
+        faults: Group(Faults) { "part" = 0; "at" = secs(3); "for" = secs(3); "crash", hide; "down", hide; };
         /// The clients, one in each region with a replica.
         clients: Group(Clients) {
             "clients", hide;
@@ -100,9 +100,9 @@ params! {
             "tries" = 1, hide;
         };
         /// The length of the run.
-        "len" length: Duration = secs(12), in secs(2)..=secs(60), link secs(600), log, label "run length", more, group "Run";
+        "len" length: Duration = secs(12), in secs(2)..=secs(60), link secs(600), log, label "run length", group "Run";
         /// The number that all chance in the run is drawn from.
-        "seed" seed: Seed = 7, label "seed", more, group "Run";
+        "seed" seed: Seed = 7, label "seed", group "Run";
     }
 }
 

@@ -255,27 +255,27 @@ params! {
         /// Whether a process joins what it hears with what it has, so that neither order nor repetition matters. If not, it adds up what it hears, takes it for newer, or puts it at the same position; an operation is applied as often as it is heard.
         "join" joins: Switch = true, label "states are joined", when ("show", "data"), group "Processes";
         /// How far physical clocks are apart, from the first process to the last, as a share of a step. Only hybrid clocks go by them.
-        "skew" skew: Share = percent(20), in 0..=percent(100), label "clocks differ by", more, when ("show", "data"), group "Time";
+        "skew" skew: Share = percent(20), in 0..=percent(100), label "clocks differ by", when ("show", "data"), group "Time";
         /// What processes do when they pick another one, once a step.
         "meet" meet: Choice(GossipMode) = GossipMode::Both, label "they", when ("show", "gossip"), group "Processes";
         /// The share of messages that is lost. Gossip and requests between branches are repeated, and PBFT and HotStuff try again in the next view. The other protocols assume reliable channels, and may stall or disagree.
-        "drop" loss: Share = 0, in 0..=percent(50), label "message loss", more, when RUNS, group "Faults";
+        "drop" loss: Share = 0, in 0..=percent(50), label "message loss", when RUNS, group "Faults";
         /// How many honest processes crash, from the first one on. They count against the same limit as liars.
-        "down" down: Count("processes") = 0, in 0..=6, link 99, label "processes that crash", more, when RUNS, group "Faults";
+        "down" down: Count("processes") = 0, in 0..=6, link 99, label "processes that crash", when RUNS, group "Faults";
         /// In which step they crash, half-way through it.
-        "when" crash_step: Count("steps") = 1, in 1..=60, label "they crash in step", more, when RUNS, group "Faults";
+        "when" crash_step: Count("steps") = 1, in 1..=60, label "they crash in step", when RUNS, group "Faults";
         /// How long a leader has to bring about a decision, in steps; each next one has twice as long.
-        "wait" patience: Count("steps") = 9, in 2..=60, label "timeout", more, when ("show", "pbft|hotstuff"), group "Time";
+        "wait" patience: Count("steps") = 9, in 2..=60, label "timeout", when ("show", "pbft|hotstuff"), group "Time";
         /// The moment at which a replica starts the timer of a view that it has requested.
-        "timer" timer: Choice(TimerStart) = TimerStart::Request, label "view-change timer starts", more, when ("show", "pbft"), group "Time";
+        "timer" timer: Choice(TimerStart) = TimerStart::Request, label "view-change timer starts", when ("show", "pbft"), group "Time";
         /// How much less than a step a message may take.
-        "spread" spread: Share = percent(0), in 0..=percent(90), label "delay spread", more, when RUNS, group "Time";
+        "spread" spread: Share = percent(0), in 0..=percent(90), label "delay spread", when RUNS, group "Time";
         /// The global stabilization time, in steps: before it, messages may take any time. [Dwork, Lynch & Stockmeyer 1988]
-        "gst" gst: Count("steps") = 0, in 0..=60, label "GST", more, when RUNS, group "Time";
+        "gst" gst: Count("steps") = 0, in 0..=60, label "GST", when RUNS, group "Time";
         /// The length of the run in steps, if not all decide before.
-        "len" length: Count("steps") = 60, in 10..=400, label "run length", more, when RUNS, group "Time";
+        "len" length: Count("steps") = 60, in 10..=400, label "run length", when RUNS, group "Time";
         /// The number that all chance in the run is drawn from.
-        "seed" seed: Seed = 7, label "seed", more, when RUNS, group "Time";
+        "seed" seed: Seed = 7, label "seed", when RUNS, group "Time";
     }
 }
 

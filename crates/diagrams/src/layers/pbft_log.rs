@@ -5,47 +5,13 @@ use super::params::{Params, Subject};
 use super::protocol::State;
 use super::workbench::Workbench;
 use crate::kit::agreement::EventKind;
-use figure::{Metric, Preset, Step, Verdict, VerdictStatus, step};
-use machine::{NodeSet, Time};
+use figure::{Metric, Verdict, VerdictStatus};
+use machine::NodeSet;
 use protocols::byzantine::pbft::log::PERIOD;
 use protocols::consensus::Note;
 
 /// The maximum number of requests in a run.
 pub const REQUESTS_MAX: u64 = 12;
-
-/// The example that shows checkpoints.
-pub const PRESET: Preset = Preset::new(
-    "checkpoints",
-    "PBFT: checkpoints keep the log short",
-    "show=pbft&f=0&requests=6",
-    CHECKPOINTS,
-)
-.with_question(
-    0,
-    "How much of its log may B discard next?",
-    &[
-        ("requests 1 and 2", "B has stable checkpoint #2"),
-        ("request 3 as well", "B has stable checkpoint #3"),
-    ],
-);
-
-static CHECKPOINTS: &[Step] = &[
-    step(
-        Time::ms(5_500),
-        "A orders six requests. All have executed two and announce their state. Request 3 is under way.",
-        &["n:A", "control:requests"],
-    ),
-    step(
-        Time::ms(6_500),
-        "Three equal announcements make checkpoint 2 stable. Each replica discards its log up to there, and now accepts numbers 3 to 6.",
-        &["sign:checkpoint"],
-    ),
-    step(
-        Time::ms(10_500),
-        "Checkpoint 4 moves the water marks again. If A failed, a view change would carry this checkpoint, and only what was prepared after it.",
-        &["sign:checkpoint", "n:A"],
-    ),
-];
 
 impl Params {
     /// Whether PBFT orders a sequence of requests instead of making one decision.

@@ -38,17 +38,17 @@ params! {
         /// Replicas.
         "n" replicas: Count("replicas") = 5, in 3..=9, link 20, label "replicas";
         /// Services between clients and each replica, one behind the other. Each has a circuit breaker: it makes no calls for a while after too many that failed, and refuses at once. [Nygard 2007]
-        "callers" callers: Count("services") = 0, in 0..=3, link 6, label "services in front", more, group "Services in front";
+        "callers" callers: Count("services") = 0, in 0..=3, link 6, label "services in front", group "Services in front";
         /// The settings of their circuit breakers: your own, or the defaults of a library.
-        "breaker" breaker: Choice(Breaker) = Breaker::Own, label "circuit breaker", more, group "Services in front";
+        "breaker" breaker: Choice(Breaker) = Breaker::Own, label "circuit breaker", group "Services in front";
         /// After how many failures in a row the service next to the replica makes no more calls; each one farther away takes one more. Hystrix opens at half of 20 requests in 10 s.
-        "trips" trips: Count("failures") = 2, in 1..=10, link 100, label "breaker opens after", more, group "Services in front", when ("breaker", "own");
+        "trips" trips: Count("failures") = 2, in 1..=10, link 100, label "breaker opens after", group "Services in front", when ("breaker", "own");
         /// For how long it makes none, before it tries one. Hystrix: 5 s; resilience4j: 60 s.
-        "rest" rest: Duration = ms(600), in ms(50)..=secs(5), link secs(600), log, label "and rests for", more, group "Services in front", when ("breaker", "own");
+        "rest" rest: Duration = ms(600), in ms(50)..=secs(5), link secs(600), log, label "and rests for", group "Services in front", when ("breaker", "own");
         /// Admission control: the most calls in flight at a replica. Further ones are refused at once; 0 is no limit.
-        "admit" admits: Count("calls") = 0, in 0..=8, link 20, label "admission limit", more, group "Services in front";
+        "admit" admits: Count("calls") = 0, in 0..=8, link 20, label "admission limit", group "Services in front";
         /// Retries that are let through to a replica, as a share of first attempts; 100 % is no limit. Google's is 10 %. [Beyer 2016, ch. 21]
-        "budget" budget: Share = percent(100), in 0..=percent(100), label "retry budget", more, group "Services in front";
+        "budget" budget: Share = percent(100), in 0..=percent(100), label "retry budget", group "Services in front";
         /// How messages travel.
         network: Group(Network);
         /// What goes wrong.
@@ -56,9 +56,9 @@ params! {
         /// Who asks, and how often.
         clients: Group(Clients) { "reads" = percent(50); "keys", hide; };
         /// The length of the run.
-        "len" length: Duration = secs(4), in secs(1)..=secs(20), link secs(600), log, label "run length", more, group "Run";
+        "len" length: Duration = secs(4), in secs(1)..=secs(20), link secs(600), log, label "run length", group "Run";
         /// The number that all chance in the run is drawn from.
-        "seed" seed: Seed = 7, label "seed", more, group "Run";
+        "seed" seed: Seed = 7, label "seed", group "Run";
     }
 }
 

@@ -20,7 +20,7 @@ params! {
         /// The regions that there are. Measured: Azure, median of 30 days to 9 April 2024. Click a region on the map to place a replica.
         "net" spread: Choice(Spread) = Spread::Continents, label "regions";
         /// How far delays spread around those measured, as a share of each.
-        "jitter" jitter: Share = percent(5), in 0..=percent(50), label "jitter", more;
+        "jitter" jitter: Share = percent(5), in 0..=percent(50), label "jitter";
         /// What goes wrong: the last replicas, fewer than half, are cut off with their clients.
         faults: Group(Faults) { "part" = 1, hide; "at" = secs(4); "for" = secs(4); "crash", hide; "down", hide; };
         /// The clients, one in each region with a replica.
@@ -38,21 +38,21 @@ params! {
         /// The share of the revenue that 100 ms more for each answer lose. Illustrative: measure yours.
         "slow" slow: Share = percent(1), in 0..=percent(20), label "lost with 100 ms more", group "Your costs";
         /// What a refused request costs. Illustrative.
-        "refusal" refusal: Rate("$") = 50, in 0..=rate(100), label "price of a refused request", more, group "Your costs";
+        "refusal" refusal: Rate("$") = 50, in 0..=rate(100), label "price of a refused request", group "Your costs";
         /// What a wrong answer costs. Illustrative.
-        "wrong" wrong: Rate("$") = 500, in 0..=rate(1_000), label "price of a wrong answer", more, group "Your costs";
+        "wrong" wrong: Rate("$") = 500, in 0..=rate(1_000), label "price of a wrong answer", group "Your costs";
         /// The cost of losing one acknowledged write. Illustrative.
-        "lost-write" lost_write: Rate("$") = rate(5), in 0..=rate(10_000), label "price of a lost write", more, group "Your costs";
+        "lost-write" lost_write: Rate("$") = rate(5), in 0..=rate(10_000), label "price of a lost write", group "Your costs";
         /// Requests a second, of all users. Illustrative.
-        "load" load: Count("requests/s") = 1_000, in 1..=1_000_000, log, label "requests a second", more, group "Your costs";
+        "load" load: Count("requests/s") = 1_000, in 1..=1_000_000, log, label "requests a second", group "Your costs";
         /// Partitions in a year. Illustrative.
-        "cuts" cuts: Count("partitions") = 12, in 0..=1_000, label "partitions a year", more, group "Your costs";
+        "cuts" cuts: Count("partitions") = 12, in 0..=1_000, label "partitions a year", group "Your costs";
         /// How long a partition lasts. Illustrative.
-        "cut" cut: Duration = secs(600), in secs(1)..=secs(86_400), log, label "length of a partition", more, group "Your costs";
+        "cut" cut: Duration = secs(600), in secs(1)..=secs(86_400), log, label "length of a partition", group "Your costs";
         /// The length of the run.
-        "len" length: Duration = secs(12), in secs(2)..=secs(60), link secs(600), log, label "run length", more, group "Run";
+        "len" length: Duration = secs(12), in secs(2)..=secs(60), link secs(600), log, label "run length", group "Run";
         /// The number that all chance in the run is drawn from.
-        "seed" seed: Seed = 7, label "seed", more, group "Run";
+        "seed" seed: Seed = 7, label "seed", group "Run";
     }
 }
 

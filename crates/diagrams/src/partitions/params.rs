@@ -94,53 +94,53 @@ params! {
         /// What the lower panel shows.
         "show" below: Choice(LowerPanel) = LowerPanel::Levels, label "lower panel";
         /// Processes, A, B, C and so on.
-        "n" nodes: Count("processes") = 5, in 3..=9, label "processes", more, group "Run";
+        "n" nodes: Count("processes") = 5, in 3..=9, label "processes", group "Run";
         /// Time from the start of one faulty phase to the start of the next.
-        "per" period: Duration = secs(2), in ms(50)..=secs(20), log, label "flapping period", more, when ("flap", "on"), group "Faults";
+        "per" period: Duration = secs(2), in ms(50)..=secs(20), log, label "flapping period", when ("flap", "on"), group "Faults";
         /// How much of each period the links are faulty.
-        "duty" duty: Share = percent(50), in percent(1)..=percent(99), label "faulty share", more, when ("flap", "on"), group "Faults";
+        "duty" duty: Share = percent(50), in percent(1)..=percent(99), label "faulty share", when ("flap", "on"), group "Faults";
         /// How much longer a message takes on a faulty link.
-        "slow" slow: Duration = 0, in 0..=secs(2), link secs(60), label "extra delay", more, group "Faults", fault;
+        "slow" slow: Duration = 0, in 0..=secs(2), link secs(60), label "extra delay", group "Faults", fault;
         /// Mean of a further, exponentially distributed delay on a faulty link.
-        "jit" jitter: Duration = 0, in 0..=secs(2), link secs(60), label "extra jitter", more, group "Faults", fault;
+        "jit" jitter: Duration = 0, in 0..=secs(2), link secs(60), label "extra jitter", group "Faults", fault;
         /// When the fault window starts.
-        "at" at: Duration = secs(4), in 0..=secs(60), label "fault starts", more, group "Faults";
+        "at" at: Duration = secs(4), in 0..=secs(60), label "fault starts", group "Faults";
         /// How long the fault window lasts.
-        "for" lasts: Duration = secs(8), in 0..=secs(60), link secs(600), label "fault lasts", more, group "Faults";
+        "for" lasts: Duration = secs(8), in 0..=secs(60), link secs(600), label "fault lasts", group "Faults";
         /// When the last process crashes; 0 if it does not.
-        "crash" crash: Duration = 0, in 0..=secs(60), link secs(600), label "crash at", more, group "Faults", fault;
+        "crash" crash: Duration = 0, in 0..=secs(60), link secs(600), label "crash at", group "Faults", fault;
         /// The threshold of phi: suspect where a longer silence has a chance of one in ten to that power. [Akka, Cassandra: 8]
-        "phi" phi: Rate("of phi") = rate(8), in 500..=rate(16), label "phi threshold", more, group "Detectors";
+        "phi" phi: Rate("of phi") = rate(8), in 500..=rate(16), label "phi threshold", group "Detectors";
         /// A suspect is trusted again only after it was heard for this long without a silence.
-        "hold" hold: Duration = 0, in 0..=secs(10), link secs(60), label "hysteresis", more, group "Detectors";
+        "hold" hold: Duration = 0, in 0..=secs(10), link secs(60), label "hysteresis", group "Detectors";
         /// Who sends heartbeats to whom.
-        "hbto" beats: Choice(HeartbeatChoice) = HeartbeatChoice::All, label "heartbeats", more, group "Detectors";
+        "hbto" beats: Choice(HeartbeatChoice) = HeartbeatChoice::All, label "heartbeats", group "Detectors";
         /// SWIM's protocol period: one probe of each process. [Das, Gupta & Motivala 2002, sec. 3.1]
-        "sp" swim_period: Duration = ms(200), in ms(20)..=secs(10), log, label "SWIM period", more, group "Detectors";
+        "sp" swim_period: Duration = ms(200), in ms(20)..=secs(10), log, label "SWIM period", group "Detectors";
         /// How long a SWIM suspect has to refute the suspicion before it is declared dead.
-        "so" objection: Duration = ms(400), in 0..=secs(30), label "SWIM suspicion timeout", more, group "Detectors";
+        "so" objection: Duration = ms(400), in 0..=secs(30), label "SWIM suspicion timeout", group "Detectors";
         /// Median delay of a message on a link without a fault.
-        "p50" p50: Duration = ms(5), in 100..=ms(500), link secs(10), log, label "latency p50", more, group "Network";
+        "p50" p50: Duration = ms(5), in 100..=ms(500), link secs(10), log, label "latency p50", group "Network";
         /// 99th percentile of the delay; with p50 it fixes a log-normal distribution.
-        "p99" p99: Duration = ms(20), in 100..=secs(5), link secs(60), log, label "latency p99", more, group "Network";
+        "p99" p99: Duration = ms(20), in 100..=secs(5), link secs(60), log, label "latency p99", group "Network";
         /// The chance that a message is lost on any link, faulty or not.
-        "base" base: Share = 0, in 0..=percent(50), link percent(100), label "background loss", more, group "Network", fault;
+        "base" base: Share = 0, in 0..=percent(50), link percent(100), label "background loss", group "Network", fault;
         /// Whether Raft runs on the same links.
-        "raft" raft: Switch = false, label "Raft underneath", more, group "Raft";
+        "raft" raft: Switch = false, label "Raft underneath", group "Raft";
         /// A Raft server without a leader stands for election after this, and up to twice as much. [Ongaro 2014, sec. 3.4]
-        "et" election: Duration = ms(300), in ms(20)..=secs(10), log, label "election timeout", more, when ("raft", "on"), group "Raft";
+        "et" election: Duration = ms(300), in ms(20)..=secs(10), log, label "election timeout", when ("raft", "on"), group "Raft";
         /// Whether a Raft server asks if it could win before it raises its term. [Ongaro 2014, sec. 9.6]
-        "prevote" pre_vote: Switch = false, label "pre-vote", more, when ("raft", "on"), group "Raft";
+        "prevote" pre_vote: Switch = false, label "pre-vote", when ("raft", "on"), group "Raft";
         /// Whose suspicion is shown over time, by number: 2 is B.
-        "by" by: Count("place") = 1, in 1..=9, label "monitoring process", more, group "Picture";
+        "by" by: Count("place") = 1, in 1..=9, label "monitoring process", group "Picture";
         /// Whom it suspects, by number.
-        "of" of: Count("place") = 2, in 1..=9, label "monitored process", more, group "Picture";
+        "of" of: Count("place") = 2, in 1..=9, label "monitored process", group "Picture";
         /// How likely the other was up before the first beat was missed, for what silence proves.
-        "prior" prior: Share = 999_000, in percent(1)..=percent(100), label "prior: up", more, group "Picture";
+        "prior" prior: Share = 999_000, in percent(1)..=percent(100), label "prior: up", group "Picture";
         /// The length of the run.
-        "len" length: Duration = secs(16), in secs(1)..=secs(120), link secs(600), log, label "run length", more, group "Run";
+        "len" length: Duration = secs(16), in secs(1)..=secs(120), link secs(600), log, label "run length", group "Run";
         /// The number that all chance in the run is drawn from.
-        "seed" seed: Seed = 7, label "seed", more, group "Run";
+        "seed" seed: Seed = 7, label "seed", group "Run";
     }
 }
 

@@ -95,11 +95,11 @@ params! {
         /// Where the replicas stand. Measured: Azure, median of 30 days to 9 April 2024.
         "net" spread: Choice(ReplicaPlacement) = ReplicaPlacement::Even, label "replicas stand";
         /// The probability that a replica is down, independently of the others: for the availability.
-        "down" fails: Share = percent(1), in 0..=percent(50), link percent(100), label "a replica is down", more;
+        "down" fails: Share = percent(1), in 0..=percent(50), link percent(100), label "a replica is down";
         /// Only replica A takes writes. It knows the last version, and writes in one round trip.
-        "single" single: Switch = false, label "a single writer", more;
+        "single" single: Switch = false, label "a single writer";
         /// Whose delays the curve of fresh reads is computed from.
-        "fit" fitted: Choice(DelayProfile) = DelayProfile::Disk, label "delays of", more, when ("system", "counts");
+        "fit" fitted: Choice(DelayProfile) = DelayProfile::Disk, label "delays of", when ("system", "counts");
         /// How messages travel.
         network: Group(Network) {
             "lat", when ("net", "even");
@@ -107,13 +107,13 @@ params! {
             "dup", hide;
         };
         /// What goes wrong.
-        faults: Group(Faults) { "part" = 0, more; "down", hide; "crash", hide; };
+        faults: Group(Faults) { "part" = 0; "down", hide; "crash", hide; };
         /// Who asks, and how often.
         clients: Group(Clients) { "reads" = percent(70); "keys", hide; };
         /// The length of the run.
-        "len" length: Duration = secs(4), in secs(1)..=secs(60), link secs(600), log, label "run length", more, group "Run";
+        "len" length: Duration = secs(4), in secs(1)..=secs(60), link secs(600), log, label "run length", group "Run";
         /// The number that all chance in the run is drawn from.
-        "seed" seed: Seed = 7, label "seed", more, group "Run";
+        "seed" seed: Seed = 7, label "seed", group "Run";
     }
 }
 

@@ -114,8 +114,9 @@ fn the_adversary_loses_to_coins_and_to_chance() {
 #[test]
 fn each_simple_rule_gives_something_up() {
     let preset = |id: &str| {
-        let preset = entry().presets.iter().find(|preset| preset.id == id).expect(id);
-        ended(&format!("bivalence?{}", preset.query))
+        let preset =
+            lessons::of(entry().id).examples.iter().find(|preset| preset.id == id).expect(id);
+        ended(&format!("bivalence?{}", preset.query()))
     };
     assert_eq!(standing(&preset("wait-all"), "decided"), VerdictStatus::Violated);
     assert_eq!(standing(&preset("wait-one"), "agreement"), VerdictStatus::Violated);
@@ -368,11 +369,14 @@ fn a_crash_leaves_the_run_in_the_configuration_of_its_inputs() {
 /// What the preset tells is what its run does.
 #[test]
 fn a_detector_that_is_right_in_the_end_beats_the_adversary() {
-    let preset =
-        entry().presets.iter().find(|preset| preset.id == "detector").expect("it is there");
-    let mut figure = opened(&format!("bivalence?{}", preset.query));
+    let preset = lessons::of(entry().id)
+        .examples
+        .iter()
+        .find(|preset| preset.id == "detector")
+        .expect("it is there");
+    let mut figure = opened(&format!("bivalence?{}", preset.query()));
     let (mut before, mut suspected) = (Time::ZERO, 0);
-    for figure::Step { at, words: text, .. } in preset.steps {
+    for lessons::Step { at, caption: text, .. } in &preset.steps() {
         figure.seek(*at);
         let said = deliveries(figure.as_mut());
         assert_eq!(said.len() as u64, (at.as_us() - before.as_us()) / 1_000_000);

@@ -86,9 +86,12 @@ fn without_a_majority_anywhere_no_side_goes_on() {
 
 #[test]
 fn each_task_can_be_done() {
-    let preset =
-        entry().presets.iter().find(|preset| preset.id == "inversion").expect("the preset");
-    let inversion = format!("cap?{}", preset.query);
+    let preset = lessons::of(entry().id)
+        .examples
+        .iter()
+        .find(|preset| preset.id == "inversion")
+        .expect("the preset");
+    let inversion = format!("cap?{}", preset.query());
     let links = [
         ("stale", "cap?part=none&ev=pDE@0.5"),
         ("refuse", "cap?mode=cp&part=none&ev=pDE@0.7"),
@@ -139,10 +142,11 @@ fn a_lost_disk_breaks_what_raft_assumes_and_it_is_said() {
 #[test]
 fn the_proof_is_a_run() {
     let verdicts = ["proof-ap", "proof-cp"].map(|id| {
-        let preset = entry().presets.iter().find(|preset| preset.id == id).expect(id);
-        let mut cap = opened(&format!("cap?{}", preset.query));
+        let preset =
+            lessons::of(entry().id).examples.iter().find(|preset| preset.id == id).expect(id);
+        let mut cap = opened(&format!("cap?{}", preset.query()));
         let end = cap.end();
-        assert!(preset.steps.iter().all(|step| step.at <= end));
+        assert!(preset.steps().iter().all(|step| step.at <= end));
         let report = at(cap.as_mut(), 60.0);
         (standing(&report, "linearizable"), standing(&report, "available"))
     });

@@ -30,7 +30,7 @@ fn queries(entry: &Entry) -> Vec<String> {
         let kept = query.split('&').filter(|pair| !pair.starts_with("t="));
         kept.collect::<Vec<_>>().join("&")
     };
-    let presets = entry.presets.iter().map(|found| preset(found.query));
+    let presets = lessons::of(entry.id).examples.iter().map(|found| preset(found.query()));
     [String::new()].into_iter().chain(presets).collect()
 }
 
@@ -58,7 +58,7 @@ fn offered(figure: &mut dyn Figure) -> Vec<(String, String)> {
     let choices = targets.iter().flat_map(|target| figure.menu(target)).collect::<Vec<_>>();
     let code = |action: &Action| match action {
         Action::Intervene(code) => Some(code.clone()),
-        Action::Set(_) | Action::Look(_) | Action::Seek(_) | Action::Open(_) => None,
+        _ => None,
     };
     choices
         .iter()
@@ -73,19 +73,9 @@ fn middle(figure: &dyn Figure) -> Time {
     Time::us(if figure.entry().clock == Clock::Time { half } else { half / second * second })
 }
 
-/// The triangle alone is set in its picture.
-#[test]
-fn every_page_has_the_choice_that_it_is_about_above_its_picture() {
-    for entry in ENTRIES.iter().filter(|entry| entry.id != "flp-triangle") {
-        let choice = entry.specs.iter().find(|spec| Some(spec.id) == entry.choice);
-        let choice = choice.unwrap_or_else(|| panic!("{}: {:?}", entry.id, entry.choice));
-        assert!(matches!(choice.kind, Kind::Choice(_)) && choice.when.is_none(), "{}", entry.id);
-    }
-}
-
 #[test]
 fn a_moment_after_the_end_is_said_and_the_end_is_shown() {
-    for entry in ENTRIES {
+    for entry in crate::reader::selected() {
         let figure = finished(entry, "t=99999");
         assert_eq!(figure.now(), figure.end(), "{}", entry.id);
         let said = messages(figure.as_ref());
@@ -95,7 +85,7 @@ fn a_moment_after_the_end_is_said_and_the_end_is_shown() {
 
 #[test]
 fn an_intervention_after_the_end_and_one_that_is_none_are_said() {
-    for entry in ENTRIES {
+    for entry in crate::reader::selected() {
         let mut figure = running(entry, "");
         figure.seek(middle(figure.as_ref()));
         let Some((code, _)) = offered(figure.as_mut()).into_iter().next() else {
@@ -115,7 +105,7 @@ fn an_intervention_after_the_end_and_one_that_is_none_are_said() {
 #[test]
 fn a_run_that_is_too_large_stops_where_it_is_said_to() {
     let limit = 200;
-    for entry in ENTRIES {
+    for entry in crate::reader::selected() {
         let mut figure = entry.open_with_limit(limit, &Link::default());
         while figure.work(10_000) {}
         // A run that is a graph, or is short by its nature, has other limits.
@@ -131,7 +121,7 @@ fn a_run_that_is_too_large_stops_where_it_is_said_to() {
 #[test]
 #[ignore = "slow: cargo xtask test"]
 fn a_verdict_that_turns_is_told_once_and_marked() {
-    for entry in ENTRIES {
+    for entry in crate::reader::selected() {
         for query in queries(entry) {
             let mut figure = finished(entry, &query);
             let end = figure.end();
@@ -161,7 +151,7 @@ fn a_verdict_that_turns_is_told_once_and_marked() {
 #[test]
 fn a_linearizable_run_has_no_stale_reads() {
     let mut runs = 0;
-    for entry in ENTRIES {
+    for entry in crate::reader::selected() {
         for query in queries(entry) {
             let mut figure = finished(entry, &query);
             figure.seek(figure.end());
@@ -188,7 +178,7 @@ fn who_takes_no_commands_is_not_asked() {
 #[test]
 #[ignore = "slow: cargo xtask test"]
 fn an_intervention_is_called_the_same_everywhere_and_can_be_taken_back() {
-    for entry in ENTRIES {
+    for entry in crate::reader::selected() {
         let mut figure = running(entry, "");
         let moment = middle(figure.as_ref());
         figure.seek(moment);
@@ -214,7 +204,7 @@ fn an_intervention_is_called_the_same_everywhere_and_can_be_taken_back() {
 
 #[test]
 fn what_is_so_already_is_refused_and_nothing_changes() {
-    for entry in ENTRIES {
+    for entry in crate::reader::selected() {
         let mut figure = running(entry, "");
         figure.seek(middle(figure.as_ref()));
         let cut = offered(figure.as_mut()).into_iter().find(|(code, _)| code.starts_with('k'));
@@ -229,7 +219,7 @@ fn what_is_so_already_is_refused_and_nothing_changes() {
 
 #[test]
 fn nothing_is_offered_for_what_is_not_there() {
-    for entry in ENTRIES {
+    for entry in crate::reader::selected() {
         let offered = finished(entry, "").menu(&Target::parse("nobody"));
         assert!(offered.is_empty(), "{}: {offered:?}", entry.id);
     }
@@ -238,7 +228,7 @@ fn nothing_is_offered_for_what_is_not_there() {
 #[test]
 #[ignore = "slow: cargo xtask test"]
 fn everything_that_is_offered_can_be_done() {
-    for entry in ENTRIES {
+    for entry in crate::reader::selected() {
         for query in queries(entry) {
             let mut figure = finished(entry, &query);
             let moment = middle(figure.as_ref());
@@ -262,7 +252,7 @@ fn everything_that_is_offered_can_be_done() {
 #[test]
 #[ignore = "slow: cargo xtask test"]
 fn a_link_is_the_run_that_it_was_made_of() {
-    for entry in ENTRIES {
+    for entry in crate::reader::selected() {
         for query in queries(entry) {
             let mut figure = finished(entry, &query);
             let link = figure.link(true).to_string();
@@ -277,7 +267,7 @@ fn a_link_is_the_run_that_it_was_made_of() {
 
 #[test]
 fn samples_are_taken_only_where_they_are_asked_for() {
-    for entry in ENTRIES {
+    for entry in crate::reader::selected() {
         let mut figure = finished(entry, "");
         let link = figure.link(false).to_string();
         let latencies = "10\n20\n30";
@@ -318,7 +308,7 @@ fn combinations(entry: &Entry) -> Vec<String> {
 #[test]
 #[ignore = "slow: cargo xtask test"]
 fn every_combination_of_choices_opens_and_runs() {
-    for entry in ENTRIES {
+    for entry in crate::reader::selected() {
         for query in combinations(entry) {
             let link = Link::parse(&format!("{}?len=1ms{query}", entry.id)).0;
             let mut figure = entry.open_with_limit(20_000, &link);
@@ -392,7 +382,7 @@ fn measured(figure: &mut dyn Figure) -> Vec<String> {
 #[test]
 #[ignore = "slow: cargo xtask test"]
 fn after_any_control_a_figure_reports_what_its_link_does() {
-    for entry in ENTRIES {
+    for entry in crate::reader::selected() {
         let query = match entry.id {
             "frontier" => "net=continents&runs=1",
             "quorums" => "r=1&w=1",

@@ -7,8 +7,9 @@ const PAUSE: &str =
     "pace=manual&jitter=0%&len=3500ms&ev=ic1-1@0.3,pA@0.8,zA@0.8,ic3-1@2.3,ic1-0@2.5,aA@2.8";
 
 fn example(id: &str) -> String {
-    let preset = diagrams::evidence::ENTRY.presets.iter().find(|preset| preset.id == id);
-    format!("evidence?{}", preset.expect(id).query)
+    let preset =
+        lessons::of(diagrams::evidence::ENTRY.id).examples.iter().find(|preset| preset.id == id);
+    format!("evidence?{}", preset.expect(id).query())
 }
 
 #[test]
@@ -180,14 +181,19 @@ fn each_task_of_modes_takes_what_its_hint_says() {
 #[test]
 fn breakers_stay_open_as_long_as_their_libraries_say() {
     for (id, rest) in [("hystrix", 5), ("resilience4j", 60)] {
-        let preset =
-            diagrams::modes::ENTRY.presets.iter().find(|preset| preset.id == id).expect(id);
-        let mut said = run(&format!("modes?{}", preset.query)).take_log_lines();
+        let preset = lessons::of(diagrams::modes::ENTRY.id)
+            .examples
+            .iter()
+            .find(|preset| preset.id == id)
+            .expect(id);
+        let mut said = run(&format!("modes?{}", preset.query())).take_log_lines();
         said.retain(|line| line.words.starts_with("service 1 in front of C"));
         let [opens, tries, closes] = &said[..] else { panic!("{id}: {said:?}") };
         assert_eq!(tries.at - opens.at, machine::Time::s(rest));
         assert!(
-            closes.words.ends_with("calls it again") && closes.at < preset.steps[0].at,
+            closes.words.ends_with("calls it again")
+                && closes.at
+                    < preset.opening_and_steps().iter().map(|step| step.at).min().expect("a step"),
             "{said:?}"
         );
     }

@@ -223,7 +223,7 @@ fn take(figure: &mut dyn Figure, target: &str) {
 
 /// The task's name as the report has it.
 fn leak(task: &str) -> &'static str {
-    entry().tasks.iter().find(|one| one.id == task).expect("a task").id
+    &lessons::of(entry().id).tasks.iter().find(|one| one.id == task).expect("a task").id
 }
 
 #[test]
@@ -280,9 +280,9 @@ fn a_link_that_asks_for_more_than_a_crash_is_told_so() {
 
 #[test]
 fn every_view_is_drawn_at_every_moment_and_width() {
-    for preset in entry().presets {
-        let mut figure = opened(&format!("flp-triangle?{}", preset.query));
-        for figure::Step { at, .. } in preset.steps {
+    for preset in &lessons::of(entry().id).examples {
+        let mut figure = opened(&format!("flp-triangle?{}", preset.query()));
+        for lessons::Step { at, .. } in &preset.steps() {
             figure.seek(*at);
             for (width, height, view) in
                 [(320.0, 400.0, Some(0)), (320.0, 400.0, Some(1)), (915.0, 472.0, None)]

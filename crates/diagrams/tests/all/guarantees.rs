@@ -22,7 +22,7 @@ fn run(query: &str) -> Box<dyn Figure> {
 }
 
 fn preset(id: &str) -> &'static str {
-    ENTRY.presets.iter().find(|preset| preset.id == id).expect("a preset").query
+    lessons::of(ENTRY.id).examples.iter().find(|preset| preset.id == id).expect("a preset").query()
 }
 
 fn verdict(figure: &dyn Figure, id: &str) -> Verdict {

@@ -17,7 +17,10 @@ fn goes_wrong(figure: &dyn Figure) -> bool {
 }
 
 fn example(id: &str) -> String {
-    format!("guardian?{}", ENTRY.presets.iter().find(|preset| preset.id == id).expect(id).query)
+    format!(
+        "guardian?{}",
+        lessons::of(ENTRY.id).examples.iter().find(|preset| preset.id == id).expect(id).query()
+    )
 }
 
 fn open_smallest(figure: &mut dyn Figure) {
@@ -31,8 +34,8 @@ fn open_smallest(figure: &mut dyn Figure) {
 #[test]
 #[ignore = "slow: cargo xtask test"]
 fn a_run_that_was_found_goes_wrong_whatever_was_open_before() {
-    for preset in ENTRY.presets {
-        let mut figure = measured(&example(preset.id));
+    for preset in &lessons::of(ENTRY.id).examples {
+        let mut figure = measured(&example(&preset.id));
         open_smallest(figure.as_mut());
         assert!(goes_wrong(figure.as_ref()), "{}", preset.id);
     }

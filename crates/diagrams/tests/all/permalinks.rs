@@ -31,8 +31,8 @@ fn assert_link_holds(figure: &dyn Figure) {
 #[test]
 fn the_link_of_every_example_holds_its_figure() {
     for entry in ENTRIES {
-        for preset in entry.presets {
-            assert_link_holds(opened(&format!("{}?{}", entry.id, preset.query)).as_ref());
+        for preset in &lessons::of(entry.id).examples {
+            assert_link_holds(opened(&format!("{}?{}", entry.id, preset.query())).as_ref());
         }
     }
 }

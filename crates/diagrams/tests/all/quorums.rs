@@ -23,7 +23,9 @@ fn finish(figure: &mut dyn Figure) {
 }
 
 fn preset(id: &str) -> Box<dyn Figure> {
-    opened(entry().presets.iter().find(|preset| preset.id == id).expect(id).query)
+    opened(
+        lessons::of(entry().id).examples.iter().find(|preset| preset.id == id).expect(id).query(),
+    )
 }
 
 fn standing(report: &Report, id: &str) -> VerdictStatus {
@@ -47,8 +49,18 @@ fn a_read_goes_back_in_time_only_without_write_back() {
 
 #[test]
 fn each_task_can_be_done() {
-    let miss = entry().presets.iter().find(|preset| preset.id == "miss").expect("it").query;
-    let forged = entry().presets.iter().find(|preset| preset.id == "forged").expect("it").query;
+    let miss = lessons::of(entry().id)
+        .examples
+        .iter()
+        .find(|preset| preset.id == "miss")
+        .expect("it")
+        .query();
+    let forged = lessons::of(entry().id)
+        .examples
+        .iter()
+        .find(|preset| preset.id == "forged")
+        .expect("it")
+        .query();
     for (task, query) in [
         ("miss", miss),
         ("strict", "system=own&reads-of=A&single=on&wb=never&jitter=100%&shape=exp"),

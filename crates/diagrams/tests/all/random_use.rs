@@ -2,7 +2,6 @@
 //!
 //! A figure must draw after every action, and must end in the same state as its link opened afresh.
 
-use diagrams::ENTRIES;
 use figure::{Action, Entry, Figure, Frame};
 use machine::Time;
 use params::{Kind, Link, Spec};
@@ -30,7 +29,9 @@ impl Session {
         let mut bytes = [seed; 32];
         bytes[0] = entry.number;
         let random = TestRng::from_seed(RngAlgorithm::ChaCha, &bytes);
-        let example = entry.presets[usize::from(seed) % entry.presets.len()].query;
+        let example = lessons::of(entry.id).examples
+            [usize::from(seed) % lessons::of(entry.id).examples.len()]
+        .query();
         let link = Link::parse(&format!("{}?{example}", entry.id)).0;
         let figure = entry.open_with_limit(EVENTS, &link);
         Self { figure, random, scene: Scene::default(), log: vec![link.to_string()] }
@@ -165,7 +166,7 @@ fn final_state(figure: &mut dyn Figure) -> Vec<String> {
 #[ignore = "slow: cargo xtask test"]
 fn any_sequence_of_actions_draws_and_equals_its_link() {
     let mut failures = Vec::new();
-    for entry in ENTRIES {
+    for entry in crate::reader::selected() {
         for seed in 0..SEQUENCES {
             let mut session = Session::new(entry, seed);
             if catch_unwind(AssertUnwindSafe(|| session.run())).is_err() {

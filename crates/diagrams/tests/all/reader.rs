@@ -1,14 +1,43 @@
 //! Helpers that run a link to its end and read the results.
 
 use diagrams::ENTRIES;
-use figure::{Figure, Frame, VerdictStatus};
+use figure::{Entry, Figure, Frame, VerdictStatus};
 use params::Link;
 use scene::Scene;
 
+/// Returns all diagrams, or only those in the comma-separated environment variable `DIAGRAM`.
+pub fn selected() -> Vec<&'static Entry> {
+    let Ok(ids) = std::env::var("DIAGRAM") else { return ENTRIES.to_vec() };
+    ids.split(',').map(entry).collect()
+}
+
+fn entry(id: &str) -> &'static Entry {
+    ENTRIES.iter().find(|entry| entry.id == id).expect(id)
+}
+
+/// Fails with all the problems that a test has collected, one in each line.
+pub fn assert_none(problems: &[String]) {
+    assert!(
+        problems.is_empty(),
+        "{} problems:
+{}",
+        problems.len(),
+        problems.join(
+            "
+"
+        )
+    );
+}
+
+/// Opens a link without computing its run.
+pub fn open(text: &str) -> Box<dyn Figure> {
+    let link = Link::parse(text).0;
+    entry(&link.diagram).open(&link)
+}
+
 /// The run of a link, at its end.
 pub fn run(text: &str) -> Box<dyn Figure> {
-    let link = Link::parse(text).0;
-    let mut figure = ENTRIES.iter().find(|entry| entry.id == link.diagram).expect(text).open(&link);
+    let mut figure = open(text);
     while figure.work(10_000) {}
     figure.seek(figure.end());
     figure

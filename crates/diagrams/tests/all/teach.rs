@@ -1,12 +1,13 @@
-//! The teaching content of each diagram: every mark is in the legend, and every example's steps
-//! match its run.
+//! The teaching content of each diagram: every mark is in the legend, and every metric and
+//! verdict is defined.
 
 use diagrams::ENTRIES;
+use figure::Frame;
 use figure::{Entry, Figure};
-use figure::{Frame, Preset};
+use lessons::Example;
 use machine::Time;
 use params::Link;
-use scene::{Item, Point, Rect, Scene, Shape, Target};
+use scene::{Item, Point, Rect, Scene, Shape};
 use std::collections::BTreeSet;
 
 /// Finds a diagram, and prints its id so that a failure names the diagram.
@@ -33,64 +34,9 @@ fn views(figure: &mut dyn Figure) -> Vec<Scene> {
 }
 
 /// The moments of a preset that are looked at: its steps, and twelve more.
-fn moments(preset: &Preset, end: Time) -> Vec<Time> {
+fn moments(preset: &Example, end: Time) -> Vec<Time> {
     let even = (0..=12).map(|at| Time::us(end.as_us() * at / 12));
-    preset.steps.iter().map(|step| step.at).chain(even).collect()
-}
-
-/// Whether a thing that a step lights up is there.
-fn is_there(figure: &mut dyn Figure, target: &str) -> bool {
-    match target.split_once(':') {
-        Some(("verdict", id)) => figure.report().verdicts.iter().any(|verdict| verdict.id == id),
-        Some(("readout", id)) => figure.report().readout.iter().any(|reading| reading.id == id),
-        Some(("control", id)) => figure.entry().specs.iter().any(|spec| spec.id == id),
-        _ => views(figure)
-            .iter()
-            .any(|scene| scene.hits.iter().any(|hit| hit.matches(&Target::parse(target)))),
-    }
-}
-
-/// Every example is narrated, within its run, and what a step names is there then.
-fn narrations(id: &str) {
-    let entry = entry(id);
-    for preset in entry.presets {
-        let mut figure = opened(entry, preset.query);
-        assert!(figure.warnings().is_empty(), "{}: {:?}", preset.id, figure.warnings());
-        assert!(!preset.steps.is_empty(), "{} is not narrated", preset.id);
-        // Where there is something to foresee.
-        let asks = preset.question.is_some();
-        assert_eq!(asks, preset.steps.len() > 1, "{}: one question a narration", preset.id);
-        assert!(preset.steps.is_sorted_by(|a, b| a.at < b.at), "{}: out of order", preset.id);
-        for step in preset.steps {
-            assert!(step.at <= figure.end(), "{}: a step after {} s", preset.id, figure.end());
-            figure.seek(step.at);
-            for target in step.see {
-                assert!(
-                    is_there(figure.as_mut(), target),
-                    "{}, {} s: {target}",
-                    preset.id,
-                    step.at
-                );
-            }
-        }
-    }
-}
-
-/// Exactly one of the answers offered is what the run tells up to the next step.
-fn questions(id: &str) {
-    let entry = entry(id);
-    for preset in entry.presets {
-        let Some(question) = &preset.question else { continue };
-        let mut figure = opened(entry, preset.query);
-        let [asked, revealed] = [question.step, question.step + 1].map(|at| preset.steps[at].at);
-        figure.seek(asked);
-        figure.take_log_lines();
-        figure.seek(revealed);
-        let lines = figure.take_log_lines();
-        let told = |pattern: &str| lines.iter().any(|line| line.words.contains(pattern));
-        let right = question.answers.iter().filter(|(_, pattern)| told(pattern));
-        assert_eq!(right.count(), 1, "{}: {lines:#?}", preset.id);
-    }
+    preset.opening_and_steps().into_iter().map(|step| step.at).chain(even).collect()
 }
 
 /// The marks of a scene that no clip and no edge hides.
@@ -124,8 +70,8 @@ fn legend(id: &str) {
     let known: BTreeSet<_> = entry.legend.iter().map(|sign| sign.id).collect();
     assert_eq!(known.len(), entry.legend.len(), "two signs have one id");
     let mut drawn = BTreeSet::new();
-    for preset in entry.presets {
-        let mut figure = opened(entry, preset.query);
+    for preset in &lessons::of(entry.id).examples {
+        let mut figure = opened(entry, preset.query());
         for at in moments(preset, figure.end()) {
             figure.seek(at);
             for scene in views(figure.as_mut()) {
@@ -147,12 +93,12 @@ fn legend(id: &str) {
     }
 }
 
-/// Every readout, verdict and task is explained.
+/// Every metric and verdict is explained.
 fn definitions(id: &str) {
     let entry = entry(id);
     let defined = lessons::of(id).definitions();
-    for preset in entry.presets {
-        let mut figure = opened(entry, preset.query);
+    for preset in &lessons::of(entry.id).examples {
+        let mut figure = opened(entry, preset.query());
         figure.seek(figure.end());
         let report = figure.report();
         let ids = report.readout.iter().map(|reading| reading.id);
@@ -160,26 +106,13 @@ fn definitions(id: &str) {
             assert!(defined.contains_key(id), "{}: {id} is not defined", entry.id);
         }
     }
-    for task in entry.tasks {
-        assert!(task.hints.iter().all(|hint| !hint.is_empty()), "{} has no hints", task.id);
-    }
 }
 
 /// The diagrams whose examples take many seconds to compute.
 const SLOW: [&str; 1] = ["frontier"];
 
 fn quick() -> impl Iterator<Item = &'static str> {
-    ENTRIES.iter().map(|entry| entry.id).filter(|id| !SLOW.contains(id))
-}
-
-#[test]
-fn steps_point_at_things_that_exist() {
-    quick().for_each(narrations);
-}
-
-#[test]
-fn each_question_has_one_right_answer() {
-    quick().for_each(questions);
+    crate::reader::selected().into_iter().map(|entry| entry.id).filter(|id| !SLOW.contains(id))
 }
 
 #[test]
@@ -188,17 +121,8 @@ fn every_mark_is_in_the_legend() {
 }
 
 #[test]
-fn metrics_verdicts_and_tasks_are_explained() {
+fn metrics_and_verdicts_are_explained() {
     quick().for_each(definitions);
-}
-
-#[test]
-#[ignore = "slow: cargo xtask test"]
-fn slow_diagrams_have_valid_steps_and_questions() {
-    for id in SLOW {
-        narrations(id);
-        questions(id);
-    }
 }
 
 #[test]

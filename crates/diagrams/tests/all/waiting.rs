@@ -23,8 +23,8 @@ fn entry(id: &str) -> &'static Entry {
 
 /// Returns the link of a diagram's example.
 fn example(diagram: &str, id: &str) -> String {
-    let preset = entry(diagram).presets.iter().find(|preset| preset.id == id).expect(id);
-    format!("{diagram}?{}", preset.query)
+    let preset = lessons::of(diagram).example(id).expect(id);
+    format!("{diagram}?{}", preset.query())
 }
 
 /// Runs a link, and moves the playhead to `ms` milliseconds.
@@ -76,8 +76,9 @@ fn drawn_ticks(figure: &mut dyn Figure, chosen: fn(&scene::Hit) -> bool) -> usiz
 #[ignore = "slow: cargo xtask test"]
 fn no_verdict_on_the_run_has_a_tick_at_time_zero() {
     let mut ticked = Vec::new();
-    for entry in ENTRIES {
-        for query in entry.presets.iter().map(|preset| preset.query).chain([""]) {
+    for entry in crate::reader::selected() {
+        for query in lessons::of(entry.id).examples.iter().map(|preset| preset.query()).chain([""])
+        {
             let link = format!("{}?{query}", entry.id);
             let decided = DECIDED_AT_ONCE.iter().find(|(example, _)| *example == link);
             for verdict in at(&link, 0).report().verdicts.iter().filter(|it| has_tick(it)) {

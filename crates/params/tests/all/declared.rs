@@ -13,15 +13,14 @@ fn messages(given: &[(&str, &str)]) -> Vec<String> {
 
 #[test]
 fn a_line_declares_all_that_is_known() {
-    let [mode, n, r, lat, _, ops, hints, seed] = Store::SPECS else { panic!("eight lines") };
+    let [mode, n, r, lat, _, _, _, seed] = Store::SPECS else { panic!("eight lines") };
     assert_eq!((n.id, n.label, n.default), ("n", "replicas", 5));
     assert_eq!((n.min, n.max, n.link_max, n.step), (3, 9, 101, 2));
     assert_eq!(n.kind, Kind::Count { unit: "servers" });
     assert_eq!(n.help, "Servers in the cluster, an odd number for choice. [Ongaro 2014, sec. 5.1]");
     assert_eq!((r.max, r.link_max), (9, 101), "options may stand in any order");
     assert_eq!((lat.scale, lat.link_max), (Scale::Log, 2_000_000));
-    assert_eq!((r.when, r.primary), (Some(("mode", "ap")), true));
-    assert!(!ops.primary && !hints.primary);
+    assert_eq!(r.when, Some(("mode", "ap")));
     assert_eq!((mode.kind, mode.max), (Kind::Choice(Mode::OPTIONS), 1));
     assert_eq!(Mode::OPTIONS[1].help, "Both sides answer.");
     assert_eq!((Mode::Ap.id(), Mode::Ap.label(), Mode::ALL.len()), ("ap", "available (AP)", 2));

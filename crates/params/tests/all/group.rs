@@ -18,7 +18,7 @@ params! {
         /// Time of a message.
         "lat" latency: Duration = ms(20), in ms(1)..=ms(500), label "latency";
         /// How it is distributed.
-        "shape" shape: Choice(Shape) = Shape::Fixed, label "shape", more;
+        "shape" shape: Choice(Shape) = Shape::Fixed, label "shape";
         /// Messages that are lost.
         "loss" loss: Share = 0, in 0..=percent(50), label "loss";
         /// Messages that arrive twice.
@@ -57,7 +57,7 @@ params! {
             "shape" = Shape::Uniform;
             "crash" = true;
             "loss", hide;
-        }, more, when ("raft", "on");
+        }, when ("raft", "on");
         /// Raft underneath.
         "raft" raft: Switch = true;
     }
@@ -90,7 +90,7 @@ fn a_use_changes_lines_and_hides_some() {
         (lat.group, shape.group, crash.group, raft.group),
         ("Network", "Network", "Faults", "")
     );
-    assert_eq!((lat.when, lat.primary, raft.primary), (Some(("raft", "on")), false, true));
+    assert_eq!(lat.when, Some(("raft", "on")));
 }
 
 #[test]

@@ -60,10 +60,10 @@ params! {
         /// Messages lost on every link. [a|b]
         "loss" loss: Share = percent(2), in 0..=percent(50), label "message loss", step 1_000;
         /// Operations that a client begins.
-        "ops" workload: Rate("operations/s") = rate(5), in 0..=rate(100), link rate(1_000), more;
+        "ops" workload: Rate("operations/s") = rate(5), in 0..=rate(100), link rate(1_000);
         /// Sends a dead replica's writes to another. [DeCandia 2007, sec. 4.6]
-        "hints" hints: Switch = true, label "hinted handoff", when ("mode", "ap"), more;
+        "hints" hints: Switch = true, label "hinted handoff", when ("mode", "ap");
         /// Picks one run among all.
-        "seed" seed: Seed = 1, more;
+        "seed" seed: Seed = 1;
     }
 }

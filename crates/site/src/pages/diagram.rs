@@ -20,7 +20,7 @@ pub fn render(site: &Site<'_>, entry: &Entry, table: &TextAlternative) -> Result
         page_id => entry.id,
         live => variables::live_figure(site, entry),
         number => entry.number,
-        prompt => entry.prompt,
+        prompt => &lessons::of(entry.id).prompt,
         table => context! {
             caption => &table.caption,
             columns => strings(&table.head),

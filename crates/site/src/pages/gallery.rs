@@ -16,12 +16,17 @@ const PAGE: Page<'_> = Page {
                   it: real protocols, run and judged in the page.",
 };
 
-/// Renders the page. The first diagram runs in it.
+/// Returns the diagram that runs in the page. It is the one that needs the least background.
+pub fn featured() -> &'static Entry {
+    &diagrams::cap::ENTRY
+}
+
+/// Renders the page.
 pub fn render(site: &Site<'_>) -> Result<String> {
     let content = context! {
         page_id => "",
-        live => variables::live_figure(site, ENTRIES[0]),
-        first => variables::diagram(ENTRIES[0]),
+        live => variables::live_figure(site, featured()),
+        first => variables::diagram(featured()),
         tours => list(TOURS, variables::tour),
         groups => list(ENTRIES.chunk_by(|a, b| group_title(a) == group_title(b)), group),
     };

@@ -7,7 +7,9 @@ use crate::templates::{list, strings};
 use chapter::reference::tours::{DISTANCES, Question, Tour, TourStep};
 use chapter::reference::{Expectation, Run, Source};
 use figure::Entry;
+use lessons::Step;
 use minijinja::{Value, context};
+use params::Link;
 
 /// Converts a name to an HTML id.
 pub fn slug(name: &str) -> String {
@@ -23,12 +25,13 @@ pub fn diagram(&Entry { id, number, title, purpose, .. }: &Entry) -> Value {
 
 /// Describes the figure that runs in a page. It opens with the diagram's first example.
 pub fn live_figure(site: &Site<'_>, entry: &Entry) -> Value {
-    let example = entry.presets.first();
+    let Step { link, at, view, caption, .. } = lessons::of(entry.id).first_example().opening();
+    let link = Link { moment: Some(at.as_us()), view, ..Link::parse(&link).0 }.to_string();
     context! {
         id => entry.id,
         module => if site.is_draft { DRAFT_MODULE } else { entry.id },
-        query => example.map_or("", |it| it.query),
-        caption => example.and_then(|it| it.steps.first()).map_or("", |step| step.words),
+        query => link.split_once('?').map_or("", |(_, query)| query),
+        caption,
     }
 }
 

@@ -11,7 +11,8 @@ use figure::diagram::{Diagram, Preserved, RunAt, RunPlan, TimeJump};
 use figure::fingerprint::{Fingerprint, ObservedEvent};
 use figure::work_items::WorkItems;
 use figure::{
-    Action, Entry, Frame, Gesture, LogLine, Mark, MenuItem, Metric, TextAlternative, Verdict,
+    Action, Entry, Frame, Gesture, Headline, LogLine, Mark, MenuItem, Metric, TextAlternative,
+    Verdict,
 };
 use machine::{NodeSet, Time};
 use params::{Parameters, Warning};
@@ -57,7 +58,19 @@ pub trait ClusterDiagram: Default + 'static {
         known.metrics()
     }
 
-    /// Returns the id of each of [`Entry::tasks`], with true if the run has completed that task.
+    /// Returns the main result, given the diagram's verdicts and metrics.
+    fn headline(
+        &self,
+        params: &Self::Params,
+        known: &ClusterReport<'_>,
+        verdicts: &[Verdict],
+        metrics: &[Metric],
+    ) -> Headline {
+        let _ = (params, known, metrics);
+        Headline::from_verdicts(verdicts)
+    }
+
+    /// Returns the id of each task in the lesson, with true if the run has completed that task.
     fn tasks(&self, params: &Self::Params, known: &ClusterReport<'_>) -> Vec<(&'static str, bool)> {
         let _ = (params, known);
         Vec::new()
@@ -334,6 +347,10 @@ impl<C: ClusterDiagram> Diagram for ClusterAdapter<C> {
 
     fn metrics(&self, at: RunAt<'_, Self>) -> Vec<Metric> {
         self.own.metrics(at.params, &self.known(at))
+    }
+
+    fn headline(&self, at: RunAt<'_, Self>, verdicts: &[Verdict], metrics: &[Metric]) -> Headline {
+        self.own.headline(at.params, &self.known(at), verdicts, metrics)
     }
 
     fn tasks(&self, at: RunAt<'_, Self>) -> Vec<(&'static str, bool)> {

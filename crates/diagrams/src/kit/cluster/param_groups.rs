@@ -58,11 +58,11 @@ params! {
         /// Share of messages that are lost, between replicas and to clients alike.
         "loss" loss: Share = 0, in 0..=percent(50), link percent(100), label "message loss", fault;
         /// Distribution of message delays.
-        "shape" shape: Choice(Shape) = Shape::Uniform, label "delay distribution", more;
+        "shape" shape: Choice(Shape) = Shape::Uniform, label "delay distribution";
         /// How far delays spread, as a share of the latency. Messages that overtake others arrive out of order.
-        "jitter" jitter: Share = percent(25), in 0..=percent(100), label "jitter", more;
+        "jitter" jitter: Share = percent(25), in 0..=percent(100), label "jitter";
         /// Share of messages that arrive twice.
-        "dup" duplication: Share = 0, in 0..=percent(50), link percent(100), label "duplication", more, fault;
+        "dup" duplication: Share = 0, in 0..=percent(50), link percent(100), label "duplication", fault;
     }
 }
 
@@ -72,13 +72,13 @@ params! {
         /// The links that the scheduled partition cuts. Interventions can cut other links.
         "part" partition: Choice(Partition) = Partition::Minority, label "scheduled partition", fault;
         /// When the partition starts.
-        "at" cut_at: Duration = secs(1), in 0..=secs(60), link secs(3600), label "partition starts", more;
+        "at" cut_at: Duration = secs(1), in 0..=secs(60), link secs(3600), label "partition starts";
         /// How long the partition lasts.
-        "for" cut_for: Duration = ms(1500), in ms(10)..=secs(60), link secs(3600), log, label "partition lasts", more;
+        "for" cut_for: Duration = ms(1500), in ms(10)..=secs(60), link secs(3600), log, label "partition lasts";
         /// Random crashes a minute, of all replicas together.
-        "crash" crashes: Rate("/min") = 0, in 0..=rate(60), link rate(6_000), label "crash rate", more, fault;
+        "crash" crashes: Rate("/min") = 0, in 0..=rate(60), link rate(6_000), label "crash rate", fault;
         /// How long a crashed replica stays down.
-        "down" down: Duration = ms(500), in ms(10)..=secs(30), link secs(3600), log, label "downtime", more;
+        "down" down: Duration = ms(500), in ms(10)..=secs(30), link secs(3600), log, label "downtime";
     }
 }
 
@@ -86,18 +86,18 @@ params! {
     /// The clients of a store, and what they ask.
     pub struct Clients {
         /// Operations a second that each client starts.
-        "rate" rate: Rate("op/s") = rate(10), in 100..=rate(100), link rate(10_000), log, label "request rate", more;
+        "rate" rate: Rate("op/s") = rate(10), in 100..=rate(100), link rate(10_000), log, label "request rate";
         /// Share of the operations that are reads.
-        "reads" reads: Share = percent(60), in 0..=percent(100), label "read share", more;
+        "reads" reads: Share = percent(60), in 0..=percent(100), label "read share";
         /// Clients. Each talks to one replica, and is on its side of every partition.
-        "clients" count: Count("clients") = 3, in 1..=8, link 20, label "clients", more;
+        "clients" count: Count("clients") = 3, in 1..=8, link 20, label "clients";
         /// Registers that the clients read and write: x, y, z and so on.
-        "keys" keys: Count("keys") = 1, in 1..=6, link 64, label "keys", more;
+        "keys" keys: Count("keys") = 1, in 1..=6, link 64, label "keys";
         /// When a client starts its next operation.
-        "pace" pace: Choice(Pace) = Pace::Rate, label "workload", more;
+        "pace" pace: Choice(Pace) = Pace::Rate, label "workload";
         /// How long a client waits for an answer before it retries the operation.
-        "timeout" timeout: Duration = ms(400), in ms(10)..=secs(10), link secs(60), log, label "request timeout", more;
+        "timeout" timeout: Duration = ms(400), in ms(10)..=secs(10), link secs(60), log, label "request timeout";
         /// Attempts of an operation before the client gives up and does not know its outcome.
-        "tries" tries: Count("tries") = 2, in 1..=5, link 20, label "attempts", more;
+        "tries" tries: Count("tries") = 2, in 1..=5, link 20, label "attempts";
     }
 }

@@ -1,0 +1,149 @@
+//! The rules for a diagram's page: legible pictures, visible controls and a short result.
+
+use crate::reader::{assert_none, finish, open, selected};
+use figure::{Entry, Figure, Frame, Tone};
+use lessons::Step;
+use params::{Kind, Link, Spec};
+use scene::Scene;
+use std::collections::BTreeSet;
+
+/// The picture's size in a page 1280 pixels wide, in a 700-pixel column, and on a 390-pixel phone.
+const SIZES: [(f32, f32); 3] = [(902.0, 460.0), (698.0, 340.0), (368.0, 330.0)];
+
+/// The smallest text in the main picture and in the other views, in pixels.
+const MAIN_TEXT: f32 = 13.0;
+const OTHER_TEXT: f32 = 11.0;
+
+/// The longest title and sentence that fit the result's box, in characters.
+const TITLE_MAX: usize = 28;
+const SENTENCE_MAX: usize = 105;
+
+fn draw(figure: &mut dyn Figure, view: usize, (width, height): (f32, f32)) -> Scene {
+    let mut scene = Scene::default();
+    figure.draw(Frame { width, height, view: Some(view), zoom: 1.0 }, &mut scene);
+    scene
+}
+
+/// Returns the problems of the main picture, the step's own view and the result.
+fn problems_at(figure: &mut dyn Figure, step: &Step) -> Vec<String> {
+    figure.seek(step.at);
+    let views = figure.entry().views;
+    let own = views.iter().position(|view| Some(view.id) == step.view.as_deref());
+    let mut problems = Vec::new();
+    for view in BTreeSet::from([0, own.unwrap_or(0)]) {
+        for size in SIZES {
+            let scene = draw(figure, view, size);
+            let found = scene.illegible_texts(if view == 0 { MAIN_TEXT } else { OTHER_TEXT });
+            let found = found.into_iter().chain(scene.validate().err());
+            problems.extend(found.map(|it| format!("{} at {size:?}: {it}", views[view].id)));
+        }
+    }
+    let result = figure.report().headline;
+    let fits = |text: &str, max| (1..=max).contains(&text.chars().count());
+    if !fits(&result.title, TITLE_MAX) || !fits(&result.sentence, SENTENCE_MAX) {
+        problems.push(format!("the result does not fit its box: {result:?}"));
+    }
+    problems
+}
+
+#[test]
+#[ignore = "slow: cargo xtask test"]
+fn every_example_and_step_is_legible_at_every_width() {
+    let mut problems = Vec::new();
+    for entry in selected() {
+        for example in &lessons::of(entry.id).examples {
+            for steps in example.opening_and_steps().chunk_by(|a, b| a.link == b.link) {
+                let mut figure = open(&steps[0].link);
+                finish(figure.as_mut());
+                for step in steps {
+                    let name = format!("{}, example {}, {} s", entry.id, example.id, step.at);
+                    let found = problems_at(figure.as_mut(), step);
+                    problems.extend(found.into_iter().map(|it| format!("{name}, {it}")));
+                }
+            }
+        }
+    }
+    assert_none(&problems);
+}
+
+/// Returns the parameters whose controls are visible with the figure's current settings.
+fn visible_controls(figure: &dyn Figure) -> Vec<&'static Spec> {
+    let Entry { id: diagram, controls, specs, .. } = figure.entry();
+    let spec = |id: &&str| {
+        specs.iter().find(|it| it.id == *id).unwrap_or_else(|| panic!("{diagram} has no {id}"))
+    };
+    let applies = |spec: &&Spec| {
+        spec.when.is_none_or(|(id, values)| {
+            values.split('|').any(|value| figure.param_value(id).as_deref() == Some(value))
+        })
+    };
+    controls.iter().map(spec).filter(applies).collect()
+}
+
+#[test]
+fn at_most_six_controls_are_visible() {
+    for entry in selected() {
+        for example in &lessons::of(entry.id).examples {
+            let count = visible_controls(open(&example.link).as_ref()).len();
+            assert!((1..=6).contains(&count), "{} shows {count} controls", example.link);
+        }
+    }
+}
+
+#[test]
+fn timed_networks_show_latency_loss_and_crashes() {
+    for entry in selected() {
+        let expected: &[&str] = match entry.id {
+            // `bivalence` has no time, and `layers` opens on a map that runs no protocol.
+            "bivalence" | "layers" => &[],
+            // Its two endpoints never crash.
+            "hol" => &["latency", "message loss"],
+            _ => &["latency", "message loss", "node crashes"],
+        };
+        let figure = open(&lessons::of(entry.id).first_example().link);
+        let labels: Vec<_> = visible_controls(figure.as_ref()).iter().map(|it| it.label).collect();
+        assert!(labels.ends_with(expected), "{}: {labels:?}", entry.id);
+    }
+}
+
+/// Returns the values that a reader is likely to try first: each option, or points along a slider.
+fn likely_values(spec: &Spec) -> Vec<u64> {
+    match spec.kind {
+        Kind::Choice(_) | Kind::Switch => (spec.min..=spec.max).collect(),
+        _ => [2, 1, 3].map(|part| spec.min + (spec.max - spec.min) * part / 4).to_vec(),
+    }
+}
+
+#[test]
+#[ignore = "slow: cargo xtask test"]
+fn an_untouched_page_has_a_result_that_each_visible_control_affects() {
+    let mut problems = Vec::new();
+    for entry in selected() {
+        let example = lessons::of(entry.id).first_example();
+        // Auxiliary runs are left out, because the reader must see an effect at once.
+        let shown = |change: Option<(&str, String)>| {
+            let mut figure = entry.open(&Link::parse(&example.link).0);
+            if let Some((id, value)) = change {
+                drop(figure.set_param(id, &value));
+            }
+            while figure.work(10_000) {}
+            figure.seek(example.at);
+            (draw(figure.as_mut(), 0, SIZES[0]).items, figure.report().headline)
+        };
+        let untouched = shown(None);
+        let mut figure = open(&example.link);
+        for spec in visible_controls(figure.as_ref()) {
+            let has_effect = |value| shown(Some((spec.id, spec.text(value)))) != untouched;
+            if !likely_values(spec).into_iter().any(has_effect) {
+                problems.push(format!("{}: {} changes nothing visible", entry.id, spec.id));
+            }
+        }
+        finish(figure.as_mut());
+        figure.seek(example.at);
+        let result = figure.report().headline;
+        if result.tone == Tone::Waiting || !result.sentence.contains(|it: char| it.is_numeric()) {
+            problems.push(format!("{} opens without a measured result: {result:?}", entry.id));
+        }
+    }
+    assert_none(&problems);
+}

@@ -1,0 +1,67 @@
+//! The one result that heads a figure's side panel.
+
+use crate::report::{Verdict, VerdictStatus};
+use serde::Serialize;
+
+/// The kind of a [`Headline`], which selects its symbol and colour.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "lowercase")]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub enum Tone {
+    /// The run has tested a property, and the property holds.
+    Holds,
+    /// A property is violated.
+    Violated,
+    /// The run has not produced a result yet.
+    #[default]
+    Waiting,
+    /// The result is a measurement, which is neither good nor bad.
+    Measured,
+}
+
+/// The main result of a run at the playhead: a short verdict and one sentence with a number.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub struct Headline {
+    /// The kind of result.
+    pub tone: Tone,
+    /// A short verdict, such as "Not linearizable".
+    pub title: String,
+    /// One sentence that supports the verdict, with its full stop.
+    pub sentence: String,
+    /// The id of the verdict that explains the result in full, if there is one.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "types", ts(optional))]
+    pub verdict: Option<&'static str>,
+}
+
+impl Headline {
+    /// Creates a result that refers to no verdict.
+    pub fn new(tone: Tone, title: impl Into<String>, sentence: impl Into<String>) -> Self {
+        Self { tone, title: title.into(), sentence: sentence.into(), verdict: None }
+    }
+
+    /// Creates a result that takes its tone from a verdict, and refers to that verdict.
+    pub fn of(verdict: &Verdict, title: impl Into<String>, sentence: impl Into<String>) -> Self {
+        let tone = match verdict.standing {
+            VerdictStatus::Holds if !verdict.waiting => Tone::Holds,
+            VerdictStatus::Violated => Tone::Violated,
+            VerdictStatus::Holds | VerdictStatus::Unknown => Tone::Waiting,
+        };
+        Self::new(tone, title, sentence).explained_by(verdict.id)
+    }
+
+    /// Refers to the verdict that explains the result in full.
+    #[must_use]
+    pub fn explained_by(self, verdict: &'static str) -> Self {
+        Self { verdict: Some(verdict), ..self }
+    }
+
+    /// Creates a result from the first violated verdict, or else from the first verdict.
+    #[must_use]
+    pub fn from_verdicts(verdicts: &[Verdict]) -> Self {
+        let violated = verdicts.iter().find(|it| it.standing == VerdictStatus::Violated);
+        let chosen = violated.or(verdicts.first());
+        chosen.map(|it| Self::of(it, &it.label, &it.why)).unwrap_or_default()
+    }
+}

@@ -1,0 +1,183 @@
+//! Examples and their guided steps, as they are written in a lesson file.
+
+use crate::Expectations;
+use machine::Time;
+use serde::{Deserialize, Deserializer, Serialize, de};
+
+/// A run that a diagram offers to the reader. It opens at the moment that makes its point, and its
+/// steps then replay how that moment came about.
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Example {
+    /// Stable id. It names the example's static image.
+    pub id: String,
+    /// The text of the example's button.
+    pub title: String,
+    /// The link to the run, such as `cap?mode=cp`.
+    pub link: String,
+    /// The opening moment.
+    #[serde(default, deserialize_with = "moment")]
+    pub at: Time,
+    /// The id of the opening view. The default is the main picture.
+    view: Option<String>,
+    /// The caption at the opening moment.
+    pub caption: String,
+    /// The results that the caption relies on.
+    #[serde(default)]
+    expect: Expectations,
+    /// The guided steps.
+    #[serde(default)]
+    steps: Vec<Step>,
+}
+
+impl Example {
+    /// Returns the link's query, which is the part after the diagram's id.
+    #[must_use]
+    pub fn query(&self) -> &str {
+        self.link.split_once('?').map_or("", |(_, query)| query)
+    }
+
+    /// Returns the opening moment as a step.
+    #[must_use]
+    pub fn opening(&self) -> Step {
+        Step {
+            link: self.link.clone(),
+            at: self.at,
+            view: self.view.clone(),
+            highlight: Vec::new(),
+            caption: self.caption.clone(),
+            question: None,
+            expect: self.expect.clone(),
+        }
+    }
+
+    /// Returns the guided steps. A step without a link gets the link of the step before it.
+    #[must_use]
+    pub fn steps(&self) -> Vec<Step> {
+        let mut link = &self.link;
+        let mut steps = Vec::new();
+        for step in &self.steps {
+            if !step.link.is_empty() {
+                link = &step.link;
+            }
+            steps.push(Step { link: link.clone(), ..step.clone() });
+        }
+        steps
+    }
+
+    /// Returns the opening moment, followed by the guided steps.
+    #[must_use]
+    pub fn opening_and_steps(&self) -> Vec<Step> {
+        [vec![self.opening()], self.steps()].concat()
+    }
+}
+
+/// One moment of one run, with its caption.
+#[derive(Clone, Debug, Deserialize, Serialize)]
+#[serde(deny_unknown_fields)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub struct Step {
+    /// The link to the run. In a file, a step without a link continues the previous run.
+    #[serde(default)]
+    pub link: String,
+    /// The moment in the run.
+    #[serde(default, deserialize_with = "moment")]
+    #[cfg_attr(feature = "types", ts(type = "number"))]
+    pub at: Time,
+    /// The id of the view. The default is the main picture.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "types", ts(optional))]
+    pub view: Option<String>,
+    /// The items to highlight: targets in the picture (`n:A`, `o:3`, `sign:cut`), `result`, or a
+    /// visible control (`control:ID`).
+    #[serde(default)]
+    pub highlight: Vec<String>,
+    /// The caption.
+    pub caption: String,
+    /// A prediction for the reader to make. The next step reveals the answer.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "types", ts(optional))]
+    pub question: Option<Question>,
+    /// The results that the caption relies on.
+    #[serde(default, skip_serializing)]
+    #[cfg_attr(feature = "types", ts(skip))]
+    pub expect: Expectations,
+}
+
+/// A multiple-choice question about the outcome of a run.
+#[derive(Clone, Debug, Deserialize, Serialize)]
+#[serde(deny_unknown_fields)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub struct Question {
+    /// The question.
+    pub text: String,
+    /// The answers that the reader can choose from.
+    pub answers: Vec<String>,
+    /// The correct answer, which must be one of `answers`.
+    pub correct: String,
+}
+
+/// An exercise for the reader. The diagram's Rust code decides when a run completes it.
+#[derive(Debug, Deserialize, Serialize)]
+#[serde(deny_unknown_fields)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub struct Task {
+    /// The id under which the diagram reports the task.
+    pub id: String,
+    /// The goal.
+    pub goal: String,
+    /// Two hints: a small nudge, then the solution.
+    pub hints: [String; 2],
+}
+
+/// Reads a moment: a duration with its unit, such as `"1.5s"`, or the number of a discrete step.
+fn moment<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Time, D::Error> {
+    match toml::Value::deserialize(deserializer)? {
+        toml::Value::Integer(step) if (0..1_000_000).contains(&step) => Ok(Time::s(step as u64)),
+        toml::Value::String(text) if text.ends_with(char::is_alphabetic) => {
+            params::parse_duration_us(&text).map(Time::us).map_err(de::Error::custom)
+        }
+        _ => Err(de::Error::custom(
+            "expected a time with its unit, such as \"1.5s\", or a step number, such as 12",
+        )),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const EXAMPLE: &str = r#"
+        id = "stale"
+        title = "A stale read"
+        link = "cap?mode=ap"
+        at = "1.8s"
+        caption = "The read is stale."
+        steps = [
+          { at = "500ms", caption = "One." },
+          { link = "cap?mode=cp", at = 2, caption = "Two." },
+          { at = "3s", caption = "Three." },
+        ]
+    "#;
+
+    #[test]
+    fn a_step_continues_the_run_of_the_step_before_it() {
+        let example: Example = toml::from_str(EXAMPLE).expect("a valid example");
+        let steps = example.opening_and_steps();
+        let found: Vec<_> = steps.iter().map(|step| (&*step.link, step.at.as_us())).collect();
+        let (ap, cp) = ("cap?mode=ap", "cap?mode=cp");
+        assert_eq!(found, [(ap, 1_800_000), (ap, 500_000), (cp, 2_000_000), (cp, 3_000_000)]);
+    }
+
+    #[test]
+    fn a_moment_without_a_unit_and_an_unknown_key_are_refused() {
+        for (old, new, message) in [
+            ("\"1.8s\"", "1.8", "a time with its unit"),
+            ("\"1.8s\"", "\"1.8\"", "a time with its unit"),
+            ("title", "label", "unknown field `label`"),
+        ] {
+            let error = toml::from_str::<Example>(&EXAMPLE.replace(old, new)).expect_err(new);
+            assert!(error.to_string().contains(message), "{error}");
+        }
+    }
+}

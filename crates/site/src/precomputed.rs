@@ -1,0 +1,56 @@
+//! Results of auxiliary runs that the site build computes, so that a page opens with full charts.
+
+use figure::Entry;
+use params::Link;
+use std::collections::BTreeMap;
+
+/// The precomputed results of one diagram.
+#[derive(Default)]
+pub struct Precomputed {
+    /// The name of the file with the results of each link.
+    pub index: BTreeMap<String, String>,
+    /// The name and the contents of each file. A file holds little-endian 32-bit floats.
+    pub files: Vec<(String, Vec<u8>)>,
+}
+
+impl Precomputed {
+    /// Computes the work items of the diagram's default run and of the runs of its first example.
+    /// The result is empty if the diagram has no work items.
+    #[must_use]
+    pub fn of(entry: &Entry) -> Self {
+        let steps = lessons::of(entry.id).first_example().opening_and_steps();
+        let links = steps.iter().map(|step| Link::parse(&step.link).0).chain([Link::default()]);
+        let mut all = Self::default();
+        for link in links {
+            let mut figure = entry.open(&link);
+            let link = figure.link(false).to_string();
+            if all.index.contains_key(&link) {
+                continue;
+            }
+            let Some(items) = figure.work_items() else { continue };
+            let mut bytes = Vec::new();
+            loop {
+                let pending = items.next_pending(64);
+                if pending.is_empty() {
+                    break;
+                }
+                let results = items.run(&pending);
+                items.add_results(&results);
+                bytes.extend(results.iter().flat_map(|value| value.to_le_bytes()));
+            }
+            let name = all.add_file(bytes);
+            all.index.insert(link, name);
+        }
+        all
+    }
+
+    /// Returns the name of the file with these contents, and adds that file if it is new.
+    fn add_file(&mut self, bytes: Vec<u8>) -> String {
+        if let Some((name, _)) = self.files.iter().find(|(_, known)| *known == bytes) {
+            return name.clone();
+        }
+        let name = format!("results-{}.bin", self.files.len() + 1);
+        self.files.push((name.clone(), bytes));
+        name
+    }
+}
