@@ -74,9 +74,9 @@ fn sweeping() {
                  input.dispatchEvent(new Event('change', { bubbles: true }))";
     browser.run(seeds, &[]);
     said("10000 runs");
-    browser.press_named("Start");
+    browser.press_named("Start the sweep");
     let start = std::time::Instant::now();
-    said("10000 runs made.");
+    said("10000 runs completed.");
     let took = start.elapsed().as_secs_f64();
     println!("{}", json!({ "name": "browser: sweep of 10,000", "value": took, "unit": "s" }));
 }

@@ -37,10 +37,10 @@ macro_rules! pages {
 }
 
 /// The file name and the text of each page.
-const PAGES: [(&str, &str); 16] = pages!(
+const PAGES: [(&str, &str); 17] = pages!(
     "getting-started" "diagrams" "links" "command-line" "histories" "sweeps" "model-checking"
-    "embedding" "books" "deploying" "output-formats" "limits" "performance" "compatibility"
-    "contributing" "glossary"
+    "embedding" "books" "lessons" "deploying" "output-formats" "limits" "performance"
+    "compatibility" "contributing" "glossary"
 );
 
 const REGION_START: &str = "<!-- generated: ";

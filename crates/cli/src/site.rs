@@ -32,7 +32,8 @@ The site's build runs this command as its last step. You can run it again, for e
 
 Files for each diagram:
   DIR/ID/index.html   The diagram's page
-  DIR/ID/poster.svg   A static image of the default run
+  DIR/ID/poster.svg   A static image of the first example
+  DIR/ID/default.svg  A static image of the default run
   DIR/ID/stills/      A static image of each example, shown while an embedded figure loads
   DIR/ID/cover.svg    A placeholder with the title, for runs that have no static image
   DIR/ID/card.png     The link preview image, 1200 by 630 pixels

@@ -18,7 +18,7 @@ fn with_reduced_motion_a_figure_waits() {
     let shown = reader.moment();
     sleep(Duration::from_millis(300));
     assert!((reader.moment() - shown).abs() < 1e-9, "it plays unasked");
-    reader.press_named("One event on");
+    reader.press_named("Step forward one event");
     let stepped =
         format!("return parseFloat(document.querySelector('.time').textContent) !== {shown}");
     reader.wait_for("a step", &stepped);
@@ -151,8 +151,8 @@ fn a_figure_that_fails_says_so_and_offers_its_link() {
         &[json!(site::url())],
     );
     // The page may have asked before.
-    reader.run("document.querySelector('[aria-label=\"One event on\"]')?.click()", &[]);
-    reader.sees("[role=alert]", "This figure stopped: out of ink, reload with this link.");
+    reader.run("document.querySelector('[aria-label=\"Step forward one event\"]')?.click()", &[]);
+    reader.sees("[role=alert]", "This figure stopped: out of ink. You can reload with this link.");
 }
 
 #[test]

@@ -12,11 +12,11 @@ const MOMENTS: &str = "[...document.querySelectorAll('bivalent-figure')]\
 fn a_run_stands_beside_the_one_before_an_intervention() {
     let reader = Reader::at_a_desk("cap/?part=none&len=1s&t=0.5");
     reader.does_to("Replica A", "Crash A");
-    reader.press_named("Compare with the run without them");
+    reader.press_named("Compare with the run without interventions");
     reader.sees(".parting", "Second run: 0.5 s: crash A");
     reader.sees(".differs", "interventions");
     reader.wait_for("both", "return [...document.querySelectorAll('bivalent-figure')].every(one => one.shadowRoot.querySelector('canvas')?.width)");
-    reader.press_named("Go there");
+    reader.press_named("Go to the event");
     reader.wait_for("one moment", &format!("return {MOMENTS} === '0.5,0.5'"));
     assert_eq!(reader.accessibility_violations(), [""; 0]);
 }

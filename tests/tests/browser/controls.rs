@@ -24,7 +24,7 @@ fn what_is_typed_is_taken_or_refused_with_the_reason() {
     assert!((reader.moment() - 2.0).abs() < 1e-9, "the playhead stays where it was");
 
     // All can be set back.
-    reader.press_named("Reset all");
+    reader.press_named("Reset all settings");
     assert_eq!(reader.run_hash(), before);
 }
 
@@ -32,7 +32,7 @@ fn what_is_typed_is_taken_or_refused_with_the_reason() {
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn more_controls_open_and_follow_the_choice() {
     let reader = Reader::at_a_desk("cap/?t=1");
-    reader.press_named("More controls");
+    reader.press_named("More settings");
     reader.sees(".more", "hinted handoff");
     reader.finds_nothing_wrong("with all controls open");
     reader.press_named("consistent (CP)");
@@ -44,6 +44,6 @@ fn more_controls_open_and_follow_the_choice() {
     );
     // Another seed is another run.
     let before = reader.run_hash();
-    reader.press_named("Another seed");
+    reader.press_named("Choose a random seed");
     assert_ne!(reader.run_hash(), before);
 }

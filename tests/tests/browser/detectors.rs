@@ -7,7 +7,7 @@ use suite::browser::{Screen, Theme};
 /// Opens the rest of the controls.
 fn with_all_controls(link: &str) -> Reader {
     let reader = Reader::at_a_desk(link);
-    reader.press_named("More controls");
+    reader.press_named("More settings");
     reader
 }
 
@@ -28,7 +28,7 @@ fn pastes(reader: &Reader, lines: &str) {
                   const field = document.querySelector('.samples textarea'); \
                   field.value = arguments[0]; field.scrollIntoView({ block: 'center' })";
     reader.run(script, &[json!(lines)]);
-    reader.press_named("Use these");
+    reader.press_named("Use these values");
 }
 
 /// The rows of the picture in words.
@@ -199,17 +199,17 @@ fn many_runs_say_in_words_how_often_it_is_wrong_and_how_soon_right() {
     reader.sees(".sweep .count", "runs");
     reader.sets("Vary", "to");
     reader.sets("Values", "250ms, 600ms");
-    reader.sets("Seeds for each", "6");
-    reader.press_named("Start");
-    reader.sees(".sweep .count", "12 runs made.");
+    reader.sets("Seeds per setting", "6");
+    reader.press_named("Start the sweep");
+    reader.sees(".sweep .count", "12 runs completed.");
     reader.sees(".sweep .says", "timeout 250ms: With these settings");
     reader.sees(".sweep .says", "suspects one other falsely every");
     reader.sees(".sweep .says", "within");
     reader.sees(".sweep caption", "detection");
     reader.finds_nothing_wrong("with what a sweep says");
 
-    reader.sets("Seeds for each", "20000");
-    reader.press_named("Start");
+    reader.sets("Seeds per setting", "20000");
+    reader.press_named("Start the sweep");
     let far = "const bar = document.querySelector('.sweep progress'); \
                return bar.checkVisibility() && bar.max === 40000 && bar.value >= 4";
     reader.wait_for("progress", far);

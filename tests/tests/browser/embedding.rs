@@ -153,14 +153,14 @@ fn an_embedded_figure_keeps_files_where_its_page_lets_a_worker_start() {
         )
     };
     let browser = files(&format!("worker-src blob: {}", site::url()));
-    browser.wait_for("the file", &said("^cap.svg is made"));
+    browser.wait_for("the file", &said("^Saved cap.svg"));
     let drawn = browser.run_async("return files['cap.svg'].text()", &[]);
     assert!(drawn.as_str().is_some_and(|svg| svg.starts_with("<svg")), "{drawn}");
     assert_eq!(browser.console_errors(), Vec::<String>::new());
 
     // Where none may start, that is said, and where it can be done.
     let browser = files("");
-    browser.wait_for("the reason", &said("no worker can start in this page; the run's own page"));
+    browser.wait_for("the reason", &said("cannot start a Web Worker; open the run on its own"));
 }
 
 /// Opens the dialog of the figure once it is live.

@@ -91,7 +91,7 @@ fn every_schedule_of_ben_or_is_told_in_words() {
     assert_eq!(reader.text(".explore .about"), about);
     reader.sets("coin", "parity");
     reader.sees(".explore code", "bivalent explore ben-or coin=parity --budget 2000000");
-    reader.press_named("Start");
+    reader.press_named("Start the search");
     let found = natively("ben-or coin=parity", 1_000_000);
     let states = counted(&found["states"]);
     reader.sees(".explore .count", &format!("All {states} states were found"));
@@ -110,7 +110,7 @@ fn what_is_violated_is_shown_by_a_shortest_run() {
     let reader = Reader::at_a_desk("cap/");
     opens_the_panel(&reader, &[]);
     reader.sets("Model", "wait-one");
-    reader.press_named("Start");
+    reader.press_named("Start the search");
     let found = natively("wait-one", 1_000_000);
     let witness = strings(&found["violations"][0]["witness"]);
     let name = found["violations"][0]["property"].as_str().expect("a name");
@@ -129,7 +129,7 @@ fn a_counterexample_is_drawn_step_by_step_and_opens_in_the_figure() {
     reader.press_named("Explore every schedule");
     reader.sees(".explore .command", "bivalent explore");
     reader.sets("Model", "wait-one");
-    reader.press_named("Start");
+    reader.press_named("Start the search");
     reader.sees(".explore .now", "p3 receives x=1 from p2, and decides 1");
     // Back at the start all that comes later is covered.
     let covered = "const cover = document.querySelector('.explore .cover'); \
@@ -141,7 +141,7 @@ fn a_counterexample_is_drawn_step_by_step_and_opens_in_the_figure() {
     reader.sees(".explore .now", "The inputs are 011.");
     assert_eq!(reader.run(covered, &[]).as_f64(), Some(0.5), "what comes later is covered");
     reader.finds_nothing_wrong("with a counterexample");
-    reader.press_named("Open it in the figure");
+    reader.press_named("Open the run in this diagram");
     reader.sees_verdict("two decided differently");
 }
 
@@ -152,19 +152,19 @@ fn a_large_search_is_cancelled_and_a_cut_one_says_what_it_knows() {
     opens_the_panel(&reader, &["ben-or"]);
     reader.sets("n", "5");
     reader.sets("Budget", "4000000");
-    reader.press_named("Start");
+    reader.press_named("Start the search");
     reader.sees(".explore .progress", "of at most 4,000,000");
-    reader.sees(".explore .progress", " a second, depth ");
+    reader.sees(".explore .progress", " per second, depth ");
     reader.press_named("Cancel");
     reader.sees(".explore .count", "Cancelled after");
-    reader.sees(".explore .count", "Of these nothing is concluded.");
+    reader.sees(".explore .count", "The search has no result.");
     assert!(!reader.is_shown(".explore .result"));
 
     reader.sets("Budget", "2000");
-    reader.press_named("Start");
-    reader.sees(".explore .count", "Cut at the budget: ");
+    reader.press_named("Start the search");
+    reader.sees(".explore .count", "reached its budget and is incomplete");
     reader.sees(".explore .conclusion", "The search ended at its budget of 2000 states.");
-    reader.sees(".explore .finding", "agreement: not known");
+    reader.sees(".explore .finding", "agreement: unknown");
     reader.finds_nothing_wrong("with a search that was cut");
 }
 

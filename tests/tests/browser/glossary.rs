@@ -43,7 +43,7 @@ fn all_terms_are_found_by_what_is_typed() {
          return left.length === 1 && left[0].innerText.startsWith('version vector')",
     );
     reader.type_into("dialog input", "?");
-    reader.sees("dialog", "No term has that in it.");
+    reader.sees("dialog", "No term matches your search.");
     reader.press(key::ESCAPE);
     reader.wait_for("the page", "return !document.querySelector('dialog')");
 }

@@ -23,7 +23,7 @@ fn a_loop_drawn_round_replicas_parts_them() {
     // A loop round nothing parts nobody, and says so.
     let corner = [(ex - 40.0, dy + 30.0), (ex - 20.0, dy + 60.0), (ex - 50.0, dy + 60.0)];
     reader.drag(&corner);
-    reader.sees(".say", "there is nothing to part");
+    reader.sees(".say", "must enclose some of the nodes");
     assert_eq!(reader.deeds().len(), 1);
 }
 
@@ -62,7 +62,7 @@ fn a_link_and_a_message_are_within_reach_of_the_pointer() {
 
     // Stepping leads to a moment with a message on its way, which is lost.
     let step = || {
-        reader.press_named("One event on");
+        reader.press_named("Step forward one event");
         // The picture of that moment is painted in the next frame.
         let painted = "return new Promise((done) => \
                        requestAnimationFrame(() => requestAnimationFrame(() => done(true))))";

@@ -88,7 +88,7 @@ fn a_page_that_trusts_no_string_has_figures_and_files() {
     waits_for(
         &browser,
         "the file",
-        "/^cap.svg is made/.test(inside('.progress [role=status]').textContent)",
+        "/^Saved cap.svg/.test(inside('.progress [role=status]').textContent)",
     );
 }
 

@@ -36,7 +36,7 @@ fn keys_alone_cut_the_network_and_follow_what_it_does() {
     assert_eq!(reader.deeds(), ["pause E"]);
 
     // The scrubber moves by a fiftieth of the run; keys of the figure part and heal.
-    tabs_to(&reader, "Moment of the run");
+    tabs_to(&reader, "Time in the run");
     for _ in 0..7 {
         reader.press(key::RIGHT);
     }
@@ -66,7 +66,7 @@ fn keys_alone_cut_the_network_and_follow_what_it_does() {
 fn the_help_lists_the_keys_and_the_focus_returns() {
     let reader = Reader::at_a_desk("cap/?t=0.5");
     reader.press('?');
-    reader.sees("dialog", "play or pause");
+    reader.sees("dialog", "Play or pause");
     reader.sees("dialog", "Part D E from the others");
     reader.finds_nothing_wrong("with the help open");
     reader.press(key::ESCAPE);
@@ -74,7 +74,7 @@ fn the_help_lists_the_keys_and_the_focus_returns() {
 
     // Those whose software types single keys can switch them off.
     reader.press('?');
-    reader.press_named("single keys are shortcuts");
+    reader.press_named("Enable single-key shortcuts");
     reader.press(key::ESCAPE);
     reader.press('p');
     assert_eq!(reader.deeds(), [""; 0]);
@@ -84,7 +84,7 @@ fn the_help_lists_the_keys_and_the_focus_returns() {
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn the_picture_can_be_read_in_words() {
     let reader = Reader::at_a_desk("cap/?t=2.4");
-    reader.press_named("The picture in words");
+    reader.press_named("The picture as a table");
     reader.sees(".alternative caption", "The cluster at 2.4");
     assert_eq!(reader.count(".alternative tbody tr"), 8);
     assert_eq!(reader.count(".alternative th:empty"), 0, "a head without words");

@@ -188,7 +188,7 @@ fn what_is_kept_damaged_is_had_anew() {
         (
             "shell.js",
             "text/javascript",
-            "return document.body.innerText.includes('load the page again')",
+            "return document.body.innerText.includes('reloading the page')",
         ),
     ];
     for (at, (file, kind, says)) in files.into_iter().enumerate() {
@@ -244,7 +244,7 @@ fn a_panel_that_could_not_be_loaded_is_tried_again() {
     );
     browser.wait_for(
         "that it can start",
-        "return [...document.querySelectorAll('.sweep button')].some(el => el.textContent === 'Start' && !el.disabled)",
+        "return [...document.querySelectorAll('.sweep button')].some(el => el.textContent === 'Start the sweep' && !el.disabled)",
     );
 }
 
@@ -282,7 +282,7 @@ fn what_cannot_be_loaded_later_is_said_where_it_was_asked_for() {
     browser.press_named("Share");
     browser.wait_for(
         "the reason",
-        "return /^This could not be opened/.test(document.querySelector('.say').textContent)",
+        "return /^This feature could not be opened/.test(document.querySelector('.say').textContent)",
     );
     browser.press_named("Help");
     browser.wait_for("the help", "return document.querySelector('dialog')?.open");

@@ -167,7 +167,7 @@ fn a_page_without_scripts_says_so() {
         browser.open(&format!("{}{page}", site::url()));
         let shown = |words: &str| format!("document.body.innerText.includes('{words}')");
         browser.wait_for(&format!("the reason, {page}"), &format!("return {}", shown("scripts")));
-        let promise = format!("return !{}", shown("is being loaded"));
+        let promise = format!("return !{}", shown("Loading the figure"));
         browser.wait_for(&format!("no promise of what never comes, {page}"), &promise);
     }
 }

@@ -10,7 +10,7 @@ pub(crate) fn types(reader: &Reader, quorums: &str) {
                   const field = document.querySelector('.samples textarea'); \
                   field.value = arguments[0]; field.scrollIntoView({ block: 'center' })";
     reader.run(script, &[json!(quorums)]);
-    reader.press_named("Use these");
+    reader.press_named("Use these values");
 }
 
 #[test]

@@ -34,7 +34,7 @@ impl Reader {
         let script = "const field = document.querySelector('.judge textarea'); \
                       field.value = arguments[0]; field.dispatchEvent(new Event('input'))";
         self.run(script, &[json!(history)]);
-        self.press_named("Judge");
+        self.press_named("Check the history");
     }
 
     /// Drops a file on the page.
@@ -104,7 +104,7 @@ fn a_run_without_clients_is_kept_as_pictures_and_trace() {
     reader.opens_the_dialog();
     let said = reader.run("return document.querySelector('dialog').textContent", &[]);
     let (_, files) =
-        said.as_str().and_then(|said| said.split_once("Keep as a file")).expect("files");
+        said.as_str().and_then(|said| said.split_once("Save as a file")).expect("files");
     let words: String = files.chars().filter(|letter| !letter.is_whitespace()).collect();
     assert!(words.starts_with("PictureatthismomentSVGPNGTraceeveryeventJSONlines"), "{files}");
 }
@@ -161,8 +161,8 @@ fn a_run_is_kept_as_pictures_history_and_trace() {
     ] {
         reader.press_named(label);
         let history = reader.has_file(name);
-        reader.press_named("Judge a history");
-        reader.sees("dialog.judge", "Is it linearizable");
+        reader.press_named("Check your own history");
+        reader.sees("dialog.judge", "Check a recorded history");
         reader.judges(&history);
         reader.sees(".judge .result", "not linearizable");
         // The dialog grows once more, and its button moves.
@@ -179,8 +179,8 @@ fn a_history_from_elsewhere_is_judged_and_drawn() {
     for (screen, theme) in [(Screen::DESKTOP, Theme::Light), (Screen::PHONE, Theme::Dark)] {
         let reader = Reader::with(screen, theme, "cap/?t=1");
         reader.opens_the_dialog();
-        reader.press_named("Judge a history");
-        reader.sees("dialog.judge", "Is it linearizable");
+        reader.press_named("Check your own history");
+        reader.sees("dialog.judge", "Check a recorded history");
         reader.judges(STALE);
         reader.sees(".judge .result", "not linearizable");
         reader.sees(".judge .chip", "had returned");
@@ -193,7 +193,7 @@ fn a_history_from_elsewhere_is_judged_and_drawn() {
         let accused = reader.run(stroke, &[]).as_u64();
         assert_eq!(accused, Some(reader.count(".judge .chip ~ .scroll tr") as u64));
         assert!(accused > Some(1), "{accused:?} operations in red");
-        reader.press_named("The history in words");
+        reader.press_named("The history as a table");
         reader.sees(".judge .alternative", "read 4");
         reader.finds_nothing_wrong("with a history judged");
         assert_eq!(reader.console_errors(), [""; 0]);
@@ -205,7 +205,7 @@ fn a_history_from_elsewhere_is_judged_and_drawn() {
 fn an_example_is_judged_under_its_model() {
     let reader = Reader::at_a_desk("cap/?t=1");
     reader.opens_the_dialog();
-    reader.press_named("Judge a history");
+    reader.press_named("Check your own history");
     reader.sees("dialog.judge", "Try an example");
     let model = "return document.querySelector('.judge select').value";
     for (example, want, said) in [
@@ -281,7 +281,7 @@ fn the_last_question_is_the_one_that_is_answered() {
 
     // What is found is not about what is typed since, and says so.
     reader.type_into(".judge textarea", "3");
-    reader.sees(".judge", "judge it again");
+    reader.sees(".judge", "Check the history again");
     assert_eq!(reader.count(".judge .result.old"), 1);
     reader.judges(&write(5));
     reader.wait_for("a new verdict", "return !document.querySelector('.judge .result.old')");
@@ -300,8 +300,8 @@ fn the_last_question_is_the_one_that_is_answered() {
 fn much_text_is_pasted_without_being_shown() {
     let reader = Reader::at_a_desk("cap/?t=1");
     reader.opens_the_dialog();
-    reader.press_named("Judge a history");
-    reader.sees("dialog.judge", "Is it linearizable");
+    reader.press_named("Check your own history");
+    reader.sees("dialog.judge", "Check a recorded history");
     let write = |value: u32| format!("0 :invoke :write {value}\n0 :ok :write {value}\n");
     let history: String = (0..40_000).map(write).collect();
     reader.pastes(&history);
@@ -318,8 +318,8 @@ fn much_text_is_pasted_without_being_shown() {
 fn a_long_search_is_cancelled_or_ends_when_its_time_is_spent() {
     let reader = Reader::at_a_desk("cap/?t=1");
     reader.opens_the_dialog();
-    reader.press_named("Judge a history");
-    reader.sees("dialog.judge", "Is it linearizable");
+    reader.press_named("Check your own history");
+    reader.sees("dialog.judge", "Check a recorded history");
     reader.run("document.querySelector('.judge select').value = 'fifo-queue'", &[]);
     // Sixteen are enqueued at once, and dequeued the last first: most orders are searched before that one.
     let enqueues = |kind: &str| {
@@ -332,16 +332,16 @@ fn a_long_search_is_cancelled_or_ends_when_its_time_is_spent() {
     reader.judges(&history);
     reader.sees(".judge", "The search is at step");
     reader.press_named("Cancel");
-    reader.sees(".judge", "It was cancelled.");
+    reader.sees(".judge", "The check was cancelled.");
     assert_eq!(reader.text(".judge .result"), "");
 
-    reader.press_named("Judge");
+    reader.press_named("Check the history");
     reader.sees(".judge", "The search is at step");
     reader.run(
         "const now = performance.now.bind(performance); performance.now = () => now() + 61_000",
         &[],
     );
-    reader.sees(".judge .result", "The search was ended after 60 s.");
+    reader.sees(".judge .result", "The search timed out after 60 s.");
     assert_eq!(reader.console_errors(), [""; 0]);
 }
 
@@ -352,12 +352,12 @@ fn a_history_is_a_link() {
     let keeps = "Object.defineProperty(navigator, 'clipboard', \
                  { value: { writeText: async text => void (window.copied = text) } })";
     reader.run(keeps, &[]);
-    reader.press_named("Judge a history");
-    reader.sees("dialog.judge", "Is it linearizable");
+    reader.press_named("Check your own history");
+    reader.sees("dialog.judge", "Check a recorded history");
     reader.judges(STALE);
     reader.sees(".judge .found", "not linearizable");
-    reader.press_named("Copy a link to it");
-    reader.sees(".judge p[role=status]", "The link is copied");
+    reader.press_named("Copy a link to the history");
+    reader.sees(".judge p[role=status]", "Link copied");
     let link = reader.run("return copied.split('/cap/')[1]", &[]);
     let other = Reader::at_a_desk(&format!("cap/{}", link.as_str().expect("a link")));
     other.sees(".judge .found", "not linearizable");
@@ -374,7 +374,7 @@ fn a_class_sees_the_figure_alone_and_has_its_link_as_a_code() {
     let sharp = "const area = document.querySelector('.area'); \
                  return area.querySelector('canvas').width / (area.clientWidth * devicePixelRatio)";
     reader.wait_for("a sharp picture", &format!("{sharp} > 1.3"));
-    reader.press_named("Leave");
+    reader.press_named("Exit the presentation");
     reader.wait_for("its page", "return !location.hash && !document.body.matches('.presented')");
     reader.opens_the_dialog();
     reader.press_named("Show the link as a QR code");

@@ -11,20 +11,20 @@ const PROOF: &str = "cap/?mode=ap&pace=manual&clients=2&part=none&sync=0&lat=20m
 fn a_proof_is_reduced_to_a_cut_a_write_and_a_read() {
     let reader = Reader::at_a_desk(PROOF);
     reader.sees_verdict("not linearizable");
-    reader.press_named("Find the smallest run");
+    reader.press_named("Find a minimal counterexample");
     reader.wait_for("verdicts", "return document.querySelector('.shrink option')");
     reader.sets("Verdict", "linearizable");
-    reader.press_named("Start");
-    reader.sees(".shrink .count", "Nothing more can be taken away.");
+    reader.press_named("Start the search");
+    reader.sees(".shrink .count", "Nothing more can be removed.");
     reader.sees(".shrink .result", "Interventions: 3 (was 5).");
-    reader.press_named("Open the smallest run");
+    reader.press_named("Open the counterexample");
     reader.wait_for("the run", "return location.search.includes('ev=pCD@0.4,ic1-1@0.6,ic2-0@1')");
     assert_eq!(reader.deeds().len(), 3);
     reader.finds_nothing_wrong("with the smallest run");
 
     // What holds is said to hold.
     reader.sets("Verdict", "available");
-    reader.press_named("Start");
+    reader.press_named("Start the search");
     reader.sees(".shrink [role=alert]", "is not violated in this run");
     assert_eq!(
         reader.run("return document.querySelector('.shrink progress').checkVisibility()", &[]),

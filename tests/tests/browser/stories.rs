@@ -41,7 +41,7 @@ fn a_reader_cuts_an_available_store_and_it_answers_with_old_values() {
     // The verdict says why, and leads to where it turned.
     reader.click(".chip summary");
     reader.sees(".chip[open] p", "No one order of these 2 operations respects real time");
-    reader.press_named("Show it, at");
+    reader.press_named("Go to ");
     reader.wait_for(
         "the moment after the verdict turned",
         "const shown = parseFloat(document.querySelector('.chip[open] button').innerText.match(/\\d.*/)); \
@@ -122,13 +122,13 @@ fn a_page_opens_on_a_narrated_run_that_waits_and_asks() {
     reader.visits("cap/");
     reader.sees(".caption", "1 of 6");
     // It plays to the next caption, and waits there.
-    reader.press_named("Continue");
+    reader.press_named("Next");
     reader.sees(".caption", "2 of 6");
     reader.sees(".caption .serif", "The network is cut");
     reader.sees(".time", "0.800 s");
-    reader.press_named("Continue");
+    reader.press_named("Next");
     reader.sees(".caption", "3 of 6");
-    reader.press_named("Continue");
+    reader.press_named("Next");
     reader.sees(".caption", "4 of 6");
     reader.finds_nothing_wrong("asked");
 
@@ -136,27 +136,27 @@ fn a_page_opens_on_a_narrated_run_that_waits_and_asks() {
     reader.sees(".caption", "Which value will c2 read?");
     reader.press_named("x=3, the new value");
     reader.sees(".caption", "5 of 6");
-    reader.sees(".outcome", "You said: x=3, the new value. The run says: x=1, the old value.");
+    reader.sees(".outcome", "The answer is: x=1, the old value.");
     reader.sees_verdict("not linearizable");
     reader.wait_for(
         "the verdict lit",
         "return document.querySelector('.chip.lit')?.dataset.see === 'verdict:linearizable'",
     );
-    reader.press_named("Previous");
+    reader.press_named("Back");
     reader.sees(".caption", "4 of 6");
-    reader.press_named("Continue");
+    reader.press_named("Next");
     reader.sees(".caption", "5 of 6");
-    reader.press_named("Continue");
+    reader.press_named("Next");
     reader.sees(".caption", "6 of 6");
     reader.finds_nothing_wrong("with a caption");
 
     // Nothing is achieved by looking on; then it is her turn, and what she was led through counts as seen.
     assert_eq!(reader.count(".tasks .done"), 0);
-    reader.press_named("Now you");
+    reader.press_named("Try it yourself");
     reader.sees(".say", "Seen: Make an available store answer with an old value.");
-    reader.sees(".caption", "Now you: Make a consistent store refuse");
+    reader.sees(".caption", "Your turn: Make a consistent store refuse");
     reader.finds_nothing_wrong("with a task");
-    reader.press_named("All tasks");
+    reader.press_named("Show all tasks");
     reader.wait_for("no caption", "return document.querySelector('.caption').hidden");
 }
 
@@ -186,7 +186,7 @@ fn what_happened_is_listed_and_what_is_done_stays_done() {
     reader.sees(".feed", "the network is cut: D E from A B C");
     reader.press_named("0.500 s");
     reader.sees(".time", "0.500 s");
-    reader.press_named("How to read it");
+    reader.press_named("Legend");
     reader.wait_for(
         "samples of signs",
         "return document.querySelectorAll('.legend li canvas').length > 5",
@@ -194,7 +194,7 @@ fn what_happened_is_listed_and_what_is_done_stays_done() {
     reader.finds_nothing_wrong("with feed and legend");
     reader.follows("cap/");
     reader.sees(".tasks .done", "Make an available store answer with an old value.");
-    reader.press_named("Start again");
+    reader.press_named("Reset the tasks");
     assert_eq!(reader.count(".tasks .done"), 0);
 }
 

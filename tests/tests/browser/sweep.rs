@@ -58,11 +58,11 @@ fn a_sweep_over_one_parameter_is_a_line_a_table_and_links() {
     opens_the_panel(&reader);
     reader.sets("Vary", "n");
     reader.sets("Values", "3, 5");
-    reader.sets("Seeds for each", "4");
+    reader.sets("Seeds per setting", "4");
     reader.sees(".sweep .count", "8 runs: 2 settings, 4 seeds each.");
     reader.sets("Show", "p99");
-    reader.press_named("Start");
-    reader.sees(".sweep .count", "8 runs made.");
+    reader.press_named("Start the sweep");
+    reader.sees(".sweep .count", "8 runs completed.");
     reader.wait_for("a plot", "return document.querySelectorAll('.sweep svg a').length === 2");
 
     let sweep = natively("cap?len=2s", 4, &["n=3,5"], "p99");
@@ -118,17 +118,17 @@ fn verdicts_are_called_as_in_the_figure_and_percentiles_stand_beside_the_mean() 
     );
     reader.sets("Vary", "loss");
     reader.sets("Values", "1%, 4%");
-    reader.sets("Seeds for each", "100");
+    reader.sets("Seeds per setting", "100");
     reader.sets("Show", "tcp-done");
-    reader.press_named("Start");
-    reader.sees(".sweep .count", "200 runs made.");
+    reader.press_named("Start the sweep");
+    reader.sees(".sweep .count", "200 runs completed.");
     let named = "return [...document.querySelectorAll('.sweep svg [data-target^=\"key:\"]')]\
                  .map(el => el.getAttribute('aria-label').split(':')[0])";
     let names = ["mean", "median", "99th percentile"];
     reader.wait_for("three lines", &format!("return (() => {{ {named} }})().length === 3"));
     assert_eq!(strings(&reader.run(named, &[])), names);
     reader.sets("Show", "tcp-order");
-    reader.sees(".sweep caption", &format!("{order}, in how many runs"));
+    reader.sees(".sweep caption", &format!("{order}, number of runs"));
     reader.finds_nothing_wrong("with a verdict");
 }
 
@@ -138,10 +138,10 @@ fn a_sweep_over_two_parameters_is_a_map_by_touch_and_in_the_dark() {
     let reader = Reader::with(Screen::PHONE, Theme::Dark, "cap/?len=1s");
     opens_the_panel(&reader);
     reader.sets("Vary", "mode");
-    reader.sets("and", "lat");
-    reader.sets("Seeds for each", "2");
-    reader.press_named("Start");
-    reader.sees(".sweep .count", "20 runs made.");
+    reader.sets("Also vary", "lat");
+    reader.sets("Seeds per setting", "2");
+    reader.press_named("Start the sweep");
+    reader.sees(".sweep .count", "20 runs completed.");
     // In so short a run not every readout has something to measure.
     reader.sets("Show", "linearizable");
     reader.wait_for("a map", "return document.querySelectorAll('.sweep svg a').length === 10");
@@ -163,8 +163,8 @@ fn a_sweep_can_be_cancelled_and_keeps_what_it_has() {
     opens_the_panel(&reader);
     reader.sets("Vary", "n");
     reader.sets("Values", "3, 5");
-    reader.sets("Seeds for each", "20000");
-    reader.press_named("Start");
+    reader.sets("Seeds per setting", "20000");
+    reader.press_named("Start the sweep");
     let far = "return Number(document.querySelector('.sweep progress').value) >= 4";
     reader.wait_for("progress", far);
     reader.sees(".sweep .progress", "of 40000 runs, about");
@@ -198,14 +198,14 @@ fn what_cannot_be_swept_is_said_beside_its_field() {
     );
     reader.finds_nothing_wrong("with an error in the panel");
     reader.sets("Values", "3, 5");
-    reader.sets("Seeds for each", "4o");
+    reader.sets("Seeds per setting", "4o");
     reader.sees(".sweep .field.small .error", "\"4o\" is not a number of seeds, like 40");
-    reader.sets("Seeds for each", "90000");
+    reader.sets("Seeds per setting", "90000");
     reader.sees(".sweep > .error", "this sweep has 180000 runs; the allowed range is 1 to 100000");
-    reader.sets("Seeds for each", "3");
+    reader.sets("Seeds per setting", "3");
     reader.sees(".sweep .count", "6 runs");
-    reader.sets("and", "n");
-    reader.sets("Seeds for each", "3");
+    reader.sets("Also vary", "n");
+    reader.sets("Seeds per setting", "3");
     reader.sees(".sweep > .error", "n is given twice");
 }
 
@@ -215,7 +215,7 @@ fn a_sweep_is_a_link() {
     let reader = Reader::at_a_desk("cap/?len=1s#sweep?seeds=3&colour=red&loss=1%25%2C4%25");
     reader.sees(".sweep", "The link also varies colour, which this figure does not have.");
     reader.sees(".sweep", "6 runs: 2 settings, 3 seeds each.");
-    reader.sets("Seeds for each", "5");
+    reader.sets("Seeds per setting", "5");
     reader.wait_for(
         "the new sweep in the address",
         "return location.hash.includes('seeds=5&loss=1')",

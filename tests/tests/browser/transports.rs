@@ -111,8 +111,8 @@ fn a_sweep_is_the_diagrams_own_chart_beside_the_closed_form_and_can_be_cancelled
     let reader = Reader::at_a_desk("hol/?n=30");
     reader.press_named("Sweep over many runs");
     reader.sees(".sweep .count", "5 settings, 40 seeds each");
-    reader.press_named("Start");
-    reader.sees(".sweep .count", "200 runs made.");
+    reader.press_named("Start the sweep");
+    reader.sees(".sweep .count", "200 runs completed.");
     // Ten points, five of each transport; what is expected is a broken line without any.
     reader.wait_for("a plot", "return document.querySelectorAll('.sweep svg a').length === 10");
     reader.sees(".sweep caption", "complete at, s");
@@ -128,8 +128,8 @@ fn a_sweep_is_the_diagrams_own_chart_beside_the_closed_form_and_can_be_cancelled
     reader.sets("Show", "stalled");
     reader.sees(".sweep caption", "frames late, %");
 
-    reader.sets("Seeds for each", "20000");
-    reader.press_named("Start");
+    reader.sets("Seeds per setting", "20000");
+    reader.press_named("Start the sweep");
     // The bar of the sweep before had come to its end.
     let far = "const bar = document.querySelector('.sweep progress'); \
                return bar.checkVisibility() && bar.max === 100000 && bar.value >= 4";

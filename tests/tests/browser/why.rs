@@ -12,7 +12,7 @@ fn a_verdict_is_followed_to_its_cause_and_the_link_asks_again() {
     reader.sees(".notes", "Hint");
     reader.press('W');
     reader.sees(".causes", "c2 is told");
-    reader.press_named("Its cause");
+    reader.press_named("Show the cause");
     reader.sees(".causes", "c2 receives from");
     reader.finds_nothing_wrong("a causal past");
     reader.wait_for("its link", "return location.search.includes('why=verdict:linearizable@2')");
@@ -27,7 +27,7 @@ fn a_verdict_is_followed_to_its_cause_and_the_link_asks_again() {
 fn a_bad_question_is_said_and_a_replica_is_asked_from_its_menu() {
     let reader = Reader::at_a_desk(&format!("{PROOF}&why=o:99@2"));
     reader.sees(".causes", "no event for o:99");
-    reader.does_to("Replica A", "Why?");
+    reader.does_to("Replica A", "Show the causes");
     reader.sees(".causes", "earlier events");
 }
 
@@ -39,7 +39,7 @@ fn packets_and_deliveries_have_causes_too() {
         reader.sees(".notes", "Hint");
         reader.press('W');
         reader.sees(".causes", "earlier events");
-        reader.press_named("Its cause");
+        reader.press_named("Show the cause");
         reader.sees(".causes", "2 of");
         reader.sees(".causes p", cause);
     }

@@ -144,7 +144,7 @@ class BivalentFigure extends HTMLElement {
     if (!id) return;
     if (!plain(id)) {
       this.poster.hidden = true;
-      return this.failed(new Error(`there is no figure "${id}"`));
+      return this.failed(new Error(`there is no diagram "${id}"`));
     }
     this.still();
     if (this.getAttribute("reveal") === "interaction" && !this.kept) this.offer();
@@ -155,7 +155,7 @@ class BivalentFigure extends HTMLElement {
   async still() {
     const { source, poster, stand, frame } = this;
     const [id] = source.split("?");
-    poster.alt = `A still of the figure ${id}.`;
+    poster.alt = `A static image of the diagram ${id}.`;
     frame.classList.toggle("small", this.small);
     stand.hidden = false;
     this.live.hidden = true;
@@ -275,7 +275,7 @@ class BivalentFigure extends HTMLElement {
       textContent: "Controls",
       onclick: () => this.open(!this.frame.classList.contains("open")),
     });
-    const whole = make("a", { textContent: "Open the whole figure", target: "_blank", rel: "noopener", href: figure.address(this.link()) });
+    const whole = make("a", { textContent: "Open the full page", target: "_blank", rel: "noopener", href: figure.address(this.link()) });
     whole.addEventListener("click", () => (whole.href = figure.address(this.link(true))));
     const share = make("button", { type: "button", textContent: "Share", onclick: () => figure.share() });
     // Under the caption, which belongs to the picture; what the run says has its place beside the buttons.
@@ -341,9 +341,9 @@ class BivalentFigure extends HTMLElement {
     const issues = Object.entries(known).flatMap(([key, all]) =>
       (this.names(key) ?? [])
         .filter((name) => !all.includes(name))
-        .map((name) => ({ key, message: `there is no "${name}"; there is ${all.join(", ")}` })),
+        .map((name) => ({ key, message: `unknown value "${name}"; the valid values are ${all.join(", ")}` })),
     );
-    if (issues.length) this.figure.notice.show("Some attributes of this figure mean nothing:", issues);
+    if (issues.length) this.figure.notice.show("Some attributes of this figure are invalid:", issues);
   }
 
   /** Leaves of the figure what the page asks for: one view, some verdicts, actions and controls. */

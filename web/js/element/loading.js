@@ -32,11 +32,11 @@ export const plain = (id) => /^[a-z0-9-]+$/.test(id);
 
 /** All that the figure `id` needs to be live: its class, its module with the player, the styles. */
 export async function load(id) {
-  if (!plain(id)) throw new Error(`there is no figure "${id}"`);
-  if (typeof WebAssembly !== "object") throw new Error("this browser has no WebAssembly, or it is switched off");
+  if (!plain(id)) throw new Error(`there is no diagram "${id}"`);
+  if (typeof WebAssembly !== "object") throw new Error("WebAssembly is unsupported or disabled in this browser");
   const [[{ Figure, module }, style], { figures, weights }] = await Promise.all([common(), listed()]);
   const ids = figures.map((one) => one.id);
-  if (!ids.includes(id)) throw new Error(`there is no figure "${id}"; there is ${ids.join(", ")}`);
+  if (!ids.includes(id)) throw new Error(`there is no diagram "${id}"; the diagrams are ${ids.join(", ")}`);
   const name = chosen(id, weights);
   const { Player } = await module(name);
   return { Figure, Player, module: name, style };

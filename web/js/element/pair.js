@@ -39,7 +39,7 @@ export class Pair {
     this.between = h("div.between");
     this.says = h("div.parting", { role: "status" });
     this.table = h("table.differs");
-    this.scroll = h("div.scroll", { tabIndex: 0, role: "group", "aria-label": "What differs", hidden: true }, this.table);
+    this.scroll = h("div.scroll", { tabIndex: 0, role: "group", "aria-label": "Differences", hidden: true }, this.table);
     this.el = h("div.pair", {}, this.between, h("div.runs", {}, ...this.elements), this.says, this.scroll);
     this.compare();
   }
@@ -83,7 +83,7 @@ export class Pair {
   async compare() {
     const [one, other] = this.elements.map((el) => el.link());
     const job = (this.job = new Job(base, "Compare", one, other));
-    text(this.says, "Both runs are being computed.");
+    text(this.says, "Computing both runs…");
     try {
       if (this.outdated) this.offer(await job.ask("between"));
       while (await job.ask("work"));
@@ -106,18 +106,18 @@ export class Pair {
     if (at < 0 || figures[0]?.entry?.id === figures[1]?.entry?.id) return;
     const link = this.elements[at].link();
     const href = new URL(`compare/?${new URLSearchParams({ a: link, b: link })}`, base).href;
-    this.says.append(h("a", { href }, `Open the ${NAMES[at].toLowerCase()} twice, and change one`));
+    this.says.append(h("a", { href }, `Open the ${NAMES[at].toLowerCase()} twice, and change one copy`));
   }
 
   /** @param {Parting | undefined} parting */
   tell(parting) {
     if (!parting) return text(this.says, "Both runs have the same events.");
-    const go = button("Go there", () => {
+    const go = button("Go to the event", () => {
       this.elements.forEach((el) => (el.pause(), el.seek(parting.at / 1e6)));
       this.elements[0].scrollIntoView({ block: "start" });
     });
-    const events = parting.events.map((event, at) => h("li", {}, `${this.names[at]}: ${event || "it has ended."}`));
-    const marks = h("small", {}, "Yellow frames mark what differs at the moment shown.");
+    const events = parting.events.map((event, at) => h("li", {}, `${this.names[at]}: ${event || "the run has ended."}`));
+    const marks = h("small", {}, "Yellow frames mark the differences at the current time.");
     this.says.replaceChildren(h("p", {}, "The first event that differs: ", go), h("ul", {}, ...events), marks);
   }
 

@@ -32,7 +32,7 @@ function render({ model, el }) {
 
 async function define(address) {
   const [, site] = /^(https?:\/\/[^?#]+\/)[a-z0-9-]+\/?(?:[?#]|$)/.exec(address) ?? [];
-  if (!site) throw new Error("src must be the whole address of a run, as Share gives it");
+  if (!site) throw new Error("src must be the full address of a run, as shown in the Share dialog");
   await import(`${site}bivalent.js`);
 }
 

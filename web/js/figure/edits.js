@@ -51,7 +51,7 @@ export class Edits {
     figure.opened = opened;
     figure.stage.frame();
     figure.rerun(moment);
-    figure.status("The last change is undone.");
+    figure.status("The last change was undone.");
     this.keepFocus();
   }
 

@@ -257,7 +257,7 @@ export class Figure {
     this.player = null;
     this.playing = false;
     const reload = h("a", { href: this.address(this.opened) }, "reload with this link");
-    this.root.replaceChildren(h("p.failed", { role: "alert" }, `This figure stopped: ${error.message ?? error}, `, reload, "."));
+    this.root.replaceChildren(h("p.failed", { role: "alert" }, `This figure stopped: ${error.message ?? error}. You can `, reload, "."));
     this.emit("error", { message: String(error.message ?? error) });
   }
 
@@ -531,7 +531,7 @@ export class Figure {
       return await loaded[name](this, ...args);
     } catch (error) {
       console.error(error);
-      this.status(`This could not be opened (${error.message}). Try again, or load the page anew.`);
+      this.status(`This feature could not be opened (${error.message}). Try again, or reload the page.`);
     }
   }
 }

@@ -32,7 +32,7 @@ export class Notes {
     const done = new Set((stored.get(this.kept) ?? "").split(" "));
     this.tasks = tasks.map((task) => this.task(task, done.has(task.id)));
     this.deeds = h("ol.deeds");
-    this.beside = h("a", {}, "Compare with the run without them");
+    this.beside = h("a", {}, "Compare with the run without interventions");
     this.mine = section("Your interventions", this.deeds, h("p", {}, this.beside));
     this.mine.hidden = true;
     this.table = h("table");

@@ -28,7 +28,7 @@ export function samples(figure) {
     said.classList.toggle("error", !pasted?.whole);
     text(said, pasted?.said ?? "");
   };
-  const el = h("details.samples", {}, h("summary", {}, label), field, button("Use these", take), said);
+  const el = h("details.samples", {}, h("summary", {}, label), field, button("Use these values", take), said);
   el.addEventListener("dragover", (event) => event.preventDefault());
   // Elsewhere on the page a file is a history to be judged.
   el.addEventListener("drop", async (event) => {

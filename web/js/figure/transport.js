@@ -97,7 +97,7 @@ export class Transport {
     slide(this.speed, at);
     const words = SPEEDS[at] < 1 ? `1/${Math.round(1 / SPEEDS[at])}` : `${SPEEDS[at]}×`;
     text(this.speedText, words);
-    this.speed.setAttribute("aria-valuetext", this.figure.entry.clock ? `${words} a second` : `${words} of real time`);
+    this.speed.setAttribute("aria-valuetext", this.figure.entry.clock ? `${words} per second` : `${words} of real time`);
   }
 
   /** Goes one speed up or down. */

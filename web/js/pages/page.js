@@ -51,7 +51,7 @@ function below(figure) {
   leadOn(figure);
   if (page && figure.entry?.specs.some(({ kind }) => kind === "seed")) {
     offers(figure, "Sweep over many runs", "sweep");
-    offers(figure, "Find the smallest run with a verdict", "shrink");
+    offers(figure, "Find a minimal counterexample", "shrink");
   }
   if (page && figure.entry?.models.length) offers(figure, "Explore every schedule", "explore");
 }
@@ -84,7 +84,7 @@ function missing(error) {
   // Has the service worker check what it keeps: see unready.js.
   reportError(error);
   const why =
-    typeof WebAssembly === "object" ? `It could not be loaded (${error.message}).` : "This browser has none, or it is switched off.";
+    typeof WebAssembly === "object" ? `The module could not be loaded (${error.message}).` : "WebAssembly is unsupported or disabled in this browser.";
   const still = new DOMParser().parseFromString(trusted.createHTML(document.querySelector("noscript")?.textContent ?? ""), "text/html");
   still.querySelector(".failed")?.remove();
   live.replaceChildren(h("p.failed", { role: "alert" }, `The figures run in WebAssembly. ${why}`), ...still.body.childNodes);

@@ -23,8 +23,8 @@ addEventListener(
     }
     const why =
       location.protocol === "file:"
-        ? "This page was opened as a file, and from files browsers load no scripts of this kind. Serve the folder of the site, for example by `python3 -m http.server` in it, and open the address that this names."
-        : "The scripts of this page could not be loaded. Try to load the page again.";
+        ? "This page was opened as a file, and browsers do not load JavaScript modules from files. Serve the site's folder, for example by running `python3 -m http.server` in it, and open the address that the server prints."
+        : "The scripts of this page could not be loaded. Try reloading the page.";
     const say = () => {
       const place = document.querySelector(".loading");
       if (place) place.textContent = why;

@@ -93,11 +93,11 @@ export class Below {
 
   /** The command that does the same. */
   makeCommand() {
-    return h("p.command", {}, "The same from the command line: ", this.command);
+    return h("p.command", {}, "Equivalent command: ", this.command);
   }
 
   copyCommand() {
-    return button("Copy command", () => this.copy("Command", this.command.textContent));
+    return button("Copy the command", () => this.copy("Command", this.command.textContent));
   }
 
   /** Says what is wrong, beside the one of the `fields` (by name) that it is about; or that nothing is. */
@@ -123,7 +123,7 @@ export class Below {
       show(this.wrong, false);
       again();
     });
-    this.wrong.replaceChildren(`This could not be loaded (${error.message}). `, retry);
+    this.wrong.replaceChildren(`Loading failed (${error.message}). `, retry);
     show(this.wrong, true);
     this.go.disabled = true;
   }

@@ -26,13 +26,13 @@ class Panel extends Below {
       "Budget",
       h("input", { type: "text", inputMode: "numeric", autocomplete: "off", value: BUDGET }),
       "",
-      "states, or executions, at most",
+      "maximum number of states or executions",
     );
-    this.go = button("Start", () => this.start());
+    this.go = button("Start the search", () => this.start());
     this.set = h(
       "fieldset",
       {},
-      h("legend.hide", {}, "What to explore"),
+      h("legend.hide", {}, "Search settings"),
       h("div.line", {}, this.model.el),
       this.about,
       this.lines,
@@ -43,16 +43,16 @@ class Panel extends Below {
       h(
         "p",
         {},
-        "A run is one schedule. This searches all of them, from all inputs: each order in which messages can arrive, each crash, each draw.",
+        "A run follows one schedule. The model checker searches every schedule from every input: each message order, each crash and each random choice.",
       ),
       this.set,
       this.wrong,
-      this.makeProgress("Part of the budget that is spent"),
+      this.makeProgress("Share of the budget used"),
       this.count,
       this.makeCommand(),
       this.result,
     );
-    Object.assign(this.result, { tabIndex: -1, role: "group", ariaLabel: "What was found" });
+    Object.assign(this.result, { tabIndex: -1, role: "group", ariaLabel: "Search results" });
     this.model.input.addEventListener("change", () => this.fillKeys());
     this.set.addEventListener("change", () => this.check());
     this.offer();
@@ -160,8 +160,8 @@ class Panel extends Below {
       this.finish();
       const { far } = run;
       const got = `${this.spent(far)}${far.depth ? `, to depth ${far.depth}` : ""}`;
-      if (run.over) text(this.count, `Cancelled after ${got}. Of these nothing is concluded.`);
-      else this.complain(new Error(`The search stopped after ${got}: the browser gave it no more memory, or failed (${error.message}).`));
+      if (run.over) text(this.count, `Cancelled after ${got}. The search has no result.`);
+      else this.complain(new Error(`The search stopped after ${got}. The browser ran out of memory or failed (${error.message}).`));
       // It may be tried again as it is.
       this.go.disabled = false;
       this.go.focus();
@@ -185,9 +185,9 @@ class Panel extends Below {
     const done = far.executions || far.states || 0;
     const rate = (1000 * done) / (performance.now() - since || 1);
     const words = [`${this.spent(far)} of at most ${number(budget)}`];
-    if (done) words.push(`${number(Math.round(rate / 1000) * 1000 || Math.round(rate))} a second`);
+    if (done) words.push(`${number(Math.round(rate / 1000) * 1000 || Math.round(rate))} per second`);
     const { frontier: left } = far;
-    if (far.states) words.push(`depth ${far.depth}`, `${number(left)} to be expanded`);
+    if (far.states) words.push(`depth ${far.depth}`, `${number(left)} still to expand`);
     this.tellFar(Math.min(done, budget), budget, words.join(", "), words[0]);
   }
 
@@ -216,8 +216,8 @@ class Panel extends Below {
     text(
       this.count,
       complete
-        ? `All ${number(executions ?? report.states)} ${what} were found, in ${report.seconds.toFixed(3)} s.`
-        : `Cut at the budget: ${this.spent(report)} found in ${report.seconds.toFixed(3)} s, and there are more.`,
+        ? `All ${number(executions ?? report.states)} ${what} were found in ${report.seconds.toFixed(3)} s.`
+        : `The search reached its budget and is incomplete. It found ${this.spent(report)} in ${report.seconds.toFixed(3)} s.`,
     );
     this.result.replaceChildren(
       ...conclusions.map((words) => h("p.serif.conclusion", {}, words)),
@@ -228,10 +228,10 @@ class Panel extends Below {
         return h("div.violation", {}, heading, ...this.drawn(violation, inline(pictures[at], `run${at}`), `run${at}`));
       }),
       ...holds.map((name) => sign("holds", `${name}: holds`)),
-      ...unknown.map((name) => sign("unknown", `${name}: not known`)),
-      scroller("What was counted", table(this.counted(report))),
+      ...unknown.map((name) => sign("unknown", `${name}: unknown`)),
+      scroller("Search statistics", table(this.counted(report))),
       ...(Object.keys(report.initial).length
-        ? [scroller("What can be decided from each combination of inputs", table(this.initial(report)))]
+        ? [scroller("Reachable decisions for each combination of inputs", table(this.initial(report)))]
         : []),
       h(
         "p.buttons",
@@ -255,19 +255,19 @@ class Panel extends Below {
           ]
         : [
             ["Executions", executions],
-            ["of them violating", violating],
+            ["Violating executions", violating],
           ];
     if (valency) counts.push(["States with a decision", decided]);
     for (const name of Object.keys(valency ?? {}))
       counts.push([`${VALENCIES[name][0].toUpperCase()}${VALENCIES[name].slice(1)}`, valency[name]]);
     if (executions == null) counts.push(["Deadlocks", deadlocks]);
     const rows = counts.map(([name, count]) => [name, number(count)]);
-    return { caption: model, head: ["Counted", "Number"], rows };
+    return { caption: model, head: ["Item", "Count"], rows };
   }
 
   initial({ initial }) {
     return {
-      caption: "What can be decided from each combination of inputs",
+      caption: "Reachable decisions for each combination of inputs",
       head: ["Inputs", "Valency"],
       rows: Object.entries(initial)
         .sort()
@@ -282,7 +282,7 @@ class Panel extends Below {
     const cover = picture.appendChild(s("rect", { class: "cover", width: "100%", height: "100%" }));
     // The slider says it moment by moment.
     picture.setAttribute("aria-hidden", "true");
-    const lanes = scroller("The run as lanes", picture);
+    const lanes = scroller("Message timeline of the run", picture);
     lanes.classList.add("picture", place);
     const slider = h("input", { type: "range", min: 0, max: last, value: last, "aria-label": "Steps of the run" });
     const now = h("p.now", { "aria-hidden": "true" });
@@ -303,10 +303,10 @@ class Panel extends Below {
     });
     go();
     const lines = (from, to) => h("ol", { start: from }, ...witness.slice(from, to).map((line) => h("li", {}, line)));
-    const endless = cycle == null ? [] : [h("p", {}, "and from here on for ever:"), lines(cycle, witness.length)];
-    const words = h("details", {}, h("summary", {}, `The run in words: ${last} steps`), lines(0, cycle ?? witness.length), ...endless);
+    const endless = cycle == null ? [] : [h("p", {}, "The following steps repeat forever:"), lines(cycle, witness.length)];
+    const words = h("details", {}, h("summary", {}, `The run as text: ${last} steps`), lines(0, cycle ?? witness.length), ...endless);
     const here = link?.startsWith(`${this.figure.entry.id}?`);
-    const open = link && h("a", { href: this.figure.address(link), "data-link": link }, `Open it in ${here ? "the" : "its"} figure`);
+    const open = link && h("a", { href: this.figure.address(link), "data-link": link }, `Open the run in ${here ? "this" : "its"} diagram`);
     return [lanes, slider, now, open && h("p", {}, open), words];
   }
 }

@@ -98,11 +98,11 @@ export async function glossary({ base }) {
   const parts = [
     part("On this page", here),
     part(
-      "Others",
+      "Other terms",
       terms.filter((term) => !here.includes(term)),
     ),
   ].filter(Boolean);
-  const none = h("p", { role: "status", hidden: true }, "No term has that in it.");
+  const none = h("p", { role: "status", hidden: true }, "No term matches your search.");
   const field = h("input", { type: "text", autocomplete: "off", "aria-label": "Find a term", placeholder: "Find a term" });
   field.addEventListener("input", () => {
     const typed = field.value.trim().toLowerCase();

@@ -10,9 +10,9 @@ export async function help(figure) {
   const { legend: names } = await figure.texts;
   const signs = samples(figure, [...names.keys()], names);
   const marks = marksOf(figure);
-  const legend = h("div.legend", {}, ...part("In the picture", signs), ...part("Over the time slider", marks));
-  const keyboard = [keyTable([...keys(figure), ["?", "this help"]]), keySwitch(figure)];
-  return openDialog(document.body, "How to read and use it", legend, ...keyboard);
+  const legend = h("div.legend", {}, ...part("Symbols in the picture", signs), ...part("Marks above the time slider", marks));
+  const keyboard = [keyTable([...keys(figure), ["?", "Open this help"]]), keySwitch(figure)];
+  return openDialog(document.body, "Legend and keyboard shortcuts", legend, ...keyboard);
 }
 
 /** A list with its title, if there is anything in it. */
@@ -20,21 +20,21 @@ const part = (title, items) => (items.length ? [h("p", {}, title), h("ul", {}, .
 
 /** The keys of a figure, which keys.js heeds. */
 const keys = (figure) => [
-  ["Space", "play or pause"],
-  ["← →", "one event back or on"],
-  ["Shift ← →", "a fiftieth of the run back or on"],
-  ["Home End", "to the start, to the end"],
-  ["[ ]", "slower, faster"],
-  ["Ctrl Z", "undo a change made in the picture"],
-  [", .", "to the mark before, after"],
+  ["Space", "Play or pause. During the guide, go to the next step."],
+  ["← →", "Step back or forward one event. On a tab, select the previous or next view."],
+  ["Shift ← →", "Move back or forward by 2% of the run"],
+  ["Home End", "Go to the start or the end of the run"],
+  ["[ ]", "Play slower or faster"],
+  ["Ctrl Z", "Undo a change made in the picture"],
+  [", .", "Go to the previous or next mark on the time slider"],
   ...(figure.entry.clock
     ? []
     : [
-        ["+ -", "less or more time in the picture"],
-        ["0", "as much time as at first"],
+        ["+ -", "Zoom the time axis in or out"],
+        ["0", "Reset the zoom"],
       ]),
-  ["Shift W", "why? What led to the thing pointed at, or else to the first verdict"],
-  ["1 to 9", "go to the first to ninth thing in the picture"],
+  ["Shift W", "Show the causes of the object under the pointer, or else of the first check"],
+  ["1 to 9", "Select one of the first nine objects in the picture"],
   ...Object.entries(acts(figure)).map(([key, { label }]) => [key, label]),
 ];
 
@@ -45,7 +45,7 @@ function keySwitch(figure) {
     figure.quiet = !box.checked;
     stored.set("bivalent-keys", figure.quiet ? "off" : null);
   });
-  return h("label.check", {}, box, " single keys are shortcuts");
+  return h("label.check", {}, box, " Enable single-key shortcuts");
 }
 
 /** A table of keys and what they do. */

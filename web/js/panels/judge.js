@@ -37,7 +37,7 @@ const BUDGET = 60_000;
 const KEYS_MAX = 50;
 
 const MODELS = [
-  ["auto", "What its operations say"],
+  ["auto", "Detect from the operations"],
   ["register", "Registers: read, write"],
   ["cas-register", "Registers: read, write, cas"],
   ["multi-register", "Transactions over registers: txn"],
@@ -77,7 +77,7 @@ class Judge {
   constructor(figure) {
     this.base = figure.base;
     const resume = figure.hold();
-    this.model = h("select", { "aria-label": "What it is a history of" }, ...MODELS.map(([value, label]) => h("option", { value }, label)));
+    this.model = h("select", { "aria-label": "Data type" }, ...MODELS.map(([value, label]) => h("option", { value }, label)));
     this.init = h("input", { type: "text", placeholder: "nil" });
     this.field = h("textarea", {
       rows: 8,
@@ -92,13 +92,13 @@ class Judge {
     // The same file may be chosen again, once it is corrected.
     this.file = h("input", { type: "file", hidden: true, onclick: () => (this.file.value = "") });
     this.file.addEventListener("change", () => this.file.files[0] && this.take(this.file.files[0]));
-    this.go = button("Judge", () => this.judge());
-    this.stop = button("Cancel", () => this.end("It was cancelled."));
+    this.go = button("Check the history", () => this.judge());
+    this.stop = button("Cancel", () => this.end("The check was cancelled."));
     this.stop.hidden = true;
     this.status = h("p", { role: "status" });
     this.error = h("p.failed", { role: "alert", hidden: true });
     this.result = h("div.result");
-    const dialog = openDialog(document.body, "Judge a history of your own", ...this.content());
+    const dialog = openDialog(document.body, "Check a history from your own system", ...this.content());
     dialog.classList.add("share", "judge");
     dialog.addEventListener("close", () => {
       open = null;
@@ -118,7 +118,7 @@ class Judge {
     this.model.value = asked.get("model") ?? "auto";
     this.init.value = asked.get("init") ?? "";
     const content = packed.length <= LINK_MAX && (await unpack(packed).catch(() => null));
-    if (content) this.take(new File([content], "the history of the link"));
+    if (content) this.take(new File([content], "the history in the link"));
     else this.fail("the history in the link is damaged");
   }
 
@@ -136,12 +136,12 @@ class Judge {
   /** Copies it, or shows it where the browser refuses. */
   async copy() {
     const link = await this.link();
-    if (!link) return text(this.status, "The history is too long for a link: pass its file on.");
+    if (!link) return text(this.status, "The history is too long for a link. Share its file instead.");
     const done = await navigator.clipboard?.writeText(link).then(
       () => true,
       () => false,
     );
-    text(this.status, done ? "The link is copied. It carries the whole history." : link);
+    text(this.status, done ? "Link copied. It contains the whole history." : link);
   }
 
   content() {
@@ -149,7 +149,7 @@ class Judge {
       h(
         "p",
         {},
-        "Is it linearizable, or how isolated were its transactions? Paste what a test of your own system wrote down, or drop the file: Jepsen's EDN or log lines, JSON, or CSV. It does not leave this browser.",
+        "Check a recorded history for linearizability or transaction isolation. Paste the history or drop its file here, as Jepsen EDN, Jepsen log lines, JSON or CSV. The data does not leave this browser.",
       ),
       h(
         "div.buttons",
@@ -157,14 +157,14 @@ class Judge {
         h("span", {}, "Try an example:"),
         ...EXAMPLES.map(([file, model, label]) => button(label, () => this.example(file, model))),
       ),
-      h("div.asked", {}, h("label", {}, "History of ", this.model), h("label", {}, "Initial value ", this.init)),
+      h("div.asked", {}, h("label", {}, "Data type ", this.model), h("label", {}, "Initial value ", this.init)),
       this.field,
       h(
         "div.buttons",
         {},
         this.go,
         button("Choose a file", () => this.file.click()),
-        button("Copy a link to it", () => this.copy()),
+        button("Copy a link to the history", () => this.copy()),
         this.stop,
         this.file,
       ),
@@ -188,12 +188,12 @@ class Judge {
   async take(file) {
     this.end();
     if (file.size > FILE_MAX)
-      return this.fail(`more than ${size(FILE_MAX)} are for the command line, bivalent judge; ${file.name} has ${size(file.size)}`);
+      return this.fail(`the size of ${file.name} is ${size(file.size)}. For more than ${size(FILE_MAX)}, use the command bivalent judge`);
     const turn = (this.turn = {});
     const content = await file.text().catch(() => null);
     // Another one was taken meanwhile.
     if (turn !== this.turn) return;
-    if (content == null) return this.fail(`no file can be read from ${file.name}`);
+    if (content == null) return this.fail(`could not read ${file.name} as a file`);
     const long = content.length > SHOWN_MAX;
     this.long = long ? content : null;
     this.field.value = long ? `${file.name}: ${size(file.size)}` : content;
@@ -206,7 +206,7 @@ class Judge {
     const turn = (this.turn = {});
     const answer = await fetch(new URL(`histories/${file}`, this.base)).catch(() => null);
     if (turn !== this.turn) return;
-    if (!answer?.ok) return this.fail(`the example ${file} cannot be loaded`);
+    if (!answer?.ok) return this.fail(`the example ${file} could not be loaded`);
     this.model.value = model;
     this.init.value = "";
     this.take(new File([await answer.blob()], file));
@@ -216,7 +216,7 @@ class Judge {
     this.end();
     const job = (this.job = new Job(this.base, "Outside", this.long ?? this.field.value, this.model.value, this.init.value));
     this.stop.hidden = false;
-    text(this.status, "The history is being read.");
+    text(this.status, "Reading the history…");
     try {
       await job.started;
       await this.search(job);
@@ -244,11 +244,11 @@ class Judge {
 
   /** @param {import("../../types/page.d.ts").Told} told */
   show({ standing, label, limit, operations, steps, heading, witness, why, parts, keys, cycle }) {
-    const limits = { memory: "The search gave up: its memory is full.", time: `The search was ended after ${BUDGET / 1000} s.` };
-    const checked = { holds: "There is an order of all operations that explains every answer.", violated: `${heading}.` };
+    const limits = { memory: "The search reached its memory limit.", time: `The search timed out after ${BUDGET / 1000} s.` };
+    const checked = { holds: "There is an order of all operations that explains every response.", violated: `${heading}.` };
     const sign = h("i", { "aria-hidden": "true" }, SIGNS[standing]);
     const summary = h("p.found", {}, sign, h("b", {}, label), h("span.hide", {}, ` (${WORDS[standing]})`));
-    const chip = h("div.chip", {}, summary, h("p", {}, checked[standing] ?? `${limits[limit]} bivalent judge searches longer.`));
+    const chip = h("div.chip", {}, summary, h("p", {}, checked[standing] ?? `${limits[limit]} The command bivalent judge can search for longer.`));
     chip.dataset.standing = standing;
     if (why.length) chip.append(h("p", {}, why.join(" ")));
     if (keys.length) chip.append(this.list(parts, keys));
@@ -286,7 +286,7 @@ class Judge {
 
   /** Says that what was found is not about what is asked now. */
   outdate() {
-    const words = "You have changed the question since: judge it again.";
+    const words = "The input has changed. Check the history again.";
     if (!this.stop.hidden) return this.end(words);
     if (!this.result.firstChild) return;
     this.result.classList.add("old");
@@ -331,20 +331,20 @@ class Lanes {
     this.picture = h("div.scroll.picture.lanes", { tabIndex: 0, role: "region", "aria-label": "Client history" });
     this.table = h("table");
     this.where = h("small", { role: "status" });
-    this.earlier = button("Earlier", () => this.draw(2 * this.drawn.first - this.drawn.last, this.drawn.step));
-    this.later = button("Later", () => this.draw(this.drawn.last, this.drawn.step));
+    this.earlier = button("Show earlier events", () => this.draw(2 * this.drawn.first - this.drawn.last, this.drawn.step));
+    this.later = button("Show later events", () => this.draw(this.drawn.last, this.drawn.step));
     const zoom = zoomButtons(
       (factor) => this.zoomBy(factor),
       () => this.fit(),
     );
-    const keep = button("Keep as SVG", () => this.keep());
-    const words = h("div.scroll", { tabIndex: 0, role: "region", "aria-label": "The history in words" }, this.table);
+    const keep = button("Save as SVG", () => this.keep());
+    const words = h("div.scroll", { tabIndex: 0, role: "region", "aria-label": "The history as a table" }, this.table);
     this.el = h(
       "div",
       {},
       h("div.buttons", {}, this.where, this.earlier, this.later, zoom, keep),
       this.picture,
-      h("details.alternative", {}, h("summary", {}, "The history in words"), words),
+      h("details.alternative", {}, h("summary", {}, "The history as a table"), words),
     );
     pinch(this.picture, (factor) => this.zoomBy(factor));
     this.picture.addEventListener("wheel", (event) => this.wheel(event), { passive: false });
@@ -357,7 +357,7 @@ class Lanes {
     this.picture.replaceChildren(names(drawn), inline(drawn.svg, "lanes"));
     fillTable(this.table, drawn.alternative);
     const events = `Events ${drawn.first + 1} to ${drawn.last} of ${drawn.events}`;
-    text(this.where, `${events}, in their order; distances are not times`);
+    text(this.where, `${events}, in order. Distances do not represent time.`);
     this.earlier.disabled = drawn.first === 0;
     this.later.disabled = drawn.last >= drawn.events;
     for (const move of [this.earlier, this.later]) show(move, drawn.last - drawn.first < drawn.events);

@@ -17,7 +17,7 @@ export async function present(figure) {
     if (document.fullscreenElement) document.exitFullscreen();
     figure.changed();
   };
-  const back = button("Leave", leave);
+  const back = button("Exit the presentation", leave);
   back.className = "leave";
   body.classList.add("presented");
   figure.root.append(back);

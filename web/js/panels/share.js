@@ -30,7 +30,7 @@ export async function share(figure) {
     : h(
         "p",
         {},
-        "To sweep over many runs, search every schedule or judge a history of your own, ",
+        "To sweep over many runs, explore every schedule or check your own history, ",
         h("a", { href: figure.address(figure.link(true)), target: "_blank" }, "open this run on its own page"),
         ".",
       );
@@ -85,17 +85,17 @@ class Files {
     const form = (of, label, suffix, type, ...ask) =>
       button(label, () => this.written(`${of} as ${label}`, `${this.id}-${suffix}`, type, ...ask));
     this.el = section(
-      "Keep as a file",
+      "Save as a file",
       row(
         "Picture",
-        "at this moment",
+        "at the current time",
         button("SVG", () => this.svg()),
         button("PNG", () => this.png()),
       ),
       figure.entry.history
         ? row(
             "History",
-            "what clients saw",
+            "client operations",
             form("History", "JSON", "history.json", "application/json", "history", "json"),
             form("History", "Jepsen EDN", "history.edn", "text/plain", "history", "edn"),
             form("History", "CSV", "history.csv", "text/csv", "history", "csv"),
@@ -148,7 +148,7 @@ class Files {
       canvas.toBlob(resolve, "image/png");
     });
     if (blob) this.save(`${this.id}.png`, described(blob, address));
-    else text(this.status, "This browser makes no picture of it.");
+    else text(this.status, "This browser could not create the image.");
   }
 
   /** Has the worker write a file. */
@@ -169,17 +169,17 @@ class Files {
 
   async compute(method, ...args) {
     const job = (this.job ??= new Job(this.figure.base, "Whole", this.address));
-    text(this.status, "The run is being computed.");
+    text(this.status, "Computing the run…");
     for (let part = 0; part < 1;) {
       part = await job.ask("work");
-      text(this.status, part < 1 ? `The run is being computed: ${Math.floor(part * 100)} %` : "The file is being written.");
+      text(this.status, part < 1 ? `Computing the run: ${Math.floor(part * 100)} %` : "Writing the file…");
     }
     return job.ask(method, ...args);
   }
 
   save(name, blob) {
     save(name, blob);
-    text(this.status, `${name} is made: ${size(blob.size)}.`);
+    text(this.status, `Saved ${name}: ${size(blob.size)}.`);
   }
 
   cancel() {
@@ -229,13 +229,13 @@ function forRoom(figure, go) {
       const svg = await job.ask("code", link);
       place.replaceChildren(...new DOMParser().parseFromString(trusted.createHTML(svg), "text/html").body.children);
     } catch (error) {
-      text(place, `There is no code: ${error.message}.`);
+      text(place, `Could not create the QR code: ${error.message}.`);
     }
     job.end();
   };
   return section(
-    "For a class",
-    h("p.buttons", {}, button("Present it in large type", go), button("Show the link as a QR code", code)),
+    "For a lecture",
+    h("p.buttons", {}, button("Present the figure in large type", go), button("Show the link as a QR code", code)),
     place,
   );
 }
@@ -243,7 +243,7 @@ function forRoom(figure, go) {
 /** The way to histories from elsewhere. */
 const judgeSection = (go) =>
   section(
-    "A history of your own",
-    h("p", {}, "What a test of your own system wrote down can be judged here, and drawn as this run's history is."),
-    button("Judge a history", go),
+    "Your own history",
+    h("p", {}, "You can check and draw a history that you recorded from your own system."),
+    button("Check your own history", go),
   );

@@ -12,20 +12,20 @@ export const shrink = (figure, opener) => toggle(figure, opener, Panel);
 
 class Panel extends Below {
   constructor(figure) {
-    super(figure, "shrink", "Smallest run with a verdict");
+    super(figure, "shrink", "Minimal counterexample");
     this.verdict = this.field("Verdict", h("select"));
     this.verdict.input.addEventListener("focus", () => this.offer());
-    this.go = button("Start", () => this.start());
+    this.go = button("Start the search", () => this.start());
     this.says = h("p");
-    this.open = h("a", {}, "Open the smallest run");
+    this.open = h("a", {}, "Open the counterexample");
     this.result.append(this.says, h("p", {}, this.open), h("p.buttons", {}, this.copyCommand()), this.note, this.makeCommand());
     this.el.append(
       this.heading,
-      h("p", {}, "Takes faults and interventions away, and time at the end, as long as the verdict stays violated. What is left is why."),
+      h("p", {}, "The search removes faults and interventions, and shortens the run, as long as the property is still violated. The remaining run shows the cause of the violation."),
       h("div.line", {}, this.verdict.el, this.go),
       this.count,
       this.wrong,
-      this.makeProgress("Runs are tried"),
+      this.makeProgress("Search progress"),
       this.result,
     );
     this.offer();
@@ -56,9 +56,9 @@ class Panel extends Below {
         more = await job.ask("work", SLICE);
         this.found(await job.ask("link"), await job.ask("says"));
       }
-      text(this.count, "Nothing more can be taken away.");
+      text(this.count, "Nothing more can be removed.");
     } catch (error) {
-      if (!this.job) text(this.count, "Cancelled: this is the smallest run so far.");
+      if (!this.job) text(this.count, "Cancelled. This is the smallest counterexample found so far.");
       else {
         text(this.wrong, `${error.message}.`);
         show(this.wrong, true);

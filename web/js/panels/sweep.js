@@ -26,30 +26,30 @@ class Panel extends Below {
     super(figure, "sweep", "Sweep");
     this.sheet = new CSSStyleSheet();
     document.adoptedStyleSheets.push(this.sheet);
-    this.vary = [this.varied("Vary"), this.varied("and")];
+    this.vary = [this.varied("Vary"), this.varied("Also vary")];
     this.seeds = this.field(
-      "Seeds for each",
+      "Seeds per setting",
       h("input", { type: "text", inputMode: "numeric", autocomplete: "off", value: "40" }),
       "small",
-      `${MANY} or more show the p99 too`,
+      `${MANY} or more seeds also give the p99`,
     );
     this.of = this.field("Show", h("select"));
     this.worst = this.field("A point opens the run with", h("select"));
-    this.go = button("Start", () => this.start());
+    this.go = button("Start the sweep", () => this.start());
     this.set = h(
       "fieldset",
       {},
-      h("legend.hide", {}, "What to run"),
+      h("legend.hide", {}, "Sweep settings"),
       ...this.vary.map(({ line }) => line),
       h("div.line", {}, this.seeds.el, this.go),
     );
     this.el.append(
       this.heading,
-      h("p", {}, "One run is an example. This runs the figure many times, changes one or two parameters, and plots the result."),
+      h("p", {}, "One run is only one sample. A sweep repeats the run with many seeds, varies one or two parameters, and plots the results."),
       this.set,
       this.count,
       this.wrong,
-      this.makeProgress("Runs made"),
+      this.makeProgress("Completed runs"),
       h("div.line", {}, this.of.el, this.worst.el),
       this.result,
     );
@@ -81,7 +81,7 @@ class Panel extends Below {
         "p.buttons",
         {},
         button("Copy as CSV", async () => this.copy("Table", await this.keeper.ask("csv", this.by))),
-        button("Keep as SVG", () => this.keep()),
+        button("Save as SVG", () => this.keep()),
         this.copyCommand(),
       ),
       this.note,
@@ -111,7 +111,7 @@ class Panel extends Below {
     }
     const option = ({ id, label }) => h("option", { value: id }, label);
     this.vary.forEach(({ key }, at) =>
-      key.input.append(...(at ? [h("option", { value: "" }, "nothing more")] : []), ...this.parameters.map(option)),
+      key.input.append(...(at ? [h("option", { value: "" }, "no second parameter")] : []), ...this.parameters.map(option)),
     );
     const kinds = new Map(this.figure.entry.specs.map(({ id, kind }) => [id, kind]));
     const range = this.parameters.find(({ id }) => !/^(choice|switch)$/.test(kinds.get(id) ?? ""));
@@ -292,8 +292,8 @@ class Panel extends Below {
     text(
       this.count,
       [
-        run.done < run.runs ? `Cancelled after ${run.done} of ${run.runs} runs.` : `${run.done} runs made.`,
-        short ? `${short} of them were too large, and stop before their end.` : "",
+        run.done < run.runs ? `Cancelled after ${run.done} of ${run.runs} runs.` : `${run.done} runs completed.`,
+        short ? `${short} of them were too large and stopped early.` : "",
       ].join(" "),
     );
     if (!run.done) return this.go.focus();
@@ -399,7 +399,7 @@ class Panel extends Below {
     const unit = is ? "" : columns[0].unit;
     const what = this.charts.find(({ id }) => id === of)?.label ?? columns[0]?.label;
     this.table.replaceChildren(
-      h("caption", {}, is ? `${is.label}, in how many runs` : unit ? `${what}, ${unit}` : what),
+      h("caption", {}, is ? `${is.label}, number of runs` : unit ? `${what}, ${unit}` : what),
       h("thead", {}, h("tr", {}, ...head.map((cell) => h("th", { scope: "col" }, cell)))),
       h("tbody", {}, ...rows.map(row)),
     );

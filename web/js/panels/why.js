@@ -34,10 +34,10 @@ export class Answer {
     this.figure = figure;
     this.question = question;
     this.job = new Job(figure.base, "Whole", figure.call("link", false));
-    this.words = h("p.serif", { role: "status" }, "Looking for its causes.");
+    this.words = h("p.serif", { role: "status" }, "Finding the causes…");
     this.count = h("small");
-    this.effect = button("Its effect", () => this.show(this.step - 1));
-    this.cause = button("Its cause", () => this.show(this.step + 1), null, "button.go");
+    this.effect = button("Show the effect", () => this.show(this.step - 1));
+    this.cause = button("Show the cause", () => this.show(this.step + 1), null, "button.go");
     this.effect.disabled = this.cause.disabled = true;
     const close = button("Close", () => this.close());
     const onkeydown = ({ key }) => key === "Escape" && this.close();
@@ -52,7 +52,7 @@ export class Answer {
       this.past = await this.job.ask("why", this.question);
       this.show(0);
     } catch (error) {
-      text(this.words, `There is no answer: ${error.message}.`);
+      text(this.words, `Could not find the causes: ${error.message}.`);
     }
     this.job.end();
   }
@@ -64,7 +64,7 @@ export class Answer {
     const { at, words, target } = path[(this.step = step)];
     const first = step === path.length - 1;
     text(this.words, `${first ? "First cause, at" : "At"} ${figure.says(at)}: ${words}`);
-    text(this.count, `${step + 1} of ${path.length}. In ink: ${events} earlier events that can have influenced it. What is pale cannot.`);
+    text(this.count, `${step + 1} of ${path.length}. The ${events} highlighted earlier events may have influenced it. The dimmed events cannot have.`);
     // A button that is switched off would take the focus with it.
     if (first || !step) this.el.focus({ preventScroll: true });
     this.effect.disabled = !step;

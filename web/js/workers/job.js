@@ -12,7 +12,7 @@ function begin(script) {
 /** Who waits for an answer that nobody waits for. */
 const NOBODY = { resolve() {}, reject() {} };
 
-const NONE = "no worker can start in this page; the run's own page can do it";
+const NONE = "this page cannot start a Web Worker; open the run on its own page instead";
 
 /** @import { Answer, Args, Lab, Methods } from "../../types/page.d.ts" */
 

@@ -6,7 +6,7 @@ import { module } from "../figure/modules.js";
 let job;
 
 function missing(error) {
-  throw new Error(`what computes this needs the network at its first use, and could not be loaded (${error.message})`);
+  throw new Error(`this feature needs the network on first use, and its code could not be loaded (${error.message})`);
 }
 
 addEventListener("message", async ({ data: { number, from, kind, method, args } }) => {

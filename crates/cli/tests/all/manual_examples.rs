@@ -119,6 +119,9 @@ fn is_valid_cargo_call(args: &[&str]) -> bool {
         ["install", "--locked", "--path", path] => exists(format!("{path}/src/main.rs")),
         ["run", "--example", name] => exists(format!("tests/examples/{name}.rs")),
         ["test", "-p", "bivalent", "--test", "all", args @ ..] => has_tests("crates/cli", args),
+        ["test", "-p", "diagrams", "--test", "all", args @ ..] => {
+            has_tests("crates/diagrams", args)
+        }
         ["test", "--test", "all", args @ ..] => has_tests("tests", args),
         _ => false,
     }
