@@ -13,7 +13,6 @@ mod results;
 mod runs;
 mod sources;
 mod systems;
-pub mod tours;
 
 pub use debugging::DEBUGGING;
 pub use dualities::DUALITIES;
@@ -235,7 +234,13 @@ pub const TABLES: &[Table] = &[
 pub fn cited() -> BTreeSet<&'static Source> {
     let rows = TABLES.iter().chain([&DEBUGGING]).flat_map(|table| table.rows);
     let all = rows.flat_map(|row| row.sources).chain(INSIGHTS.iter().flat_map(|it| it.sources));
-    all.chain(tours::all_steps().map(|stop| &stop.source)).chain(further_sources::SOURCES).collect()
+    all.chain(further_sources::SOURCES).collect()
+}
+
+/// Returns the cited source with exactly this name, such as `Gilbert & Lynch 2002`.
+#[must_use]
+pub fn source_named(name: &str) -> Option<&'static Source> {
+    cited().into_iter().find(|source| source.name == name)
 }
 
 #[cfg(test)]

@@ -1,4 +1,4 @@
-//! Reads the lesson files in `content/`, which hold each diagram's examples, tasks and prose.
+//! Reads `content/`, which holds the tours, and each diagram's examples, tasks and prose.
 //!
 //! The files are embedded at build time. No WebAssembly module includes this crate, so editing a
 //! lesson never rebuilds a module.
@@ -6,6 +6,7 @@
 mod example;
 mod expectations;
 mod texts;
+pub mod tours;
 
 pub use example::{Example, Question, Step, Task};
 pub use expectations::Expectations;

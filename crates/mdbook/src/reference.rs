@@ -1,12 +1,11 @@
-//! Blocks that name a part of the reference material in the `chapter` crate, such as
-//! `table results`. Each block expands to Markdown, in which figures are ordinary `bivalent`
-//! blocks.
+//! Blocks that name a part of the reference or of the tours, such as `table results`. Each block
+//! expands to Markdown, in which figures are ordinary `bivalent` blocks.
 
 use crate::output::{OutputTarget, literal};
-use chapter::reference::tours::{self, DISTANCES, QUIZ, Question, TOURS, Tour, TourStep};
 use chapter::reference::{
     DEBUGGING, DUALITIES, Duality, INSIGHTS, Insight, Row, Run, Source, TABLES, Table,
 };
+use lessons::tours::{self, Tour, TourStep, TransferQuestion};
 
 /// A writer that renders reference material as Markdown for one chapter of a book.
 pub struct ReferenceWriter<'a> {
@@ -30,10 +29,14 @@ impl<'a> ReferenceWriter<'a> {
         Some(match kind {
             "table" => find(asked, tables.map(|it| (it.id, it))).map(|it| self.table(it)),
             "insight" => find(asked, (1..).zip(INSIGHTS)).map(|it| self.insight(it)),
-            "stop" => find(asked, tours::all_steps().map(|it| (it.id, it))).map(|it| self.stop(it)),
-            "tour" => find(asked, TOURS.iter().map(|it| (it.id, it))).map(|it| self.tour(it)),
+            "stop" => {
+                find(asked, tours::all_steps().map(|it| (&it.id, it))).map(|it| self.step(it))
+            }
+            "tour" => {
+                find(asked, tours::all().iter().map(|it| (&it.id, it))).map(|it| self.tour(it))
+            }
             "duality" => find(asked, DUALITIES.iter().map(|it| (it.id, it))).map(duality),
-            "quiz" if id.is_empty() => Ok(QUIZ.iter().map(|it| self.stop(it)).collect()),
+            "quiz" if id.is_empty() => Ok(tours::quiz().iter().map(|it| self.step(it)).collect()),
             _ => return None,
         })
     }
@@ -47,7 +50,7 @@ impl<'a> ReferenceWriter<'a> {
     }
 
     fn table(&self, Table { title, about, head, rows, .. }: &Table) -> String {
-        // More columns leave a word a line on a book's page: each row becomes a list.
+        // A table with more columns is too narrow to read in a book, so each row becomes a list.
         let is_wide = head.len() > 5;
         let cells = |cells: &[&str]| {
             cells.iter().map(|it| format!("| {} ", literal(it))).collect::<String>()
@@ -55,8 +58,9 @@ impl<'a> ReferenceWriter<'a> {
         let row = |row: &Row| format!("{}|\n", cells(row.cells));
         let note = |row: &Row| {
             let said = lessons::erratum(row.said);
-            let said =
-                said.map(|it| format!("Often said: {} In fact: {} ", it.claim, it.correction));
+            let said = said.map(|it| {
+                format!("Common misconception: {} Correction: {} ", it.claim, it.correction)
+            });
             let [name, said] = [row.cells[0], &said.unwrap_or_default()].map(literal);
             let field = |(name, text): (&&str, &&str)| {
                 format!("  - **{}:** {}\n", literal(name), literal(text))
@@ -86,7 +90,7 @@ impl<'a> ReferenceWriter<'a> {
 
     fn insight(&mut self, it: &Insight) -> String {
         let [thesis, why, model] = [it.thesis, it.why, it.model].map(literal);
-        let question = self.question(&Question { words: it.question, answer: it.answer });
+        let question = self.question(it.question, it.answer);
         format!(
             "> **{thesis}.** {why} *{model}*\n>\n> {}\n\n{question}",
             self.shown(it.runs, it.sources)
@@ -94,35 +98,49 @@ impl<'a> ReferenceWriter<'a> {
     }
 
     fn tour(&mut self, tour: &Tour) -> String {
-        let stops: String = tour.stops.iter().map(|it| self.stop(it)).collect();
-        let test = |(distance, it)| format!("*{distance}.* {}", self.question(it));
-        let tests: String = DISTANCES.iter().zip(&tour.transfer).map(test).collect();
-        format!("{}\n\n{stops}### Transfer tests\n\n{tests}", literal(tour.about))
+        let steps: String = tour.steps.iter().map(|it| self.step(it)).collect();
+        let transfer = |TransferQuestion { distance, question, answer }: &TransferQuestion| {
+            format!("*{distance} transfer.* {}", self.question(question, answer))
+        };
+        let transfer: String = tour.transfer.iter().map(transfer).collect();
+        format!("{}\n\n{steps}### Transfer tests\n\n{transfer}", literal(&tour.about))
     }
 
-    fn stop(&mut self, it: &TourStep) -> String {
-        let [title, story, predict, right, lesson] =
-            [it.title, it.story, it.predict, it.choices[it.right], it.lesson].map(literal);
-        let choices: String = it.choices.iter().map(|it| format!("- {}\n", literal(it))).collect();
-        let answer =
-            self.answer(format!("**{right}.** {lesson} {}", self.shown(&[it.run], &[it.source])));
+    fn step(&mut self, it: &TourStep) -> String {
+        let TourStep { step, question, follow_up, .. } = it;
+        let [title, caption, prediction, correct, explanation, source] = [
+            &it.title,
+            &step.caption,
+            &question.text,
+            &question.correct,
+            &it.explanation,
+            &it.source,
+        ]
+        .map(|text| literal(text));
+        let choices: String =
+            question.answers.iter().map(|answer| format!("- {}\n", literal(answer))).collect();
+        let link = self.book.base.map(|base| format!("[Open the run](<{base}{}>). ", it.page()));
+        let link = link.unwrap_or_default();
+        let answer = self.answer(format!("**{correct}.** {explanation} {link}({source})"));
         let figure = format!(
             "```bivalent\n{}\ncaption = {}\n{}reveal = interaction\n```",
-            it.run.link,
+            step.link,
             it.title,
-            view(&it.run)
+            view(step.view.as_deref())
         );
-        let question = self.question(&it.question);
+        let follow_up = self.question(&follow_up.question, &follow_up.answer);
         format!(
-            "### {title}\n\n{story}\n\n**Predict.** {predict}\n\n{choices}\n{figure}\n\n{answer}{question}"
+            "### {title}\n\n{caption}\n\n**Predict.** {prediction}\n\n{choices}\n{figure}\n\n\
+             {answer}{follow_up}"
         )
     }
 
-    fn question(&mut self, Question { words, answer }: &Question) -> String {
-        format!("**Question.** {}\n\n{}", literal(words), self.answer(literal(answer)))
+    fn question(&mut self, question: &str, answer: &str) -> String {
+        format!("**Question.** {}\n\n{}", literal(question), self.answer(literal(answer)))
     }
 
-    /// The way to an answer at the chapter's end. HTML has it folded away here as well; paper cannot unfold it.
+    /// Adds an answer to the end of the chapter, and returns a reference to it. In HTML, the
+    /// reference is a collapsed copy of the answer.
     fn answer(&mut self, answer: String) -> String {
         let number = self.answers.len() + 1;
         let folded =
@@ -131,7 +149,7 @@ impl<'a> ReferenceWriter<'a> {
         if self.book.html { folded } else { format!("*See answer {number}.*\n\n") }
     }
 
-    /// Links to runs, and their sources.
+    /// Returns links to the runs, followed by the names of the sources.
     fn shown(&self, runs: &[Run], sources: &[Source]) -> String {
         let run = |run: &Run| match self.book.base {
             Some(base) => format!("[{}](<{base}{}>). ", literal(&run.sentence()), run.page()),
@@ -142,9 +160,9 @@ impl<'a> ReferenceWriter<'a> {
     }
 }
 
-/// The line of a block that chooses the view of a run, if it needs one.
-fn view(run: &Run) -> String {
-    run.view.map(|view| format!("view = {view}\n")).unwrap_or_default()
+/// Returns the line of a block that selects a view. The main picture needs no such line.
+fn view(id: Option<&str>) -> String {
+    id.map(|id| format!("view = {id}\n")).unwrap_or_default()
 }
 
 fn duality(duality: &Duality) -> String {
@@ -152,7 +170,7 @@ fn duality(duality: &Duality) -> String {
         format!("- **{}.** {} {}.\n", it.name, literal(it.words), literal(&it.run.sentence()))
     });
     let [one, other] = duality.poles.map(|pole| pole.run.link);
-    let (poles, title, view) = (poles.concat(), duality.title(), view(&duality.poles[0].run));
+    let (poles, title, view) = (poles.concat(), duality.title(), view(duality.poles[0].run.view));
     format!(
         "{poles}\n```bivalent\n{one}\nagainst = {other}\ncaption = {title}\n{view}actions = none\nreveal = interaction\n```\n"
     )

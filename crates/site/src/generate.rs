@@ -6,10 +6,9 @@ use crate::precomputed::Precomputed;
 use crate::{catalogue, images, metadata, modules, offline, search, social_card};
 use anyhow::{Context, Result, ensure};
 use chapter::glossary;
-use chapter::reference::tours;
 use diagrams::ENTRIES;
 use figure::{Entry, Figure, image};
-use lessons::{Example, Texts};
+use lessons::{Example, Texts, tours};
 use params::Link;
 use scene::tokens;
 use std::fs;
@@ -143,12 +142,13 @@ impl Builder<'_> {
     /// Writes a static image of every tour step.
     fn write_tour_images(&self) -> Result<()> {
         in_parallel(&tours::all_steps().collect::<Vec<_>>(), |step| {
-            let entry = lab::open::entry(&Link::parse(step.run.link).0.diagram)?;
+            let entry = lab::open::entry(&Link::parse(&step.step.link).0.diagram)?;
             if !self.wants_all_images(entry) {
                 return Ok(());
             }
-            let mut figure = self.complete_run(entry, step.run.link);
-            self.write(&images::step_path(step), images::poster(figure.as_mut(), step.run.view))
+            let mut figure = self.complete_run(entry, &step.step.link);
+            let image = images::poster(figure.as_mut(), step.step.view.as_deref());
+            self.write(&images::step_path(step), image)
         })
     }
 

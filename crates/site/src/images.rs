@@ -1,9 +1,9 @@
 //! The site's static SVG images and their paths.
 
-use chapter::reference::tours::TourStep;
 use figure::image::render_svg;
 use figure::{Entry, Figure, Frame};
 use lessons::Example;
+use lessons::tours::TourStep;
 use scene::{Scene, TextStyle};
 use svg::Coloring;
 

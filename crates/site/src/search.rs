@@ -4,9 +4,9 @@ use crate::catalogue;
 use crate::pages::compare;
 use crate::pages::reference::{SECTIONS, row_id, slug};
 use chapter::glossary;
-use chapter::reference::tours::{QUIZ, TOURS, TourStep};
 use chapter::reference::{DEBUGGING, DUALITIES, INSIGHTS, TABLES};
 use diagrams::ENTRIES;
+use lessons::tours::{self, TourStep};
 
 /// A search entry: its title, its kind, its address within the site, and extra keywords.
 type Item = [String; 4];
@@ -17,18 +17,20 @@ fn item(title: &str, kind: &str, address: String, words: &str) -> Item {
 
 /// Returns all search entries, with the most important first.
 pub fn index() -> Vec<Item> {
-    let figures = ENTRIES.iter().map(|it| {
+    let diagrams = ENTRIES.iter().map(|it| {
         let question = &lessons::of(it.id).question;
-        item(it.title, "Figure", format!("{}/", it.id), &[it.id, question, it.purpose].join(" "))
+        item(it.title, "Diagram", format!("{}/", it.id), &[it.id, question, it.purpose].join(" "))
     });
     let terms = glossary::TERMS.iter().map(|it| {
         item(it.name, "Term", format!("chapter/#term-{}", slug(it.name)), &it.forms.join(" "))
     });
-    let stop =
-        |kind, page, it: &TourStep| item(it.title, kind, format!("{page}/#{}", it.id), it.story);
-    let stops = TOURS.iter().flat_map(|tour| tour.stops).map(|it| stop("Tour", "tours", it));
-    let quiz = QUIZ.iter().map(|it| stop("Quiz", "chapter", it));
-    figures.chain(terms).chain(stops).chain(quiz).chain(examples()).chain(reference()).collect()
+    let step = |kind, page, it: &TourStep| {
+        item(&it.title, kind, format!("{page}/#{}", it.id), &it.step.caption)
+    };
+    let steps = tours::all().iter().flat_map(|tour| &tour.steps);
+    let steps = steps.map(|it| step("Tour step", "tours", it));
+    let quiz = tours::quiz().iter().map(|it| step("Quiz", "chapter", it));
+    diagrams.chain(terms).chain(steps).chain(quiz).chain(examples()).chain(reference()).collect()
 }
 
 fn examples() -> impl Iterator<Item = Item> {
@@ -65,7 +67,12 @@ fn reference() -> Vec<Item> {
         all.push(item(&duality.title(), "Duality", format!("chapter/#duality-{}", duality.id), ""));
     }
     for place in chapter::layers::PLACES {
-        all.push(item(place.name, "On the map", format!("layers/?at={}", place.id), place.kind));
+        all.push(item(
+            place.name,
+            "Map of theorems and designs",
+            format!("layers/?at={}", place.id),
+            place.kind,
+        ));
     }
     let page = compare::PAGE;
     all.push(item(page.title, "Compare", page.path.to_owned(), page.description));

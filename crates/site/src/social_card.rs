@@ -39,7 +39,7 @@ pub fn for_site(figure: &mut dyn Figure) -> Result<Vec<u8>> {
 /// The headline and subtitle of the site's card.
 const ABOUT: (&str, &str) = (
     "What distributed systems cannot do",
-    "An atlas of real protocols that run in your browser, and of what goes wrong.",
+    "Fifteen interactive diagrams that run real protocols in your browser.",
 );
 
 /// Draws the background of the text column and the site's name.
@@ -57,16 +57,16 @@ fn text_panel() -> Scene {
 fn compose(panel: &Scene, figure: &mut dyn Figure) -> Result<Vec<u8>> {
     let (width, height) = (f32::from(SIZE.0), f32::from(SIZE.1));
     let (left, zoom) = FIGURE;
-    let mut still = Scene::default();
+    let mut picture = Scene::default();
     let frame =
         Frame { width: (width - left) / zoom, height: height / zoom, view: Some(0), zoom: 1.0 };
-    figure.draw(frame, &mut still);
+    figure.draw(frame, &mut picture);
     let options = Options { theme: Coloring::Light, ..Options::default() };
-    let still = svg::to_svg(&still, &options);
+    let picture = svg::to_svg(&picture, &options);
     let panel = svg::to_svg(panel, &Options { standalone: true, ..options });
     let panel = panel.trim_end().trim_end_matches("</svg>");
     let card =
-        format!("{panel}<g transform=\"translate({left} 0) scale({zoom})\">{still}</g></svg>");
+        format!("{panel}<g transform=\"translate({left} 0) scale({zoom})\">{picture}</g></svg>");
     raster::png(&card, 1.0, figure.entry().title)
 }
 

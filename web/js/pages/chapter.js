@@ -1,13 +1,13 @@
-// The chapter's reference is read without a script. This one sorts its tables, leads through the debugging
-// cases, and opens runs in place; no module is loaded before that.
+// The reference page is readable without JavaScript. This script adds table sorting, the debugging form and
+// inline figures. No WebAssembly module is loaded until a figure is opened.
 
 import { button, h } from "../figure/dom.js";
 import { later } from "../figure/modules.js";
-import { stops } from "./stop.js";
+import { activateSteps } from "./stop.js";
 import { themeButton } from "../figure/theme.js";
 
 themeButton(document.getElementById("theme"));
-stops();
+activateSteps();
 later("glossary")
   .then(({ offer }) => offer())
   .catch(() => {});
@@ -30,7 +30,7 @@ inPlace("#board .run", async (link) => {
   });
 });
 
-/** Has links open their figure where they stand; if that fails, they lead to its page. */
+/** Makes each matching link open its figure inline, or navigate to the figure's page if that fails. */
 function inPlace(selector, make) {
   for (const link of document.querySelectorAll(selector))
     link.addEventListener("click", (event) => {
@@ -44,12 +44,12 @@ function inPlace(selector, make) {
     });
 }
 
-/** The text of a row in a column; each row is a body of its table. */
+/** Returns the text of one cell. Each logical row is a `tbody`. */
 function cell(body, column) {
   return body.rows[0].cells[column].textContent;
 }
 
-/** Has a column's head sort the rows: up, down, and as they were. */
+/** Makes a column header cycle through ascending, descending and original order. */
 function sortable(head) {
   const table = head.closest("table");
   const bodies = [...table.tBodies];
@@ -62,7 +62,7 @@ function sortable(head) {
   head.replaceChildren(button(head.textContent, sort));
 }
 
-/** Makes a form of the table of cases: each column is a step, which offers what the earlier steps leave. */
+/** Builds the debugging form. Each column is a step that offers the values of the cases that still match. */
 function guide(table) {
   const steps = [...table.tHead.rows[0].cells].map((head) => head.textContent);
   const step = (cases, column) => {

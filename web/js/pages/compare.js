@@ -1,12 +1,17 @@
-// The page of two runs beside each other: its address names them.
+// The page that compares two runs. Its address names the runs. Without them, it shows an example.
 
 import { Pair } from "../element/pair.js";
 import { later, themeButton } from "../figure/shell.js";
 
 const asked = new URLSearchParams(location.search);
-const links = ["a", "b"].map((name) => asked.get(name)?.trim() ?? "");
 /** @type {NodeListOf<HTMLInputElement>} */
 const inputs = document.querySelectorAll("form input");
+const example = document.getElementById("example");
+if (example && !asked.has("a") && !asked.has("b")) {
+  for (const { name, defaultValue } of inputs) asked.set(name, defaultValue);
+  example.hidden = false;
+}
+const links = ["a", "b"].map((name) => asked.get(name)?.trim() ?? "");
 
 themeButton(document.getElementById("theme"));
 later("glossary")
@@ -19,7 +24,7 @@ if (links.every(Boolean)) {
   pair.elements.forEach((el, at) => el.addEventListener("change", ({ detail }) => changed(inputs[at], detail.link)));
 }
 
-/** Keeps form and address at the runs that are shown. */
+/** Updates the form and the address after the reader changes a run. */
 function changed(input, link) {
   input.value = link;
   asked.set(input.name, link);

@@ -1,4 +1,4 @@
-// The gallery's search: figures, terms, tours, examples and tables. Its index is read at the first letter.
+// The front page's search for diagrams, terms, tours, examples and tables. The first keystroke loads its index.
 
 import { h, stored, text } from "../figure/shell.js";
 
@@ -6,13 +6,13 @@ const SHOWN = 12;
 /** @type {any} */
 const form = document.querySelector(".search");
 const [field, status, found] = ["input", "p", "ul"].map((tag) => form.querySelector(tag));
-/** @type {Promise<string[][]> | null} title, kind, address and more words of each item */
+/** @type {Promise<string[][]> | null} the title, kind, address and keywords of each item */
 let index = null;
 
 field.addEventListener("input", () =>
   search().catch(() => {
     index = null;
-    text(status, "The index could not be loaded. Type again to try once more.");
+    text(status, "The search index could not be loaded. Type again to retry.");
   }),
 );
 form.addEventListener("submit", (event) => {
@@ -40,11 +40,11 @@ async function search() {
   const matches = new Set([...items.filter(([title]) => has(title)), ...items.filter(([title, kind, , more]) => has(title, kind, more))]);
   const link = ([title, kind, href]) => h("li", {}, h("a", { href }, title, " ", h("small", {}, kind)));
   found.replaceChildren(.../** @type {any[]} */ ([...matches]).slice(0, SHOWN).map(link));
-  const count = matches.size > SHOWN ? `The first ${SHOWN} of ${matches.size}.` : `${matches.size || "Nothing"} found.`;
+  const count = matches.size > SHOWN ? `Showing the first ${SHOWN} of ${matches.size} results.` : `Results: ${matches.size || "none"}.`;
   text(status, words.length ? count : "");
 }
 
-/** In lower case, and without accents. */
+/** Converts text to lower case and removes its accents. */
 const plain = (words) => words.normalize("NFD").replace(/\p{M}/gu, "").toLowerCase();
 
 const read = async (name) => (await fetch(new URL(`${name}.json`, import.meta.url))).json();

@@ -1,33 +1,33 @@
-// A stop of a tour or of the quiz: a prediction first, then the live run, then what it measured.
-// The page holds all words, with the answers at its end: see crates/site/templates/step_macros.html.
+// A step of a tour or of the quiz: first a prediction, then the live run, then its result.
+// The page contains all the text, with the answers at its end. See crates/site/templates/step_macros.html.
 
 import { button, h, stored } from "../figure/dom.js";
 import { later } from "../figure/modules.js";
 
-const KEPT = "bivalent-predictions";
-/** About how long a run is played, in seconds. */
-const PLAYED = 8;
+const STORAGE_KEY = "bivalent-predictions";
+/** The approximate time that a run takes to play. */
+const PLAYBACK_SECONDS = 8;
 
-/** The reader's predictions: by the id of a stop, the index of her choice. */
+/** The reader's predictions, which map the id of a step to the index of the chosen answer. */
 export const predictions = {
-  read: () => new URLSearchParams(stored.get(KEPT) ?? ""),
-  write: (all) => stored.set(KEPT, String(all) || null),
+  read: () => new URLSearchParams(stored.get(STORAGE_KEY) ?? ""),
+  write: (all) => stored.set(STORAGE_KEY, String(all) || null),
 };
 
-/** Makes all stops of the page live. */
-export function stops() {
-  const all = [...document.querySelectorAll(".stop[data-link]")].map((el) => new Stop(el));
+/** Makes all steps in the page interactive. */
+export function activateSteps() {
+  const all = [...document.querySelectorAll(".stop[data-link]")].map((el) => new TourStep(el));
   document.getElementById("again")?.addEventListener("click", () => {
-    for (const stop of all) stop.forget();
+    for (const step of all) step.forget();
     all[0].el.focus();
   });
   for (const el of document.querySelectorAll(".ask")) el.append(h("details", {}, h("summary", {}, "Answer"), copy(`${el.id}-answer`)));
 }
 
-/** A paragraph of the answers. */
+/** Returns a copy of one paragraph of the answer key. */
 const copy = (id) => h("p", {}, ...(document.getElementById(id)?.cloneNode(true).childNodes ?? []));
 
-class Stop {
+class TourStep {
   constructor(el) {
     this.el = el;
     this.form = el.querySelector("form");
@@ -36,18 +36,18 @@ class Stop {
     this.form.addEventListener("submit", (event) => {
       event.preventDefault();
       this.commit();
-      this.run().catch((error) => this.reveal(`The figure could not run here: ${error.message}.`));
+      this.run().catch((error) => this.reveal(`The simulation could not run: ${error.message}.`));
     });
   }
 
-  /** Shows the question. A prediction stands once it is made. */
+  /** Shows the question. A saved prediction cannot be changed. */
   ask() {
     const { form } = this;
     form.reset();
     form.choice.value = predictions.read().get(this.el.id) ?? "";
     const made = Boolean(form.choice.value);
     form.querySelector("fieldset").disabled = made;
-    Object.assign(form.querySelector("button"), { hidden: false, textContent: made ? "Run it again" : "Run it" });
+    Object.assign(form.querySelector("button"), { hidden: false, textContent: made ? "Run the simulation again" : "Run the simulation" });
   }
 
   forget() {
@@ -69,13 +69,14 @@ class Stop {
   }
 
   async run() {
-    const { link, verdict = "none" } = this.el.dataset;
+    const { link, view, verdict = "none" } = this.el.dataset;
     const src = link.replace(/&t=[^&]*/, "");
     await later("bivalent");
     const live = h("bivalent-figure", { src, verdicts: verdict, actions: "none" });
+    if (view) live.setAttribute("view", view);
     this.el.querySelector(".shown").append(live);
     const figure = await live.start();
-    if (!figure?.player) throw new Error("it could not be loaded");
+    if (!figure?.player) throw new Error("the diagram could not be loaded");
     const skip = button("Skip to the result", () => figure.seek(figure.call("end")));
     this.result.replaceChildren(skip);
     skip.focus({ preventScroll: true });
@@ -92,7 +93,7 @@ class Stop {
     const ended = () => {
       if (figure.working || figure.call("now") < figure.call("end")) return;
       figure.onTold = null;
-      this.reveal(figure.plain === plain ? this.measured(figure.report) : "You changed the run: this is about the original one.");
+      this.reveal(figure.plain === plain ? this.measured(figure.report) : "You changed the run. The answer applies to the original run.");
       this.rest(figure);
     };
     figure.seek(0);
@@ -100,14 +101,14 @@ class Stop {
       const end = figure.call("end");
       if (!end || figure.call("computed") < end) return;
       figure.onTold = ended;
-      figure.transport.setSpeed(end / 1e6 / PLAYED);
+      figure.transport.setSpeed(end / 1e6 / PLAYBACK_SECONDS);
       if (figure.still) figure.seek(end);
       else if (!figure.playing && figure.moment < end) figure.toggle();
       ended();
     };
   }
 
-  /** Goes back to where there is something to see: the violation, the fault that was measured, or else just after the timeline's last mark. */
+  /** Seeks to the most informative moment: the violation, the measured fault, or just after the timeline's last mark. */
   rest(figure) {
     const { since, standing } = figure.report.verdicts.find(({ id }) => id === this.el.dataset.verdict) ?? {};
     const end = figure.call("end");
@@ -121,16 +122,17 @@ class Stop {
   /** @param {import("../../types/page.d.ts").Report} report */
   measured({ verdicts, readout }) {
     const verdict = verdicts.find(({ id }) => id === this.el.dataset.verdict);
-    const reading = readout.find(({ id }) => id === this.el.dataset.reading);
-    return reading ? `Measured: ${reading.label}, ${`${reading.text} ${reading.unit}`.trim()}.` : `Checked: ${verdict?.why}`;
+    const metric = readout.find(({ id }) => id === this.el.dataset.metric);
+    return metric ? `${metric.label}: ${`${metric.text} ${metric.unit}`.trim()}.` : `Checked: ${verdict?.why}`;
   }
 
   reveal(measured) {
     const { choice } = this.form;
-    const { right } = this.el.dataset;
-    const words = choice[right].parentNode.textContent.trim();
-    const good = choice.value === right;
-    const outcome = h(good ? "p.outcome.good" : "p.outcome", { tabIndex: -1 }, `${good ? "✓ As" : "✕ Not as"} you predicted. ${words}.`);
+    const { correct } = this.el.dataset;
+    const answer = choice[correct].parentNode.textContent.trim();
+    const good = choice.value === correct;
+    const feedback = good ? "✓ Your prediction was correct." : "✕ Your prediction was wrong.";
+    const outcome = h(good ? "p.outcome.good" : "p.outcome", { tabIndex: -1 }, `${feedback} The answer: ${answer}.`);
     const focused = this.result.matches(":focus-within");
     this.result.replaceChildren(outcome, h("p.measured", {}, measured), copy(`${this.el.id}-lesson`));
     this.el.classList.add("revealed");

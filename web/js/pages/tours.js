@@ -1,8 +1,8 @@
-// The page of the tours. Its style sheet shows the stop that the address names; this keeps the progress.
+// The page of the tours. Its style sheet shows the step that the address names, and this script tracks the reader's progress.
 
 import { h } from "../figure/dom.js";
 import { later } from "../figure/modules.js";
-import { predictions, stops } from "./stop.js";
+import { activateSteps, predictions } from "./stop.js";
 import { themeButton } from "../figure/theme.js";
 
 /** @param {string} id @returns {any} */
@@ -12,7 +12,7 @@ const links = [...document.querySelectorAll(".overview ol a")];
 
 themeButton(part("theme"));
 takeProgress();
-stops();
+activateSteps();
 later("glossary")
   .then(({ offer }) => offer())
   .catch(() => {});
@@ -20,7 +20,7 @@ arrive();
 addEventListener("hashchange", arrive);
 part("again").addEventListener("click", arrive);
 
-/** Adds the predictions that a link brings to those made here. */
+/** Adds the predictions in the address to those saved in this browser. */
 function takeProgress() {
   if (!location.search) return;
   const all = predictions.read();
@@ -34,15 +34,15 @@ function arrive() {
   part("progress").href = `?${all}`;
   for (const link of links) {
     const { id, dataset } = part(link.hash.slice(1));
-    const mark = all.get(id) === dataset.right ? " ✓ predicted" : " ✕ surprised";
+    const mark = all.get(id) === dataset.correct ? " ✓ predicted correctly" : " ✕ predicted wrongly";
     link.nextSibling?.remove();
     if (all.has(id)) link.after(h("small", {}, mark));
   }
   const id = location.hash.slice(1);
-  part("gone").replaceChildren(...(id && !part(id) ? [`There is no stop "${id.slice(0, 40)}". The nearest is `, nearest(id), "."] : []));
+  part("gone").replaceChildren(...(id && !part(id) ? [`There is no step "${id.slice(0, 40)}". The closest match is `, nearest(id), "."] : []));
 }
 
-/** A link to the stop whose id and title have the most triples of letters in common with an id. */
+/** Returns a link to the step whose id and title share the most three-letter sequences with `id`. */
 function nearest(id) {
   const triples = [...id.slice(2, 40)].map((_, at) => id.slice(at, at + 3));
   const shared = (link) => triples.filter((triple) => `${link.hash} ${link.text}`.toLowerCase().includes(triple)).length;

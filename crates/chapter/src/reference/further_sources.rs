@@ -1,4 +1,4 @@
-//! The sources that are cited only by name: in figures, lessons, models and the glossary.
+//! The sources that are cited only by name: in figures, lessons, tours, models and the glossary.
 //!
 //! `tests/tests/all/citations.rs` fails if one of those texts cites a work that is not listed.
 
@@ -357,6 +357,7 @@ pub const SOURCES: &[Source] = &[
         "IETF",
     ),
     source("RFC 9002", "QUIC loss detection and congestion control", "IETF"),
+    source("RFC 9111", "HTTP caching", "IETF, 2022"),
     source("RFC 9112", "HTTP/1.1", "IETF"),
     source("RFC 9113", "HTTP/2", "IETF"),
     source("RFC 9114", "HTTP/3", "IETF"),

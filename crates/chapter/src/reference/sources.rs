@@ -332,7 +332,6 @@ pub const VINCENTY: Source = source(
 pub const RFC_5681: Source = source("RFC 5681", "TCP congestion control", "IETF, 2009");
 pub const RFC_6298: Source =
     source("RFC 6298", "Computing TCP's retransmission timer", "IETF, 2011");
-pub const RFC_9111: Source = source("RFC 9111", "HTTP caching", "IETF, 2022");
 pub const RFC_9000: Source =
     source("RFC 9000", "QUIC: a UDP-based multiplexed and secure transport", "IETF, 2021");
 pub const RFC_9204: Source =

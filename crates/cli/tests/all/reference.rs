@@ -1,6 +1,6 @@
 //! Each link in the reference chapter opens without warnings, and its run shows the claimed result.
 
-use chapter::reference::{BOARD, DEBUGGING, DUALITIES, Expectation, INSIGHTS, Run, TABLES, tours};
+use chapter::reference::{BOARD, DEBUGGING, DUALITIES, Expectation, INSIGHTS, Run, TABLES};
 use figure::image;
 use figure::{Figure, Report, Verdict, VerdictStatus};
 use machine::Time;
@@ -12,8 +12,7 @@ fn runs() -> BTreeSet<Run> {
         TABLES.iter().chain([&DEBUGGING]).flat_map(|table| table.rows).flat_map(|row| row.runs);
     let of_insights = INSIGHTS.iter().flat_map(|insight| insight.runs);
     let of_poles = DUALITIES.iter().flat_map(|duality| &duality.poles).map(|pole| &pole.run);
-    let of_stops = tours::all_steps().map(|stop| &stop.run).chain([&BOARD]);
-    of_rows.chain(of_insights).chain(of_poles).chain(of_stops).copied().collect()
+    of_rows.chain(of_insights).chain(of_poles).chain([&BOARD]).copied().collect()
 }
 
 fn computed(link: &str) -> Box<dyn Figure> {
@@ -70,8 +69,8 @@ fn every_run_shows_what_is_said_of_it() {
 /// The verdict `available` would already be violated by a single unanswered request.
 #[test]
 fn no_request_is_answered_during_the_hang() {
-    let step = tours::all_steps().find(|step| step.id == "hang").expect("the first step");
-    let mut figure = computed(step.run.link);
+    let step = lessons::tours::all_steps().find(|step| step.id == "hang").expect("the first step");
+    let mut figure = computed(&step.step.link);
     let [frozen, waking, end] = [Time::s(5), Time::s(52), figure.end()].map(|at| {
         figure.seek(at);
         let report = figure.report();

@@ -2,6 +2,7 @@
 
 use crate::call::{call, folder, root};
 use figure::{Frame, image};
+use params::Link;
 use resvg::tiny_skia::Pixmap;
 use serde_json::Value;
 use std::collections::BTreeSet;
@@ -30,7 +31,10 @@ fn a_site_has_a_page_and_a_poster_for_every_diagram() {
         let head = page.split("<body").next().expect("a head");
         assert!(head.contains(&format!("<title>{} · Bivalent</title>", entry.title)), "{head}");
         let id = entry.id;
-        let first = lessons::of(entry.id).examples[0].query().replace('&', "&amp;");
+        let opening = lessons::of(entry.id).first_example().opening();
+        let moment = Some(opening.at.as_us());
+        let first = Link { moment, view: opening.view, ..Link::parse(&opening.link).0 }.to_string();
+        let first = first.split_once('?').expect("a query").1.replace('&', "&amp;");
         let data = format!("data-page=\"{id}\" data-live=\"{id}\" data-first=\"{first}\"");
         assert!(page.contains(&data), "{page}");
         assert!(page.contains("<nav class=\"way\""), "{page}");
@@ -64,9 +68,9 @@ fn a_site_has_a_page_and_a_poster_for_every_diagram() {
     }
     let tokens = fs::read_to_string(dir.join("tokens.css")).expect("tokens.css");
     assert_eq!(tokens, scene::tokens::css());
-    has_a_still_of_every_example(&dir);
+    has_an_image_of_every_example_and_default_run(&dir);
     has_the_reference(&dir);
-    has_cards_with_words_beside_a_still(&dir);
+    has_cards_with_text_beside_a_picture(&dir);
     has_metadata(&dir, None);
     assert!(worker.contains("\"chapter/\""), "not kept: {worker}");
     for absolute in ["sitemap.xml", "404.html"] {
@@ -99,31 +103,39 @@ fn has_the_reference(dir: &Path) {
     }
 }
 
-/// Checks that the catalogue maps each example's link to an image of that run.
-fn has_a_still_of_every_example(dir: &Path) {
-    let catalogue = fs::read_to_string(dir.join("catalogue.json")).expect("what there is");
+/// Checks that the catalogue maps the link of each example and of each default run to an image of
+/// that run. An example's image takes precedence if the example is the default run.
+fn has_an_image_of_every_example_and_default_run(dir: &Path) {
+    let catalogue = fs::read_to_string(dir.join("catalogue.json")).expect("the catalogue");
     let catalogue: Value = serde_json::from_str(&catalogue).expect("JSON");
-    let stills = catalogue["stills"].as_object().expect("stills");
+    let open = |link: &str| lab::open::link(link).expect(link).0;
+    let mut expected = serde_json::Map::new();
     for entry in diagrams::ENTRIES {
-        let of = |link: &&String| link.split('?').next() == Some(entry.id);
-        assert_eq!(
-            stills.keys().filter(of).count(),
-            lessons::of(entry.id).examples.len(),
-            "{}",
-            entry.id
-        );
-    }
-    for (link, file) in stills {
-        let file = fs::read_to_string(dir.join(file.as_str().expect("a file"))).expect(link);
-        if link.starts_with("cap?") {
-            let (mut figure, _) = lab::open::link(link).expect(link);
-            image::run_to_end(figure.as_mut());
-            figure.seek(figure.representative_time());
-            let frame = Frame { width: 640.0, height: 360.0, view: Some(0), zoom: 1.0 };
-            let drawn = image::render_svg(figure.as_mut(), frame, svg::Coloring::Auto);
-            assert!(file == drawn, "{link} has another run's still");
+        let id = entry.id;
+        let examples = lessons::of(id).examples.iter();
+        let examples = examples.map(|it| (&*it.link, format!("stills/{}", it.id), Some(it)));
+        for (link, name, example) in [(id, "default".to_owned(), None)].into_iter().chain(examples)
+        {
+            let path = format!("{id}/{name}.svg");
+            let file = fs::read_to_string(dir.join(&path)).expect(&path);
+            let mut figure = open(link);
+            expected.insert(figure.link(false).to_string(), path.into());
+            if id == "cap" {
+                image::run_to_end(figure.as_mut());
+                figure.seek(example.map_or_else(|| figure.representative_time(), |it| it.at));
+                let view = example.and_then(|it| it.opening().view);
+                let view = entry.view_index(view.as_deref()).expect("a known view");
+                let frame = Frame { width: 816.0, height: 459.0, view, zoom: 1.0 };
+                let drawn = image::render_svg(figure.as_mut(), frame, svg::Coloring::Auto);
+                assert!(file == drawn, "{link} has the image of another run");
+            }
         }
     }
+    assert_eq!(catalogue["stills"], Value::Object(expected));
+    let count = |entry: &&figure::Entry| lessons::of(entry.id).examples.len();
+    let files = catalogue["stills"].as_object().expect("a map").values();
+    let of_examples = files.filter(|file| file.as_str().is_some_and(|it| it.contains("/stills/")));
+    assert_eq!(of_examples.count(), diagrams::ENTRIES.iter().map(count).sum::<usize>());
 }
 
 /// Returns the first attribute value that follows `words` in `page`.
@@ -181,7 +193,7 @@ fn a_base_url_makes_the_metadata_absolute() {
     }
 }
 
-fn has_cards_with_words_beside_a_still(dir: &Path) {
+fn has_cards_with_text_beside_a_picture(dir: &Path) {
     for entry in diagrams::ENTRIES {
         let card = Pixmap::load_png(dir.join(entry.id).join("card.png")).expect("a PNG");
         assert_eq!((card.width(), card.height()), (1200, 630));
@@ -192,7 +204,7 @@ fn has_cards_with_words_beside_a_still(dir: &Path) {
             all.filter(|&(x, y)| card.pixel(x, y) != ground).count()
         };
         assert!(inked(0..512) > 1000, "{}: the title's letters", entry.id);
-        assert!(inked(512..1200) > 1000, "{}: the still", entry.id);
+        assert!(inked(512..1200) > 1000, "{}: the picture", entry.id);
     }
 }
 

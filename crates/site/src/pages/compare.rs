@@ -8,8 +8,9 @@ use minijinja::context;
 pub const PAGE: Page<'_> = Page {
     template: "compare.html",
     path: "compare/",
-    title: "Two runs beside each other",
-    description: "Two runs of one figure, on one clock: where they part, and what differs.",
+    title: "Compare two runs",
+    description: "Play two runs of the same diagram side by side. See where they diverge and how \
+                  their results differ.",
 };
 
 /// Renders the page.

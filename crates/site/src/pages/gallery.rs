@@ -3,7 +3,6 @@
 use super::{Page, Site, variables};
 use crate::templates::list;
 use anyhow::Result;
-use chapter::reference::tours::TOURS;
 use diagrams::ENTRIES;
 use figure::Entry;
 use minijinja::{Value, context};
@@ -12,8 +11,8 @@ const PAGE: Page<'_> = Page {
     template: "gallery.html",
     path: "",
     title: "Bivalent",
-    description: "An interactive atlas of what distributed systems cannot do, and the ways around \
-                  it: real protocols, run and judged in the page.",
+    description: "Fifteen interactive diagrams of what distributed systems cannot do, and of the \
+                  ways around those limits. Each diagram runs real protocols in your browser.",
 };
 
 /// Returns the diagram that runs in the page. It is the one that needs the least background.
@@ -27,7 +26,7 @@ pub fn render(site: &Site<'_>) -> Result<String> {
         page_id => "",
         live => variables::live_figure(site, featured()),
         first => variables::diagram(featured()),
-        tours => list(TOURS, variables::tour),
+        tours => list(lessons::tours::all(), variables::tour),
         groups => list(ENTRIES.chunk_by(|a, b| group_title(a) == group_title(b)), group),
     };
     site.render(&PAGE, content)

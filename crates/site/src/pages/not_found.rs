@@ -9,8 +9,8 @@ use minijinja::context;
 const PAGE: Page<'_> = Page {
     template: "not_found.html",
     path: "",
-    title: "No such figure",
-    description: "There is no figure at this address",
+    title: "Page not found",
+    description: "There is no page at this address",
 };
 
 /// Renders the page. A host can serve it at any address, so its links start with `base`.

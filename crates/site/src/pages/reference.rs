@@ -6,14 +6,13 @@ use super::{Page, Site};
 use crate::templates::{list, strings};
 use anyhow::Result;
 use chapter::glossary::{TERMS, Term};
-use chapter::reference::tours::QUIZ;
 use chapter::reference::{
     BOARD, DEBUGGING, DUALITIES, Duality, Expectation, INSIGHTS, Insight, Pole, Row, TABLES, Table,
     cited,
 };
 use diagrams::ENTRIES;
 use figure::Entry;
-use lessons::Erratum;
+use lessons::{Erratum, tours};
 use minijinja::{Value, context};
 
 /// The page's address, title and description.
@@ -21,8 +20,8 @@ pub const PAGE: Page<'_> = Page {
     template: "reference.html",
     path: "chapter/",
     title: "Tables, insights and sources",
-    description: "What is proved, what it costs, and what is often said instead. Every line has \
-                  its source, and what can be run has a run.",
+    description: "The theorems, their practical costs and common misconceptions. Every entry \
+                  cites its source, and links to a run if it can be simulated.",
 };
 
 /// The id and heading of each section, in order. The template selects the content by the id.
@@ -32,7 +31,7 @@ pub const SECTIONS: [(&str, &str); 9] = [
     ("dualities", "Seven dualities"),
     ("quiz", "Anti-patterns: a quiz"),
     ("debugging", "Debugging"),
-    ("board", "The operator's board"),
+    ("board", "Operator dashboard"),
     ("errata", "Errata"),
     ("glossary", "Glossary"),
     ("sources", "Sources"),
@@ -45,7 +44,7 @@ pub fn render(site: &Site<'_>) -> Result<String> {
         tables => list(TABLES, table),
         insights => list(INSIGHTS, insight),
         dualities => list(DUALITIES, duality),
-        quiz => list(QUIZ, step),
+        quiz => list(tours::quiz(), step),
         debugging => table(&DEBUGGING),
         board => run(&BOARD),
         diagram_errata => list(ENTRIES.iter().copied(), diagram_errata),

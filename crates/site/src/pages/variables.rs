@@ -4,10 +4,10 @@ use super::Site;
 use crate::images;
 use crate::modules::DRAFT_MODULE;
 use crate::templates::{list, strings};
-use chapter::reference::tours::{DISTANCES, Question, Tour, TourStep};
-use chapter::reference::{Expectation, Run, Source};
+use chapter::reference::{Run, Source, source_named};
 use figure::Entry;
 use lessons::Step;
+use lessons::tours::{Tour, TourStep, TransferQuestion};
 use minijinja::{Value, context};
 use params::Link;
 
@@ -51,43 +51,39 @@ pub fn source(source: &Source) -> Value {
     }
 }
 
-/// Describes a tour with its steps and transfer tests.
+/// Describes a tour with its steps and transfer questions.
 pub fn tour(tour: &Tour) -> Value {
-    let test = |(distance, question): (&str, &Question)| {
-        context! { distance, question => question.words, answer => question.answer }
+    let transfer = |TransferQuestion { distance, question, answer }: &TransferQuestion| {
+        context! { distance, question, answer }
     };
     context! {
-        id => tour.id,
-        title => tour.title,
-        about => tour.about,
-        stops => list(tour.stops, step),
-        transfer => list(DISTANCES.into_iter().zip(&tour.transfer), test),
+        id => &tour.id,
+        title => &tour.title,
+        about => &tour.about,
+        steps => list(&tour.steps, step),
+        transfer => list(&tour.transfer, transfer),
     }
 }
 
 /// Describes a step of a tour or of the quiz.
-pub fn step(step: &TourStep) -> Value {
-    let (verdict, metric) = match step.run.shows {
-        Expectation::Holds(id) | Expectation::Violated(id) | Expectation::Says(id, _) => {
-            (Some(id), None)
-        }
-        Expectation::Reads(id, _) => (None, Some(id)),
-    };
+pub fn step(tour_step: &TourStep) -> Value {
+    let TourStep { id, title, step, question, shows, explanation, follow_up, .. } = tour_step;
+    let shows_verdict = tour_step.shows_verdict();
     context! {
-        id => step.id,
-        title => step.title,
-        story => step.story,
-        predict => step.predict,
-        choices => strings(step.choices),
-        right => step.right,
-        link => step.run.link,
-        run => run(&step.run),
-        verdict,
-        metric,
-        image => images::step_path(step),
-        lesson => step.lesson,
-        source => source(&step.source),
-        question => step.question.words,
-        answer => step.question.answer,
+        id,
+        title,
+        caption => &step.caption,
+        question => &question.text,
+        answers => strings(&question.answers),
+        correct => tour_step.correct_index,
+        link => &step.link,
+        view => step.view.as_deref(),
+        page => tour_step.page(),
+        verdict => shows_verdict.then_some(shows.as_str()),
+        metric => (!shows_verdict).then_some(shows.as_str()),
+        image => images::step_path(tour_step),
+        explanation,
+        source => source_named(&tour_step.source).map(source),
+        follow_up => context! { question => &follow_up.question, answer => &follow_up.answer },
     }
 }

@@ -5,7 +5,7 @@ use crate::reference::Expectation::{Holds, Reads};
 use crate::reference::Run;
 
 pub const UNDECIDED: Run =
-    violated("Nobody crashes, and nobody decides", "termination", "flp-triangle?len=800ms")
+    violated("No process crashes, and no process decides", "termination", "flp-triangle?len=800ms")
         .and(&[Reads("crashes", "0")])
         .seen_in("run");
 pub const COIN: Run = holds(
@@ -23,7 +23,7 @@ pub const ON_TIME: Run = holds(
 .and(&[Holds("agreement")])
 .seen_in("run");
 pub const ROUNDS: Run = reads(
-    "One process crashes, and the others decide in round",
+    "One process crashes. Round in which the others decide",
     ("rounds", "2"),
     "flp-triangle?async=off&time=always&n=5&t=0.09",
 )
@@ -32,13 +32,19 @@ pub const NEVER_WRONG: Run =
     violated("No process ever decides, so no two disagree", "termination", "flp-triangle?live=off")
         .and(&[Reads("decided", "\u{2013} ms")])
         .seen_in("run");
-pub const ALWAYS_DONE: Run =
-    violated("All decide, and two differ", "agreement", "flp-triangle?safe=off")
-        .and(&[Holds("termination")])
-        .seen_in("run");
+pub const ALWAYS_DONE: Run = violated(
+    "All processes decide, but two of them disagree",
+    "agreement",
+    "flp-triangle?safe=off",
+)
+.and(&[Holds("termination")])
+.seen_in("run");
 
-pub const ADVERSARY: Run =
-    reads("Both decisions stay possible for", ("bivalent", "30 deliveries"), "bivalence?len=30");
+pub const ADVERSARY: Run = reads(
+    "Time for which both decisions stay reachable",
+    ("bivalent", "30 deliveries"),
+    "bivalence?len=30",
+);
 pub const CHANCE: Run = holds(
     "In a random order, a process decides after a few deliveries",
     "decided",
@@ -51,14 +57,14 @@ pub const COMMON_COIN: Run = reads(
     "bivalence?coin=common",
 );
 pub const DETECTOR: Run = reads(
-    "A process decides although the detector makes mistakes. Wrong suspicions",
+    "A process decides although the failure detector makes mistakes. False suspicions",
     ("mistakes", "6"),
     "bivalence?protocol=chandra-toueg&inputs=101",
 )
 .and(&[Holds("decided")]);
 
 pub const CLOSE: Run = holds(
-    "Without a clock or a coin, all end close to each other",
+    "Approximate agreement: without clocks or coins, all processes decide nearly the same value",
     "close",
     "layers?show=close&n=6",
 );
@@ -78,19 +84,19 @@ pub const ONE_VOTE_LESS: Run = violated(
     "layers?show=pbft&quorum=small",
 );
 pub const PBFT_MESSAGES: Run = reads(
-    "PBFT among 13, messages for a decision",
+    "Messages per decision for PBFT with 13 processes",
     ("messages", "312"),
     "layers?show=pbft&f=0&n=13&t=4",
 );
 pub const HOTSTUFF_MESSAGES: Run = reads(
-    "HotStuff among 13, messages for a decision",
+    "Messages per decision for HotStuff with 13 processes",
     ("messages", "84"),
     "layers?show=hotstuff&f=0&n=13&t=8",
 );
 pub const ONE_DECISION: Run =
-    reads("One PBFT decision takes", ("steps", "3.0 steps"), "layers?show=pbft&f=0&t=4");
+    reads("Duration of one PBFT decision", ("steps", "3.0 steps"), "layers?show=pbft&f=0&t=4");
 pub const OVERLAPPING: Run = reads(
-    "No diagram batches commands, but decisions can overlap. Six PBFT decisions take",
+    "No diagram batches commands, but decisions can be pipelined. Duration of six PBFT decisions",
     ("steps", "14.0 steps"),
     "layers?show=pbft&f=0&requests=6&t=14",
 )
@@ -101,10 +107,13 @@ pub const BYZANTINE_COIN: Run = holds(
     "layers?show=coin",
 )
 .and(&[Holds("agreement")]);
-pub const UNDONE: Run =
-    violated("A decision is undone", "agreement", "layers?show=chain&n=5&f=2&len=45&seed=1");
+pub const UNDONE: Run = violated(
+    "An attacker reverses a decision",
+    "agreement",
+    "layers?show=chain&n=5&f=2&len=45&seed=1",
+);
 pub const DEEP: Run = reads(
-    "A tenth of all power attacks, two blocks deep. Of 10,000 attacks succeed",
+    "The attacker has 10 % of the computing power, and decisions wait for two blocks. Success rate over 10,000 attacks",
     ("undone", "5.7 %"),
     "layers?show=chain&n=10&deep=2",
 );
@@ -115,26 +124,29 @@ pub const THIRD: Run = holds(
 )
 .and(&[Holds("agreement")]);
 pub const TOO_FEW_PROCESSES: Run = violated(
-    "With n = 6 and f = 2, they disagree",
+    "With n = 6 and f = 2, the honest PBFT processes disagree",
     "agreement",
     "guardian?guard=pbft&on=on&n=6&f=2",
 );
 pub const HOTSTUFF_FOUR: Run = reads(
-    "HotStuff among 4, messages for a decision",
+    "Messages per decision for HotStuff with 4 processes",
     ("messages", "21"),
     "layers?show=hotstuff&f=0&t=8",
 );
 pub const ALL_ROUNDS: Run = holds(
-    "Two crash, and after three rounds all agree",
+    "Two processes crash, and the others agree after three rounds",
     "agreement",
     "layers?show=flood&n=5&bad=2&rounds=3",
 )
 .and(&[Reads("rounds", "3")]);
-pub const FEW_ROUNDS: Run =
-    violated("After two rounds they differ", "agreement", "layers?show=flood&n=5&bad=2&rounds=2")
-        .and(&[Reads("rounds", "2")]);
+pub const FEW_ROUNDS: Run = violated(
+    "With only two rounds, the processes disagree",
+    "agreement",
+    "layers?show=flood&n=5&bad=2&rounds=2",
+)
+.and(&[Reads("rounds", "2")]);
 pub const EARLY: Run = reads(
-    "Five processes may crash, and only one does. The last decision falls in round",
+    "The protocol tolerates five crashes, but only one occurs. Round of the last decision",
     ("rounds", "3"),
     "layers?show=flood&n=7&rounds=6",
 )
@@ -144,12 +156,18 @@ pub const ALL_BUT_ONE: Run = holds(
     "termination",
     "layers?show=flood&bad=3",
 );
-pub const DEALT: Run =
-    holds("Eleven decide, though one lies", "termination", "layers?show=rabin&n=11")
-        .and(&[Holds("agreement")]);
-pub const LOCAL_COINS: Run =
-    holds("Four decide, though one lies", "termination", "layers?show=local")
-        .and(&[Holds("agreement")]);
+pub const DEALT: Run = holds(
+    "Eleven processes reach consensus although one is Byzantine",
+    "termination",
+    "layers?show=rabin&n=11",
+)
+.and(&[Holds("agreement")]);
+pub const LOCAL_COINS: Run = holds(
+    "Four processes reach consensus although one is Byzantine",
+    "termination",
+    "layers?show=local",
+)
+.and(&[Holds("agreement")]);
 pub const EARLY_COIN: Run = says(
     "The 2014 version against an adversary that reads the coin",
     ("termination", "not all have decided"),
@@ -162,12 +180,12 @@ pub const BOUND_COIN: Run = holds(
 )
 .and(&[Holds("agreement")]);
 pub const MERGED: Run = holds(
-    "A counter that all change at once ends equal everywhere",
+    "A CRDT counter converges although all replicas update it concurrently",
     "convergence",
     "layers?show=data",
 );
 pub const ADDED_UP: Run = violated(
-    "The same counter, added up instead of merged, does not",
+    "The same counter diverges if replica states are added instead of merged",
     "convergence",
     "layers?show=data&join=off",
 );
@@ -183,9 +201,3 @@ pub const ESCROW: Run = reads(
     "layers?show=bank",
 )
 .and(&[Holds("covered"), Reads("paid", "8"), Reads("refused", "2")]);
-pub const TOO_FEW_ROUNDS: Run = violated(
-    "Three crash in three rounds, and two differ",
-    "agreement",
-    "layers?show=flood&n=6&bad=3&early=off&rounds=3",
-)
-.and(&[Reads("rounds", "3")]);

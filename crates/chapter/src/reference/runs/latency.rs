@@ -34,7 +34,7 @@ pub const CAUSAL: Run = reads(
 )
 .and(&[Holds("promise")]);
 pub const SNAPSHOT: Run = reads(
-    "A read-only snapshot needs no commit, and a read from it takes",
+    "A read-only snapshot needs no commit. Read latency",
     ("read", "1.0 ms"),
     "latency?level=snapshot&len=5s&t=5",
 )
@@ -64,13 +64,13 @@ pub const LEASE_FAR: Run = reads(
 )
 .and(&[Holds("linearizable")]);
 pub const LEASE_NEAR: Run = reads(
-    "A linearizable read beside a leader with a lease",
+    "A linearizable read in the leader's region, if the leader has a lease",
     ("read", "1.0 ms"),
     "latency?level=lease&from=iad&pace=manual&len=3s&ev=ic1-0@1.2,ic3-1@1.5",
 )
 .and(&[Holds("linearizable")]);
 pub const MAJORITY_WRITE: Run = reads(
-    "A write beside a leader with a lease waits for a majority",
+    "A write in the leader's region waits for a majority, even with a lease",
     ("write", "70.0 ms"),
     "latency?level=lease&from=iad&pace=manual&len=3s&ev=ic1-1@1,ic1-0@1.2&t=3",
 )
@@ -106,7 +106,7 @@ pub const COMMIT_WAIT: Run = reads(
     "latency?level=log&eps=100ms&pace=manual&len=3s&ev=ic1-1@1,ic3-0@1.1&t=3",
 );
 pub const LIGHT: Run = reads(
-    "Light in fibre, from Singapore to Virginia and back",
+    "Round-trip time of light in fibre between Singapore and Virginia",
     ("light", "152.2 ms"),
     "latency?level=index&pace=manual&len=3s&ev=ic3-0@1&t=3",
 );

@@ -29,23 +29,27 @@ pub const FENCED: Run = holds(
 )
 .and(&[Reads("fenced", "1"), Holds("in-time"), Holds("linearizable")]);
 pub const DRIFT: Run = violated(
-    "Clocks drift by more than assumed, and two hold the lock",
+    "Clocks drift by more than assumed, and two nodes hold the lock at once",
     "one-holder",
     "evidence?drift=20%&pace=manual&jitter=0%&len=2500ms&ev=ic1-1@0.3,kAD@0.8,ic3-1@1.6,ic1-0@1.7",
 );
 pub const DRIFT_ASSUMED: Run = holds(
-    "The holder allows for the drift, and gives up in time",
+    "The holder allows for clock drift, and gives up its lease in time",
     "one-holder",
     "evidence?rho=20%&drift=20%&pace=manual&jitter=0%&len=2500ms&ev=ic1-1@0.3,kAD@0.8,ic3-1@1.6,ic1-0@1.7",
 )
 .and(&[Holds("in-time")]);
 
 pub const HEARTBEATS: Run = reads(
-    "Heartbeats among five, all to all",
+    "Message rate of all-to-all heartbeats among five nodes",
     ("rate", "40 /s"),
     "evidence-cost?kind=all&t=4.486666",
 );
-pub const RING: Run = reads("On a ring", ("rate", "10 /s"), "evidence-cost?kind=ring&t=4.486666");
+pub const RING: Run = reads(
+    "Message rate of heartbeats on a ring",
+    ("rate", "10 /s"),
+    "evidence-cost?kind=ring&t=4.486666",
+);
 
 pub const CAUSAL_PARTITIONED: Run = holds(
     "A causally consistent store answers reads and writes on both sides of a partition",
@@ -58,7 +62,7 @@ pub const CAUSAL_PARTITIONED: Run = holds(
     Reads("availability-smaller", "100 %"),
 ]);
 pub const DEPOSED: Run = violated(
-    "A deposed leader answers a read with an old value",
+    "A deposed leader answers a read with a stale value",
     "linearizable",
     "guardian?guard=read-index&n=3&pace=manual&jitter=0%&len=2500ms&ev=ic1-1@0.6,pB@0.8,zB@0.81,ic3-1@1.5,aB@1.75,ic2-0@1.76",
 )
@@ -69,7 +73,7 @@ pub const FORGOTTEN_VOTE: Run = violated(
     "guardian?guard=vote&n=3&pace=manual&jitter=0%&len=1500ms&ev=xB@0.8,pA@0.97,xC@0.97,rB@0.98,rC@1.1",
 );
 pub const TWICE: Run = violated(
-    "A write that is asked for twice happens twice",
+    "A retried write is applied twice",
     "linearizable",
     "guardian?guard=dedup&n=3&pace=manual&jitter=0%&len=2s&ev=ic1-1@0.6,kAc1@0.65,ic3-0@0.69,mAc1@0.8,ic2-1@0.81,ic3-0@0.95,ic3-0@1.4",
 );
@@ -80,14 +84,9 @@ pub const NO_CAUSE: Run = violated(
 );
 
 pub const TWO_CACHES: Run = reads(
-    "Behind caches that keep 0.8 s and 1 s, a read is old by",
+    "Staleness of a read through two caches with TTLs of 0.8 s and 1 s",
     ("oldest", "1.47 s"),
     "guarantees?cache=800ms&behind=1s&pace=manual&jitter=0%&len=4s&ev=ic1-1@0.4,ic1-0@0.6,ic2-1@0.7,ic1-0@1.5,ic1-0@2.25",
-);
-pub const FORGETFUL: Run = violated(
-    "A client misses its own write because of a cache",
-    "own-writes",
-    "guarantees?pace=manual&jitter=0%&len=3s&ev=ic1-1@0.6,ic1-0@0.9,ic1-1@1.1,ic1-0@1.3",
 );
 pub const LOCAL: Run = holds(
     "Two linearizable stores are linearizable together",
@@ -95,37 +94,37 @@ pub const LOCAL: Run = holds(
     "guarantees?chain=router:2:3,linearizable,linearizable&keys=2&pace=manual&jitter=0%&len=3s&ev=ic1-1@0.6,ic2-3@0.6,ic1-2@0.645,ic2-0@0.645",
 );
 pub const TWO_SEQUENTIAL: Run = violated(
-    "Two sequentially consistent stores, and no order for both",
+    "Two sequentially consistent stores are not sequentially consistent together",
     "ceiling",
     "guarantees?chain=router:2:3,sequential,sequential&keys=2&pace=manual&jitter=0%&len=3s&ev=ic1-1@0.6,ic2-3@0.6,ic1-2@0.645,ic2-0@0.645",
 )
 .because("Against order");
 pub const TWO_SERIALIZABLE: Run = violated(
-    "Two serializable stores, and a cycle",
+    "Two serializable stores together produce a dependency cycle",
     "ceiling",
     "guarantees?chain=router:2:3,serializable,serializable&keys=2&pace=manual&jitter=0%&len=3s&ev=ic1-0@0.5,ic2-2@0.5,ic1-1@0.6,ic2-3@0.6,ic1-0@0.645,ic2-2@0.645,ic1-2@0.652,ic2-0@0.652",
 )
 .because("Against visibility");
 pub const ANONYMOUS: Run = violated(
-    "A gateway drops the identity",
+    "A gateway drops the caller's identity",
     "ceiling",
     "guarantees?chain=gateway:anonymous,store&pace=manual&jitter=0%&len=3s&ev=ic1-1@0.6",
 )
 .because("Against auth");
 pub const TEN_SERVICES: Run = reads(
-    "Ten services in a row are each up 99.9 % of the time. Requests answered",
+    "Ten services in a chain are each 99.9 % available. Requests answered",
     ("served", "98.86 %"),
     "guarantees?chain=gateway:99.9%,gateway:99.9%,gateway:99.9%,gateway:99.9%,gateway:99.9%,gateway:99.9%,gateway:99.9%,gateway:99.9%,gateway:99.9%,eventual:99.9%&rate=100&reads=98%&len=6s",
 );
 
 pub const MODE_CP: Run = violated(
-    "A replica that hears no majority refuses a read, as its mode promises",
+    "A replica that cannot reach a majority refuses a read, as its mode specifies",
     "available",
     "modes?part=none&pace=manual&jitter=0%&ev=ic1-1@0.7,pDE@1,ic3-0@1.5,h@2.5",
 )
 .and(&[Reads("refused", "1"), Holds("contract")]);
 pub const MODE_AP: Run = violated(
-    "A replica in the minority answers a read with an old value",
+    "A replica in the minority answers a read with a stale value",
     "linearizable",
     "modes?mode=ap&part=none&pace=manual&jitter=0%&ev=ic1-1@0.7,pDE@1,ic1-1@1.3,ic3-0@1.6,h@2.5",
 )
@@ -148,10 +147,13 @@ pub const FLOOR: Run = reads(
 )
 .and(&[Reads("availability-smaller", "0 %")]);
 pub const BACK: Run = reads(
-    "Equal again after",
+    "Time for the replicas to converge after the partition heals",
     ("converge", "341 ms"),
     "modes?part=none&pace=manual&jitter=0%&ev=ic1-1@0.7,pDE@1,ic3-0@1.5,h@2.5",
 );
 /// The run of the cluster that the operator's board displays.
-pub const BOARD: Run =
-    holds("Watch five replicas through a cut", "contract", "modes?mode=cp&wait=400ms&hold=300ms");
+pub const BOARD: Run = holds(
+    "Watch five replicas during a partition",
+    "contract",
+    "modes?mode=cp&wait=400ms&hold=300ms",
+);

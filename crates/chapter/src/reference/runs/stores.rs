@@ -5,7 +5,7 @@ use crate::reference::Expectation::{Holds, Reads, Violated};
 use crate::reference::Run;
 
 pub const STALE: Run = violated(
-    "A partitioned replica answers a read with an old value",
+    "A partitioned replica answers a read with a stale value",
     "linearizable",
     "cap?mode=ap&pace=manual&clients=2&part=none&sync=0&lat=20ms&len=3s&ev=ic1-1@0.45,pCD@0.8,ic1-1@1,ic2-0@1.6,h@2.6",
 )
@@ -20,13 +20,13 @@ pub const REFUSAL_IS_SAFE: Run =
     violated("With Raft, the same read is refused instead", "available", REFUSED.link)
         .and(&[Reads("refused", "1"), Reads("stale", "0")]);
 pub const ANSWERED: Run = reads(
-    "Some reads are stale, but the share of requests answered on the minority side is",
+    "Some reads are stale. Requests answered on the minority side",
     ("availability-smaller", "100 %"),
     "cap?mode=ap&t=4",
 )
 .and(&[Reads("stale", "11")]);
 pub const HEALED: Run = reads(
-    "Replicas find a missing write by comparing Merkle trees, and converge after",
+    "Replicas find a missing write by comparing Merkle trees. Time to converge",
     ("converge", "261 ms"),
     "cap?mode=ap&n=3&r=1&w=1&sloppy=off&repair=off&part=none&pace=manual&len=2s&ev=pA@0.3,ic1-1@0.5,h@1&t=1.4",
 )
@@ -38,9 +38,9 @@ pub const ONE_REPLICA: Run = holds(
 )
 .and(&[Reads("availability-smaller", "100 %"), Holds("converged")]);
 pub const ONE_ORDER: Run =
-    holds("All writes happen in one order", "linearizable", "cap?mode=cp&t=4");
+    holds("All writes are applied in a single order", "linearizable", "cap?mode=cp&t=4");
 pub const DISCARDED: Run = violated(
-    "The last writer wins, and an acknowledged write is gone",
+    "Last write wins discards an acknowledged write",
     "no-lost-write",
     "cap?mode=ap&part=none&merge=lww&pace=manual&clients=2&len=2s&ev=pCD@0.3,ic1-1@0.5,ic2-1@0.7,h@1&t=1.2",
 );
@@ -51,22 +51,22 @@ pub const BOTH_KEPT: Run = holds(
 )
 .and(&[Reads("writes", "2")]);
 pub const HANG: Run = violated(
-    "Three of five are frozen, and nobody is served",
+    "Three of five replicas are paused, and no request is served",
     "available",
     "cap?mode=cp&part=none&len=56s&rate=1&lat=100ms&et=1s&ev=zC@5,zD@5,zE@5,aC@52,aD@52,aE@52",
 );
-pub const HANG_IS_SAFE: Run =
-    holds("It hangs, and every answer is right", "linearizable", HANG.link)
-        .and(&[Violated("available")]);
 pub const TWO_FROZEN: Run = holds(
-    "Two of five are frozen, and the write is acknowledged",
+    "Two of five replicas are paused, and the write is acknowledged",
     "available",
     "cap?mode=cp&part=none&len=1800ms&pace=manual&ev=zD@0.7,zE@0.7,ic1-1@1.5",
 )
 .and(&[Reads("writes", "1")]);
-pub const SIBLINGS: Run =
-    holds("Both sides write, and no write is lost", "no-lost-write", "cap?mode=ap&part=middle&t=4")
-        .and(&[Reads("availability-larger", "100 %"), Reads("availability-smaller", "100 %")]);
+pub const SIBLINGS: Run = holds(
+    "Both sides of the partition accept writes, and no write is lost",
+    "no-lost-write",
+    "cap?mode=ap&part=middle&t=4",
+)
+.and(&[Reads("availability-larger", "100 %"), Reads("availability-smaller", "100 %")]);
 
 pub const LOG: Run = says(
     "Raft, with majority writes and linearizable reads",
@@ -126,7 +126,7 @@ pub const PRICE: Run = reads(
 );
 
 pub const INVERSION: Run = reads(
-    "Quorums meet, and reads go back in time. Times",
+    "Quorums overlap, but a later read returns an older value. New-old inversions",
     ("inversions", "1"),
     "quorums?n=3&r=2&w=2&wb=never&pace=manual&jitter=0%&len=1s&ev=ic1-1@0.05,ic1-1@0.3,kAB@0.345,kAC@0.345,mAB@0.37,kBC@0.37,ic2-0@0.4,mBC@0.5,kAB@0.5,ic3-0@0.55,h@0.7",
 )
@@ -136,13 +136,8 @@ pub const TOO_MANY_LIARS: Run = violated(
     "nothing-forged",
     "quorums?system=masking&liars=2&pace=manual&jitter=0%&len=1s&ev=ic1-1@0.05,kBC@0.25,ic2-0@0.3",
 );
-pub const WAIT_FOR_ALL: Run = violated(
-    "One of three is down, and the write is never acknowledged",
-    "available",
-    "quorums?n=3&r=1&w=3&pace=manual&len=1200ms&ev=xC@0.1,ic1-1@0.3",
-);
 pub const WRITTEN_BACK: Run = holds(
-    "Reads write back, and none goes back in time",
+    "With write-back, no read returns an older value than an earlier read",
     "linearizable",
     "quorums?n=3&r=2&w=2&wb=needed&pace=manual&jitter=0%&len=1s&ev=ic1-1@0.05,ic1-1@0.3,kAB@0.345,kAC@0.345,mAB@0.37,kBC@0.37,ic2-0@0.4,mBC@0.5,kAB@0.5,ic3-0@0.55,h@0.7",
 )
