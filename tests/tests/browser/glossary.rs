@@ -16,7 +16,7 @@ fn a_dotted_word_says_what_it_means() {
     assert!(terms.iter().all(first), "each once: {terms:?}");
 
     reader.press_named("Valency");
-    reader.sees(".meaning", "Which decisions can be reached from a configuration");
+    reader.sees(".meaning", "The set of decisions that are reachable from a configuration");
     reader.sees(".meaning", "Fischer, Lynch & Paterson 1985, section 3");
     reader.finds_nothing_wrong("with a meaning in sight");
     let within = "const { left, right, top, bottom } = document.querySelector('.meaning').getBoundingClientRect(); \
@@ -36,11 +36,11 @@ fn all_terms_are_found_by_what_is_typed() {
     reader.sees("dialog", "On this page");
     reader.sees("dialog section", "linearizable");
     reader.finds_nothing_wrong("with the glossary");
-    reader.type_into("dialog input", "vector clock");
+    reader.type_into("dialog input", "lww");
     reader.wait_for(
         "the one that goes by that name too",
         "const left = [...document.querySelectorAll('.terms li')].filter(el => el.checkVisibility()); \
-         return left.length === 1 && left[0].innerText.startsWith('version vector')",
+         return left.length === 1 && left[0].innerText.startsWith('last write wins')",
     );
     reader.type_into("dialog input", "?");
     reader.sees("dialog", "No term matches your search.");

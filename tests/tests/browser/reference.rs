@@ -30,7 +30,7 @@ fn a_card_says_what_its_cells_are_about() {
     let browser = open(Screen::PHONE, Theme::Light);
     let label = "const cell = document.querySelector('#results-flp td'); \
                  return getComputedStyle(cell, '::before').content";
-    assert_eq!(browser.run(label, &[]), json!("\"What it says\""));
+    assert_eq!(browser.run(label, &[]), json!("\"Statement\""));
 }
 
 #[test]
@@ -56,7 +56,7 @@ fn a_table_is_sorted_and_a_symptom_leads_to_its_runs_without_a_module() {
     browser.click(".contents [href='#debugging']");
     browser.click("#guide label");
     browser.click("#guide [name=Invariant]");
-    assert!(browser.text("#guide .found").contains("Three of five are frozen"));
+    assert!(browser.text("#guide .found").contains("Three of five replicas are paused"));
     let modules = "return performance.getEntriesByType('resource').some(({ name }) => name.endsWith('.wasm'))";
     assert_eq!(browser.run(modules, &[]), json!(false));
 }

@@ -6,8 +6,8 @@ use super::{Table, row, runs, sources};
 /// followed by the run with the fix.
 pub const DEBUGGING: Table = Table {
     id: "cases",
-    title: "Cases",
-    about: "Name the symptom, the promise that it breaks, and the evidence that was missing. Each case ends in the run that fails and the run with the fix.",
+    title: "Debugging cases",
+    about: "Identify the symptom, the violated invariant and the missing evidence. Each case links to a failing run and to a run with the fix.",
     head: &["Symptom", "Invariant", "Evidence", "Impossibility", "Cause", "Fix"],
     rows: &[
         row(
@@ -15,10 +15,10 @@ pub const DEBUGGING: Table = Table {
             &[
                 "Requests hang or are refused",
                 "Every request is answered",
-                "The leader does not hear a majority",
+                "The leader cannot reach a majority",
                 "CAP: without a majority, a linearizable store must wait",
-                "Most replicas are paused or cut off together",
-                "Place replicas so that one fault takes only a minority",
+                "A majority of replicas is paused or partitioned at the same time",
+                "Place replicas so that a single fault affects only a minority",
             ],
             "",
             &[sources::GILBERT_LYNCH],
@@ -28,11 +28,11 @@ pub const DEBUGGING: Table = Table {
             "elections",
             &[
                 "Requests hang or are refused",
-                "A leader stays in office",
-                "Terms keep rising, and one server hears no heartbeats",
-                "No timeout tells a slow leader from a dead one",
+                "The leader is stable",
+                "Terms keep increasing, and one server receives no heartbeats",
+                "No timeout can distinguish a slow leader from a crashed leader",
                 "A link works in one direction only",
-                "Ask for a pre-vote before raising the term",
+                "Run a pre-vote before incrementing the term",
             ],
             "",
             &[sources::ONGARO],
@@ -41,12 +41,12 @@ pub const DEBUGGING: Table = Table {
         row(
             "cut",
             &[
-                "A read returns an old value",
+                "A read returns a stale value",
                 "A read sees every acknowledged write",
-                "The replica answered without asking a quorum",
-                "CAP: a side that is cut off cannot know the newest value",
-                "The network is cut, and the store stays available",
-                "Read through a majority, and accept refusals",
+                "The replica answered without contacting a quorum",
+                "CAP: a partitioned replica cannot know the latest value",
+                "The network is partitioned, and the store stays available",
+                "Read from a majority, and accept that some reads are refused",
             ],
             "",
             &[sources::GILBERT_LYNCH],
@@ -55,11 +55,11 @@ pub const DEBUGGING: Table = Table {
         row(
             "pause",
             &[
-                "A read returns an old value",
+                "A read returns a stale value",
                 "A read sees every acknowledged write",
-                "The replica answered on a lease that had expired",
+                "The replica answered under an expired lease",
                 "A clock that stops with the process cannot measure a pause",
-                "The holder counts timer ticks, and was paused",
+                "The lease holder measures time in timer ticks, and was paused",
                 "For each read, check a clock that keeps running during a pause",
             ],
             "",
@@ -69,8 +69,8 @@ pub const DEBUGGING: Table = Table {
         row(
             "inversion",
             &[
-                "A read returns an old value",
-                "Reads never go back in time",
+                "A read returns a stale value",
+                "A later read never returns an older value",
                 "The newer value was not yet stored by a quorum",
                 "With many readers, an atomic read cannot always finish in one round trip",
                 "Two reads overlap one slow write",
@@ -83,12 +83,12 @@ pub const DEBUGGING: Table = Table {
         row(
             "drift",
             &[
-                "Two servers act as the leader",
-                "One holder at a time",
-                "Holder and grantor disagree on when the lease ended",
-                "Without a bound on drift, a clock proves nothing",
+                "Two servers act as the leader (split brain)",
+                "The lease has at most one holder at a time",
+                "The holder and the grantor disagree on when the lease expired",
+                "Without a bound on clock drift, a clock cannot prove that a lease is valid",
                 "Clocks drift by more than assumed",
-                "Give the lease up earlier, by the true drift",
+                "Give up the lease early enough to cover the actual clock drift",
             ],
             "",
             &[sources::GRAY_CHERITON],
@@ -97,12 +97,12 @@ pub const DEBUGGING: Table = Table {
         row(
             "conflict",
             &[
-                "An acknowledged write is gone",
+                "An acknowledged write is lost",
                 "Acknowledged writes are kept",
                 "Timestamps hide that two writes were concurrent",
-                "CAP: if both sides accept writes, they conflict",
-                "The last writer wins",
-                "Keep siblings by version vectors, and merge them",
+                "CAP: if both sides of a partition accept writes, the writes conflict",
+                "Conflicts are resolved by last write wins",
+                "Use version vectors to keep concurrent writes as siblings, and merge them",
             ],
             "",
             &[sources::DYNAMO],
@@ -111,7 +111,7 @@ pub const DEBUGGING: Table = Table {
         row(
             "late-write",
             &[
-                "An acknowledged write is gone",
+                "An acknowledged write is lost",
                 "Only the current lease holder writes to the storage",
                 "The storage accepted a write under an expired lease",
                 "A process cannot rule out a pause between its lease check and its write",
@@ -127,10 +127,10 @@ pub const DEBUGGING: Table = Table {
             &[
                 "Reads are slow in one region",
                 "Reads meet their latency goal",
-                "Each read fetches proof of freshness from far away",
+                "Each read contacts a distant region to confirm that its value is current",
                 "PACELC, and the speed of light",
-                "Linearizable reads far from the leader",
-                "Ask for causal reads where they are enough",
+                "Clients issue linearizable reads far from the leader",
+                "Use causally consistent reads where they are sufficient",
             ],
             "",
             &[sources::ABADI],

@@ -15,9 +15,9 @@ pub const DUALITIES: &[Duality] = &[
         poles: [
             pole(
                 "Safety",
-                "The more blocks a process waits for, the less likely an attacker undoes its decision, and the longer it stays undecided.",
+                "Waiting for more blocks makes it less likely that an attacker reverses a decision, but delays the decision.",
                 says(
-                    "Waiting for twelve blocks",
+                    "Processes wait for twelve blocks",
                     ("agreement", "agreement so far"),
                     "layers?show=chain&n=5&f=2&len=45&seed=1&deep=12&t=12",
                 )
@@ -25,9 +25,9 @@ pub const DUALITIES: &[Duality] = &[
             ),
             pole(
                 "Liveness",
-                "A process that decides at the first block decides soon, and may have to take it back.",
+                "A process that decides after the first block decides quickly, but its decision may be reversed.",
                 violated(
-                    "After one block: the decision is undone",
+                    "Processes wait for one block, and the decision is reversed",
                     "agreement",
                     "layers?show=chain&n=5&f=2&len=45&seed=1&deep=1&t=12",
                 )
@@ -40,9 +40,9 @@ pub const DUALITIES: &[Duality] = &[
         poles: [
             pole(
                 "Linearizability",
-                "Whoever is cut off from the majority refuses, and tells nobody what may be old.",
+                "A replica that is partitioned from the majority refuses requests instead of returning possibly stale data.",
                 violated(
-                    "A read needs three of five, and gets no answer",
+                    "A read needs three of five replicas, and gets no answer",
                     "available",
                     "quorums?n=5&w=3&wb=never&pace=manual&timeout=200ms&tries=1&len=1s&ev=ic1-1@0.05,pDE@0.25,ic1-1@0.3,ic3-0@0.5&t=0.85&r=3",
                 )
@@ -51,9 +51,9 @@ pub const DUALITIES: &[Duality] = &[
             ),
             pole(
                 "Availability",
-                "Whoever is cut off answers with what it has.",
+                "A partitioned replica answers from its local data.",
                 violated(
-                    "A read needs one, and gets an old value",
+                    "A read needs one replica, and returns a stale value",
                     "linearizable",
                     "quorums?n=5&w=3&wb=never&pace=manual&timeout=200ms&tries=1&len=1s&ev=ic1-1@0.05,pDE@0.25,ic1-1@0.3,ic3-0@0.5&t=0.85&r=1",
                 )
@@ -67,19 +67,19 @@ pub const DUALITIES: &[Duality] = &[
         poles: [
             pole(
                 "Freshness",
-                "To know a very recent value a replica has to wait for news from the leader.",
+                "To return a very recent value, a replica must wait for an update from the leader.",
                 reads(
-                    "A read in Singapore that may be 10 ms old takes",
+                    "Read latency in Singapore with a staleness bound of 10 ms",
                     ("read", "218.1 ms"),
                     "latency?level=bounded&len=6s&age=10ms&t=6",
                 )
                 .and(&[Holds("promise")]),
             ),
             pole(
-                "Speed of reads",
-                "To answer at once it says what it has, which may be old.",
+                "Low read latency",
+                "To answer immediately, a replica returns its local value, which may be stale.",
                 reads(
-                    "One that may be 2 s old takes",
+                    "Read latency in Singapore with a staleness bound of 2 s",
                     ("read", "1.0 ms"),
                     "latency?level=bounded&len=6s&age=2s&t=6",
                 )
@@ -92,19 +92,19 @@ pub const DUALITIES: &[Duality] = &[
         poles: [
             pole(
                 "Order",
-                "If every later read is to see a write, it waits for enough replicas to meet each read: here for three of five.",
+                "For every later read to see a write, the write quorum must overlap every read quorum. Here, a write waits for three of five replicas.",
                 holds(
-                    "Three of five store a write, and one order explains all",
+                    "Writes wait for three of five replicas, and the history is linearizable",
                     "linearizable",
                     "quorums?n=5&r=3&net=continents&w=3&t=4",
                 )
                 .and(&[Reads("write", "52.5 ms")]),
             ),
             pole(
-                "Speed of writes",
-                "If a single replica acknowledges a write, it is quicker, and a later read may miss it.",
+                "Low write latency",
+                "A write that waits for only one replica is faster, but a later read may miss it.",
                 violated(
-                    "One stores it, and no order does",
+                    "Writes wait for one replica, and the history is not linearizable",
                     "linearizable",
                     "quorums?n=5&r=3&net=continents&w=1&t=4",
                 )
@@ -117,9 +117,9 @@ pub const DUALITIES: &[Duality] = &[
         poles: [
             pole(
                 "Coordination",
-                "What could break a rule when two do it at once, such as taking the last seat, is done one after the other.",
+                "Operations that could violate an invariant if they ran concurrently, such as booking the last seat, run one at a time.",
                 violated(
-                    "No side has a majority, and all writes wait",
+                    "No side of the partition has a majority, so all writes wait",
                     "available",
                     "cap?mode=cp&part=middle&t=2.4",
                 )
@@ -127,7 +127,7 @@ pub const DUALITIES: &[Duality] = &[
             ),
             pole(
                 "Confluence",
-                "What can be merged in any order, such as a set of versions, is done everywhere at once.",
+                "Updates that can be merged in any order, such as additions to a set of versions, run concurrently at every replica.",
                 Run { link: "cap?mode=ap&part=middle&t=2.4", ..runs::SIBLINGS },
             ),
         ],
@@ -137,12 +137,12 @@ pub const DUALITIES: &[Duality] = &[
         poles: [
             pole(
                 "Determinism",
-                "A fixed timeout does the same every day, also on the day when all messages are later.",
+                "A fixed timeout is predictable, but does not adjust when message delays increase.",
                 runs::FIXED,
             ),
             pole(
                 "Adaptivity",
-                "One that learns from its mistakes makes fewer of them, and nobody can say beforehand what it will do.",
+                "An adaptive timeout causes fewer false suspicions, but its behaviour cannot be predicted in advance.",
                 runs::ADDITIVE,
             ),
         ],
@@ -151,20 +151,20 @@ pub const DUALITIES: &[Duality] = &[
         id: "regions",
         poles: [
             pole(
-                "Strong in one place",
-                "Within one region the newest value is there almost at once.",
+                "Regional consistency",
+                "Within one region, a client reads the latest value almost immediately.",
                 reads(
-                    "A linearizable read within a region",
+                    "Latency of a linearizable read within one region",
                     ("read", "1.3 ms"),
                     "latency?level=lease&len=6s&net=region&t=6",
                 )
                 .and(&[Holds("linearizable")]),
             ),
             pole(
-                "The same everywhere",
-                "Across the planet it is a long round trip away, unless an older one will do.",
+                "Global consistency",
+                "Across continents, reading the latest value takes a long round trip. Only a read that accepts stale data can avoid it.",
                 reads(
-                    "The same read from Singapore",
+                    "Latency of a linearizable read from Singapore",
                     ("read", "226.0 ms"),
                     "latency?level=lease&len=6s&net=planet&t=6",
                 )
@@ -177,22 +177,22 @@ pub const DUALITIES: &[Duality] = &[
 pub const TABLE: Table = Table {
     id: "dualities-table",
     title: "Seven dualities",
-    about: "Two good things, of which more of one may cost some of the other: not always, and it matters when. Each has a pair of runs.",
+    about: "A duality is a pair of desirable properties that conflict under certain conditions. The table gives those conditions. Each duality has a pair of runs.",
     head: &[
         "Duality",
-        "When you have to choose",
-        "Towards the first",
-        "Towards the second",
-        "Where it is seen",
+        "Condition for the trade-off",
+        "Techniques for the first property",
+        "Techniques for the second property",
+        "Examples",
     ],
     rows: &[
         row(
             "safety",
             &[
                 "Safety ↔ liveness",
-                "Only while messages may be late. Raft and Paxos have both once they are on time.",
-                "Majorities, terms.",
-                "Deciding without a majority, or before it is certain. Timeouts and coins help at no cost in safety.",
+                "Only while message delays are unbounded. Raft and Paxos provide both properties once messages arrive on time.",
+                "Majority quorums and terms.",
+                "Deciding without a majority, or before the outcome is certain. Timeouts and randomization improve liveness without weakening safety.",
                 "Raft, Paxos.",
             ],
             "A timeout chooses liveness over safety.",
@@ -203,9 +203,9 @@ pub const TABLE: Table = Table {
             "availability",
             &[
                 "Linearizability ↔ availability",
-                "Only while the network is cut, and for each operation apart.",
+                "Only during a partition, and separately for each operation.",
                 "Quorums.",
-                "Copies that answer for themselves, hints, merging.",
+                "Replicas that answer locally, hinted handoff, and merging of conflicts.",
                 "etcd; Dynamo.",
             ],
             "Consistency means that all nodes see the same data.",
@@ -215,10 +215,10 @@ pub const TABLE: Table = Table {
         row(
             "freshness",
             &[
-                "Freshness ↔ speed of reads",
-                "Always, if the newest copy is far away.",
-                "Asking the leader or a majority; leases.",
-                "Reads from the nearest replica, within a bound.",
+                "Freshness ↔ low read latency",
+                "Always, if the most up-to-date replica is far away.",
+                "Reads from the leader or a majority; leases.",
+                "Reads from the nearest replica, with bounded staleness.",
                 "Spanner; follower reads of CockroachDB.",
             ],
             "Freshness costs availability.",
@@ -228,10 +228,10 @@ pub const TABLE: Table = Table {
         row(
             "order",
             &[
-                "Order ↔ speed of writes",
+                "Order ↔ low write latency",
                 "Always, if replicas are far apart.",
-                "Waiting for a majority, or for all.",
-                "Acknowledging at once, replicating later.",
+                "Waiting for a majority or for all replicas.",
+                "Immediate acknowledgment with asynchronous replication.",
                 "PC/EC and PA/EL stores.",
             ],
             "",
@@ -242,9 +242,9 @@ pub const TABLE: Table = Table {
             "coordination",
             &[
                 "Coordination ↔ confluence",
-                "Only for rules that two changes may break together though neither does alone: a balance that must not fall below 0, a name that is given once.",
-                "Locks, one leader, transactions.",
-                "Data types that merge; shares of a bound, dealt out beforehand.",
+                "Only for invariants that two individually valid updates can violate together, such as a non-negative balance or a unique name.",
+                "Locks, a single leader, transactions.",
+                "Mergeable data types (CRDTs); escrow, which divides a limit among the replicas in advance.",
                 "Bank accounts; counters, carts.",
             ],
             "A counter needs a leader.",
@@ -255,9 +255,9 @@ pub const TABLE: Table = Table {
             "determinism",
             &[
                 "Determinism ↔ adaptivity",
-                "Hardly ever: what is not determined can be recorded, and the run repeated.",
+                "Rarely. Nondeterministic inputs can be recorded, so that the run can be replayed.",
                 "Fixed timeouts; simulated time.",
-                "Timeouts that follow the network.",
+                "Timeouts that adapt to network delays.",
                 "FoundationDB, which is tested in simulated time; this atlas.",
             ],
             "",
@@ -267,10 +267,10 @@ pub const TABLE: Table = Table {
         row(
             "regions",
             &[
-                "Strong in one place ↔ the same everywhere",
+                "Regional consistency ↔ global consistency",
                 "Always, if users live far apart.",
                 "A home region for each record.",
-                "A quorum over all regions, or weaker promises.",
+                "A quorum across all regions, or weaker guarantees.",
                 "PNUTS; Spanner.",
             ],
             "",

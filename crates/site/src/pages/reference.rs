@@ -104,7 +104,8 @@ fn duality(duality: &Duality) -> Value {
 }
 
 fn erratum(erratum: &Erratum) -> Value {
-    context! { claim => &erratum.claim, correction => &erratum.correction, source => &erratum.source }
+    let Erratum { claim, correction, source } = erratum;
+    context! { claim, correction, source }
 }
 
 fn diagram_errata(&Entry { id, title, .. }: &Entry) -> Value {
