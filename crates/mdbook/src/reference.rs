@@ -172,7 +172,8 @@ fn duality(duality: &Duality) -> String {
     let [one, other] = duality.poles.map(|pole| pole.run.link);
     let (poles, title, view) = (poles.concat(), duality.title(), view(duality.poles[0].run.view));
     format!(
-        "{poles}\n```bivalent\n{one}\nagainst = {other}\ncaption = {title}\n{view}actions = none\nreveal = interaction\n```\n"
+        "{poles}\n```bivalent\n{one}\nagainst = {other}\ncaption = {title}\n\
+         {view}actions = none\nreveal = interaction\n```\n"
     )
 }
 
