@@ -13,6 +13,7 @@
 //! - `parts` has common legend symbols, menu entries and text.
 //! - `target` names the objects that a reader can point at in the shared views.
 //! - `batch` simulates auxiliary runs, which are measured but not displayed.
+//! - `plot` draws the axes and direct labels of a large chart.
 //! - `setups` has store configurations that are modelled on real products.
 //! - `one_of` combines several consensus protocols into one state machine.
 
@@ -22,9 +23,11 @@ pub(crate) mod agreement;
 pub(crate) mod batch;
 pub(crate) mod cluster;
 pub(crate) mod geography;
+pub(crate) mod item_results;
 pub(crate) mod lanes;
 pub(crate) mod one_of;
 pub(crate) mod parts;
+pub(crate) mod plot;
 pub(crate) mod setups;
 pub(crate) mod target;
 

@@ -2,25 +2,34 @@
 //! otherwise between latency and consistency.
 //!
 //! Store configurations (`crate::kit::setups`) run real protocols under the same workload and the
-//! same partition. The checked history of each decides its leaf in a decision tree.
+//! same partition. The checked history of each decides its class.
 //!
-//! - This file holds the diagram's entry and its tasks, and `presets` holds its examples.
-//! - `diagram` configures the main run and computes the verdicts and metrics.
+//! - This file holds the diagram's entry.
+//! - `diagram` configures the main run and computes the verdicts and metrics, and `headline`
+//!   computes the main result.
 //! - `params` declares the parameters, and `class` relates the two switches to the stores.
-//! - `experiment` defines one test run. `measurements` repeats it for every store and classifies
-//!   the store, and `cost` prices the results.
-//! - `draw` draws the decision tree, and `text_alternative` presents it as a table.
+//! - `requests` counts the requests of a run on each branch of the tree.
+//! - `experiment` defines one test run, `measurements` classifies a store from its test runs, and
+//!   `cost` prices the results.
+//! - `auxiliary` schedules all auxiliary runs, and `encoding` packs their results for transfer.
+//! - `tree` and `leaf` draw the decision tree. `table` and `text_alternative` list all stores.
 //! - `target` lists the objects that a user can point at.
 
+mod auxiliary;
 mod class;
 mod cost;
 mod diagram;
-mod draw;
+mod encoding;
 mod experiment;
+mod headline;
+mod leaf;
 mod measurements;
 mod params;
+mod requests;
+mod table;
 mod target;
 mod text_alternative;
+mod tree;
 
 use crate::kit::cluster::{self, LEGEND};
 use crate::kit::geography;
@@ -28,12 +37,13 @@ use figure::{Entry, LegendSymbol, View, concat_legends, words};
 
 /// The diagram's entry.
 pub static ENTRY: Entry = Entry {
-    title: "PACELC, measured",
+    title: "PACELC: two choices, not one",
     purpose: words(
-        "During a partition, a store chooses consistency or availability. Otherwise, it chooses consistency or low latency. Make both choices, and see what they cost.",
+        "During a partition, choose consistency or availability. The rest of the time, choose consistency or low latency.",
     ),
-    hint: "Click a store to run it, or a region on the map to move a replica.",
-    controls: &["p", "e", "store"],
+    hint: "Click a leaf to make that choice, or a product name to run a store like it.",
+    controls: &["p", "e", "scale", "loss", "crash"],
+    choices: 2,
     samples: Some(("Your own round-trip times", "a table of regions, in ms")),
     views: VIEWS,
     legend: &SIGNS,
@@ -42,12 +52,13 @@ pub static ENTRY: Entry = Entry {
 };
 
 const VIEWS: &[View] = &[
-    View { id: "tree", label: "Tree" },
+    View { id: "tree", label: "Decision tree" },
+    View { id: "costs", label: "Yearly cost" },
     View { id: "map", label: "Map" },
-    View { id: "lanes", label: "Space-time" },
+    View { id: "lanes", label: "Messages" },
     View { id: "history", label: "History" },
 ];
 
-const OWN: [LegendSymbol; draw::SIGNS.len() + geography::SIGNS.len()] =
-    concat_legends(draw::SIGNS, geography::SIGNS);
+const OWN: [LegendSymbol; tree::SIGNS.len() + geography::SIGNS.len()] =
+    concat_legends(tree::SIGNS, geography::SIGNS);
 static SIGNS: [LegendSymbol; LEGEND.len() + OWN.len()] = concat_legends(LEGEND, &OWN);

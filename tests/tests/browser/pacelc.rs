@@ -21,13 +21,13 @@ fn cut_off(reader: &Reader, store: &str) -> (f64, f64) {
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn the_ocean_is_cut_and_a_store_refuses_or_answers_wrongly() {
-    let reader = Reader::at_a_desk("pacelc/");
+    let reader = Reader::at_a_desk("pacelc/?store=log&view=costs");
     let (refused, stale) = cut_off(&reader, "leader and majority");
     assert!(refused > 50.0 && stale == 0.0, "{refused} % refused, {stale} % stale");
     let (refused, stale) = cut_off(&reader, "one replica, wall clock");
     assert!(refused == 0.0 && stale > 0.0, "{refused} % refused, {stale} % stale");
 
-    // The one that is shown does so under the reader's eyes.
+    // The selected store behaves in the same way in the main run.
     reader.goes_to(8.0);
     reader.sees_verdict("behaved as PC/EC");
     reader.sees_verdict("linearizable");

@@ -1,14 +1,18 @@
 //! The placement of replicas in regions, the delays between those regions, and the world map that
 //! shows them.
 
+mod conditions;
 mod map;
 mod map_view;
 mod panes;
+mod regions;
 mod sites;
 
+pub use conditions::Conditions;
 pub use map::Map;
 pub use map_view::{MapView, SIGNS};
 pub use panes::{ChartPosition, draw_views, paste};
-pub use sites::{ClientPlacement, Regions, SERVERS_MAX, Sites, Spread};
+pub use regions::{ClientPlacement, Regions, Spread};
+pub use sites::{SERVERS_MAX, Sites};
 
 use map::Projection;

@@ -23,7 +23,7 @@ choice! {
     }
 }
 
-/// A PACELC class, which is a leaf of the decision tree.
+/// A PACELC class: the positions of both switches.
 pub type PacelcClass = (DuringPartition, Otherwise);
 
 /// The class that always chooses consistency.
@@ -35,7 +35,7 @@ pub const PA_EC: PacelcClass = (DuringPartition::Available, Otherwise::Consisten
 /// The class that chooses availability during a partition and low latency otherwise.
 pub const PA_EL: PacelcClass = (DuringPartition::Available, Otherwise::Fast);
 
-/// The leaves, from left to right.
+/// All four classes.
 pub const LEAVES: [PacelcClass; 4] = [PC_EC, PC_EL, PA_EC, PA_EL];
 
 /// Returns the name of a class.
@@ -73,8 +73,9 @@ pub fn representative(class: PacelcClass) -> Setup {
     }
 }
 
-/// Returns true if the tree always shows the store. The other stores are variants that match no
-/// product, and appear only while they are selected.
-pub fn is_listed(store: Setup) -> bool {
-    !matches!(store, Setup::Session | Setup::Strict | Setup::Sloppy | Setup::One)
+/// Returns the stores in the table. Variants that match no product appear only while selected.
+pub fn listed(selected: Setup) -> impl Iterator<Item = Setup> {
+    let is_variant =
+        |store| matches!(store, Setup::Session | Setup::Strict | Setup::Sloppy | Setup::One);
+    Setup::ALL.iter().copied().filter(move |&store| store == selected || !is_variant(store))
 }

@@ -1,29 +1,35 @@
 //! Configures the selected store and its regions, and provides its verdicts, metrics and tasks.
 
 use super::ENTRY;
+use super::auxiliary::Auxiliary;
 use super::class::{self, PA_EC, PA_EL, PC_EL};
 use super::cost::Cost;
-use super::draw::Tree;
-use super::measurements::{Measurement, Measurements};
+use super::measurements::Measurement;
 use super::params::{Params, Settings};
+use super::requests::Phases;
 use super::target::PacelcTarget;
-use super::text_alternative;
+use super::tree::Tree;
+use super::{headline, leaf, table, text_alternative};
 use crate::kit::cluster::{ClusterConfig, ClusterDiagram, ClusterReport, DrawContext, Run};
 use crate::kit::geography::{self, ChartPosition, ClientPlacement, Map, Sites, draw_views};
 use crate::kit::setups::{self, AnyStore, Setup};
 use figure::diagram::Preserved;
-use figure::{Action, Entry, Frame, MenuItem, Metric, TextAlternative, Verdict, VerdictStatus};
+use figure::work_items::WorkItems;
+use figure::{
+    Action, Entry, Frame, Headline, MenuItem, Metric, TextAlternative, Verdict, VerdictStatus,
+};
 use params::Warning;
 use scene::{Scene, Target};
 
 /// The PACELC diagram.
 #[derive(Default)]
 pub struct Pacelc {
-    leaves: Measurements,
+    auxiliary: Auxiliary,
+    phases: Phases,
     map: Map,
 }
 
-/// The run of some settings.
+/// Returns the configuration of a run with these settings.
 pub fn design<'a>(set: &'a Settings, sites: &'a Sites) -> ClusterConfig<'a, AnyStore> {
     ClusterConfig {
         server: set.store.store(sites, set.clients.timeout),
@@ -50,6 +56,7 @@ impl ClusterDiagram for Pacelc {
     fn normalize(params: &mut Params) -> Vec<Warning> {
         let issues =
             params.told.normalize(params.set.spread, params.set.jitter, ClientPlacement::Beside);
+        params.told.set_conditions(&params.set.network);
         params.set.clients.count = params.told.sites().clients.len() as u64;
         issues
     }
@@ -68,11 +75,21 @@ impl ClusterDiagram for Pacelc {
         if same_run { Preserved::Run } else { Preserved::Inputs }
     }
 
-    /// The leaves know by themselves what they are of.
-    fn on_new_run(&mut self) {}
+    /// Keeps the auxiliary results, which track their own conditions.
+    fn on_new_run(&mut self) {
+        self.phases = Phases::default();
+    }
+
+    fn sync_to_playhead(&mut self, run: &Run<AnyStore>) {
+        self.phases = Phases::of(&run.record().record);
+    }
 
     fn work_auxiliary(&mut self, params: &Params, events: u32) -> bool {
-        self.leaves.work(params, events)
+        self.auxiliary.update(params).work(events)
+    }
+
+    fn work_items(&mut self, params: &Params) -> Option<&mut dyn WorkItems> {
+        Some(self.auxiliary.update(params))
     }
 
     fn paste_samples(params: &mut Params, text: &str) -> Result<String, String> {
@@ -80,14 +97,32 @@ impl ClusterDiagram for Pacelc {
     }
 
     fn draw(&mut self, stage: DrawContext<'_, Self>, frame: Frame, into: &mut Scene) {
-        let tree = Tree { set: &stage.params.set, leaves: &self.leaves };
-        let draw = |area, into: &mut Scene| tree.draw(area, into);
+        let (set, auxiliary) = (&stage.params.set, &*self.auxiliary.update(stage.params));
+        if frame.view == Some(0) {
+            let now = stage.watch.snapshot().at;
+            let known = stage.watch.report(stage.run, now);
+            let tree =
+                Tree { set, auxiliary, operations: known.operations(), phases: &self.phases, now };
+            return tree.draw(into.bounds(), into);
+        }
+        let frame = Frame { view: frame.view.map(|view| view - 1), ..frame };
+        let draw = |area, into: &mut Scene| table::draw(set, auxiliary, area, into);
         draw_views(stage, &self.map, (frame, ChartPosition::Above(0.56)), into, &draw);
+    }
+
+    fn headline(
+        &self,
+        _: &Params,
+        known: &ClusterReport<'_>,
+        _: &[Verdict],
+        _: &[Metric],
+    ) -> Headline {
+        headline::headline(&self.phases.requests(known.operations()), known.now)
     }
 
     fn verdicts(&self, params: &Params, known: &ClusterReport<'_>) -> Vec<Verdict> {
         let mut verdicts =
-            vec![self.leaves.of(params.set.store).map_or_else(measuring, Measurement::verdict)];
+            vec![self.auxiliary.of(params.set.store).map_or_else(measuring, Measurement::verdict)];
         verdicts.extend(known.verdicts());
         verdicts
     }
@@ -96,7 +131,7 @@ impl ClusterDiagram for Pacelc {
         let mut readout = known.metrics();
         let first = ["p50", "availability-smaller", "stale"];
         machine::sort_by_key(&mut readout, |one| !first.contains(&one.id));
-        let cost = self.leaves.of(params.set.store).and_then(|found| found.cost(&params.set));
+        let cost = self.auxiliary.of(params.set.store).and_then(|found| found.cost(&params.set));
         let metric = Metric::new("cost", "yearly cost", cost.map(|cost| cost.mean))
             .unit("million $")
             .decimals(cost.map_or(0, Cost::decimals))
@@ -107,14 +142,14 @@ impl ClusterDiagram for Pacelc {
 
     fn tasks(&self, params: &Params, known: &ClusterReport<'_>) -> Vec<(&'static str, bool)> {
         let store = params.set.store;
-        let shown = self.leaves.of(store).and_then(Measurement::class);
+        let shown = self.auxiliary.of(store).and_then(Measurement::class);
         let lost = known.durability().standing == VerdictStatus::Violated;
         let cheapest = |set: &Settings| {
-            let costs = self.leaves.shown(store).filter_map(|it| Some((it.cost(set)?.mean, it)));
+            let costs = self.auxiliary.shown(store).filter_map(|it| Some((it.cost(set)?.mean, it)));
             costs.min_by(|a, b| a.0.total_cmp(&b.0)).map(|(_, found)| found.leaf())
         };
         let usual = params.set.without_prices();
-        let complete = self.leaves.is_complete(store);
+        let complete = self.auxiliary.is_complete(store);
         vec![
             ("pcel", shown == Some(PC_EL)),
             ("paec", shown == Some(PA_EC)),
@@ -142,11 +177,18 @@ impl ClusterDiagram for Pacelc {
             };
             return known.map(run).into_iter().collect();
         }
+        if let Some(PacelcTarget::Leaf(id)) = target.decode() {
+            let known = leaf::ALL.iter().find(|leaf| leaf.id == id);
+            let choose = |leaf: &leaf::Leaf| {
+                MenuItem::direct(Action::Set(leaf.query.to_owned()), "Make this choice")
+            };
+            return known.map(choose).into_iter().collect();
+        }
         params.told.sites().menu(target)
     }
 
     fn text_alternative(&self, params: &Params) -> Option<TextAlternative> {
-        Some(text_alternative::text_alternative(params, &self.leaves))
+        Some(text_alternative::text_alternative(params, &self.auxiliary))
     }
 }
 

@@ -23,9 +23,8 @@ pub type TestRun = AuxiliaryRun<Setup, Cluster<AnyStore>, RecordWriter<AnyStore>
 const RATE_MAX: u64 = 20;
 
 /// The schedule of the test runs. It is the same for all stores.
-#[derive(Clone, PartialEq)]
 pub struct Experiment {
-    /// The workload and the first seed. All other settings have their default values.
+    /// The workload, the delays and the first seed. All other settings have their default values.
     set: Settings,
     sites: Sites,
     /// The replicas on the minority side of the partition.
@@ -107,6 +106,8 @@ impl Experiment {
     pub fn new(figure: &Settings, sites: &Sites) -> Self {
         let mut set =
             Settings { clients: figure.clients.clone(), seed: figure.seed, ..Settings::default() };
+        (set.spread, set.jitter) = (figure.spread, figure.jitter);
+        set.network.scale = figure.network.scale;
         set.clients.pace = Pace::Closed;
         set.clients.rate = set.clients.rate.min(params::rate(RATE_MAX));
         set.faults.partition = Partition::None;
@@ -116,7 +117,12 @@ impl Experiment {
         let minority = nearest.into_iter().take((servers - 1) / 2).collect();
         let half = (setups::heartbeat(sites) * 20).max(Time::s(2));
         let start = setups::client_start_time(sites) + half;
-        Self { set, sites: sites.clone(), minority, start, half }
+        Self { set, sites: sites.without_loss(), minority, start, half }
+    }
+
+    /// Returns the settings of the test runs.
+    pub fn settings(&self) -> &Settings {
+        &self.set
     }
 
     /// Returns the length of each half of the partition.

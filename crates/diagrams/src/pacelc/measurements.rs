@@ -1,22 +1,20 @@
-//! Runs the same experiment on every store, and derives each store's PACELC class from the results.
+//! Derives a store's PACELC class from the results of its test runs.
 //!
 //! An anomaly in a history proves that a store gives up consistency, but its absence proves less.
 //! If a store is designed to give up consistency and no run shows it, the class is not tested.
 
 use super::class::{self, DuringPartition, Otherwise, PacelcClass};
 use super::cost::Cost;
-use super::experiment::{Consistency, Experiment, Observation, Shares};
-use super::params::{Params, Settings};
-use crate::kit::batch::Batch;
-use crate::kit::cluster::{Cluster, RecordWriter};
-use crate::kit::setups::{AnyStore, Setup};
+use super::experiment::{Consistency, Observation, Shares};
+use super::params::Settings;
+use crate::kit::setups::Setup;
 use check::analysis::statistics::percentile;
 use figure::{Verdict, VerdictStatus};
 use machine::{Ratio, Time};
 use std::collections::BinaryHeap;
 
 /// The number of test runs of each store. Each run has its own seed.
-const RUNS: u64 = 4;
+pub const RUNS: u64 = 4;
 
 /// One half of a class with the evidence for it, or the reason why the runs did not test it.
 type Finding<T> = Result<(T, &'static str), &'static str>;
@@ -39,7 +37,8 @@ pub struct Measurement {
 }
 
 impl Measurement {
-    fn new(store: Setup, runs: Vec<Observation>, half: Time) -> Self {
+    /// Summarizes the test runs of a store, whose partitions had halves of length `half`.
+    pub fn new(store: Setup, runs: Vec<Observation>, half: Time) -> Self {
         let latencies = runs.iter().flat_map(|run| &run.latencies).copied();
         let latencies = latencies.collect::<BinaryHeap<Time>>().into_sorted_vec();
         let at = |percent| percentile(&latencies, Ratio::percent(percent));
@@ -73,7 +72,7 @@ impl Measurement {
         Some((self.partitioned.ok()?.0, self.otherwise.ok()?.0))
     }
 
-    /// Returns the store's leaf in the tree. A half that was not tested follows the store's design.
+    /// Returns the store's class. A half that was not tested follows the store's design.
     pub fn leaf(&self) -> PacelcClass {
         let (p, e) = class::intended(self.store);
         (self.partitioned.map_or(p, |it| it.0), self.otherwise.map_or(e, |it| it.0))
@@ -161,62 +160,4 @@ fn classify_partition(
     } else {
         Err("The linearizability checker exhausted its budget.")
     }
-}
-
-/// The measurements of all stores, which are computed incrementally.
-#[derive(Default)]
-pub struct Measurements {
-    experiment: Option<Experiment>,
-    /// The remaining runs of the store that is being measured.
-    batch: Option<Batch<Setup, Cluster<AnyStore>, RecordWriter<AnyStore>>>,
-    /// The observations of that store's finished runs.
-    runs: Vec<Observation>,
-    found: Vec<Measurement>,
-}
-
-impl Measurements {
-    /// Simulates at most `events` events, and returns true if work remains. The selected store is
-    /// measured first.
-    pub fn work(&mut self, params: &Params, events: u32) -> bool {
-        let experiment = Experiment::new(&params.set, params.told.sites());
-        if self.experiment.as_ref() != Some(&experiment) {
-            *self = Self { experiment: Some(experiment.clone()), ..Self::default() };
-        }
-        let selected = params.set.store;
-        let Some(store) = self.missing(selected) else { return false };
-        let runs = (0..RUNS).map(|index| experiment.run(store, index));
-        let batch = self.batch.get_or_insert_with(|| Batch::new(runs));
-        if let Some(run) = batch.work(events) {
-            self.runs.push(experiment.observe(&run));
-            if batch.remaining() == 0 {
-                let runs = std::mem::take(&mut self.runs);
-                self.found.push(Measurement::new(run.key, runs, experiment.half()));
-                self.batch = None;
-            }
-        }
-        !self.is_complete(selected)
-    }
-
-    fn missing(&self, selected: Setup) -> Option<Setup> {
-        [selected].into_iter().chain(shown_stores(selected)).find(|&it| self.of(it).is_none())
-    }
-
-    /// Returns true if all stores that the tree shows have been measured.
-    pub fn is_complete(&self, selected: Setup) -> bool {
-        self.missing(selected).is_none()
-    }
-
-    /// Returns the measurement of a store, if it is finished.
-    pub fn of(&self, store: Setup) -> Option<&Measurement> {
-        self.found.iter().find(|found| found.store == store)
-    }
-
-    /// Returns the finished measurements of the stores that the tree shows.
-    pub fn shown(&self, selected: Setup) -> impl Iterator<Item = &Measurement> {
-        shown_stores(selected).filter_map(|store| self.of(store))
-    }
-}
-
-fn shown_stores(selected: Setup) -> impl Iterator<Item = Setup> {
-    Setup::ALL.iter().copied().filter(move |&store| store == selected || class::is_listed(store))
 }

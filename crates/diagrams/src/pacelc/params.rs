@@ -2,27 +2,29 @@
 
 use super::class::{self, DuringPartition, Otherwise, PacelcClass};
 use crate::kit::cluster::param_groups::{Clients, Faults};
-use crate::kit::geography::{Regions, Spread};
+use crate::kit::geography::{Conditions, Regions, Spread};
 use crate::kit::setups::Setup;
 use machine::{Ratio, Time};
 use params::{Parameters, Spec, Warning, WithTexts, params, percent, rate, secs};
 use std::ops::{Deref, DerefMut};
 
 params! {
-    /// A store, a cut, and what they cost.
+    /// The store, its network, its workload and the prices of its faults.
     pub struct Settings {
-        /// The property that the store keeps during a partition. Together with `e`, it selects a store.
-        "p" partitioned: Choice(DuringPartition) = DuringPartition::Consistent, label "During a partition";
-        /// The property that the store keeps while the network is healthy. Together with `p`, it selects a store.
-        "e" otherwise: Choice(Otherwise) = Otherwise::Consistent, label "Otherwise";
+        /// The property that the store keeps during a partition. The two switches together select a store.
+        "p" partitioned: Choice(DuringPartition) = DuringPartition::Consistent, label "during a partition";
+        /// The property that the store keeps while the network is healthy. The two switches together select a store.
+        "e" otherwise: Choice(Otherwise) = Otherwise::Consistent, label "otherwise";
         /// The store configuration. Choosing a store moves both switches to the class that it is designed for.
         "store" store: Choice(Setup) = Setup::Log, label "store";
-        /// The regions that there are. Measured: Azure, median of 30 days to 9 April 2024. Click a region on the map to place a replica.
+        /// The available regions. Measured round-trip times are Azure medians over the 30 days to 9 April 2024. Click a region on the map to place a replica.
         "net" spread: Choice(Spread) = Spread::Continents, label "regions";
-        /// How far delays spread around those measured, as a share of each.
+        /// The random variation of each delay, as a share of that delay.
         "jitter" jitter: Share = percent(5), in 0..=percent(50), label "jitter";
-        /// What goes wrong: the last replicas, fewer than half, are cut off with their clients.
-        faults: Group(Faults) { "part" = 1, hide; "at" = secs(4); "for" = secs(4); "crash", hide; "down", hide; };
+        /// The latency and the message loss.
+        network: Group(Conditions);
+        /// The faults. The partition isolates a minority of the replicas with their clients.
+        faults: Group(Faults) { "part" = 1, hide; "at" = secs(4); "for" = secs(4); };
         /// The clients, one in each region with a replica.
         clients: Group(Clients) {
             "clients", hide;
@@ -33,25 +35,25 @@ params! {
             "timeout" = secs(1);
             "tries" = 1, hide;
         };
-        /// What the service earns in a year, in million dollars. Illustrative.
-        "revenue" revenue: Rate("M$") = rate(100), in rate(1)..=rate(100_000), log, label "revenue a year", group "Your costs";
-        /// The share of the revenue that 100 ms more for each answer lose. Illustrative: measure yours.
-        "slow" slow: Share = percent(1), in 0..=percent(20), label "lost with 100 ms more", group "Your costs";
-        /// What a refused request costs. Illustrative.
+        /// The yearly revenue of the service, in million dollars. Illustrative.
+        "revenue" revenue: Rate("M$") = rate(100), in rate(1)..=rate(100_000), log, label "yearly revenue", group "Your costs";
+        /// The share of revenue that is lost if every request takes 100 ms longer. Illustrative: measure your own.
+        "slow" slow: Share = percent(1), in 0..=percent(20), label "revenue lost per 100 ms", group "Your costs";
+        /// The cost of one refused request. Illustrative.
         "refusal" refusal: Rate("$") = 50, in 0..=rate(100), label "price of a refused request", group "Your costs";
-        /// What a wrong answer costs. Illustrative.
-        "wrong" wrong: Rate("$") = 500, in 0..=rate(1_000), label "price of a wrong answer", group "Your costs";
+        /// The cost of one stale read. Illustrative.
+        "wrong" wrong: Rate("$") = 500, in 0..=rate(1_000), label "price of a stale read", group "Your costs";
         /// The cost of losing one acknowledged write. Illustrative.
         "lost-write" lost_write: Rate("$") = rate(5), in 0..=rate(10_000), label "price of a lost write", group "Your costs";
-        /// Requests a second, of all users. Illustrative.
-        "load" load: Count("requests/s") = 1_000, in 1..=1_000_000, log, label "requests a second", group "Your costs";
-        /// Partitions in a year. Illustrative.
-        "cuts" cuts: Count("partitions") = 12, in 0..=1_000, label "partitions a year", group "Your costs";
-        /// How long a partition lasts. Illustrative.
-        "cut" cut: Duration = secs(600), in secs(1)..=secs(86_400), log, label "length of a partition", group "Your costs";
+        /// The request rate of all users together. Illustrative.
+        "load" load: Count("requests/s") = 1_000, in 1..=1_000_000, log, label "total request rate", group "Your costs";
+        /// The number of partitions in a year. Illustrative.
+        "cuts" cuts: Count("partitions") = 12, in 0..=1_000, label "partitions per year", group "Your costs";
+        /// The typical duration of a partition. Illustrative.
+        "cut" cut: Duration = secs(600), in secs(1)..=secs(86_400), log, label "typical partition duration", group "Your costs";
         /// The length of the run.
         "len" length: Duration = secs(12), in secs(2)..=secs(60), link secs(600), log, label "run length", group "Run";
-        /// The number that all chance in the run is drawn from.
+        /// The seed of all random choices in the run.
         "seed" seed: Seed = 7, label "seed", group "Run";
     }
 }

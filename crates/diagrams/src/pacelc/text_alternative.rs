@@ -1,21 +1,22 @@
 //! The text alternative of the decision tree: a table of each store's behaviour.
 
+use super::auxiliary::Auxiliary;
 use super::class;
 use super::cost::Cost;
 use super::experiment::Shares;
-use super::measurements::{Measurement, Measurements};
+use super::measurements::Measurement;
 use super::params::Params;
 use figure::TextAlternative;
 use machine::Time;
 use scene::number;
 
-/// A share in percent.
+/// Formats a share as a percentage.
 pub fn percent(share: f64) -> String {
     format!("{} %", number::decimal(share * 100.0, 0))
 }
 
 /// Returns a table with a row for each measured store.
-pub fn text_alternative(params: &Params, leaves: &Measurements) -> TextAlternative {
+pub fn text_alternative(params: &Params, leaves: &Auxiliary) -> TextAlternative {
     let row = |found: &Measurement| {
         let latency = found.latency.map(|times| times.map(Time::as_us).map(number::duration));
         let both = |share: fn(Shares) -> f64| {

@@ -1,7 +1,9 @@
 //! The `pacelc` diagram: measured classes, the two switches, product mechanisms and costs.
 
 use crate::reader::{achieved, amount, finish, measured, run, violated};
-use figure::{Figure, Metric, Verdict};
+use figure::{Figure, Frame, Metric, Verdict};
+use machine::Time;
+use scene::{Scene, Target};
 
 /// The links of the four switch positions, with the class of each.
 const SWITCHES: [(&str, &str); 4] = [
@@ -192,4 +194,54 @@ fn the_hint_for_the_cheapest_class_works() {
     }
     finish(figure.as_mut());
     assert!(achieved(figure.as_ref(), "cheapest"));
+}
+
+/// Returns the tooltip of a leaf at the playhead, without the sentence about its source.
+fn leaf(figure: &mut dyn Figure, id: &str) -> String {
+    let mut scene = Scene::default();
+    figure.draw(Frame { width: 902.0, height: 460.0, view: Some(0), zoom: 1.0 }, &mut scene);
+    let target = Target::parse(&format!("leaf:{id}"));
+    let hit = scene.hits.iter().find(|hit| hit.target == target).expect(id);
+    hit.label.split_once(". ").expect("two sentences").0.to_owned()
+}
+
+#[test]
+fn a_leaf_that_is_not_chosen_predicts_the_run_that_chooses_it() {
+    for faults in ["loss=0%", "loss=5%&crash=20&scale=150"] {
+        let mut figure = classified(faults);
+        for (id, choice) in [("pa", "p=available"), ("el", "e=fast")] {
+            let mut chosen = run(&format!("pacelc?{choice}&{faults}"));
+            figure.seek(Time::s(7));
+            chosen.seek(Time::s(7));
+            let expected = leaf(chosen.as_mut(), id);
+            assert!(expected.contains(" % of reads are stale"), "{expected}");
+            assert_eq!(leaf(figure.as_mut(), id), expected, "{faults}");
+        }
+    }
+}
+
+#[test]
+fn work_items_give_the_same_results_and_late_results_are_ignored() {
+    let mut worker = run("pacelc");
+    let items = worker.work_items().expect("work items");
+    let pending = items.next_pending(usize::MAX);
+    let results = items.run(&pending);
+    for (link, left) in [("pacelc", 0), ("pacelc?loss=5%", 4), ("pacelc?scale=50", pending.len())] {
+        let mut figure = run(link);
+        let items = figure.work_items().expect("work items");
+        items.add_results(&results);
+        assert_eq!(items.next_pending(usize::MAX).len(), left, "{link}");
+        if left == 0 {
+            let mut live = measured(link);
+            assert_eq!(figure.report().readout, live.report().readout);
+            assert_eq!(leaf(figure.as_mut(), "pa"), leaf(live.as_mut(), "pa"));
+        }
+    }
+}
+
+#[test]
+fn the_latency_slider_scales_the_test_runs() {
+    let waiting = |scale: u32| dollars(&format!("cuts=0&scale={scale}"));
+    let ratio = waiting(200) / waiting(100);
+    assert!((1.8..2.2).contains(&ratio), "{ratio}");
 }

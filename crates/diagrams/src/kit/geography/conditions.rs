@@ -1,0 +1,17 @@
+//! The sliders for a network of real regions.
+
+use machine::Ratio;
+use params::{params, percent, rate};
+
+/// The value of [`Conditions::scale`] that leaves the round-trip times unchanged.
+pub const UNSCALED: u64 = rate(100);
+
+params! {
+    /// The conditions on the links between regions.
+    pub struct Conditions {
+        /// The length of every round trip, as a percentage of its measured or given time.
+        "scale" scale: Rate("%") = UNSCALED, in rate(25)..=rate(400), log, label "latency";
+        /// The share of messages that are lost, between replicas and to clients alike.
+        "loss" loss: Share = 0, in 0..=percent(50), link percent(100), label "message loss", fault;
+    }
+}

@@ -1,0 +1,86 @@
+//! The lossless encoding of work item results, which travel between workers as 32-bit floats.
+//!
+//! A result is a list of integers. Each integer is split into digits that a float holds exactly,
+//! and a negative float means that more digits follow.
+
+const DIGIT_BITS: u32 = 23;
+const BASE: u64 = 1 << DIGIT_BITS;
+
+/// The result of one work item.
+#[derive(Debug, PartialEq, Eq)]
+pub struct ItemResult {
+    /// The number of the item.
+    pub item: usize,
+    /// A hash of the item's conditions. A result with another hash belongs to other parameters.
+    pub stamp: u64,
+    /// The measured values.
+    pub values: Vec<u64>,
+}
+
+impl ItemResult {
+    /// Appends the result to `out`.
+    pub fn encode(&self, out: &mut Vec<f32>) {
+        let head = [self.item as u64, self.stamp, self.values.len() as u64];
+        for mut value in head.into_iter().chain(self.values.iter().copied()) {
+            while value >= BASE {
+                out.push(-((value % BASE + 1) as f32));
+                value /= BASE;
+            }
+            out.push(value as f32);
+        }
+    }
+
+    /// Decodes the first result and removes it from `floats`. Returns `None` if it is incomplete.
+    pub fn decode(floats: &mut &[f32]) -> Option<Self> {
+        let [item, stamp, count] = [integer(floats)?, integer(floats)?, integer(floats)?];
+        let mut values = Vec::new();
+        for _ in 0..count {
+            values.push(integer(floats)?);
+        }
+        Some(Self { item: item as usize, stamp, values })
+    }
+}
+
+fn integer(floats: &mut &[f32]) -> Option<u64> {
+    let mut value = 0;
+    for shift in [0, DIGIT_BITS, 2 * DIGIT_BITS] {
+        let digit = *floats.split_off_first()?;
+        if digit >= 0.0 {
+            return Some(value | ((digit as u64) << shift));
+        }
+        value |= ((-digit - 1.0) as u64) << shift;
+    }
+    None
+}
+
+/// Returns up to `count` of the `pending` items, starting at item `turn` and wrapping around.
+/// Advances `turn` past the returned items.
+pub fn take_turns(mut pending: Vec<usize>, turn: &mut usize, count: usize) -> Vec<usize> {
+    let first = pending.iter().position(|item| item >= turn).unwrap_or(0);
+    pending.rotate_left(first);
+    pending.truncate(count);
+    *turn = pending.last().map_or(*turn, |last| last + 1);
+    pending
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn results_survive_exactly_and_truncated_ones_are_rejected() {
+        let values = vec![0, BASE - 1, BASE, BASE * BASE, 0.1_f64.to_bits(), u64::MAX];
+        let result = ItemResult { item: 3, stamp: u64::MAX - 1, values };
+        let mut floats = Vec::new();
+        result.encode(&mut floats);
+        assert_eq!(ItemResult::decode(&mut &floats[..floats.len() - 1]), None);
+        assert_eq!(ItemResult::decode(&mut &floats[..]), Some(result));
+    }
+
+    #[test]
+    fn pending_items_take_turns() {
+        let mut turn = 0;
+        let turns = [(); 2].map(|()| take_turns(vec![1, 4, 6], &mut turn, 2));
+        assert_eq!(turns, [[1, 4], [6, 1]]);
+    }
+}

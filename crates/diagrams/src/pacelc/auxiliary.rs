@@ -1,0 +1,199 @@
+//! Schedules the diagram's auxiliary runs, either in slices or as work items.
+//!
+//! The first four items repeat the main run with the store of each class, for the leaves that the
+//! reader has not chosen. Each later item consists of the test runs of one store.
+
+use super::class::{self, LEAVES, PacelcClass};
+use super::diagram;
+use super::experiment::{Experiment, Observation, TestRun};
+use super::measurements::{Measurement, RUNS};
+use super::params::{Params, Settings};
+use super::requests::{Phases, Request};
+use crate::kit::batch::{AuxiliaryRun, Batch};
+use crate::kit::cluster::{Cluster, HistoryAnalysis, RecordWriter};
+use crate::kit::item_results::{ItemResult, take_turns};
+use crate::kit::setups::{AnyStore, Setup};
+use figure::work_items::WorkItems;
+use machine::NodeSet;
+use params::Parameters;
+
+/// The largest number of events in a repetition of the main run.
+const EVENTS_MAX: u64 = 200_000;
+
+/// A work item in progress.
+struct Job {
+    runs: Batch<Setup, Cluster<AnyStore>, RecordWriter<AnyStore>>,
+    result: ItemResult,
+}
+
+/// The results of the auxiliary runs, which are computed incrementally.
+#[derive(Default)]
+pub struct Auxiliary {
+    params: Params,
+    experiment: Option<Experiment>,
+    /// The hashes of the conditions of the repeated runs and of the test runs.
+    stamps: [u64; 2],
+    repeated: [Option<Vec<Request>>; LEAVES.len()],
+    measured: Vec<Measurement>,
+    job: Option<Job>,
+    turn: usize,
+}
+
+impl Auxiliary {
+    /// Adopts the current parameters, and discards the results that they invalidate.
+    pub fn update(&mut self, params: &Params) -> &mut Self {
+        if self.experiment.is_some() && self.params == *params {
+            return self;
+        }
+        let experiment = Experiment::new(&params.set, params.told.sites());
+        let mut repeated = params.set.without_prices();
+        repeated.select(Setup::Log);
+        let stamps = [&repeated, experiment.settings()].map(|set| {
+            let mut conditions = params.clone();
+            set.clone_into(&mut conditions.set);
+            machine::stable_hash(&conditions.to_pairs())
+        });
+        // Pasted round-trip times can be too long for a link, and are then missing from the hashes.
+        let moved = self.params.told.sites().matrix != params.told.sites().matrix;
+        if moved || stamps[0] != self.stamps[0] {
+            (self.repeated, self.job) = Default::default();
+        }
+        if moved || stamps[1] != self.stamps[1] {
+            self.measured.clear();
+        }
+        (self.params, self.experiment, self.stamps) = (params.clone(), Some(experiment), stamps);
+        self
+    }
+
+    /// Simulates at most `events` events, and returns true if work remains. The selected store is
+    /// tested before the other stores.
+    pub fn work(&mut self, events: u32) -> bool {
+        let pending = self.pending();
+        let is_urgent =
+            |item: &&usize| store_of(**item).is_none_or(|it| it == self.params.set.store);
+        let Some(&next) = pending.iter().find(is_urgent).or(pending.first()) else { return false };
+        let job = self.job.take().filter(|job| pending.contains(&job.result.item));
+        let Some(mut job) = job.or_else(|| self.start(next)) else { return false };
+        self.advance(&mut job, events);
+        if job.runs.remaining() == 0 {
+            self.add(&job.result);
+        } else {
+            self.job = Some(job);
+        }
+        !self.pending().is_empty()
+    }
+
+    /// Returns the requests of the main run with the store of another class, once they are known.
+    pub fn repeated(&self, class: PacelcClass) -> Option<&[Request]> {
+        self.repeated[LEAVES.iter().position(|leaf| *leaf == class)?].as_deref()
+    }
+
+    /// Returns the measurement of a store, if its test runs have finished.
+    pub fn of(&self, store: Setup) -> Option<&Measurement> {
+        self.measured.iter().find(|found| found.store == store)
+    }
+
+    /// Returns the finished measurements of the stores that the table shows.
+    pub fn shown(&self, selected: Setup) -> impl Iterator<Item = &Measurement> {
+        class::listed(selected).filter_map(|store| self.of(store))
+    }
+
+    /// Returns true if all stores that the table shows have been measured.
+    pub fn is_complete(&self, selected: Setup) -> bool {
+        class::listed(selected).all(|store| self.of(store).is_some())
+    }
+
+    fn pending(&self) -> Vec<usize> {
+        let is_pending = |item: &usize| match store_of(*item) {
+            Some(store) => {
+                self.of(store).is_none()
+                    && class::listed(self.params.set.store).any(|it| it == store)
+            }
+            None => self.repeated[*item].is_none(),
+        };
+        (0..LEAVES.len() + Setup::ALL.len()).filter(is_pending).collect()
+    }
+
+    fn stamp(&self, item: usize) -> u64 {
+        self.stamps[usize::from(item >= LEAVES.len())]
+    }
+
+    fn start(&self, item: usize) -> Option<Job> {
+        let experiment = self.experiment.as_ref()?;
+        let runs: Vec<TestRun> = match store_of(item) {
+            Some(store) => (0..RUNS).map(|index| experiment.run(store, index)).collect(),
+            None => vec![self.repetition(class::representative(*LEAVES.get(item)?))],
+        };
+        let result = ItemResult { item, stamp: self.stamp(item), values: Vec::new() };
+        Some(Job { runs: Batch::new(runs), result })
+    }
+
+    /// Returns the main run with another store, and without the reader's interventions.
+    fn repetition(&self, store: Setup) -> TestRun {
+        let sites = self.params.told.sites();
+        let set = Settings { store, ..Settings::clone(&self.params.set) };
+        let config = diagram::design(&set, sites);
+        let mut setup = config.trial((), set.length).setup;
+        setup.limits.events = EVENTS_MAX;
+        let record = RecordWriter::new(config.server, NodeSet::first(sites.servers.len()));
+        AuxiliaryRun { key: store, setup, end: set.length, record }
+    }
+
+    fn advance(&self, job: &mut Job, events: u32) {
+        let (Some(run), Some(experiment)) = (job.runs.work(events), &self.experiment) else {
+            return;
+        };
+        if store_of(job.result.item).is_some() {
+            return experiment.observe(&run).encode(&mut job.result.values);
+        }
+        let record = &run.record.record;
+        let mut analysis = HistoryAnalysis::new(self.params.told.sites().servers.len() as u32);
+        while analysis.work(record, true) {}
+        let requests = Phases::of(record).requests(analysis.operations());
+        job.result.values.extend(requests.into_iter().flat_map(Request::encode));
+    }
+
+    fn add(&mut self, ItemResult { item, stamp, values }: &ItemResult) {
+        if *stamp != self.stamp(*item) || !self.pending().contains(item) {
+            return;
+        }
+        let Some(store) = store_of(*item) else {
+            let requests = values.chunks_exact(2).map(|it| Request::decode([it[0], it[1]]));
+            self.repeated[*item] = Some(requests.collect());
+            return;
+        };
+        let mut values = values.iter().copied();
+        let runs = (0..RUNS).map(|_| Observation::decode(&mut values)).collect();
+        if let (Some(runs), Some(experiment)) = (runs, &self.experiment) {
+            self.measured.push(Measurement::new(store, runs, experiment.half()));
+        }
+    }
+}
+
+/// Returns the store that an item tests, or `None` if the item repeats the main run.
+fn store_of(item: usize) -> Option<Setup> {
+    Setup::ALL.get(item.checked_sub(LEAVES.len())?).copied()
+}
+
+impl WorkItems for Auxiliary {
+    fn next_pending(&mut self, count: usize) -> Vec<usize> {
+        take_turns(self.pending(), &mut self.turn, count)
+    }
+
+    fn run(&mut self, units: &[usize]) -> Vec<f32> {
+        let mut results = Vec::new();
+        for mut job in units.iter().filter_map(|item| self.start(*item)) {
+            while job.runs.remaining() > 0 {
+                self.advance(&mut job, u32::MAX);
+            }
+            job.result.encode(&mut results);
+        }
+        results
+    }
+
+    fn add_results(&mut self, mut results: &[f32]) {
+        while let Some(result) = ItemResult::decode(&mut results) {
+            self.add(&result);
+        }
+    }
+}

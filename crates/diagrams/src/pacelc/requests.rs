@@ -1,0 +1,159 @@
+//! The requests of one run, sorted by the branch of the decision tree that each took.
+
+use crate::kit::cluster::{ClientOperation, Record};
+use check::analysis::statistics::percentile;
+use machine::{Ratio, Time};
+use protocols::store::client::Op;
+use scene::number;
+use std::collections::BinaryHeap;
+
+/// The state of the network when a request starts.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Phase {
+    /// No link is cut.
+    Healthy,
+    /// At least one link is cut.
+    Partitioned,
+    /// The partition has healed, but the replicas have not converged yet.
+    Recovering,
+}
+
+/// The times at which the phase of a run changes.
+#[derive(Default)]
+pub struct Phases(Vec<(Time, Phase)>);
+
+impl Phases {
+    /// Reads the phases from a run's record.
+    pub fn of(record: &Record) -> Self {
+        let mut changes = Vec::new();
+        for wiring in &record.wirings {
+            let heal = record.healings.iter().find(|heal| heal.0 == wiring.at);
+            match heal {
+                _ if wiring.cut => changes.push((wiring.at, Phase::Partitioned)),
+                Some(&(healed, converged)) => {
+                    changes.push((healed, Phase::Recovering));
+                    changes.extend(converged.map(|at| (at, Phase::Healthy)));
+                }
+                None => {}
+            }
+        }
+        Self(changes)
+    }
+
+    /// Returns the phase at a time.
+    pub fn at(&self, time: Time) -> Phase {
+        self.0.iter().rfind(|change| change.0 <= time).map_or(Phase::Healthy, |change| change.1)
+    }
+
+    /// Returns the finished requests that count for a leaf. Requests that start during a recovery,
+    /// or that the network loses between client and replica, do not count.
+    pub fn requests(&self, operations: &[ClientOperation]) -> Vec<Request> {
+        let request = |op: &ClientOperation| {
+            let (ended, phase) = (op.ended?, self.at(op.invoked));
+            let outcome = match op.op {
+                _ if !op.answered_by(ended) => Outcome::Failed,
+                Op::Write(..) => Outcome::Written,
+                Op::Read(_) if op.stale.is_some() => Outcome::StaleRead,
+                Op::Read(_) => Outcome::FreshRead,
+            };
+            let (latency, partitioned) = (ended - op.invoked, phase == Phase::Partitioned);
+            let counts = phase != Phase::Recovering && !op.astray;
+            counts.then_some(Request { ended, latency, partitioned, outcome })
+        };
+        operations.iter().filter_map(request).collect()
+    }
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Outcome {
+    Failed,
+    Written,
+    FreshRead,
+    StaleRead,
+}
+
+/// A finished request.
+#[derive(Clone, Copy, Debug)]
+pub struct Request {
+    ended: Time,
+    latency: Time,
+    /// True if the request started during a partition.
+    partitioned: bool,
+    outcome: Outcome,
+}
+
+impl Request {
+    /// Converts the request to integers.
+    pub fn encode(self) -> [u64; 2] {
+        let flags = u64::from(self.partitioned) * 4 + self.outcome as u64;
+        [self.ended.as_us(), self.latency.as_us() * 8 + flags]
+    }
+
+    /// Reverses [`Request::encode`].
+    pub fn decode([ended, rest]: [u64; 2]) -> Self {
+        let outcomes = [Outcome::Failed, Outcome::Written, Outcome::FreshRead, Outcome::StaleRead];
+        Self {
+            ended: Time::us(ended),
+            latency: Time::us(rest / 8),
+            partitioned: rest & 4 != 0,
+            outcome: outcomes[(rest % 4) as usize],
+        }
+    }
+}
+
+/// The outcomes of the requests on one branch of the tree.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct Tally {
+    /// The number of finished requests.
+    pub requests: usize,
+    /// The number of requests that were refused or timed out.
+    pub failed: usize,
+    /// The number of successful reads.
+    pub reads: usize,
+    /// The number of reads that returned a stale value.
+    pub stale: usize,
+    /// The median latency of the successful reads.
+    pub median_read: Option<Time>,
+}
+
+impl Tally {
+    /// Counts the requests that had ended by `now`, either those that started during a partition or
+    /// those that started on a healthy network.
+    pub fn of(requests: &[Request], partitioned: bool, now: Time) -> Self {
+        let (mut tally, mut latencies) = (Self::default(), BinaryHeap::new());
+        for request in requests.iter().filter(|it| it.partitioned == partitioned && it.ended <= now)
+        {
+            tally.requests += 1;
+            tally.failed += usize::from(request.outcome == Outcome::Failed);
+            tally.stale += usize::from(request.outcome == Outcome::StaleRead);
+            if matches!(request.outcome, Outcome::FreshRead | Outcome::StaleRead) {
+                latencies.push(request.latency);
+            }
+        }
+        tally.reads = latencies.len();
+        tally.median_read = percentile(&latencies.into_sorted_vec(), Ratio::percent(50));
+        tally
+    }
+
+    /// Returns the share of requests that failed, such as `29 %`.
+    pub fn failed_text(self) -> Option<String> {
+        share(self.failed, self.requests)
+    }
+
+    /// Returns the share of reads that were stale.
+    pub fn stale_text(self) -> Option<String> {
+        share(self.stale, self.reads)
+    }
+
+    /// Returns the median read latency with its unit.
+    pub fn median_text(self) -> Option<String> {
+        self.median_read.map(|median| number::duration(median.as_us()))
+    }
+}
+
+fn share(part: usize, whole: usize) -> Option<String> {
+    if part > 0 && part * 100 < whole {
+        return Some("< 1 %".to_owned());
+    }
+    (whole > 0).then(|| super::text_alternative::percent(part as f64 / whole as f64))
+}

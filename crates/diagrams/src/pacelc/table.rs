@@ -1,0 +1,125 @@
+//! Draws the table of all stores, with the results of their test runs and their yearly cost.
+
+use super::auxiliary::Auxiliary;
+use super::class::{self, LEAVES};
+use super::cost::Cost;
+use super::experiment::Shares;
+use super::measurements::Measurement;
+use super::params::Settings;
+use super::target::PacelcTarget;
+use super::text_alternative::percent;
+use crate::kit::setups::Setup;
+use figure::VerdictStatus;
+use scene::metrics::ellipsize;
+use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token, number};
+
+/// The two heading lines of each column, and the column's width in the wide and narrow layouts, as
+/// a share of the table's width. The narrow layout omits the columns without a width.
+const COLUMNS: [([&str; 2], [f32; 2]); 8] = [
+    (["", "Store"], [0.24, 0.55]),
+    (["Modelled", "on"], [0.17, 0.0]),
+    (["Measured", "class"], [0.09, 0.21]),
+    (["Median", "latency"], [0.08, 0.0]),
+    (["Minority side:", "failed"], [0.11, 0.0]),
+    (["Minority side:", "stale"], [0.11, 0.0]),
+    (["Tests were", "linearizable"], [0.1, 0.0]),
+    (["Yearly cost,", "million $"], [0.1, 0.24]),
+];
+
+/// Draws one row for each store, grouped by the class that the store is designed for.
+pub fn draw(set: &Settings, auxiliary: &Auxiliary, area: Rect, scene: &mut Scene) {
+    let inner = area.inset(12.0, 8.0);
+    let narrow = inner.w < 800.0;
+    let height = ((inner.h - 36.0) / class::listed(set.store).count() as f32).clamp(1.0, 36.0);
+    let text = TextStyle::new(if height < 22.0 || inner.w < 400.0 { 12.0 } else { 13.0 });
+    let row = |y: f32, cells: [&str; 8], style: TextStyle, scene: &mut Scene| {
+        let mut x = inner.x + 4.0;
+        for (cell, (_, shares)) in cells.into_iter().zip(COLUMNS) {
+            let width = inner.w * shares[usize::from(narrow)];
+            if width > 0.0 && !cell.is_empty() {
+                let cell = ellipsize(cell, style.font, width - 4.0);
+                scene.text_middle(Point::new(x, y), cell, style);
+            }
+            x += width;
+        }
+    };
+    row(inner.y + 8.0, COLUMNS.map(|column| column.0[0]), text.muted(), scene);
+    row(inner.y + 24.0, COLUMNS.map(|column| column.0[1]), text.muted(), scene);
+    let mut y = inner.y + 36.0;
+    for leaf in LEAVES {
+        let rule = Style::stroke(Token::Line, 1.0);
+        scene.line(Point::new(inner.x, y), Point::new(inner.right(), y), rule);
+        for store in class::listed(set.store).filter(|store| class::intended(*store) == leaf) {
+            let (place, found) = (Rect::new(inner.x, y, inner.w, height), auxiliary.of(store));
+            let chosen = store == set.store;
+            if chosen {
+                scene.rect(place, 0.0, Style::fill(Token::Gray).alpha(40));
+            }
+            let results = found.map(|found| results(found, set));
+            let mut cells = ["\u{2026}"; 8];
+            (cells[0], cells[1]) = (store.label(), product(store));
+            for (cell, result) in cells[2..].iter_mut().zip(results.iter().flatten()) {
+                *cell = result;
+            }
+            row(place.center().y, cells, if chosen { text.bold() } else { text }, scene);
+            let details = found.map_or_else(|| "being measured".to_owned(), |it| describe(it, set));
+            let label = format!("{}: {details}", store.label());
+            scene.add_hit(Hit::new(PacelcTarget::Store(store.id()), label, place));
+            y += height;
+        }
+    }
+}
+
+/// Returns the product whose replication mechanism a store models, if there is one.
+fn product(store: Setup) -> &'static str {
+    match store {
+        Setup::Log => "etcd",
+        Setup::Lease => "CockroachDB",
+        Setup::CassandraQuorum => "Cassandra QUORUM",
+        Setup::Follower => "DynamoDB",
+        Setup::Timeline => "PNUTS",
+        Setup::Cosmos => "Cosmos DB",
+        Setup::Leader => "MongoDB w:1",
+        Setup::CassandraOne => "Cassandra ONE",
+        Setup::Dynamo => "Dynamo, Riak",
+        _ => "",
+    }
+}
+
+fn results(found: &Measurement, set: &Settings) -> [String; 6] {
+    let dash = || "\u{2013}".to_owned();
+    let linearizable = match found.class().map(|_| found.linearizable) {
+        Some(VerdictStatus::Holds) => "yes",
+        Some(VerdictStatus::Violated) => "no",
+        _ => "not tested",
+    };
+    [
+        found.class().map_or("not tested", class::name).to_owned(),
+        found.latency.map_or_else(dash, |[median, _]| number::duration(median.as_us())),
+        percent(found.sides[1].failed),
+        percent(found.sides[1].stale),
+        linearizable.to_owned(),
+        found.cost(set).map_or_else(dash, Cost::text),
+    ]
+}
+
+/// Describes all results of a store, for its tooltip.
+fn describe(found: &Measurement, set: &Settings) -> String {
+    let latency = found.latency.map(|times| times.map(|time| number::duration(time.as_us())));
+    let latency = latency.map(|[median, slow]| format!("median latency {median}, p90 {slow}; "));
+    let cost = found.cost(set).map(|cost| cost.text() + " million $ a year");
+    format!(
+        "{}minority side {}; majority side {}; {}",
+        latency.unwrap_or_default(),
+        outcomes(found.sides[1]),
+        outcomes(found.sides[0]),
+        cost.as_deref().unwrap_or("class not tested"),
+    )
+}
+
+/// Describes the outcomes on one side of the partition.
+fn outcomes(side: Shares) -> String {
+    let lost =
+        if side.lost > 0.0 { format!(", {} lost", percent(side.lost)) } else { String::new() };
+    format!("{} refused, {} stale{lost}", percent(side.failed), percent(side.stale))
+}
