@@ -3,19 +3,26 @@
 //! The shared module `crate::kit::cluster` simulates, records, checks and draws the run. This
 //! diagram chooses the store (Raft or Dynamo) and configures it.
 
+mod compare;
 mod diagram;
 mod params;
 
 use crate::kit::cluster;
-use figure::{Entry, words};
+use figure::{Entry, View, words};
 
 /// The diagram's entry in the catalogue.
 pub static ENTRY: Entry = Entry {
-    title: "CAP, corrected",
+    title: "CAP: what a partition forces",
     purpose: words(
-        "While the network is cut, a store can answer every request or stay linearizable, not both. Choose, then see what your choice did.",
+        "During a partition, a store can answer every request or stay linearizable. It cannot guarantee both.",
     ),
-    hint: "Click a replica, a link or a message to break it.",
-    controls: &["mode", "n", "copies"],
+    hint: "Click a client to read or write, a replica to crash it, or a link to cut it.",
+    controls: &["mode", "lat", "loss", "crash"],
+    views: &[
+        View { id: "cluster", label: "Cluster" },
+        View { id: "lanes", label: "Messages" },
+        View { id: "history", label: "Client history" },
+        View { id: "compare", label: "CP vs AP" },
+    ],
     ..cluster::entry::<diagram::Cap>("cap", 3)
 };

@@ -2,19 +2,23 @@
 //! that complete its tasks.
 
 use super::ENTRY;
+use super::compare::{self, OtherRun};
 use super::params::{Conflict, Mode, Params};
-use crate::kit::cluster::{ClusterConfig, ClusterDiagram, ClusterReport};
-use figure::Entry;
+use crate::kit::cluster::{ClusterConfig, ClusterDiagram, ClusterReport, DrawContext};
+use figure::{Entry, Frame, Headline, Metric, Verdict};
 use machine::Time;
 use params::Warning;
 use protocols::store::any::{Either, Store};
 use protocols::store::dynamo::{self, Dynamo};
 use protocols::store::raft::Raft;
-use scene::number;
+use scene::{Scene, Style, Token, number};
 
-/// The CAP diagram. It needs no state beyond that of the shared cluster.
+/// The CAP diagram.
 #[derive(Default)]
-pub struct Cap;
+pub struct Cap {
+    /// The run of the other store, once the reader has opened the comparison.
+    other: Option<OtherRun>,
+}
 
 impl ClusterDiagram for Cap {
     const ENTRY: &'static Entry = &ENTRY;
@@ -22,18 +26,31 @@ impl ClusterDiagram for Cap {
     type Store = Store;
 
     fn config(params: &Params) -> ClusterConfig<'_, Store> {
-        ClusterConfig {
-            server: store(params),
-            servers: params.replicas,
-            network: &params.network,
-            faults: &params.faults,
-            clients: &params.clients,
-            // Three election timeouts: by then there is a leader, but for bad luck.
-            clocks: Vec::new(),
-            begin: if params.mode == Mode::Cp { params.election * 3 } else { Time::ZERO },
-            length: params.length,
-            seed: params.seed,
+        config_for(params, params.mode)
+    }
+
+    fn draw(&mut self, mut stage: DrawContext<'_, Self>, frame: Frame, into: &mut Scene) {
+        let view = frame.view.and_then(|view| ENTRY.views.get(view)).map(|view| view.id);
+        let Some(view @ ("cluster" | "compare")) = view else {
+            return stage.watch.draw(stage.run, frame, into);
+        };
+        into.rect(into.bounds(), 0.0, Style::fill(Token::Surface));
+        let area = into.bounds().inset(if frame.width < 560.0 { 8.0 } else { 20.0 }, 8.0);
+        if view == "compare" {
+            compare::draw(&mut self.other, &mut stage, area, into);
+        } else {
+            stage.watch.draw_overview(stage.run, area, Token::Gray, into);
         }
+    }
+
+    fn headline(
+        &self,
+        _params: &Params,
+        known: &ClusterReport<'_>,
+        _verdicts: &[Verdict],
+        _metrics: &[Metric],
+    ) -> Headline {
+        known.headline()
     }
 
     fn normalize(params: &mut Params) -> Vec<Warning> {
@@ -53,7 +70,7 @@ impl ClusterDiagram for Cap {
     }
 }
 
-/// Makes parameters that depend on each other fit.
+/// Clamps the parameters that limit each other, and returns a warning for each change.
 fn settle(params: &mut Params) -> Vec<Warning> {
     let mut issues = Vec::new();
     let mut at_most = |key: &str, value: &mut u64, most: u64, what: &str| {
@@ -67,7 +84,7 @@ fn settle(params: &mut Params) -> Vec<Warning> {
     at_most("copies", &mut params.copies, params.replicas, "replicas");
     at_most("r", &mut params.read_quorum, params.copies, "copies");
     at_most("w", &mut params.write_quorum, params.copies, "copies");
-    // Heartbeats at the pace of the election timeout would be elections.
+    // Slower heartbeats would let followers start elections against a working leader.
     let hint = params.election / 2;
     if params.mode == Mode::Cp && params.heartbeat > hint {
         let message = format!(
@@ -80,16 +97,29 @@ fn settle(params: &mut Params) -> Vec<Warning> {
     issues
 }
 
-fn store(params: &Params) -> Store {
-    match params.mode {
-        Mode::Cp => Either::Left(raft(params)),
-        Mode::Ap => Either::Right(dynamo(params)),
+/// Returns the configuration of a run in which the store makes the choice `mode`.
+pub fn config_for(params: &Params, mode: Mode) -> ClusterConfig<'_, Store> {
+    let (server, begin) = match mode {
+        // Clients wait for three election timeouts, which is usually enough to elect a leader.
+        Mode::Cp => (Either::Left(raft(params)), params.election * 3),
+        Mode::Ap => (Either::Right(dynamo(params)), Time::ZERO),
+    };
+    ClusterConfig {
+        server,
+        servers: params.replicas,
+        network: &params.network,
+        faults: &params.faults,
+        clients: &params.clients,
+        clocks: Vec::new(),
+        begin,
+        length: params.length,
+        seed: params.seed,
     }
 }
 
 fn raft(params: &Params) -> Raft {
     let election = params.election..=params.election * 2;
-    let heartbeat = params.heartbeat;
+    let heartbeat = params.heartbeat.min(params.election / 2);
     let mut raft = Raft::new(params.replicas as u8);
     (raft.election, raft.heartbeat, raft.pre_vote) = (election, heartbeat, params.pre_vote);
     raft

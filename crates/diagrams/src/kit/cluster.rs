@@ -3,7 +3,7 @@
 //! A [`ClusterConfig`] combines a store, a network, faults and clients into a run, and
 //! [`param_groups`] declares their parameters. The module `record` records the run, `analysis`
 //! checks its history, and `report` derives verdicts and metrics. `snapshot` copies the state at
-//! the playhead, and `draw` draws that state.
+//! the playhead, and `draw` draws that state. `overview` has the parts of a main picture.
 //!
 //! A diagram implements [`ClusterDiagram`] and passes the type to [`entry`]. All of this works with
 //! any store that implements [`ObservableStore`].
@@ -32,6 +32,7 @@ mod draw;
 mod legend;
 mod menu;
 mod monitor;
+mod overview;
 pub(crate) mod text;
 mod text_alternative;
 

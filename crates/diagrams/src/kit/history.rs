@@ -1,10 +1,11 @@
 //! Drawing of simulated and imported client histories. Each client has a lane and each operation a
-//! bar. A curve connects the operations that witness a violation.
+//! bar. A line connects the operations that witness a violation.
 
 use crate::kit::lanes::HAIR;
+use crate::kit::parts::label::first_fit;
 use crate::kit::target::HistoryTarget;
 use scene::layout::Lanes;
-use scene::{Font, Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token, metrics};
+use scene::{Font, Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token};
 
 /// The status of an operation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -29,7 +30,7 @@ pub struct Bar {
     /// The short label, such as `w7`, for when `text` does not fit. If the short label does not fit
     /// either, its first letter is used.
     pub brief: String,
-    /// The free x ranges next to the bar, before and after the playhead. A label that is too wide
+    /// The free x ranges after the bar and before it. A label that is too wide
     /// for the bar goes there.
     pub beside: [(f32, f32); 2],
     /// True if the operation is a write.
@@ -75,23 +76,27 @@ pub fn draw_bar(scene: &mut Scene, seen: Rect, bar: Bar) {
     scene.rect(rect, 3.0, style);
     let font = Font { size: 11.5, bold: write };
     let lettering = TextStyle { font, ..TextStyle::new(font.size) };
-    let width = |text: &str| metrics::text_width(text, font);
-    // What is written on a bar that began before is written where it can be read.
+    // The label of a bar that began before the window goes into the visible part.
     let (left, right) = (rect.x.max(seen.x), rect.right().min(seen.right()));
     let rect = Rect { x: left, w: (right - left).max(0.0), ..rect };
+    let inside = Rect { y: seen.y, h: seen.h, ..rect }.inset(2.0, 0.0);
+    // A label beside the bar goes above the lane's line, if the lane is high enough.
+    let y = rect.center().y - if rect.h >= 18.0 { 9.0 } else { 0.0 };
+    let [after, before] = beside.map(|(from, to)| {
+        let from = from.max(seen.x);
+        Rect { x: from, w: to.min(seen.right()) - from, ..seen }.inset(4.0, 0.0)
+    });
     let first = brief.chars().next().map(String::from).unwrap_or_default();
-    if width(&text) + 6.0 <= rect.w {
-        scene.text_middle(rect.center(), text, lettering.middle());
-    } else if let Some((from, _)) =
-        beside.iter().find(|free| width(&text) + 10.0 <= free.1 - free.0)
-    {
-        // Above the lane's line, where the lane is high enough.
-        let lift = if rect.h >= 18.0 { 9.0 } else { 0.0 };
-        scene.text_middle(Point::new(from + 5.0, rect.center().y - lift), text, lettering);
-    } else if let Some(short) = [brief, first].into_iter().find(|text| width(text) + 4.0 <= rect.w)
-    {
-        scene.text_middle(rect.center(), short, lettering.middle());
-    } else if fate == OperationStatus::Refused {
+    let places: [(Rect, Point, &[&str], TextStyle); 4] = [
+        (inside, rect.center(), &[&text], lettering.middle()),
+        (after, Point::new(after.x + 1.0, y), &[&text], lettering),
+        (before, Point::new(before.right() - 1.0, y), &[&text], lettering.end()),
+        (inside, rect.center(), &[&brief, &first], lettering.middle()),
+    ];
+    let labelled = places
+        .into_iter()
+        .any(|(bounds, at, texts, style)| first_fit(scene, bounds, at, texts, style).is_some());
+    if !labelled && fate == OperationStatus::Refused {
         scene.mark(rect.center(), Shape::Cross, 3.5, Style::stroke(Token::Gray, 1.75));
     }
 }
@@ -102,26 +107,31 @@ pub fn draw_linearization_point(scene: &mut Scene, x: f32, bar: Rect) {
     scene.mark(at, Shape::Tick, 3.5, Style::stroke(Token::Blue, 2.0));
 }
 
-/// Draws curves that connect the bars of the operations in a witness.
+/// Draws a line from the end of one bar to the start of another, and returns its corners. The line
+/// runs between the lanes, so that it strikes no label, unless the first bar's lane is `empty`.
+pub fn order_line(scene: &mut Scene, from: Rect, to: Rect, empty: bool) -> [Point; 4] {
+    let down = to.y > from.y;
+    let (edge, outside) = if down { (from.bottom(), 3.0) } else { (from.y, -3.0) };
+    let x = to.x + (to.w / 2.0).min(12.0);
+    let tip = Point::new(x, if to.bottom() <= from.y { to.bottom() } else { to.y });
+    let (start, y) = if empty {
+        (Point::new(from.right(), from.center().y), from.center().y)
+    } else {
+        (Point::new(from.right() - (from.w / 2.0).min(4.0), edge), edge + outside)
+    };
+    let corners = [start, Point::new(start.x, y), Point::new(x, y), tip];
+    scene.path().polyline(corners).draw(Style::stroke(Token::Red, 1.75));
+    corners
+}
+
+/// Connects the bars of the operations in a witness.
 pub fn connect_witness(scene: &mut Scene, rects: &[Rect]) {
     for pair in rects.windows(2) {
-        let from = Point::new(pair[0].right(), pair[0].center().y);
-        let to = Point::new(pair[1].x, pair[1].center().y);
-        let reach = ((to.x - from.x) * 0.5).abs().clamp(8.0, 60.0);
-        let curve = scene.path().move_to(from).cubic_to(
-            from.offset(reach, 0.0),
-            to.offset(-reach, 0.0),
-            to,
-        );
-        curve.draw(Style::stroke(Token::Red, 1.75));
-        let middle = from.lerp(to, 0.5);
+        let [_, from, to, _] = order_line(scene, pair[0], pair[1], false);
         if from.x.min(to.x) >= 0.0 && from.x.max(to.x) <= scene.width {
-            let label = "In every order one comes after the other, and together they contradict.";
-            let hit = Hit::pointer_only(
-                HistoryTarget::Explanation,
-                label,
-                Rect::around(middle, 4.0, 4.0),
-            );
+            let label = "No valid order of these operations respects real time.";
+            let place = Rect::around(from.lerp(to, 0.5), 4.0, 4.0);
+            let hit = Hit::pointer_only(HistoryTarget::Explanation, label, place);
             scene.add_hit(hit.along(from, to).symbol("thread"));
         }
     }

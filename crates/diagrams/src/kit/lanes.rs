@@ -97,18 +97,7 @@ impl SpaceTime {
     pub fn draw_axis(&self, scene: &mut Scene, area: Rect) {
         let lanes = &self.lanes;
         let step = lanes.rect.w * 0.99e6 / (lanes.to_us - lanes.from_us).max(1) as f32;
-        for mut tick in lanes.ticks(if self.steps { step.max(30.0) } else { 90.0 }) {
-            if self.steps
-                && let Some(number) = tick.label.strip_suffix(" s")
-            {
-                tick.label.truncate(number.len());
-            }
-            let at = Point::new(tick.x, self.lanes.rect.bottom());
-            scene.line(at, at.offset(0.0, 4.0), Style::stroke(Token::Line, 1.25));
-            if tick.x > area.x + 40.0 && tick.x < area.right() - 24.0 {
-                scene.text(at.offset(0.0, 16.0), tick.label, TextStyle::new(11.0).middle().muted());
-            }
-        }
+        draw_axis(scene, lanes, area, self.steps.then_some(step.max(30.0)));
     }
 
     /// Returns the start and end of a message's line, or `None` if the message is not drawn.
@@ -192,6 +181,20 @@ impl SpaceTime {
     }
 }
 
+/// Draws a time axis under `lanes`. With `step`, the axis counts steps, which are that many pixels
+/// apart, and has no unit.
+pub fn draw_axis(scene: &mut Scene, lanes: &Lanes, area: Rect, step: Option<f32>) {
+    for tick in lanes.ticks(step.unwrap_or(90.0)) {
+        let number = tick.label.strip_suffix(" s").filter(|_| step.is_some());
+        let at = Point::new(tick.x, lanes.rect.bottom());
+        scene.line(at, at.offset(0.0, 4.0), Style::stroke(Token::Line, 1.25));
+        if tick.x > area.x + 40.0 && tick.x < area.right() - 24.0 {
+            let style = TextStyle::new(11.0).middle().muted();
+            scene.text(at.offset(0.0, 16.0), number.unwrap_or(&tick.label), style);
+        }
+    }
+}
+
 /// Draws the playhead across the lanes.
 pub fn playhead(scene: &mut Scene, lanes: &Lanes, now: Time) {
     if now > Time::ZERO {
@@ -199,7 +202,7 @@ pub fn playhead(scene: &mut Scene, lanes: &Lanes, now: Time) {
         let (top, bottom) = (Point::new(x, rect.y), Point::new(x, rect.bottom()));
         scene.line(top, bottom, PLAYHEAD);
         let hit =
-            Hit::pointer_only(RunTarget::Playhead, "the moment shown", Rect::around(top, 3.0, 3.0));
+            Hit::pointer_only(RunTarget::Playhead, "current time", Rect::around(top, 3.0, 3.0));
         scene.add_hit(hit.along(top, bottom).symbol("playhead"));
     }
 }

@@ -1,5 +1,6 @@
-//! The menu entries, legend symbols and text that several diagrams share.
+//! The labels, menu entries, legend symbols and text that several diagrams share.
 
+pub mod label;
 pub mod menu;
 pub mod symbols;
 pub mod text;

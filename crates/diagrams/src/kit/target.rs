@@ -22,6 +22,8 @@ targets! {
         Side(usize) = "z",
         /// An event on the lane of a process.
         Event = "moment",
+        /// An object in a second run that is shown for comparison, by index.
+        Compared(usize) = "compared",
     }
 
     /// The parts of the view of a client history.

@@ -243,7 +243,9 @@ impl<C: ClusterDiagram> Diagram for ClusterAdapter<C> {
         let design = C::config(params);
         let takes =
             u64::from(node.0) >= design.servers || design.server.accepts_command(node, code);
-        takes.then_some(()).ok_or_else(|| format!("{node} is no client, and is asked for nothing."))
+        takes
+            .then_some(())
+            .ok_or_else(|| format!("{node} is not a client, so it takes no requests."))
     }
 
     fn preserved_on_change(before: &C::Params, after: &C::Params) -> Preserved {

@@ -53,6 +53,18 @@ pub struct PropertyViolation {
     pub why: String,
 }
 
+impl PropertyViolation {
+    /// Returns the indices of two operations in the witness. The second completed the violation,
+    /// and the first is the last one that had returned when the second began.
+    pub fn ordered_pair(&self, all: &[ClientOperation]) -> Option<(usize, usize)> {
+        let ops = self.ops.iter().map(|op| *op as usize);
+        let answered = ops.filter(|op| all[*op].answered_by(self.turned_at));
+        let later = answered.clone().max_by_key(|op| all[*op].ended)?;
+        let before = answered.filter(|op| *op != later && all[*op].answered_by(all[later].invoked));
+        Some((before.max_by_key(|op| all[*op].ended)?, later))
+    }
+}
+
 /// One side of a partition, with the behaviour measured on it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PartitionSide {
@@ -244,7 +256,7 @@ impl HistoryAnalysis {
             let (token, title) = tally.name((refused, stale), consistent, majority);
             let waiting = match tally.waiting {
                 0 => String::new(),
-                waiting => format!(", {waiting} open"),
+                waiting => format!(", {waiting} pending"),
             };
             let share = format!("{}/{}", tally.answered, tally.ended());
             let details = [format!("{share} answered{waiting}"), share + &waiting];
@@ -322,12 +334,12 @@ impl HistoryAnalysis {
         }
     }
 
-    /// An operation with its client and when it began: `c1's r x=4 (1.20 s)`.
+    /// Describes an operation with its client and start time: `c1's read x=4 (1.20 s)`.
     fn in_words(&self, key: Key, op: &HistoryOp<RegisterOp>) -> String {
         let what = match op.what {
-            RegisterOp::Write(value) => text::op(Op::Write(key, value)),
-            RegisterOp::Read(value) => format!("r {}", text::register(key, value)),
-            RegisterOp::Cas(..) => text::op(Op::Read(key)),
+            RegisterOp::Write(value) => text::request(Op::Write(key, value)),
+            RegisterOp::Read(value) => format!("read {}", text::register(key, value)),
+            RegisterOp::Cas(..) => text::request(Op::Read(key)),
         };
         let client = op.process + 1 - self.servers;
         format!("c{client}'s {what} ({} s)", number::seconds(op.invoked.as_us(), 2))
@@ -441,18 +453,18 @@ impl Tally {
     ) -> (Option<Token>, &'static str) {
         let failed = self.refused + self.unanswered;
         match (failed > 0, self.stale > 0) {
-            (true, true) => (Some(Token::Gray), "neither: refuses some, answers stale"),
-            (true, false) if !consistent => (Some(Token::Gray), "neither: refuses some"),
+            (true, true) => (Some(Token::Gray), "neither: refusals and stale reads"),
+            (true, false) if !consistent => (Some(Token::Gray), "neither: some refusals"),
             (true, false) if self.refused == 0 && self.answered > failed => {
-                (None, "leaves some unanswered")
+                (None, "some requests time out")
             }
             (true, false) if self.answered > failed => (Some(Token::Blue), "CP: refuses some"),
             (true, false) => (Some(Token::Blue), "CP: refuses"),
-            (false, true) => (Some(Token::Green), "AP: answers, stale"),
+            (false, true) => (Some(Token::Green), "AP: stale reads"),
             (false, false) if self.answered == 0 && self.waiting > 0 => {
                 (None, "waiting for an answer")
             }
-            (false, false) if self.answered == 0 => (None, "nothing asked since"),
+            (false, false) if self.answered == 0 => (None, "no requests yet"),
             (false, false) if stale => (Some(Token::Green), "AP: answers"),
             (false, false) if refused && consistent && majority => {
                 (Some(Token::Blue), "CP: serves (has a majority)")

@@ -5,13 +5,17 @@ mod border;
 mod cluster;
 mod history;
 mod lanes;
+pub mod large_cluster;
 mod server;
+pub mod strip;
+mod zones;
 
 use super::analysis::{HistoryAnalysis, PartitionSide};
 use super::record::Record;
 use super::snapshot::{ProcessStatus, ProcessView, Snapshot};
 use super::store::{MessageKind, Role};
 use crate::kit::lanes::MessageStyle;
+use crate::kit::parts::label::first_fit;
 use figure::{Frame, RunTarget};
 use machine::{NodeId, NodeSet, Time};
 use scene::{Point, Rect, Scene, Shape, Style, Target, TextStyle, Token};
@@ -182,7 +186,14 @@ fn state_sign(node: &ProcessView) -> &'static str {
     }
 }
 
-/// Shades the times when something was cut.
+/// Draws the heading of a view, unless the view is alone in the scene and so has a tab.
+fn heading(scene: &mut Scene, area: Rect, text: &str) {
+    if !area.covers(scene.bounds()) {
+        scene.heading(area, text);
+    }
+}
+
+/// Shades the periods in which the network was partitioned.
 fn cut_shade(picture: &ViewInput<'_>, scene: &mut Scene, rect: Rect, x: impl Fn(Time) -> f32) {
     let wirings = &picture.record.wirings;
     for (index, wiring) in wirings.iter().enumerate().filter(|(_, wiring)| wiring.cut) {
@@ -197,9 +208,9 @@ fn cut_shade(picture: &ViewInput<'_>, scene: &mut Scene, rect: Rect, x: impl Fn(
         if new && from > rect.x {
             let (top, bottom) = (Point::new(from, rect.y), Point::new(from, rect.bottom()));
             scene.line(top, bottom, Style::stroke(Token::Red, 1.5));
-            if to - from > 26.0 {
-                scene.text(top.offset(4.0, -3.0), "cut", TextStyle::new(11.0).bold());
-            }
+            let above = Rect::new(from, rect.y - 14.0, rect.right() - from, 14.0);
+            let style = TextStyle::new(11.0).bold();
+            first_fit(scene, above, top.offset(4.0, -7.0), &["partition"], style);
         }
     }
 }

@@ -38,7 +38,7 @@ impl ClusterReport<'_> {
             let label = if is_election {
                 "two leaders in a term".to_owned()
             } else {
-                format!("broken: {}", rule.name)
+                format!("violated: {}", rule.name)
             };
             let why = format!("{} {}.", rule.sentence, broken.why);
             return Verdict::new(id, label, VerdictStatus::Violated, why).since(Some(*at));

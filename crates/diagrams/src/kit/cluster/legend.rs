@@ -19,12 +19,12 @@ pub const LEGEND: &[LegendSymbol] = &[
     LegendSymbol { id: "candidate", name: words("candidate"), draw: symbols::candidate },
     LegendSymbol {
         id: "timer",
-        name: words("time left until it stands for election"),
+        name: words("time left on the election timer"),
         draw: |scene| draw::countdown(scene, MIDDLE, 7.0, 0.7),
     },
     LegendSymbol {
         id: "log",
-        name: words("end of the log; filled: committed"),
+        name: words("latest log entries (filled if committed)"),
         draw: |scene| draw::log(scene, Rect::around(MIDDLE, 14.0, 4.0), (6, 4)),
     },
     LegendSymbol { id: "crashed", name: words("crashed"), draw: symbols::crashed },
@@ -32,20 +32,20 @@ pub const LEGEND: &[LegendSymbol] = &[
     LegendSymbol { id: "client", name: words("client"), draw: client },
     LegendSymbol {
         id: "version",
-        name: words("what it is from: a write, a term or a token"),
+        name: words("version: a write, a term or a fencing token"),
         draw: version,
     },
-    LegendSymbol { id: "behind", name: words("value is out of date"), draw: behind },
+    LegendSymbol { id: "behind", name: words("stale value"), draw: behind },
     LegendSymbol { id: "link", name: words("link"), draw: |scene| line(scene, HAIR) },
     LegendSymbol {
         id: "cut",
-        name: words("network cut"),
+        name: words("partition"),
         draw: |scene| draw::draw_partition_mark(scene, MIDDLE),
     },
-    LegendSymbol { id: "one-way", name: words("cut one way"), draw: one_way },
+    LegendSymbol { id: "one-way", name: words("link that works in one direction"), draw: one_way },
     LegendSymbol {
         id: "side",
-        name: words("side of the cut: blue CP, green AP, grey too early to say"),
+        name: words("side of a partition: blue if CP, green if AP"),
         draw: side,
     },
     LegendSymbol {
@@ -60,7 +60,7 @@ pub const LEGEND: &[LegendSymbol] = &[
     },
     LegendSymbol {
         id: "answer",
-        name: words("answer to a client"),
+        name: words("response"),
         draw: |scene| message_style(MessageKind::Answer).sample(scene),
     },
     LegendSymbol {
@@ -90,23 +90,23 @@ pub const LEGEND: &[LegendSymbol] = &[
     },
     LegendSymbol {
         id: "gossip",
-        name: words("synchronization"),
+        name: words("anti-entropy"),
         draw: |scene| message_style(MessageKind::Gossip).sample(scene),
     },
     LegendSymbol { id: "lost", name: words("lost message"), draw: symbols::lost },
     LegendSymbol {
         id: "wrote",
-        name: words("write, from call to return"),
+        name: words("write, from request to response"),
         draw: |s| bar(s, true, OperationStatus::Done, false),
     },
     LegendSymbol {
         id: "got",
-        name: words("read, from call to return"),
+        name: words("read, from request to response"),
         draw: |s| bar(s, false, OperationStatus::Done, false),
     },
     LegendSymbol {
         id: "point",
-        name: words("when it can have taken effect"),
+        name: words("possible linearization point"),
         draw: |scene| {
             history::draw_linearization_point(scene, MIDDLE.x, Rect::around(MIDDLE, 5.0, 3.0));
         },
@@ -123,23 +123,23 @@ pub const LEGEND: &[LegendSymbol] = &[
     },
     LegendSymbol {
         id: "unknown",
-        name: words("given up, outcome unknown"),
+        name: words("timed out, outcome unknown"),
         draw: |s| bar(s, false, OperationStatus::Unknown, false),
     },
     LegendSymbol {
         id: "witness",
-        name: words("cannot be put in order"),
+        name: words("operation that violates linearizability"),
         draw: |s| bar(s, false, OperationStatus::Done, true),
     },
     LegendSymbol {
         id: "playhead",
-        name: words("the moment shown"),
+        name: words("current time"),
         draw: |scene| {
             let (top, bottom) = (Point::new(MIDDLE.x, 1.0), Point::new(MIDDLE.x, SAMPLE.1 - 1.0));
             scene.line(top, bottom, PLAYHEAD);
         },
     },
-    LegendSymbol { id: "thread", name: words("one after the other"), draw: thread },
+    LegendSymbol { id: "thread", name: words("real-time order"), draw: thread },
 ];
 
 fn line(scene: &mut Scene, style: Style) {

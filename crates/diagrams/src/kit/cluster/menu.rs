@@ -56,8 +56,7 @@ impl<S: ObservableStore> Menu<'_, S> {
         choices.push(self.does(&Intervention::Part(vec![[node].into_iter().collect()])));
         let name = self.names.name(node);
         let pick = Action::Look(format!("pick:{name}"));
-        let words =
-            if self.picked.contains(node) { "Let go of" } else { "Choose a link or message of" };
+        let words = if self.picked.contains(node) { "Deselect" } else { "Select" };
         choices.push(MenuItem::in_menu(pick, format!("{words} {name}")));
         choices.extend(self.of_picked());
         if self.run.playhead().blocked_links().any() {
@@ -72,12 +71,10 @@ impl<S: ObservableStore> Menu<'_, S> {
         some.then(|| self.does(&Intervention::Part(vec![self.picked])))
     }
 
-    /// Whether a group is cut off already.
-    fn parted(&self, group: NodeSet) -> bool {
-        let others = NodeSet::first(self.servers().into()).minus(group);
-        let cuts = self.run.playhead().blocked_links();
-        let cut = |a, b| cuts.is_blocked(a, b) && cuts.is_blocked(b, a);
-        group.iter().all(|a| others.iter().all(|b| cut(a, b)))
+    /// Returns true if the servers are split into several sides.
+    fn is_partitioned(&self) -> bool {
+        let servers = NodeSet::first(self.servers().into());
+        self.run.playhead().blocked_links().components(servers).len() > 1
     }
 
     fn of_client(&self, node: NodeId) -> Vec<MenuItem> {
@@ -90,7 +87,7 @@ impl<S: ObservableStore> Menu<'_, S> {
         if !self.run.playhead().in_flight_messages().any(|flight| flight.id == id) {
             return Vec::new();
         }
-        // In whole milliseconds, as it is said.
+        // The label shows whole milliseconds.
         let by = Time::ms((config::latency(self.run) * 5).as_us().div_ceil(1_000));
         self.all(&[
             Intervention::Drop(id),
@@ -99,20 +96,21 @@ impl<S: ObservableStore> Menu<'_, S> {
         ])
     }
 
-    /// What keys do: part the picked group, or else the minority; heal.
+    /// Returns at most two actions: partition the selected group or a minority, heal the partition,
+    /// and clear the selection.
     fn of_network(&self) -> Vec<MenuItem> {
         let servers = self.servers();
         let minority = (servers / 2 + 1..servers).map(NodeId).collect();
         let mut choices: Vec<MenuItem> = self.of_picked().into_iter().collect();
-        if choices.is_empty() && !self.parted(minority) {
+        if choices.is_empty() && !self.is_partitioned() {
             choices.push(self.does(&Intervention::Part(vec![minority])));
         }
         if self.run.playhead().blocked_links().any() {
             choices.push(self.does(&Intervention::Heal));
         }
-        if !self.picked.is_empty() {
+        if !self.picked.is_empty() && choices.len() < 2 {
             let clear = Action::Look("clear".to_owned());
-            choices.push(MenuItem::in_menu(clear, "Let go of all picked"));
+            choices.push(MenuItem::in_menu(clear, "Clear the selection"));
         }
         choices
     }

@@ -20,8 +20,8 @@ use sim::NodeNames;
 /// The views of a cluster: the ring of replicas, the space-time diagram and the client history.
 pub const VIEWS: &[View] = &[
     View { id: "cluster", label: "Cluster" },
-    View { id: "lanes", label: "Space-time" },
-    View { id: "history", label: "History" },
+    View { id: "lanes", label: "Messages" },
+    View { id: "history", label: "Client history" },
 ];
 
 /// A message that is in flight, delivered or lost.
@@ -104,7 +104,7 @@ fn latest<T>(all: &[T], at: impl Fn(&T) -> Time, (from, to): (Time, Time)) -> &[
 pub struct ClusterMonitor {
     judgement: HistoryAnalysis,
     snapshot: Snapshot,
-    layout: Layout,
+    pub(super) layout: Layout,
     picked: NodeSet,
 }
 
@@ -219,7 +219,7 @@ impl ClusterMonitor {
                 let of = text::operation::<S>(found.msg);
                 let asked = self.judgement.operations().iter().rfind(|asked| Some(asked.id) == of);
                 let of = asked.map_or_else(String::new, |asked| {
-                    format!(" For {}'s {}.", names.name(asked.id.client), text::op(asked.op))
+                    format!(" For {}'s {}.", names.name(asked.id.client), text::request(asked.op))
                 });
                 found.in_words(names) + &of
             }),
@@ -277,8 +277,8 @@ impl ClusterMonitor {
     /// message's sending and its arrival or loss.
     pub fn time_jumps<S: ObservableStore>(&self, run: &Run<S>, target: &Target) -> Vec<Event> {
         if let Some(asked) = self.asked(target) {
-            let returned = asked.ended.map(|ended| (ended, "Go to its return"));
-            return [(asked.invoked, "Go to its call")].into_iter().chain(returned).collect();
+            let returned = asked.ended.map(|ended| (ended, "Go to its response"));
+            return [(asked.invoked, "Go to its request")].into_iter().chain(returned).collect();
         }
         let Some(RunTarget::Message(id)) = target.decode() else { return Vec::new() };
         message(run, id).map_or_else(Vec::new, |found| message_jumps(found.times))
@@ -352,7 +352,8 @@ impl ClusterMonitor {
         });
     }
 
-    fn picture<S: ObservableStore, T>(
+    /// Calls `draw` with the data that the views need.
+    pub(super) fn picture<S: ObservableStore, T>(
         &self,
         run: &Run<S>,
         zoom: f32,

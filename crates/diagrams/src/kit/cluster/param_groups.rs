@@ -7,51 +7,51 @@ use machine::{Ratio, Time};
 use params::{choice, ms, params, percent, rate, secs};
 
 choice! {
-    /// How delays are distributed.
+    /// The distribution of message delays.
     pub enum Shape {
         /// Every message takes the same time.
         Fixed "fixed" => "fixed",
-        /// Anything within the jitter around the latency is equally likely.
+        /// Every delay within the jitter around the latency is equally likely.
         Uniform "uniform" => "uniform",
-        /// A floor, and an exponential tail of the jitter's mean.
+        /// A minimum delay plus an exponential tail whose mean is the jitter.
         Exponential "exp" => "exponential",
-        /// A floor, and a log-normal tail of the jitter's median (sigma 1).
+        /// A minimum delay plus a log-normal tail whose median is the jitter (sigma 1).
         LogNormal "lognormal" => "log-normal",
     }
 }
 
 choice! {
-    /// Which links are cut.
+    /// The shape of the scheduled partition.
     pub enum Partition {
-        /// None.
+        /// No partition is scheduled.
         None "none" => "none",
-        /// The last replicas, fewer than half, are cut off with their clients.
+        /// The last replicas, fewer than half, are partitioned from the others, with their clients.
         Minority "minority" => "a minority",
-        /// Down the middle, so that no side has a majority.
+        /// The cluster splits in the middle, so that no side has a majority.
         Middle "middle" => "the middle",
-        /// Whoever leads at that moment is cut off alone (without leaders: replica A).
+        /// The current leader is isolated. In a store without leaders, replica A is isolated.
         Leader "leader" => "the leader",
-        /// The minority hears the others, and is not heard.
+        /// The minority receives messages from the others, but its own messages to them are lost.
         OneWay "oneway" => "one way",
-        /// Two halves that only one replica can reach both of. [Jepsen's bridge]
+        /// The two halves cannot reach each other, but one replica can reach both. [Jepsen's bridge]
         Bridge "bridge" => "a bridge",
     }
 }
 
 choice! {
-    /// When a client starts its next operation.
+    /// The rule by which a client starts its next operation.
     pub enum Pace {
-        /// At its own rate, whatever the store does.
+        /// Each client issues requests at its own rate, however fast the store answers.
         Rate "rate" => "at a rate",
-        /// As soon as it has its answer, after a mean pause of one over the rate.
+        /// Each client waits for its answer, then pauses for a mean time of 1 / rate.
         Closed "closed" => "after each answer",
-        /// Only when told to.
-        Manual "manual" => "by hand",
+        /// A client issues a request only when you choose one from its menu.
+        Manual "manual" => "manual",
     }
 }
 
 params! {
-    /// How messages travel between servers.
+    /// The network between the replicas.
     pub struct Network {
         /// One-way delay of a message between two replicas.
         "lat" latency: Duration = ms(20), in ms(1)..=ms(500), link secs(10), log, label "latency";
@@ -59,7 +59,7 @@ params! {
         "loss" loss: Share = 0, in 0..=percent(50), link percent(100), label "message loss", fault;
         /// Distribution of message delays.
         "shape" shape: Choice(Shape) = Shape::Uniform, label "delay distribution";
-        /// How far delays spread, as a share of the latency. Messages that overtake others arrive out of order.
+        /// Spread of the delays, as a share of the latency. Jitter can reorder messages.
         "jitter" jitter: Share = percent(25), in 0..=percent(100), label "jitter";
         /// Share of messages that arrive twice.
         "dup" duplication: Share = 0, in 0..=percent(50), link percent(100), label "duplication", fault;
@@ -67,37 +67,37 @@ params! {
 }
 
 params! {
-    /// What goes wrong: one cut, and crashes at random.
+    /// The faults: one scheduled partition, and random crashes.
     pub struct Faults {
-        /// The links that the scheduled partition cuts. Interventions can cut other links.
+        /// The shape of the scheduled partition. You can also partition the network in the picture.
         "part" partition: Choice(Partition) = Partition::Minority, label "scheduled partition", fault;
-        /// When the partition starts.
-        "at" cut_at: Duration = secs(1), in 0..=secs(60), link secs(3600), label "partition starts";
-        /// How long the partition lasts.
-        "for" cut_for: Duration = ms(1500), in ms(10)..=secs(60), link secs(3600), log, label "partition lasts";
-        /// Random crashes a minute, of all replicas together.
-        "crash" crashes: Rate("/min") = 0, in 0..=rate(60), link rate(6_000), label "crash rate", fault;
-        /// How long a crashed replica stays down.
+        /// The time at which the partition starts.
+        "at" cut_at: Duration = secs(1), in 0..=secs(60), link secs(3600), label "partition start";
+        /// The time until the partition heals.
+        "for" cut_for: Duration = ms(1500), in ms(10)..=secs(60), link secs(3600), log, label "partition duration";
+        /// Random crashes per minute, across all replicas.
+        "crash" crashes: Rate("/min") = 0, in 0..=rate(60), link rate(6_000), label "node crashes", fault;
+        /// The time until a crashed replica restarts.
         "down" down: Duration = ms(500), in ms(10)..=secs(30), link secs(3600), log, label "downtime";
     }
 }
 
 params! {
-    /// The clients of a store, and what they ask.
+    /// The clients of a store and their workload.
     pub struct Clients {
-        /// Operations a second that each client starts.
+        /// Operations per second that each client starts.
         "rate" rate: Rate("op/s") = rate(10), in 100..=rate(100), link rate(10_000), log, label "request rate";
         /// Share of the operations that are reads.
         "reads" reads: Share = percent(60), in 0..=percent(100), label "read share";
-        /// Clients. Each talks to one replica, and is on its side of every partition.
+        /// Number of clients. Each talks to one replica, and is on its side of every partition.
         "clients" count: Count("clients") = 3, in 1..=8, link 20, label "clients";
         /// Registers that the clients read and write: x, y, z and so on.
         "keys" keys: Count("keys") = 1, in 1..=6, link 64, label "keys";
-        /// When a client starts its next operation.
+        /// The rule by which a client starts its next operation.
         "pace" pace: Choice(Pace) = Pace::Rate, label "workload";
-        /// How long a client waits for an answer before it retries the operation.
+        /// The time that a client waits for an answer before it retries the operation.
         "timeout" timeout: Duration = ms(400), in ms(10)..=secs(10), link secs(60), log, label "request timeout";
-        /// Attempts of an operation before the client gives up and does not know its outcome.
+        /// Number of attempts before the client gives up. The outcome of the operation is then unknown.
         "tries" tries: Count("tries") = 2, in 1..=5, link 20, label "attempts";
     }
 }

@@ -13,7 +13,7 @@ use check::history::session::Guarantee;
 use figure::metric::us;
 use figure::{Claim, Mark, MarkKind, Metric, Verdict, VerdictStatus};
 use machine::{NodeId, NodeSet, Ratio, Time};
-use protocols::store::client::{Op, OpId, Outcome, Value};
+use protocols::store::client::{ClientNote, Op, OpId, Outcome, Value};
 use scene::number;
 use sim::NodeNames;
 use std::collections::BinaryHeap;
@@ -63,7 +63,9 @@ impl ClusterReport<'_> {
 
     /// Returns true if a write had been acknowledged by the time `by`.
     fn has_acknowledged_write(&self, by: Time) -> bool {
-        self.operations().iter().any(|asked| asked.ended_by(by) == Some(Outcome::Written))
+        // The record is complete up to the playhead, whereas the checker may still lag behind.
+        let mut notes = self.record.history.iter().take_while(|(at, _)| *at <= by);
+        notes.any(|(_, note)| matches!(note, ClientNote::Returned(_, Outcome::Written)))
     }
 
     /// Counts all operations by their outcome at `now`.
@@ -92,7 +94,7 @@ impl ClusterReport<'_> {
                 many => format!("these {many} operations"),
             };
             let why = format!(
-                "No one order of {these} respects real time, whatever the others did: {}.",
+                "No valid order of {these} respects real time, whatever the other operations did: {}.",
                 found.why
             );
             let label = "not linearizable".to_owned();
@@ -102,15 +104,15 @@ impl ClusterReport<'_> {
         let total = self.total();
         let ended = total.ended() + total.astray;
         let (standing, why) = if self.judgement.checked_until() <= self.now {
-            (VerdictStatus::Unknown, "The history is still being searched.".to_owned())
+            (VerdictStatus::Unknown, "The history is still being checked.".to_owned())
         } else if self.judgement.limit().is_some() {
             (
                 VerdictStatus::Unknown,
-                "The search gave up: its budget of steps or memory is spent.".to_owned(),
+                "The check stopped at its limit on steps or memory.".to_owned(),
             )
         } else {
             let why = format!(
-                "An order was found that explains every operation that has ended, {ended} in all, and their real-time order."
+                "One order explains every finished operation ({ended} in all) and respects real time."
             );
             (VerdictStatus::Holds, why)
         };
@@ -138,13 +140,13 @@ impl ClusterReport<'_> {
         let lost = match total.astray {
             0 => String::new(),
             many => format!(
-                " {many} more were lost on the way there or back, which says nothing of the store."
+                " {many} more were lost on the way between client and replica, and do not count against the store."
             ),
         };
         let Some(first) = failed.iter().min_by_key(|asked| asked.ended) else {
             let label = "no request failed at a live replica";
             let why = format!(
-                "Every request that has ended and reached a live replica was answered in time: {}.{lost}",
+                "Every finished request that reached a live replica was answered in time ({} in all).{lost}",
                 total.answered
             );
             let verdict = Verdict::new(id, label, VerdictStatus::Holds, why);
@@ -155,9 +157,9 @@ impl ClusterReport<'_> {
         };
         let refused = first.outcome == Some(Outcome::Refused);
         let why = format!(
-            "Requests that reached live replicas and got no value: {}. The first: {} of {}, {}.{lost}",
+            "Requests that reached live replicas and failed: {}. The first, {} by {}, was {}.{lost}",
             failed.len(),
-            text::op(first.op),
+            text::request(first.op),
             self.names.name(first.id.client),
             if refused { "refused" } else { "not answered in time" },
         );
@@ -181,10 +183,10 @@ impl ClusterReport<'_> {
                 && !self.home_was_down(asked, faults)
         })?;
         Some(format!(
-            "{}'s request {} has been open since {} s, which is unusually long. It may still be \
+            "{}'s {} has been open since {} s, which is unusually long. It may still be \
              answered.",
             self.names.name(overdue.id.client),
-            text::op(overdue.op),
+            text::request(overdue.op),
             number::seconds(overdue.invoked.as_us(), 3),
         ))
     }
@@ -232,12 +234,12 @@ impl ClusterReport<'_> {
         let writes = if lost.len() == 1 { "write" } else { "writes" };
         let fate = if self.discards { "discarded" } else { "lost" };
         let rule = if self.discards {
-            " Last writer wins: the larger timestamp stayed, although its writer had not seen the other value."
+            " Last writer wins: the write with the larger timestamp was kept, although its writer had not seen the other value."
         } else {
             ""
         };
         let why = format!(
-            "The value {value} that {} was told is written is on no replica, and none holds a value written by one who knew it.{rule}",
+            "The write of {value} by {} was acknowledged, but no replica holds that value or a later write that had seen it.{rule}",
             self.names.name(write.client),
         );
         let label = format!("{} acknowledged {writes} {fate}", lost.len());
@@ -252,7 +254,7 @@ impl ClusterReport<'_> {
             return verdict(
                 "convergence: still partitioned",
                 VerdictStatus::Unknown,
-                "The network is cut.".to_owned(),
+                "The network is partitioned.".to_owned(),
                 None,
             );
         }
@@ -260,13 +262,13 @@ impl ClusterReport<'_> {
             None => verdict(
                 "convergence: no partition yet",
                 VerdictStatus::Unknown,
-                "The network has not been cut yet.".to_owned(),
+                "The network has not been partitioned yet.".to_owned(),
                 None,
             ),
             Some((healed, Some(done))) if *done <= self.now => {
                 let took = number::duration((*done - *healed).as_us());
                 let why = format!(
-                    "Every replica that is up has all that was written before the network was healed, after {took}."
+                    "Within {took} of the heal, every running replica had all earlier writes."
                 );
                 verdict(CONVERGED.1, VerdictStatus::Holds, why, Some(*done)).waiting_unless(
                     self.has_acknowledged_write(*healed),
@@ -276,7 +278,7 @@ impl ClusterReport<'_> {
             Some(_) => verdict(
                 "converging",
                 VerdictStatus::Unknown,
-                "Some replica lacks what was written before the network was healed.".to_owned(),
+                "A replica still lacks a write from before the partition healed.".to_owned(),
                 None,
             ),
         }
@@ -298,17 +300,17 @@ impl ClusterReport<'_> {
         let versions = stale.map(|stale| f64::from(stale.versions)).reduce(f64::max);
         let count = |id, label, count: u32| Metric::count(id, label, count.into());
         let mut readout = vec![
-            share("availability-larger", "answered, larger side", larger),
-            share("availability-smaller", "answered, smaller side", smaller),
+            share("availability-larger", "availability, larger side", larger),
+            share("availability-smaller", "availability, smaller side", smaller),
             count("reads", "reads answered", total.reads),
-            count("writes", "writes answered", total.writes),
-            count("refused", "refused or unanswered", total.refused + total.unanswered),
+            count("writes", "writes acknowledged", total.writes),
+            count("refused", "requests refused or timed out", total.refused + total.unanswered),
             count("stale", "stale reads", total.stale).note(format!("of {}", total.reads)),
             count("lost", "acknowledged writes lost", self.lost().len() as u32)
                 .note(format!("of {}", total.writes)),
-            count("astray", "lost on the way to a replica or back", total.astray),
-            Metric::s("oldest", "staleness, at most", oldest).decimals(2),
-            Metric::new("versions", "versions behind, at most", versions),
+            count("astray", "requests lost in the network", total.astray),
+            Metric::s("oldest", "maximum staleness", oldest).decimals(2),
+            Metric::new("versions", "maximum versions behind", versions),
         ];
         self.read_latency(&mut readout);
         if self.has_leaders {
@@ -334,7 +336,7 @@ impl ClusterReport<'_> {
         readout.push(Metric::new("terms", "terms per leader elected", terms).decimals(2));
         readout.push(Metric::count("split-votes", "terms without a leader", found.fruitless));
         let without = mean(found.leaderless.as_us(), found.crashes);
-        readout.push(Metric::ms("leaderless", "leaderless after its crash", without));
+        readout.push(Metric::ms("leaderless", "time to replace a crashed leader", without));
     }
 
     fn read_convergence(&self, readout: &mut Vec<Metric>) {
@@ -462,11 +464,11 @@ impl ClusterReport<'_> {
         let mut marks = Vec::new();
         for pair in self.record.wirings.windows(2) {
             let (kind, label) = match (pair[0].cut, pair[1].cut) {
-                (false, true) => (MarkKind::Cut, "network cut"),
+                (false, true) => (MarkKind::Cut, "partition starts"),
                 (true, true) if pair[0].components != pair[1].components => {
-                    (MarkKind::Cut, "network cut anew")
+                    (MarkKind::Cut, "partition changes")
                 }
-                (true, false) => (MarkKind::Heal, "network healed"),
+                (true, false) => (MarkKind::Heal, "partition heals"),
                 _ => continue,
             };
             marks.push(Mark { at: pair[1].at, kind, label: label.to_owned() });

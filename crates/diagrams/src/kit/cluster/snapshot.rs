@@ -116,6 +116,15 @@ pub struct InFlightView {
     pub kind: MessageKind,
 }
 
+impl InFlightView {
+    /// Returns the fraction of its way that the message has covered at `now`.
+    pub fn progress(&self, now: Time) -> f32 {
+        let delay = self.due.saturating_sub(self.sent).as_us().max(1) as f32;
+        let part = now.saturating_sub(self.sent).as_us() as f32 / delay;
+        part * if self.doomed { 0.5 } else { 1.0 }
+    }
+}
+
 /// A message that was delivered or lost.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct EndedMessage {

@@ -1,19 +1,55 @@
-//! The text for a cluster's operations, messages and events. The event log, the trace and the
-//! tables share it so that their wording agrees.
+//! The text for a cluster's operations, messages and events.
 
 use super::analysis::ClientOperation;
 use super::record::{Connectivity, EventKind};
 use super::store::{Msg, ObservableStore};
 use machine::{NodeId, Time};
-use protocols::store::client::{Op, OpId, Outcome, WireMessage};
+use protocols::store::client::{Key, Op, OpId, Outcome, Value, WireMessage};
 use protocols::store::modes::Mode;
 use scene::number;
 use sim::{LossReason, NodeNames};
 
-use crate::kit::parts::text::nodes;
+use crate::kit::parts::text::list;
 pub use crate::kit::parts::text::{key, register};
 
-/// Formats an operation: `r x` or `w x=7`.
+/// Returns a client's name in a picture: `Client 2`.
+pub fn client(names: NodeNames, node: NodeId) -> String {
+    format!("Client {}", node.0 + 1 - names.servers)
+}
+
+/// Formats a register and its value for a picture: `x = 7`, or `x = empty`.
+pub fn assignment(name: Key, value: Value) -> String {
+    if value == 0 { format!("{} = empty", key(name)) } else { format!("{} = {value}", key(name)) }
+}
+
+/// Formats an operation in words: `read x` or `write x=7`.
+pub fn request(op: Op) -> String {
+    match op {
+        Op::Read(name) => format!("read {}", key(name)),
+        Op::Write(name, value) => format!("write {}", register(name, value)),
+    }
+}
+
+/// Returns three labels for an operation and its outcome at `now`, longest first.
+pub fn operation_labels(asked: &ClientOperation, now: Time) -> [String; 3] {
+    let verb = if let Op::Read(_) = asked.op { "read" } else { "write" };
+    let failed = |word: &str| [format!("{verb} {word}"), word.to_owned(), String::new()];
+    match (asked.op, asked.ended_by(now)) {
+        (_, Some(Outcome::Refused)) => failed("refused"),
+        (_, Some(Outcome::Unknown)) => failed("timed out"),
+        (Op::Read(name), Some(Outcome::Read(value, _))) if asked.stale.is_some() => {
+            let value = assignment(name, value);
+            [format!("stale read: {value}"), format!("stale: {value}"), "stale".to_owned()]
+        }
+        (Op::Read(name), Some(Outcome::Read(value, _))) | (Op::Write(name, value), _) => {
+            let long = format!("{verb} {}", assignment(name, value));
+            [long, format!("{verb} {value}"), verb.to_owned()]
+        }
+        (Op::Read(name), _) => [format!("reading {}", key(name)), verb.to_owned(), String::new()],
+    }
+}
+
+/// Formats an operation in the notation of messages and traces: `r x` or `w x=7`.
 pub fn op(op: Op) -> String {
     match op {
         Op::Read(name) => format!("r {}", key(name)),
@@ -28,10 +64,10 @@ pub fn describe_response(client: &str, outcome: Outcome) -> String {
         Outcome::Read(0, _) => format!("{client} reads nothing"),
         Outcome::Read(value, 0 | 1) => format!("{client} reads {value}"),
         Outcome::Read(value, siblings) => format!(
-            "{client} gets {siblings} conflicting values; it is judged by {value}, written last"
+            "{client} gets {siblings} conflicting values; the check goes by {value}, which was written last"
         ),
         Outcome::Refused => format!("{client} is refused"),
-        Outcome::Unknown => format!("{client} gives up without an answer"),
+        Outcome::Unknown => format!("{client} times out"),
     }
 }
 
@@ -42,30 +78,30 @@ pub fn describe_event(names: NodeNames, node: NodeId, what: &EventKind) -> Strin
         EventKind::Crashed => format!("{name} crashes"),
         EventKind::Restarted(false) => format!("{name} restarts from its disk"),
         EventKind::Restarted(true) => format!("{name} restarts without its disk"),
-        EventKind::Paused => format!("{name} stands still"),
-        EventKind::Resumed => format!("{name} goes on"),
-        EventKind::Stood(term) => format!("{name} stands for election in term {term}"),
+        EventKind::Paused => format!("{name} is paused"),
+        EventKind::Resumed => format!("{name} resumes"),
+        EventKind::Stood(term) => format!("{name} starts an election for term {term}"),
         EventKind::Led(term) => format!("{name} leads term {term}"),
         EventKind::SteppedDown => format!("{name} steps down"),
-        EventKind::Siblings(..) => format!("{name} answers with several values"),
+        EventKind::Siblings(..) => format!("{name} returns conflicting values"),
         EventKind::Entered(mode, heard) => {
-            let heard = nodes(names, *heard);
+            let heard = list(names, *heard);
             let does = match mode {
-                Mode::Target => "works as usual",
-                Mode::Minority => "takes itself for a minority",
-                Mode::Recovery => "recovers",
+                Mode::Target => "operates normally",
+                Mode::Minority => "assumes that it is in a minority",
+                Mode::Recovery => "starts recovery",
             };
-            format!("{name} {does}: it hears {heard}")
+            format!("{name} {does}: it hears from {heard}")
         }
         EventKind::Called(at, mode) => {
             let does = match mode {
-                Mode::Target => "calls it again",
-                Mode::Minority => "calls it no more",
+                Mode::Target => "resumes its calls",
+                Mode::Minority => "stops its calls",
                 Mode::Recovery => "makes trial calls",
             };
             format!("service {} in front of {name} {does}", at + 1)
         }
-        EventKind::Rewired => "the network is cut or mended".to_owned(),
+        EventKind::Rewired => "a link fails or heals".to_owned(),
         EventKind::Said(text) | EventKind::Tended(text) => format!("{name} {text}"),
     }
 }
@@ -90,10 +126,10 @@ pub fn operation<S: ObservableStore>(msg: &Msg<S>) -> Option<OpId> {
 /// Returns the text for the reason that a message was lost.
 pub fn loss(loss: LossReason) -> &'static str {
     match loss {
-        LossReason::Chance => "by chance",
-        LossReason::Cut => "link cut",
+        LossReason::Chance => "random loss",
+        LossReason::Cut => "link down",
         LossReason::Down => "receiver down",
-        LossReason::Dropped => "dropped by hand",
+        LossReason::Dropped => "dropped manually",
         LossReason::Full => "too many messages",
         LossReason::Queue => "queue full",
     }
@@ -111,17 +147,17 @@ pub fn outcome(outcome: Outcome) -> String {
     }
 }
 
-/// Describes the connectivity: `the network is cut: D E from A B C`.
+/// Describes the connectivity: `a partition separates D and E from A, B and C`.
 pub fn describe_connectivity(names: NodeNames, wiring: &Connectivity) -> String {
     if !wiring.cut {
-        return "the network is whole".to_owned();
+        return "the partition heals".to_owned();
     }
     if wiring.components.len() < 2 {
-        return "some links are cut".to_owned();
+        return "some links are down".to_owned();
     }
-    let sides = wiring.components.iter().rev().map(|side| nodes(names, *side));
+    let sides = wiring.components.iter().rev().map(|side| list(names, *side));
     let sides: Vec<String> = sides.collect();
-    format!("the network is cut: {}", sides.join(" from "))
+    format!("a partition separates {}", sides.join(" from "))
 }
 
 /// Describes an operation and its outcome as of `now`.

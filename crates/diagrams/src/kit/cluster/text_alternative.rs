@@ -32,16 +32,16 @@ pub fn text_alternative(
             if node.face.holds {
                 text::register(0, node.face.value)
             } else {
-                node.asks.map_or_else(|| "nothing".to_owned(), text::op)
+                node.asks.map_or_else(|| "nothing".to_owned(), text::request)
             },
             node.face.version.clone(),
-            if behind { "behind" } else { "" }.to_owned(),
+            if behind { "stale" } else { "" }.to_owned(),
             reaches.unwrap_or_default(),
         ]
     };
     TextAlternative {
         caption: format!("The cluster at {} s", snapshot.at),
-        head: ["process", "is", "holds or waits for", "version", "compared", "reaches"]
+        head: ["process", "role", "value or request", "version", "freshness", "can reach"]
             .map(str::to_owned)
             .into(),
         rows: snapshot.nodes.iter().enumerate().map(row).collect(),

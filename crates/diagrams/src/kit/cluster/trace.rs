@@ -1,12 +1,15 @@
 //! The complete event trace of a cluster's run. It is used only for export and is not compiled into
 //! a diagram's page.
 
+use super::record::EventKind;
 use super::store::{Cluster, Msg, ObservableStore};
 use super::text;
+use crate::kit::parts::text::nodes;
 use figure::{TraceEvent, TraceKind, TraceMessage};
 use machine::{NodeId, Time};
 use protocols::store::client::{self, ClientNote};
-use sim::{NodeNames, Observer, SimEvent};
+use protocols::store::modes::Mode;
+use sim::{LossReason, NodeNames, Observer, SimEvent};
 
 /// An observer that converts each simulator event to a trace event.
 pub struct Tracer<'a> {
@@ -31,7 +34,7 @@ impl<S: ObservableStore> Observer<Cluster<S>> for Tracer<'_> {
                 (TraceKind::Arrived, Some(&flight.to), format!("arrived {}", message(flight)))
             }
             SimEvent::Lost(flight, why) => {
-                (TraceKind::Lost, None, format!("lost {} ({})", message(flight), text::loss(*why)))
+                (TraceKind::Lost, None, format!("lost {} ({})", message(flight), loss(*why)))
             }
             SimEvent::TimedOut(node, _, set) => {
                 return (self.each)(&TraceEvent::timeout(at, name(node), *set));
@@ -41,7 +44,7 @@ impl<S: ObservableStore> Observer<Cluster<S>> for Tracer<'_> {
             }
             SimEvent::Noted(node, client::Note::Server(note)) => {
                 let Some(what) = S::event_kind(note) else { return };
-                let text = format!("server {}", text::describe_event(self.names, *node, &what));
+                let text = format!("server {}", event(self.names, *node, &what));
                 (TraceKind::Server, Some(node), text)
             }
             SimEvent::Crashed(node) => {
@@ -94,5 +97,41 @@ fn told(note: ClientNote) -> String {
         ClientNote::Returned(id, what) => {
             format!("is told {} (operation {})", text::outcome(what), id.number)
         }
+    }
+}
+
+/// Returns the reason for a loss. Programs read traces, so their wording is fixed.
+fn loss(reason: LossReason) -> &'static str {
+    match reason {
+        LossReason::Chance => "by chance",
+        LossReason::Cut => "link cut",
+        LossReason::Dropped => "dropped by hand",
+        other => text::loss(other),
+    }
+}
+
+/// Describes a server's event in the fixed wording of traces.
+fn event(names: NodeNames, node: NodeId, what: &EventKind) -> String {
+    let name = names.name(node);
+    match what {
+        EventKind::Stood(term) => format!("{name} stands for election in term {term}"),
+        EventKind::Siblings(..) => format!("{name} answers with several values"),
+        EventKind::Entered(mode, heard) => {
+            let does = match mode {
+                Mode::Target => "works as usual",
+                Mode::Minority => "takes itself for a minority",
+                Mode::Recovery => "recovers",
+            };
+            format!("{name} {does}: it hears {}", nodes(names, *heard))
+        }
+        EventKind::Called(at, mode) => {
+            let does = match mode {
+                Mode::Target => "calls it again",
+                Mode::Minority => "calls it no more",
+                Mode::Recovery => "makes trial calls",
+            };
+            format!("service {} in front of {name} {does}", at + 1)
+        }
+        other => text::describe_event(names, node, other),
     }
 }

@@ -30,36 +30,48 @@ pub fn intervention(names: NodeNames, what: &Intervention) -> String {
         }
         Intervention::Pause(node) => format!("pause {}", name(node)),
         Intervention::Resume(node) => format!("resume {}", name(node)),
-        Intervention::Pace { node, percent: 100 } => format!("set {}'s clock right", name(node)),
+        Intervention::Pace { node, percent: 100 } => format!("reset {}'s clock rate", name(node)),
         Intervention::Pace { node, percent } => {
-            format!("have {}'s clock run at {percent} %", name(node))
+            format!("run {}'s clock at {percent} %", name(node))
         }
-        Intervention::Part(groups) => format!("part {} from the others", parted(names, groups)),
-        Intervention::CutOneWay(a, b) => format!("cut {} to {}, one way", name(a), name(b)),
-        Intervention::CutLink(a, b) => format!("cut {} from {}", name(a), name(b)),
-        Intervention::Mend(a, b) => format!("mend the link between {} and {}", name(a), name(b)),
-        Intervention::Heal => "heal the network".to_owned(),
+        Intervention::Part(groups) => {
+            format!("partition {} from the others", separated(names, groups))
+        }
+        Intervention::CutOneWay(a, b) => format!("block messages from {} to {}", name(a), name(b)),
+        Intervention::CutLink(a, b) => format!("cut the link between {} and {}", name(a), name(b)),
+        Intervention::Mend(a, b) => format!("heal the link between {} and {}", name(a), name(b)),
+        Intervention::Heal => "heal the partition".to_owned(),
         Intervention::Drop(id) => format!("drop message {}", id.0),
         Intervention::Delay { id, by } => format!("delay message {} by {} s", id.0, by),
         Intervention::Deliver(id) => format!("deliver message {} now", id.0),
-        // Of servers a lock service alone is asked for something.
+        // The lock service is the only server that accepts a command.
         Intervention::Command { node, .. } if node.0 < names.servers => {
-            format!("have {} take the lock back", name(node))
+            format!("make {} revoke the lock", name(node))
         }
         Intervention::Command { node, code } => {
             let verb = if code % 2 == 0 { "read" } else { "write" };
-            format!("let {} {verb} {}", name(node), key((code / 2) as Key))
+            format!("make {} {verb} {}", name(node), key((code / 2) as Key))
         }
     }
 }
 
-/// The groups of a partition by their members; many by their number.
-fn parted(names: NodeNames, groups: &[NodeSet]) -> String {
+/// Lists the groups of a partition, or counts their members if a group is large.
+fn separated(names: NodeNames, groups: &[NodeSet]) -> String {
     if groups.iter().any(|group| group.len() > 8) {
         let count: usize = groups.iter().map(|group| group.len()).sum();
         return format!("{count} replicas");
     }
-    groups.iter().map(|group| nodes(names, *group)).collect::<Vec<_>>().join(" | ")
+    let lists: Vec<String> = groups.iter().map(|group| list(names, *group)).collect();
+    lists.join(" from ") + if groups.len() > 1 { " and" } else { "" }
+}
+
+/// Lists a set of processes in prose: `A, B and C`.
+pub fn list(names: NodeNames, set: NodeSet) -> String {
+    let all = nodes(names, set);
+    match all.rsplit_once(' ') {
+        Some((others, last)) => format!("{} and {last}", others.replace(' ', ", ")),
+        None => all,
+    }
 }
 
 /// Capitalizes the first letter, as in the label of a button.

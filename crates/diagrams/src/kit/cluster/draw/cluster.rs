@@ -9,6 +9,7 @@ use crate::kit::cluster::snapshot::{InFlightView, ProcessStatus, ProcessView};
 use crate::kit::cluster::store::{MessageKind, Role};
 use crate::kit::cluster::text;
 use crate::kit::lanes::HAIR;
+use crate::kit::parts::label::first_fit;
 use crate::kit::parts::text::nodes;
 use crate::kit::target::ClusterTarget;
 use figure::{RunTarget, ServerPair};
@@ -19,8 +20,8 @@ use scene::{Anchor, Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token, met
 /// The positions of the processes in the most recently drawn cluster view.
 #[derive(Clone, Debug, Default)]
 pub struct Layout {
-    places: Vec<Point>,
-    radius: f32,
+    pub(super) places: Vec<Point>,
+    pub(super) radius: f32,
 }
 
 impl Layout {
@@ -69,15 +70,16 @@ pub fn draw(picture: &ViewInput<'_>, area: Rect, scene: &mut Scene) -> Layout {
         board.places.push(place);
     }
     scene.clip(field, |scene| board.draw_zones(scene, field));
-    scene.heading(area, "CLUSTER");
+    super::heading(scene, area, "CLUSTER");
     board.draw_links(scene);
     board.draw_homes(scene);
     board.draw_messages(scene);
-    board.draw_servers(scene, field);
+    board.draw_servers(scene);
     board.draw_clients(scene);
     board.add_message_hits(scene);
     board.add_link_hits(scene);
     board.draw_captions(scene, field);
+    board.draw_faces(scene, field);
     Layout { places: board.places, radius: board.ring.radius }
 }
 
@@ -286,12 +288,9 @@ impl ClusterView<'_> {
 
     fn flight_place(&self, flight: &InFlightView) -> Point {
         let (from, to) = (self.places[flight.ends.0.index()], self.places[flight.ends.1.index()]);
-        let whole = (flight.due.as_us().saturating_sub(flight.sent.as_us())).max(1) as f32;
-        let part = self.now().as_us().saturating_sub(flight.sent.as_us()) as f32 / whole;
-        let part = part * if flight.doomed { 0.5 } else { 1.0 };
         let start = from.toward(to, self.ring.radius.min(from.distance(to) / 3.0));
         let end = to.toward(from, self.ring.radius.min(from.distance(to) / 3.0));
-        start.lerp(end, part)
+        start.lerp(end, flight.progress(self.now()))
     }
 
     /// Where messages died lately.
@@ -309,7 +308,7 @@ impl ClusterView<'_> {
         }
     }
 
-    fn draw_servers(&self, scene: &mut Scene, field: Rect) {
+    fn draw_servers(&self, scene: &mut Scene) {
         for (index, place) in self.ring.places.iter().enumerate() {
             let (id, node) = (NodeId(index as u8), &self.picture.snapshot.nodes[index]);
             draw_server(self.picture, scene, (place.at, self.ring.radius), id);
@@ -319,10 +318,17 @@ impl ClusterView<'_> {
                 let reach =
                     self.ring.radius + if node.face.role == Role::Candidate { 8.0 } else { 4.0 };
                 super::countdown(scene, place.at, reach, left);
-                let label = "The time until it stands for election, unless it hears a leader.";
+                let label =
+                    "Election timer: the replica starts an election unless a leader resets it.";
                 let top = Rect::around(place.at.offset(0.0, -reach), 4.0, 3.0);
                 scene.add_hit(Hit::pointer_only(ClusterTarget::Timer, label, top).symbol("timer"));
             }
+        }
+    }
+
+    fn draw_faces(&self, scene: &mut Scene, field: Rect) {
+        for (index, place) in self.ring.places.iter().enumerate() {
+            let node = &self.picture.snapshot.nodes[index];
             let labelled = self.ring.radius >= 9.0 || index.is_multiple_of(self.ring.label_every);
             if labelled && self.picture.snapshot.servers <= 24 {
                 self.draw_face(scene, field, place, node);
@@ -378,13 +384,13 @@ impl ClusterView<'_> {
             let label = if face.value == 0 { "nothing stored" } else { "stored" };
             let hit = Hit::pointer_only(ClusterTarget::Value, format!("{value}: {label}"), rect);
             scene.add_hit(hit.symbol("version"));
-            scene.text(at, value, lettering);
+            first_fit(scene, self.area, at.offset(0.0, -4.5), &[&value], lettering);
         }
         let small = TextStyle::new(11.0).muted().anchor(place.anchor);
         let width = metrics::text_width(&face.version, small.font);
         if !face.version.is_empty() && width <= VERSION_MAX {
             let at = nudge(first.offset(0.0, 14.0), width);
-            scene.text(at, face.version.clone(), small);
+            first_fit(scene, self.area, at.offset(0.0, -4.0), &[&face.version], small);
             let rect = Rect::new(at.x - before(width), at.y - 10.0, width, 12.0);
             let label = format!("{}: {}", face.version, face.about);
             scene.add_hit(Hit::pointer_only(ClusterTarget::Version, label, rect).symbol("version"));
@@ -394,7 +400,7 @@ impl ClusterView<'_> {
             let at = nudge(first.offset(0.0, 19.0), width).offset(-before(width), 0.0);
             let rect = Rect::new(at.x, at.y, width, super::LOG.1);
             super::log(scene, rect, log);
-            let label = format!("The end of its log: {} entries, {} committed", log.0, log.1);
+            let label = format!("Log: {} entries, {} committed", log.0, log.1);
             scene.add_hit(Hit::pointer_only(ClusterTarget::Log, label, rect).symbol("log"));
         }
     }
@@ -409,12 +415,12 @@ impl ClusterView<'_> {
             let rect = Rect::around(at, 15.0, 12.0);
             scene.rect(rect, 4.0, style);
             let name = self.picture.names.name(id);
-            scene.text_middle(at, name.clone(), TextStyle::new(12.5).bold().middle());
+            first_fit(scene, self.area, at, &[&name], TextStyle::new(12.5).bold().middle());
             let doing = node
                 .asks
-                .map_or_else(|| "idle".to_owned(), |op| format!("waits for {}", text::op(op)));
+                .map_or_else(|| "idle".to_owned(), |op| format!("waits for {}", text::request(op)));
             let label = format!(
-                "Client {name}, at home at {}, {doing}",
+                "Client {name}, connected to {}, {doing}",
                 self.picture.names.name(node.home)
             );
             let hit = Hit::new(target(self.picture.names, id), label, rect);
@@ -426,13 +432,13 @@ impl ClusterView<'_> {
     fn draw_captions(&self, scene: &mut Scene, field: Rect) {
         let now = self.now();
         if let Some(since) = cut_since(self.picture.record, now) {
-            let text = format!("cut, {}", number::duration((now - since).as_us()));
+            let text = format!("partitioned for {}", number::duration((now - since).as_us()));
             let at = Point::new(self.area.right() - 16.0, self.area.y + 25.0);
             let width = metrics::text_width(&text, scene::Font { size: 12.0, bold: true });
             let mark = at.offset(-width - 9.0, -4.0);
             super::draw_partition_mark(scene, mark);
             let place = Rect::new(mark.x - 6.0, at.y - 12.0, width + 15.0, 16.0);
-            let label = "Messages between the sides of the cut are lost.";
+            let label = "Messages between the sides of the partition are lost.";
             scene.add_hit(Hit::pointer_only(ClusterTarget::Partition, label, place).symbol("cut"));
             scene.text(at, text, TextStyle::new(12.0).bold().end());
         }
@@ -466,7 +472,7 @@ impl ClusterView<'_> {
         scene.add_hit(Hit::pointer_only(ClusterTarget::Side(index), label, place).symbol("side"));
         let font = scene::Font { size: 12.5, bold: true };
         let fits = metrics::text_width(&zone.title, font) <= width - 22.0;
-        // "AP: answers, stale" or, where many sides share the width, "AP".
+        // "AP: stale reads" or, where many sides share the width, "AP".
         let title =
             if fits { &zone.title } else { zone.title.split(':').next().unwrap_or_default() };
         let title = metrics::ellipsize(title, font, width - 22.0);

@@ -14,15 +14,16 @@ use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token, metrics};
 
 /// Draws the history into `area`.
 pub fn draw(picture: &ViewInput<'_>, area: Rect, scene: &mut Scene) {
-    scene.heading(area, "CLIENT HISTORY");
+    super::heading(scene, area, "CLIENT HISTORY");
     let (from, to) = picture.span();
     let witness = picture.judgement.violation_at(picture.snapshot.at);
     let why = witness.map_or_else(Vec::new, |witness| reason(&witness.why, area.w - 52.0));
-    let foot = 14.0 + 15.0 * why.len() as f32;
+    let foot = 28.0 + 15.0 * why.len() as f32;
     let rect = Rect::new(area.x + 44.0, area.y + 38.0, area.w - 60.0, area.h - 38.0 - foot);
     let count = picture.snapshot.nodes.len() - picture.snapshot.servers;
     let lanes = Lanes { rect, count, from_us: from.as_us(), to_us: to.as_us() };
     cut_shade(picture, scene, rect, |at| lanes.x(at.as_us()));
+    crate::kit::lanes::draw_axis(scene, &lanes, area, None);
     history::draw_lanes(scene, &lanes, &|lane| {
         picture.names.name(NodeId((picture.snapshot.servers + lane) as u8))
     });
@@ -53,6 +54,7 @@ fn draw_bars(picture: &ViewInput<'_>, scene: &mut Scene, lanes: &Lanes, witness:
     let points = picture.judgement.points();
     let all = picture.judgement.operations();
     let first = all.partition_point(|asked| asked.invoked + LONGEST < from);
+    let mut free_from = vec![lanes.rect.x; picture.snapshot.nodes.len()];
     let shown = all.iter().enumerate().skip(first);
     for (index, asked) in shown.take_while(|(_, asked)| asked.invoked <= now) {
         let rect = place(picture, lanes, asked);
@@ -65,8 +67,8 @@ fn draw_bars(picture: &ViewInput<'_>, scene: &mut Scene, lanes: &Lanes, witness:
         add_hit(scene, lanes, (index, &text), rect, bar_sign(asked.op, outcome, is_witness));
         let next = all[index + 1..].iter().find(|next| next.id.client == asked.id.client);
         let end = next.map_or(lanes.rect.right(), |next| lanes.x(next.invoked.as_us()));
-        let (start, end, playhead) =
-            (rect.right(), end.min(lanes.rect.right()), lanes.x(now.as_us()));
+        let end = end.min(lanes.x(now.as_us()));
+        let start = std::mem::replace(&mut free_from[asked.id.client.index()], rect.right());
         history::draw_bar(
             scene,
             lanes.rect,
@@ -74,7 +76,7 @@ fn draw_bars(picture: &ViewInput<'_>, scene: &mut Scene, lanes: &Lanes, witness:
                 rect,
                 brief: brief(&text),
                 text,
-                beside: [(start, end.min(playhead)), (start.max(playhead - 3.0), end)],
+                beside: [(rect.right(), end), (start, rect.x)],
                 write: matches!(asked.op, Op::Write(..)),
                 fate: fate(outcome),
                 witness: is_witness,
@@ -84,7 +86,7 @@ fn draw_bars(picture: &ViewInput<'_>, scene: &mut Scene, lanes: &Lanes, witness:
             let at = lanes.x(at.as_us());
             history::draw_linearization_point(scene, at, rect);
             let place = Rect::new(at - 3.0, rect.bottom(), 6.0, 7.0);
-            let label = "It can have taken effect at this moment.";
+            let label = "The operation may have taken effect at this time.";
             if lanes.rect.x <= place.x && place.bottom() <= scene.height {
                 scene.add_hit(
                     Hit::pointer_only(HistoryTarget::LinearizationPoint, label, place)
@@ -108,8 +110,8 @@ fn add_hit(
     scene.add_hit(Hit::pointer_only(RunTarget::Operation(index), text, place).symbol(sign));
 }
 
-/// What the bar of an operation is drawn as.
-fn bar_sign(op: Op, outcome: Option<Outcome>, witness: bool) -> &'static str {
+/// Returns the legend symbol of an operation's bar.
+pub fn bar_sign(op: Op, outcome: Option<Outcome>, witness: bool) -> &'static str {
     match (op, outcome) {
         _ if witness => "witness",
         (_, None) => "open",
@@ -120,7 +122,7 @@ fn bar_sign(op: Op, outcome: Option<Outcome>, witness: bool) -> &'static str {
     }
 }
 
-/// No bar is drawn that began longer ago: a client's patience ends sooner.
+/// An upper bound on the duration of an operation. Older operations are not drawn.
 const LONGEST: Time = Time::s(120);
 
 fn fate(outcome: Option<Outcome>) -> OperationStatus {
@@ -132,7 +134,7 @@ fn fate(outcome: Option<Outcome>) -> OperationStatus {
     }
 }
 
-/// What the bar says: `w x=7`, `r x=4`, `r x: refused`.
+/// Returns a bar's label: `write x=7`, `read x=4` or `read x: refused`.
 fn label(asked: &ClientOperation, outcome: Option<Outcome>) -> String {
     match (asked.op, outcome) {
         (Op::Read(key), Some(Outcome::Read(value, siblings))) => {
@@ -140,17 +142,18 @@ fn label(asked: &ClientOperation, outcome: Option<Outcome>) -> String {
                 0 | 1 => String::new(),
                 many => format!(" +{}", many - 1),
             };
-            format!("r {}{more}", text::register(key, value))
+            format!("read {}{more}", text::register(key, value))
         }
-        (op, Some(Outcome::Refused)) => format!("{}: refused", text::op(op)),
-        (op, Some(Outcome::Unknown)) => format!("{} ?", text::op(op)),
-        (op, _) => text::op(op),
+        (op, Some(Outcome::Refused)) => format!("{}: refused", text::request(op)),
+        (op, Some(Outcome::Unknown)) => format!("{}: timed out", text::request(op)),
+        (op, _) => text::request(op),
     }
 }
 
-/// The same where there is little room: `w7` for `w x=7`, `r` for a read without a value.
+/// Shortens a label: `w7` for `write x=7`, and `r` for a read without a value.
 fn brief(label: &str) -> String {
     let value = label.split_once('=').map_or("", |(_, value)| value);
+    let value = value.split(':').next().unwrap_or_default();
     label.chars().next().map_or_else(String::new, String::from) + value
 }
 

@@ -4,6 +4,7 @@ use super::{ViewInput, cut_shade, message_style};
 use crate::kit::cluster::record::EventKind;
 use crate::kit::cluster::text;
 use crate::kit::lanes::{self, HAIR, MessageLine, SpaceTime};
+use crate::kit::parts::label::is_free;
 use crate::kit::target::ClusterTarget;
 use machine::{NodeId, Time};
 use scene::layout::Lanes;
@@ -13,11 +14,10 @@ use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token, metrics};
 pub fn draw(picture: &ViewInput<'_>, area: Rect, scene: &mut Scene) {
     let rect = Rect::new(area.x + 44.0, area.y + 38.0, area.w - 60.0, area.h - 62.0);
     let plot = Plot::new(picture, rect);
-    let title = match plot.lines.every {
-        1 => "SPACE-TIME".to_owned(),
-        every => format!("SPACE-TIME, 1 MESSAGE IN {every}"),
-    };
-    scene.heading(area, &title);
+    match plot.lines.every {
+        1 => super::heading(scene, area, "MESSAGES"),
+        every => scene.heading(area, &format!("1 MESSAGE IN {every}")),
+    }
     cut_shade(picture, scene, rect, |at: Time| plot.lines.lanes.x(at.as_us()));
     plot.lines.draw_axis(scene, area);
     plot.draw_names(scene);
@@ -166,8 +166,10 @@ impl<'a> Plot<'a> {
                 let (from, lettering) = (at.offset(8.0, dy), TextStyle::new(11.0));
                 let width = metrics::text_width(&label, lettering.font);
                 let paper = Rect::new(from.x - 2.0, from.y - 10.0, width + 4.0, 13.0);
-                scene.rect(paper, 2.0, Style::fill(Token::Surface).alpha(220));
-                scene.text(from, label, lettering);
+                if self.lines.lanes.rect.covers(paper) && is_free(scene, paper) {
+                    scene.rect(paper, 2.0, Style::fill(Token::Surface).alpha(220));
+                    scene.text(from, label, lettering);
+                }
                 add("leader", scene);
             }
             EventKind::Crashed => {

@@ -4,6 +4,7 @@ use super::{ViewInput, state_sign, target};
 use crate::kit::cluster::snapshot::{ProcessStatus, ProcessView};
 use crate::kit::cluster::store::Role;
 use crate::kit::cluster::text;
+use crate::kit::parts::label::first_fit;
 use machine::NodeId;
 use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token};
 
@@ -55,18 +56,23 @@ pub fn draw_server(
         } else {
             lettering
         };
-        scene.text_middle(at.offset(0.0, dy), name.clone(), lettering);
+        first_fit(scene, scene.bounds(), at.offset(0.0, dy), &[&name], lettering);
     }
-    let label = match node.face.apart {
-        "" => format!("Replica {name}, {}", state_words(node)),
-        what => format!("{name}, the {what}"),
-    };
     let place = Rect::around(at, radius.max(9.0), radius.max(9.0));
-    let hit = Hit::new(target(picture.names, id), label, place);
+    let hit = Hit::new(target(picture.names, id), label(picture, id), place);
     scene.add_hit(hit.symbol(state_sign(node)));
 }
 
-/// What a replica is, aloud.
+/// Returns the accessible name of a replica.
+pub fn label(picture: &ViewInput<'_>, id: NodeId) -> String {
+    let (name, node) = (picture.names.name(id), &picture.snapshot.nodes[id.index()]);
+    match node.face.apart {
+        "" => format!("Replica {name}, {}", state_words(node)),
+        what => format!("{name}, the {what}"),
+    }
+}
+
+/// Describes a replica's status, role and value.
 fn state_words(node: &ProcessView) -> String {
     match (node.up, node.face.role) {
         (ProcessStatus::Crashed, _) => "crashed".to_owned(),

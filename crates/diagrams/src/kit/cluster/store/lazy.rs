@@ -66,7 +66,7 @@ impl ObservableStore for LazyReplication {
         };
         let version =
             format!("{} s, {}", number::seconds(entry.stamp.time.as_us(), 2), entry.stamp.writer);
-        let about = "its timestamp: of two values the later wins";
+        let about = "the timestamp of the write; the later write wins";
         let value = entry.value;
         ServerView { role: Role::Peer, holds: true, value, siblings: 1, version, about, apart: "" }
     }

@@ -75,7 +75,7 @@ impl ObservableStore for Lock {
                 let version =
                     lease.map_or_else(String::new, |lease| format!("token {}", lease.epoch));
                 let value = copy.unwrap_or_default().value;
-                let about = "the number of the lease by which it holds the lock";
+                let about = "the fencing token of its lease on the lock";
                 ServerView {
                     role,
                     holds: copy.is_some(),
@@ -88,7 +88,7 @@ impl ObservableStore for Lock {
             }
             State::Service(_) => ServerView {
                 version: "lock".to_owned(),
-                about: "it hands out the lock, by leases",
+                about: "it grants the lock as a lease",
                 apart: "lock service",
                 ..ServerView::default()
             },
@@ -112,13 +112,13 @@ impl ObservableStore for Lock {
     fn describe_state(state: &State) -> String {
         match state {
             State::Replica(replica) => replica.lease().map_or_else(
-                || "It passes requests on to the holder of the lock.".to_owned(),
-                |lease| format!("It takes the lock for its own, by token {}.", lease.epoch),
+                || "It forwards requests to the holder of the lock.".to_owned(),
+                |lease| format!("It believes that it holds the lock, with token {}.", lease.epoch),
             ),
             State::Service(service) => service.holder().map_or_else(
-                || "It has promised the lock to nobody.".to_owned(),
+                || "The lock is free.".to_owned(),
                 |holder| {
-                    format!("It has promised the lock to {holder}, with token {}.", service.epoch())
+                    format!("It has granted the lock to {holder}, with token {}.", service.epoch())
                 },
             ),
             State::Storage(storage) => {

@@ -78,7 +78,7 @@ impl<S: ObservableStore> ObservableStore for Modes<S> {
 
     fn describe_state(state: &Self::State) -> String {
         let (mode, heard) = (state.mode().name(), state.reachable());
-        let mode = format!("Its mode is {mode}: it hears {heard}.");
+        let mode = format!("Its mode is {mode}: it hears from {heard}.");
         [mode, S::describe_state(state.store())].join(" ")
     }
 

@@ -59,7 +59,8 @@ impl ObservableStore for Pnuts {
     fn server_view(state: &State) -> ServerView {
         let Some(record) = state.disk().record(0) else { return ServerView::default() };
         let version = format!("version {} of {}", record.version, record.master);
-        let (value, about) = (record.value, "counted by the record's master");
+        let (value, about) =
+            (record.value, "the version number, which the record's master assigns");
         ServerView { role: Role::Peer, holds: true, value, siblings: 1, version, about, apart: "" }
     }
 

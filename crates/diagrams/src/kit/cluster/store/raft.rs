@@ -97,7 +97,7 @@ impl ObservableStore for Raft {
             raft::Role::Leader => Role::Leader,
         };
         let version = format!("term {}, #{}", state.term(), state.commit_index());
-        let about = "its term, and how many entries of its log are committed; a new leader begins with an empty one";
+        let about = "the current term and the number of committed log entries, including the empty entry that each new leader adds";
         let value = state.value(0);
         ServerView { role, holds: true, value, siblings: 1, version, about, apart: "" }
     }
@@ -125,7 +125,7 @@ impl ObservableStore for Raft {
             let matched = each(&|(node, matched, _)| (node, matched));
             let next = each(&|(node, _, next)| (node, next));
             out += &format!(
-                " It knows that the others hold (matchIndex) {matched}, and sends next (nextIndex) {next}."
+                " Last replicated entry (matchIndex): {matched}. Next entry to send (nextIndex): {next}."
             );
         }
         out

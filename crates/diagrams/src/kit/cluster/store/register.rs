@@ -17,9 +17,9 @@ static RULES: [InvariantInfo; 2] = [InvariantInfo::of(CHECKED[0]), InvariantInfo
 /// What has happened where an invariant fell.
 fn why(fallen: &Invariant) -> &'static str {
     if fallen.id == NOTHING_FORGED.id {
-        "A replica believed liars"
+        "A replica accepted a value forged by Byzantine nodes"
     } else {
-        "A value was returned that fewer replicas hold"
+        "A read returned a value that too few replicas hold"
     }
 }
 
@@ -115,7 +115,7 @@ impl ObservableStore for Abd {
             copy.version.to_string()
         };
         let (value, about) =
-            (copy.value, "its number and writer: of two values the higher is newer");
+            (copy.value, "the sequence number and the writer; the higher version is newer");
         ServerView { role: Role::Peer, holds: true, value, siblings: 1, version, about, apart: "" }
     }
 

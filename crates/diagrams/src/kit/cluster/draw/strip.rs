@@ -1,0 +1,210 @@
+//! The history strip of a main picture: the latest operations of each client on a time axis. After
+//! a violation of linearizability, the strip keeps the violation in view and annotates it.
+
+use super::ViewInput;
+use super::history::bar_sign;
+use crate::kit::cluster::analysis::ClientOperation;
+use crate::kit::cluster::text;
+use crate::kit::history::order_line;
+use crate::kit::lanes::HAIR;
+use crate::kit::parts::label::first_fit;
+use crate::kit::target::{ClusterTarget, HistoryTarget};
+use figure::RunTarget;
+use machine::{NodeId, Time};
+use protocols::store::client::{Op, Outcome};
+use scene::layout::Lanes;
+use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token, number};
+
+/// The heights of the annotation above the lanes and of the axis below them.
+const NOTE_HEIGHT: f32 = 20.0;
+const AXIS_HEIGHT: f32 = 22.0;
+
+/// The largest number of operations that are drawn.
+const BARS_MAX: usize = 300;
+
+const SMALL: TextStyle = TextStyle::new(13.0);
+
+/// Returns the height that the strip needs for `clients` clients in a picture `total` pixels high.
+pub fn height(clients: usize, total: f32) -> f32 {
+    let lane = (total * 0.088).clamp(26.0, 42.0);
+    (NOTE_HEIGHT + AXIS_HEIGHT + lane * clients as f32).min(total * 0.45)
+}
+
+struct Strip<'a> {
+    picture: &'a ViewInput<'a>,
+    area: Rect,
+    lanes: Lanes,
+    /// The two operations of the violation whose order is annotated, by index.
+    pair: Option<(usize, usize)>,
+}
+
+/// Draws the strip into `area`.
+pub fn draw(picture: &ViewInput<'_>, area: Rect, scene: &mut Scene) {
+    let snapshot = picture.snapshot;
+    let count = snapshot.nodes.len() - snapshot.servers;
+    let below = area.split_top(NOTE_HEIGHT).1;
+    let rect = below.split_top((below.h - AXIS_HEIGHT).max(0.0)).0.split_left(58.0).1;
+    let (from, to) = window(picture, (rect.w / 150.0).max(2.0) as usize * count.min(3));
+    let lanes = Lanes { rect, count, from_us: from.as_us(), to_us: to.as_us() };
+    let violation = picture.judgement.violation_at(snapshot.at);
+    let pair = violation.and_then(|it| it.ordered_pair(picture.judgement.operations()));
+    let strip = Strip { picture, area, lanes, pair };
+    strip.draw_lanes(scene);
+    let band = strip.draw_partitions(scene);
+    strip.draw_order(scene);
+    strip.draw_bars(scene);
+    if let Some(band) = band {
+        let at = Point::new(band.x + 2.0, area.y + NOTE_HEIGHT / 2.0);
+        first_fit(scene, area, at, &["during the partition"], SMALL.token(Token::Red));
+    }
+}
+
+/// Returns a period that holds about `room` operations. It ends at the playhead, unless that would
+/// push the violation out of view.
+fn window(picture: &ViewInput<'_>, room: usize) -> (Time, Time) {
+    let (all, now) = (picture.judgement.operations(), picture.snapshot.at);
+    let begun = all.partition_point(|op| op.invoked <= now);
+    let (mut first, mut to) = (begun.saturating_sub(room), now);
+    if let Some(violation) = picture.judgement.violation_at(now) {
+        let earliest = violation.ops.iter().min().map_or(first, |op| *op as usize);
+        if earliest < first {
+            first = earliest;
+            to = all[first + room].invoked.max(violation.turned_at);
+        }
+    }
+    let from = all[..begun].get(first).map_or(Time::ZERO, |op| op.invoked);
+    let span = to.saturating_sub(from).max(picture.window / 2);
+    (from.saturating_sub(span / 25), from + span + span / 50)
+}
+
+impl Strip<'_> {
+    fn x(&self, at: Time) -> f32 {
+        self.lanes.x(at.as_us()).max(self.lanes.rect.x).min(self.lanes.rect.right())
+    }
+
+    fn lane(&self, op: &ClientOperation) -> usize {
+        op.id.client.index() - self.picture.snapshot.servers
+    }
+
+    fn bar(&self, op: &ClientOperation) -> Rect {
+        let now = self.picture.snapshot.at;
+        let (left, right) = (self.x(op.invoked), self.x(op.ended.map_or(now, |at| at.min(now))));
+        let height = (self.lanes.height() * 0.76).min(28.0);
+        Rect::new(left, self.lanes.y(self.lane(op)) - height / 2.0, (right - left).max(4.0), height)
+    }
+
+    fn draw_lanes(&self, scene: &mut Scene) {
+        let (rect, servers) = (self.lanes.rect, self.picture.snapshot.servers);
+        for lane in 0..self.lanes.count {
+            let y = self.lanes.y(lane);
+            let name = text::client(self.picture.names, NodeId((servers + lane) as u8));
+            first_fit(scene, self.area, Point::new(self.area.x, y), &[&name], SMALL.muted());
+            let y = y + self.lanes.height() / 2.0;
+            let style = if lane + 1 == self.lanes.count { HAIR } else { HAIR.alpha(45) };
+            scene.line(Point::new(rect.x, y), Point::new(rect.right(), y), style);
+        }
+        let y = rect.bottom() + 13.0;
+        first_fit(scene, self.area, Point::new(self.area.x, y), &["Time"], SMALL.muted());
+        for tick in self.lanes.ticks(70.0) {
+            let at = Point::new(tick.x, rect.bottom());
+            scene.line(at, at.offset(0.0, 4.0), HAIR);
+            let style = SMALL.muted().middle();
+            first_fit(scene, self.area, Point::new(tick.x, y), &[&tick.label], style);
+        }
+    }
+
+    /// Shades the periods of partition, and returns the last shaded rectangle.
+    fn draw_partitions(&self, scene: &mut Scene) -> Option<Rect> {
+        let (changes, now) = (&self.picture.record.wirings, self.picture.snapshot.at);
+        let mut last = None;
+        for (index, change) in changes.iter().enumerate().filter(|(_, change)| change.cut) {
+            let end = changes.get(index + 1).map_or(now, |next| next.at.min(now));
+            let (left, right) = (self.x(change.at), self.x(end));
+            if left < right {
+                let band = Rect { x: left, w: right - left, ..self.lanes.rect };
+                scene.rect(band, 0.0, Style::fill(Token::Red).alpha(18));
+                let label = "The network is partitioned during this period.";
+                let top = Rect { h: band.h.min(3.0), ..band };
+                scene
+                    .add_hit(Hit::pointer_only(ClusterTarget::Partition, label, top).symbol("cut"));
+                last = Some(band);
+            }
+        }
+        last
+    }
+
+    /// Draws an arrow from the operation that finished first to the one that contradicts it.
+    fn draw_order(&self, scene: &mut Scene) {
+        let Some((earlier, later)) = self.pair else { return };
+        let all = self.picture.judgement.operations();
+        let (first, second) = (&all[earlier], &all[later]);
+        let end = Time::us(self.lanes.to_us).min(self.picture.snapshot.at);
+        let mut after = all[earlier + 1..].iter().take_while(|op| op.invoked <= end);
+        let lane_is_empty = after.all(|op| op.id.client != first.id.client);
+        let [.., bend, tip] = order_line(scene, self.bar(first), self.bar(second), lane_is_empty);
+        scene.arrow_head(bend, tip, 5.0, Style::fill(Token::Red));
+        let gap = second.invoked.saturating_sub(first.ended.unwrap_or(second.invoked));
+        let gap = number::duration(gap.as_us());
+        let noun = |op: &ClientOperation| if let Op::Read(_) = op.op { "read" } else { "write" };
+        let (one, other) = (noun(first), noun(second));
+        let other = if one == other { format!("next {other}") } else { other.to_owned() };
+        let long = format!("the {one} finished {gap} before the {other} began");
+        let short = format!("finished before the {other} began");
+        let style = TextStyle::new(if self.area.w < 500.0 { 13.0 } else { 14.0 }).token(Token::Red);
+        let width = scene::metrics::text_width(&long, style.font);
+        let x = (self.bar(first).right() + width).min(self.area.right() - 1.0);
+        let at = Point::new(x, self.area.y + NOTE_HEIGHT / 2.0);
+        if let Some(place) = first_fit(scene, self.area, at, &[&long, &short], style.end()) {
+            let hit = Hit::pointer_only(HistoryTarget::Explanation, long, place);
+            scene.add_hit(hit.symbol("witness"));
+        }
+    }
+
+    fn draw_bars(&self, scene: &mut Scene) {
+        let (all, now) = (self.picture.judgement.operations(), self.picture.snapshot.at);
+        let (from, to) = (Time::us(self.lanes.from_us), Time::us(self.lanes.to_us).min(now));
+        let begun = all[..all.partition_point(|op| op.invoked <= to)].iter().enumerate();
+        let visible = begun.filter(|(_, op)| op.ended.is_none_or(|ended| ended > from));
+        let witness = self.picture.judgement.violation_at(now).map_or(&[][..], |it| &it.ops);
+        let mut free_from = vec![self.lanes.rect.x; self.lanes.count];
+        for (count, (index, op)) in visible.enumerate() {
+            let in_witness = witness.contains(&(index as u32));
+            if count >= BARS_MAX && !in_witness {
+                continue;
+            }
+            let (rect, outcome) = (self.bar(op), op.ended_by(now));
+            let failed = matches!(outcome, Some(Outcome::Refused | Outcome::Unknown))
+                || outcome.is_some() && op.stale.is_some()
+                || self.pair.map_or(in_witness, |(_, later)| later == index);
+            let token = if failed { Token::Red } else { Token::Ink };
+            let stressed = failed || self.pair.is_some_and(|(earlier, _)| earlier == index);
+            let outline = Style::stroke(token, if stressed { 2.0 } else { 1.0 });
+            let outline = if outcome.is_none() { outline.dashed() } else { outline };
+            scene.rect(rect, 5.0_f32.min(rect.w / 2.0), outline.filled(Token::Surface));
+            let labels = text::operation_labels(op, now);
+            let texts = labels.each_ref().map(String::as_str);
+            let style = TextStyle::new(if rect.h < 26.0 { 13.0 } else { 14.0 }).token(token);
+            let style = if failed { style.bold() } else { style };
+            // A label that is too wide for its bar goes before the bar, or else after it.
+            let left = std::mem::replace(&mut free_from[self.lane(op)], rect.right() + 8.0);
+            let next = all[index + 1..].iter().find(|next| next.id.client == op.id.client);
+            let right = self.x(next.map_or(to, |next| next.invoked.min(to)));
+            let middle = rect.center();
+            let before = Rect { x: left, w: rect.x - left, ..rect };
+            let after = Rect { x: rect.right(), w: right - rect.right() - 8.0, ..rect };
+            let places = [
+                (rect.inset(3.0, 0.0), middle, style.middle()),
+                (before, Point::new(rect.x - 5.0, middle.y), style.end()),
+                (after, Point::new(rect.right() + 5.0, middle.y), style),
+            ];
+            let label = texts.iter().find_map(|text| {
+                let mut places = places.iter();
+                places
+                    .find_map(|(bounds, at, style)| first_fit(scene, *bounds, *at, &[text], *style))
+            });
+            let place = label.map_or(rect, |label| label.union(rect));
+            let hit = Hit::pointer_only(RunTarget::Operation(index), texts[0], place);
+            scene.add_hit(hit.symbol(bar_sign(op.op, outcome, in_witness)));
+        }
+    }
+}

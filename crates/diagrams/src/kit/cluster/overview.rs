@@ -1,0 +1,113 @@
+//! The parts of a main picture that shows a replicated store, and the store's main result.
+
+use super::config::Run;
+use super::draw::{large_cluster, strip};
+use super::monitor::ClusterMonitor;
+use super::report::ClusterReport;
+use super::store::ObservableStore;
+use super::text;
+use figure::{Headline, Tone, VerdictStatus};
+use protocols::store::client::{Op, Outcome};
+use scene::{Rect, Scene, Token, number};
+
+impl ClusterMonitor {
+    /// Draws the large cluster into `area`. Each side of a partition is a zone in the colour
+    /// `tint`; use gray unless the colour has a meaning. The loop gesture applies to this drawing.
+    pub fn draw_large_cluster<S: ObservableStore>(
+        &mut self,
+        run: &Run<S>,
+        area: Rect,
+        tint: Token,
+        scene: &mut Scene,
+    ) {
+        self.layout = self.picture(run, 1.0, |it| large_cluster::draw(it, area, tint, scene));
+    }
+
+    /// Draws the labelled client history into `area`, with a time axis. The first violation of
+    /// linearizability stays in view, and is annotated.
+    pub fn draw_history_strip<S: ObservableStore>(
+        &self,
+        run: &Run<S>,
+        area: Rect,
+        scene: &mut Scene,
+    ) {
+        self.picture(run, 1.0, |it| strip::draw(it, area, scene));
+    }
+
+    /// Splits `area` into an upper part and a lower part that is as high as the history strip.
+    pub fn split_for_strip(&self, area: Rect) -> (Rect, Rect) {
+        let clients = self.snapshot().nodes.len() - self.snapshot().servers;
+        area.split_top(area.h - strip::height(clients, area.h))
+    }
+
+    /// Draws the large cluster above the history strip.
+    pub fn draw_overview<S: ObservableStore>(
+        &mut self,
+        run: &Run<S>,
+        area: Rect,
+        tint: Token,
+        scene: &mut Scene,
+    ) {
+        let (top, bottom) = self.split_for_strip(area);
+        self.draw_large_cluster(run, top, tint, scene);
+        self.draw_history_strip(run, bottom, scene);
+    }
+}
+
+impl ClusterReport<'_> {
+    /// Returns the main result of a store: a violation of linearizability, or else of
+    /// availability, or else the number of requests that were answered correctly.
+    pub fn headline(&self) -> Headline {
+        let (linearizable, available) = (self.linearizability(), self.availability());
+        if let Some(sentence) = self.violation_sentence() {
+            return Headline::of(&linearizable, "Not linearizable", sentence);
+        }
+        let (total, holds) = (self.total(), linearizable.standing == VerdictStatus::Holds);
+        if available.standing == VerdictStatus::Violated {
+            let (failed, ended) = (total.refused + total.unanswered, total.ended());
+            let verb = if failed == 1 { "was" } else { "were" };
+            let timeouts = if total.unanswered > 0 { " or timed out" } else { "" };
+            let rest = if holds { ", but the history is still linearizable" } else { "" };
+            let sentence = format!("{failed} of {ended} requests {verb} refused{timeouts}{rest}.");
+            return Headline::of(&available, "Not available", sentence);
+        }
+        if !holds {
+            return Headline::of(&linearizable, "No result yet", &linearizable.why);
+        }
+        if linearizable.waiting {
+            let waiting = Headline::new(Tone::Waiting, "Waiting for a read", &linearizable.why);
+            return waiting.explained_by(linearizable.id);
+        }
+        let (answered, ended) = (total.answered, total.ended() + total.astray);
+        let sentence =
+            format!("The store answered {answered} of {ended} requests, with no stale read.");
+        Headline::of(&linearizable, "Linearizable so far", sentence)
+    }
+
+    /// Describes the violation of linearizability in one sentence, if there is one.
+    fn violation_sentence(&self) -> Option<String> {
+        let (violation, all) = (self.linearizability_violation()?, self.operations());
+        let stale_read = || {
+            let (earlier, later) = violation.ordered_pair(all)?;
+            let (earlier, later) = (&all[earlier], &all[later]);
+            let (Op::Read(key), Outcome::Read(value, _)) = (later.op, later.outcome?) else {
+                return None;
+            };
+            let (what, newer) = match (earlier.op, earlier.outcome?) {
+                (Op::Write(_, newer), _) => ("the write", newer),
+                (_, Outcome::Read(newer, _)) => ("a read of", newer),
+                _ => return None,
+            };
+            let gap = number::duration((later.invoked - earlier.ended?).as_us());
+            let client = text::client(self.names, later.id.client);
+            let (old, new) = (text::assignment(key, value), text::assignment(key, newer));
+            (value != newer).then(|| {
+                format!("{client} read {old}, although {what} {new} had finished {gap} earlier.")
+            })
+        };
+        Some(stale_read().unwrap_or_else(|| {
+            let at = number::seconds(violation.turned_at.as_us(), 2);
+            format!("From {at} s on, no order of the operations explains what the clients read.")
+        }))
+    }
+}
