@@ -75,7 +75,6 @@ fn sample(browser: &Browser) {
     let play = "frames_.clear();
         for (const one of document.querySelectorAll('bivalent-figure:not([reveal=interaction])')) {
             one.scrollIntoView();
-            one.figure.guide.narrate(null);
             await one.seek(one.figure.call('end') / 2e6);
             await one.play();
             await new Promise((done) => setTimeout(done, 1000));

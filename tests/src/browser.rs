@@ -333,7 +333,9 @@ impl Browser {
     /// Panics if no visible control has that name.
     pub fn press_named(&self, words: &str) {
         let script = format!(
-            "const called = el => (el.ariaLabel ?? el.innerText).trim(), name = {}; \
+            "const capital = text => text.replace(/^./, first => first.toUpperCase()); \
+             const called = el => capital((el.ariaLabel ?? el.innerText).trim()); \
+             const name = capital({}); \
              const within = document.querySelector('dialog[open]') ?? document; \
              const all = [...within.querySelectorAll('button,a,summary,label,[role=tab]')] \
                .filter(el => el.checkVisibility()); \

@@ -32,18 +32,31 @@ fn what_is_typed_is_taken_or_refused_with_the_reason() {
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn more_controls_open_and_follow_the_choice() {
     let reader = Reader::at_a_desk("cap/?t=1");
-    reader.press_named("More settings");
-    reader.sees(".more", "hinted handoff");
+    reader.sees(".sections", "Hinted handoff");
     reader.finds_nothing_wrong("with all controls open");
     reader.press_named("consistent (CP)");
     reader.sees_verdict("one leader per term");
-    reader.sees(".more", "pre-vote");
+    reader.sees(".sections", "Pre-vote");
     reader.wait_for(
         "no control of the other store",
-        "return !document.querySelector('.more').innerText.includes('hinted handoff')",
+        "return !document.querySelector('.sections').innerText.includes('Hinted handoff')",
     );
     // Another seed is another run.
     let before = reader.run_hash();
     reader.press_named("Choose a random seed");
     assert_ne!(reader.run_hash(), before);
+}
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test"]
+fn the_picture_changes_before_a_dragged_slider_is_released() {
+    let reader = Reader::at_a_desk("cap/?t=2");
+    let before = reader.picture_sum();
+    // A slider sends `input` while it is dragged, and `change` only when it is released.
+    let drag = "const range = document.querySelector('[data-see=\"control:loss\"] [type=range]'); \
+                range.value = range.max; \
+                range.dispatchEvent(new Event('input'))";
+    reader.run(drag, &[]);
+    reader.sees_another_picture(&before);
+    reader.wait_for("the new link", "return location.search.includes('loss=50')");
 }

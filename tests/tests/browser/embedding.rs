@@ -339,7 +339,7 @@ fn a_frame_tells_its_height_and_heeds_four_wishes() {
          src='{site}cap/?embed&theme=dark&mode=cp&t=1'></iframe>"
     ));
     let height = "const heights = told.filter(({ type }) => type === 'bivalent:height'); \
-                  return heights.at(-1)?.data.height > 500 && heights.at(-1)";
+                  return heights.at(-1)?.data.height > 450 && heights.at(-1)";
     let told = browser.wait_for("its height", height);
     assert_eq!(told["origin"], json!("null"), "the frame is sandboxed");
     browser.run(

@@ -67,7 +67,7 @@ fn a_figure_keeps_its_looks_in_another_document() {
         &[],
     );
     let dressed = "return figure.shadowRoot.adoptedStyleSheets.length === 2 \
-         && getComputedStyle(figure.shadowRoot.querySelector('.plate')).borderRadius === '6px'";
+         && getComputedStyle(figure.shadowRoot.querySelector('.plate')).borderRadius === '8px'";
     browser.wait_for("its styles in the frame", dressed);
     browser.run("document.body.append(figure)", &[]);
     browser.wait_for("its styles back in the page", dressed);
@@ -200,9 +200,9 @@ fn switches_may_be_spelt_out_and_controls_stand_open_in_a_column() {
     browser.run("document.getElementById('column').style.setProperty('width', '700px')", &[]);
     waits_for(&browser, "the picture", "inside('.hits button')");
     assert_eq!(of_figure(&browser, "parseFloat(inside('.time').textContent)"), json!(0));
-    waits_for(&browser, "the controls", "inside('.section .row input').checkVisibility()");
+    waits_for(&browser, "the controls", "inside('.row input[type=range]').checkVisibility()");
     of_figure(&browser, "figure.setAttribute('controls', 'false')");
-    waits_for(&browser, "no controls", "!inside('.section .row input').checkVisibility()");
+    waits_for(&browser, "no controls", "!inside('.row input[type=range]').checkVisibility()");
 }
 
 #[test]

@@ -66,7 +66,7 @@ fn the_element_keeps_its_methods_events_parts_and_styles() {
     holds(&browser, "seconds(figure) > 2");
     of_figure(&browser, "figure.play()");
     holds(&browser, "seconds(figure) > 2.05");
-    of_figure(&browser, "figure.pause()");
+    of_figure(&browser, "(figure.pause(), figure.setAttribute('controls', ''))");
     holds(&browser, "shown('[aria-label=Play]').length && shown('.acts button').length");
     of_figure(&browser, "inside('.acts button').click()");
     holds(&browser, "event('change').detail.link.includes('&ev=')");
@@ -89,7 +89,8 @@ fn the_element_keeps_its_attributes() {
         ("controls theme=dark", "shown('.controls').length && shown('[data-theme=dark]').length"),
         (
             "view=lanes verdicts=available params=lat transport=none actions=none",
-            "shown('.alone').length && shown('.chip').length === 1 && shown('[data-see=\"control:lat\"]').length \
+            "figure.figure.stage.viewKeys() === '&view=lanes' && !shown('.tabs').length \
+             && shown('.chip').length === 1 && shown('[data-see=\"control:lat\"]').length \
              && !shown('.bar button').length && !shown('.acts button').length",
         ),
         ("against='cap?mode=cp'", "shown('bivalent-figure').length === 2"),

@@ -110,7 +110,7 @@ fn a_link_leads_to_what_was_opened_last() {
     let chosen = "return document.querySelector('[role=tab][aria-selected=true]').textContent";
     reader.wait_for("the tab", &format!("{chosen} === 'Space-time'"));
     reader.press_named("History");
-    reader.wait_for("its name in the address", "return location.hash === '#history'");
+    reader.wait_for("its name in the address", "return location.search.includes('view=history')");
     reader.follows("cap/?t=3#linearizable");
     reader.wait_for(
         "the reason",

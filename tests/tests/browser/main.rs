@@ -17,6 +17,7 @@ mod frontier;
 mod glossary;
 mod guarantees;
 mod guardian;
+mod guide;
 mod hands;
 mod hosts;
 mod interface;

@@ -28,6 +28,7 @@ fn every_page_is_sound_on_a_light_desktop() {
     on_each_page(Screen::DESKTOP, Theme::Light, |browser, page| {
         has_a_title(browser, page);
         did_not_jump(browser, page);
+        shows_its_point_and_controls(browser, page);
         is_accessible(browser, page);
         controls_stay_in_place(browser, page);
         fits_on(browser, page, Screen { width: 3840, height: 2160, ..Screen::DESKTOP });
@@ -45,6 +46,7 @@ fn every_page_is_sound_on_a_dark_desktop() {
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn every_page_is_sound_on_a_light_phone() {
     on_each_page(Screen::PHONE, Theme::Light, |browser, page| {
+        shows_its_result_and_first_control(browser, page);
         is_accessible(browser, page);
         fits_on(browser, page, Screen::NARROW);
         browser.show_on(Screen::PHONE);
@@ -55,6 +57,40 @@ fn every_page_is_sound_on_a_light_phone() {
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn every_page_is_sound_on_a_dark_phone() {
     on_each_page(Screen::PHONE, Theme::Dark, is_accessible);
+}
+
+/// Returns the visible elements that match `css` and end below the first screen.
+fn below_the_first_screen(browser: &Browser, css: &str) -> Vec<String> {
+    let script = format!(
+        "return [...document.querySelectorAll('{css}')].filter(el => el.checkVisibility() \
+         && el.getBoundingClientRect().bottom + scrollY > innerHeight).map(el => el.innerText)"
+    );
+    strings(&browser.run(&script, &[]))
+}
+
+/// An untouched page has a large picture, a result, and all its main controls in the first screen.
+fn shows_its_point_and_controls(browser: &Browser, page: &str) {
+    let result =
+        "return /holds|violated|measured/.test(document.querySelector('.headline').dataset.tone)";
+    browser.wait_for(&format!("a result in {page}"), result);
+    let size = "const { clientWidth, clientHeight } = document.querySelector('.area'); \
+                return clientWidth >= 860 && clientHeight >= 450";
+    assert_eq!(browser.run(size, &[]), true, "the picture of {page} is too small");
+    let parts = ".area, .headline, .side > .controls .row";
+    assert_eq!(below_the_first_screen(browser, parts), [""; 0], "{page}");
+    let hidden = "const side = document.querySelector('.side'); \
+                  return side.querySelector('.controls').getBoundingClientRect().bottom \
+                    - side.getBoundingClientRect().bottom";
+    assert!(browser.number(hidden) <= 0.0, "the side panel of {page} hides a control");
+}
+
+/// On a phone, a diagram's picture, caption, result and first control share the first screen.
+fn shows_its_result_and_first_control(browser: &Browser, page: &str) {
+    if page != "gallery" {
+        let first_row = ".side > .controls .row:nth-child(1 of :not([hidden]))";
+        let parts = format!(".area, .caption, .headline, {first_row}");
+        assert_eq!(below_the_first_screen(browser, &parts), [""; 0], "{page}");
+    }
 }
 
 fn has_a_title(browser: &Browser, page: &str) {
@@ -80,7 +116,7 @@ fn is_accessible(browser: &Browser, page: &str) {
 /// No control moves when another has the focus, and each shows its own help.
 fn controls_stay_in_place(browser: &Browser, page: &str) {
     browser.wait_for("the helps", "return document.querySelector('[id$=-help]')?.textContent");
-    let script = "for (const el of document.querySelectorAll('.controls .more')) el.open = true; \
+    let script = "for (const el of document.querySelectorAll('.section')) el.open = true; \
              const rows = [...document.querySelectorAll('.row')].filter(el => el.checkVisibility()); \
              const controls = rows.flatMap(row => [...row.querySelectorAll('input,select')]); \
              const places = () => controls.map(el => el.getBoundingClientRect().top + scrollY).join(); \

@@ -79,8 +79,8 @@ fn a_link_opens_in_the_senders_view() {
         assert_eq!(receiver.shares(), link);
         if screen == Screen::DESKTOP {
             receiver.finds_nothing_wrong("with one view");
-            receiver.press_named("Show all views");
-            assert!(!receiver.is_shown(".tabs") && !receiver.shares().contains("view="));
+            receiver.press_named("All views");
+            assert!(receiver.shares().contains("&view=all"));
         }
     }
 }

@@ -21,7 +21,7 @@ fn a_small_figure_shows_what_its_page_asks_for_and_no_more() {
     );
     let shown = "[...figure.shadowRoot.querySelectorAll('.chip,.bar button,.row,.tab,.caption,.notes')]\
                  .filter(el => el.checkVisibility()).map(el => el.dataset.see ?? el.className)";
-    let mine = json!(["control:mode", "control:lat", "verdict:linearizable", "play"]);
+    let mine = json!(["verdict:linearizable", "control:mode", "control:lat", "play"]);
     assert_eq!(of_figure(&browser, shown), mine);
     let acts = "[...figure.shadowRoot.querySelectorAll('.deeds button')].filter(el => el.checkVisibility())\
                 .every(el => /^part/i.test(el.textContent))";
@@ -45,6 +45,8 @@ fn text_after_a_figure_stays_where_it_is_when_that_becomes_live() {
             sees_live(&browser, 1);
             let now = browser.run("return document.querySelector('p').offsetTop", &[]);
             assert_eq!(now, before, "{link}, {width} pixels wide");
+            let height = of_figure(&browser, "figure.offsetHeight").as_u64().expect("a height");
+            assert!(width != 700 || height <= 520, "{link} is {height} pixels high");
         }
     }
 }
@@ -93,7 +95,7 @@ fn until_it_is_live_a_figure_claims_nothing_of_another_run() {
     // The last is an example's run, however its link is written.
     assert_eq!(
         of_figure(&browser, stills),
-        json!(["cap/poster.svg", "flp-triangle/cover.svg", "stills/one.svg"])
+        json!(["cap/default.svg", "flp-triangle/cover.svg", "stills/one.svg"])
     );
 }
 

@@ -47,12 +47,20 @@ impl Reader {
         self.sees_a_figure();
     }
 
-    /// Waits until there is a figure, drawn and told.
+    /// Waits until the figure is drawn and has its texts, and opens its folded sections.
     pub fn sees_a_figure(&self) {
         let script = "return document.querySelector('canvas')?.width > 0 \
                       && document.querySelector('.chip') !== null \
                       && document.querySelector('.alternative') !== null";
         self.wait_for("a figure", script);
+        self.opens_sections();
+    }
+
+    /// Opens "More settings" and "All checks", so that every control and result is visible.
+    pub fn opens_sections(&self) {
+        let script = "for (const el of document.querySelectorAll('.section:not(.legend)')) \
+                        el.open = true";
+        self.run(script, &[]);
     }
 
     /// How many elements match.

@@ -21,7 +21,7 @@ fn a_reader_cuts_an_available_store_and_it_answers_with_old_values() {
 
     // Without the cut that the figure begins with, the history is linearizable to its end.
     reader.run(
-        "const select = document.querySelector('.controls select'); \
+        "const select = document.querySelector('[data-see=\"control:part\"] select'); \
          select.value = 'none'; select.dispatchEvent(new Event('change'))",
         &[],
     );
@@ -41,7 +41,7 @@ fn a_reader_cuts_an_available_store_and_it_answers_with_old_values() {
     // The verdict says why, and leads to where it turned.
     reader.click(".chip summary");
     reader.sees(".chip[open] p", "No one order of these 2 operations respects real time");
-    reader.press_named("Go to ");
+    reader.click(".chip[open] div > button");
     reader.wait_for(
         "the moment after the verdict turned",
         "const shown = parseFloat(document.querySelector('.chip[open] button').innerText.match(/\\d.*/)); \
@@ -105,75 +105,15 @@ fn a_reader_with_a_phone_cuts_the_network_with_a_finger() {
         );
         reader.sees_another_picture(&before);
 
-        // Readout and controls are behind their own headings.
-        assert!(!reader.is_shown(".controls"));
-        reader.tap(".section:last-of-type summary");
-        assert!(reader.is_shown(".controls"));
+        // The main controls stay visible when the sections are closed.
+        reader.run("document.querySelectorAll('.section').forEach(el => el.open = false)", &[]);
+        assert!(reader.is_shown(".controls") && !reader.is_shown(".section .controls"));
         reader.tap(".section summary");
+        assert!(reader.is_shown(".section .controls"));
+        reader.tap(".section:nth-child(2) > summary");
         assert!(reader.is_shown(".section table"));
         reader.finds_nothing_wrong("with all sections open");
     }
-}
-
-#[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
-fn a_page_opens_on_a_narrated_run_that_waits_and_asks() {
-    let reader = Reader::at_a_desk("cap/");
-    reader.visits("cap/");
-    reader.sees(".caption", "1 of 6");
-    // It plays to the next caption, and waits there.
-    reader.press_named("Next");
-    reader.sees(".caption", "2 of 6");
-    reader.sees(".caption .serif", "The network is cut");
-    reader.sees(".time", "0.800 s");
-    reader.press_named("Next");
-    reader.sees(".caption", "3 of 6");
-    reader.press_named("Next");
-    reader.sees(".caption", "4 of 6");
-    reader.finds_nothing_wrong("asked");
-
-    // She predicts, and the run answers.
-    reader.sees(".caption", "Which value will c2 read?");
-    reader.press_named("x=3, the new value");
-    reader.sees(".caption", "5 of 6");
-    reader.sees(".outcome", "The answer is: x=1, the old value.");
-    reader.sees_verdict("not linearizable");
-    reader.wait_for(
-        "the verdict lit",
-        "return document.querySelector('.chip.lit')?.dataset.see === 'verdict:linearizable'",
-    );
-    reader.press_named("Back");
-    reader.sees(".caption", "4 of 6");
-    reader.press_named("Next");
-    reader.sees(".caption", "5 of 6");
-    reader.press_named("Next");
-    reader.sees(".caption", "6 of 6");
-    reader.finds_nothing_wrong("with a caption");
-
-    // Nothing is achieved by looking on; then it is her turn, and what she was led through counts as seen.
-    assert_eq!(reader.count(".tasks .done"), 0);
-    reader.press_named("Try it yourself");
-    reader.sees(".say", "Seen: Make an available store answer with an old value.");
-    reader.sees(".caption", "Your turn: Make a consistent store refuse");
-    reader.finds_nothing_wrong("with a task");
-    reader.press_named("Show all tasks");
-    reader.wait_for("no caption", "return document.querySelector('.caption').hidden");
-}
-
-#[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
-fn an_example_is_marked_told_and_left_by_a_change() {
-    let reader = Reader::at_a_desk("cap/");
-    reader.press_named("Stay consistent: a read is refused");
-    let open = "return document.querySelector('.presets [aria-current=true]')?.innerText.includes('refused')";
-    reader.wait_for("the open example", open);
-    reader.sees(".caption", "1 of 6");
-    // What the reader changes is no longer what the captions tell.
-    reader.press_named("available (AP)");
-    reader.wait_for("no caption", "return document.querySelector('.caption').hidden");
-    // Back leads to the run that was open before.
-    reader.run("history.back()", &[]);
-    reader.wait_for("the run before", "return !location.search.includes('pace=manual')");
 }
 
 #[test]

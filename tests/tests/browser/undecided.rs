@@ -184,19 +184,3 @@ fn a_hand_moves_the_path_and_the_part_of_the_graph_that_is_near() {
     reader.sees(".time", "delivery 12");
     reader.finds_nothing_wrong("after a hand");
 }
-
-#[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
-fn a_narrated_run_stops_at_each_caption() {
-    let reader = Reader::at_a_desk("bivalence/?len=30");
-    for (count, moment) in [(2, 1), (3, 4), (4, 5), (5, 6)] {
-        reader.press_named("Next");
-        reader.sees(".caption small", &format!("{count} of 6"));
-        let waits = "return document.querySelector('.play').ariaLabel === 'Play'";
-        reader.wait_for("a caption that waits", waits);
-        reader.sees(".time", &format!("delivery {moment}"));
-    }
-    reader.press_named("no, nobody");
-    reader.sees(".outcome", "Your prediction was right.");
-    reader.finds_nothing_wrong("at the last caption");
-}

@@ -56,7 +56,7 @@ const STILL =
   "img,::slotted([slot=poster]){display:block;width:100%;height:auto}img{aspect-ratio:16/9}.stand{position:relative}" +
   // What comes into sight is live a moment later, and as high then, so that the text after it stays.
   "figcaption{font-size:14px;line-height:1.4;padding-top:4px}" +
-  ":host{container-type:inline-size}.root{--high:560px;--foot:73px}" +
+  ":host{container-type:inline-size}.root{--high:610px;--foot:73px}" +
   "@container (min-width:620px){.root{--high:480px;--foot:36px}}@container (min-width:860px){.root{--high:600px}}" +
   ".root.small{--high:440px;--foot:0px}.small>figcaption{box-sizing:border-box;min-height:40px}@container (max-width:479.98px){.root.small{--high:484px}}" +
   "@media screen{.coming{height:calc(var(--high) + var(--foot))}.coming img,.coming ::slotted(img){max-height:100%;object-fit:contain}" +
@@ -226,8 +226,6 @@ class BivalentFigure extends HTMLElement {
     this.figure = new Figure(box, whole, { Player, module, base, host: this, themed: this.frame });
     if (!this.figure.player) return this.figure;
     if (!playing && !linked) this.figure.pause();
-    // A paused figure shows the moment that makes its point, unless its link names another.
-    this.figure.resting ||= !playing && !linked && !this.figure.arriving;
     this.dress();
     this.dispatchEvent(new CustomEvent("ready"));
     return this.figure;
@@ -268,7 +266,7 @@ class BivalentFigure extends HTMLElement {
       plate: figure.stage.el.parentNode,
     };
     for (const name of Object.keys(named)) named[name].part = name;
-    figure.panel.headline.el.part = "result";
+    figure.panel.headline.el.part = "result verdicts";
     figure.panel.onOpen = () => this.small || this.open(true);
     this.switch = make("button", {
       type: "button",

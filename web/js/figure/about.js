@@ -60,11 +60,7 @@ export function pinch(area, zoomBy) {
 
 /** What a readout means, beside it. */
 function explain(figure, opener, words) {
-  const popover = h(
-    "div.menu.meaning",
-    { popover: "auto", role: "dialog", tabIndex: -1, "aria-label": "Definition" },
-    h("p", {}, words),
-  );
+  const popover = h("div.menu.meaning", { popover: "auto", role: "dialog", tabIndex: -1, "aria-label": "Definition" }, h("p", {}, words));
   openAt(figure.root, opener.getBoundingClientRect(), popover);
   popover.focus();
 }

@@ -52,7 +52,11 @@ export class Controls {
     // An embedded figure shows only the diagram's own choice until its controls are opened.
     for (const { el } of visible.slice(0, choices)) el.classList.add("own");
     this.help = h("p.help", { "aria-hidden": "true" });
-    this.end = h("p.end", {}, button("Reset all settings", () => this.reset()));
+    this.end = h(
+      "p.end",
+      {},
+      button("Reset all settings", () => this.reset()),
+    );
     /** The controls that are always visible. */
     this.el = h("div.controls", {}, ...visible.map(({ el }) => el));
     /** The controls under "More settings". */

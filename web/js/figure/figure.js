@@ -317,7 +317,7 @@ export class Figure {
     const hits = this.call("hits");
     if (hits) this.stage.showHits(hits);
     this.stage.showActs(this.call("menu", "") ?? []);
-    this.voice.speak(time);
+    if (!this.previewing) this.voice.speak(time);
     if (!this.playing) this.notes?.showAlternative();
     this.onTold?.();
     this.addressBar?.follow();

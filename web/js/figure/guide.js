@@ -208,7 +208,8 @@ export class Guide {
       else if (this.step) this.renderStep(this.step);
       else this.renderIdle();
       show(this.all, Boolean(this.task));
-      if (focused && !this.el.querySelector(":focus:not([hidden],[hidden] *)")) this.el.querySelector(".steps button:not([hidden],[hidden] *)")?.focus({ preventScroll: true });
+      if (focused && !this.el.querySelector(":focus:not([hidden],[hidden] *)"))
+        this.el.querySelector(".steps button:not([hidden],[hidden] *)")?.focus({ preventScroll: true });
       this.onWords?.(this.el);
     });
     this.figure.light("guide", this.step?.highlight.map((item) => (/^(result$|control:)/.test(item) ? item : `focus:${item}`)) ?? []);
@@ -220,7 +221,12 @@ export class Guide {
     const last = (this.example?.steps.length ?? 1) - 1;
     const asking = question && this.prediction == null ? question : null;
     const label = this.index === last ? "Try it yourself" : this.index === OPENING ? "Start the guide" : "Next";
-    this.fill({ words: caption, asked: asking?.text, count: this.index === OPENING ? "" : `${this.index} of ${last}`, label: asking ? "" : label });
+    this.fill({
+      words: caption,
+      asked: asking?.text,
+      count: this.index === OPENING ? "" : `${this.index} of ${last}`,
+      label: asking ? "" : label,
+    });
     show(this.back, this.index > OPENING && !asking);
     if (asking) {
       const choices = asking.answers.map((answer) => button(answer, () => this.predict(answer)));

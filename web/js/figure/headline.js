@@ -18,7 +18,13 @@ export class HeadlineBox {
     this.sentence = h("span");
     this.why = button("Why?", () => this.verdict && explain(this.verdict), null, "button.link");
     this.why.hidden = true;
-    this.el = h("div.headline", { role: "group", "aria-label": "Result" }, this.symbol, this.title, h("p", {}, this.sentence, " ", this.why));
+    this.el = h(
+      "div.headline",
+      { role: "group", "aria-label": "Result" },
+      this.symbol,
+      this.title,
+      h("p", {}, this.sentence, " ", this.why),
+    );
     this.el.dataset.see = "result";
   }
 

@@ -226,3 +226,11 @@ fn controls_do_not_claim_to_show_the_state_of_the_run() {
     assert_eq!(label("guardian", "part"), "scheduled partition");
     assert_eq!(label("guardian", "guard"), "mechanism under test");
 }
+
+#[test]
+fn convergence_does_not_wait_for_the_checker() {
+    let link = "cap?pace=manual&part=none&len=3s&ev=ic1-1@0.45,pCD@0.8,ic1-1@1,h@2&t=2.9";
+    let verdicts = crate::reader::open(link).report().verdicts;
+    let converged = verdicts.iter().find(|it| it.id == "converged").expect("the verdict");
+    assert!(converged.since.is_some() && !converged.waiting, "{converged:?}");
+}
