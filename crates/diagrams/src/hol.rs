@@ -9,8 +9,7 @@
 //! - `bars` finds the intervals in which a stream's data was missing or blocked.
 //! - `draw` draws the lanes and the charts, and `legend` lists the symbols.
 //! - `target` provides tooltips. `text` and `trace` describe the run as text.
-//! - `params` and `presets` declare the parameters and examples. `diagram` implements the `Diagram`
-//!   trait.
+//! - `params` declares the parameters. `diagram` implements the `Diagram` trait.
 
 mod params;
 mod run;
@@ -36,18 +35,20 @@ pub use run::END;
 
 use figure::{Chart, Curve, Entry, View, words};
 
-/// The diagram's catalogue entry: its title, tasks, examples, legend, views and charts.
+/// The diagram's catalogue entry: its title, controls, legend, views and charts.
 pub static ENTRY: Entry = Entry {
-    title: "Head-of-line blocking",
+    title: "Head-of-line blocking: TCP and QUIC",
     purpose: words(
-        "One lost packet stops every stream over TCP, and over QUIC those that it carried. Drop one, then see who waits.",
+        "Over TCP, one lost packet stalls every stream. Over QUIC, it stalls only the streams \
+         whose data it carried.",
     ),
-    hint: "Click a packet to drop it, or to hear of it.",
-    controls: &["mode", "cc", "k"],
+    hint: "Click a packet to drop it from both connections.",
+    controls: &["k", "mode", "d", "rtt", "loss"],
     legend: legend::LEGEND,
     views: &[
-        View { id: "tcp", label: "TCP" },
-        View { id: "quic", label: "QUIC" },
+        View { id: "streams", label: "Streams" },
+        View { id: "tcp", label: "TCP packets" },
+        View { id: "quic", label: "QUIC packets" },
         View { id: "charts", label: "Charts" },
     ],
     charts: CHARTS,
@@ -68,25 +69,25 @@ const LOSSES: (&str, &str) = ("loss", "0.5%, 1%, 2%, 4%, 8%");
 static CHARTS: &[Chart] = &[
     Chart {
         id: "done",
-        label: "complete at",
+        label: "completion time",
         over: LOSSES,
         log: false,
         curves: &[
             curve("tcp-done", "TCP"),
             curve("quic-done", "QUIC"),
-            closed("done-closed", "both, closed form"),
+            closed("done-closed", "both, formula"),
         ],
     },
     Chart {
         id: "stalled",
-        label: "frames late",
+        label: "late frames",
         over: ("k", "1, 2, 3, 4, 6, 12"),
         log: false,
         curves: &[
             curve("tcp-stalled", "TCP"),
             curve("quic-stalled", "QUIC"),
-            closed("tcp-stalled-closed", "TCP, closed form"),
-            closed("quic-stalled-closed", "QUIC, closed form"),
+            closed("tcp-stalled-closed", "TCP, formula"),
+            closed("quic-stalled-closed", "QUIC, formula"),
         ],
     },
     Chart {
@@ -97,8 +98,8 @@ static CHARTS: &[Chart] = &[
         curves: &[
             curve("tcp-mean", "TCP"),
             curve("quic-mean", "QUIC"),
-            closed("tcp-mean-closed", "TCP, closed form"),
-            closed("quic-mean-closed", "QUIC, closed form"),
+            closed("tcp-mean-closed", "TCP, formula"),
+            closed("quic-mean-closed", "QUIC, formula"),
         ],
     },
     Chart {
@@ -109,7 +110,7 @@ static CHARTS: &[Chart] = &[
         curves: &[
             curve("tcp-goodput", "TCP"),
             curve("quic-goodput", "QUIC"),
-            closed("goodput-closed", "NewReno after Mathis"),
+            closed("goodput-closed", "NewReno, Mathis formula"),
         ],
     },
 ];

@@ -6,45 +6,45 @@ use suite::browser::{Capability, Screen, Theme};
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn a_packet_dropped_by_hand_is_lost_over_both_and_stays_in_the_link() {
-    let reader = Reader::at_a_desk("hol/?loss=0%&t=0.45");
-    reader.sees_verdict("TCP: no stream waits for another");
+    let reader = Reader::at_a_desk("hol/?loss=0%&t=0.45&view=all");
+    reader.sees_verdict("TCP: no stream blocks another");
     let packet = reader.finds("Packet 21 (stream 1)").expect("a packet");
     reader.drag(&[packet]);
-    reader.sees(".menu", "Drop packet 21 in both");
-    reader.press_named("Drop packet 21 in both");
-    assert_eq!(reader.deeds(), ["drop packet 21 in both"]);
+    reader.sees(".menu", "Drop packet 21");
+    reader.press_named("Drop packet 21");
+    assert_eq!(reader.deeds(), ["drop packet 21"]);
     reader.wait_for("the link", "return location.search.includes('ev=d20@0.45')");
     reader.goes_to(0.7);
-    reader.sees_verdict("TCP: streams wait for others");
-    reader.sees_verdict("QUIC: no stream waits for another");
-    reader.sees(".tasks .done", "every TCP stream waits");
+    reader.sees_verdict("TCP: streams block each other");
+    reader.sees_verdict("QUIC: no stream blocks another");
+    reader.sees(".tasks .done", "every TCP stream stalls");
     // What waits is late while it waits, and the chart has it in words.
-    reader.sees_measured("TCP, frames late", "Number(value) > 10");
+    reader.sees_measured("TCP, late frames", "Number(value) > 10");
     reader.finds("Stream 2 over TCP:").expect("a point of the chart");
     reader.finds_nothing_wrong("with a packet dropped");
 
     reader.reload();
     reader.sees_a_figure();
-    assert_eq!(reader.deeds(), ["drop packet 21 in both"]);
+    assert_eq!(reader.deeds(), ["drop packet 21"]);
 }
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn each_task_can_be_done_by_hand_and_is_then_ticked() {
-    let reader = Reader::at_a_desk("hol/");
-    let [all, two, enough] = ["every TCP stream waits", "two of QUIC", "Add streams until"];
+    let reader = Reader::at_a_desk("hol/?t=0&view=all");
+    let [all, two, enough] = ["every TCP stream stalls", "two QUIC streams", "Add streams until"];
     let ticked = || {
         let script =
             "return [...document.querySelectorAll('.tasks .done')].map(el => el.innerText)";
         let done = strings(&reader.run(script, &[]));
         [all, two, enough].map(|words| done.iter().any(|task| task.contains(words)))
     };
-    assert_eq!(reader.types("packet loss", "0%"), "0 %");
+    assert_eq!(reader.types("message loss", "0%"), "0 %");
     reader.goes_to(0.45);
     let packet = reader.finds("Packet 21 (stream 1)").expect("a packet");
     reader.drag(&[packet]);
-    reader.sees(".menu", "Drop packet 21 in both");
-    reader.press_named("Drop packet 21 in both");
+    reader.sees(".menu", "Drop packet 21");
+    reader.press_named("Drop packet 21");
     assert_eq!(ticked(), [false; 3], "nothing waits yet");
     reader.goes_to(0.7);
     reader.sees(".tasks .done", all);
@@ -55,13 +55,13 @@ fn each_task_can_be_done_by_hand_and_is_then_ticked() {
     reader.sees(".tasks .done", two);
     assert_eq!(ticked(), [true, true, false], "what is done stays done");
 
-    reader.press_named("Undo: drop packet 21 in both");
+    reader.press_named("Undo: drop packet 21");
     assert_eq!(reader.types("frame size", "1200"), "1200");
-    assert_eq!(reader.types("packet loss", "2%"), "2 %");
+    assert_eq!(reader.types("message loss", "2%"), "2 %");
     reader.goes_to(1.3);
     // What is lost comes again twelve packets later: of eleven streams its own has its next turn before.
     assert_eq!(reader.types("streams", "11"), "11");
-    reader.sees_measured("QUIC, frames late", "Number(value) === 3.3");
+    reader.sees_measured("QUIC, late frames", "Number(value) === 3.3");
     assert!(!ticked()[2], "eleven streams are not enough");
     assert_eq!(reader.types("streams", "12"), "12");
     reader.sees(".tasks .done", enough);
@@ -74,22 +74,22 @@ fn the_runs_worth_opening_show_what_they_are_called_by() {
     let reader = Reader::at_a_desk("hol/");
     reader.press_named("Two streams in one packet");
     reader.goes_to(0.7);
-    reader.sees_verdict("TCP: streams wait for others");
+    reader.sees_verdict("TCP: streams block each other");
     reader.press_named("Compressed headers");
     reader.goes_to(0.3);
-    reader.sees_verdict("QUIC: streams wait for others");
+    reader.sees_verdict("QUIC: streams block each other");
     reader.press_named("One stream:");
     reader.goes_to(0.7);
-    reader.sees_verdict("TCP: no stream waits for another");
+    reader.sees_verdict("TCP: no stream blocks another");
     reader.press_named("The last packet lost");
     reader.goes_to(1.6);
-    reader.sees_measured("QUIC, complete at", "Number(value) < 1.5");
+    reader.sees_measured("QUIC, completion time", "Number(value) < 1.5");
     let measured = "return [...document.querySelectorAll('.section tr')].map(row => row.firstChild.textContent)";
     let measured = strings(&reader.run(measured, &[]));
-    assert!(!measured.iter().any(|name| name == "TCP, complete at"), "{measured:?}");
+    assert!(!measured.iter().any(|name| name == "TCP, completion time"), "{measured:?}");
     reader.press_named("1 % loss caps");
     reader.goes_to(4.0);
-    reader.sees_measured("goodput by loss alone, Mathis", "Number(value) > 100");
+    reader.sees_measured("goodput, Mathis formula", "Number(value) > 100");
     reader.finds_nothing_wrong("with long runs");
 }
 
@@ -97,7 +97,7 @@ fn the_runs_worth_opening_show_what_they_are_called_by() {
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn numbers_out_of_range_become_the_nearest_and_a_link_that_asks_for_more_says_so() {
     let reader = Reader::at_a_desk("hol/?t=0.5");
-    assert_eq!(reader.types("packet loss", "90%"), "30 %");
+    assert_eq!(reader.types("message loss", "90%"), "30 %");
     reader.sees(".error", "it was set to 30 %");
     reader.follows("hol/?n=1e12&k=99");
     reader.sees("main", "it was set to 4000");
@@ -115,8 +115,8 @@ fn a_sweep_is_the_diagrams_own_chart_beside_the_closed_form_and_can_be_cancelled
     reader.sees(".sweep .count", "200 runs completed.");
     // Ten points, five of each transport; what is expected is a broken line without any.
     reader.wait_for("a plot", "return document.querySelectorAll('.sweep svg a').length === 10");
-    reader.sees(".sweep caption", "complete at, s");
-    reader.sees(".sweep thead", "complete at, expected: mean");
+    reader.sees(".sweep caption", "completion time, s");
+    reader.sees(".sweep thead", "completion time, predicted: mean");
     if Capability::Focus.are_there() {
         // The series whose place in the legend has the focus stands out.
         let dim = "const plot = document.querySelector('.sweep svg.bv'); \
@@ -126,7 +126,7 @@ fn a_sweep_is_the_diagrams_own_chart_beside_the_closed_form_and_can_be_cancelled
     }
     reader.finds_nothing_wrong("with a chart of the diagram");
     reader.sets("Show", "stalled");
-    reader.sees(".sweep caption", "frames late, %");
+    reader.sees(".sweep caption", "late frames, %");
 
     reader.sets("Seeds per setting", "20000");
     reader.press_named("Start the sweep");
@@ -143,7 +143,7 @@ fn a_sweep_is_the_diagrams_own_chart_beside_the_closed_form_and_can_be_cancelled
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn a_series_of_a_chart_stands_out_while_it_is_pointed_at_or_has_the_focus() {
-    let reader = Reader::at_a_desk("hol/?loss=0%&ev=d20@0&t=0.7");
+    let reader = Reader::at_a_desk("hol/?loss=0%&ev=d20@0&t=0.7&view=all");
     let whole = reader.picture_sum();
     reader.finds("TCP: ").expect("a place in the legend");
     reader.sees_another_picture(&whole);

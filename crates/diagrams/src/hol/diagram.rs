@@ -14,7 +14,9 @@ use crate::kit::parts::text::capitalize;
 use figure::diagram::{Diagram, RunAt, RunPlan, TimeJump};
 use figure::fingerprint::Fingerprint;
 use figure::run::Run as _;
-use figure::{Action, Entry, Frame, LogLine, Mark, MenuItem, Metric, TextAlternative, Verdict};
+use figure::{
+    Action, Entry, Frame, Headline, LogLine, Mark, MenuItem, Metric, TextAlternative, Verdict,
+};
 use machine::Time;
 use scene::{Scene, Target};
 use sim::{Input, Intervention, MsgId, NodeNames};
@@ -130,8 +132,12 @@ impl Diagram for Hol {
         }
         let named = pointed.filter(|sending| sending.lost.is_none());
         let named = pointed.map(|_| named.and_then(|sending| sending.number));
-        let sent = at.run.lanes[0].sendings.iter().take_while(|sending| sending.sent <= at.now);
-        let latest = || sent.filter_map(|sending| sending.number).max();
+        // The main picture shows packets as they arrive, so dropping this one has a visible effect.
+        let packets = at.run.lanes[0].sendings.iter().filter(|packet| packet.lost.is_none());
+        let latest = || {
+            let arrived = packets.filter(|packet| packet.ended <= at.now);
+            arrived.filter_map(|packet| packet.number).max().or(Some(0))
+        };
         let drop = |number: u32| {
             let what = Intervention::Drop(MsgId(number));
             let new = at.run.inputs().iter().all(|input| input.what != what);
@@ -155,6 +161,7 @@ impl Diagram for Hol {
             now: at.now,
             span,
             every: at.params.every,
+            one_way: at.params.lossy().one_way,
             end,
         };
         picture.draw(frame, into);
@@ -166,6 +173,10 @@ impl Diagram for Hol {
 
     fn metrics(&self, at: RunAt<'_, Self>) -> Vec<Metric> {
         self.known(at).readout()
+    }
+
+    fn headline(&self, at: RunAt<'_, Self>, _: &[Verdict], _: &[Metric]) -> Headline {
+        self.known(at).headline()
     }
 
     fn tasks(&self, at: RunAt<'_, Self>) -> Vec<(&'static str, bool)> {

@@ -1,5 +1,5 @@
-//! Draws the TCP and QUIC lanes on one time axis. Each lane shows the sender, the wire, the receive
-//! buffer and the application.
+//! Selects the view, and lays out the packet views. A packet view shows the sender, the wire, the
+//! receive buffer and the application of one transport. `streams` draws the main picture.
 
 use super::measure::Measurements;
 use super::run::Lane;
@@ -14,6 +14,7 @@ mod charts;
 mod packets;
 mod plot;
 mod stream_style;
+mod streams;
 
 pub use packets::{AGAIN, WAY};
 pub use plot::{MISSING, WAITING};
@@ -35,19 +36,21 @@ pub struct Picture<'a> {
     pub span: Time,
     /// The packet-time: the time that the link takes to transmit one packet.
     pub every: Time,
+    /// The one-way delay of the link.
+    pub one_way: Time,
     /// The end time of the run.
     pub end: Time,
 }
 
 /// The view with the charts.
-const CHARTS: usize = 2;
+const CHARTS: usize = 3;
 /// Between parts of the picture.
 const HAIRLINE: Style = Style::stroke(Token::Line, 1.25);
 /// Left of the rows: their names.
 const GUTTER: f32 = 98.0;
 /// Of more packets than this, each is drawn without pattern or label.
 const PACKETS_PLAIN: usize = 400;
-/// Of so many of a kind in a lane each can be pointed at; of more, every so manieth.
+/// The maximum number of hit regions of one kind in a lane.
 const HITS: usize = 100;
 /// The line style of the playhead.
 pub const PLAYHEAD: Style = Style::stroke(Token::Ink, 1.5).dashed();
@@ -56,18 +59,18 @@ const PARTS: [(HolTarget, &str, &str); 4] = [
     (
         HolTarget::Sender,
         "sender",
-        "The sender: each box is a packet, when it is sent, in the colours of its streams",
+        "The sender. Each box is a packet at its send time, in the colours of its streams.",
     ),
-    (HolTarget::Wire, "wire", "The wire: each line is a packet on its way down to the receiver"),
+    (HolTarget::Wire, "wire", "The wire. Each line is a packet travelling to the receiver."),
     (
         HolTarget::Buffer,
         "buffer",
-        "The receiver's buffer, a row a stream: what is missing, and what arrived and waits",
+        "The receive buffer. Each row shows the missing and the blocked data of one stream.",
     ),
     (
         HolTarget::Application,
         "application",
-        "The application, a row a stream: what it is given, when",
+        "The application. Each row shows when the frames of one stream were delivered.",
     ),
 ];
 
@@ -82,8 +85,9 @@ impl Picture<'_> {
         let all = Rect::new(0.0, 0.0, frame.width, frame.height);
         scene.rect(all, 0.0, Style::fill(Token::Surface));
         match frame.view {
+            Some(0) => streams::draw(self, all, scene),
             Some(CHARTS) => self.charts(all, scene),
-            Some(index) => self.lanes(all, &[index.min(1)], scene),
+            Some(index) => self.lanes(all, &[(index - 1).min(1)], scene),
             None => {
                 let (charts, left) = ((all.w * 0.29).min(300.0), all.w);
                 let (lanes, charts) = all.split_left(left - charts);

@@ -7,28 +7,24 @@ use scene::{Point, Rect, Scene, Style};
 
 /// The symbols, in legend order.
 pub const LEGEND: &[LegendSymbol] = &[
-    LegendSymbol { id: "stream", name: words("stream: its colour, its row"), draw: streams },
-    LegendSymbol {
-        id: "packet",
-        name: words("packet, when sent"),
-        draw: |scene| packet(MIDDLE, scene),
-    },
+    LegendSymbol { id: "stream", name: words("stream"), draw: streams },
+    LegendSymbol { id: "packet", name: words("packet"), draw: |scene| packet(MIDDLE, scene) },
     LegendSymbol { id: "way", name: words("packet on the wire"), draw: |scene| way(WAY, scene) },
-    LegendSymbol { id: "lost", name: words("packet lost"), draw: symbols::lost },
-    LegendSymbol { id: "again", name: words("packet sent again"), draw: again },
+    LegendSymbol { id: "lost", name: words("lost packet"), draw: symbols::lost },
+    LegendSymbol { id: "again", name: words("retransmitted packet"), draw: again },
     LegendSymbol {
         id: "missing",
-        name: words("bytes are missing"),
+        name: words("missing data"),
         draw: |scene| bar(3.5, MISSING, scene),
     },
     LegendSymbol {
         id: "waits",
-        name: words("bytes arrived and wait"),
+        name: words("data that has arrived but is blocked"),
         draw: |scene| bar(7.0, WAITING, scene),
     },
     LegendSymbol {
         id: "given",
-        name: words("given to the application"),
+        name: words("frame delivered to the application"),
         draw: |scene| packet(MIDDLE, scene),
     },
     LegendSymbol { id: "playhead", name: words("playhead"), draw: playhead },

@@ -122,10 +122,10 @@ impl Run for PairedRun {
     fn intervene(&mut self, input: Input) -> Result<(), String> {
         let number = dropped(&input).unwrap_or_default();
         if self.drops.iter().any(|before| before.what == input.what) {
-            return Err(format!("Packet {} is dropped already.", number + 1));
+            return Err(format!("Packet {} has already been dropped.", number + 1));
         }
         if !self.sends(number) {
-            return Err(format!("No packet {} is sent.", number + 1));
+            return Err(format!("This run does not send packet {}.", number + 1));
         }
         let place = self.drops.partition_point(|before| before.at <= input.at);
         self.drops.insert(place, input);
@@ -149,7 +149,7 @@ impl Run for PairedRun {
         });
         let mut issues: Vec<Warning> = missing.collect();
         if self.lanes.iter().any(|lane| lane.done().is_none()) {
-            let message = format!("Not all is delivered in {END} s: the run ends there.");
+            let message = format!("The run stops at {END} s, before all data is delivered.");
             issues.push(Warning { key: "n".to_owned(), message });
         }
         issues

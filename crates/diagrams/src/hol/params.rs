@@ -7,21 +7,26 @@ use protocols::transport::{CongestionControl, Pacing, TransportConfig};
 use sim::LossModel;
 
 choice! {
-    /// How packets are sent, and sent again.
+    /// The rule that decides when packets are sent and retransmitted.
     pub enum Mode {
-        /// A packet a turn, and a lost one again a fixed number of turns later: the model of the closed forms.
-        Ideal "ideal" => "constant rate",
-        /// Congestion control, flow control and loss detection: for TCP with SACK and the timer of RFC 6298, for QUIC after RFC 9002; without RACK-TLP, pacing or delayed acknowledgements. [RFC 6675; RFC 9002]
-        Window "window" => "congestion-controlled",
+        /// One packet is sent in each packet interval, and a lost packet is retransmitted a fixed
+        /// number of intervals later. The formulas describe this model.
+        Ideal "ideal" => "constant",
+        /// Congestion control, flow control and loss detection. TCP uses SACK and the timer of RFC
+        /// 6298, and QUIC follows RFC 9002. RACK-TLP, pacing and delayed acknowledgements are not
+        /// modelled. [RFC 6675; RFC 9002]
+        Window "window" => "adaptive",
     }
 }
 
 choice! {
     /// How the congestion window grows and shrinks.
     pub enum Congestion {
-        /// One packet more each round trip, half of it at a loss. [RFC 5681; RFC 9002, sec. 7]
+        /// The window grows by one packet per round trip, and a loss halves it. [RFC 5681; RFC
+        /// 9002, sec. 7]
         NewReno "newreno" => "NewReno",
-        /// By a cubic function of the time since the last loss, three tenths less at a loss. [RFC 9438]
+        /// The window is a cubic function of the time since the last loss, and a loss reduces it by
+        /// 30 %. [RFC 9438]
         Cubic "cubic" => "CUBIC",
     }
 }
@@ -29,39 +34,50 @@ choice! {
 params! {
     /// The diagram of head-of-line blocking.
     pub struct Params {
-        /// How packets are sent, and sent again. [RFC 5681; RFC 9002]
-        "mode" mode: Choice(Mode) = Mode::Ideal, label "transport";
-        /// How the congestion window grows and shrinks, over both. [RFC 5681; RFC 9438]
+        /// The sender keeps a constant rate, or adapts its rate with congestion control. [RFC 5681;
+        /// RFC 9002]
+        "mode" mode: Choice(Mode) = Mode::Ideal, label "sending rate";
+        /// The congestion control algorithm of both transports. [RFC 5681; RFC 9438]
         "cc" congestion: Choice(Congestion) = Congestion::NewReno, label "congestion control", when ("mode", "window");
-        /// Streams of the application, whose frames take turns. [RFC 9113, sec. 5; RFC 9000, sec. 2]
+        /// The number of streams that share the connection. They take turns to send a frame. [RFC
+        /// 9113, sec. 5; RFC 9000, sec. 2]
         "k" streams: Count("streams") = 4, in 1..=12, label "streams";
-        /// How much of a stream goes in its turn: an HTTP frame with its header. Packets of 1200 bytes carry what comes next; with a multiple of that none carries two streams, as is advised for QUIC. HTTP/2 allows 16384 unless told otherwise. [RFC 9113, sec. 4.2; RFC 9000, sec. 13]
+        /// The data that a stream sends in one turn: an HTTP frame with its header. A packet holds
+        /// 1200 bytes. With a multiple of that size, no packet carries two streams, as is advised
+        /// for QUIC. HTTP/2 allows 16384 bytes by default. [RFC 9113, sec. 4.2; RFC 9000, sec. 13]
         "fs" frame: Count("bytes") = 1_200, in 300..=16_384, log, label "frame size";
-        /// Share of packets lost on the way to the receiver. TCP and QUIC lose packets of the same numbers.
-        "loss" loss: Share = percent(2), in 0..=percent(30), label "packet loss", fault;
-        /// How many packets are lost in a row, on average; 1 for each by itself. [Gilbert 1960]
+        /// The share of packets lost on the way to the receiver. TCP and QUIC lose the packets with
+        /// the same numbers.
+        "loss" loss: Share = percent(2), in 0..=percent(30), label "message loss", fault;
+        /// The mean number of packets lost in a row. At 1, losses are independent. [Gilbert 1960]
         "burst" burst: Count("packets") = 1, in 1..=20, label "burst length", group "Network";
-        /// Delay from a packet's first transmission to its retransmission, half a packet-time longer than the round trip.
-        "d" later: Count("packet-times") = 12, in 1..=60, label "retransmitted after", when ("mode", "ideal");
-        /// The round trip without queues.
-        "rtt" rtt: Duration = ms(200), in ms(4)..=secs(1), log, label "round trip", when ("mode", "window");
-        /// Packets that the drop-tail queue before the link holds; a packet that finds it full is lost.
+        /// The number of packets sent before a lost packet is retransmitted. The round trip lasts
+        /// that many packet intervals, less half an interval.
+        "d" later: Count("packets per round trip") = 12, in 1..=60, label "latency", when ("mode", "ideal");
+        /// The round-trip time, without queueing.
+        "rtt" rtt: Duration = ms(200), in ms(4)..=secs(1), log, label "latency", when ("mode", "window");
+        /// The capacity of the link's drop-tail queue. A packet that finds the queue full is lost.
         "queue" queue: Count("packets") = 32, in 1..=500, log, label "queue limit", when ("mode", "window"), group "Network";
-        /// Each stream's header block refers to table entries whose insertion travelled in the same packet as the head of the stream before, and the receiver allows that many blocked streams: the worst case. An encoder may avoid every such reference. [RFC 9204, secs. 2.1.2, 2.2.1]
-        "qpack" qpack: Switch = false, label "QPACK over QUIC", group "Protocol";
-        /// Packets that the receiver has room for beyond what its application has read: TCP's receive window, QUIC's credit for the connection. [RFC 9293, sec. 3.8.6; RFC 9000, sec. 4.1]
+        /// Compresses QUIC's headers in the worst way: each stream's headers refer to table entries
+        /// that travelled with the previous stream's headers, and the receiver allows that many
+        /// blocked streams. An encoder may avoid all such references. [RFC 9204, secs. 2.1.2,
+        /// 2.2.1]
+        "qpack" qpack: Switch = false, label "header compression (QPACK)", group "Protocol";
+        /// The number of unread packets that the receiver can hold: TCP's receive window, and
+        /// QUIC's credit for the connection. [RFC 9293, sec. 3.8.6; RFC 9000, sec. 4.1]
         "rwnd" buffer: Count("packets") = 2_000, in 4..=2_000, log, label "connection window", when ("mode", "window"), group "Protocol";
-        /// The same for each stream of QUIC. [RFC 9000, sec. 4.1]
+        /// The number of unread packets that the receiver can hold for each QUIC stream. [RFC 9000,
+        /// sec. 4.1]
         "swnd" stream_buffer: Count("packets") = 2_000, in 1..=2_000, log, label "QUIC stream window", when ("mode", "window"), group "Protocol";
-        /// Share of packets that are delayed on the way and arrive after later ones.
+        /// The share of packets that are delayed and arrive after later packets.
         "reorder" reorder: Share = 0, in 0..=percent(30), label "reordering", group "Network", fault;
-        /// How many packet-times longer a reordered packet takes.
-        "by" behind: Count("packet-times") = 4, in 1..=60, label "reordering delay", group "Network";
-        /// Packets' worth of data, of 1200 bytes each.
+        /// The extra delay of a reordered packet.
+        "by" behind: Count("packet intervals") = 4, in 1..=60, label "reordering delay", group "Network";
+        /// The amount of data to send, in packets of 1200 bytes.
         "n" packets: Count("packets") = 60, in 8..=400, link 4_000, log, label "data to send", group "Run";
-        /// How long the link takes for a packet of 1200 bytes.
-        "pt" every: Duration = ms(20), in ms(1)..=ms(100), log, label "packet-time", group "Network";
-        /// The number that all chance in the run is drawn from.
+        /// The time that the link needs to transmit a packet of 1200 bytes.
+        "pt" every: Duration = ms(20), in ms(1)..=ms(100), log, label "packet interval", group "Network";
+        /// The seed of all random choices in the run.
         "seed" seed: Seed = 3, label "seed", group "Run";
     }
 }

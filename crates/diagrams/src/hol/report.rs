@@ -6,7 +6,7 @@ use super::params::Params;
 use super::run::Lane;
 use super::text;
 use figure::metric::us;
-use figure::{Mark, MarkKind, Metric, Verdict, VerdictStatus};
+use figure::{Headline, Mark, MarkKind, Metric, Tone, Verdict, VerdictStatus};
 use machine::Time;
 use protocols::transport::TransportConfig;
 use scene::number;
@@ -34,7 +34,33 @@ pub struct ReportInput<'a> {
 }
 
 impl ReportInput<'_> {
-    /// What was checked.
+    /// Compares the transports: by their stalled streams during a stall, else by their late frames.
+    pub fn headline(&self) -> Headline {
+        let [tcp, quic] = self.measured;
+        let stalled =
+            self.lanes.each_ref().map(|it| text::stalled_streams(&self.load, it, self.now));
+        let sentence = if stalled != [0, 0] {
+            let ([over_tcp, over_quic], all) = (stalled, text::stream_count(self.load.streams));
+            format!(
+                "Packet loss has stalled {over_tcp} of {all} over TCP, and {over_quic} over QUIC."
+            )
+        } else if tcp.stalled + quic.stalled > 0 {
+            let [over_tcp, over_quic] = [tcp, quic].map(text::late_share);
+            format!("{over_tcp} of the frames were late over TCP, and {over_quic} over QUIC.")
+        } else {
+            let sentence = format!("Frames delivered over TCP so far: {}, none late.", tcp.frames);
+            return Headline::new(Tone::Waiting, "No stream has stalled yet", sentence);
+        };
+        let (tone, title, transport) = match (tcp.held > 0, quic.held > 0) {
+            (true, true) => (Tone::Violated, "Both block other streams", 1),
+            (true, false) => (Tone::Violated, "TCP blocks other streams", 0),
+            (false, true) => (Tone::Violated, "QUIC blocks other streams", 1),
+            (false, false) => (Tone::Measured, "No stream blocks another", 0),
+        };
+        Headline::new(tone, title, sentence).explained_by(VERDICTS[transport][1])
+    }
+
+    /// Returns the verdicts of both transports.
     pub fn verdicts(&self) -> Vec<Verdict> {
         let mut verdicts = Vec::new();
         for (index, measured) in self.measured.iter().enumerate() {
@@ -50,10 +76,11 @@ impl ReportInput<'_> {
         match measured.wrong {
             None => Verdict::new(
                 id,
-                format!("{name} delivers all once, in order"),
+                format!("{name} delivers each frame once, in order"),
                 VerdictStatus::Holds,
                 format!(
-                    "Each of the {frames} frames delivered so far came after it had arrived, once, and after all before it on its stream."
+                    "Each of the {frames} frames so far was delivered once, after it arrived and \
+                     after all earlier frames of its stream."
                 ),
             )
             .waiting_unless(frames > 0, "No frame has been delivered yet."),
@@ -61,7 +88,7 @@ impl ReportInput<'_> {
                 id,
                 format!("{name} delivers out of order"),
                 VerdictStatus::Violated,
-                format!("Frame {} was not the next of its stream.", frame + 1),
+                format!("Frame {} was not the next frame of its stream.", frame + 1),
             )
             .since(Some(at)),
         }
@@ -72,9 +99,10 @@ impl ReportInput<'_> {
         let Some(held) = measured.first_held else {
             return Verdict::new(
                 id,
-                format!("{name}: no stream waits for another"),
+                format!("{name}: no stream blocks another"),
                 VerdictStatus::Holds,
-                "Every frame was delivered as soon as it and all before it on its own stream had arrived.",
+                "Every frame was delivered as soon as it and all earlier frames of its own \
+                 stream had arrived.",
             )
             .waiting_unless(
                 measured.overtaken,
@@ -84,18 +112,19 @@ impl ReportInput<'_> {
         };
         let until = held.until.filter(|until| *until <= self.now);
         let until = until.map_or_else(
-            || "and waits still".to_owned(),
+            || "and is still waiting".to_owned(),
             |until| format!("and waited {}", number::duration((until - held.since).as_us())),
         );
         let why = format!(
-            "{} {} complete but waited for another stream's bytes. The first, of stream {}, was complete at {} s {until}: packet {} was missing.",
+            "{} {} complete but waited for another stream's data. The first, in stream {}, was \
+             complete at {} s {until}, because packet {} was missing.",
             measured.held,
             if measured.held == 1 { "frame was" } else { "frames were" },
             self.load.stream(held.frame) + 1,
             held.since,
             held.packet,
         );
-        Verdict::new(id, format!("{name}: streams wait for others"), VerdictStatus::Violated, why)
+        Verdict::new(id, format!("{name}: streams block each other"), VerdictStatus::Violated, why)
             .since(Some(held.since))
     }
 
@@ -174,37 +203,37 @@ fn kb_per_s((id, label): (&'static str, &'static str), rate: f64) -> Metric {
 }
 
 /// What closed forms say of both.
-const CLOSED_DONE: (&str, &str) = ("done-closed", "complete at, expected");
-const CLOSED_GOODPUT: (&str, &str) = ("goodput-closed", "goodput by loss alone, Mathis");
+const CLOSED_DONE: (&str, &str) = ("done-closed", "completion time, predicted");
+const CLOSED_GOODPUT: (&str, &str) = ("goodput-closed", "goodput, Mathis formula");
 
 /// Ids and labels of what is measured of each.
 const IDS: [[(&str, &str); 6]; 2] = [
     [
-        ("tcp-stalled", "TCP, frames late"),
+        ("tcp-stalled", "TCP, late frames"),
         ("tcp-mean", "TCP, mean delay"),
-        ("tcp-p99", "TCP, delay p99"),
-        ("tcp-done", "TCP, complete at"),
+        ("tcp-p99", "TCP, 99th percentile delay"),
+        ("tcp-done", "TCP, completion time"),
         ("tcp-goodput", "TCP, goodput"),
-        ("tcp-again", "TCP, sent again"),
+        ("tcp-again", "TCP, retransmissions"),
     ],
     [
-        ("quic-stalled", "QUIC, frames late"),
+        ("quic-stalled", "QUIC, late frames"),
         ("quic-mean", "QUIC, mean delay"),
-        ("quic-p99", "QUIC, delay p99"),
-        ("quic-done", "QUIC, complete at"),
+        ("quic-p99", "QUIC, 99th percentile delay"),
+        ("quic-done", "QUIC, completion time"),
         ("quic-goodput", "QUIC, goodput"),
-        ("quic-again", "QUIC, sent again"),
+        ("quic-again", "QUIC, retransmissions"),
     ],
 ];
 
 /// The same of the closed forms.
 const CLOSED: [[(&str, &str); 2]; 2] = [
     [
-        ("tcp-stalled-closed", "TCP, frames late, expected"),
-        ("tcp-mean-closed", "TCP, mean delay, expected"),
+        ("tcp-stalled-closed", "TCP, late frames, predicted"),
+        ("tcp-mean-closed", "TCP, mean delay, predicted"),
     ],
     [
-        ("quic-stalled-closed", "QUIC, frames late, expected"),
-        ("quic-mean-closed", "QUIC, mean delay, expected"),
+        ("quic-stalled-closed", "QUIC, late frames, predicted"),
+        ("quic-mean-closed", "QUIC, mean delay, predicted"),
     ],
 ];

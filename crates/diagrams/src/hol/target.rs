@@ -125,7 +125,7 @@ impl<'a> ResolvedTarget<'a> {
 
     /// When it happened, as far as it has.
     pub fn moments(&self) -> Vec<TimeJump> {
-        let go = |at: Time| vec![(at, "Go there")];
+        let go = |at: Time| vec![(at, "Go to that moment")];
         match self.kind {
             Packet(..) => {
                 self.packet().map_or_else(Vec::new, |it| message_jumps((it.sent, it.ended)))
@@ -150,19 +150,17 @@ impl<'a> ResolvedTarget<'a> {
         );
         let ended = sending.ended;
         out += &match sending.lost {
-            _ if ended > now => "on its way.".to_owned(),
+            _ if ended > now => "still in flight.".to_owned(),
             None => format!("arrived at {ended} s."),
-            Some(LossReason::Queue) => {
-                "lost at once: the queue before the link was full.".to_owned()
-            }
-            Some(why) => format!("lost on the way at {ended} s, {}.", text::loss(why)),
+            Some(LossReason::Queue) => "lost because the link's queue was full.".to_owned(),
+            Some(why) => format!("lost at {ended} s, {}.", text::loss(why)),
         };
         let again = lane.sendings[self.number as usize + 1..]
             .iter()
             .filter(|other| other.again && other.sent <= now)
             .find(|other| shares(other, sending));
         if let Some(again) = again.filter(|_| sending.lost.is_some()) {
-            out += &format!(" Sent again at {} s.", again.sent);
+            out += &format!(" Retransmitted at {} s.", again.sent);
         }
         capitalize(&out)
     }
@@ -171,7 +169,8 @@ impl<'a> ResolvedTarget<'a> {
         let [delivered, waiting, missing] =
             text::counts(self.known.load, self.lane(), self.number, self.known.now);
         format!(
-            "Stream {} over {name}: {delivered} frames delivered, {waiting} waiting, {missing} missing. It stalled for {} so far.",
+            "Stream {} over {name}: {delivered} frames delivered, {waiting} blocked, \
+             {missing} missing. It has been stalled for {} so far.",
             self.number + 1,
             duration(self.known.measured[self.lane].stalls[self.number as usize].as_us()),
         )
@@ -183,7 +182,7 @@ impl<'a> ResolvedTarget<'a> {
         let at = lane.delivered[index]?;
         let late = at.saturating_sub(lane.due[index].unwrap_or(at));
         let late = match late {
-            Time::ZERO => "in time".to_owned(),
+            Time::ZERO => "on time".to_owned(),
             late => format!("{} late", duration(late.as_us())),
         };
         let frame = self.number + 1;
@@ -191,10 +190,10 @@ impl<'a> ResolvedTarget<'a> {
         let same = |(when, other): &&(Time, u32)| *when == at && other % streams == stream - 1;
         let more = match lane.order.iter().filter(same).count() - 1 {
             0 => String::new(),
-            more => format!(" Of its stream {more} more went with it."),
+            more => format!(" Its stream delivered {more} more at the same time."),
         };
         Some(format!(
-            "Frame {frame} of stream {stream} over {name} went to the application at {at} s, {late}.{more}"
+            "Frame {frame} of stream {stream} over {name} was delivered at {at} s, {late}.{more}"
         ))
     }
 
@@ -206,12 +205,14 @@ impl<'a> ResolvedTarget<'a> {
         let frame_number = frame + 1;
         Some(if matches!(self.kind, Missing(..)) {
             format!(
-                "Stream {stream} over {name}: frame {frame_number} was due at {from} s and is missing for {long}{still}."
+                "Stream {stream} over {name}: frame {frame_number} was due at {from} s and \
+                 has been missing for {long}{still}."
             )
         } else {
             let packet = awaited(self.known.load, self.known.lanes, (self.lane, frame), from);
             format!(
-                "Stream {stream} over {name}: since {from} s what arrived, from frame {frame_number} on, waits in the buffer for packet {packet}, for {long}{still}."
+                "Stream {stream} over {name}: from {from} s, frame {frame_number} and later \
+                 frames wait in the buffer for packet {packet}. The wait has lasted {long}{still}."
             )
         })
     }

@@ -485,7 +485,7 @@ fn every_preset_draws_in_every_view_at_every_moment() {
         assert_eq!(figure.warnings(), [], "{}", preset.id);
         let end = figure.end().as_us();
         for (tenth, view) in
-            (0..=10).flat_map(|tenth| [(tenth, None), (tenth, Some(tenth as usize % 3))])
+            (0..=10).flat_map(|tenth| [(tenth, None), (tenth, Some(tenth as usize % 4))])
         {
             figure.seek(Time::us(end * tenth / 10));
             let mut scene = scene::Scene::default();

@@ -7,13 +7,13 @@ use super::run::{BYTES, Lane, PacketRecord};
 use figure::{LogLine, TextAlternative};
 use machine::Time;
 use protocols::transport::TransportConfig;
-use scene::number::duration;
+use scene::number::{decimal, duration};
 use sim::{Intervention, LossReason, MsgId};
 
 /// An intervention.
 pub fn intervention(what: &Intervention) -> String {
     match what {
-        Intervention::Drop(MsgId(number)) => format!("drop packet {} in both", number + 1),
+        Intervention::Drop(MsgId(number)) => format!("drop packet {}", number + 1),
         _ => String::new(),
     }
 }
@@ -21,7 +21,7 @@ pub fn intervention(what: &Intervention) -> String {
 /// Why a packet was lost.
 pub fn loss(loss: LossReason) -> &'static str {
     match loss {
-        LossReason::Dropped => "dropped by hand",
+        LossReason::Dropped => "dropped manually",
         LossReason::Queue => "queue full",
         _ => "by chance",
     }
@@ -33,7 +33,7 @@ pub fn packet(load: &TransportConfig, sending: &PacketRecord) -> String {
     let mut streams: Vec<u32> = sending.frames(load).map(|frame| load.stream(frame) + 1).collect();
     machine::sort(&mut streams);
     streams.dedup();
-    let again = if sending.again { ", sent again" } else { "" };
+    let again = if sending.again { ", retransmitted" } else { "" };
     format!("packet {} ({}{again})", number(sending), of_streams(&streams))
 }
 
@@ -79,7 +79,7 @@ pub fn lines(
         }
     }
     if let Some(done) = lane.done().filter(|done| *done > from && *done <= to) {
-        lines.push(LogLine::new(done, format!("{name} has delivered everything")));
+        lines.push(LogLine::new(done, format!("{name} has delivered all data")));
     }
     lines
 }
@@ -97,9 +97,9 @@ fn released(load: &TransportConfig, lane: &Lane, name: &str, sending: &PacketRec
     let mut streams: Vec<u32> = frames.iter().map(|frame| load.stream(*frame) + 1).collect();
     machine::sort(&mut streams);
     streams.dedup();
-    let word = if frames.len() == 1 { "frame goes" } else { "frames go" };
+    let word = if frames.len() == 1 { "frame is" } else { "frames are" };
     format!(
-        "{name}: {} waited for packet {}; {} {word} on at once",
+        "{name}: {} waited for packet {}; {} {word} now delivered",
         of_streams(&streams),
         number(sending),
         frames.len(),
@@ -126,7 +126,7 @@ pub fn steps(
     for &(at, frame) in lane.order.iter().filter(|(at, _)| new(*at)) {
         let stream = load.stream(frame) + 1;
         let frame = frame + 1;
-        let words = format!("{name} hands frame {frame} of stream {stream} to the application");
+        let words = format!("{name} delivers frame {frame} of stream {stream} to the application");
         lines.push((at, words));
     }
     lines.into_iter().map(|(at, words)| LogLine::minor(at, words)).collect()
@@ -144,6 +144,28 @@ pub fn counts(load: &TransportConfig, lane: &Lane, stream: u32, now: Time) -> [u
         frames().filter(|frame| arrived(frame) && !delivered(frame)).count(),
         frames().filter(|frame| due(frame) && !arrived(frame)).count(),
     ]
+}
+
+/// Counts the streams that have a missing or blocked frame at `now`.
+pub fn stalled_streams(load: &TransportConfig, lane: &Lane, now: Time) -> usize {
+    (0..load.streams).filter(|stream| counts(load, lane, *stream, now)[1..] != [0, 0]).count()
+}
+
+/// Returns a number of streams with its noun, such as `4 streams`.
+pub fn stream_count(count: u32) -> String {
+    format!("{count} stream{}", if count == 1 { "" } else { "s" })
+}
+
+/// Returns the share of late frames, such as `20.0 %`.
+pub fn late_share(measured: &Measurements) -> String {
+    let share = f64::from(measured.stalled) / measured.late.len().max(1) as f64;
+    format!("{} %", decimal(100.0 * share, 1))
+}
+
+/// Names a bar of missing or blocked data, given the id of its legend symbol.
+pub fn bar_label(stream: u32, symbol: &str) -> String {
+    let state = if symbol == "waits" { "blocked" } else { "missing" };
+    format!("Stream {}: {state} data", stream + 1)
 }
 
 /// A row for each stream of each transport.
@@ -170,7 +192,7 @@ pub fn text_alternative(
     }
     TextAlternative {
         caption: format!("The receivers at {now} s"),
-        head: ["transport", "stream", "frames delivered", "waiting", "missing", "stalled for"]
+        head: ["transport", "stream", "frames delivered", "blocked", "missing", "time stalled"]
             .map(str::to_owned)
             .into(),
         rows,

@@ -6,6 +6,7 @@ use crate::hol::bars::{Bar, bars};
 use crate::hol::report::TRANSPORTS;
 use crate::hol::run::{Lane, PacketRecord};
 use crate::hol::target::{HolTarget, TargetConstructor, code};
+use crate::hol::text;
 use machine::Time;
 use scene::layout::Lanes;
 use scene::{Hit, LegendTarget, Point, Rect, Scene, Style, TextStyle, Token};
@@ -54,7 +55,7 @@ impl Plot<'_> {
 
     /// What the lane is, and what the colours of its buffer mean.
     pub fn heading(&self, area: Rect, scene: &mut Scene) {
-        let about = ["one ordered byte stream", "each stream ordered by itself"][self.index];
+        let about = ["one ordered byte stream", "each stream is ordered separately"][self.index];
         let at = Point::new(area.x + 14.0, area.y + 20.0);
         let small = TextStyle::new(11.0).muted();
         scene.text(at, TRANSPORTS[self.index], TextStyle::new(13.0).bold());
@@ -64,9 +65,7 @@ impl Plot<'_> {
             scene.text(at.offset(46.0, 0.0), format!("{about}{zoom}"), small);
         }
         let mut x = area.right() - 190.0;
-        for (style, id, text) in
-            [(MISSING, "missing", "missing"), (WAITING, "waits", "arrived, waits")]
-        {
+        for (style, id, text) in [(MISSING, "missing", "missing"), (WAITING, "waits", "blocked")] {
             scene.rect(Rect::new(x, area.y + 11.0, 12.0, 9.0), 0.0, style);
             scene.text(Point::new(x + 17.0, area.y + 20.0), text, small);
             let hit = Rect::new(x, area.y + 9.0, 66.0, 13.0);
@@ -117,7 +116,7 @@ impl Plot<'_> {
         ] {
             bars.iter().for_each(|(_, rect)| scene.rect(*rect, 0.0, style));
             for (bar, rect) in some(&bars) {
-                let label = format!("Stream {}: {sign}", load.stream(bar.frame) + 1);
+                let label = text::bar_label(load.stream(bar.frame), sign);
                 let target = code(kind, self.index, bar.frame);
                 scene.add_hit(Hit::pointer_only(target, label, *rect).symbol(sign));
             }
@@ -171,7 +170,7 @@ impl Plot<'_> {
             }
         }
         for given in some(&all) {
-            let label = format!("Stream {}: handed over", given.stream + 1);
+            let label = format!("Stream {}: frame delivered", given.stream + 1);
             let target = code(HolTarget::Delivered, self.index, given.frame);
             scene.add_hit(Hit::pointer_only(target, label, place(given)).symbol("given"));
         }

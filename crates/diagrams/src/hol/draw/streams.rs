@@ -1,0 +1,348 @@
+//! The main picture: one thick lane for each stream, as the receiver sees it over time, with TCP
+//! above QUIC.
+
+use super::{HITS, Picture};
+use crate::hol::bars::bars;
+use crate::hol::measure::awaited;
+use crate::hol::report::TRANSPORTS;
+use crate::hol::run::{BYTES, PacketRecord};
+use crate::hol::target::{HolTarget, TargetConstructor, code};
+use crate::hol::text;
+use machine::Time;
+use scene::layout::Lanes;
+use scene::metrics::text_width;
+use scene::number::duration;
+use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token};
+use sim::LossReason;
+
+/// The fate of a packet at the receiver, in the order in which the annotations get their space.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Fate {
+    Lost,
+    Held,
+    Resent,
+    Delivered,
+}
+
+/// A packet in the lane of one of its streams.
+struct Arrival<'a> {
+    /// The packet's index in the order of sending.
+    index: u32,
+    packet: &'a PacketRecord,
+    /// The time at which the packet arrived, or would have arrived.
+    at: Time,
+    fate: Fate,
+}
+
+/// The part of the picture that shows one transport.
+struct Panel<'a> {
+    picture: &'a Picture<'a>,
+    /// The transport: 0 for TCP, 1 for QUIC.
+    transport: usize,
+    area: Rect,
+    /// The lanes and their time scale.
+    lanes: Lanes,
+    /// The greatest width of a packet. The lanes extend this far beyond their time scale.
+    packet_width: f32,
+    wide: bool,
+    text: TextStyle,
+}
+
+/// Draws both transports over one time axis.
+pub fn draw(picture: &Picture<'_>, all: Rect, scene: &mut Scene) {
+    let wide = all.w >= 600.0;
+    let (margin, left, right) = if wide { (22.0, 74.0, 196.0) } else { (8.0, 60.0, 64.0) };
+    let roomy = all.h >= 400.0;
+    let (top, axis, heading, gap) =
+        if roomy { (10.0, 46.0, 50.0, 16.0) } else { (3.0, 37.0, 39.0, 5.0) };
+    let height = ((all.h - top - axis - gap) / 2.0).max(heading + 4.0);
+    let packet_width = if wide { 46.0 } else { 30.0 };
+    let width = (all.w - 2.0 * margin - left - right - packet_width).max(8.0);
+    let (from, to) = window(picture);
+    let text = TextStyle::new(if wide { 14.0 } else { 13.0 });
+    for transport in 0..2 {
+        let y = top + transport as f32 * (height + gap);
+        let area = Rect::new(margin, y, all.w - 2.0 * margin, height);
+        let rect = Rect::new(margin + left, y + heading, width, height - heading);
+        let count = picture.load.streams as usize;
+        let lanes = Lanes { rect, count, from_us: from.as_us(), to_us: to.as_us() };
+        let panel = Panel { picture, transport, area, lanes, packet_width, wide, text };
+        panel.draw(scene);
+        if transport == 1 {
+            panel.axis(scene);
+        }
+    }
+}
+
+/// Returns the visible period: the recent past, or the whole run once both transports are done.
+fn window(picture: &Picture<'_>) -> (Time, Time) {
+    let now = picture.now;
+    if picture.lanes.iter().all(|lane| lane.done().is_some_and(|done| done <= now)) {
+        return (Time::ZERO, picture.end);
+    }
+    let span = (picture.span * 4 / 7).max(Time::us(1));
+    (now.saturating_sub(span), now.max(span))
+}
+
+/// Draws a lightly tinted box with a solid outline.
+fn tinted(rect: Rect, token: Token, alpha: u8, scene: &mut Scene) {
+    scene.rect(rect, 4.0, Style::fill(Token::Surface));
+    scene.rect(rect, 4.0, Style::fill(token).alpha(alpha));
+    scene.rect(rect, 4.0, Style::stroke(token, 1.5));
+}
+
+impl Panel<'_> {
+    fn draw(&self, scene: &mut Scene) {
+        self.heading(scene);
+        let mut notes = Vec::new();
+        for stream in 0..self.picture.load.streams {
+            let height = self.lanes.height();
+            let thickness = (height * 0.86).min(52.0);
+            let y = self.lanes.y(stream as usize) - thickness / 2.0;
+            let row = Rect {
+                y,
+                h: thickness,
+                w: self.lanes.rect.w + self.packet_width,
+                ..self.lanes.rect
+            };
+            self.bands(stream, row, scene);
+            self.packets(stream, row, &mut notes, scene);
+            if stream % (16.0 / height).ceil().max(1.0) as u32 == 0 {
+                self.labels(stream, row, scene);
+            }
+        }
+        self.annotate(&notes, scene);
+    }
+
+    /// Names the transport and counts its stalled streams.
+    fn heading(&self, scene: &mut Scene) {
+        let Picture { load, lanes, measured, now, .. } = self.picture;
+        let at = Point::new(self.area.x, self.area.y + 16.0);
+        let size = if self.wide { 19.0 } else { 16.0 };
+        scene.text(at, TRANSPORTS[self.transport], TextStyle::new(size).bold());
+        if self.wide {
+            let rule = ["keeps one order across all streams", "orders each stream separately"];
+            scene.text(Point { x: self.lanes.rect.x, ..at }, rule[self.transport], self.text);
+        }
+        let stalled = text::stalled_streams(load, &lanes[self.transport], *now);
+        let measured = &measured[self.transport];
+        let summary = match stalled {
+            0 if measured.stalled > 0 => format!("{} of frames late", text::late_share(measured)),
+            _ => format!("{stalled} of {} stalled", text::stream_count(load.streams)),
+        };
+        let style = TextStyle::new(if self.wide { 16.0 } else { 14.0 }).bold();
+        if self.wide {
+            let x = self.lanes.rect.right() + self.packet_width + 12.0;
+            scene.text(Point { x, ..at }, summary, style);
+        } else {
+            scene.text(Point { x: self.area.right(), ..at }, summary, style.end());
+        }
+    }
+
+    /// Returns the part of a lane that covers a period.
+    fn period(&self, row: Rect, from: Time, to: Time) -> Rect {
+        let extra = if to >= self.picture.now { self.packet_width } else { 0.0 };
+        let ends = [self.lanes.x(from.as_us()), self.lanes.x(to.as_us()) + extra];
+        let [left, right] = ends.map(|x| x.clamp(row.x, row.right()));
+        Rect { x: left, w: (right - left).max(0.0), ..row }
+    }
+
+    /// Colours a lane: green while data flows, yellow while it is blocked, red while it is missing.
+    fn bands(&self, stream: u32, row: Rect, scene: &mut Scene) {
+        let Picture { load, lanes, now, .. } = self.picture;
+        let lane = &lanes[self.transport];
+        scene.rect(row, 4.0, Style::fill(Token::Gray).alpha(16));
+        let name = format!("Stream {} over {}", stream + 1, TRANSPORTS[self.transport]);
+        let whole = Rect { x: self.area.x, w: self.area.w, ..row };
+        let target = code(HolTarget::Stream, self.transport, stream);
+        scene.add_hit(Hit::pointer_only(target, name, whole).symbol("stream"));
+        if let Some(start) =
+            lane.due.get(stream as usize).and_then(|due| due.filter(|at| at <= now))
+        {
+            scene.rect(self.period(row, start, *now), 4.0, Style::fill(Token::Green).alpha(45));
+        }
+        let [missing, waiting] = bars(load, lane, stream, (Time::us(self.lanes.from_us), *now));
+        for (bars, token, alpha, kind, symbol) in [
+            (waiting, Token::Yellow, 90, HolTarget::Waiting as TargetConstructor, "waits"),
+            (missing, Token::Red, 40, HolTarget::Missing, "missing"),
+        ] {
+            for bar in bars {
+                let rect = self.period(row, bar.from, bar.to);
+                if rect.w > 0.0 {
+                    tinted(rect, token, alpha, scene);
+                    let target = code(kind, self.transport, bar.frame);
+                    let label = text::bar_label(stream, symbol);
+                    scene.add_hit(Hit::pointer_only(target, label, rect).symbol(symbol));
+                }
+            }
+        }
+    }
+
+    /// Returns the visible packets that carry data of a stream, in order of arrival.
+    fn arrivals(&self, stream: u32) -> Vec<Arrival<'_>> {
+        let Picture { load, lanes, now, one_way, .. } = self.picture;
+        let lane = &lanes[self.transport];
+        let mut arrivals = Vec::new();
+        for (index, packet) in (0..).zip(&lane.sendings) {
+            // A packet is lost at the queue or halfway along the link.
+            let at = match packet.lost {
+                None => packet.ended,
+                Some(LossReason::Queue) => packet.sent + *one_way,
+                Some(_) => packet.ended + *one_way / 2,
+            };
+            if at > *now || at.as_us() < self.lanes.from_us {
+                continue;
+            }
+            let own = packet.frames(load).find(|frame| load.stream(*frame) == stream);
+            let Some(frame) = own.map(|frame| frame as usize) else { continue };
+            let is_held = lane.arrived[frame].is_some_and(|arrived| arrived <= *now)
+                && lane.delivered[frame] != lane.arrived[frame];
+            let fate = match packet.lost {
+                Some(_) => Fate::Lost,
+                None if is_held => Fate::Held,
+                None if packet.again => Fate::Resent,
+                None => Fate::Delivered,
+            };
+            arrivals.push(Arrival { index, packet, at, fate });
+        }
+        machine::sort_by_key(&mut arrivals, |arrival| (arrival.at, !arrival.packet.again));
+        arrivals
+    }
+
+    /// Draws a stream's packets as numbered boxes, and collects candidates for annotations.
+    fn packets(&self, stream: u32, row: Rect, notes: &mut Vec<(Fate, Rect)>, scene: &mut Scene) {
+        let Picture { load, every, .. } = self.picture;
+        let turn = if load.frame <= BYTES { (load.streams * load.frame / BYTES).max(1) } else { 1 };
+        let pitch = (self.lanes.x(every.as_us()) - self.lanes.x(0)) * turn as f32;
+        let width = (pitch - 3.0).clamp(4.0, self.packet_width - 3.0);
+        let arrivals = self.arrivals(stream);
+        let crowded = pitch < 7.0 || arrivals.len() > HITS;
+        let mut free = f32::MIN;
+        for Arrival { index, packet, at, fate } in arrivals {
+            // A box moves aside for an earlier one, but by no more than its own width.
+            let ideal = self.lanes.x(at.as_us()) + 2.0;
+            let x = ideal.max(free);
+            let fits = x <= row.right() - width && x <= ideal + width + 2.0;
+            if !fits || (crowded && fate != Fate::Lost) {
+                continue;
+            }
+            free = x + width + 2.0;
+            let rect = Rect { x, w: width, ..row.inset(0.0, row.h * 0.13) };
+            self.packet(rect, fate, text::number(packet), scene);
+            let symbol = ["lost", "waits", "again", "packet"][fate as usize];
+            let target = code(HolTarget::Packet, self.transport, index);
+            let label = text::packet(load, packet);
+            scene.add_hit(Hit::pointer_only(target, label, rect).symbol(symbol));
+            if stream == 0 || fate == Fate::Lost {
+                notes.push((fate, rect));
+            }
+        }
+    }
+
+    fn packet(&self, rect: Rect, fate: Fate, number: u32, scene: &mut Scene) {
+        let mut style = self.text.middle();
+        match fate {
+            Fate::Lost => {
+                scene.rect(rect, 4.0, Style::fill(Token::Red));
+                style = style.bold().token(Token::Surface);
+            }
+            Fate::Held => {
+                scene.rect(rect, 4.0, Style::fill(Token::Yellow).outlined(Token::Ink, 1.25));
+                style = style.token(Token::Night);
+            }
+            Fate::Resent => tinted(rect, Token::Ink, 0, scene),
+            Fate::Delivered => tinted(rect, Token::Green, 25, scene),
+        }
+        let label = number.to_string();
+        let spare = rect.w - text_width(&label, style.font);
+        let cross = Style::stroke(Token::Surface, 2.0);
+        if rect.h < 14.0 || spare < 3.0 {
+            if fate == Fate::Lost && rect.w.min(rect.h) >= 9.0 {
+                scene.mark(rect.center(), Shape::Cross, 3.0, cross);
+            }
+        } else if fate == Fate::Lost && spare >= 15.0 {
+            scene.mark(
+                Point::new(rect.x + spare / 2.0 - 2.0, rect.center().y),
+                Shape::Cross,
+                3.5,
+                cross,
+            );
+            scene.text_middle(rect.center().offset(5.5, 0.0), label, style);
+        } else {
+            scene.text_middle(rect.center(), label, style);
+        }
+    }
+
+    /// Writes the name of a stream to the left of its lane, and its state to the right.
+    fn labels(&self, stream: u32, row: Rect, scene: &mut Scene) {
+        let Picture { load, lanes, measured, now, .. } = self.picture;
+        let (lane, y) = (&lanes[self.transport], row.center().y);
+        let name = format!("Stream {}", stream + 1);
+        let name = if self.wide || stream < 9 { name } else { (stream + 1).to_string() };
+        scene.text_middle(Point::new(self.area.x, y), name, self.text);
+        let [delivered, waiting, missing] = text::counts(load, lane, stream, *now);
+        let stall = measured[self.transport].stalls[stream as usize];
+        let is_done = lane.done().is_some_and(|done| done <= *now);
+        let state = match (waiting + missing > 0, self.wide) {
+            (true, false) => "stalled".to_owned(),
+            (true, true) if missing > 0 => "stalled by its own loss".to_owned(),
+            (true, true) => {
+                let frame = stream + delivered as u32 * load.streams;
+                let packet = awaited(load, lanes, (self.transport, frame), *now);
+                format!("stalled behind packet {packet}")
+            }
+            (false, true) if is_done && stall > Time::ZERO => {
+                format!("done, stalled for {}", duration(stall.as_us()))
+            }
+            _ if is_done => "done".to_owned(),
+            _ if delivered == 0 => "no data".to_owned(),
+            _ => "flowing".to_owned(),
+        };
+        let style = if waiting + missing > 0 { self.text.bold() } else { self.text };
+        let x = row.right() + if self.wide { 12.0 } else { 8.0 };
+        scene.text_middle(Point::new(x, y), state, style);
+    }
+
+    /// Names one packet of each kind above the lanes, where there is room.
+    fn annotate(&self, notes: &[(Fate, Rect)], scene: &mut Scene) {
+        let mut taken: Vec<Rect> = Vec::new();
+        for (fate, long, short) in [
+            (Fate::Lost, "packet lost", "lost"),
+            (Fate::Held, "arrived, but held back", "held back"),
+            (Fate::Resent, "retransmitted", "resent"),
+            (Fate::Delivered, "packets delivered", "delivered"),
+        ] {
+            let label = if self.wide { long } else { short };
+            let style =
+                if fate == Fate::Lost { self.text.bold().token(Token::Red) } else { self.text };
+            let width = text_width(label, style.font);
+            let places = notes.iter().filter(|note| note.0 == fate).map(|(_, packet)| {
+                let centred = matches!(fate, Fate::Lost | Fate::Resent);
+                let x = if centred { packet.center().x - width / 2.0 } else { packet.x };
+                Rect::new(x, self.lanes.rect.y - 17.0, width, 13.0)
+            });
+            let mut free = places.filter(|place| {
+                let padded = place.inset(-4.0, 0.0);
+                place.right() <= self.area.right() && !taken.iter().any(|it| it.overlaps(padded))
+            });
+            if let Some(place) = free.next() {
+                scene.text(Point::new(place.x, place.bottom()), label, style);
+                taken.push(place);
+            }
+        }
+    }
+
+    fn axis(&self, scene: &mut Scene) {
+        let rect = self.lanes.rect;
+        let (y, line) = (rect.bottom() + 2.0, Style::stroke(Token::Muted, 1.0));
+        let style = TextStyle::new(13.0).middle().muted();
+        scene.line(Point::new(rect.x, y), Point::new(rect.right() + self.packet_width, y), line);
+        for tick in self.lanes.ticks(70.0) {
+            let at = Point::new(tick.x, y);
+            scene.line(at, at.offset(0.0, 4.0), line);
+            scene.text(at.offset(0.0, 16.0), tick.label, style);
+        }
+        let below = if self.area.y > 200.0 { 35.0 } else { 31.0 };
+        scene.text(Point::new(rect.center().x, y + below), "Arrival time at the receiver", style);
+    }
+}
