@@ -12,8 +12,7 @@
 //!   `kit::agreement` keeps of the run.
 //! - `draw` draws the triangle and the run, and `legend` lists the symbols.
 //! - `target` provides tooltips. `text` and `text_alternative` describe the run as text.
-//! - `params` and `presets` declare the parameters and examples. `diagram` implements the `Diagram`
-//!   trait.
+//! - `params` declares the parameters, and `diagram` implements the `Diagram` trait.
 
 mod claim;
 mod params;
@@ -32,16 +31,16 @@ mod text_alternative;
 use crate::kit::agreement::{DECIDED, VALID};
 use figure::{Entry, Gesture, View, words};
 
-/// The diagram's catalogue entry: its title, tasks, examples, legend and views.
+/// The diagram's catalogue entry: its title, controls, legend and views.
 pub static ENTRY: Entry = Entry {
-    title: "The FLP triangle, corrected",
+    title: "FLP: the limit of consensus",
     purpose: words(
-        "Three assumptions and two requirements: no protocol has all five. Drop one, and see the protocol that does without it.",
+        "If one process may crash, no deterministic consensus protocol is both safe and live in an asynchronous network.",
     ),
-    controls: &["async", "crash", "det"],
-    hint: "Drag the knob to an edge, or click a disc.",
+    controls: &["give", "lat", "loss", "down"],
+    hint: "Choose an edge of the triangle, or click a property to give it up.",
     legend: &legend::LEGEND,
-    views: &[View { id: "triangle", label: "Triangle" }, View { id: "run", label: "Run" }],
+    views: &[View { id: "triangle", label: "Triangle" }, View { id: "run", label: "Messages" }],
     models: &[
         "wait-all",
         "wait-one",

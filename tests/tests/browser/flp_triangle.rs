@@ -13,7 +13,7 @@ fn an_assumption_is_dropped_where_it_stands_and_the_handle_goes_where_it_is_drag
     let reader = Reader::at_a_desk("flp-triangle/?t=0.9");
     sees_buttons(&reader);
     reader.sees_verdict("agreement");
-    reader.sees_measured("delivered while some were undecided", "Number(value) > 200");
+    reader.sees_measured("messages before the last decision", "Number(value) > 200");
 
     reader.press_named("Determinism");
     reader.sees_verdict("all have decided");
@@ -22,11 +22,9 @@ fn an_assumption_is_dropped_where_it_stands_and_the_handle_goes_where_it_is_drag
     reader.wait_for("the switch beside the picture", switch);
 
     // Back to all five, then the handle from the middle to the edge without asynchrony.
-    reader.press_named("Switch all five on");
+    reader.press_named("Restore all properties");
     reader.sees(".chips", "never decided");
-    // Not by the link alone.
     reader.goes_to(0.9);
-    reader.sees(".tasks .done", "fifty messages");
     let corner = |name: &str| reader.place_of(name);
     let (top, left, right) = (corner("Safety"), corner("Liveness"), corner("Asynchrony"));
     let middle = ((top.0 + left.0 + right.0) / 3.0, (top.1 + left.1 + right.1) / 3.0);
@@ -57,11 +55,11 @@ fn on_a_phone_a_tap_is_enough_and_numbers_do_as_well() {
     sees_buttons(&reader);
     reader.press_named("Safety");
     reader.sees_verdict("given up: no agreement");
-    reader.press_named("Switch all five on");
+    reader.press_named("Restore all properties");
     reader.sees(".chips", "never decided");
-    // The first thing in the picture is the assumption of a crash.
+    // The first object in the picture is the safety corner.
     reader.press('1');
-    reader.wait_for("the link", "return location.search.includes('crash=off')");
+    reader.wait_for("the link", "return location.search.includes('safe=off')");
     reader.sees_verdict("all have decided");
     reader.finds_nothing_wrong("on a phone");
 }

@@ -3,7 +3,7 @@
 //! Fischer, Lynch and Paterson (JACM 1985) show that no protocol satisfies all five. If any one is
 //! dropped, a protocol exists. The diagram runs that protocol as the *witness*.
 
-use super::params::{DroppedProperty, Params, Timing};
+use super::params::{DroppedProperty, GivenUp, Params, Timing};
 
 /// An assumption about the system or the protocol, or a requirement on the protocol.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -25,7 +25,7 @@ impl Assumption {
     pub const ALL: [Self; 5] =
         [Self::Safety, Self::Liveness, Self::Asynchrony, Self::Crash, Self::Determinism];
 
-    /// The parameter that it is.
+    /// Returns the id of its switch.
     pub fn id(self) -> &'static str {
         match self {
             Self::Asynchrony => "async",
@@ -36,7 +36,7 @@ impl Assumption {
         }
     }
 
-    /// The task of dropping it alone.
+    /// Returns the id of the task of giving up only this assumption.
     pub fn task(self) -> &'static str {
         match self {
             Self::Asynchrony => "way-time",
@@ -47,46 +47,46 @@ impl Assumption {
         }
     }
 
-    /// What it demands.
+    /// Returns its definition.
     pub fn meaning(self) -> &'static str {
         match self {
-            Self::Asynchrony => "Messages may take any time, and no process can trust its clock.",
+            Self::Asynchrony => "Messages can take any time, and processes have no clocks.",
             Self::Crash => {
-                "One process may stop at any moment, without a word. The impossibility rests on this: without it, all wait for all."
+                "One process may stop at any time, without warning. If none could, each process could wait for all the others."
             }
             Self::Determinism => {
-                "No process tosses a coin. The impossibility rests on this: with coins, all decide in the end, with probability 1."
+                "No process tosses a coin. With coins, all processes decide with probability 1."
             }
             Self::Safety => {
-                "No two processes decide differently, and what they decide was proposed."
+                "No two processes decide differently, and the decided value was proposed."
             }
-            Self::Liveness => "Every process that does not crash decides in the end.",
+            Self::Liveness => "Every process that does not crash eventually decides.",
         }
     }
 
-    /// In the picture.
+    /// Returns its name.
     pub fn label(self) -> &'static str {
         match self {
             Self::Asynchrony => "Asynchrony",
-            Self::Crash => "One crash",
+            Self::Crash => "Crash tolerance",
             Self::Determinism => "Determinism",
             Self::Safety => "Safety",
             Self::Liveness => "Liveness",
         }
     }
 
-    /// Under its label.
+    /// Returns its meaning in a few words.
     pub fn sense(self) -> &'static str {
         match self {
-            Self::Asynchrony => "no bound on time",
-            Self::Crash => "at any time",
-            Self::Determinism => "no coins",
-            Self::Safety => "agreement, validity",
-            Self::Liveness => "all decide",
+            Self::Asynchrony => "no limit on delays",
+            Self::Crash => "one process may crash",
+            Self::Determinism => "no randomness",
+            Self::Safety => "no wrong decision",
+            Self::Liveness => "all processes decide",
         }
     }
 
-    /// Whether these parameters make it.
+    /// Returns true if the parameters keep it.
     pub fn holds(self, params: &Params) -> bool {
         match self {
             Self::Asynchrony => params.asynchrony,
@@ -97,7 +97,7 @@ impl Assumption {
         }
     }
 
-    /// Makes it, or drops it.
+    /// Keeps it or gives it up.
     pub fn put(self, params: &mut Params, on: bool) {
         match self {
             Self::Asynchrony => params.asynchrony = on,
@@ -106,6 +106,29 @@ impl Assumption {
             Self::Safety => params.safety = on,
             Self::Liveness => params.termination = on,
         }
+    }
+}
+
+impl GivenUp {
+    /// Returns the property that determines the witness.
+    pub fn of(params: &Params) -> Self {
+        match Witness::of(params) {
+            Witness::Coin => Self::Determinism,
+            Witness::AfterGst | Witness::Rounds => Self::Asynchrony,
+            Witness::WaitAll => Self::Crash,
+            Witness::Undecided => Self::Liveness,
+            Witness::WaitOne | Witness::AlwaysZero => Self::Safety,
+            Witness::Middle => Self::Nothing,
+        }
+    }
+
+    /// Switches this property off, and the others on.
+    pub fn apply(self, params: &mut Params) {
+        params.safety = self != Self::Safety;
+        params.termination = self != Self::Liveness;
+        params.asynchrony = self != Self::Asynchrony;
+        params.deterministic = self != Self::Determinism;
+        params.crash = self != Self::Crash;
     }
 }
 
@@ -145,11 +168,11 @@ pub struct Claim {
 }
 
 impl Witness {
-    /// The witness for these parameters.
+    /// Returns the witness for these parameters.
     ///
-    /// Of what is dropped the help that asks least is used, and the rest is kept though nobody asks
-    /// for it: a coin asks nothing of the world, time asks something of the network, and that nobody
-    /// crashes of every process. A property is given up only when nothing else is dropped.
+    /// If several assumptions are given up, the witness uses the one that demands least of the
+    /// system: a coin, then timing, then the absence of crashes. It gives up liveness or safety
+    /// only if the other three assumptions are kept.
     pub fn of(params: &Params) -> Self {
         let helped = |assumption: Assumption| !assumption.holds(params);
         if helped(Assumption::Determinism) {
@@ -173,7 +196,7 @@ impl Witness {
         }
     }
 
-    /// Which of what is dropped is used, where several are; nothing where there is no choice.
+    /// Explains the choice of witness if several assumptions are given up.
     pub fn rule(params: &Params) -> &'static str {
         let dropped = Assumption::ALL.into_iter().filter(|one| !one.holds(params)).count();
         if dropped < 2 {
@@ -181,78 +204,104 @@ impl Witness {
         }
         match Self::of(params) {
             Self::Coin => {
-                "Several are dropped. A coin alone is enough: Ben-Or's protocol meets the others."
+                "Several properties are given up. A coin alone is enough: Ben-Or's protocol meets the others."
             }
             Self::AfterGst | Self::Rounds => {
-                "Several are dropped. Dropping asynchrony alone is enough: this protocol meets the others."
+                "Several properties are given up. Giving up asynchrony alone is enough: this protocol meets the others."
             }
             Self::WaitAll => {
-                "Several are dropped. That nobody crashes is enough: this protocol meets the others."
+                "Several properties are given up. The absence of crashes is enough: this protocol meets the others."
             }
             _ => {
-                "Both requirements are dropped. Giving up termination is enough: no wrong decision is made."
+                "Safety and liveness are both given up. Giving up liveness is enough: no wrong decision is made."
             }
         }
     }
 
-    /// What its protocol counts.
+    /// Returns the protocol's name, for use within a sentence.
+    pub fn protocol_name(self) -> &'static str {
+        match self {
+            Self::Coin => "Ben-Or's protocol",
+            Self::AfterGst => "Paxos",
+            Self::Rounds => "FloodSet",
+            Self::WaitAll => "\"wait for all\"",
+            Self::Undecided | Self::Middle => "a safe protocol",
+            Self::WaitOne => "\"wait for one\"",
+            Self::AlwaysZero => "\"always decide 0\"",
+        }
+    }
+
+    /// Describes how the protocol works, in a few words.
+    pub fn method(self) -> &'static str {
+        match self {
+            Self::Coin => "Coin tosses break the ties",
+            Self::AfterGst => "Messages are slow at first, then timely",
+            Self::Rounds => "Every message arrives within its round",
+            Self::WaitAll => "Each process waits for every input",
+            Self::Undecided | Self::Middle => "Processes vote in rounds",
+            Self::WaitOne => "Each process waits for one other input",
+            Self::AlwaysZero => "Each process ignores its input",
+        }
+    }
+
+    /// Returns the protocol's word for a round.
     pub fn step(self) -> &'static str {
         if self == Self::AfterGst { "ballot" } else { "round" }
     }
 
-    /// Whether the run is one of the adversary's, who holds back some messages.
+    /// Returns true if an adversary delays some messages in the run.
     pub fn is_adversarys(self) -> bool {
         matches!(self, Self::Undecided | Self::WaitOne | Self::Middle)
     }
 
-    /// What is true of it.
+    /// Returns the result that the witness demonstrates.
     pub fn claim(self) -> Claim {
         match self {
             Self::Coin => Claim {
                 title: "Possible with a coin: Ben-Or",
-                sentence: "Agreement and validity hold in every run. All decide with probability 1, though in no fixed number of rounds.",
+                sentence: "Agreement and validity hold in every run. All processes decide with probability 1, though in no fixed number of rounds.",
                 source: "Ben-Or, PODC 1983; Aguilera & Toueg 2012",
                 run: [true; 3],
             },
             Self::AfterGst => Claim {
-                title: "Possible with time: Paxos",
-                sentence: "Safe whatever time does. Once messages are on time all trust one correct leader, and with a majority up all decide.",
+                title: "Possible with timeouts: Paxos",
+                sentence: "Paxos is safe under any timing. Once messages are timely, all processes trust one correct leader, and they decide if a majority is up.",
                 source: "Dwork, Lynch & Stockmeyer 1988; Lamport 1998",
                 run: [true; 3],
             },
             Self::Rounds => Claim {
                 title: "Possible in rounds: FloodSet",
-                sentence: "With messages always on time and at most f crashes, f + 1 rounds are enough: 2 rounds for one crash. Where n is at least f + 2, fewer are not.",
+                sentence: "With messages always on time and at most f crashes, f + 1 rounds are enough: 2 rounds for one crash. With at least f + 2 processes, fewer rounds are not enough.",
                 source: "Lynch 1996, sec. 6.2.1; Aguilera & Toueg 1999",
                 run: [true; 3],
             },
             Self::WaitAll => Claim {
                 title: "Possible without crashes: wait for all",
-                sentence: "Every input arrives in the end, so all decide the least of the same inputs.",
+                sentence: "Every input arrives eventually, so all processes decide the smallest input.",
                 source: "cf. Fischer, Lynch & Paterson 1985, Theorem 2",
                 run: [true; 3],
             },
             Self::Undecided => Claim {
-                title: "Possible if it may run for ever: Ben-Or without a coin",
-                sentence: "Agreement and validity hold in every run. In this one, whose messages an adversary orders, nobody ever decides.",
+                title: "Possible without liveness: Ben-Or without a coin",
+                sentence: "Agreement and validity hold in every run. In this run an adversary orders the messages, and no process ever decides.",
                 source: "Fischer, Lynch & Paterson 1985, Theorem 1",
                 run: [true, true, false],
             },
             Self::WaitOne => Claim {
-                title: "Possible if they may disagree: wait for one",
-                sentence: "Each waits for one other input and decides the lesser. All decide, a crash or not; here two decide differently.",
+                title: "Possible without agreement: wait for one",
+                sentence: "Each process waits for one other input and decides the smaller of the two. They decide despite a crash, but may disagree.",
                 source: "cf. Chaudhuri 1993 (k-set agreement)",
                 run: [false, true, true],
             },
             Self::AlwaysZero => Claim {
-                title: "Possible if nobody need propose it: always 0",
-                sentence: "All decide 0 at once and so agree. Here all have proposed 1.",
+                title: "Possible without validity: always decide 0",
+                sentence: "All processes decide 0 at once, so they agree. In this run they all proposed 1.",
                 source: "Fischer, Lynch & Paterson 1985",
                 run: [true, false, true],
             },
             Self::Middle => Claim {
-                title: "Impossible: no protocol meets all five",
-                sentence: "Any protocol that meets the other four has a run that never decides. Here an adversary looks for it, in Ben-Or's protocol without a coin: it makes messages late, and no more.",
+                title: "Impossible: no protocol has all five properties",
+                sentence: "Any protocol with the other four properties has a run that never decides. Here an adversary produces that run in Ben-Or's protocol without a coin, only by delaying messages.",
                 source: "Fischer, Lynch & Paterson 1985, Theorem 1",
                 run: [true, true, false],
             },

@@ -1,9 +1,9 @@
 //! The `Diagram` implementation of the FLP triangle. It handles changes to the assumptions,
 //! dragging of the knob, and crashes and restarts.
 
-use super::claim::Assumption;
+use super::claim::{Assumption, Witness};
 use super::draw::{KnobPosition, Picture, TriangleLayout};
-use super::params::Params;
+use super::params::{GivenUp, Params};
 use super::protocol::Protocol;
 use super::report::ReportInput;
 use super::run::{self, Run};
@@ -14,10 +14,11 @@ use crate::kit::parts::{menu, text as common};
 use figure::diagram::{Diagram, RunAt, RunPlan, TimeJump};
 use figure::fingerprint::Fingerprint;
 use figure::{
-    Action, Entry, Frame, LogLine, Mark, MenuItem, Metric, RunTarget, TextAlternative, Verdict,
+    Action, Entry, Frame, Headline, LogLine, Mark, MenuItem, Metric, RunTarget, TextAlternative,
+    Verdict,
 };
 use machine::{NodeId, Time};
-use params::Parameters;
+use params::{Parameters, Warning};
 use scene::{Point, Scene, Target};
 use sim::{Input, Intervention, NodeNames};
 
@@ -61,14 +62,31 @@ impl Diagram for Triangle {
         Self::default()
     }
 
-    /// Channels are reliable here, so processes are all that can be touched.
+    /// The switches determine `give`. A link that switches nothing off may use `give` instead.
+    fn normalize(params: &mut Params) -> Vec<Warning> {
+        if Witness::of(params) == Witness::Middle {
+            params.given_up.apply(params);
+        }
+        params.given_up = GivenUp::of(params);
+        Vec::new()
+    }
+
+    fn propagate_change(before: &Params, after: &mut Params) {
+        let unchanged = Assumption::ALL.into_iter().all(|it| it.holds(before) == it.holds(after));
+        if unchanged && after.given_up != before.given_up {
+            after.given_up.apply(after);
+        }
+        after.given_up = GivenUp::of(after);
+    }
+
+    /// The reader can only crash and restart processes.
     fn check_intervention(params: &Params, input: &Input) -> Result<(), String> {
         match input.what {
             Intervention::Crash(_) if !params.crash => {
-                Err("Nobody crashes: that assumption is dropped.".to_owned())
+                Err("This protocol assumes that no process crashes.".to_owned())
             }
             Intervention::Crash(_) | Intervention::Restart { wiped: false, .. } => Ok(()),
-            _ => Err("Processes can be crashed and restarted here, and nothing else.".to_owned()),
+            _ => Err("Processes can only be crashed and restarted here.".to_owned()),
         }
     }
 
@@ -148,6 +166,10 @@ impl Diagram for Triangle {
         known(at).readout()
     }
 
+    fn headline(&self, at: RunAt<'_, Self>, verdicts: &[Verdict], _: &[Metric]) -> Headline {
+        known(at).headline(verdicts)
+    }
+
     fn tasks(&self, at: RunAt<'_, Self>) -> Vec<(&'static str, bool)> {
         known(at).tasks()
     }
@@ -167,21 +189,21 @@ impl Diagram for Triangle {
     }
 }
 
-/// What makes these parameters what `change` makes of them.
+/// Returns the action that applies `change` to the parameters.
 fn set(params: &Params, change: impl FnOnce(&mut Params)) -> Action {
     let mut changed = params.clone();
     change(&mut changed);
     Action::Set(changed.diff_query(params))
 }
 
-/// What puts the knob at a spot.
+/// Returns the action that moves the knob to a position.
 fn to(params: &Params, spot: u8) -> Action {
     set(params, |params| *params = KnobPosition(spot).of(params))
 }
 
 fn flip(params: &Params, one: Assumption) -> MenuItem {
     let holds = one.holds(params);
-    let verb = if holds { "Drop" } else { "Assume" };
+    let verb = if holds { "Give up" } else { "Restore" };
     let action = set(params, |params| one.put(params, !holds));
     MenuItem::direct(action, format!("{verb} {}", one.label().to_lowercase()))
 }
@@ -191,10 +213,10 @@ fn all_five(params: &Params) -> Option<MenuItem> {
     let action = set(params, |params| {
         Assumption::ALL.into_iter().for_each(|one| one.put(params, true));
     });
-    missing.then(|| MenuItem::direct(action, "Switch all five on"))
+    missing.then(|| MenuItem::direct(action, "Restore all properties"))
 }
 
-/// What can be done to a process: one crash, and its end.
+/// Offers to restart a crashed process, or to crash a process if none has crashed yet.
 fn of_process(at: RunAt<'_, Triangle>, node: NodeId) -> Option<MenuItem> {
     let (record, now) = (&at.run.record().record, at.now);
     let what = if record.down_at(now).contains(node) {

@@ -1,5 +1,6 @@
-//! Draws the two views: the triangle, and the space-time diagram of the run.
+//! Draws the two views: the triangle with an example run, and the full space-time diagram.
 
+mod example_run;
 pub mod glyph;
 mod triangle;
 
@@ -12,8 +13,9 @@ use crate::kit::agreement::{Lanes, ObservableConsensus as _};
 use crate::kit::lanes::MessageStyle;
 use figure::Frame;
 use machine::Time;
-use scene::{Point, Rect, Scene, Shape, Style, Token};
+use scene::{Point, Rect, Scene, Shape, Style, TextStyle, Token, metrics};
 
+pub use example_run::tag_style;
 pub use triangle::{KnobPosition, TriangleLayout};
 
 /// The style of an ordinary message.
@@ -34,13 +36,21 @@ pub const HEARTBEAT: MessageStyle = MessageStyle {
     head: (Shape::Circle, 1.2, Style::fill(Token::Muted)),
 };
 
-/// The style of a triangle edge when both of its corners are kept.
-pub const EDGE: Style = Style::stroke(Token::Ink, 1.25);
+/// The style of a triangle edge that is not chosen.
+pub const EDGE: Style = Style::stroke(Token::Ink, 1.5);
 
-/// The triangle's inside, where no protocol can do what is asked for, or where one can.
-pub fn inside(impossible: bool) -> Style {
-    let (token, alpha) = if impossible { (Token::Red, 26) } else { (Token::Green, 22) };
-    Style::fill(token).alpha(alpha)
+/// Returns the fill of the triangle.
+pub fn inside() -> Style {
+    Style::fill(Token::Gray).alpha(22)
+}
+
+/// Writes text wrapped to `width`, starting at `at`. Returns the middle of the next line.
+fn write_lines(scene: &mut Scene, mut at: Point, text: &str, style: TextStyle, width: f32) -> f32 {
+    for line in metrics::wrap(text, style.font, width.max(40.0)) {
+        scene.text_middle(at, line, style);
+        at.y += style.font.size + 4.0;
+    }
+    at.y
 }
 
 /// The data that the views draw.
@@ -56,7 +66,7 @@ pub struct Picture<'a> {
 }
 
 impl Picture<'_> {
-    /// Draws the views that `frame` asks for; where things are on the plate, if that is drawn.
+    /// Draws the views that `frame` asks for. Returns the triangle's layout if it is drawn.
     pub fn draw(&self, frame: Frame, scene: &mut Scene) -> Option<TriangleLayout> {
         let all = Rect::new(0.0, 0.0, frame.width, frame.height);
         scene.rect(all, 0.0, Style::fill(Token::Surface));
@@ -65,10 +75,10 @@ impl Picture<'_> {
                 self.draw_run(all, scene);
                 None
             }
-            Some(_) => Some(triangle::draw(self, all, scene)),
+            Some(_) => Some(self.draw_main(all, scene)),
             None => {
                 let (left, right) = all.split_left((all.w * 0.46).round());
-                let plate = triangle::draw(self, left, scene);
+                let plate = triangle::draw(self, left.inset(8.0, 12.0), scene);
                 self.draw_run(right, scene);
                 let (top, bottom) = (Point::new(right.x, 0.0), Point::new(right.x, all.h));
                 scene.line(top, bottom, Style::stroke(Token::Line, 1.25));
@@ -76,11 +86,29 @@ impl Picture<'_> {
             }
         }
     }
-    /// The run in space and time.
+
+    /// Draws the triangle with the example run beside it, or with a summary of the run below it.
+    fn draw_main(&self, all: Rect, scene: &mut Scene) -> TriangleLayout {
+        let rule = Style::stroke(Token::Line, 1.0);
+        if all.w >= 640.0 && all.h >= 280.0 {
+            let (left, right) = all.inset(14.0, 12.0).split_left((all.w * 0.57).round());
+            let layout = triangle::draw(self, Rect { w: left.w - 12.0, ..left }, scene);
+            scene.line(Point::new(right.x, right.y), Point::new(right.x, right.bottom()), rule);
+            example_run::draw(self, right.split_left(14.0).1, scene);
+            return layout;
+        }
+        let (top, bottom) = all.inset(4.0, 2.0).split_top((all.h - 62.0).max(60.0));
+        let layout = triangle::draw(self, Rect { h: top.h - 5.0, ..top }, scene);
+        scene.line(Point::new(bottom.x, bottom.y), Point::new(bottom.right(), bottom.y), rule);
+        example_run::draw_summary(self, bottom, scene);
+        layout
+    }
+
+    /// Draws the full space-time diagram.
     fn draw_run(&self, area: Rect, scene: &mut Scene) {
         let (params, witness) = (self.params, Witness::of(self.params));
         let adversary = witness.is_adversarys();
-        let title = if adversary { "RUN; RED: MADE LATE BY AN ADVERSARY" } else { "RUN" };
+        let title = if adversary { "An adversary delays the red messages" } else { "Messages" };
         let look = |msg: &Msg, takes: Time| match msg {
             msg if Protocol::is_heartbeat(msg) => HEARTBEAT,
             _ if adversary && takes > params.latency => LATE,

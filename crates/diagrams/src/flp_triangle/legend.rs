@@ -4,7 +4,7 @@ use super::draw::{self, glyph};
 use crate::kit::agreement;
 use crate::kit::parts::symbols::MIDDLE;
 use figure::{LegendSymbol, concat_legends, words};
-use scene::{Scene, Token};
+use scene::{Rect, Scene, Token};
 
 /// The symbols, in legend order.
 pub static LEGEND: [LegendSymbol; OWN.len() + agreement::SIGNS.len()] =
@@ -13,47 +13,47 @@ pub static LEGEND: [LegendSymbol; OWN.len() + agreement::SIGNS.len()] =
 const OWN: &[LegendSymbol] = &[
     LegendSymbol {
         id: "assumed",
-        name: words("demand made; colours only tell them apart"),
-        draw: |scene| glyph::toggle(scene, (MIDDLE, 8.0), (true, Token::Blue)),
+        name: words("property that is kept"),
+        draw: |scene| glyph::property(scene, Rect::around(MIDDLE, 13.0, 8.0), (true, Token::Blue)),
     },
     LegendSymbol {
         id: "dropped",
-        name: words("demand dropped"),
-        draw: |scene| glyph::toggle(scene, (MIDDLE, 8.0), (false, Token::Blue)),
+        name: words("property that is given up"),
+        draw: |scene| glyph::property(scene, Rect::around(MIDDLE, 13.0, 8.0), (false, Token::Blue)),
     },
     LegendSymbol {
         id: "knob",
-        name: words("what is kept: drag it; ✗: no protocol keeps all of that"),
+        name: words("your choice, which you can drag"),
         draw: |scene| glyph::knob(scene, MIDDLE, (7.0, true)),
     },
     LegendSymbol {
         id: "spot",
-        name: words("where it can be put"),
+        name: words("another choice"),
         draw: |scene| glyph::spot(scene, MIDDLE),
     },
     LegendSymbol {
         id: "edge",
-        name: words("two corners kept"),
+        name: words("edge: keeps two corners and gives up the third"),
         draw: |scene| agreement::across(scene, draw::EDGE),
     },
     LegendSymbol {
         id: "impossible",
-        name: words("no protocol can"),
+        name: words("no protocol guarantees all three corners"),
         draw: |scene| inside(scene, true),
     },
     LegendSymbol {
         id: "possible",
-        name: words("a protocol can"),
+        name: words("a protocol guarantees all three corners"),
         draw: |scene| inside(scene, false),
     },
     LegendSymbol {
         id: "message",
-        name: words("message; R: report, P: proposal, ⊥: none"),
+        name: words("message: R(round, value) is a report, P a proposal, ⊥ no value"),
         draw: |scene| draw::MESSAGE.sample(scene),
     },
     LegendSymbol {
         id: "late",
-        name: words("made late by the adversary"),
+        name: words("message that the adversary delays"),
         draw: |scene| draw::LATE.sample(scene),
     },
     LegendSymbol {
@@ -61,9 +61,23 @@ const OWN: &[LegendSymbol] = &[
         name: words("heartbeat"),
         draw: |scene| draw::HEARTBEAT.sample(scene),
     },
+    LegendSymbol {
+        id: "value",
+        name: words("current value of a process"),
+        draw: |scene| tag(scene, "value"),
+    },
+    LegendSymbol {
+        id: "decision",
+        name: words("final decision of a process"),
+        draw: |scene| tag(scene, "decision"),
+    },
+    LegendSymbol { id: "crash", name: words("crash"), draw: |scene| tag(scene, "crash") },
 ];
 
 fn inside(scene: &mut Scene, impossible: bool) {
-    let corners = [(0.0, -8.0), (-11.0, 7.0), (11.0, 7.0)].map(|(x, y)| MIDDLE.offset(x, y));
-    scene.path().polyline(corners).close().draw(draw::inside(impossible).outlined(Token::Ink, 1.0));
+    glyph::knob(scene, MIDDLE, (8.0, impossible));
+}
+
+fn tag(scene: &mut Scene, symbol: &str) {
+    scene.rect(Rect::around(MIDDLE, 13.0, 7.0), 4.0, draw::tag_style(symbol));
 }

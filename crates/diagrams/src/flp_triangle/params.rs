@@ -4,37 +4,55 @@ use machine::{Ratio, Time};
 use params::{choice, ms, params, percent, secs};
 
 choice! {
-    /// Which bounds on time hold when asynchrony is dropped.
+    /// The property that the protocol gives up. It mirrors the five switches.
+    pub enum GivenUp {
+        /// Keep every property. No protocol can guarantee them all.
+        Nothing "none" => "nothing (impossible)",
+        /// Processes may decide differently.
+        Safety "safe" => "safety",
+        /// Processes may never decide.
+        Liveness "live" => "liveness",
+        /// Message delays are bounded, so the protocol can use timeouts.
+        Asynchrony "async" => "asynchrony (use timeouts)",
+        /// Processes may toss coins.
+        Determinism "det" => "determinism (toss coins)",
+        /// The protocol assumes that no process crashes.
+        Crash "crash" => "crash tolerance",
+    }
+}
+
+choice! {
+    /// The timing guarantee that replaces asynchrony.
     pub enum Timing {
-        /// From some moment on, which nobody knows, messages are on time. [Dwork, Lynch & Stockmeyer 1988]
-        Partial "partial" => "from GST on",
-        /// Messages are always on time, and all processes move in rounds.
+        /// Message delays are bounded after a time that no process knows. [Dwork, Lynch & Stockmeyer 1988]
+        Partial "partial" => "eventually",
+        /// Message delays are always bounded, and all processes move in rounds.
         Always "always" => "always",
     }
 }
 
 choice! {
-    /// What is given up when agreement and validity are dropped.
+    /// The part of safety that is given up.
     pub enum DroppedProperty {
-        /// Two may decide differently.
+        /// Two processes may decide differently.
         Agreement "agreement" => "agreement",
-        /// What is decided need not have been proposed.
+        /// Processes may decide a value that no process proposed.
         Validity "validity" => "validity",
     }
 }
 
 choice! {
-    /// Who crashes.
+    /// The process that crashes.
     pub enum Victim {
-        /// The one whose crash matters most to this protocol.
-        Telling "auto" => "who matters",
-        /// Nobody, though one might; crash one by hand.
-        Nobody "none" => "nobody",
-        /// A.
+        /// The process whose crash matters most to this protocol.
+        Telling "auto" => "worst case",
+        /// No process crashes unless you crash one.
+        Nobody "none" => "none",
+        /// Process A crashes.
         A "a" => "A",
-        /// B.
+        /// Process B crashes.
         B "b" => "B",
-        /// C.
+        /// Process C crashes.
         C "c" => "C",
     }
 }
@@ -42,35 +60,41 @@ choice! {
 params! {
     /// The FLP triangle.
     pub struct Params {
-        /// No bound on how long messages and steps take, and no clocks. Off: the protocol may rely on time.
-        "async" asynchrony: Switch = true, label "asynchrony", group "Demands";
-        /// One process may crash at any time. Off: nobody ever does.
-        "crash" crash: Switch = true, label "one crash", group "Demands";
-        /// What a process does follows from what it has received. Off: it may flip coins.
-        "det" deterministic: Switch = true, label "determinism", group "Demands";
-        /// No two decide differently, and what is decided was proposed. Off: one of the two is given up.
-        "safe" safety: Switch = true, label "agreement, validity", group "Demands";
-        /// Every process that does not crash decides in the end. Off: it may wait for ever.
-        "live" termination: Switch = true, label "termination", group "Demands";
-        /// Which bounds on time hold when asynchrony is dropped.
-        "time" timing: Choice(Timing) = Timing::Partial, label "synchrony", when ("async", "off"), group "Demands";
-        /// What is given up when agreement and validity are dropped.
-        "lose" lost: Choice(DroppedProperty) = DroppedProperty::Agreement, label "given up", when ("safe", "off"), group "Demands";
-        /// Processes, A, B, C and so on. The first half and one more propose 1, the others 0.
+        /// Messages and steps can take any time, and processes have no clocks. When off, the protocol may use timeouts.
+        "async" asynchrony: Switch = true, label "asynchrony", group "Properties";
+        /// One process may crash at any time. When off, the protocol assumes that no process crashes.
+        "crash" crash: Switch = true, label "crash tolerance", group "Properties";
+        /// A process's actions depend only on its input and the messages it receives. When off, it may toss coins.
+        "det" deterministic: Switch = true, label "determinism", group "Properties";
+        /// No two processes decide differently (agreement), and the decided value was proposed (validity).
+        "safe" safety: Switch = true, label "safety", group "Properties";
+        /// Every process that does not crash eventually decides (termination).
+        "live" termination: Switch = true, label "liveness", group "Properties";
+        /// The timing guarantee that replaces asynchrony.
+        "time" timing: Choice(Timing) = Timing::Partial, label "bounded delays", when ("async", "off"), group "Properties";
+        /// The part of safety that is given up.
+        "lose" lost: Choice(DroppedProperty) = DroppedProperty::Agreement, label "part of safety to give up", when ("safe", "off"), group "Properties";
+        /// The number of processes. A bare majority proposes 1, and the others propose 0.
         "n" processes: Count("processes") = 3, in 3..=7, label "processes", group "Protocol";
-        /// Time of a message: the mean without a bound, the bound with one.
+        /// The one-way delay of a message: the mean if delays are unbounded, and otherwise the bound.
         "lat" latency: Duration = ms(20), in ms(2)..=ms(200), link secs(1), log, label "latency", group "Network";
-        /// Which process crashes, in runs with a crash.
+        /// The process that crashes to show that the protocol tolerates a crash. The adversary's endless run has no such crash.
         "who" victim: Choice(Victim) = Victim::Telling, label "crashing process", when ("crash", "on"), group "Faults";
-        /// When it crashes.
+        /// The time of the crash.
         "at" crash_at: Duration = ms(10), in 0..=secs(1), link secs(60), label "crash time", when ("crash", "on"), group "Faults";
-        /// The global stabilization time: messages are on time from then on. [Dwork, Lynch & Stockmeyer 1988]
-        "gst" gst: Duration = ms(300), in 0..=secs(2), link secs(60), label "GST", when ("async", "off"), group "Network";
-        /// How much less than its bound a message may take.
+        /// The global stabilization time (GST), after which message delays are bounded. [Dwork, Lynch & Stockmeyer 1988]
+        "gst" gst: Duration = ms(300), in 0..=secs(2), link secs(60), label "stabilization time", when ("async", "off"), group "Network";
+        /// How far below the bound a message's delay can be.
         "spread" spread: Share = percent(50), in 0..=percent(90), label "delay spread", when ("async", "off"), group "Network";
         /// The length of the run.
         "len" length: Duration = secs(1), in ms(200)..=secs(10), link secs(60), log, label "run length", group "Run";
-        /// The number that all chance in the run is drawn from.
+        /// The seed of all random choices in the run.
         "seed" seed: Seed = 7, label "seed", group "Run";
+        /// The one property to give up. If several are switched off, this shows the one that determines the protocol.
+        "give" given_up: Choice(GivenUp) = GivenUp::Nothing, label "property to give up", group "Properties";
+        /// The share of messages that are lost. Any loss is outside the theorem's model, in which every message arrives.
+        "loss" loss: Share = 0, in 0..=percent(50), label "message loss", group "Faults";
+        /// Processes that crash in addition to the example's own crash, if it has one. The theorem's model allows one crash in total.
+        "down" extra_crashes: Count("extra") = 0, in 0..=2, label "node crashes", group "Faults";
     }
 }

@@ -15,7 +15,7 @@ use std::hash::{Hash, Hasher};
 one_of!(Naive(NaiveConsensus), Paxos(Paxos), FloodSet(Rounds<FloodSet>), BenOr(BenOr));
 
 impl ObservableConsensus for Protocol {
-    const COIN: &'static str = "has seen no proposal, and takes";
+    const COIN: &'static str = "saw no proposal and falls back to";
 
     fn is_heartbeat(msg: &Msg) -> bool {
         matches!(msg, Msg::Paxos(Message::Alive))
@@ -30,7 +30,7 @@ impl ObservableConsensus for Protocol {
                     format!("report of round {}: it holds {value}", msg.round)
                 }
                 Payload::Proposal(Some(value)) => {
-                    format!("proposal of round {}: {value}, which most reported", msg.round)
+                    format!("proposal of round {}: {value}, which a majority reported", msg.round)
                 }
                 Payload::Proposal(None) => format!("proposal of round {}: none", msg.round),
                 Payload::Ask | Payload::Coin(_) => msg.to_string(),
@@ -44,11 +44,11 @@ impl ObservableConsensus for Protocol {
         let [zeros, ones, none] = own.heard;
         match own.phase {
             Phase::Report => format!(
-                "round {}, it reported {} and has heard {zeros} times 0, {ones} times 1",
+                "round {}, it reported {} and has {zeros} reports of 0 and {ones} of 1",
                 own.round, own.value
             ),
             Phase::Propose => format!(
-                "round {}, it has heard proposals: {zeros} of 0, {ones} of 1, {none} of none",
+                "round {}, it has {zeros} proposals of 0, {ones} of 1 and {none} without a value",
                 own.round
             ),
             Phase::Flip | Phase::Stop => state.to_string(),
@@ -71,11 +71,11 @@ impl ObservableConsensus for Protocol {
     }
 }
 
-/// What a message of Paxos says.
+/// Describes a Paxos message.
 fn paxos(msg: &Message) -> String {
     match msg {
         Message::Prepare(ballot) => format!("asks for a promise in ballot {ballot}"),
-        Message::Promise(ballot, None) => format!("promises ballot {ballot}, no vote before"),
+        Message::Promise(ballot, None) => format!("promises ballot {ballot}, with no earlier vote"),
         Message::Promise(ballot, Some((before, value))) => {
             format!("promises ballot {ballot}; it voted for {value} in ballot {before}")
         }
@@ -85,7 +85,7 @@ fn paxos(msg: &Message) -> String {
         Message::Accepted(ballot, value) => format!("votes for {value} in ballot {ballot}"),
         Message::Nack(ballot) => format!("refuses: it has promised ballot {ballot}"),
         Message::Chosen(value) => format!("{value} is chosen"),
-        Message::Ask => "asks what is chosen".to_owned(),
+        Message::Ask => "asks for the chosen value".to_owned(),
         Message::Alive => "heartbeat".to_owned(),
     }
 }

@@ -7,7 +7,7 @@ use super::text;
 use crate::kit::agreement::{DECIDED, EventKind, Record};
 use figure::metric::us;
 use figure::run::Run as _;
-use figure::{Mark, MarkKind, Metric, Verdict, VerdictStatus};
+use figure::{Headline, Mark, MarkKind, Metric, Tone, Verdict, VerdictStatus};
 use machine::Time;
 
 /// The data from which verdicts, metrics, task results and marks are computed.
@@ -29,7 +29,7 @@ impl ReportInput<'_> {
         Witness::of(self.params)
     }
 
-    /// The three monitors, in the order of [`super::claim::Claim::run`].
+    /// Returns the three verdicts, in the order of [`super::claim::Claim::run`].
     pub fn verdicts(&self) -> Vec<Verdict> {
         let mut verdicts = vec![
             self.record().agreement(self.now),
@@ -40,13 +40,89 @@ impl ReportInput<'_> {
         for (verdict, asked) in verdicts.iter_mut().zip([safe, safe, live]) {
             verdict.asked = asked;
             if !asked {
-                verdict.why.push_str(" This protocol gives that up on purpose.");
+                verdict.why.push_str(" The chosen settings do not require this property.");
                 if verdict.standing == VerdictStatus::Violated {
                     verdict.label.insert_str(0, "given up: ");
                 }
             }
         }
+        if let Some(note) = self.outside_model() {
+            for verdict in verdicts.iter_mut().filter(|it| it.standing != VerdictStatus::Holds) {
+                verdict.why = format!("{} {note}.", verdict.why);
+            }
+        }
         verdicts
+    }
+
+    /// Returns a note if the run has faults that the protocol's guarantees do not cover.
+    pub fn outside_model(&self) -> Option<&'static str> {
+        if u64::from(self.params.loss) > 0 {
+            Some("Message loss is outside the model")
+        } else if self.record().down_at(self.now).iter().count() > usize::from(self.params.crash) {
+            Some("Too many crashes for the model")
+        } else {
+            None
+        }
+    }
+
+    /// Returns true if a process is undecided, and no message or timer can change that.
+    fn is_stalled(&self) -> bool {
+        !matches!(self.witness(), Witness::AfterGst | Witness::Rounds)
+            && self.now > Time::ZERO
+            && self.run.playhead().in_flight() == 0
+            && !self.record().undecided(self.now).is_empty()
+    }
+
+    /// Returns the outcome of the run so far, in a few words for the picture.
+    pub fn annotation(&self) -> String {
+        let record = self.record();
+        let violated = |index: usize| self.verdicts()[index].standing == VerdictStatus::Violated;
+        let value = record.decisions(self.now).next().map(|(.., value)| value);
+        match (value, record.last_decision_time(self.now)) {
+            _ if violated(0) => "Two processes decide differently".to_owned(),
+            (Some(value), _) if violated(1) => format!("No process proposed {value}"),
+            (Some(value), Some(at)) => format!("Agreement on {value} after {}", text::ms(at)),
+            _ if violated(2) => {
+                let round = record.rounds(self.now).unwrap_or(1);
+                format!("Round {round} repeats round 1: no decision")
+            }
+            _ if self.is_stalled() => "Stalled: no message is in flight".to_owned(),
+            (Some(_), None) => "Not all processes have decided yet".to_owned(),
+            (None, _) => "No decision yet".to_owned(),
+        }
+    }
+
+    /// Returns the main result, given the verdicts from [`Self::verdicts`].
+    pub fn headline(&self, verdicts: &[Verdict]) -> Headline {
+        let [agreement, validity, termination] = verdicts else { return Headline::default() };
+        let count = self.record().arrivals_until(self.now).len();
+        let arrived = format!("{count} {}", if count == 1 { "message" } else { "messages" });
+        let note = self.outside_model().map_or_else(String::new, |note| format!(" {note}."));
+        for (verdict, title) in [(agreement, "Processes disagree"), (validity, "Invalid decision")]
+        {
+            if verdict.standing == VerdictStatus::Violated {
+                let first = verdict.why.split_inclusive('.').next().unwrap_or_default();
+                return Headline::of(verdict, title, format!("{first}{note}"));
+            }
+        }
+        if termination.standing == VerdictStatus::Violated {
+            let sentence =
+                format!("After {arrived} and no crash, each round still repeats the one before.");
+            return Headline::of(termination, "No process ever decides", sentence);
+        }
+        if let Some(at) = self.record().last_decision_time(self.now) {
+            let lucky = matches!(self.witness(), Witness::Middle | Witness::Undecided);
+            let note = if lucky && note.is_empty() { " Other runs never end." } else { &note };
+            let sentence = format!("Every running process decided within {}.{note}", text::ms(at));
+            return Headline::of(termination, "Consensus in this run", sentence);
+        }
+        let waiting = self.record().undecided(self.now).iter().count();
+        let subject = if waiting == 1 { "process is" } else { "processes are" };
+        let sentence = format!("{waiting} {subject} undecided after {arrived}.{note}");
+        if self.is_stalled() {
+            return Headline::new(Tone::Measured, "Stalled", sentence).explained_by(termination.id);
+        }
+        Headline::of(termination, "No consensus yet", sentence)
     }
 
     fn termination(&self) -> Verdict {
@@ -64,7 +140,7 @@ impl ReportInput<'_> {
         if let Some(returned) = returned.filter(|_| self.goes_on()) {
             let (a, b) = returned.rounds;
             let why = format!(
-                "Round {b} begins as round {a} began: every process holds the same value and waits for the same. The protocol has no coin and the adversary does the same again, so this run goes on for ever, though every message arrives."
+                "Round {b} begins as round {a} began: every process holds the same value and waits for the same messages. The protocol is deterministic and the adversary repeats its delays, so this run continues forever, although every message arrives."
             );
             return verdict(
                 "never decided".to_owned(),
@@ -76,18 +152,19 @@ impl ReportInput<'_> {
         let names: Vec<String> =
             self.record().undecided(self.now).iter().map(|node| node.to_string()).collect();
         let why = format!(
-            "{} may still decide: a run that is cut here refutes nothing.",
+            "{} did not decide so far. A finite run alone cannot disprove termination.",
             names.join(", ")
         );
         verdict(label, VerdictStatus::Unknown, why, None)
     }
 
-    /// Whether nothing but the adversary touches the run, now or later.
+    /// Returns true if only the adversary affects the run, now or later.
     fn goes_on(&self) -> bool {
-        self.witness().is_adversarys() && self.run.inputs().is_empty()
+        let faultless = u64::from(self.params.loss) == 0 && self.params.extra_crashes == 0;
+        self.witness().is_adversarys() && self.run.inputs().is_empty() && faultless
     }
 
-    /// What was measured.
+    /// Returns the metrics.
     pub fn readout(&self) -> Vec<Metric> {
         let (record, ended) = (self.record(), self.record().last_decision_time(self.now));
         let arrived = record.arrivals_until(self.now);
@@ -97,22 +174,26 @@ impl ReportInput<'_> {
         let crashes = Metric::count("crashes", "crashes", record.crashes(self.now) as u64);
         vec![
             Metric::count("delivered", "messages delivered", arrived.len() as u64),
-            crashes.note(if self.params.crash { "1 assumed" } else { "none assumed" }),
+            crashes.note(if self.params.crash {
+                "the model allows 1"
+            } else {
+                "the model allows none"
+            }),
             Metric::new("rounds", "latest round or ballot", rounds),
-            Metric::ms("decided", "all decided after", ended.map(us)).decimals(1),
+            Metric::ms("decided", "time to the last decision", ended.map(us)).decimals(1),
             Metric::ms("slowest", "slowest message", slowest).decimals(1),
-            Metric::count("undecided", "delivered while some were undecided", open.len() as u64),
+            Metric::count("undecided", "messages before the last decision", open.len() as u64),
         ]
     }
 
-    /// What was achieved.
+    /// Returns the state of each task.
     pub fn tasks(&self) -> Vec<(&'static str, bool)> {
         let middle = self.witness() == Witness::Middle;
-        let delivered = self.record().arrivals_until(self.now).len();
+        let rounds = self.record().rounds(self.now).unwrap_or(0);
         let mut tasks = vec![
             (
                 "fifty",
-                middle && self.record().last_decision_time(self.now).is_none() && delivered >= 50,
+                middle && self.record().last_decision_time(self.now).is_none() && rounds >= 50,
             ),
             ("end", middle && self.record().last_decision_time(self.now).is_some()),
         ];
@@ -121,12 +202,12 @@ impl ReportInput<'_> {
         tasks
     }
 
-    /// Whether one demand is dropped, and no other.
+    /// Returns true if only this assumption is given up.
     fn is_dropped_alone(&self, way: Assumption) -> bool {
         Assumption::ALL.into_iter().all(|one| one.holds(self.params) == (one != way))
     }
 
-    /// Whether the monitors show what is claimed of the witness.
+    /// Returns true if the verdicts match the claim about the witness.
     fn shows(&self) -> bool {
         let verdicts = self.verdicts();
         verdicts.iter().zip(self.witness().claim().run).all(|(verdict, holds)| {
@@ -134,7 +215,7 @@ impl ReportInput<'_> {
         })
     }
 
-    /// What is marked on the timeline.
+    /// Returns the timeline marks.
     pub fn marks(&self) -> Vec<Mark> {
         let record = self.record();
         let mut marks = Vec::new();

@@ -26,7 +26,8 @@ pub fn open(params: &Params, inputs: Vec<Input>, events: u64) -> Run {
     let witness = Witness::of(params);
     let nodes = params.processes as usize;
     let protocol = protocol(witness, params);
-    let mut setup = Setup::new(protocol, nodes, params.seed, network(witness, params));
+    let network = Network { loss: params.loss, ..network(witness, params) };
+    let mut setup = Setup::new(protocol, nodes, params.seed, network);
     setup.inputs = inputs;
     setup.limits.events = events;
     setup.plan = plan(witness, params);
@@ -111,13 +112,21 @@ fn plan(witness: Witness, params: &Params) -> Vec<PlannedIntervention<Protocol>>
         let phases = (0..=times).map(|phase| params.latency * phase);
         plan.extend(phases.map(|at| PlannedIntervention { at, what: hold }));
     }
-    // Where it is about what the adversary can do without, nobody crashes.
+    // The adversary's endless run needs no crash.
     let crashes = params.crash && !matches!(witness, Witness::Undecided | Witness::Middle);
     if let Some(what) = crash(witness, params).filter(|_| crashes) {
         plan.push(PlannedIntervention { at: params.crash_at, what });
-        machine::sort_by_key(&mut plan, |planned| planned.at);
     }
+    let extra = |_| PlannedIntervention { at: params.crash_at, what: crash_last };
+    plan.extend((0..params.extra_crashes).map(extra));
+    machine::sort_by_key(&mut plan, |planned| planned.at);
     plan
+}
+
+/// Crashes the last process that is up, unless it is the only one.
+fn crash_last(world: &World<Protocol>, setup: &Setup<Protocol>) -> Vec<Intervention> {
+    let up = NodeSet::first(setup.nodes).iter().filter(|node| world.state(*node).is_some());
+    up.skip(1).last().map(Intervention::Crash).into_iter().collect()
 }
 
 /// The crash. One that matters is of the leader, or of the only process that knows of a 0.

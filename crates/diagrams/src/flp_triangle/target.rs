@@ -36,7 +36,7 @@ impl Field<'_> for Assumption {
     }
 }
 
-/// A target in full.
+/// Returns the full description of a target.
 pub fn describe(params: &Params, run: &Run, target: &Target) -> Option<String> {
     let story = text::story(params, run);
     if let Some(RunTarget::Message(id)) = target.decode() {
@@ -45,7 +45,7 @@ pub fn describe(params: &Params, run: &Run, target: &Target) -> Option<String> {
         let held = Witness::of(params).is_adversarys() && late > Time::ZERO;
         let why = match held {
             true => format!(
-                " The adversary made it {} late, so its receiver goes on without it.",
+                " The adversary delayed it by {}, so its receiver continues without it.",
                 ms(late)
             ),
             false => String::new(),
@@ -54,7 +54,7 @@ pub fn describe(params: &Params, run: &Run, target: &Target) -> Option<String> {
     }
     if target.decode() == Some(AgreementTarget::BeforeGst) {
         return Some(format!(
-            "Before the global stabilization time, {}, messages may take any time. After it each takes at most {}. No process is told.",
+            "Before the global stabilization time, {}, messages may take any time. After it each takes at most {}. No process knows this time.",
             ms(params.gst),
             ms(params.latency)
         ));
@@ -63,9 +63,9 @@ pub fn describe(params: &Params, run: &Run, target: &Target) -> Option<String> {
         Some(TriangleTarget::Assumption(one)) => {
             let asked = matches!(one, Assumption::Safety | Assumption::Liveness);
             let state = match (one.holds(params), asked) {
-                (true, true) => "Asked for",
+                (true, true) => "Required",
                 (true, false) => "Assumed",
-                _ => "Dropped",
+                _ => "Given up",
             };
             Some(format!("{state}: {}", one.meaning()))
         }

@@ -8,12 +8,12 @@ use crate::kit::agreement::{DECIDES, Narrator};
 use machine::Time;
 use scene::number;
 
-/// The run, to be told.
+/// Returns the narrator of a run.
 pub fn story<'a>(params: &Params, run: &'a Run) -> Narrator<'a, Protocol> {
     Narrator { run, step: Witness::of(params).step(), decides: DECIDES, valued: true, says: ms }
 }
 
-/// A moment in milliseconds.
+/// Formats a time in milliseconds.
 pub fn ms(at: Time) -> String {
     format!("{} ms", number::decimal(at.as_us() as f64 / 1_000.0, 1))
 }

@@ -11,7 +11,7 @@ pub fn text_alternative(params: &Params, run: &Run) -> TextAlternative {
     let (world, record) = (run.playhead(), &run.record().record);
     let claim = Witness::of(params).claim();
     let assumption = |assumption: Assumption| {
-        let made = if assumption.holds(params) { "kept" } else { "dropped" };
+        let made = if assumption.holds(params) { "kept" } else { "given up" };
         vec![assumption.label().to_owned(), assumption.sense().to_owned(), made.to_owned()]
     };
     let process = |node: NodeId| {
@@ -32,7 +32,7 @@ pub fn text_alternative(params: &Params, run: &Run) -> TextAlternative {
             Witness::rule(params),
             world.now()
         ),
-        head: ["what", "is", "stands"].map(str::to_owned).into(),
+        head: ["property or process", "description", "state"].map(str::to_owned).into(),
         rows,
     }
 }

@@ -29,7 +29,7 @@ pub trait ObservableConsensus: Consensus<State: Display, Msg: Display> + 'static
     const COIN: &'static str;
 
     /// The text that describes the outcome of a dropped message.
-    const DROPPED: &'static str = "not sent any more, as its sender crashed,";
+    const DROPPED: &'static str = "never sent, because its sender crashed,";
 
     /// Returns the number of signatures that a message carries.
     fn signatures(&self, msg: &Self::Msg) -> u32 {

@@ -70,21 +70,21 @@ fn all_thirty_two_sets_of_assumptions_have_a_run_that_shows_what_is_true_of_them
 fn what_is_said_names_the_protocol_that_is_run_and_the_rule_by_which_it_was_chosen() {
     let caption = |query: &str| opened(&format!("flp-triangle{query}")).text_alternative().caption;
     let said = [
-        ("", "Impossible: no protocol meets all five"),
+        ("", "Impossible: no protocol has all five properties"),
         ("?det=off", "Possible with a coin: Ben-Or"),
-        ("?async=off", "Possible with time: Paxos"),
+        ("?async=off", "Possible with timeouts: Paxos"),
         ("?async=off&time=always", "Possible in rounds: FloodSet"),
         ("?crash=off", "Possible without crashes: wait for all"),
-        ("?live=off", "Possible if it may run for ever: Ben-Or without a coin"),
-        ("?safe=off", "Possible if they may disagree: wait for one"),
-        ("?safe=off&lose=validity", "Possible if nobody need propose it: always 0"),
+        ("?live=off", "Possible without liveness: Ben-Or without a coin"),
+        ("?safe=off", "Possible without agreement: wait for one"),
+        ("?safe=off&lose=validity", "Possible without validity: always decide 0"),
         ("?async=off&det=off&live=off", "Possible with a coin: Ben-Or"),
     ];
     for (query, title) in said {
         assert!(caption(query).starts_with(title), "{query}: {}", caption(query));
     }
     assert!(caption("?async=off&det=off").contains("A coin alone is enough"));
-    assert!(!caption("?det=off").contains("Several are dropped"));
+    assert!(!caption("?det=off").contains("Several properties"));
 }
 
 #[test]
@@ -149,8 +149,9 @@ fn each_task_can_be_done_and_none_is_done_at_the_start() {
     let mut figure = opened("flp-triangle?t=0");
     figure.seek(Time::ZERO);
     assert!(figure.report().tasks.iter().all(|(_, done)| !done));
-    figure.seek(Time::ms(200));
-    assert!(done(&figure.report(), "fifty"));
+    figure.seek(figure.end());
+    assert!(!done(&figure.report(), "fifty"), "one second holds only 26 rounds");
+    assert!(done(&opened("flp-triangle?lat=8ms").report(), "fifty"));
     for (dropped, task) in
         FIVE.into_iter().zip(["way-time", "way-all", "way-coin", "disagree", "way-wait"])
     {
@@ -194,10 +195,10 @@ fn a_message_says_what_it_carries_and_lights_what_it_set_off() {
         "{}",
         said("m:1")
     );
-    assert!(said("m:1").contains("The adversary made it 10.0 ms late"));
+    assert!(said("m:1").contains("The adversary delayed it by 10.0 ms"));
     assert!(said("n:A").contains("round 2, it reported 1"), "{}", said("n:A"));
     assert!(said("a:async").starts_with("Assumed: "), "{}", said("a:async"));
-    assert!(said("s:3").contains("Possible with time: Paxos"));
+    assert!(said("s:3").contains("Possible with timeouts: Paxos"));
     let plain = scene_of(figure.as_mut()).items.len();
     figure.set_highlights(vec![Target::parse("m:1")]);
     assert!(scene_of(figure.as_mut()).items.len() > plain);
@@ -245,7 +246,7 @@ fn the_handle_is_dragged_and_the_corners_follow() {
         None,
         "the handle is elsewhere"
     );
-    assert_eq!(figure.gesture_action(&[middle, Point::new(380.0, 200.0)]), None, "it goes back");
+    assert_eq!(figure.gesture_action(&[middle, Point::new(380.0, 60.0)]), None, "it goes back");
     let held = Point::new(170.0, 200.0);
     figure
         .apply_action(&Action::Look("hold:170,200".to_owned()))
@@ -258,15 +259,49 @@ fn the_handle_is_dragged_and_the_corners_follow() {
     let action =
         figure.gesture_action(&[middle, safety_and_liveness.offset(-6.0, 4.0)]).expect("a spot");
     figure.apply_action(&action).expect("it can be put there");
-    assert_eq!(figure.link(false).to_string(), "flp-triangle?v=1&async=off");
+    assert_eq!(figure.link(false).to_string(), "flp-triangle?v=1&async=off&give=async");
     assert_eq!(figure.menu(&Target::parse("s:7"))[0].label, "Keep all three corners");
-    assert_eq!(figure.menu(&Target::default())[0].label, "Switch all five on");
+    assert_eq!(figure.menu(&Target::default())[0].label, "Restore all properties");
     take(figure.as_mut(), "s:0");
-    assert_eq!(figure.link(false).to_string(), "flp-triangle?v=1&async=off&safe=off&live=off");
+    assert_eq!(
+        figure.link(false).to_string(),
+        "flp-triangle?v=1&async=off&safe=off&live=off&give=async"
+    );
     assert!(
         figure.menu(&Target::parse("s:x")).is_empty()
             && figure.menu(&Target::parse("a:luck")).is_empty()
     );
+}
+
+#[test]
+fn the_choice_of_a_property_mirrors_the_switches() {
+    let is = |figure: &dyn Figure, id: &str, value: &str| {
+        assert_eq!(figure.param_value(id).as_deref(), Some(value), "{id}");
+    };
+    let mut figure = opened("flp-triangle?safe=off&live=off");
+    for id in FIVE {
+        figure.set_param("give", id).expect("a property");
+        for other in FIVE {
+            is(figure.as_ref(), other, if other == id { "off" } else { "on" });
+        }
+        is(opened(&format!("flp-triangle?{id}=off")).as_ref(), "give", id);
+        is(opened(&format!("flp-triangle?give={id}")).as_ref(), id, "off");
+    }
+    figure.set_param("live", "on").expect("a switch");
+    is(figure.as_ref(), "give", "none");
+}
+
+#[test]
+fn faults_outside_the_model_are_named_and_prove_no_endless_run() {
+    for (query, note) in [("loss=40%", "Message loss"), ("down=2", "Too many crashes")] {
+        let report = opened(&format!("flp-triangle?{query}")).report();
+        assert_eq!(standing(&report, "termination"), VerdictStatus::Unknown, "{query}");
+        assert_eq!(report.headline.title, "Stalled", "{query}");
+        assert!(report.headline.sentence.contains(note), "{:?}", report.headline);
+    }
+    let report = opened("flp-triangle?down=1").report();
+    assert_eq!(monitors(&report), [VerdictStatus::Holds; 3]);
+    assert_eq!(reading(&report, "crashes"), "1");
 }
 
 #[test]

@@ -1,18 +1,19 @@
 //! The symbols that the triangle and its legend share.
 
-use scene::{Point, Scene, Shape, Style, Token, tokens};
+use scene::{Point, Rect, Scene, Shape, Style, Token};
 
-/// A demand as something to press: filled with a check if it is made, hollow if not.
-pub fn toggle(scene: &mut Scene, (at, size): (Point, f32), (on, token): (bool, Token)) {
-    if on {
-        scene.circle(at, size, Style::fill(token).outlined(Token::Surface, 2.0));
-        scene.mark(at, Shape::Check, size * 0.45, Style::stroke(tokens::text_on(token), 2.0));
+/// Draws the box of a property: tinted if the property is kept, and dashed if it is given up.
+pub fn property(scene: &mut Scene, rect: Rect, (kept, token): (bool, Token)) {
+    scene.rect(rect, 9.0, Style::fill(Token::Surface));
+    if kept {
+        scene.rect(rect, 9.0, Style::fill(token).alpha(36));
+        scene.rect(rect, 9.0, Style::stroke(token, if token == Token::Gray { 1.0 } else { 2.0 }));
     } else {
-        scene.circle(at, size, Style::stroke(token, 2.0).filled(Token::Surface).dashed());
+        scene.rect(rect, 9.0, Style::stroke(Token::Muted, 1.5).dashed());
     }
 }
 
-/// The knob, with a cross where no protocol can do what is asked for.
+/// Draws the knob, with a cross if no protocol has the chosen properties.
 pub fn knob(scene: &mut Scene, at: Point, (size, impossible): (f32, bool)) {
     scene.circle(at, size, Style::fill(Token::Surface).outlined(Token::Ink, 2.0));
     if impossible {
@@ -22,7 +23,7 @@ pub fn knob(scene: &mut Scene, at: Point, (size, impossible): (f32, bool)) {
     }
 }
 
-/// A place where the knob can be put.
+/// Draws a position that the knob can take.
 pub fn spot(scene: &mut Scene, at: Point) {
-    scene.circle(at, 3.5, Style::fill(Token::Surface).outlined(Token::Muted, 1.25));
+    scene.circle(at, 5.0, Style::fill(Token::Surface).outlined(Token::Ink, 1.5));
 }

@@ -1,16 +1,13 @@
-//! The triangle view. It draws the chapter's triangle of safety, liveness and asynchrony on two
-//! supports, which are the assumptions that the chapter leaves implicit: one crash and determinism.
+//! The triangle of safety, liveness and asynchrony. Each edge gives up the opposite corner. The
+//! theorem's two other assumptions, one crash and determinism, appear below the triangle.
 
-use super::{EDGE, Picture, glyph, inside};
+use super::{EDGE, Picture, glyph, inside, write_lines};
 use crate::flp_triangle::claim::{Assumption, Witness};
 use crate::flp_triangle::params::Params;
 use crate::flp_triangle::target::TriangleTarget;
-use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token, metrics};
+use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token, metrics};
 
-/// The knob's radius.
-const KNOB: f32 = 14.0;
-
-/// From farther the knob goes back to where it was.
+/// The greatest distance from which a dragged knob snaps to a position.
 const REACH: f32 = 56.0;
 
 /// The positions of the knob and of its possible destinations, as last drawn.
@@ -26,61 +23,40 @@ pub struct TriangleLayout {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct KnobPosition(pub u8);
 
-/// The corners, from the top on.
+/// The top, left and right corners.
 const CORNERS: [Assumption; 3] = [Assumption::Safety, Assumption::Liveness, Assumption::Asynchrony];
 
-/// What it stands on.
-const PROPS: [Assumption; 2] = [Assumption::Crash, Assumption::Determinism];
+const CENTRE: KnobPosition = KnobPosition(0b111);
 
 impl KnobPosition {
-    /// The parameters with the knob there: each corner has a bit.
+    /// Returns the parameters for this position, which keeps both of the other assumptions.
     pub fn of(self, params: &Params) -> Params {
-        let mut params = params.clone();
+        let mut params = Params { crash: true, deterministic: true, ..params.clone() };
         for (bit, corner) in CORNERS.into_iter().enumerate() {
             corner.put(&mut params, self.0 >> bit & 1 == 1);
         }
         params
     }
 
-    /// In words, as something to do.
+    /// Returns the label of the action that moves the knob here.
     pub fn label(self) -> &'static str {
         match self.0 {
             0b111 => "Keep all three corners",
-            0b011 => "Drop asynchrony",
-            0b101 => "Drop liveness",
-            0b110 => "Drop safety",
-            0b001 => "Keep safety alone",
-            0b010 => "Keep liveness alone",
-            0b100 => "Keep asynchrony alone",
-            _ => "Drop all three corners",
+            0b011 => "Give up asynchrony",
+            0b101 => "Give up liveness",
+            0b110 => "Give up safety",
+            _ => "Give up several corners",
         }
     }
-}
 
-impl KnobPosition {
-    /// On the places inside the triangle.
-    fn inner(self) -> Option<&'static str> {
-        Some(match self.0 {
-            0b111 => "all three",
-            0b001 => "safety alone",
-            0b010 => "liveness alone",
-            0b100 => "asynchrony alone",
-            _ => return None,
-        })
-    }
-
-    /// What is known where two corners are kept.
-    fn outcome(self) -> &'static str {
-        match self.0 {
-            0b011 => "drop asynchrony: time helps",
-            0b101 => "drop liveness: may never decide",
-            _ => "drop safety: may decide wrongly",
-        }
+    /// Returns the position on the edge opposite a corner.
+    fn without(corner: usize) -> Self {
+        Self(0b111 ^ 1 << corner)
     }
 }
 
 impl TriangleLayout {
-    /// The spot nearest to a place, if one is near.
+    /// Returns the position nearest to a point, if one is within reach.
     pub fn nearest(&self, to: Point) -> Option<KnobPosition> {
         let near = self.spots.iter().filter(|(_, at)| at.distance(to) < REACH);
         let nearest = near.min_by(|(_, a), (_, b)| a.distance(to).total_cmp(&b.distance(to)));
@@ -88,303 +64,155 @@ impl TriangleLayout {
     }
 }
 
-/// Draws the plate into `area`.
+/// Draws the triangle into `area`.
 pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) -> TriangleLayout {
-    scene.heading(area, "FIVE DEMANDS: CLICK ONE TO DROP IT");
-    let lines = claim_lines(picture.params, area.w - 32.0);
-    let text = lines.iter().map(|line| line.1).sum::<f32>() + 12.0;
-    let top = Point::new(area.center().x, area.y + 54.0);
-    let height = (area.bottom() - text - 94.0 - top.y).max(60.0);
-    let half = (height * 0.72).min(area.w / 2.0 - 34.0);
-    let base = top.y + height;
-    let corners = [top, Point::new(top.x - half, base), Point::new(top.x + half, base)];
-    let drawing = Drawing { picture, corners, area };
-    let plate = drawing.plate();
-    drawing.draw_triangle(scene);
-    drawing.draw_props(scene);
-    drawing.draw_corners(scene);
-    drawing.draw_spots(scene, &plate);
-    let mut at = Point::new(area.x + 16.0, area.bottom() - text);
-    for (line, height, lettering) in lines {
-        at.y += height;
-        scene.text(at, line, lettering);
+    let large = area.w >= 470.0 && area.h >= 380.0;
+    let (half_box, size) = if large { ((78.0, 26.0), 14.0) } else { ((61.0, 20.0), 13.0) };
+    let top = Point::new(area.center().x, area.y + half_box.1 + 2.0);
+    let below = if large { 112.0 } else { 62.0 } + if area.h >= 290.0 { 12.0 } else { 0.0 };
+    let height = (area.bottom() - below - top.y).max(40.0);
+    let half = (area.w / 2.0 - half_box.0 - 2.0).min(height * 0.9).max(20.0);
+    let corners = [top, top.offset(-half, height), top.offset(half, height)];
+    let drawing = Drawing { params: picture.params, corners, area, half_box, size, large };
+    let centre = top.offset(0.0, height * 2.0 / 3.0);
+    let mut spots = vec![(CENTRE, centre)];
+    scene.path().polyline(corners).close().draw(inside());
+    for corner in 0..3 {
+        spots.push((KnobPosition::without(corner), drawing.draw_edge(scene, corner)));
     }
-    drawing.draw_knob(scene, &plate);
-    plate
-}
-
-/// What is true of these assumptions and who showed it, in lines with their heights.
-fn claim_lines(params: &Params, width: f32) -> Vec<(String, f32, TextStyle)> {
-    let claim = Witness::of(params).claim();
-    let parts = [
-        (claim.title, 17.0, TextStyle::new(13.0).bold()),
-        (claim.sentence, 16.0, TextStyle::new(12.0)),
-        (Witness::rule(params), 16.0, TextStyle::new(12.0).muted()),
-        (claim.source, 17.0, TextStyle::new(11.0).muted()),
-    ];
-    let broken = parts.into_iter().flat_map(|(text, height, lettering)| {
-        let lines = metrics::wrap(text, lettering.font, width);
-        lines.into_iter().map(move |line| (line, height, lettering))
-    });
-    broken.collect()
+    drawing.draw_centre(scene, centre);
+    drawing.draw_corners(scene);
+    drawing.draw_assumptions(scene);
+    let dropped = CORNERS.iter().rposition(|corner| !corner.holds(picture.params));
+    let (here, handle) = spots[dropped.map_or(0, |corner| corner + 1)];
+    for (spot, at) in spots.iter().filter(|(spot, _)| *spot != here) {
+        let hit =
+            Hit::new(TriangleTarget::Spot(spot.0), spot.label(), Rect::around(*at, 14.0, 14.0));
+        scene.add_hit(hit.symbol("spot"));
+    }
+    let (at, radius) = (picture.held.unwrap_or(handle), if large { 17.0 } else { 12.0 });
+    glyph::knob(scene, at, (radius, Witness::of(picture.params) == Witness::Middle));
+    let label = "Your choice: drag it to an edge or to the centre";
+    let hit = Hit::pointer_only(TriangleTarget::Knob, label, Rect::around(at, 16.0, 16.0));
+    scene.add_hit(hit.symbol("knob"));
+    TriangleLayout { spots, handle }
 }
 
 struct Drawing<'a> {
-    picture: &'a Picture<'a>,
+    params: &'a Params,
     /// The coordinates of the corners, in the order of [`CORNERS`].
     corners: [Point; 3],
     area: Rect,
+    /// Half the width and half the height of a corner's box.
+    half_box: (f32, f32),
+    /// The size of ordinary text.
+    size: f32,
+    large: bool,
 }
 
 impl Drawing<'_> {
-    fn keeps(&self, assumption: Assumption) -> bool {
-        assumption.holds(self.picture.params)
-    }
-
-    fn witness(&self) -> Witness {
-        Witness::of(self.picture.params)
-    }
-
-    fn spot(&self) -> KnobPosition {
-        let kept =
-            CORNERS.iter().enumerate().map(|(bit, corner)| u8::from(self.keeps(*corner)) << bit);
-        KnobPosition(kept.sum())
-    }
-
-    fn middle(&self) -> Point {
-        let [a, b, c] = self.corners;
-        Point::new((a.x + b.x + c.x) / 3.0, (a.y + b.y + c.y) / 3.0)
-    }
-
-    /// Where the handle is for each choice of corners: in the middle, on an edge, near a corner, or
-    /// outside.
-    fn plate(&self) -> TriangleLayout {
-        let place = |spot: u8| {
-            let kept = (0..3).filter(|bit| spot >> bit & 1 == 1).map(|bit| self.corners[bit]);
-            let kept: Vec<Point> = kept.collect();
-            match kept[..] {
-                [corner] => corner.lerp(self.middle(), 0.42),
-                [a, b] => a.lerp(b, 0.5),
-                [_, _, _] => self.middle(),
-                _ => Point::new(self.area.x + 34.0, self.corners[0].y),
-            }
-        };
-        let spots: Vec<(KnobPosition, Point)> =
-            (0..8).map(|spot| (KnobPosition(spot), place(spot))).collect();
-        let handle = place(self.spot().0);
-        TriangleLayout { spots, handle }
-    }
-
-    /// The two props under the base, each whole or broken, on the ground.
-    fn draw_props(&self, scene: &mut Scene) {
-        let [_, left, right] = self.corners;
-        let ground = left.y + 46.0;
-        for (prop, share) in PROPS.into_iter().zip([0.3, 0.7]) {
-            let top = left.lerp(right, share);
-            let foot = Point::new(top.x, ground);
-            if self.keeps(prop) {
-                scene.line(top, foot, Style::stroke(Token::Ink, 4.0));
-                let target = TriangleTarget::Assumption(prop);
-                let hit = Hit::pointer_only(target, prop.label(), Rect::around(top, 3.0, 3.0));
-                scene.add_hit(hit.along(top, foot).symbol("assumed"));
-            } else {
-                scene.line(top, top.offset(0.0, 10.0), Style::stroke(Token::Muted, 1.25).dashed());
-            }
-            self.draw_toggle(scene, prop, foot);
-            // Apart from each other, however narrow the plate.
-            let font = scene::Font { size: 13.0, bold: true };
-            let apart = metrics::text_width(prop.label(), font) / 2.0 + 5.0;
-            let middle = left.lerp(right, 0.5).x;
-            let x =
-                if share < 0.5 { foot.x.min(middle - apart) } else { foot.x.max(middle + apart) };
-            self.write(scene, Point::new(x, foot.y + 26.0), prop);
-        }
-    }
-
-    /// The name of an assumption under its mark, and its sense, within the plate.
-    fn write(&self, scene: &mut Scene, at: Point, assumption: Assumption) {
-        let name = TextStyle::new(13.0).bold().middle();
-        let sense = TextStyle::new(11.0).muted().middle();
-        let lines = [(assumption.label(), name, 0.0), (assumption.sense(), sense, 14.0)];
-        for (text, lettering, below) in lines {
-            let reach = metrics::text_width(text, lettering.font) / 2.0 + 8.0;
-            let x = at.x.max(self.area.x + reach).min(self.area.right() - reach);
-            scene.text(Point::new(x, at.y + below), text, lettering);
-        }
-    }
-
-    fn draw_triangle(&self, scene: &mut Scene) {
-        let impossible = self.witness() == Witness::Middle;
-        scene.path().polyline(self.corners).close().draw(inside(impossible));
-        let sign = if impossible { "impossible" } else { "possible" };
-        let [top, left, right] = self.corners;
-        let core = Rect::around(self.middle(), (right.x - left.x) * 0.15, (left.y - top.y) * 0.15);
-        scene.add_hit(
-            Hit::pointer_only(TriangleTarget::Claim, self.witness().claim().title, core)
-                .symbol(sign),
-        );
-        for missing in 0..3 {
-            self.draw_edge(scene, missing);
-        }
-    }
-
-    /// The edge on which one corner is missing, and what is known there.
-    fn draw_edge(&self, scene: &mut Scene, missing: usize) {
-        let ends = [(missing + 1) % 3, (missing + 2) % 3];
-        let [a, b] = ends.map(|end| self.corners[end]);
-        let whole = ends.iter().all(|end| self.keeps(CORNERS[*end]));
-        let used = whole && !self.keeps(CORNERS[missing]);
-        let style = match (used, whole) {
-            (true, _) => Style::stroke(Token::Ink, 3.0),
-            (_, true) => EDGE,
-            _ => Style::stroke(Token::Muted, 1.25).dashed(),
-        };
-        scene.line(a, b, style);
-        let spot = KnobPosition(0b111 ^ 1 << missing);
-        let at = a.lerp(b, 0.5);
-        let hit = Hit::pointer_only(
-            TriangleTarget::Spot(spot.0),
-            spot.label(),
-            Rect::around(at, 3.0, 3.0),
-        );
+    /// Draws the edge opposite a corner, with the result of giving that corner up. Returns the
+    /// middle of the edge.
+    fn draw_edge(&self, scene: &mut Scene, corner: usize) -> Point {
+        let [a, b] = [1, 2].map(|next| self.corners[(corner + next) % 3]);
+        let chosen = !CORNERS[corner].holds(self.params);
+        scene.line(a, b, if chosen { Style::stroke(Token::Ink, 5.0) } else { EDGE });
+        let (spot, at) = (KnobPosition::without(corner), a.lerp(b, 0.5));
+        glyph::spot(scene, at);
+        let rect = Rect::around(at, 3.0, 3.0);
+        let hit = Hit::pointer_only(TriangleTarget::Spot(spot.0), spot.label(), rect);
         scene.add_hit(hit.along(a, b).symbol("edge"));
-        let lettering = TextStyle::new(11.0).muted();
-        match missing {
-            0 => self.write_above(scene, at.offset(0.0, -9.0), (spot, lettering.middle())),
-            1 => self.write_beside(scene, at.offset(20.0, 0.0), (spot, lettering)),
-            _ => self.write_beside(scene, at.offset(-20.0, 0.0), (spot, lettering.end())),
+        let outcome = [
+            "all decide, but may disagree",
+            "never wrong, but may never decide",
+            "timeouts work, so all decide and agree",
+        ][corner];
+        let (plain, gap) = (TextStyle::new(self.size), if self.large { 26.0 } else { 20.0 });
+        let side = self.area.right() - self.corners[0].lerp(self.corners[2], 0.5).x - gap;
+        let rise = if self.large { -44.0 } else { -38.0 };
+        let (start, style, room) = match corner {
+            0 => (at.offset(0.0, gap + 4.0), plain.middle(), self.area.w),
+            1 => (at.offset(gap - 8.0, rise), plain, side + 6.0),
+            _ => (at.offset(8.0 - gap, rise), plain.end(), side + 6.0),
+        };
+        let y = write_lines(scene, start, spot.label(), style.bold(), room);
+        if corner != 0 || self.area.h >= 290.0 {
+            write_lines(scene, Point::new(start.x, y), outcome, style.muted(), room);
         }
+        at
     }
 
-    /// What is known on the base, in as many lines as it takes between the places in the corners.
-    fn write_above(
-        &self,
-        scene: &mut Scene,
-        at: Point,
-        (spot, lettering): (KnobPosition, TextStyle),
-    ) {
-        let room = (self.corners[2].x - self.corners[1].x) * 0.58 - 24.0;
-        let lines = metrics::wrap(spot.outcome(), lettering.font, room.max(60.0));
-        for (line, text) in lines.into_iter().rev().enumerate() {
-            scene.text(at.offset(0.0, -14.0 * line as f32), text, lettering);
-        }
-    }
-
-    /// What is known on an edge, in as many lines as it takes between it and the plate's border.
-    fn write_beside(
-        &self,
-        scene: &mut Scene,
-        at: Point,
-        (spot, lettering): (KnobPosition, TextStyle),
-    ) {
-        let room = (at.x - self.area.x).min(self.area.right() - at.x) - 8.0;
-        let lines = metrics::wrap(spot.outcome(), lettering.font, room.max(60.0));
-        let top = at.y - 7.0 * (lines.len() as f32 - 1.0);
-        for (line, text) in lines.into_iter().enumerate() {
-            scene.text_middle(Point::new(at.x, top + 14.0 * line as f32), text, lettering);
-        }
+    /// States whether a protocol can have all three corners.
+    fn draw_centre(&self, scene: &mut Scene, at: Point) {
+        let (title, detail, symbol) = if !self.params.deterministic {
+            ("Possible", "with coin tosses", "possible")
+        } else if !self.params.crash {
+            ("Possible", "without crashes", "possible")
+        } else {
+            ("Impossible", "to guarantee all three", "impossible")
+        };
+        let (shape, token) = match symbol {
+            "possible" => (Shape::Check, Token::Ink),
+            _ => (Shape::Cross, Token::Red),
+        };
+        scene.mark(at, shape, 6.0, Style::stroke(token, 3.0));
+        let (size, gap) = if self.large { (20.0, 34.0) } else { (14.0, 23.0) };
+        let style = TextStyle::new(size).bold().middle().token(token);
+        scene.text_middle(at.offset(0.0, -gap), title, style);
+        scene.text_middle(at.offset(0.0, gap), detail, TextStyle::new(self.size).middle());
+        let rect = Rect::around(at, 56.0, gap + 10.0);
+        let label = format!("{title} {detail}");
+        scene.add_hit(Hit::pointer_only(TriangleTarget::Claim, label, rect).symbol(symbol));
     }
 
     fn draw_corners(&self, scene: &mut Scene) {
-        for (bit, corner) in CORNERS.into_iter().enumerate() {
-            let at = self.corners[bit];
-            self.draw_toggle(scene, corner, at);
-            if bit == 0 {
-                let (label, sense) = (TextStyle::new(13.0).bold(), TextStyle::new(11.0).muted());
-                scene.text(at.offset(18.0, -2.0), corner.label(), label);
-                scene.text(at.offset(18.0, 12.0), corner.sense(), sense);
-            } else {
-                self.write(scene, at.offset(0.0, 27.0), corner);
-            }
+        let tokens = [Token::Blue, Token::Green, Token::Red];
+        for ((corner, at), token) in CORNERS.into_iter().zip(self.corners).zip(tokens) {
+            let kept = corner.holds(self.params);
+            self.draw_box(scene, corner, Rect::around(at, self.half_box.0, self.half_box.1), token);
+            let (size, gap) = if self.large { (18.0, 10.0) } else { (14.0, 8.0) };
+            let ink = if kept { Token::Ink } else { Token::Muted };
+            let name = TextStyle::new(size).bold().middle().token(ink);
+            scene.text_middle(at.offset(0.0, -gap), corner.label(), name);
+            let sense = if kept { corner.sense() } else { "given up" };
+            let style = TextStyle::new(self.size).middle().token(ink);
+            scene.text_middle(at.offset(0.0, gap + 1.0), sense, style);
         }
     }
 
-    fn draw_toggle(&self, scene: &mut Scene, assumption: Assumption, at: Point) {
-        let on = self.keeps(assumption);
-        glyph::toggle(scene, (at, 11.0), (on, token(assumption)));
-        let state = if on { "assumed" } else { "dropped" };
-        let demand = matches!(assumption, Assumption::Safety | Assumption::Liveness);
-        let word = if on && demand { "demanded" } else { state };
-        let label = format!("{}, {}: {word}", assumption.label(), assumption.sense());
-        let target = TriangleTarget::Assumption(assumption);
-        scene.add_hit(Hit::new(target, label, Rect::around(at, 14.0, 14.0)).symbol(state));
-    }
-
-    /// Where the knob can be put.
-    fn draw_spots(&self, scene: &mut Scene, plate: &TriangleLayout) {
-        let here = self.spot();
-        for (spot, at) in plate.spots.iter().filter(|(spot, _)| *spot != here) {
-            glyph::spot(scene, *at);
-            let rect = Rect::around(*at, 14.0, 14.0);
-            let target = TriangleTarget::Spot(spot.0);
-            let hit = if spot.0.count_ones() == 2 || spot.0 == 7 {
-                Hit::new(target, spot.label(), rect)
-            } else {
-                Hit::pointer_only(target, spot.label(), rect)
+    /// Draws the row of the two assumptions that are not corners.
+    fn draw_assumptions(&self, scene: &mut Scene) {
+        let style = TextStyle::new(self.size);
+        let items = [Assumption::Crash, Assumption::Determinism].map(|assumption| {
+            let text = match (assumption, assumption.holds(self.params)) {
+                (_, true) => assumption.sense(),
+                (Assumption::Crash, false) => "no crashes",
+                (_, false) => "coin tosses allowed",
             };
-            scene.add_hit(hit.symbol("spot"));
-            let roomy = self.corners[2].x - self.corners[1].x > 300.0;
-            if let Some(inner) = spot.inner().filter(|_| roomy) {
-                // Where the triangle is wide.
-                let lettering = TextStyle::new(11.0).muted();
-                let (place, lettering) = match spot.0 {
-                    0b010 => (at.offset(9.0, 0.0), lettering),
-                    0b100 => (at.offset(-9.0, 0.0), lettering.end()),
-                    _ => (at.offset(0.0, 13.0), lettering.middle()),
-                };
-                scene.text_middle(place, inner, lettering);
-            }
-        }
-        if here.0 != 0 {
-            let outside = plate.spots[0].1.offset(9.0, 0.0);
-            scene.text_middle(outside, "drop all three", TextStyle::new(11.0).muted());
-        }
-    }
-
-    /// The knob where it is; while it is held, where the hand is, and what each place would mean.
-    fn draw_knob(&self, scene: &mut Scene, plate: &TriangleLayout) {
-        let impossible = self.witness() == Witness::Middle;
-        let at = self.picture.held.unwrap_or(plate.handle);
-        if self.picture.held.is_some() {
-            self.draw_targets(scene, plate, at);
-        }
-        glyph::knob(scene, at, (KNOB, impossible));
-        let label = "The knob: drag it to what is to be kept";
-        scene.add_hit(
-            Hit::pointer_only(TriangleTarget::Knob, label, Rect::around(at, KNOB, KNOB))
-                .symbol("knob"),
-        );
-    }
-
-    /// The places for the knob, and of the nearest what would be true there.
-    fn draw_targets(&self, scene: &mut Scene, plate: &TriangleLayout, held: Point) {
-        let near = plate.nearest(held);
-        for (_, at) in &plate.spots {
-            scene.circle(
-                *at,
-                9.0,
-                Style::fill(Token::Yellow).alpha(120).outlined(Token::Ink, 1.25),
+            (assumption, text, metrics::text_width(text, style.font) + 14.0)
+        });
+        let lead = metrics::text_width("Assuming", style.font) + 8.0;
+        let x = self.area.center().x - (lead + items[0].2 + items[1].2 + 6.0) / 2.0;
+        let mut at = Point::new(x, self.area.bottom() - if self.large { 16.0 } else { 12.0 });
+        scene.text_middle(at, "Assuming", style.muted());
+        at.x += lead;
+        for (assumption, text, width) in items {
+            self.draw_box(
+                scene,
+                assumption,
+                Rect::new(at.x, at.y - 11.0, width, 22.0),
+                Token::Gray,
             );
+            scene.text_middle(at.offset(7.0, 0.0), text, style);
+            at.x += width + 6.0;
         }
-        let Some(spot) = near else { return };
-        let at = plate.spots[usize::from(spot.0)].1;
-        scene.circle(at, KNOB + 4.0, Style::stroke(Token::Ink, 2.0).filled(Token::Yellow));
-        let title = Witness::of(&spot.of(self.picture.params)).claim().title;
-        let lettering = TextStyle::new(12.0).bold().middle();
-        let reach = metrics::text_width(title, lettering.font) / 2.0 + 6.0;
-        let x = held.x.max(self.area.x + reach + 4.0).min(self.area.right() - reach - 4.0);
-        let place = Point::new(x, (held.y - 34.0).max(self.area.y + 14.0));
-        let card = Style::fill(Token::Surface).outlined(Token::Ink, 1.25);
-        scene.rect(Rect::around(place, reach, 12.0), 4.0, card);
-        scene.text_middle(place, title, lettering);
     }
-}
 
-fn token(assumption: Assumption) -> Token {
-    match assumption {
-        Assumption::Safety => Token::Blue,
-        Assumption::Liveness => Token::Green,
-        Assumption::Asynchrony => Token::Red,
-        Assumption::Crash | Assumption::Determinism => Token::Gray,
+    fn draw_box(&self, scene: &mut Scene, assumption: Assumption, rect: Rect, token: Token) {
+        let kept = assumption.holds(self.params);
+        glyph::property(scene, rect, (kept, token));
+        let (state, symbol) = if kept { ("kept", "assumed") } else { ("given up", "dropped") };
+        let label = format!("{}, {}: {state}", assumption.label(), assumption.sense());
+        scene.add_hit(Hit::new(TriangleTarget::Assumption(assumption), label, rect).symbol(symbol));
     }
 }

@@ -48,7 +48,7 @@ impl<P: ObservableConsensus> Lanes<'_, P> {
         view.plot.steps = self.steps;
         match view.plot.every {
             1 => scene.heading(area, self.title),
-            every => scene.heading(area, &format!("RUN, 1 MESSAGE IN {every}")),
+            every => scene.heading(area, &format!("Showing 1 message in {every}")),
         }
         view.plot.draw_axis(scene, area);
         view.draw_bands(scene);
@@ -195,7 +195,12 @@ impl<'a, P: ObservableConsensus> View<'a, P> {
             let before = Rect::new(rect.x, rect.y, x - rect.x, rect.h);
             scene.rect(before, 0.0, UNBOUNDED);
             scene.add_hit(
-                Hit::pointer_only(AgreementTarget::BeforeGst, "before GST", before).symbol("gst"),
+                Hit::pointer_only(
+                    AgreementTarget::BeforeGst,
+                    "before the stabilization time",
+                    before,
+                )
+                .symbol("gst"),
             );
         }
         if x > rect.x && x < rect.right() - 30.0 {

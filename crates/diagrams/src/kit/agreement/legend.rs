@@ -10,37 +10,37 @@ use scene::{Point, Rect, Scene, Shape, Style};
 
 /// The symbols in legend order. Each diagram adds symbols for its own kinds of message.
 pub const SIGNS: &[LegendSymbol] = &[
-    LegendSymbol {
-        id: "process",
-        name: words("process, time to the right"),
-        draw: |scene| across(scene, HAIR),
-    },
+    LegendSymbol { id: "process", name: words("process"), draw: |scene| across(scene, HAIR) },
     LegendSymbol {
         id: "zero",
-        name: words("holds 0; at the left: began with it"),
+        name: words("value 0 (at the left edge: the input)"),
         draw: |scene| glyph::held_value(scene, MIDDLE, 0),
     },
     LegendSymbol {
         id: "one",
-        name: words("holds 1; at the left: began with it"),
+        name: words("value 1 (at the left edge: the input)"),
         draw: |scene| glyph::held_value(scene, MIDDLE, 1),
     },
     LegendSymbol {
         id: "decided",
-        name: words("decides"),
+        name: words("decision"),
         draw: |scene| glyph::decision(scene, MIDDLE, (Some(1), 5.5)),
     },
-    LegendSymbol { id: "lost", name: words("not sent: its sender crashed"), draw: symbols::lost },
+    LegendSymbol { id: "lost", name: words("lost message"), draw: symbols::lost },
     LegendSymbol {
         id: "round",
-        name: words("begins a round, ballot or view"),
+        name: words("start of a round, ballot or view"),
         draw: |scene| glyph::round(scene, MIDDLE),
     },
-    LegendSymbol { id: "crashed", name: words("crashed"), draw: crashed },
-    LegendSymbol { id: "gst", name: words("before GST: no bound on time"), draw: gst },
+    LegendSymbol { id: "crashed", name: words("crashed process"), draw: crashed },
+    LegendSymbol {
+        id: "gst",
+        name: words("unbounded delays, before the global stabilization time (GST)"),
+        draw: gst,
+    },
     LegendSymbol {
         id: "playhead",
-        name: words("the moment shown"),
+        name: words("current time"),
         draw: |scene| upright(scene, PLAYHEAD),
     },
 ];

@@ -45,6 +45,8 @@ pub struct MessageView<'a, P: ObservableConsensus> {
     pub sent: Time,
     /// The time of arrival or loss, which may be in the future.
     pub until: Time,
+    /// True if the network has lost or will lose the message.
+    pub lost: bool,
     fate: &'static str,
     /// The content.
     pub msg: &'a P::Msg,
@@ -84,7 +86,7 @@ impl<'a, P: ObservableConsensus> Narrator<'a, P> {
             proposal.map_or_else(|| node.to_string(), |value| format!("{node} proposed {value}"));
         let and = if proposal.is_some() { " and" } else { "" };
         if record.liars.contains(node) {
-            return format!("{node} lies");
+            return format!("{node} is a Byzantine node");
         }
         let decided = record.decisions(world.now()).find(|(_, who, _)| *who == node);
         match (world.state(node), decided) {
@@ -104,6 +106,7 @@ impl<'a, P: ObservableConsensus> Narrator<'a, P> {
             ends: (flight.from, flight.to),
             sent: flight.sent,
             until: flight.due,
+            lost: flight.doomed.is_some(),
             fate: "due",
             msg: &flight.msg,
         });
@@ -112,10 +115,11 @@ impl<'a, P: ObservableConsensus> Narrator<'a, P> {
             ends: (crossing.from, crossing.to),
             sent: crossing.sent,
             until: crossing.ended,
+            lost: crossing.lost.is_some_and(|loss| loss != sim::LossReason::Down),
             fate: match crossing.lost {
                 None => "arrived",
                 Some(sim::LossReason::Dropped) => P::DROPPED,
-                Some(sim::LossReason::Down) => "not received, as its receiver had crashed,",
+                Some(sim::LossReason::Down) => "not received, because its receiver had crashed,",
                 Some(_) => "lost",
             },
             msg: &crossing.msg,
@@ -173,7 +177,7 @@ impl<'a, P: ObservableConsensus> Narrator<'a, P> {
     pub fn describe(self, target: &Target) -> Option<String> {
         match (target.decode(), target.decode()) {
             (Some(RunTarget::Message(id)), _) => {
-                self.message(id).map(|MessageView { id, ends, sent, until, fate, msg }| {
+                self.message(id).map(|MessageView { id, ends, sent, until, fate, msg, .. }| {
                     let (what, [sent, until]) =
                         (P::describe_message(msg), [sent, until].map(self.says));
                     let (from, to) = ends;
@@ -201,7 +205,7 @@ impl<'a, P: ObservableConsensus> Narrator<'a, P> {
                 .message(id)
                 .map_or_else(Vec::new, |found| message_jumps((found.sent, found.until))),
             (_, Some(AgreementTarget::Event(id))) => {
-                self.moment(id).map(|moment| (moment.at, "Go there")).into_iter().collect()
+                self.moment(id).map(|moment| (moment.at, "Go to this event")).into_iter().collect()
             }
             _ => Vec::new(),
         }

@@ -171,7 +171,7 @@ impl Record {
             return verdict(label, VerdictStatus::Violated, why).since(Some(at));
         }
         let count = self.decisions(now).count();
-        let why = format!("All {count} that have decided have decided {before}.");
+        let why = format!("Every decision so far is {before} ({count} in total).");
         verdict("agreement", VerdictStatus::Holds, why)
     }
 
@@ -179,11 +179,11 @@ impl Record {
     pub fn validity(&self, now: Time, proposed: &[Option<Bit>]) -> Verdict {
         let mut decisions = self.decisions(now);
         if let Some((at, node, value)) = decisions.find(|(.., it)| !proposed.contains(&Some(*it))) {
-            let why = format!("{node} decides {value}, which nobody has proposed.");
+            let why = format!("{node} decides {value}, which no process proposed.");
             return Verdict::new(VALID.0, "not valid", VerdictStatus::Violated, why)
                 .since(Some(at));
         }
-        let why = "Whatever has been decided so far was proposed by somebody.";
+        let why = "Every value decided so far was proposed by some process.";
         Verdict::new(VALID.0, VALID.1, VerdictStatus::Holds, why)
             .waiting_unless(self.decisions(now).next().is_some(), NO_DECISION)
     }
