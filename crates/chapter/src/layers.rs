@@ -74,7 +74,7 @@ impl MapNode {
     }
 }
 
-/// `==` of strings, at compile time.
+/// Compares two ids at compile time.
 const fn same(one: &str, other: &str) -> bool {
     one.eq_ignore_ascii_case(other)
 }
@@ -90,7 +90,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_way_leads_one_layer_on_and_every_place_can_be_reached() {
+    fn every_edge_leads_to_the_next_layer_and_every_node_is_reachable() {
         for edge in EDGES {
             assert_eq!(edge.to().layer as u8, edge.from().layer as u8 + 1, "{}", edge.sentence());
         }
@@ -111,7 +111,7 @@ mod tests {
     }
 
     #[test]
-    fn every_row_of_the_tables_of_results_belongs_to_a_place() {
+    fn every_row_of_the_tables_of_results_belongs_to_a_node() {
         for table in [1, 7, 8, 9].map(|number| crate::reference::TABLES[number - 1]) {
             for row in table.rows {
                 assert!(MENTIONS.iter().any(|it| it.ids == (table.id, row.id)), "{}", row.id);

@@ -1,14 +1,15 @@
-//! Diagram 14, from truth to code. It shows a map with three layers: *truths* (theorems, physical
-//! limits and definitions), the designs that cope with them, and the protocols that implement those
-//! designs. The user changes the assumptions and sees which nodes of the map still apply.
+//! Diagram 14: limits, patterns and implementations. A map has three layers: limits (theorems,
+//! physics and definitions), the design patterns that cope with them, and the protocols that
+//! implement those patterns. The user changes the assumptions and sees which nodes still apply.
 //!
 //! Every node links to a run that demonstrates it. Protocols without a diagram of their own, such
-//! as PBFT and HotStuff, run here in a second view, the *workbench*. The map's content is in
-//! `chapter::layers`.
+//! as PBFT and HotStuff, run here on the *workbench*, which replaces the main picture. The map's
+//! content is in `chapter::layers`.
 //!
 //! The map:
 //!
-//! - `route` determines which nodes apply, and the route from a truth to its implementations.
+//! - `route` determines which nodes apply, and the route from a limit to its implementations.
+//! - `path` selects the nodes of the main picture, and `summary` has their short texts.
 //! - `focus` holds the selected node and the search text. `navigation` handles clicks and tasks.
 //! - `draw` draws the map and lists the legend symbols. `target` names its clickable parts.
 //!
@@ -20,8 +21,8 @@
 //! - `workbench` draws, checks and measures the run. `pbft_log` adds the checks for PBFT with
 //!   several requests, and `attacks` measures many attacks on the longest chain.
 //!
-//! For both views, `params` and `presets` declare the parameters and examples, `run` holds either
-//! kind of run, and `diagram` implements the `Diagram` trait.
+//! For both, `params` declares the parameters, `run` holds either kind of run, and `diagram`
+//! implements the `Diagram` trait.
 
 mod attacks;
 mod diagram;
@@ -30,30 +31,38 @@ mod focus;
 mod navigation;
 mod normalize;
 mod params;
+mod path;
 mod pbft_log;
 mod protocol;
 mod route;
 mod run;
 mod schedule;
 mod setup;
+mod summary;
 mod target;
 mod workbench;
 
 use crate::kit::agreement;
 use figure::{Clock, Entry, LegendSymbol, View, concat_legends, words};
 
-/// The diagram's catalogue entry: its title, tasks, examples, legend and views.
+/// The diagram's catalogue entry: its title, controls, legend and views.
 pub static ENTRY: Entry = Entry {
-    title: "From truth to code",
+    title: "Limits, patterns and implementations",
     purpose: words(
-        "Some things are true whatever you build, others follow from what you assume. Change that, and see which truths fade and which designs become possible.",
+        "Your assumptions decide which limits apply. Each limit leaves a few design patterns, \
+         which real protocols implement.",
     ),
-    hint: "Click a place, a process or a message: see what can be done with it.",
-    controls: &["show", "from", "async"],
+    hint: "Change an assumption, or select a box, a process or a message.",
+    controls: &[
+        "from", "views", "bound", "order", "attack", "rounds", "type", "join", "pay", "meet",
+        "quorum", "async", "loss", "crash", "lie", "det", "requests", "deep", "bad", "early", "n",
+        "f", "drop", "down",
+    ],
+    choices: 12,
     clock: Clock::Steps("step"),
     claims: diagram::CLAIMS,
     models: &["pbft", "hotstuff", "bracha", "broadcast", "flood-min", "epaxos", "crdt"],
-    views: &[View { id: "map", label: "Map" }],
+    views: &[View { id: "path", label: "Overview" }, View { id: "map", label: "Full map" }],
     legend: &SIGNS,
     ..Entry::of::<diagram::Layers>("layers", 14)
 };
@@ -65,6 +74,6 @@ static SIGNS: [LegendSymbol; draw::SIGNS.len() + agreement::SIGNS.len()] = {
     while !all[at].id.eq_ignore_ascii_case(crate::kit::lanes::LOST) {
         at += 1;
     }
-    all[at].name = words("lost, or not sent as its sender crashed");
+    all[at].name = words("message lost, or not sent because its sender crashed");
     all
 };

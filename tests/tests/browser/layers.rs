@@ -5,8 +5,8 @@ use suite::browser::{Screen, Theme, key};
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
-fn a_truth_fades_with_its_assumption_and_opens_as_a_run() {
-    let reader = Reader::at_a_desk("layers/");
+fn a_limit_fades_with_its_assumption_and_opens_as_a_run() {
+    let reader = Reader::at_a_desk("layers/?view=map");
     reader.sees_verdict("FLP applies");
     reader.press_named("asynchrony");
     reader.sees_verdict("FLP does not apply");
@@ -15,7 +15,7 @@ fn a_truth_fades_with_its_assumption_and_opens_as_a_run() {
     reader.finds_nothing_wrong("with a theorem less");
     reader.press_named("Dynamo:");
     selects(&reader, "dynamo");
-    reader.does_to("Dynamo:", "See it run");
+    reader.does_to("Dynamo:", "Run the example");
     reader.wait_for("another diagram", "return !location.pathname.includes('layers')");
     reader.sees_a_figure();
 }
@@ -26,8 +26,8 @@ fn selects(reader: &Reader, id: &str) {
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
-fn three_taps_lead_from_a_truth_to_a_running_protocol() {
-    let reader = Reader::at_a_desk("layers/?sign=on");
+fn three_taps_lead_from_a_limit_to_a_running_protocol() {
+    let reader = Reader::at_a_desk("layers/?sign=on&view=map");
     for (name, id) in [("FLP:", "flp"), ("timeouts:", "timeouts"), ("HotStuff:", "hotstuff")] {
         reader.press_named(name);
         selects(&reader, id);
@@ -40,7 +40,7 @@ fn three_taps_lead_from_a_truth_to_a_running_protocol() {
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn a_search_finds_a_place_and_the_place_its_table_row() {
-    let reader = Reader::at_a_desk("layers/?sign=on");
+    let reader = Reader::at_a_desk("layers/?sign=on&view=map");
     reader.wait_for("a search field", "return document.querySelector('[role=searchbox]') !== null");
     reader.type_into("[role=searchbox]", "nakamoto");
     reader.sees(".acts button", "Go to longest chain");
@@ -53,7 +53,7 @@ fn a_search_finds_a_place_and_the_place_its_table_row() {
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn a_phone_lists_the_map_by_layer() {
-    let reader = Reader::with(Screen::PHONE, Theme::Light, "layers/?at=flp");
+    let reader = Reader::with(Screen::PHONE, Theme::Light, "layers/?at=flp&view=map");
     reader.press_named("Implementations");
     reader.press_named("Raft:");
     selects(&reader, "raft");

@@ -45,7 +45,7 @@ impl Edge {
         &PLACES[self.ends.1]
     }
 
-    /// Returns the edge as a sentence, such as `“coins” escapes “FLP”`.
+    /// Returns the edge as a sentence, such as `“random choices” escapes “FLP”`.
     #[must_use]
     pub fn sentence(&self) -> String {
         let (from, to) = (self.from().name, self.to().name);
@@ -54,7 +54,7 @@ impl Edge {
     }
 }
 
-/// The index of a place; an unknown id does not compile.
+/// Returns the index of a node. An unknown id fails to compile.
 const fn index(id: &str) -> usize {
     let mut at = 0;
     while !same(PLACES[at].id, id) {

@@ -48,8 +48,8 @@ impl AttackTrials {
     pub fn reading(&self) -> Metric {
         let sum: Option<f32> = self.shares.iter().copied().sum();
         let (id, label) = match self.params.mining {
-            MiningAttack::Withhold => ("undone", "undone, of 10,000 attacks"),
-            MiningAttack::Selfish => ("earned", "their share of 100,000 blocks"),
+            MiningAttack::Withhold => ("undone", "successes in 10,000 attacks"),
+            MiningAttack::Selfish => ("earned", "attackers' share of 100,000 blocks"),
         };
         let percent = sum.map(|sum| f64::from(sum) * 100.0 / UNITS as f64);
         Metric::new(id, label, percent).unit("%").decimals(1).auxiliary()

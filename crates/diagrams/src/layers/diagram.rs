@@ -8,7 +8,8 @@ use super::focus::Settings;
 use super::navigation::{Navigation, results};
 use super::normalize::settle;
 use super::params::Subject;
-use super::route::{applies, assumptions, missing};
+use super::path::Path;
+use super::route::{Route, applies, assumptions, missing};
 use super::run::Run;
 use super::setup::STEP;
 use super::target::LayersTarget;
@@ -20,7 +21,8 @@ use figure::diagram::{Diagram, Preserved, RunAt, RunPlan, TimeJump};
 use figure::fingerprint::Fingerprint;
 use figure::work_items::WorkItems;
 use figure::{
-    Claim, Entry, Frame, LogLine, MenuItem, Metric, TextAlternative, Verdict, VerdictStatus,
+    Claim, Entry, Frame, Headline, LogLine, MenuItem, Metric, TextAlternative, Verdict,
+    VerdictStatus,
 };
 use machine::Time;
 use params::Warning;
@@ -29,7 +31,7 @@ use sim::{Input, Intervention, NodeNames};
 
 /// The id of each verdict, with the statement that is true when the verdict holds.
 pub const CLAIMS: &[Claim] = &[
-    ("possible", "agreement can be had"),
+    ("possible", "agreement is possible"),
     ("flp", "FLP does not apply"),
     ("cap", "CAP does not apply"),
     DECIDED,
@@ -102,7 +104,8 @@ impl Diagram for Layers {
     fn check_intervention(_: &Settings, input: &Input) -> Result<(), String> {
         match input.what {
             Intervention::Command { .. } | Intervention::Restart { wiped: true, .. } => {
-                Err("Processes take no commands here, and keep their disks.".to_owned())
+                Err("Processes in this diagram accept no commands and never lose their disks."
+                    .to_owned())
             }
             _ => Ok(()),
         }
@@ -127,7 +130,7 @@ impl Diagram for Layers {
         Some(self.attacks.as_mut()?)
     }
 
-    /// The list shows a layer by its number, and otherwise the selected place.
+    /// The list shows a layer by its number, and otherwise the selected node.
     fn change_view(&mut self, _: &mut Run, code: &str) -> Result<(), String> {
         self.visit.tab = code.parse().ok().filter(|layer| *layer < 3);
         Ok(())
@@ -136,7 +139,7 @@ impl Diagram for Layers {
     fn intervention_label(params: &Settings, input: &Input) -> String {
         match &input.what {
             Intervention::Delay { id, by } => {
-                format!("hold message {} back for {} steps", id.0, by.as_us() / STEP.as_us())
+                format!("delay message {} by {} steps", id.0, by.as_us() / STEP.as_us())
             }
             what => common::intervention(Self::notation(params), what),
         }
@@ -159,7 +162,10 @@ impl Diagram for Layers {
     fn describe(&self, at: RunAt<'_, Self>, target: &Target) -> Option<String> {
         match seen(at) {
             CurrentView::Map(_) => named(target).map(|place| in_full(at.params, place)),
-            CurrentView::Bench(bench) => bench.story().describe(target),
+            CurrentView::Bench(bench) => match named(target) {
+                Some(place) => Some(in_full(at.params, place)),
+                None => bench.story().describe(target),
+            },
         }
     }
 
@@ -181,10 +187,10 @@ impl Diagram for Layers {
 
     fn menu(&self, at: RunAt<'_, Self>, target: &Target) -> Vec<MenuItem> {
         let mut all = if target.is_empty() { results(at.params) } else { Vec::new() };
-        all.extend(match seen(at) {
-            CurrentView::Map(_) => self.visit.menu(at.params, target).unwrap_or_default(),
-            CurrentView::Bench(bench) => bench.menu(Self::notation(at.params), target),
-        });
+        all.extend(self.visit.menu(at.params, target).unwrap_or_default());
+        if let CurrentView::Bench(bench) = seen(at) {
+            all.extend(bench.menu(Self::notation(at.params), target));
+        }
         all
     }
 
@@ -192,7 +198,12 @@ impl Diagram for Layers {
         let all = Rect::new(0.0, 0.0, frame.width, frame.height);
         into.rect(all, 0.0, Style::fill(Token::Surface));
         match seen(at) {
+            CurrentView::Map(map) if frame.view == Some(0) => map.draw_path(all, into),
             CurrentView::Map(map) => map.draw(all, self.visit.tab, into),
+            CurrentView::Bench(_) if frame.view == Some(1) => {
+                let (params, way) = (at.params, &Route::new(at.params));
+                MapView { params, way, now: Time::ZERO }.draw(all, self.visit.tab, into);
+            }
             CurrentView::Bench(bench) => bench.draw(all, into),
         }
     }
@@ -204,6 +215,13 @@ impl Diagram for Layers {
         }
     }
 
+    fn headline(&self, at: RunAt<'_, Self>, verdicts: &[Verdict], metrics: &[Metric]) -> Headline {
+        match seen(at) {
+            CurrentView::Map(_) => Path::new(at.params).headline(at.params),
+            CurrentView::Bench(bench) => bench.headline(verdicts, metrics),
+        }
+    }
+
     fn metrics(&self, at: RunAt<'_, Self>) -> Vec<Metric> {
         let count = |id, label, layer: Layer| {
             let all = PLACES.iter().filter(move |place| place.layer == layer);
@@ -212,10 +230,10 @@ impl Diagram for Layers {
         };
         match seen(at) {
             CurrentView::Map(_) => vec![
-                count("truths", "truths that apply", Layer::Truth),
-                count("designs", "designs possible", Layer::Design),
-                count("running", "protocols that work", Layer::Running),
-                Metric::count("escapes", "ways out of FLP found", self.visit.escapes())
+                count("truths", "limits that apply", Layer::Truth),
+                count("designs", "usable design patterns", Layer::Design),
+                count("running", "usable implementations", Layer::Running),
+                Metric::count("escapes", "ways around FLP found", self.visit.escapes())
                     .note("of 4"),
             ],
             CurrentView::Bench(bench) => {
@@ -241,18 +259,17 @@ impl Diagram for Layers {
 
     fn text_alternative(&self, at: RunAt<'_, Self>) -> TextAlternative {
         let row = |place: &MapNode| {
-            let stands = if applies(at.params, place) { "yes" } else { "no" };
-            [place.name, place.kind, stands, place.words, place.source].map(str::to_owned).into()
+            let applies_text = if applies(at.params, place) { "yes" } else { "no" };
+            [place.name, place.kind, applies_text, place.words, place.source]
+                .map(str::to_owned)
+                .into()
         };
         if let CurrentView::Bench(bench) = seen(at) {
             return bench.text_alternative();
         }
         TextAlternative {
-            caption: "Truths, designs and protocols, and which apply under what is assumed"
-                .to_owned(),
-            head: ["place", "what it is", "applies", "what it says", "source"]
-                .map(str::to_owned)
-                .into(),
+            caption: "Limits, design patterns and implementations under the assumptions".to_owned(),
+            head: ["name", "kind", "applies", "statement", "source"].map(str::to_owned).into(),
             rows: PLACES.iter().map(row).collect(),
         }
     }
@@ -266,7 +283,7 @@ impl Diagram for Layers {
     }
 }
 
-/// The place that a target is.
+/// Returns the node that a target names.
 fn named(target: &Target) -> Option<&'static MapNode> {
     let LayersTarget::Place(id) = target.decode()? else { return None };
     map_node(id)
@@ -284,7 +301,10 @@ fn possible(params: &Settings) -> Verdict {
         let needs: Vec<_> = assumptions(params, one).iter().map(|it| it.0).collect();
         let when = if params.set.losses { " once messages get through again" } else { "" };
         let MapNode { name, source, .. } = one;
-        let why = format!("{name} decides{when}. It needs: {}. ({source})", needs.join(", "));
+        let why = format!(
+            "The protocol “{name}” ({source}) decides{when}. It needs: {}.",
+            needs.join(", ")
+        );
         return Verdict::new("possible", CLAIMS[0].1, VerdictStatus::Holds, why);
     }
     let mut reliable = params.clone();
@@ -292,19 +312,19 @@ fn possible(params: &Settings) -> Verdict {
     let remedy = match consensus_protocol(&reliable) {
         // Retransmission turns losses into unbounded delays.
         Some(one) if !one.needs[0].contains(&(Assumption::Asynchrony, false)) => {
-            format!(" Agreement by {} would work if every lost message were resent.", one.name)
+            format!(" The protocol “{}” would work if every lost message were resent.", one.name)
         }
-        Some(one) => format!(" {} would work if no message were lost.", one.name),
+        Some(one) => format!(" The protocol “{}” would work if no message were lost.", one.name),
         None => String::new(),
     };
     let why =
         format!("No protocol on this map guarantees agreement under these assumptions.{remedy}");
-    Verdict::new("possible", "no protocol here is sure to agree", VerdictStatus::Violated, why)
+    Verdict::new("possible", "no protocol here guarantees agreement", VerdictStatus::Violated, why)
 }
 
-/// Whether agreement can be had, and which of the two theorems applies.
+/// Reports whether agreement is possible, and whether FLP and CAP apply.
 fn of_map(params: &Settings) -> Vec<Verdict> {
-    // That a theorem applies is no fault.
+    // A theorem that applies is not a failure of the run.
     let of = |id: &'static str, applies: &str, (_, spared): Claim| {
         let place = map_node(id).expect("it is on the map");
         let lacks = missing(params, place);
@@ -318,13 +338,13 @@ fn of_map(params: &Settings) -> Vec<Verdict> {
     vec![possible(params), of("flp", "FLP applies", CLAIMS[1]), of("cap", "CAP applies", CLAIMS[2])]
 }
 
-/// What a place says, and why it does not apply if it does not.
+/// Returns a node's statement, and the reason if it does not apply.
 fn in_full(params: &Settings, place: &MapNode) -> String {
     let lacks = missing(params, place);
     let MapNode { name, kind, words, source, .. } = place;
     let why = match lacks.as_slice() {
         [] => String::new(),
-        lacks => format!(" Not under these assumptions: it needs {}.", lacks.join(" and ")),
+        lacks => format!(" The assumptions rule it out, because it needs {}.", lacks.join(" and ")),
     };
     format!("{name}, {kind}. {words} ({source}){why}")
 }

@@ -1,6 +1,7 @@
 //! Draws the map as three layers side by side with their edges. A small frame shows one layer at a
-//! time as a list.
+//! time as a list. The main picture is in `bands`.
 
+mod bands;
 mod card;
 
 use super::focus::Settings;
@@ -19,27 +20,27 @@ use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token};
 pub const SIGNS: &[LegendSymbol] = &[
     LegendSymbol {
         id: "truth",
-        name: words("truth: theorem, physics or definition"),
-        draw: |s| plate(s, BOX, Layer::Truth, 255),
+        name: words("limit: a theorem, physics or a definition"),
+        draw: |s| node_box(s, BOX, Layer::Truth, true),
     },
     LegendSymbol {
         id: "design",
-        name: words("design that lives with it"),
-        draw: |s| plate(s, BOX, Layer::Design, 255),
+        name: words("design pattern"),
+        draw: |s| node_box(s, BOX, Layer::Design, true),
     },
     LegendSymbol {
         id: "running",
-        name: words("what runs"),
-        draw: |s| plate(s, BOX, Layer::Running, 255),
+        name: words("implementation"),
+        draw: |s| node_box(s, BOX, Layer::Running, true),
     },
     LegendSymbol {
         id: "gone",
-        name: words("does not apply as things are assumed"),
-        draw: |s| plate(s, BOX, Layer::Truth, GONE),
+        name: words("ruled out by the assumptions"),
+        draw: |s| node_box(s, BOX, Layer::Truth, false),
     },
     LegendSymbol {
         id: "forces",
-        name: words("forces: leaves this choice"),
+        name: words("forces this pattern or an alternative"),
         draw: |s| across(s, edge(Relation::Forces)),
     },
     LegendSymbol {
@@ -49,7 +50,7 @@ pub const SIGNS: &[LegendSymbol] = &[
     },
     LegendSymbol {
         id: "escapes",
-        name: words("escapes, by changing an assumption or a demand"),
+        name: words("is escaped by changing an assumption or a requirement"),
         draw: |s| across(s, edge(Relation::Escapes)),
     },
     LegendSymbol {
@@ -59,23 +60,27 @@ pub const SIGNS: &[LegendSymbol] = &[
     },
     LegendSymbol {
         id: "assumed",
-        name: words("assumption; struck out if it is not made"),
+        name: words("assumption (struck out if it is not made)"),
         draw: |s| s.rect(BOX, 7.0, CHIP),
     },
     LegendSymbol {
         id: "band",
-        name: words("a round or view"),
+        name: words("round or view"),
         draw: |s| s.rect(BOX, 0.0, glyph::BAND),
     },
-    LegendSymbol { id: "liar", name: words("lies"), draw: |s| glyph::byzantine(s, MIDDLE, 5.0) },
+    LegendSymbol {
+        id: "liar",
+        name: words("Byzantine node"),
+        draw: |s| glyph::byzantine(s, MIDDLE, 5.0),
+    },
     LegendSymbol {
         id: "more",
-        name: words("holds 2 or 3; at the left: began with it"),
+        name: words("value 2 or 3"),
         draw: |s| glyph::held_value(s, MIDDLE, 2),
     },
     LegendSymbol {
         id: "proposal",
-        name: words("proposal, or news"),
+        name: words("proposal or update"),
         draw: |s| workbench::PROPOSAL.sample(s),
     },
     LegendSymbol {
@@ -86,12 +91,12 @@ pub const SIGNS: &[LegendSymbol] = &[
     LegendSymbol { id: "vote", name: words("vote"), draw: |s| workbench::VOTE.sample(s) },
     LegendSymbol {
         id: "proof",
-        name: words("votes, shown to others"),
+        name: words("certificate (collected votes)"),
         draw: |s| workbench::PROOF.sample(s),
     },
     LegendSymbol {
         id: "ask",
-        name: words("asks for another leader, the coin, news or a share"),
+        name: words("request for a view change, a coin, updates or a share"),
         draw: |s| workbench::OTHER.sample(s),
     },
 ];
@@ -99,9 +104,11 @@ pub const SIGNS: &[LegendSymbol] = &[
 const BOX: Rect = Rect { x: 2.0, y: 2.0, w: SAMPLE.0 - 4.0, h: SAMPLE.1 - 4.0 };
 const CHIP: Style = Style::fill(Token::Gray).alpha(36);
 const SMALL: TextStyle = TextStyle::new(11.0);
-const GONE: u8 = 70;
-const TITLES: [&str; 3] = ["Truths", "Designs", "Implementations"];
-/// The least height of what can be tapped, the height of the layers' titles, and the most places in a column.
+const TITLES: [&str; 3] = ["Limits", "Design patterns", "Implementations"];
+/// The colour and the legend symbol of each layer.
+const COLOURS: [Token; 3] = [Token::Blue, Token::Green, Token::Yellow];
+const SYMBOLS: [&str; 3] = ["truth", "design", "running"];
+/// The minimum height of a tap target, the height of the titles, and the most rows in a column.
 const ROW: f32 = 24.0;
 const HEAD: f32 = 26.0;
 const ROWS: usize = 11;
@@ -115,17 +122,20 @@ fn edge(relation: Relation) -> Style {
     }
 }
 
-fn plate(scene: &mut Scene, rect: Rect, layer: Layer, alpha: u8) {
-    let token = [Token::Purple, Token::Blue, Token::Green][layer as usize];
-    scene.rect(rect, 4.0, Style::stroke(token, 1.25).alpha(alpha));
-    scene.rect(Rect { w: 4.0, ..rect }, 1.0, Style::fill(token).alpha(alpha));
+fn node_box(scene: &mut Scene, rect: Rect, layer: Layer, applies: bool) {
+    let outline = Style::stroke([Token::Blue, Token::Green, Token::Ink][layer as usize], 1.25);
+    if !applies {
+        return scene.rect(rect, 4.0, Style::stroke(Token::Gray, 1.0).dashed());
+    }
+    scene.rect(rect, 4.0, Style::fill(COLOURS[layer as usize]).alpha(40));
+    scene.rect(rect, 4.0, outline);
 }
 
 fn chip_width(text: &str) -> f32 {
     text_width(text, SMALL.font) + 10.0
 }
 
-/// An assumption, struck out unless it is `made`; `at` is the middle of its left end.
+/// Draws an assumption, struck out unless it is `made`. `at` is the middle of its left edge.
 fn chip(scene: &mut Scene, at: Point, (text, made): (&str, bool)) -> Rect {
     let rect = Rect::new(at.x, at.y - 7.5, chip_width(text), 15.0);
     scene.rect(rect, 7.0, CHIP);
@@ -148,7 +158,7 @@ fn button(scene: &mut Scene, cell: Rect, target: LayersTarget<'_>, label: &str) 
     scene.add_hit(Hit::new(target, label, cell));
 }
 
-/// Cells for the places of a layer, row by row.
+/// Returns the cells for the nodes of a layer, row by row.
 fn cells(
     area: Rect,
     layer: usize,
@@ -176,7 +186,7 @@ pub struct MapView<'a> {
 }
 
 impl MapView<'_> {
-    /// Draws it; a list is of the layer of this `tab`, or else of the one that the way has reached.
+    /// Draws the full map. A small frame lists the layer `tab`, or else the route's current layer.
     pub fn draw(&self, all: Rect, tab: Option<usize>, scene: &mut Scene) {
         let (all, least) = (all.inset(10.0, 4.0), HEAD + ROW * ROWS as f32);
         let selected = self.params.told.place().is_some();
@@ -208,21 +218,25 @@ impl MapView<'_> {
         {
             let column =
                 Rect::new(area.x + left * area.w, area.y + HEAD, width * area.w, area.h - HEAD);
-            let title = TITLES[layer].to_ascii_uppercase();
-            scene.text(Point::new(column.x + 3.0, area.y + 18.0), title, SMALL.bold().muted());
+            let title = TITLES[layer];
+            scene.text(
+                Point::new(column.x + 3.0, area.y + 18.0),
+                title,
+                TextStyle::new(13.0).bold(),
+            );
             all.extend(cells(column, layer, 1 + layer / 2));
         }
         self.draw_edges(scene, &all, area.x + 0.68 * area.w);
         all.into_iter().for_each(|(place, cell)| self.draw_place(scene, place, cell));
     }
 
-    /// Whether the way leads through a place, and has come there.
+    /// Returns true if the route has reached this node.
     fn is_passed(&self, place: &MapNode) -> bool {
         let passed = (self.now.as_us() / Time::s(1).as_us()) as usize + 1;
         self.way.places.iter().take(passed).any(|one| one.id == place.id)
     }
 
-    /// Edges on the way and at the present place stand out. Places right of `wall` are reached between two rows.
+    /// Draws the edges, emphasizing the route. Edges to nodes right of `wall` pass between rows.
     fn draw_edges(&self, scene: &mut Scene, cells: &[(&MapNode, Rect)], wall: f32) {
         let here = self.way.at(self.now).id;
         for (index, one) in EDGES.iter().enumerate() {
@@ -256,25 +270,25 @@ impl MapView<'_> {
     }
 
     fn draw_place(&self, scene: &mut Scene, place: &MapNode, cell: Rect) {
-        let (stands, rect) =
+        let (possible, rect) =
             (applies(self.params, place), cell.inset(3.0, (cell.h * 0.085).min(6.0)));
         let (here, focus) = (self.way.at(self.now).id == place.id, &self.params.told);
-        if focus.finds(place) || here && focus.find.is_empty() {
-            scene.rect(rect, 4.0, Style::fill(Token::Yellow).alpha(70));
+        if focus.finds(place) {
+            scene.rect(rect, 4.0, Style::fill(Token::Orange).alpha(70));
         }
-        plate(scene, rect, place.layer, if stands { 255 } else { GONE });
+        node_box(scene, rect, place.layer, possible);
         if here {
             scene.rect(rect, 4.0, Style::stroke(Token::Ink, 2.0));
         }
         let lettering = TextStyle::new(if rect.w < 146.0 { 11.0 } else { 12.0 });
-        let lettering = if stands { lettering } else { lettering.muted() };
+        let lettering = if possible { lettering } else { lettering.muted() };
         let mut lines = wrap(place.name, lettering.font, rect.w - 11.0);
-        if 12.0 * lines.len() as f32 > rect.h {
+        if 13.0 * lines.len() as f32 > rect.h {
             lines = vec![ellipsize(place.name, lettering.font, rect.w - 11.0)];
         }
-        let top = rect.center().y - (lines.len() as f32 - 1.0) * 6.0;
+        let top = rect.center().y - (lines.len() as f32 - 1.0) * 6.5;
         for (line, text) in lines.into_iter().enumerate() {
-            scene.text_middle(Point::new(rect.x + 9.0, top + 12.0 * line as f32), text, lettering);
+            scene.text_middle(Point::new(rect.x + 9.0, top + 13.0 * line as f32), text, lettering);
         }
         if place.layer == Layer::Truth {
             self.draw_model(
@@ -283,13 +297,12 @@ impl MapView<'_> {
                 rect.split_left(text_width(place.name, lettering.font) + 12.0).1,
             );
         }
-        let sign =
-            if stands { ["truth", "design", "running"][place.layer as usize] } else { "gone" };
+        let sign = if possible { SYMBOLS[place.layer as usize] } else { "gone" };
         let label = format!("{}: {}", place.name, place.words);
         scene.add_hit(Hit::new(LayersTarget::Place(place.id), label, cell).symbol(sign));
     }
 
-    /// A theorem's assumptions; where there are none, or they do not fit, the kind of truth.
+    /// Draws a limit's assumptions, or its kind if it has none or they do not fit.
     fn draw_model(&self, scene: &mut Scene, place: &MapNode, room: Rect) {
         let mut chips = assumptions(self.params, place);
         let width =

@@ -53,7 +53,7 @@ impl Focus {
 
 impl TextParams for Focus {
     const ALL: &'static [TextSpec] = &[
-        TextSpec { id: "at", help: words("the selected place of the map: `hotstuff`.") },
+        TextSpec { id: "at", help: words("the selected node of the map: `hotstuff`.") },
         TextSpec {
             id: figure::wire::SEARCH,
             help: words("words to search the map for: `Bracha`."),
@@ -75,6 +75,6 @@ impl TextParams for Focus {
         if found || text.trim().is_empty() {
             return Ok(());
         }
-        Err("The map has no such place: none is marked.".to_owned())
+        Err("The map has no such item, so nothing is selected.".to_owned())
     }
 }

@@ -2,6 +2,7 @@
 
 use super::focus::Settings;
 use super::params::{RouteStart, Subject};
+use super::path::Path;
 use super::route::{applies, is_weaker};
 use super::target::LayersTarget;
 use chapter::layers::{Layer, MapNode, map_node};
@@ -11,6 +12,8 @@ use scene::Target;
 
 /// The most results of a search that are offered.
 const RESULTS: usize = 4;
+/// The label of the action that opens the run of a node.
+const RUN: &str = "Run the example";
 
 /// The user's navigation state since the figure was opened.
 #[derive(Default)]
@@ -28,7 +31,7 @@ fn holds(params: &Settings, id: &str) -> bool {
 }
 
 impl Navigation {
-    /// Takes note of new settings.
+    /// Records the selection and the ways around FLP in new settings.
     pub fn see(&mut self, params: &Settings) {
         let (set, new) = (&params.set, params.told.place());
         if new.map(|it| it.id) != self.selected[2].map(|it| it.id) {
@@ -45,7 +48,7 @@ impl Navigation {
         }
     }
 
-    /// How many ways out of FLP were found.
+    /// Returns the number of ways around FLP that the user has found.
     pub fn escapes(&self) -> u64 {
         self.escapes.iter().filter(|found| **found).count() as u64
     }
@@ -74,9 +77,17 @@ impl Navigation {
         ]
     }
 
-    /// What can be done with a target of the map.
+    /// Returns the actions for a target of the map.
     pub fn menu(&self, params: &Settings, target: &Target) -> Option<Vec<MenuItem>> {
+        if target.is_empty() {
+            let offered = params.set.show == Subject::Map && params.told.find.is_empty();
+            let node = params.told.place().filter(|_| offered)?;
+            return Some(vec![MenuItem::in_menu(run(params, node), RUN)]);
+        }
         let action = match target.decode()? {
+            LayersTarget::More(_) => {
+                return Some(Path::new(params).implementations.into_iter().map(go_to).collect());
+            }
             LayersTarget::Layer(at) => Action::Look(at.to_string()),
             LayersTarget::Choice(id, at) => {
                 choices(params, map_node(id)?).into_iter().nth(at)?.action
@@ -94,14 +105,18 @@ impl Navigation {
             },
             _ => return None,
         };
-        Some(vec![MenuItem::direct(action, "Show it")])
+        Some(vec![MenuItem::direct(action, "Select this item")])
     }
 }
 
 /// The results of the search.
 pub fn results(params: &Settings) -> Vec<MenuItem> {
     let found = params.told.found().into_iter().take(RESULTS);
-    found.map(|it| MenuItem::in_menu(select(it.id), format!("Go to {}", it.name))).collect()
+    found.map(go_to).collect()
+}
+
+fn go_to(node: &MapNode) -> MenuItem {
+    MenuItem::in_menu(select(node.id), format!("Go to {}", node.name))
 }
 
 fn select(id: &str) -> Action {
@@ -117,9 +132,9 @@ fn run(params: &Settings, place: &MapNode) -> Action {
     Action::Set(format!("{change}&at={}", place.id))
 }
 
-/// The run of a place, then the rows that mention it, then the way from there.
+/// Returns the actions for a node: its run, the table rows that mention it, and its path.
 fn choices(params: &Settings, place: &MapNode) -> Vec<MenuItem> {
-    let mut all = vec![MenuItem::in_menu(run(params, place), "See it run")];
+    let mut all = vec![MenuItem::in_menu(run(params, place), RUN)];
     for row in place.mentions() {
         all.push(MenuItem::in_menu(
             Action::Open(format!("chapter?#{}-{}", row.ids.0, row.ids.1)),
@@ -129,7 +144,7 @@ fn choices(params: &Settings, place: &MapNode) -> Vec<MenuItem> {
     if RouteStart::ALL.iter().any(|truth| truth.id() == place.id) {
         all.push(MenuItem::in_menu(
             Action::Set(format!("at=&from={}", place.id)),
-            "Begin the way here",
+            "Start the path here",
         ));
     }
     all

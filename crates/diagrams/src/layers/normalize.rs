@@ -37,30 +37,30 @@ fn lower(value: &mut u64, most: u64) -> Option<u64> {
 fn processes(params: &mut Params) -> Option<String> {
     let most = if params.show == Subject::Local { 25 } else { u64::MAX };
     let most = lower(&mut params.processes, most)?;
-    Some(format!("Each step takes n³ messages here, too many to show: {most} processes run."))
+    Some(format!("Each step takes n³ messages, which is too many to show. Using {most} processes."))
 }
 
 fn liars(params: &mut Params) -> Option<String> {
     let most = lower(&mut params.liars, params.processes - 1)?;
-    Some(format!("One process at least is honest: {most} lie."))
+    Some(format!("At least one process is honest, so only {most} are Byzantine."))
 }
 
 fn crashes(params: &mut Params) -> Option<String> {
     let liars = if params.show.has_liars() { params.liars } else { 0 };
     let most = lower(&mut params.down, params.processes - 1 - liars)?;
-    Some(format!("One honest process at least stays up: {most} crash."))
+    Some(format!("At least one honest process stays up, so only {most} crash."))
 }
 
 fn lie(params: &mut Params) -> Option<String> {
     let why = match (params.show, params.how) {
         (_, ByzantineBehaviour::TwoFaced) | (Subject::Pbft | Subject::HotStuff, _) => return None,
-        (show, _) if !show.has_liars() => "This protocol assumes that nobody lies: all are honest.",
-        (Subject::Chain, _) => "Miners cast no votes: liars hold back blocks instead.",
+        (show, _) if !show.has_liars() => "This protocol has no Byzantine nodes.",
+        (Subject::Chain, _) => "Miners cast no votes, so attackers withhold blocks instead.",
         (_, ByzantineBehaviour::Denying) => {
-            "This protocol has no locks to deny: liars say 1 and 0 instead."
+            "This protocol has no locks to hide, so Byzantine nodes equivocate instead."
         }
         (Subject::Close, ByzantineBehaviour::Twice) => {
-            "This protocol has no votes: liars tell extreme values instead."
+            "This protocol has no votes, so Byzantine nodes send extreme values instead."
         }
         _ => return None,
     };
@@ -72,7 +72,7 @@ fn scheduler(params: &mut Params) -> Option<String> {
     let why = match params.show {
         _ if params.scheduler != Scheduler::Adversary => return None,
         Subject::Coin if (params.processes, params.liars) != (4, 1) => {
-            "needs 4 processes with 1 liar"
+            "needs 4 processes with 1 Byzantine node"
         }
         Subject::Pbft
         | Subject::HotStuff
@@ -80,12 +80,12 @@ fn scheduler(params: &mut Params) -> Option<String> {
         | Subject::Coin
         | Subject::Rabin
         | Subject::Local => {
-            (params.processes > OPPOSED).then_some("plays against 13 processes at most")?
+            (params.processes > OPPOSED).then_some("supports at most 13 processes")?
         }
-        _ => "has no votes to hold back here",
+        _ => "has no votes to delay in this protocol",
     };
     params.scheduler = Scheduler::Random;
-    Some(format!("The adversary {why}: the order is random instead."))
+    Some(format!("The adversary {why}, so the message order is random instead."))
 }
 
 /// Too many liars stay, so that a reader can see what they break.
@@ -101,6 +101,9 @@ fn resilience(params: &Params) -> Option<String> {
     let (n, f) = (params.processes, params.liars);
     let (needed, tolerated) = (each * f + 1, (n - 1) / each);
     (n < needed).then(|| {
-        format!("f = {f} needs {needed} processes. These {n} use thresholds for f = {tolerated}, so nothing is promised.")
+        format!(
+            "f = {f} needs {needed} processes. These {n} use thresholds for f = {tolerated}, \
+                 so the protocol guarantees nothing."
+        )
     })
 }

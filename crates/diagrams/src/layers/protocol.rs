@@ -81,7 +81,7 @@ impl Msg {
 }
 
 impl ObservableConsensus for Protocol {
-    const COIN: &'static str = "sees a coin that says";
+    const COIN: &'static str = "sees the coin value";
     const DROPPED: &'static str = "lost";
 
     fn signatures(&self, msg: &Msg) -> u32 {
@@ -105,27 +105,27 @@ impl ObservableConsensus for Protocol {
             Msg::Local(msg) => {
                 let (round, step) = (msg.step / 3 + 1, msg.step % 3 + 1);
                 let says = broadcast(&msg.says);
-                format!("on {}'s word in step {step} of round {round}: {says}", msg.of)
+                format!("for {}'s broadcast in step {step} of round {round}: {says}", msg.of)
             }
-            Msg::Flood(msg) => format!("the least value that it knows is {msg}"),
+            Msg::Flood(msg) => format!("smallest known value: {msg}"),
             Msg::Chain(Chain { length, says, .. }) => {
-                format!("a chain of {length} blocks, the first of which says {says}")
+                format!("a chain of {length} blocks whose first block holds {says}")
             }
-            Msg::Close(msg) => format!("in round {} it has {msg}", msg.round),
-            Msg::Operations(log) => format!("its {log} operations"),
+            Msg::Close(msg) => format!("value in round {}: {msg}", msg.round),
+            Msg::Operations(log) => format!("a log of {log} operations"),
             Msg::Bank(_) | Msg::Rabin(_) => msg.to_string(),
-            Msg::Data(all) => format!("all it has: {all}"),
+            Msg::Data(all) => format!("full state: {all}"),
             Msg::Gossip(gossip::Message::Tell) => "the rumour".to_owned(),
-            Msg::Gossip(gossip::Message::Ask) => "is there anything new?".to_owned(),
+            Msg::Gossip(gossip::Message::Ask) => "a request for updates".to_owned(),
             Msg::Coin(common_coin::Message { round, says }) => match says {
                 common_coin::Payload::Estimate(value) => {
-                    format!("in round {round} it was told {value}")
+                    format!("estimate {value} in round {round}")
                 }
                 common_coin::Payload::Candidate(value) => {
-                    format!("in round {round} it names {value}, which most were told")
+                    format!("candidate {value} in round {round}")
                 }
-                common_coin::Payload::Confirm(_) => format!("in round {round} it {msg}"),
-                common_coin::Payload::Share => format!("its share of round {round}'s coin"),
+                common_coin::Payload::Confirm(_) => format!("confirmation in round {round}: {msg}"),
+                common_coin::Payload::Share => format!("a share of the coin of round {round}"),
             },
         }
     }
@@ -137,30 +137,32 @@ fn broadcast(msg: &reliable_broadcast::Message) -> String {
     // In agreement by local coins 2 stands for none.
     let value = bit_symbol(Some(value).filter(|value| *value < 2));
     match msg {
-        Initial(_) => format!("its value is {value}"),
-        Echo(_) => format!("it was told {value}"),
-        Ready(_) => format!("it is ready for {value}, as enough others were told the same"),
+        Initial(_) => format!("initial value {value}"),
+        Echo(_) => format!("echo of {value}"),
+        Ready(_) => format!("ready to deliver {value}"),
     }
 }
 
 fn pbft(msg: &pbft::Message) -> String {
     use pbft::Message;
     match msg {
-        Message::PrePrepare(value) => format!("pre-prepare: it leads, and proposes {value}"),
-        Message::Prepare(view, value) => format!("prepare: it accepts {value} in view {view}"),
+        Message::PrePrepare(value) => format!("pre-prepare: the leader proposes {value}"),
+        Message::Prepare(view, value) => {
+            format!("prepare: the sender accepts {value} in view {view}")
+        }
         Message::Commit(view, value) => {
-            format!("commit: it knows that a quorum accepts {value} in view {view}")
+            format!("commit: a quorum has accepted {value} in view {view}")
         }
         Message::ViewChange(view, None) => {
-            format!("it asks for view {view}, and has seen nothing prepared")
+            format!("view change to view {view}, with no prepared value")
         }
         Message::ViewChange(view, Some((before, value))) => {
-            format!("it asks for view {view}, and has seen {value} prepared in view {before}")
+            format!("view change to view {view}, with {value} prepared in view {before}")
         }
         Message::NewView(view, value, changes) => {
-            format!("it leads view {view}, which {} asked for, and proposes {value}", changes.len())
+            format!("new view {view}, requested by {} replicas, proposes {value}", changes.len())
         }
-        Message::Decided(value) => format!("it has decided {value}"),
+        Message::Decided(value) => format!("the sender has decided {value}"),
     }
 }
 
@@ -169,18 +171,18 @@ fn hotstuff(msg: &hotstuff::Message) -> String {
     match msg {
         Message::NewView(view, known) => {
             let known = known.map_or("nothing".to_owned(), |known| known.value.to_string());
-            format!("it asks you to lead view {view}, and has seen {known} prepared")
+            format!("request for view {view}, with {known} prepared")
         }
-        Message::Propose(view, value, _) => format!("it leads view {view}, and proposes {value}"),
+        Message::Propose(view, value, _) => format!("the leader of view {view} proposes {value}"),
         Message::Vote(view, phase, value) => {
             let round = *phase as u8 + 1;
-            format!("its vote for {value}, round {round} of three in view {view}")
+            format!("vote for {value} in phase {round} of 3 in view {view}")
         }
         Message::Certified(Certificate { view, phase, value }) => {
             let then = match phase {
                 Phase::Prepare => "vote again",
-                Phase::PreCommit => "be locked on it, and vote once more",
-                Phase::Commit => "it is decided",
+                Phase::PreCommit => "lock the value and vote once more",
+                Phase::Commit => "the value is decided",
             };
             format!("a certificate: a quorum voted for {value} in view {view}; {then}")
         }

@@ -1,4 +1,4 @@
-//! Determines which nodes of the map apply under the assumptions, and builds the route from a truth
+//! Determines which nodes of the map apply under the assumptions, and builds the route from a limit
 //! to its implementations.
 
 use super::focus::Settings;
@@ -10,7 +10,8 @@ use machine::Time;
 use params::Warning;
 use sim::{Input, NodeNames};
 
-/// The assumptions of a place, each with whether it is made; of alternatives the nearest.
+/// Returns the assumptions of a node, each with true if it is made. Among alternative sets of
+/// assumptions, it picks the one with the fewest missing.
 pub fn assumptions(params: &Settings, place: &MapNode) -> Vec<(&'static str, bool)> {
     let made = |(what, is): &(_, bool)| params.set.assumes(*what) == *is;
     let nearest =
@@ -54,7 +55,8 @@ pub struct Route {
 }
 
 impl Route {
-    /// From the truth that is asked for, as far as what is assumed lets it lead. It stays at a selected place.
+    /// Builds the route from the chosen limit through all nodes that apply. If a node is selected,
+    /// the route consists of that node alone.
     pub fn new(params: &Settings) -> Self {
         if let Some(selected) = params.told.place() {
             return Self { places: vec![selected], now: Time::ZERO };
@@ -73,7 +75,7 @@ impl Route {
         Self { places, now: Time::ZERO }
     }
 
-    /// The place that is stood at.
+    /// Returns the node at the playhead.
     pub fn at(&self, now: Time) -> &'static MapNode {
         let step = (now.as_us() / Time::s(1).as_us()) as usize;
         self.places[step.min(self.places.len() - 1)]
@@ -136,7 +138,7 @@ impl Run for Route {
     }
 
     fn intervene(&mut self, _: Input) -> Result<(), String> {
-        Err("Nothing runs here: change what is assumed, or open a run.".to_owned())
+        Err("The map runs no protocol. Change an assumption, or open an example.".to_owned())
     }
 
     fn remove_input(&mut self, _: usize) {}

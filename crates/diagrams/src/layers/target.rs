@@ -10,6 +10,8 @@ targets! {
         Layer(usize) = "layer",
         /// A node of the map, by id.
         Place(&'a str) = "place",
+        /// The implementations that do not fit the main picture, by the id of their limit.
+        More(&'a str) = "more",
         /// An edge of the map, by index.
         Edge(usize) = "edge",
         /// A button on the card of a node, by node id and index.

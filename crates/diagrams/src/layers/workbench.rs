@@ -2,6 +2,7 @@
 //!
 //! Time is counted in steps. A step is the longest time that a timely message takes.
 
+mod headline;
 mod metrics;
 mod monitors;
 
@@ -89,8 +90,8 @@ impl<'a> Workbench<'a> {
         let decides = match self.params.show {
             Subject::Pbft if self.params.has_log() => ["ends its log with", "ended its log with"],
             Subject::Broadcast => ["delivers", "delivered"],
-            Subject::Gossip => ["hears of it", "heard of it"],
-            Subject::Close => ["has its last value", "had its last value"],
+            Subject::Gossip => ["receives the rumour", "received the rumour"],
+            Subject::Close => ["reaches its final value", "reached its final value"],
             Subject::Data => ["has all updates", "had all updates"],
             Subject::Bank => ["has answered all customers", "answered all customers"],
             _ => DECIDES,
@@ -172,7 +173,7 @@ impl<'a> Workbench<'a> {
                 let found = self.story().message(id).filter(|found| found.until > self.now);
                 let Some(id) = found.map(|found| MsgId(found.id)) else { return Vec::new() };
                 let mut hold = offer(Intervention::Delay { id, by: STEP * HOLD });
-                hold.label = format!("Hold it back for {HOLD} steps");
+                hold.label = format!("Delay the message by {HOLD} steps");
                 vec![hold, offer(Intervention::Deliver(id)), offer(Intervention::Drop(id))]
             }
             Some(RunTarget::Process(name)) => {
@@ -182,8 +183,10 @@ impl<'a> Workbench<'a> {
                 if world.state(node).is_some() { vec![first, second, part] } else { vec![first] }
             }
             _ if target.is_empty() => {
-                let mut all =
-                    vec![MenuItem::in_menu(Action::Set("show=map".to_owned()), "Back to the map")];
+                let mut all = vec![MenuItem::in_menu(
+                    Action::Set("show=map".to_owned()),
+                    "Return to the map",
+                )];
                 all.extend(world.blocked_links().any().then(|| offer(Intervention::Heal)));
                 all
             }
@@ -206,7 +209,7 @@ impl<'a> Workbench<'a> {
         };
         TextAlternative {
             caption: format!("{}, after {}", self.params.show.title(), steps(self.now)),
-            head: ["process", "proposes", "stands", "knows"].map(str::to_owned).into(),
+            head: ["process", "proposal", "status", "state"].map(str::to_owned).into(),
             rows: NodeSet::first(story.record().proposals.len()).iter().map(row).collect(),
         }
     }

@@ -180,11 +180,11 @@ fn bad_input_says_what_was_taken_instead() {
         ("show=pbft&f=9", "f", "3", "is honest"),
         ("show=pbft&down=9", "down", "2", "stays up"),
         ("show=bracha&how=deny", "how", "two-faced", "no locks"),
-        ("show=gossip&how=silent", "how", "two-faced", "nobody lies"),
+        ("show=gossip&how=silent", "how", "two-faced", "no Byzantine nodes"),
         ("show=hotstuff&n=500", "n", "100", "100"),
         ("show=local&n=99", "n", "25", "too many to show"),
         ("show=coin&n=7&sched=adversary", "sched", "random", "4 processes"),
-        ("at=nowhere", "at", "", "no such place"),
+        ("at=nowhere", "at", "", "no such item"),
     ] {
         let figure =
             diagrams::layers::ENTRY.open_with_limit(1, &Link::parse(&format!("layers?{query}")).0);
@@ -253,4 +253,24 @@ fn a_search_offers_places_and_another_beginning_drops_the_selection() {
     assert_eq!(page.0.param_value("at").as_deref(), Some("local-coin"));
     page.0.set_param("from", "cap").expect("a truth");
     assert_eq!(page.0.param_value("at"), None);
+}
+
+#[test]
+fn the_main_picture_shows_only_the_path_of_the_selected_node() {
+    let shown = |query: &str, (width, height)| {
+        let mut scene = Scene::default();
+        page(query).0.draw(Frame { width, height, view: Some(0), zoom: 1.0 }, &mut scene);
+        assert_eq!(scene.illegible_texts(13.0), [""; 0], "{query} at {width}");
+        let targets = scene.hits.iter().map(|hit| hit.target.to_string());
+        targets.filter_map(|it| it.strip_prefix("place:").map(str::to_owned)).collect::<Vec<_>>()
+    };
+    for size in [DESK, (698.0, 340.0), (368.0, 330.0)] {
+        assert_eq!(shown("from=cap", size), ["cap", "refuse", "answer", "raft", "paxos", "dynamo"]);
+        for place in PLACES {
+            for assumptions in ["", "&async=off&lie=on&det=off&loss=off"] {
+                let ids = shown(&format!("at={}{assumptions}", place.id), size);
+                assert!(ids.iter().any(|id| id == place.id), "{}: {ids:?}", place.id);
+            }
+        }
+    }
 }

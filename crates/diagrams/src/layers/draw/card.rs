@@ -34,7 +34,7 @@ impl FlowLayout {
 }
 
 impl MapView<'_> {
-    /// Draws the card of the present place. If it stands `alone`, its edges are buttons.
+    /// Draws the card of the current node. If it is shown `alone`, its edges become buttons.
     pub(super) fn draw_card(&self, scene: &mut Scene, area: Rect, alone: bool) {
         let (place, area) = (self.way.at(self.now), area.inset(3.0, 0.0));
         let mut flow = FlowLayout { area, last: Rect { h: 0.0, ..area } };
@@ -61,7 +61,7 @@ impl MapView<'_> {
                 button(scene, cell, target, label);
             }
         };
-        offer(LayersTarget::Choice(place.id, 0), "Run it");
+        offer(LayersTarget::Choice(place.id, 0), "Run the example");
         for edge in place.edges().filter(|_| alone) {
             let verb = if edge.relation == Relation::Escapes {
                 "escaped by"

@@ -29,26 +29,28 @@ impl Workbench<'_> {
         let record = self.story().record();
         let ended = record.last_decision_time(self.now);
         let (messages, signatures) = record.cost(ended.unwrap_or(self.now));
-        let honest = if record.liars.is_empty() { "" } else { "by the honest" };
+        let honest = if record.liars.is_empty() { "" } else { "from honest processes" };
         let heard =
             |label| Metric::count("heard", label, record.decisions(self.now).count() as u64);
         let mut all = vec![
-            Metric::new("steps", "all decided after", ended.map(in_steps))
+            Metric::new("steps", "time until all decided", ended.map(in_steps))
                 .unit("steps")
                 .decimals(1),
-            Metric::count("messages", "messages until then", messages).note(honest),
+            Metric::count("messages", "messages sent", messages).note(honest),
         ];
         all.extend(match self.params.show {
             Subject::Gossip => {
                 let n = self.params.processes as f64;
                 let expected = Metric::new(
                     "expected",
-                    "expected, if they tell",
+                    "expected time for push gossip",
                     Some(libm::log2(n) + libm::log(n)),
                 );
-                vec![heard("know it"), expected.unit("steps").decimals(1)]
+                vec![heard("processes with the rumour"), expected.unit("steps").decimals(1)]
             }
-            Subject::Data => [heard("know all")].into_iter().chain(self.clocks()).collect(),
+            Subject::Data => {
+                [heard("replicas with all updates")].into_iter().chain(self.clocks()).collect()
+            }
             Subject::Chain => self.mining(),
             Subject::Bank => self.withdrawals(),
             _ => self.costs(signatures),
@@ -62,7 +64,7 @@ impl Workbench<'_> {
         let (n, f) = (params.processes, max_faulty(params.processes as usize) as u64);
         let mut all = Vec::new();
         if let Some((messages, note)) = self.usual() {
-            all.push(Metric::count("usual", "if nobody lies", messages).note(note));
+            all.push(Metric::count("usual", "messages without faults", messages).note(note));
         }
         let signed = Metric::count("signatures", "signatures sent", signatures);
         match params.show {
@@ -75,24 +77,28 @@ impl Workbench<'_> {
                 }),
                 Metric::count(
                     "least-signed",
-                    "fewest signatures at worst",
+                    "lower bound on signatures",
                     (n * (f + 1)).div_ceil(4),
                 )
-                .note("uncombined"),
-                Metric::count("least", "fewest messages at worst", (n - 1).max(f * f / 4 + 1)),
+                .note("worst case, not combined"),
+                Metric::count(
+                    "least",
+                    "worst-case lower bound on messages",
+                    (n - 1).max(f * f / 4 + 1),
+                ),
             ]),
             Subject::Flood => {
                 let crashes = self.story().record().crashes(self.now) as u64;
                 let early = if params.early { crashes / params.values + 2 } else { params.rounds };
                 all.push(Metric::count(
                     "enough",
-                    "rounds at most, by the paper",
+                    "upper bound on rounds",
                     early.min(params.rounds),
                 ));
             }
             Subject::Local if params.ordered => {
                 let coins = LocalCoin::expected_rounds(n as usize);
-                all.push(Metric::new("coins", "rounds on average", Some(coins)).decimals(1));
+                all.push(Metric::new("coins", "expected rounds", Some(coins)).decimals(1));
             }
             _ => all.push(signed),
         }
@@ -118,7 +124,7 @@ impl Workbench<'_> {
             // One word of the sender, echo and ready by all.
             Subject::Broadcast => Some(((n - 1) + 2 * n * (n - 1), "in 3 steps")),
             // A value and a share from all to all.
-            Subject::Rabin => Some((2 * n * (n - 1), "a round")),
+            Subject::Rabin => Some((2 * n * (n - 1), "per round")),
             _ => None,
         }
     }
@@ -130,7 +136,7 @@ impl Workbench<'_> {
         let blocks = (1.0 - q) * in_steps(self.now) / params.every as f64;
         let live = percent(
             "confirmed",
-            "chance of a decision by now",
+            "probability of a decision by now",
             mining::confirmation_probability(blocks, depth).min(0.9999),
         );
         if params.mining == MiningAttack::Withhold {
@@ -139,8 +145,8 @@ impl Workbench<'_> {
             };
             return vec![
                 live,
-                risk("risk", "chance that it is undone", mining::double_spend_rosenfeld(q, depth)),
-                risk("nakamoto", "by Nakamoto's estimate", mining::double_spend_nakamoto(q, depth)),
+                risk("risk", "probability of a reversal", mining::double_spend_rosenfeld(q, depth)),
+                risk("nakamoto", "Nakamoto's estimate", mining::double_spend_nakamoto(q, depth)),
             ];
         }
         let blocks = match self.run.playhead().state(NodeId(params.liars.div_ceil(2) as u8)) {
@@ -151,8 +157,12 @@ impl Workbench<'_> {
         };
         vec![
             live,
-            Metric::percent("theirs", "liars' share of this chain", blocks),
-            percent("selfish", "by Eyal and Sirer", mining::selfish_mining_share(q)),
+            Metric::percent("theirs", "attackers' share of this chain", blocks),
+            percent(
+                "selfish",
+                "share predicted by Eyal and Sirer",
+                mining::selfish_mining_share(q),
+            ),
         ]
     }
 
@@ -162,8 +172,8 @@ impl Workbench<'_> {
         };
         vec![
             sum("paid", "withdrawals paid", |it| it.paid),
-            sum("refused", "refused", |it| it.refused),
-            sum("waited", "waited for another branch", |it| it.waited),
+            sum("refused", "withdrawals refused", |it| it.refused),
+            sum("waited", "withdrawals that waited", |it| it.waited),
         ]
     }
 
@@ -180,12 +190,12 @@ impl Workbench<'_> {
         let share = |id, label, clocks::PairCounts { rightly, wrongly }| {
             let open = ordered.pairs - rightly - wrongly;
             Metric::percent(id, label, (rightly, ordered.pairs))
-                .note(format!("{wrongly} wrongly, {open} not"))
+                .note(format!("{wrongly} wrong, {open} unordered"))
         };
         [
-            share("caused", "ordered rightly by vector clocks", ordered.vector),
-            share("lamport", "by Lamport's clocks", ordered.lamport),
-            share("hybrid", "by hybrid clocks", ordered.hybrid),
+            share("caused", "correct order: vector clocks", ordered.vector),
+            share("lamport", "correct order: Lamport clocks", ordered.lamport),
+            share("hybrid", "correct order: hybrid clocks", ordered.hybrid),
         ]
     }
 }

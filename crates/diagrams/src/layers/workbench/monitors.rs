@@ -26,10 +26,10 @@ impl Workbench<'_> {
         let record = self.story().record();
         if matches!(self.params.show, Subject::Gossip | Subject::Data) {
             let (label, standing, since) = match record.last_decision_time(self.now) {
-                None => ("not all know all", VerdictStatus::Unknown, None),
-                since => ("all know all", VerdictStatus::Holds, since),
+                None => ("updates still spreading", VerdictStatus::Unknown, None),
+                since => ("all have every update", VerdictStatus::Holds, since),
             };
-            let why = "Who was told knows it. Nobody learns that all do.";
+            let why = "Updates spread from peer to peer. No process learns when all have them.";
             let known = Verdict::new(DECIDED.0, label, standing, why).since(since);
             let convergence = (self.params.show == Subject::Data).then(|| self.convergence());
             return convergence.into_iter().chain([known]).collect();
@@ -55,6 +55,14 @@ impl Workbench<'_> {
         self.story().record().decisions(self.now).count()
     }
 
+    /// Returns the number of different values that honest processes have decided.
+    pub(super) fn decided_values(self) -> usize {
+        let mut values: Vec<_> = self.story().record().decisions(self.now).map(|it| it.2).collect();
+        machine::sort(&mut values);
+        values.dedup();
+        values.len()
+    }
+
     /// Agreement under proof of work: it can fail, but is never certain.
     fn finality(self) -> Verdict {
         let verdict = self.agreement();
@@ -77,9 +85,9 @@ impl Workbench<'_> {
         };
         let paused = NodeSet::first(world.size()).iter().any(|node| world.paused(node));
         let (label, standing, but) = if paused || world.in_flight() > 0 {
-            ("only some have delivered", VerdictStatus::Unknown, "may still follow")
+            ("only some have delivered", VerdictStatus::Unknown, "may still deliver")
         } else {
-            ("no totality", VerdictStatus::Violated, "cannot follow: no message is left")
+            ("no totality", VerdictStatus::Violated, "cannot, because no message is in flight")
         };
         Verdict::new(
             TOTALITY.0,
@@ -95,15 +103,13 @@ impl Workbench<'_> {
             return self.same_logs();
         }
         let record = self.story().record();
-        let mut values: Vec<_> = record.decisions(self.now).map(|one| one.2).collect();
-        machine::sort(&mut values);
-        values.dedup();
+        let values = self.decided_values();
         let most = if self.params.show == Subject::Flood { self.params.values as usize } else { 1 };
         if most == 1 {
             return record.agreement(self.now);
         }
-        let why = format!("{} different values are decided; {most} may be.", values.len());
-        if values.len() > most {
+        let why = format!("Distinct decisions: {values}. The limit is {most}.");
+        if values > most {
             return Verdict::new("agreement", "no agreement", VerdictStatus::Violated, why);
         }
         Verdict::new("agreement", "agreement", VerdictStatus::Holds, why).waiting_unless(
@@ -125,8 +131,7 @@ impl Workbench<'_> {
             _ => !record.liars.is_empty(),
         };
         if free {
-            let why =
-                "Who lies may propose anything, and that may be decided: no more is promised.";
+            let why = "A Byzantine node may propose any value, and that value may be decided.";
             return Verdict::new(VALID.0, VALID.1, VerdictStatus::Holds, why)
                 .waiting_unless(self.decided() > 0, "No honest process has decided yet.");
         }
@@ -140,7 +145,7 @@ impl Workbench<'_> {
             return Verdict::new(DECIDED.0, DECIDED.1, VerdictStatus::Holds, why).since(Some(at));
         }
         let waiting = record.undecided(self.now);
-        let why = format!("{waiting} may still decide: a run that is cut here refutes nothing.");
+        let why = format!("{waiting} may still decide. A finite run cannot refute termination.");
         Verdict::new(DECIDED.0, "not all have decided", VerdictStatus::Unknown, why)
     }
 
@@ -150,7 +155,8 @@ impl Workbench<'_> {
         let held: Vec<_> = all.iter().filter_map(|node| Some((node, self.held(node)?))).collect();
         let states: Vec<_> = held.iter().map(|(_, has)| (&has.seen, &has.data)).collect();
         let Some((one, other)) = find_divergence(&states) else {
-            let why = "Whoever has had the same updates has the same data, in whatever order and however often they came. (Shapiro et al. 2011)";
+            let why = "Replicas with the same updates hold the same data, regardless of \
+                       order and duplication. (Shapiro et al. 2011)";
             return Verdict::new(CONVERGENCE.0, CONVERGENCE.1, VerdictStatus::Holds, why)
                 .waiting_unless(
                     self.decided() > 1,
@@ -158,7 +164,8 @@ impl Workbench<'_> {
                 );
         };
         let say = |at: usize| format!("{} has {}", held[at].0, held[at].1.data);
-        let why = format!("{}, and {}, from the same updates.", say(one), say(other));
+        let why =
+            format!("{} and {}, although both received the same updates.", say(one), say(other));
         Verdict::new(CONVERGENCE.0, "no convergence", VerdictStatus::Violated, why)
     }
 
@@ -177,13 +184,14 @@ impl Workbench<'_> {
         let apart = high.zip(low).map_or(0, |(high, low)| high - low);
         let outside = !ended.is_empty() && (low < least || high > most);
         let why = format!(
-            "Those that have ended are {} apart, and {} what the honest began with. That they come close is promised if fewer than a fifth lie. (Dolev et al. 1986)",
+            "The final values are {} apart, and {} the range of the honest inputs. Closeness is \
+             guaranteed if fewer than a fifth of the processes are Byzantine. (Dolev et al. 1986)",
             number::decimal(f64::from(apart) / 100.0, 2),
             if outside { "outside" } else { "within" }
         );
         let verdict = |label, standing| Verdict::new(CLOSENESS.0, label, standing, why);
         if apart > CLOSE || outside {
-            verdict("not close", VerdictStatus::Violated)
+            verdict("values not close", VerdictStatus::Violated)
         } else {
             verdict(CLOSENESS.1, VerdictStatus::Holds)
                 .waiting_unless(ended.len() > 1, "Fewer than two honest processes have finished.")

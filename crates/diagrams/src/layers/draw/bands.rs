@@ -1,0 +1,267 @@
+//! The main picture: one path through three horizontal bands, from a limit through its design
+//! patterns to their implementations.
+
+use super::{COLOURS, MapView, SYMBOLS, TITLES};
+use crate::layers::path::{Path, is_linked};
+use crate::layers::route::{applies, assumptions, missing};
+use crate::layers::summary::{summary, title};
+use crate::layers::target::LayersTarget;
+use chapter::layers::{EDGES, Edge, Layer, MapNode, Relation};
+use figure::run::Run as _;
+use scene::metrics::{ellipsize, text_width, wrap};
+use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token};
+
+/// The explanation under the title of each band.
+const SUBTITLES: [&str; 3] =
+    ["Theorems and physics", "Ways to live with the limit", "Protocols that use a pattern"];
+/// The width below which the titles of the bands go above or below the boxes.
+const NARROW: f32 = 600.0;
+const LINE: Style = Style::stroke(Token::Ink, 1.75);
+/// The outline of a node that the assumptions rule out, and the lines that lead to it.
+const RULED_OUT: Style = Style::stroke(Token::Gray, 1.25).dashed();
+
+/// The places and text sizes for one size of frame.
+struct Layout {
+    /// The area for the boxes of each band.
+    rows: [Rect; 3],
+    /// The size of ordinary text. Titles are larger if there is room.
+    size: f32,
+    /// The maximum number of boxes in a row.
+    capacity: usize,
+    /// True if the frame has no room for a column of titles.
+    narrow: bool,
+}
+
+impl Layout {
+    /// Draws the three bands with their titles, and returns the layout of their contents.
+    fn draw_bands(all: Rect, scene: &mut Scene) -> Self {
+        let narrow = all.w < NARROW;
+        let size = if narrow || all.h < 400.0 { 13.0 } else { 15.0 };
+        let area = all.inset(if narrow { 3.0 } else { 12.0 }, if narrow { 0.0 } else { 4.0 });
+        let rows = [0, 1, 2].map(|layer| {
+            let third = area.h / 3.0;
+            let band = Rect { y: area.y + third * layer as f32, h: third, ..area }.inset(0.0, 2.5);
+            scene.rect(band, 8.0, Style::fill(COLOURS[layer]).alpha([16, 22, 24][layer]));
+            if narrow {
+                // The last title goes below its boxes, because lines arrive from above.
+                let y = if layer == 2 { band.bottom() - 11.0 } else { band.y + 10.0 };
+                let style = TextStyle::new(size).bold();
+                scene.text_middle(Point::new(band.x + 7.0, y), TITLES[layer], style);
+                let (above, below) = [(23.0, 6.0), (40.0, 3.0), (17.0, 22.0)][layer];
+                let row = band.inset(4.0, 0.0).split_top(above).1;
+                return row.split_top((row.h - below).max(0.0)).0;
+            }
+            let (label, row) = band.split_left(size * 12.0);
+            let top = Point::new(label.x + 14.0, label.center().y - size * 1.1);
+            scene.text_middle(top, TITLES[layer], TextStyle::new(size + 2.0).bold());
+            let style = TextStyle::new(size.min(14.0)).muted();
+            for (line, text) in (1..).zip(wrap(SUBTITLES[layer], style.font, size * 8.5)) {
+                scene.text_middle(top.offset(0.0, 4.0 + size * 1.25 * line as f32), text, style);
+            }
+            let shift = [-0.06, 0.05, 0.06][layer] * band.h;
+            let row = row.inset(6.0, band.h * [0.16, 0.2, 0.17][layer]);
+            Rect { x: row.x - 6.0, y: row.y + shift, ..row }
+        });
+        let box_width = if narrow { 110.0 } else { size * 8.6 };
+        Self { rows, size, narrow, capacity: ((rows[2].w / box_width) as usize).max(2) }
+    }
+
+    /// Returns box number `index` of the `count` boxes in a row.
+    fn cell(&self, row: usize, index: usize, count: usize) -> Rect {
+        let row = self.rows[row];
+        let width = row.w / count as f32;
+        let cell = Rect { x: row.x + width * index as f32, w: width, ..row };
+        cell.inset((width * 0.04 - 1.5).max((width - 280.0) / 2.0).max(0.0), 0.0)
+    }
+
+    /// Writes a title and its details in the middle of a box. A detail that does not fit is left
+    /// out, and the last one has priority.
+    fn write(&self, scene: &mut Scene, rect: Rect, name: (&str, Token), details: &[(&str, bool)]) {
+        let width = rect.w - if rect.w < 130.0 { 6.0 } else { rect.w * 0.1 };
+        let size = if rect.w > 170.0 { self.size * 1.2 } else { self.size };
+        let mut style = TextStyle::new(size).bold().middle().token(name.1);
+        style.font.bold = name.0.split(' ').all(|word| text_width(word, style.font) <= width);
+        let styled = |text: &str, style: TextStyle| {
+            let lines = wrap(text, style.font, width).into_iter();
+            lines.map(|line| (ellipsize(&line, style.font, width), style)).collect::<Vec<_>>()
+        };
+        let leading = |style: TextStyle| style.font.size * (1.2 + (self.size - 13.0) * 0.1);
+        let height = |lines: &[(String, TextStyle)]| -> f32 {
+            lines.iter().map(|(_, style)| leading(*style)).sum()
+        };
+        let mut lines = styled(name.0, style);
+        let title_lines = lines.len();
+        for (text, muted) in details.iter().rev() {
+            let style = TextStyle::new(if rect.w > 170.0 { self.size } else { 13.0 }).middle();
+            let more = styled(text, if *muted { style.muted() } else { style });
+            if height(&lines) + height(&more) <= rect.h {
+                lines.splice(title_lines..title_lines, more);
+            }
+        }
+        let mut y = rect.center().y - height(&lines) / 2.0;
+        for (text, style) in lines {
+            if y >= rect.y - 1.0 && y + leading(style) <= rect.bottom() + 1.0 {
+                let at = Point::new(rect.center().x, y + leading(style) / 2.0);
+                scene.text_middle(at, text, style);
+            }
+            y += leading(style);
+        }
+    }
+}
+
+fn top(rect: Rect) -> Point {
+    Point::new(rect.center().x, rect.y)
+}
+
+fn bottom(rect: Rect) -> Point {
+    Point::new(rect.center().x, rect.bottom())
+}
+
+/// Draws the last part of a line, from `from` to `tip`, with an arrowhead.
+fn arrow(scene: &mut Scene, from: Point, tip: Point, possible: bool) {
+    scene.line(from, tip.toward(from, 5.0), if possible { LINE } else { RULED_OUT });
+    scene.arrow_head(from, tip, 5.0, Style::fill(if possible { Token::Ink } else { Token::Gray }));
+}
+
+/// Makes an edge of the map a hit region along a line.
+fn add_edge_hit(scene: &mut Scene, ends: (&MapNode, &MapNode), from: Point, to: Point) {
+    let joins = |edge: &Edge| (edge.from().id, edge.to().id) == (ends.0.id, ends.1.id);
+    let Some(index) = EDGES.iter().position(joins) else { return };
+    let (target, label) = (LayersTarget::Edge(index), EDGES[index].sentence());
+    scene.add_hit(Hit::pointer_only(target, label, Rect::around(to, 4.0, 4.0)).along(from, to));
+}
+
+impl MapView<'_> {
+    /// Draws the main picture.
+    pub fn draw_path(&self, all: Rect, scene: &mut Scene) {
+        let (path, layout) = (Path::new(self.params), Layout::draw_bands(all, scene));
+        let limit = layout.rows[0].inset((layout.rows[0].w - 540.0).max(0.0) / 2.0, 0.0);
+        let count = path.patterns.len();
+        let patterns: Vec<_> = (0..count).map(|index| layout.cell(1, index, count)).collect();
+        self.draw_branches(scene, &layout, &path, &patterns);
+        self.draw_node(scene, &layout, path.limit, limit);
+        for (edge, rect) in path.patterns.iter().zip(&patterns) {
+            self.draw_node(scene, &layout, edge.to(), *rect);
+        }
+        self.draw_implementations(scene, &layout, &path, &patterns);
+    }
+
+    /// Draws the lines from the limit to its patterns, with the verbs that relate them.
+    fn draw_branches(&self, scene: &mut Scene, layout: &Layout, path: &Path, patterns: &[Rect]) {
+        let start = bottom(layout.rows[0]);
+        let y = layout.rows[1].y - ((layout.rows[1].y - start.y) * 0.4).clamp(16.0, 26.0);
+        let in_force = applies(self.params, path.limit);
+        let relation = path.patterns.first().map(|edge| edge.relation);
+        let uniform = path.patterns.iter().all(|edge| Some(edge.relation) == relation);
+        let is_open = |edge: &Edge| {
+            (in_force || edge.relation == Relation::Escapes) && applies(self.params, edge.to())
+        };
+        let any_open = path.patterns.iter().any(|edge| is_open(edge));
+        let style = TextStyle::new(layout.size);
+        let style = if any_open { style } else { style.muted() };
+        scene.line(start, Point::new(start.x, y), if any_open { LINE } else { RULED_OUT });
+        for (index, (edge, rect)) in path.patterns.iter().zip(patterns).enumerate() {
+            let (tip, possible) = (top(*rect), is_open(edge));
+            let corner = Point::new(tip.x, y);
+            scene.line(Point::new(start.x, y), corner, if possible { LINE } else { RULED_OUT });
+            arrow(scene, corner, tip, possible);
+            add_edge_hit(scene, (path.limit, edge.to()), corner, tip);
+            let verb = match edge.relation {
+                Relation::Forces if uniform && !in_force => "would force",
+                Relation::Forces if uniform && patterns.len() > 1 => "forces a choice",
+                Relation::Escapes if uniform => "is escaped by",
+                Relation::Escapes => "escaped by",
+                other => other.verb(),
+            };
+            let beside = corner.lerp(tip, 0.5);
+            match (uniform, index) {
+                (true, 0) => {
+                    // The verb stays clear of the border between the two bands.
+                    let y = if layout.narrow { y - 11.0 } else { start.y + layout.size * 0.9 };
+                    scene.text_middle(Point::new(start.x + 9.0, y), verb, style);
+                }
+                (true, _) => {}
+                (false, 0) => scene.text_middle(beside.offset(9.0, 1.0), verb, style),
+                (false, _) => scene.text_middle(beside.offset(-9.0, 1.0), verb, style.end()),
+            }
+        }
+    }
+
+    /// Draws the bottom row and the lines to it. One box stands for all that do not fit.
+    fn draw_implementations(&self, scene: &mut Scene, layout: &Layout, path: &Path, from: &[Rect]) {
+        let total = path.implementations.len();
+        let count = total.min(layout.capacity);
+        let shown = path.leading(self.params, if total > count { count - 1 } else { count });
+        let only = self.params.told.place().filter(|node| node.layer == Layer::Design);
+        for (index, node) in shown.iter().enumerate() {
+            let rect = layout.cell(2, index, count);
+            for (pattern, source) in path.patterns.iter().map(|edge| edge.to()).zip(from) {
+                if is_linked(pattern, node) && only.is_none_or(|only| only.id == pattern.id) {
+                    // The ends lean towards each other, so that lines do not share an arrowhead.
+                    let dx = rect.center().x - source.center().x;
+                    let lean = |rect: Rect| (dx * 0.35).min(rect.w * 0.35).max(-rect.w * 0.35);
+                    let start = bottom(*source).offset(lean(*source), 0.0);
+                    let tip = top(rect).offset(-lean(rect), 0.0);
+                    let possible = applies(self.params, pattern) && applies(self.params, node);
+                    arrow(scene, start, tip, possible);
+                    add_edge_hit(scene, (pattern, node), start, tip);
+                }
+            }
+            self.draw_node(scene, layout, node, rect);
+        }
+        if total > count {
+            let hidden = path.implementations.iter();
+            let hidden = hidden.filter(|node| shown.iter().all(|other| other.id != node.id));
+            let working = hidden.clone().filter(|node| applies(self.params, node)).count();
+            let names: Vec<_> = hidden.map(|node| node.name).collect();
+            let (rect, label) = (layout.cell(2, count - 1, count), format!("{} more", names.len()));
+            let note =
+                if working == 0 { "ruled out".to_owned() } else { format!("{working} usable") };
+            layout.write(scene, rect, (&format!("and {label}"), Token::Muted), &[(&note, true)]);
+            let label = format!("{label}: {}", names.join(", "));
+            scene.add_hit(Hit::new(LayersTarget::More(path.limit.id), label, rect));
+        }
+    }
+
+    fn draw_node(&self, scene: &mut Scene, layout: &Layout, node: &MapNode, rect: Rect) {
+        let (layer, lacks) = (node.layer as usize, missing(self.params, node));
+        let possible = lacks.is_empty();
+        scene.rect(rect, 8.0, Style::fill(Token::Surface));
+        if possible {
+            scene.rect(rect, 8.0, Style::fill(COLOURS[layer]).alpha([36, 45, 45][layer]));
+        }
+        let outline = Style::stroke([Token::Blue, Token::Green, Token::Ink][layer], 1.75);
+        scene.rect(rect, 8.0, if possible { outline } else { RULED_OUT });
+        // The playhead marks one node after another, until the route is complete.
+        let walking = self.way.known_end().is_some_and(|end| self.now < end);
+        let current = walking && self.way.at(self.now).id == node.id;
+        let focus = &self.params.told;
+        if current || focus.finds(node) || focus.place().is_some_and(|it| it.id == node.id) {
+            scene.rect(
+                rect,
+                8.0,
+                Style { width: 3.5, ..if possible { outline } else { RULED_OUT } },
+            );
+        }
+        let made: Vec<_> = assumptions(self.params, node).iter().map(|it| it.0).collect();
+        let status = match (node.layer, lacks.first()) {
+            (Layer::Truth, Some(_)) => format!("Does not apply: it needs {}", lacks.join(", ")),
+            (Layer::Truth, None) if made.is_empty() => "Applies under all assumptions".to_owned(),
+            (Layer::Truth, None) if layout.narrow => format!("Assumes {}", made.join(", ")),
+            (Layer::Truth, None) => format!("Applies because you assume {}", made.join(", ")),
+            (_, Some(lack)) => format!("Needs {lack}"),
+            (_, None) => String::new(),
+        };
+        let details = [(summary(node), !possible), (status.as_str(), true)];
+        let details = match node.layer {
+            Layer::Truth => &details[..],
+            _ if possible => &details[..1],
+            _ => &details[1..],
+        };
+        let ink = if possible { Token::Ink } else { Token::Muted };
+        layout.write(scene, rect, (&title(node), ink), details);
+        let label = format!("{}: {}", node.name, node.words);
+        let symbol = if possible { SYMBOLS[layer] } else { "gone" };
+        scene.add_hit(Hit::new(LayersTarget::Place(node.id), label, rect).symbol(symbol));
+    }
+}

@@ -1,0 +1,74 @@
+//! The short texts that explain each node in the main picture.
+
+use chapter::layers::MapNode;
+
+/// The id and the summary of each node, in the order of the map.
+const SUMMARIES: [(&str, &str); chapter::layers::PLACES.len()] = [
+    ("flp", "No deterministic consensus protocol terminates in every run."),
+    ("f-rounds", "Consensus with f faults needs f + 1 rounds in the worst case."),
+    ("messages", "Tolerating f Byzantine nodes can take on the order of n + f² messages."),
+    ("liars", "Consensus with f Byzantine nodes needs more than 3f processes."),
+    ("silence", "No timeout can distinguish a crashed process from a slow one."),
+    ("waiting", "Sequential consistency makes reads or writes wait for the network."),
+    ("light", "No message travels faster than light."),
+    ("generals", "Two processes cannot be sure to agree by a deadline."),
+    ("cap", "During a partition, a store cannot be both consistent and available."),
+    ("pacelc", "Consistency costs availability in a partition, and latency otherwise."),
+    ("calm", "Only monotonic problems can be solved without coordination."),
+    ("weaker", "Ask for less than consensus"),
+    ("rounds", "Treat silence as a fault"),
+    ("coins", "Flip a coin to break ties"),
+    ("outvote", "Outvote the faulty nodes"),
+    ("timeouts", "Suspect silent nodes"),
+    ("majorities", "Make any two quorums overlap"),
+    ("leases", "Act alone for a limited time"),
+    ("refuse", "Refuse requests without a quorum"),
+    ("answer", "Answer, even with stale data"),
+    ("merge", "Accept updates in any order"),
+    ("escrow", "Split a limit into shares"),
+    ("close", "Nearly equal values"),
+    ("broadcast", "All deliver, or none"),
+    ("flood-set", "Consensus in f + 1 rounds"),
+    ("flood-min", "At most k values"),
+    ("ben-or", "Consensus by coin flips"),
+    ("rabin", "Coins from a dealer"),
+    ("common-coin", "One shared coin"),
+    ("local-coin", "One coin per process"),
+    ("chain", "Proof of work"),
+    ("byzantine", "Outvotes false replies"),
+    ("pbft", "All-to-all voting"),
+    ("hotstuff", "Votes go to the leader"),
+    ("raft", "A majority commits writes"),
+    ("paxos", "A majority picks each value"),
+    ("lock", "Leases and fencing tokens"),
+    ("register", "Reads write back"),
+    ("breaker", "Fails fast"),
+    ("dynamo", "Any replica accepts writes"),
+    ("gossip", "Random peers sync"),
+    ("data", "Mergeable data types"),
+    ("bank", "Never below zero"),
+    ("clocks", "Track causality"),
+];
+
+/// Returns the summary of a node.
+pub fn summary(node: &MapNode) -> &'static str {
+    SUMMARIES.iter().find(|(id, _)| *id == node.id).map_or(node.words, |(_, text)| text)
+}
+
+/// Returns the text with a capital first letter.
+pub fn capitalized(text: &str) -> String {
+    let mut text = text.to_owned();
+    if let Some(first) = text.get_mut(..1) {
+        first.make_ascii_uppercase();
+    }
+    text
+}
+
+/// Returns a node's name as a title. Theorems that are named by an acronym are called theorems.
+pub fn title(node: &MapNode) -> String {
+    match node.id {
+        "flp" | "cap" | "calm" => format!("{} theorem", node.name),
+        "flood-min" => node.name.to_owned(),
+        _ => capitalized(node.name),
+    }
+}
