@@ -301,10 +301,13 @@ mod tests {
     #[test]
     fn every_other_form_has_a_still_and_a_link() {
         let paper = expand("```bivalent\ncap?len=2s\n```\n", PAPER).expect("it is right");
-        assert!(paper.starts_with("![CAP, corrected](data:image/svg+xml;base64,"), "{paper}");
+        assert!(
+            paper.starts_with("![CAP: what a partition forces](data:image/svg+xml;base64,"),
+            "{paper}"
+        );
         assert!(
             paper.ends_with(
-                "[*CAP, corrected*](<https://example.org/atlas/cap/?v=1&len=2s&fp=yd2azprw>)\n"
+                "[*CAP: what a partition forces*](<https://example.org/atlas/cap/?v=1&len=2s&fp=yd2azprw>)\n"
             ),
             "{paper}"
         );

@@ -46,26 +46,25 @@ fn the_kinds_of_trouble_show_what_they_are_called_by() {
     let reader = Reader::at_a_desk("partitions/");
     reader.press_named("Healthy:");
     reader.goes_to(8.0);
-    reader.sees_verdict("nobody alive is suspected now");
-    reader.sees_measured("wrong suspicions", "value === '0'");
-    for kind in ["Slow and lossy", "Flapping:", "One-way cut", "Two sides", "One link cut"] {
+    reader.sees_verdict("no live node is suspected now");
+    reader.sees_measured("false suspicions", "value === '0'");
+    for kind in ["Degraded:", "Flapping:", "One-way partition:", "Full partition:", "Partial"] {
         reader.press_named(kind);
-        reader.goes_to(11.0);
-        reader.sees_measured("wrong suspicions", "Number(value) >= 1");
+        reader.goes_to(10.0);
+        reader.sees_measured("false suspicions", "Number(value) >= 1");
     }
     // Whoever hears nothing is wrong about all; nobody is about it.
-    reader.press_named("One-way cut");
-    reader.sees(".caption", "1 of 5");
+    reader.press_named("One-way partition:");
+    reader.sees(".caption", "A concludes that B has crashed");
     reader.goes_to(5.0);
-    reader.sees(".caption", "A suspects all others");
-    reader.sees_verdict("somebody alive is suspected now");
+    reader.sees_verdict("a live node is suspected now");
     let rows = in_words(&reader);
-    let mut suspected = rows.iter().filter(|row| row.contains("suspected, up but cut off"));
+    let mut suspected = rows.iter().filter(|row| row.contains("suspected, up but partitioned"));
     assert!(suspected.clone().count() >= 4, "{rows:?}");
     assert!(suspected.all(|row| row.starts_with("A | ")), "{rows:?}");
     reader.finds_nothing_wrong("with a one-way cut");
 
-    reader.press_named("Raft under a one-way cut");
+    reader.press_named("Raft without pre-vote");
     reader.goes_to(12.0);
     let churn = reader.sees_measured("elections started", "Number(value) > 5");
     reader.press_named("Raft with pre-vote");
@@ -78,49 +77,49 @@ fn the_kinds_of_trouble_show_what_they_are_called_by() {
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn a_timeout_below_the_gap_between_heartbeats_suspects_the_healthy() {
     let reader = with_all_controls("partitions/?loss=0%&t=8");
-    reader.sees_verdict("nobody alive is suspected now");
-    chooses(&reader, "detector", "fixed");
+    reader.sees_verdict("no live node is suspected now");
+    chooses(&reader, "failure detector", "fixed");
     assert_eq!(reader.types("timeout", "100 ms"), "100 ms");
-    reader.sees(".tasks .done", "Have a process suspected");
-    reader.sees_measured("wrong suspicions", "Number(value) > 10");
+    reader.sees(".tasks .done", "suspect a live node");
+    reader.sees_measured("false suspicions", "Number(value) > 10");
     reader.wait_for("the link", "return location.search.includes('to=100ms')");
 }
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn a_one_way_cut_beside_the_ring_is_seen_by_no_heartbeat() {
-    let reader = with_all_controls("partitions/?loss=0%&t=5");
+    let reader = with_all_controls("partitions/?loss=0%&t=5&view=cluster");
     let cut = |reader: &Reader| {
         reader.run("scrollTo(0, 0)", &[]);
         let link = reader.finds("Link A to C").expect("the link of A and C");
         reader.drag(&[link]);
-        reader.sees(".menu", "Cut A to C, one way");
-        reader.press_named("Cut A to C, one way");
-        assert_eq!(reader.deeds(), ["cut A to C, one way"]);
+        reader.sees(".menu", "Block messages from A to C");
+        reader.press_named("Block messages from A to C");
+        assert_eq!(reader.deeds(), ["block messages from A to C"]);
         reader.goes_to(16.0);
     };
     // Where all tell all, C misses A.
     cut(&reader);
-    reader.sees_verdict("somebody alive is suspected now");
+    reader.sees_verdict("a live node is suspected now");
     reader.press_named("Undo");
-    reader.press_named("round a ring");
+    reader.press_named("around a ring");
     reader.goes_to(5.0);
     cut(&reader);
-    reader.sees(".tasks .done", "waits for heartbeats notices");
-    reader.sees_verdict("nobody alive is suspected now");
+    reader.sees(".tasks .done", "no heartbeat detector notices");
+    reader.sees_verdict("no live node is suspected now");
     reader.finds_nothing_wrong("with a link cut by hand");
 
     reader.reload();
     reader.sees_a_figure();
-    assert_eq!(reader.deeds(), ["cut A to C, one way"]);
+    assert_eq!(reader.deeds(), ["block messages from A to C"]);
 }
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
-fn patience_keeps_a_leader_through_flapping() {
+fn a_long_election_timeout_keeps_a_leader_through_flapping() {
     let reader = with_all_controls("partitions/?way=both&t=11");
     reader.press_named("flapping");
-    reader.press_named("Raft underneath");
+    reader.press_named("Raft on the same links");
     reader.sees_measured("elections started", "Number(value) > 1");
     assert_eq!(reader.types("flapping period", "0.5 s"), "500 ms");
     assert_eq!(reader.types("election timeout", "2 s"), "2 s");
@@ -138,8 +137,8 @@ fn numbers_of_ones_own_are_taken_and_what_is_none_is_named_by_its_line() {
     assert_eq!(reader.types("heartbeat interval", "1s"), "1 s");
     assert_eq!(reader.types("timeout", "1"), "20 ms");
     reader.sees(".error", "it was set to 20 ms");
-    assert_eq!(reader.types("background loss", "-3%"), "0 %");
-    assert_eq!(reader.types("latency p99", "3 ms"), "3 ms");
+    assert_eq!(reader.types("message loss", "-3%"), "0 %");
+    assert_eq!(reader.types("99th percentile latency", "3 ms"), "3 ms");
     reader.sees("main", "p99 is taken to be p50");
 
     pastes(&reader, "4 ms\nabc\n\n-3\n0.0061 s\n250");
@@ -166,9 +165,9 @@ fn numbers_of_ones_own_are_taken_and_what_is_none_is_named_by_its_line() {
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn every_kind_is_run_for_every_detector_and_silence_is_weighed() {
-    let reader = Reader::at_a_desk("partitions/?t=1");
+    let reader = Reader::at_a_desk("partitions/?t=1&view=detectors");
     reader.run("document.querySelector('.alternative').open = true", &[]);
-    reader.press_named("kinds of trouble");
+    reader.press_named("table of faults");
     let all = "return document.querySelectorAll('.alternative tbody tr').length === 42";
     reader.wait_for("seven kinds for six detectors", all);
     let rows = in_words(&reader);
@@ -184,7 +183,7 @@ fn every_kind_is_run_for_every_detector_and_silence_is_weighed() {
     reader.goes_to(2.0);
     reader.goes_to(1.0);
     assert_eq!(reader.picture_sum(), table);
-    reader.press_named("what silence proves");
+    reader.press_named("meaning of silence");
     reader.sees_another_picture(&table);
     let rows = in_words(&reader);
     assert!(rows[0].starts_with("0 | 99.9") && rows[2].ends_with(" | 6.25 %"), "{rows:?}");
@@ -203,7 +202,7 @@ fn many_runs_say_in_words_how_often_it_is_wrong_and_how_soon_right() {
     reader.press_named("Start the sweep");
     reader.sees(".sweep .count", "12 runs completed.");
     reader.sees(".sweep .says", "timeout 250ms: With these settings");
-    reader.sees(".sweep .says", "suspects one other falsely every");
+    reader.sees(".sweep .says", "falsely suspects a given other node every");
     reader.sees(".sweep .says", "within");
     reader.sees(".sweep caption", "detection");
     reader.finds_nothing_wrong("with what a sweep says");
@@ -223,7 +222,7 @@ fn many_runs_say_in_words_how_often_it_is_wrong_and_how_soon_right() {
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn on_a_phone_in_the_dark_the_views_take_turns() {
     let reader = Reader::with(Screen::PHONE, Theme::Dark, "partitions/?t=7");
-    for view in ["Who suspects whom", "Detectors", "Cluster"] {
+    for view in ["Suspicions", "Detectors", "Cluster"] {
         let before = reader.picture_sum();
         reader.press_named(view);
         reader.sees_another_picture(&before);
@@ -234,7 +233,7 @@ fn on_a_phone_in_the_dark_the_views_take_turns() {
     reader.does_to("C, up", "Crash C");
     assert_eq!(reader.deeds(), ["crash C"]);
     // What is seen of it is chosen where it is seen.
-    reader.press_named("Who suspects whom");
+    reader.press_named("Suspicions");
     reader.press_named("B of C");
     reader.wait_for("the link", "return /by=2&of=3/.test(location.search)");
 }

@@ -6,7 +6,7 @@ use suite::browser::key;
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn a_loop_drawn_round_replicas_parts_them() {
-    let reader = Reader::at_a_desk("cap/?part=none&t=0.5");
+    let reader = Reader::at_a_desk("cap/?part=none&t=0.5&view=all");
     reader.wait_for("the picture's buttons", "return document.querySelector('.hits button')");
     let ((dx, dy), (ex, ey)) = (reader.place_of("Replica D"), reader.place_of("Replica E"));
     let around = [
@@ -18,7 +18,7 @@ fn a_loop_drawn_round_replicas_parts_them() {
         (ex - 40.0, ey - 30.0),
     ];
     reader.drag(&around);
-    assert_eq!(reader.deeds(), ["part D E from the others"]);
+    assert_eq!(reader.deeds(), ["partition D and E from the others"]);
 
     // A loop round nothing parts nobody, and says so.
     let corner = [(ex - 40.0, dy + 30.0), (ex - 20.0, dy + 60.0), (ex - 50.0, dy + 60.0)];
@@ -57,8 +57,8 @@ fn a_link_and_a_message_are_within_reach_of_the_pointer() {
     let link = reader.finds("Link B to E").expect("a link");
     reader.drag(&[link]);
     reader.sees(".menu", "Link B to E");
-    reader.press_named("Cut B from E");
-    assert_eq!(reader.deeds(), ["cut B from E"]);
+    reader.press_named("Cut the link between B and E");
+    assert_eq!(reader.deeds(), ["cut the link between B and E"]);
 
     // Stepping leads to a moment with a message on its way, which is lost.
     let step = || {

@@ -42,9 +42,9 @@ fn keys_alone_cut_the_network_and_follow_what_it_does() {
     }
     reader.sees(".time", "0.560 s");
     reader.press('p');
-    assert_eq!(reader.deeds(), ["pause E", "part D E from the others"]);
+    assert_eq!(reader.deeds(), ["pause E", "partition D and E from the others"]);
     reader.press('h');
-    assert_eq!(reader.deeds()[2], "heal the network");
+    assert_eq!(reader.deeds()[2], "heal the partition");
 
     // Marks and speed.
     reader.press('.');
@@ -56,7 +56,7 @@ fn keys_alone_cut_the_network_and_follow_what_it_does() {
     reader.sees(".say", "Speed 1/5");
 
     // Tab leads to the list of what was done, and Enter takes it back.
-    tabs_to(&reader, "Undo: heal the network");
+    tabs_to(&reader, "Undo: heal the partition");
     reader.press(key::ENTER);
     assert_eq!(reader.deeds().len(), 2);
 }
@@ -67,7 +67,7 @@ fn the_help_lists_the_keys_and_the_focus_returns() {
     let reader = Reader::at_a_desk("cap/?t=0.5");
     reader.press('?');
     reader.sees("dialog", "Play or pause");
-    reader.sees("dialog", "Part D E from the others");
+    reader.sees("dialog", "Partition D and E from the others");
     reader.finds_nothing_wrong("with the help open");
     reader.press(key::ESCAPE);
     reader.wait_for("no dialog", "return !document.querySelector('dialog')");
@@ -99,7 +99,7 @@ fn the_picture_can_be_read_in_words() {
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn a_matrix_is_one_stop_and_arrows_lead_through_it() {
-    let reader = Reader::at_a_desk("partitions/?t=2");
+    let reader = Reader::at_a_desk("partitions/?t=2&view=all");
     let stops = "const cells = [...document.querySelectorAll('.hits button')].filter(el => el.others?.length > 12); \
                  return cells.length > 12 && cells.filter(el => el.tabIndex === 0).length === 1";
     reader.wait_for("one stop of many", stops);

@@ -13,7 +13,7 @@ fn whoever_opens_a_copied_link_sees_the_same_run_to_its_last_message() {
     sender.goes_to(0.8);
     sender.does_to("Replica D", "Crash D");
     sender.goes_to(1.2);
-    sender.press_named("Part D E from the others");
+    sender.press_named("Partition D and E from the others");
 
     // The clipboard is there for the asking.
     drop(sender.clipboard());
@@ -30,7 +30,7 @@ fn whoever_opens_a_copied_link_sees_the_same_run_to_its_last_message() {
     let receiver = Reader::with(Screen::PHONE, Theme::Dark, path);
     assert_eq!(receiver.run_hash(), sender.run_hash());
     receiver.sees(".time", "1.200 s");
-    assert_eq!(receiver.deeds(), ["crash D", "part D E from the others"]);
+    assert_eq!(receiver.deeds(), ["crash D", "partition D and E from the others"]);
     assert_eq!(receiver.text(".time"), sender.text(".time"));
 
     // The address bar follows: without a moment while it plays, with it at rest.
@@ -108,8 +108,8 @@ fn a_moment_far_into_a_long_run_is_shown_as_soon_as_it_is_computed() {
 fn a_link_leads_to_what_was_opened_last() {
     let reader = Reader::with(Screen::PHONE, Theme::Light, "cap/#lanes");
     let chosen = "return document.querySelector('[role=tab][aria-selected=true]').textContent";
-    reader.wait_for("the tab", &format!("{chosen} === 'Space-time'"));
-    reader.press_named("History");
+    reader.wait_for("the tab", &format!("{chosen} === 'Messages'"));
+    reader.press_named("Client history");
     reader.wait_for("its name in the address", "return location.search.includes('view=history')");
     reader.follows("cap/?t=3#linearizable");
     reader.wait_for(

@@ -70,12 +70,12 @@ fn a_different_replay_is_reported_and_an_edit_is_not() {
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn a_link_opens_in_the_senders_view() {
     let sender = Reader::with(Screen::PHONE, Theme::Light, "cap/?t=2&zoom=2");
-    sender.press_named("Space-time");
+    sender.press_named("Messages");
     let link = sender.shares();
     assert!(link.ends_with("&view=lanes&zoom=2"), "{link}");
     for screen in [Screen::PHONE, Screen::DESKTOP] {
         let receiver = Reader::with(screen, Theme::Light, &link);
-        receiver.sees("[role=tab][aria-selected=true]", "Space-time");
+        receiver.sees("[role=tab][aria-selected=true]", "Messages");
         assert_eq!(receiver.shares(), link);
         if screen == Screen::DESKTOP {
             receiver.finds_nothing_wrong("with one view");
@@ -106,7 +106,7 @@ fn pasted_regions_survive_undo_reload_back_exports_and_sharing() {
     let mut native = open(&link);
     assert_eq!(format!("{:016x}", native.hash()), hash, "the command reads the fragment");
 
-    reader.press_named("Part D E from the others");
+    reader.press_named("Partition D and E from the others");
     reader.press_named("Undo");
     assert_eq!(reader.run_hash(), hash, "after Undo");
     reader.wait_for("the address after Undo", "return !location.search.includes('ev=')");

@@ -75,7 +75,7 @@ fn a_run_is_taken_away_as_links_and_as_lines_of_code() {
             ),
             format!(
                 "<iframe src=\"{base}cap/?embed&amp;v=1&amp;mode=cp&amp;seed=11&amp;fp={fp}\" sandbox=\"allow-scripts\" \
-                 width=\"700\" height=\"800\" title=\"CAP, corrected\"></iframe>"
+                 width=\"700\" height=\"800\" title=\"CAP: what a partition forces\"></iframe>"
             ),
             format!("```bivalent\ncap?v=1&mode=cp&seed=11&fp={fp}\n```"),
         ]

@@ -7,10 +7,10 @@ use suite::browser::{Screen, Theme};
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn a_reader_cuts_an_available_store_and_it_answers_with_old_values() {
     let reader = Reader::at_a_desk("");
-    reader.press_named("3 CAP, corrected");
+    reader.press_named("3 CAP: what a partition forces");
     reader.sees_a_figure();
     assert!(reader.address().contains("/cap/"), "{}", reader.address());
-    reader.follows("cap/");
+    reader.follows("cap/?t=0.3&play");
 
     // Five replicas and three clients are at work, and nothing is wrong.
     reader.wait_for("the picture's buttons", "return document.querySelector('.hits button')");
@@ -30,17 +30,17 @@ fn a_reader_cuts_an_available_store_and_it_answers_with_old_values() {
 
     // The reader cuts the network at half a second, and the end of the run is another.
     reader.goes_to(0.5);
-    reader.press_named("Part D E from the others");
-    assert_eq!(reader.deeds(), ["part D E from the others"]);
+    reader.press_named("Partition D and E from the others");
+    assert_eq!(reader.deeds(), ["partition D and E from the others"]);
     reader.goes_to(4.0);
     reader.sees_verdict("not linearizable");
-    reader.sees_measured("answered, smaller side", "value === '100'");
+    reader.sees_measured("availability, smaller side", "value === '100'");
     reader.sees_measured("stale reads", "value > 0");
-    reader.sees(".tasks .done", "Make an available store answer with an old value.");
+    reader.sees(".tasks .done", "Make the available store return a stale value.");
 
     // The verdict says why, and leads to where it turned.
     reader.click(".chip summary");
-    reader.sees(".chip[open] p", "No one order of these 2 operations respects real time");
+    reader.sees(".chip[open] p", "No valid order of these 2 operations respects real time");
     reader.click(".chip[open] div > button");
     reader.wait_for(
         "the moment after the verdict turned",
@@ -54,7 +54,7 @@ fn a_reader_cuts_an_available_store_and_it_answers_with_old_values() {
     reader.goes_to(0.4);
     reader.sees_verdict("linearizable");
     reader.goes_to(4.0);
-    reader.press_named("Undo: part D E from the others");
+    reader.press_named("Undo: partition D and E from the others");
     reader.sees_verdict("linearizable");
     assert_eq!(reader.deeds(), [""; 0]);
     reader.finds_nothing_wrong("after the story");
@@ -68,17 +68,17 @@ fn a_reader_cuts_a_consistent_store_and_its_minority_refuses() {
     reader.press_named("consistent (CP)");
     reader.sees_verdict("one leader per term");
     reader.goes_to(1.0);
-    reader.press_named("Part D E from the others");
+    reader.press_named("Partition D and E from the others");
     reader.goes_to(2.4);
-    reader.sees_measured("answered, larger side", "value === '100'");
-    reader.sees_measured("answered, smaller side", "value === '0'");
+    reader.sees_measured("availability, larger side", "value === '100'");
+    reader.sees_measured("availability, smaller side", "value === '0'");
     reader.sees_measured("stale reads", "value === '0'");
     reader.sees_verdict("linearizable");
     reader.sees_verdict("not every request answered");
     reader.sees(".tasks .done", "Make a consistent store refuse while the other side goes on.");
 
     // When it is healed by hand, the replicas agree again.
-    reader.press_named("Heal the network");
+    reader.press_named("Heal the partition");
     reader.goes_to(4.0);
     reader.sees_verdict("converged after the partition");
     reader.finds_nothing_wrong("after the story");
@@ -94,7 +94,7 @@ fn a_reader_with_a_phone_cuts_the_network_with_a_finger() {
         reader.sees(".menu", "Crash E");
         reader.finds_nothing_wrong("with a menu open");
         reader.tap(".menu button:nth-of-type(3)");
-        assert_eq!(reader.deeds(), ["part E from the others"]);
+        assert_eq!(reader.deeds(), ["partition E from the others"]);
 
         // The views take turns.
         let before = reader.picture_sum();
@@ -120,10 +120,10 @@ fn a_reader_with_a_phone_cuts_the_network_with_a_finger() {
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn what_happened_is_listed_and_what_is_done_stays_done() {
     let reader = Reader::at_a_desk("cap/?part=none&ev=pDE@0.5&t=3.9");
-    reader.sees(".tasks .done", "Make an available store answer with an old value.");
+    reader.sees(".tasks .done", "Make the available store return a stale value.");
     reader.goes_to(0.4);
     reader.goes_to(0.7);
-    reader.sees(".feed", "the network is cut: D E from A B C");
+    reader.sees(".feed", "a partition separates D and E from A, B and C");
     reader.press_named("0.500 s");
     reader.sees(".time", "0.500 s");
     reader.press_named("Legend");
@@ -133,7 +133,7 @@ fn what_happened_is_listed_and_what_is_done_stays_done() {
     );
     reader.finds_nothing_wrong("with feed and legend");
     reader.follows("cap/");
-    reader.sees(".tasks .done", "Make an available store answer with an old value.");
+    reader.sees(".tasks .done", "Make the available store return a stale value.");
     reader.press_named("Reset the tasks");
     assert_eq!(reader.count(".tasks .done"), 0);
 }

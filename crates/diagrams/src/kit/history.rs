@@ -81,7 +81,7 @@ pub fn draw_bar(scene: &mut Scene, seen: Rect, bar: Bar) {
     let rect = Rect { x: left, w: (right - left).max(0.0), ..rect };
     let inside = Rect { y: seen.y, h: seen.h, ..rect }.inset(2.0, 0.0);
     // A label beside the bar goes above the lane's line, if the lane is high enough.
-    let y = rect.center().y - if rect.h >= 18.0 { 9.0 } else { 0.0 };
+    let y = rect.center().y - if rect.h >= 14.0 { 7.0 } else { 0.0 };
     let [after, before] = beside.map(|(from, to)| {
         let from = from.max(seen.x);
         Rect { x: from, w: to.min(seen.right()) - from, ..seen }.inset(4.0, 0.0)
@@ -110,10 +110,10 @@ pub fn draw_linearization_point(scene: &mut Scene, x: f32, bar: Rect) {
 /// Draws a line from the end of one bar to the start of another, and returns its corners. The line
 /// runs between the lanes, so that it strikes no label, unless the first bar's lane is `empty`.
 pub fn order_line(scene: &mut Scene, from: Rect, to: Rect, empty: bool) -> [Point; 4] {
-    let down = to.y > from.y;
+    let down = to.y >= from.y;
     let (edge, outside) = if down { (from.bottom(), 3.0) } else { (from.y, -3.0) };
     let x = to.x + (to.w / 2.0).min(12.0);
-    let tip = Point::new(x, if to.bottom() <= from.y { to.bottom() } else { to.y });
+    let tip = Point::new(x, if to.y <= from.y { to.bottom() } else { to.y });
     let (start, y) = if empty {
         (Point::new(from.right(), from.center().y), from.center().y)
     } else {

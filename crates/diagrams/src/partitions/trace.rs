@@ -81,7 +81,10 @@ impl Observer<Cluster> for Tracer<'_> {
                 self.tell(at, TraceKind::Network, None, "links changed by hand".to_owned());
             }
             SimEvent::Missed(what) => {
-                let text = format!("not possible then: {}", common::intervention(self.names, what));
+                let text = format!(
+                    "not possible then: {}",
+                    common::intervention_in_trace(self.names, what)
+                );
                 self.tell(at, TraceKind::Impossible, None, text);
             }
         }

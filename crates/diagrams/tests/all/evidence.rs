@@ -26,8 +26,19 @@ fn a_late_write_is_accepted_despite_a_running_clock_unless_it_is_fenced() {
     assert_eq!(violated(figure.as_ref()), ["one-holder", "available"]);
     assert_eq!(amount(figure.as_ref(), "fenced") as u32, 1);
 
-    let unpaused = run(&link.replace("zA@0.8,", "").replace("aA@2.8,", ""));
+    let unpaused = run(&link.replace("pause=2s&", ""));
     assert_eq!(violated(unpaused.as_ref()), [""; 0]);
+}
+
+#[test]
+fn the_scheduled_pause_equals_a_manual_pause_and_is_harmful_only_if_it_outlasts_the_lease() {
+    let link = example("late-write");
+    let manual = link.replace("pause=2s&", "").replace(",ic3-1@2,", ",zA@0.8,ic3-1@2,aA@2.8,");
+    assert_eq!(run(&link).report().headline, run(&manual).report().headline);
+    for (settings, late) in [("pause=2s", 1), ("pause=500ms", 0), ("pause=2s&lease=3s", 0)] {
+        let figure = run(&link.replace("pause=2s", settings));
+        assert_eq!(amount(figure.as_ref(), "late") as u32, late, "{settings}");
+    }
 }
 
 #[test]
@@ -112,14 +123,15 @@ fn a_lease_is_revoked_by_hand_and_a_late_read_says_what_it_missed() {
     let said = figure.describe(&Target::parse("lease:0")).expect("the lease");
     assert!(said.contains("granted by D") && said.contains("is transferable"), "{said}");
     let why = run(&format!("evidence?{PAUSE}")).report().verdicts.remove(0).why;
-    assert!(why.ends_with("that it ignored: 1."), "{why}");
+    assert!(why.ends_with("that this action ignored: 1."), "{why}");
 }
 
 #[test]
 fn an_impossible_lease_and_a_drift_beyond_range_are_named() {
-    for (query, key, words) in
-        [("lease=1s&renew=2s", "renew", "ends before it is renewed"), ("drift=99%", "drift", "90")]
-    {
+    for (query, key, words) in [
+        ("lease=1s&renew=2s", "renew", "could expire before it is renewed"),
+        ("drift=99%", "drift", "90"),
+    ] {
         let figure = run(&format!("evidence?len=1s&{query}"));
         let [issue] = figure.warnings() else { panic!("{query}: {:?}", figure.warnings()) };
         assert!(issue.key == key && issue.message.contains(words), "{issue:?}");
@@ -191,7 +203,7 @@ fn breakers_stay_open_as_long_as_their_libraries_say() {
         let [opens, tries, closes] = &said[..] else { panic!("{id}: {said:?}") };
         assert_eq!(tries.at - opens.at, machine::Time::s(rest));
         assert!(
-            closes.words.ends_with("calls it again")
+            closes.words.ends_with("resumes its calls")
                 && closes.at
                     < preset.opening_and_steps().iter().map(|step| step.at).min().expect("a step"),
             "{said:?}"

@@ -2,6 +2,7 @@
 
 mod bivalence;
 mod cap;
+mod cap_picture;
 mod every;
 mod evidence;
 mod evidence_cost;

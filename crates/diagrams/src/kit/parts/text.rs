@@ -55,6 +55,26 @@ pub fn intervention(names: NodeNames, what: &Intervention) -> String {
     }
 }
 
+/// Describes an intervention on the network in the fixed wording of traces, which programs read.
+#[cfg(feature = "files")]
+pub fn intervention_in_trace(names: NodeNames, what: &Intervention) -> String {
+    let name = |node: &_| names.name(*node);
+    match what {
+        Intervention::Part(groups) if groups.iter().any(|group| group.len() > 8) => {
+            format!("part {} from the others", separated(names, groups))
+        }
+        Intervention::Part(groups) => {
+            let groups: Vec<String> = groups.iter().map(|group| nodes(names, *group)).collect();
+            format!("part {} from the others", groups.join(" | "))
+        }
+        Intervention::CutOneWay(a, b) => format!("cut {} to {}, one way", name(a), name(b)),
+        Intervention::CutLink(a, b) => format!("cut {} from {}", name(a), name(b)),
+        Intervention::Mend(a, b) => format!("mend the link between {} and {}", name(a), name(b)),
+        Intervention::Heal => "heal the network".to_owned(),
+        other => intervention(names, other),
+    }
+}
+
 /// Lists the groups of a partition, or counts their members if a group is large.
 fn separated(names: NodeNames, groups: &[NodeSet]) -> String {
     if groups.iter().any(|group| group.len() > 8) {

@@ -221,7 +221,7 @@ impl LargeCluster<'_> {
         };
         let at = self.place(id).offset(0.0, -self.layout.radius - 2.0);
         let rect = Rect::around(at, metrics::text_width(word, SMALL.font) / 2.0 + 6.0, 8.5);
-        if self.layout.radius >= 12.0
+        if self.layout.radius >= 17.0
             && self.area.covers(rect)
             && is_free(scene, rect.inset(0.0, 2.0))
         {

@@ -13,7 +13,7 @@ use figure::RunTarget;
 use machine::{NodeId, Time};
 use protocols::store::client::{Op, Outcome};
 use scene::layout::Lanes;
-use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token, number};
+use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token, metrics, number};
 
 /// The heights of the annotation above the lanes and of the axis below them.
 const NOTE_HEIGHT: f32 = 20.0;
@@ -22,6 +22,7 @@ const AXIS_HEIGHT: f32 = 22.0;
 /// The largest number of operations that are drawn.
 const BARS_MAX: usize = 300;
 
+const LABEL: TextStyle = TextStyle::new(14.0);
 const SMALL: TextStyle = TextStyle::new(13.0);
 
 /// Returns the height that the strip needs for `clients` clients in a picture `total` pixels high.
@@ -55,7 +56,7 @@ pub fn draw(picture: &ViewInput<'_>, area: Rect, scene: &mut Scene) {
     strip.draw_bars(scene);
     if let Some(band) = band {
         let at = Point::new(band.x + 2.0, area.y + NOTE_HEIGHT / 2.0);
-        first_fit(scene, area, at, &["during the partition"], SMALL.token(Token::Red));
+        first_fit(scene, area, at, &["during the partition"], SMALL.muted());
     }
 }
 
@@ -105,7 +106,7 @@ impl Strip<'_> {
         }
         let y = rect.bottom() + 13.0;
         first_fit(scene, self.area, Point::new(self.area.x, y), &["Time"], SMALL.muted());
-        for tick in self.lanes.ticks(70.0) {
+        for tick in self.lanes.ticks(48.0_f32.max(rect.w / 11.0)) {
             let at = Point::new(tick.x, rect.bottom());
             scene.line(at, at.offset(0.0, 4.0), HAIR);
             let style = SMALL.muted().middle();
@@ -141,7 +142,10 @@ impl Strip<'_> {
         let end = Time::us(self.lanes.to_us).min(self.picture.snapshot.at);
         let mut after = all[earlier + 1..].iter().take_while(|op| op.invoked <= end);
         let lane_is_empty = after.all(|op| op.id.client != first.id.client);
-        let [.., bend, tip] = order_line(scene, self.bar(first), self.bar(second), lane_is_empty);
+        // The arrow may follow the lane if no bar and no label is in its way.
+        let (bar, [_, label, _]) = (self.bar(first), text::operation_labels(first, end));
+        let direct = lane_is_empty && metrics::text_width(&label, LABEL.font) + 7.0 <= bar.w;
+        let [.., bend, tip] = order_line(scene, bar, self.bar(second), direct);
         scene.arrow_head(bend, tip, 5.0, Style::fill(Token::Red));
         let gap = second.invoked.saturating_sub(first.ended.unwrap_or(second.invoked));
         let gap = number::duration(gap.as_us());
@@ -151,10 +155,16 @@ impl Strip<'_> {
         let long = format!("the {one} finished {gap} before the {other} began");
         let short = format!("finished before the {other} began");
         let style = TextStyle::new(if self.area.w < 500.0 { 13.0 } else { 14.0 }).token(Token::Red);
-        let width = scene::metrics::text_width(&long, style.font);
-        let x = (self.bar(first).right() + width).min(self.area.right() - 1.0);
-        let at = Point::new(x, self.area.y + NOTE_HEIGHT / 2.0);
-        if let Some(place) = first_fit(scene, self.area, at, &[&long, &short], style.end()) {
+        let width = metrics::text_width(&long, style.font);
+        let on_arrow = Point::new(bar.right() + 12.0, bend.y - 11.0);
+        let x = (bar.right() + width).min(self.area.right() - 1.0);
+        let above = Point::new(x, self.area.y + NOTE_HEIGHT / 2.0);
+        let has_room = direct && tip.y > bend.y && self.lanes.height() >= 36.0;
+        let place = has_room.then(|| first_fit(scene, self.area, on_arrow, &[&long], style));
+        let place = place.flatten();
+        if let Some(place) =
+            place.or_else(|| first_fit(scene, self.area, above, &[&long, &short], style.end()))
+        {
             let hit = Hit::pointer_only(HistoryTarget::Explanation, long, place);
             scene.add_hit(hit.symbol("witness"));
         }
@@ -183,7 +193,7 @@ impl Strip<'_> {
             scene.rect(rect, 5.0_f32.min(rect.w / 2.0), outline.filled(Token::Surface));
             let labels = text::operation_labels(op, now);
             let texts = labels.each_ref().map(String::as_str);
-            let style = TextStyle::new(if rect.h < 26.0 { 13.0 } else { 14.0 }).token(token);
+            let style = if rect.h < 26.0 { SMALL } else { LABEL }.token(token);
             let style = if failed { style.bold() } else { style };
             // A label that is too wide for its bar goes before the bar, or else after it.
             let left = std::mem::replace(&mut free_from[self.lane(op)], rect.right() + 8.0);
@@ -192,16 +202,16 @@ impl Strip<'_> {
             let middle = rect.center();
             let before = Rect { x: left, w: rect.x - left, ..rect };
             let after = Rect { x: rect.right(), w: right - rect.right() - 8.0, ..rect };
+            let inside = rect.inset(3.0, 0.0);
             let places = [
-                (rect.inset(3.0, 0.0), middle, style.middle()),
-                (before, Point::new(rect.x - 5.0, middle.y), style.end()),
-                (after, Point::new(rect.right() + 5.0, middle.y), style),
+                (inside, middle, &texts[..2], style.middle()),
+                (before, Point::new(rect.x - 5.0, middle.y), &texts[..2], style.end()),
+                (after, Point::new(rect.right() + 5.0, middle.y), &texts[..2], style),
+                (inside, middle, &texts[2..], style.middle()),
             ];
-            let label = texts.iter().find_map(|text| {
-                let mut places = places.iter();
-                places
-                    .find_map(|(bounds, at, style)| first_fit(scene, *bounds, *at, &[text], *style))
-            });
+            let label = places
+                .into_iter()
+                .find_map(|(bounds, at, texts, style)| first_fit(scene, bounds, at, texts, style));
             let place = label.map_or(rect, |label| label.union(rect));
             let hit = Hit::pointer_only(RunTarget::Operation(index), texts[0], place);
             scene.add_hit(hit.symbol(bar_sign(op.op, outcome, in_witness)));

@@ -107,7 +107,7 @@ impl Ring {
         let first_home = clients.clone().next().map(|client| nodes[client].home);
         let first = side.iter().position(|node| Some(node) == first_home).unwrap_or(0);
         let facing = match (wide, side.len()) {
-            (_, 2) if inner.h < if wide { 110.0 } else { 150.0 } => PI * f32::from(leftmost),
+            (_, 2) if inner.h < if wide { 70.0 } else { 150.0 } => PI * f32::from(leftmost),
             (false, _) | (true, 2) => FRAC_PI_2,
             (true, _) => PI * f32::from(leftmost),
         };
