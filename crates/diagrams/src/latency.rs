@@ -5,20 +5,23 @@
 //! from measured round-trip times (`crate::kit::geography`). Auxiliary runs measure every level,
 //! and each result appears next to its closed-form prediction.
 //!
-//! - This file holds the diagram's entry, its examples and their tours.
+//! - This file holds the diagram's entry.
 //! - `diagram` configures the main run and computes the verdicts and metrics.
 //! - `params` declares the parameters.
 //! - `costs` measures every way of reading and writing, and checks its guarantee.
 //! - `transactions` sets up the run for transactions over two shards, and `request_order` sorts
 //!   its requests.
-//! - `draw` draws the chart, and `text_alternative` presents it as a table.
+//! - `curve` and `route` draw the main picture. `draw` draws the chart of all levels, and
+//!   `text_alternative` presents that chart as a table.
 //! - `target` lists the objects that a user can point at.
 
 mod costs;
+mod curve;
 mod diagram;
 mod draw;
 mod params;
 mod request_order;
+mod route;
 mod target;
 #[cfg(test)]
 mod tests;
@@ -31,23 +34,24 @@ use figure::{Entry, LegendSymbol, View, concat_legends, words};
 
 /// The diagram's entry.
 pub static ENTRY: Entry = Entry {
-    title: "What consistency costs",
+    title: "Latency: the price of consistency",
     purpose: words(
-        "Every answer waits for somebody. Pick what a read promises, and see for whom it waits, and how long.",
+        "A weak read is answered nearby. A strong read usually waits for distant replicas, and cannot outrun light.",
     ),
-    hint: "Click a promise to run it, or a region on the map to put a replica there.",
-    controls: &["level", "net", "ack"],
+    hint: "Click a level to run it. To move a replica, open the map and click a region.",
+    controls: &["level", "net", "scale", "loss", "crash"],
     samples: Some(("Your own round-trip times", "a table of regions, in ms")),
     views: VIEWS,
     legend: &SIGNS,
-    claims: &[("promise", "what the level promises")],
+    claims: &[("promise", "guarantee of the level")],
     ..cluster::entry::<diagram::Latency>("latency", 8)
 };
 
 const VIEWS: &[View] = &[
-    View { id: "costs", label: "Levels" },
+    View { id: "curve", label: "Trade-off" },
+    View { id: "costs", label: "All levels" },
     View { id: "map", label: "Map" },
-    View { id: "lanes", label: "Space-time" },
+    View { id: "lanes", label: "Messages" },
     View { id: "history", label: "History" },
 ];
 

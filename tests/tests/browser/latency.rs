@@ -8,13 +8,13 @@ use suite::site;
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn a_linearizable_read_from_singapore_waits_for_virginia_and_for_nobody_else() {
-    let reader = Reader::at_a_desk("latency/?level=lease");
+    let reader = Reader::at_a_desk("latency/?level=lease&view=map");
     reader.wait_for("the picture's buttons", "return document.querySelector('.hits button')");
     reader.goes_to(6.0);
     // There and back.
     reader.sees_measured("your reads, p50", "value === '226.0'");
-    reader.sees_measured("expected", "value === '226.0'");
-    reader.finds("The last answer waited for this message").expect("a way on the map");
+    reader.sees_measured("predicted read latency", "value === '226.0'");
+    reader.finds("Your last request waited for this message").expect("a way on the map");
 
     // Without Dublin it takes as long.
     reader.does_to("Replica B", "Crash B");
@@ -23,22 +23,22 @@ fn a_linearizable_read_from_singapore_waits_for_virginia_and_for_nobody_else() {
     reader.press_named("Undo: crash B");
 
     // Beside the leader it takes no time, and the page says that this was the task.
-    reader.does_to("Replica C", "Lead from Singapore");
+    reader.does_to("Replica C", "Move the leader to Singapore");
     reader.goes_to(6.0);
     reader.sees_measured("your reads, p50", "value === '1.0'");
-    reader.sees(".tasks .done", "Read linearizably in less than 2 ms somewhere");
+    reader.sees(".tasks .done", "Get linearizable reads in less than 2 ms");
     reader.finds_nothing_wrong("with another leader");
 }
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn regions_are_picked_on_the_map_and_the_copied_link_has_them() {
-    let sender = Reader::at_a_desk("latency/");
+    let sender = Reader::at_a_desk("latency/?level=index&view=all");
     sender.wait_for("the picture's buttons", "return document.querySelector('.hits button')");
     sender.pauses();
-    sender.does_to("Tokyo: no replica", "Put a replica into Tokyo");
+    sender.does_to("Tokyo: no replica", "Add a replica in Tokyo");
     sender.wait_for("four regions", "return location.search.includes('in=iad.dub.sin.tyo')");
-    sender.does_to("Replica A", "Take the replica out of Virginia");
+    sender.does_to("Replica A", "Remove the replica from Virginia");
     sender.wait_for("three regions", "return location.search.includes('in=dub.sin.tyo')");
     sender.press_named("linearizable by quorums");
     sender.goes_to(3.0);
@@ -65,13 +65,13 @@ fn round_trips_are_pasted_and_a_bad_cell_is_named() {
     types(&reader, "\tOslo\tRome\tDelhi\nOslo\t1\nRome\tfar\t1\nDelhi\t140\t120\t1");
     reader.sees(".samples .error", "Row Rome, column Oslo: \"far\"");
     types(&reader, "\tOslo\tRome\tDelhi\nOslo\t1\nRome\t41\t1\nDelhi\t140\t120\t1");
-    reader.sees(".samples", "Regions taken: 3.");
+    reader.sees(".samples", "Regions imported: 3.");
     reader.goes_to(6.0);
     // From Delhi to Oslo, which leads, and from there to Rome.
     reader.sees_measured("your reads, p50", "value === '182.0'");
     reader.wait_for("them in the link", "return location.search.includes('rtt=Oslo,Rome,41')");
     reader.reload();
     reader.sees_a_figure();
-    reader.sees_measured("expected", "value === '182.0'");
+    reader.sees_measured("predicted read latency", "value === '182.0'");
     reader.finds_nothing_wrong("with round trips of her own");
 }

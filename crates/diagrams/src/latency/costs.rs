@@ -8,13 +8,16 @@ use crate::kit::batch::Batch;
 use crate::kit::cluster::param_groups::{Clients, Faults, Pace, Partition};
 use crate::kit::cluster::{ClusterConfig, HistoryRecorder, Trial};
 use crate::kit::geography::Sites;
+use crate::kit::item_results::{ItemResult, take_turns};
 use crate::kit::setups;
 use check::analysis::statistics::percentile;
 use check::history::session::{Guarantee, SessionChecker, Verdict};
 use check::{Budget, Op, OpStatus, Register, RegisterOp};
 use figure::metric::us;
+use figure::work_items::WorkItems;
 use figure::{Metric, VerdictStatus};
 use machine::{Ratio, Time};
+use params::Parameters;
 use protocols::store::client::System;
 use protocols::store::txn::Transactions;
 
@@ -37,7 +40,7 @@ pub enum Strategy {
 }
 
 impl Strategy {
-    /// All of them: the levels in the order of what they promise, then writes, then transactions.
+    /// Returns all strategies: the reads from weak to strong, then writes, then transactions.
     pub fn all() -> impl Iterator<Item = Self> {
         let reads = ConsistencyLevel::ALL.iter().map(|level| Self::Read(*level));
         let writes = AckPolicy::ALL.iter().map(|ack| Self::Write(*ack));
@@ -45,7 +48,7 @@ impl Strategy {
         reads.chain(writes).chain([Self::WriteRegister, Self::WriteEPaxos]).chain(transactions)
     }
 
-    /// The one in whose run it is measured.
+    /// Returns the strategy whose run also measures this one.
     fn run(self) -> Self {
         match self {
             Self::WriteRegister => Self::Read(ConsistencyLevel::Register),
@@ -55,7 +58,7 @@ impl Strategy {
         }
     }
 
-    /// Its stable id: of what was measured, and behind `way:` of what is pointed at.
+    /// Returns the stable id of the strategy's metric and of its `way:` target.
     pub fn id(self) -> &'static str {
         match self {
             Self::Read(level) => level.id(),
@@ -67,7 +70,7 @@ impl Strategy {
         }
     }
 
-    /// The query that has the store run like this; none of transactions, which only run beside it.
+    /// Returns the query that selects the strategy. The main run cannot use transactions.
     pub fn query(self, shown: &Settings) -> Option<String> {
         match self {
             Self::Read(level) => Some(format!("level={}", level.id())),
@@ -84,24 +87,24 @@ impl Strategy {
         }
     }
 
-    /// What it is called.
+    /// Returns the display name.
     pub fn label(self) -> &'static str {
         match self {
             Self::Read(level) => level.label(),
             Self::Write(acknowledge) => acknowledge.label(),
-            Self::WriteRegister => "a majority, without leader",
-            Self::WriteEPaxos => "EPaxos has executed it",
+            Self::WriteRegister => "leaderless quorum write",
+            Self::WriteEPaxos => "EPaxos write",
             Self::Transaction { writes: false } => "strictly serializable read",
             Self::Transaction { writes: true } => "strictly serializable write",
         }
     }
 
-    /// Whether it writes.
+    /// Returns true if the strategy writes.
     pub fn writes(self) -> bool {
         !matches!(self, Self::Read(_) | Self::Transaction { writes: false })
     }
 
-    /// Whether the run shown is like this.
+    /// Returns true if a run with these settings uses the strategy.
     pub fn is_of(self, settings: &Settings) -> bool {
         match self {
             Self::Read(level) => settings.level == level,
@@ -113,7 +116,7 @@ impl Strategy {
         }
     }
 
-    /// The settings of its run.
+    /// Returns the settings of the strategy's auxiliary run.
     fn settings(self, settings: &Settings) -> Settings {
         let (mut level, mut acknowledge) = (ConsistencyLevel::Eventual, settings.acknowledge);
         match self {
@@ -124,7 +127,7 @@ impl Strategy {
         Settings { level, acknowledge, ..settings.clone() }
     }
 
-    /// How long a client waits by the closed form.
+    /// Returns a client's latency according to the closed form.
     pub fn expected(self, set: &Settings, sites: &Sites, client: usize) -> Time {
         let waits = match self {
             Self::Transaction { .. } => transactions::expected(sites, set.uncertainty, client),
@@ -152,53 +155,102 @@ pub struct Cost {
     pub kept: (VerdictStatus, String),
 }
 
-/// The measurements of all strategies, which are computed incrementally.
+/// The measurements of all strategies, which are computed incrementally. A work item is the run of
+/// one strategy, and has that strategy's index in [`Strategy::all`].
 #[derive(Default)]
 pub struct Costs {
-    /// The settings and regions of the measurements, with the selected level normalized.
-    of: Option<(Settings, Sites)>,
-    stores: Option<Batch<Strategy, System<Store>, HistoryRecorder>>,
-    transactions: Option<Batch<Strategy, Transactions, PairHistory>>,
+    /// The parameters of the auxiliary runs. Those that affect only the main run have their
+    /// defaults.
+    params: Params,
+    /// The hash of `params`, once they have been set.
+    stamp: Option<u64>,
+    /// The item in progress.
+    job: Option<(usize, Job)>,
+    turn: usize,
     rows: Vec<Cost>,
 }
 
-/// Operations in a run beside the one shown.
-const OPERATIONS: u64 = 2_000;
-/// The mean pause between an answer and the client's next operation there.
-const PAUSE: Time = Time::ms(10);
+/// An auxiliary run in progress.
+enum Job {
+    Store(Box<Batch<Strategy, System<Store>, HistoryRecorder>>),
+    Transactions(Box<Batch<Strategy, Transactions, PairHistory>>),
+}
 
-impl Costs {
-    /// Measures on; true while there is more to do.
-    pub fn work(&mut self, params: &Params, events: u32) -> bool {
-        let of = (
-            Strategy::Read(ConsistencyLevel::Eventual).settings(&params.set),
-            params.told.sites().clone(),
-        );
-        if self.of.as_ref() != Some(&of) {
-            *self = Self { of: Some(of), ..Self::default() };
+/// The number of operations in an auxiliary run.
+const OPERATIONS: u64 = 2_000;
+/// The mean pause between a response and the client's next operation in an auxiliary run.
+const PAUSE: Time = Time::ms(10);
+/// The number of values that [`measure`] returns.
+const VALUES: usize = 6;
+
+impl Job {
+    fn new(way: Strategy, params: &Params) -> Self {
+        if let Strategy::Transaction { .. } = way {
+            // A transaction consists of two operations.
+            let run = transactions::trial(way, params, OPERATIONS as usize / 2, PAUSE);
+            return Self::Transactions(Box::new(Batch::new([run])));
         }
-        let runs = || Strategy::all().filter(|way| way.run() == *way);
-        let stores = self
-            .stores
-            .get_or_insert_with(|| Batch::new(runs().filter_map(|way| trial(way, params))));
-        if stores.remaining() > 0 {
-            let ended = stores.work(events);
-            ended.into_iter().for_each(|ended| self.add(params, ended.key, &ended.record));
-            return true;
-        }
-        let transactions = self.transactions.get_or_insert_with(|| {
-            // Each is two operations.
-            let key = Strategy::Transaction { writes: false };
-            Batch::new([transactions::trial(key, params, OPERATIONS as usize / 2, PAUSE)])
-        });
-        let (ended, left) = (transactions.work(events), transactions.remaining() > 0);
-        ended.into_iter().for_each(|ended| self.add(params, ended.key, &ended.record.heard));
-        left
+        Self::Store(Box::new(Batch::new([trial(way, params)])))
     }
 
-    fn add(&mut self, params: &Params, run: Strategy, heard: &HistoryRecorder) {
-        let ways = Strategy::all().filter(|way| way.run() == run);
-        self.rows.extend(ways.map(|way| cost(params, way, heard)));
+    /// Simulates at most `events` events. Returns the measured values if the run has ended.
+    fn work(&mut self, params: &Params, events: u32) -> Option<Vec<u64>> {
+        let (run, history) = match self {
+            Self::Store(batch) => batch.work(events).map(|it| (it.key, it.record))?,
+            Self::Transactions(batch) => batch.work(events).map(|it| (it.key, it.record.heard))?,
+        };
+        let mut values = Vec::new();
+        for way in Strategy::all().filter(|way| way.run() == run) {
+            values.extend(measure(params, way, &history));
+        }
+        Some(values)
+    }
+}
+
+impl Costs {
+    /// Adopts the current parameters, and discards the results if they no longer apply.
+    pub fn update(&mut self, params: &Params) -> &mut Self {
+        let (mut params, defaults) = (params.clone(), Settings::default());
+        let Settings { level, faults, clients, length, .. } = defaults;
+        params.set = Settings { level, faults, clients, length, ..params.set };
+        params.set.network.loss = Ratio::ZERO;
+        params.told.set_conditions(&params.set.network);
+        if self.stamp.is_none() || self.params != params {
+            (self.stamp, self.job) = (Some(machine::stable_hash(&params.to_pairs())), None);
+            self.params = params;
+            self.rows.clear();
+        }
+        self
+    }
+
+    /// Simulates at most `events` events, and returns true if work remains.
+    pub fn work(&mut self, events: u32) -> bool {
+        let Some(&item) = self.pending().first() else { return false };
+        if self.job.as_ref().is_none_or(|job| job.0 != item) {
+            self.job = self.start(item).map(|job| (item, job));
+        }
+        if let Some(values) = self.job.as_mut().and_then(|job| job.1.work(&self.params, events)) {
+            self.job = None;
+            self.add(item, &values);
+        }
+        !self.pending().is_empty()
+    }
+
+    fn pending(&self) -> Vec<usize> {
+        let is_pending = |way: Strategy| way.run() == way && self.of(way).is_none();
+        Strategy::all().enumerate().filter(|it| is_pending(it.1)).map(|it| it.0).collect()
+    }
+
+    fn start(&self, item: usize) -> Option<Job> {
+        Strategy::all().nth(item).map(|way| Job::new(way, &self.params))
+    }
+
+    fn add(&mut self, item: usize, values: &[u64]) {
+        let run = Strategy::all().nth(item);
+        let ways = Strategy::all().filter(|way| Some(way.run()) == run);
+        for (way, values) in ways.zip(values.chunks_exact(VALUES)) {
+            self.rows.push(cost(&self.params, way, values));
+        }
     }
 
     /// Returns the median latency of each strategy at the reader's client. The metrics of EPaxos
@@ -208,22 +260,44 @@ impl Costs {
             [Strategy::Read(ConsistencyLevel::EPaxos), Strategy::WriteEPaxos];
         Strategy::all().filter(|way| !LAST.contains(way)).chain(LAST).map(|way| {
             let half = self.of(way).and_then(|cost| cost.own).map(|(half, _)| us(half));
-            let note = if way.writes() { "write, p50" } else { "read, p50" };
+            let note = if way.writes() { "median write" } else { "median read" };
             Metric::ms(way.id(), way.label(), half).decimals(1).note(note).auxiliary()
         })
     }
 
-    /// What was measured of one way.
+    /// Returns a strategy's measurement, if its run has finished.
     pub fn of(&self, way: Strategy) -> Option<&Cost> {
         self.rows.iter().find(|row| row.way == way)
     }
 }
 
-/// A run of a way, without faults, long enough for [`OPERATIONS`]; none of transactions.
-fn trial(way: Strategy, params: &Params) -> Option<Trial<Strategy, Store>> {
-    if let Strategy::Transaction { .. } = way {
-        return None;
+impl WorkItems for Costs {
+    fn next_pending(&mut self, count: usize) -> Vec<usize> {
+        take_turns(self.pending(), &mut self.turn, count)
     }
+
+    fn run(&mut self, units: &[usize]) -> Vec<f32> {
+        let mut results = Vec::new();
+        for &item in units {
+            let values = self.start(item).and_then(|mut job| job.work(&self.params, u32::MAX));
+            if let (Some(values), Some(stamp)) = (values, self.stamp) {
+                ItemResult { item, stamp, values }.encode(&mut results);
+            }
+        }
+        results
+    }
+
+    fn add_results(&mut self, mut results: &[f32]) {
+        while let Some(ItemResult { item, stamp, values }) = ItemResult::decode(&mut results) {
+            if Some(stamp) == self.stamp && self.pending().contains(&item) {
+                self.add(item, &values);
+            }
+        }
+    }
+}
+
+/// Returns a strategy's run, which has no faults and is long enough for [`OPERATIONS`].
+fn trial(way: Strategy, params: &Params) -> Trial<Strategy, Store> {
     let settings = way.settings(&params.set);
     let sites = params.told.sites();
     let count = sites.clients.len() as u64;
@@ -256,10 +330,11 @@ fn trial(way: Strategy, params: &Params) -> Option<Trial<Strategy, Store>> {
         length: end,
         seed: settings.seed,
     };
-    Some(design.trial(way, end))
+    design.trial(way, end)
 }
 
-fn cost(params: &Params, way: Strategy, heard: &HistoryRecorder) -> Cost {
+/// Returns the values that [`cost`] reads. A time is in microseconds plus one, or 0 if unknown.
+fn measure(params: &Params, way: Strategy, heard: &HistoryRecorder) -> [u64; VALUES] {
     let sites = params.told.sites();
     let servers = sites.servers.len();
     let waits = |client: usize| {
@@ -269,13 +344,30 @@ fn cost(params: &Params, way: Strategy, heard: &HistoryRecorder) -> Cost {
     let median = |times: &[Time]| percentile(times, Ratio::percent(50));
     let all = || (0..sites.clients.len()).filter_map(|client| median(&waits(client)));
     let own = waits(sites.from);
+    let times = [median(&own), percentile(&own, Ratio::percent(99)), all().min(), all().max()];
+    let [half, slow, near, far] = times.map(|time| time.map_or(0, |time| time.as_us() + 1));
+    let status = check_guarantee(way, &way.run().settings(&params.set), heard);
+    [half, slow, near, far, status as u64, heard.history.ops().len() as u64]
+}
+
+/// Combines the values from [`measure`] with the closed forms.
+fn cost(params: &Params, way: Strategy, values: &[u64]) -> Cost {
+    let sites = params.told.sites();
+    let time = |index: usize| values[index].checked_sub(1).map(Time::us);
+    let claim = claim(way, &way.run().settings(&params.set));
+    let (status, outcome) = match values[4] {
+        0 => (VerdictStatus::Holds, format!("holds for all {} operations", values[5])),
+        1 => (VerdictStatus::Violated, "violated in this run".to_owned()),
+        _ => (VerdictStatus::Unknown, "the checker exhausted its budget".to_owned()),
+    };
+    let no_claim = || "This level guarantees nothing about a single read.".to_owned();
     Cost {
         way,
-        own: median(&own).zip(percentile(&own, Ratio::percent(99))),
-        others: all().min().zip(all().max()),
+        own: time(0).zip(time(1)),
+        others: time(2).zip(time(3)),
         form: way.expected(&params.set, sites, sites.from),
         floor: sites.at_light_speed().map(|light| way.expected(&params.set, &light, sites.from)),
-        kept: kept(way, &way.run().settings(&params.set), heard),
+        kept: (status, claim.map_or_else(no_claim, |claim| format!("{claim}: {outcome}."))),
     }
 }
 
@@ -283,7 +375,7 @@ fn is_write(op: &Op<RegisterOp>) -> bool {
     matches!(op.what, RegisterOp::Write(_))
 }
 
-/// What a level promises of each session, if that can be judged by its operations.
+/// Returns the level's session guarantee, if it has one that a history can violate.
 pub fn guarantee(settings: &Settings) -> Option<Guarantee> {
     Some(match settings.level {
         ConsistencyLevel::MonotonicReads => Guarantee::MonotonicReads,
@@ -302,48 +394,44 @@ pub fn guarantee(settings: &Settings) -> Option<Guarantee> {
     })
 }
 
-/// Whether a run kept what its way promises.
-pub fn kept(
+/// Returns the name of the property that is checked for a strategy, if there is one.
+fn claim(way: Strategy, settings: &Settings) -> Option<&'static str> {
+    match way {
+        Strategy::Write(_) => Some("every write acknowledged"),
+        Strategy::Transaction { .. } => Some("strictly serializable"),
+        _ if settings.level.is_linearizable() => Some("linearizable"),
+        _ => guarantee(settings).map(|_| settings.level.label()),
+    }
+}
+
+/// Checks the history of a strategy's run against the strategy's guarantee.
+pub fn check_guarantee(
     way: Strategy,
     settings: &Settings,
     heard: &HistoryRecorder,
-) -> (VerdictStatus, String) {
+) -> VerdictStatus {
     let all = heard.history.ops();
-    let operations = all.len();
-    let judged = |holds: Option<bool>, what: &str| match holds {
-        Some(true) => (
-            VerdictStatus::Holds,
-            format!("{what}: none of {operations} operations contradicts it."),
-        ),
-        Some(false) => (VerdictStatus::Violated, format!("{what}: broken in this run.")),
-        None => (VerdictStatus::Unknown, format!("{what}: the search gave up.")),
-    };
-    let what = match way {
-        Strategy::Write(_) => {
-            let failed =
-                all.iter().any(|op| matches!(op.end, OpStatus::Failed | OpStatus::Unknown));
-            return judged(Some(!failed), "every write acknowledged");
-        }
-        Strategy::Transaction { .. } => "strictly serializable",
-        Strategy::Read(_) | Strategy::WriteRegister | Strategy::WriteEPaxos => "linearizable",
-    };
+    if let Strategy::Write(_) = way {
+        let failed = all.iter().any(|op| matches!(op.end, OpStatus::Failed | OpStatus::Unknown));
+        return if failed { VerdictStatus::Violated } else { VerdictStatus::Holds };
+    }
     if let Some(guarantee) = guarantee(settings) {
-        let holds = match SessionChecker::new(all).check(guarantee) {
-            Verdict::Holds => Some(true),
-            Verdict::Violated(_) => Some(false),
-            Verdict::Unknown(_) => None,
+        return match SessionChecker::new(all).check(guarantee) {
+            Verdict::Holds => VerdictStatus::Holds,
+            Verdict::Violated(_) => VerdictStatus::Violated,
+            Verdict::Unknown(_) => VerdictStatus::Unknown,
         };
-        return judged(holds, settings.level.label());
     }
-    if matches!(way, Strategy::Read(level) if !level.is_linearizable()) {
-        return (VerdictStatus::Unknown, "It promises nothing of a single read.".to_owned());
+    if claim(way, settings).is_none() {
+        return VerdictStatus::Unknown;
     }
-    let verdict =
-        check::check_linearizability(Register::default(), heard.history.clone(), Budget::default());
-    let holds = match verdict {
-        check::Verdict::Linearizable { .. } => Some(true),
-        check::Verdict::NotLinearizable { .. } => Some(false),
-        check::Verdict::Unknown { .. } => None,
-    };
-    judged(holds, what)
+    match check::check_linearizability(
+        Register::default(),
+        heard.history.clone(),
+        Budget::default(),
+    ) {
+        check::Verdict::Linearizable { .. } => VerdictStatus::Holds,
+        check::Verdict::NotLinearizable { .. } => VerdictStatus::Violated,
+        check::Verdict::Unknown { .. } => VerdictStatus::Unknown,
+    }
 }

@@ -2,17 +2,24 @@
 
 use super::ENTRY;
 use super::costs::{self, Costs, Strategy};
+use super::curve::Curve;
 use super::draw::Chart;
 use super::params::{AckPolicy, ConsistencyLevel, LOCAL_WRITES, Params, Settings};
+use super::route::{self, Route};
 use super::target::LatencyTarget;
 use super::text_alternative;
-use crate::kit::cluster::{ClusterConfig, ClusterDiagram, ClusterReport, DrawContext, Run};
+use crate::kit::cluster::{
+    ClientOperation, ClusterConfig, ClusterDiagram, ClusterReport, DrawContext, Run,
+};
 use crate::kit::geography::{self, ChartPosition, ClientPlacement, Map, Sites, Spread, draw_views};
 use crate::kit::setups;
 use check::analysis::statistics::percentile;
 use figure::diagram::Preserved;
 use figure::metric::us;
-use figure::{Action, Entry, Frame, MenuItem, Metric, TextAlternative, Verdict, VerdictStatus};
+use figure::work_items::WorkItems;
+use figure::{
+    Action, Entry, Frame, Headline, MenuItem, Metric, TextAlternative, Tone, Verdict, VerdictStatus,
+};
 use machine::{NodeId, Ratio, Time};
 use params::Warning;
 use protocols::latency::Latency as LatencyModel;
@@ -21,7 +28,7 @@ use protocols::store::client::Op;
 use protocols::store::epaxos::EPaxos;
 use protocols::store::levels::{Level, Levels, WriteConcern};
 use protocols::store::register::Abd;
-use scene::{Scene, Target};
+use scene::{Scene, Style, Target, Token, number};
 
 /// The latency diagram.
 #[derive(Default)]
@@ -34,10 +41,10 @@ pub struct Latency {
 /// EPaxos.
 pub type Store = OneOfThree<Levels, Abd, EPaxos>;
 
-/// How many operations read one state with [`ConsistencyLevel::Snapshot`].
+/// The number of operations that read the same state with [`ConsistencyLevel::Snapshot`].
 pub const TRANSACTION: u8 = 4;
 
-/// The store of some settings.
+/// Returns the store for these settings.
 pub fn store(settings: &Settings, sites: &Sites) -> Store {
     let servers = sites.servers.len() as u8;
     let level = match settings.level {
@@ -91,7 +98,7 @@ pub fn expected(settings: &Settings, sites: &Sites, client: usize) -> LatencyMod
     })
 }
 
-/// What the closed form says of the reader's own client.
+/// Returns the closed-form latency of the reader's client.
 fn form(params: &Params) -> LatencyModel {
     let sites = params.told.sites();
     expected(&params.set, sites, sites.from)
@@ -121,22 +128,27 @@ impl ClusterDiagram for Latency {
     fn normalize(params: &mut Params) -> Vec<Warning> {
         let issues =
             params.told.normalize(params.set.spread, params.set.jitter, ClientPlacement::Beside);
+        params.told.set_conditions(&params.set.network);
         params.set.clients.count = params.told.sites().clients.len() as u64;
         issues
     }
 
     fn preserved_on_change(before: &Params, after: &Params) -> Preserved {
-        // Transactions alone, which run beside, are told how far clocks may be wrong.
+        // The clock uncertainty affects only the auxiliary run of transactions.
         let mut same = after.clone();
         same.set.uncertainty = before.set.uncertainty;
         if same == *before { Preserved::Run } else { Preserved::Inputs }
     }
 
-    /// Costs know by themselves what they are of.
+    /// Keeps the auxiliary results, which track their own conditions.
     fn on_new_run(&mut self) {}
 
     fn work_auxiliary(&mut self, params: &Params, events: u32) -> bool {
-        self.costs.work(params, events)
+        self.costs.update(params).work(events)
+    }
+
+    fn work_items(&mut self, params: &Params) -> Option<&mut dyn WorkItems> {
+        Some(self.costs.update(params))
     }
 
     fn paste_samples(params: &mut Params, text: &str) -> Result<String, String> {
@@ -144,9 +156,53 @@ impl ClusterDiagram for Latency {
     }
 
     fn draw(&mut self, stage: DrawContext<'_, Self>, frame: Frame, into: &mut Scene) {
-        let chart = Chart { params: stage.params, costs: &self.costs };
+        let (params, costs) = (stage.params, &*self.costs.update(stage.params));
+        if frame.view == Some(0) {
+            let (area, sites) = (into.bounds(), params.told.sites());
+            let known = stage.watch.report(stage.run, stage.watch.snapshot().at);
+            let last = own_reads(sites, &known).rfind(|read| read.answered_by(known.now));
+            let last = last.and_then(|read| Route::of(read, sites, stage.run, stage.watch));
+            let (strip, chart) =
+                area.split_top(if area.w < 620.0 { 70.0 } else { area.h.min(440.0) * 0.15 });
+            into.rect(area, 0.0, Style::fill(Token::Surface));
+            route::draw(last.as_ref(), sites, strip, into);
+            return Curve { params, costs, median: median_read(sites, &known) }.draw(chart, into);
+        }
+        let frame = Frame { view: frame.view.map(|view| view - 1), ..frame };
+        let chart = Chart { params, costs };
         let draw = |area, into: &mut Scene| chart.draw(area, into);
         draw_views(stage, &self.map, (frame, ChartPosition::Left(0.47)), into, &draw);
+    }
+
+    fn headline(
+        &self,
+        params: &Params,
+        known: &ClusterReport<'_>,
+        verdicts: &[Verdict],
+        _: &[Metric],
+    ) -> Headline {
+        let sites = params.told.sites();
+        let (mut count, mut stale, mut failed) = (0, 0, 0);
+        for read in own_reads(sites, known) {
+            let answered = read.answered_by(known.now);
+            count += 1;
+            stale += i64::from(answered && read.stale.is_some());
+            failed += i64::from(!answered);
+        }
+        let region = sites.own_region_name();
+        let Some(median) = median_read(sites, known) else {
+            let sentence = format!("No read from {region} has succeeded yet, and {failed} failed.");
+            return Headline::new(Tone::Waiting, "Waiting for a read", sentence);
+        };
+        let title = format!("Your reads take {}", number::duration(median.as_us()));
+        let reads = if count == 1 { "read" } else { "reads" };
+        let sentence = format!(
+            "This is the median from {region}. Your {count} {reads} so far: {stale} stale, {failed} failed."
+        );
+        Headline {
+            verdict: verdicts.first().map(|it| it.id),
+            ..Headline::new(Tone::Measured, title, sentence)
+        }
     }
 
     fn verdicts(&self, params: &Params, known: &ClusterReport<'_>) -> Vec<Verdict> {
@@ -154,7 +210,7 @@ impl ClusterDiagram for Latency {
         verdicts.extend(promised(&params.set, known));
         let mut linearizable = known.linearizability();
         if !params.set.level.is_linearizable() && linearizable.standing == VerdictStatus::Violated {
-            linearizable.label = "not linearizable, nor promised to be".to_owned();
+            linearizable.label = "not linearizable, as this level allows".to_owned();
         }
         let mut available = known.availability();
         if params.set.level.allows_local_writes() && available.standing == VerdictStatus::Violated {
@@ -173,12 +229,12 @@ impl ClusterDiagram for Latency {
             (
                 false,
                 ["read", "read-form", "read-p99"],
-                ["your reads, p50", "expected", "your reads, p99"],
+                ["your reads, p50", "predicted read latency", "your reads, p99"],
             ),
             (
                 true,
                 ["write", "write-form", "write-p99"],
-                ["your writes, p50", "expected for writes", "your writes, p99"],
+                ["your writes, p50", "predicted write latency", "your writes, p99"],
             ),
         ];
         let mut tails = Vec::new();
@@ -194,7 +250,7 @@ impl ClusterDiagram for Latency {
             tails.push(Metric::ms(ids[2], labels[2], at(99)).decimals(1));
         }
         let leader = sites.light_round_trip().map(us);
-        readout.push(Metric::ms("light", "light to the leader and back", leader).decimals(1));
+        readout.push(Metric::ms("light", "round trip of light to the leader", leader).decimals(1));
         readout.extend(tails);
         let known = known.metrics().into_iter();
         readout
@@ -208,7 +264,7 @@ impl ClusterDiagram for Latency {
         let client = sites.own_client();
         let linearizable = set.level.is_linearizable();
         let reads = known.latencies(|who, op| who == client && matches!(op, Op::Read(_)));
-        let quick = percentile(&reads, Ratio::percent(50)).is_some_and(|wait| wait < Time::ms(2));
+        let quick = median_read(sites, known).is_some_and(|wait| wait < Time::ms(2));
         let own = matches!(set.level, ConsistencyLevel::ReadYourWrites | ConsistencyLevel::Causal);
         let kept = promised(set, known).is_some_and(|it| it.standing == VerdictStatus::Holds);
         let still = !set.clients_move && set.jitter == Ratio::ZERO;
@@ -232,7 +288,7 @@ impl ClusterDiagram for Latency {
 
     fn menu(&self, params: &Params, target: &Target) -> Vec<MenuItem> {
         if let Some(LatencyTarget::Way(id)) = target.decode() {
-            let run = |query| MenuItem::direct(Action::Set(query), "Run the store like this");
+            let run = |query| MenuItem::direct(Action::Set(query), "Run the store this way");
             let way = Strategy::all().find(|way| way.id() == id);
             return way.and_then(|way| way.query(&params.set)).map(run).into_iter().collect();
         }
@@ -245,7 +301,7 @@ impl ClusterDiagram for Latency {
 }
 
 impl Latency {
-    /// Whether one replica was moved, and transactions that write take half as long for the same client.
+    /// Returns true if moving one replica has halved the latency of write transactions.
     fn has_halved(&self, params: &Params) -> bool {
         let mut usual = Params::default();
         Self::normalize(&mut usual);
@@ -262,7 +318,24 @@ impl Latency {
     }
 }
 
-/// The shortest wait of the reader's own reads by the closed form, whoever leads.
+/// Returns the reads of the reader's client that had ended by the time of the report.
+fn own_reads<'a>(
+    sites: &Sites,
+    known: &'a ClusterReport<'_>,
+) -> impl DoubleEndedIterator<Item = &'a ClientOperation> {
+    let (client, now) = (sites.own_client(), known.now);
+    known.operations().iter().filter(move |it| {
+        it.id.client == client && matches!(it.op, Op::Read(_)) && it.ended_by(now).is_some()
+    })
+}
+
+/// Returns the median latency of the reader's successful reads.
+fn median_read(sites: &Sites, known: &ClusterReport<'_>) -> Option<Time> {
+    let reads = known.latencies(|who, op| who == sites.own_client() && matches!(op, Op::Read(_)));
+    percentile(&reads, Ratio::percent(50))
+}
+
+/// Returns the lowest closed-form latency of the reader's reads over all choices of leader.
 fn shortest(params: &Params) -> Time {
     let mut sites = params.told.sites().clone();
     let leaders = 0..sites.servers.len();
@@ -273,7 +346,7 @@ fn shortest(params: &Params) -> Time {
     waits.min().unwrap_or(Time::ZERO)
 }
 
-/// Whether what the level promises of sessions was kept; none where it promises nothing of them.
+/// Returns the verdict on the level's session guarantee, if the level has one.
 fn promised(set: &Settings, known: &ClusterReport<'_>) -> Option<Verdict> {
     let guarantee = costs::guarantee(set)?;
     let label = set.level.label();
@@ -282,13 +355,13 @@ fn promised(set: &Settings, known: &ClusterReport<'_>) -> Option<Verdict> {
             "promise",
             label,
             VerdictStatus::Holds,
-            "No operation so far contradicts what the level promises.",
+            "No operation so far violates the guarantee of this level.",
         ),
         Some(broken) => Verdict::new(
             "promise",
-            format!("{label}: broken"),
+            format!("{label}: violated"),
             VerdictStatus::Violated,
-            format!("These contradict what the level promises: {}.", broken.why),
+            format!("These operations violate the guarantee of this level: {}.", broken.why),
         )
         .since(Some(broken.turned_at)),
     };

@@ -1,6 +1,7 @@
-//! Draws the latency chart, with one row for each way of reading or writing.
+//! Draws the chart of all levels, with one row for each way of reading or writing.
 
 use super::costs::{Cost, Costs, Strategy};
+use super::curve::{IMPOSSIBLE, MEASURED, PREDICTED};
 use super::params::{LOCAL_WRITES, Params};
 use super::target::LatencyTarget;
 use crate::kit::parts::symbols::MIDDLE;
@@ -10,27 +11,38 @@ use machine::Time;
 use scene::chart::{Axis, Row, RowChart, RowMarker, Span};
 use scene::{Point, Rect, Scene, Shape, Style, Token, number};
 
-/// What the diagram draws besides the signs of every cluster.
+/// The legend symbols that the diagram adds to those of the cluster and the map.
 pub const SIGNS: &[LegendSymbol] = &[
     LegendSymbol {
-        id: "own",
-        name: words("half of your operations are faster"),
-        draw: |s| sample(s, OWN),
+        id: "measured",
+        name: words("measured median read latency"),
+        draw: |s| s.circle(MIDDLE, 6.0, MEASURED),
     },
-    LegendSymbol { id: "slow", name: words("99 % of yours are faster"), draw: |s| sample(s, SLOW) },
+    LegendSymbol {
+        id: "predicted",
+        name: words("prediction, shown until a measurement exists"),
+        draw: |s| s.circle(MIDDLE, 6.0, PREDICTED),
+    },
+    LegendSymbol {
+        id: "impossible",
+        name: words("faster than light in fibre"),
+        draw: |s| s.rect(s.bounds(), 0.0, IMPOSSIBLE),
+    },
+    LegendSymbol { id: "own", name: words("your median latency"), draw: |s| sample(s, OWN) },
+    LegendSymbol { id: "slow", name: words("your 99th percentile"), draw: |s| sample(s, SLOW) },
     LegendSymbol {
         id: "form",
-        name: words("expected from the round trips"),
+        name: words("predicted from the round-trip times"),
         draw: |s| sample(s, FORM),
     },
     LegendSymbol {
         id: "floor",
-        name: words("as long as light in fibre takes"),
+        name: words("latency at the speed of light in fibre"),
         draw: |s| sample(s, FLOOR),
     },
     LegendSymbol {
         id: "span",
-        name: words("from the nearest client to the farthest"),
+        name: words("range of medians over all clients"),
         draw: |scene| {
             let y = MIDDLE.y;
             let style = Style::stroke(Token::Muted, 1.25);
@@ -39,17 +51,17 @@ pub const SIGNS: &[LegendSymbol] = &[
     },
     LegendSymbol {
         id: "kept",
-        name: words("the promise was kept"),
+        name: words("guarantee holds"),
         draw: |s| sample(s, badge(VerdictStatus::Holds)),
     },
     LegendSymbol {
         id: "broken",
-        name: words("broken"),
+        name: words("guarantee violated"),
         draw: |s| sample(s, badge(VerdictStatus::Violated)),
     },
     LegendSymbol {
         id: "unpromised",
-        name: words("no promise"),
+        name: words("no guarantee to check"),
         draw: |s| sample(s, badge(VerdictStatus::Unknown)),
     },
 ];
@@ -61,10 +73,10 @@ const SLOW: MarkStyle = (Shape::Tick, 5.0, Style::stroke(Token::Cyan, 2.0));
 const FORM: MarkStyle = (Shape::Circle, 7.5, Style::stroke(Token::Ink, 1.25).dashed());
 const FLOOR: MarkStyle =
     (Shape::Triangle, 4.0, Style::stroke(Token::Ink, 1.25).filled(Token::Yellow));
-/// What is less is not drawn: there is hardly any way.
+/// The shortest speed-of-light latency that is drawn.
 const FLOOR_MIN: Time = Time::us(100);
 
-/// How a promise that was checked is marked.
+/// Returns the mark for the result of checking a guarantee.
 const fn badge(standing: VerdictStatus) -> MarkStyle {
     match standing {
         VerdictStatus::Holds => (Shape::Check, 4.5, Style::stroke(Token::Green, 2.0)),
@@ -86,36 +98,37 @@ pub struct Chart<'a> {
 }
 
 impl Chart<'_> {
-    /// Draws it.
+    /// Draws the chart into `area`.
     pub fn draw(&self, area: Rect, scene: &mut Scene) {
         let from = self.params.told.sites().own_region_name();
-        scene.heading(area, &format!("HOW LONG A CLIENT IN {} WAITS", from.to_uppercase()));
+        scene.heading(area, &format!("Latency from {from}, without faults"));
         let rows = rows(self.params, self.costs);
         let values = rows.iter().flat_map(|row| {
             let ends = row.span.iter().flat_map(|span| [span.ends.0, span.ends.1]);
             ends.chain(row.marks.iter().map(|mark| mark.at))
         });
-        // From the first picture on.
+        // The axis covers at least 1 to 100 ms, even before any result has arrived.
         let (low, high) = values
             .fold((1.0, 100.0), |(low, high): (f64, f64), value| (low.min(value), high.max(value)));
-        let x = Axis::log("milliseconds from request to answer", (low, high), 6);
+        let x = Axis::log("latency (ms, log scale)", (low, high), 6);
         let rect = Rect::new(area.x + 16.0, area.y + 38.0, area.w - 28.0, area.h - 46.0);
         RowChart { x: &x, rows: &rows }.draw(scene, rect);
     }
 }
 
-/// A row for each way of reading and writing.
+/// Returns a row for each way of reading and writing.
 fn rows(params: &Params, costs: &Costs) -> Vec<Row> {
     let mut last = "";
     let row = |way: Strategy| {
         let (heading, label) = match way {
-            Strategy::Read(_) => ("READS, BY WHAT THEY PROMISE", "run the store like this"),
+            Strategy::Read(_) => ("Reads", "run the store this way"),
             Strategy::Write(_) | Strategy::WriteRegister | Strategy::WriteEPaxos => {
-                ("WRITES, ACKNOWLEDGED WHEN", "run the store like this")
+                ("Writes", "run the store this way")
             }
-            Strategy::Transaction { .. } => {
-                ("TRANSACTIONS OVER TWO SHARDS", "two keys at once; measured beside the run shown")
-            }
+            Strategy::Transaction { .. } => (
+                "Transactions over two shards",
+                "a transaction on two keys, measured in a separate run",
+            ),
         };
         let mut label = format!("{}: {label}", way.label());
         if matches!(way, Strategy::Read(level) if level.allows_local_writes()) {
@@ -146,7 +159,7 @@ fn ms(time: Time) -> f64 {
 fn span(cost: &Cost) -> Option<Span> {
     let (near, far) = cost.others?;
     let [least, most] = [near, far].map(|time| number::duration(time.as_us()));
-    let label = format!("The nearest client waits {least}, the farthest {most}");
+    let label = format!("The clients' median latencies range from {least} to {most}");
     Some(Span { ends: (ms(near), ms(far)), sign: "span", label })
 }
 
@@ -155,14 +168,14 @@ fn marks(cost: &Cost) -> Vec<RowMarker> {
         let label = format!("{label} {}", number::duration(time.as_us()));
         RowMarker { at: ms(time), sign, label, look }
     };
-    let mut marks = vec![spot(cost.form, "form", FORM, "Expected from the round trips:")];
+    let mut marks = vec![spot(cost.form, "form", FORM, "Predicted from the round-trip times:")];
     let floor = cost.floor.filter(|floor| *floor >= FLOOR_MIN);
-    marks.extend(floor.map(|floor| spot(floor, "floor", FLOOR, "Light in fibre would take")));
+    marks.extend(floor.map(|floor| spot(floor, "floor", FLOOR, "At the speed of light in fibre:")));
     if let Some((half, slow)) = cost.own {
         if slow > half {
-            marks.push(spot(slow, "slow", SLOW, "99 of 100 of yours took at most"));
+            marks.push(spot(slow, "slow", SLOW, "Your 99th percentile:"));
         }
-        marks.push(spot(half, "own", OWN, "Half of yours took at most"));
+        marks.push(spot(half, "own", OWN, "Your median:"));
     }
     marks
 }

@@ -1,12 +1,12 @@
 //! The diagram's parameters.
 
 use crate::kit::cluster::param_groups::{Clients, Faults};
-use crate::kit::geography::{Regions, Spread};
+use crate::kit::geography::{Conditions, Regions, Spread};
 use machine::{Ratio, Time};
 use params::{WithTexts, choice, ms, params, percent, rate, secs};
 
 choice! {
-    /// What a read promises.
+    /// The guarantee of a read.
     pub enum ConsistencyLevel {
         /// Replicas converge once writes stop. Any replica answers a read at once, so the value may be stale or later lost. Writes go through Raft here, but the level does not require that. [Terry 1995]
         Eventual "eventual" => "eventual",
@@ -14,23 +14,23 @@ choice! {
         MonotonicReads "monotonic" => "monotonic reads",
         /// A client's reads show its own writes. Writes go through Raft here, but the level does not require that. [Terry 1994]
         ReadYourWrites "ryw" => "read your writes",
-        /// What a client reads are ever longer prefixes of one order of writes. [Terry 2013]
+        /// A client reads growing prefixes of a single order of writes. [Terry 2013]
         Prefix "prefix" => "consistent prefix",
         /// A client that sees a write also sees the writes that it depends on. Writes go through Raft here, but the level does not require that. [Ahamad 1995]
         Causal "causal" => "causal",
-        /// Four operations in a row read one state, as a reading transaction does under snapshot isolation. [Berenson 1995]
+        /// Four consecutive operations read the same state, as a read-only transaction does under snapshot isolation. [Berenson 1995]
         Snapshot "snapshot" => "snapshot",
-        /// No read misses a write that was acknowledged longer ago than the staleness allowed.
+        /// A read sees every write that was acknowledged longer ago than the staleness bound.
         Bounded "bounded" => "bounded staleness",
-        /// What the leader says, which may have been deposed. MongoDB's "primary".
-        Primary "primary" => "ask the leader",
+        /// The leader answers without checking that it is still the leader, as with MongoDB's read preference "primary".
+        Primary "primary" => "leader read",
         /// Linearizable, as long as clocks drift less than assumed: the leader answers under a lease. [Ongaro 2014, sec. 6.4.1]
         Lease "lease" => "linearizable by lease",
         /// Linearizable: the leader answers after a majority has confirmed it. [Ongaro 2014, sec. 6.4]
         ReadIndex "index" => "linearizable by ReadIndex",
         /// Linearizable: the read goes through the log like a write.
         Log "log" => "linearizable by the log",
-        /// Linearizable, without leaders and clocks: a majority is asked, and told what not all of it has. Writes ask first too. [Attiya 1995]
+        /// Linearizable without a leader or clocks. A read queries a majority, and writes the value back if the replies differ. A write also queries a majority first. [Attiya 1995]
         Register "abd" => "linearizable by quorums",
         /// Linearizable without a leader. The nearest replica commits a read or a write in one round trip to a fast quorum. A conflict with a concurrent command can add a second round trip. [Moraru 2013]
         EPaxos "epaxos" => "linearizable by EPaxos",
@@ -42,7 +42,7 @@ pub const LOCAL_WRITES: &str = "This diagram sends writes through Raft. A store 
                                 this level can acknowledge them at the client's own replica.";
 
 impl ConsistencyLevel {
-    /// Whether one order of all operations, in real time, explains them.
+    /// Returns true if the level guarantees linearizability.
     pub fn is_linearizable(self) -> bool {
         matches!(self, Self::Lease | Self::ReadIndex | Self::Log | Self::Register | Self::EPaxos)
     }
@@ -60,36 +60,38 @@ impl ConsistencyLevel {
 }
 
 choice! {
-    /// When a write is acknowledged.
+    /// The point at which a write is acknowledged.
     pub enum AckPolicy {
-        /// As soon as a majority has it: it is never lost.
-        Majority "majority" => "a majority has it",
-        /// As soon as the leader has it: a failover can lose it. MongoDB's w:1.
-        Leader "leader" => "the leader has it",
+        /// A write is acknowledged once a majority has stored it, so a failover cannot lose it.
+        Majority "majority" => "majority write",
+        /// A write is acknowledged once the leader has stored it, so a failover can lose it. This is MongoDB's w:1.
+        Leader "leader" => "leader-only write",
     }
 }
 
 params! {
     /// A replicated store over regions.
     pub struct Settings {
-        /// What a read promises: the level of consistency of the run that is shown.
-        "level" level: Choice(ConsistencyLevel) = ConsistencyLevel::ReadIndex, label "reads";
-        /// The regions that there are. Measured: Azure, median of 30 days to 9 April 2024. Click a region on the map to place a replica.
+        /// The guarantee of each read in the run on screen.
+        "level" level: Choice(ConsistencyLevel) = ConsistencyLevel::ReadIndex, label "consistency level";
+        /// The available regions. Measured round-trip times are Azure medians over the 30 days to 9 April 2024. Click a region on the map to place a replica.
         "net" spread: Choice(Spread) = Spread::Planet, label "regions";
-        /// When a write is acknowledged.
-        "ack" acknowledge: Choice(AckPolicy) = AckPolicy::Majority, label "write is acknowledged when";
-        /// How far delays spread around those measured, as a share of each.
+        /// The replicas that must store a write before it is acknowledged.
+        "ack" acknowledge: Choice(AckPolicy) = AckPolicy::Majority, label "write acknowledgement";
+        /// The random variation of each delay, as a share of that delay.
         "jitter" jitter: Share = 0, in 0..=percent(50), label "jitter";
         /// The longest time that a read may miss an acknowledged write.
-        "age" age: Duration = ms(100), in ms(10)..=secs(10), link secs(60), log, label "staleness allowed", when ("level", "bounded");
-        /// A read that would be too old is refused, instead of waiting for the leader.
-        "refuse" refuses: Switch = false, label "refuse rather than wait", when ("level", "bounded");
+        "age" age: Duration = ms(100), in ms(10)..=secs(10), link secs(60), log, label "staleness bound", when ("level", "bounded");
+        /// A replica refuses a read that could be too stale, instead of waiting for the leader.
+        "refuse" refuses: Switch = false, label "refusal of stale reads", when ("level", "bounded");
         /// The bound on clock error in the transaction rows. As in Spanner, a commit waits for twice this bound, and the wait overlaps with replication. Strict serializability itself needs no clocks. [Corbett 2012]
         "eps" uncertainty: Duration = ms(4), in 0..=ms(250), link secs(10), label "clock uncertainty";
-        /// After each operation a client goes on to the next replica.
-        "move" clients_move: Switch = false, label "clients move";
-        /// What goes wrong.
-        faults: Group(Faults) { "part" = 0; "at" = secs(3); "for" = secs(3); "crash", hide; "down", hide; };
+        /// A client switches to the next replica after each operation.
+        "move" clients_move: Switch = false, label "moving clients";
+        /// The latency and the message loss. Shorter round trips could be faster than light.
+        network: Group(Conditions) { "scale" = rate(100), in rate(100)..=rate(400); };
+        /// The partition and the crashes.
+        faults: Group(Faults) { "part" = 0; "at" = secs(3); "for" = secs(3); };
         /// The clients, one in each region with a replica.
         clients: Group(Clients) {
             "clients", hide;
@@ -101,7 +103,7 @@ params! {
         };
         /// The length of the run.
         "len" length: Duration = secs(12), in secs(2)..=secs(60), link secs(600), log, label "run length", group "Run";
-        /// The number that all chance in the run is drawn from.
+        /// The seed of all random choices in the run.
         "seed" seed: Seed = 7, label "seed", group "Run";
     }
 }

@@ -8,5 +8,9 @@ targets! {
     pub enum LatencyTarget<'a> {
         /// The row of a read or write strategy, by id.
         Way(&'a str) = "way",
+        /// The latencies that would need messages faster than light.
+        Floor = "floor",
+        /// The route of the reader's last read.
+        Route = "path",
     }
 }

@@ -27,7 +27,7 @@ fn params(query: &str) -> Params {
 
 fn measured(query: &str) -> Vec<Cost> {
     let (params, mut costs) = (params(query), Costs::default());
-    while costs.work(&params, 100_000) {}
+    while costs.update(&params).work(100_000) {}
     Strategy::all().map(|way| costs.of(way).expect("it was measured").clone()).collect()
 }
 
@@ -37,6 +37,7 @@ fn half_of_all_operations_take_what_the_round_trips_say_and_promises_are_kept() 
     for query in [
         "",
         "from=lon",
+        "scale=250&loss=20%&crash=30",
         "in=tyo.syd.fra&lead=syd&eps=200ms",
         "in=iad.dub.lon.fra.sea&lead=sea&from=iad",
         "net=region&eps=0",
@@ -109,7 +110,7 @@ fn a_pair_is_a_linearizable_register_exactly_if_its_transactions_are_strictly_se
         setup.clocks.last_mut().expect("a client's").offset_us = -behind;
         let mut both = Both { pairs: trial.record, ..Both::default() };
         World::new(&setup, &mut both).run(&setup, trial.end, &mut both);
-        let pairs = costs::kept(way, &params.set, &both.pairs.heard).0;
+        let pairs = costs::check_guarantee(way, &params.set, &both.pairs.heard);
         let mut judge = IsolationChecker::new(both.history).expect("values are written once");
         while judge.advance(100_000) == Progress::Working {}
         let strict = match judge.status(IsolationLevel::StrictSerializable) {

@@ -6,7 +6,7 @@ use figure::TextAlternative;
 use machine::Time;
 use scene::number;
 
-/// A row for each way of reading and writing that is measured.
+/// Returns a table with a row for each measured way of reading or writing.
 pub fn text_alternative(params: &Params, costs: &Costs) -> TextAlternative {
     let sites = params.told.sites();
     let time = |time: Time| number::duration(time.as_us());
@@ -26,17 +26,17 @@ pub fn text_alternative(params: &Params, costs: &Costs) -> TextAlternative {
     };
     TextAlternative {
         caption: format!(
-            "How long a client in {} waits; the leader is in {}",
+            "Latency of a client in {}, with the leader in {}",
             sites.own_region_name(),
             sites.region_name(sites.leader)
         ),
         head: [
             "operation",
             "p50 to p99",
-            "expected",
+            "predicted",
             "light in fibre",
-            "nearest to farthest client",
-            "promise",
+            "medians of all clients",
+            "guarantee",
         ]
         .map(str::to_owned)
         .into(),

@@ -256,3 +256,29 @@ fn commit_wait_adds_latency_only_if_it_outlasts_replication() {
     assert_eq!([write("0"), write("4ms")], ["364.0", "364.0"]);
     assert!(write("200ms").parse::<f64>().expect("a number") > 600.0);
 }
+
+#[test]
+fn the_latency_slider_scales_the_run_and_its_closed_form_but_not_light() {
+    let report = run("latency?scale=200&len=6s").report();
+    let texts = ["read", "read-form", "light"].map(|id| metric(&report, id).text());
+    assert_eq!(texts, ["590.0", "590.0", "152.2"]);
+}
+
+#[test]
+#[ignore = "slow: cargo xtask test"]
+fn work_items_give_the_same_results_and_late_results_are_ignored() {
+    let mut live = run("latency?jitter=10%");
+    finish(live.as_mut());
+    let mut worker = run("latency?jitter=10%&level=causal&loss=20%&crash=30");
+    let items = worker.work_items().expect("work items");
+    let pending = items.next_pending(usize::MAX);
+    let results = items.run(&pending);
+    let table = |link: &str| {
+        let mut figure = run(link);
+        figure.work_items().expect("work items").add_results(&results);
+        figure.text_alternative().rows
+    };
+    assert_eq!(table("latency?jitter=10%"), live.text_alternative().rows);
+    assert_eq!(table("latency?jitter=10%").len(), 19);
+    assert!(table("latency?jitter=10%&scale=200").is_empty());
+}

@@ -49,7 +49,7 @@ fn a_link_holds_fifteen_pasted_regions() {
     for id in ["latency", "pacelc", "frontier"] {
         let mut figure = opened(id);
         let planet = figure.fingerprint();
-        assert_eq!(figure.paste_samples(&table).as_deref(), Ok("Regions taken: 15."), "{id}");
+        assert_eq!(figure.paste_samples(&table).as_deref(), Ok("Regions imported: 15."), "{id}");
         figure.set_param("from", "zone-14-Ü").expect("the last region");
         let figure = finished(figure);
         assert_ne!(figure.fingerprint(), planet, "{id}");

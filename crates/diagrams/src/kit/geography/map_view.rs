@@ -25,12 +25,12 @@ pub const SIGNS: &[LegendSymbol] = &[
     },
     LegendSymbol {
         id: "waited",
-        name: words("the last answer waited for it"),
+        name: words("message that your last request waited for"),
         draw: |scene| scene.line(Point::new(2.0, 13.0), Point::new(26.0, 5.0), WAITED),
     },
     LegendSymbol {
         id: "spared",
-        name: words("it did not wait for this"),
+        name: words("message that it did not wait for"),
         draw: |scene| scene.line(Point::new(2.0, 13.0), Point::new(26.0, 5.0), SPARED),
     },
 ];
@@ -73,17 +73,21 @@ impl<S: ObservableStore> MapView<'_, S> {
         true
     }
 
-    /// What the map shows: the answer that came last.
+    /// Returns the heading, which describes the reader's last successful request.
     fn heading(&self) -> String {
-        let Some((asked, way)) = self.last() else { return "MAP".to_owned() };
+        let Some((asked, way)) = self.last() else {
+            return "Replicas and their regions".to_owned();
+        };
         let took = asked.ended.map_or(Time::ZERO, |ended| ended - asked.invoked);
-        let what = if matches!(asked.op, Op::Read(_)) { "READ" } else { "WRITE" };
-        let hops = way.iter().filter(|one| self.place_of(one.ends.0) != self.place_of(one.ends.1));
+        let what = if matches!(asked.op, Op::Read(_)) { "read" } else { "write" };
+        let hops = way
+            .iter()
+            .filter(|one| self.sites.region_of(one.ends.0) != self.sites.region_of(one.ends.1));
         let (took, hops) = (number::duration(took.as_us()), hops.count());
-        format!("YOUR LAST {what}: {took}, WAITED FOR {hops} MESSAGES")
+        format!("Your last {what}: {took}. Messages between regions: {hops}")
     }
 
-    /// The operation of the reader's client that was answered last, and what it waited for.
+    /// Returns the reader's last successful request and the messages that it waited for.
     fn last(&self) -> Option<(&ClientOperation, Vec<EndedMessage>)> {
         let sites = self.sites;
         let client = sites.own_client();
@@ -91,15 +95,9 @@ impl<S: ObservableStore> MapView<'_, S> {
         Some((asked, self.watch.critical_path(self.run, asked)))
     }
 
-    /// The region of a process: a client's is that of its home.
-    fn place_of(&self, node: NodeId) -> usize {
-        let Sites { servers, clients, .. } = self.sites;
-        let client = || clients[node.index() - servers.len()];
-        servers.get(node.index()).copied().unwrap_or_else(client)
-    }
-
     fn draw_messages(&self, chart: &Projection, places: &[Coordinates], scene: &mut Scene) {
-        let ends = |(from, to): (NodeId, NodeId)| (self.place_of(from), self.place_of(to));
+        let ends =
+            |(from, to): (NodeId, NodeId)| (self.sites.region_of(from), self.sites.region_of(to));
         let far = |(from, to): &(usize, usize)| from != to;
         let snapshot = self.watch.snapshot();
         if let Some((asked, way)) = self.last() {
@@ -126,7 +124,7 @@ impl<S: ObservableStore> MapView<'_, S> {
         }
     }
 
-    /// Marks the middle of each way between replicas that nothing passes.
+    /// Marks the middle of each blocked link between replicas.
     fn draw_cuts(&self, chart: &Projection, places: &[Coordinates], scene: &mut Scene) {
         let (servers, cuts) = (&self.sites.servers, &self.watch.snapshot().cuts);
         for b in 0..servers.len() {
@@ -155,9 +153,9 @@ impl<S: ObservableStore> MapView<'_, S> {
         scene: &mut Scene,
     ) {
         let (target, style, label) = if sign == "waited" {
-            (MapTarget::AwaitedRoute, WAITED, "The last answer waited for this message")
+            (MapTarget::AwaitedRoute, WAITED, "Your last request waited for this message")
         } else {
-            (MapTarget::OtherRoute, SPARED, "The last answer did not wait for this message")
+            (MapTarget::OtherRoute, SPARED, "Your last request did not wait for this message")
         };
         for part in chart.draw_route(scene, ends, style) {
             let Some((first, last)) = part.first().zip(part.last()) else { continue };
@@ -245,7 +243,7 @@ impl<S: ObservableStore> MapView<'_, S> {
     }
 }
 
-/// Moves places that are closer to each other than `least` apart, so that each letter is seen.
+/// Moves places that are closer to each other than `least` apart, so that every name is visible.
 fn move_apart(places: &mut [Point], least: f32) {
     for _ in 0..8 {
         for b in 1..places.len() {

@@ -155,6 +155,12 @@ impl Sites {
         ]
     }
 
+    /// Returns the region of a replica or a client.
+    pub fn region_of(&self, node: NodeId) -> usize {
+        let client = || self.clients[node.index() - self.servers.len()];
+        self.servers.get(node.index()).copied().unwrap_or_else(client)
+    }
+
     /// Returns the name of a replica's region.
     pub fn region_name(&self, server: usize) -> &str {
         &self.matrix.regions()[self.servers[server]].name
