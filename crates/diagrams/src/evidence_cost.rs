@@ -5,12 +5,12 @@
 //! evidence: its message rate while the monitored process is up, and how long it is still trusted
 //! after that process crashes.
 //!
-//! - This file holds the diagram's entry, its examples and their tours.
+//! - This file holds the diagram's entry.
 //! - `diagram` configures the main run and computes the metrics.
 //! - `runs` configures and observes the auxiliary runs.
 //! - `costs` collects their results and converts them into yearly costs.
 //! - `params` declares the parameters.
-//! - `draw` draws the two charts.
+//! - `trade_off` draws the main picture, and `draw` the other views.
 //! - `target` lists the objects that a user can point at.
 
 mod costs;
@@ -19,29 +19,33 @@ mod draw;
 mod params;
 mod runs;
 mod target;
+mod trade_off;
 
 use crate::kit::cluster::{self, LEGEND};
 use figure::{Entry, LegendSymbol, View, concat_legends, words};
 
 /// The diagram's entry.
 pub static ENTRY: Entry = Entry {
-    title: "What evidence costs",
+    title: "The cost of leases and heartbeats",
     purpose: words(
-        "Evidence that lasts long costs little, and is believed for long after it has ceased to be true. Find the lifetime that costs you least.",
+        "A short lease or timeout needs many renewals, and a long one prolongs each outage. The cheapest lies in between.",
     ),
-    hint: "Drag the yellow point to have your evidence last longer or shorter.",
-    controls: &["kind", "life", "renewals"],
+    hint: "Drag the yellow diamond to change the lifetime.",
+    controls: &["kind", "life", "harm", "lat", "loss", "crashes"],
+    choices: 2,
     views: VIEWS,
     legend: &SIGNS,
     ..cluster::entry::<diagram::EvidenceCost>("evidence-cost", 13)
 };
 
 const VIEWS: &[View] = &[
-    View { id: "cost", label: "Cost" },
-    View { id: "dead", label: "After a crash" },
+    View { id: "trade-off", label: "Yearly cost" },
+    View { id: "cost", label: "Message rate" },
+    View { id: "dead", label: "Downtime" },
+    View { id: "systems", label: "Real systems" },
     View { id: "cluster", label: "Cluster" },
-    View { id: "lanes", label: "Space-time" },
-    View { id: "history", label: "History" },
+    View { id: "lanes", label: "Messages" },
+    View { id: "history", label: "Client history" },
 ];
 
 static SIGNS: [LegendSymbol; LEGEND.len() + draw::SIGNS.len()] =

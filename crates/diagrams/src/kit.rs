@@ -13,6 +13,7 @@
 //! - `parts` has common legend symbols, menu entries and text.
 //! - `target` names the objects that a reader can point at in the shared views.
 //! - `batch` simulates auxiliary runs, which are measured but not displayed.
+//! - `item_results` encodes the results of auxiliary runs for transfer between workers.
 //! - `plot` draws the axes and direct labels of a large chart.
 //! - `setups` has store configurations that are modelled on real products.
 //! - `one_of` combines several consensus protocols into one state machine.

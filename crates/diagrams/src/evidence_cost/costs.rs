@@ -2,17 +2,24 @@
 //! is up, and how long it is still trusted after that process crashes.
 
 use super::params::{EvidenceKind, Params};
-use super::runs::{self, Meter};
-use crate::kit::batch::Batch;
-use crate::kit::cluster::Cluster;
+use super::runs;
 use machine::Time;
-use protocols::detector::attestation::Attestation;
-use protocols::detector::monitor::HeartbeatMonitor;
-use protocols::store::lock::Lock;
 use scene::{Shape, Token, number};
+use std::cell::RefCell;
 
 impl EvidenceKind {
-    /// Its colour and glyph.
+    /// Returns the name of one piece of this evidence, with its article.
+    pub fn noun(self) -> &'static str {
+        match self {
+            Self::All | Self::Ring => "a heartbeat",
+            Self::Swim => "a probe's result",
+            Self::Lease => "a lease",
+            Self::Reads => "a read's result",
+            Self::Certificate => "a certificate",
+        }
+    }
+
+    /// Returns the colour and the glyph of this kind in charts that compare all kinds.
     pub fn look(self) -> (Token, Shape) {
         match self {
             Self::All => (Token::Purple, Shape::Square),
@@ -64,7 +71,29 @@ pub fn format_rounded(value: f64) -> String {
     number::decimal(value, places)
 }
 
+/// Formats a cost with two significant digits.
+pub fn dollars(value: f64) -> String {
+    if value < 995_000.0 {
+        format!("${}", format_rounded(value))
+    } else {
+        format!("${} million", format_rounded(value / 1e6))
+    }
+}
+
 impl Cost {
+    /// Returns the yearly cost of the messages and of the downtime, in dollars. There is no cost if
+    /// the lifetime is unusable or the crash was never detected.
+    pub fn yearly(&self, params: &Params) -> Option<[f64; 2]> {
+        let minutes = self.dead.filter(|_| self.usable)?.as_s_f64() / 60.0;
+        let messages = self.rate * YEAR / 1e6 * params.price as f64;
+        Some([messages, params.crashes as f64 * minutes * params.harm as f64])
+    }
+
+    /// Returns the sum of the [yearly costs](Cost::yearly).
+    pub fn total(&self, params: &Params) -> Option<f64> {
+        self.yearly(params).map(|[messages, downtime]| messages + downtime)
+    }
+
     /// Formats the time for which the evidence was trusted after the crash.
     pub fn dead_text(&self) -> String {
         let text = |dead: Time| number::duration(rounded(dead.as_us() as f64).0 as u64);
@@ -84,122 +113,104 @@ impl Cost {
     }
 }
 
-/// The lifetimes that are tried besides the reader's own.
-const LIVES: [Time; 6] =
+/// The number of seconds in a year.
+const YEAR: f64 = 31_557_600.0;
+
+/// The lifetimes that are always measured.
+pub const LIVES: [Time; 6] =
     [Time::ms(100), Time::ms(300), Time::s(1), Time::s(3), Time::s(10), Time::s(30)];
 
-/// The measurements for all kinds and lifetimes, which are computed incrementally.
+/// Returns the standard lifetimes and the selected one, in ascending order.
+pub fn lifetimes(params: &Params) -> Vec<Time> {
+    let mut lives = LIVES.to_vec();
+    if let Err(index) = lives.binary_search(&params.life) {
+        lives.insert(index, params.life);
+    }
+    lives
+}
+
+/// A cache of measurements. Each takes one short run, so the main picture and the metrics measure
+/// on demand. The other measurements are made in the background.
 #[derive(Default)]
-pub struct Costs {
-    /// The parameters of the measurements, with the prices and the selected kind normalized.
-    of: Option<Params>,
-    beats: Option<Batch<(EvidenceKind, Time), HeartbeatMonitor, Meter>>,
-    leases: Option<Batch<(EvidenceKind, Time), Cluster<Lock>, Meter>>,
-    quorums: Option<Batch<(EvidenceKind, Time), Attestation, Meter>>,
-    /// The finished measurements.
-    pub all: Vec<Cost>,
+pub struct Costs(RefCell<Measurements>);
+
+#[derive(Default)]
+struct Measurements {
+    /// The parameters, with fixed values for those that affect no measurement.
+    conditions: Option<Params>,
+    all: Vec<Cost>,
 }
 
 impl Costs {
-    /// Measures on; true while there is more to do. What does not depend on the reader's own lifetime stays.
-    pub fn work(&mut self, params: &Params, events: u32) -> bool {
-        let same =
-            Params { kind: EvidenceKind::Lease, price: 1, harm: 1, crashes: 1, ..params.clone() };
-        if self.of.as_ref() != Some(&same) {
-            self.begin(same);
+    /// Returns a measurement if it is in the cache, after discarding those of other parameters.
+    fn cached(&self, params: &Params, kind: EvidenceKind, life: Time) -> Option<Cost> {
+        let (mut cache, mut conditions) = (self.0.borrow_mut(), params.clone());
+        (conditions.kind, conditions.life) = (EvidenceKind::Lease, Time::ZERO);
+        (conditions.price, conditions.harm, conditions.crashes) = (1, 1, 1);
+        if cache.conditions.as_ref() != Some(&conditions) {
+            *cache = Measurements { conditions: Some(conditions), all: Vec::new() };
         }
-        let ended = [
-            self.leases.as_mut().and_then(|it| it.work(events)).map(|run| (run.key, run.record)),
-            self.beats.as_mut().and_then(|it| it.work(events)).map(|run| (run.key, run.record)),
-            self.quorums.as_mut().and_then(|it| it.work(events)).map(|run| (run.key, run.record)),
-        ];
-        for ((kind, life), meter) in ended.into_iter().flatten() {
-            let swim = (kind == EvidenceKind::All).then_some(EvidenceKind::Swim);
-            for kind in [kind].into_iter().chain(swim) {
+        cache.all.retain(|cost| cost.life == params.life || LIVES.contains(&cost.life));
+        cache.all.iter().find(|cost| cost.kind == kind && cost.life == life).copied()
+    }
+
+    /// Returns the measurement of a kind at a lifetime, and makes it first if necessary.
+    pub fn get(&self, params: &Params, kind: EvidenceKind, life: Time) -> Cost {
+        self.cached(params, kind, life).unwrap_or_else(|| {
+            let params = Params { life, ..params.clone() };
+            let meter = runs::measure(&params, kind);
+            let cost = |kind| {
                 let (rate, dead) = meter.result(kind);
-                let usable = runs::is_usable(&Params { life, ..params.clone() }, kind);
-                self.all.push(Cost { kind, life, rate, dead, usable });
+                Cost { kind, life, rate, dead, usable: runs::is_usable(&params, kind) }
+            };
+            let all = &mut self.0.borrow_mut().all;
+            match kind {
+                // These two kinds share a run.
+                EvidenceKind::All | EvidenceKind::Swim => {
+                    all.extend([EvidenceKind::All, EvidenceKind::Swim].map(cost));
+                }
+                _ => all.push(cost(kind)),
             }
-        }
-        self.is_working()
+            cost(kind)
+        })
     }
 
-    fn is_working(&self) -> bool {
-        let left = |batch: Option<usize>| batch.is_some_and(|left| left > 0);
-        left(self.leases.as_ref().map(Batch::remaining))
-            || left(self.quorums.as_ref().map(Batch::remaining))
-            || left(self.beats.as_ref().map(Batch::remaining))
+    /// Makes one missing measurement. Returns false if none was missing.
+    pub fn work(&self, params: &Params) -> bool {
+        let kinds = |life| EvidenceKind::ALL.iter().map(move |kind| (*kind, life));
+        let mut all = lifetimes(params).into_iter().flat_map(kinds);
+        let missing = all.find(|(kind, life)| self.cached(params, *kind, *life).is_none());
+        missing.map(|(kind, life)| self.get(params, kind, life)).is_some()
     }
 
-    fn begin(&mut self, params: Params) {
-        let other_life = |before: &Params| Params { life: params.life, ..before.clone() } == params;
-        let mut lives = vec![params.life];
-        if !self.of.as_ref().is_some_and(other_life) || self.is_working() {
-            lives.extend(LIVES.into_iter().filter(|life| *life != params.life));
-            self.all.clear();
-        }
-        let each = || lives.iter().map(|life| Params { life: *life, ..params.clone() });
-        let (all, ring) = (EvidenceKind::All, EvidenceKind::Ring);
-        let beats = each().flat_map(|it| [all, ring].map(|kind| runs::heartbeats(&it, kind)));
-        self.beats = Some(Batch::new(beats));
-        self.leases = Some(Batch::new(each().map(|it| runs::lease(&it))));
-        let (reads, signed) = (EvidenceKind::Reads, EvidenceKind::Certificate);
-        let quorums = each().flat_map(|it| [reads, signed].map(|kind| runs::quorums(&it, kind)));
-        self.quorums = Some(Batch::new(quorums));
-        self.of = Some(params);
+    /// Returns the measurement of the selected kind and lifetime.
+    pub fn own(&self, params: &Params) -> Cost {
+        self.get(params, params.kind, params.life)
     }
 
-    /// What was measured of the reader's own.
-    pub fn own(&self, params: &Params) -> Option<&Cost> {
-        self.all.iter().rfind(|cost| cost.kind == params.kind && cost.life == params.life)
-    }
-
-    /// Returns the measurement from which the costs of the selected kind are extrapolated to other
-    /// lifetimes. It is the one at the longest standard lifetime, where latency matters least.
-    pub fn reference(&self, params: &Params) -> Option<&Cost> {
-        let life = LIVES[LIVES.len() - 1];
-        self.all.iter().find(|cost| cost.kind == params.kind && cost.life == life && cost.usable)
-    }
-
-    /// Returns the cheapest usable lifetime of the selected kind, in seconds.
-    pub fn cheapest_lifetime(&self, params: &Params) -> Option<f64> {
-        let reference = self.reference(params)?;
-        let mut best = optimum(params, reference)?;
+    /// Returns the cheapest usable lifetime of a kind in seconds, and its yearly cost.
+    ///
+    /// Both are extrapolated from the longest standard lifetime, where latency matters least. The
+    /// message rate is inversely proportional to the lifetime, and the downtime is proportional.
+    pub fn cheapest(&self, params: &Params, kind: EvidenceKind) -> Option<(f64, f64)> {
+        let reference = LIVES[LIVES.len() - 1];
+        let [messages, downtime] = self.get(params, kind, reference).yearly(params)?;
+        let reference = reference.as_s_f64();
+        let mut best = (downtime > 0.0).then(|| reference * libm::sqrt(messages / downtime))?;
         // The cost rises beyond the optimum, so the first usable lifetime after it is the cheapest.
         let is_usable = |life: f64| {
             let life = Time::us((life * 1e6) as u64).max(Time::ms(1));
-            runs::is_usable(&Params { life, ..params.clone() }, params.kind)
+            runs::is_usable(&Params { life, ..params.clone() }, kind)
         };
-        while best < reference.life.as_s_f64() && !is_usable(best) {
+        while best < reference && !is_usable(best) {
             best = (best * 1.01).max(1e-3);
         }
-        Some(best)
+        let factor = best / reference;
+        (best > 0.0).then(|| (best, messages / factor + downtime * factor))
     }
 
-    /// What was measured of a kind, by lifetime.
-    pub fn of(&self, kind: EvidenceKind) -> Vec<&Cost> {
-        let mut costs: Vec<&Cost> = self.all.iter().filter(|cost| cost.kind == kind).collect();
-        machine::sort_by_key(&mut costs, |cost| cost.life);
-        costs.dedup_by_key(|cost| cost.life);
-        costs
+    /// Returns the finished measurements of a kind, by ascending lifetime.
+    pub fn of(&self, params: &Params, kind: EvidenceKind) -> Vec<Cost> {
+        lifetimes(params).into_iter().filter_map(|life| self.cached(params, kind, life)).collect()
     }
-}
-
-/// Seconds in a year.
-const YEAR: f64 = 31_557_600.0;
-
-/// What an owner pays a year for evidence that costs so many messages a second, and is believed for so long
-/// after its subject is gone.
-pub fn a_year(params: &Params, rate: f64, dead: f64) -> f64 {
-    let messages = rate * YEAR / 1e6 * params.price as f64;
-    messages + params.crashes as f64 * dead / 60.0 * params.harm as f64
-}
-
-/// Returns the lifetime in seconds that minimizes the yearly cost, if the message rate is inversely
-/// proportional to the lifetime and the time after a crash is proportional to it.
-fn optimum(params: &Params, cost: &Cost) -> Option<f64> {
-    let life = cost.life.as_s_f64();
-    let messages = a_year(params, cost.rate * life, 0.0);
-    let crashes = a_year(params, 0.0, cost.dead?.as_s_f64() / life);
-    (crashes > 0.0).then(|| libm::sqrt(messages / crashes))
 }

@@ -2,13 +2,14 @@
 
 use super::ENTRY;
 use super::costs::{self, Cost, Costs};
-use super::draw::{Charts, DragHandle};
+use super::draw::Charts;
 use super::params::{EvidenceKind, Params};
 use super::target::CostTarget;
+use super::trade_off::DragHandle;
 use crate::kit::cluster::{ClusterConfig, ClusterDiagram, ClusterReport, DrawContext};
 use figure::diagram::Preserved;
 use figure::metric::us;
-use figure::{Action, Entry, Frame, MenuItem, Metric, TextAlternative, Verdict};
+use figure::{Action, Entry, Frame, Headline, MenuItem, Metric, TextAlternative, Tone, Verdict};
 use machine::{Ratio, Time};
 use protocols::store::lock::Lock;
 use scene::{Point, Scene, Target, number};
@@ -21,10 +22,13 @@ pub struct EvidenceCost {
     scale: Option<DragHandle>,
 }
 
-/// How wrong clocks may be, as holders think.
+/// The largest clock drift that a lease holder allows for.
 const DRIFT: Ratio = Ratio::percent(1);
 
-/// What is run.
+/// The relative distance from the cheapest lifetime within which a lifetime counts as near it.
+const NEAR: f64 = 0.2;
+
+/// Returns the configuration of the main run.
 pub fn design(params: &Params) -> ClusterConfig<'_, Lock> {
     let mut server = Lock { lease: params.life, drift: DRIFT, ..Lock::new(params.replicas as u8) };
     server.renewal = server.holder_lease_duration() / params.renewals;
@@ -57,18 +61,18 @@ impl ClusterDiagram for EvidenceCost {
         if same { Preserved::Run } else { Preserved::Inputs }
     }
 
-    /// Costs know by themselves what they are of.
+    /// Keeps the measurements, because the cache discards those of other parameters.
     fn on_new_run(&mut self) {}
 
-    fn work_auxiliary(&mut self, params: &Params, events: u32) -> bool {
-        self.costs.work(params, events)
+    fn work_auxiliary(&mut self, params: &Params, _events: u32) -> bool {
+        self.costs.work(params)
     }
 
     fn draw(&mut self, stage: DrawContext<'_, Self>, frame: Frame, into: &mut Scene) {
         self.scale = Charts { costs: &self.costs, stage }.draw(frame, into);
     }
 
-    /// The reader's own point is moved along its lifetime.
+    /// Dragging the selected point changes the lifetime.
     fn drag_action(&self, _params: &Params, trail: &[Point]) -> Option<Action> {
         let life = self.scale.as_ref()?.dragged(trail)?;
         Some(Action::Set(format!("life={}ms", life.as_us() / 1_000)))
@@ -84,18 +88,16 @@ impl ClusterDiagram for EvidenceCost {
             let (value, places) = value.map(costs::rounded).unzip();
             Metric::new(id, label, value).decimals(places.unwrap_or(0)).auxiliary()
         };
-        let yearly = |own: &Cost| Some(costs::a_year(params, own.rate, own.dead?.as_s_f64()));
-        let cost = own.filter(|own| own.usable).and_then(yearly);
-        let note = if own.is_some_and(|own| !own.usable) { costs::UNUSABLE } else { "" };
-        let dead = own.and_then(|own| own.dead).map(|dead| us(dead) / 1e3);
+        let best = self.costs.cheapest(params, params.kind).map(|(life, _)| life);
+        let note = if own.usable { "" } else { costs::UNUSABLE };
+        let dead = own.dead.map(|dead| us(dead) / 1e3);
         // The rate is an exact count, so only its display is rounded.
-        let rate = own.map(|own| own.rate);
-        let places = rate.map_or(0, |rate| costs::rounded(rate).1);
+        let rate = Metric::new("rate", "message rate", Some(own.rate));
         let mut readout = vec![
-            estimate("cost", "yours costs a year", cost).unit("$").note(note),
-            estimate("best", "cheapest lifetime", self.costs.cheapest_lifetime(params)).unit("s"),
-            Metric::new("rate", "messages", rate).decimals(places).unit("/s").auxiliary(),
-            estimate("dead", "believed after a crash", dead).unit("ms"),
+            estimate("cost", "yearly cost", own.total(params)).unit("$").note(note),
+            estimate("best", "cheapest lifetime", best).unit("s"),
+            rate.decimals(costs::rounded(own.rate).1).unit("/s").auxiliary(),
+            estimate("dead", "downtime after a crash", dead).unit("ms"),
         ];
         readout.extend(
             known
@@ -106,36 +108,91 @@ impl ClusterDiagram for EvidenceCost {
         readout
     }
 
-    fn tasks(&self, params: &Params, _known: &ClusterReport<'_>) -> Vec<(&'static str, bool)> {
-        let own = self.costs.own(params).filter(|own| own.usable);
-        let best = self.costs.cheapest_lifetime(params);
-        let near = best.is_some_and(|best| (best / params.life.as_s_f64() - 1.0).abs() < 0.2);
-        let quick = own.is_some_and(|own| own.dead.is_some_and(|dead| dead < Time::ms(500)));
-        vec![("least", near), ("quick", quick), ("long", best.is_some_and(|best| best > 30.0))]
+    fn headline(
+        &self,
+        params: &Params,
+        _known: &ClusterReport<'_>,
+        _verdicts: &[Verdict],
+        _metrics: &[Metric],
+    ) -> Headline {
+        let (own, life) = (self.costs.own(params), number::duration(params.life.as_us()));
+        if !own.usable {
+            let sentence = format!(
+                "With a lifetime of {life}, the timeout expires before a reply can arrive."
+            );
+            return Headline::new(Tone::Violated, "Too short for this latency", sentence);
+        }
+        let Some(total) = own.total(params) else {
+            let sentence =
+                format!("The run with a lifetime of {life} never recovered from its crash.");
+            return Headline::new(Tone::Violated, "Crash not detected", sentence);
+        };
+        let cost = format!("A lifetime of {life} costs about {} a year.", costs::dollars(total));
+        let Some((best, _)) = self.costs.cheapest(params, params.kind) else {
+            return Headline::new(Tone::Measured, "Yearly cost", cost);
+        };
+        let title = match best / params.life.as_s_f64() - 1.0 {
+            excess if excess.abs() < NEAR => "Near the lowest cost",
+            ..0.0 => "Lifetime too long",
+            _ => "Lifetime too short",
+        };
+        let sentence =
+            format!("{cost} The cheapest lifetime is {} s.", costs::format_rounded(best));
+        Headline::new(Tone::Measured, title, sentence)
     }
 
-    fn menu(&self, _params: &Params, target: &Target) -> Vec<MenuItem> {
-        let Some(CostTarget::Cost(kind, life)) = target.decode() else { return Vec::new() };
-        let query = format!("kind={kind}&life={life}ms");
-        vec![MenuItem::direct(Action::Set(query), "Make this your evidence")]
+    fn tasks(&self, params: &Params, _known: &ClusterReport<'_>) -> Vec<(&'static str, bool)> {
+        let own = self.costs.own(params);
+        let best = self.costs.cheapest(params, params.kind).map(|(life, _)| life);
+        let near = best.is_some_and(|best| (best / params.life.as_s_f64() - 1.0).abs() < NEAR);
+        let quick = own.usable && own.dead.is_some_and(|dead| dead < Time::ms(500));
+        vec![
+            ("least", near && params.life < Time::s(1)),
+            ("quick", quick),
+            ("long", best.is_some_and(|best| best > 30.0)),
+        ]
+    }
+
+    fn menu(&self, params: &Params, target: &Target) -> Vec<MenuItem> {
+        let item = |query, label| MenuItem::direct(Action::Set(query), label);
+        match target.decode() {
+            Some(CostTarget::Cost(kind, life)) => {
+                vec![item(format!("kind={kind}&life={life}ms"), "Select this evidence")]
+            }
+            Some(CostTarget::Cheapest) => {
+                let select = |(life, _): (f64, f64)| {
+                    let life = costs::rounded(life * 1e3).0 as u64;
+                    item(format!("life={life}ms"), "Select this lifetime")
+                };
+                self.costs.cheapest(params, params.kind).map(select).into_iter().collect()
+            }
+            _ => Vec::new(),
+        }
     }
 
     fn text_alternative(&self, params: &Params) -> Option<TextAlternative> {
-        let row = |cost: &Cost| {
+        let row = |cost: Cost| {
             let note = if cost.usable { String::new() } else { format!(" ({})", costs::UNUSABLE) };
             vec![
                 cost.kind.label().to_owned(),
                 number::duration(cost.life.as_us()) + &note,
                 costs::format_rounded(cost.rate),
                 cost.dead_text(),
+                cost.total(params).map_or("\u{2013}".to_owned(), costs::dollars),
             ]
         };
-        let costs = EvidenceKind::ALL.iter().flat_map(|kind| self.costs.of(*kind));
+        let costs = EvidenceKind::ALL.iter().flat_map(|kind| self.costs.of(params, *kind));
         Some(TextAlternative {
             caption: format!("The cost of evidence among {} replicas", params.replicas),
-            head: ["evidence", "lasts", "messages a second", "believed after a crash"]
-                .map(str::to_owned)
-                .into(),
+            head: [
+                "evidence",
+                "lifetime",
+                "messages per second",
+                "downtime after a crash",
+                "yearly cost",
+            ]
+            .map(str::to_owned)
+            .into(),
             rows: costs.map(row).collect(),
         })
     }

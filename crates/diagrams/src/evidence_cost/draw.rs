@@ -1,24 +1,32 @@
-//! Draws two charts against the lifetime of evidence: its message rate, and how long it is still
-//! trusted after a crash.
+//! Arranges the views, and draws the charts that compare the kinds of evidence and real systems.
 
-use super::costs::{self, Costs};
+use super::costs::{Cost, Costs};
 use super::diagram::EvidenceCost;
 use super::params::EvidenceKind;
 use super::target::CostTarget;
+use super::trade_off::{self, DragHandle, draw_cheapest, draw_own};
 use crate::kit::cluster::DrawContext;
 use crate::kit::parts::symbols::MIDDLE;
 use figure::{Frame, LegendSymbol, words};
-use machine::Time;
-use scene::chart::{Axis, LineChart, Rule, Sample, Series, SeriesStyle};
+use scene::chart::{Axis, LineChart, Sample, Series, SeriesStyle};
 use scene::layout::{LabelRequest, place_labels};
 use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token};
 
-/// What the diagram draws besides the signs of every cluster.
+/// The legend symbols that this diagram adds to those of the cluster.
 pub const SIGNS: &[LegendSymbol] = &[
-    LegendSymbol { id: "yours", name: words("yours: drag it"), draw: |scene| own(scene, MIDDLE) },
+    LegendSymbol {
+        id: "yours",
+        name: words("selected lifetime"),
+        draw: |scene| draw_own(scene, MIDDLE),
+    },
+    LegendSymbol {
+        id: "cheapest",
+        name: words("cheapest lifetime"),
+        draw: |scene| draw_cheapest(scene, MIDDLE),
+    },
     LegendSymbol {
         id: "elsewhere",
-        name: words("evidence elsewhere, by its documentation"),
+        name: words("documented setting of a real system"),
         draw: |scene| scene.mark(MIDDLE, ELSEWHERE.0, ELSEWHERE.1, ELSEWHERE.2),
     },
 ];
@@ -26,30 +34,26 @@ pub const SIGNS: &[LegendSymbol] = &[
 const ELSEWHERE: (Shape, f32, Style) =
     (Shape::Circle, 4.5, Style::fill(Token::Surface).outlined(Token::Ink, 1.5));
 
-fn own(scene: &mut Scene, at: Point) {
-    scene.mark(at, Shape::Diamond, 8.0, Style::fill(Token::Yellow).outlined(Token::Ink, 1.75));
-}
-
 const DAY: f64 = 86_400.0;
 /// The longest lifetime in [`IN_USE`], in seconds.
 const LONGEST: f64 = 200.0 * DAY;
 /// The most messages a day that the chart shows.
 const TOP: f64 = 1e9;
 
-/// Evidence in use: how long it lasts, in seconds, how many messages renew it in that time, and where that is
-/// said.
+/// The settings of real systems: the name, the lifetime in seconds, the messages per lifetime, and
+/// the source.
 const IN_USE: [(&str, f64, f64, &str); 6] = [
     (
         "etcd",
         1.0,
         20.0,
-        "election timeout of 1 s, a heartbeat and its answer every 100 ms for each follower (defaults of etcd 3.5, 2021)",
+        "election timeout of 1 s, a heartbeat and its reply every 100 ms for each follower (defaults of etcd 3.5, 2021)",
     ),
     (
         "Kubernetes",
         15.0,
         15.0,
-        "a leader's lease of 15 s, renewed every 2 s with an answer (defaults of Kubernetes 1.30, 2024)",
+        "a leader's lease of 15 s, renewed every 2 s with a reply (defaults of Kubernetes 1.30, 2024)",
     ),
     (
         "Spanner, Chubby",
@@ -67,32 +71,6 @@ const IN_USE: [(&str, f64, f64, &str); 6] = [
     ),
 ];
 
-/// The position of the user's draggable point, and the scale that converts a drag into a lifetime.
-pub struct DragHandle {
-    at: Point,
-    /// The x coordinate of a lifetime of 1 s. `ten` is that of 10 s.
-    second: f32,
-    ten: f32,
-}
-
-/// How far from the point a hand may begin to drag it.
-const GRIP: f32 = 16.0;
-
-impl DragHandle {
-    /// The lifetime that the point is dragged to, if a trail begins at it.
-    pub fn dragged(&self, trail: &[Point]) -> Option<Time> {
-        let (from, to) = (trail.first()?, trail.last()?);
-        if self.at.distance(*from) > GRIP {
-            return None;
-        }
-        let decades = f64::from((to.x - self.second) / (self.ten - self.second));
-        let life = libm::pow(10.0, decades).clamp(0.1, 30.0);
-        // Two digits are as fine as a hand is.
-        let step = libm::pow(10.0, libm::floor(libm::log10(life)) - 1.0);
-        Some(Time::us((libm::round(life / step) * step * 1e6) as u64))
-    }
-}
-
 /// The lifetime in seconds at which the labels beside the measured curves start.
 const LABEL_COLUMN: f64 = 60.0;
 
@@ -100,7 +78,7 @@ const LABEL_COLUMN: f64 = 60.0;
 /// the measurements, so they stay in place while the curves are computed.
 fn draw_in_use(scene: &mut Scene, rect: Rect, place: &dyn Fn(f64, f64) -> Point) {
     let (shape, size, style) = ELSEWHERE;
-    let lettering = TextStyle::new(11.5).middle();
+    let lettering = TextStyle::new(13.0).middle();
     let places = IN_USE.map(|(_, life, messages, _)| place(life, messages / life));
     let wishes = IN_USE.map(|(name, life, messages, _)| {
         let toward = match life {
@@ -129,6 +107,9 @@ fn draw_in_use(scene: &mut Scene, rect: Rect, place: &dyn Fn(f64, f64) -> Point)
     }
 }
 
+/// A function that selects one value of a measurement.
+type Value<'a> = &'a dyn Fn(&Cost) -> Option<f64>;
+
 /// The data that the views draw.
 pub struct Charts<'a> {
     /// The measurements.
@@ -138,20 +119,20 @@ pub struct Charts<'a> {
 }
 
 impl Charts<'_> {
-    /// Draws the views that `frame` asks for; where the reader's own point stands, if it is drawn.
+    /// Draws the views that `frame` requests. Returns the draggable point if it is drawn.
     pub fn draw(mut self, frame: Frame, scene: &mut Scene) -> Option<DragHandle> {
         let all = Rect::new(0.0, 0.0, frame.width, frame.height);
         scene.rect(all, 0.0, Style::fill(Token::Surface));
         let Some(view) = frame.view else {
             let (left, right) = all.split_left((all.w * 0.58).round());
-            let (cluster, dead) = right.split_top((all.h * 0.62).round());
+            let (cluster, rates) = right.split_top((all.h * 0.5).round());
             let scale = self.draw_view(0, left, frame.zoom, scene);
-            for (view, area) in [(1, dead), (2, cluster)] {
+            for (view, area) in [(1, rates), (4, cluster)] {
                 self.draw_view(view, area, frame.zoom, scene);
             }
             let hairline = Style::stroke(Token::Line, 1.25);
             scene.line(Point::new(right.x, 0.0), Point::new(right.x, all.h), hairline);
-            scene.line(Point::new(dead.x, dead.y), Point::new(all.w, dead.y), hairline);
+            scene.line(Point::new(rates.x, rates.y), Point::new(all.w, rates.y), hairline);
             return scale;
         };
         self.draw_view(view, all, frame.zoom, scene)
@@ -165,75 +146,53 @@ impl Charts<'_> {
         scene: &mut Scene,
     ) -> Option<DragHandle> {
         match view {
-            0 => return self.draw_cost(area, scene),
-            1 => self.draw_dead(area, scene),
+            0 => return Some(trade_off::draw(self.stage.params, self.costs, area, scene)),
+            1 => self
+                .draw_kinds(area, scene, "Messages per second", &|cost| Some(cost.rate.max(0.01))),
+            2 => {
+                let seconds = |cost: &Cost| cost.dead.map(|dead| dead.as_s_f64().max(0.01));
+                self.draw_kinds(area, scene, "Downtime after a crash (s)", &seconds);
+            }
+            3 => self.draw_systems(area, scene),
             view => {
                 let DrawContext { run, watch, .. } = &mut self.stage;
-                watch.draw_view(run, (view - 2, area, zoom), scene);
+                watch.draw_view(run, (view - 4, area, zoom), scene);
             }
         }
         None
     }
 
-    /// Messages a second over the lifetime.
-    fn draw_cost(&self, area: Rect, scene: &mut Scene) -> Option<DragHandle> {
-        scene.heading(area, "WHAT EVIDENCE COSTS");
-        let rect = Rect::new(area.x + 16.0, area.y + 36.0, area.w - 28.0, area.h - 44.0);
-        let params = self.stage.params;
-        let x = Axis::log("evidence lasts, in seconds", (0.1, 2e7), 9);
-        let y = Axis::log("messages a day, of all together", (1e-3, TOP), 7);
-        let mut series = self.series(&|cost| Some(cost.rate * DAY));
-        let best = self.costs.reference(params).zip(self.costs.cheapest_lifetime(params));
-        for (times, name) in
-            [(1.0, "equal cost: your least, \u{d7}10, \u{d7}100"), (10.0, ""), (100.0, "")]
-        {
-            // The legend lists these lines from the start, so that the chart keeps its size.
-            series.push(Series {
-                name: name.to_owned(),
-                trace: SeriesStyle::Expected,
-                shape: Shape::Circle,
-                token: Token::Muted,
-                samples: best.map_or_else(Vec::new, |best| self.as_dear(best, times)),
-            });
-        }
-        let rules = best.map(|(_, best)| {
-            Rule::Moment(best, format!("cheapest for you: {} s", costs::format_rounded(best)))
-        });
-        let chart = LineChart { x: &x, y: &y, note: "", series: &series, rules: rules.as_slice() };
-        chart.draw(scene, rect);
-        let place = |life: f64, rate: f64| chart.point(rect, life, rate * DAY);
-        draw_in_use(scene, rect, &place);
-        let own = self.costs.own(params)?;
-        let at = place(own.life.as_s_f64(), own.rate);
-        self::own(scene, at);
-        let label = format!("Yours, {}", own.description());
-        scene.add_hit(
-            Hit::new(CostTarget::Yours, label, Rect::around(at, 9.0, 9.0)).symbol("yours"),
-        );
-        Some(DragHandle { at, second: place(1.0, 1.0).x, ten: place(10.0, 1.0).x })
+    /// Draws one measured value of every kind of evidence against the lifetime.
+    fn draw_kinds(&self, area: Rect, scene: &mut Scene, title: &str, value: Value<'_>) {
+        let series = self.series(EvidenceKind::ALL, value);
+        let values = series.iter().flat_map(|it| &it.samples).filter_map(|sample| sample.y);
+        let range = values.fold((0.1, 30.0), |(low, high), y| (y.min(low), y.max(high)));
+        let x = Axis::log("Lifetime (s)", (0.1, 30.0), 6);
+        let y = Axis::log(title, range, 5);
+        let chart = LineChart { x: &x, y: &y, note: "", series: &series, rules: &[] };
+        chart.draw(scene, area.inset(14.0, 10.0));
     }
 
-    /// How long it was believed after the crash, over the lifetime.
-    fn draw_dead(&self, area: Rect, scene: &mut Scene) {
-        scene.heading(area, "AND AFTER ITS SUBJECT HAS CRASHED");
-        let rect = Rect::new(area.x + 16.0, area.y + 36.0, area.w - 28.0, area.h - 44.0);
-        let x = Axis::log("evidence lasts, in seconds", (0.1, 30.0), 6);
-        let y = Axis::log("believed for so many seconds more", (0.05, 60.0), 4);
-        let dead = |cost: &costs::Cost| cost.dead.map(|dead| dead.as_s_f64().max(0.05));
-        let mut series = self.series(&dead);
-        series.iter_mut().for_each(|series| series.name.clear());
-        LineChart { x: &x, y: &y, note: "", series: &series, rules: &[] }.draw(scene, rect);
+    /// Draws the message rate of the selected kind next to the settings of real systems.
+    fn draw_systems(&self, area: Rect, scene: &mut Scene) {
+        let rect = area.inset(14.0, 10.0);
+        let x = Axis::log("Lifetime (s)", (0.1, 2e7), if area.w < 700.0 { 4 } else { 9 });
+        let y = Axis::log("Messages per day", (1e-3, TOP), 7);
+        let series = self.series(&[self.stage.params.kind], &|cost| Some(cost.rate * DAY));
+        let chart = LineChart { x: &x, y: &y, note: "", series: &series, rules: &[] };
+        chart.draw(scene, rect);
+        draw_in_use(scene, rect, &|life, rate| chart.point(rect, life, rate * DAY));
     }
 
     /// Returns a curve through the usable points of each kind, and a series of all unusable points.
-    fn series(&self, value: &dyn Fn(&costs::Cost) -> Option<f64>) -> Vec<Series> {
+    fn series(&self, kinds: &[EvidenceKind], value: Value<'_>) -> Vec<Series> {
         let (mut all, mut unusable) = (Vec::new(), Vec::new());
-        for kind in EvidenceKind::ALL {
+        for kind in kinds {
             let mut samples = Vec::new();
-            for cost in self.costs.of(*kind) {
+            for cost in self.costs.of(self.stage.params, *kind) {
                 if cost.usable { &mut samples } else { &mut unusable }.push(Sample {
                     x: cost.life.as_s_f64(),
-                    y: value(cost),
+                    y: value(&cost),
                     band: None,
                     label: cost.description(),
                     target: CostTarget::Cost(kind.id(), cost.life.as_us() / 1_000).into(),
@@ -250,20 +209,5 @@ impl Charts<'_> {
             samples: unusable,
         });
         all
-    }
-
-    /// Returns the line on which the yearly cost is `times` the lowest cost of the selected kind.
-    fn as_dear(&self, (own, best): (&costs::Cost, f64), times: f64) -> Vec<Sample> {
-        let params = self.stage.params;
-        let life = own.life.as_s_f64();
-        let dead = own.dead.map_or(0.0, Time::as_s_f64) / life;
-        let least = times * costs::a_year(params, own.rate * life / best, dead * best);
-        let sample = |step: u32| {
-            let at = 0.1 * libm::pow(10.0, f64::from(step) / 8.0);
-            let rate =
-                (least - costs::a_year(params, 0.0, dead * at)) / costs::a_year(params, 1.0, 0.0);
-            Sample { x: at, y: (rate > 1e-7).then_some(rate * DAY), ..Sample::default() }
-        };
-        (0..=66).map(sample).take_while(|sample| sample.y.is_some()).collect()
     }
 }

@@ -6,48 +6,50 @@ use machine::{NodeId, Time};
 use params::{choice, ms, params, secs};
 
 choice! {
-    /// A kind of evidence that somebody is there.
+    /// A kind of evidence that a node is alive.
     pub enum EvidenceKind {
-        /// Each tells all others that it is alive.
-        All "all" => "heartbeats, all to all",
-        /// Each tells the next one on a ring. [Larrea 1999]
-        Ring "ring" => "heartbeats on a ring",
-        /// Each asks another one in turn, and rumours say the rest. [Das 2002]
-        Swim "swim" => "SWIM",
-        /// One service promises a lock to one holder. [Gray 1989]
-        Lease "lease" => "lease",
-        /// The subject writes to a majority, and each process reads one. [Gifford 1979]
+        /// Each node sends heartbeats to all other nodes.
+        All "all" => "all-to-all heartbeats",
+        /// Each node sends heartbeats to its successor on a ring. [Larrea 1999]
+        Ring "ring" => "ring heartbeats",
+        /// Each node probes the others in turn, and spreads the results by gossip. [Das 2002]
+        Swim "swim" => "SWIM probes",
+        /// A lock service grants a lock to one holder for a limited time. [Gray 1989]
+        Lease "lease" => "leases",
+        /// The monitored node writes to a majority, and each node reads from a majority. [Gifford 1979]
         Reads "reads" => "quorum reads",
-        /// A majority signs, and the subject hands that certificate to all. [Castro 1999]
+        /// A majority signs a certificate, which the monitored node sends to all. [Castro 1999]
         Certificate "certificate" => "certificates",
     }
 }
 
 params! {
-    /// Replicas that serve under a lock with a lease, and what that costs their owner.
+    /// The evidence, its prices, and the replicas that serve clients under a lease.
     pub struct Params {
-        /// What tells the others that somebody is there. The yellow point is yours.
-        "kind" kind: Choice(EvidenceKind) = EvidenceKind::Lease, label "evidence";
-        /// The time for which the evidence stays valid. Drag the yellow point, or set it here.
-        "life" life: Duration = secs(1), in ms(100)..=secs(30), link secs(600), log, label "it lasts";
+        /// The mechanism by which nodes learn that another node is still alive.
+        "kind" kind: Choice(EvidenceKind) = EvidenceKind::Lease, label "kind of evidence";
+        /// The time for which the evidence stays valid. You can also drag the yellow diamond.
+        "life" life: Duration = secs(1), in ms(100)..=secs(30), link secs(600), log, label "lifetime";
         /// The number of times that every kind of evidence is renewed within its lifetime.
         "renewals" renewals: Count("renewals") = 2, in 2..=7, label "renewals per lifetime";
-        /// The number of replicas that serve clients. The picture shows two more servers: the lock
+        /// The number of replicas that serve clients. The cluster has two more servers: the lock
         /// service and the storage. The other kinds of evidence run among the replicas alone.
         "n" replicas: Count("replicas") = 5, in 3..=9, link 20, label "replicas (plus lock and storage)";
-        /// What a million messages cost. Illustrative: put in your own.
-        "price" price: Count("$") = 1, in 1..=1_000, log, label "$ for a million messages", group "Your costs";
-        /// What a minute costs in which somebody is relied on who is gone. Illustrative: put in your own.
-        "harm" harm: Count("$") = 10, in 1..=100_000, log, label "$ for a minute without", group "Your costs";
-        /// How often a year a holder crashes. Illustrative: put in your own.
-        "crashes" crashes: Count("crashes") = 50, in 1..=10_000, log, label "crashes a year", group "Your costs";
-        /// How messages travel.
+        /// The price of a million messages. The default is only an illustration.
+        "price" price: Count("$") = 1, in 1..=1_000, log, label "price of a million messages", group "Your costs";
+        /// The cost of one minute in which a crashed node is still trusted. The default is only an
+        /// illustration.
+        "harm" harm: Count("$") = 10, in 1..=100_000, log, label "downtime cost per minute", group "Your costs";
+        /// The number of times per year that the monitored node crashes. It multiplies the downtime
+        /// that is measured after one crash.
+        "crashes" crashes: Count("per year") = 50, in 1..=10_000, log, label "node crashes", group "Your costs";
+        /// The network.
         network: Group(Network) { "dup", hide; };
-        /// What goes wrong.
+        /// The faults, none of which is scheduled.
         faults: Group(Faults) { "part" = 0, hide; "at", hide; "for", hide; "crash", hide; "down", hide; };
-        /// Who asks, and how often.
+        /// The clients and their workload.
         clients: Group(Clients) { "keys", hide; };
-        /// The number that all chance in the run is drawn from.
+        /// The seed of all random choices in the run.
         "seed" seed: Seed = 7, label "seed", group "Run";
     }
 }
@@ -59,7 +61,7 @@ impl Params {
     }
 }
 
-/// Clients are at home at replicas.
+/// Clients connect only to replicas, and not to the lock service or the storage.
 impl NetworkModel for Params {
     fn latency(&self) -> Time {
         self.network.latency

@@ -18,7 +18,7 @@ use protocols::store::lock::{self, Lock};
 use sim::{Input, Intervention, Observer, Setup, SimEvent};
 
 /// An auxiliary run. Its key is the kind of evidence and the lifetime.
-pub type Run<M> = AuxiliaryRun<(EvidenceKind, Time), M, Meter>;
+type Run<M> = AuxiliaryRun<(EvidenceKind, Time), M, Meter>;
 
 /// The number of lifetimes over which messages are counted.
 const LIFETIMES: u64 = 8;
@@ -165,13 +165,31 @@ pub fn is_usable(params: &Params, kind: EvidenceKind) -> bool {
     }
 }
 
+/// Simulates the run that measures a kind of evidence at the lifetime in `params`.
+pub fn measure(params: &Params, kind: EvidenceKind) -> Meter {
+    match kind {
+        EvidenceKind::All | EvidenceKind::Ring | EvidenceKind::Swim => {
+            finish(heartbeats(params, kind))
+        }
+        EvidenceKind::Lease => finish(lease(params)),
+        EvidenceKind::Reads | EvidenceKind::Certificate => finish(quorums(params, kind)),
+    }
+}
+
+fn finish<M: Machine>(run: Run<M>) -> Meter
+where
+    Meter: Observer<M>,
+{
+    Batch::new([run]).work(u32::MAX).map(|run| run.record).unwrap_or_default()
+}
+
 fn setup<M: Machine>(params: &Params, machine: M) -> Setup<M> {
     let nodes = params.replicas as usize;
     Setup::new(machine, nodes, params.seed, params.network.network(nodes, 0))
 }
 
 /// Builds a run of heartbeats, on a ring or all to all, in which the processes also run SWIM.
-pub fn heartbeats(params: &Params, kind: EvidenceKind) -> Run<HeartbeatMonitor> {
+fn heartbeats(params: &Params, kind: EvidenceKind) -> Run<HeartbeatMonitor> {
     let (beat, key) = (interval(params), (kind, params.life));
     let is_ring = kind == EvidenceKind::Ring;
     let monitor = HeartbeatMonitor {
@@ -185,12 +203,12 @@ pub fn heartbeats(params: &Params, kind: EvidenceKind) -> Run<HeartbeatMonitor> 
     // finds the subject's start.
     let start =
         AuxiliaryRun { key, setup: setup(params, monitor), end: beat, record: Meter::default() };
-    let first = Batch::new([start]).work(u32::MAX).and_then(|run| run.record.first_heartbeat);
+    let first = finish(start).first_heartbeat;
     Schedule::new(params, first.unwrap_or(beat), beat).run(key, setup(params, monitor))
 }
 
 /// Builds a run of quorum reads or certificates.
-pub fn quorums(params: &Params, kind: EvidenceKind) -> Run<Attestation> {
+fn quorums(params: &Params, kind: EvidenceKind) -> Run<Attestation> {
     let (beat, life) = (interval(params), params.life);
     let signed = kind == EvidenceKind::Certificate;
     let machine = Attestation { nodes: params.replicas as u8, beat, life, signed };
@@ -198,7 +216,7 @@ pub fn quorums(params: &Params, kind: EvidenceKind) -> Run<Attestation> {
 }
 
 /// Builds the main run with idle clients, so that every message serves the lock.
-pub fn lease(params: &Params) -> Run<Cluster<Lock>> {
+fn lease(params: &Params) -> Run<Cluster<Lock>> {
     let mut params = params.clone();
     params.clients.pace = Pace::Manual;
     let design = design(&params);

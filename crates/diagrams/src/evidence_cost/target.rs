@@ -10,6 +10,8 @@ targets! {
         Cost(&'a str, u64) = "cost",
         /// The setting of a real system, by name.
         InUse(&'a str) = "used",
+        /// The lifetime with the lowest yearly cost.
+        Cheapest = "cheapest",
         /// The point of the current parameters.
         Yours = "yours",
     }

@@ -355,10 +355,13 @@ fn evidence_is_dragged_along_its_lifetime() {
         .find(|hit| hit.matches(&Target::parse("yours")))
         .expect("a point of one's own");
     let from = yours.rect.center();
-    let dragged =
-        figure.gesture_action(&[from, from.offset(28.0, 0.0)]).expect("it can be dragged");
+    let tick = scene.items.iter().find_map(|item| match item {
+        scene::Item::Text { at, text, .. } if text == "3 s" => Some(*at),
+        _ => None,
+    });
+    let dragged = figure.gesture_action(&[from, tick.expect("a tick")]).expect("it can be dragged");
     assert_eq!(figure.apply_action(&dragged), Ok(()), "{dragged:?}");
-    assert!(figure.link(false).to_string().contains("life=4"), "{dragged:?}");
+    assert!(figure.link(false).to_string().contains("life=3s"), "{dragged:?}");
 }
 
 /// All that a figure has measured, a line each.

@@ -1,6 +1,6 @@
 //! The `evidence-cost` diagram measures all kinds of evidence under the same conditions.
 
-use crate::reader::{amount, finish, measured, run};
+use crate::reader::{achieved, amount, finish, measured, run};
 use figure::{Figure, Frame};
 use scene::{Item, Point, Scene};
 
@@ -18,9 +18,10 @@ fn by_kind(query: &str) -> impl FnMut(&str, &str) -> f64 + use<> {
     }
 }
 
-fn drawn(figure: &mut dyn Figure) -> Scene {
+fn drawn(figure: &mut dyn Figure, view: &str) -> Scene {
+    let view = figure.entry().view_index(Some(view)).expect("a view");
     let mut scene = Scene::default();
-    figure.draw(Frame { width: 915.0, height: 472.0, view: None, zoom: 1.0 }, &mut scene);
+    figure.draw(Frame { width: 915.0, height: 472.0, view, zoom: 1.0 }, &mut scene);
     scene
 }
 
@@ -76,13 +77,16 @@ fn a_timeout_below_a_round_trip_is_marked_and_does_not_affect_the_cheapest_lifet
     let mut short = measured("evidence-cost?kind=swim&renewals=3&life=100ms");
     let cost = short.report().readout.remove(0);
     assert!(cost.amount.is_none() && cost.note.starts_with("unusable"), "{cost:?}");
-    let hits = drawn(short.as_mut()).hits;
+    let hits = drawn(short.as_mut(), "cost").hits;
     let marked = |start: &str| {
         let hit = hits.iter().find(|hit| hit.label.starts_with(start));
         hit.expect(start).label.contains("unusable")
     };
     let lives = ["100 ms", "300 ms", "1 s"];
-    assert_eq!(lives.map(|life| marked(&format!("SWIM, lifetime {life}"))), [true, true, false]);
+    assert_eq!(
+        lives.map(|life| marked(&format!("SWIM probes, lifetime {life}"))),
+        [true, true, false]
+    );
     let long = measured("evidence-cost?kind=swim&renewals=3&life=3s");
     assert_near(amount(short.as_ref(), "best"), amount(long.as_ref(), "best"), 0.0, "best");
 
@@ -102,9 +106,39 @@ fn the_cheapest_lifetime_costs_less_than_half_or_twice_that_lifetime() {
 }
 
 #[test]
+fn the_main_picture_is_complete_before_any_background_work() {
+    let mut figure = run("evidence-cost?kind=reads&life=2s");
+    let shown = |it: &mut dyn Figure| (drawn(it, "trade-off").items, it.report().headline);
+    let before = shown(figure.as_mut());
+    finish(figure.as_mut());
+    assert_eq!(shown(figure.as_mut()), before);
+}
+
+#[test]
+fn the_main_picture_is_legible_with_extreme_settings() {
+    for query in
+        ["loss=100%", "lat=10s", "life=600s", "harm=100000&crashes=10000", "harm=1&price=1000"]
+    {
+        let scene = drawn(run(&format!("evidence-cost?rate=0.1&{query}")).as_mut(), "trade-off");
+        assert_eq!((scene.validate(), scene.illegible_texts(13.0)), (Ok(()), vec![]), "{query}");
+    }
+}
+
+#[test]
+fn the_hints_solve_the_tasks_and_the_first_example_does_not() {
+    let first = run(&lessons::of("evidence-cost").first_example().link);
+    for (task, query) in
+        [("least", "harm=5000&life=450ms"), ("quick", "life=300ms"), ("long", "harm=10&crashes=1")]
+    {
+        assert!(achieved(run(&format!("evidence-cost?{query}")).as_ref(), task), "{task}");
+        assert!(!achieved(first.as_ref(), task), "{task}");
+    }
+}
+
+#[test]
 fn the_labels_of_real_systems_stay_in_place_while_the_curves_are_measured() {
     let places = |figure: &mut dyn Figure| {
-        let scene = drawn(figure);
+        let scene = drawn(figure, "systems");
         ["etcd", "Kubernetes", "Spanner, Chubby"].map(|name| -> Point {
             let place = scene.items.iter().find_map(|item| match item {
                 Item::Text { at, text, .. } if text == name => Some(*at),

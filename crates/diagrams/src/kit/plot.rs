@@ -1,0 +1,123 @@
+//! The axes and the direct labels of a large chart that needs no legend.
+
+use scene::layout::{LabelRequest, place_labels};
+use scene::metrics::text_width;
+use scene::{Point, Rect, Scene, Style, TextStyle, Token};
+
+/// The data area of a chart, and the parts of it that labels must keep clear of.
+pub struct Plot {
+    /// The data area.
+    pub rect: Rect,
+    /// The regular text style.
+    pub text: TextStyle,
+    /// True if each label is drawn on a plate that covers the marks behind it.
+    pub has_plates: bool,
+    /// The marks, lines and labels that have been drawn.
+    pub taken: Vec<Rect>,
+}
+
+impl Plot {
+    /// Creates a chart in `area`, with margins for the ticks and titles of its axes.
+    pub fn new(area: Rect) -> Self {
+        let is_small = area.w < 560.0 || area.h < 380.0;
+        let (size, left, top) = if is_small { (13.0, 50.0, 32.0) } else { (15.0, 68.0, 44.0) };
+        let (width, height) = (area.w - left - 20.0, area.h - top - 3.6 * size);
+        let rect = Rect::new(area.x + left, area.y + top, width.max(1.0), height.max(1.0));
+        Self { rect, text: TextStyle::new(size), has_plates: false, taken: Vec::new() }
+    }
+
+    /// Returns the point at these fractions of the x and y axes, which are limited to 0..=1.
+    pub fn point(&self, right: f64, up: f64) -> Point {
+        let [right, up] = [right, up].map(|share| share.clamp(0.0, 1.0) as f32);
+        Point::new(self.rect.x + self.rect.w * right, self.rect.bottom() - self.rect.h * up)
+    }
+
+    /// Draws both axes and their titles.
+    pub fn draw_axes(&self, scene: &mut Scene, x_title: &str, y_title: &str) {
+        let corners = [self.point(0.0, 1.0), self.point(0.0, 0.0), self.point(1.0, 0.0)];
+        scene.path().polyline(corners).draw(AXIS);
+        let size = self.text.font.size;
+        scene.text(self.point(0.5, 0.0).offset(-14.0, 3.0 * size), x_title, self.text.middle());
+        scene.text(corners[0].offset(-3.2 * size, -1.1 * size), y_title, self.text);
+    }
+
+    /// Draws a labelled tick at a fraction of the x axis, or else of the y axis.
+    pub fn draw_tick(&self, scene: &mut Scene, is_x: bool, share: f64, label: String) {
+        let style = TextStyle::new(13.0).muted();
+        if is_x {
+            let at = self.point(share, 0.0);
+            scene.line(at, at.offset(0.0, 5.0), AXIS);
+            scene.text(at.offset(0.0, 20.0), label, style.middle());
+        } else {
+            let at = self.point(0.0, share);
+            scene.line(at, at.offset(-4.0, 0.0), AXIS);
+            scene.text_middle(at.offset(-7.0, 0.0), label, style.end());
+        }
+    }
+
+    /// Draws a line through `points`, and keeps later labels clear of it.
+    pub fn draw_line(&mut self, scene: &mut Scene, points: &[Point], style: Style) {
+        scene.path().polyline(points.iter().copied()).draw(style);
+        for pair in points.windows(2) {
+            let steps = (pair[0].distance(pair[1]) / 10.0) as u32 + 1;
+            let along = (0..steps).map(|step| pair[0].lerp(pair[1], step as f32 / steps as f32));
+            self.taken.extend(along.map(|at| Rect::around(at, 3.0, 3.0)));
+        }
+    }
+
+    /// Draws a label next to the first of `anchors` that has room for it, preferably at the offset
+    /// `toward`. The first line of `text` is bold and has the colour `token`. Returns the label's
+    /// rectangle, or `None` if there is no room.
+    pub fn draw_label(
+        &mut self,
+        scene: &mut Scene,
+        (text, token): (&str, Token),
+        anchors: &[Point],
+        toward: Point,
+    ) -> Option<Rect> {
+        let title = self.text.bold().token(token);
+        let lines = || {
+            let styles = [title].into_iter().chain(std::iter::repeat(self.text));
+            text.split('\n').zip(styles)
+        };
+        let pitch = 1.25 * title.font.size;
+        let width = lines().map(|(line, style)| text_width(line, style.font)).fold(0.0, f32::max);
+        let (width, height) = (width + 6.0, lines().count() as f32 * pitch);
+        let gap = toward.distance(Point::new(0.0, 0.0));
+        let toward = Point::new(toward.x / gap, toward.y / gap);
+        let place = anchors.iter().find_map(|at| {
+            let request = LabelRequest { at: *at, gap, toward, width, height };
+            place_labels(self.rect.inset(3.0, 3.0), &[request], &self.taken)[0]
+        })?;
+        if self.has_plates {
+            scene.rect(place, 4.0, Style::fill(Token::Surface).alpha(225));
+        }
+        let mut at = Point::new(place.center().x, place.y + pitch / 2.0);
+        for (line, style) in lines() {
+            scene.text_middle(at, line, style.middle());
+            at.y += pitch;
+        }
+        self.taken.push(place);
+        Some(place)
+    }
+
+    /// Draws a label for the mark at `at`, with a thin line that leads to the mark. Draw the mark
+    /// afterwards.
+    pub fn draw_callout(
+        &mut self,
+        scene: &mut Scene,
+        text: (&str, Token),
+        at: Point,
+        toward: Point,
+    ) {
+        let place = [1.0, 2.2, 4.0].into_iter().find_map(|reach| {
+            let toward = Point::new(toward.x * reach, toward.y * reach);
+            self.draw_label(scene, text, &[at], toward)
+        });
+        if let Some(end) = place.map(|place| place.nearest(at)) {
+            self.draw_line(scene, &[at, end], AXIS);
+        }
+    }
+}
+
+const AXIS: Style = Style::stroke(Token::Muted, 1.25);
