@@ -141,6 +141,7 @@ impl<'a> Workbench<'a> {
             State::Close(state) => state.now.to_string(),
             State::Chain(state) => format!("length {}", state.own.length),
             State::Bank(state) => format!("{} left", state.rights),
+            _ if self.story().record().liars.contains(node) => "Byzantine".to_owned(),
             _ => short(self.held(node)?.to_string()),
         })
     }

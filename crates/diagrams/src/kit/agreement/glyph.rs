@@ -41,7 +41,7 @@ pub fn value(scene: &mut Scene, at: Point, (value, size): (Bit, f32)) {
         scene.text_middle(
             at,
             value.to_string(),
-            TextStyle::new(11.0).bold().middle().token(Token::Night),
+            TextStyle::new(13.0).bold().middle().token(Token::Night),
         );
     }
 }
@@ -56,8 +56,8 @@ pub fn decision(scene: &mut Scene, at: Point, (bit, size): (Option<Bit>, f32)) {
 
 /// Draws a stable checkpoint with its sequence number.
 pub fn checkpoint(scene: &mut Scene, at: Point, number: u32) {
-    scene.mark(at, Shape::Square, 7.5, Style::fill(Token::Surface).outlined(Token::Blue, 1.75));
-    scene.text_middle(at, number.to_string(), TextStyle::new(11.0).bold().middle());
+    scene.mark(at, Shape::Square, 8.0, Style::fill(Token::Surface).outlined(Token::Blue, 1.75));
+    scene.text_middle(at, number.to_string(), TextStyle::new(13.0).bold().middle());
 }
 
 /// Draws the tick that marks the start of a round.

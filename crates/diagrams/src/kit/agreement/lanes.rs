@@ -41,16 +41,29 @@ pub struct Lanes<'a, P: ObservableConsensus> {
 }
 
 impl<P: ObservableConsensus> Lanes<'_, P> {
+    /// Returns the style of labels. Lanes that count steps are a main picture, with larger text.
+    fn text(&self) -> TextStyle {
+        TextStyle::new(if self.steps { 13.0 } else { 11.0 })
+    }
+
     /// Draws the lanes into `area`.
     pub fn draw(&self, area: Rect, scene: &mut Scene) {
-        let rect = Rect::new(area.x + 64.0, area.y + 38.0, area.w - 80.0, area.h - 62.0);
+        let margins = if self.steps { 80.0 } else { 62.0 };
+        let rect =
+            Rect::new(area.x + 64.0, area.y + 38.0, area.w - 80.0, (area.h - margins).max(1.0));
         let mut view = View::new(self, rect);
         view.plot.steps = self.steps;
-        match view.plot.every {
-            1 => scene.heading(area, self.title),
-            every => scene.heading(area, &format!("Showing 1 message in {every}")),
+        let title = match view.plot.every {
+            1 => self.title.to_owned(),
+            every => format!("Showing 1 message in {every}"),
+        };
+        if self.steps {
+            scene.text(Point::new(area.x + 12.0, area.y + 16.0), title, self.text().bold());
+            view.draw_step_axis(scene);
+        } else {
+            scene.heading(area, &title);
+            view.plot.draw_axis(scene, area);
         }
-        view.plot.draw_axis(scene, area);
         view.draw_bands(scene);
         view.draw_gst(scene);
         lanes::playhead(scene, &view.plot.lanes, view.plot.now);
@@ -109,6 +122,19 @@ impl<'a, P: ObservableConsensus> View<'a, P> {
         Self { of, plot, ended, flying, words, from }
     }
 
+    /// Draws an axis that counts steps, and its title.
+    fn draw_step_axis(&self, scene: &mut Scene) {
+        let (lanes, style) = (&self.plot.lanes, self.of.text().middle().muted());
+        let step = lanes.rect.w * 0.99e6 / (lanes.to_us - lanes.from_us).max(1) as f32;
+        for tick in lanes.ticks(step.max(36.0)) {
+            let at = Point::new(tick.x, lanes.rect.bottom());
+            scene.line(at, at.offset(0.0, 4.0), Style::stroke(Token::Line, 1.25));
+            scene.text(at.offset(0.0, 17.0), tick.label.trim_end_matches(" s"), style);
+        }
+        let at = Point::new(lanes.rect.center().x, lanes.rect.bottom() + 35.0);
+        scene.text(at, "Time in steps (message delays)", style);
+    }
+
     fn draw_names(&self, scene: &mut Scene) {
         let (rect, record) = (self.plot.lanes.rect, self.of.story.record());
         for (lane, &proposal) in record.proposals.iter().enumerate() {
@@ -124,15 +150,16 @@ impl<'a, P: ObservableConsensus> View<'a, P> {
             let height = self.plot.lanes.height().min(44.0);
             let place = Rect::new(rect.x - 56.0, y - height / 2.0, 50.0, height);
             scene.add_hit(Hit::new(target.clone(), words.clone(), place).symbol("process"));
-            let size = self.plot.lanes.height().clamp(11.0, 13.0);
+            let size = self.plot.lanes.height().clamp(self.of.text().font.size, 13.0);
             let lettering = TextStyle::new(size).bold().middle();
             if lane.is_multiple_of((size / self.plot.lanes.height()).ceil() as usize) {
                 scene.text_middle(Point::new(rect.x - 44.0, y), name, lettering);
             }
             let at = Point::new(rect.x - 18.0, y);
-            if let Some(has) = (self.of.holds)(node).filter(|_| height > 26.0) {
+            if let Some(has) = (self.of.holds)(node).filter(|_| height > 27.0) {
                 let under = Point::new(rect.x - 32.0, y + size + 1.0);
-                scene.text_middle(under, has, TextStyle::new(11.0).middle());
+                let style = self.of.text().middle();
+                scene.text_middle(under, metrics::ellipsize(&has, style.font, 63.0), style);
             }
             let sign = if record.liars.contains(node) {
                 glyph::byzantine(scene, at, (height / 2.0).min(5.0));
@@ -176,9 +203,10 @@ impl<'a, P: ObservableConsensus> View<'a, P> {
             scene.rect(band, 0.0, glyph::BAND);
         }
         let name = format!("{} {round}", self.of.story.step);
-        if band.w > 16.0 && lanes.height() > 30.0 {
-            let label = if band.w > 52.0 { name.clone() } else { round.to_string() };
-            scene.text(Point::new(left + 4.0, band.y + 11.0), label, TextStyle::new(11.0).muted());
+        let style = self.of.text().muted();
+        let fits = |label: &String| metrics::text_width(label, style.font) + 6.0 < band.w;
+        if let Some(label) = [name.clone(), round.to_string()].into_iter().find(fits) {
+            scene.text(Point::new(left + 4.0, band.y - 4.0), label, style);
         }
         scene.add_hit(
             Hit::pointer_only(AgreementTarget::Round(round), name, Rect { h: 14.0, ..band })
@@ -206,7 +234,8 @@ impl<'a, P: ObservableConsensus> View<'a, P> {
         if x > rect.x && x < rect.right() - 30.0 {
             let top = Point::new(x, rect.y);
             scene.line(top, Point::new(x, rect.bottom()), GST);
-            scene.text(top.offset(4.0, -3.0), "GST", TextStyle::new(11.0).bold());
+            let dy = if self.of.bands.is_some() { 12.0 } else { -3.0 };
+            scene.text(top.offset(4.0, dy), "GST", self.of.text().bold());
         }
     }
 
@@ -235,15 +264,18 @@ impl<'a, P: ObservableConsensus> View<'a, P> {
         let (Some((start, end)), lanes) = (self.plot.endpoints(way), self.plot.lanes) else {
             return;
         };
-        let lettering = TextStyle::new(11.0).middle();
+        let lettering = self.of.text().middle();
         let width = metrics::text_width(words, lettering.font);
         let is_off = |share: &f32| {
             let y = start.lerp(end, *share).y;
-            (0..lanes.count).all(|lane| (lanes.y(lane) - y).abs() > 9.0)
+            (0..lanes.count).all(|lane| (lanes.y(lane) - y).abs() > 13.0)
         };
         let Some(share) = [0.5, 0.32, 0.68].into_iter().find(is_off) else { return };
         let at = start.lerp(end, share);
-        let at = Point::new(at.x.max(lanes.rect.x + width / 2.0), at.y);
+        let at = Point::new(
+            at.x.min(lanes.rect.right() - width / 2.0).max(lanes.rect.x + width / 2.0),
+            at.y,
+        );
         let place = Rect::around(at, width / 2.0 + 2.0, 7.0);
         let seen = self.plot.progress(way) >= share && end.x - start.x > 12.0;
         if seen && !taken.iter().any(|other| other.overlaps(place)) {
@@ -301,7 +333,7 @@ impl<'a, P: ObservableConsensus> View<'a, P> {
         let Some(at) = self.plot.position(moment.node, moment.at) else { return };
         if let EventKind::Noted(Note::Began(round)) = moment.what {
             glyph::round(scene, at);
-            if moment.node == NodeId(0) && self.of.bands.is_none() {
+            if moment.node == NodeId(0) && self.of.bands.is_none() && !self.of.steps {
                 let label = TextStyle::new(11.0).middle().muted();
                 scene.text(at.offset(0.0, -12.0), round.to_string(), label);
             }
@@ -339,14 +371,20 @@ impl<'a, P: ObservableConsensus> View<'a, P> {
 
     /// Decisions; a process that has decided carries its decision to the playhead.
     fn draw_decisions(&self, scene: &mut Scene) {
-        for (index, moment) in self.of.story.record().events_until(self.plot.now).iter().enumerate()
-        {
+        let events = self.of.story.record().events_until(self.plot.now);
+        let mut drawn: Vec<(NodeId, f32)> = Vec::new();
+        // A later decision of a process hides an earlier one at the same place.
+        for (index, moment) in events.iter().enumerate().rev() {
             let EventKind::Noted(Note::Decided(value)) = moment.what else { continue };
             let aside = if moment.at < self.from { 13.0 } else { 0.0 };
             let Some(at) = self.plot.position(moment.node, moment.at.max(self.from)) else {
                 continue;
             };
             let at = at.offset(aside, 0.0);
+            if drawn.iter().any(|(node, x)| *node == moment.node && (x - at.x).abs() < 12.0) {
+                continue;
+            }
+            drawn.push((moment.node, at.x));
             let size = (self.plot.lanes.height() * 0.35).min(9.0);
             let value = self.of.story.valued.then_some(value);
             glyph::decision(scene, at, (value, size));
