@@ -29,6 +29,7 @@ pub(crate) mod lanes;
 pub(crate) mod one_of;
 pub(crate) mod parts;
 pub(crate) mod plot;
+pub(crate) mod replica_row;
 pub(crate) mod setups;
 pub(crate) mod target;
 

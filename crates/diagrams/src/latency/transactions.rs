@@ -32,7 +32,7 @@ const PAIRS: u32 = 12;
 /// What a read of a pair is judged by that saw one half of a write: nobody wrote it.
 const TORN: Value = Value::MAX;
 
-/// A run without faults of so many transactions, each after a pause.
+/// Returns a run without faults that has `count` transactions, each after a pause.
 pub fn trial<K>(
     key: K,
     params: &Params,

@@ -53,12 +53,10 @@ impl Auxiliary {
             set.clone_into(&mut conditions.set);
             machine::stable_hash(&conditions.to_pairs())
         });
-        // Pasted round-trip times can be too long for a link, and are then missing from the hashes.
-        let moved = self.params.told.sites().matrix != params.told.sites().matrix;
-        if moved || stamps[0] != self.stamps[0] {
+        if stamps[0] != self.stamps[0] {
             (self.repeated, self.job) = Default::default();
         }
-        if moved || stamps[1] != self.stamps[1] {
+        if stamps[1] != self.stamps[1] {
             self.measured.clear();
         }
         (self.params, self.experiment, self.stamps) = (params.clone(), Some(experiment), stamps);

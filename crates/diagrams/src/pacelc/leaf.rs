@@ -25,7 +25,6 @@ pub struct Leaf {
 
 const ETCD: (Setup, &str) = (Setup::Log, "etcd");
 const PNUTS: (Setup, &str) = (Setup::Timeline, "PNUTS");
-const CASSANDRA: (Setup, &str) = (Setup::CassandraOne, "Cassandra ONE");
 
 /// The leaves, from left to right.
 pub const ALL: [Leaf; 4] = [
@@ -45,7 +44,7 @@ pub const ALL: [Leaf; 4] = [
         consistent: false,
         title: "Available (PA)",
         behaviour: "Answer anyway",
-        products: [CASSANDRA, (Setup::Dynamo, "Riak")],
+        products: [(Setup::CassandraOne, "Cassandra ONE"), (Setup::Dynamo, "Riak")],
     },
     Leaf {
         id: "ec",
@@ -63,7 +62,7 @@ pub const ALL: [Leaf; 4] = [
         consistent: false,
         title: "Low latency (EL)",
         behaviour: "Read a nearby replica",
-        products: [CASSANDRA, PNUTS],
+        products: [PNUTS, (Setup::Cosmos, "Cosmos DB")],
     },
 ];
 

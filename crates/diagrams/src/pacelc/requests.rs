@@ -26,10 +26,10 @@ impl Phases {
     /// Reads the phases from a run's record.
     pub fn of(record: &Record) -> Self {
         let mut changes = Vec::new();
-        for wiring in &record.wirings {
-            let heal = record.healings.iter().find(|heal| heal.0 == wiring.at);
+        for links in &record.wirings {
+            let heal = record.healings.iter().find(|heal| heal.0 == links.at);
             match heal {
-                _ if wiring.cut => changes.push((wiring.at, Phase::Partitioned)),
+                _ if links.cut => changes.push((links.at, Phase::Partitioned)),
                 Some(&(healed, converged)) => {
                     changes.push((healed, Phase::Recovering));
                     changes.extend(converged.map(|at| (at, Phase::Healthy)));

@@ -16,14 +16,14 @@ use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token, number};
 /// The two heading lines of each column, and the column's width in the wide and narrow layouts, as
 /// a share of the table's width. The narrow layout omits the columns without a width.
 const COLUMNS: [([&str; 2], [f32; 2]); 8] = [
-    (["", "Store"], [0.24, 0.55]),
-    (["Modelled", "on"], [0.17, 0.0]),
-    (["Measured", "class"], [0.09, 0.21]),
-    (["Median", "latency"], [0.08, 0.0]),
-    (["Minority side:", "failed"], [0.11, 0.0]),
-    (["Minority side:", "stale"], [0.11, 0.0]),
-    (["Tests were", "linearizable"], [0.1, 0.0]),
-    (["Yearly cost,", "million $"], [0.1, 0.24]),
+    (["", "Store"], [0.215, 0.54]),
+    (["Modelled", "on"], [0.165, 0.0]),
+    (["Measured", "class"], [0.085, 0.21]),
+    (["Median", "latency"], [0.07, 0.0]),
+    (["Failed: minority /", "majority side"], [0.13, 0.0]),
+    (["Stale: minority /", "majority side"], [0.13, 0.0]),
+    (["Tests were", "linearizable"], [0.095, 0.0]),
+    (["Yearly cost,", "million $"], [0.11, 0.25]),
 ];
 
 /// Draws one row for each store, grouped by the class that the store is designed for.
@@ -88,6 +88,8 @@ fn product(store: Setup) -> &'static str {
 
 fn results(found: &Measurement, set: &Settings) -> [String; 6] {
     let dash = || "\u{2013}".to_owned();
+    let both =
+        |[majority, minority]: [f64; 2]| format!("{} / {}", percent(minority), percent(majority));
     let linearizable = match found.class().map(|_| found.linearizable) {
         Some(VerdictStatus::Holds) => "yes",
         Some(VerdictStatus::Violated) => "no",
@@ -96,8 +98,8 @@ fn results(found: &Measurement, set: &Settings) -> [String; 6] {
     [
         found.class().map_or("not tested", class::name).to_owned(),
         found.latency.map_or_else(dash, |[median, _]| number::duration(median.as_us())),
-        percent(found.sides[1].failed),
-        percent(found.sides[1].stale),
+        both(found.sides.map(|side| side.failed)),
+        both(found.sides.map(|side| side.stale)),
         linearizable.to_owned(),
         found.cost(set).map_or_else(dash, Cost::text),
     ]

@@ -34,12 +34,12 @@ pub const SIGNS: &[LegendSymbol] = &[
 ];
 
 const OUTLINE: Style = Style::stroke(Token::Ink, 1.5);
-const REQUEST: Style = Style::fill(Token::Ink).outlined(Token::Surface, 2.0);
+const REQUEST: Style = Style::fill(Token::Ink).outlined(Token::Surface, 1.0);
 
 /// The time that a request's dot takes from the root to its leaf.
-const TRAVEL: Time = Time::ms(500);
+const TRAVEL: Time = Time::ms(700);
 /// The least distance between two dots, in pixels. A dot that would be closer is left out.
-const DOT_SPACING: f32 = 14.0;
+const DOT_SPACING: f32 = 24.0;
 
 /// The positions of the parts of the tree.
 struct Layout {
@@ -54,7 +54,7 @@ struct Layout {
 impl Layout {
     fn new(area: Rect) -> Self {
         let narrow = area.w < 640.0;
-        let inner = if narrow { area.inset(12.0, 4.0) } else { area.inset(16.0, 10.0) };
+        let inner = if narrow { area.inset(17.0, 4.0) } else { area.inset(16.0, 10.0) };
         let (gap, middle) = if narrow { (8.0, 10.0) } else { (inner.w * 0.014, inner.w * 0.034) };
         let (top, foot) = inner.split_top(inner.h * if narrow { 0.42 } else { 0.53 });
         let half = (inner.w - middle) / 2.0;
@@ -97,7 +97,7 @@ impl Layout {
             return [from.bottom(), card.y].map(|y| Point::new(from.center().x, y)).to_vec();
         }
         let end = Point::new([card.x, card.right()][side], card.center().y);
-        let (start, outward) = (corner(side), [-6.0, 6.0][side]);
+        let (start, outward) = (corner(side), [-9.0, 9.0][side]);
         vec![start, Point::new(end.x + outward, start.y), end.offset(outward, 0.0), end]
     }
 }
@@ -158,7 +158,8 @@ impl Tree<'_> {
         let side = index / 2;
         let active = self.side_at(self.now) == side;
         let (branch, twig) = (layout.branch(side), layout.twig(index));
-        let middle = branch[0].lerp(branch[1], if layout.narrow { 1.0 } else { 0.5 });
+        let beyond = branch[1].offset([-30.0, 30.0][side], 0.0);
+        let middle = if layout.narrow { beyond } else { branch[0].lerp(beyond, 0.5) };
         let answer = ["Yes (P)", "No, else (E)"][side];
         let (label, style) = match (active, side) {
             (false, _) => (answer.to_owned(), text),

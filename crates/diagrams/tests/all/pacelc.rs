@@ -233,7 +233,9 @@ fn work_items_give_the_same_results_and_late_results_are_ignored() {
         assert_eq!(items.next_pending(usize::MAX).len(), left, "{link}");
         if left == 0 {
             let mut live = measured(link);
-            assert_eq!(figure.report().readout, live.report().readout);
+            assert_eq!(figure.text_alternative().rows, live.text_alternative().rows);
+            let costs = [&figure, &live].map(|it| amount(it.as_ref(), "cost").to_bits());
+            assert_eq!(costs[0], costs[1]);
             assert_eq!(leaf(figure.as_mut(), "pa"), leaf(live.as_mut(), "pa"));
         }
     }
