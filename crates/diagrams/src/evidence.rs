@@ -6,16 +6,20 @@
 //! granted, the period in which its holder relied on it, and the holder's actions.
 //! `check::analysis::evidence` checks those actions against real time.
 //!
-//! - This file holds the diagram's entry, its examples and their tours.
+//! - This file holds the diagram's entry.
 //! - `diagram` configures the run and computes the verdicts and metrics.
+//! - `headline` states the main result.
 //! - `params` declares the parameters.
-//! - `draw` draws the lanes and the life cycle of evidence.
+//! - `pause` adds the scheduled pause to the run.
+//! - `draw` draws the main picture and the other views.
 //! - `text` describes leases and actions in sentences.
 //! - `target` lists the objects that a user can point at.
 
 mod diagram;
 mod draw;
+mod headline;
 mod params;
+mod pause;
 mod target;
 mod text;
 
@@ -24,33 +28,35 @@ use figure::{Chart, Curve, Entry, LegendSymbol, View, concat_legends, words};
 
 /// The diagram's entry.
 pub static ENTRY: Entry = Entry {
-    title: "The life of evidence",
+    title: "Leases: the lifecycle of evidence",
     purpose: words(
-        "A server acts on evidence, such as a lease on a lock. The lease can expire between the server's check and its action. Pause the lock holder, resume it, and see which actions are still safe.",
+        "A lease can expire while its holder is paused. Only a fencing token, checked by the storage, stops the late write.",
     ),
-    hint: "Click a replica to pause or crash it, or a link to cut it. A is the first to get the lock.",
-    controls: &["check", "clock", "lease"],
+    hint: "Click a replica's name to pause or crash it. The Cluster tab has all servers and links.",
+    controls: &["check", "lease", "pause", "lat", "loss", "crash"],
     charts: CHARTS,
     claims: &[diagram::IN_TIME],
     views: VIEWS,
     legend: &SIGNS,
+    start: Entry::of::<pause::WithPause>("evidence", 5).start,
     ..cluster::entry::<diagram::Evidence>("evidence", 5)
 };
 
 const CHARTS: &[Chart] = &[Chart {
     id: "price",
-    label: "What a longer lease costs when its holder is gone",
+    label: "Time without a lock holder, by lease duration",
     over: ("lease", "500ms, 1s, 2s, 4s"),
     log: true,
-    curves: &[Curve { of: "nobody", name: "longest without a holder", closed: false }],
+    curves: &[Curve { of: "nobody", name: "longest time without a holder", closed: false }],
 }];
 
 const VIEWS: &[View] = &[
-    View { id: "evidence", label: "Leases" },
-    View { id: "life", label: "Life" },
+    View { id: "lifecycle", label: "Lifecycle" },
+    View { id: "evidence", label: "All leases" },
+    View { id: "life", label: "State counts" },
     View { id: "cluster", label: "Cluster" },
-    View { id: "lanes", label: "Space-time" },
-    View { id: "history", label: "History" },
+    View { id: "lanes", label: "Messages" },
+    View { id: "history", label: "Client history" },
 ];
 
 static SIGNS: [LegendSymbol; LEGEND.len() + draw::SIGNS.len()] =

@@ -5,14 +5,14 @@ use crate::reader::Reader;
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn a_paused_holder_acts_on_an_expired_lease_until_the_storage_checks_it() {
-    let reader = Reader::at_a_desk("evidence/?seed=4&len=6s");
+    let reader = Reader::at_a_desk("evidence/?seed=4&len=6s&view=cluster");
     reader.pauses();
     reader.goes_to(1.0);
     reader.does_to("Replica A", "Pause A");
     reader.goes_to(3.0);
     reader.does_to("Replica A", "Resume A");
     reader.goes_to(5.0);
-    reader.sees_verdict("done on an expired lease");
+    reader.sees_verdict("action on an expired lease");
     reader.sees_verdict("not linearizable");
     reader.sees(".tasks .done", "Have two replicas take the lock for their own at the same time");
 
@@ -28,7 +28,7 @@ fn a_paused_holder_acts_on_an_expired_lease_until_the_storage_checks_it() {
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn a_paused_raft_leader_reads_by_its_lease_until_a_majority_checks() {
     let reader = Reader::at_a_desk(
-        "evidence/?check=leader&pace=manual&jitter=0%25&len=4s&ev=ic1-1@0.3,pA@0.7,ic3-1@2.3,ic1-0@2.5",
+        "evidence/?check=leader&pace=manual&jitter=0%25&len=4s&ev=ic1-1@0.3,pA@0.7,ic3-1@2.3,ic1-0@2.5&view=cluster",
     );
     reader.pauses();
     reader.goes_to(0.8);
@@ -36,12 +36,12 @@ fn a_paused_raft_leader_reads_by_its_lease_until_a_majority_checks() {
     reader.goes_to(2.8);
     reader.does_to("Replica A", "Resume A");
     reader.goes_to(3.5);
-    reader.sees_verdict("done on an expired lease");
+    reader.sees_verdict("action on an expired lease");
     reader.sees_verdict("not linearizable");
 
     reader.click(".above option[value=majority]");
     reader.goes_to(3.5);
-    reader.sees_verdict("nothing done on expired evidence");
+    reader.sees_verdict("no action on expired evidence");
     reader.sees(".tasks .done", "Make such a pause harmless without relying on any clock.");
     reader.finds_nothing_wrong("after a leader's pause");
 }

@@ -22,8 +22,8 @@ use protocols::store::lock::Lock;
 use scene::{Scene, Target};
 use sim::{Clock, Intervention};
 
-/// That nothing was done on a lease that was over.
-pub const IN_TIME: Claim = ("in-time", "nothing done on expired evidence");
+/// The claim that no action took effect on an expired lease.
+pub const IN_TIME: Claim = ("in-time", "no action on expired evidence");
 
 /// The simulated store: replicas under a lock, or replicas that elect a leader by majority.
 pub type Store = Either<Lock, Levels>;
@@ -36,7 +36,7 @@ pub struct Evidence {
     now: Time,
 }
 
-/// By how much true drift may exceed what is assumed, where that is to be enough: a message takes its time.
+/// The largest excess of actual over assumed drift that completes the task about drift.
 const EDGE_PPM: u32 = 1_000;
 
 fn store(params: &Params) -> Store {
@@ -68,7 +68,7 @@ fn store(params: &Params) -> Store {
     Either::Right(levels)
 }
 
-/// What is run.
+/// Returns the configuration of the run.
 fn design(params: &Params) -> ClusterConfig<'_, Store> {
     let drift = params.drift.as_ppm().cast_signed();
     let holders = if params.checks == Validator::Leader { 1 } else { params.replicas };
@@ -130,7 +130,7 @@ impl ClusterDiagram for Evidence {
         match target.decode() {
             Some(EvidenceTarget::Act(id)) => {
                 let act = self.ledger.acts.get(id);
-                act.map(|acted| (acted.at, "Go there")).into_iter().collect()
+                act.map(|acted| (acted.at, "Go to this action")).into_iter().collect()
             }
             Some(EvidenceTarget::Lease(id)) => {
                 self.ledger.evidence.get(id).map_or_else(Vec::new, |lease| {
@@ -200,12 +200,22 @@ impl ClusterDiagram for Evidence {
         readout
     }
 
+    fn headline(
+        &self,
+        _params: &Params,
+        known: &ClusterReport<'_>,
+        _verdicts: &[Verdict],
+        _metrics: &[Metric],
+    ) -> figure::Headline {
+        super::headline::headline(known)
+    }
+
     fn tasks(&self, params: &Params, known: &ClusterReport<'_>) -> Vec<(&'static str, bool)> {
         let ledger = known.evidence();
         let excess = params.drift.as_ppm().saturating_sub(params.assumed.as_ppm());
         let close = (1..=EDGE_PPM).contains(&excess);
         let written = ledger.acts.iter().find(|acted| acted.act.kind == ActionKind::Write);
-        // It went on leading in a term that was over, until somebody told it.
+        // A deposed leader kept leading until it learned of the later term.
         let late = ledger.reliance_time(None, known.now).1 > Time::ZERO;
         let deposed = known.has_crash_or_pause() && late && params.checks == Validator::Majority;
         let mut reads = ledger.acts.iter().filter(|acted| acted.act.kind == ActionKind::Read);
@@ -225,45 +235,47 @@ impl ClusterDiagram for Evidence {
     }
 }
 
-/// How long clients waited.
+/// Returns the median latencies of reads and writes.
 fn waits(known: &ClusterReport<'_>) -> [Metric; 2] {
-    [("read", "reads, p50", true), ("write", "writes, p50", false)].map(|(id, label, reads)| {
-        let waits = known.latencies(|_, op| matches!(op, Op::Read(_)) == reads);
-        Metric::ms(id, label, percentile(&waits, Ratio::percent(50)).map(us)).decimals(1)
-    })
+    [("read", "median read latency", true), ("write", "median write latency", false)].map(
+        |(id, label, reads)| {
+            let waits = known.latencies(|_, op| matches!(op, Op::Read(_)) == reads);
+            Metric::ms(id, label, percentile(&waits, Ratio::percent(50)).map(us)).decimals(1)
+        },
+    )
 }
 
-/// What was measured where a majority votes.
+/// Returns the metrics of a run with a majority check.
 fn under_majority(ledger: &Ledger, known: &ClusterReport<'_>) -> Vec<Metric> {
     let count = |id, label, count: usize| Metric::count(id, label, count as u64);
     let trusted = known.longest_detection_time(&ledger.doubts);
     let (_, late) = ledger.reliance_time(None, known.now);
     let first = [
-        Metric::ms("trusted", "heartbeat trusted too long", trusted.map(us)),
-        Metric::ms("nobody", "longest without a leader", Some(us(ledger.nobody))),
-        Metric::ms("deposed", "led after the next election", Some(us(late))),
+        Metric::ms("trusted", "longest detection time", trusted.map(us)),
+        Metric::ms("nobody", "longest time without a leader", Some(us(ledger.nobody))),
+        Metric::ms("deposed", "time as a deposed leader", Some(us(late))),
         count("terms", "leaders elected", ledger.evidence.len()),
-        count("certified", "stored by a majority, for good", ledger.count(ActionKind::Write)),
+        count("certified", "entries stored by a majority", ledger.count(ActionKind::Write)),
     ];
     first.into_iter().chain(waits(known)).collect()
 }
 
-/// What was measured of leases.
+/// Returns the metrics of a run with leases.
 fn of_leases(ledger: &Ledger, known: &ClusterReport<'_>) -> Vec<Metric> {
     let count = |id, label, count: usize| Metric::count(id, label, count as u64);
     let (good, dead) = ledger.reliance_time(None, known.now);
     let rate = ledger.renewals.len() as f64 / known.now.as_s_f64();
     vec![
-        count("late", "acts on an expired lease", ledger.late_actions().count())
+        count("late", "actions on an expired lease", ledger.late_actions().count())
             .note(format!("of {}", ledger.acts.len())),
-        Metric::ms("dead", "relied on after its end", Some(us(dead))),
-        Metric::s("good", "relied on while good", Some(good)).decimals(2),
-        Metric::ms("nobody", "longest without a holder", Some(us(ledger.nobody))),
+        Metric::ms("dead", "time on expired leases", Some(us(dead))),
+        Metric::s("good", "time on valid leases", Some(good)).decimals(2),
+        Metric::ms("nobody", "longest time without a holder", Some(us(ledger.nobody))),
         count("leases", "leases granted", ledger.evidence.len()),
         Metric::new("renewals", "renewals", Some(rate)).decimals(1).unit("/s"),
-        count("fenced", "refused by token", ledger.refused.len()),
-        count("served", "reads on a lease", ledger.count(ActionKind::Read)),
-        count("decided", "writes stored, for good", ledger.count(ActionKind::Write)),
+        count("fenced", "requests rejected by fencing", ledger.refused.len()),
+        count("served", "reads under a lease", ledger.count(ActionKind::Read)),
+        count("decided", "writes stored", ledger.count(ActionKind::Write)),
     ]
 }
 
@@ -282,8 +294,8 @@ fn unless(
 
 fn in_time(ledger: &Ledger) -> Verdict {
     let found = ledger.late_actions().next().map(|acted| (acted.at, text::judged(ledger, acted)));
-    let good = "By true time, which no process has, all evidence was still good when something was done on it. Leases expire; the votes and answers of a majority do not.";
-    unless((IN_TIME.0, IN_TIME.1, "done on an expired lease"), good, found)
+    let good = "Every action took effect while its evidence was valid in real time, which no process can observe. Leases expire, but the votes and acknowledgements of a majority do not.";
+    unless((IN_TIME.0, IN_TIME.1, "action on an expired lease"), good, found)
         .waiting_unless(!ledger.acts.is_empty(), "No replica has acted on a lease or a vote yet.")
 }
 
@@ -301,19 +313,19 @@ fn one_holder(ledger: &Ledger) -> Verdict {
             ),
         )
     });
-    let good = "At no moment of true time did two replicas rely on a lease.";
+    let good = "Two replicas never relied on a lease at the same real time.";
     unless(("one-holder", "one holder at a time", "two holders at once"), good, found)
         .waiting_unless(!ledger.relied.is_empty(), "No replica has relied on a lease yet.")
 }
 
 fn ascending(ledger: &Ledger) -> Verdict {
     let found = ledger.backwards.map(|(at, [high, low])| {
-        (at, format!("The storage served token {low} after it had served token {high}."))
+        (at, format!("The storage accepted token {low} after it had accepted token {high}."))
     });
-    let good = "The storage never served a lower token after a higher one.";
+    let good = "The storage never accepted a lower token after a higher one.";
     let mut served = ledger.acts.iter().filter(|acted| acted.act.shared).map(|acted| acted.on);
     let tested = served.next().is_some_and(|first| served.any(|on| on != first));
-    unless(("ascending", "tokens only rise", "an old token was served"), good, found)
+    unless(("ascending", "tokens never decrease", "an old token was accepted"), good, found)
         .waiting_unless(
             tested || !ledger.refused.is_empty(),
             "The storage has not seen two tokens yet.",

@@ -1,6 +1,8 @@
 //! Lays out the views, and draws each lease as a bar in its holder's lane, with a mark per action.
 
 mod life_cycle;
+mod state_machine;
+mod timeline;
 mod trust;
 
 use super::diagram::{Evidence, Store};
@@ -19,26 +21,26 @@ use scene::layout::Lanes;
 use scene::metrics::text_width;
 use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token};
 
-/// The signs that the views of a cluster do without.
+/// The legend symbols that this diagram adds to those of a cluster.
 pub const SIGNS: &[LegendSymbol] = &[
     LegendSymbol {
         id: "made",
-        name: words("made: not yet with its holder"),
+        name: words("generated: the grant has not reached the holder"),
         draw: |s| bar(s, BAR, State::Made),
     },
     LegendSymbol {
         id: "checked",
-        name: words("checked by its holder, not yet used"),
+        name: words("validated by the holder, but not used yet"),
         draw: |s| bar(s, BAR, State::Checked),
     },
     LegendSymbol {
         id: "active",
-        name: words("evidence that is relied on: a lease, votes, heartbeats"),
+        name: words("active evidence: a lease, votes or heartbeats"),
         draw: |s| bar(s, BAR, State::Active),
     },
     LegendSymbol {
         id: "expiring",
-        name: words("ends soon unless renewed"),
+        name: words("expiring: ends soon unless it is renewed"),
         draw: |s| bar(s, BAR, State::Expiring),
     },
     LegendSymbol {
@@ -53,7 +55,7 @@ pub const SIGNS: &[LegendSymbol] = &[
     },
     LegendSymbol {
         id: "revoked",
-        name: words("revoked: given back before its end"),
+        name: words("revoked: returned before its expiry"),
         draw: |s| bar(s, BAR, State::Revoked),
     },
     LegendSymbol {
@@ -63,32 +65,32 @@ pub const SIGNS: &[LegendSymbol] = &[
     },
     LegendSymbol {
         id: "promise",
-        name: words("promised to nobody else"),
+        name: words("lease as the lock service sees it"),
         draw: |s| s.rect(BAR, 3.0, PROMISE),
     },
     LegendSymbol {
         id: "acted",
-        name: words("something done on it: a read, a write, a load"),
+        name: words("action under a lease: a read, a write or a load"),
         draw: |s| mark(s, MIDDLE, ActionKind::Write, false),
     },
     LegendSymbol {
         id: "late",
-        name: words("made on expired evidence"),
+        name: words("action on an expired lease"),
         draw: |s| mark(s, MIDDLE, ActionKind::Write, true),
     },
     LegendSymbol {
         id: "fenced",
-        name: words("refused: a higher token was seen"),
+        name: words("request rejected because of its fencing token"),
         draw: symbols::lost,
     },
     LegendSymbol {
         id: "lasting",
-        name: words("stored writes, and votes: evidence that never ends"),
+        name: words("evidence that never expires: stored writes and votes"),
         draw: |s| lasting(s, BAR, "stored writes"),
     },
     LegendSymbol {
         id: "stage",
-        name: words("stage in its life"),
+        name: words("state in the lifecycle of evidence"),
         draw: |s| s.rect(BAR, 6.0, PROMISE),
     },
 ];
@@ -96,7 +98,22 @@ pub const SIGNS: &[LegendSymbol] = &[
 const BAR: Rect = Rect { x: 2.0, y: 3.0, w: SAMPLE.0 - 4.0, h: SAMPLE.1 - 6.0 };
 const PROMISE: Style = Style::stroke(Token::Ink, 1.25).filled(Token::Surface);
 
-/// A lease; if it is over, hatched.
+/// Draws a lightly tinted box with a solid outline, on which ink text is legible in both themes.
+fn tinted(scene: &mut Scene, rect: Rect, token: Token, width: f32) {
+    let radius = (rect.h / 6.0).min(rect.w / 2.0);
+    scene.rect(
+        rect,
+        radius,
+        Style::fill(token).alpha(if token == Token::Yellow { 45 } else { 34 }),
+    );
+    if token == Token::Yellow {
+        scene.rect(rect.inset(1.5, 1.5), radius, Style::stroke(token, 3.0));
+    }
+    let outline = if token == Token::Yellow { Token::Muted } else { token };
+    scene.rect(rect, radius, Style::stroke(outline, width));
+}
+
+/// Draws a phase of a lease. The bar is hatched if the lease has ended.
 fn bar(scene: &mut Scene, rect: Rect, state: State) {
     let token = match state {
         State::Made => Token::Line,
@@ -162,7 +179,7 @@ pub struct Picture<'a> {
 
 /// How much time the lanes show, in leases.
 const WINDOW: u64 = 4;
-/// Of more acts in sight the last ones are drawn.
+/// The largest number of actions that are drawn.
 const ACTS_MAX: usize = 400;
 
 impl Picture<'_> {
@@ -174,7 +191,7 @@ impl Picture<'_> {
             let (left, right) = all.split_left((all.w * 0.38).round());
             let (top, bottom) = right.split_top((all.h * 0.6).round());
             let (ring, life) = left.split_top(all.h - life_cycle::HEIGHT.min(all.h * 0.4));
-            for (view, area) in [(0, top), (1, life), (2, ring), (4, bottom)] {
+            for (view, area) in [(1, top), (2, life), (3, ring), (5, bottom)] {
                 self.draw_view(view, area, frame.zoom, scene);
             }
             let hairline = Style::stroke(Token::Line, 1.25);
@@ -190,20 +207,26 @@ impl Picture<'_> {
         let window = (self.stage.params.lease * WINDOW).as_us() as f32 * zoom;
         let window = Time::us(window as u64).min(self.stage.params.length).max(Time::ms(1));
         match view {
-            0 => self.draw_lanes(area, window, scene),
-            1 => life_cycle::draw(self, area, scene),
-            // The history has the axis of time that the leases have.
-            4 => self.stage.watch.draw_view(run, (2, area, zoom_for_window(run, window)), scene),
-            view => self.stage.watch.draw_view(run, (view - 2, area, zoom), scene),
+            0 => {
+                let share = if area.h >= 400.0 { 0.45 } else { 0.41 };
+                let (top, bottom) = area.split_top((area.h * share).round());
+                state_machine::draw(self, top, scene);
+                timeline::draw(self, bottom.split_top(area.h * 0.022).1, zoom, scene);
+            }
+            1 => self.draw_lanes(area, window, scene),
+            2 => life_cycle::draw(self, area, scene),
+            // The history shares the time axis of the leases.
+            5 => self.stage.watch.draw_view(run, (2, area, zoom_for_window(run, window)), scene),
+            view => self.stage.watch.draw_view(run, (view - 3, area, zoom), scene),
         }
     }
 
     fn draw_lanes(&self, area: Rect, window: Time, scene: &mut Scene) {
         let votes = self.votes();
         let heading = if self.stage.params.checks == Validator::Majority {
-            "VOTES AND HEARTBEATS, RELIED ON"
+            "Votes and heartbeats"
         } else {
-            "LEASES: PROMISED, AND RELIED ON"
+            "Leases as granted and as used"
         };
         scene.heading(area, heading);
         let rect = Rect::new(area.x + 44.0, area.y + 38.0, area.w - 60.0, area.h - 62.0);
@@ -239,7 +262,8 @@ impl Picture<'_> {
         set.lease * million / (million + u64::from(set.drift.as_ppm()))
     }
 
-    /// The states of evidence number `on`. A lease is expiring in the last quarter of its time; votes never are.
+    /// Returns the states of evidence number `on`. A lease is expiring in the last quarter of its
+    /// duration, and votes never are.
     fn life(&self, on: usize) -> Vec<StateInterval> {
         let lasting = self.ledger.evidence[on].kind == EvidenceKind::Votes;
         self.ledger.lifecycle(on, if lasting { Time::MAX } else { self.lasts() * 3 / 4 }, self.now)
@@ -297,14 +321,18 @@ impl Plot<'_> {
         }
     }
 
-    /// What the lock service promised, in its lane; what the holder relied on, in the holder's. Votes are promised
-    /// for good, which an arrow over them says.
+    /// Draws a lease as granted in the lock service's lane, and as used in the holder's lane. Votes
+    /// get an arrow, because they never expire.
     fn draw_evidence(&self, scene: &mut Scene, on: usize) {
         let (it, now) = (&self.picture.ledger.evidence[on], self.picture.now);
         if it.kind != EvidenceKind::Lock {
             if let Some(rect) = self.place(it.about.index(), (it.made, now)) {
                 let above = Rect { y: rect.y - 7.0, h: 6.0, ..rect };
-                lasting(scene, above, "Votes do not expire: nobody else ever leads in their term.");
+                lasting(
+                    scene,
+                    above,
+                    "Votes do not expire. No other replica can ever lead this term.",
+                );
             }
         } else if let Some(rect) =
             self.place(self.last_lanes().0, (it.made, it.end_time().unwrap_or(now)))
@@ -349,7 +377,7 @@ impl Plot<'_> {
         scene.add_hit(Hit::pointer_only(EvidenceTarget::Lease(on), label, rect).symbol(sign));
     }
 
-    /// A process that stands still or is down does nothing, whatever it relies on.
+    /// Marks the periods in which a process is paused or crashed.
     fn draw_absences(&self, scene: &mut Scene) {
         for (node, span, is_down) in
             self.picture.stage.run.record().record.absences(self.picture.now)
@@ -375,17 +403,18 @@ impl Plot<'_> {
         }
     }
 
-    /// That something was stored is evidence that never ends; what was refused has a cross.
+    /// Draws the stored writes as lasting evidence, and a cross for each rejected request.
     fn draw_storage(&self, scene: &mut Scene) {
         let (lane, now, ledger) = (self.last_lanes().1, self.picture.now, self.picture.ledger);
         let mut writes = ledger.acts.iter().filter(|acted| acted.act.kind == ActionKind::Write);
         if let Some(rect) = writes.next().and_then(|first| self.place(lane, (first.at, now))) {
-            lasting(scene, rect, "What was stored stays stored: this evidence never ends.");
+            lasting(scene, rect, "A stored write is evidence that never expires.");
         }
         for (at, epoch) in &ledger.refused {
             let at = Point::new(self.x(*at), self.lanes.y(lane));
             symbols::lost_at(at, scene);
-            let label = format!("The storage refuses token {epoch}: it has seen a higher one.");
+            let label =
+                format!("The storage rejects token {epoch}, because it has seen a higher token.");
             scene.add_hit(
                 Hit::pointer_only(EvidenceTarget::Refused, label, Rect::around(at, 7.0, 7.0))
                     .symbol("fenced"),
@@ -417,10 +446,10 @@ impl Plot<'_> {
         Some(Point::new(self.x(acted.at), self.lanes.y(lane) + self.height / 2.0))
     }
 
-    /// Says beside the last of them what is wrong with it.
+    /// Labels a late action.
     fn say_late(&self, scene: &mut Scene, acted: &ActionRecord) {
         let Some(at) = self.spot(acted) else { return };
-        let text = "made on expired evidence";
+        let text = "action on an expired lease";
         let lettering = TextStyle::new(12.0).bold();
         let fits = at.x + 12.0 + text_width(text, lettering.font) <= self.lanes.rect.right();
         let (dx, lettering) = if fits { (11.0, lettering) } else { (-11.0, lettering.end()) };

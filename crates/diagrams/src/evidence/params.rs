@@ -6,19 +6,21 @@ use machine::{NodeId, Ratio, Time};
 use params::{Warning, choice, ms, params, percent, secs};
 
 choice! {
-    /// Who checks that evidence is still good when something is done on it.
+    /// The party that checks whether evidence is still valid when it is used.
     pub enum Validator {
         /// Only the holder checks the lease, on the clock chosen under "holder's clock". It answers
         /// reads from its memory.
-        Holder "holder" => "its holder, by the clock",
-        /// The storage too, by the fencing token that comes with every read and write. [Kleppmann 2016]
-        Storage "storage" => "the storage, by the token",
-        /// A majority, which elects a leader and is asked again before each read and for each write. There is no lock then. [Ongaro 2014, sec. 6.4]
-        Majority "majority" => "a majority, by its votes",
+        Holder "holder" => "off: only the holder checks",
+        /// The storage also checks the fencing token that comes with every read and write.
+        /// [Kleppmann 2016]
+        Storage "storage" => "on: the storage checks tokens",
+        /// There is no lock. A majority elects a leader, and confirms it before each read and for
+        /// each write. [Ongaro 2014, sec. 6.4]
+        Majority "majority" => "Raft: a majority checks",
         /// A majority promises not to elect another leader for some time, so the Raft leader
         /// answers reads from its memory. It counts that time in timer ticks, which stop during a
         /// pause. [Ongaro 2014, sec. 6.4.1]
-        Leader "leader" => "a Raft leader, by its lease",
+        Leader "leader" => "Raft: the leader uses a lease",
     }
 }
 
@@ -36,58 +38,71 @@ choice! {
 params! {
     /// Replicas that serve clients while they hold a lock.
     pub struct Params {
-        /// Who checks that evidence is still good when something is done on it.
-        "check" checks: Choice(Validator) = Validator::Holder, label "who checks";
+        /// The check that stops a former holder from acting. A fencing token is the number of a
+        /// lease, and the storage rejects a token lower than one that it has seen.
+        "check" checks: Choice(Validator) = Validator::Holder, label "fencing";
         /// The clock on which the lock holder measures its lease. A clock that keeps running during
         /// a pause prevents stale reads, but not late writes.
         "clock" clock: Choice(HolderClock) = HolderClock::Ticks, label "holder's clock", when ("check", "holder|storage");
         /// The longest time for which the holder buffers a write after checking its lease. A pause
         /// in this interval makes the write late. [Kleppmann 2016]
         "buffer" buffer: Duration = 0, in 0..=ms(500), link secs(60), label "write buffer delay", when ("check", "holder|storage");
-        /// For how long the lock service promises the lock to nobody else. Chubby: 12 s; Kubernetes: 15 s. Under a majority: for how long at most a leader's heartbeat is trusted.
-        "lease" lease: Duration = secs(1), in ms(200)..=secs(20), link secs(600), log, label "lease lasts";
-        /// How often the holder asks for more time, about. Kubernetes: 2 s. Under a majority: how often the leader sends a heartbeat.
-        "renew" renewal: Duration = ms(200), in ms(50)..=secs(10), link secs(300), log, label "renewed every";
-        /// By how much a clock's rate may be wrong, as the holder assumes: it gives the lock up so much earlier. [Ongaro 2014, sec. 6.4.1]
-        "rho" assumed: Share = percent(1), in 0..=percent(40), link percent(90), label "drift assumed", when ("check", "holder|storage|leader");
-        /// By how much clocks are wrong: those of the replicas too slow, that of the lock service too fast. With a Raft leader's lease, that of A is too slow and the others too fast.
-        "drift" drift: Share = 0, in 0..=percent(40), link percent(90), label "true drift", fault;
-        /// The longest time for which a follower hears no leader before it suspects it and stands for election. With 0 it follows the lease; a follower never stands before its promise is over.
-        "detect" detector: Duration = 0, in 0..=secs(20), link secs(600), label "detector's timeout", when ("check", "majority|leader");
-        /// Replicas that serve clients. The two servers after them are the lock service and the storage; under a majority there are none.
-        "n" replicas: Count("replicas") = 3, in 2..=7, link 20, label "replicas that serve";
-        /// How messages travel.
+        /// The time for which the lock service grants the lock to no other replica. Chubby uses 12
+        /// s and Kubernetes 15 s. With a majority check, it is the longest time for which a
+        /// leader's heartbeat is trusted.
+        "lease" lease: Duration = secs(1), in ms(200)..=secs(20), link secs(600), log, label "lease duration";
+        /// The time for which replica A is paused, as by a long garbage collection. The pause
+        /// begins at 0.8 s. With 0, no pause is scheduled.
+        "pause" pause: Duration = 0, in 0..=ms(2500), link secs(600), label "pause of A", fault;
+        /// The approximate interval between the holder's renewals. Kubernetes uses 2 s. With a
+        /// majority check, it is the leader's heartbeat interval.
+        "renew" renewal: Duration = ms(200), in ms(50)..=secs(10), link secs(300), log, label "renewal interval";
+        /// The clock drift that the holder allows for by giving up the lock early. [Ongaro 2014,
+        /// sec. 6.4.1]
+        "rho" assumed: Share = percent(1), in 0..=percent(40), link percent(90), label "assumed drift", when ("check", "holder|storage|leader");
+        /// The actual error of the clock rates. The replicas' clocks run slow, and the lock
+        /// service's clock runs fast. With a Raft leader lease, A's clock runs slow and the others
+        /// run fast.
+        "drift" drift: Share = 0, in 0..=percent(40), link percent(90), label "actual drift", fault;
+        /// The longest time for which a follower waits for the leader before it starts an election.
+        /// With 0, it follows the lease duration. A follower never starts an election before its
+        /// promise has expired.
+        "detect" detector: Duration = 0, in 0..=secs(20), link secs(600), label "election timeout", when ("check", "majority|leader");
+        /// The number of replicas that serve clients. Two more servers are the lock service and the
+        /// storage. Raft needs neither.
+        "n" replicas: Count("replicas") = 3, in 2..=7, link 20, label "replicas";
+        /// The network.
         network: Group(Network) { "dup", hide; };
-        /// What goes wrong.
+        /// The faults.
         faults: Group(Faults) { "part" = 0; };
-        /// Who asks, and how often.
+        /// The clients and their workload.
         clients: Group(Clients) { "keys", hide; };
         /// The length of the run.
         "len" length: Duration = secs(6), in secs(1)..=secs(60), link secs(600), log, label "run length", group "Run";
-        /// The number that all chance in the run is drawn from.
+        /// The seed of all random choices.
         "seed" seed: Seed = 7, label "seed", group "Run";
     }
 }
 
 impl Params {
-    /// How many servers there are.
+    /// Returns the number of servers.
     pub fn servers(&self) -> u64 {
         self.replicas + if self.is_raft() { 0 } else { 2 }
     }
 
-    /// Whether replicas elect a leader, and need no lock service.
+    /// Returns true if the replicas elect a leader and need no lock service.
     pub fn is_raft(&self) -> bool {
         matches!(self.checks, Validator::Majority | Validator::Leader)
     }
 
-    /// A lease that is not renewed twice in its life is lost at every delay.
+    /// Limits the renewal interval to half the lease, so that one delay does not lose the lease.
     pub fn settle(&mut self) -> Vec<Warning> {
         let longest = self.lease / 2;
         if self.renewal <= longest {
             return Vec::new();
         }
         let message = format!(
-            "A lease of {} s that is renewed every {} s ends before it is renewed: it is renewed every {longest} s.",
+            "A lease of {} s could expire before it is renewed every {} s. The renewal interval is now {longest} s.",
             self.lease, self.renewal
         );
         self.renewal = longest;
@@ -95,7 +110,7 @@ impl Params {
     }
 }
 
-/// Clients are at home at replicas.
+/// Clients connect only to replicas.
 impl NetworkModel for Params {
     fn latency(&self) -> Time {
         self.network.latency

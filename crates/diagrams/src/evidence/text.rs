@@ -9,10 +9,24 @@ fn at(time: Time) -> String {
     format!("{} s", number::seconds(time.as_us(), 3))
 }
 
-/// The name of a state, and the id of its sign.
+/// Returns the id of a state's legend symbol.
 pub fn state(state: State) -> &'static str {
     ["made", "checked", "active", "expiring", "renewed", "expired", "revoked", "superseded"]
         [state as usize]
+}
+
+/// Returns the name of a state as the reader sees it.
+pub fn state_name(of: State) -> &'static str {
+    match of {
+        State::Made => "generated",
+        State::Checked => "validated",
+        _ => state(of),
+    }
+}
+
+/// Returns `lease 2`, or `term 2` for the evidence of a Raft leader.
+pub fn short_name(it: &Evidence) -> String {
+    format!("{} {}", if it.kind == EvidenceKind::Lock { "lease" } else { "term" }, it.epoch)
 }
 
 /// `token 2`, or `term 2`.
@@ -28,7 +42,7 @@ pub fn name(it: &Evidence) -> String {
 
 fn end(it: &Evidence) -> String {
     it.ends.map_or_else(
-        || "still good".to_owned(),
+        || "still valid".to_owned(),
         |(time, how)| format!("{} at {}", state(how), at(time)),
     )
 }
@@ -38,7 +52,7 @@ pub fn evidence(ledger: &Ledger, on: usize, now: Time) -> String {
     let it = &ledger.evidence[on];
     let (good, dead) = ledger.reliance_time(Some(on), now);
     format!(
-        "{}: granted by {} at {}, {}. Relied on for {}, and for {} after its end. {}.",
+        "{}: granted by {} at {}, {}. The holder relied on it for {} while it was valid, and for {} afterwards. {}.",
         name(it),
         it.by.map_or_else(|| "a majority".to_owned(), |by| by.to_string()),
         at(it.made),
@@ -48,29 +62,29 @@ pub fn evidence(ledger: &Ledger, on: usize, now: Time) -> String {
         if it.transferable {
             "Its token is transferable: others can check it"
         } else {
-            "Not transferable: it is not signed"
+            "It is not transferable, because it is not signed"
         },
     )
 }
 
-/// What was done, and on which evidence.
+/// Describes an action and its evidence.
 pub fn act(ledger: &Ledger, acted: &ActionRecord) -> String {
     let it = &ledger.evidence[acted.on];
     let what = match acted.act.kind {
-        ActionKind::Load => "All that is stored was loaded",
+        ActionKind::Load => "The stored data was loaded",
         ActionKind::Read => "A read was answered",
         ActionKind::Write if it.kind == EvidenceKind::Lock => "A write was stored",
         ActionKind::Write => "A majority had stored an entry",
     };
-    let good = if acted.late.is_some() { ", made on expired evidence" } else { "" };
+    let good = if acted.late.is_some() { ", after the lease had ended" } else { "" };
     format!("{what} at {} with {}{good}.", at(acted.at), epoch(it))
 }
 
-/// The same, with what good evidence would have changed.
+/// Describes an action, and the writes that it missed if it was late.
 pub fn judged(ledger: &Ledger, acted: &ActionRecord) -> String {
     let Some(late) = acted.late else { return act(ledger, acted) };
     format!(
-        "{} That lease had been over for {}. Writes of later holders that it ignored: {}.",
+        "{} The lease had ended {} earlier. Writes by later holders that this action ignored: {}.",
         act(ledger, acted),
         number::duration(late.as_us()),
         ledger.missed_writes(acted)
@@ -97,11 +111,11 @@ pub fn text_alternative(ledger: &Ledger, now: Time) -> TextAlternative {
         "token or term",
         "holder",
         "granted",
-        "over",
-        "relied on",
-        "after its end",
-        "acts",
-        "too late",
+        "ended",
+        "time used while valid",
+        "time used after its end",
+        "actions",
+        "late actions",
     ];
     TextAlternative {
         caption: format!("Leases granted and leaders elected by {now} s"),

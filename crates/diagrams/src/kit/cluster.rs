@@ -36,7 +36,7 @@ mod overview;
 pub(crate) mod text;
 mod text_alternative;
 
-pub use adapter::{ClusterDiagram, DrawContext, entry};
+pub use adapter::{ClusterAdapter, ClusterDiagram, DrawContext, entry};
 pub use analysis::HistoryAnalysis;
 pub use analysis::{ClientOperation, PropertyViolation};
 pub use config::{ClusterConfig, NetworkModel, Run, process_name};
@@ -49,6 +49,6 @@ pub use search::ViolationSearch;
 pub use snapshot::{EndedMessage, InFlightView};
 
 pub use monitor::{ClusterMonitor, zoom_for_window};
-pub use store::{Cluster, MessageKind, ObservableStore, server};
+pub use store::{Cluster, MessageKind, ObservableStore, Role, server};
 pub use text::message;
 pub use trial::{HistoryRecorder, Trial};

@@ -71,7 +71,7 @@ fn tallies(picture: &Picture<'_>) -> [Tally; 8] {
 
 /// Draws the state machine into `area`.
 pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
-    scene.heading(area, "STATES: HOW OFTEN, HOW LONG");
+    scene.heading(area, "Visits and total time per state");
     let (across, down) = ((area.w - 10.0) / 3.0, ((area.h - 32.0) / 3.0).min(80.0));
     let place = |state: State| {
         let (_, column, row) = PLACES[state as usize];
@@ -100,7 +100,7 @@ fn join(scene: &mut Scene, from: Rect, to: Rect) {
 }
 
 fn draw_state(scene: &mut Scene, rect: Rect, state: State, &Tally { count, time, lit }: &Tally) {
-    let (name, plain) = (say::state(state), TextStyle::new(11.0));
+    let (name, plain) = (say::state_name(state), TextStyle::new(11.0));
     let (outline, lettering) = match lit {
         true => (Style::stroke(Token::Ink, 2.0), plain.bold()),
         false => (Style::stroke(Token::Line, 1.25), plain),
@@ -112,8 +112,12 @@ fn draw_state(scene: &mut Scene, rect: Rect, state: State, &Tally { count, time,
         counted = format!("{counted}, {}", number::duration(time.as_us()));
     }
     scene.add_hit(
-        Hit::pointer_only(EvidenceTarget::Stage(name), format!("{name}: {counted}"), rect)
-            .symbol("stage"),
+        Hit::pointer_only(
+            EvidenceTarget::Stage(say::state(state)),
+            format!("{name}: {counted}"),
+            rect,
+        )
+        .symbol("stage"),
     );
     scene.text(Point::new(rect.x + 18.0, rect.y + 13.0), name, lettering);
     scene.text(Point::new(rect.x + 18.0, rect.y + 27.0), counted, plain.muted());

@@ -1,0 +1,137 @@
+//! Adds the scheduled pause of replica A to the run. Everything else is delegated to the adapter
+//! that all diagrams of a store share.
+
+use super::diagram::{Evidence, Store};
+use super::params::Params;
+use crate::kit::cluster::{ClusterAdapter, RecordWriter, Run};
+use figure::diagram::{Diagram, RunAt, RunPlan, TimeJump};
+use figure::{
+    Action, Entry, Fingerprint, Frame, Headline, LogLine, Mark, MenuItem, Metric, TextAlternative,
+    Verdict,
+};
+use machine::{NodeId, NodeSet, Time};
+use params::Warning;
+use scene::{Point, Scene, Target};
+use sim::{Input, Intervention, NodeNames, PlannedIntervention};
+
+/// The time at which the scheduled pause begins.
+const START: Time = Time::ms(800);
+
+type Inner = ClusterAdapter<Evidence>;
+
+/// The evidence diagram with its scheduled pause.
+pub struct WithPause(Inner);
+
+fn inner(at: RunAt<'_, WithPause>) -> RunAt<'_, Inner> {
+    RunAt { params: at.params, run: at.run, now: at.now }
+}
+
+/// Delegates methods whose first argument is a [`RunAt`].
+macro_rules! delegate {
+    ($($name:ident($($argument:ident: $type:ty),*) -> $result:ty;)*) => {$(
+        fn $name(&self, at: RunAt<'_, Self>, $($argument: $type),*) -> $result {
+            self.0.$name(inner(at), $($argument),*)
+        }
+    )*};
+}
+
+impl Diagram for WithPause {
+    const ENTRY: &'static Entry = Inner::ENTRY;
+    type Params = Params;
+    type Run = Run<Store>;
+
+    fn build_run(plan: RunPlan<'_, Self>) -> Run<Store> {
+        let RunPlan { params, inputs, events } = plan;
+        let run = Inner::build_run(RunPlan { params, inputs, events });
+        if params.pause == Time::ZERO {
+            return run;
+        }
+        let mut setup = run.setup().clone();
+        for planned in [
+            PlannedIntervention { at: START, what: |_, _| vec![Intervention::Pause(NodeId(0))] },
+            PlannedIntervention {
+                at: START + params.pause,
+                what: |_, _| vec![Intervention::Resume(NodeId(0))],
+            },
+        ] {
+            setup.plan.insert(setup.plan.partition_point(|other| other.at <= planned.at), planned);
+        }
+        let servers = NodeSet::first(params.servers() as usize);
+        let writer = RecordWriter::new(setup.machine.server.clone(), servers);
+        Run::new(setup, params.length, run.trail().span(), writer)
+    }
+
+    fn notation(params: &Params) -> NodeNames {
+        Inner::notation(params)
+    }
+
+    fn new(params: &Params) -> Self {
+        Self(Inner::new(params))
+    }
+
+    fn fingerprint(params: &Params, run: &Run<Store>) -> Fingerprint {
+        Inner::fingerprint(params, run)
+    }
+
+    fn normalize(params: &mut Params) -> Vec<Warning> {
+        Inner::normalize(params)
+    }
+
+    fn check_intervention(params: &Params, input: &Input) -> Result<(), String> {
+        Inner::check_intervention(params, input)
+    }
+
+    fn intervention_label(params: &Params, input: &Input) -> String {
+        Inner::intervention_label(params, input)
+    }
+
+    fn on_new_run(&mut self, params: &Params) {
+        self.0.on_new_run(params);
+    }
+
+    fn sync_to_playhead(&mut self, params: &Params, run: &mut Run<Store>) {
+        self.0.sync_to_playhead(params, run);
+    }
+
+    fn check_run(&mut self, at: RunAt<'_, Self>, complete: bool) -> bool {
+        self.0.check_run(inner(at), complete)
+    }
+
+    fn change_view(&mut self, run: &mut Run<Store>, code: &str) -> Result<(), String> {
+        self.0.change_view(run, code)
+    }
+
+    fn on_intervention(&mut self) {
+        self.0.on_intervention();
+    }
+
+    fn draw(&mut self, at: RunAt<'_, Self>, frame: Frame, into: &mut Scene) {
+        self.0.draw(inner(at), frame, into);
+    }
+
+    delegate! {
+        log_lines(between: (Time, Time)) -> Vec<LogLine>;
+        detail_log_lines(between: (Time, Time)) -> Vec<LogLine>;
+        describe(target: &Target) -> Option<String>;
+        related_targets(target: &Target) -> Vec<Target>;
+        time_jumps(target: &Target) -> Vec<TimeJump>;
+        menu(target: &Target) -> Vec<MenuItem>;
+        gesture_action(trail: &[Point]) -> Option<Action>;
+        verdicts() -> Vec<Verdict>;
+        metrics() -> Vec<Metric>;
+        headline(verdicts: &[Verdict], metrics: &[Metric]) -> Headline;
+        tasks() -> Vec<(&'static str, bool)>;
+        marks() -> Vec<Mark>;
+        text_alternative() -> TextAlternative;
+    }
+
+    #[cfg(feature = "files")]
+    fn trace(&self, at: RunAt<'_, Self>, each: &mut dyn FnMut(&figure::TraceEvent)) {
+        self.0.trace(inner(at), each);
+    }
+
+    #[cfg(feature = "files")]
+    fn history(&self, at: RunAt<'_, Self>) -> Vec<figure::HistoryEvent> {
+        self.0.history(inner(at))
+    }
+}
