@@ -6,6 +6,7 @@
 //! only in how long they wait. Raft can run over the same links.
 //!
 //! - `diagram` connects the diagram to the figure shell, and `params` declares its parameters.
+//! - `preset` translates the five kinds of fault into those parameters.
 //! - `cluster` combines the detectors and Raft into one state machine, and `run` sets up its run.
 //! - `record` stores the detectors' output, and `ground_truth` gives the actual state of the links
 //!   and processes. `report` compares the two (`check::analysis::quality`).
@@ -20,6 +21,7 @@ mod cluster;
 mod ground_truth;
 mod latency_samples;
 mod params;
+mod preset;
 mod record;
 mod report;
 mod run;
@@ -44,34 +46,36 @@ use figure::{Chart, Curve, Entry, View, words};
 
 /// The diagram's entry.
 pub static ENTRY: Entry = Entry {
-    title: "Partitions and who notices",
+    title: "Partitions and failure detectors",
     purpose: words(
-        "Networks lose or delay messages, in one direction or both, for good or for a while. Set the fault, and see how long each detector is wrong.",
+        "A network can fail in several ways, and each of them can make a live node look as if it \
+         had crashed.",
     ),
-    hint: "Click a process or a link to break it.",
-    controls: &["det", "on", "way"],
+    hint: "Choose a kind of fault, or click a link or a node to make it fail.",
+    controls: &["kind", "det", "to", "p50", "base", "crashes"],
     legend: legend::LEGEND,
     views: &[
+        View { id: "faults", label: "Faults" },
         View { id: "cluster", label: "Cluster" },
-        View { id: "matrix", label: "Who suspects whom" },
+        View { id: "matrix", label: "Suspicions" },
         View { id: "detectors", label: "Detectors" },
     ],
     claims: &[report::COMPLETE, report::LED],
     charts: CHARTS,
     says: Some(summary::says),
-    samples: Some(("Your own latencies", "one a line, in ms")),
+    samples: Some(("Your own latencies", "one per line, in ms")),
     ..Entry::of::<diagram::Partitions>("partitions", 12)
 };
 
 /// A run without a crash has no time to detect, and one without mistakes no recurrence.
 static CHARTS: &[Chart] = &[Chart {
     id: "times",
-    label: "detection, and mistakes",
+    label: "detection and false suspicions",
     over: ("to", "150ms, 250ms, 350ms, 500ms, 800ms"),
     log: true,
     curves: &[
-        Curve { of: "detect", name: "one process finds a crash after", closed: false },
-        Curve { of: "recurrence", name: "a mistake every", closed: false },
-        Curve { of: "duration", name: "a mistake lasts", closed: false },
+        Curve { of: "detect", name: "time to detect a crash", closed: false },
+        Curve { of: "recurrence", name: "time between false suspicions", closed: false },
+        Curve { of: "duration", name: "duration of a false suspicion", closed: false },
     ],
 }];

@@ -5,7 +5,7 @@ use crate::reader::Reader;
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn one_click_is_enough_after_typing() {
-    let reader = Reader::at_a_desk("partitions/?t=1");
+    let reader = Reader::at_a_desk("partitions/?t=1&view=all");
     reader.wait_for("the helps", "return document.querySelector('[id$=-help]')?.textContent");
     let script = "const row = [...document.querySelectorAll('.row.switch')].find(el => el.checkVisibility()); \
                   row.querySelector('input').id = 'aimed-at'; \

@@ -9,13 +9,13 @@ use super::report::ReportInput;
 use super::run::{self, Run};
 use super::table::Table;
 use super::target::DetectorTarget;
-use super::{latency_samples, target, text, text_alternative};
+use super::{latency_samples, preset, target, text, text_alternative};
 use crate::kit::parts::{menu, text as common};
 use figure::diagram::{Diagram, Preserved, RunAt, RunPlan, TimeJump, message_jumps};
 use figure::fingerprint::{Fingerprint, ObservedEvent};
 use figure::{
-    Action, Entry, Frame, LogLine, Mark, MenuItem, Metric, RunTarget, ServerPair, TextAlternative,
-    Verdict,
+    Action, Entry, Frame, Headline, LogLine, Mark, MenuItem, Metric, RunTarget, ServerPair,
+    TextAlternative, Verdict,
 };
 use machine::Time;
 use params::{Parameters, Warning};
@@ -71,9 +71,20 @@ impl Diagram for Partitions {
         }))
     }
 
-    /// Two percentiles that cross are read as one.
+    /// Applies a preset, and keeps the 99th percentile above a median that has moved past it.
+    fn propagate_change(before: &Params, after: &mut Params) {
+        preset::follow_change(before, after);
+        if after.p99 == before.p99 && before.p50 < before.p99 && after.p50 > after.p99 {
+            let scaled = after.p50 * before.p99.as_us() / before.p50.as_us();
+            after.p99 = scaled.min(Time::s(60));
+        }
+    }
+
+    /// A 99th percentile below the median counts as the median.
     fn normalize(params: &mut Params) -> Vec<Warning> {
-        let message = "No percentile is below a lower one: p99 is taken to be p50.".to_owned();
+        preset::normalize(params);
+        let message = "The 99th percentile cannot be below the median, so p99 is taken to be p50.";
+        let message = message.to_owned();
         let crossed = params.p99 < params.p50;
         crossed.then(|| Warning { key: "p99".to_owned(), message }).into_iter().collect()
     }
@@ -105,7 +116,8 @@ impl Diagram for Partitions {
         }
         if left_out.is_empty() {
             return Ok(format!(
-                "Samples taken: {}, all of them. Delays have their median and their 99th percentile from now on, {} and {}.",
+                "Samples taken: {}, all of them. The median latency is now {}, and the 99th \
+                 percentile is {}.",
                 found.samples,
                 number::duration(p50.as_us()),
                 number::duration(p99.as_us())
@@ -116,7 +128,7 @@ impl Diagram for Partitions {
 
     fn check_intervention(_params: &Params, input: &Input) -> Result<(), String> {
         let asks = matches!(input.what, Intervention::Command { .. });
-        (!asks).then_some(()).ok_or_else(|| "Nobody is asked for anything here.".to_owned())
+        (!asks).then_some(()).ok_or_else(|| "This diagram has no client requests.".to_owned())
     }
 
     fn intervention_label(params: &Params, input: &Input) -> String {
@@ -195,6 +207,15 @@ impl Diagram for Partitions {
             (_, Some(DetectorTarget::Suspicion(pair))) => {
                 return see(at.params, pair).into_iter().collect();
             }
+            (_, Some(DetectorTarget::Fault(label))) => {
+                let kind = FaultKind::ALL.into_iter().find(|kind| kind.label() == label);
+                // The label of a kind is also the id of its preset.
+                let action = kind.map(|kind| Action::Set(format!("kind={}", kind.label())));
+                return action
+                    .map(|it| MenuItem::direct(it, "Apply this fault"))
+                    .into_iter()
+                    .collect();
+            }
             (_, Some(DetectorTarget::Detector(place))) => {
                 return detector(at.params, place).into_iter().collect();
             }
@@ -216,6 +237,10 @@ impl Diagram for Partitions {
 
     fn metrics(&self, at: RunAt<'_, Self>) -> Vec<Metric> {
         known(at).readout()
+    }
+
+    fn headline(&self, at: RunAt<'_, Self>, verdicts: &[Verdict], _: &[Metric]) -> Headline {
+        known(at).headline(verdicts)
     }
 
     fn tasks(&self, at: RunAt<'_, Self>) -> Vec<(&'static str, bool)> {
@@ -256,5 +281,5 @@ fn detector(params: &Params, place: usize) -> Option<MenuItem> {
     let mut changed = params.clone();
     changed.set(index, place as u64);
     let action = Action::Set(changed.diff_query(params));
-    Some(MenuItem::direct(action, "Look at this detector"))
+    Some(MenuItem::direct(action, "Show this detector"))
 }

@@ -1,9 +1,11 @@
-//! Lays out the three views: the cluster, the suspicion matrix and the detector panel.
+//! Lays out the views: the main picture, the cluster, the suspicion matrix and the detector panel.
 
 mod belief;
+mod cards;
 mod cluster;
 mod levels;
 mod matrix;
+mod overview;
 mod table;
 
 use super::ground_truth::{DetectionOutcome, GroundTruth};
@@ -36,8 +38,9 @@ impl Picture<'_> {
         let all = Rect::new(0.0, 0.0, frame.width, frame.height);
         scene.rect(all, 0.0, Style::fill(Token::Surface));
         match frame.view {
-            Some(0) => cluster::draw(self, all, scene),
-            Some(1) => matrix::draw(self, all, scene),
+            Some(0) => overview::draw(self, all, frame.zoom, scene),
+            Some(1) => cluster::draw(self, all, scene),
+            Some(2) => matrix::draw(self, all, scene),
             Some(_) => self.below(all, frame.zoom, scene),
             None => {
                 let (left, right) = all.split_left((all.w * 0.42).round());

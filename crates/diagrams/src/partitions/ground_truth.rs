@@ -50,9 +50,9 @@ impl FaultKind {
     pub fn meaning(self) -> &'static str {
         [
             "Every message arrives in time.",
-            "Some messages are lost, others are late.",
-            "The fault comes and goes.",
-            "Messages pass in one direction alone.",
+            "Some messages are lost, and others are late.",
+            "The links alternate between failing and working.",
+            "Messages pass in only one direction.",
             "Nothing passes in either direction.",
         ][self as usize]
     }
@@ -71,16 +71,16 @@ impl FaultKind {
     /// The switches in words: what, where, in which direction, when.
     pub fn words(params: &Params) -> String {
         if !params.in_trouble() {
-            return "no trouble".to_owned();
+            return "no fault".to_owned();
         }
         let place = match params.place {
             FaultyLinks::All => "all links",
             FaultyLinks::Node => "links of A",
             FaultyLinks::Side => "links between two sides",
-            FaultyLinks::Pair => "the link of A and B",
+            FaultyLinks::Pair => "the link between A and B",
         };
         let way = ["both ways", "towards A", "from A"][params.way as usize];
-        let when = if params.flap { ", coming and going" } else { "" };
+        let when = if params.flap { ", flapping" } else { "" };
         let share = scene::number::fixed(i64::from(params.loss.as_ppm() / 10), 1);
         format!("{place}, {way}, {share} % lost{when}")
     }
@@ -102,7 +102,7 @@ pub enum LinkState {
 impl LinkState {
     /// In words.
     pub fn word(self) -> &'static str {
-        ["good", "poor", "good for now", "dead"][self as usize]
+        ["working", "degraded", "working for now", "down"][self as usize]
     }
 
     /// The same in full.
@@ -110,7 +110,7 @@ impl LinkState {
         [
             "messages arrive in time",
             "messages are lost or late",
-            "messages arrive for now; the fault comes and goes",
+            "messages arrive for now, but the link is flapping",
             "nothing arrives",
         ][self as usize]
     }
@@ -191,7 +191,7 @@ impl DetectionOutcome {
         match self {
             Self::Right => "trusted, up",
             Self::Found => "suspected, crashed",
-            Self::CutOff => "suspected, up but cut off",
+            Self::CutOff => "suspected, up but partitioned",
             Self::Wrong => "suspected, up: wrong",
             Self::Missed => "trusted, crashed: missed",
         }

@@ -11,7 +11,7 @@ use scene::{Point, Rect, Scene, Style, Token};
 pub const LEGEND: &[LegendSymbol] = &[
     LegendSymbol {
         id: "process",
-        name: words("process"),
+        name: words("node"),
         draw: |scene| disc(scene, ProcessMarker::UP),
     },
     LegendSymbol {
@@ -21,7 +21,7 @@ pub const LEGEND: &[LegendSymbol] = &[
     },
     LegendSymbol {
         id: "candidate",
-        name: words("stands for election"),
+        name: words("Raft candidate"),
         draw: |scene| {
             disc(scene, ProcessMarker { role: Some(Role::Candidate), ..ProcessMarker::UP });
         },
@@ -38,27 +38,27 @@ pub const LEGEND: &[LegendSymbol] = &[
     },
     LegendSymbol {
         id: "suspected",
-        name: words("so many suspect it"),
+        name: words("number of nodes that suspect this node"),
         draw: |scene| draw::badge(scene, MIDDLE, 2),
     },
     LegendSymbol {
         id: "good",
-        name: words("link works"),
+        name: words("working link"),
         draw: |scene| link(scene, LinkState::Good),
     },
     LegendSymbol {
         id: "poor",
-        name: words("link loses or delays"),
+        name: words("link that loses or delays messages"),
         draw: |scene| link(scene, LinkState::Poor),
     },
     LegendSymbol {
         id: "resting",
-        name: words("link fails at times, works now"),
+        name: words("flapping link that works now"),
         draw: |scene| link(scene, LinkState::Resting),
     },
     LegendSymbol {
         id: "dead",
-        name: words("nothing passes this way"),
+        name: words("link that is down in this direction"),
         draw: |scene| link(scene, LinkState::Dead),
     },
     LegendSymbol {
@@ -89,7 +89,7 @@ pub const LEGEND: &[LegendSymbol] = &[
     },
     LegendSymbol {
         id: "wrongly",
-        name: words("suspected, though up"),
+        name: words("suspected, but up"),
         draw: |scene| bar(scene, Token::Red),
     },
     LegendSymbol {

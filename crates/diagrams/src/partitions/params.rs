@@ -9,39 +9,44 @@ use protocols::store::raft::Raft;
 use sim::{Delay, FaultWindow, Network};
 
 choice! {
-    /// Which links the fault window is on.
+    /// The links that the fault affects.
     pub enum FaultyLinks {
         /// Every link.
         All "all" => "all links",
-        /// Those of A.
+        /// The links between A and every other node.
         Node "a" => "links of A",
-        /// Those between the first half, without the middle, and the others.
+        /// The links between a minority that includes A and the other nodes.
         Side "side" => "between two sides",
-        /// The one between A and B.
-        Pair "pair" => "A and B alone",
+        /// Only the link between A and B.
+        Pair "pair" => "link between A and B",
     }
 }
 
 choice! {
-    /// In which direction they are faulty.
+    /// The direction in which the links fail.
     pub enum Direction {
-        /// Both.
+        /// Both directions.
         Both "both" => "both ways",
-        /// Messages to A, or to its side; where it is about all links, those from a later letter to an earlier one.
+        /// Messages to A or to its side. With all links faulty, messages from a later letter to an
+        /// earlier letter.
         In "in" => "towards A",
-        /// What A, or its side, sends; where it is about all links, messages from an earlier letter to a later one.
+        /// Messages from A or from its side. With all links faulty, messages from an earlier letter
+        /// to a later letter.
         Out "out" => "from A",
     }
 }
 
 choice! {
-    /// The detector that is looked at; all of them watch.
+    /// The detector that is shown. All six always run.
     pub enum SelectedDetector {
         /// A timeout that never changes.
         Fixed "fixed" => "fixed timeout",
-        /// The mean gap between heartbeats and four of its deviations. [Jacobson & Karels 1988; RFC 6298]
+        /// The timeout is the mean gap between heartbeats plus four deviations. [Jacobson & Karels
+        /// 1988; RFC 6298]
         Adaptive "jk" => "adaptive timeout",
-        /// A beat more with every mistake: eventually perfect, if messages are one day on time. [Chandra & Toueg 1996, fig. 10]
+        /// The timeout grows by one heartbeat interval after each mistake. This detector is
+        /// eventually perfect if messages eventually arrive on time. [Chandra & Toueg 1996, fig.
+        /// 10]
         Additive "add" => "additive back-off",
         /// Phi accrual with a normal fit. [Hayashibara et al. 2004]
         Normal "phi" => "phi, normal",
@@ -53,94 +58,146 @@ choice! {
 }
 
 choice! {
-    /// Who sends heartbeats to whom.
+    /// The recipients of heartbeats.
     pub enum HeartbeatChoice {
-        /// Each to all others, n (n - 1) a beat.
+        /// Each node sends to all others: n (n - 1) messages per interval.
         All "all" => "to all",
-        /// Each to the next, n a beat, with a list of suspects. [Larrea, Arevalo & Fernandez 1999]
-        Ring "ring" => "round a ring",
+        /// Each node sends its list of suspects to the next node: n messages per interval. [Larrea,
+        /// Arevalo & Fernandez 1999]
+        Ring "ring" => "around a ring",
     }
 }
 
 choice! {
-    /// What is shown below.
+    /// The chart in the Detectors view.
     pub enum LowerPanel {
-        /// How sure each detector is, over time.
+        /// The suspicion level of each detector over time.
         Levels "levels" => "suspicion over time",
-        /// What each detector makes of each kind of trouble, from a run of each.
-        Table "table" => "kinds of trouble",
-        /// How likely it is that a silent process is up.
-        Belief "belief" => "what silence proves",
+        /// The reaction of each detector to each kind of fault, from one run per kind.
+        Table "table" => "table of faults",
+        /// The probability that a silent node is up.
+        Belief "belief" => "meaning of silence",
+    }
+}
+
+choice! {
+    /// A named combination of the fault settings, on the links of A.
+    pub enum FaultPreset {
+        /// The individual fault settings apply.
+        Custom "custom" => "as in More settings",
+        /// The links have no fault.
+        Healthy "healthy" => "healthy",
+        /// A's links lose one message in ten and delay the others.
+        Degraded "degraded" => "degraded",
+        /// A's links alternate between failing and working.
+        Flapping "flapping" => "flapping",
+        /// No message reaches A, but A's own messages arrive.
+        OneWay "asymmetric" => "one-way partition",
+        /// A's links fail in both directions.
+        Full "full" => "full partition",
     }
 }
 
 params! {
     /// Kinds of partition, and the detectors that watch.
     pub struct Params {
-        /// Which links the fault window is on.
+        /// The links that the fault affects.
         "on" place: Choice(FaultyLinks) = FaultyLinks::Node, label "faulty links";
-        /// In which direction they are faulty.
+        /// The direction in which the faulty links fail.
         "way" way: Choice(Direction) = Direction::In, label "direction";
-        /// The chance that a message is lost on a faulty link. At 100 % the link is cut.
-        "loss" loss: Share = percent(100), in 0..=percent(100), label "loss there", fault;
-        /// Whether the fault comes and goes.
+        /// The probability that a faulty link loses a message. At 100 %, the link is down.
+        "loss" loss: Share = percent(100), in 0..=percent(100), label "loss on faulty links", fault;
+        /// Makes the faulty links alternate between failing and working.
         "flap" flap: Switch = false, label "flapping";
         /// The time between two heartbeats.
-        "hb" beat: Duration = ms(100), in ms(10)..=secs(5), link secs(60), log, label "heartbeat interval";
-        /// The fixed timeout, and the first of the adaptive and the additive one.
-        "to" timeout: Duration = ms(350), in ms(20)..=secs(30), link secs(600), log, label "timeout";
-        /// The detector that matrix, verdicts and measurements are about.
-        "det" looked: Choice(SelectedDetector) = SelectedDetector::Normal, label "detector";
-        /// What the lower panel shows.
-        "show" below: Choice(LowerPanel) = LowerPanel::Levels, label "lower panel";
-        /// Processes, A, B, C and so on.
-        "n" nodes: Count("processes") = 5, in 3..=9, label "processes", group "Run";
+        "hb" beat: Duration = ms(100), in ms(10)..=secs(5), link secs(60), log,
+            label "heartbeat interval";
+        /// The silence after which the fixed-timeout detector suspects a node. It is also the
+        /// initial timeout of the adaptive and additive detectors.
+        "to" timeout: Duration = ms(350), in ms(20)..=secs(30), link secs(600), log,
+            label "timeout";
+        /// The detector that the pictures, checks and metrics describe.
+        "det" looked: Choice(SelectedDetector) = SelectedDetector::Normal, label "failure detector";
+        /// The chart in the Detectors view.
+        "show" below: Choice(LowerPanel) = LowerPanel::Levels, label "chart under Detectors";
+        /// The number of nodes. They are named A, B, C and so on.
+        "n" nodes: Count("nodes") = 5, in 3..=9, label "nodes", group "Run";
         /// Time from the start of one faulty phase to the start of the next.
-        "per" period: Duration = secs(2), in ms(50)..=secs(20), log, label "flapping period", when ("flap", "on"), group "Faults";
-        /// How much of each period the links are faulty.
-        "duty" duty: Share = percent(50), in percent(1)..=percent(99), label "faulty share", when ("flap", "on"), group "Faults";
-        /// How much longer a message takes on a faulty link.
-        "slow" slow: Duration = 0, in 0..=secs(2), link secs(60), label "extra delay", group "Faults", fault;
+        "per" period: Duration = secs(2), in ms(50)..=secs(20), log,
+            label "flapping period", when ("flap", "on"), group "Faults";
+        /// The share of each period in which the links are faulty.
+        "duty" duty: Share = percent(50), in percent(1)..=percent(99),
+            label "faulty share of a period", when ("flap", "on"), group "Faults";
+        /// The extra delay of a message on a faulty link.
+        "slow" slow: Duration = 0, in 0..=secs(2), link secs(60),
+            label "extra delay", group "Faults", fault;
         /// Mean of a further, exponentially distributed delay on a faulty link.
-        "jit" jitter: Duration = 0, in 0..=secs(2), link secs(60), label "extra jitter", group "Faults", fault;
-        /// When the fault window starts.
-        "at" at: Duration = secs(4), in 0..=secs(60), label "fault starts", group "Faults";
-        /// How long the fault window lasts.
-        "for" lasts: Duration = secs(8), in 0..=secs(60), link secs(600), label "fault lasts", group "Faults";
-        /// When the last process crashes; 0 if it does not.
-        "crash" crash: Duration = 0, in 0..=secs(60), link secs(600), label "crash at", group "Faults", fault;
-        /// The threshold of phi: suspect where a longer silence has a chance of one in ten to that power. [Akka, Cassandra: 8]
-        "phi" phi: Rate("of phi") = rate(8), in 500..=rate(16), label "phi threshold", group "Detectors";
-        /// A suspect is trusted again only after it was heard for this long without a silence.
-        "hold" hold: Duration = 0, in 0..=secs(10), link secs(60), label "hysteresis", group "Detectors";
-        /// Who sends heartbeats to whom.
-        "hbto" beats: Choice(HeartbeatChoice) = HeartbeatChoice::All, label "heartbeats", group "Detectors";
-        /// SWIM's protocol period: one probe of each process. [Das, Gupta & Motivala 2002, sec. 3.1]
-        "sp" swim_period: Duration = ms(200), in ms(20)..=secs(10), log, label "SWIM period", group "Detectors";
-        /// How long a SWIM suspect has to refute the suspicion before it is declared dead.
-        "so" objection: Duration = ms(400), in 0..=secs(30), label "SWIM suspicion timeout", group "Detectors";
+        "jit" jitter: Duration = 0, in 0..=secs(2), link secs(60),
+            label "extra jitter", group "Faults", fault;
+        /// The time at which the fault starts.
+        "at" at: Duration = secs(4), in 0..=secs(60), label "fault start", group "Faults";
+        /// The duration of the fault.
+        "for" lasts: Duration = secs(8), in 0..=secs(60), link secs(600),
+            label "fault duration", group "Faults";
+        /// The time at which the last node crashes. At 0, it does not crash.
+        "crash" crash: Duration = 0, in 0..=secs(60), link secs(600),
+            label "crash time of the last node", group "Faults", fault;
+        /// A phi detector suspects a node when the probability of so long a silence falls to 10 to
+        /// the power of minus this threshold. [Akka, Cassandra: 8]
+        "phi" phi: Rate("of phi") = rate(8), in 500..=rate(16),
+            label "phi threshold", group "Detectors";
+        /// A suspected node is trusted again only after its heartbeats have arrived steadily for
+        /// this long.
+        "hold" hold: Duration = 0, in 0..=secs(10), link secs(60),
+            label "hysteresis", group "Detectors";
+        /// The recipients of heartbeats.
+        "hbto" beats: Choice(HeartbeatChoice) = HeartbeatChoice::All,
+            label "heartbeats", group "Detectors";
+        /// SWIM's protocol period, in which each node sends one probe. [Das, Gupta & Motivala 2002,
+        /// sec. 3.1]
+        "sp" swim_period: Duration = ms(200), in ms(20)..=secs(10), log,
+            label "SWIM period", group "Detectors";
+        /// The time that a SWIM suspect has to refute the suspicion before it is declared dead.
+        "so" objection: Duration = ms(400), in 0..=secs(30),
+            label "SWIM suspicion timeout", group "Detectors";
         /// Median delay of a message on a link without a fault.
-        "p50" p50: Duration = ms(5), in 100..=ms(500), link secs(10), log, label "latency p50", group "Network";
-        /// 99th percentile of the delay; with p50 it fixes a log-normal distribution.
-        "p99" p99: Duration = ms(20), in 100..=secs(5), link secs(60), log, label "latency p99", group "Network";
-        /// The chance that a message is lost on any link, faulty or not.
-        "base" base: Share = 0, in 0..=percent(50), link percent(100), label "background loss", group "Network", fault;
-        /// Whether Raft runs on the same links.
-        "raft" raft: Switch = false, label "Raft underneath", group "Raft";
-        /// A Raft server without a leader stands for election after this, and up to twice as much. [Ongaro 2014, sec. 3.4]
-        "et" election: Duration = ms(300), in ms(20)..=secs(10), log, label "election timeout", when ("raft", "on"), group "Raft";
-        /// Whether a Raft server asks if it could win before it raises its term. [Ongaro 2014, sec. 9.6]
+        "p50" p50: Duration = ms(5), in 100..=ms(500), link secs(10), log,
+            label "latency", group "Network";
+        /// The 99th percentile of the delay. Together with the median, it defines a log-normal
+        /// distribution.
+        "p99" p99: Duration = ms(20), in 100..=secs(5), link secs(60), log,
+            label "99th percentile latency", group "Network";
+        /// The probability that a message is lost on any link, faulty or not.
+        "base" base: Share = 0, in 0..=percent(50), link percent(100),
+            label "message loss", group "Network", fault;
+        /// Runs Raft over the same links.
+        "raft" raft: Switch = false, label "Raft on the same links", group "Raft";
+        /// A Raft server that hears from no leader starts an election after one to two times this
+        /// timeout. [Ongaro 2014, sec. 3.4]
+        "et" election: Duration = ms(300), in ms(20)..=secs(10), log,
+            label "election timeout", when ("raft", "on"), group "Raft";
+        /// A Raft server asks whether it could win an election before it raises its term. [Ongaro
+        /// 2014, sec. 9.6]
         "prevote" pre_vote: Switch = false, label "pre-vote", when ("raft", "on"), group "Raft";
-        /// Whose suspicion is shown over time, by number: 2 is B.
-        "by" by: Count("place") = 1, in 1..=9, label "monitoring process", group "Picture";
-        /// Whom it suspects, by number.
-        "of" of: Count("place") = 2, in 1..=9, label "monitored process", group "Picture";
-        /// How likely the other was up before the first beat was missed, for what silence proves.
-        "prior" prior: Share = 999_000, in percent(1)..=percent(100), label "prior: up", group "Picture";
+        /// The node whose view is shown over time: 1 is A, 2 is B, and so on.
+        "by" by: Count("node number") = 1, in 1..=9, label "monitoring node", group "Picture";
+        /// The node that it monitors: 1 is A, 2 is B, and so on.
+        "of" of: Count("node number") = 2, in 1..=9, label "monitored node", group "Picture";
+        /// The probability that the monitored node was up before its first missed heartbeat. The
+        /// chart of the meaning of silence uses it.
+        "prior" prior: Share = 999_000, in percent(1)..=percent(100),
+            label "prior probability of being up", group "Picture";
         /// The length of the run.
-        "len" length: Duration = secs(16), in secs(1)..=secs(120), link secs(600), log, label "run length", group "Run";
-        /// The number that all chance in the run is drawn from.
+        "len" length: Duration = secs(16), in secs(1)..=secs(120), link secs(600), log,
+            label "run length", group "Run";
+        /// The seed of all random choices in the run.
         "seed" seed: Seed = 7, label "seed", group "Run";
+        /// The kind of fault on the links of A. It sets the faulty links, their direction, loss and
+        /// delay, and flapping, unless a link to the page sets one of those itself.
+        "kind" kind: Choice(FaultPreset) = FaultPreset::Custom, label "network fault";
+        /// Random crashes per minute, across all nodes. A crashed node restarts after 3 s.
+        "crashes" crashes: Rate("/min") = 0, in 0..=rate(60),
+            label "node crashes", group "Faults", fault;
     }
 }
 

@@ -6,7 +6,7 @@ use super::record::{ProcessEventKind, Record};
 use check::analysis::quality::{DetectorTrace, QualityOfService};
 use check::analysis::statistics::mean;
 use figure::metric::us;
-use figure::{Claim, Mark, MarkKind, Metric, Verdict, VerdictStatus};
+use figure::{Claim, Headline, Mark, MarkKind, Metric, Tone, Verdict, VerdictStatus};
 use machine::{NodeId, NodeSet, Ratio, Time};
 use protocols::detector::estimate::Method;
 
@@ -35,7 +35,49 @@ impl ReportInput<'_> {
         verdicts
     }
 
-    /// What was measured.
+    /// Returns the main result: Raft's leadership if Raft runs, and else the detector's accuracy.
+    pub fn headline(&self, verdicts: &[Verdict]) -> Headline {
+        let [complete, accurate, rest @ ..] = verdicts else { return Headline::default() };
+        if let Some(leader) = rest.first() {
+            let title = match leader.standing {
+                VerdictStatus::Holds => "Raft keeps its leader",
+                VerdictStatus::Violated => "Raft has changed its leader",
+                VerdictStatus::Unknown => "Raft has no leader yet",
+            };
+            return Headline::of(leader, title, &leader.why);
+        }
+        let (down, suspects) = (self.truth.down(self.now), self.suspects());
+        let up = NodeSet::first(self.nodes()).minus(down);
+        let wrong = |by: NodeId| suspects[by.index()].minus(down).iter().count();
+        if let Some(by) = up.iter().find(|by| wrong(*by) > 0) {
+            let sentence = match wrong(by) {
+                1 => format!("{by} suspects 1 node of having crashed, but that node is up."),
+                count => format!("{by} suspects {count} nodes of having crashed, but they are up."),
+            };
+            return Headline::of(accurate, "A live node is suspected", sentence);
+        }
+        if complete.standing == VerdictStatus::Holds {
+            let (live, all) = (up.iter().count(), self.nodes());
+            let sentence =
+                format!("Every live node ({live} of {all}) suspects every crashed node.");
+            return Headline::of(complete, "The crash is detected", sentence);
+        }
+        if !down.is_empty() {
+            return Headline::of(complete, "A crash is not yet detected", &complete.why);
+        }
+        let mistakes = self.record.quality(self.nodes(), self.params.method(), self.now).mistakes;
+        if mistakes == 0 {
+            let sentence = format!("No live node has been suspected in the first {} s.", self.now);
+            return Headline::of(accurate, "No false suspicions", sentence);
+        }
+        let plural = if mistakes == 1 { "" } else { "s" };
+        let title = format!("{mistakes} false suspicion{plural}");
+        let sentence =
+            format!("Live nodes were suspected {mistakes} time{plural}, but none is now.");
+        Headline::new(Tone::Measured, title, sentence).explained_by(accurate.id)
+    }
+
+    /// Returns the metrics.
     pub fn readout(&self) -> Vec<Metric> {
         self.readings(&self.record.quality(self.nodes(), self.params.method(), self.now))
     }
@@ -68,15 +110,14 @@ impl ReportInput<'_> {
             .flat_map(|by| down.minus(suspects[by.index()]).iter().map(move |of| (by, of)));
         let (label, standing, why) = match missing.next() {
             _ if down.is_empty() => (
-                "no crash to find yet",
+                "no crash to detect yet",
                 VerdictStatus::Unknown,
-                "Nobody has crashed, so there is nobody to find.".to_owned(),
+                "No node is down, so there is no crash to detect.".to_owned(),
             ),
             None => (
                 COMPLETE.1,
                 VerdictStatus::Holds,
-                "Every process that has crashed is suspected by every process that is up."
-                    .to_owned(),
+                "Every live node suspects every crashed node.".to_owned(),
             ),
             Some((by, of)) => (
                 "a crash is not suspected yet",
@@ -101,9 +142,9 @@ impl ReportInput<'_> {
         match wrong.min_by_key(|pair| since(*pair)) {
             None => Verdict::new(
                 "accurate",
-                "nobody alive is suspected now",
+                "no live node is suspected now",
                 VerdictStatus::Holds,
-                "No process that is up is suspected by one that is up.",
+                "No live node suspects another live node.",
             )
             .waiting_unless(
                 self.now >= self.params.beat,
@@ -114,12 +155,12 @@ impl ReportInput<'_> {
                 let worth = DetectionOutcome::of(true, false, line);
                 Verdict::new(
                     "accurate",
-                    "somebody alive is suspected now",
+                    "a live node is suspected now",
                     VerdictStatus::Violated,
                     format!(
                         "{by} suspects {of}, which is {}.",
                         match worth {
-                            DetectionOutcome::CutOff => "up; nothing that it sends arrives",
+                            DetectionOutcome::CutOff => "up, but its messages do not arrive",
                             _ => "up, and its messages arrive",
                         }
                     ),
@@ -139,14 +180,17 @@ impl ReportInput<'_> {
         let (standing, label) = match count {
             0 => (VerdictStatus::Unknown, "no leader yet".to_owned()),
             1 => (VerdictStatus::Holds, LED.1.to_owned()),
-            _ => (VerdictStatus::Violated, format!("{count} leaders one after the other")),
+            _ => (VerdictStatus::Violated, format!("{count} successive leaders")),
         };
         let why = leaders.last().map_or_else(
-            || "Nobody has been elected.".to_owned(),
+            || "No leader has been elected.".to_owned(),
             |moment| {
                 let stood = self.stood(Time::ZERO);
-                let word = if stood == 1 { "candidacy" } else { "candidacies" };
-                format!("{} led last, since {} s; {stood} {word} so far.", moment.node, moment.at)
+                let word = if stood == 1 { "election" } else { "elections" };
+                format!(
+                    "{} became leader at {} s, and the run has had {stood} {word}.",
+                    moment.node, moment.at
+                )
             },
         );
         Verdict::new(LED.0, label, standing, why).since(since)
@@ -161,19 +205,19 @@ impl ReportInput<'_> {
     fn readings(&self, quality: &QualityOfService) -> Vec<Metric> {
         let mean = |times: &[Time]| mean(&times.iter().copied().map(us).collect::<Vec<_>>());
         let found = (self.detection().map(us), mean(&quality.detections));
-        let rate = Metric::new("rate", "wrong suspicions, each pair", quality.mistake_rate());
-        let right = Metric::percent("accuracy", "time rightly trusted", quality.query_accuracy());
+        let rate = Metric::new("rate", "false suspicions per pair", quality.mistake_rate());
+        let right = Metric::percent("accuracy", "time correctly trusted", quality.query_accuracy());
         let mut out = vec![
             Metric::ms("detect", "time to detect a crash", found.0),
-            Metric::ms("detects", "the same, mean of all watchers", found.1),
-            Metric::count("mistakes", "wrong suspicions", quality.mistakes.into()),
-            rate.unit("a minute").decimals(2),
+            Metric::ms("detects", "mean detection time of all nodes", found.1),
+            Metric::count("mistakes", "false suspicions", quality.mistakes.into()),
+            rate.unit("per minute").decimals(2),
             Metric::ms(
                 "recurrence",
-                "time watched for each of them",
+                "time between false suspicions",
                 quality.mistake_recurrence_time(),
             ),
-            Metric::ms("duration", "a wrong suspicion lasts", mean(&quality.durations)),
+            Metric::ms("duration", "duration of a false suspicion", mean(&quality.durations)),
             right.decimals(2),
         ];
         let [beats, probes, _] = self.record.sent_until(self.now);
@@ -257,13 +301,13 @@ impl ReportInput<'_> {
             mark(
                 trouble.start,
                 MarkKind::Cut,
-                format!("{} begins", FaultKind::of(self.params).label()),
+                format!("the fault begins: {}", FaultKind::of(self.params).label()),
             );
-            mark(trouble.end, MarkKind::Heal, "the trouble ends".to_owned());
+            mark(trouble.end, MarkKind::Heal, "the fault ends".to_owned());
         }
         for (at, cuts) in &self.record.cuts {
             let kind = if cuts.any() { MarkKind::Cut } else { MarkKind::Heal };
-            mark(*at, kind, "links changed by hand".to_owned());
+            mark(*at, kind, "links changed manually".to_owned());
         }
         // Of leaders that are nearer to each other than a mark is wide, the first.
         let apart = self.params.length / 400;

@@ -4,9 +4,9 @@ use super::cluster::Cluster;
 use super::params::Params;
 use super::record::{RecordWriter, shown};
 use figure::run::SimRun;
-use machine::{NodeId, Time};
+use machine::{NodeId, NodeSet, Time};
 use protocols::store::client::{System, Workload};
-use sim::{Input, Intervention, Limits, PlannedIntervention, Setup};
+use sim::{Input, Intervention, Limits, PlannedIntervention, RandomCrashes, Setup};
 
 /// A run with its playhead.
 pub type Run = SimRun<Cluster, RecordWriter>;
@@ -14,6 +14,9 @@ pub type Run = SimRun<Cluster, RecordWriter>;
 /// What checkpoints may weigh: each process remembers a hundred gaps of each other one twice, which
 /// is ten times what the simulator reckons with.
 const CHECKPOINTS: usize = 100_000;
+
+/// The time after which a randomly crashed node restarts.
+const DOWNTIME: Time = Time::s(3);
 
 /// The run, of at most so many events.
 pub fn open(params: &Params, inputs: Vec<Input>, events: u64) -> Run {
@@ -38,6 +41,12 @@ pub fn setup(params: &Params, inputs: Vec<Input>, events: u64) -> (Setup<Cluster
         };
         setup.plan = vec![PlannedIntervention { at: params.crash, what }];
     }
+    setup.crashes = (params.crashes > 0).then(|| RandomCrashes {
+        among: NodeSet::first(nodes),
+        // The rate is in thousandths of a crash per minute.
+        every: Time::us(60_000_000_000 / params.crashes),
+        down: DOWNTIME..=DOWNTIME,
+    });
     let writer = RecordWriter::new(watch, setup.network.clone(), params.pair());
     (setup, writer)
 }

@@ -11,17 +11,17 @@ pub fn says(of: &dyn Fn(&str) -> Option<Summary>) -> Option<String> {
 }
 
 fn wrong(rate: Summary) -> String {
-    let Some(values) = rate.of else { return "nothing was watched".to_owned() };
+    let Some(values) = rate.of else { return "no node was monitored".to_owned() };
     if values.mean == 0.0 {
-        return format!("no process was suspected falsely in {} runs", rate.n);
+        return format!("no node was falsely suspected in {} runs", rate.n);
     }
     let us = 60e6 / values.mean;
-    format!("one process suspects one other falsely every {} on average", span(us))
+    format!("one node falsely suspects a given other node every {} on average", span(us))
 }
 
 fn found(detect: Summary) -> String {
     let Some(values) = detect.of else {
-        return "no crash was found, if there was one: say when with crash".to_owned();
+        return "no crash was detected (the parameter crash schedules one)".to_owned();
     };
     let [half, most] = [values.p50, values.p99].map(|ms| span(ms * 1e3));
     // Of fewer than 100 runs the 99th percentile is the longest.
@@ -31,7 +31,8 @@ fn found(detect: Summary) -> String {
         missed => format!(", and in {missed} more not before the end"),
     };
     format!(
-        "one process finds a crash within {half} in half of the runs, within {most} in {share}{missed}"
+        "one node detects a crash within {half} in half of the runs, within {most} in \
+         {share}{missed}"
     )
 }
 
@@ -60,27 +61,33 @@ mod tests {
     fn numbers_become_sentences() {
         // Two mistakes in three minutes of a pair; found after 300 and 400 ms.
         let rate = summed(&[1.0, 1.0 / 3.0]);
-        assert_eq!(wrong(rate), "one process suspects one other falsely every 90 s on average");
+        assert_eq!(
+            wrong(rate),
+            "one node falsely suspects a given other node every 90 s on average"
+        );
         let detect = summed(&[300.0, 400.0]);
         assert_eq!(
             found(detect),
-            "one process finds a crash within 300 ms in half of the runs, within 400 ms in all 2"
+            "one node detects a crash within 300 ms in half of the runs, within 400 ms in all 2"
         );
         let many: Vec<_> = (1..=200).map(|ms| Some(f64::from(ms))).chain([None]).collect();
         assert_eq!(
             found(Summary::of(&many)),
-            "one process finds a crash within 100 ms in half of the runs, within 198 ms in 99 of \
+            "one node detects a crash within 100 ms in half of the runs, within 198 ms in 99 of \
              100, and in 1 more not before the end"
         );
-        assert!(found(Summary::of(&[None])).starts_with("no crash was found"));
+        assert!(found(Summary::of(&[None])).starts_with("no crash was detected"));
         assert_eq!([1.5e6, 600e6, 7.2e10].map(span), ["1.5 s", "10 minutes", "20 hours"]);
     }
 
     #[test]
     fn nobody_was_suspected_only_where_nobody_was() {
-        assert_eq!(wrong(summed(&[0.0, 0.0])), "no process was suspected falsely in 2 runs");
+        assert_eq!(wrong(summed(&[0.0, 0.0])), "no node was falsely suspected in 2 runs");
         // One mistake in two runs of ten minutes with 72 pairs.
         let rare = summed(&[0.0, 1.0 / 720.0]);
-        assert_eq!(wrong(rare), "one process suspects one other falsely every 24 hours on average");
+        assert_eq!(
+            wrong(rare),
+            "one node falsely suspects a given other node every 24 hours on average"
+        );
     }
 }

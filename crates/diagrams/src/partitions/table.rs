@@ -50,7 +50,7 @@ impl Scenario {
             "flapping",
             "A hears nothing",
             "A is not heard",
-            "A cut off",
+            "A isolated",
             "A crashed",
         ][self as usize]
     }
@@ -80,6 +80,7 @@ impl Scenario {
             jitter: Time::ZERO,
             raft: false,
             crash: Time::ZERO,
+            crashes: 0,
             at: beats * 40,
             lasts: beats * 120,
             length: beats * 160,
@@ -217,10 +218,10 @@ fn sees(record: &Record, pair: (NodeId, NodeId), method: Method, end: Time) -> O
 pub fn note(params: &Params) -> &'static str {
     match params.beats {
         HeartbeatChoice::All => {
-            "Bold: time to first suspicion. Below: wrong ones a minute. Tick: B can tell this kind."
+            "Bold: first suspicion. Below: false suspicions. Tick: B can identify the fault."
         }
         HeartbeatChoice::Ring => {
-            "On a ring. Bold: first suspicion. Below: wrong ones a minute. Tick: B can tell this kind."
+            "Ring. Bold: first suspicion. Below: false suspicions. Tick: B can identify the fault."
         }
     }
 }

@@ -51,7 +51,11 @@ pub fn describe(picture: &Picture<'_>, target: &Target) -> Option<String> {
         DetectorTarget::Detector(place) => detector(picture, place),
         DetectorTarget::Fault(label) => {
             let kind = FaultKind::ALL.into_iter().find(|kind| kind.label() == label)?;
-            let now = if kind == FaultKind::of(params) { " Set for this run." } else { "" };
+            let now = if kind == FaultKind::of(params) {
+                " This run has this kind of fault."
+            } else {
+                ""
+            };
             Some(format!("{}{now}", kind.meaning()))
         }
         DetectorTarget::Row(row) => cell(picture, row, None),
@@ -115,7 +119,7 @@ fn worth(picture: &Picture<'_>, (by, of): (NodeId, NodeId)) -> DetectionOutcome 
 
 fn names(nodes: impl Iterator<Item = NodeId>) -> String {
     let names: Vec<String> = nodes.map(|node| node.to_string()).collect();
-    if names.is_empty() { "nobody".to_owned() } else { names.join(", ") }
+    if names.is_empty() { "no node".to_owned() } else { names.join(", ") }
 }
 
 fn process(picture: &Picture<'_>, node: NodeId) -> Option<String> {
@@ -130,12 +134,12 @@ fn process(picture: &Picture<'_>, node: NodeId) -> Option<String> {
     let raft = world.state(node)?.server().map_or_else(String::new, |server| {
         format!(" {} term {} of Raft.", text::role(server.role()), server.term())
     });
-    Some(format!("{node} {state}. It suspects {whom}; suspected by {by}.{raft}"))
+    Some(format!("{node} {state}. It suspects {whom}, and is suspected by {by}.{raft}"))
 }
 
 fn link(picture: &Picture<'_>, (a, b): (NodeId, NodeId)) -> String {
     let line = |way| picture.truth.line(way, picture.now()).meaning();
-    format!("Link {a} to {b}: {}. Back: {}.", line((a, b)), line((b, a)))
+    format!("Link {a} to {b}: {}. In the other direction: {}.", line((a, b)), line((b, a)))
 }
 
 fn message(picture: &Picture<'_>, id: u32) -> Option<String> {
@@ -156,7 +160,7 @@ fn suspicion(picture: &Picture<'_>, (by, of): (NodeId, NodeId)) -> String {
     let (record, now) = (&picture.run.record().record, picture.now());
     let method = picture.params.method();
     let since = record.outputs((by, of), method, now).last().map_or(Time::ZERO, |(at, _)| *at);
-    let verb = if suspects(picture, (by, of)) { "suspects" } else { "trusts" };
+    let verb = if suspects(picture, (by, of)) { "suspected" } else { "trusted" };
     let truth = match worth(picture, (by, of)) {
         DetectionOutcome::Right => format!("rightly: {of} is up"),
         DetectionOutcome::Found => format!("rightly: {of} has crashed"),
@@ -164,12 +168,12 @@ fn suspicion(picture: &Picture<'_>, (by, of): (NodeId, NodeId)) -> String {
         DetectionOutcome::Wrong => format!("wrongly: {of} is up, and its messages arrive"),
         DetectionOutcome::Missed => format!("wrongly: {of} has crashed"),
     };
-    format!("{by} {verb} {of} since {since} s, {truth}. ({})", text::method(method))
+    format!("{by} has {verb} {of} since {since} s, {truth}. ({})", text::method(method))
 }
 
 fn way(picture: &Picture<'_>, (by, of): (NodeId, NodeId)) -> String {
     let now = picture.truth.line((of, by), picture.now()).meaning();
-    format!("The way from {of} to {by} over time. Now: {now}. No process can see this row.")
+    format!("The link from {of} to {by} over time. Now: {now}. No node can see this row.")
 }
 
 fn detector(picture: &Picture<'_>, place: usize) -> Option<String> {
@@ -178,7 +182,7 @@ fn detector(picture: &Picture<'_>, place: usize) -> Option<String> {
     let rule = text::rule(method);
     let level = picture.run.playhead().state(by).map_or_else(String::new, |state| {
         let milli = state.watch.level_milli(&picture.params.watch(), method, of);
-        format!(" {by} about {of}: {} % of its threshold.", milli / 10)
+        format!(" {by}'s suspicion of {of} is at {} % of the threshold.", milli / 10)
     });
     Some(format!("{} {rule}.{level}", crate::kit::parts::text::capitalize(text::method(method))))
 }
@@ -187,16 +191,17 @@ fn detector(picture: &Picture<'_>, place: usize) -> Option<String> {
 fn cell(picture: &Picture<'_>, row: usize, column: Option<usize>) -> Option<String> {
     let name = Scenario::ALL.get(row)?.label();
     let Some(column) = column else {
-        return Some(format!("Trouble on A's links: {name}."));
+        return Some(format!("Fault at A: {name}."));
     };
     let cell = picture.table.rows.get(row)?.1.get(column)?;
     let first = cell.noticed.map_or_else(
-        || "nobody is suspected".to_owned(),
+        || "no node is suspected".to_owned(),
         |at| format!("first suspicion after {}", duration(at.as_us())),
     );
     let told = if cell.told { "can" } else { "cannot" };
     Some(format!(
-        "{name}, {}: {first}; {} wrong suspicions a minute. B alone {told} tell this kind from the others.",
+        "{name}, {}: {first}; {} false suspicions per minute. B alone {told} distinguish \
+         this fault from the others.",
         text::method(*Method::ALL.get(column)?),
         scene::chart::format_short(cell.false_milli as f64 / 1e3)
     ))

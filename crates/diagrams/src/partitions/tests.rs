@@ -248,8 +248,8 @@ fn pasted_samples_set_the_percentiles_and_go_into_the_link() {
     assert!(figure.link(false).to_string().contains("p50=20ms"));
     assert!(figure.paste_samples("none").is_err());
     assert_eq!(figure.param_value("p50").as_deref(), Some("20ms"), "nothing was changed");
-    let said = "Samples taken: 4, all of them. Delays have their median and their 99th percentile from \
-                now on, 6 ms and 8 ms.";
+    let said = "Samples taken: 4, all of them. The median latency is now 6 ms, and the 99th \
+                percentile is 8 ms.";
     assert_eq!(figure.paste_samples("5, 6; 7 8").as_deref(), Ok(said));
 }
 
@@ -335,7 +335,11 @@ fn the_picture_in_words_weighs_silence_and_says_how_sure_each_detector_is() {
     assert_eq!(rows.len(), 5 * 4 + 5, "every pair, and what the other detectors say of one");
     let of =
         |row: &[String]| row[4].split(' ').next().and_then(|number| number.parse::<u32>().ok());
-    assert!(of(&rows[0]) > Some(100) && rows[0][5] == "suspected, up but cut off", "{:?}", rows[0]);
+    assert!(
+        of(&rows[0]) > Some(100) && rows[0][5] == "suspected, up but partitioned",
+        "{:?}",
+        rows[0]
+    );
     assert!(of(&rows[4]) < Some(100) && rows[4][5] == "trusted, up", "{:?}", rows[4]);
 }
 
@@ -349,4 +353,17 @@ fn time_to_detect_is_that_of_the_watcher_that_is_looked_at() {
     // Who has crashed watches nobody: the next does.
     assert_eq!(number(&of(5), "detect"), Some(single[0]));
     assert_eq!(number(&report("loss=0%"), "detect"), None);
+}
+
+#[test]
+fn a_kind_of_fault_sets_the_individual_settings_and_yields_to_them() {
+    let value = |figure: &dyn Figure, id| figure.param_value(id).expect("a parameter");
+    let mut figure = run("len=1s&kind=flapping");
+    assert_eq!([value(&*figure, "flap"), value(&*figure, "way")], ["on", "both"]);
+    figure.set_param("kind", "degraded").expect("a kind");
+    assert_eq!([value(&*figure, "flap"), value(&*figure, "loss")], ["off", "10%"]);
+    figure.set_param("loss", "20%").expect("a share");
+    assert_eq!([value(&*figure, "kind"), value(&*figure, "loss")], ["custom", "20%"]);
+    let figure = run("len=1s&kind=full&loss=20%");
+    assert_eq!([value(&*figure, "kind"), value(&*figure, "loss")], ["custom", "20%"]);
 }

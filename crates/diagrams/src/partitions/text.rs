@@ -22,12 +22,14 @@ pub fn method(method: Method) -> &'static str {
 /// How a method decides.
 pub fn rule(method: Method) -> &'static str {
     match method {
-        Method::Fixed => "suspects after a silence that never changes",
-        Method::Adaptive => "waits for the mean gap between heartbeats and four deviations",
-        Method::Additive => "waits a heartbeat longer after each mistake",
-        Method::Normal => "suspects when so long a gap is unlikely in a normal distribution",
-        Method::Exponential => "suspects when so long a gap is unlikely in an exponential one",
-        Method::Swim => "probes, asks others to probe, and lets the suspect object",
+        Method::Fixed => "suspects a node after a fixed period of silence",
+        Method::Adaptive => "waits for the mean gap between heartbeats plus four deviations",
+        Method::Additive => "waits one heartbeat interval longer after each mistake",
+        Method::Normal => "suspects a node when its silence is unlikely under a normal fit",
+        Method::Exponential => {
+            "suspects a node when its silence is unlikely under an exponential fit"
+        }
+        Method::Swim => "probes a node directly and indirectly, and lets a suspect refute",
     }
 }
 
@@ -48,9 +50,9 @@ pub fn what(node: NodeId, what: &ProcessEventKind) -> String {
     match what {
         ProcessEventKind::Crashed => format!("{node} crashes"),
         ProcessEventKind::Restarted => format!("{node} restarts"),
-        ProcessEventKind::Paused => format!("{node} stands still"),
-        ProcessEventKind::Resumed => format!("{node} goes on"),
-        ProcessEventKind::Stood(term) => format!("{node} stands for election in term {term}"),
+        ProcessEventKind::Paused => format!("{node} is paused"),
+        ProcessEventKind::Resumed => format!("{node} resumes"),
+        ProcessEventKind::Stood(term) => format!("{node} starts an election in term {term}"),
         ProcessEventKind::Led(term) => format!("{node} leads term {term}"),
         ProcessEventKind::SteppedDown => format!("{node} steps down"),
     }
@@ -65,9 +67,9 @@ pub fn flip(flip: &SuspicionChange) -> String {
 /// What a Raft server does in its term.
 pub fn role(role: Role) -> &'static str {
     match role {
-        Role::Leader => "Leads",
-        Role::Follower => "Follows in",
-        _ => "Stands for election in",
+        Role::Leader => "Leader in",
+        Role::Follower => "Follower in",
+        _ => "Candidate in",
     }
 }
 

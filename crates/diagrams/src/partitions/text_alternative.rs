@@ -36,8 +36,8 @@ fn of_suspicions(picture: &Picture<'_>) -> TextAlternative {
     rows.extend(watched.map(|method| row(picture, params.pair(), method)));
     let (kind, links) = (FaultKind::of(params).label(), FaultKind::words(params));
     TextAlternative {
-        caption: format!("{kind} ({links}); who suspects whom at {now} s"),
-        head: ["watcher", "watched", "link to the watcher", "detector", "level", "verdict"]
+        caption: format!("{kind} ({links}); suspicions at {now} s"),
+        head: ["monitor", "monitored node", "link to the monitor", "detector", "level", "verdict"]
             .map(str::to_owned)
             .into(),
         rows,
@@ -65,8 +65,8 @@ fn of_belief(params: &Params) -> TextAlternative {
         vec![beats.to_string(), percent(up_after(up, loss, beats)), percent(half_life(beats))]
     };
     TextAlternative {
-        caption: "How likely it is that a silent process is up".to_owned(),
-        head: ["missed heartbeats in a row", "by Bayes", "halved each half beat, as is often said"]
+        caption: "The probability that a silent node is up".to_owned(),
+        head: ["missed heartbeats in a row", "by Bayes", "by the half-life rule of thumb"]
             .map(str::to_owned)
             .into(),
         rows: (0..=10).map(row).collect(),
@@ -95,16 +95,16 @@ fn of_table(table: &Table) -> TextAlternative {
         }
     }
     let head = [
-        "kind of trouble",
+        "kind of fault",
         "detector",
         "first suspicion after",
-        "false suspicions a minute",
+        "false suspicions per minute",
         "B sees A",
         "A sees B",
-        "B can tell the kind",
+        "B can identify the fault",
     ];
     TextAlternative {
-        caption: "What each detector makes of each kind of trouble".to_owned(),
+        caption: "Each detector's reaction to each kind of fault".to_owned(),
         head: head.map(str::to_owned).into(),
         rows,
     }

@@ -78,7 +78,7 @@ impl Observer<Cluster> for Tracer<'_> {
                 self.of_process(at, TraceKind::Resume, *node, &ProcessEventKind::Resumed);
             }
             SimEvent::Rewired(_) => {
-                self.tell(at, TraceKind::Network, None, "links changed by hand".to_owned());
+                self.tell(at, TraceKind::Network, None, "links changed manually".to_owned());
             }
             SimEvent::Missed(what) => {
                 let text = format!(

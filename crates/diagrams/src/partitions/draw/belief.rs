@@ -21,7 +21,7 @@ pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
         samples: (0..=BEATS)
             .map(|beats| Sample {
                 label: format!(
-                    "up with {} % after {beats} missed",
+                    "{} % likely to be up after {beats} missed heartbeats",
                     format_short(100.0 * value(beats))
                 ),
                 target: DetectorTarget::Belief(beats).into(),
@@ -37,15 +37,14 @@ pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
             &|beats| up_after(up, loss, beats),
         ),
         curve(
-            "halved each half beat, as is often said".to_owned(),
+            "half-life rule of thumb".to_owned(),
             (SeriesStyle::Expected, Shape::Diamond, Token::Gray),
             &half_life,
         ),
     ];
     let x = Axis::linear("missed heartbeats in a row", (0.0, f64::from(BEATS)), 10);
-    let y = Axis::linear("chance that the other is up, %", (0.0, 100.0), 5);
-    let note =
-        format!("up with {} % before; no process can see the truth", share(params.prior.into()));
+    let y = Axis::linear("probability that the node is up, %", (0.0, 100.0), 5);
+    let note = format!("prior probability: {} %", share(params.prior.into()));
     let chart = LineChart { x: &x, y: &y, note: &note, series: &series, rules: &[] };
     chart.draw_beside_a_table(
         scene,

@@ -17,7 +17,7 @@ const APART: f32 = 3.0;
 
 /// Draws the cluster into `area`.
 pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
-    scene.heading(area, "CLUSTER (NUMBER: HOW MANY SUSPECT IT)");
+    scene.heading(area, "A badge counts the nodes that suspect a node");
     let field = Rect { y: area.y + 38.0, h: area.h - 72.0, ..area };
     let nodes = picture.params.nodes as usize;
     let board = ClusterView { picture, ring: ring(field.inset(44.0, 14.0), nodes) };
@@ -85,7 +85,7 @@ impl ClusterView<'_> {
             let at = from.lerp(to, gone.min(1.0));
             let (sign, shape, size, style) = kind(&flight.msg);
             scene.mark(at, shape, size, style);
-            let label = format!("Message of {} to {}", flight.from, flight.to);
+            let label = format!("Message from {} to {}", flight.from, flight.to);
             let target = RunTarget::Message(flight.id.0);
             scene
                 .add_hit(Hit::pointer_only(target, label, Rect::around(at, 4.0, 4.0)).symbol(sign));
@@ -125,7 +125,7 @@ impl ClusterView<'_> {
                 let word = match server.role() {
                     Role::Leader => "leads",
                     Role::Follower => "follows in",
-                    _ => "stands in",
+                    _ => "is a candidate in",
                 };
                 format!(", {word} term {}", server.term())
             });

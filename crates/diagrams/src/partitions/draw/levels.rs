@@ -31,7 +31,7 @@ const INDENT: f32 = 50.0;
 /// Draws the chart and the rows into `area`.
 pub fn draw(picture: &Picture<'_>, area: Rect, zoom: f32, scene: &mut Scene) {
     let ((by, of), now) = (picture.params.pair(), picture.now());
-    scene.heading(area, &format!("HOW SURE {by} IS THAT {of} HAS CRASHED"));
+    scene.heading(area, &format!("{by}'s suspicion that {of} has crashed"));
     let (from, to) = run::window(picture.params, now, zoom);
     let rect =
         Rect::new(area.x + INDENT, area.y + 38.0, area.w - INDENT - 8.0, area.h - 52.0 - 7.0 * ROW);
@@ -166,7 +166,7 @@ impl Rows<'_> {
             let style = if here.1 { Style::fill(Token::Gray) } else { over_time(here.0) };
             scene.rect(rect, 0.0, style);
         }
-        let label = format!("The way from {of} to {by}, over time");
+        let label = format!("The link from {of} to {by}, over time");
         scene.add_hit(
             Hit::pointer_only(DetectorTarget::Connectivity(ServerPair(by, of)), label, bar)
                 .symbol("state"),

@@ -11,7 +11,7 @@ use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token, metrics};
 /// Draws the matrix into `area`.
 pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
     let method = text::method(picture.params.method()).to_uppercase();
-    scene.heading(area, &format!("WHO SUSPECTS WHOM: {method}"));
+    scene.heading(area, &format!("Suspicions: {method}"));
     let nodes = picture.params.nodes as usize;
     let (cells, top) = (nodes as f32, area.y + 54.0);
     let high = area.bottom() - 12.0 - top;
@@ -55,10 +55,10 @@ impl Grid<'_> {
             scene.text_middle(left, name, lettering);
         }
         let at = self.cell(0, 0).center().offset(-self.side / 2.0 - 22.0, 0.0);
-        scene.text_middle(at, "watcher", TextStyle::new(11.0).end().muted());
+        scene.text_middle(at, "monitor", TextStyle::new(11.0).end().muted());
         let last = self.picture.params.nodes as usize - 1;
         let at = self.cell(0, last).center().offset(self.side / 2.0, -self.side / 2.0 - 9.0);
-        scene.text_middle(at, "watched", TextStyle::new(11.0).muted());
+        scene.text_middle(at, "monitored", TextStyle::new(11.0).muted());
     }
 
     fn cells(&self, scene: &mut Scene) {
@@ -138,7 +138,7 @@ fn key(at: Point, area: Rect, scene: &mut Scene) {
     let lines = [
         (DetectionOutcome::Right, "trusted"),
         (DetectionOutcome::Wrong, "suspected, but up"),
-        (DetectionOutcome::CutOff, "up, but cut off"),
+        (DetectionOutcome::CutOff, "up, partitioned"),
         (DetectionOutcome::Found, "suspected, crashed"),
         (DetectionOutcome::Missed, "crashed, missed"),
     ];

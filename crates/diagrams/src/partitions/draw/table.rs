@@ -10,7 +10,7 @@ use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token, metrics, nu
 
 /// Draws the table into `area`.
 pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
-    scene.heading(area, "A RUN OF EACH KIND OF TROUBLE ON A, FOR EACH DETECTOR");
+    scene.heading(area, "Each detector under each kind of fault at A");
     let lettering = TextStyle::new(11.0).muted();
     let text = metrics::ellipsize(note(picture.params), lettering.font, area.w - 28.0);
     scene.text(Point::new(area.x + 16.0, area.y + 43.0), text, lettering);
@@ -31,7 +31,7 @@ pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
         scene.add_hit(Hit::pointer_only(DetectorTarget::Row(index), row.label(), name));
         let Some((_, cells)) = picture.table.rows.get(index) else {
             let at = Point::new(rect.x + 8.0, y + height / 2.0);
-            scene.text_middle(at, "to be run", TextStyle::new(11.0).muted());
+            scene.text_middle(at, "computing", TextStyle::new(11.0).muted());
             continue;
         };
         for (column, cell) in cells.iter().enumerate() {

@@ -1,0 +1,289 @@
+//! The main picture: the five kinds of fault, above a timeline that compares one node's view of
+//! another with the truth.
+
+use super::{Picture, cards};
+use crate::partitions::ground_truth::{FaultKind, LinkState};
+use crate::partitions::params::HeartbeatChoice;
+use crate::partitions::target::DetectorTarget;
+use figure::{RunTarget, ServerPair};
+use machine::{NodeId, Time};
+use protocols::detector::estimate::Method;
+use scene::layout::Lanes;
+use scene::metrics::text_width;
+use scene::number::duration;
+use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token};
+
+/// The highest suspicion level that the curve shows, in thousandths of the threshold.
+const LEVEL_MAX: f32 = 1_600.0;
+
+/// The start and end of a period.
+type Period = (Time, Time);
+
+struct Timeline<'a> {
+    picture: &'a Picture<'a>,
+    scale: Lanes,
+    /// True if the row labels are beside the rows, and false if they are above them.
+    wide: bool,
+    text: TextStyle,
+}
+
+/// Draws the main picture into `all`.
+pub fn draw(picture: &Picture<'_>, all: Rect, zoom: f32, scene: &mut Scene) {
+    let (params, now) = (picture.params, picture.now());
+    let wide = all.w >= 600.0;
+    let tall = wide && all.h >= 410.0;
+    let (margin, gutter) = if wide { (20.0, 144.0) } else { (8.0, 0.0) };
+    let height = if wide { (all.h * 0.24).clamp(94.0, 124.0) } else { 62.0 };
+    let top = Rect::new(margin, 8.0, (all.w - 2.0 * margin).max(1.0), height);
+    cards::draw(FaultKind::of(params), top, scene);
+
+    let span = Time::s(20).max(params.timeout * 6).min(params.length);
+    let span = ((span.as_us() as f32 * zoom) as u64).clamp(1, params.length.as_us());
+    let y = top.bottom() + if tall { 22.0 } else { 8.0 };
+    let rect =
+        Rect::new(margin + gutter, y, (top.w - gutter).max(1.0), (all.h - y - 40.0).max(1.0));
+    let to_us = now.as_us().max(span);
+    let scale = Lanes { rect, count: 1, from_us: to_us - span, to_us };
+    let text = TextStyle::new(if wide { 15.0 } else { 13.0 });
+    let timeline = Timeline { picture, scale, wide, text };
+
+    let (by, of) = params.pair();
+    let pitch = rect.h / if tall { 5.9 } else { 4.0 };
+    let mut y = rect.y;
+    let mut row = |share: f32, label: String, scene: &mut Scene| {
+        let slot = Rect { y, h: pitch * share, ..rect };
+        y = slot.bottom();
+        timeline.row(slot, label, scene)
+    };
+    timeline.link(row(1.0, format!("Link from {of} to {by}"), scene), scene);
+    if tall {
+        let fixed = params.method() == Method::Fixed && params.beats == HeartbeatChoice::All;
+        let label = if fixed {
+            format!("Time since {of}'s last heartbeat")
+        } else {
+            format!("{by}'s suspicion of {of}")
+        };
+        timeline.level(row(1.9, label, scene), scene);
+    }
+    timeline.opinion((by, of), row(1.0, format!("{by}'s view of {of}"), scene), scene);
+    timeline.truth(of, row(1.0, format!("The truth about {of}"), scene), scene);
+    timeline.opinion((of, by), row(1.0, format!("{of}'s view of {by}"), scene), scene);
+    timeline.axis(scene);
+}
+
+impl Timeline<'_> {
+    /// Labels a row, and returns the part of `slot` that is left for its bar.
+    fn row(&self, slot: Rect, label: String, scene: &mut Scene) -> Rect {
+        let style = self.text.bold();
+        if !self.wide {
+            scene.text(Point::new(slot.x, slot.y + 14.0), label, style);
+            return Rect { y: slot.y + 20.0, h: (slot.h - 23.0).max(1.0), ..slot };
+        }
+        let bar = slot.inset(0.0, (slot.h / 4.0).min(5.0));
+        let lines = scene::metrics::wrap(&label, style.font, 132.0);
+        let top = bar.center().y - 9.0 * (lines.len() as f32 - 1.0);
+        for (index, line) in lines.into_iter().enumerate() {
+            scene.text_middle(Point::new(slot.x - 144.0, top + 18.0 * index as f32), line, style);
+        }
+        bar
+    }
+
+    /// Returns the visible part of a period in a row, at least two pixels wide.
+    fn place(&self, row: Rect, (from, to): Period) -> Option<Rect> {
+        let (from, to) = (from.as_us().max(self.scale.from_us), to.min(self.picture.now()).as_us());
+        let x = self.scale.x(from);
+        (from < to).then(|| Rect { x, w: (self.scale.x(to) - x).max(2.0), ..row })
+    }
+
+    /// Writes the first of `labels` that fits into `rect`. Returns false if none fits.
+    fn caption(rect: Rect, labels: &[&str], style: TextStyle, scene: &mut Scene) -> bool {
+        let fitting = labels.iter().find(|it| text_width(it, style.font) + 6.0 <= rect.w);
+        fitting.map(|label| scene.text_middle(rect.center(), *label, style.middle())).is_some()
+    }
+
+    fn tinted(&self, rect: Rect, token: Token, labels: &[&str], scene: &mut Scene) {
+        let alpha = if token == Token::Yellow { 90 } else { 40 };
+        scene.rect(rect, 3.0, Style::fill(token).alpha(alpha));
+        scene.rect(rect, 3.0, Style::stroke(token, 1.25));
+        Self::caption(rect, labels, self.text, scene);
+    }
+
+    /// Draws a period in which a node has crashed, or is believed to have crashed.
+    fn dark(&self, rect: Rect, labels: &[&str], scene: &mut Scene) -> bool {
+        scene.rect(rect, 3.0, Style::fill(Token::Ink));
+        Self::caption(rect, labels, self.text.bold().token(Token::Surface), scene)
+    }
+
+    /// Classifies the link that carries the selected pair's heartbeats at one moment.
+    fn fault_at(&self, at: Time) -> FaultKind {
+        let Picture { params, truth, .. } = self.picture;
+        let (by, of) = params.pair();
+        match truth.line((of, by), at) {
+            LinkState::Good | LinkState::Resting => FaultKind::Healthy,
+            _ if params.flap && truth.network.fault((of, by), at).is_some() => FaultKind::Flapping,
+            LinkState::Poor => FaultKind::Degraded,
+            LinkState::Dead if truth.line((by, of), at) == LinkState::Dead => FaultKind::Full,
+            LinkState::Dead => FaultKind::Asymmetric,
+        }
+    }
+
+    /// Draws the state of the link, sampled about once per pixel.
+    fn link(&self, row: Rect, scene: &mut Scene) {
+        scene.rect(row, 3.0, Style::fill(Token::Gray).alpha(14));
+        let Lanes { from_us, to_us, .. } = self.scale;
+        let mut periods: Vec<(FaultKind, Period)> = Vec::new();
+        for step in 0..800 {
+            let [from, to] =
+                [step, step + 1].map(|it| Time::us(from_us + (to_us - from_us) * it / 800));
+            if from >= self.picture.now() {
+                break;
+            }
+            let kind = self.fault_at(from);
+            match periods.last_mut() {
+                Some((last, period)) if *last == kind => period.1 = to,
+                _ => periods.push((kind, (from, to))),
+            }
+        }
+        for (kind, period) in periods {
+            let labels: &[&str] = match kind {
+                FaultKind::Healthy => &["the link works", "works"],
+                FaultKind::Degraded => &["some messages are lost or late", "degraded"],
+                FaultKind::Flapping => &["fails"],
+                FaultKind::Asymmetric => {
+                    &["one-way partition: every message is lost", "one-way partition", "fails"]
+                }
+                FaultKind::Full => {
+                    &["full partition: every message is lost", "full partition", "fails"]
+                }
+            };
+            if let Some(rect) = self.place(row, period) {
+                self.tinted(rect, kind.look().0, labels, scene);
+            }
+        }
+        let (by, of) = self.picture.params.pair();
+        let target = RunTarget::Link(ServerPair(by.min(of), by.max(of)));
+        scene.add_hit(Hit::new(target, format!("Link from {of} to {by}"), row).symbol("state"));
+    }
+
+    /// Draws the selected detector's suspicion level and its threshold.
+    fn level(&self, row: Rect, scene: &mut Scene) {
+        let Picture { params, truth, .. } = self.picture;
+        let (method, levels) = (params.method(), &truth.record.levels);
+        let y = |level: f32| row.bottom() - row.h * level.min(LEVEL_MAX) / LEVEL_MAX;
+        let first = levels.partition_point(|it| it.at.as_us() < self.scale.from_us);
+        let shown = levels[first..].iter().take_while(|it| it.at <= self.picture.now());
+        let mut points: Vec<Point> = shown
+            .map(|it| Point::new(self.scale.x(it.at.as_us()), y(it.of[method as usize].into())))
+            .collect();
+        points.dedup_by(|next, last| next.distance(*last) < 1.5);
+        // The label of the threshold takes the place of the curve above it.
+        let label = match method {
+            Method::Fixed => format!("timeout: {}", duration(params.timeout.as_us())),
+            _ => "threshold of the detector".to_owned(),
+        };
+        let (style, threshold) = (TextStyle::new(14.0), y(1_000.0));
+        // The curve leaves the row at its top, and does not run along that edge.
+        let is_clipped = |point: &Point| point.y <= row.y + 0.01;
+        let pieces = points.chunk_by(|a, b| !(is_clipped(a) && is_clipped(b)));
+        for piece in pieces.filter(|piece| piece.len() > 1) {
+            scene.path().polyline(piece.iter().copied()).draw(Style::stroke(Token::Ink, 1.5));
+        }
+        let above = points.iter().rev().take_while(|point| point.y <= threshold).last();
+        if let Some(crossing) = above.map(|point| Point::new(point.x, threshold)) {
+            scene.circle(crossing, 4.0, Style::fill(Token::Ink));
+            let note = "the silence is too long, and looks like a crash";
+            if crossing.x + 10.0 + text_width(note, style.font) < row.right() {
+                scene.text(crossing.offset(10.0, 20.0), note, style);
+            }
+        }
+        let backing =
+            Rect::new(row.x, threshold - 20.0, text_width(&label, style.font) + 6.0, 18.0);
+        scene.rect(backing, 0.0, Style::fill(Token::Surface));
+        scene.text(Point::new(row.x, threshold - 6.0), label, style);
+        let ends = [row.x, row.right()].map(|x| Point::new(x, threshold));
+        scene.line(ends[0], ends[1], Style::stroke(Token::Muted, 1.25).dashed());
+        let target = DetectorTarget::Detector(method as usize);
+        scene.add_hit(Hit::pointer_only(target, "Suspicion level", row));
+    }
+
+    /// Draws the periods in which `by` trusts and suspects `of`, while `by` itself is up.
+    fn opinion(&self, (by, of): (NodeId, NodeId), row: Rect, scene: &mut Scene) {
+        scene.rect(row, 3.0, Style::fill(Token::Gray).alpha(14));
+        let (record, now) = (self.picture.truth.record, self.picture.now());
+        let outputs = record.outputs((by, of), self.picture.params.method(), now);
+        let lives = record.lives(of);
+        let (up, crashed) = (format!("believes {of} is up"), format!("believes {of} has crashed"));
+        let wrongly = format!("wrongly suspects {of}");
+        for (start, crash) in record.lives(by) {
+            let end = crash.unwrap_or(now).min(now);
+            let changes = outputs.iter().copied().filter(|(at, _)| (start..end).contains(at));
+            let mut state = (start, false);
+            for next in changes.chain([(end, false)]) {
+                let ((from, suspects), to) = (std::mem::replace(&mut state, next), next.0);
+                let Some(rect) = self.place(row, (from, to)) else { continue };
+                if !suspects {
+                    self.tinted(rect, Token::Blue, &[&up, "up"], scene);
+                    continue;
+                }
+                // The suspicion is wrong for as long as it overlaps a life of the suspect.
+                let overlaps = lives.iter().map(|(born, died)| {
+                    died.unwrap_or(to).min(to).saturating_sub(from.max(*born)).as_us()
+                });
+                let wrong: u64 = overlaps.sum();
+                if 2 * wrong < (to - from).as_us() {
+                    self.dark(rect, &[&crashed, "crashed"], scene);
+                    continue;
+                }
+                let time = duration(wrong.div_ceil(1_000) * 1_000);
+                let long = format!("{crashed}: wrong for {time}");
+                let labels = [&*long, &wrongly, "wrong"];
+                if !self.dark(rect, &labels, scene) && rect.w >= 12.0 {
+                    scene.mark(
+                        rect.center(),
+                        Shape::Cross,
+                        4.0,
+                        Style::stroke(Token::Surface, 2.0),
+                    );
+                }
+            }
+        }
+        let target = DetectorTarget::Suspicion(ServerPair(by, of));
+        scene.add_hit(Hit::pointer_only(target, format!("{by}'s view of {of}"), row));
+    }
+
+    /// Draws the periods in which a node was really up or down.
+    fn truth(&self, node: NodeId, row: Rect, scene: &mut Scene) {
+        scene.rect(row, 3.0, Style::fill(Token::Gray).alpha(14));
+        let (lives, now) = (self.picture.truth.record.lives(node), self.picture.now());
+        for (index, (start, crash)) in lives.iter().enumerate() {
+            let end = crash.unwrap_or(now);
+            if let Some(rect) = self.place(row, (*start, end)) {
+                let always = index == 0 && crash.is_none_or(|at| at > now);
+                let plain = format!("{node} is up");
+                let labels = [&format!("{plain} the whole time"), &*plain, "up"];
+                self.tinted(rect, Token::Blue, &labels[usize::from(!always)..], scene);
+            }
+            let restart = lives.get(index + 1).map_or(now, |life| life.0);
+            if let Some(rect) = self.place(row, (end, restart)) {
+                self.dark(rect, &[&format!("{node} has crashed"), "crashed"], scene);
+            }
+        }
+        let name = node.to_string();
+        let hit = Hit::new(RunTarget::Process(&name), format!("Node {node}"), row);
+        scene.add_hit(hit.symbol("process"));
+    }
+
+    fn axis(&self, scene: &mut Scene) {
+        let rect = self.scale.rect;
+        let (y, line) = (rect.bottom() + 1.0, Style::stroke(Token::Muted, 1.0));
+        let style = TextStyle::new(13.0).middle().muted();
+        scene.line(Point::new(rect.x, y), Point::new(rect.right(), y), line);
+        for tick in self.scale.ticks(64.0) {
+            scene.line(Point::new(tick.x, y), Point::new(tick.x, y + 4.0), line);
+            let half = text_width(&tick.label, style.font) / 2.0 + 2.0;
+            let x = tick.x.max(half).min(scene.width - half);
+            scene.text(Point::new(x, y + 17.0), tick.label, style);
+        }
+        scene.text(Point::new(rect.center().x, y + 33.0), "Time", style);
+    }
+}
