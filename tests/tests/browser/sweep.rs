@@ -111,7 +111,7 @@ fn verdicts_are_called_as_in_the_figure_and_percentiles_stand_beside_the_mean() 
     let options =
         "return [...document.querySelectorAll('.sweep select option')].map(el => el.text)";
     let offered = strings(&reader.run(options, &[]));
-    let order = "TCP delivers all once, in order";
+    let order = "TCP delivers each frame once, in order";
     assert!(
         offered.contains(&format!("{order}, % of runs")),
         "before there are results: {offered:?}"

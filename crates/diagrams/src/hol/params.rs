@@ -38,7 +38,8 @@ params! {
         /// RFC 9002]
         "mode" mode: Choice(Mode) = Mode::Ideal, label "sending rate";
         /// The congestion control algorithm of both transports. [RFC 5681; RFC 9438]
-        "cc" congestion: Choice(Congestion) = Congestion::NewReno, label "congestion control", when ("mode", "window");
+        "cc" congestion: Choice(Congestion) = Congestion::NewReno,
+            label "congestion control", when ("mode", "window");
         /// The number of streams that share the connection. They take turns to send a frame. [RFC
         /// 9113, sec. 5; RFC 9000, sec. 2]
         "k" streams: Count("streams") = 4, in 1..=12, label "streams";
@@ -53,11 +54,14 @@ params! {
         "burst" burst: Count("packets") = 1, in 1..=20, label "burst length", group "Network";
         /// The number of packets sent before a lost packet is retransmitted. The round trip lasts
         /// that many packet intervals, less half an interval.
-        "d" later: Count("packets per round trip") = 12, in 1..=60, label "latency", when ("mode", "ideal");
+        "d" later: Count("packets per round trip") = 12, in 1..=60,
+            label "latency", when ("mode", "ideal");
         /// The round-trip time, without queueing.
-        "rtt" rtt: Duration = ms(200), in ms(4)..=secs(1), log, label "latency", when ("mode", "window");
+        "rtt" rtt: Duration = ms(200), in ms(4)..=secs(1), log,
+            label "latency", when ("mode", "window");
         /// The capacity of the link's drop-tail queue. A packet that finds the queue full is lost.
-        "queue" queue: Count("packets") = 32, in 1..=500, log, label "queue limit", when ("mode", "window"), group "Network";
+        "queue" queue: Count("packets") = 32, in 1..=500, log,
+            label "queue limit", when ("mode", "window"), group "Network";
         /// Compresses QUIC's headers in the worst way: each stream's headers refer to table entries
         /// that travelled with the previous stream's headers, and the receiver allows that many
         /// blocked streams. An encoder may avoid all such references. [RFC 9204, secs. 2.1.2,
@@ -65,18 +69,24 @@ params! {
         "qpack" qpack: Switch = false, label "header compression (QPACK)", group "Protocol";
         /// The number of unread packets that the receiver can hold: TCP's receive window, and
         /// QUIC's credit for the connection. [RFC 9293, sec. 3.8.6; RFC 9000, sec. 4.1]
-        "rwnd" buffer: Count("packets") = 2_000, in 4..=2_000, log, label "connection window", when ("mode", "window"), group "Protocol";
+        "rwnd" buffer: Count("packets") = 2_000, in 4..=2_000, log,
+            label "connection window", when ("mode", "window"), group "Protocol";
         /// The number of unread packets that the receiver can hold for each QUIC stream. [RFC 9000,
         /// sec. 4.1]
-        "swnd" stream_buffer: Count("packets") = 2_000, in 1..=2_000, log, label "QUIC stream window", when ("mode", "window"), group "Protocol";
+        "swnd" stream_buffer: Count("packets") = 2_000, in 1..=2_000, log,
+            label "QUIC stream window", when ("mode", "window"), group "Protocol";
         /// The share of packets that are delayed and arrive after later packets.
-        "reorder" reorder: Share = 0, in 0..=percent(30), label "reordering", group "Network", fault;
+        "reorder" reorder: Share = 0, in 0..=percent(30),
+            label "reordering", group "Network", fault;
         /// The extra delay of a reordered packet.
-        "by" behind: Count("packet intervals") = 4, in 1..=60, label "reordering delay", group "Network";
+        "by" behind: Count("packet intervals") = 4, in 1..=60,
+            label "reordering delay", group "Network";
         /// The amount of data to send, in packets of 1200 bytes.
-        "n" packets: Count("packets") = 60, in 8..=400, link 4_000, log, label "data to send", group "Run";
+        "n" packets: Count("packets") = 60, in 8..=400, link 4_000, log,
+            label "data to send", group "Run";
         /// The time that the link needs to transmit a packet of 1200 bytes.
-        "pt" every: Duration = ms(20), in ms(1)..=ms(100), log, label "packet interval", group "Network";
+        "pt" every: Duration = ms(20), in ms(1)..=ms(100), log,
+            label "packet interval", group "Network";
         /// The seed of all random choices in the run.
         "seed" seed: Seed = 3, label "seed", group "Run";
     }

@@ -465,7 +465,7 @@ mod tests {
         let rows = ResultOptions::default().rows(&plan, &outcomes).expect("rows");
         let scene =
             plot(&plan, &rows, PlotOptions { of: "tcp-order", width: 600.0 }).expect("a plot");
-        let words = "packet loss 1 %: TCP delivers all once, in order 100 % of runs, ";
+        let words = "message loss 1 %: TCP delivers each frame once, in order 100 % of runs, ";
         assert!(scene.hits[0].label.starts_with(words), "{}", scene.hits[0].label);
     }
 

@@ -51,7 +51,7 @@ struct Panel<'a> {
 /// Draws both transports over one time axis.
 pub fn draw(picture: &Picture<'_>, all: Rect, scene: &mut Scene) {
     let wide = all.w >= 600.0;
-    let (margin, left, right) = if wide { (22.0, 74.0, 196.0) } else { (8.0, 60.0, 64.0) };
+    let (margin, left, right) = if wide { (22.0, 74.0, 196.0) } else { (8.0, 64.0, 60.0) };
     let roomy = all.h >= 400.0;
     let (top, axis, heading, gap) =
         if roomy { (10.0, 46.0, 50.0, 16.0) } else { (3.0, 37.0, 39.0, 5.0) };
@@ -278,7 +278,6 @@ impl Panel<'_> {
         let Picture { load, lanes, measured, now, .. } = self.picture;
         let (lane, y) = (&lanes[self.transport], row.center().y);
         let name = format!("Stream {}", stream + 1);
-        let name = if self.wide || stream < 9 { name } else { (stream + 1).to_string() };
         scene.text_middle(Point::new(self.area.x, y), name, self.text);
         let [delivered, waiting, missing] = text::counts(load, lane, stream, *now);
         let stall = measured[self.transport].stalls[stream as usize];
