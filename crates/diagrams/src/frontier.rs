@@ -5,14 +5,14 @@
 //! measured in auxiliary runs, which a web page distributes over its workers. The user's design is
 //! also the main run.
 //!
-//! - This file holds the diagram's entry, its examples and their tours.
+//! - This file holds the diagram's entry.
 //! - `diagram` configures the main run and computes the verdicts and metrics.
 //! - `params` declares the parameters, and `store` the store configurations.
 //! - `plans` enumerates the designs.
 //! - `trials` measures one design, and `load` counts the messages per replica.
 //! - `measurement` holds the results of one design, and compares two designs.
 //! - `designs` schedules the measurements and computes the frontier.
-//! - `draw` draws the chart, and `bounds` shades the regions that theorems rule out.
+//! - `draw` draws the chart, and `bounds` defines the regions that theorems rule out.
 //! - `text_alternative` presents the chart as a table.
 //! - `target` lists the objects that a user can point at.
 
@@ -37,12 +37,12 @@ use figure::{Entry, LegendSymbol, View, concat_legends, words};
 
 /// The diagram's entry.
 pub static ENTRY: Entry = Entry {
-    title: "The frontier of designs",
+    title: "The design frontier of a store",
     purpose: words(
-        "Some designs are beaten by another in everything; the rest are trade-offs. Compare your design with over two thousand others.",
+        "Theorems rule out some designs, and most others are beaten by a better one. The real choices lie on the frontier.",
     ),
-    hint: "Click a design on the frontier to make it yours, or a region on the map to move a replica.",
-    controls: &["store", "x", "y"],
+    hint: "Click a design on the frontier to make it yours, or open the map to move a replica.",
+    controls: &["store", "x", "y", "scale", "loss", "crash"],
     samples: Some(("Your own round-trip times", "a table of regions, in ms")),
     views: VIEWS,
     legend: &SIGNS,
@@ -51,10 +51,11 @@ pub static ENTRY: Entry = Entry {
 };
 
 const VIEWS: &[View] = &[
-    View { id: "designs", label: "Designs" },
+    View { id: "designs", label: "Frontier" },
     View { id: "map", label: "Map" },
-    View { id: "lanes", label: "Space-time" },
-    View { id: "history", label: "History" },
+    View { id: "lanes", label: "Messages" },
+    View { id: "history", label: "Client history" },
+    View { id: "products", label: "All designs" },
 ];
 
 const OWN: [LegendSymbol; draw::SIGNS.len() + geography::SIGNS.len()] =

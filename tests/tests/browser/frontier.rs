@@ -13,7 +13,7 @@ fn sees_designs(reader: &Reader, expected: &str) {
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn a_first_frontier_comes_soon_and_a_click_makes_a_design_ones_own() {
-    let reader = Reader::at_a_desk("frontier/?runs=1");
+    let reader = Reader::at_a_desk("frontier/?runs=1&view=products");
     reader.pauses();
     // The first designs stand there long before the last, and the page says how many there are.
     sees_designs(&reader, "> 5");

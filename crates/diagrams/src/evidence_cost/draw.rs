@@ -125,7 +125,7 @@ impl Charts<'_> {
         scene.rect(all, 0.0, Style::fill(Token::Surface));
         let Some(view) = frame.view else {
             let (left, right) = all.split_left((all.w * 0.58).round());
-            let (cluster, rates) = right.split_top((all.h * 0.5).round());
+            let (cluster, rates) = right.split_top((all.h * 0.62).round());
             let scale = self.draw_view(0, left, frame.zoom, scene);
             for (view, area) in [(1, rates), (4, cluster)] {
                 self.draw_view(view, area, frame.zoom, scene);
@@ -164,7 +164,13 @@ impl Charts<'_> {
 
     /// Draws one measured value of every kind of evidence against the lifetime.
     fn draw_kinds(&self, area: Rect, scene: &mut Scene, title: &str, value: Value<'_>) {
-        let series = self.series(EvidenceKind::ALL, value);
+        let mut series = self.series(EvidenceKind::ALL, value);
+        if area.h < 240.0 {
+            // A legend would leave no room for the curves, which have tooltips.
+            for series in &mut series {
+                series.name.clear();
+            }
+        }
         let values = series.iter().flat_map(|it| &it.samples).filter_map(|sample| sample.y);
         let range = values.fold((0.1, 30.0), |(low, high), y| (y.min(low), y.max(high)));
         let x = Axis::log("Lifetime (s)", (0.1, 30.0), 6);

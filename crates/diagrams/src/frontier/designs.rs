@@ -56,16 +56,22 @@ pub struct Designs {
     now: Option<(usize, Trials)>,
 }
 
-/// Events in one go, where nobody waits.
+/// The number of events that a worker simulates in one slice.
 const SLICE: u32 = 100_000;
 
 impl Designs {
-    /// How many there are in all.
+    /// Returns the number of designs.
     pub fn count(&self) -> usize {
         self.plans.len()
     }
 
-    /// Those that are measured.
+    /// Returns the percentage of designs that are measured, or `None` once all of them are.
+    pub fn progress(&self) -> Option<usize> {
+        let done = self.measured().count();
+        (done < self.count()).then(|| 100 * done / self.count())
+    }
+
+    /// Returns the designs that are measured.
     pub fn measured(&self) -> impl Iterator<Item = &Measurement> {
         self.measured.iter().flatten()
     }
@@ -166,13 +172,16 @@ impl Designs {
         unbeaten
     }
 
-    /// What beats the reader's own by the fewest changes, and how many these are.
+    /// Returns the design that beats the user's with the fewest changes, and their number. Among
+    /// several such designs, it returns the one with the largest relative improvement.
     pub fn better(&self, axes: [Axis; 2]) -> Option<(&Measurement, usize)> {
         let own = self.own()?;
         let as_safe = |one: &&Measurement| one.linearizable || !own.linearizable;
         let better = self.measured().filter(as_safe).filter(|one| one.beats(own, axes));
         let counted = better.map(|one| (one, one.plan.changes(&own.plan)));
-        counted.min_by_key(|(_, changes)| *changes)
+        let ratio = |one: &Measurement, axis| one.value(axis) / own.value(axis).max(1e-3);
+        let score = |one| ((ratio(one, axes[0]) + ratio(one, axes[1])) * 1e6) as u64;
+        counted.min_by_key(|(one, changes)| (*changes, score(one)))
     }
 }
 

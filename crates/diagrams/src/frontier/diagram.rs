@@ -14,14 +14,20 @@ use crate::kit::setups;
 use figure::diagram::Preserved;
 use figure::work_items::WorkItems;
 use figure::{
-    Action, Claim, Entry, Frame, MenuItem, Metric, TextAlternative, Verdict, VerdictStatus,
+    Action, Claim, Entry, Frame, Headline, MenuItem, Metric, TextAlternative, Tone, Verdict,
+    VerdictStatus,
 };
 use machine::Time;
 use params::Warning;
+use protocols::store::client::Op;
+use scene::chart::format_short;
 use scene::{Scene, Target};
 
-/// That no other design is better.
+/// The verdict that no other design beats the user's.
 pub const FOUND: Claim = ("frontier", "on the frontier");
+
+/// The index of the view that shows every design and bound.
+const DETAILED_VIEW: usize = 4;
 
 /// The frontier diagram.
 #[derive(Default)]
@@ -53,11 +59,14 @@ impl ClusterDiagram for Frontier {
     fn normalize(params: &mut Params) -> Vec<Warning> {
         let mut issues =
             params.told.normalize(params.set.spread, params.set.jitter, ClientPlacement::Usual);
+        params.told.set_conditions(&params.set.network);
         params.set.clients.count = params.told.sites().clients.len() as u64;
         if params.set.x == params.set.y {
             let other = if params.set.x == Axis::Read { Axis::Write } else { Axis::Read };
-            let message =
-                format!("Both axes would show the same: {} is shown upwards.", other.label());
+            let message = format!(
+                "The two axes must differ, so the vertical axis shows the {}.",
+                other.label()
+            );
             issues.push(Warning { key: "y".to_owned(), message });
             params.set.y = other;
         }
@@ -88,7 +97,11 @@ impl ClusterDiagram for Frontier {
 
     fn draw(&mut self, stage: DrawContext<'_, Self>, frame: Frame, into: &mut Scene) {
         let designs = self.designs.get(stage.params);
-        let chart = Chart { params: stage.params, designs: &designs };
+        let own = self.own_values(stage.params, &stage.watch.report(stage.run, Time::MAX));
+        let is_detailed = frame.view != Some(0);
+        let chart = Chart { params: stage.params, designs: &designs, own, is_detailed };
+        let view = frame.view.map(|view| if view == DETAILED_VIEW { 0 } else { view });
+        let frame = Frame { view, ..frame };
         let draw = |area, into: &mut Scene| chart.draw(area, into);
         draw_views(stage, &self.map, (frame, ChartPosition::Left(0.54)), into, &draw);
     }
@@ -119,7 +132,7 @@ impl ClusterDiagram for Frontier {
             .into_iter()
             .zip(Axis::ALL)
             .map(|(id, axis)| {
-                let value = own.map(|own| own.value(*axis));
+                let value = own.and_then(|own| own.known(*axis));
                 let metric = Metric::new(id, axis.label(), value).unit(axis.unit()).decimals(1);
                 metric.note(if axis.is_configured() { "configured" } else { "" }).auxiliary()
             })
@@ -131,18 +144,69 @@ impl ClusterDiagram for Frontier {
         readout
     }
 
+    fn headline(
+        &self,
+        params: &Params,
+        known: &ClusterReport<'_>,
+        verdicts: &[Verdict],
+        _metrics: &[Metric],
+    ) -> Headline {
+        let (designs, axes) = (self.designs.get(params), [params.set.x, params.set.y]);
+        if let Some((own, (better, changes))) = designs.own().zip(designs.better(axes)) {
+            let gain = |axis| (own.value(axis) - better.value(axis)) / own.value(axis).max(1e-3);
+            let axis = axes[usize::from(gain(axes[1]) > gain(axes[0]))];
+            let [from, to] = [own, better].map(|one| format_short(one.value(axis)));
+            let subject = match changes {
+                1 => "One change reduces".to_owned(),
+                _ => format!("{changes} changes reduce"),
+            };
+            let sentence =
+                format!("{subject} the {} from {from} to {to} {}.", axis.label(), axis.unit());
+            return Headline::of(&verdicts[0], "Behind the frontier", sentence);
+        }
+        if let Some(percent) = designs.progress() {
+            let own = axes.into_iter().zip(self.own_values(params, known));
+            let sentence = match own.filter_map(|(axis, value)| Some((axis, value?))).last() {
+                Some((axis, value)) => {
+                    format!(
+                        "The {} of your design is {} {}.",
+                        axis.label(),
+                        format_short(value),
+                        axis.unit()
+                    )
+                }
+                None => {
+                    format!("Your design is being compared with {} others.", designs.count() - 1)
+                }
+            };
+            return Headline::new(Tone::Waiting, format!("Measuring: {percent} %"), sentence);
+        }
+        let is_linearizable = designs.own().is_some_and(|own| own.linearizable);
+        let count =
+            designs.measured().filter(|one| one.linearizable || !is_linearizable).count() - 1;
+        let sentence = match is_linearizable {
+            true => format!("None of the {count} other linearizable designs clearly beats yours."),
+            false => format!(
+                "None of the {count} other designs clearly beats yours, but yours is not linearizable."
+            ),
+        };
+        Headline::of(&verdicts[0], "On the frontier", sentence)
+    }
+
     fn tasks(&self, params: &Params, _known: &ClusterReport<'_>) -> Vec<(&'static str, bool)> {
         let unbeaten = self.standing(params).standing == VerdictStatus::Holds;
         let sites = params.told.sites();
         let far = sites.diameter() > Time::ms(50);
-        let of = |axis| self.designs.get(params).own().map(|own| own.value(axis));
+        let of = |axis| self.designs.get(params).own().and_then(|own| own.known(axis));
         let quick = of(Axis::Write).is_some_and(|write| write < 100.0);
         let both = of(Axis::Read).zip(of(Axis::Write)).map(|(read, write)| read + write);
         let passed = both.is_some_and(|both| both < least(params));
         let mut usual = Params::default();
+        usual.set.spread = params.set.spread;
         Self::normalize(&mut usual);
-        let moved = plans::own(params).changes(&plans::own(&usual)) == 1;
-        vec![("near", unbeaten && far && quick), ("move", unbeaten && moved), ("pass", passed)]
+        let (own, usual) = (plans::own(params), plans::own(&usual));
+        let switched = own.store != usual.store && own.changes(&usual) == 1;
+        vec![("near", unbeaten && far && quick), ("move", unbeaten && switched), ("pass", passed)]
     }
 
     fn describe(
@@ -168,15 +232,33 @@ impl ClusterDiagram for Frontier {
     }
 }
 
-/// What reads and writes of a linearizable store take together at least, in milliseconds: as long as a
-/// message between the users who are farthest apart. [Lipton & Sandberg 1988]
+/// Returns the least time that a read and a write of a linearizable store take together, in
+/// milliseconds. It is the delay between the two most distant users. [Lipton & Sandberg 1988]
 pub fn least(params: &Params) -> f64 {
     let apart = params.told.sites().max_client_delay();
     (apart - params.set.jitter.of(apart)).as_us() as f64 / 1_000.0
 }
 
 impl Frontier {
-    /// Whether the reader's own design is on the frontier, and what beats it if it is not.
+    /// Returns the values of the user's design on the two axes. Until that design is measured, its
+    /// latencies come from the main run.
+    fn own_values(&self, params: &Params, known: &ClusterReport<'_>) -> [Option<f64>; 2] {
+        let (designs, axes) = (self.designs.get(params), [params.set.x, params.set.y]);
+        if let Some(own) = designs.own() {
+            return axes.map(|axis| own.known(axis));
+        }
+        if !axes.iter().all(|axis| matches!(axis, Axis::Read | Axis::Write)) {
+            return [None; 2];
+        }
+        axes.map(|axis| {
+            let all = known.operations().iter();
+            let chosen = all.filter(|it| matches!(it.op, Op::Write(..)) == (axis == Axis::Write));
+            let slowest = chosen.filter_map(|it| Some(it.ended? - it.invoked)).max()?;
+            Some(slowest.as_us() as f64 / 1_000.0)
+        })
+    }
+
+    /// Returns the verdict on whether the user's design is on the frontier.
     fn standing(&self, params: &Params) -> Verdict {
         let designs = self.designs.get(params);
         let (done, all) = (designs.measured().count(), designs.count());

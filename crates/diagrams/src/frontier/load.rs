@@ -22,7 +22,7 @@ pub struct LoadCounter {
 }
 
 impl LoadCounter {
-    /// Of so many servers, up to a moment.
+    /// Creates a counter for `servers` servers that stops counting at `until`.
     pub fn new(servers: usize, until: Time) -> Self {
         let handled = vec![0; servers];
         Self { until, under_way: Vec::new(), caused: false, requests: 0, handled }

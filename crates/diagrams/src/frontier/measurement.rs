@@ -2,6 +2,7 @@
 
 use super::params::Axis;
 use super::plans::Plan;
+use scene::number;
 
 /// The number of axes.
 pub const AXES: usize = Axis::ALL.len();
@@ -29,6 +30,22 @@ impl Measurement {
     /// Returns the mean on an axis.
     pub fn value(&self, axis: Axis) -> f64 {
         self.values[axis as usize].0.into()
+    }
+
+    /// Returns the mean on an axis, or `None` if the runs had no request to measure it with.
+    pub fn known(&self, axis: Axis) -> Option<f64> {
+        // Every request takes some time, so a latency of zero means that there was no request.
+        let has_requests = match axis {
+            Axis::Read | Axis::Stale => self.value(Axis::Read) > 0.0,
+            Axis::Write => self.value(Axis::Write) > 0.0,
+            _ => true,
+        };
+        has_requests.then(|| self.value(axis))
+    }
+
+    /// Formats the mean on an axis, without its unit.
+    pub fn text(&self, axis: Axis) -> String {
+        self.known(axis).map_or_else(|| "\u{2013}".to_owned(), |value| number::decimal(value, 1))
     }
 
     /// Returns true if this design dominates `other` when only the means are compared.

@@ -2,29 +2,29 @@
 
 use super::store::StoreKind;
 use crate::kit::cluster::param_groups::{Clients, Faults};
-use crate::kit::geography::{Regions, Spread};
+use crate::kit::geography::{Conditions, Regions, Spread};
 use machine::{Ratio, Time};
 use params::{WithTexts, choice, params, percent, rate, secs};
 
 choice! {
-    /// What a design is measured by; less is better.
+    /// A measure by which designs are compared. Lower values are better.
     pub enum Axis {
         /// The latency of the slowest read in a run, averaged over the runs.
         Read "read" => "slowest read",
         /// The latency of the slowest write in a run, averaged over the runs.
         Write "write" => "slowest write",
-        /// The longest that a read missed an acknowledged write.
+        /// The longest time by which a read lagged behind an acknowledged write.
         Stale "stale" => "staleness",
-        /// The share of requests that fail in the seconds after the leader's region, or the first, is lost.
-        Lost "lost" => "failed when a region is lost",
+        /// The share of requests that fail just after the leader's region (or the first region) is lost.
+        Lost "lost" => "failure rate after a region loss",
         /// Messages that the busiest replica receives and sends for each request. Heartbeats do not count.
-        Load "load" => "load of the busiest replica",
+        Load "load" => "busiest replica's load",
         /// The configured share of replicas that must hold a write before it is acknowledged.
-        Writes "stored" => "replicas that a write needs",
+        Writes "stored" => "write quorum",
         /// The configured share of replicas that a read contacts, or that a new leader needs.
-        Reads "asked" => "replicas that a read or a new leader needs",
+        Reads "asked" => "read or election quorum",
         /// The configured share of replicas that must be honest. The others may be Byzantine.
-        Honest "honest" => "replicas that must be honest",
+        Honest "honest" => "honest share required",
     }
 }
 
@@ -41,37 +41,39 @@ impl Axis {
 
     /// Returns the title of a chart axis or a table column.
     pub fn title(self) -> String {
-        let origin = if self.is_configured() { " (configured)" } else { "" };
-        format!("{}, {}{origin}", self.label(), self.unit())
+        let origin = if self.is_configured() { " of replicas, configured" } else { "" };
+        format!("{} ({}{origin})", self.label(), self.unit())
     }
 
-    /// What its values are counted in.
+    /// Returns the unit of the values.
     pub fn unit(self) -> &'static str {
         match self {
             Self::Read | Self::Write | Self::Stale => "ms",
             Self::Lost | Self::Writes | Self::Reads | Self::Honest => "%",
-            Self::Load => "messages a request",
+            Self::Load => "messages/request",
         }
     }
 }
 
 params! {
-    /// Your design, and what all designs are compared by.
+    /// The user's design, and the conditions under which all designs are compared.
     pub struct Settings {
-        /// How your store is set up. The others are compared with it.
+        /// The configuration of your store, which is compared with all other designs.
         "store" store: Choice(StoreKind) = StoreKind::Lease, label "your store";
-        /// To the right.
-        "x" x: Choice(Axis) = Axis::Read, label "across";
-        /// Upwards.
-        "y" y: Choice(Axis) = Axis::Write, label "upwards";
-        /// The regions that there are. Measured: Azure, median of 30 days to 9 April 2024. Click a region on the map to move a replica.
+        /// The measure on the horizontal axis.
+        "x" x: Choice(Axis) = Axis::Read, label "horizontal axis";
+        /// The measure on the vertical axis.
+        "y" y: Choice(Axis) = Axis::Write, label "vertical axis";
+        /// The available regions. Round trips are Azure's medians over the 30 days to 9 April 2024.
         "net" spread: Choice(Spread) = Spread::Planet, label "regions";
-        /// How far delays spread around those measured, as a share of each.
+        /// The random variation of each delay, as a share of that delay.
         "jitter" jitter: Share = percent(10), in 0..=percent(50), label "jitter";
-        /// Runs of each design, each with a seed of its own.
+        /// The number of runs of each design. Each run has a different seed.
         "runs" runs: Count("runs") = 3, in 1..=9, label "runs of each design";
-        /// What goes wrong in your own run.
-        faults: Group(Faults) { "part" = 0; "at" = secs(4); "for" = secs(4); "crash", hide; "down", hide; };
+        /// The latency and the message loss, which apply to every design.
+        network: Group(Conditions);
+        /// A partition in the main run, and random crashes in the runs of every design.
+        faults: Group(Faults) { "part" = 0; "at" = secs(4); "for" = secs(4); };
         /// The clients, one in each region with users.
         clients: Group(Clients) {
             "clients", hide;
@@ -84,7 +86,7 @@ params! {
         };
         /// The length of your own run.
         "len" length: Duration = secs(10), in secs(2)..=secs(60), link secs(600), log, label "run length", group "Run";
-        /// The number that all chance is drawn from.
+        /// The seed of all random choices.
         "seed" seed: Seed = 7, label "seed", group "Run";
     }
 }

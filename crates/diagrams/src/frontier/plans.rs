@@ -15,9 +15,9 @@ pub struct Plan {
     pub regions: Vec<usize>,
 }
 
-/// Set-ups after known products: what they are like, the store, and how many replicas it has.
+/// Designs modelled on real products: the label, the store and the number of replicas.
 ///
-/// Spanner's F1 had five (Corbett et al. 2012, sec. 5.4), CockroachDB has three if nothing is said, as Dynamo
+/// Spanner's F1 had five (Corbett et al. 2012, sec. 5.4), CockroachDB has three by default, as does Dynamo
 /// (DeCandia et al. 2007, sec. 6).
 pub const NAMED: [(&str, StoreKind, usize); 4] = [
     ("like Spanner", StoreKind::Lease, 5),
@@ -54,13 +54,51 @@ impl Plan {
         format!("store={}&in={}&lead={}", self.store.id(), ids.join("."), ids[0])
     }
 
-    /// Its set-up and regions in words, the leader's first.
+    /// Describes the store and its regions, starting with the leader's.
     pub fn in_words(&self, matrix: &Matrix) -> String {
         let names = self.regions.iter().map(|region| matrix.regions()[*region].name.as_str());
         format!("{}; {}", self.store.label(), names.collect::<Vec<_>>().join(", "))
     }
 
-    /// How many changes make this plan of another: replicas moved or added, another leader, another set-up.
+    /// Returns instructions that turn the design `from` into this one, one in each line.
+    pub fn advice(&self, from: &Self, matrix: &Matrix) -> String {
+        let name = |region: &usize| &matrix.regions()[*region].name;
+        let only_in = |a: &Self, b: &Self| -> Vec<usize> {
+            a.regions.iter().copied().filter(|at| !b.regions.contains(at)).collect()
+        };
+        let mut lines = Vec::new();
+        if self.store != from.store {
+            lines.push(format!("use {}", self.store.label()));
+        }
+        match (&only_in(from, self)[..], &only_in(self, from)[..]) {
+            ([], []) => {}
+            ([old], [new]) => lines.push(format!("move {}'s replica to {}", name(old), name(new))),
+            ([old], []) => lines.push(format!("remove the replica in {}", name(old))),
+            ([], [new]) => lines.push(format!("add a replica in {}", name(new))),
+            (old, new) => {
+                let moved = old.len().min(new.len());
+                let counts =
+                    [("move", moved), ("remove", old.len() - moved), ("add", new.len() - moved)];
+                for (verb, count) in counts.into_iter().filter(|(_, count)| *count > 0) {
+                    lines.push(format!(
+                        "{verb} {count} replica{}",
+                        if count > 1 { "s" } else { "" }
+                    ));
+                }
+            }
+        }
+        if self.store.leads() && (!from.store.leads() || self.regions[0] != from.regions[0]) {
+            let leader = name(&self.regions[0]);
+            lines.push(match lines.last().is_some_and(|line| line.ends_with(leader)) {
+                true => "and make it the leader".to_owned(),
+                false => format!("put the leader in {leader}"),
+            });
+        }
+        lines.join("\n")
+    }
+
+    /// Counts the changes from the design `from` to this one: replicas that are moved, added or
+    /// removed, a different leader, and a different store.
     pub fn changes(&self, from: &Self) -> usize {
         let new = self.regions.iter().filter(|at| !from.regions.contains(at)).count();
         let gone = from.regions.iter().filter(|at| !self.regions.contains(at)).count();
@@ -107,7 +145,7 @@ pub fn tried(matrix: &Matrix) -> Vec<Plan> {
             }
         }
         for five in fives(matrix, leader, &others) {
-            // One more than three for each liar.
+            // Tolerating one Byzantine replica takes four replicas.
             let four = Plan::new(StoreKind::Signed, five[..4].to_vec());
             for plan in
                 [four].into_iter().chain(OF_FIVE.map(|store| Plan::new(store, five.clone())))

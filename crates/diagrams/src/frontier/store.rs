@@ -12,28 +12,28 @@ use protocols::store::levels::{Level, Levels, WriteConcern};
 use protocols::store::register::Abd;
 
 choice! {
-    /// How a store is set up.
+    /// The configuration of a store.
     pub enum StoreKind {
-        /// A leader answers reads by itself while it holds a lease; a majority stores writes. Spanner, CockroachDB.
-        Lease "lease" => "leader with a lease",
-        /// The leader asks a majority before it answers a read; a majority stores writes. etcd.
-        Log "log" => "leader and majority",
-        /// Two replicas are enough to store a write, so that all but one must elect a leader. Reads by lease. [Howard 2016, Flexible Paxos]
+        /// A leader answers reads locally while it holds a lease, and a majority stores each write, as in Spanner and CockroachDB.
+        Lease "lease" => "leader leases",
+        /// The leader asks a majority before it answers a read, and a majority stores each write, as in etcd.
+        Log "log" => "leader with quorum reads",
+        /// Two replicas store each write, so an election needs all replicas but one. Reads use a lease. [Howard 2016, Flexible Paxos]
         Flexible "flexible" => "small write quorums",
-        /// A majority stores writes, the nearest replica answers reads. MongoDB's secondary reads.
-        Follower "follower" => "majority writes, nearest reads",
+        /// A majority stores each write, and the nearest replica answers reads, as with MongoDB's secondary reads.
+        Follower "follower" => "follower reads",
         /// The leader acknowledges a write before replicating it, as in MongoDB with w:1.
-        Leader "leader" => "the leader alone",
+        Leader "leader" => "asynchronous replication",
         /// Leaderless: 2 of a key's 3 owners must answer. The highest Lamport timestamp wins.
-        Strict "strict" => "quorums of the owners",
+        Strict "strict" => "strict quorums",
         /// Leaderless: any 2 replicas must answer, as in Dynamo, but without its siblings. [DeCandia 2007]
-        Sloppy "sloppy" => "quorums of whoever answers",
+        Sloppy "sloppy" => "sloppy quorums",
         /// Leaderless: the nearest replica answers (R = W = 1). The highest Lamport timestamp wins.
-        One "one" => "the nearest replica",
-        /// Leaderless, a majority answers, and a read stores what it found before it answers. [Attiya, Bar-Noy & Dolev 1995]
-        Register "register" => "majorities without a leader",
-        /// The same with signed copies, and quorums so large that less than a third of the replicas may lie. As many do. [Malkhi & Reiter 1998]
-        Signed "signed" => "signed copies, against liars",
+        One "one" => "nearest replica only",
+        /// Leaderless: a majority must answer, and a read writes its value back before it returns. [Attiya, Bar-Noy & Dolev 1995]
+        Register "register" => "leaderless majorities",
+        /// Leaderless, with signed values and larger quorums. The run has as many Byzantine replicas as these tolerate: fewer than a third. [Malkhi & Reiter 1998]
+        Signed "signed" => "Byzantine quorums",
         /// Leaderless consensus: the nearest replica commits a request in one round trip, or in two if requests conflict. [Moraru, Andersen & Kaminsky 2013]
         EPaxos "epaxos" => "EPaxos",
     }

@@ -40,7 +40,7 @@ impl Trials {
         }
     }
 
-    /// Runs on for about so many events; returns what they came to once all have ended.
+    /// Simulates about `events` more events. Returns the measurement once all runs have ended.
     pub fn work(&mut self, events: u32) -> Option<Measurement> {
         if let Some(AuxiliaryRun { record, end, .. }) = self.runs.work(events) {
             self.came_to.push(values(&record, end, self.needs));

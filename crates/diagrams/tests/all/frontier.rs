@@ -62,6 +62,25 @@ fn a_read_of_an_unfinished_write_is_not_stale() {
 }
 
 #[test]
+fn an_axis_without_requests_has_no_value() {
+    for (reads, expected) in [("0%", [false, true, false]), ("100%", [true, false, true])] {
+        let report = own_design(&format!("frontier?net=continent&runs=1&reads={reads}"));
+        let has_value = [0, 1, 2].map(|at| report.readout[at].amount.is_some());
+        assert_eq!(has_value, expected, "{reads}");
+    }
+}
+
+#[test]
+fn the_network_sliders_apply_to_the_measured_designs() {
+    let write = |query: &str| {
+        metric(&own_design(&format!("frontier?net=continents&runs=1&{query}")), "own-write")
+    };
+    let usual = write("");
+    assert!((write("scale=200") / usual - 2.0).abs() < 0.1);
+    assert!(write("loss=20%") > 2.0 * usual);
+}
+
+#[test]
 fn a_request_that_times_out_counts_as_slow() {
     // Singapore's users need about 295 ms for a write, and Virginia's about 70 ms.
     let report = own_design("frontier?runs=1&timeout=200ms");
@@ -75,10 +94,10 @@ fn jitter_does_not_put_a_design_on_the_frontier() {
     let mut figure = opened(link);
     assert_eq!(standing(&finish(figure.as_mut()), "frontier"), VerdictStatus::Violated);
     let rows = figure.text_alternative().rows;
-    let unbeaten = rows.iter().filter(|row| row[0].starts_with("unbeaten"));
+    let unbeaten = rows.iter().filter(|row| row[0].starts_with("on the frontier"));
     let designs: Vec<&str> = unbeaten.map(|row| row[1].as_str()).collect();
     assert!(!designs.is_empty());
-    assert!(designs.iter().all(|it| it.starts_with("the nearest replica")), "{designs:#?}");
+    assert!(designs.iter().all(|it| it.starts_with("nearest replica only")), "{designs:#?}");
 }
 
 #[test]
@@ -121,7 +140,7 @@ fn configured_values_and_maxima_are_labelled_as_such() {
     let ids: Vec<&str> = configured.map(|metric| metric.id).collect();
     assert_eq!(ids, ["own-stored", "own-asked", "own-honest"]);
     let head = figure.text_alternative().head;
-    assert_eq!(head.iter().filter(|title| title.ends_with("(configured)")).count(), 3);
+    assert_eq!(head.iter().filter(|title| title.ends_with("configured)")).count(), 3);
     assert_eq!([metrics[0].label, metrics[1].label], ["slowest read", "slowest write"]);
 }
 
@@ -229,15 +248,16 @@ fn workers_can_help_with_pasted_regions() {
 #[test]
 #[ignore = "slow: cargo xtask test"]
 fn each_task_can_be_done() {
-    let mut figure = opened("frontier");
+    const NEAR: &str = "frontier?net=continents&runs=1&in=iad.dub.lon&users=iad.dub.lon";
+    let mut figure = opened(&lessons::of("frontier").first_example().link);
     let report = finish(figure.as_mut());
     assert_eq!(done(&report), [""; 0], "nothing is done at first");
     assert_eq!(standing(&report, "frontier"), VerdictStatus::Violated);
 
-    let report = set(figure.as_mut(), "in=iad.dub.lon&users=iad.dub.lon&lead=dub");
-    assert_eq!(done(&report), ["near", "move"], "{:#?}", report.verdicts);
+    let report = finish(opened(&format!("{NEAR}&lead=dub")).as_mut());
+    assert_eq!(done(&report), ["near"], "{:#?}", report.verdicts);
 
-    let report = set(figure.as_mut(), "in=iad.dub.sin&users=iad.dub.sin&store=one");
-    assert!(done(&report).contains(&"pass"), "{:#?}", report.readout);
+    let report = set(figure.as_mut(), "store=one");
+    assert!(done(&report).ends_with(&["move", "pass"]), "{:#?}", report.readout);
     assert_eq!(standing(&report, "linearizable"), VerdictStatus::Violated);
 }
