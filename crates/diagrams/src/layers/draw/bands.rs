@@ -77,7 +77,7 @@ impl Layout {
     /// Writes a title and its details in the middle of a box. A detail that does not fit is left
     /// out, and the last one has priority.
     fn write(&self, scene: &mut Scene, rect: Rect, name: (&str, Token), details: &[(&str, bool)]) {
-        let width = rect.w - if rect.w < 130.0 { 6.0 } else { rect.w * 0.1 };
+        let width = rect.w - if rect.w < 122.0 { 6.0 } else { rect.w * 0.1 };
         let size = if rect.w > 170.0 { self.size * 1.2 } else { self.size };
         let mut style = TextStyle::new(size).bold().middle().token(name.1);
         style.font.bold = name.0.split(' ').all(|word| text_width(word, style.font) <= width);
