@@ -76,8 +76,9 @@ impl Plane {
             }
             let at = self.point(if self.narrow { COUNT as f32 } else { 0.0 }, log);
             if self.narrow {
+                let label = Point::new(at.x.min(rect.right() - 16.0), at.y + 17.0);
                 scene.line(at, at.offset(0.0, 4.0), AXIS);
-                scene.text(at.offset(0.0, 17.0), number::duration(tick), small.middle());
+                scene.text(label, number::duration(tick), small.middle());
             } else {
                 scene.line(at, at.offset(-5.0, 0.0), AXIS);
                 scene.text_middle(at.offset(-9.0, 0.0), number::duration(tick), small.end());
