@@ -19,8 +19,7 @@
 //! - `target` and `menu` provide tooltips and menus. `text`, `text_alternative` and `trace`
 //!   describe the run as text.
 //! - `replay` turns a counterexample from the model checker into a link to this diagram.
-//! - `params` and `presets` declare the parameters and examples. `diagram` implements the `Diagram`
-//!   trait.
+//! - `params` declares the parameters, and `diagram` implements the `Diagram` trait.
 
 mod fault_model;
 mod params;
@@ -55,25 +54,26 @@ pub use replay::replay;
 
 use figure::{Clock, Entry, Gesture, View, words};
 
-/// The diagram's catalogue entry: its title, tasks, examples, legend and views.
+/// The diagram's catalogue entry: its title, controls, legend and views.
 pub static ENTRY: Entry = Entry {
-    title: "The undecided run",
+    title: "Bivalence: the run that never decides",
     purpose: words(
-        "Whoever picks the next message can keep a protocol from ever deciding, though nobody crashes and nothing is lost. Watch it done, then do it.",
+        "Just by ordering messages, an adversary can keep a deterministic, crash-tolerant consensus protocol undecided forever.",
     ),
-    hint: "Click a dashed mark to deliver that message.",
-    controls: &["player", "protocol", "coin"],
+    hint: "Click a message at the end of a dashed line to deliver it next.",
+    controls: &["player", "coin", "clocks", "protocol"],
     legend: legend::LEGEND,
     clock: Clock::Steps("delivery"),
     process: game::name,
     models: &["ben-or", "wait-all", "wait-one", "always-zero", "paxos"],
     views: &[
-        View { id: "schedule", label: "Schedule" },
+        View { id: "path", label: "Tree" },
+        View { id: "schedule", label: "All branches" },
         View { id: "processes", label: "Processes" },
-        View { id: "why", label: "Why" },
-        View { id: "graph", label: "Graph" },
+        View { id: "why", label: "Proof steps" },
+        View { id: "graph", label: "State graph" },
     ],
-    claims: &[("decided", "somebody has decided"), ("validity", "validity")],
+    claims: &[("decided", "a process has decided"), ("validity", "validity")],
     gesture: Gesture::Pan,
     causal: &["m", "p", "turn"],
     ..Entry::of::<diagram::Bivalence>("bivalence", 2)

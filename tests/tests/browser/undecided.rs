@@ -74,20 +74,20 @@ fn suspicions_keep_it_undecided_until_the_detector_is_right() {
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn the_odds_are_measured_beside_what_is_worked_out() {
     // With a common coin the adversary keeps a quarter of all runs for four rounds.
-    let reader = Reader::at_a_desk("bivalence/?coin=common");
+    let reader = Reader::at_a_desk("bivalence/?coin=common&view=all");
     reader.sees_measured("undecided after 4 rounds, adversary", "value === '25.0'");
     reader.sees_measured("undecided after 4 rounds, measured", "Number(value) < 3");
-    let odds = "return document.querySelector('.hits button[aria-label=\"Why: how likely\"]')";
+    let odds = "return document.querySelector('.hits button[aria-label=\"Proof step: probability\"]')";
     reader.wait_for("the reasons", odds);
-    reader.press_named("Why: waits");
-    reader.press_named("Why: how likely");
+    reader.press_named("Proof step: delay");
+    reader.press_named("Proof step: probability");
     reader.sees_measured("undecided after 4 rounds, random order", "value === '0.1'");
     // Of clocks and detectors it asks how long at most, and when that changes so does the answer.
-    reader.follows("bivalence/?clocks=on");
-    reader.sees_measured("decided within, at most", "value === '20'");
-    reader.follows("bivalence/?protocol=wait-one");
+    reader.follows("bivalence/?clocks=on&view=all");
+    reader.sees_measured("time to decide, worst case", "value === '20'");
+    reader.follows("bivalence/?protocol=wait-one&view=all");
     reader.wait_for("the reasons", odds);
-    reader.press_named("Why: how likely");
+    reader.press_named("Proof step: probability");
     reader.finds_nothing_wrong("where there is nothing to count");
 }
 
@@ -120,7 +120,7 @@ fn a_finger_that_moves_over_the_tree_or_the_graph_delivers_nothing_and_a_tap_doe
         let at = reader.run(script, &[]);
         (at[0].as_f64().expect("a place"), at[1].as_f64().expect("a place"))
     };
-    for view in ["Schedule", "Graph"] {
+    for view in ["Tree", "All branches", "State graph"] {
         reader.press_named(view);
         let (x, y) = middle();
         reader.swipe(&[(x, y), (x + 30.0, y), (x + 120.0, y + 10.0)]);
@@ -129,7 +129,7 @@ fn a_finger_that_moves_over_the_tree_or_the_graph_delivers_nothing_and_a_tap_doe
         reader.sees(".time", "delivery 0");
         assert_eq!(reader.count(".menu"), 0, "{view}: nothing was pointed at");
     }
-    reader.press_named("Schedule");
+    reader.press_named("Tree");
     let delivery = ".hits button[aria-label$=': both decisions stay possible']";
     let there = format!("return document.querySelector(\"{delivery}\")");
     reader.wait_for("the picture's buttons", &there);
@@ -141,7 +141,7 @@ fn a_finger_that_moves_over_the_tree_or_the_graph_delivers_nothing_and_a_tap_doe
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn a_hand_moves_the_path_and_the_part_of_the_graph_that_is_near() {
-    let reader = Reader::at_a_desk("bivalence/?t=12");
+    let reader = Reader::at_a_desk("bivalence/?t=12&view=all");
     reader.wait_for("the picture's buttons", "return document.querySelector('.hits button')");
     reader.sees(".time", "delivery 12");
     let place = |right: f64, down: f64| {
@@ -168,18 +168,18 @@ fn a_hand_moves_the_path_and_the_part_of_the_graph_that_is_near() {
     let whole = reader.run(pixels, &[]);
     reader.drag(&[(x, y), (x + 60.0, y + 30.0)]);
     assert_eq!(reader.run(pixels, &[]), whole);
-    reader.press_named("Nearer to the graph");
-    reader.press_named("Nearer to the graph");
+    reader.press_named("Zoom in on the graph");
+    reader.press_named("Zoom in on the graph");
     reader.wait_for(
         "the way back",
-        "return document.querySelector('[aria-label=\"Farther from it\"]')",
+        "return document.querySelector('[aria-label=\"Zoom out of the graph\"]')",
     );
     let near = reader.run(pixels, &[]);
     assert_ne!(near, whole);
     reader.drag(&[(x, y), (x + 60.0, y + 30.0)]);
     reader.wait_for("another part", &format!("return (() => {{ {pixels} }})() !== {near}"));
-    reader.press_named("Farther from it");
-    reader.press_named("Farther from it");
+    reader.press_named("Zoom out of the graph");
+    reader.press_named("Zoom out of the graph");
     reader.wait_for("the whole", &format!("return (() => {{ {pixels} }})() === {whole}"));
     reader.sees(".time", "delivery 12");
     reader.finds_nothing_wrong("after a hand");

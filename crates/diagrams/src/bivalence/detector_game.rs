@@ -321,7 +321,7 @@ impl Game for DetectorGame {
 
     fn oracle_name(&self) -> String {
         let whom = self.trusted().map_or_else(String::new, name);
-        format!("what detectors say of {whom}")
+        format!("failure detection of {whom}")
     }
 
     fn start(&self, inputs: u32) -> Execution {

@@ -14,7 +14,7 @@ use super::{target, text};
 use figure::diagram::{Diagram, Preserved, RunAt, RunPlan, TimeJump};
 use figure::fingerprint::Fingerprint;
 use figure::run::Run as _;
-use figure::{Action, Entry, Frame, LogLine, Mark, Metric, TextAlternative, Verdict};
+use figure::{Action, Entry, Frame, Headline, LogLine, Mark, Metric, TextAlternative, Verdict};
 use machine::Time;
 use params::Warning;
 use scene::{Point, Scene, Target};
@@ -97,8 +97,8 @@ impl Diagram for Bivalence {
             return Vec::new();
         }
         params.clocks = false;
-        let message = "With a coin that is seen early, clocks make more states than can be \
-                       searched: clocks are off.";
+        let message = "Timeouts are switched off, because with a coin that is revealed early they \
+                       produce too many states to search.";
         vec![Warning { key: "clocks".to_owned(), message: message.to_owned() }]
     }
 
@@ -222,6 +222,14 @@ impl Diagram for Bivalence {
 
     fn metrics(&self, at: RunAt<'_, Self>) -> Vec<Metric> {
         self.known(at).map_or_else(Vec::new, |known| known.readout())
+    }
+
+    fn headline(&self, at: RunAt<'_, Self>, verdicts: &[Verdict], _: &[Metric]) -> Headline {
+        let searching = || {
+            let sentence = "The search of all message orders is still running.";
+            Headline::new(figure::Tone::Waiting, "Searching", sentence)
+        };
+        self.known(at).map_or_else(searching, |known| known.headline(verdicts))
     }
 
     fn tasks(&self, at: RunAt<'_, Self>) -> Vec<(&'static str, bool)> {

@@ -1,8 +1,9 @@
-//! Draws the four views: the schedule tree, the processes, the explanation and the state graph.
+//! Draws the views: the path, all branches, the processes, the proof steps and the state graph.
 
 mod explanation;
 pub mod glyph;
 mod graph;
+mod path;
 mod probability;
 mod processes;
 mod tree;
@@ -57,10 +58,10 @@ pub enum ExplanationTab {
 impl ExplanationTab {
     /// All tabs in display order, each with its id in view commands and its label.
     pub const ALL: [(Self, &'static str, &'static str); 4] = [
-        (Self::Waits, "waits", "waits"),
-        (Self::Diamond, "diamond", "commutes"),
+        (Self::Waits, "waits", "delay"),
+        (Self::Diamond, "diamond", "reorder"),
         (Self::Inputs, "inputs", "inputs"),
-        (Self::Odds, "odds", "how likely"),
+        (Self::Odds, "odds", "probability"),
     ];
 
     /// The lens of a name.
@@ -71,15 +72,16 @@ impl ExplanationTab {
 }
 
 impl Picture<'_> {
-    /// Draws the views that `frame` asks for; where those are that a hand can move.
+    /// Draws the views that `frame` asks for. Returns the regions that can be dragged.
     pub fn draw(&self, frame: Frame, scene: &mut Scene) -> DragRegions {
         let all = Rect::new(0.0, 0.0, frame.width, frame.height);
         scene.rect(all, 0.0, Style::fill(Token::Surface));
         let mut ground = DragRegions::default();
         match frame.view {
-            Some(1) => processes::draw(self, all, scene),
-            Some(2) => explanation::draw(self, all, scene),
-            Some(3) => ground.graph = Some(graph::draw(self, all, scene)),
+            Some(0) => path::draw(self, all, scene),
+            Some(2) => processes::draw(self, all, scene),
+            Some(3) => explanation::draw(self, all, scene),
+            Some(4) => ground.graph = Some(graph::draw(self, all, scene)),
             Some(_) => ground.tree = Some(tree::draw(self, all, scene)),
             None => ground = self.draw_side_by_side(all, scene),
         }
@@ -103,11 +105,11 @@ impl Picture<'_> {
     }
 }
 
-/// What stands in for the picture while the graph is searched.
+/// Draws a placeholder while the graph is searched.
 pub fn waiting(frame: Frame, states: u32, scene: &mut Scene) {
     let all = Rect::new(0.0, 0.0, frame.width, frame.height);
     scene.rect(all, 0.0, Style::fill(Token::Surface));
-    let text = format!("Searching all schedules: {states} configurations so far.");
+    let text = format!("Searching all schedules: {states} configurations");
     scene.text_middle(all.center(), text, TextStyle::new(13.0).muted().middle());
 }
 

@@ -12,58 +12,63 @@ use scene::{Point, Scene, Style, Token};
 pub const LEGEND: &[LegendSymbol] = &[
     LegendSymbol {
         id: "both",
-        name: words("0 and 1 can still be decided"),
+        name: words("bivalent: 0 and 1 are both still possible"),
         draw: |scene| stand(scene, Valency::Bivalent, 0),
     },
     LegendSymbol {
         id: "zero",
-        name: words("only 0 can be decided"),
+        name: words("0-valent: only 0 can be decided"),
         draw: |scene| stand(scene, Valency::Zero, 0),
     },
     LegendSymbol {
         id: "one",
-        name: words("only 1 can be decided"),
+        name: words("1-valent: only 1 can be decided"),
         draw: |scene| stand(scene, Valency::One, 0),
     },
     LegendSymbol {
         id: "none",
-        name: words("nothing can be decided any more"),
+        name: words("blocked: no decision is possible"),
         draw: |scene| stand(scene, Valency::Undecidable, 0),
     },
     LegendSymbol {
         id: "decided",
-        name: words("somebody has decided"),
+        name: words("a process has decided"),
         draw: |scene| stand(scene, Valency::Zero, 1),
     },
     LegendSymbol {
         id: "split",
-        name: words("two decided differently"),
+        name: words("two processes decided differently"),
         draw: |scene| stand(scene, Valency::Bivalent, 3),
     },
     LegendSymbol {
         id: "pending",
-        name: words("can arrive next: click it"),
+        name: words("message that can be delivered next"),
         draw: |scene| line(scene, draw::PENDING),
     },
     LegendSymbol {
         id: "now",
-        name: words("where the run stands"),
+        name: words("current configuration"),
         draw: |scene| scene.circle(MIDDLE, 7.0, Style::stroke(Token::Ink, 1.75)),
     },
     LegendSymbol {
         id: "picked",
-        name: words("explained beside it"),
+        name: words("delivery that Proof steps explains"),
         draw: |scene| scene.circle(MIDDLE, 7.0, Style::stroke(Token::Ink, 1.0).dotted()),
     },
     LegendSymbol {
         id: "taken",
-        name: words("delivered, as somebody chose"),
+        name: words("delivery chosen by the adversary or by you"),
         draw: |scene| line(scene, draw::taken(Chooser::Adversary)),
     },
     LegendSymbol {
         id: "drawn",
-        name: words("delivered, drawn at random"),
+        name: words("delivery chosen at random"),
         draw: |scene| line(scene, draw::taken(Chooser::Chance)),
+    },
+    LegendSymbol {
+        id: "avoided",
+        name: words("shortest branch that would have fixed the outcome"),
+        draw: |scene| line(scene, Style::stroke(Token::Gray, 1.5)),
     },
     LegendSymbol {
         id: "ready",
@@ -72,7 +77,7 @@ pub const LEGEND: &[LegendSymbol] = &[
     },
     LegendSymbol {
         id: "later",
-        name: words("message that its receiver reads later"),
+        name: words("message that its receiver processes later"),
         draw: |scene| draw::letter(scene, MIDDLE, false),
     },
 ];

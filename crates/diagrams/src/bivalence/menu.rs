@@ -1,7 +1,7 @@
 //! The menu entries for each target and for the run as a whole.
 
 use super::play::{self, ScheduleInput};
-use super::snapshot::Snapshot;
+use super::snapshot::{Level, Snapshot};
 use super::target::{BivalenceTarget, Deliverable};
 use super::text;
 use crate::kit::parts::text::capitalize;
@@ -20,8 +20,11 @@ pub fn choices(
             let code = play::write(play::UserChoice::Deliver(to, from));
             vec![
                 MenuItem::direct(Action::Intervene(code.clone()), capitalize(&told(&code))),
-                look(&format!("why:{code}"), "Why it may have to wait"),
+                look(&format!("why:{code}"), "Explain the effect of delaying it"),
             ]
+        }
+        Some(BivalenceTarget::Configuration(step)) if step == snapshot.step => {
+            current(snapshot, (levels, siblings))
         }
         Some(BivalenceTarget::Configuration(step)) => {
             go(&format!("at:{step}"), format!("Go to delivery {step}"))
@@ -30,25 +33,30 @@ pub fn choices(
             act(&play::write_all(&[other]), format!("Go back, and {} instead", text::choice(what))),
             look(&format!("at:{step}"), &format!("Go back to delivery {step}")),
         ],
-        Some(BivalenceTarget::Lens(lens)) => go(&format!("lens:{lens}"), "Show it".to_owned()),
-        Some(BivalenceTarget::Zoom(way)) => go(&format!("zoom:{way}"), "Change it".to_owned()),
+        Some(BivalenceTarget::Lens(lens)) => {
+            go(&format!("lens:{lens}"), "Show this step".to_owned())
+        }
+        Some(BivalenceTarget::Zoom(way)) => go(&format!("zoom:{way}"), "Zoom".to_owned()),
         Some(BivalenceTarget::Inputs(digits)) => {
             let set = Action::Set(format!("inputs={digits}"));
-            vec![MenuItem::direct(set, format!("Begin with inputs {digits}"))]
+            vec![MenuItem::direct(set, format!("Start with inputs {digits}"))]
         }
-        None if target.is_empty() => whole(snapshot, (levels, siblings)),
+        None if target.is_empty() && snapshot.levels.last().is_some_and(is_open) => {
+            vec![chosen("a"), chosen("c")]
+        }
         _ => Vec::new(),
     }
 }
 
-/// What can be done with the run as a whole.
-fn whole(snapshot: &Snapshot, (levels, siblings): (u32, bool)) -> Vec<MenuItem> {
+fn is_open(level: &Level) -> bool {
+    !level.branches.is_empty()
+}
+
+/// Returns the menu of the current configuration.
+fn current(snapshot: &Snapshot, (levels, siblings): (u32, bool)) -> Vec<MenuItem> {
     let mut all = Vec::new();
     let now = snapshot.levels.last();
-    let open = now.is_some_and(|level| !level.branches.is_empty());
-    if open {
-        all.push(chosen("a"));
-        all.push(chosen("c"));
+    if now.is_some_and(is_open) {
         for value in 0..2u8 {
             let way = now.is_some_and(|level| {
                 let only = if value == 0 { Valency::Zero } else { Valency::One };
@@ -60,13 +68,17 @@ fn whole(snapshot: &Snapshot, (levels, siblings): (u32, bool)) -> Vec<MenuItem> 
             }
         }
     }
-    let beside = if siblings { "Hide what did not happen" } else { "Show what did not happen" };
+    let beside = if siblings {
+        "Hide the alternatives in All branches"
+    } else {
+        "Show the alternatives in All branches"
+    };
     all.push(look("siblings", beside));
     if snapshot.step >= levels {
-        all.push(look("levels:more", "More of the path"));
+        all.push(look("levels:more", "Show more of the path"));
     }
     if levels > 5 {
-        all.push(look("levels:less", "Less of the path"));
+        all.push(look("levels:less", "Show less of the path"));
     }
     all
 }

@@ -3,44 +3,44 @@
 use params::{choice, params};
 
 choice! {
-    /// What runs.
+    /// The consensus protocol.
     pub enum Protocol {
-        /// Ben-Or's, waiting for one other: one crash never blocks it. [Ben-Or 1983, protocol A]
+        /// Each process waits for one other process in each phase, so one crash never blocks it. [Ben-Or 1983, protocol A]
         BenOr "ben-or" => "Ben-Or's protocol",
-        /// Chandra and Toueg's, with a failure detector that is right about one process after a while.
+        /// Uses a failure detector that eventually stops suspecting one correct process.
         /// [Chandra & Toueg 1996, section 6.2]
-        ChandraToueg "chandra-toueg" => "with a failure detector, \u{25C7}S",
-        /// Wait for all, decide the least: one crash blocks it for ever.
+        ChandraToueg "chandra-toueg" => "Chandra-Toueg (failure detector)",
+        /// Wait for all inputs and decide the smallest. One crash can block it forever.
         WaitAll "wait-all" => "wait for all",
-        /// Wait for one other, decide the lesser: two may differ.
+        /// Wait for one other input and decide the smaller of the two. Processes may disagree.
         WaitOne "wait-one" => "wait for one",
-        /// Decide 0: nobody need have proposed it.
+        /// Decide 0, even if no process proposed it.
         AlwaysZero "always-zero" => "always decide 0",
     }
 }
 
 choice! {
-    /// What a process takes for its value when it saw no proposal.
+    /// The value that a process adopts after a round without a proposal.
     pub enum CoinRule {
-        /// 0. No coin: the protocol is deterministic.
+        /// Adopt 0. The protocol is deterministic.
         Zero "zero" => "no coin: always 0",
-        /// The round's number modulo 2.
-        Parity "parity" => "no coin: the round's parity",
-        /// The value it has: no start is bivalent, and one crash can block it.
-        Own "own" => "no coin: keep your own value",
-        /// Its own number modulo 2: a crash of p1 can block it.
-        Pid "pid" => "no coin: your own parity",
-        /// A random bit for each. [Ben-Or 1983]
-        Local "local" => "a coin for each",
-        /// One random bit for all, revealed when two have seen their proposals. [Rabin 1983]
+        /// Adopt the round number modulo 2.
+        Parity "parity" => "no coin: round parity",
+        /// Keep the current value. No initial configuration is bivalent, and one crash can block it.
+        Own "own" => "no coin: keep the value",
+        /// Adopt the process number modulo 2. A crash of p1 can block the protocol.
+        Pid "pid" => "no coin: process parity",
+        /// Each process tosses its own coin. [Ben-Or 1983]
+        Local "local" => "one coin per process",
+        /// All processes share one coin, which is revealed after two have seen their proposals. [Rabin 1983]
         Common "common" => "a common coin",
-        /// The same, revealed as the round begins, before proposals are bound.
-        Early "early" => "a common coin, shown early",
+        /// The shared coin is revealed when the round begins, before the proposals are fixed.
+        Early "early" => "a common coin, revealed early",
     }
 }
 
 choice! {
-    /// What the processes start with.
+    /// The input values of p1, p2 and p3.
     pub enum Inputs {
         /// All 0.
         I000 "000" => "0 0 0",
@@ -62,27 +62,27 @@ choice! {
 }
 
 choice! {
-    /// Who picks the next message.
+    /// The scheduler, which chooses the next message.
     pub enum Player {
-        /// Whoever wants no decision, and lets nobody wait for ever.
-        Adversary "adversary" => "the adversary",
-        /// Each delivery that can happen is as likely as any other.
-        Chance "chance" => "chance",
-        /// You.
+        /// Avoids a decision, but lets every process take steps.
+        Adversary "adversary" => "adversary",
+        /// Every possible delivery is equally likely.
+        Chance "chance" => "random",
+        /// You choose each delivery.
         Hand "hand" => "you",
     }
 }
 
 choice! {
-    /// Who has crashed before its first step.
+    /// The process that crashed before its first step.
     pub enum CrashedProcess {
-        /// Nobody.
-        Nobody "none" => "nobody",
-        /// The first.
+        /// No process crashes.
+        Nobody "none" => "none",
+        /// Process p1.
         P1 "p1" => "p1",
-        /// The second.
+        /// Process p2.
         P2 "p2" => "p2",
-        /// The third.
+        /// Process p3.
         P3 "p3" => "p3",
     }
 }
@@ -90,25 +90,25 @@ choice! {
 params! {
     /// The diagram of the undecided run.
     pub struct Params {
-        /// What the three processes run. Whichever it is, it has to give something up. [Fischer, Lynch & Paterson 1985, theorem 1]
+        /// The protocol that the three processes run. Every protocol must give up some property. [Fischer, Lynch & Paterson 1985, theorem 1]
         "protocol" protocol: Choice(Protocol) = Protocol::BenOr, label "protocol";
-        /// What a process takes for its value when it saw no proposal: a rule, or a way out of the theorem.
-        "coin" toss: Choice(CoinRule) = CoinRule::Zero, label "coin", when ("protocol", "ben-or");
-        /// What the processes start with: p1, p2, p3.
+        /// The value that a process adopts after a round without a proposal. The theorem covers fixed rules, but not random coins.
+        "coin" toss: Choice(CoinRule) = CoinRule::Zero, label "tie-breaking coin", when ("protocol", "ben-or");
+        /// The input values of p1, p2 and p3.
         "inputs" inputs: Choice(Inputs) = Inputs::I110, label "inputs";
-        /// Who picks the next message at first, until you do.
-        "player" player: Choice(Player) = Player::Adversary, label "scheduler";
-        /// Which process crashed before its first step: at most one, as in the theorem.
+        /// The scheduler chooses each next message until you choose one yourself.
+        "player" player: Choice(Player) = Player::Adversary, label "message scheduler";
+        /// The process that crashed before its first step. The theorem allows at most one.
         "crashed" crashed: Choice(CrashedProcess) = CrashedProcess::Nobody, label "crashed process";
-        /// A way out: from some delivery on every process can trust its clock, and so can wait for everybody who has not crashed. Before that, timeouts come as early as the adversary likes. [Dwork, Lynch & Stockmeyer 1988]
-        "clocks" clocks: Switch = false, label "clocks, after a while", when ("protocol", "ben-or");
-        /// After so many deliveries they can: the global stabilization time, which nobody knows.
-        "gst" gst: Count("deliveries") = 12, in 1..=100, link 2_000, label "GST", when ("clocks", "on");
-        /// A way out: every process has a failure detector, and the coordinators of the rounds take turns. After so many deliveries the first process that has not crashed is suspected by nobody any more; nobody knows when that is. Before, and of the others always, anybody may be suspected at any time; a suspicion counts as a delivery. [Chandra & Toueg 1996, section 2.4, class ◇S]
-        "accurate" accurate: Count("deliveries") = 12, in 1..=100, link 2_000, label "accurate after", when ("protocol", "chandra-toueg");
-        /// How many deliveries the adversary or chance plays.
+        /// Timeouts eventually become reliable, so a process can wait for every process that has not crashed. Until then, the adversary can make them expire early. [Dwork, Lynch & Stockmeyer 1988]
+        "clocks" clocks: Switch = false, label "eventually reliable timeouts", when ("protocol", "ben-or");
+        /// The number of deliveries after which timeouts are reliable. No process knows this global stabilization time (GST).
+        "gst" gst: Count("deliveries") = 12, in 1..=100, link 2_000, label "stabilization time", when ("clocks", "on");
+        /// The number of deliveries after which no failure detector suspects the first running process. No process knows this number. Any other suspicion is possible at any time, and counts as a delivery. [Chandra & Toueg 1996, section 2.4, class ◇S]
+        "accurate" accurate: Count("deliveries") = 12, in 1..=100, link 2_000, label "time until the detector is accurate", when ("protocol", "chandra-toueg");
+        /// The number of deliveries that the adversary or the random scheduler makes.
         "len" length: Count("deliveries") = 24, in 1..=200, link 2_000, label "run length", group "Run";
-        /// The number that all chance in the run is drawn from.
+        /// The seed of all random choices in the run.
         "seed" seed: Seed = 7, label "seed", group "Run";
     }
 }

@@ -91,13 +91,13 @@ impl UndecidedCurves {
         let what = match self.after {
             CurveUnit::Rounds => format!("undecided after {after} rounds"),
             CurveUnit::Settled => {
-                format!("undecided {} after trust", text::deliveries(after as u32))
+                format!("undecided {} after stabilization", text::deliveries(after as u32))
             }
         };
         let chance = text::percent(self.chance[after]);
         let measured = format!("measured {} of {}", self.undecided(after), self.runs());
         let adversary = text::percent(self.adversary[after]);
-        vec![what, format!("chance {chance}"), format!("adversary {adversary}"), measured]
+        vec![what, format!("random order {chance}"), format!("adversary {adversary}"), measured]
     }
 
     /// After how many all have decided, if all do: whoever picks, and as measured.

@@ -8,11 +8,11 @@ use super::snapshot::Snapshot;
 use super::state_graph::StateGraph;
 use super::text;
 use explore::valency::Valency;
-use figure::{Mark, MarkKind, Metric, Verdict, VerdictStatus};
+use figure::{Headline, Mark, MarkKind, Metric, Tone, Verdict, VerdictStatus};
 use machine::{NodeId, Time};
 use protocols::consensus::Note;
 
-/// Who waits longer is not treated fairly so far.
+/// The most deliveries that a process may wait for its next step in a fair run.
 const PATIENCE: u32 = 12;
 
 /// The data from which verdicts, metrics and marks are computed.
@@ -32,7 +32,7 @@ pub struct ReportInput<'a> {
 }
 
 impl ReportInput<'_> {
-    /// What was checked.
+    /// Returns the verdicts.
     pub fn verdicts(&self) -> Vec<Verdict> {
         let (decided, missing) = (self.first().is_some(), "No process has decided yet.");
         vec![
@@ -41,6 +41,33 @@ impl ReportInput<'_> {
             self.validity().waiting_unless(decided, missing),
             self.fair().waiting_unless(self.now > 0, "No message has been delivered yet."),
         ]
+    }
+
+    /// Returns the main result, given the verdicts from [`Self::verdicts`].
+    pub fn headline(&self, verdicts: &[Verdict]) -> Headline {
+        let [decided, agreement, validity, _] = verdicts else { return Headline::default() };
+        let count = text::deliveries(self.now);
+        if agreement.standing == VerdictStatus::Violated {
+            let sentence = "One process has decided 0, and another has decided 1.";
+            return Headline::of(agreement, "Processes disagree", sentence);
+        }
+        if validity.standing == VerdictStatus::Violated {
+            return Headline::of(validity, "Invalid decision", &validity.why);
+        }
+        if let Some((_, value)) = self.first() {
+            return Headline::of(decided, format!("Decided {value}"), &decided.why);
+        }
+        if self.stuck() {
+            let sentence = format!("After {count}, the running processes wait forever.");
+            return Headline::of(decided, "Blocked", sentence);
+        }
+        let valency = self.map.valency(self.run.state(self.now));
+        let endless = self.snapshot.endless.is_some() && !self.params.asks_how_soon();
+        let outlook = if endless { " Some message order never decides." } else { "" };
+        let sentence = format!("After {count}, {}.{outlook}", valency_words(valency));
+        let title = if valency == Valency::Bivalent { "Still bivalent" } else { "Not decided yet" };
+        let tone = if self.now == 0 { Tone::Waiting } else { Tone::Measured };
+        Headline::new(tone, title, sentence).explained_by(decided.id)
     }
 
     fn stuck(&self) -> bool {
@@ -69,31 +96,31 @@ impl ReportInput<'_> {
         let id = "decided";
         let count = text::deliveries(self.now);
         if let Some((at, value)) = self.first() {
-            let why = format!("After {} somebody decided {value}.", text::deliveries(at));
+            let why = format!("After {}, the first process decided {value}.", text::deliveries(at));
             let since = Some(Time::s(at.into()));
             return Verdict::new(id, format!("decided {value}"), VerdictStatus::Holds, why)
                 .since(since);
         }
         if self.stuck() {
-            let why = "Nobody has decided, and no message is on its way that anybody would read: \
-                       who is left waits for ever."
+            let why = "No process has decided, and no message in flight can be processed. The \
+                       running processes wait forever."
                 .to_owned();
             return Verdict::new(id, "blocked", VerdictStatus::Violated, why);
         }
         let state = self.run.state(self.now);
         let why = match self.snapshot.endless {
             Some(_) if self.params.settles().is_some() => format!(
-                "Nobody has decided after {count}. As long as {} cannot be trusted, that can go on.",
+                "No process has decided after {count}. As long as {} cannot be trusted, the run can stay undecided.",
                 self.map.game().oracle_name()
             ),
             Some(cycle) => {
                 format!(
-                    "Nobody has decided after {count}. From here {} lead round a cycle of bivalent configurations in which every process moves: the run can go on for ever.",
+                    "No process has decided after {count}. The run can reach a cycle of {} through bivalent configurations, in which every process takes a step. It can repeat that cycle forever.",
                     text::deliveries(cycle)
                 )
             }
             None => format!(
-                "Nobody has decided after {count}: {}.",
+                "No process has decided after {count}: {}.",
                 valency_words(self.map.valency(state))
             ),
         };
@@ -104,7 +131,7 @@ impl ReportInput<'_> {
         let id = "agreement";
         let split = (0..=self.now).find(|step| self.map.decided(self.run.state(*step)) == 3);
         if let Some(at) = split {
-            let why = "One process has decided 0 and another 1. A rule that waits for one other cannot know what the third has.".to_owned();
+            let why = "One process has decided 0 and another 1. A process that waits for only one other input cannot know the third.".to_owned();
             let since = Some(Time::s(at.into()));
             let label = "two decided differently".to_owned();
             return Verdict::new(id, label, VerdictStatus::Violated, why).since(since);
@@ -120,14 +147,12 @@ impl ReportInput<'_> {
         let decided = self.map.decided(self.run.state(self.now));
         let wrong = (0..2u8).find(|value| decided >> value & 1 == 1 && !proposed(*value));
         if let Some(value) = wrong {
-            let why = format!(
-                "{value} was decided, and nobody had it: the inputs are {}.",
-                text::inputs(inputs)
-            );
-            let label = "decided what nobody had".to_owned();
+            let why =
+                format!("A process decided {value}, but the inputs are {}.", text::inputs(inputs));
+            let label = "decided value was not an input".to_owned();
             return Verdict::new(id, label, VerdictStatus::Violated, why).since(Some(Time::ZERO));
         }
-        let why = "What was decided so far, if anything, was somebody's input.".to_owned();
+        let why = "Every value decided so far was the input of some process.".to_owned();
         Verdict::new(id, "validity", VerdictStatus::Holds, why)
     }
 
@@ -141,13 +166,13 @@ impl ReportInput<'_> {
         let own = name(NodeId(who as u8));
         let stopped = self.snapshot.faces[who].decided.is_some() || self.stuck();
         if wait > PATIENCE && !stopped {
-            let why = format!("{own} has not moved for {}.", text::deliveries(wait));
-            let label = format!("{own} has waited long");
+            let why = format!("{own} has not taken a step for {}.", text::deliveries(wait));
+            let label = format!("{own} is being starved");
             return Verdict::new(id, label, VerdictStatus::Violated, why);
         }
         let crashes = u32::from(self.params.crashed != CrashedProcess::Nobody);
         let why = format!(
-            "{crashes} crashes, 0 losses. Nobody has waited for more than {}; the oldest message still of use is {} old. A message that nobody will read any more counts as delivered at once, and is ignored.",
+            "Crashes: {crashes}. Lost messages: 0. No process is waiting longer than {}, and the oldest relevant message is {} old. An obsolete message counts as delivered at once and is ignored.",
             text::deliveries(wait),
             text::deliveries(oldest)
         );
@@ -160,7 +185,7 @@ impl ReportInput<'_> {
         ages.max().unwrap_or(0)
     }
 
-    /// What was measured.
+    /// Returns the metrics.
     pub fn readout(&self) -> Vec<Metric> {
         let undecided = self.first().map_or(self.now, |(at, _)| at);
         let kept = self.snapshot.trail.iter().skip(1);
@@ -172,16 +197,16 @@ impl ReportInput<'_> {
         let of = format!("of {}", self.run.len());
         let mut readout = vec![
             count("undecided", "deliveries without a decision", undecided).note(of),
-            count("bivalent", "both stayed possible for", kept as u32).unit("deliveries"),
+            count("bivalent", "time spent bivalent", kept as u32).unit("deliveries"),
             count("hand", "delivered by you", by_hand as u32),
             count("crashes", "crashes", crashes),
             count("losses", "messages lost", 0),
-            count("oldest", "oldest message waits", self.oldest()).unit("deliveries"),
+            count("oldest", "age of the oldest message", self.oldest()).unit("deliveries"),
         ];
         if self.params.protocol == Protocol::ChandraToueg {
             let [all, wrong] = self.suspicions().map(|count| count as u32);
             readout.push(count("suspicions", "suspicions", all));
-            readout.push(count("mistakes", "of them wrong", wrong).note("exact"));
+            readout.push(count("mistakes", "false suspicions", wrong).note("exact"));
         }
         if self.params.protocol == Protocol::BenOr {
             let round = self.round().map(f64::from);
@@ -189,9 +214,9 @@ impl ReportInput<'_> {
         }
         let states = self.map.search().graph().states();
         let all = if self.map.game().max_round_lead().is_some() {
-            "a round apart"
+            "processes at most one round apart"
         } else {
-            "all searched"
+            "complete search"
         };
         readout.push(count("states", "configurations", states).note(all));
         self.read_odds(&mut readout);
@@ -211,12 +236,12 @@ impl ReportInput<'_> {
         let Some(odds) = self.odds else { return };
         // Where not all schedules are played, chance and adversary pick among those that are.
         let apart = self.map.game().max_round_lead().is_some();
-        let among = if apart { "a round apart" } else { "exact" };
+        let among = if apart { "processes at most one round apart" } else { "exact" };
         let runs = odds.runs();
         if let (CurveUnit::Settled, Some((most, measured))) = (odds.after, odds.at_most()) {
             let count = |id, label, count| Metric::count(id, label, count).unit("deliveries");
-            readout.push(count("settled", "decided within, at most", most as u64).note(among));
-            let measured = count("measured", "decided within, measured", measured.into());
+            readout.push(count("settled", "time to decide, worst case", most as u64).note(among));
+            let measured = count("measured", "time to decide, longest measured", measured.into());
             readout.push(measured.note(format!("in {runs} runs")));
             return;
         }
@@ -233,7 +258,7 @@ impl ReportInput<'_> {
         ]);
     }
 
-    /// What is marked on the timeline.
+    /// Returns the timeline marks.
     pub fn marks(&self) -> Vec<Mark> {
         let mut marks = Vec::new();
         let valency = |step: u32| self.map.valency(self.run.state(step));

@@ -234,7 +234,7 @@ impl RunTrait for Schedule {
 
     fn warnings(&self, _notation: &ScheduleNotation) -> Vec<Warning> {
         let refused = self.refused().map(|why| {
-            let message = format!("{why}. The run is shown up to there.");
+            let message = format!("{why}. The run is shown up to that point.");
             Warning { key: "ev".to_owned(), message }
         });
         refused.into_iter().collect()
@@ -250,8 +250,9 @@ impl Notation for ScheduleNotation {
 
     fn read_all(&self, ev: &str) -> (Vec<ScheduleInput>, Vec<String>) {
         let (acts, bad) = play::read_all(ev);
-        let told =
-            |item: String| format!("\"{item}\" is no choice before a delivery, such as 12@3");
+        let told = |item: String| {
+            format!("\"{item}\" is not a valid choice with a delivery number, such as 12@3")
+        };
         (acts, bad.into_iter().map(told).collect())
     }
 

@@ -7,6 +7,8 @@ use machine::Progress;
 
 /// No graph of the games is larger.
 const STATES_MAX: u32 = 400_000;
+/// The number of states that [`StateGraph::nearest`] expands, which bounds the time of a frame.
+const NEARBY_MAX: usize = 300;
 
 /// How far ahead the adversary looks where coins are tossed, in deliveries.
 const AHEAD: u32 = 48;
@@ -157,6 +159,26 @@ impl StateGraph {
         graph.shortest_path_to_edge(state, open, |_, edge| {
             edge.by.mover() == Some(process) && open(edge.to)
         })
+    }
+
+    /// Returns the fewest deliveries that lead from a bivalent state to a state with `valency`, and
+    /// that state. The search gives up after [`NEARBY_MAX`] states.
+    #[must_use]
+    pub fn nearest(&self, state: u32, valency: Valency) -> Option<(u32, u32)> {
+        let mut queue = vec![(0, state)];
+        for index in 0..NEARBY_MAX {
+            let (length, from) = *queue.get(index)?;
+            for edge in self.search.graph().actions(from).filter(|it| it.by.mover().is_some()) {
+                let found = self.valency(edge.to);
+                if found == valency {
+                    return Some((length + 1, edge.to));
+                }
+                if found == Valency::Bivalent && queue.iter().all(|(_, seen)| *seen != edge.to) {
+                    queue.push((length + 1, edge.to));
+                }
+            }
+        }
+        None
     }
 
     /// Whether there are clocks that may come to be trusted.

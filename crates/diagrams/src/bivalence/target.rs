@@ -124,7 +124,7 @@ impl TargetContext<'_> {
         let branch = branches.iter().find(|branch| branch.pair() == (to, from))?;
         let says = match branch.what.says.as_str() {
             "" => String::new(),
-            says => format!(" {} says: {}.", name(from), text::spoken(says)),
+            says => format!(" Message from {}: {}.", name(from), text::spoken(says)),
         };
         Some(format!("{}.{says} If it arrives now, {}.", event(to, from), text::effect(branch)))
     }
@@ -151,7 +151,7 @@ impl TargetContext<'_> {
             |value| format!("has decided {value}"),
         );
         let wait = text::deliveries(self.snapshot.waits[index]);
-        Some(format!("{own} {does}. It last received something {wait} ago."))
+        Some(format!("{own} {does}. It last received a message {wait} ago."))
     }
 
     fn flying(&self, id: u32) -> Option<&PendingMessage> {
@@ -165,9 +165,9 @@ impl TargetContext<'_> {
         let now = if letter.now {
             "It can arrive now.".to_owned()
         } else {
-            format!("{to} reads it once it gets there in the protocol.")
+            format!("{to} processes it in a later phase.")
         };
         let says = text::spoken(&letter.says);
-        Some(format!("{from} tells {to}: {says}. On its way for {age}. {now}"))
+        Some(format!("Message from {from} to {to}: {says}. In flight for {age}. {now}"))
     }
 }

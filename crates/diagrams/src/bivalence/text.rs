@@ -32,7 +32,7 @@ pub fn reach(valency: Valency) -> &'static str {
         Valency::Zero => "only 0 possible",
         Valency::One => "only 1 possible",
         Valency::Undecidable => "no decision possible",
-        Valency::Unknown => "not known",
+        Valency::Unknown => "unknown",
     }
 }
 
@@ -62,18 +62,18 @@ pub fn stand(stand: ConfigStatus) -> String {
 #[must_use]
 pub fn effect(branch: &Branch) -> String {
     if branch.tossed && branch.stand.valency == Valency::Bivalent {
-        return "a coin is tossed; what stays possible depends on it".to_owned();
+        return "a coin is tossed, and the outcome depends on it".to_owned();
     }
     let coin = if branch.tossed { "a coin is tossed, and " } else { "" };
     let does = match (branch.stand.decided, branch.stand.valency) {
-        (3, _) => "two have decided differently",
+        (3, _) => "two processes decide differently",
         (1, _) => "0 is decided",
         (2, _) => "1 is decided",
         (_, Valency::Bivalent) => "both decisions stay possible",
         (_, Valency::Zero) => "only 0 stays possible",
         (_, Valency::One) => "only 1 stays possible",
         (_, Valency::Undecidable) => "no decision stays possible",
-        (_, Valency::Unknown) => "not known",
+        (_, Valency::Unknown) => "unknown",
     };
     [coin, does].concat()
 }
@@ -98,7 +98,7 @@ pub fn why(why: &DelayExplanation, now: ConfigStatus) -> [String; 2] {
             [format!("{made} now, {name} decides {}.", why.now.decided >> 1), String::new()]
         }
         (Valency::Bivalent, Valency::Bivalent) => {
-            [format!("{made} now, both decisions stay possible:"), "it need not wait.".to_owned()]
+            [format!("{made} now, both decisions stay possible:"), "no delay is needed.".to_owned()]
         }
         (Valency::Bivalent, _) if why.way.is_empty() => {
             [format!("{made} now, it leaves {only} possible."), String::new()]
@@ -112,11 +112,14 @@ pub fn why(why: &DelayExplanation, now: ConfigStatus) -> [String; 2] {
                 [one] => one.clone(),
                 [one, rest @ ..] => format!("{one} and {} more", rest.len()),
             };
-            [format!("{made} now, {only} can be decided."), format!("{first} first, and both can.")]
+            [
+                format!("{made} now, {only} can be decided."),
+                format!("With {first} first, both can."),
+            ]
         }
         (valency, _) => [
-            format!("The future is settled: {}.", reach(valency)),
-            "Only a coin not yet tossed could have changed it.".to_owned(),
+            format!("The outcome is fixed: {}.", reach(valency)),
+            "The order of messages cannot change that.".to_owned(),
         ],
     }
 }
@@ -127,17 +130,17 @@ pub fn chain(order: &[u32], valencies: &[Valency], turning: Option<usize>) -> [S
     let bivalent = valencies.iter().filter(|valency| **valency == Valency::Bivalent).count();
     let Some(at) = turning else {
         return [
-            "All inputs lead to the same:".to_owned(),
-            "what is decided does not depend on them.".to_owned(),
+            "All inputs have the same valency:".to_owned(),
+            "the decision does not depend on them.".to_owned(),
         ];
     };
     let (a, b) = (order[at], order[at + 1]);
     let process = 3 - (a ^ b).trailing_zeros();
-    let first = format!("{} and {} differ in p{process} alone.", inputs(a), inputs(b));
+    let first = format!("{} and {} differ only in p{process}.", inputs(a), inputs(b));
     let second = match bivalent {
-        0 => format!("If p{process} crashes, nobody can tell them apart."),
-        1 => "1 start is bivalent.".to_owned(),
-        many => format!("{many} of 8 starts are bivalent."),
+        0 => format!("If p{process} crashes, they look the same."),
+        1 => "1 set of inputs is bivalent.".to_owned(),
+        many => format!("{many} of 8 sets of inputs are bivalent."),
     };
     [first, second]
 }
@@ -148,21 +151,21 @@ pub fn odds(odds: &UndecidedCurves) -> [String; 2] {
     let last = odds.adversary.len() - 1;
     match (odds.after, odds.at_most()) {
         (CurveUnit::Settled, Some((most, measured))) => [
-            format!("Whoever picks, one decides within {}.", deliveries(most as u32)),
+            format!("Every schedule decides within {}.", deliveries(most as u32)),
             format!("Of {} runs the longest took {measured}.", odds.runs()),
         ],
         _ => {
             let (half, end) = (odds.adversary[last / 2], odds.adversary[last]);
             let first = format!(
-                "By chance, {} are undecided after {last} rounds.",
+                "In random order, {} are undecided after {last} rounds.",
                 percent(odds.chance[last])
             );
             let second = match percent(end) {
-                _ if end >= 1.0 => "With an adversary all are.".to_owned(),
+                _ if end >= 1.0 => "With an adversary, all runs are.".to_owned(),
                 kept if end >= half => {
-                    format!("With an adversary {kept}, as many as after {} rounds.", last / 2)
+                    format!("With an adversary, {kept} are, as many as after {} rounds.", last / 2)
                 }
-                kept => format!("With an adversary {kept}, and ever fewer."),
+                kept => format!("With an adversary, {kept} are, and falling."),
             };
             [first, second]
         }
@@ -182,7 +185,7 @@ pub fn spoken(says: &str) -> String {
         ("P", _) => format!("it proposes {value}"),
         ("E", _) => {
             let value = value.split_once('@').map_or(value, |(value, _)| value);
-            format!("it would take {value}")
+            format!("its estimate is {value}")
         }
         ("ack", _) => "it accepts the proposal".to_owned(),
         ("nack", _) => "it refuses the proposal".to_owned(),
@@ -198,7 +201,7 @@ pub fn meaning(sign: &str) -> &'static str {
         "both" => "Some schedules from here decide 0, others 1: the configuration is bivalent.",
         "zero" => "Whatever arrives next, only 0 can be decided from here.",
         "one" => "Whatever arrives next, only 1 can be decided from here.",
-        "decided" => "Somebody has decided here.",
+        "decided" => "A process has decided in this configuration.",
         "split" => "One process has decided 0 here, and another 1.",
         _ => "No schedule from here leads to a decision.",
     }
@@ -209,11 +212,13 @@ pub fn meaning(sign: &str) -> &'static str {
 pub fn reason(lens: &str) -> &'static str {
     match lens {
         "diamond" => {
-            "Two deliveries to different processes can change places: the result is the same."
+            "Two deliveries to different processes commute: both orders give the same configuration."
         }
-        "inputs" => "Which inputs leave the outcome open to the order of messages. (Lemma 2)",
-        "odds" => "How likely a run is still undecided, in random order and against an adversary.",
-        _ => "Why a message may have to wait, and what goes first. (Lemma 3)",
+        "inputs" => "For some inputs, the decision depends on the order of messages. (Lemma 2)",
+        "odds" => {
+            "The probability that a run is still undecided, in random order and against an adversary."
+        }
+        _ => "Delaying a message can keep the run bivalent. (Lemma 3)",
     }
 }
 
@@ -232,9 +237,9 @@ pub fn choice(choice: UserChoice) -> String {
             None => format!("deliver {}", event(to, from)),
         },
         UserChoice::Play(Player::Adversary) => "let the adversary play".to_owned(),
-        UserChoice::Play(Player::Chance) => "let chance play".to_owned(),
+        UserChoice::Play(Player::Chance) => "deliver in random order".to_owned(),
         UserChoice::Play(Player::Hand) => "choose each delivery yourself".to_owned(),
-        UserChoice::Decide(value) => format!("take the shortest way to {value}"),
+        UserChoice::Decide(value) => format!("take the shortest path to deciding {value}"),
     }
 }
 
@@ -244,9 +249,9 @@ pub fn turn(map: &StateGraph, run: &Run, step: u32) -> String {
     let turn = &run.turns[step as usize];
     let live = &run.lives[step as usize + 1];
     let who = match turn.by {
-        Chooser::Hand | Chooser::Shortcut => "by hand",
+        Chooser::Hand | Chooser::Shortcut => "you",
         Chooser::Adversary => "the adversary",
-        Chooser::Chance => "chance",
+        Chooser::Chance => "random order",
     };
     let mut line = format!("{who}, delivery {}: {}", step + 1, event(turn.what.to, turn.what.from));
     if suspected(turn.what.from).is_some() {

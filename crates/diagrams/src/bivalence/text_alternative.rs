@@ -41,7 +41,7 @@ pub fn text_alternative(snapshot: &Snapshot, odds: Option<&UndecidedCurves>) -> 
             text::deliveries(snapshot.step),
             text::inputs(snapshot.start)
         ),
-        head: ["delivery, process, odds", "says or is", "does or decided", "waiting for"]
+        head: ["item", "content or state", "effect or decision", "waiting time"]
             .map(str::to_owned)
             .into(),
         rows,

@@ -220,7 +220,7 @@ fn every_rule_draws_in_every_view_at_every_moment() {
             figure.seek(Time::s(step));
             for lens in ["waits", "diamond", "inputs", "odds"] {
                 figure.apply_action(&Action::Look(format!("lens:{lens}"))).expect(lens);
-                for view in [None, Some(0), Some(1), Some(2), Some(3)] {
+                for view in [None, Some(0), Some(1), Some(2), Some(3), Some(4)] {
                     let mut scene = Scene::default();
                     let width = if view.is_some() { 390.0 } else { 915.0 };
                     figure.draw(Frame { width, height: 472.0, view, zoom: 1.0 }, &mut scene);
@@ -229,6 +229,23 @@ fn every_rule_draws_in_every_view_at_every_moment() {
             }
         }
     }
+}
+
+#[test]
+fn the_main_picture_shows_both_ways_out_of_each_bivalent_configuration() {
+    let mut figure = opened("bivalence");
+    figure.seek(Time::s(12));
+    let mut scene = Scene::default();
+    figure.draw(Frame { width: 902.0, height: 460.0, view: Some(0), zoom: 1.0 }, &mut scene);
+    let count = |sign: &str, end: &str| {
+        scene.hits.iter().filter(|hit| hit.sign == sign && hit.label.ends_with(end)).count()
+    };
+    assert_eq!(count("taken", ""), 4);
+    assert_eq!(count("avoided", "only 0 possible"), 4);
+    assert_eq!(count("avoided", "only 1 possible"), 4);
+    assert_eq!(figure.menu(&Target::default()).len(), 2);
+    let menu = figure.menu(&Target::parse("at:12"));
+    assert!(menu.iter().any(|item| item.action == intervene("d1")), "{menu:?}");
 }
 
 #[test]

@@ -35,7 +35,7 @@ fn draw_tabs(picture: &Picture<'_>, scene: &mut Scene, area: Rect) {
             scene.line(line, line.offset(width, 0.0), Style::stroke(Token::Ink, 1.5));
         }
         let rect = Rect::new(x - 6.0, area.y + 1.0, width + 12.0, 26.0);
-        scene.add_hit(Hit::new(BivalenceTarget::Lens(code), format!("Why: {label}"), rect));
+        scene.add_hit(Hit::new(BivalenceTarget::Lens(code), format!("Proof step: {label}"), rect));
         x += width + 16.0;
     }
 }
@@ -61,14 +61,14 @@ fn draw_waits(picture: &Picture<'_>, scene: &mut Scene, area: Rect) {
     let levels = &picture.snapshot.levels;
     let now = levels.last().map(|level| level.stand);
     let (Some(why), Some(now)) = (&picture.snapshot.why, now) else {
-        heading(scene, area, "WHY");
-        let lines = ["Nothing can be delivered any more.".to_owned(), String::new()];
+        heading(scene, area, "Delaying a message");
+        let lines = ["No message is left to deliver.".to_owned(), String::new()];
         return draw_words(scene, area, lines);
     };
     let name = event(why.pair.0, why.pair.1);
     let must = !why.way.is_empty();
     let noun = text::noun(why.pair);
-    let title = if must { format!("WHY {noun} MUST WAIT") } else { format!("WHAT {noun} DOES") };
+    let title = if must { format!("Why {noun} must wait") } else { format!("Effect of {noun}") };
     heading(scene, area, &title);
     let size = ((area.h - 90.0) * 0.1).clamp(11.0, 16.0);
     let top = Point::new(area.center().x, area.y + 40.0 + size);
@@ -145,7 +145,7 @@ fn step(scene: &mut Scene, (from, to, size): (Point, Point, f32), (name, red): (
 }
 
 fn draw_commuting(picture: &Picture<'_>, scene: &mut Scene, area: Rect) {
-    heading(scene, area, "TWO DELIVERIES CHANGE PLACES");
+    heading(scene, area, "Two deliveries commute");
     let now = picture.snapshot.levels.last().map(|level| level.stand);
     let (Some(diamond), Some(now)) = (&picture.snapshot.diamond, now) else {
         let lines =
@@ -194,7 +194,7 @@ fn draw_commuting(picture: &Picture<'_>, scene: &mut Scene, area: Rect) {
 const CHAIN: [u32; 8] = [0, 1, 3, 2, 6, 4, 5, 7];
 
 fn draw_inputs(picture: &Picture<'_>, scene: &mut Scene, area: Rect) {
-    heading(scene, area, "WHICH INPUTS ARE BIVALENT");
+    heading(scene, area, "Bivalent inputs");
     let inputs = &picture.snapshot.inputs;
     let step = (area.w - 40.0) / 8.0;
     let size = (step * 0.36).min(14.0);

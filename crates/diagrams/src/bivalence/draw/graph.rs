@@ -17,7 +17,7 @@ const LINE: f32 = 16.0;
 
 /// Draws the graph, or as much of it as is in sight, into `area`.
 pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) -> Viewport {
-    heading(scene, area, "CONFIGURATIONS");
+    heading(scene, area, "Configurations");
     let layers = &picture.layers.layers;
     let legend = legend(picture, area.w - 24.0);
     let below = 14.0 + LINE * legend.len().max(3) as f32;
@@ -33,7 +33,7 @@ pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) -> Viewport {
     let present = picture.snapshot.levels.last().and_then(|level| part(level.state));
     let view = picture.sight.view(body, present.unwrap_or(Point::new(0.5, 0.5)));
     let place = |state| Some(view.at(part(state)?));
-    let label = "All configurations that any schedule can reach, the first at the top, each a mark; a red line is this run";
+    let label = "All reachable configurations, starting at the top. The red line is this run.";
     scene.add_hit(Hit::pointer_only(BivalenceTarget::Graph, label, view.seen()));
     scene.clip(view.seen(), |scene| draw_graph(picture, scene, view, &place));
     draw_zoom(picture, scene, area);
@@ -90,7 +90,8 @@ fn draw_graph(
 /// What brings the graph nearer, and what takes it away again.
 fn draw_zoom(picture: &Picture<'_>, scene: &mut Scene, area: Rect) {
     let mut at = Point::new(area.right() - 20.0, area.y + 21.0);
-    for (way, sign, label) in [("in", "+", "Nearer to the graph"), ("out", "−", "Farther from it")]
+    for (way, sign, label) in
+        [("in", "+", "Zoom in on the graph"), ("out", "−", "Zoom out of the graph")]
     {
         if way == "in" || picture.sight.zoom > 1 {
             let ring = Rect::around(at, 10.0, 10.0);
@@ -167,9 +168,9 @@ fn legend(picture: &Picture<'_>, room: f32) -> Vec<String> {
     if metrics::text_width(&lines[0], LEGEND.font) > room {
         lines = vec![format!("{all} configurations,"), format!("{bivalent} of them bivalent")];
     }
-    lines.push(format!("{back} steps go back up"));
+    lines.push(format!("{back} edges to earlier rows"));
     if picture.snapshot.endless.is_some() && !picture.map.has_clocks() {
-        lines.push("so a run can go on for ever".to_owned());
+        lines.push("a run can loop forever".to_owned());
     }
     lines.iter().map(|line| metrics::ellipsize(line, LEGEND.font, room)).collect()
 }

@@ -12,19 +12,19 @@ use scene::{Rect, Scene, Shape, Token};
 /// Draws it.
 pub(super) fn draw(picture: &Picture<'_>, scene: &mut Scene, area: Rect) {
     let Some(odds) = picture.odds else {
-        heading(scene, area, "HOW LIKELY A RUN IS UNDECIDED");
+        heading(scene, area, "Probability of no decision");
         let lines = if picture.has_rounds {
-            ["Being worked out.", ""]
+            ["Computing the probabilities.", ""]
         } else {
-            ["By this rule a run has no rounds:", "there is nothing to count."]
+            ["This protocol has no rounds,", "so there is nothing to plot."]
         };
         return draw_words(scene, area, lines.map(str::to_owned));
     };
     let (chart, _) = area.split_top(area.h - 42.0);
     let last = odds.adversary.len() - 1;
     let title = match odds.after {
-        CurveUnit::Rounds => "Undecided after so many rounds, %",
-        CurveUnit::Settled => "Undecided after so many deliveries, %",
+        CurveUnit::Rounds => "Undecided runs (%) by round",
+        CurveUnit::Settled => "Undecided runs (%) by delivery",
     };
     let x = Axis::linear("", (0.0, last as f64), 8);
     let y = Axis::linear(title, (0.0, 100.0), 4);

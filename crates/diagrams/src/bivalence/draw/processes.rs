@@ -13,7 +13,7 @@ const FULL: f32 = 12.0;
 
 /// Draws the processes into `area`.
 pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
-    heading(scene, area, "PROCESSES");
+    heading(scene, area, "Processes");
     let snapshot = picture.snapshot;
     let height = ((area.h - 38.0) * 0.2).clamp(38.0, 56.0);
     let mut y = area.y + 36.0;
@@ -77,7 +77,7 @@ fn draw_card(
 
 /// How long a process has not moved, as a bar that is full when it is long.
 fn draw_wait(scene: &mut Scene, right: Point, wait: u32) {
-    let text = if wait == 0 { "moved now".to_owned() } else { format!("{wait} ago") };
+    let text = if wait == 0 { "just now".to_owned() } else { format!("{wait} ago") };
     scene.text_middle(right, text, TextStyle::new(11.0).muted().end());
     let frame = Rect::new(right.x - 62.0 - 46.0, right.y - 3.5, 46.0, 7.0);
     scene.rect(frame, 2.0, Style::stroke(Token::Line, 1.0));
@@ -90,10 +90,10 @@ fn draw_wait(scene: &mut Scene, right: Point, wait: u32) {
 
 fn waited(wait: Option<u32>) -> String {
     match wait {
-        None => "has not moved yet".to_owned(),
-        Some(0) => "moved with the last delivery".to_owned(),
-        Some(1) => "has not moved for 1 delivery".to_owned(),
-        Some(many) => format!("has not moved for {many} deliveries"),
+        None => "has not taken a step yet".to_owned(),
+        Some(0) => "received the last delivery".to_owned(),
+        Some(1) => "has been idle for 1 delivery".to_owned(),
+        Some(many) => format!("has been idle for {many} deliveries"),
     }
 }
 
@@ -108,9 +108,9 @@ fn draw_letters(picture: &Picture<'_>, scene: &mut Scene, area: Rect) {
     let at = Point::new(area.x + 16.0, area.y + 10.0);
     let count = snapshot.letters.len();
     let title = if count == 0 {
-        "no message in flight will be read".to_owned()
+        "no relevant message in flight".to_owned()
     } else {
-        format!("{count} in flight; number = deliveries waited")
+        format!("{count} in flight, with age in deliveries")
     };
     scene.text_middle(at, title, TextStyle::new(11.0).muted());
     let room = rows * columns;
@@ -135,7 +135,7 @@ fn draw_letters(picture: &Picture<'_>, scene: &mut Scene, area: Rect) {
         let age = (snapshot.step - letter.since).to_string();
         let lettering = TextStyle::new(11.0).muted().end();
         scene.text_middle(at.offset(wide - 16.0, 0.0), age, lettering);
-        let label = format!("Message of {} to {}", name(letter.from), name(letter.to));
+        let label = format!("Message from {} to {}", name(letter.from), name(letter.to));
         let rect = Rect::new(at.x - 4.0, at.y - 8.5, wide - 8.0, 17.0);
         let sign = if letter.now { "ready" } else { "later" };
         scene.add_hit(Hit::pointer_only(RunTarget::Message(letter.id), label, rect).symbol(sign));

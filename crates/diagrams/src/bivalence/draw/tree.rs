@@ -63,7 +63,7 @@ impl TreeLayout {
 
 /// Draws the path into `area`; its rows are so high.
 pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) -> (Rect, f32) {
-    heading(scene, area, "SCHEDULE");
+    heading(scene, area, "All branches");
     let levels = &picture.snapshot.levels;
     let plan = TreeLayout::new(area, levels);
     let mut places = vec![Point::new(area.center().x, plan.y(0))];
@@ -98,7 +98,7 @@ fn draw_before(picture: &Picture<'_>, scene: &mut Scene, first: Point, size: f32
     let top = first.offset(0.0, -size - 14.0);
     scene.line(top, first.offset(0.0, -size), Style::stroke(Token::Red, 2.25).dashed());
     let text =
-        if hidden == 1 { "1 delivery before".to_owned() } else { format!("{hidden} before") };
+        if hidden == 1 { "1 earlier delivery".to_owned() } else { format!("{hidden} earlier") };
     scene.text_middle(top.offset(10.0, 2.0), text, TextStyle::new(11.0).muted());
     let rect = Rect::around(top.offset(30.0, 0.0), 44.0, 11.0);
     let target = BivalenceTarget::Configuration(hidden - 1);
@@ -135,7 +135,7 @@ fn draw_level(picture: &Picture<'_>, scene: &mut Scene, plan: &TreeLayout, at: (
         scene.circle(place, reach, Style::stroke(Token::Ink, 1.75));
         let hit = Hit::pointer_only(
             RunTarget::Playhead,
-            "Here the run stands.",
+            "Current configuration",
             Rect::around(place, reach, reach),
         );
         scene.add_hit(hit.symbol("now"));
@@ -210,7 +210,7 @@ fn draw_pending(
             let reach = plan.small * 1.2 + 5.0;
             scene.circle(to, reach, ring);
             let place = Rect::around(to, reach, reach);
-            let label = "The delivery that is explained beside the tree.";
+            let label = "The delivery that Proof steps explains.";
             scene.add_hit(
                 Hit::pointer_only(BivalenceTarget::Explained, label, place).symbol("picked"),
             );
@@ -289,7 +289,7 @@ fn draw_captions(picture: &Picture<'_>, scene: &mut Scene, plan: &TreeLayout, pl
     }
     let row = snapshot.levels.len() - 1;
     let pending = match now.branches.len() {
-        0 => "nothing can happen".to_owned(),
+        0 => "no delivery possible".to_owned(),
         1 => "1 delivery possible".to_owned(),
         many => format!("{many} possible"),
     };

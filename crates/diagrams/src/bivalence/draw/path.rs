@@ -1,0 +1,310 @@
+//! The main picture: the run's path through the configuration tree, from left to right. Each
+//! valency has a labelled band, and branches show the shortest ways out of the bivalent band.
+
+use super::{PENDING, Picture, glyph, taken};
+use crate::bivalence::game::{event, suspected};
+use crate::bivalence::play::Chooser;
+use crate::bivalence::snapshot::{ConfigStatus, Level};
+use crate::bivalence::target::{BivalenceTarget, Deliverable};
+use crate::bivalence::text;
+use explore::valency::Valency;
+use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token, metrics, tokens};
+
+/// The valency, name and plain meaning of each band, from the top down.
+const BANDS: [(Valency, &str, &str); 4] = [
+    (Valency::Zero, "0-valent", "only 0 can be decided"),
+    (Valency::Bivalent, "Bivalent", "0 and 1 are both still possible"),
+    (Valency::One, "1-valent", "only 1 can be decided"),
+    (Valency::Undecidable, "Blocked", "no decision is possible"),
+];
+
+/// The style of a branch that the run did not take.
+const BRANCH: Style = Style::stroke(Token::Gray, 1.5);
+
+fn band_of(valency: Valency) -> usize {
+    BANDS.iter().position(|band| band.0 == valency).unwrap_or(3)
+}
+
+struct PathView<'a> {
+    picture: &'a Picture<'a>,
+    /// The configurations that fit, ending with the current one.
+    levels: &'a [Level],
+    bands: [Rect; 4],
+    /// The horizontal position of the first configuration, and the distance to the next.
+    left: f32,
+    pitch: f32,
+    /// The radius of a configuration on the path, and the size of ordinary text.
+    radius: f32,
+    size: f32,
+    narrow: bool,
+}
+
+/// Draws the main picture into `area`.
+pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
+    let all = &picture.snapshot.levels;
+    let Some(now) = all.last() else { return };
+    let (narrow, large) = (area.w < 560.0, area.w >= 780.0 && area.h >= 400.0);
+    let body = Rect::new(area.x + 6.0, area.y + 32.0, area.w - 12.0, (area.h - 62.0).max(8.0));
+    let left = body.x + if narrow { 122.0 } else { 196.0 };
+    let has_suspicions = now.branches.iter().any(|it| suspected(it.what.from).is_some());
+    let right = body.right() - if has_suspicions { 112.0 } else { 76.0 };
+    let fitting = ((right - left)
+        / if large {
+            120.0
+        } else if narrow {
+            78.0
+        } else {
+            100.0
+        })
+    .max(1.0) as usize;
+    let levels = &all[all.len().saturating_sub(fitting)..];
+    let view = PathView {
+        picture,
+        levels,
+        bands: layout_bands(body, levels),
+        left,
+        pitch: ((right - left) / levels.len() as f32).clamp(1.0, 280.0),
+        radius: if large { 31.0 } else { 24.0 },
+        size: if large { 15.0 } else { 13.0 },
+        narrow,
+    };
+    view.draw_bands(scene);
+    // Pending deliveries come first among the hits, so that the number keys reach them.
+    view.draw_pending(scene, now);
+    for column in 0..levels.len() {
+        view.draw_step(scene, column);
+    }
+    for column in 0..levels.len() {
+        view.draw_configuration(scene, column);
+    }
+    view.draw_notes(scene, area);
+    if large {
+        view.draw_explanations(scene, now);
+    }
+}
+
+/// Divides the body into bands. The current configuration's band is the tallest, and the band of
+/// blocked configurations appears only when it is needed.
+fn layout_bands(body: Rect, levels: &[Level]) -> [Rect; 4] {
+    let mut counts = [0.0_f32; 4];
+    let mut weights = [3.0, 4.0, 3.0, 0.0];
+    if let Some(now) = levels.last() {
+        weights[band_of(now.stand.valency)] = 7.0;
+        for branch in &now.branches {
+            counts[band_of(branch.stand.valency)] += 1.0;
+        }
+    }
+    for (weight, count) in weights.iter_mut().zip(counts).filter(|(_, count)| *count > 0.0) {
+        *weight = count.max(*weight).max(3.0);
+    }
+    let (unit, mut y) = (body.h / weights.iter().sum::<f32>(), body.y);
+    weights.map(|weight| {
+        y += weight * unit;
+        Rect::new(body.x, y - weight * unit, body.w, weight * unit)
+    })
+}
+
+impl PathView<'_> {
+    fn x(&self, column: usize) -> f32 {
+        self.left + self.pitch * column as f32
+    }
+
+    fn point(&self, column: usize) -> Point {
+        let band = self.bands[band_of(self.levels[column].stand.valency)];
+        Point::new(self.x(column), band.center().y)
+    }
+
+    fn draw_bands(&self, scene: &mut Scene) {
+        for (band, (valency, name, meaning)) in self.bands.iter().zip(BANDS) {
+            if band.h < 4.0 {
+                continue;
+            }
+            scene.rect(band.inset(0.0, 1.5), 8.0, Style::fill(glyph::of(valency).1).alpha(28));
+            let (style, line) = (TextStyle::new(self.size), self.size + 2.0);
+            let lines = metrics::wrap(meaning, style.font, if self.narrow { 80.0 } else { 118.0 });
+            let x = band.x + if self.narrow { 6.0 } else { 14.0 };
+            let mut at = Point::new(x, band.center().y - line * lines.len() as f32 / 2.0);
+            scene.text_middle(at, name, TextStyle::new(self.size * 1.15).bold());
+            for text in lines {
+                at.y += line;
+                scene.text_middle(at.offset(0.0, 1.0), text, style);
+            }
+        }
+    }
+
+    /// Draws the delivery that the run took from a configuration, and the branches that it avoided.
+    fn draw_step(&self, scene: &mut Scene, column: usize) {
+        let level = &self.levels[column];
+        let Some(next) = self.levels.get(column + 1) else { return };
+        if next.stand.valency == Valency::Bivalent {
+            self.draw_exit(scene, column, Valency::Zero);
+            self.draw_exit(scene, column, Valency::One);
+        }
+        let by = level.taken.map_or(Chooser::Chance, |(_, by)| by);
+        let (from, to) = (self.point(column), self.point(column + 1));
+        let (tip, style) = (to.toward(from, self.radius * 1.25), taken(by));
+        let token = style.stroke.unwrap_or(Token::Red);
+        scene.line(from, tip.toward(from, 6.0), Style::stroke(token, 4.0));
+        scene.arrow_head(from, tip, 7.0, Style::fill(token));
+        let label = format!("Delivery {}", next.step);
+        let hit =
+            Hit::pointer_only(BivalenceTarget::Turn(next.step), label, Rect::around(tip, 4.0, 4.0));
+        scene.add_hit(hit.along(from, tip).symbol(if by == Chooser::Chance {
+            "drawn"
+        } else {
+            "taken"
+        }));
+    }
+
+    /// Draws the shortest branch from a bivalent configuration to one with the given valency.
+    fn draw_exit(&self, scene: &mut Scene, column: usize, valency: Valency) {
+        let Some((length, state)) = self.picture.map.nearest(self.levels[column].state, valency)
+        else {
+            return;
+        };
+        let (from, band) = (self.point(column), self.bands[band_of(valency)]);
+        let to = Point::new(from.x + self.pitch * 0.55, band.center().y);
+        let radius = self.radius * 0.62;
+        let tip = to.toward(from, radius + 3.0);
+        let edge = if valency == Valency::Zero { band.bottom() } else { band.y };
+        let first = from.toward(to, self.radius);
+        let last = from.lerp(to, (edge - from.y) / (to.y - from.y));
+        let spacing = first.distance(last) / length as f32;
+        scene.line(from, tip, if spacing < 7.0 { BRANCH.dotted() } else { BRANCH });
+        scene.arrow_head(from, tip, 4.5, Style::fill(Token::Gray));
+        for step in (1..length).filter(|_| spacing >= 7.0) {
+            let at = first.lerp(last, step as f32 / length as f32);
+            glyph::dot(scene, at, Valency::Bivalent, (spacing * 0.36).min(7.0));
+        }
+        let label = format!("After {}: {}", text::deliveries(length), text::reach(valency));
+        let hit = Hit::pointer_only(BivalenceTarget::Trail, label, Rect::around(tip, 4.0, 4.0));
+        scene.add_hit(hit.along(from, tip).symbol("avoided"));
+        draw_node(scene, to, self.picture.map.stand(state), radius);
+    }
+
+    fn draw_configuration(&self, scene: &mut Scene, column: usize) {
+        let (level, at) = (&self.levels[column], self.point(column));
+        if column == 0 && level.step > 0 && !self.narrow {
+            let end = at.offset(-self.radius, 0.0);
+            scene.line(end.offset(-24.0, 0.0), end, Style::stroke(Token::Gray, 3.0).dotted());
+        }
+        draw_node(scene, at, level.stand, self.radius);
+        let label = format!("After {}: {}", text::deliveries(level.step), text::stand(level.stand));
+        let rect = Rect::around(at, self.radius, self.radius);
+        scene.add_hit(Hit::new(BivalenceTarget::Configuration(level.step), label, rect));
+        if level.stand.decided != 0 && column + 1 == self.levels.len() {
+            let label = match level.stand.decided {
+                3 => "0 and 1 decided".to_owned(),
+                decided => format!("decided {}", decided >> 1),
+            };
+            let style = TextStyle::new(self.size).bold().middle();
+            scene.text_middle(at.offset(0.0, self.radius + 18.0), label, style);
+        }
+    }
+
+    /// Draws the deliveries that can happen next, each in the band that it leads to.
+    fn draw_pending(&self, scene: &mut Scene, now: &Level) {
+        let (from, x) = (self.point(self.levels.len() - 1), self.x(self.levels.len()));
+        for (index, branch) in now.branches.iter().enumerate() {
+            let band = band_of(branch.stand.valency);
+            let count = |end: usize| {
+                now.branches[..end].iter().filter(|it| band_of(it.stand.valency) == band).count()
+            };
+            let (rect, total) = (self.bands[band], count(now.branches.len()) as f32);
+            let row = ((rect.h - 6.0) / total).clamp(1.0, 38.0);
+            let y = rect.center().y + row * (count(index) as f32 - (total - 1.0) / 2.0);
+            let (to, radius) = (Point::new(x, y), (row * 0.36).min(11.0));
+            scene.line(from, to, PENDING);
+            draw_node(scene, to, branch.stand, radius);
+            let name = event(branch.what.to, branch.what.from);
+            if row >= 14.0 {
+                let short = name.replace(" \u{2192} ", " to ");
+                scene.text_middle(to.offset(radius + 8.0, 0.0), short, TextStyle::new(13.0));
+            }
+            let target = BivalenceTarget::Pending(Deliverable(branch.what.to, branch.what.from));
+            let label = format!("{name}: {}", text::effect(branch));
+            let line = Hit::pointer_only(target, &*label, Rect::around(to, 4.0, 4.0));
+            scene.add_hit(line.along(from, to).symbol("pending"));
+            scene.add_hit(Hit::new(target, label, Rect::new(x - 16.0, y - row / 2.0, 86.0, row)));
+        }
+    }
+
+    /// Explains the shapes and the branches, in the outer bands if their right ends are empty.
+    fn draw_explanations(&self, scene: &mut Scene, now: &Level) {
+        if now.stand.valency != Valency::Bivalent || self.levels.len() < 2 {
+            return;
+        }
+        let notes = [
+            (0, ["Each shape is a state of the", "processes p1, p2 and p3"]),
+            (2, ["Thin branches are message", "orders that were not taken"]),
+        ];
+        for (band, lines) in notes {
+            if now.branches.iter().all(|branch| band_of(branch.stand.valency) != band) {
+                let rect = self.bands[band];
+                for (line, dy) in lines.into_iter().zip([-9.0, 9.0]) {
+                    let at = Point::new(rect.right() - 14.0, rect.center().y + dy);
+                    scene.text_middle(at, line, TextStyle::new(14.0).end());
+                }
+            }
+        }
+    }
+
+    /// Draws the line that explains the path above the bands, and the axis below them.
+    fn draw_notes(&self, scene: &mut Scene, area: Rect) {
+        let Some(now) = self.levels.last() else { return };
+        let by = self.levels.iter().rev().find_map(|level| level.taken).map(|(_, by)| by);
+        let open = now.stand.valency == Valency::Bivalent && now.stand.decided == 0;
+        let note = match by {
+            Some(Chooser::Adversary) if open && area.w < 780.0 => {
+                "The adversary keeps both outcomes possible"
+            }
+            Some(Chooser::Adversary) if open => {
+                "The adversary picks each message so that both outcomes stay possible, and no process decides"
+            }
+            Some(Chooser::Adversary) => "The adversary could not keep both outcomes",
+            Some(Chooser::Chance) => "Messages arrive in random order",
+            Some(Chooser::Hand | Chooser::Shortcut) => {
+                "Messages arrive in the order that you chose"
+            }
+            None => "Each shape is a state of the whole system",
+        };
+        let token = by.filter(|by| *by != Chooser::Chance).map_or(Token::Ink, |_| Token::Red);
+        let style = TextStyle::new(self.size + 1.0).bold().middle().token(token);
+        scene.text_middle(Point::new(area.center().x, area.y + 16.0), note, style);
+        let (y, style) = (area.bottom() - 15.0, TextStyle::new(self.size.min(14.0)));
+        let title = if self.narrow { "Deliveries" } else { "Messages delivered" };
+        scene.text_middle(Point::new(area.x + 12.0, y), title, style.muted());
+        for (column, level) in self.levels.iter().enumerate() {
+            let (label, style) = match level.step {
+                step if step == now.step => (format!("{step} (now)"), style.bold()),
+                step => (step.to_string(), style),
+            };
+            scene.text_middle(Point::new(self.x(column), y), label, style.middle());
+        }
+        if !now.branches.is_empty() {
+            let label = if self.picture.hand { "your choice" } else { "next message" };
+            let at = Point::new(self.x(self.levels.len()) + 26.0, y);
+            scene.text_middle(at, label, style.muted().middle());
+        }
+    }
+}
+
+/// Draws a configuration, with the values that can still be decided if it is large enough.
+fn draw_node(scene: &mut Scene, at: Point, status: ConfigStatus, radius: f32) {
+    let (shape, token, sign) = glyph::of(status.valency);
+    if status.decided != 0 {
+        scene.circle(at, radius * 1.2, Style::fill(Token::Yellow).outlined(Token::Ink, 1.25));
+    }
+    let diamond = shape == Shape::Diamond;
+    scene.mark(at, shape, if diamond { radius } else { radius * 0.82 }, Style::fill(token));
+    if !diamond && radius >= 10.0 || radius >= 20.0 {
+        let style =
+            TextStyle::new(if radius >= 18.0 && !diamond || radius > 30.0 { 15.0 } else { 13.0 });
+        let sign = if diamond { "0 or 1" } else { sign };
+        scene.text_middle(at, sign, style.bold().middle().token(tokens::text_on(token)));
+    }
+    let symbol = glyph::sign_of(status);
+    let rect = Rect::around(at, radius, radius);
+    let hit = Hit::pointer_only(BivalenceTarget::Valency(symbol), text::stand(status), rect);
+    scene.add_hit(hit.symbol(symbol));
+}
