@@ -82,7 +82,7 @@ impl Assumption {
             Self::Crash => "one process may crash",
             Self::Determinism => "no randomness",
             Self::Safety => "no wrong decision",
-            Self::Liveness => "all processes decide",
+            Self::Liveness => "everyone decides",
         }
     }
 

@@ -43,8 +43,9 @@ impl Tag {
 
     /// Returns the box around `at` and the longest text that fits into `room`.
     fn fit(&self, at: Point, room: f32) -> (Rect, &str) {
-        let text = if room >= 66.0 { &self.long } else { &self.short };
-        let half = metrics::text_width(text, LABEL.font) / 2.0 + 5.0;
+        let text = if room >= 63.0 { &self.long } else { &self.short };
+        let half =
+            metrics::text_width(text, LABEL.font) / 2.0 + if room < 72.0 { 3.0 } else { 5.0 };
         (Rect::around(at, half.max(HALF_TAG), HALF_TAG), text)
     }
 

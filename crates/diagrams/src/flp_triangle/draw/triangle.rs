@@ -69,7 +69,7 @@ pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) -> TriangleLay
     let large = area.w >= 470.0 && area.h >= 380.0;
     let (half_box, size) = if large { ((78.0, 26.0), 14.0) } else { ((61.0, 20.0), 13.0) };
     let top = Point::new(area.center().x, area.y + half_box.1 + 2.0);
-    let below = if large { 112.0 } else { 62.0 } + if area.h >= 290.0 { 12.0 } else { 0.0 };
+    let below = if large { 94.0 } else { 62.0 } + if area.h >= 290.0 { 18.0 } else { 0.0 };
     let height = (area.bottom() - below - top.y).max(40.0);
     let half = (area.w / 2.0 - half_box.0 - 2.0).min(height * 0.9).max(20.0);
     let corners = [top, top.offset(-half, height), top.offset(half, height)];
@@ -125,20 +125,26 @@ impl Drawing<'_> {
         let outcome = [
             "all decide, but may disagree",
             "never wrong, but may never decide",
-            "timeouts work, so all decide and agree",
+            "timeouts work, so all can agree",
         ][corner];
         let (plain, gap) = (TextStyle::new(self.size), if self.large { 26.0 } else { 20.0 });
-        let side = self.area.right() - self.corners[0].lerp(self.corners[2], 0.5).x - gap;
-        let rise = if self.large { -44.0 } else { -38.0 };
-        let (start, style, room) = match corner {
-            0 => (at.offset(0.0, gap + 4.0), plain.middle(), self.area.w),
-            1 => (at.offset(gap - 8.0, rise), plain, side + 6.0),
-            _ => (at.offset(8.0 - gap, rise), plain.end(), side + 6.0),
-        };
-        let y = write_lines(scene, start, spot.label(), style.bold(), room);
-        if corner != 0 || self.area.h >= 290.0 {
-            write_lines(scene, Point::new(start.x, y), outcome, style.muted(), room);
+        let side = self.area.right() - self.corners[0].lerp(self.corners[2], 0.5).x - gap + 4.0;
+        if corner == 0 {
+            let start = at.offset(0.0, gap + 4.0);
+            let y = write_lines(scene, start, spot.label(), plain.bold().middle(), self.area.w);
+            if self.area.h >= 290.0 {
+                scene.text_middle(Point::new(at.x, y), outcome, plain.muted().middle());
+            }
+            return at;
         }
+        // The text ends level with the middle of the edge, so that it stays clear of the slope.
+        let (shift, style) =
+            if corner == 1 { (gap - 4.0, plain) } else { (4.0 - gap, plain.end()) };
+        let count = |text, style: TextStyle| metrics::wrap(text, style.font, side.max(40.0)).len();
+        let lines = count(spot.label(), style.bold()) + count(outcome, style);
+        let start = at.offset(shift, 8.0 - lines as f32 * (self.size + 4.0));
+        let y = write_lines(scene, start, spot.label(), style.bold(), side);
+        write_lines(scene, Point::new(start.x, y), outcome, style.muted(), side);
         at
     }
 
@@ -192,9 +198,13 @@ impl Drawing<'_> {
             (assumption, text, metrics::text_width(text, style.font) + 14.0)
         });
         let lead = metrics::text_width("Assuming", style.font) + 8.0;
-        let x = self.area.center().x - (lead + items[0].2 + items[1].2 + 6.0) / 2.0;
+        let boxes = items[0].2 + items[1].2 + 6.0;
+        let lead = if lead + boxes <= self.area.w { lead } else { 0.0 };
+        let x = self.area.center().x - (lead + boxes) / 2.0;
         let mut at = Point::new(x, self.area.bottom() - if self.large { 16.0 } else { 12.0 });
-        scene.text_middle(at, "Assuming", style.muted());
+        if lead > 0.0 {
+            scene.text_middle(at, "Assuming", style.muted());
+        }
         at.x += lead;
         for (assumption, text, width) in items {
             self.draw_box(
