@@ -140,7 +140,9 @@ impl ReportInput<'_> {
         if let Some(returned) = returned.filter(|_| self.goes_on()) {
             let (a, b) = returned.rounds;
             let why = format!(
-                "Round {b} begins as round {a} began: every process holds the same value and waits for the same messages. The protocol is deterministic and the adversary repeats its delays, so this run continues forever, although every message arrives."
+                "Round {b} begins as round {a} began: every process holds the same value and \
+                 waits for the same messages. The protocol is deterministic and the adversary \
+                 repeats its delays, so this run continues forever, although every message arrives."
             );
             return verdict(
                 "never decided".to_owned(),

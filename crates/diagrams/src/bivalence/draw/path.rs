@@ -259,7 +259,7 @@ impl PathView<'_> {
                 "The adversary keeps both outcomes possible"
             }
             Some(Chooser::Adversary) if open => {
-                "The adversary picks each message so that both outcomes stay possible, and no process decides"
+                "The adversary picks each message to keep both outcomes open, so no process decides"
             }
             Some(Chooser::Adversary) => "The adversary could not keep both outcomes",
             Some(Chooser::Chance) => "Messages arrive in random order",
