@@ -16,7 +16,8 @@ choice! {
         Swim "swim" => "SWIM probes",
         /// A lock service grants a lock to one holder for a limited time. [Gray 1989]
         Lease "lease" => "leases",
-        /// The monitored node writes to a majority, and each node reads from a majority. [Gifford 1979]
+        /// The monitored node writes to a majority, and each node reads from a majority. [Gifford
+        /// 1979]
         Reads "reads" => "quorum reads",
         /// A majority signs a certificate, which the monitored node sends to all. [Castro 1999]
         Certificate "certificate" => "certificates",

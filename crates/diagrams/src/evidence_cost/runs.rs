@@ -61,7 +61,8 @@ impl Schedule {
 }
 
 /// An observer that counts messages before the crash, and records when the crash was detected.
-/// Index 1 of each array is for SWIM, which shares a run with heartbeats. Index 0 is for all others.
+/// Index 1 of each array is for SWIM, which shares a run with heartbeats. Index 0 is for all
+/// others.
 #[derive(Default)]
 pub struct Meter {
     schedule: Schedule,

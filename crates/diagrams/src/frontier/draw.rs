@@ -93,11 +93,11 @@ impl Chart<'_> {
             canvas.label_impossible(text, edge);
         }
         canvas.plot.has_plates = true;
-        canvas.draw_own();
-        canvas.label_regions(&lines);
         if self.is_detailed {
             canvas.draw_products();
         }
+        canvas.draw_own();
+        canvas.label_regions(&lines);
     }
 
     /// Returns the end of an axis. Until all designs are measured, it depends only on the user's
@@ -193,7 +193,8 @@ impl Canvas<'_> {
         }
     }
 
-    /// Shades the impossible regions. Returns the label of the main region and the middle of its edge.
+    /// Shades the impossible regions. Returns the label of the main region and the middle of its
+    /// edge.
     fn draw_impossible(&mut self) -> Option<(&'static str, Point)> {
         if !self.axes.iter().all(|axis| self.has_values(*axis)) {
             return None;
@@ -232,7 +233,9 @@ impl Canvas<'_> {
         let is_short =
             self.plot.rect.w <= 480.0 && self.axes[0].is_time() && self.axes[1].is_time();
         let text = (if is_short { "Impossible if linearizable" } else { text }, Token::Red);
-        let foot = Point::new(2.0 * edge.x - origin.x, origin.y - 12.0);
+        // The label stays above a frontier that runs along the x axis.
+        let lift = if self.chart.is_detailed { 30.0 } else { 12.0 };
+        let foot = Point::new(2.0 * edge.x - origin.x, origin.y - lift);
         let anchors = [0.0, 30.0, 60.0].map(|right| foot.offset(right, 0.0));
         if let Some(label) = self.plot.draw_label(self.scene, text, &anchors, Point::new(4.0, 0.0))
         {

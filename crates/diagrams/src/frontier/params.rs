@@ -15,9 +15,11 @@ choice! {
         Write "write" => "slowest write",
         /// The longest time by which a read lagged behind an acknowledged write.
         Stale "stale" => "staleness",
-        /// The share of requests that fail just after the leader's region (or the first region) is lost.
+        /// The share of requests that fail just after the leader's region (or the first region) is
+        /// lost.
         Lost "lost" => "failure rate after a region loss",
-        /// Messages that the busiest replica receives and sends for each request. Heartbeats do not count.
+        /// Messages that the busiest replica receives and sends for each request. Heartbeats do not
+        /// count.
         Load "load" => "busiest replica's load",
         /// The configured share of replicas that must hold a write before it is acknowledged.
         Writes "stored" => "write quorum",

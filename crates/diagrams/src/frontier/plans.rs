@@ -17,8 +17,8 @@ pub struct Plan {
 
 /// Designs modelled on real products: the label, the store and the number of replicas.
 ///
-/// Spanner's F1 had five (Corbett et al. 2012, sec. 5.4), CockroachDB has three by default, as does Dynamo
-/// (DeCandia et al. 2007, sec. 6).
+/// Spanner's F1 had five (Corbett et al. 2012, sec. 5.4), CockroachDB has three by default, as does
+/// Dynamo (DeCandia et al. 2007, sec. 6).
 pub const NAMED: [(&str, StoreKind, usize); 4] = [
     ("like Spanner", StoreKind::Lease, 5),
     ("like CockroachDB", StoreKind::Lease, 3),
@@ -116,8 +116,8 @@ pub fn own(params: &Params) -> Plan {
     Plan::new(params.set.store, regions)
 }
 
-/// The designs after known products: they stand where the reader's own stands, with replicas taken away or
-/// added as near to its leader as can be.
+/// The designs after known products: they stand where the reader's own stands, with replicas taken
+/// away or added as near to its leader as can be.
 pub fn named(sites: &Sites) -> [Plan; NAMED.len()] {
     let leader = sites.servers[sites.leader];
     let is_taken = |region: &usize| sites.servers.contains(region);
@@ -131,8 +131,8 @@ pub fn named(sites: &Sites) -> [Plan; NAMED.len()] {
     })
 }
 
-/// Every design that is tried over these regions. Neighbours in the list are unlike each other, so that the
-/// first few already show where the frontier is.
+/// Every design that is tried over these regions. Neighbours in the list are unlike each other, so
+/// that the first few already show where the frontier is.
 pub fn tried(matrix: &Matrix) -> Vec<Plan> {
     let mut all = Vec::new();
     for leader in 0..matrix.regions().len() {

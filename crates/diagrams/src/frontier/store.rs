@@ -14,27 +14,35 @@ use protocols::store::register::Abd;
 choice! {
     /// The configuration of a store.
     pub enum StoreKind {
-        /// A leader answers reads locally while it holds a lease, and a majority stores each write, as in Spanner and CockroachDB.
+        /// A leader answers reads locally while it holds a lease, and a majority stores each write,
+        /// as in Spanner and CockroachDB.
         Lease "lease" => "leader leases",
-        /// The leader asks a majority before it answers a read, and a majority stores each write, as in etcd.
+        /// The leader asks a majority before it answers a read, and a majority stores each write,
+        /// as in etcd.
         Log "log" => "leader with quorum reads",
-        /// Two replicas store each write, so an election needs all replicas but one. Reads use a lease. [Howard 2016, Flexible Paxos]
+        /// Two replicas store each write, so an election needs all replicas but one. Reads use a
+        /// lease. [Howard 2016, Flexible Paxos]
         Flexible "flexible" => "small write quorums",
-        /// A majority stores each write, and the nearest replica answers reads, as with MongoDB's secondary reads.
+        /// A majority stores each write, and the nearest replica answers reads, as with MongoDB's
+        /// secondary reads.
         Follower "follower" => "follower reads",
         /// The leader acknowledges a write before replicating it, as in MongoDB with w:1.
         Leader "leader" => "asynchronous replication",
         /// Leaderless: 2 of a key's 3 owners must answer. The highest Lamport timestamp wins.
         Strict "strict" => "strict quorums",
-        /// Leaderless: any 2 replicas must answer, as in Dynamo, but without its siblings. [DeCandia 2007]
+        /// Leaderless: any 2 replicas must answer, as in Dynamo, but without its siblings.
+        /// [DeCandia 2007]
         Sloppy "sloppy" => "sloppy quorums",
         /// Leaderless: the nearest replica answers (R = W = 1). The highest Lamport timestamp wins.
         One "one" => "nearest replica only",
-        /// Leaderless: a majority must answer, and a read writes its value back before it returns. [Attiya, Bar-Noy & Dolev 1995]
+        /// Leaderless: a majority must answer, and a read writes its value back before it returns.
+        /// [Attiya, Bar-Noy & Dolev 1995]
         Register "register" => "leaderless majorities",
-        /// Leaderless, with signed values and larger quorums. The run has as many Byzantine replicas as these tolerate: fewer than a third. [Malkhi & Reiter 1998]
+        /// Leaderless, with signed values and larger quorums. The run has as many Byzantine
+        /// replicas as these tolerate: fewer than a third. [Malkhi & Reiter 1998]
         Signed "signed" => "Byzantine quorums",
-        /// Leaderless consensus: the nearest replica commits a request in one round trip, or in two if requests conflict. [Moraru, Andersen & Kaminsky 2013]
+        /// Leaderless consensus: the nearest replica commits a request in one round trip, or in two
+        /// if requests conflict. [Moraru, Andersen & Kaminsky 2013]
         EPaxos "epaxos" => "EPaxos",
     }
 }
