@@ -5,15 +5,17 @@
 //! has recently received (`protocols::store::modes`). A lane per replica compares its mode with its
 //! actual connectivity. A table compares each mode's guarantee with the responses that clients got.
 //!
-//! - This file holds the diagram's entry, its examples and their tours.
+//! - This file holds the diagram's entry.
 //! - `diagram` configures the run and computes the verdicts and metrics.
+//! - `headline` states the main result.
 //! - `params` declares the parameters.
 //! - `periods` divides the run into periods per mode and counts the responses in each mode.
-//! - `draw` draws the lanes, the table, the state diagram and the operator's dashboard.
+//! - `draw` draws the state machine, the lanes, the table and the operator's dashboard.
 //! - `target` lists the objects that a user can point at.
 
 mod diagram;
 mod draw;
+mod headline;
 mod params;
 mod periods;
 mod target;
@@ -23,12 +25,14 @@ use figure::{Chart, Curve, Entry, LegendSymbol, View, concat_legends, words};
 
 /// The diagram's entry.
 pub static ENTRY: Entry = Entry {
-    title: "Modes of operation",
+    title: "Operating modes during a partition",
     purpose: words(
-        "A replica knows only whom it has heard lately, and changes its ways by that: too late, or without need. See what each believes, and what clients are told.",
+        "Each mode makes its own promise. A replica picks its mode from heartbeats, so it reacts \
+         late or to a false alarm.",
     ),
-    hint: "Click a link to cut it, or draw a loop round replicas; then see how long they take to notice.",
-    controls: &["mode", "wait", "hold"],
+    hint: "Click a replica to partition or crash it, then watch how long it takes to change its \
+     mode.",
+    controls: &["mode", "wait", "lat", "loss", "crash"],
     charts: CHARTS,
     claims: &[diagram::KEPT],
     views: VIEWS,
@@ -42,19 +46,19 @@ const CHARTS: &[Chart] = &[Chart {
     over: ("wait", "100ms, 200ms, 400ms, 800ms"),
     log: true,
     curves: &[
-        Curve { of: "longest", name: "in the wrong mode, at most", closed: false },
-        Curve { of: "bound", name: "patience + delay", closed: true },
+        Curve { of: "longest", name: "longest time in the wrong mode", closed: false },
+        Curve { of: "bound", name: "timeout + message delay", closed: true },
     ],
 }];
 
 const VIEWS: &[View] = &[
-    View { id: "modes", label: "Modes" },
+    View { id: "states", label: "Modes" },
+    View { id: "modes", label: "Timeline" },
     View { id: "promises", label: "Promises" },
     View { id: "cluster", label: "Cluster" },
-    View { id: "lanes", label: "Space-time" },
-    View { id: "history", label: "History" },
-    View { id: "states", label: "States" },
-    View { id: "board", label: "Board" },
+    View { id: "lanes", label: "Messages" },
+    View { id: "history", label: "Client history" },
+    View { id: "board", label: "Heartbeats" },
 ];
 
 static SIGNS: [LegendSymbol; LEGEND.len() + draw::SIGNS.len()] =

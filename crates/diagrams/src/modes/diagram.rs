@@ -14,7 +14,7 @@ use protocols::store::modes::{Mode, Modes};
 use protocols::store::raft::Raft;
 use scene::{Scene, number};
 
-/// That every mode kept what it promises.
+/// The claim that every mode kept its promise.
 pub const KEPT: Claim = ("contract", "every mode kept its promise");
 
 /// The diagram of modes of operation.
@@ -58,7 +58,7 @@ impl ClusterDiagram for OperatingModes {
         let server = Modes {
             store: store(params),
             servers: params.replicas as u8,
-            patience: params.patience,
+            patience: params.detection,
             hold: params.hold,
             refuses: params.policy == Policy::Cp,
             callers: CallerConfig {
@@ -107,22 +107,32 @@ impl ClusterDiagram for OperatingModes {
         let longest = spans.iter().filter(|span| span.is_wrong()).map(ModePeriod::length).max();
         let changes = known.mode_changes().filter(|one| one.2 == Mode::Minority).count();
         let mut readout = vec![
-            Metric::s("wrong", "in the wrong mode, all together", Some(sum(&ModePeriod::is_wrong)))
+            Metric::s("wrong", "total time in the wrong mode", Some(sum(&ModePeriod::is_wrong)))
                 .decimals(2),
-            Metric::s("longest", "in the wrong mode, at most", longest).decimals(2),
-            Metric::s("bound", "patience + delay", params.bound()).decimals(2),
-            Metric::count("fallen", "times in a minority", changes as u64),
+            Metric::s("longest", "longest time in the wrong mode", longest).decimals(2),
+            Metric::s("bound", "timeout + message delay", params.bound()).decimals(2),
+            Metric::count("fallen", "changes to degraded mode", changes as u64),
         ];
         readout.extend(known.metrics());
         for (id, label, fate) in [
-            ("stopped", "stopped by a breaker", CallOutcome::Stopped),
-            ("shed", "not admitted", CallOutcome::Shed),
-            ("retried", "retries let through", CallOutcome::Retried),
+            ("stopped", "calls stopped by a breaker", CallOutcome::Stopped),
+            ("shed", "calls not admitted", CallOutcome::Shed),
+            ("retried", "retries allowed", CallOutcome::Retried),
             ("over-budget", "retries over budget", CallOutcome::OverBudget),
         ] {
             readout.push(Metric::count(id, label, known.count_calls(fate)));
         }
         readout
+    }
+
+    fn headline(
+        &self,
+        params: &Params,
+        known: &ClusterReport<'_>,
+        verdicts: &[Verdict],
+        _metrics: &[Metric],
+    ) -> figure::Headline {
+        super::headline::headline(params, known, verdicts)
     }
 
     fn tasks(&self, params: &Params, known: &ClusterReport<'_>) -> Vec<(&'static str, bool)> {
@@ -148,7 +158,7 @@ impl ClusterDiagram for OperatingModes {
     }
 }
 
-/// Whether each mode kept its promise, by what clients were told.
+/// Checks each mode's promise against the responses that clients received.
 fn contract(params: &Params, known: &ClusterReport<'_>) -> Verdict {
     let (policy, told) =
         (params.policy, periods::told(known, &periods::spans(known), params.way()));
@@ -156,8 +166,7 @@ fn contract(params: &Params, known: &ClusterReport<'_>) -> Verdict {
     let verdict = |standing, label: &str, why| Verdict::new(KEPT.0, label, standing, why);
     match broken {
         None => {
-            let why =
-                "Clients of replicas in each mode were told what that mode promises.".to_owned();
+            let why = "Every response matched the promise of the replica's mode.".to_owned();
             let tested = (0..NAMES.len()).any(|mode| is_tested(policy, mode, &told[mode]));
             verdict(VerdictStatus::Holds, KEPT.1, why)
                 .waiting_unless(tested, "No response has tested a mode's promise yet.")
@@ -165,8 +174,9 @@ fn contract(params: &Params, known: &ClusterReport<'_>) -> Verdict {
         Some(mode) => {
             let ResponseCounts { answered, stale, refused, unanswered } = told[mode];
             let why = format!(
-                "In the mode {} a replica {}. Clients got {answered} answers, {stale} of them old, {refused} refusals and {unanswered} times nothing.",
-                NAMES[mode],
+                "In {} mode, a replica {}. Clients received {answered} answers ({stale} stale) \
+                 and {refused} refusals, and {unanswered} requests timed out.",
+                periods::TITLES[mode].to_lowercase(),
                 promise(policy, mode),
             );
             verdict(VerdictStatus::Violated, "a mode broke its promise", why)
@@ -174,16 +184,16 @@ fn contract(params: &Params, known: &ClusterReport<'_>) -> Verdict {
     }
 }
 
-/// What a mode promises to clients.
+/// Returns a mode's promise to clients.
 pub fn promise(policy: Policy, mode: usize) -> &'static str {
     match (policy, mode) {
-        (Policy::Cp, 0) => "answers up to date",
+        (Policy::Cp, 0) => "returns the latest data",
         (Policy::Cp, _) => "refuses every request",
         (Policy::Ap, _) => "answers every request",
     }
 }
 
-/// Whether it was kept.
+/// Returns true if the responses agree with the mode's promise.
 pub fn keeps(policy: Policy, mode: usize, told: &ResponseCounts) -> bool {
     match (policy, mode) {
         (Policy::Cp, 0) => told.stale == 0,
@@ -200,7 +210,7 @@ pub fn is_tested(policy: Policy, mode: usize, told: &ResponseCounts) -> bool {
     }
 }
 
-/// How long, for people.
+/// Formats a duration.
 pub fn long(time: Time) -> String {
     number::duration(time.as_us())
 }

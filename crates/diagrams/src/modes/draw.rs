@@ -4,11 +4,13 @@
 //! a majority. The table shows each mode's guarantee and the responses that clients got.
 
 mod board;
+mod state_machine;
 mod states;
+mod strip;
 
 use super::diagram::{OperatingModes, is_tested, keeps, long, promise};
 use super::params::Policy;
-use super::periods::{self, BreakerPeriod, FLOOR, ModePeriod, NAMES, ResponseCounts};
+use super::periods::{self, BreakerPeriod, FLOOR, ModePeriod, NAMES, ResponseCounts, TITLES};
 use super::target::ModesTarget;
 use crate::kit::cluster::{DrawContext, zoom_for_window};
 use crate::kit::lanes::{self, SpaceTime};
@@ -20,21 +22,21 @@ use scene::layout::Lanes;
 use scene::metrics::ellipsize;
 use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token, number};
 
-/// The signs that the views of a cluster do without.
+/// The legend symbols that this diagram adds to those of a cluster.
 pub const SIGNS: &[LegendSymbol] = &[
     LegendSymbol {
         id: "target",
-        name: words("target: hears a majority"),
+        name: words("normal (target) mode: hears from a majority"),
         draw: |s| bar(s, BAR, Mode::Target as usize, false),
     },
     LegendSymbol {
         id: "minority",
-        name: words("takes itself for a minority"),
+        name: words("degraded mode: assumes that it is in a minority"),
         draw: |s| bar(s, BAR, Mode::Minority as usize, false),
     },
     LegendSymbol {
         id: "recovery",
-        name: words("hears a majority again, and waits"),
+        name: words("recovery mode: waits to see whether the majority is stable"),
         draw: |s| bar(s, BAR, Mode::Recovery as usize, false),
     },
     LegendSymbol {
@@ -44,7 +46,7 @@ pub const SIGNS: &[LegendSymbol] = &[
     },
     LegendSymbol {
         id: "wrong",
-        name: words("hatched: in the wrong mode"),
+        name: words("hatched bar or dashed circle: in the wrong mode"),
         draw: |s| bar(s, BAR, Mode::Target as usize, true),
     },
     LegendSymbol {
@@ -54,31 +56,43 @@ pub const SIGNS: &[LegendSymbol] = &[
     },
     LegendSymbol {
         id: "call",
-        name: words("service in front: its breaker is closed, open, or tries"),
+        name: words("circuit breaker of a calling service: closed, open or half-open"),
         draw: |s| bar(s, Rect { y: 7.0, h: 5.0, ..BAR }, Mode::Target as usize, false),
     },
     LegendSymbol {
         id: "news",
-        name: words("how fresh a replica's news of another is"),
+        name: words("time left until a peer's last heartbeat times out"),
         draw: |s| board::gauge(s, BAR, 0.6),
     },
     LegendSymbol { id: "changed", name: words("change of mode"), draw: |s| changed(s, MIDDLE) },
     LegendSymbol {
         id: "promise",
-        name: words("what a mode promises"),
+        name: words("a mode's promise was kept"),
         draw: |s| check_or_cross(s, MIDDLE, true),
     },
 ];
 
 const BAR: Rect = Rect { x: 2.0, y: 3.0, w: SAMPLE.0 - 4.0, h: SAMPLE.1 - 6.0 };
-/// From this width on what a mode promised and what it did stand in one line.
+/// The width from which a promise and its responses share one line.
 const PROMISES_WIDE: f32 = 480.0;
 const TRUTH: Style = Style::stroke(Token::Ink, 2.5);
 
 /// The colours of the modes, in the order of [`NAMES`].
-const TOKENS: [Token; 4] = [Token::Blue, Token::Orange, Token::Green, Token::Yellow];
+const TOKENS: [Token; 4] = [Token::Blue, Token::Red, Token::Green, Token::Yellow];
 
-/// A bar of a mode; hatched where it is wrong.
+/// Draws a lightly tinted box with a solid outline, on which ink text is legible in both themes.
+fn tinted(scene: &mut Scene, rect: Rect, token: Token, width: f32) {
+    let radius = (rect.h / 6.0).min(rect.w / 2.0).min(10.0);
+    scene.rect(
+        rect,
+        radius,
+        Style::fill(token).alpha(if token == Token::Yellow { 45 } else { 28 }),
+    );
+    let outline = if token == Token::Yellow { Token::Muted } else { token };
+    scene.rect(rect, radius, Style::stroke(outline, width));
+}
+
+/// Draws the bar of a mode, hatched if the mode is wrong.
 fn bar(scene: &mut Scene, rect: Rect, mode: usize, wrong: bool) {
     scene.rect(rect, 2.0, Style::fill(TOKENS[mode]).alpha(if wrong { 90 } else { 255 }));
     if mode == FLOOR {
@@ -93,9 +107,9 @@ fn bar(scene: &mut Scene, rect: Rect, mode: usize, wrong: bool) {
             let x = rect.x + line as f32 * 6.0;
             path.move_to(Point::new(x, rect.y)).line_to(Point::new(x - rect.h, rect.bottom()))
         });
-        path.draw(Style::stroke(Token::Red, 1.25));
+        path.draw(Style::stroke(Token::Ink, 1.25));
     });
-    scene.rect(rect, 2.0, Style::stroke(Token::Red, 1.25));
+    scene.rect(rect, 2.0, Style::stroke(Token::Ink, 1.25));
 }
 
 fn changed(scene: &mut Scene, at: Point) {
@@ -113,7 +127,7 @@ pub struct Picture<'a> {
 }
 
 impl<'a> Picture<'a> {
-    /// Of a moment of a run.
+    /// Collects the data at the playhead.
     pub fn of(stage: DrawContext<'a, OperatingModes>) -> Self {
         let now = stage.run.playhead().now();
         let known = stage.watch.report(stage.run, now);
@@ -134,9 +148,10 @@ impl<'a> Picture<'a> {
             let share = if self.calls.is_empty() { 0.44 } else { 0.5 };
             let (top, below) = right.split_top((all.h * share).round());
             let (table, bottom) = below.split_top((all.h * 0.23).round().max(112.0));
-            for (view, area) in [(0, top), (1, table), (2, ring), (4, bottom), (5, states)] {
+            for (view, area) in [(1, top), (2, table), (3, ring), (5, bottom)] {
                 self.draw_view(view, area, frame.zoom, scene);
             }
+            states::draw(&self.spans, self.now, states, scene);
             let hairline = Style::stroke(Token::Line, 1.25);
             scene.line(Point::new(right.x, 0.0), Point::new(right.x, all.h), hairline);
             for area in [table, bottom, states] {
@@ -151,24 +166,24 @@ impl<'a> Picture<'a> {
         let window = (self.stage.params.length.as_us() as f32 * 0.6 * zoom) as u64;
         let window = Time::us(window).min(self.stage.params.length).max(Time::ms(1));
         match view {
-            0 => self.draw_lanes(area, window, scene),
-            1 => self.draw_promises(area, scene),
+            0 => state_machine::draw(self, area, zoom, scene),
+            1 => self.draw_lanes(area, window, scene),
+            2 => self.draw_promises(area, scene),
             6 => board::draw(&self.stage, area, scene),
-            5 => states::draw(&self.spans, self.now, area, scene),
-            // The history has the axis of time that the modes have.
-            4 => {
+            // The history shares the time axis of the modes.
+            5 => {
                 let DrawContext { run, watch, .. } = &mut self.stage;
                 watch.draw_view(run, (2, area, zoom_for_window(run, window)), scene);
             }
             view => {
                 let DrawContext { run, watch, .. } = &mut self.stage;
-                watch.draw_view(run, (view - 2, area, zoom), scene);
+                watch.draw_view(run, (view - 3, area, zoom), scene);
             }
         }
     }
 
     fn draw_lanes(&self, area: Rect, window: Time, scene: &mut Scene) {
-        scene.heading(area, "WHAT EACH REPLICA BELIEVED, AND WHAT WAS TRUE");
+        scene.heading(area, "Mode of each replica, underlined while it can reach a majority");
         let rect = Rect::new(area.x + 44.0, area.y + 38.0, area.w - 60.0, area.h - 62.0);
         let (from, to) = lanes::span(self.now, window);
         let count = self.stage.params.replicas as usize;
@@ -204,7 +219,10 @@ impl<'a> Picture<'a> {
             for (at, server, mode, heard) in self.changes.iter().filter(|one| one.0 >= from) {
                 let at = Point::new(x(*at), lanes.y(server.index()) - rise + height / 2.0);
                 changed(scene, at);
-                let words = format!("{server} changes to {}: it hears {heard}", mode.name());
+                let words = format!(
+                    "{server} enters {} mode: it hears from {heard}",
+                    TITLES[*mode as usize].to_lowercase()
+                );
                 let target = ModesTarget::Change(Server(*server), at.x as u32);
                 scene.add_hit(
                     Hit::pointer_only(target, words, Rect::around(at, 5.0, 5.0)).symbol("changed"),
@@ -228,9 +246,9 @@ impl<'a> Picture<'a> {
         let sign = if wrong { "wrong" } else { NAMES[span.shown()] };
         let truth = if majority { "could" } else { "could not" };
         let words = format!(
-            "{} was in the mode {} for {}, and {truth} reach a majority",
+            "{} was in {} mode for {}, and {truth} reach a majority",
             span.server,
-            NAMES[span.shown()],
+            TITLES[span.shown()].to_lowercase(),
             long(span.length()),
         );
         let target = ModesTarget::Span(Server(span.server), span.times.0.as_us());
@@ -245,8 +263,8 @@ impl<'a> Picture<'a> {
         }
     }
 
-    /// What the service of this place in front of a server, or with 0 the server itself, tells its caller of its
-    /// mode at a moment: a context capsule, as static/context-capsule.schema.json has it.
+    /// Returns the context capsule that a service reports to its caller (see static/context-
+    /// capsule.schema.json). Place 0 is the server itself.
     fn capsule(&self, server: NodeId, place: u8, now: Time) -> String {
         let seconds = |at: Time| number::seconds(at.as_us(), 3);
         if place > 0 {
@@ -277,9 +295,9 @@ impl<'a> Picture<'a> {
         )
     }
 
-    /// A row for each mode: its promise, what clients were told, and whether that agrees.
+    /// Draws a row for each mode, with its promise, its responses and whether they agree.
     fn draw_promises(&self, area: Rect, scene: &mut Scene) {
-        scene.heading(area, "WHAT EACH MODE PROMISES, AND DID");
+        scene.heading(area, "Promises and responses");
         let policy: Policy = self.stage.params.policy;
         // Side by side or below each other.
         let wide = area.w >= PROMISES_WIDE;
@@ -289,7 +307,7 @@ impl<'a> Picture<'a> {
             let sample = Rect::new(area.x + 16.0, y + 2.0, 14.0, 12.0);
             bar(scene, sample, mode, false);
             let name = NAMES[mode];
-            let words = format!("{name}: {}", promise(policy, mode));
+            let words = format!("{}: {}", TITLES[mode], promise(policy, mode));
             let lettering = TextStyle::new(12.0).bold();
             let (width, counts_at) = if wide {
                 (area.w * 0.46 - 44.0, Point::new(area.x + area.w * 0.46, y + 12.0))
@@ -300,9 +318,9 @@ impl<'a> Picture<'a> {
             scene.text(Point::new(area.x + 38.0, y + 12.0), text, lettering);
             let ResponseCounts { answered, stale, refused, unanswered } = *told;
             let counts = format!(
-                "{answered} answered, {stale} old; {refused} refused, {unanswered} unanswered"
+                "{answered} answered, {stale} stale, {refused} refused, {unanswered} unanswered"
             );
-            // In a low row they are told to who points there.
+            // In a low row, the counts appear only in the tooltip.
             if wide || height >= 34.0 {
                 let small = TextStyle::new(11.5).muted();
                 let room = area.right() - counts_at.x - 30.0;

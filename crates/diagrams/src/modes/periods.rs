@@ -21,29 +21,52 @@ pub struct ModePeriod {
     pub floor: bool,
 }
 
-/// The modes that are shown: those of [`Mode`], and the floor.
+/// The ids of the displayed modes: those of [`Mode`], and the floor.
 pub const NAMES: [&str; 4] = ["target", "minority", "recovery", "floor"];
-/// The minority mode while no side has a majority. A replica cannot tell the two apart; an operator can.
+/// The minority mode while no side has a majority. Only an operator can distinguish the two.
 pub const FLOOR: usize = 3;
 
+/// The names of the modes as the reader sees them, in the order of [`NAMES`].
+pub const TITLES: [&str; 4] = ["Normal", "Degraded", "Recovery", "Floor"];
+
 impl ModePeriod {
-    /// Its mode, as an index into [`NAMES`].
+    /// Returns the empty period with which a replica starts.
+    pub fn initial(server: u8) -> Self {
+        let (server, times) = (NodeId(server), (Time::ZERO, Time::ZERO));
+        Self { server, times, mode: Mode::Target, majority: Some(true), floor: false }
+    }
+
+    /// Returns the displayed mode, as an index into [`NAMES`].
     pub fn shown(&self) -> usize {
         if self.floor { FLOOR } else { self.mode as usize }
     }
 
-    /// How long it was.
+    /// Returns the duration of the period.
     pub fn length(&self) -> Time {
         self.times.1 - self.times.0
     }
 
-    /// Whether it believed in a majority that it could not reach, or did not believe in one that it could.
+    /// Returns true if the mode disagrees with the replica's actual connectivity.
     pub fn is_wrong(&self) -> bool {
         self.majority.is_some_and(|majority| majority != (self.mode != Mode::Minority))
     }
 }
 
-/// All spans by the moment, server by server, in order of time.
+/// Returns the last of one replica's periods in which it was cut off but in normal mode, and which
+/// ended because it detected the partition.
+pub fn detection_delay<'a>(periods: impl Iterator<Item = &'a ModePeriod>) -> Option<ModePeriod> {
+    let (mut unaware, mut found) = (None, None);
+    for period in periods.copied() {
+        let cut_off = period.majority == Some(false);
+        if cut_off && period.mode == Mode::Minority {
+            found = unaware.or(found);
+        }
+        unaware = (cut_off && period.mode == Mode::Target).then_some(period);
+    }
+    found
+}
+
+/// Returns all periods so far, ordered by replica and then by time.
 pub fn spans(known: &ClusterReport<'_>) -> Vec<ModePeriod> {
     let mut spans = Vec::new();
     for server in (0..known.servers() as u8).map(NodeId) {
@@ -76,7 +99,7 @@ pub fn spans(known: &ClusterReport<'_>) -> Vec<ModePeriod> {
 /// the service, the service's index, the start and end, and the mode.
 pub type BreakerPeriod = (NodeId, u8, (Time, Time), Mode);
 
-/// The times of all services by the moment.
+/// Returns the periods of all circuit breakers so far.
 pub fn calls(known: &ClusterReport<'_>, count: u8) -> Vec<BreakerPeriod> {
     let all = (0..known.servers() as u8).flat_map(|node| (0..count).map(move |at| (node, at)));
     let mut calls = Vec::new();
@@ -108,8 +131,8 @@ pub struct ResponseCounts {
     pub unanswered: u32,
 }
 
-/// What clients were told in each mode, by the mode that their replica was in when their request arrived,
-/// `way` after they made it.
+/// Counts the responses by the mode that the replica was in when the request arrived, which is
+/// `way` after the client sent it.
 pub fn told(known: &ClusterReport<'_>, spans: &[ModePeriod], way: Time) -> [ResponseCounts; 4] {
     let mut all = [ResponseCounts::default(); 4];
     for asked in known.operations() {

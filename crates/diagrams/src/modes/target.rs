@@ -19,6 +19,8 @@ targets! {
         Promise(&'a str) = "promise",
         /// A mode in the state diagram, by name.
         State(&'a str) = "state",
+        /// A transition of the state machine.
+        Trigger = "trigger",
         /// The age of the last heartbeat that the first server has from the second.
         News(ServerPair) = "news",
     }

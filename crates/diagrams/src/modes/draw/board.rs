@@ -3,7 +3,7 @@
 //! Each replica's row shows how recently it heard from the others, whether they form a quorum, and
 //! its mode.
 
-use super::bar;
+use super::{TITLES, bar};
 use crate::kit::cluster::{DrawContext, server};
 use crate::kit::parts::symbols::check_or_cross;
 use crate::modes::diagram::{OperatingModes, long};
@@ -14,7 +14,7 @@ use protocols::store::{client, modes};
 use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token};
 
 /// The width of the columns of quorum and mode together.
-const STATUS: f32 = 132.0;
+const STATUS: f32 = 140.0;
 const SMALL: TextStyle = TextStyle::new(11.5);
 
 /// A gauge that empties as evidence ages; dashed and red once it has expired.
@@ -26,7 +26,7 @@ pub fn gauge(scene: &mut Scene, rect: Rect, left: f32) {
 
 /// Draws a row for each replica.
 pub fn draw(stage: &DrawContext<'_, OperatingModes>, area: Rect, scene: &mut Scene) {
-    scene.heading(area, "FRESHNESS OF NEWS, QUORUM, MODE");
+    scene.heading(area, "Heartbeats received, quorum and mode");
     let count = stage.params.replicas as u8;
     let (width, height) =
         ((area.w - 44.0 - STATUS) / f32::from(count), (area.h - 64.0) / f32::from(count));
@@ -55,8 +55,8 @@ fn draw_news(
     let world = stage.run.playhead();
     let ends = world.timer(me, client::Timer::Server(modes::Timer::Silence(of)));
     let left = ends.map_or(Time::ZERO, |ends| ends.saturating_sub(world.now()));
-    gauge(scene, rect, left.as_us() as f32 / stage.params.patience.as_us() as f32);
-    let words = format!("{me} trusts its last news of {of} for {} more", long(left));
+    gauge(scene, rect, left.as_us() as f32 / stage.params.detection.as_us() as f32);
+    let words = format!("{me}'s timeout for {of} expires in {}", long(left));
     scene.add_hit(
         Hit::pointer_only(ModesTarget::News(ServerPair(me, of)), words, rect).symbol("news"),
     );
@@ -68,15 +68,16 @@ fn draw_status(stage: &DrawContext<'_, OperatingModes>, me: NodeId, at: Point, s
     };
     let (heard, all, mode) =
         (state.reachable().len() as u64, stage.params.replicas, state.mode().name());
+    let title = TITLES[state.mode() as usize];
     check_or_cross(scene, at.offset(6.0, 0.0), 2 * heard > all);
     scene.text_middle(at.offset(18.0, 0.0), format!("{heard}/{all}"), SMALL);
     bar(scene, Rect::around(at.offset(60.0, 0.0), 6.0, 6.0), state.mode() as usize, false);
-    scene.text_middle(at.offset(72.0, 0.0), mode, SMALL);
+    scene.text_middle(at.offset(72.0, 0.0), title, SMALL);
     let place = Rect::new(at.x - 4.0, at.y - 12.0, STATUS, 24.0);
     scene.add_hit(
         Hit::new(
             RunTarget::Process(&me.to_string()),
-            format!("{me} hears {heard} of {all}: {mode}"),
+            format!("{me} hears from {heard} of {all} replicas: {title}"),
             place,
         )
         .symbol(mode),

@@ -1,6 +1,6 @@
-//! Draws the modes as a state diagram, with the replicas that are currently in each mode.
+//! Draws the compact state diagram for the layout that shows all views together.
 
-use super::{ModePeriod, NAMES, bar};
+use super::{ModePeriod, NAMES, TITLES, bar};
 use crate::kit::parts::symbols::arrow;
 use crate::modes::target::ModesTarget;
 use machine::{NodeSet, Time};
@@ -12,7 +12,7 @@ pub const HEIGHT: f32 = 152.0;
 
 /// Draws it into `area`: target and minority above, recovery and floor below.
 pub fn draw(spans: &[ModePeriod], now: Time, area: Rect, scene: &mut Scene) {
-    scene.heading(area, "WHO IS IN WHICH MODE");
+    scene.heading(area, "Replicas in each mode");
     let (w, h) = ((area.w * 0.28).round(), 34.0);
     let (left, right) = (area.x + 16.0, area.right() - 16.0 - w);
     let (top, low) = (area.y + 36.0, area.y + (area.h - 10.0 - h).min(150.0));
@@ -38,25 +38,26 @@ pub fn draw(spans: &[ModePeriod], now: Time, area: Rect, scene: &mut Scene) {
     let (small, between) = (TextStyle::new(11.0).muted(), under.midpoint(low) + 4.0);
     scene.text(Point::new(area.center().x, top + 7.0), "hears no majority", small.middle());
     scene.text(Point::new(area.center().x, low + 23.0), "hears a majority", small.middle());
-    scene.text(Point::new(left + 14.0, between), "hysteresis over", small);
-    scene.text(Point::new(far - 20.0, between), "no side has one", small.end());
+    scene.text(Point::new(left + 14.0, between), "majority stays", small);
+    scene.text(Point::new(far - 20.0, between), "no majority exists", small.end());
 }
 
 fn draw_mode(scene: &mut Scene, rect: Rect, mode: usize, who: NodeSet) {
     let (name, plain) = (NAMES[mode], TextStyle::new(11.0));
     let (outline, who) = match who.is_empty() {
-        true => (Style::stroke(Token::Line, 1.25), "nobody".to_owned()),
+        true => (Style::stroke(Token::Line, 1.25), "none".to_owned()),
         false => (Style::stroke(Token::Ink, 2.0), who.to_string()),
     };
     scene.rect(rect, 4.0, outline);
     bar(scene, Rect::new(rect.x + 5.0, rect.y + 6.0, 8.0, 22.0), mode, false);
-    scene.text(Point::new(rect.x + 18.0, rect.y + 14.0), name, plain.bold());
+    scene.text(Point::new(rect.x + 18.0, rect.y + 14.0), TITLES[mode], plain.bold());
     scene.text(
         Point::new(rect.x + 18.0, rect.y + 28.0),
         ellipsize(&who, plain.font, rect.w - 20.0),
         plain.muted(),
     );
     scene.add_hit(
-        Hit::pointer_only(ModesTarget::State(name), format!("{name}: {who}"), rect).symbol(name),
+        Hit::pointer_only(ModesTarget::State(name), format!("{}: {who}", TITLES[mode]), rect)
+            .symbol(name),
     );
 }

@@ -1,0 +1,96 @@
+//! Draws the strip under the state machine: one replica's actual connectivity above its mode, which
+//! shows how late the mode follows.
+
+use super::{ModePeriod, NAMES, Picture, TITLES, TOKENS, tinted};
+use crate::kit::parts::label::first_fit;
+use crate::modes::diagram::long;
+use crate::modes::periods::detection_delay;
+use crate::modes::target::ModesTarget;
+use figure::Server;
+use machine::{NodeId, Time};
+use protocols::store::modes::Mode;
+use scene::layout::Lanes;
+use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token};
+
+/// Draws the strip for the first replica that has recently been cut off or degraded, or else for A.
+pub fn draw(picture: &Picture<'_>, area: Rect, zoom: f32, scene: &mut Scene) {
+    let params = picture.stage.params;
+    let window = (params.detection * 4).max(Time::s(3)).as_us() as f32 * zoom;
+    let window = Time::us(window as u64).min(params.length).max(Time::ms(1));
+    let from = picture.now.saturating_sub(window);
+    let visible = || picture.spans.iter().filter(|it| it.times.1 > from);
+    let cut_off = visible().find(|it| it.majority == Some(false));
+    let chosen = cut_off.or_else(|| visible().find(|it| it.mode != Mode::Target));
+    let server = chosen.map_or(NodeId(0), |it| it.server);
+    let periods: Vec<ModePeriod> = visible().filter(|it| it.server == server).copied().collect();
+
+    let (left, roomy) = (if area.w < 560.0 { 76.0 } else { 116.0 }, area.h >= 120.0);
+    let rect =
+        Rect::new(area.x + left, area.y + 6.0, (area.w - left - 22.0).max(1.0), area.h - 32.0);
+    let lanes = Lanes { rect, count: 1, from_us: from.as_us(), to_us: (from + window).as_us() };
+    let (height, text) =
+        if roomy { (28.0, TextStyle::new(14.0)) } else { (20.0, TextStyle::new(13.0)) };
+    let (upper, lower) = (rect.y + if roomy { 8.0 } else { 0.0 }, rect.bottom() - height - 4.0);
+    let x = |at: Time| lanes.x(at.as_us()).max(rect.x);
+    for (y, name) in [(upper, "Network".to_owned()), (lower, format!("{server}'s mode"))] {
+        let at = Point::new(rect.x - 8.0, y + height / 2.0);
+        first_fit(scene, scene.bounds(), at, &[&name], text.bold().end());
+    }
+    let bar = |scene: &mut Scene, run: &[ModePeriod], y: f32, token: Token, wordings: &[&str]| {
+        let (start, end) = (x(run[0].times.0), x(run[run.len() - 1].times.1));
+        let place = Rect::new(start, y, (end - start).max(1.0), height);
+        tinted(scene, place, token, 1.25);
+        first_fit(scene, place.inset(2.0, 0.0), place.center(), wordings, text.middle());
+        place
+    };
+    for run in periods.chunk_by(|a, b| a.majority == b.majority) {
+        let (token, sentence, word) = match run[0].majority {
+            Some(true) => (Token::Gray, format!("{server} can reach a majority"), "connected"),
+            Some(false) => {
+                (Token::Red, format!("partition: {server} is cut off from a majority"), "partition")
+            }
+            None => (Token::Line, format!("{server} is down"), "down"),
+        };
+        let place = bar(scene, run, upper, token, &[&sentence, word]);
+        let target = ModesTarget::Truth(Server(server), run[0].times.0.as_us());
+        scene.add_hit(Hit::pointer_only(target, sentence, place));
+    }
+    let state = |it: &ModePeriod| it.majority.map(|_| it.shown());
+    for run in periods.chunk_by(|a, b| state(a) == state(b)) {
+        let Some(mode) = state(&run[0]) else { continue };
+        let place = bar(scene, run, lower, TOKENS[mode], &[TITLES[mode]]);
+        let target = ModesTarget::Span(Server(server), run[0].times.0.as_us());
+        let label = format!("Mode of {server}: {}", TITLES[mode]);
+        scene.add_hit(Hit::pointer_only(target, label, place).symbol(NAMES[mode]));
+    }
+    if let Some(late) = detection_delay(picture.spans.iter().filter(|it| it.server == server))
+        && late.times.1 > from
+    {
+        let (start, end) = (x(late.times.0), x(late.times.1));
+        let y = (upper + height).midpoint(lower);
+        let corners = [(start, upper + height), (start, y), (end, y), (end, lower)];
+        let path = scene.path().polyline(corners.map(|(x, y)| Point::new(x, y)));
+        path.draw(Style::stroke(Token::Ink, 2.0));
+        let delay = long(late.length());
+        let wordings =
+            [&*format!("{server} notices the partition {delay} late"), &format!("{delay} late")];
+        if first_fit(scene, scene.bounds(), Point::new(end + 8.0, y), &wordings, text.bold())
+            .is_none()
+        {
+            first_fit(scene, rect, Point::new(start - 8.0, y), &wordings, text.bold().end());
+        }
+    }
+    draw_axis(scene, &lanes);
+}
+
+fn draw_axis(scene: &mut Scene, lanes: &Lanes) {
+    let (rect, style) = (lanes.rect, Style::stroke(Token::Line, 1.25));
+    let (y, text) = (rect.bottom() + 1.0, TextStyle::new(13.0).muted());
+    scene.line(Point::new(rect.x, y), Point::new(rect.right(), y), style);
+    first_fit(scene, scene.bounds(), Point::new(rect.x - 28.0, y + 14.0), &["Time"], text.end());
+    for tick in lanes.ticks(64.0) {
+        let at = Point::new(tick.x, y);
+        scene.line(at, at.offset(0.0, 4.0), style);
+        first_fit(scene, scene.bounds(), at.offset(0.0, 14.0), &[&tick.label], text.middle());
+    }
+}
