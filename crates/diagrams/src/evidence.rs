@@ -30,7 +30,8 @@ use figure::{Chart, Curve, Entry, LegendSymbol, View, concat_legends, words};
 pub static ENTRY: Entry = Entry {
     title: "Leases: the lifecycle of evidence",
     purpose: words(
-        "A lease can expire while its holder is paused. Only a fencing token, checked by the storage, stops the late write.",
+        "A lease can expire while its holder is paused. The storage needs a fencing token to \
+         reject the holder's late write.",
     ),
     hint: "Click a replica's name to pause or crash it. The Cluster tab has all servers and links.",
     controls: &["check", "lease", "pause", "lat", "loss", "crash"],

@@ -294,7 +294,9 @@ fn unless(
 
 fn in_time(ledger: &Ledger) -> Verdict {
     let found = ledger.late_actions().next().map(|acted| (acted.at, text::judged(ledger, acted)));
-    let good = "Every action took effect while its evidence was valid in real time, which no process can observe. Leases expire, but the votes and acknowledgements of a majority do not.";
+    let good = "Every action took effect while its evidence was valid in real time, which no \
+                process can observe. Leases expire, but the votes and acknowledgements of a \
+                majority do not.";
     unless((IN_TIME.0, IN_TIME.1, "action on an expired lease"), good, found)
         .waiting_unless(!ledger.acts.is_empty(), "No replica has acted on a lease or a vote yet.")
 }

@@ -43,23 +43,28 @@ params! {
         "check" checks: Choice(Validator) = Validator::Holder, label "fencing";
         /// The clock on which the lock holder measures its lease. A clock that keeps running during
         /// a pause prevents stale reads, but not late writes.
-        "clock" clock: Choice(HolderClock) = HolderClock::Ticks, label "holder's clock", when ("check", "holder|storage");
+        "clock" clock: Choice(HolderClock) = HolderClock::Ticks, label "holder's clock",
+            when ("check", "holder|storage");
         /// The longest time for which the holder buffers a write after checking its lease. A pause
         /// in this interval makes the write late. [Kleppmann 2016]
-        "buffer" buffer: Duration = 0, in 0..=ms(500), link secs(60), label "write buffer delay", when ("check", "holder|storage");
+        "buffer" buffer: Duration = 0, in 0..=ms(500), link secs(60), label "write buffer delay",
+            when ("check", "holder|storage");
         /// The time for which the lock service grants the lock to no other replica. Chubby uses 12
         /// s and Kubernetes 15 s. With a majority check, it is the longest time for which a
         /// leader's heartbeat is trusted.
-        "lease" lease: Duration = secs(1), in ms(200)..=secs(20), link secs(600), log, label "lease duration";
+        "lease" lease: Duration = secs(1), in ms(200)..=secs(20), link secs(600), log,
+            label "lease duration";
         /// The time for which replica A is paused, as by a long garbage collection. The pause
         /// begins at 0.8 s. With 0, no pause is scheduled.
         "pause" pause: Duration = 0, in 0..=ms(2500), link secs(600), label "pause of A", fault;
         /// The approximate interval between the holder's renewals. Kubernetes uses 2 s. With a
         /// majority check, it is the leader's heartbeat interval.
-        "renew" renewal: Duration = ms(200), in ms(50)..=secs(10), link secs(300), log, label "renewal interval";
+        "renew" renewal: Duration = ms(200), in ms(50)..=secs(10), link secs(300), log,
+            label "renewal interval";
         /// The clock drift that the holder allows for by giving up the lock early. [Ongaro 2014,
         /// sec. 6.4.1]
-        "rho" assumed: Share = percent(1), in 0..=percent(40), link percent(90), label "assumed drift", when ("check", "holder|storage|leader");
+        "rho" assumed: Share = percent(1), in 0..=percent(40), link percent(90),
+            label "assumed drift", when ("check", "holder|storage|leader");
         /// The actual error of the clock rates. The replicas' clocks run slow, and the lock
         /// service's clock runs fast. With a Raft leader lease, A's clock runs slow and the others
         /// run fast.
@@ -67,7 +72,8 @@ params! {
         /// The longest time for which a follower waits for the leader before it starts an election.
         /// With 0, it follows the lease duration. A follower never starts an election before its
         /// promise has expired.
-        "detect" detector: Duration = 0, in 0..=secs(20), link secs(600), label "election timeout", when ("check", "majority|leader");
+        "detect" detector: Duration = 0, in 0..=secs(20), link secs(600),
+            label "election timeout", when ("check", "majority|leader");
         /// The number of replicas that serve clients. Two more servers are the lock service and the
         /// storage. Raft needs neither.
         "n" replicas: Count("replicas") = 3, in 2..=7, link 20, label "replicas";
@@ -78,7 +84,8 @@ params! {
         /// The clients and their workload.
         clients: Group(Clients) { "keys", hide; };
         /// The length of the run.
-        "len" length: Duration = secs(6), in secs(1)..=secs(60), link secs(600), log, label "run length", group "Run";
+        "len" length: Duration = secs(6), in secs(1)..=secs(60), link secs(600), log,
+            label "run length", group "Run";
         /// The seed of all random choices.
         "seed" seed: Seed = 7, label "seed", group "Run";
     }
@@ -102,7 +109,8 @@ impl Params {
             return Vec::new();
         }
         let message = format!(
-            "A lease of {} s could expire before it is renewed every {} s. The renewal interval is now {longest} s.",
+            "A lease of {} s could expire before it is renewed every {} s. The renewal interval \
+             is now {longest} s.",
             self.lease, self.renewal
         );
         self.renewal = longest;

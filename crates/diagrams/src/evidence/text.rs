@@ -52,7 +52,8 @@ pub fn evidence(ledger: &Ledger, on: usize, now: Time) -> String {
     let it = &ledger.evidence[on];
     let (good, dead) = ledger.reliance_time(Some(on), now);
     format!(
-        "{}: granted by {} at {}, {}. The holder relied on it for {} while it was valid, and for {} afterwards. {}.",
+        "{}: granted by {} at {}, {}. The holder relied on it for {} while it was valid, and for \
+         {} afterwards. {}.",
         name(it),
         it.by.map_or_else(|| "a majority".to_owned(), |by| by.to_string()),
         at(it.made),

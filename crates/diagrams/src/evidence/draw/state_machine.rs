@@ -174,6 +174,6 @@ fn draw_holders(picture: &Picture<'_>, scene: &mut Scene, rect: Rect, holders: &
         let short = if token == Token::Red { "too late" } else { &lease };
         let wordings = [&*format!("{name} {verb} {lease}"), short];
         let at = Point::new(rect.center().x, at.y - radius - 12.0);
-        first_fit(scene, rect.inset(-16.0, -60.0), at, &wordings, bold.token(token));
+        first_fit(scene, rect.inset(-12.0, -60.0), at, &wordings, bold.token(token));
     }
 }

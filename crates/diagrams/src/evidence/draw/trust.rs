@@ -64,7 +64,7 @@ impl Picture<'_> {
         doubts.find(|(at, node)| *node == by && *at > since).map(|(at, _)| *at)
     }
 
-    /// From when on it is trusted in vain: it crashed, stands still, or another was elected.
+    /// Returns the time at which the trusted leader crashed, was paused or was replaced.
     fn gone(&self, trust: &TrustPeriod) -> Option<Time> {
         let absences = self.stage.run.record().record.absences(self.now);
         let absent = absences.into_iter().filter(|(node, ..)| *node == trust.of);
