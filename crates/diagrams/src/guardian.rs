@@ -4,7 +4,7 @@
 //! Two runs of a real protocol differ only in whether one mechanism is enabled. The user controls
 //! the main run, and the other is the control run.
 //!
-//! - This file holds the diagram's entry, its examples and their tours.
+//! - This file holds the diagram's entry.
 //! - `diagram` builds the protocol for each mechanism and computes the verdicts and metrics.
 //! - `params` declares the parameters, including the list of mechanisms.
 //! - `chain` describes each mechanism: its threat, invariant, evidence and action.
@@ -13,10 +13,12 @@
 //!   faults into those runs.
 //! - `bisection` finds the step that the mechanism would have prevented.
 //! - `probe` executes one auxiliary run for the search or the bisection.
-//! - `draw` draws the views, and `target` lists the objects that a user can point at.
+//! - `comparison` draws the main picture.
+//! - `draw` draws the other views, and `target` lists the objects that a user can point at.
 
 mod bisection;
 mod chain;
+mod comparison;
 mod control_run;
 mod diagram;
 mod draw;
@@ -33,12 +35,12 @@ use figure::{Entry, LegendSymbol, View, concat_legends, words};
 
 /// The diagram's entry.
 pub static ENTRY: Entry = Entry {
-    title: "Guardians of invariants",
+    title: "Invariants and what guards them",
     purpose: words(
-        "Every promise of a distributed system is kept by some mechanism. Leave one out, and see the same run with it and without.",
+        "Each invariant relies on a mechanism. Switch the mechanism off, and the same faults can violate the invariant.",
     ),
-    hint: "Click a replica to pause or crash it, or a link to cut it: both runs are changed.",
-    controls: &["guard", "on", "n"],
+    hint: "Choose a mechanism, then click a replica in the outlined cluster to crash or pause it. Faults apply to both runs.",
+    controls: &["guard", "on", "f", "lat", "loss", "crash"],
     models: &["paxos", "register", "levels", "pbft"],
     views: VIEWS,
     legend: &SIGNS,
@@ -46,11 +48,12 @@ pub static ENTRY: Entry = Entry {
 };
 
 const VIEWS: &[View] = &[
+    View { id: "comparison", label: "Comparison" },
     View { id: "chain", label: "Chain" },
     View { id: "cluster", label: "Cluster" },
-    View { id: "lanes", label: "Space-time" },
-    View { id: "history", label: "This run" },
-    View { id: "twin", label: "The other way" },
+    View { id: "lanes", label: "Messages" },
+    View { id: "history", label: "Client history" },
+    View { id: "twin", label: "Other run" },
 ];
 
 static SIGNS: [LegendSymbol; LEGEND.len() + draw::SIGNS.len()] =

@@ -2,20 +2,23 @@
 //! tolerance and load of a replicated register.
 //!
 //! The register of Attiya, Bar-Noy and Dolev runs over the quorums that the user selects, types or
-//! draws. The cluster view outlines a read quorum and a write quorum to show where they overlap.
+//! draws. The main picture shows where a read quorum and a write quorum overlap.
 //!
-//! - This file holds the diagram's entry, its examples and their tours.
+//! - This file holds the diagram's entry.
 //! - `diagram` configures the register and computes the verdicts and metrics.
 //! - `params` declares the parameters.
 //! - `system` builds the quorums and computes their overlap, resilience, availability and load.
 //! - `inversions` counts new-old inversions, and searches for them in runs without write-back.
 //! - `staleness` estimates how soon a read sees a write when quorums need not overlap.
-//! - `draw` draws the views, and `target` lists the objects that a user can point at.
+//! - `selection` picks the two quorums to show, and `overlap` draws the main picture.
+//! - `draw` draws the other views, and `target` lists the objects that a user can point at.
 
 mod diagram;
 mod draw;
 mod inversions;
+mod overlap;
 mod params;
+mod selection;
 mod staleness;
 mod system;
 mod target;
@@ -27,12 +30,13 @@ use figure::{Chart, Curve, Entry, LegendSymbol, View, concat_legends, words};
 
 /// The diagram's entry.
 pub static ENTRY: Entry = Entry {
-    title: "Quorums",
+    title: "Quorums: why reads see writes",
     purpose: words(
-        "A read is sure to see the last write only if the replicas it asks include one that stored it. Pick who is enough, and see what it costs.",
+        "A read is sure to see the last completed write only if every read quorum overlaps every write quorum.",
     ),
-    hint: "Click a replica or a link to break it. With quorums of your own, draw a loop round replicas that are one.",
-    controls: &["system", "n", "r"],
+    hint: "Lower R or W until the two quorums separate. Click a replica to crash it, or a client to send a request.",
+    controls: &["n", "r", "w", "lat", "loss", "crash"],
+    choices: 3,
     samples: Some(("Your own quorums", "reads: A*B + C*D\nwrites: 2 of (A, B, C)")),
     charts: CHARTS,
     models: &["register"],
@@ -44,22 +48,23 @@ pub static ENTRY: Entry = Entry {
 
 const CHARTS: &[Chart] = &[Chart {
     id: "waits",
-    label: "What larger read quorums cost",
+    label: "Latency by read quorum size",
     over: ("r", "1, 2, 3, 4, 5"),
     log: false,
     curves: &[
-        Curve { of: "read", name: "reads, p50", closed: false },
-        Curve { of: "write", name: "writes, p50", closed: false },
-        Curve { of: "read-form", name: "reads, closed form", closed: true },
-        Curve { of: "write-form", name: "writes, closed form", closed: true },
+        Curve { of: "read", name: "median read", closed: false },
+        Curve { of: "write", name: "median write", closed: false },
+        Curve { of: "read-form", name: "read, by formula", closed: true },
+        Curve { of: "write-form", name: "write, by formula", closed: true },
     ],
 }];
 
 const VIEWS: &[View] = &[
-    View { id: "cluster", label: "Quorums" },
-    View { id: "lanes", label: "Space-time" },
-    View { id: "history", label: "History" },
-    View { id: "staleness", label: "Fresh reads" },
+    View { id: "overlap", label: "Quorums" },
+    View { id: "cluster", label: "Cluster" },
+    View { id: "lanes", label: "Messages" },
+    View { id: "history", label: "Client history" },
+    View { id: "staleness", label: "Staleness" },
 ];
 
 static SIGNS: [LegendSymbol; LEGEND.len() + draw::SIGNS.len()] =

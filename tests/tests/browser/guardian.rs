@@ -9,14 +9,14 @@ fn a_mechanism_is_put_back_and_a_run_that_goes_wrong_is_opened() {
     reader.pauses();
     reader.goes_to(1.0);
     reader.sees_verdict("not linearizable");
-    reader.sees(".tasks .done", "Have a client believe a lie.");
-    reader.sees_measured("goes wrong with it", "Number(value) === 0");
-    reader.press_named("Put it in place");
+    reader.sees(".tasks .done", "Make a client read a forged value.");
+    reader.sees_measured("violations with the mechanism", "Number(value) === 0");
+    reader.press_named("Mechanism enabled");
     reader.goes_to(1.0);
     reader.sees_verdict("linearizable");
 
-    reader.sees_measured("smallest violation: requests", "parseInt(value) === 1");
-    reader.press_named("Open the smallest violation");
+    reader.sees_measured("requests in the smallest counterexample", "parseInt(value) === 1");
+    reader.press_named("Open the smallest counterexample");
     reader.wait_for("that run", "return !location.search.includes('on=on')");
     reader.pauses();
     reader.goes_to(1.0);

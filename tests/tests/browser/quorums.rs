@@ -23,18 +23,18 @@ fn a_reader_types_quorums_that_miss_each_other_and_opens_a_run_that_goes_back_in
     reader.sees_verdict("linearizable");
 
     // The search for a counterexample comes to an end, and opens what it found.
-    reader.press_named("Open a run in which a read goes back in time");
+    reader.press_named("Show a new-old inversion");
     reader.goes_to(1.0);
     reader.sees_verdict("not linearizable");
-    reader.press_named("write back if needed");
+    reader.press_named("If needed");
     reader.goes_to(1.0);
     reader.sees_verdict("linearizable");
 
     // Quorums of her own: first with a mistake, then without.
     types(&reader, "A*B + Z");
-    reader.sees(".samples .error", "Z is no replica");
+    reader.sees(".samples .error", "Z is not a replica");
     types(&reader, "A*B + C*D\nA*B + C*D");
-    reader.sees(".samples", "Reads ask A * B + C * D");
+    reader.sees(".samples", "Read quorums: A * B + C * D");
     reader.sees_verdict("a read can miss a write");
     reader.finds_nothing_wrong("with quorums of her own");
 }
@@ -46,7 +46,7 @@ fn liars_are_believed_when_there_is_one_too_many() {
     let reader = Reader::with(Screen::PHONE, Theme::Dark, link);
     reader.pauses();
     reader.goes_to(0.9);
-    reader.sees_verdict("a lie is believed");
-    reader.sees(".tasks .done", "Make masking quorums believe a value that nobody wrote.");
+    reader.sees_verdict("a forged value was accepted");
+    reader.sees(".tasks .done", "Make Byzantine quorums return a value that no client wrote.");
     reader.finds_nothing_wrong("after a lie");
 }

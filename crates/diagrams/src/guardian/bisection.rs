@@ -60,14 +60,14 @@ fn in_words(names: NodeNames, event: &Event<'_>) -> String {
         SimEvent::Arrived(flight) => {
             let what = cluster::message::<Store>(&flight.msg);
             return format!(
-                "{} acts on \"{what}\" from {}",
+                "{} handles \"{what}\" from {}",
                 names.name(flight.to),
                 names.name(flight.from)
             );
         }
-        SimEvent::Crashed(node) => (node, " crashes and forgets what is not on disk"),
-        SimEvent::Resumed(node) => (node, " resumes and acts on what has waited"),
-        SimEvent::TimedOut(node, ..) => (node, " acts on a timeout"),
+        SimEvent::Crashed(node) => (node, " crashes and loses the state that is not on disk"),
+        SimEvent::Resumed(node) => (node, " resumes and handles its queued events"),
+        SimEvent::TimedOut(node, ..) => (node, " handles a timeout"),
         _ => return "a process starts".to_owned(),
     };
     names.name(*node) + does

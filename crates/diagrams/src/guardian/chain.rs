@@ -8,6 +8,8 @@ use super::params::Guard;
 pub struct Chain {
     /// The mechanism that this chain describes.
     of: Guard,
+    /// Short labels for the threat, invariant, mechanism, evidence and action.
+    pub labels: [&'static str; 5],
     /// The fault or hazard, which can occur in any distributed system.
     pub threat: &'static str,
     /// The property that must hold despite the threat.
@@ -27,7 +29,14 @@ pub struct Chain {
     pub least: super::seed_search::RunSize,
 }
 
-/// The chain of a mechanism.
+impl Chain {
+    /// Returns the sentences that explain the five labels.
+    pub fn sentences(&self) -> [&'static str; 5] {
+        [self.threat, self.invariant, self.mechanism, self.evidence, self.action]
+    }
+}
+
+/// Returns the chain of a mechanism.
 pub fn of(guard: Guard) -> &'static Chain {
     CHAINS.iter().find(|chain| chain.of == guard).expect("every mechanism has one")
 }
@@ -37,22 +46,36 @@ const NO_FAULTS: Nemesis = Nemesis(Trigger::Never, 1, Fault::Cut, 0);
 static CHAINS: &[Chain] = &[
     Chain {
         of: Guard::Majority,
-        threat: "The network is cut: servers are up on both sides.",
-        invariant: "One leader per term, and every read sees all committed writes.",
-        mechanism: "More than half must agree. Two majorities share a server.",
-        evidence: "Votes, or acknowledgements, of a majority in one term.",
-        action: "Lead. Tell a client that its write is done.",
+        labels: [
+            "Network partition",
+            "Reads see the latest write",
+            "Majority quorums",
+            "Votes from a majority",
+            "Lead and commit writes",
+        ],
+        threat: "A partition leaves running servers on both sides.",
+        invariant: "Each term has one leader, and reads see all committed writes.",
+        mechanism: "More than half must agree. Any two majorities overlap.",
+        evidence: "A majority has voted, or acknowledged, in one term.",
+        action: "Act as leader, and acknowledge the client's write.",
         harsh: "jitter=0%&rate=5&len=1s",
         nemesis: Nemesis(Trigger::Lead, 2, Fault::Isolate, 400),
         least: (0, 0),
     },
     Chain {
         of: Guard::Vote,
-        threat: "A server crashes after it gave its vote, and is soon back.",
-        invariant: "One leader a term.",
-        mechanism: "The vote is on disk before it is given.",
-        evidence: "Votes of a majority in one term, each given once.",
-        action: "Lead.",
+        labels: [
+            "Crash after voting",
+            "One leader per term",
+            "Votes on disk",
+            "A majority of single votes",
+            "Act as leader",
+        ],
+        threat: "A server votes, crashes and restarts soon afterwards.",
+        invariant: "Each term has at most one leader.",
+        mechanism: "A server writes its vote to disk before sending it.",
+        evidence: "A majority has voted in one term, each server once.",
+        action: "Act as leader.",
         harsh: "lat=40ms&jitter=50%&et=60ms&rate=0.1&len=1s",
         nemesis: Nemesis(Trigger::Vote, 1, Fault::Crash, 1),
         // Only a crash loses a vote.
@@ -60,11 +83,18 @@ static CHAINS: &[Chain] = &[
     },
     Chain {
         of: Guard::Flush,
-        threat: "Servers crash after they acknowledged an entry.",
+        labels: [
+            "Power failure",
+            "Acknowledged writes survive",
+            "Entries on disk",
+            "On a majority of disks",
+            "Acknowledge the write",
+        ],
+        threat: "Servers crash after acknowledging an entry.",
         invariant: "No acknowledged write is lost.",
-        mechanism: "The entry is on disk before it is acknowledged.",
-        evidence: "Acknowledgements of a majority that has it on disk.",
-        action: "Tell the client that its write is done.",
+        mechanism: "A server writes an entry to disk before acknowledging it.",
+        evidence: "A majority has acknowledged that the entry is on disk.",
+        action: "Acknowledge the client's write.",
         harsh: "jitter=0%&rate=3&len=1s",
         nemesis: Nemesis(Trigger::Lead, 2, Fault::Outage, 30),
         // Only a crash loses an entry.
@@ -72,21 +102,35 @@ static CHAINS: &[Chain] = &[
     },
     Chain {
         of: Guard::OwnTerm,
+        labels: [
+            "Entry from an earlier term",
+            "Commits are permanent",
+            "Raft's commit rule",
+            "New entry on a majority",
+            "Commit the log up to it",
+        ],
         threat: "A new leader finds an old entry on a majority.",
-        invariant: "What is committed is never replaced.",
-        mechanism: "Copies count only for entries of the leader's own term.",
-        evidence: "An entry of this term on a majority.",
-        action: "Commit it, and all entries before it.",
+        invariant: "A committed entry is never replaced.",
+        mechanism: "A leader counts replicas only for entries of its own term.",
+        evidence: "An entry of the current term is on a majority.",
+        action: "Commit that entry and all earlier entries.",
         harsh: "jitter=0%&rate=0.1",
         nemesis: Nemesis(Trigger::Lead, 2, Fault::Isolate, 2000),
         least: (0, 0),
     },
     Chain {
         of: Guard::ReadIndex,
-        threat: "A leader was replaced, and has not heard of it.",
-        invariant: "A read returns the newest value.",
-        mechanism: "The leader asks a majority whether it still leads.",
-        evidence: "Answers of a majority, given after the read began.",
+        labels: [
+            "Deposed leader",
+            "Reads see the latest write",
+            "ReadIndex",
+            "Replies from a majority",
+            "Answer the read",
+        ],
+        threat: "A leader has been replaced and does not know it.",
+        invariant: "A read returns the latest value.",
+        mechanism: "The leader asks a majority to confirm that it still leads.",
+        evidence: "A majority replied after the read began.",
         action: "Answer the read from memory.",
         harsh: "jitter=0%&rate=30&timeout=100ms&tries=1&len=1500ms",
         nemesis: Nemesis(Trigger::Lead, 3, Fault::Isolate, 800),
@@ -95,11 +139,18 @@ static CHAINS: &[Chain] = &[
     },
     Chain {
         of: Guard::Session,
-        threat: "An answer is lost, and the client asks again.",
-        invariant: "A write happens once.",
-        mechanism: "Servers remember the last request of each client.",
-        evidence: "The request's number is a new one.",
-        action: "Carry it out.",
+        labels: [
+            "A client retries",
+            "A write takes effect once",
+            "Deduplication",
+            "An unseen request number",
+            "Apply the write",
+        ],
+        threat: "A response is lost, and the client retries.",
+        invariant: "A write takes effect at most once.",
+        mechanism: "Servers record each client's last request.",
+        evidence: "The request number has not been seen before.",
+        action: "Apply the write.",
         harsh: "jitter=0%&timeout=200ms&rate=30&len=1500ms",
         nemesis: Nemesis(Trigger::Request, 3, Fault::Cut, 80),
         // Two writes, and a read that shows their order.
@@ -107,11 +158,18 @@ static CHAINS: &[Chain] = &[
     },
     Chain {
         of: Guard::StoredSession,
-        threat: "A server crashes, and the client asks again.",
-        invariant: "A write happens once.",
-        mechanism: "The record of a request reaches the disk with its effect.",
-        evidence: "The request's number is a new one.",
-        action: "Carry it out.",
+        labels: [
+            "Retry after a crash",
+            "A write takes effect once",
+            "Atomic deduplication",
+            "An unseen request number",
+            "Apply the write",
+        ],
+        threat: "A server crashes, and the client retries.",
+        invariant: "A write takes effect at most once.",
+        mechanism: "A request's record and its effect reach the disk together.",
+        evidence: "The request number has not been seen before.",
+        action: "Apply the write.",
         harsh: "lat=5ms&jitter=0%&et=80ms&rate=40",
         nemesis: Nemesis(Trigger::Lead, 4, Fault::Outage, 10),
         // The same, and a crash that loses the record.
@@ -119,10 +177,17 @@ static CHAINS: &[Chain] = &[
     },
     Chain {
         of: Guard::Fencing,
-        threat: "A holder stands still, or its clock does not keep time.",
-        invariant: "Nobody acts on a lease that is over.",
-        mechanism: "The storage takes no token below the highest it has seen.",
-        evidence: "The token of the newest lease.",
+        labels: [
+            "Pause or clock drift",
+            "Old leases have no effect",
+            "Fencing tokens",
+            "The highest token",
+            "Write or read",
+        ],
+        threat: "A lease holder is paused, or its clock drifts.",
+        invariant: "A superseded lease has no effect on the storage.",
+        mechanism: "The storage rejects tokens below the highest it has seen.",
+        evidence: "The request carries the highest token so far.",
         action: "Write, or answer a read.",
         harsh: "jitter=0%&rate=20&len=3s",
         nemesis: Nemesis(Trigger::Request, 15, Fault::Isolate, 1500),
@@ -131,10 +196,17 @@ static CHAINS: &[Chain] = &[
     },
     Chain {
         of: Guard::WriteBack,
-        threat: "Two reads meet the same write half-way.",
-        invariant: "No read returns an older value than a read before it.",
-        mechanism: "A read stores what it found at a quorum before it answers.",
-        evidence: "A quorum has that value.",
+        labels: [
+            "Reads during a write",
+            "Reads never go backwards",
+            "Write-back",
+            "The value is on a quorum",
+            "Answer the read",
+        ],
+        threat: "Two reads overlap the same unfinished write.",
+        invariant: "No read returns an older value than an earlier read.",
+        mechanism: "A read stores its value on a quorum before returning.",
+        evidence: "A quorum stores the value.",
         action: "Answer the read.",
         harsh: "shape=exp&jitter=100%&rate=60&len=1s",
         nemesis: NO_FAULTS,
@@ -143,34 +215,55 @@ static CHAINS: &[Chain] = &[
     },
     Chain {
         of: Guard::Masking,
-        threat: "A replica lies.",
-        invariant: "Nobody is told a value that nobody wrote.",
-        mechanism: "Quorums share so many replicas that liars are outvoted.",
-        evidence: "The same copy from more replicas than can lie.",
+        labels: [
+            "Byzantine replica",
+            "No forged value is read",
+            "Byzantine quorums",
+            "Enough matching replies",
+            "Answer the read",
+        ],
+        threat: "A Byzantine replica reports a forged value.",
+        invariant: "No read returns a value that no client wrote.",
+        mechanism: "Quorums overlap enough to outvote Byzantine replicas.",
+        evidence: "More replicas report the value than can be Byzantine.",
         action: "Answer the read.",
         harsh: "n=5&len=1s",
         nemesis: NO_FAULTS,
-        // The liar has to be asked.
+        // A read has to query the Byzantine replica.
         least: (0, 1),
     },
     Chain {
         of: Guard::Pbft,
-        threat: "The leader proposes two values, and votes for both.",
+        labels: [
+            "Byzantine leader",
+            "Honest replicas agree",
+            "PBFT quorums",
+            "A quorum of votes",
+            "Decide the value",
+        ],
+        threat: "The leader proposes two values and votes for both.",
         invariant: "No two honest replicas decide differently.",
-        mechanism: "2f + 1 of 3f + 1 vote. Two quorums share an honest replica.",
-        evidence: "Prepares and commits of a quorum in one view.",
-        action: "Decide.",
+        mechanism: "2f + 1 of 3f + 1 vote, so quorums share an honest replica.",
+        evidence: "A quorum has prepared and committed in one view.",
+        action: "Decide the value.",
         harsh: "n=4&q=2&jitter=100%&len=1s",
         nemesis: NO_FAULTS,
         least: (0, 0),
     },
     Chain {
         of: Guard::Dependencies,
+        labels: [
+            "Reordered messages",
+            "Causes appear before effects",
+            "Dependency tracking",
+            "All dependencies arrived",
+            "Show the update",
+        ],
         threat: "One message overtakes another.",
-        invariant: "Nobody sees an effect without its cause.",
-        mechanism: "An update waits for all that its writer had seen.",
-        evidence: "Everything that it was written after is here.",
-        action: "Show the update.",
+        invariant: "No client sees an effect without its cause.",
+        mechanism: "An update waits for every update that its writer had seen.",
+        evidence: "All of the update's dependencies have arrived.",
+        action: "Make the update visible.",
         harsh: "keys=2&jitter=0%&reads=0%&rate=20&len=1s",
         nemesis: Nemesis(Trigger::Request, 4, Fault::Cut, 200),
         // A cause and its effect.
@@ -178,11 +271,18 @@ static CHAINS: &[Chain] = &[
     },
     Chain {
         of: Guard::CommitWait,
-        threat: "Clocks differ, here by up to 40 ms.",
-        invariant: "Of two writes the later one wins.",
-        mechanism: "A write waits until its timestamp has passed by every clock.",
-        evidence: "The clock, and by how much it may be wrong.",
-        action: "Tell the client that its write is done.",
+        labels: [
+            "Clock skew",
+            "The later write wins",
+            "Commit wait",
+            "The timestamp has passed",
+            "Acknowledge the write",
+        ],
+        threat: "Clocks are wrong, here by up to 40 ms.",
+        invariant: "Of two successive writes, the later one wins.",
+        mechanism: "A write waits until its timestamp has passed on every clock.",
+        evidence: "The clock and its error bound show that the time has passed.",
+        action: "Acknowledge the client's write.",
         harsh: "lat=40ms&rate=30&reads=0%&len=1s",
         nemesis: NO_FAULTS,
         // An earlier write and a later one.
@@ -190,11 +290,18 @@ static CHAINS: &[Chain] = &[
     },
     Chain {
         of: Guard::Tombstones,
-        threat: "A replica is cut off while something is deleted.",
-        invariant: "What is deleted stays deleted.",
-        mechanism: "The deletion is kept, with its timestamp.",
-        evidence: "A deletion that is later than the copy.",
-        action: "Turn the old copy away.",
+        labels: [
+            "A replica misses a delete",
+            "Deleted data stays deleted",
+            "Tombstones",
+            "A newer tombstone",
+            "Reject the old value",
+        ],
+        threat: "A replica is partitioned while a value is deleted.",
+        invariant: "A deleted value stays deleted.",
+        mechanism: "A tombstone records the deletion and its timestamp.",
+        evidence: "The tombstone is newer than the incoming value.",
+        action: "Reject the old value.",
         harsh: "jitter=0%&rate=2",
         nemesis: Nemesis(Trigger::Request, 2, Fault::Isolate, 600),
         // A write, whose value expires.

@@ -7,20 +7,37 @@ use super::target::GuardianTarget;
 use crate::kit::cluster::{ClusterMonitor, Run};
 use figure::run::Run as _;
 use machine::Time;
-use scene::{Rect, Scene, Target};
+use scene::{Hit, Rect, Scene, Target};
 use sim::Input;
+
+/// The largest number of slices that one drawing computes, and the events in each slice.
+const SLICES_MAX: u32 = 100;
+const SLICE: u32 = 1_000;
+
+/// Marks hit regions as belonging to the control run, which has tooltips but no menus. Its verdict
+/// keeps its own target.
+pub fn retarget(hits: &mut [Hit]) {
+    use GuardianTarget::{Twin, VerdictWith, VerdictWithout};
+    for hit in hits {
+        if !matches!(hit.target.decode(), Some(VerdictWith | VerdictWithout)) {
+            hit.target = Twin(std::mem::take(&mut hit.target)).into();
+        }
+    }
+}
 
 /// The control run, with its views and checks.
 pub struct ControlRun {
     of: (Params, Vec<Input>),
     run: Run<Store>,
     watch: ClusterMonitor,
+    /// True once [`Self::catch_up`] has found that the run has no more events.
+    is_complete: bool,
     /// The search for the step that the mechanism would have prevented in the run that lacks it.
     pub blame: Bisection,
 }
 
 impl ControlRun {
-    /// Of a run with these parameters and interventions.
+    /// Creates the control run for a main run with these parameters and interventions.
     pub fn new(params: &Params, inputs: &[Input]) -> Self {
         let other = Params { on: !params.on, ..params.clone() };
         let design = design(&other);
@@ -28,15 +45,21 @@ impl ControlRun {
             design.run(inputs.to_vec(), sim::Limits::default().events),
             ClusterMonitor::new(design.servers),
         );
-        Self { of: (params.clone(), inputs.to_vec()), run, watch, blame: Bisection::default() }
+        Self {
+            of: (params.clone(), inputs.to_vec()),
+            run,
+            watch,
+            is_complete: false,
+            blame: Bisection::default(),
+        }
     }
 
-    /// Whether it is the other run of this one.
+    /// Returns true if this is the control run for these parameters and interventions.
     pub fn is_of(&self, params: &Params, inputs: &[Input]) -> bool {
         self.of.0 == *params && self.of.1 == inputs
     }
 
-    /// Computes and judges on; true while there is more to do.
+    /// Computes and checks about `events` more events. Returns true while work remains.
     pub fn work(&mut self, events: u32) -> bool {
         let running = self.run.work(events);
         self.watch.check_run(&self.run, !running)
@@ -44,13 +67,33 @@ impl ControlRun {
             || self.blame.work(&self.of.0, &self.of.1)
     }
 
-    /// Goes to the moment that the run shown is at.
+    /// Computes and checks the run up to `now`, within a fixed budget, and moves to that time. A
+    /// picture therefore does not have to wait for the auxiliary work.
+    pub fn catch_up(&mut self, now: Time) {
+        for _ in 0..SLICES_MAX {
+            let running = self.run.work(SLICE);
+            let checking = self.watch.check_run(&self.run, !running);
+            self.is_complete = !running;
+            if !checking && (!running || self.run.computed_until() > now) {
+                break;
+            }
+        }
+        self.seek(now);
+    }
+
+    /// Returns the monitor and the run, unless the run has yet to reach `now`.
+    pub fn computed_until(&self, now: Time) -> Option<(&ClusterMonitor, &Run<Store>)> {
+        let is_ready = self.is_complete || self.run.computed_until() >= now;
+        is_ready.then_some((&self.watch, &self.run))
+    }
+
+    /// Moves the playhead to the main run's time.
     pub fn seek(&mut self, now: Time) {
         self.run.seek(now.min(self.run.computed_until()));
         self.watch.sync_to_playhead(&self.run);
     }
 
-    /// What came of its promise by now.
+    /// Returns the verdict on the invariant at `now`.
     pub fn verdict(&self, now: Time) -> figure::Verdict {
         at_stake(self.of.0.guard, &self.watch.report(&self.run, now))
     }
@@ -59,12 +102,10 @@ impl ControlRun {
     pub fn draw(&mut self, view: (usize, Rect, f32), scene: &mut Scene) {
         let before = scene.hits.len();
         self.watch.draw_view(&self.run, view, scene);
-        for hit in &mut scene.hits[before..] {
-            hit.target = GuardianTarget::Twin(std::mem::take(&mut hit.target)).into();
-        }
+        retarget(&mut scene.hits[before..]);
     }
 
-    /// What a target in its picture is.
+    /// Describes a target in the control run's picture.
     pub fn describe(&self, target: &Target) -> Option<String> {
         let GuardianTarget::Twin(inner) = target.decode()? else { return None };
         self.watch.describe(&self.run, &inner)

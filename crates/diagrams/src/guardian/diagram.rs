@@ -2,6 +2,7 @@
 
 use super::ENTRY;
 use super::chain;
+use super::comparison::{self, MECHANISM};
 use super::control_run::ControlRun;
 use super::draw::Picture;
 use super::params::{Guard, Params};
@@ -11,10 +12,11 @@ use crate::kit::cluster::param_groups::{Clients, Pace, Partition};
 use crate::kit::cluster::{
     CONVERGED, ClusterConfig, ClusterDiagram, ClusterReport, DrawContext, NetworkModel, Run,
 };
+use crate::kit::replica_row::ReplicaRow;
 use figure::diagram::TimeJump;
 use figure::run::Run as _;
-use figure::{Action, Entry, Frame, MenuItem, Metric, Verdict, VerdictStatus};
-use machine::{NodeId, Ratio, Time};
+use figure::{Action, Entry, Frame, Headline, MenuItem, Metric, Verdict, VerdictStatus};
+use machine::{NodeId, NodeSet, Ratio, Time};
 use params::{Parameters, Warning};
 use protocols::byzantine::pbft::Pbft;
 use protocols::byzantine::{ByzantineStrategy, ByzantineSystem};
@@ -26,8 +28,8 @@ use protocols::store::lock::Lock;
 use protocols::store::raft::invariants::{ELECTION_SAFETY, LEADER_COMPLETENESS};
 use protocols::store::raft::{Mechanism, Raft};
 use protocols::store::register::{Abd, WriteBack};
-use scene::{Scene, Target};
-use sim::{Clock, Input};
+use scene::{Point, Scene, Style, Target, Token, number};
+use sim::{Clock, Input, Intervention};
 
 /// A store that runs any of the five protocols that the mechanisms belong to.
 pub type Store =
@@ -37,7 +39,7 @@ pub type Store =
 const DRIFT: Ratio = Ratio::percent(20);
 const ASSUMED: Ratio = Ratio::percent(1);
 
-/// By how much the clocks of replicas differ from true time where timestamps are at stake, as they are told.
+/// The clock error in the runs with timestamps. The replicas know this bound.
 const ERROR: Time = Time::ms(40);
 /// For how long values live where deletions are.
 const LIFE: Time = Time::ms(500);
@@ -64,9 +66,11 @@ pub struct Guardian {
     now: Time,
     twin: Option<ControlRun>,
     hunt: Option<SeedSearch>,
+    /// The layout of the replicas, if the main picture was drawn last.
+    row: Option<ReplicaRow>,
 }
 
-/// What is run.
+/// Returns the configuration of the run.
 pub fn design(params: &Params) -> ClusterConfig<'_, Store> {
     let (server, begin, clocks) = server(params);
     let more = if params.guard == Guard::Fencing { 2 } else { 0 };
@@ -161,7 +165,7 @@ fn server(params: &Params) -> (Store, Time, Vec<Clock>) {
             register(Abd {
                 reads: quorums.clone(),
                 writes: quorums,
-                liars: [NodeId(n - 1)].into_iter().collect(),
+                liars: byzantine(params),
                 tolerates: on.into(),
                 ..Abd::new(n)
             })
@@ -169,18 +173,29 @@ fn server(params: &Params) -> (Store, Time, Vec<Clock>) {
     }
 }
 
-/// PBFT among liars: the first leader, then the last replicas, so that honest ones hear both proposals.
+/// Builds PBFT with its Byzantine replicas.
 fn pbft(params: &Params) -> ByzantineSystem<Pbft> {
     let mut machine = Pbft::new(vec![1; params.replicas as usize], params.election);
     if !params.on {
         machine.quorum = params.quorum as usize;
     }
-    let n = params.replicas;
-    let liars = (0..params.liars).map(|at| NodeId(((n - at) % n) as u8)).collect();
-    ByzantineSystem { machine, liars, lie: ByzantineStrategy::TwoFaces }
+    ByzantineSystem { machine, liars: byzantine(params), lie: ByzantineStrategy::TwoFaces }
 }
 
-/// What shows whether the mechanism was needed: its own invariant, else what clients saw, else any that fell.
+/// Returns the Byzantine replicas. In PBFT, they are the first leader and then the last replicas,
+/// so that honest replicas receive both proposals.
+pub fn byzantine(params: &Params) -> NodeSet {
+    let n = params.replicas;
+    let ranks = match params.guard {
+        Guard::Pbft => 0..params.liars,
+        Guard::Masking => 1..2,
+        _ => 0..0,
+    };
+    ranks.map(|rank| NodeId(((n - rank) % n) as u8)).collect()
+}
+
+/// Returns the verdict that shows whether the mechanism was needed: its own invariant, or else a
+/// violation of linearizability, or else any violated invariant.
 pub fn at_stake(guard: Guard, known: &ClusterReport<'_>) -> Verdict {
     let its = known.invariants().find(|verdict| match guard.rule() {
         Some(id) => verdict.id == id,
@@ -225,7 +240,7 @@ impl Guardian {
         let found = Params { seed: witness.seed, seeds: params.seeds, ..hunt.harsh.clone() };
         let ev = design(&found).names().write_inputs(&witness.inputs);
         let query = found.diff_query(params) + "&ev=" + &ev;
-        Some(MenuItem::in_menu(Action::Set(query), "Open the smallest violation"))
+        Some(MenuItem::in_menu(Action::Set(query), "Open the smallest counterexample"))
     }
 }
 
@@ -244,14 +259,14 @@ impl ClusterDiagram for Guardian {
             return Vec::new();
         }
         let message = format!(
-            "{} replicas are too few to outvote a liar: {LEAST} are shown.",
+            "{} replicas are too few to mask a Byzantine replica, so {LEAST} are shown.",
             params.replicas
         );
         params.replicas = LEAST;
         vec![Warning { key: "n".to_owned(), message }]
     }
 
-    /// What stands beside the run knows by itself what it is of.
+    /// The auxiliary runs detect changed parameters themselves.
     fn on_new_run(&mut self) {}
 
     fn sync_to_playhead(&mut self, run: &Run<Store>) {
@@ -282,8 +297,52 @@ impl ClusterDiagram for Guardian {
     }
 
     fn draw(&mut self, stage: DrawContext<'_, Self>, frame: Frame, into: &mut Scene) {
-        let twin = self.twin.as_mut().filter(|twin| twin.is_of(stage.params, &self.inputs));
-        Picture { stage, twin, now: self.now }.draw(frame, into);
+        self.twin.take_if(|twin| !twin.is_of(stage.params, &self.inputs));
+        let twin = self.twin.get_or_insert_with(|| ControlRun::new(stage.params, &self.inputs));
+        twin.catch_up(self.now);
+        if frame.view == Some(0) {
+            into.rect(into.bounds(), 0.0, Style::fill(Token::Surface));
+            self.row = comparison::draw(&stage, twin, into);
+        } else {
+            self.row = None;
+            Picture { stage, twin, now: self.now }.draw(frame, into);
+        }
+    }
+
+    fn headline(
+        &self,
+        params: &Params,
+        known: &ClusterReport<'_>,
+        verdicts: &[Verdict],
+        _metrics: &[Metric],
+    ) -> Headline {
+        let verdict = at_stake(params.guard, known);
+        let way =
+            format!("{} {}", if params.on { "With" } else { "Without" }, params.guard.label());
+        let at = number::seconds(verdict.since.unwrap_or(known.now).as_us(), 2);
+        let (title, sentence) = match verdict.standing {
+            VerdictStatus::Violated if verdict.id == "linearizable" => {
+                ("Invariant violated", known.headline().sentence)
+            }
+            VerdictStatus::Violated => {
+                ("Invariant violated", format!("{way}, the run violated the invariant at {at} s."))
+            }
+            VerdictStatus::Holds if !verdict.waiting => {
+                ("Invariant holds so far", format!("{way}, no violation has occurred in {at} s."))
+            }
+            _ => ("Not tested yet", format!("{way}, the run has no result after {at} s.")),
+        };
+        let headline = Headline::of(&verdict, title, sentence);
+        // Raft's log invariants are listed as one verdict while all of them hold.
+        let is_listed = verdicts.iter().any(|it| it.id == verdict.id);
+        if is_listed { headline } else { headline.explained_by("log-safety") }
+    }
+
+    fn drag_action(&self, params: &Params, trail: &[Point]) -> Option<Action> {
+        let row = self.row?;
+        let inside = row.inside(trail);
+        let code = || design(params).names().write(&Intervention::Part(vec![inside]));
+        (1..row.count).contains(&inside.len()).then(|| Action::Intervene(code()))
     }
 
     fn describe(
@@ -325,11 +384,11 @@ impl ClusterDiagram for Guardian {
         };
         let is_least = size == Some(chain::of(params.guard).least);
         let mut readout = vec![
-            share("without", "goes wrong without it", wrong[0]),
-            share("with", "goes wrong with it", wrong[1]),
-            count("faults", "smallest violation: faults", size.map(|size| size.0)),
-            count("requests", "smallest violation: requests", size.map(|size| size.1))
-                .note(if is_least { "none is smaller" } else { "" }),
+            share("without", "violations without the mechanism", wrong[0]),
+            share("with", "violations with the mechanism", wrong[1]),
+            count("faults", "faults in the smallest counterexample", size.map(|size| size.0)),
+            count("requests", "requests in the smallest counterexample", size.map(|size| size.1))
+                .note(if is_least { "no smaller one exists" } else { "" }),
         ];
         if params.guard != Guard::Pbft {
             readout.extend(known.metrics());
@@ -353,17 +412,21 @@ impl ClusterDiagram for Guardian {
     }
 
     fn menu(&self, params: &Params, target: &Target) -> Vec<MenuItem> {
-        if !target.is_empty() {
-            return Vec::new();
+        let to = if params.on { "off" } else { "on" };
+        let (toggle, label) =
+            (Action::Set(format!("on={to}")), format!("Switch the mechanism {to}"));
+        match target.decode() {
+            Some(GuardianTarget::Switch) => vec![MenuItem::direct(toggle, label)],
+            Some(GuardianTarget::Chain(MECHANISM)) => {
+                let mut items = vec![MenuItem::in_menu(toggle, label)];
+                if params.seeds < MANY_SEEDS {
+                    let more = Action::Set(format!("seeds={MANY_SEEDS}"));
+                    items.push(MenuItem::in_menu(more, format!("Search {MANY_SEEDS} seeds")));
+                }
+                items
+            }
+            _ if target.is_empty() => self.open_smallest(params).into_iter().collect(),
+            _ => Vec::new(),
         }
-        let (to, label) =
-            if params.on { ("off", "Leave it out") } else { ("on", "Put it in place") };
-        let mut choices = vec![MenuItem::in_menu(Action::Set(format!("on={to}")), label)];
-        choices.extend(self.open_smallest(params));
-        if params.seeds < MANY_SEEDS {
-            let more = Action::Set(format!("seeds={MANY_SEEDS}"));
-            choices.push(MenuItem::in_menu(more, format!("Search {MANY_SEEDS} seeds")));
-        }
-        choices
     }
 }

@@ -2,6 +2,7 @@
 //! the mechanism.
 
 use super::chain::{self, Chain};
+use super::comparison::{LINKS, MECHANISM};
 use super::control_run::ControlRun;
 use super::diagram::{Guardian, at_stake};
 use super::params::Guard;
@@ -13,35 +14,32 @@ use machine::Time;
 use scene::metrics::{text_width, wrap};
 use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token, number};
 
-/// The signs that the views of a cluster do without.
+/// The legend symbols that only this diagram uses.
 pub const SIGNS: &[LegendSymbol] = &[
     LegendSymbol {
         id: "link-kept",
         name: words("link of the chain"),
-        draw: |scene| plate(scene, BOX, false),
+        draw: |scene| link_box(scene, BOX, Token::Gray, false),
     },
     LegendSymbol {
         id: "link-gone",
-        name: words("left out"),
-        draw: |scene| plate(scene, BOX, true),
+        name: words("mechanism that is switched off"),
+        draw: |scene| link_box(scene, BOX, Token::Gray, true),
     },
     LegendSymbol {
         id: "stopped",
-        name: words("step that the mechanism would have stopped"),
+        name: words("step that the mechanism would have prevented"),
         draw: |scene| stopped(scene, MIDDLE),
     },
 ];
 
 const BOX: Rect = Rect { x: 2.0, y: 3.0, w: SAMPLE.0 - 4.0, h: SAMPLE.1 - 6.0 };
 
-/// Where a link of the chain stands.
-fn plate(scene: &mut Scene, rect: Rect, gone: bool) {
-    let style = if gone {
-        Style::stroke(Token::Red, 1.5).dashed()
-    } else {
-        Style::stroke(Token::Line, 1.25)
-    };
-    scene.rect(rect, 4.0, style.filled(Token::Surface));
+/// Draws the box of a link of the chain, which is dashed if the link is `gone`.
+fn link_box(scene: &mut Scene, rect: Rect, token: Token, gone: bool) {
+    let outline = Style::stroke(token, 1.5);
+    scene.rect(rect, 4.0, Style::fill(token).alpha(if gone { 12 } else { 34 }));
+    scene.rect(rect, 4.0, if gone { outline.dashed() } else { outline });
 }
 
 fn stopped(scene: &mut Scene, at: Point) {
@@ -52,8 +50,8 @@ fn stopped(scene: &mut Scene, at: Point) {
 pub struct Picture<'a> {
     /// The main run and the views that all cluster diagrams share.
     pub stage: DrawContext<'a, Guardian>,
-    /// The control run, once it is available.
-    pub twin: Option<&'a mut ControlRun>,
+    /// The control run.
+    pub twin: &'a mut ControlRun,
     /// The time at the playhead.
     pub now: Time,
 }
@@ -66,7 +64,7 @@ const HEADING: f32 = 150.0;
 const CHAIN: f32 = 122.0;
 
 impl Picture<'_> {
-    /// Draws the views that `frame` asks for.
+    /// Draws the views that `frame` asks for, other than the main picture.
     pub fn draw(mut self, frame: Frame, scene: &mut Scene) {
         let all = Rect::new(0.0, 0.0, frame.width, frame.height);
         scene.rect(all, 0.0, Style::fill(Token::Surface));
@@ -88,15 +86,15 @@ impl Picture<'_> {
             }
             return;
         };
-        self.draw_view(view, all, frame.zoom, scene);
+        self.draw_view(view.saturating_sub(1), all, frame.zoom, scene);
     }
 
     /// Names the step that the mechanism would have stopped, once it has happened.
     fn draw_step(&self, area: Rect, scene: &mut Scene) {
-        let step = self.twin.as_ref().and_then(|twin| twin.blame.step());
+        let step = self.twin.blame.step();
         let Some((at, what)) = step.filter(|(at, _)| *at <= self.now) else { return };
         let at = number::seconds(at.as_us(), 3);
-        let words = format!("The mechanism would have stopped the step at {at} s: {what}.");
+        let words = format!("The mechanism would have prevented the step at {at} s: {what}.");
         let (lettering, mut at) = (TextStyle::new(12.0), Point::new(area.x + 19.0, area.y + 4.0));
         stopped(scene, at);
         for line in wrap(&words, lettering.font, area.w - 42.0) {
@@ -118,11 +116,8 @@ impl Picture<'_> {
                 self.draw_step(foot, scene);
             }
             4 => {
-                let Some(twin) = &mut self.twin else {
-                    return scene.heading(area, "THE OTHER WAY: STILL BEING RUN");
-                };
-                twin.draw((compared, area, zoom), scene);
-                say(scene, area, !on, &twin.verdict(self.now));
+                self.twin.draw((compared, area, zoom), scene);
+                say(scene, area, !on, &self.twin.verdict(self.now));
             }
             view => {
                 let DrawContext { run, watch, params } = &mut self.stage;
@@ -139,7 +134,7 @@ impl Picture<'_> {
 /// Over a history: whether the mechanism is in place, and what came of it.
 fn say(scene: &mut Scene, area: Rect, on: bool, verdict: &Verdict) {
     let lettering = TextStyle::new(12.0).bold();
-    let way = if on { "with it" } else { "without it" };
+    let way = if on { "mechanism on" } else { "mechanism off" };
     let mut text = format!("{way}: {}", verdict.label);
     if text_width(&text, lettering.font) > area.w - HEADING {
         text.clear();
@@ -151,22 +146,15 @@ fn say(scene: &mut Scene, area: Rect, on: bool, verdict: &Verdict) {
         check_or_cross(scene, mark, verdict.standing == VerdictStatus::Holds);
     }
     let rect = Rect::new(mark.x - 8.0, at.y - 9.0, at.x - mark.x + 8.0, 18.0);
-    let target = if on { GuardianTarget::VerdictWith } else { GuardianTarget::VerdictWithout };
+    let target = GuardianTarget::verdict(on);
     scene.add_hit(Hit::pointer_only(target, verdict.why.clone(), rect));
     scene.text_middle(at, text, lettering.end());
 }
 
 /// Draws the five links, side by side or one under the other.
 fn draw_chain(chain: &Chain, gone: bool, area: Rect, scene: &mut Scene) {
-    let links = [
-        ("THREAT", chain.threat),
-        ("MUST BE TRUE", chain.invariant),
-        ("MECHANISM", chain.mechanism),
-        ("EVIDENCE", chain.evidence),
-        ("ACTION", chain.action),
-    ];
     let inner = area.inset(12.0, 10.0);
-    let count = links.len() as f32;
+    let count = LINKS.len() as f32;
     let is_row = area.w > ROW;
     let (gap, first, leading) = if is_row { (18.0, 17.0, 16.0) } else { (9.0, 13.0, 14.0) };
     let (w, h) = if is_row {
@@ -174,17 +162,17 @@ fn draw_chain(chain: &Chain, gone: bool, area: Rect, scene: &mut Scene) {
     } else {
         (inner.w, ((inner.h - gap * (count - 1.0)) / count).min(62.0))
     };
-    for (at, (name, words)) in links.into_iter().enumerate() {
+    for (at, ((name, token), words)) in LINKS.into_iter().zip(chain.sentences()).enumerate() {
         let step = at as f32;
         let (dx, dy) = if is_row { (step * (w + gap), 0.0) } else { (0.0, step * (h + gap)) };
         let rect = Rect::new(inner.x + dx, inner.y + dy, w, h);
-        let is_gone = gone && name == "MECHANISM";
-        plate(scene, rect, is_gone);
+        let is_gone = gone && at == MECHANISM;
+        link_box(scene, rect, token, is_gone);
         let sign = if is_gone { "link-gone" } else { "link-kept" };
         scene.add_hit(Hit::pointer_only(GuardianTarget::Chain(at), words, rect).symbol(sign));
-        let title = if is_gone { "LEFT OUT" } else { name };
+        let title = if is_gone { "Mechanism (off)" } else { name };
         let small = TextStyle::new(11.0).bold();
-        scene.text(Point::new(rect.x + 9.0, rect.y + first), title, small.muted());
+        scene.text(Point::new(rect.x + 9.0, rect.y + first), title, small);
         let lettering = TextStyle::new(12.0);
         for (line, text) in wrap(words, lettering.font, rect.w - 16.0).into_iter().enumerate() {
             let y = rect.y + first + (line + 1) as f32 * leading;

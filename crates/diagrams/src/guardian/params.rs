@@ -6,41 +6,43 @@ use params::{choice, ms, params, secs};
 use protocols::store::lazy::invariants::{CAUSES_FIRST, LATER_WINS, NEVER_BACK};
 
 choice! {
-    /// What keeps a promise.
+    /// A mechanism that protects an invariant.
     pub enum Guard {
-        /// It takes more than half of all servers to elect a leader, and to commit. [Ongaro 2014, sec. 3.4]
+        /// Electing a leader and committing an entry each need more than half of the servers.
+        /// [Ongaro 2014, sec. 3.4]
         Majority "majority" => "majority quorums",
-        /// A server has its vote on disk before it gives it. [Ongaro 2014, sec. 3.8]
+        /// A server writes its vote to disk before sending it. [Ongaro 2014, sec. 3.8]
         Vote "vote" => "votes on disk",
-        /// A server has an entry on disk before it acknowledges it. [Ongaro 2014, sec. 3.8]
+        /// A server writes an entry to disk before acknowledging it. [Ongaro 2014, sec. 3.8]
         Flush "flush" => "entries on disk",
-        /// A leader commits what earlier leaders left by an entry of its own term. [Ongaro 2014, sec. 3.6.2]
+        /// A leader commits entries of earlier terms only by committing an entry of its own term.
+        /// [Ongaro 2014, sec. 3.6.2]
         OwnTerm "own-term" => "Raft's commit rule",
         /// A leader asks a majority whether it still leads before it answers a read. [Ongaro 2014, sec. 6.4]
         ReadIndex "read-index" => "ReadIndex",
-        /// A request that comes twice is carried out once. [Ongaro 2014, sec. 6.3]
+        /// A request that arrives twice is applied once. [Ongaro 2014, sec. 6.3]
         Session "dedup" => "deduplication",
         /// The record of a request is stored atomically with its effect. [Ongaro 2014, sec. 6.3]
         StoredSession "dedup-atomic" => "atomic deduplication",
-        /// The storage refuses tokens of old leases. [Kleppmann 2016]
+        /// The storage rejects the fencing tokens of superseded leases. [Kleppmann 2016]
         Fencing "fencing" => "fencing tokens",
-        /// A read stores what it found before it answers. [Attiya 1995]
+        /// A read stores its value on a quorum before it returns. [Attiya 1995]
         WriteBack "write-back" => "write-back",
-        /// Quorums share more replicas than there can be liars. [Malkhi 1998]
+        /// Quorums overlap in enough replicas to outvote the Byzantine ones. [Malkhi 1998]
         Masking "masking" => "Byzantine quorums",
-        /// PBFT decides by 2f + 1 votes of 3f + 1. [Castro 1999, sec. 4.2]
-        Pbft "pbft" => "PBFT's 2f + 1",
-        /// An update waits for what its writer had seen. [Lloyd 2011]
+        /// PBFT decides with the votes of 2f + 1 of its 3f + 1 replicas. [Castro 1999, sec. 4.2]
+        Pbft "pbft" => "PBFT quorums",
+        /// An update waits for every update that its writer had seen. [Lloyd 2011]
         Dependencies "causes" => "dependency tracking",
         /// A write is acknowledged once its timestamp has surely passed. [Corbett 2012]
         CommitWait "commit-wait" => "commit wait",
-        /// A deletion is kept, with its timestamp. [Demers 1987]
+        /// A tombstone records each deletion and its timestamp. [Demers 1987]
         Tombstones "tombstones" => "tombstones",
     }
 }
 
 impl Guard {
-    /// The invariant that falls without it, where reads may be old anyway.
+    /// Returns the id of the mechanism's invariant, for stores that do not promise linearizability.
     pub fn rule(self) -> Option<&'static str> {
         match self {
             Self::Pbft => Some("agreement"),
@@ -55,29 +57,33 @@ impl Guard {
 params! {
     /// A run with a mechanism, or without it.
     pub struct Params {
-        /// What keeps a promise: the run beside the one you change is the same, but for this.
+        /// The mechanism to test. The two runs differ only in whether it is enabled.
         "guard" guard: Choice(Guard) = Guard::Majority, label "mechanism under test";
-        /// Whether the mechanism is in place in the run that you change.
+        /// Enables the mechanism in the main run, which the result and the checks describe.
         "on" on: Switch = false, label "mechanism enabled";
         /// Replicas of the store.
         "n" replicas: Count("replicas") = 5, in 3..=7, link 12, label "replicas";
-        /// Replicas that lie, the first leader and then the last ones: they propose two values and vote for both. PBFT tolerates fewer than a third.
-        "f" liars: Count("replicas") = 1, in 0..=3, label "liars", when ("guard", "pbft");
-        /// Votes that decide where the mechanism is left out. With it they are 3 of 4, 4 of 5, 5 of 7.
-        "q" quorum: Count("votes") = 3, in 2..=7, link 12, label "quorum without it", when ("guard", "pbft");
-        /// A server that hears of no leader for this long, up to twice this long, stands for election, where there are leaders. [Ongaro 2014, sec. 3.4]
+        /// Number of Byzantine replicas: the first leader, then the last replicas. They propose two
+        /// values and vote for both. PBFT tolerates fewer than a third.
+        "f" liars: Count("replicas") = 1, in 0..=3, label "Byzantine replicas", when ("guard", "pbft");
+        /// Votes needed to decide when the mechanism is off. With the mechanism, a decision needs 3
+        /// of 4, 4 of 5, or 5 of 7.
+        "q" quorum: Count("votes") = 3, in 2..=7, link 12, label "quorum size without the mechanism", when ("guard", "pbft");
+        /// In protocols with a leader, a server starts an election after hearing from no leader for
+        /// between one and two times this duration. [Ongaro 2014, sec. 3.4]
         "et" election: Duration = ms(150), in ms(20)..=secs(2), link secs(60), log, label "election timeout";
-        /// How messages travel.
+        /// The network.
         network: Group(Network);
-        /// What goes wrong.
+        /// The faults.
         faults: Group(Faults) { "part" = 0; };
-        /// Who asks, and how often.
+        /// The clients and their workload.
         clients: Group(Clients);
-        /// Seeds that the search tries under faults, each with the mechanism and without.
+        /// Number of seeds that the counterexample search tries under faults, each with and without
+        /// the mechanism.
         "seeds" seeds: Count("seeds") = 200, in 100..=10_000, log, label "seeds searched", group "Run";
         /// The length of the run.
         "len" length: Duration = secs(3), in secs(1)..=secs(20), link secs(600), log, label "run length", group "Run";
-        /// The number that all chance in the run is drawn from.
+        /// The seed of all random choices in the run.
         "seed" seed: Seed = 7, label "seed", group "Run";
     }
 }

@@ -9,7 +9,7 @@ use sim::{Input, Observer, Setup, SimEvent, World};
 /// A simulator event in a [`Probe`].
 pub type Event<'a> = SimEvent<'a, Cluster<Store>>;
 
-/// A run is made in one go, within a frame or two: it ends after so many events.
+/// The largest number of events in a probe, which must finish within a frame or two.
 pub const EVENTS_MAX: u64 = 32_768;
 
 /// An auxiliary run in progress. The caller may change its configuration between events.

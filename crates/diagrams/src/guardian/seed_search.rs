@@ -82,13 +82,13 @@ impl SeedSearch {
         Self { harsh, tried: 0, wrong: [0; 2], shrinking: None, best: None }
     }
 
-    /// The smallest violating run among so many seeds, once it is final.
+    /// Returns the smallest counterexample among the first `seeds` seeds, once it is final.
     pub fn smallest(&self, seeds: u64) -> Option<&Counterexample> {
         let is_final = self.shrinking.is_none() && (self.wrong[0] >= SHRUNK || self.tried >= seeds);
         self.best.as_ref().filter(|_| is_final)
     }
 
-    /// Makes one run or two; false once so many seeds are tried.
+    /// Executes one or two runs. Returns false once `seeds` seeds have been tried.
     pub fn work(&mut self, seeds: u64) -> bool {
         match self.shrinking.take() {
             Some(shrinking) => self.shrink(shrinking),

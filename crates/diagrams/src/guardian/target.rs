@@ -13,7 +13,16 @@ targets! {
         VerdictWithout = "said:without",
         /// A link of the chain that leads to the action, by index.
         Chain(usize) = "chain",
+        /// The switch that turns the mechanism on and off.
+        Switch = "switch",
         /// A target in the picture of the control run.
         Twin(Target) = "twin",
+    }
+}
+
+impl GuardianTarget {
+    /// Returns the target of the verdict on the run in which the mechanism is `on`.
+    pub fn verdict(on: bool) -> Self {
+        if on { Self::VerdictWith } else { Self::VerdictWithout }
     }
 }

@@ -3,22 +3,27 @@
 use super::ENTRY;
 use super::draw::Picture;
 use super::inversions::{self, InversionSearch};
+use super::overlap;
 use super::params::{Params, QuorumKind, Settings, WriteBack};
 use super::staleness::Staleness;
 use super::system::{self, QuorumAnalysis};
 use crate::kit::cluster::{
     ClientOperation, ClusterConfig, ClusterDiagram, ClusterReport, DrawContext,
 };
+use crate::kit::replica_row::ReplicaRow;
 use check::analysis::statistics::percentile;
 use figure::metric::us;
-use figure::{Action, Claim, Entry, Frame, MenuItem, Metric, Verdict, VerdictStatus};
+use figure::{
+    Action, Claim, Entry, Frame, Headline, MenuItem, Metric, Tone, Verdict, VerdictStatus,
+};
 use machine::{NodeId, NodeSet, Ratio, Time};
 use params::Warning;
 use protocols::store::client::Op;
 use protocols::store::register::{self, Abd};
-use scene::{Scene, Target};
+use scene::{Point, Scene, Style, Target, Token};
+use sim::Intervention;
 
-/// That no read can miss a write.
+/// The verdict that no read can miss a completed write.
 pub const MEET: Claim = ("meet", "read and write quorums overlap");
 
 /// The quorums diagram.
@@ -26,9 +31,11 @@ pub const MEET: Claim = ("meet", "read and write quorums overlap");
 pub struct Register {
     staleness: Staleness,
     search: InversionSearch,
+    /// The layout of the replicas, if the main picture was drawn last.
+    row: Option<ReplicaRow>,
 }
 
-/// The register of some settings.
+/// Builds the register for the settings.
 fn register(set: &Settings, found: &QuorumAnalysis) -> Abd {
     let replicas = set.replicas as u8;
     Abd {
@@ -52,7 +59,7 @@ fn register(set: &Settings, found: &QuorumAnalysis) -> Abd {
     }
 }
 
-/// What is run.
+/// Returns the configuration of the run.
 pub fn design(params: &Params) -> ClusterConfig<'_, Abd> {
     let (set, found) = (&params.set, params.told.found());
     ClusterConfig {
@@ -81,7 +88,7 @@ impl ClusterDiagram for Register {
         system::settle(params)
     }
 
-    /// What is measured beside the run knows by itself what it is of.
+    /// The auxiliary measurements detect changed parameters themselves.
     fn on_new_run(&mut self) {}
 
     fn work_auxiliary(&mut self, params: &Params, events: u32) -> bool {
@@ -97,7 +104,32 @@ impl ClusterDiagram for Register {
     }
 
     fn draw(&mut self, stage: DrawContext<'_, Self>, frame: Frame, into: &mut Scene) {
-        Picture { stage, staleness: &self.staleness }.draw(frame, into);
+        if frame.view == Some(0) {
+            into.rect(into.bounds(), 0.0, Style::fill(Token::Surface));
+            self.row = Some(overlap::draw(&stage, into));
+        } else {
+            self.row = None;
+            Picture { stage, staleness: &self.staleness }.draw(frame, into);
+        }
+    }
+
+    fn headline(
+        &self,
+        params: &Params,
+        known: &ClusterReport<'_>,
+        verdicts: &[Verdict],
+        _metrics: &[Metric],
+    ) -> Headline {
+        headline(params.told.found(), known, verdicts)
+    }
+
+    fn drag_action(&self, params: &Params, trail: &[Point]) -> Option<Action> {
+        let row = self.row?;
+        let inside = Some(row.inside(trail)).filter(|inside| !inside.is_empty())?;
+        self.loop_action(params, inside).or_else(|| {
+            let code = design(params).names().write(&Intervention::Part(vec![inside]));
+            (inside.len() < row.count).then_some(Action::Intervene(code))
+        })
     }
 
     fn verdicts(&self, params: &Params, known: &ClusterReport<'_>) -> Vec<Verdict> {
@@ -106,10 +138,10 @@ impl ClusterDiagram for Register {
         verdicts.extend(known.invariants().map(|mut verdict| {
             let holds = verdict.standing == VerdictStatus::Holds;
             verdict.label = match (verdict.id, holds) {
-                ("nothing-forged", true) => "no lie believed",
-                ("nothing-forged", false) => "a lie is believed",
-                (_, true) => "what is returned is stored",
-                (_, false) => "returned, and not stored",
+                ("nothing-forged", true) => "no forged value accepted",
+                ("nothing-forged", false) => "a forged value was accepted",
+                (_, true) => "returned values are on a write quorum",
+                (_, false) => "a returned value is not on a write quorum",
             }
             .to_owned();
             verdict
@@ -128,7 +160,7 @@ impl ClusterDiagram for Register {
         let (mut readout, more) = readings(params.told.found());
         readout.extend([
             stale.note(format!("of {}", reads_of(false))),
-            Metric::count("inversions", "reads back in time", inversions::count(known)),
+            Metric::count("inversions", "new-old inversions", inversions::count(known)),
         ]);
         readout.extend(waits(params, known));
         readout.extend(more);
@@ -168,14 +200,45 @@ impl ClusterDiagram for Register {
         let mut choices: Vec<MenuItem> = inversions::choice(params).into_iter().collect();
         if params.set.system == QuorumKind::Own && params.told.is_typed() {
             let clear = Action::Set("reads-of=&writes-of=".to_owned());
-            choices.push(MenuItem::in_menu(clear, "Forget your quorums"));
+            choices.push(MenuItem::in_menu(clear, "Clear the custom quorums"));
         }
         choices
     }
 }
 
-/// How long operations took, beside the closed form: what they take from the same clients if none is in the way
-/// of another.
+/// Returns the main result: a violation if there is one, and otherwise the quorums' overlap.
+fn headline(found: &QuorumAnalysis, known: &ClusterReport<'_>, verdicts: &[Verdict]) -> Headline {
+    let is_forged =
+        |it: &&Verdict| it.id == "nothing-forged" && it.standing == VerdictStatus::Violated;
+    if let Some(verdict) = verdicts.iter().find(is_forged) {
+        let at = scene::number::seconds(verdict.since.unwrap_or(known.now).as_us(), 2);
+        let sentence = format!("At {at} s, a replica accepted a value that no client wrote.");
+        return Headline::of(verdict, "Forged value accepted", sentence);
+    }
+    let store = known.headline();
+    let Some(pair) = found.meeting else { return store };
+    let shared = pair.intersection().len();
+    if shared == 0 && known.has_stale_read() && known.violates_linearizability() {
+        return Headline { title: "A read missed a write".to_owned(), ..store };
+    }
+    if store.tone != Tone::Holds {
+        return store;
+    }
+    let is_read = |it: &&ClientOperation| matches!(it.op, Op::Read(_)) && it.answered_by(known.now);
+    let reads = known.operations().iter().filter(is_read).count();
+    let record = format!("no read was stale ({reads} checked)");
+    let (title, sentence) = if shared == 0 {
+        ("A read can miss a write", format!("Two quorums can be disjoint, but so far {record}."))
+    } else {
+        let replicas = if shared == 1 { "replica" } else { "replicas" };
+        let rule = format!("Read and write quorums share at least {shared} {replicas}");
+        ("Reads see completed writes", format!("{rule}, and {record}."))
+    };
+    Headline::of(&meet(found), title, sentence)
+}
+
+/// Returns the measured latencies, and those that the formula gives for the same clients if no
+/// operations overlap.
 fn waits(params: &Params, known: &ClusterReport<'_>) -> [Metric; 4] {
     let design = design(params);
     let forms = design.round_trips().into_iter().map(|(home, replicas)| {
@@ -192,14 +255,22 @@ fn waits(params: &Params, known: &ClusterReport<'_>) -> [Metric; 4] {
     };
     let (reads, writes) = (|_, op| matches!(op, Op::Read(_)), |_, op| matches!(op, Op::Write(..)));
     [
-        middle("read", "reads, p50", &known.latencies(reads)),
-        middle("read-form", "expected for reads", &known.durations(reads, |it| form(it, false))),
-        middle("write", "writes, p50", &known.latencies(writes)),
-        middle("write-form", "expected for writes", &known.durations(writes, |it| form(it, true))),
+        middle("read", "median read latency", &known.latencies(reads)),
+        middle(
+            "read-form",
+            "read latency by formula",
+            &known.durations(reads, |it| form(it, false)),
+        ),
+        middle("write", "median write latency", &known.latencies(writes)),
+        middle(
+            "write-form",
+            "write latency by formula",
+            &known.durations(writes, |it| form(it, true)),
+        ),
     ]
 }
 
-/// What the quorums give: the most important first, and the rest.
+/// Returns the quorum system's main metrics, and its further metrics.
 fn readings(found: &QuorumAnalysis) -> (Vec<Metric>, [Metric; 4]) {
     let percent = |id, label, share: f64, decimals| {
         Metric::new(id, label, Some(100.0 * share)).decimals(decimals).unit("%")
@@ -207,26 +278,26 @@ fn readings(found: &QuorumAnalysis) -> (Vec<Metric>, [Metric; 4]) {
     let [reads, writes] = found.resilience;
     let shared = found.meeting.map_or(0, |meeting| meeting.intersection().len());
     let first = vec![
-        Metric::count("shared", "in common, at least", shared as u64),
-        Metric::count("survives", "failures survived", reads.min(writes).into())
-            .note(format!("reads {reads}, writes {writes}")),
-        percent("load", "busiest replica's share", found.load[1], 1),
+        Metric::count("shared", "smallest overlap", shared as u64),
+        Metric::count("survives", "failures tolerated", reads.min(writes).into())
+            .note(format!("{reads} for reads, {writes} for writes")),
+        percent("load", "load on the busiest replica", found.load[1], 1),
     ];
     let capacity = Some(1.0 / found.load[1]);
     let more = [
-        percent("read-load", "busiest replica's share of reads", found.load[0], 1),
-        Metric::new("capacity", "capacity, in replicas", capacity).decimals(2),
-        percent("reads-up", "reads find a quorum", found.availability[0], 4),
-        percent("writes-up", "writes find a quorum", found.availability[1], 4),
+        percent("read-load", "read load on the busiest replica", found.load[0], 1),
+        Metric::new("capacity", "capacity relative to one replica", capacity).decimals(2),
+        percent("reads-up", "read availability", found.availability[0], 4),
+        percent("writes-up", "write availability", found.availability[1], 4),
     ];
     (first, more)
 }
 
-/// Whether every read quorum meets every write quorum.
+/// Checks that every read quorum overlaps every write quorum.
 fn meet(found: &QuorumAnalysis) -> Verdict {
     let id = MEET.0;
     let Some(meeting) = found.meeting else {
-        let (label, why) = (MEET.1.to_owned(), "They are too many to compare.".to_owned());
+        let (label, why) = (MEET.1.to_owned(), "There are too many quorums to compare.".to_owned());
         return Verdict::new(id, label, VerdictStatus::Unknown, why);
     };
     let names =
@@ -234,11 +305,11 @@ fn meet(found: &QuorumAnalysis) -> Verdict {
     let (read, write) = (names(meeting.read), names(meeting.write));
     let shared = names(meeting.intersection());
     let (label, standing, why) = if shared.is_empty() {
-        let why = format!("A read that asks {read} misses a write that is stored at {write}.");
+        let why = format!("The read quorum {read} misses a write that is stored only on {write}.");
         ("a read can miss a write", VerdictStatus::Violated, why)
     } else {
         let why = format!(
-            "Every read quorum has a replica in common with every write quorum: {read} and {write} share {shared}, and no two share fewer."
+            "Every read quorum overlaps every write quorum. The smallest overlap is {shared}, between {read} and {write}."
         );
         (MEET.1, VerdictStatus::Holds, why)
     };

@@ -1,10 +1,8 @@
-//! Lays out the views, and outlines a read quorum and a write quorum in the cluster view.
-//!
-//! These are the quorums of the latest read and the write before it. If there is no recent such
-//! pair, they are two quorums with the smallest overlap.
+//! Lays out the other views, and outlines a read quorum and a write quorum in the cluster view.
 
 use super::diagram::Register;
 use super::params::QuorumKind;
+use super::selection::{self, ShownQuorum};
 use super::staleness::Staleness;
 use super::target::QuorumTarget;
 use crate::kit::cluster::{ClientOperation, DrawContext, process_name};
@@ -13,36 +11,37 @@ use crate::kit::parts::text::register;
 use figure::{Frame, LegendSymbol, words};
 use machine::NodeSet;
 use protocols::quorum::QuorumPair;
-use protocols::store::client::{Op, Outcome, WireMessage};
-use protocols::store::register::PeerMessage;
+use protocols::store::client::{Op, Outcome};
 use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token, metrics};
 
-const READ: Style = Style::stroke(Token::Cyan, 2.0).dashed();
-const WRITE: Style = Style::stroke(Token::Orange, 2.0).alpha(200);
+/// The outline of a read quorum.
+pub const READ: Style = Style::stroke(Token::Blue, 2.0).dashed();
+/// The outline of a write quorum.
+pub const WRITE: Style = Style::stroke(Token::Orange, 2.0);
 
-/// Among more replicas each of a quorum has a line of its own.
+/// With more replicas than this, each member of a quorum has its own outline.
 const OUTLINED_MAX: usize = 6;
 
-/// The signs that the views of a cluster do without.
+/// The legend symbols that only this diagram uses.
 pub const SIGNS: &[LegendSymbol] = &[
     LegendSymbol {
         id: "read-quorum",
-        name: words("a read quorum"),
+        name: words("read quorum"),
         draw: |scene| sample(scene, READ),
     },
     LegendSymbol {
         id: "write-quorum",
-        name: words("a write quorum"),
+        name: words("write quorum"),
         draw: |scene| sample(scene, WRITE),
     },
     LegendSymbol {
         id: "shared",
-        name: words("replicas in common"),
+        name: words("replicas in both quorums"),
         draw: |scene| verdict(scene, MIDDLE, true),
     },
     LegendSymbol {
         id: "missed",
-        name: words("nothing in common"),
+        name: words("no replica in common"),
         draw: |scene| verdict(scene, MIDDLE, false),
     },
 ];
@@ -68,15 +67,15 @@ pub struct Picture<'a> {
 }
 
 impl Picture<'_> {
-    /// Draws the views that `frame` asks for.
+    /// Draws the views that `frame` asks for, other than the main picture.
     pub fn draw(mut self, frame: Frame, scene: &mut Scene) {
         let all = Rect::new(0.0, 0.0, frame.width, frame.height);
         scene.rect(all, 0.0, Style::fill(Token::Surface));
         match frame.view {
-            Some(view) => self.draw_view(view, all, frame.zoom, scene),
+            Some(view) => self.draw_view(view.saturating_sub(1), all, frame.zoom, scene),
             None => {
                 let (left, right) = all.split_left((all.w * 0.45).round());
-                // Without a curve lanes and history share its place.
+                // Without a staleness curve, the other two views share its space.
                 let has_curve = self.stage.params.set.system == QuorumKind::Counts;
                 let heights = if has_curve { (0.3, 0.32) } else { (0.5, 0.5) };
                 let (top, below) = right.split_top((all.h * heights.0).round());
@@ -108,49 +107,21 @@ impl Picture<'_> {
         }
     }
 
-    /// The replicas that the last read heard, and those that stored the last write before it, each after who
-    /// asked; before there was a read, two quorums that have the fewest in common.
+    /// Returns the two quorums to outline, with the name of each.
     fn quorums(&self) -> Option<(QuorumPair, [String; 2])> {
-        let DrawContext { params, run, watch } = &self.stage;
-        let now = run.playhead().now();
-        let known = watch.report(run, now);
-        // As far back as messages are remembered.
-        let recent = |asked: &&ClientOperation| asked.invoked + run.trail().span() >= now;
-        let answered = || {
-            let recent = known.operations().iter().rev().take_while(recent);
-            recent.filter(|asked| asked.answered_by(now))
+        let DrawContext { run, watch, .. } = &self.stage;
+        let known = watch.report(run, run.playhead().now());
+        let mut quorums = selection::used(&self.stage, known.operations());
+        if quorums[0].is_none() {
+            quorums = selection::example(&self.stage);
+        }
+        let name = |quorum: ShownQuorum<'_>, kind: &str| match quorum.operation {
+            Some(it) => format!("{}, {}:", process_name(run, it.id.client), text_of(it, kind)),
+            None => format!("a {kind} quorum:"),
         };
-        let read = answered().find(|asked| matches!(asked.op, Op::Read(_)));
-        let write = read.and_then(|read| {
-            let before =
-                |write: &&ClientOperation| write.ended.is_some_and(|ended| ended <= read.invoked);
-            answered().filter(|asked| matches!(asked.op, Op::Write(..))).find(before)
-        });
-        let Some((read, write)) = read.zip(write) else {
-            let meeting = params.told.found().meeting?;
-            return Some((meeting, ["a read quorum:", "a write quorum:"].map(str::to_owned)));
-        };
-        // "c3, r x=1:", so that nobody takes an older write for a newer one.
-        let name = |asked: &ClientOperation, value| {
-            let (client, letter) = (process_name(run, asked.id.client), text_of(asked, value));
-            format!("{client}, {letter}:")
-        };
-        let meeting = QuorumPair { read: self.heard(read), write: self.heard(write) };
-        Some((meeting, [name(read, "r"), name(write, "w")]))
-    }
-
-    /// Which replicas took part in an operation before it was answered: its coordinator, and who answered it.
-    fn heard(&self, asked: &ClientOperation) -> NodeSet {
-        let run = self.stage.run;
-        let home = run.setup().places[asked.id.client.index()];
-        let reads = matches!(asked.op, Op::Read(_));
-        let answers = run.trail().messages().filter(|one| match &one.msg {
-            WireMessage::Peer(PeerMessage::Answer { op, .. }) => reads && *op == asked.id,
-            WireMessage::Peer(PeerMessage::Stored { op, .. }) => !reads && *op == asked.id,
-            _ => false,
-        });
-        let in_time = answers.filter(|one| one.lost.is_none() && asked.ended >= Some(one.ended));
-        in_time.map(|one| one.from).chain([home]).collect()
+        let (read, write) = (quorums[0]?, quorums[1]?);
+        let pair = QuorumPair { read: read.members, write: write.members };
+        Some((pair, [name(read, "read"), name(write, "write")]))
     }
 
     fn draw_quorums(&self, area: Rect, scene: &mut Scene) {
@@ -158,7 +129,7 @@ impl Picture<'_> {
         let (places, radius) = self.stage.watch.ring();
         for (quorum, style, beyond) in [(meeting.read, READ, 4.0), (meeting.write, WRITE, 8.0)] {
             let at: Vec<Point> = quorum.iter().map(|node| places[node.index()]).collect();
-            // Round many replicas a line would pass through others.
+            // One outline around many replicas would cross the others.
             let groups = at.chunks(if places.len() > OUTLINED_MAX { 1 } else { at.len() });
             groups.for_each(|group| outline(scene, group, radius + beyond, style));
         }
@@ -166,7 +137,7 @@ impl Picture<'_> {
             |set: NodeSet| set.iter().map(|node| node.to_string()).collect::<Vec<_>>().join(" ");
         let shared = meeting.intersection();
         let (sign, common) = if shared.is_empty() {
-            ("missed", "nothing in common".to_owned())
+            ("missed", "no replica in common".to_owned())
         } else {
             ("shared", format!("{} in common", names(shared)))
         };
@@ -183,16 +154,16 @@ impl Picture<'_> {
     }
 }
 
-/// An operation with its value: `w x=7`.
-fn text_of(asked: &ClientOperation, letter: &str) -> String {
+/// Formats an operation with its value: `write x=7`.
+fn text_of(asked: &ClientOperation, verb: &str) -> String {
     let value = match (asked.op, asked.outcome) {
         (Op::Write(_, value), _) | (_, Some(Outcome::Read(value, _))) => value,
         _ => 0,
     };
-    format!("{letter} {}", register(asked.op.key(), value))
+    format!("{verb} {}", register(asked.op.key(), value))
 }
 
-/// A sign, and what it stands for here.
+/// Draws a legend symbol and its caption.
 fn draw_line(scene: &mut Scene, at: Point, sign: &'static str, text: String) {
     let mark = at.offset(7.0, -4.0);
     match sign {
@@ -202,14 +173,14 @@ fn draw_line(scene: &mut Scene, at: Point, sign: &'static str, text: String) {
             scene.rect(Rect::around(mark, 7.0, 5.0), 5.0, style);
         }
     }
-    let lettering = TextStyle::new(12.0);
-    let width = metrics::text_width(&text, lettering.font);
+    let verbing = TextStyle::new(12.0);
+    let width = metrics::text_width(&text, verbing.font);
     let place = Rect::new(at.x, at.y - 12.0, width + 20.0, 16.0);
     scene.add_hit(Hit::pointer_only(QuorumTarget::Caption(sign), text.clone(), place).symbol(sign));
-    scene.text(at.offset(20.0, 0.0), text, lettering);
+    scene.text(at.offset(20.0, 0.0), text, verbing);
 }
 
-/// A line round places that stand on a ring, in its order: `reach` away from each.
+/// Draws an outline at distance `reach` around points that lie in order on a ring.
 fn outline(scene: &mut Scene, places: &[Point], reach: f32, style: Style) {
     let [first, others @ ..] = places else { return };
     if others.is_empty() {

@@ -42,7 +42,7 @@ impl InversionSearch {
         self.search.as_mut().is_some_and(|search| search.work(events))
     }
 
-    /// Begins anew, unless these are the runs that are searched already.
+    /// Restarts the search, unless its parameters are unchanged.
     fn begin(&mut self, harsh: Params) {
         if self.of.as_ref() == Some(&harsh) {
             return;
@@ -61,7 +61,7 @@ impl InversionSearch {
         let search = self.search.as_ref().filter(|search| search.is_done())?;
         Some(Metric::percent(
             "contradicted",
-            "runs that go wrong",
+            "non-linearizable runs without write-back",
             search.violation_counts(|_| true),
         ))
     }
@@ -69,9 +69,7 @@ impl InversionSearch {
 
 /// Opens the shortest run in which a read goes back in time, where these quorums let it.
 pub fn choice(params: &Params) -> Option<MenuItem> {
-    let open = |query| {
-        MenuItem::in_menu(Action::Set(query), "Open a run in which a read goes back in time")
-    };
+    let open = |query| MenuItem::in_menu(Action::Set(query), "Show a new-old inversion");
     shortest(params).map(open)
 }
 
@@ -119,7 +117,7 @@ struct CompletedRead {
     write: (Time, Time),
 }
 
-/// Reads are compared with so many before them: what is turned back is the recent past.
+/// The number of earlier reads with which each read is compared.
 const BEFORE_MAX: usize = 64;
 
 /// How many reads returned an older value than a read that had ended before they began.

@@ -57,22 +57,22 @@ impl Staleness {
         let missed = trials.map(|trials| 100.0 * (1.0 - trials.fresh_probability(0.0)));
         let visible = trials.map(|trials| 1e3 * trials.t_visibility(0.999));
         vec![
-            Metric::new("frozen", "reads that miss a write that never spreads", frozen)
+            Metric::new("frozen", "stale reads if a write reaches only W replicas", frozen)
                 .decimals(1)
                 .unit("%"),
-            Metric::new("missed", "reads at once after a write that miss it", missed)
+            Metric::new("missed", "stale reads immediately after a write", missed)
                 .decimals(1)
                 .unit("%"),
-            Metric::ms("visible", "until 99.9 % of reads see it", visible).decimals(1),
+            Metric::ms("visible", "time until 99.9 % of reads are fresh", visible).decimals(1),
         ]
     }
 
     /// Draws the share of fresh reads over the time since the write.
     pub fn draw(&self, set: &Settings, area: Rect, scene: &mut Scene) {
-        scene.heading(area, "READS THAT SEE A WRITE, %");
+        scene.heading(area, "FRESH READS (%)");
         let Some(((sizes, fitted, _), trials)) = of(set).zip(self.trials.as_ref()) else {
             let lettering = scene::TextStyle::new(12.0).muted();
-            let text = "For quorums by number (any R, any W).";
+            let text = "This chart needs quorums of any R and any W replicas.";
             return scene.text(scene::Point::new(area.x + 16.0, area.y + 52.0), text, lettering);
         };
         let end = trials.t_visibility(0.999).max(1.0);
@@ -102,24 +102,24 @@ impl Staleness {
         };
         let series = [
             Series {
-                name: "by trials".to_owned(),
+                name: "simulated".to_owned(),
                 trace: SeriesStyle::Curve,
                 shape: Shape::Circle,
                 token: Token::Blue,
                 samples: (0..=POINTS).map(share).collect(),
             },
             Series {
-                name: "if W replicas alone had it".to_owned(),
+                name: "if only W replicas had the write".to_owned(),
                 trace: SeriesStyle::Expected,
                 shape: Shape::Diamond,
                 token: Token::Gray,
                 samples: vec![still(0, 0.0), still(1, end)],
             },
         ];
-        let x = Axis::linear("ms from a write's acknowledgement to the read", (0.0, end), 6);
+        let x = Axis::linear("time since the write was acknowledged (ms)", (0.0, end), 6);
         let y = Axis::linear("", (0.0, 100.0), 4);
         let QuorumSizes { n, r, w } = sizes;
-        let note = format!("N = {n}, R = {r}, W = {w}; delays of {}", fitted.label());
+        let note = format!("N = {n}, R = {r}, W = {w}; delay profile: {}", fitted.label());
         let note = if area.h < 260.0 { "" } else { &note };
         // The chart leaves room for a title, which stands above it already.
         let rect = Rect::new(area.x + 14.0, area.y + 14.0, area.w - 28.0, area.h - 20.0);

@@ -51,11 +51,11 @@ impl TextParams for CustomQuorums {
     const ALL: &'static [TextSpec] = &[
         TextSpec {
             id: "reads-of",
-            help: "read quorums of your own, for `system=own`: `A*B;C*D` is A and B, or C and D; also `2 of (A, B, C)`.",
+            help: "custom read quorums, for `system=own`: `A*B;C*D` is A and B, or C and D; also `2 of (A, B, C)`.",
         },
         TextSpec {
             id: "writes-of",
-            help: "write quorums likewise; without them the smallest that meet every read quorum.",
+            help: "custom write quorums, in the same notation. The default is the smallest sets that overlap every read quorum.",
         },
     ];
 
@@ -78,7 +78,7 @@ fn read(text: &str) -> Result<QuorumSystem, String> {
     let replica = |name: &str| {
         let letter = name.as_bytes()[0].to_ascii_uppercase().wrapping_sub(b'A');
         let is = name.len() == 1 && letter < REPLICAS_MAX;
-        is.then_some(NodeId(letter)).ok_or_else(|| format!("{name} is no replica: they are A to L"))
+        is.then_some(NodeId(letter)).ok_or_else(|| format!("{name} is not a replica; use A to L"))
     };
     QuorumSystem::parse(&text, &mut { replica }).map_err(|bad| format!("In \"{text}\", {bad}."))
 }
@@ -105,10 +105,11 @@ impl CustomQuorums {
         let reads = read(said(lines.next().unwrap_or_default(), "reads:"))?;
         let writes = lines.next().map(|line| read(said(line, "writes:"))).transpose()?;
         if lines.next().is_some() {
-            return Err("One line is for reads, another for writes; there are more.".to_owned());
+            return Err("Enter at most two lines: one for read quorums and one for write quorums."
+                .to_owned());
         }
         let said = format!(
-            "Reads ask {reads}; writes are stored at {}.",
+            "Read quorums: {reads}. Write quorums: {}.",
             writes.as_ref().unwrap_or(&reads.dual())
         );
         (self.reads, self.writes) = (Some(reads), writes);
@@ -176,12 +177,15 @@ fn fit(set: &mut Settings, told: &CustomQuorums, issues: &mut Vec<Warning>) {
         QuorumKind::Counts => (n, ""),
         QuorumKind::Grid => {
             let fits = (4..=n).rev().find(|n| rows(*n as u8) > 1);
-            (fits.unwrap_or(4), "replicas fill no grid")
+            (fits.unwrap_or(4), "replicas do not fill a grid")
         }
-        QuorumKind::Groups => (n / 3 * 3, "replicas are no three equal groups"),
+        QuorumKind::Groups => (n / 3 * 3, "replicas do not form three equal groups"),
         QuorumKind::Masking => {
             let times = if set.signed { 3 } else { 4 };
-            (n.max(times * set.tolerated + 1), "replicas are too few for so many liars")
+            (
+                n.max(times * set.tolerated + 1),
+                "replicas are too few to tolerate that many Byzantine nodes",
+            )
         }
         QuorumKind::Own => {
             let typed = [&told.reads, &told.writes].into_iter().flatten();
@@ -195,7 +199,7 @@ fn fit(set: &mut Settings, told: &CustomQuorums, issues: &mut Vec<Warning>) {
         [("r", &mut set.read_quorum), ("w", &mut set.write_quorum), ("liars", &mut set.liars)];
     for (key, value) in keys {
         let most = (*value).min(replicas);
-        change(key, value, most, "is more than there are replicas");
+        change(key, value, most, "exceeds the number of replicas");
     }
 }
 

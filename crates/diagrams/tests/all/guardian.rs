@@ -25,7 +25,7 @@ fn example(id: &str) -> String {
 
 fn open_smallest(figure: &mut dyn Figure) {
     let offered = figure.menu(&Target::default());
-    let found = offered.iter().find(|choice| choice.label == "Open the smallest violation");
+    let found = offered.iter().find(|choice| choice.label == "Open the smallest counterexample");
     let found = found.unwrap_or_else(|| panic!("nothing found: {}", figure.link(false)));
     figure.apply_action(&found.action).expect("it opens");
     finish(figure);
@@ -77,9 +77,9 @@ fn the_smallest_violation_replays_by_link_and_needs_each_intervention() {
 fn the_step_that_is_named_is_the_cause_and_not_the_symptom() {
     for (id, step) in [
         ("vote", "0.970 s: C crashes"),
-        ("read-index", "1.762 s: B acts on \"r x\" from c2"),
-        ("own-term", "B acts on \"I have all up to entry 2\" from A"),
-        ("commit-wait", "0.102 s: A acts on \"w x=1\" from c1"),
+        ("read-index", "1.762 s: B handles \"r x\" from c2"),
+        ("own-term", "B handles \"I have all up to entry 2\" from A"),
+        ("commit-wait", "0.102 s: A handles \"w x=1\" from c1"),
     ] {
         let said = labels(measured(&example(id)).as_mut(), "stopped");
         assert!(said[0].contains(step), "{id}: {said:?}");
@@ -100,7 +100,7 @@ fn a_smaller_run_by_hand_counts_and_an_impossible_one_is_said() {
     let figure = measured(&link);
     assert!(achieved(figure.as_ref(), "shorter"), "{link}");
     assert_eq!(figure.report().readout[3].note, "");
-    assert_eq!(measured("guardian?guard=masking").report().readout[3].note, "none is smaller");
+    assert_eq!(measured("guardian?guard=masking").report().readout[3].note, "no smaller one exists");
 }
 
 #[test]

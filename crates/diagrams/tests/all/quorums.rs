@@ -89,7 +89,7 @@ fn quorums_that_meet_let_reads_go_back_in_time_until_they_write_back() {
         let mut figure = opened(system);
         assert_eq!(standing(&figure.report(), "linearizable"), VerdictStatus::Holds, "{system}");
         let choices = figure.menu(&Target::default());
-        let found = choices.iter().find(|choice| choice.label.contains("back in time"));
+        let found = choices.iter().find(|choice| choice.label.contains("inversion"));
         let found = found.unwrap_or_else(|| panic!("{system}: {choices:?}"));
         figure.apply_action(&found.action).expect("it can be opened");
         assert_eq!(figure.now(), machine::Time::ZERO, "it is seen from its beginning");
@@ -102,7 +102,7 @@ fn quorums_that_meet_let_reads_go_back_in_time_until_they_write_back() {
         assert_eq!(reading(&figure.report(), "inversions"), "0", "{system}");
     }
     let every = opened("r=5&w=5").menu(&Target::default());
-    assert!(every.iter().all(|choice| !choice.label.contains("back in time")), "none misses it");
+    assert!(every.iter().all(|choice| !choice.label.contains("inversion")), "none misses it");
 }
 
 #[test]
@@ -124,7 +124,7 @@ fn liars_cannot_forge_what_is_signed() {
 fn quorums_can_be_typed_and_drawn() {
     let mut figure = opened("");
     let said = figure.paste_samples("A*B + C*D\nA*C + B*D").expect("quorums");
-    assert_eq!(said, "Reads ask A * B + C * D; writes are stored at A * C + B * D.");
+    assert_eq!(said, "Read quorums: A * B + C * D. Write quorums: A * C + B * D.");
     let link = figure.link(false).query();
     assert_eq!(link, "v=1&system=own&reads-of=A*B;C*D&writes-of=A*C;B*D");
     assert_eq!(standing(&figure.report(), "meet"), VerdictStatus::Holds);

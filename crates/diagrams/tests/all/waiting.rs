@@ -194,7 +194,7 @@ fn guarantees_name_the_weakest_part_and_wait_for_a_read() {
     }
     assert_eq!(
         verdict(at(&link, 1_400).as_ref(), "ceiling").label,
-        "weakest part's guarantees kept"
+        "weakest service's guarantees kept"
     );
 }
 
@@ -208,15 +208,16 @@ fn pictures_draw_no_tick_for_an_untested_check() {
     let result = |hit: &scene::Hit| hit.target.to_string().starts_with("said:");
     let link = example("guardian", "vote") + "&on=on";
     assert_eq!(drawn_ticks(at(&link, 0).as_mut(), result), 0);
-    assert_eq!(drawn_ticks(run(&link).as_mut(), result), 1);
+    // The main picture and the client history each mark the run with the mechanism.
+    assert_eq!(drawn_ticks(run(&link).as_mut(), result), 2);
 }
 
 #[test]
 fn an_example_quorum_is_not_labelled_as_an_operation() {
     let link = example("quorums", "inversion");
-    assert_eq!(labels(at(&link, 365).as_mut(), "write-quorum"), ["a write quorum: A C"]);
+    assert_eq!(labels(at(&link, 365).as_mut(), "write-quorum"), ["a write quorum: A B"]);
     let used = labels(at(&link, 450).as_mut(), "write-quorum");
-    assert!(used[0].starts_with("c1, w x=1: A"), "{used:?}");
+    assert!(used[0].starts_with("c1, write x=1: A"), "{used:?}");
 }
 
 #[test]

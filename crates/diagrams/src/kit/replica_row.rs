@@ -1,0 +1,219 @@
+//! Replicas in one row, in the order of their names, for pictures that have no room for a ring or
+//! that draw regions around the replicas.
+
+use crate::kit::cluster::text::{self, assignment};
+use crate::kit::cluster::{
+    ClientOperation, ClusterMonitor, ObservableStore, Role, Run, process_name,
+};
+use crate::kit::parts::label::{first_fit, is_free, labelled_box};
+use crate::kit::target::ClusterTarget;
+use figure::RunTarget;
+use machine::{NodeId, NodeSet, Time};
+use protocols::store::client::{Op, Outcome, Value};
+use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token, metrics};
+
+/// The layout of a row of replicas. Each replica is in the middle of its own column.
+#[derive(Clone, Copy)]
+pub struct ReplicaRow {
+    /// The area of all columns.
+    pub area: Rect,
+    /// The number of replicas.
+    pub count: usize,
+    /// The radius of a replica.
+    pub radius: f32,
+}
+
+impl ReplicaRow {
+    /// Returns the column of the replica with this index.
+    pub fn column(&self, index: usize) -> Rect {
+        let w = self.area.w / self.count as f32;
+        Rect { x: self.area.x + w * index as f32, w, ..self.area }
+    }
+
+    /// Returns the replicas inside the loop `trail`, by the even-odd rule.
+    pub fn inside(&self, trail: &[Point]) -> NodeSet {
+        let is_inside = |node: &NodeId| {
+            let at = self.column(node.index()).center();
+            let crosses = |(a, b): &(&Point, &Point)| {
+                (a.y > at.y) != (b.y > at.y) && at.x < a.lerp(**b, (at.y - a.y) / (b.y - a.y)).x
+            };
+            trail.iter().zip(trail.iter().cycle().skip(1)).filter(crosses).count() % 2 == 1
+        };
+        NodeSet::first(self.count).iter().filter(is_inside).collect()
+    }
+
+    /// Draws the replicas with their values and tags. Those in `byzantine` are tagged as such.
+    pub fn draw<S: ObservableStore>(
+        &self,
+        watch: &ClusterMonitor,
+        run: &Run<S>,
+        byzantine: NodeSet,
+        scene: &mut Scene,
+    ) {
+        let (snapshot, radius) = (watch.snapshot(), self.radius);
+        let report = watch.report(run, snapshot.at);
+        for id in snapshot.all_servers().iter() {
+            let (face, column) = (&snapshot.nodes[id.index()].face, self.column(id.index()));
+            let crashed = run.playhead().state(id).is_none();
+            let stale = face.holds && is_stale(report.operations(), face.value, snapshot.at);
+            let (tag, symbol) = match face.role {
+                _ if crashed => ("crashed", "crashed"),
+                _ if run.playhead().paused(id) => ("paused", "paused"),
+                _ if byzantine.contains(id) => ("Byzantine", "replica"),
+                _ if !face.apart.is_empty() => (face.apart, "replica"),
+                Role::Leader => ("leader", "leader"),
+                _ => (if stale { "stale" } else { "" }, "replica"),
+            };
+            let outline = match symbol {
+                "crashed" => Style::stroke(Token::Gray, 1.5).dashed(),
+                "leader" => Style::stroke(Token::Ink, 3.0),
+                _ => Style::stroke(Token::Ink, 1.75),
+            };
+            let (at, name) = (column.center(), id.to_string());
+            let rect = Rect::around(at, radius, radius);
+            scene.circle(at, radius, outline.filled(Token::Surface));
+            let size = (radius * 0.42).clamp(13.0, 20.0);
+            let style = TextStyle::new(size).middle();
+            // A replica without a register shows its state instead, such as "decided 1".
+            let state = if face.holds || !face.apart.is_empty() { "" } else { &*face.version };
+            let has_details = face.holds || !state.is_empty();
+            let step = if has_details && radius >= 15.0 { size * 0.55 } else { 0.0 };
+            first_fit(scene, rect, at.offset(0.0, -step), &[&name], style.bold());
+            let value = assignment(0, face.value);
+            if step > 0.0 && !face.holds {
+                let texts = [state, state.split_once(' ').map_or("", |(_, last)| last)];
+                let style = TextStyle::new(13.0).middle();
+                first_fit(scene, rect.inset(3.0, 0.0), at.offset(0.0, step), &texts, style);
+            } else if step > 0.0 {
+                let style = if stale { style.token(Token::Red) } else { style };
+                let short = face.value.to_string();
+                let texts = if face.value == 0 { ["empty", "–"] } else { [&*value, &*short] };
+                first_fit(scene, rect.inset(3.0, 0.0), at.offset(0.0, step), &texts, style);
+            }
+            self.draw_tag(scene, column, tag);
+            let details = [tag, if face.holds { &value } else { state }];
+            let details = details.iter().filter(|text| !text.is_empty());
+            let label = details.fold(format!("Replica {name}"), |all, text| all + ", " + text);
+            scene.add_hit(Hit::new(RunTarget::Process(&name), label, rect).symbol(symbol));
+        }
+    }
+
+    /// Places a box for each of `clients` in `strip`, as near to its home replica as the others
+    /// allow. Returns each client with its box and the centre of its home replica.
+    pub fn place_clients(
+        &self,
+        watch: &ClusterMonitor,
+        clients: NodeSet,
+        strip: Rect,
+        width_max: f32,
+    ) -> Vec<(NodeId, Rect, Point)> {
+        let slot = (strip.w / clients.len().max(1) as f32).min(width_max);
+        let mut next = strip.x;
+        let place = |(index, id): (usize, NodeId)| {
+            let home = self.column(watch.snapshot().nodes[id.index()].home.index()).center();
+            let last = strip.right() - slot * (clients.len() - index) as f32;
+            let x = (home.x - slot / 2.0).max(next).min(last);
+            next = x + slot;
+            (id, Rect { x, w: slot, ..strip }.inset(3.0, 0.0), home)
+        };
+        clients.iter().enumerate().map(place).collect()
+    }
+
+    fn draw_tag(&self, scene: &mut Scene, column: Rect, tag: &str) {
+        let is_fault = matches!(tag, "stale" | "Byzantine");
+        let style = TextStyle::new(13.0).token(if is_fault { Token::Red } else { Token::Ink });
+        let at = column.center().offset(0.0, -self.radius - 4.0);
+        let rect = Rect::around(at, metrics::text_width(tag, style.font) / 2.0 + 5.0, 8.5);
+        if !tag.is_empty() && scene.bounds().covers(rect) && is_free(scene, rect.inset(0.0, 2.0)) {
+            let outline = Style::stroke(style.token, 1.0).filled(Token::Surface);
+            labelled_box(scene, rect, outline, &[(&[tag], style)]);
+        }
+    }
+
+    /// Draws a jagged line between neighbouring replicas wherever no link crosses from left to
+    /// right. Returns the failed links that these lines do not show.
+    pub fn draw_partitions(&self, watch: &ClusterMonitor, scene: &mut Scene) -> Vec<[NodeId; 2]> {
+        let (cuts, all) = (&watch.snapshot().cuts, NodeSet::first(self.count));
+        let links = || all.iter().flat_map(|a| all.iter().map(move |b| [a, b]));
+        let has_failed = |[a, b]: &[NodeId; 2]| cuts.is_blocked(*a, *b) || cuts.is_blocked(*b, *a);
+        let mut failed: Vec<_> = links().filter(|[a, b]| a < b).filter(has_failed).collect();
+        for index in 1..self.count {
+            let crosses = |[a, b]: &[NodeId; 2]| a.index() < index && index <= b.index();
+            if !links().filter(crosses).all(|link| has_failed(&link)) {
+                continue;
+            }
+            failed.retain(|link| !crosses(link));
+            let Rect { x, y, h, .. } = self.column(index);
+            let teeth = (h / 14.0).max(2.0) as u16;
+            let tooth = |at: u16| {
+                let swing = if at.is_multiple_of(2) { -4.0 } else { 4.0 };
+                Point::new(x + swing, y + h * f32::from(at) / f32::from(teeth))
+            };
+            scene.path().polyline((0..=teeth).map(tooth)).draw(Style::stroke(Token::Red, 2.5));
+            let (label, rect) = ("Network partition", Rect::new(x - 6.0, y, 12.0, h));
+            scene.add_hit(Hit::pointer_only(ClusterTarget::Partition, label, rect).symbol("cut"));
+        }
+        failed
+    }
+}
+
+/// Returns a client's latest operation as of `now`.
+pub fn latest_of(all: &[ClientOperation], client: NodeId, now: Time) -> Option<&ClientOperation> {
+    all[..all.partition_point(|it| it.invoked <= now)].iter().rfind(|it| it.id.client == client)
+}
+
+/// Returns the labels of an operation, longest first, and their colour, which is red if the
+/// operation has failed or was stale.
+pub fn result_labels(operation: &ClientOperation, now: Time) -> ([String; 3], Token) {
+    let mut labels = text::operation_labels(operation, now);
+    let failed = match (operation.op, operation.ended_by(now)) {
+        (Op::Write(key, value), None) => {
+            labels[0] = format!("writing {}", assignment(key, value));
+            false
+        }
+        (_, Some(Outcome::Refused | Outcome::Unknown)) => true,
+        (_, outcome) => outcome.is_some() && operation.stale.is_some(),
+    };
+    (labels, if failed { Token::Red } else { Token::Ink })
+}
+
+/// Draws a client's box with its latest operation.
+pub fn draw_client<S: ObservableStore>(
+    watch: &ClusterMonitor,
+    run: &Run<S>,
+    (id, rect): (NodeId, Rect),
+    scene: &mut Scene,
+) {
+    let snapshot = watch.snapshot();
+    let report = watch.report(run, snapshot.at);
+    let (labels, token) = latest_of(report.operations(), id, snapshot.at).map_or_else(
+        || (["idle", "", ""].map(str::to_owned), Token::Muted),
+        |it| result_labels(it, snapshot.at),
+    );
+    let name = format!("Client {}", id.index() + 1 - snapshot.servers);
+    let size = if rect.h < 42.0 { 13.0 } else { (rect.w / 8.5).clamp(13.0, 15.0) };
+    let (short, style) = (process_name(run, id), TextStyle::new(size).token(token));
+    let lines: [(&[&str], TextStyle); 2] =
+        [(&[&name, &short], style.bold()), (&labels.each_ref().map(String::as_str), style)];
+    let width = if token == Token::Muted { 0.75 } else { 1.5 };
+    labelled_box(scene, rect, Style::stroke(token, width).filled(Token::Surface), &lines);
+    let home = snapshot.nodes[id.index()].home;
+    let label = format!("Client {short}, connected to {home}, {}", labels[0]);
+    scene.add_hit(Hit::new(RunTarget::Process(&short), label, rect).symbol("client"));
+}
+
+/// Returns two wordings that name failed links, longest first.
+pub fn failed_link_labels(links: &[[NodeId; 2]]) -> [String; 2] {
+    let names: Vec<_> = links.iter().map(|[a, b]| format!("{a}–{b}")).collect();
+    [names.join(", "), links.len().to_string()].map(|links| format!("Failed links: {links}"))
+}
+
+/// Returns true if the latest acknowledged write of x began after the write of `value` had ended.
+fn is_stale(operations: &[ClientOperation], value: Value, now: Time) -> bool {
+    let begun = &operations[..operations.partition_point(|it| it.invoked <= now)];
+    let latest = begun.iter().rfind(|it| matches!(it.op, Op::Write(0, _)) && it.answered_by(now));
+    latest.is_some_and(|latest| {
+        let own = || begun.iter().rfind(|it| it.op == Op::Write(0, value));
+        value == 0 || own().is_some_and(|own| own.answered_by(latest.invoked))
+    })
+}

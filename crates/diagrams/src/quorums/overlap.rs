@@ -1,0 +1,257 @@
+//! The main picture: the replicas in a row, inside a write quorum that extends upwards and a read
+//! quorum that extends downwards. Writing clients are at the top, and the others at the bottom.
+
+use super::diagram::Register;
+use super::draw::{READ, WRITE};
+use super::params::{Params, QuorumKind};
+use super::selection::{self, ShownQuorum};
+use super::target::QuorumTarget;
+use crate::kit::cluster::{ClientOperation, DrawContext, text};
+use crate::kit::parts::label::first_fit;
+use crate::kit::parts::symbols::arrow;
+use crate::kit::replica_row::{ReplicaRow, draw_client, failed_link_labels, latest_of};
+use machine::{NodeId, NodeSet};
+use protocols::store::client::Op;
+use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token, number};
+
+struct Overlap<'a> {
+    stage: &'a DrawContext<'a, Register>,
+    row: ReplicaRow,
+    /// The height of a quorum's label, beyond the row.
+    band: f32,
+    /// The rows of the reading clients and of the writing clients.
+    clients: [Rect; 2],
+    /// The size of labels.
+    size: f32,
+}
+
+/// Draws the picture into the whole scene, and returns the layout of the replicas.
+pub fn draw(stage: &DrawContext<'_, Register>, scene: &mut Scene) -> ReplicaRow {
+    let (narrow, tall) = (scene.width < 560.0, scene.height >= 400.0);
+    let (client, gap, band, foot) =
+        if tall { (46.0, 22.0, 42.0, 36.0) } else { (38.0, 15.0, 28.0, 26.0) };
+    let area = scene.bounds().inset(if narrow { 6.0 } else { 24.0 }, 6.0);
+    let (body, foot) = area.split_top((area.h - foot).max(0.0));
+    let (top, rest) = body.split_top(client);
+    let bottom = rest.split_top((rest.h - client).max(0.0)).1;
+    let middle = body.inset(0.0, client + gap + band);
+    let count = stage.params.set.replicas as usize;
+    let share = if narrow { 0.35 } else { 0.31 };
+    let radius = (middle.w / count as f32 * share).min(middle.h / 2.0 - 28.0).clamp(3.0, 58.0);
+    let area = middle.inset(0.0, (middle.h / 2.0 - radius - 44.0).max(0.0));
+    let row = ReplicaRow { area, count, radius };
+    let size = if narrow { 14.0 } else { 16.0 };
+    let picture = Overlap { stage, row, band, clients: [bottom, top], size };
+
+    let report = stage.watch.report(stage.run, stage.watch.snapshot().at);
+    let mut quorums = selection::used(stage, report.operations());
+    if quorums[1].is_none() {
+        quorums = selection::example(stage);
+    }
+    for (quorum, writes) in [(quorums[1], true), (quorums[0], false)] {
+        if let Some(quorum) = quorum {
+            picture.draw_region(scene, quorum, writes);
+        }
+    }
+    let failed = row.draw_partitions(stage.watch, scene);
+    let honest = NodeSet::first(count.saturating_sub(stage.params.set.liars as usize));
+    row.draw(stage.watch, stage.run, NodeSet::first(count).minus(honest), scene);
+    if let [Some(read), Some(write)] = quorums {
+        picture.label_intersection(scene, read.members.intersection(write.members));
+    }
+    let boxes = picture.draw_clients(scene, report.operations(), quorums);
+    picture.label_faults(scene, &failed, &boxes);
+    draw_rule(scene, stage.params, foot, size);
+    row
+}
+
+impl Overlap<'_> {
+    /// Returns the rectangle around a quorum and its label.
+    fn extent(&self, members: NodeSet, writes: bool) -> Rect {
+        let columns = members.iter().map(|node| self.row.column(node.index()));
+        let span = columns.reduce(Rect::union).unwrap_or(self.row.area);
+        let span = span.inset(self.row.column(0).w * if writes { 0.04 } else { 0.07 }, 0.0);
+        Rect { y: span.y - if writes { self.band } else { 0.0 }, h: span.h + self.band, ..span }
+    }
+
+    /// Draws a quorum as a filled region, with a notch around each replica that is not a member.
+    fn draw_region(&self, scene: &mut Scene, quorum: ShownQuorum<'_>, writes: bool) {
+        let (members, area) = (quorum.members, self.row.area);
+        let extent = self.extent(members, writes);
+        let (back, notch, front) = if writes {
+            (extent.y, area.y + 5.0, area.bottom())
+        } else {
+            (extent.bottom(), area.bottom() - 5.0, area.y)
+        };
+        let margin = self.row.column(0).w * if writes { 0.04 } else { 0.07 };
+        let mut corners = Vec::new();
+        for node in members.iter() {
+            let column = self.row.column(node.index()).inset(margin, 0.0);
+            if node.0 == 0 || !members.contains(NodeId(node.0 - 1)) {
+                corners.extend([notch, front].map(|y| Point::new(column.x, y)));
+            }
+            if !members.contains(NodeId(node.0 + 1)) {
+                corners.extend([front, notch].map(|y| Point::new(column.right(), y)));
+            }
+        }
+        if let [first, .., last] = &mut corners[..] {
+            (first.y, last.y) = (back, back);
+        }
+        let outline = if writes { WRITE } else { READ };
+        let token = outline.stroke.unwrap_or(Token::Gray);
+        rounded_polygon(scene, &corners, Style::fill(token).alpha(if writes { 44 } else { 34 }));
+        rounded_polygon(scene, &corners, outline);
+
+        let place = Rect { y: if writes { back } else { area.bottom() }, h: self.band, ..extent };
+        let labels = region_labels(quorum, writes);
+        let (texts, style) = (labels.each_ref().map(String::as_str), TextStyle::new(self.size));
+        first_fit(scene, place.inset(4.0, 0.0), place.center(), &texts, style.bold().middle());
+        let symbol = if writes { "write-quorum" } else { "read-quorum" };
+        let hit = Hit::pointer_only(QuorumTarget::Caption(symbol), texts[0], place);
+        scene.add_hit(hit.symbol(symbol));
+    }
+
+    /// Labels the replicas that both quorums contain, or notes that there are none.
+    fn label_intersection(&self, scene: &mut Scene, shared: NodeSet) {
+        let style = TextStyle::new(self.size - 1.0).bold().middle();
+        let y = self.row.area.center().y + self.row.radius + self.size + 1.0;
+        for node in shared.iter() {
+            let column = self.row.column(node.index());
+            scene.circle(column.center(), self.row.radius + 1.5, Style::stroke(Token::Ink, 5.0));
+            let (at, texts) = (Point::new(column.center().x, y), ["in both quorums", "in both"]);
+            let bounds = column.inset(column.w * 0.08, 0.0);
+            if let Some(place) = first_fit(scene, bounds, at, &texts, style) {
+                let label = format!("{node} is in both quorums");
+                let hit = Hit::pointer_only(QuorumTarget::Caption("shared"), label, place);
+                scene.add_hit(hit.symbol("shared"));
+            }
+        }
+    }
+
+    /// Draws each client near its home replica, and returns the boxes.
+    fn draw_clients(
+        &self,
+        scene: &mut Scene,
+        operations: &[ClientOperation],
+        quorums: [Option<ShownQuorum<'_>>; 2],
+    ) -> Vec<Rect> {
+        let snapshot = self.stage.watch.snapshot();
+        let latest = |id: NodeId| latest_of(operations, id, snapshot.at);
+        let all = NodeSet::first(snapshot.nodes.len()).minus(snapshot.all_servers());
+        let is_writer = |id: &NodeId| latest(*id).is_some_and(|it| matches!(it.op, Op::Write(..)));
+        let writers: NodeSet = all.iter().filter(is_writer).collect();
+        let mut boxes = Vec::new();
+        for (side, clients) in [all.minus(writers), writers].into_iter().enumerate() {
+            let (DrawContext { watch, run, .. }, strip) = (self.stage, self.clients[side]);
+            for (id, rect, home) in self.row.place_clients(watch, clients, strip, self.size * 9.5) {
+                draw_client(watch, run, (id, rect), scene);
+                let is_shown = |it: &ShownQuorum<'_>| {
+                    it.operation.zip(latest(id)).is_some_and(|(a, b)| a.id == b.id)
+                };
+                if let Some(quorum) = quorums[side].filter(is_shown) {
+                    let region = self.extent(quorum.members, side == 1);
+                    let (inner, outer) = (Point::new(home.x, region.center().y), rect.center());
+                    let ends = [region.nearest(Point::new(home.x, outer.y)), rect.nearest(inner)];
+                    arrow(scene, ends[side], ends[1 - side]);
+                    let (target, label) = (QuorumTarget::Caption("used"), "The client's quorum");
+                    let place = Rect::around(ends[1 - side], 6.0, 6.0);
+                    scene.add_hit(Hit::pointer_only(target, label, place));
+                }
+                boxes.push(rect);
+            }
+        }
+        boxes
+    }
+
+    /// Names the partition or the failed links, in a corner that no client occupies.
+    fn label_faults(&self, scene: &mut Scene, failed: &[[NodeId; 2]], clients: &[Rect]) {
+        if !self.stage.watch.snapshot().cuts.any() {
+            return;
+        }
+        let style = TextStyle::new(14.0).bold().token(Token::Red);
+        let jagged = scene.hits.iter().find(|hit| hit.sign == "cut").map(|hit| hit.rect);
+        if let Some(line) = jagged {
+            let at = |y| Point::new(line.center().x, y);
+            let places = [at(line.bottom() + 14.0), at(line.y - 14.0)];
+            _ = places.into_iter().find_map(|at| {
+                first_fit(scene, scene.bounds(), at, &["partition"], style.middle())
+            });
+        }
+        if failed.is_empty() {
+            return;
+        }
+        let texts = failed_link_labels(failed);
+        _ = self.clients.iter().rev().find_map(|strip| {
+            let taken = clients.iter().filter(|rect| rect.overlaps(*strip));
+            let left = taken.map(|rect| rect.right() + 8.0).fold(strip.x, f32::max);
+            let (free, y) = (strip.split_left(left - strip.x).1, strip.center().y);
+            let at = Point::new(strip.right() - 4.0, y);
+            first_fit(scene, free, at, &[&texts[0], &texts[1]], style.end())
+        });
+    }
+}
+
+/// Returns the wordings of a quorum's label, longest first.
+fn region_labels(quorum: ShownQuorum<'_>, writes: bool) -> [String; 5] {
+    let (kind, letter) = if writes { ("Write", "W") } else { ("Read", "R") };
+    let count = quorum.members.len();
+    let replicas = format!("{count} replica{}", if count == 1 { "" } else { "s" });
+    let (long, medium) = match quorum.operation {
+        None => {
+            let name = format!("A possible {} quorum", kind.to_lowercase());
+            (format!("{name}: {replicas}"), name)
+        }
+        Some(ClientOperation { op: Op::Write(key, value), .. }) => {
+            let value = text::assignment(*key, *value);
+            (format!("Write quorum: {replicas} stored {value}"), format!("Write quorum of {value}"))
+        }
+        Some(read) => {
+            let took =
+                number::duration((read.ended.unwrap_or(read.invoked) - read.invoked).as_us());
+            let name = format!("Read quorum: {replicas}");
+            (format!("{name} (the read took {took})"), name)
+        }
+    };
+    [long, medium, format!("{kind} quorum"), kind.to_owned(), letter.to_owned()]
+}
+
+/// States whether every read quorum overlaps every write quorum.
+fn draw_rule(scene: &mut Scene, params: &Params, area: Rect, size: f32) {
+    let Some(pair) = params.told.found().meeting else { return };
+    let (set, shared) = (&params.set, pair.intersection().len());
+    let (claim, short) = if shared == 0 {
+        ("a read quorum can miss a write quorum".to_owned(), "quorums can miss each other")
+    } else {
+        let replicas = if shared == 1 { "replica" } else { "replicas" };
+        let claim = format!("every read quorum shares at least {shared} {replicas}");
+        (claim + " with every write quorum", "the quorums must overlap")
+    };
+    let (r, w, n) = (set.read_quorum, set.write_quorum, set.replicas);
+    let sign = ["<", "=", ">"][usize::from(r + w >= n) + usize::from(r + w > n)];
+    let reason = if set.system == QuorumKind::Counts {
+        format!("R + W {sign} N ({r} + {w} {sign} {n}), so")
+    } else {
+        "In this system,".to_owned()
+    };
+    let texts = [format!("{reason} {claim}"), format!("{reason} {short}")];
+    let (symbol, token) = if shared == 0 { ("missed", Token::Red) } else { ("", Token::Ink) };
+    let (at, style) = (area.center().offset(0.0, 4.0), TextStyle::new(size).middle().token(token));
+    if let Some(place) = first_fit(scene, scene.bounds(), at, &[&texts[0], &texts[1]], style) {
+        let hit = Hit::pointer_only(QuorumTarget::Caption("rule"), &*texts[0], place);
+        scene.add_hit(hit.symbol(symbol));
+    }
+}
+
+/// Draws a closed polygon with rounded corners.
+fn rounded_polygon(scene: &mut Scene, corners: &[Point], style: Style) {
+    let mut path = scene.path();
+    for (index, &corner) in corners.iter().enumerate() {
+        let [start, end] = [corners.len() - 1, 1].map(|step| {
+            let other = corners[(index + step) % corners.len()];
+            corner.toward(other, (corner.distance(other) / 2.0).min(22.0))
+        });
+        path = if index == 0 { path.move_to(start) } else { path.line_to(start) };
+        path = path.cubic_to(start.lerp(corner, 0.55), end.lerp(corner, 0.55), end);
+    }
+    path.close().draw(style);
+}

@@ -1,0 +1,73 @@
+//! Selects the read quorum and the write quorum that the pictures show.
+
+use super::diagram::Register;
+use super::params::QuorumKind;
+use crate::kit::cluster::{ClientOperation, DrawContext};
+use machine::NodeSet;
+use protocols::quorum::QuorumPair;
+use protocols::store::client::{Op, WireMessage};
+use protocols::store::register::PeerMessage;
+
+/// A quorum in a picture.
+#[derive(Clone, Copy)]
+pub struct ShownQuorum<'a> {
+    /// The replicas in the quorum.
+    pub members: NodeSet,
+    /// The operation that used the quorum, or `None` if the quorum is only an example.
+    pub operation: Option<&'a ClientOperation>,
+}
+
+/// Returns the quorum of the latest read, and the quorum of the last write that finished before
+/// that read began. Without such a pair, it returns only the quorum of the latest write.
+pub fn used<'a>(
+    stage: &DrawContext<'_, Register>,
+    operations: &'a [ClientOperation],
+) -> [Option<ShownQuorum<'a>>; 2] {
+    let now = stage.run.playhead().now();
+    // The messages of older operations are no longer kept.
+    let is_recent = |it: &&ClientOperation| it.invoked + stage.run.trail().span() >= now;
+    let answered =
+        || operations.iter().rev().take_while(is_recent).filter(|it| it.answered_by(now));
+    let writes = || answered().filter(|it| matches!(it.op, Op::Write(..)));
+    let pair = answered().find(|it| matches!(it.op, Op::Read(_))).and_then(|read| {
+        let write = writes().find(|write| write.answered_by(read.invoked))?;
+        Some([Some(quorum_of(stage, read)?), Some(quorum_of(stage, write)?)])
+    });
+    pair.unwrap_or_else(|| [None, writes().next().and_then(|write| quorum_of(stage, write))])
+}
+
+/// Returns a read quorum and a write quorum with the smallest possible overlap.
+pub fn example(stage: &DrawContext<'_, Register>) -> [Option<ShownQuorum<'static>>; 2] {
+    let set = &stage.params.set;
+    let first = |count: u64| NodeSet::first(count as usize);
+    let pair = if set.system == QuorumKind::Counts {
+        let read = first(set.replicas).minus(first(set.replicas.saturating_sub(set.read_quorum)));
+        Some(QuorumPair { read, write: first(set.write_quorum) })
+    } else {
+        stage.params.told.found().meeting
+    };
+    let shown = |members| Some(ShownQuorum { members, operation: None });
+    pair.map_or([None; 2], |pair| [shown(pair.read), shown(pair.write)])
+}
+
+/// Returns the operation's coordinator and the first replicas to answer it, up to a full quorum.
+fn quorum_of<'a>(
+    stage: &DrawContext<'_, Register>,
+    operation: &'a ClientOperation,
+) -> Option<ShownQuorum<'a>> {
+    let (run, found) = (stage.run, stage.params.told.found());
+    let is_read = matches!(operation.op, Op::Read(_));
+    let system = if is_read { &found.reads } else { &found.writes };
+    let answers = run.trail().messages().filter(|one| match &one.msg {
+        WireMessage::Peer(PeerMessage::Answer { op, .. }) => is_read && *op == operation.id,
+        WireMessage::Peer(PeerMessage::Stored { op, .. }) => !is_read && *op == operation.id,
+        _ => false,
+    });
+    let mut answers = answers.filter(|one| one.lost.is_none());
+    let mut members = NodeSet::default();
+    members.insert(run.setup().places[operation.id.client.index()]);
+    while !system.is_quorum(members) {
+        members.insert(answers.next()?.from);
+    }
+    Some(ShownQuorum { members, operation: Some(operation) })
+}
