@@ -10,7 +10,9 @@
 //! - `edit` changes the graph in response to menus and drags.
 //! - [`lattice`] defines guarantee vectors, and `compose` combines them over a graph.
 //! - `violations` checks a run against a vector.
-//! - `draw` lays out the views and draws the table of guarantees. `canvas` draws the graph.
+//! - `result` measures each guarantee and writes the headline.
+//! - `stages` arranges the graph as a row, and `lanes` draws that row as the main picture.
+//! - `draw` lays out the views and draws the table of guarantees. `canvas` draws the editor.
 //! - `target` lists the objects that a user can point at, and `text` writes their tooltips.
 
 pub mod lattice;
@@ -18,12 +20,15 @@ pub mod lattice;
 mod chain;
 mod compose;
 mod params;
+mod result;
 mod violations;
 
 mod canvas;
 mod diagram;
 mod draw;
 mod edit;
+mod lanes;
+mod stages;
 mod target;
 mod text;
 
@@ -36,12 +41,12 @@ use figure::{Entry, LegendSymbol, View, concat_legends, words};
 
 /// The diagram's entry.
 pub static ENTRY: Entry = Entry {
-    title: "Guarantees composed",
+    title: "Guarantees in a chain of services",
     purpose: words(
-        "A chain promises at most what its weakest link does, and often less. Connect caches, gateways and stores, and see which guarantees reach the clients.",
+        "A chain of services guarantees no more than its weakest service, and often less.",
     ),
-    hint: "Drag a tool onto a service, or one service onto another. Click either for a menu.",
-    controls: &["store", "cache", "behind"],
+    hint: "Click a service to change or remove it. Click the clients to send a request.",
+    controls: &["store", "cache", "lat", "loss", "crash"],
     claims: &[diagram::CEILING, diagram::COMPOSED, diagram::OWN_WRITES],
     views: VIEWS,
     legend: &SIGNS,
@@ -49,11 +54,12 @@ pub static ENTRY: Entry = Entry {
 };
 
 const VIEWS: &[View] = &[
-    View { id: "chain", label: "Services" },
-    View { id: "vector", label: "Vector" },
+    View { id: "guarantees", label: "Guarantees" },
+    View { id: "chain", label: "Editor" },
+    View { id: "vector", label: "Table" },
     View { id: "cluster", label: "Cluster" },
-    View { id: "lanes", label: "Space-time" },
-    View { id: "history", label: "History" },
+    View { id: "lanes", label: "Messages" },
+    View { id: "history", label: "Client history" },
 ];
 
 static SIGNS: [LegendSymbol; LEGEND.len() + draw::SIGNS.len()] =

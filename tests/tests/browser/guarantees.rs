@@ -9,17 +9,17 @@ fn a_cache_forgets_a_write_until_it_checks_a_token() {
     reader.pauses();
     reader.goes_to(4.0);
     reader.sees_verdict("not linearizable");
-    reader.sees(".tasks .done", "Have a client miss her own write");
-    reader.does_to("Cache 1 500 ms", "Upgrade with session tokens");
+    reader.sees(".tasks .done", "Have a client miss its own write");
+    reader.does_to("Cache 1, keeps 500 ms", "Upgrade with session tokens");
     reader.goes_to(4.0);
-    reader.sees(".tasks .done", "Give clients their own writes back");
+    reader.sees(".tasks .done", "Restore read-your-writes");
     reader.finds_nothing_wrong("behind a cache");
 }
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn services_are_edited_by_drag_and_by_menu_and_a_badge_opens_its_run() {
-    let reader = Reader::at_a_desk("guarantees/?chain=causal");
+    let reader = Reader::at_a_desk("guarantees/?chain=causal&view=all");
     reader.pauses();
     let has = |chain: &str, button: &str| {
         let script = format!(
@@ -28,7 +28,7 @@ fn services_are_edited_by_drag_and_by_menu_and_a_badge_opens_its_run() {
         );
         reader.wait_for(chain, &script);
     };
-    let (from, to) = (reader.place_of("Add a cache"), reader.place_of("Store 1"));
+    let (from, to) = (reader.place_of("Add a cache in front of"), reader.place_of("Store 1"));
     reader.drag(&[from, (from.0, to.1), to]);
     has("cache,causal", "Store 2");
     reader.does_to("Remove a service", "Remove cache 1");
@@ -36,6 +36,6 @@ fn services_are_edited_by_drag_and_by_menu_and_a_badge_opens_its_run() {
     reader.does_to("Add a shard beside a service", "Add a shard beside store 1");
     has("router:2:3,causal,causal", "Store 3");
     reader.finds_nothing_wrong("with two shards");
-    reader.press_named("Open the counterexample: scope is below the ceiling");
+    reader.press_named("Open the counterexample: scope is below the upper bound");
     reader.wait_for("the counterexample", "return location.search.includes('ev=')");
 }

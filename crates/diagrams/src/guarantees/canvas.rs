@@ -1,15 +1,15 @@
 //! Draws the graph of services and the tools that edit it.
 
-use super::chain::ServiceKind;
+use super::chain::{ServiceKind, UP};
 use super::compose::{Composition, Graph};
 use super::draw::glyph;
 use super::edit::TOOLS;
 use super::lattice::Axis;
 use super::target::{Call, ChainTarget};
-use crate::kit::cluster::Run;
+use crate::kit::cluster::{Run, text::assignment};
 use crate::kit::parts::text;
-use machine::NodeId;
-use protocols::store::client::Process;
+use machine::{NodeId, Ratio};
+use protocols::store::client::{Key, Process, Value};
 use protocols::store::services::{CallContext, Flag, Role, SERVICES_MAX, Services, State};
 use scene::metrics::ellipsize;
 use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token};
@@ -45,7 +45,7 @@ pub struct Canvas<'a> {
 impl Canvas<'_> {
     /// Returns the places of the tools, and after them those of the services.
     pub fn draw(&self, area: Rect, scene: &mut Scene) -> Vec<Rect> {
-        scene.heading(area, "SERVICES, FROM CLIENTS TO STORES");
+        scene.heading(area, "Calls, from the clients to the stores");
         let (mut places, step) = (Vec::new(), ((area.w - 12.0) / 5.0).min(84.0));
         for (index, (_, text, does)) in TOOLS.iter().enumerate() {
             let x = area.center().x + step * (index as f32 - 2.0);
@@ -69,7 +69,8 @@ impl Canvas<'_> {
         places
     }
 
-    /// Puts each service in the column of its longest path. Columns that do not fit wind on in rows below.
+    /// Puts each service in the column of its longest path. Columns that do not fit wind on in rows
+    /// below.
     fn lay_out(&self, area: Rect, places: &mut Vec<Rect>) {
         let services = &self.graph.services.graph;
         let [mut depth, mut rank, mut count, mut lanes] = [[0_usize; SERVICES_MAX]; 4];
@@ -86,7 +87,7 @@ impl Canvas<'_> {
         let above = |row: usize| lanes[..row].iter().sum::<usize>() as f32;
         let (w, h) = (area.w / columns as f32, area.h / above(SERVICES_MAX));
         let gap = if lanes[1] > 0 { 22.0 } else { 8.0 };
-        let size = ((w - GAP).clamp(8.0, 136.0), (h - gap).clamp(LINE, LINE * 5.0));
+        let size = ((w - GAP).clamp(8.0, 170.0), (h - gap).clamp(LINE, LINE * 5.0));
         for at in 0..services.len() {
             let (row, column) = (depth[at] / fit, depth[at] % fit);
             let column = if row % 2 == 0 { column } else { columns - 1 - column };
@@ -144,52 +145,97 @@ impl Canvas<'_> {
         let busy = self.carried(caller, callee).is_some();
         capsule(scene, middle, token, busy);
         let target = ChainTarget::Capsule(Call { caller, callee });
-        let label = format!("Capsule to {}", self.graph.name(callee));
+        let label = format!("Context of a call to {}", self.graph.name(callee));
         scene.add_hit(Hit::new(target, label, Rect::around(middle, 12.0, 12.0)).symbol(sign));
     }
 
-    /// A service's settings, in a line.
-    fn settings(&self, at: u8) -> String {
+    /// Returns a service's settings as short phrases, the most important first.
+    pub fn settings(&self, at: u8) -> Vec<String> {
         let ((kind, own), service) = (self.graph.own[usize::from(at)], self.graph.service(at));
         let mut words = Vec::new();
         match service.role {
-            Role::Cache(life) => words.push(scene::number::duration(life.as_us())),
+            Role::Cache(life) => {
+                words.push(format!("keeps {}", scene::number::duration(life.as_us())));
+            }
+            Role::Store(_) if kind == ServiceKind::Bounded => {
+                words.push(format!("lags up to {}", Axis::Recency.text(own[Axis::Recency])));
+            }
             Role::Store(_) => words.push(kind.word().to_owned()),
-            Role::Router => words.push("by key".to_owned()),
+            Role::Router => words.push("routes by key".to_owned()),
             Role::Gateway if service.calls.len() > 1 => words.push("first success".to_owned()),
             Role::Gateway => {}
         }
-        if kind == ServiceKind::Bounded {
-            words.push(Axis::Recency.text(own[Axis::Recency]));
+        for (flag, phrase) in [
+            (Flag::Token, "tokens"),
+            (Flag::Fallback, "fallback"),
+            (Flag::Rekey, "new key per retry"),
+            (Flag::Anonymous, "drops the identity"),
+        ] {
+            words.extend(service.has(flag).then(|| phrase.to_owned()));
         }
-        self.graph.chain.0[usize::from(at)].options(&mut words);
-        words.join(", ")
+        if service.up < Ratio::ONE {
+            words.push(format!("{} available", UP.text(service.up.into())));
+        }
+        words
     }
 
-    /// The value of a service's first register at each replica.
-    fn values(&self, at: u8) -> String {
+    /// Returns the first key that a service handles.
+    fn key(&self, at: u8) -> Key {
         let graph = self.graph;
-        let key =
-            (0..graph.keys).find(|key| graph.stores(0, *key, 0) & graph.stores(at, *key, 0) != 0);
-        let key = key.unwrap_or_default();
-        let mut out = text::key(key) + " =";
-        for state in self.replicas() {
-            let value = match graph.service(at).role {
-                Role::Store(store) => state.map(|it| it.store(store.into()).raft().value(key)),
-                Role::Cache(_) => state.and_then(|it| it.cached(at, key)),
-                _ => return String::new(),
-            };
-            out += &value.map_or_else(|| " –".to_owned(), |value| format!(" {value}"));
+        let handles = |key: &Key| graph.stores(0, *key, 0) & graph.stores(at, *key, 0) != 0;
+        (0..graph.keys).find(handles).unwrap_or_default()
+    }
+
+    /// Returns the value that a service holds for its first key in a replica's state.
+    fn value(&self, at: u8, state: &State) -> Option<Value> {
+        match self.graph.service(at).role {
+            Role::Store(store) => Some(state.store(store.into()).raft().value(self.key(at))),
+            Role::Cache(_) => state.cached(at, self.key(at)),
+            _ => None,
         }
-        out
+    }
+
+    /// Describes the value that a store or cache holds at one replica, and any crashed replicas.
+    pub fn value_at(&self, at: u8, replica: NodeId) -> String {
+        let role = self.graph.service(at).role;
+        let Some(state) = self.replicas().nth(replica.index()).flatten() else {
+            return "crashed".to_owned();
+        };
+        let crashed = self.replicas().filter(Option::is_none).count();
+        match (role, self.value(at, state)) {
+            (Role::Store(_), _) if crashed > 0 => {
+                format!("{crashed} replica{} down", if crashed == 1 { "" } else { "s" })
+            }
+            (_, Some(value)) => assignment(self.key(at), value),
+            (Role::Cache(_), None) => "empty".to_owned(),
+            _ => String::new(),
+        }
+    }
+
+    /// Lists the value of a service's first key at each replica that has one: `x = 1 at A, 4 at B`.
+    fn values(&self, at: u8) -> String {
+        let mut values = Vec::new();
+        for (node, state) in (0..).zip(self.replicas()) {
+            let value = state.and_then(|state| self.value(at, state)).filter(|value| *value > 0);
+            values.extend(value.map(|value| format!("{value} at {}", NodeId(node))));
+        }
+        if values.is_empty() {
+            return String::new();
+        }
+        format!("{} = {}", text::key(self.key(at)), values.join(", "))
+    }
+
+    /// Returns the hit region of a service.
+    pub fn service_hit(&self, at: u8, rect: Rect) -> Hit {
+        let words = [vec![text::capitalize(&self.graph.name(at))], self.settings(at)].concat();
+        Hit::new(ChainTarget::Service(at), words.join(", "), rect).symbol("part")
     }
 
     /// Draws as much as fits of a service's name, settings, composed vector and values.
     fn card(&self, at: u8, card: Rect, scene: &mut Scene) {
-        let (name, settings) = (self.graph.name(at), self.settings(at));
+        let (name, settings) = (self.graph.name(at), self.settings(at).join(", "));
         scene.rect(card, 5.0, CARD);
-        let label = format!("{} {settings}", text::capitalize(&name));
-        scene.add_hit(Hit::new(ChainTarget::Service(at), label, card).symbol("part"));
+        scene.add_hit(self.service_hit(at, card));
         let lines = ((card.h / LINE) as usize).clamp(1, 4);
         let line = |index: usize| {
             card.center().offset(0.0, LINE * (index as f32 + 0.5 - lines as f32 / 2.0))

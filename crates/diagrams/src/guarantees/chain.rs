@@ -105,7 +105,7 @@ impl ServiceSpec {
         }
     }
 
-    /// Takes a word after the kind, in a chain of so many services; none if it makes no sense.
+    /// Applies an option that follows the kind. Returns `None` if the option is invalid.
     fn take(&mut self, word: &str, services: usize) -> Option<()> {
         let number = |spec: &Spec| {
             let (value, issue) = spec.parse(word, spec.default);
@@ -143,11 +143,11 @@ impl Chain {
             let kind = KINDS.iter().find(|kind| kind.1 == first).map(|kind| kind.0);
             let number = parts.len() + 1;
             if kind.is_none() {
-                *said += &format!("Service {number} is of no known kind, and became a gateway. ");
+                *said += &format!("Service {number} has an unknown kind, so it became a gateway. ");
             }
             let mut part = ServiceSpec::new(kind.unwrap_or(ServiceKind::Gateway), &[]);
             if words.filter(|word| part.take(word, count).is_none()).count() > 0 {
-                *said += &format!("What does not apply to service {number} was left out. ");
+                *said += &format!("Invalid options of service {number} were ignored. ");
             }
             if part.calls.is_empty() && !part.kind.is_store() && number < count {
                 part.call(number as u8);
@@ -173,15 +173,15 @@ impl Chain {
         order
     }
 
-    /// Cuts each cycle at a call that points backwards, and ends every path in a store.
-    fn mend(&mut self, said: &mut String) {
+    /// Breaks each cycle at a call that points backwards, and ends every path in a store.
+    fn repair(&mut self, said: &mut String) {
         for at in (0..self.0.len()).rev() {
             let number = at + 1;
             for callee in std::mem::take(&mut self.0[at].calls) {
                 if usize::from(callee) <= at && self.below(callee).contains(&(at as u8)) {
                     let to = callee + 1;
                     *said += &format!(
-                        "The call from {number} to {to} closes a cycle, and was left out. "
+                        "The call from {number} to {to} closes a cycle, so it was removed. "
                     );
                 } else {
                     self.0[at].call(callee);
@@ -203,7 +203,7 @@ impl Chain {
         self.0.len() as u8 - 1
     }
 
-    /// The services that `top` reaches, numbered anew so that each calls only later ones.
+    /// The services that `top` reaches, renumbered so that each calls only later ones.
     pub fn from(&self, top: u8) -> Self {
         let (order, mut sorted) = (self.below(top), Self::default());
         for at in &order {
@@ -247,13 +247,14 @@ impl TextParams for Chain {
     const ALL: &'static [TextSpec] = &[TextSpec {
         id: "chain",
         help: help(
-            "The services, numbered from 1, with commas between: `cache:token,router:3:4,causal,causal:99.9%`. \
-             Clients call the first. Kinds: `gateway`, `router`, `cache`, `behind`, `store` (these three follow \
-             the parameters of their names), `linearizable`, `serializable`, `sequential`, `causal`, `bounded`, \
-             `eventual`. After colons: the numbers of the services called (the next, if none is given), a lifetime \
-             or bound (`800ms`), an availability (`99.9%`), `token` (caches, stores), `fallback` (caches), `rekey` \
-             and `anonymous` (gateways, routers). A router picks one callee by key; the others call all, and take \
-             the first success.",
+            "The services, numbered from 1 and separated by commas: \
+             `cache:token,router:3:4,causal,causal:99.9%`. Clients call the first. Kinds: \
+             `gateway`, `router`, `cache`, `behind`, `store` (these three follow the parameters \
+             of their names), `linearizable`, `serializable`, `sequential`, `causal`, `bounded`, \
+             `eventual`. After colons: the numbers of the services called (the next, if none is \
+             given), a lifetime or bound (`800ms`), an availability (`99.9%`), `token` (caches, \
+             stores), `fallback` (caches), `rekey` and `anonymous` (gateways, routers). A router \
+             picks one callee by key; the others call all, and take the first success.",
         ),
     }];
 
@@ -263,17 +264,17 @@ impl TextParams for Chain {
 
     fn parse_text(&mut self, _: usize, text: &str) -> Result<(), String> {
         const LARGE: &str =
-            "A chain has at most 12 services, 3 stores and 32 paths; it stays as it was.";
+            "A chain has at most 12 services, 3 stores and 32 paths. The chain was not changed.";
         if text.is_empty() {
             self.0.clear();
             return Ok(());
         }
         let mut said = String::new();
         let mut read = Self::read(text, &mut said).ok_or(LARGE)?;
-        read.mend(&mut said);
+        read.repair(&mut said);
         *self = Some(read.from(0)).filter(Self::fits).ok_or(LARGE)?;
         if self.0.len() < read.0.len() {
-            said += "Services that no request reaches were left out. ";
+            said += "Services that no request reaches were removed. ";
         }
         said.pop().map_or(Ok(()), |_| Err(said))
     }

@@ -16,7 +16,7 @@ use protocols::store::client::Key;
 use protocols::store::levels::{Level, Levels};
 use protocols::store::services::{Flag, KEYS, Role, Service, Services};
 
-/// The reads among so many operations of a client are one read-only transaction.
+/// The number of a client's consecutive operations whose reads form one read-only transaction.
 pub const TRANSACTION_OPS: u32 = 2;
 
 /// The graph of services that the parameters describe.
@@ -83,7 +83,8 @@ fn store(kind: ServiceKind, age: Time) -> (Level, [u32; 4]) {
         ServiceKind::Serializable => {
             (Level::Snapshot((TRANSACTION_OPS * KEYS) as u8), [TRANSACTION, 0, 1, 0])
         }
-        // One log and a session's position in it give sequential consistency (Hunt et al. 2010, ZooKeeper).
+        // One log and a session's position in it give sequential consistency (Hunt et al. 2010,
+        // ZooKeeper).
         ServiceKind::Sequential => (Level::Causal, [RANGE, SEQUENTIAL, 0, 0]),
         ServiceKind::Causal => (Level::Causal, [RANGE, CAUSAL, 0, 0]),
         ServiceKind::Bounded => (Level::Bounded { age, refuses: false }, [0, 0, 0, within(age)]),
@@ -203,8 +204,9 @@ impl Graph {
         (0..self.keys).filter(|key| self.stores(top, *key, down) != 0).count()
     }
 
-    /// The chance that a request which no cache answers reaches a store. Summing over all sets of failures
-    /// gives the product in series, and counts a service that parallel paths share only once.
+    /// The chance that a request which no cache answers reaches a store. Summing over all sets of
+    /// failures gives the product in series, and counts a service that parallel paths share only
+    /// once.
     fn availability(&self, top: u8, fallible: u16) -> u32 {
         let mut sum = 0.0;
         for down in (0..=fallible).filter(|down| down & !fallible == 0) {

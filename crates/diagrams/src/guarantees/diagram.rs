@@ -8,12 +8,12 @@ use super::lattice::{Axis, CAUSAL};
 use super::params::{Params, chain};
 use super::target::{Call, ChainTarget};
 use super::violations::{Findings, Violations};
-use super::{ENTRY, draw};
+use super::{ENTRY, draw, result};
 use crate::kit::cluster::{
     CONVERGED, ClusterConfig, ClusterDiagram, ClusterReport, DrawContext, PropertyViolation, Run,
 };
 use figure::{
-    Action, Claim, Entry, Frame, MenuItem, Metric, RunTarget, TextAlternative, Verdict,
+    Action, Claim, Entry, Frame, Headline, MenuItem, Metric, RunTarget, TextAlternative, Verdict,
     VerdictStatus,
 };
 use machine::{Ratio, Time};
@@ -23,11 +23,11 @@ use protocols::store::services::{Flag, Role, Services};
 use scene::{Point, Rect, Scene, Target};
 use std::cell::OnceCell;
 
-/// That the run kept the meet of the services' vectors.
-pub const CEILING: Claim = ("ceiling", "weakest part's guarantees kept");
-/// That it kept what the rules of composition leave.
-pub const COMPOSED: Claim = ("composed", "composed vector kept");
-/// That no client missed a write of its own.
+/// The claim that the run kept the meet of the services' vectors.
+pub const CEILING: Claim = ("ceiling", "weakest service's guarantees kept");
+/// The claim that the run kept the guarantees that the composition rules predict.
+pub const COMPOSED: Claim = ("composed", "composed guarantees kept");
+/// The claim that no client missed its own write.
 pub const OWN_WRITES: Claim = ("own-writes", "read your writes");
 
 /// The diagram of composed guarantees.
@@ -68,9 +68,9 @@ fn has_read_back(known: &ClusterReport<'_>) -> bool {
     false
 }
 
-/// The axis that was contradicted first, by a moment. The scope only repeats another.
-fn first(refuted: &Violations, now: Time) -> Option<(&'static str, &PropertyViolation)> {
-    let found = |axis: &Axis| Some((axis.name(), by(&refuted[*axis as usize], now)?));
+/// Returns the earliest violation up to `now`. Scope is skipped, because it repeats another axis.
+pub fn first_violation(refuted: &Violations, now: Time) -> Option<(Axis, &PropertyViolation)> {
+    let found = |axis: &Axis| Some((*axis, by(&refuted[*axis as usize], now)?));
     Axis::ALL[1..].iter().filter_map(found).min_by_key(|(_, found)| found.turned_at)
 }
 
@@ -100,14 +100,12 @@ impl Guarantees {
     ) -> Verdict {
         let (label, standing, why) = match found {
             Some((what, it)) => {
-                (broken, VerdictStatus::Violated, format!("Against {what}: {}.", it.why))
+                (broken, VerdictStatus::Violated, format!("Violation of {what}: {}.", it.why))
             }
             None if self.findings.is_none() => {
-                (claim.1, VerdictStatus::Unknown, "The history is still being searched.".to_owned())
+                (claim.1, VerdictStatus::Unknown, "The history is still being checked.".to_owned())
             }
-            None => {
-                (claim.1, VerdictStatus::Holds, "The checkers found nothing against it.".to_owned())
-            }
+            None => (claim.1, VerdictStatus::Holds, "The checkers found no violation.".to_owned()),
         };
         Verdict::new(claim.0, label, standing, why).since(found.map(|found| found.1.turned_at))
     }
@@ -190,6 +188,7 @@ impl ClusterDiagram for Guarantees {
     fn menu(&self, params: &Params, target: &Target) -> Vec<MenuItem> {
         let graph = &self.computed(params).0;
         let choices = match target.decode() {
+            None if target.is_empty() => Some(graph.figure_menu()),
             Some(ChainTarget::Service(at)) => graph.service_menu(at),
             Some(ChainTarget::Tool(tool)) => graph.tool_menu(tool),
             Some(ChainTarget::Badge(axis)) => self.counterexample(params, axis),
@@ -213,16 +212,17 @@ impl ClusterDiagram for Guarantees {
 
     fn verdicts(&self, _params: &Params, known: &ClusterReport<'_>) -> Vec<Verdict> {
         let (findings, now) = (self.findings.as_ref(), known.now);
-        let ceiling = findings.and_then(|found| first(&found.ceiling, now));
-        let composed = findings.and_then(|found| first(&found.composed, now));
+        let first = |found| first_violation(found, now).map(|(axis, it)| (axis.label(), it));
+        let ceiling = findings.and_then(|found| first(&found.ceiling));
+        let composed = findings.and_then(|found| first(&found.composed));
         let missed = self.missed(now).map(|found| (OWN_WRITES.1, found));
         let (read, no_read) = (known.has_answered_read(), "No read has returned a value yet.");
         let mut verdicts = vec![
-            self.verdict(CEILING, "weaker than its weakest part", ceiling)
+            self.verdict(CEILING, "weaker than its weakest service", ceiling)
                 .waiting_unless(read, no_read),
-            self.verdict(COMPOSED, "composed vector broken", composed)
+            self.verdict(COMPOSED, "composed guarantees violated", composed)
                 .waiting_unless(read, no_read),
-            self.verdict(OWN_WRITES, "own write missed", missed).waiting_unless(
+            self.verdict(OWN_WRITES, "a client missed its own write", missed).waiting_unless(
                 has_read_back(known),
                 "No client has read a key after writing it yet.",
             ),
@@ -230,6 +230,17 @@ impl ClusterDiagram for Guarantees {
         verdicts.extend(known.verdicts());
         verdicts.retain(|verdict| verdict.id != CONVERGED.0);
         verdicts
+    }
+
+    fn headline(
+        &self,
+        params: &Params,
+        known: &ClusterReport<'_>,
+        verdicts: &[Verdict],
+        _metrics: &[Metric],
+    ) -> Headline {
+        let (graph, composed) = self.computed(params);
+        result::headline(self, (graph, &composed[0]), known, verdicts)
     }
 
     fn metrics(&self, _params: &Params, known: &ClusterReport<'_>) -> Vec<Metric> {
@@ -275,9 +286,11 @@ impl ClusterDiagram for Guarantees {
                 whole.vector.text(),
             ]);
         }
-        let head = ["service", "calls", "ceiling", "composed"].map(str::to_owned).to_vec();
+        let head =
+            ["service", "calls", "upper bound", "composed guarantees"].map(str::to_owned).to_vec();
         Some(TextAlternative {
-            caption: "The services. Clients call the first.".to_owned(),
+            caption: "The services and their guarantees. Clients call the first service."
+                .to_owned(),
             head,
             rows,
         })

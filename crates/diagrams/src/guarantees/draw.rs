@@ -4,21 +4,18 @@
 use super::canvas::{self, Canvas};
 use super::compose::Composition;
 use super::diagram::{Guarantees, answered};
+use super::lanes::Lanes;
 use super::lattice::{Axis, within};
 use super::target::ChainTarget;
-use crate::kit::cluster::{ClusterReport, DrawContext};
+use crate::kit::cluster::{ClusterDiagram, ClusterReport, DrawContext};
 use crate::kit::parts::symbols::{MIDDLE, check_or_cross};
 use figure::{Frame, LegendSymbol, SAMPLE, words};
 use machine::Time;
 use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token};
 
-/// The signs that the views of a cluster do without.
+/// The legend symbols that this diagram adds to those of a cluster.
 pub const SIGNS: &[LegendSymbol] = &[
-    LegendSymbol {
-        id: "part",
-        name: words("service, with its value at each replica"),
-        draw: |s| s.rect(BOX, 4.0, canvas::CARD),
-    },
+    LegendSymbol { id: "part", name: words("service"), draw: |s| s.rect(BOX, 4.0, canvas::CARD) },
     LegendSymbol {
         id: "tool",
         name: words("tool: drag it onto a service"),
@@ -26,12 +23,12 @@ pub const SIGNS: &[LegendSymbol] = &[
     },
     LegendSymbol {
         id: "capsule",
-        name: words("context capsule; filled during a call"),
+        name: words("context of a call (token, key, identity); filled during the call"),
         draw: |s| canvas::capsule(s, MIDDLE, Token::Cyan, false),
     },
     LegendSymbol {
         id: "stripped",
-        name: words("capsule without the client's key or identity"),
+        name: words("context without the client's key or identity"),
         draw: |s| canvas::capsule(s, MIDDLE, Token::Red, false),
     },
     LegendSymbol {
@@ -41,7 +38,7 @@ pub const SIGNS: &[LegendSymbol] = &[
     },
     LegendSymbol {
         id: "degraded",
-        name: words("guarantee degraded"),
+        name: words("guarantee weakened"),
         draw: |s| Preservation::Degraded.draw(s, MIDDLE),
     },
     LegendSymbol {
@@ -51,12 +48,12 @@ pub const SIGNS: &[LegendSymbol] = &[
     },
     LegendSymbol {
         id: "free",
-        name: words("promised by no store"),
+        name: words("guarantee that no store offers"),
         draw: |s| Preservation::Free.draw(s, MIDDLE),
     },
     LegendSymbol {
         id: "below",
-        name: words("below the ceiling: opens a counterexample"),
+        name: words("weaker than any one service: opens a counterexample"),
         draw: |s| badge(s, MIDDLE),
     },
 ];
@@ -65,7 +62,7 @@ const BOX: Rect = Rect { x: 2.0, y: 2.0, w: SAMPLE.0 - 4.0, h: SAMPLE.1 - 4.0 };
 
 /// The effect of composition on one of the stores' guarantees.
 #[derive(Clone, Copy)]
-enum Preservation {
+pub enum Preservation {
     Preserved,
     Degraded,
     Lost,
@@ -73,7 +70,23 @@ enum Preservation {
 }
 
 impl Preservation {
-    fn draw(self, scene: &mut Scene, at: Point) {
+    /// Compares the value that the stores offer with the value that is left.
+    pub fn of(offered: u32, left: u32, axis: Axis) -> Self {
+        match (offered, left) {
+            (0, _) => Self::Free,
+            (_, 0) => Self::Lost,
+            _ if axis.at_most(offered, left) => Self::Preserved,
+            _ => Self::Degraded,
+        }
+    }
+
+    /// Returns the id of the legend symbol.
+    pub fn symbol(self) -> &'static str {
+        ["preserved", "degraded", "forfeited", "free"][self as usize]
+    }
+
+    /// Draws the glyph.
+    pub fn draw(self, scene: &mut Scene, at: Point) {
         match self {
             Self::Preserved => check_or_cross(scene, at, true),
             Self::Lost => check_or_cross(scene, at, false),
@@ -86,7 +99,7 @@ impl Preservation {
     }
 }
 
-/// Draws the glyph of what became of a guarantee; returns its sign and a sentence.
+/// Draws the glyph for a guarantee's state. Returns its legend symbol and a description.
 pub fn glyph(
     scene: &mut Scene,
     at: Point,
@@ -94,22 +107,11 @@ pub fn glyph(
     axis: Axis,
 ) -> (&'static str, String) {
     let (offered, left) = (whole.offered[axis], whole.vector[axis]);
-    let (fate, sign, word) = match (offered, left) {
-        (0, _) => (Preservation::Free, "free", "not promised"),
-        (_, 0) => (Preservation::Lost, "forfeited", "lost"),
-        _ if axis.at_most(offered, left) => (Preservation::Preserved, "preserved", "preserved"),
-        _ => (Preservation::Degraded, "degraded", "degraded"),
-    };
-    fate.draw(scene, at);
-    (
-        sign,
-        format!(
-            "{} {word}: stores {}, composed {}",
-            axis.name(),
-            axis.text(offered),
-            axis.text(left)
-        ),
-    )
+    let state = Preservation::of(offered, left, axis);
+    state.draw(scene, at);
+    let word = ["preserved", "weakened", "lost", "not offered"][state as usize];
+    let (name, offered, left) = (axis.label(), axis.text(offered), axis.text(left));
+    (state.symbol(), format!("{name} {word}: {offered} at the stores, {left} at the clients"))
 }
 
 fn badge(scene: &mut Scene, at: Point) {
@@ -128,10 +130,16 @@ pub fn draw(
     let ((graph, composed), mut places) = (own.computed(params), Vec::new());
     let all = Rect::new(0.0, 0.0, frame.width, frame.height);
     scene.rect(all, 0.0, Style::fill(Token::Surface));
+    let now = run.playhead().now();
     let mut view = |view: usize, area: Rect| match view {
-        0 => places = Canvas { graph, composed, run }.draw(area, scene),
-        1 => table(own, &composed[0], &watch.report(run, run.playhead().now()), area, scene),
-        _ => watch.draw_view(run, (view - 2, area, frame.zoom), scene),
+        0 => {
+            let (report, names) = (&watch.report(run, now), Guarantees::config(params).names());
+            Lanes { diagram: own, canvas: Canvas { graph, composed, run }, report, names }
+                .draw(scene);
+        }
+        1 => places = Canvas { graph, composed, run }.draw(area, scene),
+        2 => table(own, &composed[0], &watch.report(run, now), area, scene),
+        _ => watch.draw_view(run, (view - 3, area, frame.zoom), scene),
     };
     if let Some(only) = frame.view {
         view(only, all);
@@ -140,7 +148,7 @@ pub fn draw(
     let (left, right) = all.split_left((all.w * 0.6).min(all.w - 300.0).max(all.w / 2.0).round());
     let (services, history) = left.split_top((all.h * 0.6).round());
     let (vector, ring) = right.split_top((all.h * 0.46).round());
-    for (index, area) in [(0, services), (1, vector), (2, ring), (4, history)] {
+    for (index, area) in [(1, services), (2, vector), (3, ring), (5, history)] {
         view(index, area);
     }
     let hairline = Style::stroke(Token::Line, 1.25);
@@ -151,7 +159,7 @@ pub fn draw(
     places
 }
 
-/// What the run had on an axis: a number, or whether it kept the ceiling.
+/// Returns a table cell for the run: a measured value, or whether the upper bound was kept.
 fn measured(
     own: &Guarantees,
     whole: &Composition,
@@ -183,12 +191,18 @@ fn table(
     area: Rect,
     scene: &mut Scene,
 ) {
-    scene.heading(area, "END TO END");
+    scene.heading(area, "End-to-end guarantees");
     let narrow = area.w < 350.0;
     let area = area.inset(if narrow { 6.0 } else { 16.0 }, 0.0);
-    let columns = [0.0, 0.265, 0.56, 0.84].map(|share| area.x + area.w * share);
-    let plain = TextStyle::new(if narrow { 11.0 } else { 12.0 });
-    for (x, head) in columns[1..].iter().zip(["ceiling", "composed", "this run"]) {
+    let columns = [0.0, 0.29, 0.575, 0.85].map(|share| area.x + area.w * share);
+    let plain = TextStyle::new(if narrow {
+        11.0
+    } else if area.w < 560.0 {
+        12.0
+    } else {
+        14.0
+    });
+    for (x, head) in columns[1..].iter().zip(["upper bound", "composed", "this run"]) {
         scene.text(Point::new(*x, area.y + 40.0), head, plain.muted());
     }
     let height = ((area.h - 48.0) / 7.0).clamp(1.0, 44.0);
@@ -199,14 +213,15 @@ fn table(
         let (sign, fate) = glyph(scene, at(2).offset(-10.0, 0.0), whole, axis);
         let label = format!("{fate}; this run: {}", found.map_or(&had, |found| &found.why));
         scene.add_hit(Hit::pointer_only(ChainTarget::Row(index as u8), label, row).symbol(sign));
-        scene.text_middle(at(0), axis.name(), plain.bold());
+        scene.text_middle(at(0), axis.label(), plain.bold());
         scene.text_middle(at(1), axis.text(whole.ceiling[axis]), plain);
         scene.text_middle(at(2), axis.text(whole.vector[axis]), plain);
         scene.text_middle(at(3), had, if found.is_some() { plain.bold() } else { plain });
         if whole.examples[index].is_some() {
             let at = at(3).offset(-area.w * 0.05, 0.0);
             badge(scene, at);
-            let label = format!("Open the counterexample: {} is below the ceiling", axis.name());
+            let label =
+                format!("Open the counterexample: {} is below the upper bound", axis.label());
             let place = Rect::around(at, 12.0, 12.0);
             // One stop of the keyboard for each example.
             let repeated = whole.examples[..index].contains(&whole.examples[index]);

@@ -4,6 +4,7 @@ use super::chain::{Chain, FLAGS, KINDS, ServiceKind, ServiceSpec, UP};
 use super::compose::Graph;
 use figure::{Action, MenuItem};
 use machine::Ratio;
+use protocols::store::services::SERVICES_MAX;
 
 /// An editing tool that the user applies to a service.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -17,8 +18,8 @@ pub enum Tool {
 
 /// Each tool, with the text on it and what it does.
 pub const TOOLS: [(Tool, &str, &str); 5] = [
-    (Tool::Cache, "+ cache", "Add a cache before"),
-    (Tool::Gateway, "+ gateway", "Add a gateway before"),
+    (Tool::Cache, "+ cache", "Add a cache in front of"),
+    (Tool::Gateway, "+ gateway", "Add a gateway in front of"),
     (Tool::Copy, "+ copy", "Add a parallel copy of"),
     (Tool::Shard, "+ shard", "Add a shard beside"),
     (Tool::Remove, "remove", "Remove"),
@@ -27,9 +28,9 @@ pub const TOOLS: [(Tool, &str, &str); 5] = [
 /// How each of [`FLAGS`] is set, and cleared.
 const TOGGLES: [[&str; 2]; 4] = [
     ["Upgrade with session tokens", "Ignore session tokens"],
-    ["Downgrade on failure", "Never downgrade"],
-    ["Make up idempotency keys", "Pass idempotency keys on"],
-    ["Drop the identity", "Pass the identity on"],
+    ["Serve expired entries on failure", "Never serve expired entries"],
+    ["Replace idempotency keys", "Forward idempotency keys"],
+    ["Drop the client's identity", "Forward the client's identity"],
 ];
 
 fn set(chain: &Chain) -> Action {
@@ -55,7 +56,8 @@ impl Chain {
         self.add(ServiceSpec::new(kind, calls))
     }
 
-    /// Copies a service, and has one of this kind call both: a new one, unless its callers are such.
+    /// Copies a service, and has one of this kind call both: a new one, unless its callers are
+    /// such.
     fn fork(&mut self, kind: ServiceKind, at: u8) -> u8 {
         let both = [at, self.add(self.0[usize::from(at)].clone())];
         if at == 0 || self.0.iter().any(|part| part.calls.contains(&at) && part.kind != kind) {
@@ -65,8 +67,8 @@ impl Chain {
         at
     }
 
-    /// Takes one service out of the graph, and returns the first of the rest. None if a path would be left without
-    /// a store, or another service without a caller.
+    /// Takes one service out of the graph, and returns the first of the rest. None if a path would
+    /// be left without a store, or another service without a caller.
     fn remove(&mut self, at: u8) -> Option<u8> {
         let mut calls = std::mem::take(&mut self.0[usize::from(at)].calls);
         if at == 0 {
@@ -113,10 +115,35 @@ impl Chain {
 }
 
 impl Graph {
-    /// A service's kind and number: `cache 1`.
-    pub(super) fn name(&self, at: u8) -> String {
+    /// Returns a service's kind, with one word for all stores.
+    pub(super) fn kind_name(&self, at: u8) -> &'static str {
         let kind = self.own[usize::from(at)].0;
-        format!("{} {}", if kind.is_store() { "store" } else { kind.word() }, at + 1)
+        if kind.is_store() { "store" } else { kind.word() }
+    }
+
+    /// Returns a service's kind and number: `cache 1`.
+    pub(super) fn name(&self, at: u8) -> String {
+        format!("{} {}", self.kind_name(at), at + 1)
+    }
+
+    /// Returns a service's name, without the number if no other service has its kind.
+    pub(super) fn short_name(&self, at: u8) -> String {
+        let kind = self.kind_name(at);
+        let same = (0..self.own.len() as u8).filter(|other| self.kind_name(*other) == kind);
+        if same.count() > 1 { self.name(at) } else { kind.to_owned() }
+    }
+
+    /// Returns the actions for the whole figure. They add a cache next to the clients, and remove
+    /// the removable service that is nearest to the clients.
+    pub(super) fn figure_menu(&self) -> Vec<MenuItem> {
+        let add = self.chain.apply(Tool::Cache, 0).filter(|_| self.own.len() < SERVICES_MAX);
+        let remove = (0..self.own.len() as u8).find_map(|at| {
+            let name = self.short_name(at);
+            let article = if name == self.kind_name(at) { "the " } else { "" };
+            let label = format!("Remove {article}{name}");
+            Some(MenuItem::in_menu(self.chain.apply(Tool::Remove, at)?, label))
+        });
+        add.map(|add| MenuItem::in_menu(add, "Add a cache")).into_iter().chain(remove).collect()
     }
 
     /// The services that a tool can be applied to.
@@ -130,7 +157,7 @@ impl Graph {
         Some(choices)
     }
 
-    /// A service's level, flags, availability and calls.
+    /// Returns the actions that change a service, apply a tool to it or change its calls.
     pub(super) fn service_menu(&self, at: u8) -> Option<Vec<MenuItem>> {
         let (index, mut choices) = (usize::from(at), Vec::new());
         let (part, is) = (self.chain.0.get(index)?, self.own[index].0);
@@ -152,6 +179,10 @@ impl Graph {
             offer(format!("Make it {} available", UP.text(*up)), &|part| {
                 part.up = Ratio::from(*up);
             });
+        }
+        for (tool, _, does) in TOOLS {
+            let label = format!("{does} {}", self.name(at));
+            choices.extend(self.chain.apply(tool, at).map(|it| MenuItem::in_menu(it, label)));
         }
         for to in (0..self.own.len() as u8).filter(|to| !self.chain.below(*to).contains(&at)) {
             if let Some(action) = self.chain.connect(at, to) {

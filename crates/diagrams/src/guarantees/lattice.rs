@@ -57,7 +57,13 @@ impl Axis {
         Self::Availability,
     ];
 
-    /// Its name, in lower case.
+    /// Returns the name that readers see, in lower case.
+    #[must_use]
+    pub fn label(self) -> &'static str {
+        if self == Self::Auth { "authentication" } else { self.name() }
+    }
+
+    /// Returns the id, which is also the id of the store's invariant if there is one.
     #[must_use]
     pub fn name(self) -> &'static str {
         ["scope", "order", "visibility", "recency", "idempotence", "auth", "availability"]
@@ -74,12 +80,12 @@ impl Axis {
     #[must_use]
     pub fn text(self, value: u32) -> String {
         let names: &[&str] = match self {
-            Self::Scope => &["object", "range", "transaction", "global"],
+            Self::Scope => &["one key", "one store", "transaction", "all keys"],
             Self::Order => &["none", "causal", "sequential", "linearizable"],
             Self::Visibility => &["fractured", "serializable"],
             Self::Idempotence => &["none", "by key"],
             Self::Auth => &["none", "identity"],
-            Self::Recency if value == 0 => &["eventual"],
+            Self::Recency if value == 0 => &["unbounded"],
             Self::Recency if value == FRESH => return "fresh".to_owned(),
             Self::Recency => return number::duration((FRESH - value).into()),
             Self::Availability => return super::chain::UP.text(value.into()),
@@ -127,7 +133,7 @@ impl Vector {
     pub fn text(self) -> String {
         let mut parts = Vec::new();
         for axis in Axis::ALL {
-            parts.push(format!("{} {}", axis.name(), axis.text(self[axis])));
+            parts.push(format!("{} {}", axis.label(), axis.text(self[axis])));
         }
         parts.join(", ")
     }

@@ -6,49 +6,53 @@ use machine::Time;
 use params::{WithTexts, choice, ms, params, percent, secs};
 
 choice! {
-    /// What the store promises to whoever asks it.
+    /// The consistency level of a store.
     pub enum ConsistencyLevel {
-        /// The newest value. [Herlihy & Wing 1990]
+        /// Every read returns the latest value. [Herlihy & Wing 1990]
         Strong "strong" => "linearizable",
-        /// No effect without its causes. [Ahamad 1995]
+        /// No client sees an effect before its causes. [Ahamad 1995]
         Causal "causal" => "causal",
-        /// The same value everywhere, some day. [Terry 1995]
+        /// The replicas converge if writes stop. [Terry 1995]
         Eventual "eventual" => "eventual",
     }
 }
 
 choice! {
-    /// How writes pass the caches.
+    /// The effect of a write on the caches.
     pub enum WritePolicy {
-        /// Past them: they keep what they have.
-        Around "around" => "around the caches",
-        /// Through those of the same replica, which take them in.
-        Through "through" => "through the caches",
+        /// Writes bypass the caches, which keep their old entries.
+        Around "around" => "write-around",
+        /// A write updates the caches of the replica that receives it.
+        Through "through" => "write-through",
     }
 }
 
 params! {
-    /// The numbers beside the chain of services.
+    /// The parameters other than the chain of services.
     pub struct Settings {
-        /// What a store promises, unless the chain gives it a level of its own.
-        "store" promise: Choice(ConsistencyLevel) = ConsistencyLevel::Strong, label "the store is";
-        /// How long a cache keeps an entry, unless the chain gives it a lifetime of its own; 0 is no cache.
-        "cache" first: Duration = ms(500), in 0..=secs(5), link secs(60), label "cache keeps";
-        /// The same of a second cache behind it; 0 is none. An edited chain has it only if it had it before.
-        "behind" second: Duration = 0, in 0..=secs(5), link secs(60), label "one behind it keeps";
-        /// How writes pass the caches.
-        "writes" writes: Choice(WritePolicy) = WritePolicy::Around, label "writes go";
-        /// Replicas, each of which runs every service.
+        /// The consistency level of each store that has no level of its own in the chain.
+        "store" promise: Choice(ConsistencyLevel) = ConsistencyLevel::Strong,
+            label "store consistency";
+        /// The time for which a cache keeps an entry (its TTL), unless the chain sets another.
+        /// 0 turns the cache off.
+        "cache" first: Duration = ms(500), in 0..=secs(5), link secs(60), label "cache lifetime";
+        /// The lifetime of a second cache behind the first, or 0 for none. It affects an edited
+        /// chain only if that chain already has the second cache.
+        "behind" second: Duration = 0, in 0..=secs(5), link secs(60), label "second cache lifetime";
+        /// The effect of a write on the caches.
+        "writes" writes: Choice(WritePolicy) = WritePolicy::Around, label "cache write policy";
+        /// The number of replicas. Each replica runs every service.
         "n" replicas: Count("replicas") = 3, in 2..=7, link 20, label "replicas";
-        /// How messages travel.
+        /// The network.
         network: Group(Network);
-        /// What goes wrong.
+        /// The faults.
         faults: Group(Faults) { "part" = 0; };
-        /// Who asks, and how often.
+        /// The clients and their workload.
         clients: Group(Clients) { "reads" = percent(70); };
         /// The length of the run.
-        "len" length: Duration = secs(4), in secs(1)..=secs(20), link secs(600), log, label "run length", group "Run";
-        /// The number that all chance in the run is drawn from.
+        "len" length: Duration = secs(4), in secs(1)..=secs(20), link secs(600), log,
+            label "run length", group "Run";
+        /// The seed of all random choices in the run.
         "seed" seed: Seed = 7, label "seed", group "Run";
     }
 }

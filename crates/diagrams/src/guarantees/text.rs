@@ -10,26 +10,24 @@ impl Graph {
     /// A service's operator and vector.
     pub(super) fn service_words(&self, at: u8) -> String {
         let (service, (kind, own)) = (self.service(at), self.own[usize::from(at)]);
-        let mut out = format!(
-            "By itself, {} has {}. Its glyphs show these seven, composed with what it calls.",
-            self.name(at),
-            own.text()
-        );
+        let mut out =
+            format!("By itself, {} offers these guarantees: {}.", self.name(at), own.text());
         out += match (service.calls.len(), kind) {
             (0, _) => "",
-            (1, _) => " Sequence: staleness adds, availability multiplies.",
-            (_, ServiceKind::Router) => " Parallel, merged by key: each key has one branch.",
-            _ => " Parallel, merged by taking the first success.",
+            (1, _) => " Along a path, staleness adds up and availabilities multiply.",
+            (_, ServiceKind::Router) => " It sends each key to one branch.",
+            _ => " It calls all branches in parallel and returns the first success.",
         };
         out += match kind {
             _ if !service.has(Flag::Token) => "",
             ServiceKind::Cache => {
-                " Upgrade. Evidence: the session token. Cost: a miss whenever the entry is older."
+                " It checks the session token, which costs a miss whenever its entry is older."
             }
-            _ => " Upgrade. Evidence: the tokens of writers. Cost: readers wait for other stores.",
+            _ => " It keeps the session tokens of writers, so readers may wait for other stores.",
         };
         if service.has(Flag::Fallback) {
-            out += " Downgrade. Trigger: an error, or no answer in 200 ms. Label: degraded, may be stale.";
+            out += " After an error or a 200 ms timeout, it serves an expired entry and marks the \
+                    answer as degraded.";
         }
         out
     }
@@ -50,7 +48,7 @@ impl Graph {
         let client = names.name(key.client);
         let mut out = format!(
             "Now: {}; identity {}; key {client}-{}",
-            text::op(op),
+            text::request(op),
             if anonymous { "none" } else { &client },
             operation_id(key).number
         );
@@ -74,21 +72,22 @@ impl Graph {
         let identity = if self.passed(caller, Flag::Anonymous) { "no" } else { "the client's" };
         let kind = self.own[usize::from(callee)].0;
         let check = match kind {
-            ServiceKind::Gateway | ServiceKind::Router => "it passes all three on",
+            ServiceKind::Gateway | ServiceKind::Router => "it forwards all three",
             ServiceKind::Cache if self.service(callee).has(Flag::Token) => {
                 "its entry has not expired and covers the token"
             }
             ServiceKind::Cache => "its entry has not expired",
             ServiceKind::Linearizable => "a majority confirms the leader",
-            ServiceKind::Bounded => "the leader was heard within the bound",
+            ServiceKind::Bounded => "it heard from the leader within the bound",
             ServiceKind::Eventual => "writes go to the leader",
             _ => "its log covers the token",
         };
         format!(
-            "Capsule to {}: the session token, {key} idempotency key, {identity} identity. \
-             The receiver must check that {}{check}. The answer has {}.",
+            "A call to {} carries the session token, {key} idempotency key and {identity} \
+             identity. The receiver must check that {}{check}. \
+             The answer has these guarantees: {}.",
             self.name(callee),
-            if kind.is_store() { "the identity is there, the key is unused, and " } else { "" },
+            if kind.is_store() { "the identity is present, the key is unused, and " } else { "" },
             back.vector.text()
         )
     }

@@ -75,7 +75,8 @@ impl VectorChecker<'_> {
         Some(found)
     }
 
-    /// A lifetime begins when a value arrives, so a bound is granted the time of the slowest request so far.
+    /// A lifetime begins when a value arrives, so a bound is granted the time of the slowest
+    /// request so far.
     fn too_stale(&self, bound: Time) -> Option<PropertyViolation> {
         let mut transit = Time::ZERO;
         for (op, asked) in (0..).zip(self.known.operations()) {
@@ -91,8 +92,8 @@ impl VectorChecker<'_> {
         None
     }
 
-    /// Wald's sequential test (1945) against five times the odds of failure. It errs in at most one of 10,000
-    /// runs, however long they are.
+    /// Wald's sequential test (1945) against five times the odds of failure. It errs in at most one
+    /// of 10,000 runs, however long they are.
     fn too_many_failures(&self, up: Ratio) -> Option<PropertyViolation> {
         let (mut likelihood, mut failed) = (1.0, 0_u32);
         for (op, asked) in (0..).zip(self.known.operations()).filter(|_| self.failures) {

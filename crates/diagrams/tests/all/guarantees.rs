@@ -1,4 +1,4 @@
-//! Guarantees composed: the lattice, the counterexamples, random chains, and editing.
+//! Guarantees in a chain of services: the lattice, the counterexamples, random chains, and editing.
 
 use diagrams::guarantees::lattice::{Axis, FRESH, RANGE, TRANSACTION, Vector, within};
 use diagrams::guarantees::{Composition, ENTRY, Graph, Params};
@@ -101,13 +101,13 @@ fn checkers_find_each_counterexample() {
     ] {
         let mut figure = run(preset(id));
         let found = verdict(&*figure, "ceiling");
-        assert!(found.why.starts_with(&format!("Against {}", axis.name())), "{id}: {found:?}");
+        assert!(
+            found.why.starts_with(&format!("Violation of {}", axis.label())),
+            "{id}: {found:?}"
+        );
         assert_eq!(verdict(&*figure, "composed").standing, VerdictStatus::Holds, "{id}");
         let badge = format!("badge:{}", axis as u8);
-        assert_eq!(
-            figure.menu(&Target::parse(&badge))[0].action,
-            Action::Open(format!("guarantees?{}", preset(id)))
-        );
+        assert_eq!(figure.menu(&Target::parse(&badge))[0].action, Action::Example(id.to_owned()));
         figure.set_param("chain", repaired).expect("a chain");
         finish(figure.as_mut());
         assert_eq!(verdict(&*figure, "ceiling").standing, VerdictStatus::Holds, "{repaired}");
@@ -188,7 +188,7 @@ fn ten_thousand_random_chains_keep_their_composed_vector() {
             verdicts[1].why
         );
         for axis in Axis::ALL {
-            if verdicts[0].why.starts_with(&format!("Against {}", axis.name())) {
+            if verdicts[0].why.starts_with(&format!("Violation of {}", axis.label())) {
                 assert!(whole.examples[axis as usize].is_some(), "{query}: no badge");
                 below[axis as usize] += 1;
             }
@@ -204,7 +204,7 @@ fn a_bad_chain_is_said_and_the_nearest_runs() {
         ("cache,gateway:1:3,store", "from 2 to 1 closes a cycle", Some("cache,gateway,store")),
         ("cache,gateway:1", "closes a cycle", Some("cache,gateway,store")),
         ("cache:1,causal", "from 1 to 1 closes a cycle", Some("cache,causal")),
-        ("proxy,store", "no known kind", Some("gateway,store")),
+        ("proxy,store", "unknown kind", Some("gateway,store")),
         ("cache:0:9:rekey,store", "service 1", Some("cache,store")),
         ("store,cache:1", "no request reaches", Some("store")),
         ("router:2:3:4:5,store,store,store,store", "3 stores", None),
@@ -223,11 +223,68 @@ fn drawn(figure: &mut dyn Figure) -> Scene {
     scene
 }
 
+/// Draws the main picture, checks that it is legible, and returns the labels of its lanes.
+fn main_picture(figure: &mut dyn Figure, (width, height): (f32, f32)) -> Vec<String> {
+    let mut scene = Scene::default();
+    figure.draw(Frame { width, height, view: Some(0), zoom: 1.0 }, &mut scene);
+    assert_eq!((scene.validate(), scene.illegible_texts(13.0)), (Ok(()), Vec::new()));
+    let lanes = scene.hits.into_iter().filter(|hit| hit.target.as_str().starts_with("row:"));
+    lanes.map(|hit| hit.label).collect()
+}
+
+#[test]
+fn a_lane_names_each_change_of_its_guarantee() {
+    for (example, axis, expected) in [
+        ("chain", "Order", &["Linearizable", "Lost: no order is guaranteed"][..]),
+        ("chain", "Idempotence", &["A retry runs once"]),
+        ("ages", "Recency", &["Up to 1 s stale", "Weakened: adds up to 1.8 s"]),
+        ("serializable", "Visibility", &["Serializable", "Lost: does not span stores"]),
+        ("local", "Order", &["Linearizable"]),
+    ] {
+        let mut labels = main_picture(run(preset(example)).as_mut(), (902.0, 460.0));
+        labels.retain(|label| label.starts_with(axis));
+        let expected: Vec<_> = expected.iter().map(|text| format!("{axis}. {text}.")).collect();
+        assert_eq!(labels, expected, "{example}");
+    }
+}
+
+#[test]
+fn every_counterexample_that_the_rules_name_is_in_the_lesson() {
+    let mut named = std::collections::BTreeSet::new();
+    for seed in 0..2_000 {
+        let chain = random_chain(&mut Rng::new(seed));
+        named.extend(composed(&format!("chain={chain}&keys=2")).examples.into_iter().flatten());
+    }
+    assert_eq!(named.len(), 8, "{named:?}");
+    for id in named {
+        assert!(composed(preset(id)).examples.contains(&Some(id)), "{id}");
+    }
+}
+
+#[test]
+fn the_figure_adds_and_removes_a_service() {
+    let mut figure = run(preset("chain"));
+    assert!(figure.report().tasks.iter().all(|(_, done)| !done));
+    for (label, chain) in [
+        ("Remove the gateway", "cache,store"),
+        ("Add a cache", "cache,cache,store"),
+        ("Remove cache 1", "cache,store"),
+        ("Remove the cache", "store"),
+    ] {
+        let item = figure.menu(&Target::parse("")).into_iter().find(|it| it.label == label);
+        figure.apply_action(&item.expect(label).action).expect(label);
+        assert_eq!(figure.param_value("chain").as_deref(), Some(chain));
+    }
+}
+
 proptest! {
     #[test]
     fn any_chain_runs_and_its_link_reads_back(chain in "((cache|router|gateway|causal|x)(:[0-7]){0,3},){0,7}store") {
         let mut figure = run(&format!("chain={chain}&len=1s"));
         drawn(figure.as_mut());
+        for size in [(902.0, 460.0), (368.0, 330.0), (160.0, 120.0)] {
+            main_picture(figure.as_mut(), size);
+        }
         let again = ENTRY.open(&figure.link(false));
         prop_assert_eq!((again.warnings(), again.link(false)), (&[][..], figure.link(false)));
     }
@@ -268,7 +325,7 @@ fn services_are_added_connected_and_removed_by_drag() {
 fn tasks_are_solved_through_menus() {
     let remove = "Remove cache 1";
     for (task, start, labels) in [
-        ("lose", "chain=store", &["Add a cache before store 1"][..]),
+        ("lose", "chain=store", &["Add a cache in front of store 1"][..]),
         ("regain", "", &["Upgrade with session tokens"]),
         (
             "serializable",
@@ -297,15 +354,15 @@ fn a_capsule_shows_the_call_that_crosses_its_boundary() {
     let mut said = |ms, target| {
         figure.seek(Time::ms(ms));
         let words = figure.describe(&Target::parse(target)).expect("a capsule");
-        words.split("Capsule to").next().unwrap_or_default().to_owned()
+        words.split("A call to").next().unwrap_or_default().to_owned()
     };
     assert_eq!(
         said(620, "capsule:0"),
-        "Now: w x=1; identity c1; key c1-1; token: log position 0. "
+        "Now: write x=1; identity c1; key c1-1; token: log position 0. "
     );
     assert_eq!(said(900, "capsule:0"), "");
     assert_eq!(
         said(1_020, "capsule:17"),
-        "Now: w x=4; identity none; key c1-2-1; token: log position 2. "
+        "Now: write x=4; identity none; key c1-2-1; token: log position 2. "
     );
 }

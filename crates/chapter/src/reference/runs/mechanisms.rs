@@ -98,19 +98,19 @@ pub const TWO_SEQUENTIAL: Run = violated(
     "ceiling",
     "guarantees?chain=router:2:3,sequential,sequential&keys=2&pace=manual&jitter=0%&len=3s&ev=ic1-1@0.6,ic2-3@0.6,ic1-2@0.645,ic2-0@0.645",
 )
-.because("Against order");
+.because("Violation of order");
 pub const TWO_SERIALIZABLE: Run = violated(
     "Two serializable stores together produce a dependency cycle",
     "ceiling",
     "guarantees?chain=router:2:3,serializable,serializable&keys=2&pace=manual&jitter=0%&len=3s&ev=ic1-0@0.5,ic2-2@0.5,ic1-1@0.6,ic2-3@0.6,ic1-0@0.645,ic2-2@0.645,ic1-2@0.652,ic2-0@0.652",
 )
-.because("Against visibility");
+.because("Violation of visibility");
 pub const ANONYMOUS: Run = violated(
     "A gateway drops the caller's identity",
     "ceiling",
     "guarantees?chain=gateway:anonymous,store&pace=manual&jitter=0%&len=3s&ev=ic1-1@0.6",
 )
-.because("Against auth");
+.because("Violation of auth");
 pub const TEN_SERVICES: Run = reads(
     "Ten services in a chain are each 99.9 % available. Requests answered",
     ("served", "98.86 %"),

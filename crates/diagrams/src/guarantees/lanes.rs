@@ -1,0 +1,311 @@
+//! The main picture: the services in a row, and each guarantee as a lane through them.
+
+use super::canvas::Canvas;
+use super::diagram::Guarantees;
+use super::draw::Preservation;
+use super::lattice::Axis;
+use super::result::{self, Measurement};
+use super::stages::{Stage, offered_axes, stages};
+use super::target::ChainTarget;
+use crate::kit::cluster::{ClusterReport, text as cluster_text};
+use crate::kit::parts::label::{first_fit, labelled_box};
+use crate::kit::parts::text::capitalize;
+use figure::RunTarget;
+use machine::NodeId;
+use protocols::store::client::{Op, Outcome};
+use protocols::store::services::SERVICES_MAX;
+use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token};
+use sim::NodeNames;
+
+const BOX: Style = Style::stroke(Token::Ink, 1.5).filled(Token::Surface);
+const PANEL: Style = Style::fill(Token::Gray).alpha(24);
+
+/// The data from which the main picture is drawn.
+pub struct Lanes<'a> {
+    pub diagram: &'a Guarantees,
+    pub canvas: Canvas<'a>,
+    pub report: &'a ClusterReport<'a>,
+    pub names: NodeNames,
+}
+
+/// The positions of the stages and lanes.
+struct Layout {
+    /// True on a phone, where names and measurements go above the lanes instead of beside them.
+    narrow: bool,
+    text: TextStyle,
+    /// The whole picture, without its margins.
+    area: Rect,
+    /// The columns of all stages together.
+    columns: Rect,
+    /// The width of a stage, including the gap after it.
+    step: f32,
+    gap: f32,
+    /// The height of the row of boxes.
+    header: f32,
+}
+
+impl Layout {
+    fn column(&self, index: usize) -> Rect {
+        let x = self.columns.x + self.step * index as f32;
+        Rect { x, w: self.step - self.gap, ..self.columns }
+    }
+
+    fn clients(&self) -> Rect {
+        Rect { x: self.columns.right(), w: self.area.right() - self.columns.right(), ..self.area }
+    }
+}
+
+impl Lanes<'_> {
+    /// Draws the picture over the whole scene.
+    pub fn draw(&self, scene: &mut Scene) {
+        let Canvas { graph, composed, .. } = self.canvas;
+        let (narrow, large) = (scene.width < 560.0, scene.width >= 800.0);
+        let area = scene.bounds().inset(if narrow { 6.0 } else { 16.0 }, 8.0);
+        let (left, right) = match (narrow, large) {
+            (true, _) => (0.0, 62.0),
+            (_, true) => (128.0, 156.0),
+            _ => (108.0, 142.0),
+        };
+        let columns = Rect { x: area.x + left, w: (area.w - left - right).max(1.0), ..area };
+        let stages = stages(graph, composed, (columns.w / 80.0) as usize);
+        let step = columns.w / stages.len() as f32;
+        let branches = stages.iter().map(|stage| stage.services.len()).max().unwrap_or(1) as f32;
+        let header = (if large { 76.0_f32 } else { 58.0 }).max(branches * 46.0).min(area.h * 0.34);
+        let text = TextStyle::new(if large { 15.0 } else { 13.0 });
+        let gap = (step * 0.17).min(36.0);
+        let layout = Layout { narrow, text, area, columns, step, gap, header };
+
+        self.draw_services(&layout, &stages, scene);
+        self.draw_clients(&layout, scene);
+        let axes = offered_axes(graph, &composed[0]);
+        let top = header + if narrow { 2.0 } else { 24.0 };
+        let height = ((area.h - top - 4.0) / axes.len() as f32).max(1.0);
+        for (index, axis) in axes.into_iter().enumerate() {
+            let row = Rect { y: area.y + top + height * index as f32, h: height, ..area };
+            self.draw_lane(&layout, &stages, (axis, row), scene);
+        }
+    }
+
+    /// Returns the replica whose values the boxes show: the one that received the latest read.
+    fn replica(&self) -> NodeId {
+        let mut latest = self.report.operations().iter().rev();
+        let read = latest.find(|it| it.invoked <= self.report.now && matches!(it.op, Op::Read(_)));
+        read.map_or(NodeId(0), |read| self.report.home(read.id.client))
+    }
+
+    /// Draws a column and a box for each service, and an arrow for each path of an answer.
+    fn draw_services(&self, layout: &Layout, stages: &[Stage], scene: &mut Scene) {
+        let mut boxes = [layout.area; SERVICES_MAX];
+        for (index, stage) in stages.iter().enumerate() {
+            let column = layout.column(index);
+            scene.rect(column, 6.0_f32.min(column.w / 2.0), PANEL);
+            let height = (layout.header + 4.0) / stage.services.len() as f32;
+            for (rank, &at) in stage.services.iter().enumerate() {
+                let y = column.y + height * rank as f32;
+                let rect = Rect { y, h: (height - 4.0).max(1.0), ..column };
+                stage.merged.iter().chain([&at]).for_each(|at| boxes[usize::from(*at)] = rect);
+            }
+        }
+        let mut arrow = |from: Rect, to: Rect| {
+            if from.right() < to.x {
+                let start = Point::new(from.right(), from.center().y);
+                // A call that skips a stage passes under the boxes between.
+                let skips = to.x - from.right() > layout.step;
+                let below = layout.area.y + layout.header + 8.0;
+                let tip = Point::new(to.x, if skips { to.bottom() - 6.0 } else { start.y });
+                let tip = to.inset(0.0, (to.h / 2.0).min(6.0)).nearest(tip);
+                let bends = [start.x + layout.gap / 2.0, to.x - layout.gap * 0.8];
+                let bends = bends.map(|x| Point::new(x, below));
+                let points =
+                    if skips { vec![start, bends[0], bends[1], tip] } else { vec![start, tip] };
+                let (before, size) = (points[points.len() - 2], (layout.gap / 3.0).min(6.0));
+                scene.path().polyline(points).draw(Style::stroke(Token::Ink, 1.5));
+                scene.arrow_head(before, tip, size, Style::fill(Token::Ink));
+            }
+        };
+        arrow(boxes[0], Rect { h: layout.header, ..layout.clients() });
+        for (service, to) in self.canvas.graph.services.graph.iter().zip(boxes) {
+            service.calls.iter().for_each(|callee| arrow(boxes[usize::from(*callee)], to));
+        }
+        for stage in stages {
+            for &at in &stage.services {
+                self.draw_service(layout, (at, stage.merged.len()), boxes[usize::from(at)], scene);
+            }
+        }
+        let above_names = Rect { w: layout.columns.x - layout.area.x, ..layout.area };
+        for (text, y) in
+            [("Path of a reply", layout.header / 2.0), ("Guarantee", layout.header + 16.0)]
+        {
+            let at = Point::new(above_names.x, above_names.y + y);
+            first_fit(scene, above_names, at, &[text], TextStyle::new(13.0).muted());
+        }
+    }
+
+    /// Draws the box of a service, which also represents `merged` other services.
+    fn draw_service(&self, layout: &Layout, (at, merged): (u8, usize), rect: Rect, to: &mut Scene) {
+        let graph = self.canvas.graph;
+        let (kind, number) = (graph.kind_name(at), format!("{}", at + 1));
+        let mut title = capitalize(&graph.short_name(at));
+        let mut settings = self.canvas.settings(at);
+        let mut value = self.canvas.value_at(at, self.replica());
+        if merged > 0 {
+            (title, settings) = (format!("{} {kind}s", merged + 1), vec!["in series".to_owned()]);
+            value.clear();
+        }
+        let all = settings.join(", ");
+        let first = settings.first().map_or("", |first| first);
+        let amount = first.trim_start_matches("keeps ").trim_end_matches(" available");
+        let lines: [(&[&str], TextStyle); 3] = [
+            (&[&title, &capitalize(kind), &number], layout.text.bold()),
+            (&[&all, first, amount], layout.text),
+            (&[&value], layout.text),
+        ];
+        let count = if value.is_empty() { 2 - usize::from(all.is_empty()) } else { 3 };
+        labelled_box(to, rect, BOX, &lines[..count]);
+        to.add_hit(self.canvas.service_hit(at, rect));
+    }
+
+    /// Draws the clients' box with their latest operation.
+    fn draw_clients(&self, layout: &Layout, scene: &mut Scene) {
+        let (column, now) = (layout.clients(), self.report.now);
+        let rect = Rect { h: layout.header, ..column };
+        let title: (&[&str], _) = (&["Clients"], layout.text.bold());
+        let latest = self.report.operations().iter().rfind(|it| it.invoked <= now);
+        let client = latest.map_or(NodeId(self.names.servers), |it| it.id.client);
+        let name = cluster_text::client(self.names, client);
+        let (mut action, mut value) = ("no request yet".to_owned(), String::new());
+        let mut style = layout.text;
+        if let Some(operation) = latest {
+            let key = operation.op.key();
+            let (verb, shown) = match (operation.op, operation.ended_by(now)) {
+                (_, Some(Outcome::Read(value, _))) => ("read", Some(value)),
+                (Op::Write(_, value), Some(Outcome::Written)) => ("wrote", Some(value)),
+                (_, None) => ("is waiting", None),
+                (_, Some(Outcome::Refused)) => ("was refused", None),
+                _ => ("timed out", None),
+            };
+            action = format!("{name} {verb}");
+            value.extend(shown.map(|shown| cluster_text::assignment(key, shown)));
+            if shown.is_some() && operation.stale.is_some() {
+                style = style.bold().token(Token::Red);
+            }
+        }
+        let stale = if style.font.bold { format!("{value} (stale)") } else { value.clone() };
+        let value: (&[&str], _) = (&[&stale, &value], style);
+        if layout.narrow {
+            labelled_box(scene, rect, BOX, &[title, value]);
+        } else {
+            scene.rect(column, 6.0, PANEL);
+            labelled_box(scene, rect, BOX, &[title, (&[&action], layout.text), value]);
+            let at = Point::new(rect.center().x, rect.bottom() + 16.0);
+            first_fit(
+                scene,
+                column,
+                at,
+                &["Seen in this run"],
+                TextStyle::new(13.0).muted().middle(),
+            );
+        }
+        let target = self.names.name(client);
+        scene.add_hit(Hit::new(RunTarget::Process(&target), name, rect));
+    }
+
+    /// Draws a guarantee's name, its lane and its measurement.
+    fn draw_lane(&self, layout: &Layout, stages: &[Stage], lane: (Axis, Rect), scene: &mut Scene) {
+        let ((axis, row), whole) = (lane, &self.canvas.composed[0]);
+        let Measurement { text, violated } =
+            result::measure(self.diagram, whole, self.report, axis);
+        let seen = if violated { layout.text.bold().token(Token::Red) } else { layout.text };
+        let (name, left) = (capitalize(axis.label()), Point::new(row.x, row.center().y));
+        let (band, end);
+        if layout.narrow {
+            let h = (row.h - 19.0).clamp(1.0, 30.0);
+            (band, end) = (Rect { y: row.bottom() - h, h, ..row }, row.right());
+            let at = Point::new(row.x + 4.0, band.y - 9.0);
+            first_fit(scene, layout.area, at, &[&name], layout.text.bold());
+            let text = format!("this run: {text}");
+            first_fit(scene, layout.area, Point::new(end, at.y), &[&text], seen.end());
+        } else {
+            let h = (row.h * 0.72).min(50.0);
+            (band, end) = (Rect { y: left.y - h / 2.0, h, ..row }, layout.columns.right() - 2.0);
+            first_fit(scene, layout.area, left, &[&name], layout.text.bold());
+            let at = Point::new(layout.clients().center().x, left.y);
+            first_fit(scene, layout.clients(), at, &[&text], seen.middle());
+        }
+        let mut first = 0;
+        let mut before = whole.offered[axis];
+        for run in stages.chunk_by(|a, b| a.vector[axis] == b.vector[axis]) {
+            let (x, value) = (layout.column(first).x, run[0].vector[axis]);
+            first += run.len();
+            let is_last = first == stages.len();
+            let rect =
+                Rect { x, w: if is_last { end } else { layout.column(first).x } - x, ..band };
+            let state = Preservation::of(whole.offered[axis], value, axis);
+            let change = match state {
+                _ if value > before => "Improved: ",
+                Preservation::Lost => "Lost: ",
+                Preservation::Degraded => "Weakened: ",
+                _ => "",
+            };
+            before = value;
+            draw_band(rect, state, is_last, scene);
+            let (phrase, short) = run[0].describe(axis);
+            let inside = Rect { w: rect.w - if is_last { 10.0 } else { 3.0 }, ..rect };
+            let short = if value == 0 { "lost" } else { &short };
+            label_band(inside, state, [change, &phrase, short], layout.text, scene);
+            let label = format!("{name}. {}.", capitalize(&format!("{change}{phrase}")));
+            let hit = Hit::pointer_only(ChainTarget::Row(axis as u8), label, rect);
+            scene.add_hit(hit.symbol(state.symbol()));
+        }
+    }
+}
+
+/// Labels a part of a lane with its glyph and the longest wording that fits.
+fn label_band(
+    rect: Rect,
+    state: Preservation,
+    words: [&str; 3],
+    style: TextStyle,
+    scene: &mut Scene,
+) {
+    let ([change, phrase, short], inside) = (words, rect.inset(0.0, -2.0));
+    let at = Point::new(rect.x + 28.0, rect.center().y);
+    let has_two_lines = !change.is_empty() && rect.h >= 2.0 * style.font.size + 10.0;
+    let below = at.offset(0.0, style.font.size * 0.6);
+    let texts = [&format!("{change}{phrase}"), phrase, short].map(capitalize);
+    let texts = texts.each_ref().map(String::as_str);
+    if has_two_lines && first_fit(scene, inside, below, &[phrase], style).is_some() {
+        let above = at.offset(0.0, -style.font.size * 0.6);
+        first_fit(scene, inside, above, &[change.trim_end_matches(": ")], style.bold());
+    } else if first_fit(scene, inside, at, &texts, style).is_none() {
+        if first_fit(scene, inside, at.offset(-24.0, 0.0), &texts, style).is_none() {
+            state.draw(scene, rect.center());
+        }
+        return;
+    }
+    state.draw(scene, at.offset(-14.0, 0.0));
+}
+
+/// Draws a part of a lane. The last part ends in a point, towards the clients.
+fn draw_band(rect: Rect, state: Preservation, is_last: bool, scene: &mut Scene) {
+    let (tint, outline) = match state {
+        Preservation::Lost => {
+            (Style::fill(Token::Red).alpha(40), Style::stroke(Token::Red, 1.5).dashed())
+        }
+        Preservation::Degraded => {
+            (Style::fill(Token::Yellow).alpha(80), Style::stroke(Token::Muted, 1.25))
+        }
+        _ => (Style::fill(Token::Green).alpha(50), Style::stroke(Token::Green, 1.5)),
+    };
+    let shoulder = rect.right() - if is_last { (rect.h * 0.35).min(rect.w) } else { 0.0 };
+    let corners = [
+        (rect.x, rect.y),
+        (shoulder, rect.y),
+        (rect.right(), rect.center().y),
+        (shoulder, rect.bottom()),
+        (rect.x, rect.bottom()),
+    ];
+    for style in [Style::fill(Token::Surface), tint, outline] {
+        scene.path().polyline(corners.map(|(x, y)| Point::new(x, y))).close().draw(style);
+    }
+}

@@ -1,0 +1,91 @@
+//! Arranges a graph of services as a row of stages, from the stores to the clients, and describes
+//! each guarantee at each stage in words.
+
+use super::compose::{Composition, Graph};
+use super::lattice::{Axis, FRESH, Vector};
+use protocols::store::services::SERVICES_MAX;
+
+/// The services at one distance from the stores.
+pub struct Stage {
+    /// The services, which are on parallel branches.
+    pub services: Vec<u8>,
+    /// Services of the same kind that precede this stage in series, and share its box.
+    pub merged: Vec<u8>,
+    /// The guarantees of the weakest branch after this stage.
+    pub vector: Vector,
+    /// For each axis, the id of the example that shows why it is below the upper bound.
+    examples: [Option<&'static str>; 7],
+}
+
+/// Groups the services by their longest path to a store. If that gives more than `room` stages,
+/// consecutive services of one kind share a stage.
+pub fn stages(graph: &Graph, composed: &[Composition], room: usize) -> Vec<Stage> {
+    let (services, mut height) = (&graph.services.graph, [0; SERVICES_MAX]);
+    // The highest stage that calls each service. The clients call service 0.
+    let mut needed_until = [0; SERVICES_MAX];
+    needed_until[0] = SERVICES_MAX;
+    for (at, service) in services.iter().enumerate().rev() {
+        let callees = || service.calls.iter().map(|callee| usize::from(*callee));
+        height[at] = callees().map(|callee| height[callee] + 1).max().unwrap_or(0);
+        callees().for_each(|callee| needed_until[callee] = needed_until[callee].max(height[at]));
+    }
+    let mut stages: Vec<Stage> = Vec::new();
+    for level in 0..=height[0] {
+        let (vector, examples) = (Vector::TOP, [None; 7]);
+        let mut stage = Stage { services: Vec::new(), merged: Vec::new(), vector, examples };
+        for (at, branch) in composed.iter().enumerate() {
+            if height[at] == level {
+                stage.services.push(at as u8);
+            }
+            if (height[at]..needed_until[at]).contains(&level) {
+                stage.vector = stage.vector.meet(branch.vector);
+                for (example, own) in stage.examples.iter_mut().zip(branch.examples) {
+                    *example = example.or(own);
+                }
+            }
+        }
+        let kind = |at: u8| graph.own[usize::from(at)].0;
+        let repeats = |last: &mut Stage| match (&last.services[..], &stage.services[..]) {
+            (&[before], &[after]) => height[0] >= room && kind(before) == kind(after),
+            _ => false,
+        };
+        if let Some(last) = stages.pop_if(repeats) {
+            stage.merged = [last.merged, last.services].concat();
+        }
+        stages.push(stage);
+    }
+    stages
+}
+
+/// Returns the guarantees that a store offers. Scope is left out if there is only one key.
+pub fn offered_axes(graph: &Graph, whole: &Composition) -> Vec<Axis> {
+    let applies =
+        |axis: &Axis| whole.offered[*axis] > 0 && (*axis != Axis::Scope || graph.keys > 1);
+    Axis::ALL.into_iter().filter(applies).collect()
+}
+
+impl Stage {
+    /// Describes a guarantee after this stage: in a phrase, and in a word or a number.
+    pub fn describe(&self, axis: Axis) -> (String, String) {
+        let (value, example) = (self.vector[axis], self.examples[axis as usize]);
+        let short = axis.text(value);
+        let phrase = match (axis, value, example) {
+            (Axis::Availability, _, Some(_)) => &format!("multiplies to {short}"),
+            (Axis::Availability, ..) => &format!("{short} available"),
+            (_, 0, Some("retry")) => "a retry can run twice",
+            (_, 0, Some("dual")) => "the stores can disagree",
+            (Axis::Recency, 0, _) => "no bound on staleness",
+            (Axis::Recency, FRESH, _) => "never stale",
+            (Axis::Recency, _, Some(_)) => &format!("adds up to {short}"),
+            (Axis::Recency, ..) => &format!("up to {short} stale"),
+            (Axis::Auth, 0, _) => "the identity is dropped",
+            (Axis::Auth, ..) => "the store knows the client",
+            (Axis::Idempotence, ..) => "a retry runs once",
+            (_, 0, Some(_)) => "does not span stores",
+            (Axis::Order, 0, _) => "no order is guaranteed",
+            (Axis::Visibility, 0, _) => "reads can be fractured",
+            _ => &short,
+        };
+        (phrase.to_owned(), short)
+    }
+}
