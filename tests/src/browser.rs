@@ -30,6 +30,13 @@ pub use engines::Capability;
 /// The timeout for anything that a test waits for in a page.
 const PATIENCE: Duration = Duration::from_secs(240);
 
+/// Returns the timeout of a wait. `BIVALENT_WAIT` sets it in seconds, so that a broken test can
+/// fail quickly.
+fn wait_timeout() -> Duration {
+    let seconds = std::env::var("BIVALENT_WAIT").ok().and_then(|text| text.parse().ok());
+    seconds.map_or(PATIENCE, Duration::from_secs)
+}
+
 /// Discards the next click if its press misses the element given as the argument. Afterwards,
 /// `endClickGuard()` returns true if the press missed. The click's own target would not do for this
 /// test, because pointer capture can redirect it.
@@ -262,7 +269,7 @@ impl Browser {
             // What a script stumbles over may not be there yet.
             let value = self.session.runtime.block_on(self.client.execute(script, Vec::new()));
             let value = value.unwrap_or_else(|error| {
-                assert!(start.elapsed() < PATIENCE, "waited in vain for {what}: {error}");
+                assert!(start.elapsed() < wait_timeout(), "waited in vain for {what}: {error}");
                 Value::Null
             });
             if !matches!(&value, Value::Null | Value::Bool(false)) && value != json!("") {
@@ -271,7 +278,11 @@ impl Browser {
             let near = "return [...document.querySelectorAll(arguments[0])]\
                           .map(el => el.innerText.slice(0, 8000))";
             let shown = || self.run(near, &[json!(css)]);
-            assert!(start.elapsed() < PATIENCE, "waited in vain for {what}; shown: {}", shown());
+            assert!(
+                start.elapsed() < wait_timeout(),
+                "waited in vain for {what}; shown: {}",
+                shown()
+            );
             sleep(Duration::from_millis(50));
         }
     }
