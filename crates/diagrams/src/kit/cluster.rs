@@ -46,7 +46,7 @@ pub use record::HISTORY_MAX;
 pub use record::{Record, RecordWriter};
 pub use report::{CONVERGED, ClusterReport};
 pub use search::ViolationSearch;
-pub use snapshot::{EndedMessage, InFlightView};
+pub use snapshot::{EndedMessage, InFlightView, leaders};
 
 pub use monitor::{ClusterMonitor, zoom_for_window};
 pub use store::{Cluster, MessageKind, ObservableStore, Role, server};

@@ -1,10 +1,11 @@
-//! Draws the main picture: read latency against consistency, for five levels.
+//! Draws the main picture: a bar for the read latency at each of five consistency levels.
 
 use super::costs::{Costs, Strategy};
 use super::params::{ConsistencyLevel, Params};
+use super::route::letter;
 use super::target::LatencyTarget;
-use figure::metric::us;
 use machine::Time;
+use scene::layout::Lanes;
 use scene::metrics::{ellipsize, text_width, wrap};
 use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token, number};
 
@@ -13,10 +14,11 @@ const COUNT: usize = 5;
 /// The style of a measured latency.
 pub const MEASURED: Style = Style::fill(Token::Blue);
 /// The style of a latency that only the formula has given so far.
-pub const PREDICTED: Style = Style::stroke(Token::Blue, 2.0).filled(Token::Surface);
-/// The style of the latencies that would need messages faster than light.
-pub const IMPOSSIBLE: Style = Style::fill(Token::Red).alpha(28);
+pub const PREDICTED: Style = Style::stroke(Token::Blue, 1.5).filled(Token::Surface);
+/// The style of the line at the time that light needs to reach the leader and return.
+pub const LIGHT: Style = Style::stroke(Token::Red, 2.5);
 const AXIS: Style = Style::stroke(Token::Muted, 1.25);
+const RULE: Style = Style::stroke(Token::Line, 1.0);
 
 /// One level in the chart.
 struct Level {
@@ -26,101 +28,91 @@ struct Level {
     measured: bool,
 }
 
-/// The data area. The levels run from left to right, or from top to bottom on a narrow screen.
-struct Plane {
-    rect: Rect,
+/// The layout: a row for each level, with its name, who answers it, and its bar.
+struct Table {
+    /// The area of the rows.
+    rows: Rect,
+    /// The left edge of the texts that say who answers.
+    notes: f32,
+    /// The horizontal extent of the bars, and their time scale.
+    scale: Lanes,
+    /// True if those texts go above the bars instead of beside them.
     narrow: bool,
-    /// The decimal logarithms of the ends of the latency axis, in microseconds.
-    range: (f64, f64),
     text: TextStyle,
 }
 
-impl Plane {
-    fn new(area: Rect, levels: &[Level]) -> Self {
+impl Table {
+    fn new(area: Rect, longest: Time) -> Self {
         let narrow = area.w < 620.0;
-        let (left, top, right, bottom) =
-            if narrow { (134.0, 4.0, 8.0, 42.0) } else { (72.0, 30.0, 16.0, 74.0) };
-        let (width, height) = (area.w - left - right, area.h - top - bottom);
-        let rect = Rect::new(area.x + left, area.y + top, width.max(1.0), height.max(1.0));
-        let logs = levels.iter().map(|level| log(level.latency));
-        let (low, high) = logs.fold((3.0_f64, 4.0_f64), |(a, b), it| (a.min(it), b.max(it)));
-        // The margin at the high end leaves room for the labels of the values.
-        let margin = f64::from(if narrow { 70.0 / rect.w } else { 34.0 / rect.h }).min(0.5);
-        let low = low - 0.25;
-        let range = (low, low + (high - low) / (1.0 - margin));
-        let text = TextStyle::new(if area.w >= 840.0 { 15.0 } else { 13.0 });
-        Self { rect, narrow, range, text }
+        let size = if area.w >= 800.0 && area.h >= 320.0 { 15.0 } else { 13.0 };
+        let (margin, top) = if narrow { (6.0, 22.0) } else { (16.0, size * 2.3) };
+        let height = (area.h - top - size * 3.3).max(5.0);
+        let rows = Rect::new(area.x + margin, area.y + top, area.w - 2.0 * margin, height);
+        let notes = rows.x + if narrow { 88.0 } else { size * 11.2 };
+        let x = notes + if narrow { 0.0 } else { size * 13.0 };
+        let rect = Rect { x, w: (rows.right() - size * 4.2 - x).max(1.0), ..rows };
+        let scale = Lanes { rect, count: COUNT, from_us: 0, to_us: longest.as_us() * 21 / 20 + 1 };
+        Self { rows, notes, scale, narrow, text: TextStyle::new(size) }
     }
 
-    /// Returns the point for a position in `0..=COUNT` and the logarithm of a latency.
-    fn point(&self, position: f32, log: f64) -> Point {
-        let Rect { x, y, w, h } = self.rect;
-        let along = position / COUNT as f32;
-        let up = ((log - self.range.0) / (self.range.1 - self.range.0)).clamp(0.0, 1.0) as f32;
-        if self.narrow {
-            Point::new(x + w * up, y + h * along)
-        } else {
-            Point::new(x + w * along, y + h * (1.0 - up))
+    fn row(&self, index: usize) -> Rect {
+        let h = self.rows.h / COUNT as f32;
+        Rect { y: self.rows.y + h * index as f32, h, ..self.rows }
+    }
+
+    /// Writes wrapped lines, vertically centred on `at`.
+    fn write(&self, at: Point, width: f32, texts: &[(&str, TextStyle)], scene: &mut Scene) {
+        let mut lines = Vec::new();
+        for (text, style) in texts {
+            lines.extend(wrap(text, style.font, width).into_iter().map(|line| (line, *style)));
+        }
+        let pitch = self.text.font.size * 1.25;
+        let mut at = at.offset(0.0, pitch * (1.0 - lines.len() as f32) / 2.0);
+        for (line, style) in lines {
+            scene.text_middle(at, line, style);
+            at.y += pitch;
         }
     }
 
-    fn draw_axes(&self, title: &str, scene: &mut Scene) {
-        let (rect, small) = (self.rect, TextStyle::new(13.0).muted());
-        let origin = Point::new(rect.x, rect.bottom());
-        let corners = [origin.offset(0.0, -rect.h), origin, origin.offset(rect.w, 0.0)];
-        scene.path().polyline(corners).draw(AXIS);
-        for tick in [10, 100, 1_000, 10_000, 100_000, 1_000_000, 10_000_000] {
-            let log = log(Time::us(tick));
-            if !(self.range.0..self.range.1).contains(&log) {
-                continue;
-            }
-            let at = self.point(if self.narrow { COUNT as f32 } else { 0.0 }, log);
-            if self.narrow {
-                let label = Point::new(at.x.min(rect.right() - 16.0), at.y + 17.0);
-                scene.line(at, at.offset(0.0, 4.0), AXIS);
-                scene.text(label, number::duration(tick), small.middle());
-            } else {
-                scene.line(at, at.offset(-5.0, 0.0), AXIS);
-                scene.text_middle(at.offset(-9.0, 0.0), number::duration(tick), small.end());
-            }
+    /// Draws the headings of the columns, and the time axis.
+    fn draw_frame(&self, title: &str, scene: &mut Scene) {
+        let (Self { rows, scale, .. }, muted) = (self, self.text.muted());
+        let y = rows.y - self.text.font.size * 0.55;
+        if !self.narrow {
+            scene.text(Point::new(rows.x, y), "Level, weakest first", muted);
+            scene.text(Point::new(self.notes, y), "Who answers the read", muted);
         }
-        let title = ellipsize(title, self.text.font, rect.right() - 12.0);
-        if self.narrow {
-            return scene.text(corners[2].offset(0.0, 36.0), title, self.text.end());
-        }
-        scene.text(corners[0].offset(-56.0, -12.0), title, self.text);
-        let at = origin.offset(rect.w / 2.0, 62.0);
-        scene.text_middle(at, "Consistency of the read", self.text.middle());
-        scene.text_middle(at.offset(-rect.w / 2.0, 0.0), "weaker", self.text.muted());
-        scene.text_middle(at.offset(rect.w / 2.0, 0.0), "stronger", self.text.muted().end());
-        for side in [-1.0, 1.0] {
-            let tip = at.offset(side * (rect.w / 2.0 - 68.0), 0.0);
-            let head = [tip.offset(-7.0 * side, -4.0), tip, tip.offset(-7.0 * side, 4.0)];
-            scene.path().polyline([at.offset(side * 92.0, 0.0), tip]).polyline(head).draw(AXIS);
+        let x = if self.narrow { rows.x } else { scale.rect.x };
+        scene.text(Point::new(x, y), ellipsize(title, muted.font, rows.right() - x), muted);
+        let y = rows.bottom() + self.text.font.size * 1.7;
+        scene.line(Point::new(scale.rect.x, y), Point::new(rows.right(), y), AXIS);
+        for tick in scale.ticks(62.0) {
+            let at = Point::new(tick.x, y);
+            scene.line(at, at.offset(0.0, 4.0), AXIS);
+            scene.text(at.offset(0.0, 16.0), tick.label, TextStyle::new(13.0).muted().middle());
         }
     }
 }
 
-fn log(time: Time) -> f64 {
-    libm::log10(us(time).max(1.0))
-}
-
-/// Returns the position of a level in the chart, its name and a short explanation.
-fn caption(level: ConsistencyLevel) -> (usize, &'static str, &'static str) {
+/// Returns the row of a level, its name, its guarantee, and who answers a read.
+fn caption(level: ConsistencyLevel) -> (usize, &'static str, &'static str, &'static str) {
+    use ConsistencyLevel as L;
+    let strong = |row, who| (row, "Linearizable", "never stale", who);
+    let session = |name, note| (1, name, note, "once it has caught up");
     match level {
-        ConsistencyLevel::Eventual => (0, "Eventual", "can be stale"),
-        ConsistencyLevel::MonotonicReads => (1, "Monotonic reads", "never goes back"),
-        ConsistencyLevel::ReadYourWrites => (1, "Read your writes", "sees own writes"),
-        ConsistencyLevel::Prefix => (1, "Consistent prefix", "sees writes in order"),
-        ConsistencyLevel::Causal => (1, "Causal", "cause before effect"),
-        ConsistencyLevel::Snapshot => (1, "Snapshot", "sees one state"),
-        ConsistencyLevel::Bounded => (2, "Bounded staleness", ""),
-        ConsistencyLevel::Primary => (3, "Leader read", "stale if deposed"),
-        ConsistencyLevel::Lease => (3, "Linearizable", "leader with a lease"),
-        ConsistencyLevel::ReadIndex => (4, "Linearizable", "leader and majority"),
-        ConsistencyLevel::Log => (4, "Linearizable", "through the log"),
-        ConsistencyLevel::Register => (4, "Linearizable", "quorums, no leader"),
-        ConsistencyLevel::EPaxos => (4, "Linearizable", "EPaxos, no leader"),
+        L::Eventual => (0, "Eventual", "can be stale", "at once"),
+        L::MonotonicReads => session("Monotonic reads", "never goes back"),
+        L::ReadYourWrites => session("Read your writes", "sees own writes"),
+        L::Prefix => (1, "Consistent prefix", "sees writes in order", "at once"),
+        L::Causal => (1, "Causal", "cause before effect", "once it has the causes"),
+        L::Snapshot => session("Snapshot", "sees one state"),
+        L::Bounded => (2, "Bounded staleness", "", "once it is fresh enough"),
+        L::Primary => (3, "Leader read", "stale if deposed", "The leader alone, without any check"),
+        L::Lease => strong(3, "The leader alone, while it holds a lease"),
+        L::ReadIndex => strong(4, "The leader, after it checks with a majority"),
+        L::Log => strong(4, "The leader, after a majority logs the read"),
+        L::Register => strong(4, "A majority of the replicas, without a leader"),
+        L::EPaxos => strong(4, "An EPaxos quorum, without a leader"),
     }
 }
 
@@ -138,26 +130,25 @@ impl Curve<'_> {
     /// Draws the chart into `area`.
     pub fn draw(&self, area: Rect, scene: &mut Scene) {
         let levels = self.levels();
-        let plane = Plane::new(area, &levels);
-        self.draw_floor(&plane, &levels, scene);
-        let region = self.params.told.sites().own_region_name();
-        plane.draw_axes(&format!("Median read latency from {region} (log scale)"), scene);
-        let points: [Point; COUNT] =
-            std::array::from_fn(|at| plane.point(at as f32 + 0.5, log(levels[at].latency)));
-        scene.path().polyline(points).draw(Style::stroke(Token::Blue, 2.0));
+        let sites = self.params.told.sites();
+        let light = sites.light_round_trip().filter(|light| *light > Time::ZERO);
+        let longest = levels.iter().fold(light.unwrap_or_default(), |max, it| max.max(it.latency));
+        let table = Table::new(area, longest);
+        let floor = light.map(|light| table.scale.x(light.as_us()));
+        table.draw_frame(&format!("Median read latency from {}", sites.own_region_name()), scene);
+        // The last two rows share a name if they give the same guarantee.
+        let grouped = levels[3].level.is_linearizable();
         for (index, level) in levels.iter().enumerate() {
-            // A label moves away from a line that rises steeply towards a neighbour.
-            let rises = |other: usize| {
-                let rise = levels.get(other).map_or(0.0, |it| log(it.latency) - log(level.latency));
-                f32::from(rise > 0.4)
-            };
-            let shift = rises(index.wrapping_sub(1)) - rises(index + 1);
-            self.draw_level(&plane, level, (points[index], shift), scene);
+            let row = table.row(index);
+            if index < 4 || !grouped {
+                let h = row.h * if index == 3 && grouped { 2.0 } else { 1.0 };
+                self.draw_name(&table, level.level, Rect { h, ..row }, scene);
+            }
+            let floor = floor.filter(|_| index >= 3 && level.level.has_leader());
+            self.draw_bar(&table, level, floor, scene);
         }
-        let middle = points[0].lerp(points[1], 0.5).offset(-plane.rect.w * 0.025, -56.0);
-        if !plane.narrow && levels[0].latency == levels[1].latency && middle.y > plane.rect.y + 20.0
-        {
-            scene.text_middle(middle, "The nearest replica answers alone", plane.text.middle());
+        if let Some(light) = light {
+            self.label_floor(&table, light, scene);
         }
     }
 
@@ -176,82 +167,86 @@ impl Curve<'_> {
         })
     }
 
-    fn draw_level(&self, plane: &Plane, it: &Level, (at, shift): (Point, f32), scene: &mut Scene) {
-        let chosen = it.level == self.params.set.level;
-        let (index, name, note) = caption(it.level);
+    /// Writes the name and the guarantee of a level, under a rule.
+    fn draw_name(&self, table: &Table, level: ConsistencyLevel, rows: Rect, scene: &mut Scene) {
+        let (_, name, note, _) = caption(level);
         let bound = format!("up to {} stale", number::duration(self.params.set.age.as_us()));
         let note = if note.is_empty() { &bound } else { note };
-        let foot = plane.point(index as f32 + 0.5, plane.range.0);
-        let step = if plane.narrow { plane.rect.h } else { plane.rect.w } / COUNT as f32;
-        let place = if plane.narrow {
-            Rect::around(foot.offset(-67.0, 0.0), 63.0, (step / 2.0).min(19.0))
-        } else {
-            Rect::around(foot.offset(0.0, 27.0), step / 2.0 - 1.0, 22.0)
-        };
+        let texts = [(name, table.text.bold()), (note, table.text.muted())];
+        let texts = &texts[..if table.narrow { 1 } else { 2 }];
+        scene.line(Point::new(rows.x, rows.y), Point::new(rows.right(), rows.y), RULE);
+        table.write(Point::new(rows.x, rows.center().y), table.notes - rows.x - 8.0, texts, scene);
+    }
+
+    /// Draws a level's bar, crossed by the speed of light at `floor`, and says who answers.
+    fn draw_bar(&self, table: &Table, it: &Level, floor: Option<f32>, scene: &mut Scene) {
+        let (set, sites) = (&self.params.set, self.params.told.sites());
+        let chosen = it.level == set.level;
+        let (index, _, _, who) = caption(it.level);
+        let row = table.row(index);
+        let cell = row.split_left((table.notes - row.x - 6.0).min(row.w.max(0.0))).1;
         if chosen {
-            scene.rect(place, 6.0, Style::fill(Token::Blue).alpha(32));
-            scene.rect(place, 6.0, Style::stroke(Token::Blue, 2.0));
-            scene.circle(at, 11.5, Style::stroke(Token::Blue, 2.0).filled(Token::Surface));
+            scene.rect(cell, 4.0, Style::fill(Token::Blue).alpha(25));
         }
-        let (text, pitch) = (plane.text.middle(), plane.text.font.size * 0.62);
-        scene.text_middle(place.center().offset(0.0, -pitch), name, text.bold());
-        scene.text_middle(place.center().offset(0.0, pitch), note, text.muted());
-        scene.circle(at, 7.0, if it.measured { MEASURED } else { PREDICTED });
+        let home = sites.servers.iter().position(|region| *region == sites.clients[sites.from]);
+        let who = match home.filter(|_| !set.clients_move && !table.narrow) {
+            _ if index >= 3 => who.to_owned(),
+            Some(home) => format!("The nearest replica ({}), {who}", letter(home)),
+            None => format!("Nearest replica, {who}"),
+        };
+        let (middle, half) = if table.narrow { (0.72, 0.16) } else { (0.5, 0.23) };
+        let (x, y, half) = (table.scale.rect.x, row.y + row.h * middle, row.h * half);
+        if table.narrow {
+            let who = ellipsize(&who, table.text.font, row.right() - x);
+            scene.text_middle(Point::new(x, row.y + row.h * 0.26), who, table.text);
+        } else {
+            let at = Point::new(table.notes, y);
+            table.write(at, x - at.x - table.text.font.size * 1.4, &[(&who, table.text)], scene);
+        }
+        let width = (table.scale.x(it.latency.as_us()) - x).max(2.0);
+        let bar = Rect::new(x, y - half, width, 2.0 * half);
+        scene.rect(bar, 0.0, if it.measured { MEASURED } else { PREDICTED });
+        if let Some(x) = floor {
+            let top = if table.narrow { bar.y - 2.0 } else { row.y + 4.0 * (4 - index) as f32 };
+            let ends = [Point::new(x, top), Point::new(x, row.bottom())];
+            scene.line(ends[0], ends[1], Style::stroke(Token::Surface, 5.5));
+            scene.line(ends[0], ends[1], LIGHT);
+        }
         let duration = number::duration(it.latency.as_us());
         let (source, sign, value) = match (it.measured, chosen && self.median.is_some()) {
             (false, _) => ("predicted by the formula", "predicted", format!("~{duration}")),
             (true, false) => ("measured in a run without faults", "measured", duration.clone()),
             (true, true) => ("measured in this run", "measured", duration.clone()),
         };
-        let large = TextStyle::new(plane.text.font.size + if chosen { 4.0 } else { 2.0 }).bold();
-        if plane.narrow {
-            scene.text_middle(at.offset(15.0, shift * 10.0), value, TextStyle::new(14.0).bold());
-        } else {
-            scene.text_middle(at.offset(shift * 22.0, -25.0), value, large.middle());
+        let large = TextStyle::new(table.text.font.size + if table.narrow { 0.0 } else { 2.0 });
+        let end = bar.right().max(floor.unwrap_or(0.0));
+        scene.text_middle(Point::new(end + 7.0, y), value, large.bold());
+        let beats_light = sites.light_round_trip().is_some_and(|light| it.latency < light);
+        if index == 2 && beats_light && row.right() - end > table.text.font.size * 17.0 {
+            let at = Point::new(end + table.text.font.size * 5.0, y);
+            scene.text_middle(at, "no round trip to the leader", table.text.muted());
         }
         let label = format!("{}: {duration}, {source}", it.level.label());
-        let target = LatencyTarget::Way(it.level.id());
-        scene.add_hit(Hit::new(target, label.clone(), place));
-        scene.add_hit(Hit::pointer_only(target, label, Rect::around(at, 12.0, 12.0)).symbol(sign));
+        scene.add_hit(Hit::new(LatencyTarget::Way(it.level.id()), label, cell).symbol(sign));
     }
 
-    /// Shades the latencies that light cannot reach, under the levels that contact the leader.
-    fn draw_floor(&self, plane: &Plane, levels: &[Level; COUNT], scene: &mut Scene) {
-        let sites = self.params.told.sites();
-        let Some(light) = sites.light_round_trip().filter(|it| log(*it) > plane.range.0) else {
-            return;
-        };
-        let end = if levels[4].level.has_leader() { 5.0 } else { 4.0 };
-        let edge = [3.0, end].map(|position| plane.point(position, log(light)));
-        let corner = plane.point(3.0, plane.range.0);
-        let zone = Rect::around(corner, 0.0, 0.0).union(Rect::around(edge[1], 0.0, 0.0));
-        scene.rect(zone, 0.0, IMPOSSIBLE);
-        scene.line(edge[0], edge[1], Style::stroke(Token::Red, 2.0).dashed());
+    /// Names the line that marks the speed of light, below the last bar.
+    fn label_floor(&self, table: &Table, light: Time, scene: &mut Scene) {
+        let (sites, rows) = (self.params.told.sites(), table.rows);
+        let (x, style) = (table.scale.x(light.as_us()), table.text.token(Token::Red));
         let (light, leader) = (number::duration(light.as_us()), sites.region_name(sites.leader));
-        let title = format!("Speed of light: {light}");
-        let reason =
-            format!("No read can reach the leader in {leader} and return sooner through fibre.");
-        let hit = Hit::pointer_only(LatencyTarget::Floor, format!("{title}. {reason}"), zone);
+        let label =
+            format!("Light in fibre needs {light} to reach the leader in {leader} and return");
+        let text = if text_width(&label, style.font) < rows.w * 0.7 {
+            label.clone()
+        } else {
+            ellipsize(&format!("Light in fibre: {light} to {leader} and back"), style.font, rows.w)
+        };
+        let half = text_width(&text, style.font) / 2.0;
+        let at = Point::new(x.min(rows.right() - half), rows.bottom() + style.font.size * 0.8);
+        let at = Point { x: at.x.max(rows.x + half), ..at };
+        scene.text_middle(at, text, style.middle());
+        let hit = Hit::pointer_only(LatencyTarget::Floor, label, Rect::around(at, half, 9.0));
         scene.add_hit(hit.symbol("impossible"));
-        let (text, room) = (plane.text.middle(), (zone.w - 6.0).min(280.0));
-        let fits = text_width(&title, text.bold().font) <= room;
-        let mut lines = if fits { vec![title] } else { vec!["Speed of light:".to_owned(), light] };
-        let (bold, pitch) = (lines.len(), text.font.size * 1.25);
-        lines.extend(wrap(&reason, text.font, room));
-        if lines.len() as f32 * pitch + 6.0 > zone.h {
-            lines.truncate(bold);
-        }
-        if lines.len() as f32 * pitch + 4.0 > zone.h || room < 96.0 {
-            return;
-        }
-        let top = ((zone.h - lines.len() as f32 * pitch) / 2.0).min(16.0);
-        for (index, line) in lines.into_iter().enumerate() {
-            let at = Point::new(zone.center().x, zone.y + top + (index as f32 + 0.5) * pitch);
-            scene.text_middle(
-                at,
-                line,
-                if index < bold { text.bold().token(Token::Red) } else { text },
-            );
-        }
     }
 }

@@ -9,7 +9,7 @@ use super::route::{self, Route};
 use super::target::LatencyTarget;
 use super::text_alternative;
 use crate::kit::cluster::{
-    ClientOperation, ClusterConfig, ClusterDiagram, ClusterReport, DrawContext, Run,
+    ClientOperation, ClusterConfig, ClusterDiagram, ClusterReport, DrawContext, Run, leaders,
 };
 use crate::kit::geography::{self, ChartPosition, ClientPlacement, Map, Sites, Spread, draw_views};
 use crate::kit::setups;
@@ -163,9 +163,12 @@ impl ClusterDiagram for Latency {
             let last = own_reads(sites, &known).rfind(|read| read.answered_by(known.now));
             let last = last.and_then(|read| Route::of(read, sites, stage.run, stage.watch));
             let (strip, chart) =
-                area.split_top(if area.w < 620.0 { 70.0 } else { area.h.min(440.0) * 0.15 });
+                area.split_top(if area.w < 620.0 { 80.0 } else { area.h.min(440.0) * 0.18 });
             into.rect(area, 0.0, Style::fill(Token::Surface));
-            route::draw(last.as_ref(), sites, strip, into);
+            // After a failover, the last read may have met a different leader.
+            let leader =
+                Some(NodeId(sites.leader as u8)).filter(|it| leaders(stage.run).iter().eq([*it]));
+            route::draw(last.as_ref(), sites, leader, strip, into);
             return Curve { params, costs, median: median_read(sites, &known) }.draw(chart, into);
         }
         let frame = Frame { view: frame.view.map(|view| view - 1), ..frame };

@@ -1,7 +1,7 @@
 //! Draws the chart of all levels, with one row for each way of reading or writing.
 
 use super::costs::{Cost, Costs, Strategy};
-use super::curve::{IMPOSSIBLE, MEASURED, PREDICTED};
+use super::curve::{LIGHT, MEASURED, PREDICTED};
 use super::params::{LOCAL_WRITES, Params};
 use super::target::LatencyTarget;
 use crate::kit::parts::symbols::MIDDLE;
@@ -16,17 +16,17 @@ pub const SIGNS: &[LegendSymbol] = &[
     LegendSymbol {
         id: "measured",
         name: words("measured median read latency"),
-        draw: |s| s.circle(MIDDLE, 6.0, MEASURED),
+        draw: |s| s.rect(Rect::around(MIDDLE, 9.0, 4.0), 0.0, MEASURED),
     },
     LegendSymbol {
         id: "predicted",
         name: words("prediction, shown until a measurement exists"),
-        draw: |s| s.circle(MIDDLE, 6.0, PREDICTED),
+        draw: |s| s.rect(Rect::around(MIDDLE, 9.0, 4.0), 0.0, PREDICTED),
     },
     LegendSymbol {
         id: "impossible",
-        name: words("faster than light in fibre"),
-        draw: |s| s.rect(s.bounds(), 0.0, IMPOSSIBLE),
+        name: words("round trip of light in fibre to the leader"),
+        draw: |s| s.line(MIDDLE.offset(0.0, -6.0), MIDDLE.offset(0.0, 6.0), LIGHT),
     },
     LegendSymbol { id: "own", name: words("your median latency"), draw: |s| sample(s, OWN) },
     LegendSymbol { id: "slow", name: words("your 99th percentile"), draw: |s| sample(s, SLOW) },

@@ -8,7 +8,7 @@ targets! {
     pub enum LatencyTarget<'a> {
         /// The row of a read or write strategy, by id.
         Way(&'a str) = "way",
-        /// The latencies that would need messages faster than light.
+        /// The time that light needs to reach the leader and return.
         Floor = "floor",
         /// The route of the reader's last read.
         Route = "path",
