@@ -4,7 +4,7 @@
 use super::focus::Settings;
 use super::route::applies;
 use super::summary::title;
-use chapter::layers::{Edge, Layer, MapNode, PLACES};
+use chapter::layers::{Edge, MapNode, PLACES};
 use figure::{Headline, Tone};
 
 /// The longest title that fits the result's box, in characters.
@@ -16,13 +16,8 @@ pub struct Path {
     pub limit: &'static MapNode,
     /// The edges from the limit to its design patterns.
     pub patterns: Vec<&'static Edge>,
-    /// The implementations of those patterns, or of the selected pattern if there is one.
+    /// The implementations of those patterns.
     pub implementations: Vec<&'static MapNode>,
-}
-
-/// Returns true if an edge leads from `from` to `to`.
-pub fn is_linked(from: &MapNode, to: &MapNode) -> bool {
-    from.edges().any(|edge| edge.to().id == to.id)
 }
 
 /// Returns true if `node` is `limit` or lies below it.
@@ -41,12 +36,10 @@ impl Path {
             .find(|limit| selected.is_none_or(|node| reaches(limit, node)))
             .unwrap_or(&PLACES[0]);
         let patterns: Vec<_> = limit.edges().collect();
-        let only = selected.filter(|node| node.layer == Layer::Design);
         let mut implementations: Vec<&MapNode> = Vec::new();
         for pattern in patterns.iter().map(|edge| edge.to()) {
             for node in pattern.edges().map(Edge::to) {
-                let is_new = implementations.iter().all(|other| other.id != node.id);
-                if is_new && only.is_none_or(|only| only.id == pattern.id) {
+                if implementations.iter().all(|other| other.id != node.id) {
                     implementations.push(node);
                 }
             }
@@ -54,24 +47,26 @@ impl Path {
         Self { limit, patterns, implementations }
     }
 
-    /// Returns the `count` implementations that matter most, in their order on the path: the
-    /// selected one, then those that work. The patterns take turns, so that each is represented.
-    pub fn leading(&self, params: &Settings, count: usize) -> Vec<&'static MapNode> {
+    /// Returns the implementations to draw under each pattern: one each, and then more until there
+    /// are `capacity` in all. The selected node comes first, then those that work.
+    pub fn columns(&self, params: &Settings, capacity: usize) -> Vec<Vec<&'static MapNode>> {
         let selected = params.told.place().map(|node| node.id);
-        let rank = |node: &MapNode| {
-            let position = |edge: &&Edge| {
-                let working = edge.to().edges().map(Edge::to);
-                let mut peers = working.filter(|it| applies(params, it) == applies(params, node));
-                peers.position(|peer| peer.id == node.id)
-            };
-            let turn = self.patterns.iter().filter_map(position).min();
-            (Some(node.id) != selected, !applies(params, node), turn)
-        };
-        let mut order: Vec<usize> = (0..self.implementations.len()).collect();
-        machine::sort_by_key(&mut order, |index| rank(self.implementations[*index]));
-        order.truncate(count);
-        machine::sort(&mut order);
-        order.into_iter().map(|index| self.implementations[index]).collect()
+        let count = self.patterns.len();
+        let favoured = self.patterns.iter().position(|edge| Some(edge.to().id) == selected);
+        let mut columns: Vec<Vec<&MapNode>> = vec![Vec::new(); count];
+        let mut taken = Vec::new();
+        for turn in 0..count * capacity {
+            let index = favoured.filter(|_| turn >= count).unwrap_or(turn % count);
+            let nodes = self.patterns[index].to().edges().map(Edge::to);
+            let best = nodes
+                .filter(|node| !taken.contains(&node.id))
+                .min_by_key(|node| (Some(node.id) != selected, !applies(params, node)));
+            if let Some(node) = best.filter(|_| taken.len() < capacity.max(count)) {
+                taken.push(node.id);
+                columns[index].push(node);
+            }
+        }
+        columns
     }
 
     /// Reports whether the limit applies, and how many of its implementations work.
@@ -82,13 +77,14 @@ impl Path {
             heading = format!("This limit {verb}");
         }
         let working = self.implementations.iter().filter(|node| applies(params, node)).count();
-        let limits = PLACES.iter().filter(|node| node.layer == Layer::Truth);
+        let total = self.implementations.len();
+        let allowed = match working {
+            0 => "none".to_owned(),
+            _ if working == total => "all".to_owned(),
+            _ => working.to_string(),
+        };
         let sentence = format!(
-            "Under these assumptions, {working} of its {} implementations can be used, and {} of \
-             all {} limits apply.",
-            self.implementations.len(),
-            limits.clone().filter(|node| applies(params, node)).count(),
-            limits.count(),
+            "{total} protocols here cope with it. Your assumptions allow {allowed} of them."
         );
         let verdict = ["flp", "cap"].into_iter().find(|id| *id == self.limit.id);
         Headline { verdict, ..Headline::new(Tone::Measured, heading, sentence) }

@@ -38,12 +38,12 @@ const SUMMARIES: [(&str, &str); chapter::layers::PLACES.len()] = [
     ("byzantine", "Outvotes false replies"),
     ("pbft", "All-to-all voting"),
     ("hotstuff", "Votes go to the leader"),
-    ("raft", "A majority commits writes"),
-    ("paxos", "A majority picks each value"),
+    ("raft", "A leader commits each write on a majority"),
+    ("paxos", "Each value needs votes from a majority"),
     ("lock", "Leases and fencing tokens"),
     ("register", "Reads write back"),
     ("breaker", "Fails fast"),
-    ("dynamo", "Any replica accepts writes"),
+    ("dynamo", "Any replica takes writes; conflicts merge later"),
     ("gossip", "Random peers sync"),
     ("data", "Mergeable data types"),
     ("bank", "Never below zero"),
@@ -53,6 +53,19 @@ const SUMMARIES: [(&str, &str); chapter::layers::PLACES.len()] = [
 /// Returns the summary of a node.
 pub fn summary(node: &MapNode) -> &'static str {
     SUMMARIES.iter().find(|(id, _)| *id == node.id).map_or(node.words, |(_, text)| text)
+}
+
+/// Returns a well-known use of an implementation, or an empty text.
+pub fn known_use(node: &MapNode) -> &'static str {
+    match node.id {
+        "raft" => "Used in etcd and Consul",
+        "paxos" => "Used in Google's Spanner",
+        "dynamo" => "Built for Amazon's cart",
+        "chain" => "Used in Bitcoin",
+        "gossip" => "Used in Cassandra",
+        "data" => "Used in Riak",
+        _ => "",
+    }
 }
 
 /// Returns the text with a capital first letter.

@@ -1,12 +1,12 @@
-//! The main picture: one path through three horizontal bands, from a limit through its design
-//! patterns to their implementations.
+//! The main picture: one path through three horizontal bands, from the assumptions and a limit
+//! through its design patterns to their implementations.
 
 use super::{COLOURS, MapView, SYMBOLS, TITLES};
-use crate::layers::path::{Path, is_linked};
+use crate::layers::path::Path;
 use crate::layers::route::{applies, assumptions, missing};
-use crate::layers::summary::{summary, title};
+use crate::layers::summary::{capitalized, known_use, summary, title};
 use crate::layers::target::LayersTarget;
-use chapter::layers::{EDGES, Edge, Layer, MapNode, Relation};
+use chapter::layers::{EDGES, Edge, Layer, MapNode, PLACES, Relation};
 use figure::run::Run as _;
 use scene::metrics::{ellipsize, text_width, wrap};
 use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token};
@@ -16,6 +16,7 @@ const SUBTITLES: [&str; 3] =
     ["Theorems and physics", "Ways to live with the limit", "Protocols that use a pattern"];
 /// The width below which the titles of the bands go above or below the boxes.
 const NARROW: f32 = 600.0;
+const SMALL: TextStyle = TextStyle::new(13.0);
 const LINE: Style = Style::stroke(Token::Ink, 1.75);
 /// The outline of a node that the assumptions rule out, and the lines that lead to it.
 const RULED_OUT: Style = Style::stroke(Token::Gray, 1.25).dashed();
@@ -24,6 +25,8 @@ const RULED_OUT: Style = Style::stroke(Token::Gray, 1.25).dashed();
 struct Layout {
     /// The area for the boxes of each band.
     rows: [Rect; 3],
+    /// The area for the small boxes of the other limits.
+    others: Rect,
     /// The size of ordinary text. Titles are larger if there is room.
     size: f32,
     /// The maximum number of boxes in a row.
@@ -38,40 +41,43 @@ impl Layout {
         let narrow = all.w < NARROW;
         let size = if narrow || all.h < 400.0 { 13.0 } else { 15.0 };
         let area = all.inset(if narrow { 3.0 } else { 12.0 }, if narrow { 0.0 } else { 4.0 });
-        let rows = [0, 1, 2].map(|layer| {
-            let third = area.h / 3.0;
-            let band = Rect { y: area.y + third * layer as f32, h: third, ..area }.inset(0.0, 2.5);
+        let borders = if narrow { [0.0, 0.33, 0.66, 1.0] } else { [0.0, 0.44, 0.69, 1.0] };
+        let mut rows = [0, 1, 2].map(|layer| {
+            let (from, to) = (borders[layer] * area.h, borders[layer + 1] * area.h);
+            let band = Rect { y: area.y + from, h: to - from, ..area }.inset(0.0, 2.5);
             scene.rect(band, 8.0, Style::fill(COLOURS[layer]).alpha([16, 22, 24][layer]));
             if narrow {
                 // The last title goes below its boxes, because lines arrive from above.
                 let y = if layer == 2 { band.bottom() - 11.0 } else { band.y + 10.0 };
                 let style = TextStyle::new(size).bold();
                 scene.text_middle(Point::new(band.x + 7.0, y), TITLES[layer], style);
-                let (above, below) = [(23.0, 6.0), (40.0, 3.0), (17.0, 22.0)][layer];
+                let (above, below) = [(23.0, 6.0), (40.0, 3.0), (19.0, 21.0)][layer];
                 let row = band.inset(4.0, 0.0).split_top(above).1;
                 return row.split_top((row.h - below).max(0.0)).0;
             }
-            let (label, row) = band.split_left(size * 12.0);
+            let (label, row) = band.split_left(size * 11.4);
             let top = Point::new(label.x + 14.0, label.center().y - size * 1.1);
             scene.text_middle(top, TITLES[layer], TextStyle::new(size + 2.0).bold());
             let style = TextStyle::new(size.min(14.0)).muted();
             for (line, text) in (1..).zip(wrap(SUBTITLES[layer], style.font, size * 8.5)) {
                 scene.text_middle(top.offset(0.0, 4.0 + size * 1.25 * line as f32), text, style);
             }
-            let shift = [-0.06, 0.05, 0.06][layer] * band.h;
-            let row = row.inset(6.0, band.h * [0.16, 0.2, 0.17][layer]);
-            Rect { x: row.x - 6.0, y: row.y + shift, ..row }
+            let (above, below) = [(0.05, 0.14), (0.28, 0.08), (0.2, 0.07)][layer];
+            let h = row.h * (1.0 - above - below);
+            Rect::new(row.x, row.y + row.h * above, (row.w - 8.0).max(0.0), h)
         });
-        let box_width = if narrow { 110.0 } else { size * 8.6 };
-        Self { rows, size, narrow, capacity: ((rows[2].w / box_width) as usize).max(2) }
+        let (others, limit) = rows[0].split_top(if narrow { 0.0 } else { rows[0].h * 0.42 });
+        rows[0] = limit;
+        let box_width = if narrow { 110.0 } else { size * 11.0 };
+        Self { rows, others, size, narrow, capacity: ((rows[2].w / box_width) as usize).max(2) }
     }
 
-    /// Returns box number `index` of the `count` boxes in a row.
-    fn cell(&self, row: usize, index: usize, count: usize) -> Rect {
+    /// Returns the box that covers `span` of a row's `count` columns, starting at column `index`.
+    fn cell(&self, row: usize, (index, span): (usize, usize), count: usize) -> Rect {
         let row = self.rows[row];
         let width = row.w / count as f32;
-        let cell = Rect { x: row.x + width * index as f32, w: width, ..row };
-        cell.inset((width * 0.04 - 1.5).max((width - 280.0) / 2.0).max(0.0), 0.0)
+        let cell = Rect { x: row.x + width * index as f32, w: width * span as f32, ..row };
+        cell.inset((width * 0.04 - 1.5).max(0.0), 0.0)
     }
 
     /// Writes a title and its details in the middle of a box. A detail that does not fit is left
@@ -91,7 +97,7 @@ impl Layout {
         };
         let mut lines = styled(name.0, style);
         let title_lines = lines.len();
-        for (text, muted) in details.iter().rev() {
+        for (text, muted) in details.iter().rev().filter(|it| !it.0.is_empty()) {
             let style = TextStyle::new(if rect.w > 170.0 { self.size } else { 13.0 }).middle();
             let more = styled(text, if *muted { style.muted() } else { style });
             if height(&lines) + height(&more) <= rect.h {
@@ -135,15 +141,109 @@ impl MapView<'_> {
     /// Draws the main picture.
     pub fn draw_path(&self, all: Rect, scene: &mut Scene) {
         let (path, layout) = (Path::new(self.params), Layout::draw_bands(all, scene));
-        let limit = layout.rows[0].inset((layout.rows[0].w - 540.0).max(0.0) / 2.0, 0.0);
-        let count = path.patterns.len();
-        let patterns: Vec<_> = (0..count).map(|index| layout.cell(1, index, count)).collect();
+        let columns = path.columns(self.params, layout.capacity);
+        let count = columns.iter().map(|nodes| nodes.len().max(1)).sum();
+        let (mut patterns, mut boxes, mut first) = (Vec::new(), Vec::new(), 0);
+        for (edge, nodes) in path.patterns.iter().zip(&columns) {
+            patterns.push(layout.cell(1, (first, nodes.len().max(1)), count));
+            for (index, node) in (first..).zip(nodes) {
+                boxes.push((edge.to(), *node, layout.cell(2, (index, 1), count)));
+            }
+            first += nodes.len().max(1);
+        }
         self.draw_branches(scene, &layout, &path, &patterns);
+        let mut limit = layout.rows[0];
+        if !layout.narrow {
+            let inputs = layout.size * 11.6;
+            let width = (limit.w - 2.0 * inputs).max(340.0).min(limit.w - inputs);
+            self.draw_inputs(scene, &layout, path.limit, Rect { w: inputs, ..limit });
+            self.draw_other_limits(scene, layout.others, path.limit);
+            limit = Rect { x: limit.x + inputs, w: width, ..limit };
+        }
         self.draw_node(scene, &layout, path.limit, limit);
         for (edge, rect) in path.patterns.iter().zip(&patterns) {
             self.draw_node(scene, &layout, edge.to(), *rect);
         }
-        self.draw_implementations(scene, &layout, &path, &patterns);
+        for (pattern, node, rect) in &boxes {
+            let tip = top(*rect);
+            let start = Point::new(tip.x, layout.rows[1].bottom());
+            let possible = applies(self.params, pattern) && applies(self.params, node);
+            arrow(scene, start, tip, possible);
+            add_edge_hit(scene, (pattern, node), start, tip);
+            if rect.w > 104.0 {
+                let style = TextStyle::new(layout.size);
+                let at = tip.offset(8.0, 17.0 - layout.size * 2.05);
+                scene.text_middle(at, "used by", if possible { style } else { style.muted() });
+            }
+            self.draw_node(scene, &layout, node, *rect);
+        }
+        let hidden = path.implementations.len() - boxes.len();
+        if hidden > 0 {
+            let x = if layout.narrow { all.w - 124.0 } else { 26.0 };
+            let rect = Rect::new(x, all.h - if layout.narrow { 25.0 } else { 30.0 }, 120.0, 24.0);
+            let label = format!("{hidden} more not shown");
+            scene.text_middle(Point::new(x, rect.center().y), label.as_str(), SMALL.muted());
+            scene.add_hit(Hit::new(LayersTarget::More(path.limit.id), label, rect));
+        }
+    }
+
+    /// Draws the assumptions of a limit in `area`, each with an arrow to the area's right edge.
+    fn draw_inputs(&self, scene: &mut Scene, layout: &Layout, limit: &MapNode, area: Rect) {
+        let (needs, style) = (assumptions(self.params, limit), TextStyle::new(layout.size));
+        let (x, middle) = (area.x + (area.w - 30.0) / 2.0, area.center().y);
+        let pitch = (area.h / needs.len().max(1) as f32).min(32.0);
+        let first = middle - pitch * (needs.len() as f32 - 1.0) / 2.0;
+        if needs.is_empty() {
+            return scene.text_middle(Point::new(x, middle), "Always applies", style.middle());
+        }
+        if needs.len() == 1 || (needs.len() == 2 && area.h > 85.0) {
+            let heading = if applies(self.params, limit) { "You assume" } else { "It needs" };
+            scene.text_middle(Point::new(x, first - pitch / 2.0 - 8.0), heading, style.middle());
+        }
+        for (index, (text, made)) in needs.into_iter().enumerate() {
+            let at = Point::new(x, first + pitch * index as f32);
+            let rect = Rect::around(at, x - area.x, pitch * 0.44);
+            let outline = if made { LINE } else { RULED_OUT };
+            scene.rect(rect, rect.h / 2.0, outline.filled(Token::Surface));
+            let style = if made { style } else { style.muted() };
+            scene.text_middle(at, text, style.middle());
+            arrow(scene, Point::new(rect.right(), at.y), Point::new(area.right(), at.y), made);
+            let label = format!("{text}: {}assumed", if made { "" } else { "not " });
+            scene.add_hit(Hit::pointer_only(LayersTarget::Assumption(text), label, rect));
+        }
+    }
+
+    /// Draws the other limits as small boxes: a row of those that apply, and a row of the rest.
+    fn draw_other_limits(&self, scene: &mut Scene, area: Rect, shown: &MapNode) {
+        let pitch = (area.h * 0.43).min(30.0);
+        for (row, heading, in_force) in
+            [(0.4, "Others that apply", true), (1.4, "Do not apply", false)]
+        {
+            let mut at = Point::new(area.x, area.y + pitch * row);
+            let limits = PLACES.iter().filter(|it| it.layer == Layer::Truth && it.id != shown.id);
+            let limits: Vec<_> = limits.filter(|it| applies(self.params, it) == in_force).collect();
+            let style = if in_force { SMALL } else { SMALL.muted() };
+            if !limits.is_empty() {
+                scene.text_middle(at, heading, style);
+            }
+            at.x += 110.0;
+            for (index, node) in limits.iter().enumerate() {
+                let (name, left) = (capitalized(node.name), limits.len() - index);
+                let width = text_width(&name, style.font) + 12.0;
+                if at.x + width + if left > 1 { 54.0 } else { 0.0 } > area.right() {
+                    scene.text_middle(at, format!("{left} more"), style);
+                    break;
+                }
+                let rect = Rect::new(at.x, at.y - pitch * 0.42, width, pitch * 0.84);
+                scene.rect(rect, 4.0, Style::fill(Token::Surface));
+                super::node_box(scene, rect, Layer::Truth, in_force);
+                scene.text_middle(rect.center(), name, style.middle());
+                let label = format!("{}: {}", node.name, node.words);
+                let hit = Hit::pointer_only(LayersTarget::Place(node.id), label, rect);
+                scene.add_hit(hit.symbol(if in_force { SYMBOLS[0] } else { "gone" }));
+                at.x += width + 6.0;
+            }
+        }
     }
 
     /// Draws the lines from the limit to its patterns, with the verbs that relate them.
@@ -187,42 +287,6 @@ impl MapView<'_> {
         }
     }
 
-    /// Draws the bottom row and the lines to it. One box stands for all that do not fit.
-    fn draw_implementations(&self, scene: &mut Scene, layout: &Layout, path: &Path, from: &[Rect]) {
-        let total = path.implementations.len();
-        let count = total.min(layout.capacity);
-        let shown = path.leading(self.params, if total > count { count - 1 } else { count });
-        let only = self.params.told.place().filter(|node| node.layer == Layer::Design);
-        for (index, node) in shown.iter().enumerate() {
-            let rect = layout.cell(2, index, count);
-            for (pattern, source) in path.patterns.iter().map(|edge| edge.to()).zip(from) {
-                if is_linked(pattern, node) && only.is_none_or(|only| only.id == pattern.id) {
-                    // The ends lean towards each other, so that lines do not share an arrowhead.
-                    let dx = rect.center().x - source.center().x;
-                    let lean = |rect: Rect| (dx * 0.35).min(rect.w * 0.35).max(-rect.w * 0.35);
-                    let start = bottom(*source).offset(lean(*source), 0.0);
-                    let tip = top(rect).offset(-lean(rect), 0.0);
-                    let possible = applies(self.params, pattern) && applies(self.params, node);
-                    arrow(scene, start, tip, possible);
-                    add_edge_hit(scene, (pattern, node), start, tip);
-                }
-            }
-            self.draw_node(scene, layout, node, rect);
-        }
-        if total > count {
-            let hidden = path.implementations.iter();
-            let hidden = hidden.filter(|node| shown.iter().all(|other| other.id != node.id));
-            let working = hidden.clone().filter(|node| applies(self.params, node)).count();
-            let names: Vec<_> = hidden.map(|node| node.name).collect();
-            let (rect, label) = (layout.cell(2, count - 1, count), format!("{} more", names.len()));
-            let note =
-                if working == 0 { "ruled out".to_owned() } else { format!("{working} usable") };
-            layout.write(scene, rect, (&format!("and {label}"), Token::Muted), &[(&note, true)]);
-            let label = format!("{label}: {}", names.join(", "));
-            scene.add_hit(Hit::new(LayersTarget::More(path.limit.id), label, rect));
-        }
-    }
-
     fn draw_node(&self, scene: &mut Scene, layout: &Layout, node: &MapNode, rect: Rect) {
         let (layer, lacks) = (node.layer as usize, missing(self.params, node));
         let possible = lacks.is_empty();
@@ -245,19 +309,17 @@ impl MapView<'_> {
         }
         let made: Vec<_> = assumptions(self.params, node).iter().map(|it| it.0).collect();
         let status = match (node.layer, lacks.first()) {
+            (Layer::Truth, Some(_)) if !layout.narrow => "Does not apply".to_owned(),
             (Layer::Truth, Some(_)) => format!("Does not apply: it needs {}", lacks.join(", ")),
+            (Layer::Truth, None) if !layout.narrow => String::new(),
             (Layer::Truth, None) if made.is_empty() => "Applies under all assumptions".to_owned(),
-            (Layer::Truth, None) if layout.narrow => format!("Assumes {}", made.join(", ")),
-            (Layer::Truth, None) => format!("Applies because you assume {}", made.join(", ")),
+            (Layer::Truth, None) => format!("You assume {}", made.join(", ")),
             (_, Some(lack)) => format!("Needs {lack}"),
+            (_, None) if rect.w > 200.0 && rect.h > 88.0 => known_use(node).to_owned(),
             (_, None) => String::new(),
         };
         let details = [(summary(node), !possible), (status.as_str(), true)];
-        let details = match node.layer {
-            Layer::Truth => &details[..],
-            _ if possible => &details[..1],
-            _ => &details[1..],
-        };
+        let details = &details[usize::from(!possible && node.layer != Layer::Truth)..];
         let ink = if possible { Token::Ink } else { Token::Muted };
         layout.write(scene, rect, (&title(node), ink), details);
         let label = format!("{}: {}", node.name, node.words);
