@@ -302,30 +302,38 @@ impl Panel<'_> {
         scene.text_middle(Point::new(x, y), state, style);
     }
 
-    /// Names one packet of each kind above the lanes, where there is room.
+    /// Names one packet of each kind above the lanes and points at it, where there is room.
     fn annotate(&self, notes: &[(Fate, Rect)], scene: &mut Scene) {
         let mut taken: Vec<Rect> = Vec::new();
         for (fate, long, short) in [
             (Fate::Lost, "packet lost", "lost"),
             (Fate::Held, "arrived, but held back", "held back"),
             (Fate::Resent, "retransmitted", "resent"),
-            (Fate::Delivered, "packets delivered", "delivered"),
+            (Fate::Delivered, "delivered at once", "delivered"),
         ] {
             let label = if self.wide { long } else { short };
             let style =
                 if fate == Fate::Lost { self.text.bold().token(Token::Red) } else { self.text };
             let width = text_width(label, style.font);
+            let centred = matches!(fate, Fate::Lost | Fate::Resent);
+            let indent = if centred { 0.0 } else { 12.0 };
             let places = notes.iter().filter(|note| note.0 == fate).map(|(_, packet)| {
-                let centred = matches!(fate, Fate::Lost | Fate::Resent);
-                let x = if centred { packet.center().x - width / 2.0 } else { packet.x };
-                Rect::new(x, self.lanes.rect.y - 17.0, width, 13.0)
+                let x = packet.center().x - if centred { width / 2.0 } else { 0.0 };
+                (Rect::new(x, self.lanes.rect.y - 19.0, width + indent, 13.0), packet)
             });
-            let mut free = places.filter(|place| {
+            let mut free = places.filter(|(place, _)| {
                 let padded = place.inset(-4.0, 0.0);
                 place.right() <= self.area.right() && !taken.iter().any(|it| it.overlaps(padded))
             });
-            if let Some(place) = free.next() {
-                scene.text(Point::new(place.x, place.bottom()), label, style);
+            if let Some((place, packet)) = free.next() {
+                scene.text(Point::new(place.x + indent, place.bottom()), label, style);
+                if !centred {
+                    let (corner, tip) =
+                        (Point::new(place.x, place.y + 8.0), Point::new(place.x, packet.y));
+                    let line = [corner.offset(8.0, 0.0), corner, tip.offset(0.0, -3.0)];
+                    scene.path().polyline(line).draw(Style::stroke(Token::Ink, 1.25));
+                    scene.arrow_head(corner, tip, 4.0, Style::fill(Token::Ink));
+                }
                 taken.push(place);
             }
         }
