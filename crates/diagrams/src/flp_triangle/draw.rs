@@ -2,6 +2,7 @@
 
 mod example_run;
 pub mod glyph;
+mod round;
 mod triangle;
 
 use super::claim::Witness;
@@ -15,7 +16,7 @@ use figure::Frame;
 use machine::Time;
 use scene::{Point, Rect, Scene, Shape, Style, TextStyle, Token, metrics};
 
-pub use example_run::tag_style;
+pub use example_run::draw_tag;
 pub use triangle::{KnobPosition, TriangleLayout};
 
 /// The style of an ordinary message.
@@ -27,7 +28,7 @@ pub const MESSAGE: MessageStyle = MessageStyle {
 
 /// The style of a message that the adversary delays.
 pub const LATE: MessageStyle =
-    MessageStyle { sign: "late", line: Style::stroke(Token::Red, 1.5), ..MESSAGE };
+    MessageStyle { sign: "late", line: Style::stroke(Token::Orange, 1.5), ..MESSAGE };
 
 /// The style of a heartbeat.
 pub const HEARTBEAT: MessageStyle = MessageStyle {
@@ -108,7 +109,7 @@ impl Picture<'_> {
     fn draw_run(&self, area: Rect, scene: &mut Scene) {
         let (params, witness) = (self.params, Witness::of(self.params));
         let adversary = witness.is_adversarys();
-        let title = if adversary { "An adversary delays the red messages" } else { "Messages" };
+        let title = if adversary { "An adversary delays the orange messages" } else { "Messages" };
         let look = |msg: &Msg, takes: Time| match msg {
             msg if Protocol::is_heartbeat(msg) => HEARTBEAT,
             _ if adversary && takes > params.latency => LATE,

@@ -67,6 +67,11 @@ const OWN: &[LegendSymbol] = &[
         draw: |scene| tag(scene, "value"),
     },
     LegendSymbol {
+        id: "delayed",
+        name: words("value that the adversary delays"),
+        draw: |scene| tag(scene, "delayed"),
+    },
+    LegendSymbol {
         id: "decision",
         name: words("final decision of a process"),
         draw: |scene| tag(scene, "decision"),
@@ -79,5 +84,5 @@ fn inside(scene: &mut Scene, impossible: bool) {
 }
 
 fn tag(scene: &mut Scene, symbol: &str) {
-    scene.rect(Rect::around(MIDDLE, 13.0, 7.0), 4.0, draw::tag_style(symbol));
+    draw::draw_tag(scene, Rect::around(MIDDLE, 13.0, 7.0), symbol);
 }

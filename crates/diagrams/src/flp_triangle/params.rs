@@ -95,6 +95,6 @@ params! {
         /// The share of messages that are lost. Any loss is outside the theorem's model, in which every message arrives.
         "loss" loss: Share = 0, in 0..=percent(50), label "message loss", group "Faults";
         /// Processes that crash in addition to the example's own crash, if it has one. The theorem's model allows one crash in total.
-        "down" extra_crashes: Count("extra") = 0, in 0..=2, label "node crashes", group "Faults";
+        "down" extra_crashes: Count("") = 0, in 0..=2, label "node crashes", group "Faults";
     }
 }

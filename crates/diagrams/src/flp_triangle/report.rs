@@ -73,6 +73,11 @@ impl ReportInput<'_> {
             && !self.record().undecided(self.now).is_empty()
     }
 
+    /// Returns true if every round ends in the state in which it began.
+    pub fn repeats(&self) -> bool {
+        self.termination().standing == VerdictStatus::Violated
+    }
+
     /// Returns the outcome of the run so far, in a few words for the picture.
     pub fn annotation(&self) -> String {
         let record = self.record();
@@ -83,8 +88,9 @@ impl ReportInput<'_> {
             (Some(value), _) if violated(1) => format!("No process proposed {value}"),
             (Some(value), Some(at)) => format!("Agreement on {value} after {}", text::ms(at)),
             _ if violated(2) => {
-                let round = record.rounds(self.now).unwrap_or(1);
-                format!("Round {round} repeats round 1: no decision")
+                let rounds = record.rounds(self.now).unwrap_or(1).saturating_sub(1);
+                let plural = if rounds == 1 { "" } else { "s" };
+                format!("Back at the start: {rounds} round{plural}, no decision")
             }
             _ if self.is_stalled() => "Stalled: no message is in flight".to_owned(),
             (Some(_), None) => "Not all processes have decided yet".to_owned(),

@@ -125,7 +125,7 @@ impl Drawing<'_> {
         let outcome = [
             "all decide, but may disagree",
             "never wrong, but may never decide",
-            "timeouts work, so all can agree",
+            "all agree, if delays have a limit",
         ][corner];
         let (plain, gap) = (TextStyle::new(self.size), if self.large { 26.0 } else { 20.0 });
         let side = self.area.right() - self.corners[0].lerp(self.corners[2], 0.5).x - gap + 4.0;
@@ -172,7 +172,7 @@ impl Drawing<'_> {
     }
 
     fn draw_corners(&self, scene: &mut Scene) {
-        let tokens = [Token::Blue, Token::Green, Token::Red];
+        let tokens = [Token::Blue, Token::Green, Token::Orange];
         for ((corner, at), token) in CORNERS.into_iter().zip(self.corners).zip(tokens) {
             let kept = corner.holds(self.params);
             self.draw_box(scene, corner, Rect::around(at, self.half_box.0, self.half_box.1), token);
