@@ -28,7 +28,7 @@ use figure::{Chart, Curve, Entry, LegendSymbol, View, concat_legends, words};
 
 /// The diagram's entry.
 pub static ENTRY: Entry = Entry {
-    title: "Leases: the lifecycle of evidence",
+    title: "Leases and fencing tokens",
     purpose: words(
         "A lease can expire while its holder is paused. The storage needs a fencing token to \
          reject the holder's late write.",
@@ -52,7 +52,7 @@ const CHARTS: &[Chart] = &[Chart {
 }];
 
 const VIEWS: &[View] = &[
-    View { id: "lifecycle", label: "Lifecycle" },
+    View { id: "lifecycle", label: "Timeline" },
     View { id: "evidence", label: "All leases" },
     View { id: "life", label: "State counts" },
     View { id: "cluster", label: "Cluster" },

@@ -25,12 +25,12 @@ use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token};
 pub const SIGNS: &[LegendSymbol] = &[
     LegendSymbol {
         id: "made",
-        name: words("generated: the grant has not reached the holder"),
+        name: words("granted: the grant has not reached the holder"),
         draw: |s| bar(s, BAR, State::Made),
     },
     LegendSymbol {
         id: "checked",
-        name: words("validated by the holder, but not used yet"),
+        name: words("received by the holder, but not used yet"),
         draw: |s| bar(s, BAR, State::Checked),
     },
     LegendSymbol {
@@ -208,8 +208,7 @@ impl Picture<'_> {
         let window = Time::us(window as u64).min(self.stage.params.length).max(Time::ms(1));
         match view {
             0 => {
-                let share = if area.h >= 400.0 { 0.45 } else { 0.41 };
-                let (top, bottom) = area.split_top((area.h * share).round());
+                let (top, bottom) = area.split_top((area.h * 0.125).round());
                 state_machine::draw(self, top, scene);
                 timeline::draw(self, bottom.split_top(area.h * 0.022).1, zoom, scene);
             }

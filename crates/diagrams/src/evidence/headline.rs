@@ -23,7 +23,7 @@ pub fn headline(known: &ClusterReport<'_>) -> Headline {
             ActionKind::Load => ("Load on an expired lease", format!("{holder} loaded the data")),
         };
         let delay = duration(acted.late.unwrap_or(Time::ZERO).as_us());
-        let sentence = format!("{action} {delay} after {holder}'s lease had ended.");
+        let sentence = format!("{action}, although the lease had ended {delay} earlier.");
         return result(Tone::Violated, title, sentence, IN_TIME.0);
     }
     if let Some((_, epoch)) = ledger.refused.last() {

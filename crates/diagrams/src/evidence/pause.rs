@@ -58,7 +58,9 @@ impl Diagram for WithPause {
         }
         let servers = NodeSet::first(params.servers() as usize);
         let writer = RecordWriter::new(setup.machine.server.clone(), servers);
-        Run::new(setup, params.length, run.trail().span(), writer)
+        // The timeline finds the lease check among the messages from before the pause.
+        let span = run.trail().span().max(params.pause + Time::s(2));
+        Run::new(setup, params.length, span, writer)
     }
 
     fn notation(params: &Params) -> NodeNames {
@@ -109,13 +111,19 @@ impl Diagram for WithPause {
         self.0.draw(inner(at), frame, into);
     }
 
+    /// Offers no partition for the whole figure, whose main picture shows only some servers.
+    fn menu(&self, at: RunAt<'_, Self>, target: &Target) -> Vec<MenuItem> {
+        let mut items = self.0.menu(inner(at), target);
+        items.retain(|item| !target.is_empty() || !item.label.starts_with("Partition"));
+        items
+    }
+
     delegate! {
         log_lines(between: (Time, Time)) -> Vec<LogLine>;
         detail_log_lines(between: (Time, Time)) -> Vec<LogLine>;
         describe(target: &Target) -> Option<String>;
         related_targets(target: &Target) -> Vec<Target>;
         time_jumps(target: &Target) -> Vec<TimeJump>;
-        menu(target: &Target) -> Vec<MenuItem>;
         gesture_action(trail: &[Point]) -> Option<Action>;
         verdicts() -> Vec<Verdict>;
         metrics() -> Vec<Metric>;

@@ -18,8 +18,8 @@ pub fn state(state: State) -> &'static str {
 /// Returns the name of a state as the reader sees it.
 pub fn state_name(of: State) -> &'static str {
     match of {
-        State::Made => "generated",
-        State::Checked => "validated",
+        State::Made => "granted",
+        State::Checked => "received",
         _ => state(of),
     }
 }

@@ -1,5 +1,5 @@
-//! Draws the lower half of the main picture: the leases and pauses of the latest holders over time,
-//! and the writes that reach the storage.
+//! Draws the timeline of the main picture: the leases and pauses of the latest holders, and the
+//! writes that reach the storage.
 
 use super::{ACTS_MAX, Picture, State, say, tinted};
 use crate::evidence::target::EvidenceTarget;
@@ -8,7 +8,9 @@ use crate::kit::parts::label::first_fit;
 use check::analysis::evidence::{ActionKind, ActionRecord};
 use figure::RunTarget;
 use machine::{NodeId, Time};
-use protocols::store::client::Op;
+use protocols::store::any::Either;
+use protocols::store::client::{Op, OpId, WireMessage};
+use protocols::store::lock::PeerMessage;
 use scene::layout::Lanes;
 use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token, number};
 
@@ -31,7 +33,7 @@ pub fn draw(picture: &Picture<'_>, area: Rect, zoom: f32, scene: &mut Scene) {
     let window = (params.lease * 4).max(Time::s(4)).as_us() as f32 * zoom;
     let window = Time::us(window as u64).min(params.length).max(Time::ms(1));
     let from = picture.now.saturating_sub(window);
-    let roomy = area.h >= 210.0 && area.w >= 560.0;
+    let roomy = area.h >= 320.0 && area.w >= 760.0;
     let replicas = latest_holders(picture, from, if roomy || picture.votes() { 3 } else { 2 });
     let left = if area.w < 560.0 { 76.0 } else { 96.0 };
     let (w, h) = ((area.w - left - 18.0).max(1.0), (area.h - 28.0).max(1.0));
@@ -41,8 +43,8 @@ pub fn draw(picture: &Picture<'_>, area: Rect, zoom: f32, scene: &mut Scene) {
         from_us: from.as_us(),
         to_us: (from + window).as_us(),
     };
-    let (bar, text) = (lanes.height() * 0.42, TextStyle::new(if roomy { 14.0 } else { 13.0 }));
-    let timeline = Timeline { picture, lanes, replicas, bar: bar.min(30.0), text };
+    let (bar, text) = (lanes.height() * 0.38, TextStyle::new(if roomy { 15.0 } else { 13.0 }));
+    let timeline = Timeline { picture, lanes, replicas, bar: bar.min(44.0), text };
     timeline.draw_axis(scene);
     for &replica in &timeline.replicas {
         timeline.draw_replica(scene, replica);
@@ -50,7 +52,8 @@ pub fn draw(picture: &Picture<'_>, area: Rect, zoom: f32, scene: &mut Scene) {
     if !picture.votes() {
         timeline.draw_storage(scene);
     }
-    timeline.draw_failure(scene);
+    timeline.draw_late_action(scene);
+    timeline.draw_rejection(scene);
     timeline.draw_writes(scene);
 }
 
@@ -72,7 +75,7 @@ fn latest_holders(picture: &Picture<'_>, from: Time, count: usize) -> Vec<NodeId
 
 impl Timeline<'_> {
     fn y(&self, lane: usize) -> f32 {
-        self.lanes.y(lane) + self.lanes.height() * 0.2
+        self.lanes.y(lane) + self.lanes.height() * 0.12
     }
 
     /// Returns the middle of a replica's lane. The storage has the second lane, between the
@@ -149,7 +152,8 @@ impl Timeline<'_> {
                 let name = say::state_name(state);
                 tinted(scene, rect, Token::Red, 1.5);
                 let unnoticed = format!("{name}, and {replica} has not noticed");
-                self.label(scene, rect.inset(4.0, 0.0), &[&unnoticed, name]);
+                let unaware = format!("{name}, but {replica} is unaware");
+                self.label(scene, rect.inset(4.0, 0.0), &[&unnoticed, &unaware, name]);
                 let label = format!("{}, {name}", say::name(it));
                 scene.add_hit(Hit::pointer_only(target, label, rect).symbol(say::state(state)));
             }
@@ -157,7 +161,8 @@ impl Timeline<'_> {
         let absences = picture.stage.run.record().record.absences(picture.now);
         for (_, (from, to), crashed) in absences.into_iter().filter(|it| it.0 == replica) {
             let Some(bar) = self.place(y, from, to) else { continue };
-            let rect = Rect { y: bar.y - 21.0, h: 18.0, ..bar };
+            let h = (self.bar * 0.6).max(18.0);
+            let rect = Rect { y: bar.y - h - 3.0, h, ..bar };
             let word = if crashed { "crashed" } else { "paused" };
             let label = format!("{word} for {}", number::duration((to - from).as_us()));
             tinted(scene, rect, Token::Gray, 1.25);
@@ -218,16 +223,66 @@ impl Timeline<'_> {
         tip.offset(0.0, ((self.lanes.height() - self.bar) / 2.0).copysign(edge))
     }
 
-    /// Writes the longest wording that fits to the right or to the left of `at`.
+    /// Writes the longest wording that fits to the right of `at`, or else to its left.
     fn annotate(&self, scene: &mut Scene, at: Point, wordings: &[&str], style: TextStyle) {
-        let bounds = Rect { x: self.lanes.rect.x, w: self.lanes.rect.w + 14.0, ..scene.bounds() };
-        for wording in wordings {
-            for (dx, style) in [(10.0, style), (-10.0, style.end())] {
-                if first_fit(scene, bounds, at.offset(dx, 0.0), &[wording], style).is_some() {
-                    return;
-                }
-            }
+        if first_fit(scene, scene.bounds(), at.offset(10.0, 0.0), wordings, style).is_none() {
+            self.annotate_left(scene, at, wordings, style);
         }
+    }
+
+    /// Writes the longest wording that fits to the left of `at`.
+    fn annotate_left(&self, scene: &mut Scene, at: Point, wordings: &[&str], style: TextStyle) {
+        let bounds = Rect { x: self.lanes.rect.x - 4.0, ..scene.bounds() };
+        first_fit(scene, bounds, at.offset(-10.0, 0.0), wordings, style.end());
+    }
+
+    /// Returns the positions of two lines of text around `at`.
+    fn two_lines(&self, at: Point) -> [Point; 2] {
+        [-0.62, 0.62].map(|shift| at.offset(0.0, shift * self.text.font.size))
+    }
+
+    /// Returns the fencing token of an action, such as `token 2`.
+    fn token(&self, acted: &ActionRecord) -> String {
+        say::epoch(&self.picture.ledger.evidence[acted.on])
+    }
+
+    /// Returns the highest token that the storage had seen before `time`, if it is newer than that
+    /// of `lease`.
+    fn newer_token(&self, lease: usize, time: Time) -> Option<String> {
+        let ledger = self.picture.ledger;
+        let stored = ledger.acts.iter().filter(|it| it.act.shared && it.at <= time);
+        let newest = stored.map(|it| &ledger.evidence[it.on]).max_by_key(|it| it.epoch)?;
+        (newest.epoch > ledger.evidence[lease].epoch).then(|| say::epoch(newest))
+    }
+
+    /// Marks the lease check for the write that reached the storage at `time`. The holder checks
+    /// its lease when it receives the request, so a request that waited in a pause gets no mark.
+    fn draw_check(&self, scene: &mut Scene, lease: usize, time: Time) -> Option<()> {
+        let (run, holder) = (self.picture.stage.run, self.picture.ledger.evidence[lease].about);
+        let arrived = || run.trail().messages().filter(|it| it.lost.is_none());
+        let mut stored = arrived().filter(|it| it.from == holder && it.ended == time);
+        let (write, sent): (OpId, Time) = stored.find_map(|it| match it.msg {
+            WireMessage::Peer(Either::Left(PeerMessage::Act(_, id, Some(_)))) => {
+                Some((id, it.sent))
+            }
+            _ => None,
+        })?;
+        let request = arrived().filter(|it| it.to == holder && it.ended <= sent).find(|it| {
+            matches!(it.msg, WireMessage::Request(id, ..)
+                | WireMessage::Peer(Either::Left(PeerMessage::Forward(id, _))) if id == write)
+        })?;
+        let absences = run.record().record.absences(self.picture.now);
+        let waited = absences
+            .iter()
+            .any(|(node, (from, to), _)| *node == holder && (*from..=*to).contains(&request.ended));
+        let foot = self.point(lease, request.ended).filter(|_| !waited)?;
+        let foot = foot.offset(0.0, -self.bar / 2.0);
+        let head = foot.offset(0.0, -3.0 - (self.bar * 0.3).max(9.0));
+        scene.line(foot, head, Style::stroke(Token::Ink, 1.5));
+        scene.circle(head, 4.0, Style::fill(Token::Ink));
+        let wordings = ["checks its lease", "checks lease", "checks"];
+        first_fit(scene, scene.bounds(), head.offset(-9.0, 0.0), &wordings, self.text.end());
+        Some(())
     }
 
     fn draw_writes(&self, scene: &mut Scene) {
@@ -236,13 +291,14 @@ impl Timeline<'_> {
         let count = if writes.len() > ARROWS_MAX { 1 } else { ARROWS_MAX };
         for (acted, from) in writes.into_iter().take(count) {
             let at = self.draw_arrow(scene, from, Token::Blue);
-            let wording = format!("writes {}", self.value(acted));
-            self.annotate(scene, at, &[&wording], self.text);
+            let short = format!("{}, {}", self.value(acted), self.token(acted));
+            let long = format!("writes {} with {}", self.value(acted), self.token(acted));
+            self.annotate(scene, at, &[&long, &short], self.text);
         }
     }
 
-    /// Marks the last action on an expired lease, and the last request that the storage rejected.
-    fn draw_failure(&self, scene: &mut Scene) {
+    /// Marks the last action on an expired lease.
+    fn draw_late_action(&self, scene: &mut Scene) {
         let (ledger, bold) = (self.picture.ledger, self.text.bold());
         let late = ledger.acts.iter().enumerate().rfind(|(_, it)| it.late.is_some());
         if let Some((index, acted)) = late
@@ -254,17 +310,49 @@ impl Timeline<'_> {
             };
             scene.circle(from, 6.0, Style::fill(Token::Red).outlined(Token::Surface, 1.5));
             let verb = match acted.act.kind {
-                ActionKind::Write => format!("writes {}", self.value(acted)),
+                ActionKind::Write => {
+                    format!("writes {} with {}", self.value(acted), self.token(acted))
+                }
                 ActionKind::Read => "answers a read".to_owned(),
                 ActionKind::Load => "loads the data".to_owned(),
             };
             let delay = number::duration(acted.late.unwrap_or(Time::ZERO).as_us());
-            let wordings = [&*format!("{verb}, {delay} too late"), &format!("{delay} too late")];
-            self.annotate(scene, at, &wordings, bold.token(Token::Red));
+            let (red, token) = (bold.token(Token::Red), self.token(acted));
+            let [upper, lower] = self.two_lines(at);
+            if acted.act.shared {
+                let short = format!("{}, {token}", self.value(acted));
+                let short = if acted.act.kind == ActionKind::Write { &short } else { &token };
+                self.annotate(scene, upper, &[&verb, short, &token], red);
+                let late = [format!("accepted {delay} after expiry"), format!("{delay} late")];
+                self.annotate(scene, lower, &[&late[0], &late[1]], red);
+                if let Some(newer) = self.newer_token(acted.on, acted.at) {
+                    let fix =
+                        ["If the storage checked tokens, it would reject this,", "A token check"];
+                    let why = format!("because it has already seen {newer}");
+                    let wide = upper.x - self.lanes.rect.x > 26.0 * self.text.font.size;
+                    let why = if wide { &why } else { "would reject it" };
+                    self.annotate_left(scene, upper, &[fix[usize::from(!wide)]], self.text);
+                    self.annotate_left(scene, lower, &[why], self.text);
+                }
+                self.draw_check(scene, acted.on, acted.at);
+            } else {
+                let late = [format!("{verb} {delay} after expiry"), format!("{delay} late")];
+                let before = from.x - self.lanes.rect.x > 200.0;
+                if before {
+                    self.annotate_left(scene, at.offset(16.0, 0.0), &[&late[0], &late[1]], red);
+                } else {
+                    self.annotate(scene, at, &[&late[0], &late[1]], red);
+                }
+            }
             let place = Rect::around(from, 8.0, 8.0).union(Rect::around(at, 8.0, 8.0));
             let hit = Hit::pointer_only(EvidenceTarget::Act(index), say::act(ledger, acted), place);
             scene.add_hit(hit.symbol("late"));
         }
+    }
+
+    /// Marks the last request that the storage rejected.
+    fn draw_rejection(&self, scene: &mut Scene) {
+        let (ledger, bold) = (self.picture.ledger, self.text.bold());
         if let Some(&(time, epoch)) = ledger.refused.last()
             && let Some(lease) = ledger.evidence.iter().rposition(|it| it.epoch == epoch)
             && let Some(from) = self.point(lease, time)
@@ -273,8 +361,15 @@ impl Timeline<'_> {
             let at = Point::new(from.x, self.y(1) + edge + 12.0_f32.copysign(edge));
             scene.line(from, at, Style::stroke(Token::Ink, 2.0).dashed());
             scene.mark(at, Shape::Cross, 6.0, Style::stroke(Token::Ink, 2.5));
-            let label = format!("rejected: token {epoch} is too old");
-            self.annotate(scene, at, &[&label, "rejected"], bold);
+            let label = format!("Rejected: token {epoch} is too old");
+            let [upper, lower] = self.two_lines(at.offset(4.0, 10.0_f32.copysign(edge)));
+            let first = [format!("token {epoch} is rejected:"), format!("token {epoch}")];
+            let newer = self.newer_token(lease, time).unwrap_or_else(|| "a newer one".to_owned());
+            let wide = scene.width - upper.x > 14.5 * self.text.font.size;
+            let why = if wide { &format!("the storage has seen {newer}") } else { "is rejected" };
+            self.annotate(scene, upper, &[&first[usize::from(!wide)]], bold);
+            self.annotate(scene, lower, &[why], bold);
+            self.draw_check(scene, lease, time);
             let hit = Hit::pointer_only(EvidenceTarget::Refused, label, Rect::around(at, 8.0, 8.0));
             scene.add_hit(hit.symbol("fenced"));
         }
