@@ -129,6 +129,11 @@ impl Tree<'_> {
             let class = leaf.applied_to(self.set.switches());
             let chosen = class == self.set.switches();
             let (card, twig) = (layout.cards[index], layout.twig(index));
+            if area.w >= 800.0 {
+                let answer = ["consistent", "available", "consistent", "fast"][index];
+                let (dx, style) = if index % 2 == 0 { (-12.0, text.end()) } else { (12.0, text) };
+                scene.text_middle(twig[1].offset(dx, 22.0), answer, style);
+            }
             if chosen {
                 self.draw_branch(&layout, index, text, scene);
                 routes.push([layout.branch(index / 2), twig]);
@@ -161,12 +166,12 @@ impl Tree<'_> {
         let beyond = branch[1].offset([-30.0, 30.0][side], 0.0);
         let middle = if layout.narrow { beyond } else { branch[0].lerp(beyond, 0.5) };
         let answer = ["Yes (P)", "No, else (E)"][side];
-        let (label, style) = match (active, side) {
-            (false, _) => (answer.to_owned(), text),
-            (true, 0) => (format!("{answer}: now"), text.bold().token(Token::Red)),
-            (true, _) => (format!("{answer}: now"), text.bold()),
+        let style = match (active, side) {
+            (false, _) => text,
+            (true, 0) => text.bold().token(Token::Red),
+            (true, _) => text.bold(),
         };
-        scene.text_middle(middle.offset(0.0, -18.0), label, style.middle());
+        scene.text_middle(middle.offset(0.0, -18.0), answer, style.middle());
         let beside = |at: Point, left: bool, label: &str, style: TextStyle, scene: &mut Scene| {
             let (dx, style) = if left { (-13.0, style.end()) } else { (13.0, style) };
             scene.text_middle(at.offset(dx, 0.0), label, style);

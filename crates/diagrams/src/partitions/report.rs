@@ -50,10 +50,15 @@ impl ReportInput<'_> {
         let up = NodeSet::first(self.nodes()).minus(down);
         let wrong = |by: NodeId| suspects[by.index()].minus(down).iter().count();
         if let Some(by) = up.iter().find(|by| wrong(*by) > 0) {
-            let sentence = match wrong(by) {
-                1 => format!("{by} suspects 1 node of having crashed, but that node is up."),
-                count => format!("{by} suspects {count} nodes of having crashed, but they are up."),
-            };
+            let (suspected, shown) = (suspects[by.index()].minus(down), self.params.pair().1);
+            let first = suspected.iter().next().filter(|_| !suspected.contains(shown));
+            let of = first.unwrap_or(shown);
+            let sentence = format!(
+                "Node {by} believes that {of} has crashed, but {of} is up. It is wrong about {} of \
+                 its {} peers.",
+                wrong(by),
+                self.nodes() - 1
+            );
             return Headline::of(accurate, "A live node is suspected", sentence);
         }
         if complete.standing == VerdictStatus::Holds {

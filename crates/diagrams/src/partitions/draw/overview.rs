@@ -187,6 +187,11 @@ impl Timeline<'_> {
         let pieces = points.chunk_by(|a, b| !(is_clipped(a) && is_clipped(b)));
         for piece in pieces.filter(|piece| piece.len() > 1) {
             scene.path().polyline(piece.iter().copied()).draw(Style::stroke(Token::Ink, 1.5));
+            let tip = piece[piece.len() - 1];
+            let tail = piece.iter().rfind(|point| point.distance(tip) > 12.0);
+            if let Some(tail) = tail.filter(|_| is_clipped(&tip)) {
+                scene.arrow_head(*tail, tip, 5.5, Style::fill(Token::Ink));
+            }
         }
         let above = points.iter().rev().take_while(|point| point.y <= threshold).last();
         if let Some(crossing) = above.map(|point| Point::new(point.x, threshold)) {
