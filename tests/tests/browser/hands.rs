@@ -84,7 +84,7 @@ fn a_change_in_the_picture_is_undone() {
     let sees = |chain| {
         reader.wait_for(chain, &format!("return location.search.includes('chain={chain}&t=1')"))
     };
-    reader.does_to("Cache 2, keeps 500 ms", "Remove cache 2");
+    reader.does_to("Cache 2, caches for 500 ms", "Remove cache 2");
     sees("gateway,store");
     reader.press_named("Undo");
     sees("gateway,cache,store");

@@ -67,7 +67,7 @@ pub const LEGEND: &[LegendSymbol] = &[
     },
     LegendSymbol {
         id: "avoided",
-        name: words("shortest branch that would have fixed the outcome"),
+        name: words("shortest branch that would have settled the outcome"),
         draw: |scene| line(scene, Style::stroke(Token::Gray, 1.5)),
     },
     LegendSymbol {

@@ -118,7 +118,7 @@ pub fn why(why: &DelayExplanation, now: ConfigStatus) -> [String; 2] {
             ]
         }
         (valency, _) => [
-            format!("The outcome is fixed: {}.", reach(valency)),
+            format!("The outcome is settled: {}.", reach(valency)),
             "The order of messages cannot change that.".to_owned(),
         ],
     }

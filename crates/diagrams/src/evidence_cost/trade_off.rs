@@ -4,6 +4,7 @@
 use super::costs::{self, Costs, dollars};
 use super::params::{EvidenceKind, Params};
 use super::target::CostTarget;
+use crate::kit::parts::label::first_fit;
 use crate::kit::plot::Plot;
 use machine::Time;
 use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token, number};
@@ -17,6 +18,8 @@ const SEGMENTS: u32 = 192;
 const GRIP: f32 = 18.0;
 /// The width of the list of all kinds of evidence.
 const LIST_WIDTH: f32 = 224.0;
+/// The title of that list.
+const LIST_TITLE: &str = "Cheapest setting per method";
 
 /// Draws the mark of the selected lifetime.
 pub fn draw_own(scene: &mut Scene, at: Point) {
@@ -62,6 +65,7 @@ pub fn draw(params: &Params, costs: &Costs, area: Rect, scene: &mut Scene) -> Dr
         draw_kinds(params, costs, (rect, chart.plot.text), scene);
     }
     chart.draw_axes(scene);
+    chart.draw_prices(scene);
     let curves = chart.draw_curves(scene);
     let at = chart.draw_points(scene);
     chart.label_curves(scene, &curves);
@@ -133,6 +137,15 @@ impl<'a> Chart<'a> {
             let label = scene::chart::format_short(share * self.top / scale);
             self.plot.draw_tick(scene, false, share, label);
         }
+    }
+
+    /// States the crash rate and the price of downtime above the chart, if there is room.
+    fn draw_prices(&self, scene: &mut Scene) {
+        let (crashes, harm, rect) = (self.params.crashes, self.params.harm, self.plot.rect);
+        let noun = if crashes == 1 { "crash" } else { "crashes" };
+        let text = format!("{crashes} {noun} a year, ${harm} per minute of downtime");
+        let at = Point::new(rect.right(), rect.y - 1.45 * self.plot.text.font.size);
+        first_fit(scene, scene.bounds(), at, &[&text], TextStyle::new(13.0).muted().end());
     }
 
     /// Draws the costs of messages and of downtime, and their sum. Returns the visible points of
@@ -217,10 +230,13 @@ impl<'a> Chart<'a> {
     /// Labels each cost in the area under its curve, or with a callout if that area is too low.
     fn label_curves(&mut self, scene: &mut Scene, [messages, downtime, total]: &[Vec<Point>; 3]) {
         let (rect, is_wide) = (self.plot.rect, self.plot.rect.w > 480.0);
-        let renewals =
-            if is_wide { "Renewal messages\nfall with the lifetime" } else { "Messages\nto renew" };
+        let renewals = if is_wide {
+            "Renewal messages\nshort lifetimes cost more"
+        } else {
+            "Messages\nto renew"
+        };
         let crashes = if is_wide {
-            "Downtime after crashes\nrises with the lifetime"
+            "Downtime after crashes\nlong lifetimes cost more"
         } else {
             "Downtime\nafter crashes"
         };
@@ -249,12 +265,18 @@ impl<'a> Chart<'a> {
     }
 }
 
-/// Draws one bar for each kind of evidence: its yearly cost at its cheapest lifetime.
+/// Draws one bar for each kind of evidence: its yearly cost at its cheapest lifetime. The cheapest
+/// kind comes first.
 fn draw_kinds(params: &Params, costs: &Costs, (rect, text): (Rect, TextStyle), scene: &mut Scene) {
     let size = text.font.size;
-    scene.text(Point::new(rect.x, rect.y - 1.1 * size), "Lowest cost of each kind", text);
-    let all: Vec<_> =
-        EvidenceKind::ALL.iter().map(|it| (*it, costs.cheapest(params, *it))).collect();
+    scene.text(Point::new(rect.x, rect.y - 1.1 * size), LIST_TITLE, TextStyle::new(size.min(14.0)));
+    let cost_of = |best: Option<(f64, f64)>| best.map_or(f64::INFINITY, |(_, cost)| cost);
+    let mut all = Vec::new();
+    for &kind in EvidenceKind::ALL {
+        let best = costs.cheapest(params, kind);
+        let rank = all.partition_point(|&(_, other)| cost_of(other) <= cost_of(best));
+        all.insert(rank, (kind, best));
+    }
     let most = all.iter().filter_map(|(_, best)| Some((*best)?.1)).fold(1e-9, f64::max);
     let pitch = (rect.h + 2.6 * size) / all.len() as f32;
     let text = TextStyle::new(size.min(14.0));

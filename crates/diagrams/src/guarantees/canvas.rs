@@ -155,7 +155,7 @@ impl Canvas<'_> {
         let mut words = Vec::new();
         match service.role {
             Role::Cache(life) => {
-                words.push(format!("keeps {}", scene::number::duration(life.as_us())));
+                words.push(format!("caches for {}", scene::number::duration(life.as_us())));
             }
             Role::Store(_) if kind == ServiceKind::Bounded => {
                 words.push(format!("lags up to {}", Axis::Recency.text(own[Axis::Recency])));

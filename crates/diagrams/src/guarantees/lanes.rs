@@ -154,7 +154,7 @@ impl Lanes<'_> {
         }
         let all = settings.join(", ");
         let first = settings.first().map_or("", |first| first);
-        let amount = first.trim_start_matches("keeps ").trim_end_matches(" available");
+        let amount = first.trim_start_matches("caches for ").trim_end_matches(" available");
         let lines: [(&[&str], TextStyle); 3] = [
             (&[&title, &capitalize(kind), &number], layout.text.bold()),
             (&[&all, first, amount], layout.text),
@@ -198,13 +198,7 @@ impl Lanes<'_> {
             scene.rect(column, 6.0, PANEL);
             labelled_box(scene, rect, BOX, &[title, (&[&action], layout.text), value]);
             let at = Point::new(rect.center().x, rect.bottom() + 16.0);
-            first_fit(
-                scene,
-                column,
-                at,
-                &["Seen in this run"],
-                TextStyle::new(13.0).muted().middle(),
-            );
+            first_fit(scene, column, at, &["Seen in this run"], layout.text.bold().middle());
         }
         let target = self.names.name(client);
         scene.add_hit(Hit::new(RunTarget::Process(&target), name, rect));
@@ -215,6 +209,7 @@ impl Lanes<'_> {
         let ((axis, row), whole) = (lane, &self.canvas.composed[0]);
         let Measurement { text, violated } =
             result::measure(self.diagram, whole, self.report, axis);
+        let brief = text.replace(" requests", "");
         let seen = if violated { layout.text.bold().token(Token::Red) } else { layout.text };
         let (name, left) = (capitalize(axis.label()), Point::new(row.x, row.center().y));
         let (band, end);
@@ -223,14 +218,29 @@ impl Lanes<'_> {
             (band, end) = (Rect { y: row.bottom() - h, h, ..row }, row.right());
             let at = Point::new(row.x + 4.0, band.y - 9.0);
             first_fit(scene, layout.area, at, &[&name], layout.text.bold());
-            let text = format!("this run: {text}");
-            first_fit(scene, layout.area, Point::new(end, at.y), &[&text], seen.end());
+            let texts = [&text, &brief].map(|text| format!("this run: {text}"));
+            first_fit(
+                scene,
+                layout.area,
+                Point::new(end, at.y),
+                &[&texts[0], &texts[1]],
+                seen.end(),
+            );
         } else {
             let h = (row.h * 0.72).min(50.0);
             (band, end) = (Rect { y: left.y - h / 2.0, h, ..row }, layout.columns.right() - 2.0);
             first_fit(scene, layout.area, left, &[&name], layout.text.bold());
             let at = Point::new(layout.clients().center().x, left.y);
-            first_fit(scene, layout.clients(), at, &[&text], seen.middle());
+            let (column, style) = (layout.clients(), seen.middle());
+            match text.strip_suffix(" answered").filter(|_| row.h >= 2.0 * seen.font.size + 8.0) {
+                Some(count) => {
+                    for (line, side) in [(count, -0.6), ("answered", 0.6)] {
+                        let at = at.offset(0.0, side * seen.font.size);
+                        first_fit(scene, column, at, &[line], style);
+                    }
+                }
+                None => _ = first_fit(scene, column, at, &[&text, &brief], style),
+            }
         }
         let mut first = 0;
         let mut before = whole.offered[axis];

@@ -37,8 +37,8 @@ pub fn measure(
     let (text, violated) = match (axis, staleness(report)) {
         (Axis::Availability, _) if ended > 0 => {
             let text = match ended - served {
-                0 => format!("all {ended} answered"),
-                failed => format!("{failed} of {ended} failed"),
+                0 => format!("{served} of {ended} requests answered"),
+                failed => format!("{failed} of {ended} requests failed"),
             };
             return Measurement { text, violated: served < ended };
         }

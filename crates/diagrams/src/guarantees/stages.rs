@@ -71,6 +71,7 @@ impl Stage {
         let short = axis.text(value);
         let phrase = match (axis, value, example) {
             (Axis::Availability, _, Some(_)) => &format!("multiplies to {short}"),
+            (Axis::Availability, ..) if short == "100%" => "100% available, barring partitions",
             (Axis::Availability, ..) => &format!("{short} available"),
             (_, 0, Some("retry")) => "a retry can run twice",
             (_, 0, Some("dual")) => "the stores can disagree",
@@ -80,7 +81,7 @@ impl Stage {
             (Axis::Recency, ..) => &format!("up to {short} stale"),
             (Axis::Auth, 0, _) => "the identity is dropped",
             (Axis::Auth, ..) => "the store knows the client",
-            (Axis::Idempotence, ..) => "a retry runs once",
+            (Axis::Idempotence, ..) => "a retried request takes effect once",
             (_, 0, Some(_)) => "does not span stores",
             (Axis::Order, 0, _) => "no order is guaranteed",
             (Axis::Visibility, 0, _) => "reads can be fractured",

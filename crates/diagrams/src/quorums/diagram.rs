@@ -226,12 +226,16 @@ fn headline(found: &QuorumAnalysis, known: &ClusterReport<'_>, verdicts: &[Verdi
     }
     let is_read = |it: &&ClientOperation| matches!(it.op, Op::Read(_)) && it.answered_by(known.now);
     let reads = known.operations().iter().filter(is_read).count();
-    let record = format!("no read was stale ({reads} checked)");
+    let last = known.operations().iter().rfind(is_read).and_then(|it| Some(it.ended? - it.invoked));
+    let took = last.map_or_else(String::new, |time| {
+        format!("; the last took {}", scene::number::duration(time.as_us()))
+    });
+    let record = format!("no read was stale ({reads} checked{took})");
     let (title, sentence) = if shared == 0 {
         ("A read can miss a write", format!("Two quorums can be disjoint, but so far {record}."))
     } else {
         let replicas = if shared == 1 { "replica" } else { "replicas" };
-        let rule = format!("Read and write quorums share at least {shared} {replicas}");
+        let rule = format!("The quorums share at least {shared} {replicas}");
         ("Reads see completed writes", format!("{rule}, and {record}."))
     };
     Headline::of(&meet(found), title, sentence)

@@ -11,8 +11,8 @@ use crate::kit::parts::label::first_fit;
 use crate::kit::parts::symbols::arrow;
 use crate::kit::replica_row::{ReplicaRow, draw_client, failed_link_labels, latest_of};
 use machine::{NodeId, NodeSet};
-use protocols::store::client::Op;
-use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token, number};
+use protocols::store::client::{Op, Outcome};
+use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token};
 
 struct Overlap<'a> {
     stage: &'a DrawContext<'a, Register>,
@@ -103,7 +103,7 @@ impl Overlap<'_> {
         rounded_polygon(scene, &corners, outline);
 
         let place = Rect { y: if writes { back } else { area.bottom() }, h: self.band, ..extent };
-        let labels = region_labels(quorum, writes);
+        let labels = region_labels(self.stage.params, quorum, writes);
         let (texts, style) = (labels.each_ref().map(String::as_str), TextStyle::new(self.size));
         first_fit(scene, place.inset(4.0, 0.0), place.center(), &texts, style.bold().middle());
         let symbol = if writes { "write-quorum" } else { "read-quorum" };
@@ -153,6 +153,14 @@ impl Overlap<'_> {
                     let (inner, outer) = (Point::new(home.x, region.center().y), rect.center());
                     let ends = [region.nearest(Point::new(home.x, outer.y)), rect.nearest(inner)];
                     arrow(scene, ends[side], ends[1 - side]);
+                    if let Some(Outcome::Read(value, _)) =
+                        quorum.operation.and_then(|it| it.ended_by(snapshot.at))
+                    {
+                        let gap = Rect { y: ends[0].y + 2.0, h: rect.y - ends[0].y - 4.0, ..strip };
+                        let at = ends[0].lerp(ends[1], 0.5).offset(12.0, 0.0);
+                        let text = format!("the read returns {value}");
+                        first_fit(scene, gap, at, &[&text], TextStyle::new(self.size - 1.0).bold());
+                    }
                     let (target, label) = (QuorumTarget::Caption("used"), "The client's quorum");
                     let place = Rect::around(ends[1 - side], 6.0, 6.0);
                     scene.add_hit(Hit::pointer_only(target, label, place));
@@ -192,10 +200,15 @@ impl Overlap<'_> {
 }
 
 /// Returns the wordings of a quorum's label, longest first.
-fn region_labels(quorum: ShownQuorum<'_>, writes: bool) -> [String; 5] {
+fn region_labels(params: &Params, quorum: ShownQuorum<'_>, writes: bool) -> [String; 5] {
     let (kind, letter) = if writes { ("Write", "W") } else { ("Read", "R") };
     let count = quorum.members.len();
-    let replicas = format!("{count} replica{}", if count == 1 { "" } else { "s" });
+    let mut replicas = format!("{count} replica{}", if count == 1 { "" } else { "s" });
+    let mut name = format!("{kind} quorum");
+    if params.set.system == QuorumKind::Counts {
+        replicas = format!("{letter} = {replicas}");
+        name = format!("{name}: {letter} = {count}");
+    }
     let (long, medium) = match quorum.operation {
         None => {
             let name = format!("A possible {} quorum", kind.to_lowercase());
@@ -203,14 +216,13 @@ fn region_labels(quorum: ShownQuorum<'_>, writes: bool) -> [String; 5] {
         }
         Some(ClientOperation { op: Op::Write(key, value), .. }) => {
             let value = text::assignment(*key, *value);
-            (format!("Write quorum: {replicas} stored {value}"), format!("Write quorum of {value}"))
+            (format!("Write quorum: {replicas} stored {value}"), name)
         }
-        Some(read) => {
-            let took =
-                number::duration((read.ended.unwrap_or(read.invoked) - read.invoked).as_us());
-            let name = format!("Read quorum: {replicas}");
-            (format!("{name} (the read took {took})"), name)
+        // A masking read ignores a version that too few replicas report, however new it is.
+        Some(_) if params.set.system == QuorumKind::Masking => {
+            (format!("Read quorum: {replicas}"), name)
         }
+        Some(_) => (format!("Read quorum: {replicas}; the newest version wins"), name),
     };
     [long, medium, format!("{kind} quorum"), kind.to_owned(), letter.to_owned()]
 }

@@ -236,7 +236,7 @@ fn main_picture(figure: &mut dyn Figure, (width, height): (f32, f32)) -> Vec<Str
 fn a_lane_names_each_change_of_its_guarantee() {
     for (example, axis, expected) in [
         ("chain", "Order", &["Linearizable", "Lost: no order is guaranteed"][..]),
-        ("chain", "Idempotence", &["A retry runs once"]),
+        ("chain", "Idempotence", &["A retried request takes effect once"]),
         ("ages", "Recency", &["Up to 1 s stale", "Weakened: adds up to 1.8 s"]),
         ("serializable", "Visibility", &["Serializable", "Lost: does not span stores"]),
         ("local", "Order", &["Linearizable"]),

@@ -78,7 +78,7 @@ fn the_step_that_is_named_is_the_cause_and_not_the_symptom() {
     for (id, step) in [
         ("vote", "0.970 s: C crashes"),
         ("read-index", "1.762 s: B handles \"r x\" from c2"),
-        ("own-term", "B handles \"I have all up to entry 2\" from A"),
+        ("own-term", "B handles \"log matches up to entry 2\" from A"),
         ("commit-wait", "0.102 s: A handles \"w x=1\" from c1"),
     ] {
         let said = labels(measured(&example(id)).as_mut(), "stopped");

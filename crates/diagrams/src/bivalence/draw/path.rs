@@ -229,13 +229,13 @@ impl PathView<'_> {
         }
     }
 
-    /// Explains the shapes and the branches, in the outer bands if their right ends are empty.
+    /// Explains the branches, in the outer bands if their right ends are empty.
     fn draw_explanations(&self, scene: &mut Scene, now: &Level) {
         if now.stand.valency != Valency::Bivalent || self.levels.len() < 2 {
             return;
         }
         let notes = [
-            (0, ["Each shape is a state of the", "processes p1, p2 and p3"]),
+            (0, ["Small diamonds are", "intermediate states"]),
             (2, ["Thin branches are message", "orders that were not taken"]),
         ];
         for (band, lines) in notes {

@@ -230,8 +230,8 @@ impl ObservableStore for Dynamo {
             PeerMessage::Get { key, .. } => format!("get {}", text::key(*key)),
             PeerMessage::Got { versions, .. } => format!("has {}", versions.read().0),
             PeerMessage::Repair { key, versions } => format!("repair {}", value(key, versions)),
-            PeerMessage::Handoff { key, versions } => format!("hand over {}", value(key, versions)),
-            PeerMessage::HandoffAck { key, .. } => format!("taken {}", text::key(*key)),
+            PeerMessage::Handoff { key, versions } => format!("hand off {}", value(key, versions)),
+            PeerMessage::HandoffAck { key, .. } => format!("handoff of {} stored", text::key(*key)),
             PeerMessage::Compare(hashes) => format!("compare {} hashes", hashes.len()),
             PeerMessage::Exchange { copies, .. } => format!("exchange {} keys", copies.len()),
         }
@@ -243,7 +243,7 @@ impl ObservableStore for Dynamo {
                 return Some(EventKind::Said(format!("suspects {server}")));
             }
             Note::SiblingsFound { key, siblings } => {
-                format!("holds {siblings} values of {} at once", text::key(*key))
+                format!("holds {siblings} conflicting values of {}", text::key(*key))
             }
             Note::Merged { key, siblings } => {
                 format!("replaces {siblings} values of {}", text::key(*key))
@@ -251,15 +251,17 @@ impl ObservableStore for Dynamo {
             Note::ReadRepaired { key, replica } => {
                 format!("repairs {} at {replica}", text::key(*key))
             }
-            Note::HintStored { owner, key } => format!("keeps {} for {owner}", text::key(*key)),
+            Note::HintStored { owner, key } => {
+                format!("stores a hint of {} for {owner}", text::key(*key))
+            }
             Note::HintRefused { owner, .. } => format!("has no room for a hint for {owner}"),
-            Note::HandedOff { owner, key } => format!("hands {} over to {owner}", text::key(*key)),
+            Note::HandedOff { owner, key } => format!("hands off {} to {owner}", text::key(*key)),
             Note::AntiEntropySynced { partner, keys } => {
                 let s = if *keys == 1 { "" } else { "s" };
-                format!("brings {keys} key{s} up to date with {partner}, found by Merkle trees")
+                format!("synchronizes {keys} key{s} with {partner}, using Merkle trees")
             }
             Note::CounterLost { key, .. } => {
-                format!("has lost its disk and re-used version numbers of {}", text::key(*key))
+                format!("has lost its disk and reused version numbers of {}", text::key(*key))
             }
             Note::SiblingsRead { op, values } => return Some(EventKind::Siblings(*op, *values)),
             Note::Unsuspected { .. } | Note::Refused { .. } => return None,

@@ -72,7 +72,7 @@ impl ObservableStore for LazyReplication {
     }
 
     fn event_kind(note: &Note) -> Option<EventKind> {
-        Some(EventKind::Said(format!("deletes {}, whose time is over", text::key(*note))))
+        Some(EventKind::Said(format!("deletes {}, which has expired", text::key(*note))))
     }
 
     fn message_kind(peer: &PeerMessage) -> MessageKind {
@@ -82,6 +82,6 @@ impl ObservableStore for LazyReplication {
     fn describe_message(peer: &PeerMessage) -> String {
         let one = |entry: &protocols::store::lazy::Entry| text::register(entry.key, entry.value);
         let all = peer.entries.iter().map(one).collect::<Vec<_>>().join(", ");
-        if peer.compares { all + "; and you?" } else { all }
+        if peer.compares { all + "; requests a comparison" } else { all }
     }
 }

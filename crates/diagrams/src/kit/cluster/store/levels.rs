@@ -111,7 +111,7 @@ impl ObservableStore for Levels {
             PeerMessage::Read(_, key) => format!("read {} for a client", text::key(*key)),
             PeerMessage::Outcome(_, Outcome::Written, _) => "written".to_owned(),
             PeerMessage::Outcome(_, outcome, _) => text::outcome(*outcome),
-            PeerMessage::HowFar(_) => "asks how far the log is".to_owned(),
+            PeerMessage::HowFar(_) => "request the commit index".to_owned(),
             PeerMessage::SoFar(_, index) => format!("committed up to #{index}"),
         }
     }

@@ -145,10 +145,12 @@ impl ObservableStore for Lock {
 
     fn event_kind(note: &Note) -> Option<EventKind> {
         Some(EventKind::Said(match note {
-            Note::Ended(epoch) => format!("lets the lease of token {epoch} end"),
-            Note::Returned(epoch) => format!("has the lock of token {epoch} back"),
-            Note::Relies(epoch) => format!("has the lock, with token {epoch}"),
-            Note::Stops(epoch) => format!("gives the lock up, with token {epoch}"),
+            Note::Ended(epoch) => format!("lets the lease with token {epoch} expire"),
+            Note::Returned(epoch) => {
+                format!("learns that the lock with token {epoch} was released")
+            }
+            Note::Relies(epoch) => format!("acquires the lock with token {epoch}"),
+            Note::Stops(epoch) => format!("gives up the lock with token {epoch}"),
             Note::Fenced(epoch, _) => format!("refuses token {epoch}: it has seen a higher one"),
             Note::Granted(..) | Note::Acted { .. } => return None,
         }))
@@ -186,19 +188,19 @@ impl ObservableStore for Lock {
 
     fn describe_message(peer: &PeerMessage) -> String {
         match peer {
-            PeerMessage::Ask(_) => "asks for the lock".to_owned(),
-            PeerMessage::Grant(epoch, _) => format!("you have the lock, with token {epoch}"),
-            PeerMessage::Deny(holder, _) => format!("{holder} has the lock"),
-            PeerMessage::Recall(_) => "give the lock back".to_owned(),
-            PeerMessage::Return(epoch) => format!("gives back token {epoch}"),
+            PeerMessage::Ask(_) => "request the lock".to_owned(),
+            PeerMessage::Grant(epoch, _) => format!("lock granted with token {epoch}"),
+            PeerMessage::Deny(holder, _) => format!("denied: {holder} holds the lock"),
+            PeerMessage::Recall(_) => "release the lock".to_owned(),
+            PeerMessage::Return(epoch) => format!("lock with token {epoch} released"),
             PeerMessage::Load(epoch) => format!("read all, with token {epoch}"),
-            PeerMessage::Loaded(..) => "all that is stored".to_owned(),
+            PeerMessage::Loaded(..) => "all stored values".to_owned(),
             PeerMessage::Act(epoch, _, Some((key, value))) => {
                 format!("write {}, with token {epoch}", text::register(*key, *value))
             }
             PeerMessage::Act(epoch, ..) => format!("is token {epoch} still the highest?"),
             PeerMessage::Done(..) => "done".to_owned(),
-            PeerMessage::Fenced(_, highest) => format!("refused: token {highest} was here"),
+            PeerMessage::Fenced(_, highest) => format!("refused: already saw token {highest}"),
             PeerMessage::Forward(_, op) => format!("{} for a client", text::op(*op)),
             PeerMessage::Outcome(_, Outcome::Written) => "written".to_owned(),
             PeerMessage::Outcome(_, outcome) => text::outcome(*outcome),

@@ -107,7 +107,7 @@ impl<S: ObservableStore> ObservableStore for Modes<S> {
 
     fn describe_message(peer: &Self::Peer) -> String {
         match peer {
-            modes::PeerMessage::Here => "I am here".to_owned(),
+            modes::PeerMessage::Here => "heartbeat".to_owned(),
             modes::PeerMessage::Store(peer) => S::describe_message(peer),
         }
     }

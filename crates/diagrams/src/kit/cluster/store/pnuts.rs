@@ -67,7 +67,7 @@ impl ObservableStore for Pnuts {
     fn event_kind(note: &Note) -> Option<EventKind> {
         match note {
             Note::HandedOver { key, to } => Some(EventKind::Said(format!(
-                "hands {} over to {to}, its new master",
+                "transfers {} to its new master, {to}",
                 text::key(*key)
             ))),
             Note::Refused(_) => None,

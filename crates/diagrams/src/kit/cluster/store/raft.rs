@@ -162,13 +162,13 @@ impl ObservableStore for Raft {
             Note::BecameLeader { term } => EventKind::Led(*term),
             Note::SteppedDown { .. } => EventKind::SteppedDown,
             Note::StartedPreVote { term } => {
-                EventKind::Said(format!("asks whether it could win term {term}"))
+                EventKind::Said(format!("starts a pre-vote for term {term}"))
             }
             Note::Truncated { from } => {
-                EventKind::Said(format!("throws away its log from entry {from} on"))
+                EventKind::Said(format!("truncates its log from entry {from}"))
             }
             Note::InstalledSnapshot { index } => {
-                EventKind::Said(format!("takes over a snapshot up to entry {index}"))
+                EventKind::Said(format!("installs a snapshot up to entry {index}"))
             }
             Note::Restarted { .. }
             | Note::Voted { .. }
@@ -193,27 +193,27 @@ impl ObservableStore for Raft {
 
     fn describe_message(peer: &Message) -> String {
         match peer {
-            Message::RequestVote(ballot) => format!("vote for me in term {}", ballot.term),
-            Message::Vote { granted: true, term } => format!("you have my vote in term {term}"),
+            Message::RequestVote(ballot) => format!("request a vote in term {}", ballot.term),
+            Message::Vote { granted: true, term } => format!("vote granted in term {term}"),
             Message::RequestPreVote(ballot) => {
-                format!("would you vote for me in term {}?", ballot.term)
+                format!("request a pre-vote for term {}", ballot.term)
             }
-            Message::PreVote { granted: true, .. } => "I would vote for you".to_owned(),
+            Message::PreVote { granted: true, .. } => "pre-vote granted".to_owned(),
             Message::Vote { term, .. } | Message::PreVote { term, .. } => {
-                format!("not my vote: I know of term {term}")
+                format!("vote refused in term {term}")
             }
             Message::Append(append) => match append.entries.as_slice() {
-                [] => format!("I lead term {}", append.term),
+                [] => format!("heartbeat in term {}", append.term),
                 entries => {
                     let write = |entry: &Entry| entry.command.map(|it| register(it.key, it.value));
                     let writes: Vec<_> = entries.iter().filter_map(write).collect();
-                    format!("log from entry {} on: {}", append.prev + 1, writes.join(", "))
+                    format!("append from entry {}: {}", append.prev + 1, writes.join(", "))
                 }
             },
-            Message::Appended { matched, .. } => format!("I have all up to entry {matched}"),
-            Message::Rejected { prev, .. } => format!("my log differs at entry {prev}"),
+            Message::Appended { matched, .. } => format!("log matches up to entry {matched}"),
+            Message::Rejected { prev, .. } => format!("log differs at entry {prev}"),
             Message::InstallSnapshot { snapshot, .. } => {
-                format!("all there is up to entry {}", snapshot.index)
+                format!("snapshot up to entry {}", snapshot.index)
             }
             Message::Forward(_, what) => format!("{} for a client", text::op(*what)),
             Message::Relay(_, came) => text::outcome(*came),

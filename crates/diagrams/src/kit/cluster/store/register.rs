@@ -121,9 +121,11 @@ impl ObservableStore for Abd {
 
     fn event_kind(note: &Note) -> Option<EventKind> {
         Some(EventKind::Said(match note {
-            Note::Refused(_) => "refuses a write: only one replica takes them".to_owned(),
-            Note::WritesBack { copy, .. } => format!("stores {} before it answers", copy.value),
-            Note::Doubts(_) => "can believe no answer".to_owned(),
+            Note::Refused(_) => "refuses a write: only one replica accepts writes".to_owned(),
+            Note::WritesBack { copy, .. } => {
+                format!("writes back {} before it replies", copy.value)
+            }
+            Note::Doubts(_) => "finds no value that enough replicas confirm".to_owned(),
         }))
     }
 
@@ -147,7 +149,7 @@ impl ObservableStore for Abd {
 
     fn describe_message(peer: &PeerMessage) -> String {
         match peer {
-            PeerMessage::Query { key, .. } => format!("which {} do you hold?", text::key(*key)),
+            PeerMessage::Query { key, .. } => format!("query {}", text::key(*key)),
             PeerMessage::Answer { copy, .. } => format!("has {}", copy.value),
             PeerMessage::Store { key, copy, .. } => {
                 format!("store {}", text::register(*key, copy.value))

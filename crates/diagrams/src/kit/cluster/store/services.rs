@@ -88,7 +88,7 @@ impl ObservableStore for Services {
         if state.and_then(State::anonymous).is_some() {
             broken.push(InvariantViolation {
                 id: "auth",
-                why: "a store got a call without identity".to_owned(),
+                why: "a store received a call without the client's identity".to_owned(),
             });
         }
         broken
@@ -136,7 +136,9 @@ impl ObservableStore for Services {
             Note::Store(0, note) => return Levels::event_kind(note),
             Note::Store(..) => return None,
             Note::Hit(at) => EventKind::Tended(format!("answers from cache {}", at + 1)),
-            Note::Failed(at) => EventKind::Tended(format!("gets an error from service {}", at + 1)),
+            Note::Failed(at) => {
+                EventKind::Tended(format!("receives an error from service {}", at + 1))
+            }
             Note::Degraded(at) => {
                 EventKind::Said(format!("answers from cache {}: degraded, may be stale", at + 1))
             }
