@@ -172,8 +172,8 @@ impl Designs {
         unbeaten
     }
 
-    /// Returns the design that beats the user's with the fewest changes, and their number. Among
-    /// several such designs, it returns the one with the largest relative improvement.
+    /// Returns a design that beats the user's, and the number of changes that lead to it. It
+    /// prefers a design on the frontier, then the fewest changes, then the largest improvement.
     pub fn better(&self, axes: [Axis; 2]) -> Option<(&Measurement, usize)> {
         let own = self.own()?;
         let as_safe = |one: &&Measurement| one.linearizable || !own.linearizable;
@@ -181,7 +181,9 @@ impl Designs {
         let counted = better.map(|one| (one, one.plan.changes(&own.plan)));
         let ratio = |one: &Measurement, axis| one.value(axis) / own.value(axis).max(1e-3);
         let score = |one| ((ratio(one, axes[0]) + ratio(one, axes[1])) * 1e6) as u64;
-        counted.min_by_key(|(one, changes)| (*changes, score(one)))
+        let frontier = self.frontier(axes, own.linearizable);
+        let is_behind = |one: &Measurement| !frontier.iter().any(|it| std::ptr::eq(*it, one));
+        counted.min_by_key(|(one, changes)| (is_behind(one), *changes, score(one)))
     }
 }
 

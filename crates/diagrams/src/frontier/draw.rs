@@ -7,6 +7,7 @@ use super::diagram::least;
 use super::measurement::Measurement;
 use super::params::{Axis, Params};
 use super::target::FrontierTarget;
+use crate::kit::parts::label::first_fit;
 use crate::kit::parts::symbols::MIDDLE;
 use crate::kit::plot::Plot;
 use figure::{LegendSymbol, words};
@@ -78,10 +79,12 @@ impl Chart<'_> {
         let label = "Each grey dot is a simulated design that is not on the frontier";
         canvas.add_hit(FrontierTarget::Designs, label, canvas.plot.rect, "design");
         let impossible = canvas.draw_impossible();
+        let mut dots = Vec::new();
         for one in self.designs.measured().filter(|one| shows_all || one.linearizable) {
             if canvas.is_visible(one) {
                 let radius = if self.designs.count() > 500 { 2.0 } else { 3.0 };
                 canvas.scene.circle(canvas.place(one), radius, DOMINATED);
+                dots.push(Rect::around(canvas.place(one), radius, radius));
             }
         }
         let mut lines = vec![(canvas.draw_frontier(&frontier, Token::Blue), Token::Blue)];
@@ -96,7 +99,7 @@ impl Chart<'_> {
         if self.is_detailed {
             canvas.draw_products();
         }
-        canvas.draw_own();
+        canvas.draw_own(&dots);
         canvas.label_regions(&lines);
     }
 
@@ -107,7 +110,7 @@ impl Chart<'_> {
             return 112.0;
         }
         let floor = if axis.is_time() { 2.5 * least(self.params) } else { 0.0 };
-        let mut end = floor.max(1.5 * own.unwrap_or(0.0)).max(4.0);
+        let mut end = floor.max(1.3 * own.unwrap_or(0.0)).max(4.0);
         if self.designs.progress().is_none() {
             end = frontier.iter().fold(end, |end, one| end.max(1.15 * one.value(axis)));
         }
@@ -115,7 +118,7 @@ impl Chart<'_> {
             end = self
                 .designs
                 .named()
-                .fold(1.3 * end, |end, (_, one)| end.max(1.1 * one.value(axis)));
+                .fold(1.5 * end, |end, (_, one)| end.max(1.1 * one.value(axis)));
         }
         end
     }
@@ -222,26 +225,41 @@ impl Canvas<'_> {
         Some((main.label, edge[0].lerp(edge[1], 0.5)))
     }
 
-    /// Labels the impossible region inside if it is large, and with a callout otherwise.
+    /// Labels the impossible region inside if it is large, and beside it otherwise.
     fn label_impossible(&mut self, text: &str, edge: Point) {
         let origin = self.plot.point(0.0, 0.0);
         let middle = origin.lerp(edge, 0.6);
+        if self.axes.iter().all(|axis| axis.is_time()) && self.plot.rect.w > 480.0 {
+            return self.label_latency_bound(edge);
+        }
         if edge.x - origin.x > 130.0 && origin.y - edge.y > 50.0 {
             self.plot.draw_label(self.scene, (text, Token::Red), &[middle], Point::new(0.0, 1.0));
             return;
         }
-        let is_short =
-            self.plot.rect.w <= 480.0 && self.axes[0].is_time() && self.axes[1].is_time();
+        let is_short = self.axes.iter().all(|axis| axis.is_time());
         let text = (if is_short { "Impossible if linearizable" } else { text }, Token::Red);
         // The label stays above a frontier that runs along the x axis.
         let lift = if self.chart.is_detailed { 30.0 } else { 12.0 };
         let foot = Point::new(2.0 * edge.x - origin.x, origin.y - lift);
         let anchors = [0.0, 30.0, 60.0].map(|right| foot.offset(right, 0.0));
-        if let Some(label) = self.plot.draw_label(self.scene, text, &anchors, Point::new(4.0, 0.0))
-        {
-            let leader = [middle, label.nearest(middle)];
-            self.plot.draw_line(self.scene, &leader, Style::stroke(Token::Red, 1.25));
+        self.plot.draw_label(self.scene, text, &anchors, Point::new(4.0, 0.0));
+    }
+
+    /// Names the theorem behind the red triangle, beside the middle of its `edge`.
+    fn label_latency_bound(&mut self, edge: Point) {
+        let origin = self.plot.point(0.0, 0.0);
+        let (width, height) = (edge.x - origin.x, origin.y - edge.y);
+        let is_large = width > 90.0 && height > 30.0;
+        if is_large {
+            let (at, style) = (origin.offset(12.0, -0.5 * height), self.plot.text.bold());
+            first_fit(self.scene, self.plot.rect, at, &["Impossible"], style.token(Token::Red));
         }
+        let title =
+            if is_large { "Lipton–Sandberg bound" } else { "Impossible (Lipton–Sandberg)" };
+        let sum = least(self.chart.params).floor();
+        let text = format!("{title}\nif linearizable, read + write ≥ {sum} ms");
+        let anchors = [0.45, 0.7, 1.0].map(|by| edge.offset(by * width, by * height - 28.0));
+        self.plot.draw_label(self.scene, (&text, Token::Red), &anchors, Point::new(2.0, 0.0));
     }
 
     /// Draws a frontier as a staircase, and tints the region that the linearizable one dominates.
@@ -274,8 +292,8 @@ impl Canvas<'_> {
         line
     }
 
-    /// Draws the user's design, and an arrow to the better design that needs the fewest changes.
-    fn draw_own(&mut self) {
+    /// Draws the user's design, and an arrow to a better one. Its label avoids `dots` if it can.
+    fn draw_own(&mut self, dots: &[Rect]) {
         let Chart { params, designs, own, .. } = self.chart;
         if *own == [None; 2] {
             return;
@@ -294,7 +312,7 @@ impl Canvas<'_> {
             if self.plot.rect.w <= 480.0 {
                 text = text.replace("'s replica", "");
             }
-            let toward = Point::new(14.0, 14.0);
+            let toward = Point::new(-28.0, 0.0);
             self.plot.draw_callout(self.scene, (&text, Token::Ink), to, toward);
             self.scene.circle(to, 8.0, RING);
         }
@@ -313,7 +331,23 @@ impl Canvas<'_> {
                 "Your design\nin the main run".to_owned()
             }
         };
-        self.plot.draw_callout(self.scene, (&text, Token::Ink), at, Point::new(20.0, 0.0));
+        let first = self.plot.taken.len();
+        self.plot.taken.extend(dots);
+        self.plot.has_plates = false;
+        let place = [14.0, 30.0, 45.0, 60.0].into_iter().find_map(|reach| {
+            self.plot.draw_label(self.scene, (&text, Token::Ink), &[at], Point::new(reach, reach))
+        });
+        self.plot.taken.drain(first..first + dots.len());
+        self.plot.has_plates = true;
+        if let Some(place) = place {
+            self.plot.draw_line(
+                self.scene,
+                &[at, place.nearest(at)],
+                Style::stroke(Token::Muted, 1.25),
+            );
+        } else {
+            self.plot.draw_callout(self.scene, (&text, Token::Ink), at, Point::new(20.0, 0.0));
+        }
         draw_own(self.scene, at);
     }
 
@@ -330,32 +364,52 @@ impl Canvas<'_> {
                 self.label_frontier([*first, *second, *corner, *last], *token, lines.len());
             }
         }
-        let anchors = [(1.0, 1.0), (0.8, 1.0), (1.0, 0.8)].map(|(x, y)| self.plot.point(x, y));
-        let text = if is_wide {
-            "Dominated: beaten by another design\neach dot is one simulated design"
-        } else {
-            "Dominated"
-        };
-        if !lines[0].0.is_empty() {
-            self.plot.draw_label(self.scene, (text, Token::Ink), &anchors, Point::new(-4.0, 4.0));
+        let (bounds, style) = (self.scene.bounds(), self.plot.text);
+        if let Some(top) = lines[0].0.first() {
+            let at = self.plot.point(1.0, 1.0).offset(0.0, -0.9 * style.font.size);
+            let texts = ["Dominated: each grey dot is beaten by another design", "Dominated"];
+            let above = Rect { x: top.x, w: bounds.right() - top.x, ..bounds };
+            first_fit(self.scene, above, at, &texts, style.bold().muted().end());
+            if lines.len() == 1 && designs.progress().is_none() {
+                self.label_gap(top.x);
+            }
         }
         if is_wide {
-            let at = self.plot.point(1.0, 1.0).offset(0.0, -1.1 * self.plot.text.font.size);
-            self.scene.text(at, "Lower is better on both axes", self.plot.text.muted().end());
+            let at = self.plot.point(1.0, 0.0).offset(0.0, 2.64 * style.font.size);
+            first_fit(
+                self.scene,
+                bounds,
+                at,
+                &["Lower is better on both axes"],
+                style.muted().end(),
+            );
         }
+    }
+
+    /// Labels the space between the latency bound and the frontier, which starts at `right`.
+    fn label_gap(&mut self, right: f32) {
+        let rect = self.plot.rect;
+        let text = match right - rect.x {
+            _ if !self.axes.iter().all(|axis| axis.is_time()) => return,
+            240.0.. => "Not ruled out by the bound\nbut no design was found here",
+            105.0.. => "Not ruled out\nbut none found",
+            _ => return,
+        };
+        let at = Point::new(rect.x.midpoint(right), rect.y + rect.h * 0.2);
+        self.plot.draw_label(self.scene, (text, Token::Muted), &[at], Point::new(0.0, 1.0));
     }
 
     /// Labels one of `count` frontiers along its first or last segment.
     fn label_frontier(&mut self, [a, b, c, d]: [Point; 4], token: Token, count: usize) {
         let text = match (token, count) {
             (Token::Green, _) => "Frontier of all designs",
-            (_, 1) if self.plot.rect.w > 480.0 => "Frontier\nthe best linearizable designs found",
+            (_, 1) if self.plot.rect.w > 480.0 => "Frontier\nbest linearizable designs found",
             (_, 1) => "Frontier",
             _ => "Linearizable frontier",
         };
         let token = if token == Token::Green { Token::Ink } else { token };
-        let anchors = [c.lerp(d, 0.6), c.lerp(d, 0.85), a.lerp(b, 0.3), a.lerp(b, 0.7)];
-        self.plot.draw_label(self.scene, (text, token), &anchors, Point::new(0.0, 8.0));
+        let anchors = [c.lerp(d, 0.7), c.lerp(d, 0.85), a.lerp(b, 0.3), a.lerp(b, 0.7)];
+        self.plot.draw_label(self.scene, (text, token), &anchors, Point::new(0.0, 5.0));
     }
 
     /// Draws the designs that are modelled on real products.

@@ -6,8 +6,8 @@ use super::control_run::{ControlRun, retarget};
 use super::diagram::{Guardian, Store, at_stake, byzantine};
 use super::params::Params;
 use super::target::GuardianTarget;
-use crate::kit::cluster::{ClusterMonitor, DrawContext, Run, process_name};
-use crate::kit::parts::label::first_fit;
+use crate::kit::cluster::{ClientOperation, ClusterMonitor, DrawContext, Run, process_name};
+use crate::kit::parts::label::{first_fit, labelled_box};
 use crate::kit::parts::symbols::arrow;
 use crate::kit::replica_row::{self, ReplicaRow, latest_of, result_labels};
 use figure::{RunTarget, VerdictStatus};
@@ -42,8 +42,8 @@ pub fn draw(
     let area = scene.bounds().inset(if narrow { 6.0 } else { 16.0 }, 6.0);
     let (height, gap) = match (narrow, tall) {
         (true, _) => (104.0, 6.0),
-        (false, true) => (116.0, 40.0),
-        (false, false) => (80.0, 20.0),
+        (false, true) => (62.0, 32.0),
+        (false, false) => (58.0, 18.0),
     };
     let (top, rest) = area.split_top(height);
     let below = rest.split_top(gap).1;
@@ -59,14 +59,12 @@ pub fn draw(
     let (now, mut row) = (stage.watch.snapshot().at, None);
     for (on, area) in [false, true].into_iter().zip(panels) {
         let panel = Panel { params, on, area, narrow };
-        let outline = if on == params.on {
-            Style::stroke(Token::Ink, 2.0)
-        } else {
-            Style::stroke(Token::Gray, 1.0).dashed()
-        };
+        let outline = Style::stroke(Token::Ink, if narrow && on != params.on { 0.75 } else { 1.5 });
         scene.rect(area, 10.0, outline);
-        if !narrow {
-            let from = boxes[MECHANISM].center().offset(if on { 24.0 } else { -24.0 }, top.h / 2.0);
+        if !narrow && on == params.on {
+            let corner = Point::new(area.right() - 12.0, area.y + 16.0);
+            first_fit(scene, area, corner, &["selected"], SMALL.muted().end());
+            let from = boxes[MECHANISM].center().offset(0.0, top.h / 2.0);
             let (x, y) = (area.center().x, from.y + gap / 2.0);
             let points = [from, Point::new(from.x, y), Point::new(x, y), Point::new(x, area.y)];
             scene.path().polyline(points).draw(outline);
@@ -102,33 +100,34 @@ fn chain_boxes(area: Rect, narrow: bool) -> [Rect; 5] {
 fn draw_chain(scene: &mut Scene, params: &Params, boxes: &[Rect; 5]) {
     let chain = chain::of(params.guard);
     for (index, (&rect, (name, token))) in boxes.iter().zip(LINKS).enumerate() {
-        let is_missing = index == MECHANISM && !params.on;
-        let outline = Style::stroke(token, 1.75);
-        scene.rect(rect, 8.0, Style::fill(token).alpha(if is_missing { 12 } else { 34 }));
-        scene.rect(rect, 8.0, if is_missing { outline.dashed() } else { outline });
-        let hit = Hit::new(GuardianTarget::Chain(index), chain.sentences()[index], rect);
-        scene.add_hit(hit.symbol(if is_missing { "link-gone" } else { "link-kept" }));
-        let (size, leading) = if rect.h > 100.0 { (15.0, 19.0) } else { (13.0, 15.0) };
-        let style = TextStyle::new(size).middle();
-        let mut at = Point::new(rect.center().x, rect.y + (rect.h * 0.17).max(11.5));
-        let mut title = at;
-        if index == MECHANISM && rect.h < 70.0 {
-            title.x -= 16.0;
-            draw_switch(scene, Point::new(rect.right() - 17.0, at.y), 6.0, params.on);
-        } else if index == MECHANISM {
-            let radius = rect.h * 0.095;
-            let switch = Point::new(at.x - 14.0, rect.bottom() - 1.7 * radius);
-            draw_switch(scene, switch, radius, params.on);
-            let state = if params.on { "on" } else { "off" };
-            let label = switch.offset(2.0 * radius + 7.0, 0.0);
-            first_fit(scene, rect, label, &[state], TextStyle::new(size).bold());
+        let is_off = index >= MECHANISM && !params.on;
+        if is_off {
+            scene.rect(rect, 8.0, Style::stroke(Token::Gray, 1.0).dashed());
+        } else {
+            scene.rect(rect, 8.0, Style::fill(token).alpha(14));
+            scene.rect(rect, 8.0, Style::stroke(token, 1.0));
         }
-        first_fit(scene, rect, title, &[name], style.bold());
-        let lines = wrap(chain.labels[index], style.font, rect.w - rect.h.min(100.0) * 0.2);
-        let spare = rect.bottom() - at.y - leading * (lines.len() + 1) as f32;
-        at.y += if index == MECHANISM { (spare - 28.0).max(0.0) } else { spare.max(0.0) } * 0.35;
+        let hit = Hit::new(GuardianTarget::Chain(index), chain.sentences()[index], rect);
+        scene.add_hit(hit.symbol(if is_off { "link-gone" } else { "link-kept" }));
+        let style = if is_off && index > MECHANISM { SMALL.muted() } else { SMALL }.middle();
+        let mut at = Point::new(rect.center().x, rect.y + (rect.h * 0.22).max(11.5));
+        let mut title = at;
+        let mut label = chain.labels[index].to_owned();
+        if index == MECHANISM {
+            title.x -= 16.0;
+            draw_switch(scene, Point::new(at.x + 37.0, at.y), 6.0, params.on);
+            label += if params.on { ": on" } else { ": off" };
+        }
+        let long_name = match index {
+            3 if is_off => "Missing evidence",
+            4 if is_off => "Unguarded action",
+            _ => name,
+        };
+        first_fit(scene, rect, title, &[long_name, name], style.bold());
+        let lines = wrap(&label, style.font, rect.w - 4.0);
+        at.y += (rect.bottom() - at.y - 15.0 * (lines.len() + 1) as f32).max(0.0) * 0.5;
         for line in lines {
-            at.y += leading;
+            at.y += 15.0;
             first_fit(scene, rect, at, &[&line], style);
         }
     }
@@ -169,8 +168,8 @@ impl Panel<'_> {
         // The heights of the result, the space above and below the replicas, and the clients.
         let (inner, [head, above, below, clients]) = match self.area.h {
             _ if self.narrow => (self.area.inset(8.0, 2.0), [20.0, 12.0, 0.0, 20.0]),
-            ..260.0 => (self.area.inset(8.0, 7.0), [40.0, 20.0, 8.0, 36.0]),
-            _ => (self.area.inset(12.0, 12.0), [54.0, 36.0, 14.0, 46.0]),
+            ..290.0 => (self.area.inset(8.0, 7.0), [40.0, 20.0, 8.0, 36.0]),
+            _ => (self.area.inset(12.0, 12.0), [58.0, 44.0, 22.0, 50.0]),
         };
         let (head, body) = inner.split_top(head);
         self.draw_result(watch, run, head, scene);
@@ -183,12 +182,7 @@ impl Panel<'_> {
         if self.narrow {
             list_clients(watch, run, strip, scene);
         } else {
-            let clients = NodeSet::first(snapshot.nodes.len()).minus(snapshot.all_servers());
-            for (id, rect, home) in row.place_clients(watch, clients, strip, strip.w * 0.31) {
-                let from = Point::new(rect.center().x, rect.y);
-                scene.line(from, home, Style::stroke(Token::Gray, 1.25));
-                replica_row::draw_client(watch, run, (id, rect), scene);
-            }
+            draw_clients(watch, run, (&row, strip), scene);
         }
         let first = scene.hits.len();
         let failed = row.draw_partitions(watch, scene);
@@ -251,17 +245,76 @@ impl Panel<'_> {
     }
 }
 
-/// Lists each client's latest result in one line.
-fn list_clients(watch: &ClusterMonitor, run: &Run<Store>, area: Rect, scene: &mut Scene) {
+/// Returns each client's latest operation, in the order in which they began.
+fn latest_operations(watch: &ClusterMonitor, run: &Run<Store>) -> Vec<ClientOperation> {
     let snapshot = watch.snapshot();
     let report = watch.report(run, snapshot.at);
     let clients = NodeSet::first(snapshot.nodes.len()).minus(snapshot.all_servers());
+    let latest = clients.iter().filter_map(|id| latest_of(report.operations(), id, snapshot.at));
+    let mut latest: Vec<ClientOperation> = latest.cloned().collect();
+    machine::sort_by_key(&mut latest, |it| it.invoked.as_us());
+    latest
+}
+
+/// Draws the clients that have made a request, numbered in the order of their latest requests.
+/// Until the first request, it draws all clients. A request that failed is safe, so it is yellow.
+fn draw_clients(
+    watch: &ClusterMonitor,
+    run: &Run<Store>,
+    (row, strip): (&ReplicaRow, Rect),
+    scene: &mut Scene,
+) {
+    let (snapshot, latest) = (watch.snapshot(), latest_operations(watch, run));
+    let clients = if latest.is_empty() {
+        NodeSet::first(snapshot.nodes.len()).minus(snapshot.all_servers())
+    } else {
+        latest.iter().map(|it| it.id.client).collect()
+    };
+    for (id, rect, home) in row.place_clients(watch, clients, strip, strip.w * 0.42) {
+        scene.line(Point::new(rect.center().x, rect.y), home, Style::stroke(Token::Gray, 1.25));
+        let Some(order) = latest.iter().position(|it| it.id.client == id) else {
+            replica_row::draw_client(watch, run, (id, rect), scene);
+            continue;
+        };
+        let (labels, token) = result_labels(&latest[order], snapshot.at);
+        let has_failed = token == Token::Red && !latest[order].answered_by(snapshot.at);
+        let token = if has_failed { Token::Ink } else { token };
+        scene.rect(rect, 6.0, Style::fill(Token::Surface));
+        if has_failed {
+            scene.rect(rect, 6.0, Style::fill(Token::Yellow).alpha(70));
+        }
+        let (name, short) =
+            (format!("Client {}", id.index() + 1 - snapshot.servers), process_name(run, id));
+        let style = TextStyle::new(if rect.h < 42.0 { 13.0 } else { 15.0 }).token(token);
+        let lines: [(&[&str], TextStyle); 2] =
+            [(&[&name, &short], style.bold()), (&labels.each_ref().map(String::as_str), style)];
+        labelled_box(scene, rect, Style::stroke(token, 1.5), &lines);
+        if latest.len() > 1 && rect.w > 90.0 {
+            let (at, number) = (Point::new(rect.x + 10.0, rect.y + 2.0), (order + 1).to_string());
+            scene.circle(at, 11.0, Style::fill(Token::Ink));
+            first_fit(
+                scene,
+                scene.bounds(),
+                at,
+                &[&number],
+                style.bold().middle().token(Token::Surface),
+            );
+        }
+        let home = snapshot.nodes[id.index()].home;
+        let label = format!("Client {short}, connected to {home}, {}", labels[0]);
+        scene.add_hit(Hit::new(RunTarget::Process(&short), label, rect).symbol("client"));
+    }
+}
+
+/// Lists each client's latest result in one line.
+fn list_clients(watch: &ClusterMonitor, run: &Run<Store>, area: Rect, scene: &mut Scene) {
+    let snapshot = watch.snapshot();
     let mut rest = area;
-    for (index, id) in clients.iter().enumerate() {
-        let Some(latest) = latest_of(report.operations(), id, snapshot.at) else { continue };
-        let (labels, token) = result_labels(latest, snapshot.at);
-        let texts = [0, 1].map(|at| format!("Client {}: {}", index + 1, labels[at]));
-        let style = SMALL.token(token);
+    for latest in latest_operations(watch, run) {
+        let (id, (labels, token)) = (latest.id.client, result_labels(&latest, snapshot.at));
+        let number = id.index() + 1 - snapshot.servers;
+        let texts = [0, 1].map(|at| format!("Client {number}: {}", labels[at]));
+        let style = if latest.answered_by(snapshot.at) { SMALL.token(token) } else { SMALL };
         let at = Point::new(rest.x + 3.0, rest.center().y);
         if let Some(place) = first_fit(scene, rest, at, &[&texts[0], &texts[1]], style) {
             let name = process_name(run, id);

@@ -16,7 +16,7 @@ struct Machine<'a> {
     /// The current period of each replica.
     current: Vec<ModePeriod>,
     text: TextStyle,
-    /// True if the boxes have room for large text and response counts.
+    /// True if the boxes have room for large text and a note on wrong modes.
     roomy: bool,
 }
 
@@ -26,12 +26,16 @@ pub fn draw(picture: &Picture<'_>, area: Rect, zoom: f32, scene: &mut Scene) {
     let (top, bottom) = area.split_top((area.h - if roomy { 128.0 } else { 98.0 }).max(40.0));
     let top = top.inset(if narrow { 4.0 } else { 16.0 }, if roomy { 10.0 } else { 5.0 });
     let between = if roomy { 50.0 } else { 28.0 };
-    let (w, h) = (top.w * if narrow { 0.385 } else { 0.35 }, ((top.h - between) / 2.0).max(8.0));
+    let (w, h) = (top.w * if narrow { 0.385 } else { 0.235 }, ((top.h - between) / 2.0).max(8.0));
     let normal = Rect::new(top.x, top.y, w, h);
     let recovery = Rect { y: top.y + h + between, ..normal };
-    let degraded = Rect::new(top.right() - w, top.y, w, 2.0 * h + between);
-    let floor = Rect { x: degraded.x, ..recovery }.inset(if narrow { 4.0 } else { 10.0 }, 0.0);
-    let floor = Rect { y: floor.y + h * 0.1, h: h * 0.83, ..floor };
+    let (degraded, floor) = if narrow {
+        (Rect { x: top.right() - w, ..normal }, Rect { x: top.right() - w, ..recovery })
+    } else {
+        let floor =
+            Rect::new(top.right() - top.w * 0.21, top.center().y - h / 2.0, top.w * 0.21, h);
+        (Rect::new(top.x + top.w * 0.43, top.y, top.w * 0.22, 2.0 * h + between), floor)
+    };
 
     let latest = picture.spans.chunk_by(|a, b| a.server == b.server).filter_map(<[_]>::last);
     let mut current: Vec<ModePeriod> = latest.copied().collect();
@@ -40,16 +44,14 @@ pub fn draw(picture: &Picture<'_>, area: Rect, zoom: f32, scene: &mut Scene) {
     }
     let text = TextStyle::new(if roomy { 15.0 } else { 13.0 });
     let machine = Machine { picture, current, text, roomy };
-    tinted(scene, degraded, TOKENS[1], 2.0);
-    scene.rect(floor, 6.0, Style::fill(Token::Surface));
-    for (mode, rect) in [normal, Rect { h, ..degraded }, recovery, floor].into_iter().enumerate() {
-        if mode != 1 {
-            tinted(scene, rect, TOKENS[mode], 2.0);
-        }
-        machine.draw_mode(scene, rect, mode);
+    for (mode, rect) in [normal, degraded, recovery, floor].into_iter().enumerate() {
+        tinted(scene, rect, TOKENS[mode], 2.0);
+        machine.draw_mode(scene, rect.inset(0.0, (rect.h - h) / 2.0), mode);
     }
-    machine.draw_transitions(scene, normal, recovery, degraded.x);
-    let middle = Rect::new(normal.right(), normal.bottom(), degraded.x - normal.right(), between);
+    machine.draw_transitions(scene, normal, recovery, degraded);
+    machine.draw_floor_transitions(scene, degraded, floor);
+    let y = if narrow { recovery.bottom() - between } else { normal.bottom() };
+    let middle = Rect::new(normal.right(), y, degraded.x - normal.right(), between);
     machine.draw_absent(scene, middle);
     strip::draw(picture, bottom, zoom, scene);
 }
@@ -72,8 +74,8 @@ impl Machine<'_> {
         let long_title = format!("{} mode", TITLES[mode]);
         first_fit(scene, rect.inset(3.0, 0.0), at, &[&long_title, TITLES[mode]], title);
         let promise = match (mode, policy) {
-            (FLOOR, _) if rect.w < 200.0 => "no majority at all",
-            (FLOOR, _) => "if no side has a majority",
+            (FLOOR, Policy::Cp) => "no side serves requests",
+            (FLOOR, Policy::Ap) => "each side answers alone",
             (2, _) if self.picture.stage.params.hold == Time::ZERO => "skipped: no hysteresis",
             (1 | 2, Policy::Ap) => "answers, but the data may be stale",
             _ => promise(policy, mode),
@@ -85,32 +87,17 @@ impl Machine<'_> {
 
         let here = self.current.iter().filter(|it| it.majority.is_some() && it.shown() == mode);
         let here: Vec<&ModePeriod> = here.collect();
-        let top: f32 = if self.roomy || rect.w < 200.0 { 56.0 } else { 42.0 };
+        let top: f32 = if self.roomy || rect.w < 150.0 { 60.0 } else { 46.0 };
         let (_, room) = rect.split_top(top.min(rect.h - 28.0).max(0.0));
         let wrong = here.iter().any(|it| it.is_wrong());
-        let (tokens, note) =
-            room.split_top(room.h - if self.roomy && mode != FLOOR { 28.0 } else { 0.0 });
+        let (tokens, note) = room.split_top(room.h - if self.roomy && wrong { 26.0 } else { 0.0 });
         self.draw_tokens(scene, tokens, &here);
-        if here.is_empty() {
-            first_fit(
-                scene,
-                tokens,
-                tokens.center(),
-                &["no replica now"],
-                self.text.muted().middle(),
-            );
-        }
-        let counts = self.picture.told[mode];
-        let (wording, style) = match (wrong, mode) {
-            (true, 1) => ("dashed: can in fact reach a majority".to_owned(), self.text.bold()),
-            (true, _) => ("dashed: cut off, but not yet aware".to_owned(), self.text.bold()),
-            _ if counts.answered + counts.refused == 0 => return,
-            _ => {
-                let (answered, refused) = (counts.answered, counts.refused);
-                (format!("requests: {answered} answered, {refused} refused"), TextStyle::new(14.0))
-            }
+        let wordings = match mode {
+            1 => ["dashed: has a majority", "dashed: mistaken"],
+            _ => ["dashed: cut off, unaware", "dashed: unaware"],
         };
-        first_fit(scene, note, note.center().offset(0.0, -2.0), &[&wording], style.middle());
+        let style = TextStyle::new(14.0).bold().middle();
+        first_fit(scene, note, note.center().offset(0.0, -2.0), &wordings, style);
     }
 
     /// Draws a row of replicas. Those that do not fit are counted in the last place.
@@ -153,25 +140,61 @@ impl Machine<'_> {
         }
     }
 
-    fn draw_transitions(&self, scene: &mut Scene, normal: Rect, recovery: Rect, right: f32) {
-        let (params, left) = (self.picture.stage.params, normal.right());
-        let narrow = right - left < 150.0;
-        let across = |scene: &mut Scene, y: f32, forward: bool, share: f32, trigger: &str| {
-            let (a, b) = (Point::new(left, y), Point::new(right, y));
-            arrow(scene, if forward { (a, b) } else { (b, a) }, trigger);
-            let at = a.lerp(b, 0.5).offset(0.0, 5.0 - 10.0 * share);
-            self.paragraph(scene, (at, right - left - 8.0), share, trigger);
-        };
-        let heard = if narrow { "majority is back" } else { "hears a majority again" };
-        let timeout = format!("hears no majority for {}", long(params.detection));
-        across(scene, normal.y + normal.h * 0.55, true, 1.0, &timeout);
-        if params.hold == Time::ZERO {
-            return across(scene, normal.y + normal.h * 0.55 + 14.0, false, 0.0, heard);
+    /// Draws a horizontal arrow with its trigger above it (`share` 1) or below it (0).
+    fn across(
+        &self,
+        scene: &mut Scene,
+        (from, to): (f32, f32),
+        (y, share): (f32, f32),
+        text: &str,
+    ) {
+        let (a, b) = (Point::new(from, y), Point::new(to, y));
+        arrow(scene, (a, b), text);
+        let at = a.lerp(b, 0.5).offset(0.0, 6.0 - 12.0 * share);
+        self.paragraph(scene, (at, (to - from).abs() - 12.0), share, text);
+    }
+
+    /// Draws the arrows to and from the floor, which is beside or below the degraded mode.
+    fn draw_floor_transitions(&self, scene: &mut Scene, degraded: Rect, floor: Rect) {
+        let trigger = "no side has a majority";
+        if floor.x > degraded.right() {
+            let (left, y) = (degraded.right(), floor.center().y);
+            self.across(scene, (left, floor.x), (y - 8.0, 1.0), trigger);
+            self.across(scene, (floor.x, left), (y + 8.0, 0.0), "one side has a majority");
+            let below = Point::new(floor.center().x, floor.bottom() + 7.0);
+            let note = "to a replica, this looks the same as degraded mode";
+            self.paragraph(scene, (below, floor.w + 10.0), 0.0, note);
+        } else {
+            let x = floor.right() - 10.0;
+            let (from, to) = (Point::new(x, degraded.bottom()), Point::new(x, floor.y));
+            arrow(scene, (from, to), trigger);
+            let at = from.lerp(to, 0.5).offset(-9.0, 0.0);
+            first_fit(scene, scene.bounds(), at, &["no majority at all"], self.text.end());
         }
-        let y = recovery.center().y;
-        across(scene, y - 8.0, false, 1.0, heard);
-        across(scene, y + 8.0, true, 0.0, if narrow { "lost again" } else { "loses it again" });
-        let x = normal.x + normal.w * if narrow { 0.1 } else { 0.25 };
+    }
+
+    fn draw_transitions(&self, scene: &mut Scene, normal: Rect, recovery: Rect, degraded: Rect) {
+        let (params, left, right) = (self.picture.stage.params, normal.right(), degraded.x);
+        let narrow = degraded.bottom() < recovery.y;
+        let heard = if narrow { "majority is back" } else { "hears a majority again" };
+        let (y, timeout) = (normal.y + normal.h * 0.55, "hears no majority and times out");
+        self.across(scene, (left, right), (y, 1.0), if narrow { "times out" } else { timeout });
+        if params.hold == Time::ZERO {
+            return self.across(scene, (right, left), (y + 14.0, 0.0), heard);
+        }
+        if narrow {
+            let (from, to) =
+                (Point::new(right, normal.bottom() - 24.0), Point::new(left, recovery.y + 8.0));
+            arrow(scene, (from, to), heard);
+            arrow(scene, (to.offset(0.0, 14.0), from.offset(0.0, 14.0)), "loses it again");
+            let at = Point::new(left.midpoint(right), recovery.y + 22.0);
+            self.paragraph(scene, (at, right - left - 4.0), 0.0, "majority back, or lost");
+        } else {
+            let y = recovery.center().y;
+            self.across(scene, (right, left), (y - 4.0, 1.0), heard);
+            self.across(scene, (left, right), (y + 12.0, 0.0), "loses it again");
+        }
+        let x = normal.x + normal.w * 0.1;
         let (from, to) = (Point::new(x, recovery.y), Point::new(x, normal.bottom()));
         let hold = long(params.hold);
         let wordings = [&*format!("majority stays for {hold}"), &format!("after {hold}")];

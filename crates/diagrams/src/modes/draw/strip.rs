@@ -55,32 +55,44 @@ pub fn draw(picture: &Picture<'_>, area: Rect, zoom: f32, scene: &mut Scene) {
         let target = ModesTarget::Truth(Server(server), run[0].times.0.as_us());
         scene.add_hit(Hit::pointer_only(target, sentence, place));
     }
-    let state = |it: &ModePeriod| it.majority.map(|_| it.shown());
+    let is_unaware = |it: &ModePeriod| it.majority == Some(false) && it.mode == Mode::Target;
+    let state = |it: &ModePeriod| it.majority.map(|_| (it.shown(), is_unaware(it)));
     for run in periods.chunk_by(|a, b| state(a) == state(b)) {
-        let Some(mode) = state(&run[0]) else { continue };
-        let place = bar(scene, run, lower, TOKENS[mode], &[TITLES[mode]]);
+        let Some((mode, unaware)) = state(&run[0]) else { continue };
+        let place =
+            bar(scene, run, lower, TOKENS[mode], &[if unaware { "" } else { TITLES[mode] }]);
+        if unaware {
+            let band = Rect { y: upper + height, h: (lower - upper - height).max(0.0), ..place };
+            scene.rect(band, 0.0, Style::fill(Token::Gray).alpha(70));
+            super::bar(scene, place, mode, true);
+        }
         let target = ModesTarget::Span(Server(server), run[0].times.0.as_us());
         let label = format!("Mode of {server}: {}", TITLES[mode]);
         scene.add_hit(Hit::pointer_only(target, label, place).symbol(NAMES[mode]));
     }
-    if let Some(late) = detection_delay(picture.spans.iter().filter(|it| it.server == server))
-        && late.times.1 > from
-    {
-        let (start, end) = (x(late.times.0), x(late.times.1));
-        let y = (upper + height).midpoint(lower);
-        let corners = [(start, upper + height), (start, y), (end, y), (end, lower)];
-        let path = scene.path().polyline(corners.map(|(x, y)| Point::new(x, y)));
-        path.draw(Style::stroke(Token::Ink, 2.0));
-        let delay = long(late.length());
-        let wordings =
-            [&*format!("{server} notices the partition {delay} late"), &format!("{delay} late")];
-        if first_fit(scene, scene.bounds(), Point::new(end + 8.0, y), &wordings, text.bold())
-            .is_none()
-        {
-            first_fit(scene, rect, Point::new(start - 8.0, y), &wordings, text.bold().end());
-        }
+    let ongoing = periods.last().copied().filter(is_unaware);
+    let detected = || detection_delay(picture.spans.iter().filter(|it| it.server == server));
+    if let Some(late) = ongoing.or_else(detected).filter(|it| it.times.1 > from) {
+        let ends = (x(late.times.0), x(late.times.1));
+        label_delay(scene, &late, ends, (upper + height).midpoint(lower), text.bold());
     }
     draw_axis(scene, &lanes);
+}
+
+/// Labels the period between `start` and `end` in which a replica was cut off but in normal mode.
+fn label_delay(
+    scene: &mut Scene,
+    late: &ModePeriod,
+    (start, end): (f32, f32),
+    y: f32,
+    style: TextStyle,
+) {
+    let (server, delay) = (late.server, long(late.length()));
+    let sentence = format!("for {delay}, {server} wrongly believes that it has a majority");
+    let wordings = [&*sentence, &format!("unaware for {delay}")];
+    if first_fit(scene, scene.bounds(), Point::new(end + 8.0, y), &wordings, style).is_none() {
+        first_fit(scene, scene.bounds(), Point::new(start - 8.0, y), &wordings, style.end());
+    }
 }
 
 fn draw_axis(scene: &mut Scene, lanes: &Lanes) {
