@@ -18,7 +18,10 @@ fn with_reduced_motion_a_figure_waits() {
     let shown = reader.moment();
     sleep(Duration::from_millis(300));
     assert!((reader.moment() - shown).abs() < 1e-9, "it plays unasked");
-    reader.press_named("Step forward one event");
+    // Consecutive events can be closer together than the displayed millisecond.
+    for _ in 0..3 {
+        reader.press_named("Step forward one event");
+    }
     let stepped =
         format!("return parseFloat(document.querySelector('.time').textContent) !== {shown}");
     reader.wait_for("a step", &stepped);
@@ -134,11 +137,11 @@ fn the_theme_is_chosen_and_kept() {
     let (paper, picture) = (reader.run(ground, &[]), reader.picture_sum());
     reader.click("#theme");
     reader.click("#theme");
-    assert_eq!(reader.text("#theme"), "dark");
+    assert_eq!(reader.text("#theme"), "Dark");
     assert_ne!(reader.run(ground, &[]), paper);
     reader.sees_another_picture(&picture);
     reader.follows("cap/?t=1");
-    assert_eq!(reader.text("#theme"), "dark");
+    assert_eq!(reader.text("#theme"), "Dark");
 }
 
 #[test]

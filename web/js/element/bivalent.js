@@ -56,8 +56,8 @@ const STILL =
   "img,::slotted([slot=poster]){display:block;width:100%;height:auto}img{aspect-ratio:16/9}.stand{position:relative}" +
   // What comes into sight is live a moment later, and as high then, so that the text after it stays.
   "figcaption{font-size:14px;line-height:1.4;padding-top:4px}" +
-  ":host{container-type:inline-size}.root{--high:610px;--foot:73px}" +
-  "@container (min-width:620px){.root{--high:480px;--foot:36px}}@container (min-width:860px){.root{--high:600px}}" +
+  ":host{container-type:inline-size}.root{--high:610px;--foot:72px}" +
+  "@container (min-width:620px){.root{--high:476px;--foot:36px}}@container (min-width:860px){.root{--high:600px}}" +
   ".root.small{--high:440px;--foot:0px}.small>figcaption{box-sizing:border-box;min-height:40px}@container (max-width:479.98px){.root.small{--high:484px}}" +
   "@media screen{.coming{height:calc(var(--high) + var(--foot))}.coming img,.coming ::slotted(img){max-height:100%;object-fit:contain}" +
   // The stills of two runs share the place of one.

@@ -317,7 +317,9 @@ export class Figure {
     const hits = this.call("hits");
     if (hits) this.stage.showHits(hits);
     this.stage.showActs(this.call("menu", "") ?? []);
-    if (!this.previewing) this.voice.speak(time);
+    // A preview jumps over the events, so it does not narrate them.
+    if (this.previewing) this.voice.say("", 0);
+    else this.voice.speak(time);
     if (!this.playing) this.notes?.showAlternative();
     this.onTold?.();
     this.addressBar?.follow();
@@ -325,6 +327,7 @@ export class Figure {
 
   /** Says something now. */
   status(words) {
+    this.previewing = false;
     this.voice.say(words);
   }
 

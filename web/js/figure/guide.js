@@ -174,6 +174,7 @@ export class Guide {
     // The reader need not repeat what the guide has demonstrated.
     notes?.showTasks(report.tasks, "Seen");
     notes?.propose();
+    this.figure.stage.look(0);
   }
 
   /** @param {Task | null} task the task to propose, or null if all tasks are completed */

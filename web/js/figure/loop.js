@@ -67,7 +67,7 @@ export class Loop {
     if (due || !(figure.playing || figure.working)) figure.tell((shared.told = time));
     if (figure.playing || figure.working || figure.want != null || figure.dirty) return this.wake();
     this.last = 0;
-    if (figure.voice.unsaid && !figure.previewing) setTimeout(() => this.wake(), figure.voice.wait(time));
+    if (figure.voice.unsaid) setTimeout(() => this.wake(), figure.voice.wait(time));
   }
 
   /** Computes ahead in a frame for what is left of so many milliseconds, in slices of two at most. */

@@ -30,7 +30,7 @@ export function themeButton(button) {
   let at = Math.max(themes.indexOf(kept ?? "auto"), 0);
   if (at) put(themes[at]);
   const label = () => {
-    text(button, at ? themes[at] : "theme");
+    text(button, ["Theme", "Light", "Dark"][at]);
     button.setAttribute("aria-label", `Theme: ${themes[at]}`);
   };
   button.addEventListener("click", () => {
