@@ -82,7 +82,7 @@ fn both_show_one_view_and_the_slider_follows_a_change_by_hand() {
     reader.open(&format!("{}compare/?a=cap?w=3&b=cap?w=1", site::url()));
     reader.sees(".between", ": 3");
     let change = "const [one, other] = await Promise.all([...document.querySelectorAll('bivalent-figure')].map(el => el.start())); \
-                  one.stage.tabs.all.previousSibling.click(); one.set('w', '2'); return other.stage.view";
+                  one.stage.tabs.tabs[2].click(); one.set('w', '2'); return other.stage.view";
     assert_eq!(reader.run_async(change, &[]), 2);
     reader.sees(".between", ": 2");
 }

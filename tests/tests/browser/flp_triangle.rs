@@ -15,7 +15,8 @@ fn an_assumption_is_dropped_where_it_stands_and_the_handle_goes_where_it_is_drag
     reader.sees_verdict("agreement");
     reader.sees_measured("messages before the last decision", "Number(value) > 200");
 
-    reader.press_named("Determinism");
+    // The comma selects the box in the picture instead of the switch with the same name.
+    reader.press_named("Determinism,");
     reader.sees_verdict("all have decided");
     reader.wait_for("the link", "return location.search.includes('det=off')");
     let switch = "return document.querySelector('[id$=-det]').checked === false";
@@ -23,7 +24,7 @@ fn an_assumption_is_dropped_where_it_stands_and_the_handle_goes_where_it_is_drag
 
     // Back to all five, then the handle from the middle to the edge without asynchrony.
     reader.press_named("Restore all properties");
-    reader.sees(".chips", "never decided");
+    reader.sees_verdict("never decided");
     reader.goes_to(0.9);
     let corner = |name: &str| reader.place_of(name);
     let (top, left, right) = (corner("Safety"), corner("Liveness"), corner("Asynchrony"));
@@ -40,7 +41,7 @@ fn an_assumption_is_dropped_where_it_stands_and_the_handle_goes_where_it_is_drag
 fn a_crash_by_hand_ends_the_adversarys_run() {
     let reader = Reader::at_a_desk("flp-triangle/?t=0.203");
     sees_buttons(&reader);
-    reader.sees(".chips", "never decided");
+    reader.sees_verdict("never decided");
     reader.does_to("C proposed 0", "Crash C");
     assert_eq!(reader.deeds(), ["crash C"]);
     reader.goes_to(0.33);
@@ -53,10 +54,10 @@ fn a_crash_by_hand_ends_the_adversarys_run() {
 fn on_a_phone_a_tap_is_enough_and_numbers_do_as_well() {
     let reader = Reader::with(Screen::PHONE, Theme::Dark, "flp-triangle/?t=0.5");
     sees_buttons(&reader);
-    reader.press_named("Safety");
+    reader.press_named("Safety,");
     reader.sees_verdict("given up: no agreement");
     reader.press_named("Restore all properties");
-    reader.sees(".chips", "never decided");
+    reader.sees_verdict("never decided");
     // The first object in the picture is the safety corner.
     reader.press('1');
     reader.wait_for("the link", "return location.search.includes('safe=off')");

@@ -34,6 +34,9 @@ fn three_taps_lead_from_a_limit_to_a_running_protocol() {
     }
     reader.sees(".tasks .done", "three taps");
     reader.sees_verdict("validity");
+    reader.press_named("Overview");
+    let map_is_gone = "return !document.querySelector('.hits button[aria-label^=\"FLP:\"]')";
+    reader.wait_for("the protocol in place of the map", map_is_gone);
     reader.finds_nothing_wrong("on the workbench");
 }
 

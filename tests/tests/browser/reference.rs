@@ -71,6 +71,6 @@ fn a_duality_and_the_board_run_where_they_stand() {
     browser.wait_for("a slider", "return document.querySelector('.between input').max === '2'");
     press("#board .run");
     let inside = "const el = document.querySelector('#board bivalent-figure'); el.scrollIntoView(); \
-                  return el.shadowRoot.querySelector('[aria-label*=\"hears 2 of 5\"]') != null";
+                  return el.shadowRoot.querySelector('[aria-label*=\"hears from 2 of 5\"]') != null";
     browser.wait_for("a replica without a majority", inside);
 }

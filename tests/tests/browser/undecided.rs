@@ -77,7 +77,8 @@ fn the_odds_are_measured_beside_what_is_worked_out() {
     let reader = Reader::at_a_desk("bivalence/?coin=common&view=all");
     reader.sees_measured("undecided after 4 rounds, adversary", "value === '25.0'");
     reader.sees_measured("undecided after 4 rounds, measured", "Number(value) < 3");
-    let odds = "return document.querySelector('.hits button[aria-label=\"Proof step: probability\"]')";
+    let odds =
+        "return document.querySelector('.hits button[aria-label=\"Proof step: probability\"]')";
     reader.wait_for("the reasons", odds);
     reader.press_named("Proof step: delay");
     reader.press_named("Proof step: probability");
