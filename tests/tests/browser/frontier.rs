@@ -17,7 +17,8 @@ fn a_first_frontier_comes_soon_and_a_click_makes_a_design_ones_own() {
     reader.pauses();
     // The first designs stand there long before the last, and the page says how many there are.
     sees_designs(&reader, "> 5");
-    reader.sees_measured("designs measured", "/ of \\d+/.test(row?.textContent)");
+    let has_total = "/^of \\d+$/.test(row?.querySelector('small').textContent.trim())";
+    reader.sees_measured("designs measured", has_total);
     let own = "return [...document.querySelectorAll('.hits button')]\
                .some(el => el.ariaLabel.startsWith('Your design'))";
     reader.wait_for("her design", own);
@@ -59,7 +60,8 @@ fn workers_measure_what_the_command_line_does() {
 fn workers_need_no_module_but_the_figures_own() {
     let server = xtask::server::Server::start(&xtask::site::dist(), 0).expect("a free port");
     let reader = Reader::at_a_desk("cap/");
-    reader.open(&format!("{}frontier/?t=1", server.url()));
+    // The site has precomputed results for the default run, so that run needs no workers.
+    reader.open(&format!("{}frontier/?runs=1&t=1", server.url()));
     sees_designs(&reader, "> 1900");
     assert!(!server.served().iter().any(|file| file.ends_with("lab.js")));
 }

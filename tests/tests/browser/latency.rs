@@ -40,7 +40,8 @@ fn regions_are_picked_on_the_map_and_the_copied_link_has_them() {
     sender.wait_for("four regions", "return location.search.includes('in=iad.dub.sin.tyo')");
     sender.does_to("Replica A", "Remove the replica from Virginia");
     sender.wait_for("three regions", "return location.search.includes('in=dub.sin.tyo')");
-    sender.press_named("linearizable by quorums");
+    // The colon selects the row of the chart. A metric has the same name without it.
+    sender.press_named("linearizable by quorums:");
     sender.goes_to(3.0);
     sender.sees_verdict("linearizable");
 

@@ -6,6 +6,7 @@ use suite::browser::{Screen, Theme};
 
 /// Types quorums, and uses them.
 pub(crate) fn types(reader: &Reader, quorums: &str) {
+    reader.wait_for("the text field", "return document.querySelector('.samples') !== null");
     let script = "document.querySelector('.samples').open = true; \
                   const field = document.querySelector('.samples textarea'); \
                   field.value = arguments[0]; field.scrollIntoView({ block: 'center' })";
