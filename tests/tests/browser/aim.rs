@@ -10,7 +10,7 @@ fn one_click_is_enough_after_typing() {
     let script = "const row = [...document.querySelectorAll('.row.switch')].find(el => el.checkVisibility()); \
                   row.querySelector('input').id = 'aimed-at'; \
                   const field = [...document.querySelectorAll('.row input[type=text]')] \
-                    .find(el => el.checkVisibility() && el.compareDocumentPosition(row) & 4); \
+                    .findLast(el => el.checkVisibility() && el.compareDocumentPosition(row) & 4); \
                   field.id = 'typed'; return row.querySelector('input').checked";
     let mut on = reader.run(script, &[]) == true;
     // What is refused adds a line between the two.

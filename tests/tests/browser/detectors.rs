@@ -4,11 +4,12 @@ use crate::reader::{Reader, strings};
 use serde_json::json;
 use suite::browser::{Screen, Theme};
 
-/// Opens the rest of the controls.
-fn with_all_controls(link: &str) -> Reader {
-    let reader = Reader::at_a_desk(link);
-    reader.press_named("More settings");
-    reader
+/// Opens an example, and waits for its opening moment. It takes the whole title, because the cards
+/// in the main picture begin with the same words.
+fn opens_example(reader: &Reader, title: &str, opening: &str) {
+    reader.press_named(title);
+    reader.sees(".presets [aria-current=true]", title);
+    reader.sees(".time", opening);
 }
 
 /// Chooses from a list.
@@ -44,18 +45,24 @@ fn in_words(reader: &Reader) -> Vec<String> {
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn the_kinds_of_trouble_show_what_they_are_called_by() {
     let reader = Reader::at_a_desk("partitions/");
-    reader.press_named("Healthy:");
-    reader.goes_to(8.0);
+    let one_way = "One-way partition: A hears nothing";
+    opens_example(&reader, "Healthy: no node is suspected", "8.000 s");
     reader.sees_verdict("no live node is suspected now");
     reader.sees_measured("false suspicions", "value === '0'");
-    for kind in ["Degraded:", "Flapping:", "One-way partition:", "Full partition:", "Partial"] {
-        reader.press_named(kind);
+    for (title, opening) in [
+        ("Degraded: slow and lossy links", "11.900 s"),
+        ("Flapping: suspected, trusted, suspected", "11.900 s"),
+        (one_way, "10.000 s"),
+        ("Full partition: each side suspects the other", "11.900 s"),
+        ("Partial partition: one link fails", "11.900 s"),
+    ] {
+        opens_example(&reader, title, opening);
         reader.goes_to(10.0);
         reader.sees_measured("false suspicions", "Number(value) >= 1");
     }
     // Whoever hears nothing is wrong about all; nobody is about it.
-    reader.press_named("One-way partition:");
-    reader.sees(".caption", "A concludes that B has crashed");
+    opens_example(&reader, one_way, "10.000 s");
+    reader.sees(".caption", "It concludes that node B has crashed");
     reader.goes_to(5.0);
     reader.sees_verdict("a live node is suspected now");
     let rows = in_words(&reader);
@@ -64,10 +71,10 @@ fn the_kinds_of_trouble_show_what_they_are_called_by() {
     assert!(suspected.all(|row| row.starts_with("A | ")), "{rows:?}");
     reader.finds_nothing_wrong("with a one-way cut");
 
-    reader.press_named("Raft without pre-vote");
+    opens_example(&reader, "Raft without pre-vote: leader after leader", "11.900 s");
     reader.goes_to(12.0);
     let churn = reader.sees_measured("elections started", "Number(value) > 5");
-    reader.press_named("Raft with pre-vote");
+    opens_example(&reader, "Raft with pre-vote: the leader stays", "11.900 s");
     reader.goes_to(12.0);
     reader.sees_measured("elections started", &format!("Number(value) < {churn} / 2"));
     reader.sees_verdict("one leader kept");
@@ -76,7 +83,7 @@ fn the_kinds_of_trouble_show_what_they_are_called_by() {
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn a_timeout_below_the_gap_between_heartbeats_suspects_the_healthy() {
-    let reader = with_all_controls("partitions/?loss=0%&t=8");
+    let reader = Reader::at_a_desk("partitions/?loss=0%&t=8");
     reader.sees_verdict("no live node is suspected now");
     chooses(&reader, "failure detector", "fixed");
     assert_eq!(reader.types("timeout", "100 ms"), "100 ms");
@@ -88,7 +95,7 @@ fn a_timeout_below_the_gap_between_heartbeats_suspects_the_healthy() {
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn a_one_way_cut_beside_the_ring_is_seen_by_no_heartbeat() {
-    let reader = with_all_controls("partitions/?loss=0%&t=5&view=cluster");
+    let reader = Reader::at_a_desk("partitions/?loss=0%&t=5&view=cluster");
     let cut = |reader: &Reader| {
         reader.run("scrollTo(0, 0)", &[]);
         let link = reader.finds("Link A to C").expect("the link of A and C");
@@ -117,7 +124,7 @@ fn a_one_way_cut_beside_the_ring_is_seen_by_no_heartbeat() {
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn a_long_election_timeout_keeps_a_leader_through_flapping() {
-    let reader = with_all_controls("partitions/?way=both&t=11");
+    let reader = Reader::at_a_desk("partitions/?way=both&t=11");
     reader.press_named("flapping");
     reader.press_named("Raft on the same links");
     reader.sees_measured("elections started", "Number(value) > 1");
@@ -131,7 +138,7 @@ fn a_long_election_timeout_keeps_a_leader_through_flapping() {
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn numbers_of_ones_own_are_taken_and_what_is_none_is_named_by_its_line() {
-    let reader = with_all_controls("partitions/?loss=0%&t=8");
+    let reader = Reader::at_a_desk("partitions/?loss=0%&t=8");
     assert_eq!(reader.types("heartbeat interval", "often"), "100 ms");
     reader.sees(".error", "it stays 100 ms");
     assert_eq!(reader.types("heartbeat interval", "1s"), "1 s");

@@ -21,6 +21,8 @@ fn tabs_to(reader: &Reader, words: &str) {
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn keys_alone_cut_the_network_and_follow_what_it_does() {
     let reader = Reader::at_a_desk("cap/?part=none");
+    // A page opens with its sections folded, so their controls are not in the way of Tab.
+    reader.run("for (const el of document.querySelectorAll('.section')) el.open = false", &[]);
     reader.wait_for("the picture's buttons", "return document.querySelector('.hits button')");
     reader.press(key::SPACE);
     reader.wait_for("a pause", "return document.querySelector('.play').ariaLabel === 'Play'");

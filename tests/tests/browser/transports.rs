@@ -3,6 +3,12 @@
 use crate::reader::{Reader, strings};
 use suite::browser::{Capability, Screen, Theme};
 
+/// Waits until the scrubber reaches a moment that lies past the end of the previous run.
+fn waits_for_a_timeline_up_to(reader: &Reader, seconds: f64) {
+    let script = format!("return document.querySelector('.track input').max >= {seconds} * 1e6");
+    reader.wait_for("a longer timeline", &script);
+}
+
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn a_packet_dropped_by_hand_is_lost_over_both_and_stays_in_the_link() {
@@ -82,12 +88,14 @@ fn the_runs_worth_opening_show_what_they_are_called_by() {
     reader.goes_to(0.7);
     reader.sees_verdict("TCP: no stream blocks another");
     reader.press_named("The last packet lost");
+    waits_for_a_timeline_up_to(&reader, 1.6);
     reader.goes_to(1.6);
     reader.sees_measured("QUIC, completion time", "Number(value) < 1.5");
     let measured = "return [...document.querySelectorAll('.section tr')].map(row => row.firstChild.textContent)";
     let measured = strings(&reader.run(measured, &[]));
     assert!(!measured.iter().any(|name| name == "TCP, completion time"), "{measured:?}");
     reader.press_named("1 % loss caps");
+    waits_for_a_timeline_up_to(&reader, 4.0);
     reader.goes_to(4.0);
     reader.sees_measured("goodput, Mathis formula", "Number(value) > 100");
     reader.finds_nothing_wrong("with long runs");

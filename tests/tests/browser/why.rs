@@ -18,6 +18,9 @@ fn a_verdict_is_followed_to_its_cause_and_the_link_asks_again() {
     reader.wait_for("its link", "return location.search.includes('why=verdict:linearizable@2')");
     reader.reload();
     reader.sees(".causes", "c2 is told");
+    // The causes are shown among the messages, and the replicas are in the main picture.
+    reader.press_named("Cluster");
+    assert_eq!(reader.count(".causes"), 1, "another view keeps the answer");
     reader.does_to("Replica A", "Crash A");
     assert_eq!(reader.count(".causes"), 0, "the past of another run is shown");
 }
@@ -27,6 +30,7 @@ fn a_verdict_is_followed_to_its_cause_and_the_link_asks_again() {
 fn a_bad_question_is_said_and_a_replica_is_asked_from_its_menu() {
     let reader = Reader::at_a_desk(&format!("{PROOF}&why=o:99@2"));
     reader.sees(".causes", "no event for o:99");
+    reader.press_named("Cluster");
     reader.does_to("Replica A", "Show the causes");
     reader.sees(".causes", "earlier events");
 }
