@@ -1,6 +1,7 @@
 //! Interventions made with the pointer.
 
 use crate::reader::Reader;
+use serde_json::json;
 use suite::browser::key;
 
 #[test]
@@ -67,7 +68,12 @@ fn a_link_and_a_message_are_within_reach_of_the_pointer() {
         let painted = "return new Promise((done) => \
                        requestAnimationFrame(() => requestAnimationFrame(() => done(true))))";
         reader.run_async(painted, &[]);
-        reader.finds_told(", due")
+        // A message that has just been sent may lie under the button of its sender.
+        let uncovered = "const [x, y] = arguments; \
+                         return [-1, 1].every(by => \
+                           document.elementFromPoint(x + by, y + by)?.matches('canvas'))";
+        let place = reader.finds_told(", due");
+        place.filter(|(x, y)| reader.run(uncovered, &[json!(x), json!(y)]) == json!(true))
     };
     let message = (0..40).find_map(|_| step()).expect("a message");
     reader.drag(&[message]);

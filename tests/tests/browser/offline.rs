@@ -256,13 +256,14 @@ fn on_paper_a_figure_is_a_still_plate_with_its_link() {
     }
     let browser = Browser::start(Screen::DESKTOP, Theme::Dark);
     browser.open(&format!("{}cap/?t=3", suite::site::url()));
-    browser
-        .wait_for("what was measured", "return document.querySelector('tbody td span')?.innerText");
+    let violated = "return document.querySelector('.headline')?.dataset.tone === 'violated'";
+    browser.wait_for("the result", violated);
     browser.show_on_paper();
     let shown = browser.run("return document.body.innerText", &[]).to_string();
     assert!(shown.contains("/cap/?v=1&t=3"), "no link: {shown}");
-    let readout = "return document.querySelector('tbody tr:not([hidden]) span').checkVisibility()";
-    assert_eq!(browser.run(readout, &[]), true, "no readout: {shown}");
+    let result = "return ['.headline b', '.headline p span'].map(css => document.querySelector(css))\
+                  .every(el => el.checkVisibility() && el.innerText !== '')";
+    assert_eq!(browser.run(result, &[]), true, "no result: {shown}");
     let buttons = "return [...document.querySelectorAll('button:not(.term),input')].filter(el => (el.innerText || el.type === 'range') && el.checkVisibility()).map(el => el.outerHTML).join()";
     assert_eq!(browser.run(buttons, &[]), "");
     let ink = "return getComputedStyle(document.documentElement).getPropertyValue('--ink').trim()";

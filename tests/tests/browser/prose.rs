@@ -28,6 +28,14 @@ fn a_small_figure_shows_what_its_page_asks_for_and_no_more() {
     assert_eq!(of_figure(&browser, acts), json!(true));
     let high = of_figure(&browser, "figure.offsetHeight").as_u64().expect("a height");
     assert!(high <= 480, "{high} pixels are no small figure");
+
+    // Before the partition begins, the action that the page names is offered.
+    of_figure(&browser, "figure.seek(0).then(() => true)");
+    browser.wait_for(
+        "the button that partitions the network",
+        "return [...document.querySelector('bivalent-figure').shadowRoot.querySelectorAll('.acts button')]\
+         .some(el => el.checkVisibility() && el.textContent === 'Partition D and E from the others')",
+    );
 }
 
 #[test]

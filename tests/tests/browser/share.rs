@@ -106,7 +106,7 @@ fn a_run_without_clients_is_kept_as_pictures_and_trace() {
     let (_, files) =
         said.as_str().and_then(|said| said.split_once("Save as a file")).expect("files");
     let words: String = files.chars().filter(|letter| !letter.is_whitespace()).collect();
-    assert!(words.starts_with("PictureatthismomentSVGPNGTraceeveryeventJSONlines"), "{files}");
+    assert!(words.starts_with("PictureatthecurrenttimeSVGPNGTraceeveryeventJSONlines"), "{files}");
 }
 
 #[test]
@@ -136,7 +136,9 @@ fn a_run_is_kept_as_pictures_history_and_trace() {
     assert!(parsed.clone().count() > 1000 && parsed.clone().all(|line| line.is_ok()));
     reader.press_named("SVG");
     let svg = reader.has_file("cap.svg");
-    assert!(svg.starts_with("<svg xmlns") && svg.contains("CLIENT HISTORY"), "{svg}");
+    // The file shows the main picture: the replicas above the history of their clients.
+    assert!(svg.starts_with("<svg xmlns") && svg.contains("Majority: 3 of 5 replicas"), "{svg}");
+    assert!(svg.contains("stale: x = 26"), "{svg}");
     let address = format!("{}cap/?v=1&t=1.5&fp={}", site::url(), suite::runs::fp("cap"));
     let escaped = address.replace('&', "&amp;");
     assert!(svg.contains(&format!("<a href=\"{escaped}\">")), "{svg}");
@@ -237,7 +239,7 @@ fn a_dropped_file_is_judged_and_a_malformed_one_names_its_line() {
     reader.drops("stale.edn", STALE);
     reader.sees(".judge .result", "not linearizable");
     reader.drops("huge.edn", &" ".repeat(33_000_000));
-    reader.sees(".judge .failed", "huge.edn has 33.0 MB");
+    reader.sees(".judge .failed", "The size of huge.edn is 33.0 MB");
     assert_eq!(reader.text(".judge .result"), "");
 
     let holds = "process,type,f,key,value\n0,invoke,write,x,1\n0,ok,write,x,1\n1,invoke,read,x,\n1,ok,read,x,1\n";

@@ -75,7 +75,10 @@ fn a_reader_cuts_a_consistent_store_and_its_minority_refuses() {
     reader.sees_measured("stale reads", "value === '0'");
     reader.sees_verdict("linearizable");
     reader.sees_verdict("not every request answered");
-    reader.sees(".tasks .done", "Make a consistent store refuse while the other side goes on.");
+    reader.sees(
+        ".tasks .done",
+        "Make the consistent store refuse a request while the majority keeps answering.",
+    );
 
     // When it is healed by hand, the replicas agree again.
     reader.press_named("Heal the partition");
@@ -119,7 +122,7 @@ fn a_reader_with_a_phone_cuts_the_network_with_a_finger() {
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn what_happened_is_listed_and_what_is_done_stays_done() {
-    let reader = Reader::at_a_desk("cap/?part=none&ev=pDE@0.5&t=3.9");
+    let reader = Reader::at_a_desk("cap/?part=none&ev=pDE@0.5&t=3.9&view=all");
     reader.sees(".tasks .done", "Make the available store return a stale value.");
     reader.goes_to(0.4);
     reader.goes_to(0.7);
