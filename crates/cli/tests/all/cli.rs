@@ -76,7 +76,7 @@ fn a_run_for_people_has_its_verdicts_and_a_table() {
     let has = |line: &str| assert!(run.out.contains(line), "{line:?} is not in\n{}", run.out);
     has("\n✗ not linearizable, since 1.1");
     has("\n✓ no request failed at a live replica\n");
-    let is_row = |line: &str| line.split_whitespace().eq(["writes", "answered", "2"]);
+    let is_row = |line: &str| line.split_whitespace().eq(["writes", "acknowledged", "2"]);
     assert!(run.out.lines().any(is_row), "{}", run.out);
     has(", hash ");
     assert!(run.out.lines().skip(1).all(|line| line.chars().count() <= 80), "{}", run.out);
