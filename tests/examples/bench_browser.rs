@@ -49,7 +49,7 @@ fn designing() {
         (
             "browser: 2,000 designs",
             "/^(on|behind) the frontier$/.test(textContent) && \
-          [...document.querySelectorAll('tr')].some(row => /([0-9]+) of \\1$/.test(row.textContent))",
+          [...document.querySelectorAll('tr')].some(row => /(\\d+) ?of \\1$/.test(row.textContent))",
         ),
     ] {
         browser.wait_for(name, &format!("{verdict} {known}"));
