@@ -48,10 +48,10 @@ static CHAINS: &[Chain] = &[
         of: Guard::Majority,
         labels: [
             "Network partition",
-            "Reads see the latest write",
+            "No stale reads",
             "Majority quorums",
-            "A majority elects the leader",
-            "The leader commits writes",
+            "Votes of a majority",
+            "Commit the write",
         ],
         threat: "A partition leaves running servers on both sides.",
         invariant: "Each term has one leader, and reads see all committed writes.",
@@ -122,7 +122,7 @@ static CHAINS: &[Chain] = &[
         of: Guard::ReadIndex,
         labels: [
             "Deposed leader",
-            "Reads see the latest write",
+            "No stale reads",
             "ReadIndex",
             "A majority replies",
             "The read is answered",

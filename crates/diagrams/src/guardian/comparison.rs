@@ -4,15 +4,15 @@
 use super::chain;
 use super::control_run::{ControlRun, retarget};
 use super::diagram::{Guardian, Store, at_stake, byzantine};
-use super::params::Params;
+use super::params::{Guard, Params};
 use super::target::GuardianTarget;
 use crate::kit::cluster::{ClientOperation, ClusterMonitor, DrawContext, Run, process_name};
 use crate::kit::parts::label::{first_fit, labelled_box};
 use crate::kit::parts::symbols::arrow;
 use crate::kit::replica_row::{self, ReplicaRow, latest_of, result_labels};
 use figure::{RunTarget, VerdictStatus};
-use machine::NodeSet;
-use scene::metrics::{text_width, wrap};
+use machine::{NodeSet, Time};
+use scene::metrics::wrap;
 use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token};
 
 /// The name and colour of each link of the chain.
@@ -27,9 +27,6 @@ pub const LINKS: [(&str, Token); 5] = [
 /// The index of the mechanism in the chain.
 pub const MECHANISM: usize = 2;
 
-/// The labels of the arrows between the links.
-const VERBS: [&str; 4] = ["endangers", "kept by", "produces", "allows"];
-
 const SMALL: TextStyle = TextStyle::new(13.0);
 
 /// Draws the picture into the whole scene. Returns the layout of the main run's replicas.
@@ -42,8 +39,8 @@ pub fn draw(
     let area = scene.bounds().inset(if narrow { 6.0 } else { 16.0 }, 6.0);
     let (height, gap) = match (narrow, tall) {
         (true, _) => (104.0, 6.0),
-        (false, true) => (62.0, 32.0),
-        (false, false) => (58.0, 18.0),
+        (false, true) => (58.0, 22.0),
+        (false, false) => (58.0, 12.0),
     };
     let (top, rest) = area.split_top(height);
     let below = rest.split_top(gap).1;
@@ -59,16 +56,8 @@ pub fn draw(
     let (now, mut row) = (stage.watch.snapshot().at, None);
     for (on, area) in [false, true].into_iter().zip(panels) {
         let panel = Panel { params, on, area, narrow };
-        let outline = Style::stroke(Token::Ink, if narrow && on != params.on { 0.75 } else { 1.5 });
-        scene.rect(area, 10.0, outline);
-        if !narrow && on == params.on {
-            let corner = Point::new(area.right() - 12.0, area.y + 16.0);
-            first_fit(scene, area, corner, &["selected"], SMALL.muted().end());
-            let from = boxes[MECHANISM].center().offset(0.0, top.h / 2.0);
-            let (x, y) = (area.center().x, from.y + gap / 2.0);
-            let points = [from, Point::new(from.x, y), Point::new(x, y), Point::new(x, area.y)];
-            scene.path().polyline(points).draw(outline);
-        }
+        let (token, width) = if on == params.on { (Token::Ink, 2.5) } else { (Token::Gray, 1.0) };
+        scene.rect(area, 10.0, Style::stroke(token, width));
         if on == params.on {
             row = Some(panel.draw(stage.watch, stage.run, scene));
         } else if let Some((watch, run)) = control.computed_until(now) {
@@ -90,56 +79,38 @@ fn chain_boxes(area: Rect, narrow: bool) -> [Rect; 5] {
         let lower = |x: f32| Rect::new(x, area.y + 66.0, half, 38.0);
         return [upper(0.0), upper(1.0), upper(2.0), lower(area.right() - half), lower(area.x)];
     }
-    let gap = |verb| if area.w < 820.0 { 22.0 } else { text_width(verb, SMALL.font) + 14.0 };
-    let gaps = VERBS.map(gap);
-    let w = (area.w - gaps.iter().sum::<f32>()) / 5.0;
-    let x = |index: usize| area.x + w * index as f32 + gaps[..index].iter().sum::<f32>();
-    std::array::from_fn(|index| Rect { x: x(index), w, ..area })
+    let gap = if area.w < 820.0 { 22.0 } else { 38.0 };
+    let w = ((area.w - 4.0 * gap) / 5.0).max(0.0);
+    std::array::from_fn(|index| Rect { x: area.x + (w + gap) * index as f32, w, ..area })
 }
 
+/// Draws how the mechanism works when it is on. Only the switch shows whether it is.
 fn draw_chain(scene: &mut Scene, params: &Params, boxes: &[Rect; 5]) {
-    let chain = chain::of(params.guard);
+    let (chain, style) = (chain::of(params.guard), SMALL.middle());
     for (index, (&rect, (name, token))) in boxes.iter().zip(LINKS).enumerate() {
-        let is_off = index >= MECHANISM && !params.on;
-        if is_off {
-            scene.rect(rect, 8.0, Style::stroke(Token::Gray, 1.0).dashed());
-        } else {
-            scene.rect(rect, 8.0, Style::fill(token).alpha(14));
-            scene.rect(rect, 8.0, Style::stroke(token, 1.0));
-        }
+        scene.rect(rect, 8.0, Style::fill(token).alpha(22));
+        scene.rect(rect, 8.0, Style::stroke(token, 1.0));
         let hit = Hit::new(GuardianTarget::Chain(index), chain.sentences()[index], rect);
-        scene.add_hit(hit.symbol(if is_off { "link-gone" } else { "link-kept" }));
-        let style = if is_off && index > MECHANISM { SMALL.muted() } else { SMALL }.middle();
-        let mut at = Point::new(rect.center().x, rect.y + (rect.h * 0.22).max(11.5));
-        let mut title = at;
-        let mut label = chain.labels[index].to_owned();
+        scene.add_hit(hit.symbol("link-kept"));
+        let margin = if rect.w > 130.0 { 14.0 } else { 4.0 };
+        let lines = wrap(chain.labels[index], style.font, rect.w - margin);
+        let step = if lines.len() == 1 && rect.h > 50.0 { 20.0 } else { 15.5 };
+        let mut at = rect.center().offset(0.0, -step * lines.len() as f32 / 2.0);
+        let shift = if index == MECHANISM { -16.0 } else { 0.0 };
+        first_fit(scene, rect, at.offset(shift, 0.0), &[name], style.bold());
         if index == MECHANISM {
-            title.x -= 16.0;
-            draw_switch(scene, Point::new(at.x + 37.0, at.y), 6.0, params.on);
-            label += if params.on { ": on" } else { ": off" };
+            draw_switch(scene, at.offset(37.0, 0.0), 6.0, params.on);
         }
-        let long_name = match index {
-            3 if is_off => "Missing evidence",
-            4 if is_off => "Unguarded action",
-            _ => name,
-        };
-        first_fit(scene, rect, title, &[long_name, name], style.bold());
-        let lines = wrap(&label, style.font, rect.w - 4.0);
-        at.y += (rect.bottom() - at.y - 15.0 * (lines.len() + 1) as f32).max(0.0) * 0.5;
         for line in lines {
-            at.y += 15.0;
+            at.y += step;
             first_fit(scene, rect, at, &[&line], style);
         }
     }
-    for (pair, verb) in boxes.windows(2).zip(VERBS) {
+    for pair in boxes.windows(2) {
         let from = pair[0].nearest(pair[1].center());
         let from =
             if pair[1].y > pair[0].y { Point { x: pair[0].center().x, ..from } } else { from };
-        let to = pair[1].nearest(from);
-        arrow(scene, from, to);
-        let between = Rect { x: from.x, w: (to.x - from.x).max(0.0), ..pair[0] };
-        let at = from.lerp(to, 0.5).offset(0.0, -13.0);
-        first_fit(scene, between, at, &[verb], SMALL.muted().middle());
+        arrow(scene, from, pair[1].nearest(from));
     }
 }
 
@@ -169,7 +140,7 @@ impl Panel<'_> {
         let (inner, [head, above, below, clients]) = match self.area.h {
             _ if self.narrow => (self.area.inset(8.0, 2.0), [20.0, 12.0, 0.0, 20.0]),
             ..290.0 => (self.area.inset(8.0, 7.0), [40.0, 20.0, 8.0, 36.0]),
-            _ => (self.area.inset(12.0, 12.0), [58.0, 44.0, 22.0, 50.0]),
+            _ => (self.area.inset(12.0, 12.0), [58.0, 40.0, 16.0, 52.0]),
         };
         let (head, body) = inner.split_top(head);
         self.draw_result(watch, run, head, scene);
@@ -177,21 +148,29 @@ impl Panel<'_> {
         let (area, rest) = body.split_top((body.h - below - clients).max(0.0));
         let (strip, snapshot) = (rest.split_top(below).1, watch.snapshot());
         let count = snapshot.servers;
-        let radius = (area.w / count as f32 * 0.39).min(area.h / 2.0 - 1.0).clamp(3.0, 40.0);
+        // Where there is room, the replicas stand far enough apart for a partition between them.
+        let column = area.w / count as f32;
+        let radius = (column / 2.0 - 16.0).max((column * 0.39).min(21.0));
+        let radius = radius.min(area.h / 2.0 - 1.0).clamp(3.0, 40.0);
         let row = ReplicaRow { area, count, radius };
         if self.narrow {
-            list_clients(watch, run, strip, scene);
+            list_clients(watch, run, (self.params.guard, strip), scene);
         } else {
-            draw_clients(watch, run, (&row, strip), scene);
+            draw_clients(watch, run, (self.params.guard, &row, strip), scene);
         }
         let first = scene.hits.len();
         let failed = row.draw_partitions(watch, scene);
         let partition = scene.hits.get(first).map(|hit| hit.rect.center().x);
+        let is_split_in_two = scene.hits.len() == first + 1 && failed.is_empty();
         row.draw(watch, run, byzantine(self.params), scene);
         let style = TextStyle::new(14.0).bold().token(Token::Red);
         let (y, bounds) = (labels.bottom() - 10.0, labels.inset(0.0, -1.0));
         if let Some(x) = partition {
             first_fit(scene, bounds, Point::new(x, y), &["partition"], style.middle());
+            // With fencing tokens the nodes have different roles, and a majority means nothing.
+            if is_split_in_two && !self.narrow && self.params.guard != Guard::Fencing {
+                label_sides(&row, x, scene);
+            }
         }
         if !failed.is_empty() {
             let texts = replica_row::failed_link_labels(&failed);
@@ -245,6 +224,47 @@ impl Panel<'_> {
     }
 }
 
+/// Labels the two sides of the partition at `x`, unless they are equally large.
+fn label_sides(row: &ReplicaRow, x: f32, scene: &mut Scene) {
+    let (left, right) = row.area.split_left(x - row.area.x);
+    if (left.w - right.w).abs() < 1.0 {
+        return;
+    }
+    let y = (row.area.center().y - row.radius - 40.0).max(row.area.y - 10.0);
+    for (side, other) in [(left, right), (right, left)] {
+        let name = if side.w > other.w { "majority" } else { "minority" };
+        let (at, bounds) = (Point::new(side.center().x, y), Rect { y: y - 10.0, h: 20.0, ..side });
+        let style = TextStyle::new(14.0).middle();
+        first_fit(scene, bounds.inset(6.0, 0.0), at, &[&format!("{name} side"), name], style);
+        if y > row.area.y {
+            let (from, to) = (Point::new(side.x + 16.0, y), Point::new(side.right() - 16.0, y));
+            let bracket = [(from, 18.0), (from, 12.0), (to, 12.0), (to, 18.0)];
+            let points = bracket.map(|(at, down)| at.offset(0.0, down));
+            scene.path().polyline(points).draw(Style::stroke(Token::Gray, 1.25));
+        }
+    }
+}
+
+/// Returns the heading of the request at position `order` among `count`. Two requests that test
+/// majority quorums need only their order, and all others are named after their client.
+fn request_heading(guard: Guard, (order, count): (usize, usize), client: usize) -> String {
+    match (guard, order, count) {
+        (Guard::Majority, 0, 1) => "Request".to_owned(),
+        (Guard::Majority, 0, 2) => "First".to_owned(),
+        (Guard::Majority, 1, 2) => "Then".to_owned(),
+        _ => format!("Client {client}"),
+    }
+}
+
+/// Returns the labels of an operation and their colour, with staleness noted at the end.
+fn request_labels(operation: &ClientOperation, now: Time) -> ([String; 3], Token) {
+    let (mut labels, token) = result_labels(operation, now);
+    if let Some(value) = labels[0].strip_prefix("stale read: ") {
+        labels[0] = format!("read {value} (stale)");
+    }
+    (labels, token)
+}
+
 /// Returns each client's latest operation, in the order in which they began.
 fn latest_operations(watch: &ClusterMonitor, run: &Run<Store>) -> Vec<ClientOperation> {
     let snapshot = watch.snapshot();
@@ -256,12 +276,12 @@ fn latest_operations(watch: &ClusterMonitor, run: &Run<Store>) -> Vec<ClientOper
     latest
 }
 
-/// Draws the clients that have made a request, numbered in the order of their latest requests.
+/// Draws the clients that have made a request, each with its latest request.
 /// Until the first request, it draws all clients. A request that failed is safe, so it is yellow.
 fn draw_clients(
     watch: &ClusterMonitor,
     run: &Run<Store>,
-    (row, strip): (&ReplicaRow, Rect),
+    (guard, row, strip): (Guard, &ReplicaRow, Rect),
     scene: &mut Scene,
 ) {
     let (snapshot, latest) = (watch.snapshot(), latest_operations(watch, run));
@@ -276,30 +296,19 @@ fn draw_clients(
             replica_row::draw_client(watch, run, (id, rect), scene);
             continue;
         };
-        let (labels, token) = result_labels(&latest[order], snapshot.at);
+        let (labels, token) = request_labels(&latest[order], snapshot.at);
         let has_failed = token == Token::Red && !latest[order].answered_by(snapshot.at);
         let token = if has_failed { Token::Ink } else { token };
         scene.rect(rect, 6.0, Style::fill(Token::Surface));
         if has_failed {
             scene.rect(rect, 6.0, Style::fill(Token::Yellow).alpha(70));
         }
-        let (name, short) =
-            (format!("Client {}", id.index() + 1 - snapshot.servers), process_name(run, id));
+        let name = request_heading(guard, (order, latest.len()), id.index() + 1 - snapshot.servers);
+        let short = process_name(run, id);
         let style = TextStyle::new(if rect.h < 42.0 { 13.0 } else { 15.0 }).token(token);
         let lines: [(&[&str], TextStyle); 2] =
             [(&[&name, &short], style.bold()), (&labels.each_ref().map(String::as_str), style)];
         labelled_box(scene, rect, Style::stroke(token, 1.5), &lines);
-        if latest.len() > 1 && rect.w > 90.0 {
-            let (at, number) = (Point::new(rect.x + 10.0, rect.y + 2.0), (order + 1).to_string());
-            scene.circle(at, 11.0, Style::fill(Token::Ink));
-            first_fit(
-                scene,
-                scene.bounds(),
-                at,
-                &[&number],
-                style.bold().middle().token(Token::Surface),
-            );
-        }
         let home = snapshot.nodes[id.index()].home;
         let label = format!("Client {short}, connected to {home}, {}", labels[0]);
         scene.add_hit(Hit::new(RunTarget::Process(&short), label, rect).symbol("client"));
@@ -307,13 +316,19 @@ fn draw_clients(
 }
 
 /// Lists each client's latest result in one line.
-fn list_clients(watch: &ClusterMonitor, run: &Run<Store>, area: Rect, scene: &mut Scene) {
-    let snapshot = watch.snapshot();
+fn list_clients(
+    watch: &ClusterMonitor,
+    run: &Run<Store>,
+    (guard, area): (Guard, Rect),
+    scene: &mut Scene,
+) {
+    let (snapshot, operations) = (watch.snapshot(), latest_operations(watch, run));
     let mut rest = area;
-    for latest in latest_operations(watch, run) {
-        let (id, (labels, token)) = (latest.id.client, result_labels(&latest, snapshot.at));
+    for (order, latest) in operations.iter().enumerate() {
+        let (id, (labels, token)) = (latest.id.client, request_labels(latest, snapshot.at));
         let number = id.index() + 1 - snapshot.servers;
-        let texts = [0, 1].map(|at| format!("Client {number}: {}", labels[at]));
+        let heading = request_heading(guard, (order, operations.len()), number);
+        let texts = [0, 1].map(|at| format!("{heading}: {}", labels[at]));
         let style = if latest.answered_by(snapshot.at) { SMALL.token(token) } else { SMALL };
         let at = Point::new(rest.x + 3.0, rest.center().y);
         if let Some(place) = first_fit(scene, rest, at, &[&texts[0], &texts[1]], style) {

@@ -24,12 +24,12 @@ pub fn draw(picture: &Picture<'_>, area: Rect, zoom: f32, scene: &mut Scene) {
     let server = chosen.map_or(NodeId(0), |it| it.server);
     let periods: Vec<ModePeriod> = visible().filter(|it| it.server == server).copied().collect();
 
-    let (left, roomy) = (if area.w < 560.0 { 76.0 } else { 116.0 }, area.h >= 120.0);
+    let (left, roomy) = (if area.w < 560.0 { 76.0 } else { 116.0 }, area.w >= 760.0);
     let rect =
         Rect::new(area.x + left, area.y + 6.0, (area.w - left - 22.0).max(1.0), area.h - 32.0);
     let lanes = Lanes { rect, count: 1, from_us: from.as_us(), to_us: (from + window).as_us() };
-    let (height, text) =
-        if roomy { (28.0, TextStyle::new(14.0)) } else { (20.0, TextStyle::new(13.0)) };
+    let height = (area.h * 0.23).clamp(20.0, 56.0);
+    let text = TextStyle::new(if roomy { 15.0 } else { 13.0 });
     let (upper, lower) = (rect.y + if roomy { 8.0 } else { 0.0 }, rect.bottom() - height - 4.0);
     let x = |at: Time| lanes.x(at.as_us()).max(rect.x);
     for (y, name) in [(upper, "Network".to_owned()), (lower, format!("{server}'s mode"))] {
@@ -56,7 +56,7 @@ pub fn draw(picture: &Picture<'_>, area: Rect, zoom: f32, scene: &mut Scene) {
         scene.add_hit(Hit::pointer_only(target, sentence, place));
     }
     let is_unaware = |it: &ModePeriod| it.majority == Some(false) && it.mode == Mode::Target;
-    let state = |it: &ModePeriod| it.majority.map(|_| (it.shown(), is_unaware(it)));
+    let state = |it: &ModePeriod| it.majority.map(|_| (it.mode as usize, is_unaware(it)));
     for run in periods.chunk_by(|a, b| state(a) == state(b)) {
         let Some((mode, unaware)) = state(&run[0]) else { continue };
         let place =
