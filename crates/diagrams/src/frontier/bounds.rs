@@ -8,7 +8,8 @@ use super::target::FrontierTarget;
 pub struct Bound {
     /// The corners of the region, as values on the two axes.
     pub corners: Vec<[f64; 2]>,
-    /// The label of the region, which names the main assumption.
+    /// The label of the region, which names the main assumption. It is empty for the latency
+    /// bounds, whose label has a number from the run.
     pub label: &'static str,
     /// The target of the region.
     pub target: FrontierTarget,
@@ -16,7 +17,6 @@ pub struct Bound {
     pub statement: &'static str,
 }
 
-const TIME: &str = "Impossible\nfor a linearizable store";
 const UNCERTAINTY: &str = "No linearizable store: if message delays are uncertain by u, a read takes at least u/4 and a write at least u/2 (Attiya & Welch 1994)";
 const LIGHT: &str = "No linearizable store on Earth: light in fibre needs this long between the two most distant users";
 const MESSAGE: &str = "No linearizable store: a read and a write together take at least as long as a message between the two most distant users (Lipton & Sandberg 1988)";
@@ -40,9 +40,9 @@ pub fn impossible_regions(params: &Params, ends: [f64; 2]) -> Vec<Bound> {
             let floors = axes.map(|axis| spread / if axis == Axis::Read { 4.0 } else { 2.0 });
             let light = sites.at_light_speed().map_or(0.0, |sites| ms(sites.max_client_delay()));
             vec![
-                bound(sum_below(least(params)), TIME, proved, MESSAGE),
-                bound(below(floors), TIME, FrontierTarget::UncertaintyBound, UNCERTAINTY),
-                bound(sum_below(light), TIME, FrontierTarget::LightBound, LIGHT),
+                bound(sum_below(least(params)), "", proved, MESSAGE),
+                bound(below(floors), "", FrontierTarget::UncertaintyBound, UNCERTAINTY),
+                bound(sum_below(light), "", FrontierTarget::LightBound, LIGHT),
             ]
         }
         [Axis::Reads, Axis::Writes] | [Axis::Writes, Axis::Reads] => {

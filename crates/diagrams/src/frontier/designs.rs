@@ -172,18 +172,17 @@ impl Designs {
         unbeaten
     }
 
-    /// Returns a design that beats the user's, and the number of changes that lead to it. It
-    /// prefers a design on the frontier, then the fewest changes, then the largest improvement.
-    pub fn better(&self, axes: [Axis; 2]) -> Option<(&Measurement, usize)> {
+    /// Returns a design that beats the user's. It prefers a design on the frontier, then the
+    /// fewest changes, then the largest improvement.
+    pub fn better(&self, axes: [Axis; 2]) -> Option<&Measurement> {
         let own = self.own()?;
         let as_safe = |one: &&Measurement| one.linearizable || !own.linearizable;
         let better = self.measured().filter(as_safe).filter(|one| one.beats(own, axes));
-        let counted = better.map(|one| (one, one.plan.changes(&own.plan)));
         let ratio = |one: &Measurement, axis| one.value(axis) / own.value(axis).max(1e-3);
         let score = |one| ((ratio(one, axes[0]) + ratio(one, axes[1])) * 1e6) as u64;
         let frontier = self.frontier(axes, own.linearizable);
         let is_behind = |one: &Measurement| !frontier.iter().any(|it| std::ptr::eq(*it, one));
-        counted.min_by_key(|(one, changes)| (is_behind(one), *changes, score(one)))
+        better.min_by_key(|one| (is_behind(one), one.plan.changes(&own.plan), score(*one)))
     }
 }
 

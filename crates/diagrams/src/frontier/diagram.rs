@@ -152,21 +152,18 @@ impl ClusterDiagram for Frontier {
         _metrics: &[Metric],
     ) -> Headline {
         let (designs, axes) = (self.designs.get(params), [params.set.x, params.set.y]);
-        if let Some((own, (better, changes))) = designs.own().zip(designs.better(axes)) {
+        if let Some((own, better)) = designs.own().zip(designs.better(axes)) {
             let gain = |axis| (own.value(axis) - better.value(axis)) / own.value(axis).max(1e-3);
             let axis = axes[usize::from(gain(axes[1]) > gain(axes[0]))];
             let [from, to] = [own, better].map(|one| format_short(one.value(axis)));
-            let subject = match changes {
-                1 => "One change reduces".to_owned(),
-                _ => format!("{changes} changes reduce"),
-            };
+            let (label, unit) = (axis.label(), axis.unit());
             let sentence =
-                format!("{subject} the {} from {from} to {to} {}.", axis.label(), axis.unit());
+                format!("A better design reduces the {label} from {from} to {to} {unit}.");
             return Headline::of(&verdicts[0], "Behind the frontier", sentence);
         }
         if let Some(percent) = designs.progress() {
             let own = axes.into_iter().zip(self.own_values(params, known));
-            let sentence = match own.filter_map(|(axis, value)| Some((axis, value?))).last() {
+            let sentence = match own.filter_map(|(axis, value)| Some((axis, value?))).next_back() {
                 Some((axis, value)) => {
                     format!(
                         "The {} of your design is {} {}.",
@@ -267,7 +264,7 @@ impl Frontier {
             let why = "Your design is being measured.".to_owned();
             return verdict("frontier: being measured", VerdictStatus::Unknown, why);
         };
-        let Some((better, changes)) = designs.better([params.set.x, params.set.y]) else {
+        let Some(better) = designs.better([params.set.x, params.set.y]) else {
             let none = if own.linearizable { "no linearizable design" } else { "none" };
             let so_far = if done < all { " so far" } else { "" };
             let why = format!(
@@ -279,11 +276,8 @@ impl Frontier {
             return verdict(label, standing, why);
         };
         let what = better.plan.in_words(&params.told.sites().matrix);
-        let change = if changes == 1 { "one change" } else { "several changes" };
-        let why = format!(
-            "With {change}, your design would be better on one axis and at least tied on the \
-             other: {what}."
-        );
+        let why =
+            format!("Another design is better on one axis and at least tied on the other: {what}.");
         verdict("behind the frontier", VerdictStatus::Violated, why)
     }
 }

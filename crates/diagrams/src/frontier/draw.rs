@@ -30,12 +30,14 @@ pub const SIGNS: &[LegendSymbol] = &[
     LegendSymbol {
         id: "better",
         name: words("design that beats yours"),
-        draw: |scene| scene.circle(MIDDLE, 8.0, RING),
+        draw: |scene| {
+            scene.arrow_head(MIDDLE.offset(-8.0, 0.0), MIDDLE, 7.0, Style::fill(Token::Ink))
+        },
     },
     LegendSymbol {
         id: "unbeaten",
         name: words("design on the frontier"),
-        draw: |scene| scene.circle(MIDDLE, 5.0, Style::fill(Token::Blue)),
+        draw: |scene| scene.circle(MIDDLE, 6.5, UNBEATEN),
     },
     LegendSymbol {
         id: "proved",
@@ -44,13 +46,14 @@ pub const SIGNS: &[LegendSymbol] = &[
     },
 ];
 
-const DOMINATED: Style = Style::fill(Token::Gray).alpha(150);
+const DOMINATED: Style = Style::fill(Token::Gray).alpha(80);
 const IMPOSSIBLE: Style = Style::fill(Token::Red).alpha(36);
 const HOLLOW: Style = Style::fill(Token::Surface).outlined(Token::Ink, 1.75);
-const RING: Style = Style::stroke(Token::Ink, 2.0);
+const UNBEATEN: Style = Style::fill(Token::Yellow).outlined(Token::Ink, 1.75);
+const LINE: Style = Style::stroke(Token::Ink, 2.0);
 
 fn draw_own(scene: &mut Scene, at: Point) {
-    scene.mark(at, Shape::Diamond, 10.0, Style::fill(Token::Yellow).outlined(Token::Ink, 1.75));
+    scene.mark(at, Shape::Diamond, 10.0, Style::fill(Token::Blue));
 }
 
 /// The data of the chart.
@@ -74,24 +77,22 @@ impl Chart<'_> {
             self.is_detailed || !self.designs.own().map_or(promised, |it| it.linearizable);
         let frontier = self.designs.frontier(axes, true);
         let ends = [0, 1].map(|at| self.axis_end(axes[at], self.own[at], &frontier));
-        let mut canvas = Canvas { chart: self, plot: Plot::new(area), axes, ends, scene };
+        let better = self.designs.better(axes);
+        let mut canvas = Canvas { chart: self, plot: Plot::new(area), axes, ends, better, scene };
         canvas.draw_axes();
         let label = "Each grey dot is a simulated design that is not on the frontier";
         canvas.add_hit(FrontierTarget::Designs, label, canvas.plot.rect, "design");
         let impossible = canvas.draw_impossible();
-        let mut dots = Vec::new();
         for one in self.designs.measured().filter(|one| shows_all || one.linearizable) {
             if canvas.is_visible(one) {
-                let radius = if self.designs.count() > 500 { 2.0 } else { 3.0 };
-                canvas.scene.circle(canvas.place(one), radius, DOMINATED);
-                dots.push(Rect::around(canvas.place(one), radius, radius));
+                canvas.scene.circle(canvas.place(one), 2.2, DOMINATED);
             }
         }
-        let mut lines = vec![(canvas.draw_frontier(&frontier, Token::Blue), Token::Blue)];
-        if shows_all {
-            let all = self.designs.frontier(axes, false);
-            lines.push((canvas.draw_frontier(&all, Token::Green), Token::Green));
-        }
+        let line = canvas.draw_frontier(&frontier, true);
+        let other = match shows_all {
+            true => canvas.draw_frontier(&self.designs.frontier(axes, false), false),
+            false => Vec::new(),
+        };
         if let Some((text, edge)) = impossible {
             canvas.label_impossible(text, edge);
         }
@@ -99,8 +100,16 @@ impl Chart<'_> {
         if self.is_detailed {
             canvas.draw_products();
         }
-        canvas.draw_own(&dots);
-        canvas.label_regions(&lines);
+        canvas.draw_own();
+        canvas.plot.has_plates = self.is_detailed;
+        let name = match shows_all {
+            true => "Linearizable frontier",
+            false if canvas.plot.rect.w > 480.0 => "Frontier\nbest linearizable designs found",
+            false => "Frontier",
+        };
+        canvas.label_frontier(&line, name);
+        canvas.label_frontier(&other, "Frontier of all designs");
+        canvas.label_regions(line.first(), shows_all);
     }
 
     /// Returns the end of an axis. Until all designs are measured, it depends only on the user's
@@ -110,7 +119,7 @@ impl Chart<'_> {
             return 112.0;
         }
         let floor = if axis.is_time() { 2.5 * least(self.params) } else { 0.0 };
-        let mut end = floor.max(1.3 * own.unwrap_or(0.0)).max(4.0);
+        let mut end = floor.max(1.17 * own.unwrap_or(0.0)).max(4.0);
         if self.designs.progress().is_none() {
             end = frontier.iter().fold(end, |end, one| end.max(1.15 * one.value(axis)));
         }
@@ -132,6 +141,8 @@ struct Canvas<'a> {
     axes: [Axis; 2],
     /// The largest value on each axis.
     ends: [f64; 2],
+    /// The design that the arrow leads to.
+    better: Option<&'a Measurement>,
 }
 
 impl Canvas<'_> {
@@ -225,46 +236,42 @@ impl Canvas<'_> {
         Some((main.label, edge[0].lerp(edge[1], 0.5)))
     }
 
-    /// Labels the impossible region inside if it is large, and beside it otherwise.
+    /// Labels the impossible region inside if it is large, and at the middle of its `edge`
+    /// otherwise.
     fn label_impossible(&mut self, text: &str, edge: Point) {
         let origin = self.plot.point(0.0, 0.0);
-        let middle = origin.lerp(edge, 0.6);
-        if self.axes.iter().all(|axis| axis.is_time()) && self.plot.rect.w > 480.0 {
-            return self.label_latency_bound(edge);
-        }
-        if edge.x - origin.x > 130.0 && origin.y - edge.y > 50.0 {
-            self.plot.draw_label(self.scene, (text, Token::Red), &[middle], Point::new(0.0, 1.0));
+        let is_large = edge.x - origin.x > 130.0 && origin.y - edge.y > 46.0;
+        let mut text = text.to_owned();
+        if self.axes.iter().all(|axis| axis.is_time()) {
+            let sum = least(self.chart.params).floor();
+            let rule = format!("read + write < {sum} ms");
+            if is_large {
+                let (style, beside) = (self.plot.text, edge.offset(38.0, -38.0));
+                let reason = format!("{sum} ms is the least time for a message");
+                let inside = ["Impossible", "if linearizable:", &rule];
+                let outside =
+                    ["Lipton–Sandberg bound", &reason, "between the two most distant users"];
+                for (mut at, lines) in [(origin.offset(8.0, -50.0), inside), (beside, outside)] {
+                    let mut current = style.bold().token(Token::Red);
+                    for line in lines {
+                        self.scene.text_middle(at, line, current);
+                        (at.y, current) = (at.y + 19.0, style);
+                    }
+                }
+                return self.plot.taken.push(Rect::new(beside.x, beside.y - 10.0, 265.0, 58.0));
+            }
+            text = format!("Impossible if linearizable\n{rule}");
+        } else if is_large {
+            let middle = [origin.lerp(edge, 0.6)];
+            self.plot.draw_label(self.scene, (&text, Token::Red), &middle, Point::new(0.0, 1.0));
             return;
         }
-        let is_short = self.axes.iter().all(|axis| axis.is_time());
-        let text = (if is_short { "Impossible if linearizable" } else { text }, Token::Red);
-        // The label stays above a frontier that runs along the x axis.
-        let lift = if self.chart.is_detailed { 30.0 } else { 12.0 };
-        let foot = Point::new(2.0 * edge.x - origin.x, origin.y - lift);
-        let anchors = [0.0, 30.0, 60.0].map(|right| foot.offset(right, 0.0));
-        self.plot.draw_label(self.scene, text, &anchors, Point::new(4.0, 0.0));
-    }
-
-    /// Names the theorem behind the red triangle, beside the middle of its `edge`.
-    fn label_latency_bound(&mut self, edge: Point) {
-        let origin = self.plot.point(0.0, 0.0);
-        let (width, height) = (edge.x - origin.x, origin.y - edge.y);
-        let is_large = width > 90.0 && height > 30.0;
-        if is_large {
-            let (at, style) = (origin.offset(12.0, -0.5 * height), self.plot.text.bold());
-            first_fit(self.scene, self.plot.rect, at, &["Impossible"], style.token(Token::Red));
-        }
-        let title =
-            if is_large { "Lipton–Sandberg bound" } else { "Impossible (Lipton–Sandberg)" };
-        let sum = least(self.chart.params).floor();
-        let text = format!("{title}\nif linearizable, read + write ≥ {sum} ms");
-        let anchors = [0.45, 0.7, 1.0].map(|by| edge.offset(by * width, by * height - 28.0));
-        self.plot.draw_label(self.scene, (&text, Token::Red), &anchors, Point::new(2.0, 0.0));
+        self.plot.draw_callout(self.scene, (&text, Token::Red), edge, Point::new(14.0, -10.0));
     }
 
     /// Draws a frontier as a staircase, and tints the region that the linearizable one dominates.
-    /// Returns the corners of the staircase.
-    fn draw_frontier(&mut self, designs: &[&Measurement], token: Token) -> Vec<Point> {
+    /// Designs whose marks would touch share one mark. Returns the corners of the staircase.
+    fn draw_frontier(&mut self, designs: &[&Measurement], is_linearizable: bool) -> Vec<Point> {
         let rect = self.plot.rect;
         let (mut line, mut y) = (Vec::new(), rect.y);
         for at in designs.iter().map(|one| self.place(one)) {
@@ -275,114 +282,95 @@ impl Canvas<'_> {
             return line;
         }
         line.push(Point::new(rect.right(), y));
-        let mut style = Style::stroke(token, 3.0);
-        if token == Token::Blue {
+        if is_linearizable {
             let outline = self.scene.path().polyline(line.iter().copied());
-            outline.line_to(Point::new(rect.right(), rect.y)).close().draw(DOMINATED.alpha(28));
-        } else {
-            style = style.dashed();
+            let tint = Style::fill(Token::Green).alpha(36);
+            outline.line_to(Point::new(rect.right(), rect.y)).close().draw(tint);
+            self.plot.draw_line(self.scene, &line, Style::stroke(Token::Yellow, 9.0).alpha(170));
         }
-        self.plot.draw_line(self.scene, &line, style);
+        self.plot.draw_line(self.scene, &line, if is_linearizable { LINE } else { LINE.dashed() });
+        let mut marks = [self.better.map(|one| self.place(one)), None];
         for one in designs {
             if self.is_visible(one) {
                 let at = self.add_design(one, "On the frontier", "unbeaten");
-                self.scene.circle(at, 5.5, Style::fill(token));
+                if marks.iter().flatten().all(|mark| mark.distance(at) > 20.0) {
+                    self.scene.circle(at, 6.5, UNBEATEN);
+                    marks[1] = Some(at);
+                }
             }
         }
         line
     }
 
-    /// Draws the user's design, and an arrow to a better one. Its label avoids `dots` if it can.
-    fn draw_own(&mut self, dots: &[Rect]) {
+    /// Returns a line of a label with the times of a design, if both axes show times.
+    fn times(&self, one: &Measurement) -> String {
+        let [x, y] = self.axes.map(|axis| {
+            let value = format_short(one.known(axis).filter(|_| axis.is_time())?);
+            Some(format!("{} {value} ms", axis.label().strip_prefix("slowest ")?))
+        });
+        x.zip(y).map(|(x, y)| format!("\n{x}, {y}")).unwrap_or_default()
+    }
+
+    /// Draws the user's design, and an arrow to a better one.
+    fn draw_own(&mut self) {
         let Chart { params, designs, own, .. } = self.chart;
         if *own == [None; 2] {
             return;
         }
         let at = self.point(own.map(|value| value.unwrap_or(0.0)));
-        self.plot.taken.push(Rect::around(at, 11.0, 11.0));
-        let matrix = &params.told.sites().matrix;
-        if let Some((own, (better, _))) = designs.own().zip(designs.better(self.axes)) {
+        let rect = Rect::around(at, 10.0, 10.0);
+        self.plot.taken.push(rect);
+        if let Some((own, better)) = designs.own().zip(self.better) {
             let to = self.add_design(better, "Better than yours", "better");
-            if at.distance(to) > 28.0 {
-                let tip = to.toward(at, 10.0);
-                self.plot.draw_line(self.scene, &[at, tip.toward(at, 6.0)], RING);
-                self.scene.arrow_head(at, tip, 6.0, Style::fill(Token::Ink));
+            if at.distance(to) > 36.0 {
+                let tip = to.toward(at, 18.0);
+                self.plot.draw_line(self.scene, &[at, tip.toward(at, 6.0)], LINE);
+                self.scene.arrow_head(at, tip, 8.0, Style::fill(Token::Ink));
             }
-            let mut text = format!("A better design\n{}", better.plan.advice(&own.plan, matrix));
+            let advice = better.plan.advice(&own.plan, &params.told.sites().matrix);
+            let mut text = format!("A better design{}\n{advice}", self.times(better));
             if self.plot.rect.w <= 480.0 {
                 text = text.replace("'s replica", "");
             }
-            let toward = Point::new(-28.0, 0.0);
-            self.plot.draw_callout(self.scene, (&text, Token::Ink), to, toward);
-            self.scene.circle(to, 8.0, RING);
+            self.plot.draw_callout(self.scene, (&text, Token::Ink), to, Point::new(-22.0, 0.0));
+            self.scene.circle(to, 6.5, UNBEATEN);
         }
-        let text = match designs.own() {
-            Some(own) => {
-                self.add_design(own, "Your design", "yours");
-                let leader = &matrix.regions()[own.plan.regions[0]].name;
-                match own.plan.store.leads() {
-                    true => format!("Your design\nleader in {leader}"),
-                    false => "Your design\nno leader".to_owned(),
-                }
+        let mut text = "Your design".to_owned();
+        if let Some(own) = designs.own() {
+            self.add_design(own, &text, "yours");
+            if self.plot.rect.w > 480.0 {
+                text += &self.times(own);
             }
-            None => {
-                let rect = Rect::around(at, 10.0, 10.0);
-                self.add_hit(FrontierTarget::Yours, "Your design, in the main run", rect, "yours");
-                "Your design\nin the main run".to_owned()
-            }
-        };
-        let first = self.plot.taken.len();
-        self.plot.taken.extend(dots);
-        self.plot.has_plates = false;
-        let place = [14.0, 30.0, 45.0, 60.0].into_iter().find_map(|reach| {
-            self.plot.draw_label(self.scene, (&text, Token::Ink), &[at], Point::new(reach, reach))
-        });
-        self.plot.taken.drain(first..first + dots.len());
-        self.plot.has_plates = true;
-        if let Some(place) = place {
-            self.plot.draw_line(
-                self.scene,
-                &[at, place.nearest(at)],
-                Style::stroke(Token::Muted, 1.25),
-            );
         } else {
-            self.plot.draw_callout(self.scene, (&text, Token::Ink), at, Point::new(20.0, 0.0));
+            self.add_hit(FrontierTarget::Yours, "Your design, in the main run", rect, "yours");
+            text += "\nin the main run";
         }
+        self.plot.draw_callout(self.scene, (&text, Token::Blue), at, Point::new(0.0, 22.0));
         draw_own(self.scene, at);
     }
 
-    /// Labels the frontiers and the regions on both sides of them, or shows the progress.
-    fn label_regions(&mut self, lines: &[(Vec<Point>, Token)]) {
-        let (designs, is_wide) = (self.chart.designs, self.plot.rect.w > 480.0);
-        let top_left = [self.plot.point(0.0, 1.0)];
-        if let Some(percent) = designs.progress() {
-            let text = format!("Measuring: {percent} %");
-            self.plot.draw_label(self.scene, (&text, Token::Ink), &top_left, Point::new(6.0, 6.0));
-        }
-        for (line, token) in lines {
-            if let ([first, second, ..], [.., corner, last]) = (&line[..], &line[..]) {
-                self.label_frontier([*first, *second, *corner, *last], *token, lines.len());
-            }
+    /// Labels the regions on both sides of the frontier that starts at `top`, and shows the
+    /// progress.
+    fn label_regions(&mut self, top: Option<&Point>, shows_all: bool) {
+        let progress = self.chart.designs.progress();
+        if let Some(percent) = progress {
+            let (text, at) = (format!("Measuring: {percent} %"), self.plot.point(0.0, 1.0));
+            self.plot.draw_label(self.scene, (&text, Token::Ink), &[at], Point::new(6.0, 6.0));
         }
         let (bounds, style) = (self.scene.bounds(), self.plot.text);
-        if let Some(top) = lines[0].0.first() {
+        if let Some(top) = top {
             let at = self.plot.point(1.0, 1.0).offset(0.0, -0.9 * style.font.size);
-            let texts = ["Dominated: each grey dot is beaten by another design", "Dominated"];
+            let texts = ["Possible but beaten: each dot is a worse design", "Beaten"];
             let above = Rect { x: top.x, w: bounds.right() - top.x, ..bounds };
-            first_fit(self.scene, above, at, &texts, style.bold().muted().end());
-            if lines.len() == 1 && designs.progress().is_none() {
+            first_fit(self.scene, above, at, &texts, style.bold().end());
+            if !shows_all && progress.is_none() {
                 self.label_gap(top.x);
             }
         }
-        if is_wide {
+        if self.plot.rect.w > 480.0 {
             let at = self.plot.point(1.0, 0.0).offset(0.0, 2.64 * style.font.size);
-            first_fit(
-                self.scene,
-                bounds,
-                at,
-                &["Lower is better on both axes"],
-                style.muted().end(),
-            );
+            let texts = ["Lower is better on both axes"];
+            first_fit(self.scene, bounds, at, &texts, style.muted().end());
         }
     }
 
@@ -395,21 +383,16 @@ impl Canvas<'_> {
             105.0.. => "Not ruled out\nbut none found",
             _ => return,
         };
-        let at = Point::new(rect.x.midpoint(right), rect.y + rect.h * 0.2);
+        let at = Point::new(rect.x.midpoint(right), rect.y + rect.h * 0.1);
         self.plot.draw_label(self.scene, (text, Token::Muted), &[at], Point::new(0.0, 1.0));
     }
 
-    /// Labels one of `count` frontiers along its first or last segment.
-    fn label_frontier(&mut self, [a, b, c, d]: [Point; 4], token: Token, count: usize) {
-        let text = match (token, count) {
-            (Token::Green, _) => "Frontier of all designs",
-            (_, 1) if self.plot.rect.w > 480.0 => "Frontier\nbest linearizable designs found",
-            (_, 1) => "Frontier",
-            _ => "Linearizable frontier",
-        };
-        let token = if token == Token::Green { Token::Ink } else { token };
-        let anchors = [c.lerp(d, 0.7), c.lerp(d, 0.85), a.lerp(b, 0.3), a.lerp(b, 0.7)];
-        self.plot.draw_label(self.scene, (text, token), &anchors, Point::new(0.0, 5.0));
+    /// Labels a frontier along its last or first segment.
+    fn label_frontier(&mut self, line: &[Point], text: &str) {
+        if let (&[a, b, ..], &[.., c, d]) = (line, line) {
+            let anchors = [c.lerp(d, 0.6), c.lerp(d, 0.85), a.lerp(b, 0.3), a.lerp(b, 0.7)];
+            self.plot.draw_label(self.scene, (text, Token::Ink), &anchors, Point::new(0.0, 9.0));
+        }
     }
 
     /// Draws the designs that are modelled on real products.
