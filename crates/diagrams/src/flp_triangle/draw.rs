@@ -92,7 +92,9 @@ impl Picture<'_> {
     fn draw_main(&self, all: Rect, scene: &mut Scene) -> TriangleLayout {
         let rule = Style::stroke(Token::Line, 1.0);
         if all.w >= 640.0 && all.h >= 280.0 {
-            let (left, right) = all.inset(14.0, 12.0).split_left((all.w * 0.57).round());
+            let (left, right) = all
+                .inset(14.0, 12.0)
+                .split_left((all.w * if all.w < 800.0 { 0.61 } else { 0.65 }).round());
             let layout = triangle::draw(self, Rect { w: left.w - 12.0, ..left }, scene);
             scene.line(Point::new(right.x, right.y), Point::new(right.x, right.bottom()), rule);
             example_run::draw(self, right.split_left(14.0).1, scene);

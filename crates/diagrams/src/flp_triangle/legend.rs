@@ -63,13 +63,8 @@ const OWN: &[LegendSymbol] = &[
     },
     LegendSymbol {
         id: "value",
-        name: words("current value of a process"),
+        name: words("value of a process"),
         draw: |scene| tag(scene, "value"),
-    },
-    LegendSymbol {
-        id: "delayed",
-        name: words("value that the adversary delays"),
-        draw: |scene| tag(scene, "delayed"),
     },
     LegendSymbol {
         id: "decision",

@@ -90,7 +90,7 @@ impl ReportInput<'_> {
             _ if violated(2) => {
                 let rounds = record.rounds(self.now).unwrap_or(1).saturating_sub(1);
                 let plural = if rounds == 1 { "" } else { "s" };
-                format!("Back at the start: {rounds} round{plural}, no decision")
+                format!("{rounds} round{plural}, no decision")
             }
             _ if self.is_stalled() => "Stalled: no message is in flight".to_owned(),
             (Some(_), None) => "Not all processes have decided yet".to_owned(),

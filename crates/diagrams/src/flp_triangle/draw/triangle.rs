@@ -67,9 +67,13 @@ impl TriangleLayout {
 /// Draws the triangle into `area`.
 pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) -> TriangleLayout {
     let large = area.w >= 470.0 && area.h >= 380.0;
-    let (half_box, size) = if large { ((78.0, 26.0), 14.0) } else { ((61.0, 20.0), 13.0) };
+    let (half_box, size) = match large {
+        true if area.w >= 540.0 => ((80.0, 27.0), 15.0),
+        true => ((78.0, 26.0), 14.0),
+        false => ((61.0, 20.0), 13.0),
+    };
     let top = Point::new(area.center().x, area.y + half_box.1 + 2.0);
-    let below = if large { 94.0 } else { 62.0 } + if area.h >= 290.0 { 18.0 } else { 0.0 };
+    let below = if large { 82.0 } else { 62.0 } + if area.h >= 290.0 { 18.0 } else { 0.0 };
     let height = (area.bottom() - below - top.y).max(40.0);
     let half = (area.w / 2.0 - half_box.0 - 2.0).min(height * 0.9).max(20.0);
     let corners = [top, top.offset(-half, height), top.offset(half, height)];

@@ -45,8 +45,6 @@ pub struct MessageView<'a, P: ObservableConsensus> {
     pub sent: Time,
     /// The time of arrival or loss, which may be in the future.
     pub until: Time,
-    /// True if the network has lost or will lose the message.
-    pub lost: bool,
     fate: &'static str,
     /// The content.
     pub msg: &'a P::Msg,
@@ -106,7 +104,6 @@ impl<'a, P: ObservableConsensus> Narrator<'a, P> {
             ends: (flight.from, flight.to),
             sent: flight.sent,
             until: flight.due,
-            lost: flight.doomed.is_some(),
             fate: "due",
             msg: &flight.msg,
         });
@@ -115,7 +112,6 @@ impl<'a, P: ObservableConsensus> Narrator<'a, P> {
             ends: (crossing.from, crossing.to),
             sent: crossing.sent,
             until: crossing.ended,
-            lost: crossing.lost.is_some_and(|loss| loss != sim::LossReason::Down),
             fate: match crossing.lost {
                 None => "arrived",
                 Some(sim::LossReason::Dropped) => P::DROPPED,
