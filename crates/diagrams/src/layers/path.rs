@@ -78,14 +78,13 @@ impl Path {
         }
         let working = self.implementations.iter().filter(|node| applies(params, node)).count();
         let total = self.implementations.len();
-        let allowed = match working {
-            0 => "none".to_owned(),
-            _ if working == total => "all".to_owned(),
-            _ => working.to_string(),
+        let share = match working {
+            0 => "None of the".to_owned(),
+            3.. if working == total => "All".to_owned(),
+            _ => format!("{working} of the"),
         };
-        let sentence = format!(
-            "{total} protocols here cope with it. Your assumptions allow {allowed} of them."
-        );
+        let work = if working > 1 { "work" } else { "works" };
+        let sentence = format!("{share} {total} example protocols {work} under your assumptions.");
         let verdict = ["flp", "cap"].into_iter().find(|id| *id == self.limit.id);
         Headline { verdict, ..Headline::new(Tone::Measured, heading, sentence) }
     }

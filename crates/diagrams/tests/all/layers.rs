@@ -261,8 +261,7 @@ fn the_main_picture_shows_only_the_path_of_the_selected_node() {
         let mut scene = Scene::default();
         page(query).0.draw(Frame { width, height, view: Some(0), zoom: 1.0 }, &mut scene);
         assert_eq!(scene.illegible_texts(13.0), [""; 0], "{query} at {width}");
-        // The small boxes of the other limits take no keyboard focus.
-        let targets = scene.hits.iter().filter(|it| it.focusable).map(|it| it.target.to_string());
+        let targets = scene.hits.iter().map(|it| it.target.to_string());
         targets.filter_map(|it| it.strip_prefix("place:").map(str::to_owned)).collect::<Vec<_>>()
     };
     for size in [DESK, (698.0, 340.0), (368.0, 330.0)] {

@@ -4,9 +4,9 @@
 use super::{COLOURS, MapView, SYMBOLS, TITLES};
 use crate::layers::path::Path;
 use crate::layers::route::{applies, assumptions, missing};
-use crate::layers::summary::{capitalized, known_use, summary, title};
+use crate::layers::summary::{known_use, summary, title};
 use crate::layers::target::LayersTarget;
-use chapter::layers::{EDGES, Edge, Layer, MapNode, PLACES, Relation};
+use chapter::layers::{EDGES, Edge, Layer, MapNode, Relation};
 use figure::run::Run as _;
 use scene::metrics::{ellipsize, text_width, wrap};
 use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token};
@@ -25,8 +25,6 @@ const RULED_OUT: Style = Style::stroke(Token::Gray, 1.25).dashed();
 struct Layout {
     /// The area for the boxes of each band.
     rows: [Rect; 3],
-    /// The area for the small boxes of the other limits.
-    others: Rect,
     /// The size of ordinary text. Titles are larger if there is room.
     size: f32,
     /// The maximum number of boxes in a row.
@@ -39,10 +37,11 @@ impl Layout {
     /// Draws the three bands with their titles, and returns the layout of their contents.
     fn draw_bands(all: Rect, scene: &mut Scene) -> Self {
         let narrow = all.w < NARROW;
-        let size = if narrow || all.h < 400.0 { 13.0 } else { 15.0 };
+        let roomy = if all.w >= 890.0 && all.h >= 450.0 { 16.0 } else { 15.0 };
+        let size = if narrow || all.h < 400.0 { 13.0 } else { roomy };
         let area = all.inset(if narrow { 3.0 } else { 12.0 }, if narrow { 0.0 } else { 4.0 });
-        let borders = if narrow { [0.0, 0.33, 0.66, 1.0] } else { [0.0, 0.44, 0.69, 1.0] };
-        let mut rows = [0, 1, 2].map(|layer| {
+        let borders = if narrow { [0.0, 0.33, 0.66, 1.0] } else { [0.0, 0.33, 0.63, 1.0] };
+        let rows = [0, 1, 2].map(|layer| {
             let (from, to) = (borders[layer] * area.h, borders[layer + 1] * area.h);
             let band = Rect { y: area.y + from, h: to - from, ..area }.inset(0.0, 2.5);
             scene.rect(band, 8.0, Style::fill(COLOURS[layer]).alpha([16, 22, 24][layer]));
@@ -62,14 +61,12 @@ impl Layout {
             for (line, text) in (1..).zip(wrap(SUBTITLES[layer], style.font, size * 8.5)) {
                 scene.text_middle(top.offset(0.0, 4.0 + size * 1.25 * line as f32), text, style);
             }
-            let (above, below) = [(0.05, 0.14), (0.28, 0.08), (0.2, 0.07)][layer];
+            let (above, below) = [(0.09, 0.2), (0.25, 0.08), (0.24, 0.07)][layer];
             let h = row.h * (1.0 - above - below);
             Rect::new(row.x, row.y + row.h * above, (row.w - 8.0).max(0.0), h)
         });
-        let (others, limit) = rows[0].split_top(if narrow { 0.0 } else { rows[0].h * 0.42 });
-        rows[0] = limit;
         let box_width = if narrow { 110.0 } else { size * 11.0 };
-        Self { rows, others, size, narrow, capacity: ((rows[2].w / box_width) as usize).max(2) }
+        Self { rows, size, narrow, capacity: ((rows[2].w / box_width) as usize).max(2) }
     }
 
     /// Returns the box that covers `span` of a row's `count` columns, starting at column `index`.
@@ -78,6 +75,23 @@ impl Layout {
         let width = row.w / count as f32;
         let cell = Rect { x: row.x + width * index as f32, w: width * span as f32, ..row };
         cell.inset((width * 0.04 - 1.5).max(0.0), 0.0)
+    }
+
+    /// Narrows the patterns to the same width, and centres the limit above them as far as its
+    /// assumptions leave room. Returns the area for those assumptions.
+    fn centre_tree(&mut self, patterns: &mut [Rect]) -> Rect {
+        let (row, inputs) = (self.rows[0], self.size * 11.6);
+        let narrowest = patterns.iter().map(|it| it.w).fold(row.w, f32::min);
+        for rect in &mut *patterns {
+            *rect = rect.inset((rect.w - narrowest) / 2.0, 0.0);
+        }
+        let [first, last] = [patterns.first(), patterns.last()].map(|it| *it.unwrap_or(&row));
+        let middle = first.center().lerp(last.center(), 0.5).x;
+        let room = 2.0 * (middle - row.x - inputs);
+        let w = room.clamp(self.size * 19.0, self.size * 25.0).min(row.w - inputs);
+        let x = (middle - w / 2.0).min(row.right() - w).max(row.x + inputs);
+        self.rows[0] = Rect { x, w, ..row };
+        Rect { x: x - inputs, w: inputs, ..row }
     }
 
     /// Writes a title and its details in the middle of a box. A detail that does not fit is left
@@ -140,34 +154,38 @@ fn add_edge_hit(scene: &mut Scene, ends: (&MapNode, &MapNode), from: Point, to: 
 impl MapView<'_> {
     /// Draws the main picture.
     pub fn draw_path(&self, all: Rect, scene: &mut Scene) {
-        let (path, layout) = (Path::new(self.params), Layout::draw_bands(all, scene));
+        let (path, mut layout) = (Path::new(self.params), Layout::draw_bands(all, scene));
         let columns = path.columns(self.params, layout.capacity);
         let count = columns.iter().map(|nodes| nodes.len().max(1)).sum();
         let (mut patterns, mut boxes, mut first) = (Vec::new(), Vec::new(), 0);
-        for (edge, nodes) in path.patterns.iter().zip(&columns) {
+        for nodes in &columns {
             patterns.push(layout.cell(1, (first, nodes.len().max(1)), count));
             for (index, node) in (first..).zip(nodes) {
-                boxes.push((edge.to(), *node, layout.cell(2, (index, 1), count)));
+                boxes.push((patterns.len() - 1, *node, layout.cell(2, (index, 1), count)));
             }
             first += nodes.len().max(1);
         }
-        self.draw_branches(scene, &layout, &path, &patterns);
-        let mut limit = layout.rows[0];
         if !layout.narrow {
-            let inputs = layout.size * 11.6;
-            let width = (limit.w - 2.0 * inputs).max(340.0).min(limit.w - inputs);
-            self.draw_inputs(scene, &layout, path.limit, Rect { w: inputs, ..limit });
-            self.draw_other_limits(scene, layout.others, path.limit);
-            limit = Rect { x: limit.x + inputs, w: width, ..limit };
+            let inputs = layout.centre_tree(&mut patterns);
+            self.draw_inputs(scene, &layout, path.limit, inputs);
         }
-        self.draw_node(scene, &layout, path.limit, limit);
+        self.draw_branches(scene, &layout, &path, &patterns);
+        self.draw_node(scene, &layout, path.limit, layout.rows[0]);
         for (edge, rect) in path.patterns.iter().zip(&patterns) {
             self.draw_node(scene, &layout, edge.to(), *rect);
         }
-        for (pattern, node, rect) in &boxes {
-            let tip = top(*rect);
-            let start = Point::new(tip.x, layout.rows[1].bottom());
+        for (index, node, rect) in &boxes {
+            let (pattern, above, tip) = (path.patterns[*index].to(), patterns[*index], top(*rect));
             let possible = applies(self.params, pattern) && applies(self.params, node);
+            let mut start = Point::new(tip.x, above.bottom());
+            if (tip.x - above.center().x).abs() > above.w / 2.0 - 12.0 {
+                // The box is not below its pattern, so the line branches off a common stem.
+                start.y = tip.y - (layout.size * 4.0 - 33.0);
+                let fork = Point::new(above.center().x, start.y);
+                let style = if possible { LINE } else { RULED_OUT };
+                scene.line(bottom(above), fork, style);
+                scene.line(fork, start, style);
+            }
             arrow(scene, start, tip, possible);
             add_edge_hit(scene, (pattern, node), start, tip);
             if rect.w > 104.0 {
@@ -198,7 +216,7 @@ impl MapView<'_> {
         }
         if needs.len() == 1 || (needs.len() == 2 && area.h > 85.0) {
             let heading = if applies(self.params, limit) { "You assume" } else { "It needs" };
-            scene.text_middle(Point::new(x, first - pitch / 2.0 - 8.0), heading, style.middle());
+            scene.text_middle(Point::new(x, first - pitch * 0.6 - 8.0), heading, style.middle());
         }
         for (index, (text, made)) in needs.into_iter().enumerate() {
             let at = Point::new(x, first + pitch * index as f32);
@@ -210,39 +228,6 @@ impl MapView<'_> {
             arrow(scene, Point::new(rect.right(), at.y), Point::new(area.right(), at.y), made);
             let label = format!("{text}: {}assumed", if made { "" } else { "not " });
             scene.add_hit(Hit::pointer_only(LayersTarget::Assumption(text), label, rect));
-        }
-    }
-
-    /// Draws the other limits as small boxes: a row of those that apply, and a row of the rest.
-    fn draw_other_limits(&self, scene: &mut Scene, area: Rect, shown: &MapNode) {
-        let pitch = (area.h * 0.43).min(30.0);
-        for (row, heading, in_force) in
-            [(0.4, "Others that apply", true), (1.4, "Do not apply", false)]
-        {
-            let mut at = Point::new(area.x, area.y + pitch * row);
-            let limits = PLACES.iter().filter(|it| it.layer == Layer::Truth && it.id != shown.id);
-            let limits: Vec<_> = limits.filter(|it| applies(self.params, it) == in_force).collect();
-            let style = if in_force { SMALL } else { SMALL.muted() };
-            if !limits.is_empty() {
-                scene.text_middle(at, heading, style);
-            }
-            at.x += 110.0;
-            for (index, node) in limits.iter().enumerate() {
-                let (name, left) = (capitalized(node.name), limits.len() - index);
-                let width = text_width(&name, style.font) + 12.0;
-                if at.x + width + if left > 1 { 54.0 } else { 0.0 } > area.right() {
-                    scene.text_middle(at, format!("{left} more"), style);
-                    break;
-                }
-                let rect = Rect::new(at.x, at.y - pitch * 0.42, width, pitch * 0.84);
-                scene.rect(rect, 4.0, Style::fill(Token::Surface));
-                super::node_box(scene, rect, Layer::Truth, in_force);
-                scene.text_middle(rect.center(), name, style.middle());
-                let label = format!("{}: {}", node.name, node.words);
-                let hit = Hit::pointer_only(LayersTarget::Place(node.id), label, rect);
-                scene.add_hit(hit.symbol(if in_force { SYMBOLS[0] } else { "gone" }));
-                at.x += width + 6.0;
-            }
         }
     }
 
