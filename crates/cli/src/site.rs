@@ -38,6 +38,7 @@ Files for each diagram:
   DIR/ID/cover.svg    A placeholder with the title, for runs that have no static image
   DIR/ID/card.png     The link preview image, 1200 by 630 pixels
   DIR/ID/texts.json   The explanatory texts that the page loads
+  DIR/ID/guide.json   The part of those texts that an embedded figure loads
   DIR/ID/oembed.json  The oEmbed response
 
 Files for the whole site:

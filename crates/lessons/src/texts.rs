@@ -39,6 +39,13 @@ pub struct Texts {
 }
 
 impl Texts {
+    /// Removes the texts that only a diagram's own page shows.
+    #[must_use]
+    pub fn for_embedding(self) -> Self {
+        let (measures, helps) = (BTreeMap::new(), BTreeMap::new());
+        Self { legend: Vec::new(), errata: &[], simplified: &[], measures, helps, ..self }
+    }
+
     /// Collects the texts of a diagram from its entry and its lesson.
     #[must_use]
     pub fn of(entry: &Entry, precomputed: BTreeMap<String, String>) -> Self {

@@ -126,6 +126,7 @@ impl Builder<'_> {
         }
         let texts = Texts::of(entry, precomputed.index);
         self.write(&file("texts.json"), serde_json::to_string(&texts)?)?;
+        self.write(&file("guide.json"), serde_json::to_string(&texts.for_embedding())?)?;
         self.write(&file("oembed.json"), metadata::oembed(&self.site, entry)?)
     }
 

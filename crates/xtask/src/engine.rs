@@ -59,7 +59,9 @@ impl Engine {
     #[must_use]
     pub fn packages(self) -> &'static [&'static str] {
         match self {
-            Self::Chromium => &["chromium", "chromium-driver", "fonts-dejavu-core", "fonts-liberation"],
+            Self::Chromium => {
+                &["chromium", "chromium-driver", "fonts-dejavu-core", "fonts-liberation"]
+            }
             Self::Firefox => &["firefox-esr"],
             Self::WebKit => &["webkit2gtk-driver", "xvfb", "dbus-x11"],
         }

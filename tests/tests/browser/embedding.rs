@@ -214,7 +214,7 @@ fn a_figure_does_what_its_page_asks() {
     of_figure(&browser, "figure.setAttribute('src', 'nowhere')");
     browser.wait_for(
         "the error",
-        "return told.some(({ type, detail }) => type === 'error' && /no figure \"nowhere\"; there is .*cap/.test(detail.message))",
+        "return told.some(({ type, detail }) => type === 'error' && /no diagram \"nowhere\"; the diagrams are .*cap/.test(detail.message))",
     );
     // No broken picture stands above the message.
     let poster = "return !document.querySelector('bivalent-figure').shadowRoot\

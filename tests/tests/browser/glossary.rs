@@ -8,8 +8,9 @@ use suite::browser::{Screen, Theme, key};
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn a_dotted_word_says_what_it_means() {
     let reader = Reader::with(Screen::PHONE, Theme::Light, "bivalence/?t=1");
-    // The names of metrics look like terms, but they do not come from the glossary.
-    let terms = "[...document.querySelectorAll('.term:not(th *)')].filter(el => el.checkVisibility()).map(el => el.innerText.toLowerCase())";
+    // The names of metrics look like terms, but they do not come from the glossary. A caption is
+    // marked by itself, because it changes.
+    let terms = "[...document.querySelectorAll('.term:not(th *,.caption *)')].filter(el => el.checkVisibility()).map(el => el.innerText.toLowerCase())";
     reader.wait_for("words", &format!("return {terms}.length > 2"));
     let terms = reader.run(&format!("return {terms}"), &[]);
     let terms = terms.as_array().expect("words");

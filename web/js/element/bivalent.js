@@ -2,6 +2,7 @@
 // A still stands at once; what runs is loaded once for all figures, when the first is in sight.
 
 import { withData } from "../figure/fragment.js";
+import { namedActions } from "./actions.js";
 import { base, load, NAME, picture, plain } from "./loading.js";
 
 /** How far below the window a figure begins to load. */
@@ -355,7 +356,9 @@ class BivalentFigure extends HTMLElement {
     panel.only = this.names("verdicts");
     if (panel.only) panel.headline.el.replaceWith(panel.chips);
     panel.headline.why.remove();
-    figure.stage.only = this.names("actions");
+    const actions = this.names("actions");
+    if (actions) figure.stage.actions = () => namedActions(figure, actions);
+    figure.stage.part.hidden ||= Boolean(actions && !actions.includes("draw"));
     figure.stage.deeds.prepend(figure.stage.part);
     frame.dataset.transport = this.getAttribute("transport") ?? "full";
     const rows = (this.names("params") ?? []).map((id) => controls.rows.find(({ spec }) => spec.id === id)?.el);

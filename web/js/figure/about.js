@@ -35,7 +35,11 @@ function remember(figure) {
   const named = currentPanel();
   if (named === "present") figure.later("present");
   const view = entry.views.findIndex(({ id }) => id === named);
-  if (view >= 0) stage.look(view);
+  if (view >= 0) {
+    stage.look(view);
+    // From now on, the query names the view.
+    mark(named, false);
+  }
   panel.openVerdict(named);
   panel.chips.addEventListener("toggle", ({ target }) => mark(target.verdict.id, target.open), true);
 }

@@ -32,8 +32,8 @@ export class Stage {
     this.figure = figure;
     /** The index of the view that is shown. The main picture has the index 0. */
     this.view = 0;
-    /** @type {string[] | null} the actions that are offered, by the first word of their labels; null for all */
-    this.only = null;
+    /** @type {() => Choice[]} returns the actions that have buttons */
+    this.actions = () => figure.call("menu", "") ?? [];
     /** How much more time the picture shows than by itself. */
     this.zoom = 1;
     this.width = 0;
@@ -49,7 +49,7 @@ export class Stage {
     this.tabs = new Tabs(figure.entry.views, (view) => this.look(view));
     this.part = button("Draw a partition", () => this.setDrawing(!this.drawing));
     this.part.setAttribute("aria-pressed", "false");
-    this.part.hidden = true;
+    this.part.hidden = figure.entry.gesture !== "loop";
     this.part.title = "Draw a loop around some nodes to partition them from the others";
     this.acts = h("div.acts");
     const { gesture } = figure.entry;
@@ -302,12 +302,9 @@ export class Stage {
     });
   }
 
-  /** What can be done to the figure as a whole, in a row under the picture. */
-  showActs(choices) {
-    const first = ({ label }) => label.split(" ")[0].toLowerCase();
-    const { only } = this;
-    show(this.part, this.gesture === "loop" && (!only || only.includes("draw")));
-    list(this.acts, only ? choices.filter((choice) => only.includes(first(choice))) : choices, {
+  /** Shows a button for each action on the whole figure. */
+  showActs() {
+    list(this.acts, this.actions(), {
       key: ({ action }) => `${action.kind} ${action.code}`,
       make: ({ action }) => button("", () => this.figure.act(action)),
       update: (el, { label }) => text(el, label),

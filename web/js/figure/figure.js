@@ -316,7 +316,7 @@ export class Figure {
     this.transport.showComputed(this.call("computed"));
     const hits = this.call("hits");
     if (hits) this.stage.showHits(hits);
-    this.stage.showActs(this.call("menu", "") ?? []);
+    this.stage.showActs();
     // A preview jumps over the events, so it does not narrate them.
     if (this.previewing) this.voice.say("", 0);
     else this.voice.speak(time);

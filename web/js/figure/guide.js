@@ -73,7 +73,8 @@ export class Guide {
     const { examples, plain, fresh, touched } = this.figure;
     /** @param {Step} step */
     const isShown = ({ link, at }) => link === plain && at === moment;
-    const exact = examples.find(({ steps }) => steps.some(isShown));
+    // One example's opening may also be a step of another example's guide.
+    const exact = examples.find(({ steps }) => isShown(steps[OPENING])) ?? examples.find(({ steps }) => steps.some(isShown));
     this.example = exact ?? examples.find(({ steps }) => steps[OPENING].link === plain) ?? null;
     this.index = exact?.steps.findIndex(isShown) ?? OPENING;
     this.active = Boolean(exact);

@@ -10,10 +10,12 @@ import { later } from "./modules.js";
  * @returns {Promise<Texts>}
  */
 export async function loadTexts(figure) {
-  const file = fetch(new URL(`${figure.entry.id}/texts.json`, figure.base));
+  // A figure in another site's page shows no definitions, legend or errata, so it loads fewer texts.
+  const name = figure.host === figure.root ? "texts" : "guide";
+  const file = fetch(new URL(`${figure.entry.id}/${name}.json`, figure.base));
   const { Notes } = await later("notes");
   const answer = await file;
-  if (!answer.ok) throw new Error(`texts.json: ${answer.status}`);
+  if (!answer.ok) throw new Error(`${name}.json: ${answer.status}`);
   /** @type {Texts} */
   const texts = await answer.json();
   if (!figure.player) return texts;

@@ -84,7 +84,9 @@ function missing(error) {
   // Has the service worker check what it keeps: see unready.js.
   reportError(error);
   const why =
-    typeof WebAssembly === "object" ? `The module could not be loaded (${error.message}).` : "WebAssembly is unsupported or disabled in this browser.";
+    typeof WebAssembly === "object"
+      ? `The module could not be loaded (${error.message}).`
+      : "WebAssembly is unsupported or disabled in this browser.";
   const still = new DOMParser().parseFromString(trusted.createHTML(document.querySelector("noscript")?.textContent ?? ""), "text/html");
   still.querySelector(".failed")?.remove();
   live.replaceChildren(h("p.failed", { role: "alert" }, `The figures run in WebAssembly. ${why}`), ...still.body.childNodes);

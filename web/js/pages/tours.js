@@ -39,7 +39,9 @@ function arrive() {
     if (all.has(id)) link.after(h("small", {}, mark));
   }
   const id = location.hash.slice(1);
-  part("gone").replaceChildren(...(id && !part(id) ? [`There is no step "${id.slice(0, 40)}". The closest match is `, nearest(id), "."] : []));
+  part("gone").replaceChildren(
+    ...(id && !part(id) ? [`There is no step "${id.slice(0, 40)}". The closest match is `, nearest(id), "."] : []),
+  );
 }
 
 /** Returns a link to the step whose id and title share the most three-letter sequences with `id`. */

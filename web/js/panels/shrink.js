@@ -21,7 +21,11 @@ class Panel extends Below {
     this.result.append(this.says, h("p", {}, this.open), h("p.buttons", {}, this.copyCommand()), this.note, this.makeCommand());
     this.el.append(
       this.heading,
-      h("p", {}, "The search removes faults and interventions, and shortens the run, as long as the property is still violated. The remaining run shows the cause of the violation."),
+      h(
+        "p",
+        {},
+        "The search removes faults and interventions, and shortens the run, as long as the property is still violated. The remaining run shows the cause of the violation.",
+      ),
       h("div.line", {}, this.verdict.el, this.go),
       this.count,
       this.wrong,

@@ -45,7 +45,11 @@ class Panel extends Below {
     );
     this.el.append(
       this.heading,
-      h("p", {}, "One run is only one sample. A sweep repeats the run with many seeds, varies one or two parameters, and plots the results."),
+      h(
+        "p",
+        {},
+        "One run is only one sample. A sweep repeats the run with many seeds, varies one or two parameters, and plots the results.",
+      ),
       this.set,
       this.count,
       this.wrong,

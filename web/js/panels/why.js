@@ -64,7 +64,10 @@ export class Answer {
     const { at, words, target } = path[(this.step = step)];
     const first = step === path.length - 1;
     text(this.words, `${first ? "First cause, at" : "At"} ${figure.says(at)}: ${words}`);
-    text(this.count, `${step + 1} of ${path.length}. The ${events} highlighted earlier events may have influenced it. The dimmed events cannot have.`);
+    text(
+      this.count,
+      `${step + 1} of ${path.length}. The ${events} highlighted earlier events may have influenced it. The dimmed events cannot have.`,
+    );
     // A button that is switched off would take the focus with it.
     if (first || !step) this.el.focus({ preventScroll: true });
     this.effect.disabled = !step;

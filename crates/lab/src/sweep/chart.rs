@@ -475,7 +475,7 @@ mod tests {
         let mut without = Vec::new();
         for entry in diagrams::ENTRIES {
             for query in
-                lessons::of(entry.id).examples.iter().map(|preset| preset.query()).chain([""])
+                lessons::of(entry.id).examples.iter().map(lessons::Example::query).chain([""])
             {
                 let (figure, _) = open::link(&format!("{}?{query}", entry.id)).expect("a link");
                 let others = figure.report().verdicts.into_iter().filter(|verdict| {
@@ -544,7 +544,7 @@ mod tests {
                     assert!(report.verdicts.iter().all(|verdict| verdict.id != chart.id));
                     report.readout.into_iter().map(|reading| reading.id).collect::<Vec<_>>()
                 };
-                let links = lessons::of(entry.id).examples.iter().map(|preset| preset.query());
+                let links = lessons::of(entry.id).examples.iter().map(lessons::Example::query);
                 let links = links.chain([""]).map(|query| format!("{}?{query}", entry.id));
                 let there: Vec<_> = links.flat_map(|link| readout(&link)).collect();
                 for curve in chart.curves {

@@ -10,7 +10,7 @@ use serde_json::Value;
 /// Every diagram as it opens, and as two of its examples do.
 fn links() -> Vec<String> {
     let of = |entry: &&figure::Entry| {
-        let queries = lessons::of(entry.id).examples.iter().map(|preset| preset.query()).take(2);
+        let queries = lessons::of(entry.id).examples.iter().map(lessons::Example::query).take(2);
         queries.chain([""]).map(|query| format!("{}?{query}", entry.id)).collect::<Vec<_>>()
     };
     ENTRIES.iter().filter(|entry| entry.seed().is_some()).flat_map(of).collect()
