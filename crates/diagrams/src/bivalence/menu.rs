@@ -5,6 +5,7 @@ use super::snapshot::{Level, Snapshot};
 use super::target::{BivalenceTarget, Deliverable};
 use super::text;
 use crate::kit::parts::text::capitalize;
+use crate::kit::target::FigureTarget;
 use explore::valency::Valency;
 use figure::action::{Action, MenuItem};
 use scene::Target;
@@ -43,6 +44,9 @@ pub fn choices(
         }
         None if target.is_empty() && snapshot.levels.last().is_some_and(is_open) => {
             vec![chosen("a"), chosen("c")]
+        }
+        None if target.decode() == Some(FigureTarget::MoreActions) => {
+            current(snapshot, (levels, siblings))
         }
         _ => Vec::new(),
     }

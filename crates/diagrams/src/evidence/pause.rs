@@ -4,6 +4,7 @@
 use super::diagram::{Evidence, Store};
 use super::params::Params;
 use crate::kit::cluster::{ClusterAdapter, RecordWriter, Run};
+use crate::kit::target::FigureTarget;
 use figure::diagram::{Diagram, RunAt, RunPlan, TimeJump};
 use figure::{
     Action, Entry, Fingerprint, Frame, Headline, LogLine, Mark, MenuItem, Metric, TextAlternative,
@@ -111,10 +112,14 @@ impl Diagram for WithPause {
         self.0.draw(inner(at), frame, into);
     }
 
-    /// Offers no partition for the whole figure, whose main picture shows only some servers.
+    /// Shows no button for a partition, because the main picture shows only some servers.
     fn menu(&self, at: RunAt<'_, Self>, target: &Target) -> Vec<MenuItem> {
-        let mut items = self.0.menu(inner(at), target);
-        items.retain(|item| !target.is_empty() || !item.label.starts_with("Partition"));
+        let wants_more = target.decode() == Some(FigureTarget::MoreActions);
+        if !wants_more && !target.is_empty() {
+            return self.0.menu(inner(at), target);
+        }
+        let mut items = self.0.menu(inner(at), &Target::default());
+        items.retain(|item| item.label.starts_with("Partition") == wants_more);
         items
     }
 

@@ -13,6 +13,7 @@ use crate::kit::cluster::{
     CONVERGED, ClusterConfig, ClusterDiagram, ClusterReport, DrawContext, NetworkModel, Run,
 };
 use crate::kit::replica_row::ReplicaRow;
+use crate::kit::target::FigureTarget;
 use figure::diagram::TimeJump;
 use figure::run::Run as _;
 use figure::{Action, Entry, Frame, Headline, MenuItem, Metric, Verdict, VerdictStatus};
@@ -424,6 +425,9 @@ impl ClusterDiagram for Guardian {
                     items.push(MenuItem::in_menu(more, format!("Search {MANY_SEEDS} seeds")));
                 }
                 items
+            }
+            _ if target.decode() == Some(FigureTarget::MoreActions) => {
+                self.menu(params, &GuardianTarget::Chain(MECHANISM).into())
             }
             _ if target.is_empty() => self.open_smallest(params).into_iter().collect(),
             _ => Vec::new(),

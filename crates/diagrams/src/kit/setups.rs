@@ -88,14 +88,14 @@ pub fn dynamo(sites: &Sites, timeout: Time, (owners, quorum): (u8, u8), sloppy: 
 
 /// Returns `store` with wall-clock timestamps, and with timers that stay realistic on a fast
 /// network. `timeout` is the clients' request timeout.
-fn with_wall_clock(store: Dynamo, timeout: Time, completion: Completion) -> AnyStore {
+fn with_wall_clock(store: &Dynamo, timeout: Time, completion: Completion) -> AnyStore {
     Second(Dynamo {
         timestamps: Timestamps::WallClock,
         completion,
         handoff: store.handoff.max(Some(Time::ms(50))),
         anti_entropy: store.anti_entropy.max(Some(Time::ms(200))),
         suspect_after: store.suspect_after.max(Time::ms(20).min(timeout / 3)),
-        ..store
+        ..store.clone()
     })
 }
 
@@ -106,7 +106,7 @@ impl Setup {
         let (servers, far) = (sites.servers.len() as u8, sites.diameter());
         let levels = |level, acknowledged| First(levels(sites, level, acknowledged));
         let dynamo = |owners, quorum, sloppy| dynamo(sites, timeout, (owners, quorum), sloppy);
-        let clocked = |store, completion| with_wall_clock(store, timeout, completion);
+        let clocked = |store, completion| with_wall_clock(&store, timeout, completion);
         match self {
             Self::Log => levels(Level::ReadIndex, WriteConcern::ByMajority),
             Self::Follower => levels(Level::Eventual, WriteConcern::ByMajority),

@@ -3,6 +3,14 @@
 use scene::targets;
 
 targets! {
+    /// A target that is not drawn.
+    #[derive(Copy)]
+    pub enum FigureTarget {
+        /// The actions on the whole figure that have no button, unless an embedding page names them
+        /// in the attribute `actions`.
+        MoreActions = "more-actions",
+    }
+
     /// The parts of the views of a cluster.
     #[derive(Copy)]
     pub enum ClusterTarget {

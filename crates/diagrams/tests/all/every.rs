@@ -405,3 +405,12 @@ fn after_any_control_a_figure_reports_what_its_link_does() {
         }
     }
 }
+
+/// Embedding pages select these buttons with the attribute `actions`.
+#[test]
+fn actions_without_a_button_are_still_offered() {
+    for (link, code) in [("bivalence", "siblings"), ("guardian", "on=on"), ("evidence", "pDE")] {
+        let items = crate::reader::open(link).menu(&Target::parse("more-actions"));
+        assert!(items.iter().any(|it| format!("{:?}", it.action).contains(code)), "{items:?}");
+    }
+}

@@ -100,7 +100,10 @@ fn a_smaller_run_by_hand_counts_and_an_impossible_one_is_said() {
     let figure = measured(&link);
     assert!(achieved(figure.as_ref(), "shorter"), "{link}");
     assert_eq!(figure.report().readout[3].note, "");
-    assert_eq!(measured("guardian?guard=masking").report().readout[3].note, "no smaller one exists");
+    assert_eq!(
+        measured("guardian?guard=masking").report().readout[3].note,
+        "no smaller one exists"
+    );
 }
 
 #[test]

@@ -77,7 +77,7 @@ fn drawn_ticks(figure: &mut dyn Figure, chosen: fn(&scene::Hit) -> bool) -> usiz
 fn no_verdict_on_the_run_has_a_tick_at_time_zero() {
     let mut ticked = Vec::new();
     for entry in crate::reader::selected() {
-        for query in lessons::of(entry.id).examples.iter().map(|preset| preset.query()).chain([""])
+        for query in lessons::of(entry.id).examples.iter().map(lessons::Example::query).chain([""])
         {
             let link = format!("{}?{query}", entry.id);
             let decided = DECIDED_AT_ONCE.iter().find(|(example, _)| *example == link);

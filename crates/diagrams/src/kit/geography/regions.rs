@@ -131,7 +131,7 @@ impl Regions {
                         format!("{name} is ignored, because the limit is {SERVERS_MAX} regions."),
                     ),
                     None => {
-                        issue(at, format!("{name} is not an available region, and is ignored."))
+                        issue(at, format!("{name} is not an available region, and is ignored."));
                     }
                 }
             }
