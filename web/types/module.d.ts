@@ -232,6 +232,10 @@ export class Player {
      */
     report(): wire.Report | undefined;
     /**
+     * Returns a good time at which to show the computed run while it is paused.
+     */
+    representative_time(): number;
+    /**
      * Runs work items in a worker. Pass the results to [`Player::share`] on the page's player for
      * the same link.
      */
@@ -281,10 +285,6 @@ export class Player {
      * Returns the values of all parameters, in the schema's order.
      */
     values(): wire.Value[];
-    /**
-     * Returns the index of a view that shows one of the targets, preferring the view `first`.
-     */
-    view_of(targets: string[], first: number): number | undefined;
     /**
      * Computes about `events` more events, then auxiliary runs. Returns true while work remains.
      */
@@ -436,9 +436,10 @@ export class Whole {
      */
     constructor(link: string);
     /**
-     * Renders the picture at the link's playhead time as a standalone SVG file.
+     * Renders the picture at the link's playhead time as a standalone SVG file. `view` is the
+     * index of a view, or negative for all views.
      */
-    svg(width: number, height: number, dark: boolean): string;
+    svg(width: number, height: number, view: number, dark: boolean): string;
     /**
      * Exports the trace as `text`, `json` or `shiviz`.
      *

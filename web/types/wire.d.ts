@@ -51,13 +51,13 @@ purpose: string, };
  */
 export type Schema = { id: string, number: number, title: string,
 /**
- * The id of the parameter whose control appears above the picture.
+ * The ids of the parameters whose controls are always visible, in order.
  */
-choice?: string, specs: Array<Parameter>,
+controls: Array<string>,
 /**
- * The examples, without their narration texts.
+ * The number of leading `controls` that an embedded figure shows by default.
  */
-presets: Array<Preset>,
+choices: number, specs: Array<Parameter>,
 /**
  * The name of one playhead step. It is absent if the playhead counts virtual time.
  */
@@ -134,10 +134,6 @@ export type Parameter = { id: string, label: string, kind: KindName, unit: strin
  */
 default: string, min: number, max: number, step: number, scale: Scale,
 /**
- * True if the control is always visible instead of under "More".
- */
-primary: boolean,
-/**
  * The heading of the parameter's group.
  */
 group: string,
@@ -176,7 +172,11 @@ export type Texts = {
 /**
  * The examples, with their captions and questions.
  */
-presets: Array<Preset>,
+examples: Array<Example>,
+/**
+ * The name of the file with a run's precomputed results, by link.
+ */
+precomputed: Record<string, string>,
 /**
  * The kinds of target whose causal past a reader can ask for, besides verdicts.
  */
@@ -207,82 +207,112 @@ helps: Record<string, string>,
 search?: string, };
 
 /**
- * An exercise for the reader.
+ * An exercise for the reader. The diagram's Rust code decides when a run completes it.
  */
 export type Task = {
 /**
- * Stable id.
+ * The id under which the diagram reports the task.
  */
 id: string,
 /**
  * The goal.
  */
-words: string,
+goal: string,
 /**
  * Two hints: a small nudge, then the solution.
  */
 hints: [string, string], };
 
 /**
- * An example run with a step-by-step narration.
+ * An example in the form that a page uses.
  */
-export type Preset = {
+export type Example = {
 /**
- * Stable id.
+ * The example's id.
  */
 id: string,
 /**
- * The button text, which describes what the run shows.
+ * The text of the example's button.
  */
-label: string,
+title: string,
 /**
- * The link's query, without `v`.
+ * The opening moment, followed by the guided steps. Each link is written as the figure writes
+ * it, so that a page can compare links as strings.
  */
-query: string,
+steps: Array<Step>, };
+
 /**
- * The narration in time order. Playback pauses at each step.
+ * One moment of one run, with its caption.
  */
-steps: Array<Step>,
+export type Step = {
 /**
- * A question that asks the reader to predict what the run will do.
+ * The link to the run. In a file, a step without a link continues the previous run.
+ */
+link: string,
+/**
+ * The moment in the run.
+ */
+at: number,
+/**
+ * The id of the view. The default is the main picture.
+ */
+view?: string,
+/**
+ * The items to highlight: targets in the picture (`n:A`, `o:3`, `sign:cut`), `result`, or a
+ * visible control (`control:ID`).
+ */
+highlight: Array<string>,
+/**
+ * The caption.
+ */
+caption: string,
+/**
+ * A prediction for the reader to make. The next step reveals the answer.
  */
 question?: Question, };
 
 /**
- * A step of a narration.
- */
-export type Step = {
-/**
- * The time at which playback pauses.
- */
-at: number,
-/**
- * The narration text.
- */
-words: string,
-/**
- * The items to highlight during the step: targets in the picture (`n:A`, `o:3`) or parts of
- * the page (`verdict:ID`, `readout:ID`, `control:ID`).
- */
-see: Array<string>, };
-
-/**
- * A prediction question. It is asked at one step, and the run answers it before the next step.
+ * A multiple-choice question about the outcome of a run.
  */
 export type Question = {
 /**
- * The index of the step at which the question is asked. The next step reveals the answer.
- */
-step: number,
-/**
  * The question.
  */
-words: string,
+text: string,
 /**
- * The possible answers, each as a button label and a search text. An answer is correct if an
- * event log line between the two steps contains its search text.
+ * The answers that the reader can choose from.
  */
-answers: Array<[string, string]>, };
+answers: Array<string>,
+/**
+ * The correct answer, which must be one of `answers`.
+ */
+correct: string, };
+
+/**
+ * The main result of a run at the playhead: a short verdict and one sentence with a number.
+ */
+export type Headline = {
+/**
+ * The kind of result.
+ */
+tone: Tone,
+/**
+ * A short verdict, such as "Not linearizable".
+ */
+title: string,
+/**
+ * One sentence that supports the verdict, with its full stop.
+ */
+sentence: string,
+/**
+ * The id of the verdict that explains the result in full, if there is one.
+ */
+verdict?: string, };
+
+/**
+ * The kind of a [`Headline`], which selects its symbol and colour.
+ */
+export type Tone = "holds" | "violated" | "waiting" | "measured";
 
 /**
  * The drag gesture that a picture supports. See [`Figure::gesture_action`].
@@ -357,7 +387,7 @@ direct: boolean, };
 /**
  * A reader's action, which changes either the run or the view of it.
  */
-export type Action = { "kind": "intervene", "code": string } | { "kind": "set", "code": string } | { "kind": "look", "code": string } | { "kind": "seek", "code": string } | { "kind": "open", "code": string };
+export type Action = { "kind": "intervene", "code": string } | { "kind": "set", "code": string } | { "kind": "look", "code": string } | { "kind": "seek", "code": string } | { "kind": "open", "code": string } | { "kind": "example", "code": string };
 
 /**
  * The result of importing a pasted list of samples.
@@ -382,6 +412,10 @@ export type Hit = { target: string, label: string, x: number, y: number, w: numb
  */
 export type Report = {
 /**
+ * The main result.
+ */
+headline: Headline,
+/**
  * The verdicts.
  */
 verdicts: Array<Verdict>,
@@ -390,7 +424,7 @@ verdicts: Array<Verdict>,
  */
 readout: Array<Reading>,
 /**
- * Ids from [`Entry::tasks`](crate::Entry::tasks), each with true if the task is completed.
+ * The ids of the lesson's tasks, each with true if the task is completed.
  */
 tasks: Array<[string, boolean]>,
 /**

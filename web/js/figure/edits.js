@@ -25,7 +25,7 @@ export class Edits {
 
   /**
    * Records an action, so that it can be undone.
-   * @param {string | undefined} link the link before the action
+   * @param {string} link the link before the action
    * @param {boolean} warned true if the action's warning must stay visible
    */
   made(link, warned) {

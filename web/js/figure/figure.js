@@ -11,7 +11,7 @@ import { later } from "./modules.js";
 import { Notice } from "./notice.js";
 import { Panel } from "./panel.js";
 import { follow, stillness } from "./surroundings.js";
-import { loadTexts } from "./texts.js";
+import { loadTexts, requestPrecomputed } from "./texts.js";
 import { dark } from "./theme.js";
 import { Transport } from "./transport.js";
 import { Voice } from "./voice.js";
@@ -53,6 +53,8 @@ export class Figure {
   /** @type {number | null} where it was last */
   at = null;
   position = 0;
+  /** The link to the current run, without a moment. */
+  plain = "";
   /** Whether the run is to be shown at a telling moment as soon as it is computed. */
   resting = false;
   /** Virtual seconds per second. */
@@ -187,48 +189,14 @@ export class Figure {
     this.guide.recognize(this.linkedAt);
   }
 
-  /**
-   * Shows a moment of a run, paused, without counting as a change by the reader.
-   * @param {string} link the run's link, in the form that `plain` has
-   * @param {number} at
-   */
-  showMoment(link, at) {
-    this.pause();
-    this.asked?.close();
-    if (link !== this.plain) {
-      const { opened } = this;
-      if (!this.load(link)) return;
-      // The address bar has yet to follow.
-      this.opened = opened;
-      this.known();
-      this.voice.hush();
-      this.notice.showIssues([], true);
-      this.stage.frame();
-      this.refresh(at);
-    }
-    this.seek(at);
-    // The end of a run that was just opened may still be unknown.
-    this.want = this.position = at;
-  }
-
   /** Takes note of which run this is; whether it is another than before. */
   known() {
     const before = this.plain;
     this.plain = this.call("link", false);
     const other = this.plain !== before;
     if (other && before) this.emit("change", { link: this.plain });
-    if (other) this.loadPrecomputed();
+    if (other) requestPrecomputed(this);
     return other;
-  }
-
-  /** Fetches the results that the site build has computed for this run, if there are any. */
-  loadPrecomputed() {
-    if (!this.precomputed[this.plain ?? ""]) return;
-    // If the script cannot be loaded, the figure computes the results itself.
-    later("precomputed").then(
-      ({ loadPrecomputed }) => loadPrecomputed(this),
-      () => {},
-    );
   }
 
   // Calls into the module. A panic there is a message here, and the end of this figure alone.
@@ -448,7 +416,7 @@ export class Figure {
 
   /** Does what a choice or a gesture means: an intervention, parameters set, or another look. */
   act({ kind, code }) {
-    if (kind === "example") return this.openExample(code);
+    if (kind === "example") return this.notes?.openExample(code);
     if (kind === "open") {
       const [id, query] = code.split("?");
       return void open(new URL(`${id}/${query ? `?${query}` : ""}`, this.base), this.page ? "_self" : "_blank");
@@ -500,14 +468,6 @@ export class Figure {
     this.want = this.position = now;
     this.anew();
     return deeds;
-  }
-
-  /** @param {string} id the example to open, at its opening moment */
-  openExample(id) {
-    const step = this.examples.find((example) => example.id === id)?.steps[0];
-    if (!step) return;
-    const { link, at, view } = step;
-    this.openLink(`${link}${link.includes("?") ? "" : "?v=1"}&t=${at / 1e6}${view ? `&view=${view}` : ""}`);
   }
 
   /**

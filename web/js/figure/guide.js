@@ -100,10 +100,35 @@ export class Guide {
     if (!step) return;
     // Opening another run ends the current step.
     this.active = false;
-    this.figure.showMoment(step.link, step.at);
+    this.showMoment(step.link, step.at);
     if (!keepView) this.figure.stage.lookAt(step.view);
     this.figure.previewing = index === OPENING;
     this.enter(index);
+  }
+
+  /**
+   * Shows a moment of a run, paused, without counting as a change by the reader.
+   * @param {string} link the run's link, in the form that `plain` has
+   * @param {number} at
+   */
+  showMoment(link, at) {
+    const { figure } = this;
+    figure.pause();
+    figure.asked?.close();
+    if (link !== figure.plain) {
+      const { opened } = figure;
+      if (!figure.load(link)) return;
+      // The address bar has yet to follow.
+      figure.opened = opened;
+      figure.known();
+      figure.voice.hush();
+      figure.notice.showIssues([], true);
+      figure.stage.frame();
+      figure.refresh(at);
+    }
+    figure.seek(at);
+    // The end of a run that was just opened may still be unknown.
+    figure.want = figure.position = at;
   }
 
   /** @param {number} index the step that the figure has reached */

@@ -152,11 +152,19 @@ export class Notes {
     el?.focus({ preventScroll: true });
   }
 
+  /** @param {string} id the example to open, at its opening moment */
+  openExample(id) {
+    const step = this.figure.examples.find((example) => example.id === id)?.steps[0];
+    if (!step) return;
+    const { link, at, view } = step;
+    this.figure.openLink(`${link}${link.includes("?") ? "" : "?v=1"}&t=${at / 1e6}${view ? `&view=${view}` : ""}`);
+  }
+
   makeExamples() {
     /** @param {Example} example */
     const opener = ({ id, title, steps }) => {
       const count = steps.length > 1 ? h("small", {}, ` ${steps.length - 1} steps`) : null;
-      return h("button", { type: "button", onclick: () => this.figure.openExample(id) }, title, count);
+      return h("button", { type: "button", onclick: () => this.openExample(id) }, title, count);
     };
     this.examples = this.figure.examples.map((example) => ({ example, el: opener(example) }));
     return section("Examples", h("div.presets", {}, ...this.examples.map(({ el }) => el)));

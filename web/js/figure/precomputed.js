@@ -9,7 +9,7 @@
  */
 export async function loadPrecomputed(figure) {
   const { plain: link, base, entry } = figure;
-  const name = figure.precomputed[link ?? ""];
+  const name = figure.precomputed[link];
   if (!name) return;
   const response = await fetch(new URL(`${entry.id}/${name}`, base)).catch(() => null);
   const bytes = response?.ok ? await response.arrayBuffer().catch(() => null) : null;

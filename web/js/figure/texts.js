@@ -21,7 +21,7 @@ export async function loadTexts(figure) {
   if (!figure.player) return texts;
   figure.examples = texts.examples;
   figure.precomputed = texts.precomputed;
-  figure.loadPrecomputed();
+  requestPrecomputed(figure);
   const notes = (figure.notes = new Notes(figure, texts));
   figure.root.append(notes.el);
   // The reader may have left the link's moment while the texts were loading.
@@ -29,4 +29,17 @@ export async function loadTexts(figure) {
   notes.showDeeds(figure.call("interventions") ?? []);
   figure.anew();
   return texts;
+}
+
+/**
+ * Fetches the results that the site build has computed for the figure's run, if there are any.
+ * @param {Figure} figure
+ */
+export function requestPrecomputed(figure) {
+  if (!figure.precomputed[figure.plain]) return;
+  // If the script cannot be loaded, the figure computes the results itself.
+  later("precomputed").then(
+    ({ loadPrecomputed }) => loadPrecomputed(figure),
+    () => {},
+  );
 }

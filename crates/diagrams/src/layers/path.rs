@@ -84,7 +84,13 @@ impl Path {
             _ => format!("{working} of the"),
         };
         let work = if working > 1 { "work" } else { "works" };
-        let sentence = format!("{share} {total} example protocols {work} under your assumptions.");
+        let limits = || PLACES.iter().filter(|node| node.layer == self.limit.layer);
+        let (applying, all) =
+            (limits().filter(|node| applies(params, node)).count(), limits().count());
+        let sentence = format!(
+            "{share} {total} example protocols {work} under your assumptions. Limits that apply: \
+             {applying} of {all}."
+        );
         let verdict = ["flp", "cap"].into_iter().find(|id| *id == self.limit.id);
         Headline { verdict, ..Headline::new(Tone::Measured, heading, sentence) }
     }

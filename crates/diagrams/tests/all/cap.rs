@@ -494,7 +494,7 @@ fn what_is_told_of_siblings_is_what_is_judged() {
     let mut cap = opened("cap");
     cap.seek(cap.end());
     let told =
-        cap.take_log_lines().into_iter().filter(|line| line.words.contains("conflicting values"));
+        cap.take_log_lines().into_iter().filter(|line| line.words.contains("conflicting values;"));
     let history = cap.history();
     let mut count = 0;
     for line in told {

@@ -327,7 +327,9 @@ fn a_game_that_is_too_large_is_said() {
     let entry = ENTRIES.iter().find(|entry| entry.id == "bivalence").expect("the diagram");
     let mut figure = entry.open(&Link::parse("bivalence?coin=early&clocks=on").0);
     while figure.work(10_000) {}
-    assert!(messages(figure.as_ref()).iter().any(|said| said.contains("clocks are off")));
+    assert!(
+        messages(figure.as_ref()).iter().any(|said| said.contains("Timeouts are switched off"))
+    );
     assert_eq!(figure.param_value("clocks").as_deref(), Some("off"));
 }
 

@@ -18,11 +18,11 @@ fn a_counterexample_is_a_run_of_the_diagram_that_is_judged_alike() {
     let (possible, ends) = ("a decision stays possible", "every fair run decides");
     for (spec, property, verdict, standing, why) in [
         ("wait-one", "agreement", "agreement", Violated, "One process has decided 0"),
-        ("always-zero", "validity", "validity", Violated, "nobody had it"),
-        ("wait-all crash=yes", ends, "decided", Violated, "who is left waits for ever"),
+        ("always-zero", "validity", "validity", Violated, "decided 0, but the inputs are 1 1 1"),
+        ("wait-all crash=yes", ends, "decided", Violated, "The running processes wait forever"),
         ("wait-all crash=yes", possible, "decided", Unknown, "no decision is possible"),
-        ("ben-or", ends, "decided", Unknown, "the run can go on for ever"),
-        ("ben-or coin=parity", ends, "decided", Unknown, "the run can go on for ever"),
+        ("ben-or", ends, "decided", Unknown, "It can repeat that cycle forever"),
+        ("ben-or coin=parity", ends, "decided", Unknown, "It can repeat that cycle forever"),
     ] {
         let link = violation(spec, property).link.expect(spec);
         let (parsed, issues) = Link::parse(&link);
