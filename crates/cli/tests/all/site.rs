@@ -64,7 +64,8 @@ fn a_site_has_a_page_and_a_poster_for_every_diagram() {
     for entry in diagrams::ENTRIES {
         assert!(dir.join(content(&gallery, "og:image\"")).is_file(), "{gallery}");
         let plate = format!("<img src=\"./{}/poster.svg\"", entry.id);
-        assert_eq!(gallery.matches(&plate).count(), 1, "{gallery}");
+        let (_, cards) = gallery.split_once(" id=\"diagrams\"").expect("the list of diagrams");
+        assert_eq!(cards.matches(&plate).count(), 1, "{gallery}");
     }
     let tokens = fs::read_to_string(dir.join("tokens.css")).expect("tokens.css");
     assert_eq!(tokens, scene::tokens::css());
