@@ -31,7 +31,7 @@ pub const SIGNS: &[LegendSymbol] = &[
         id: "better",
         name: words("design that beats yours"),
         draw: |scene| {
-            scene.arrow_head(MIDDLE.offset(-8.0, 0.0), MIDDLE, 7.0, Style::fill(Token::Ink))
+            scene.arrow_head(MIDDLE.offset(-8.0, 0.0), MIDDLE, 7.0, Style::fill(Token::Ink));
         },
     },
     LegendSymbol {

@@ -185,7 +185,7 @@ fn keeps(figure: &mut dyn Figure, promise: Promise) -> bool {
     match promise {
         Verdict(id) => status(figure, id) == Holds,
         Unrefuted(id) => status(figure, id) != Violated,
-        CausalOrder => metric(figure, "caused").note.starts_with("0 wrongly"),
+        CausalOrder => metric(figure, "caused").note.starts_with("0 wrong,"),
         Progress(id) => {
             figure.seek(STORE_STEP * RECOVERY);
             let before = metric(figure, id).amount;
