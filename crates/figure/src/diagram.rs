@@ -170,10 +170,7 @@ pub trait Diagram: Sized + 'static {
     /// Returns the metrics measured up to `at.now`.
     fn metrics(&self, at: RunAt<'_, Self>) -> Vec<Metric>;
     /// Returns the main result at `at.now`, given the verdicts and metrics at that time.
-    fn headline(&self, at: RunAt<'_, Self>, verdicts: &[Verdict], metrics: &[Metric]) -> Headline {
-        let _ = (at, metrics);
-        Headline::from_verdicts(verdicts)
-    }
+    fn headline(&self, at: RunAt<'_, Self>, verdicts: &[Verdict], metrics: &[Metric]) -> Headline;
     /// Returns the id of each task in the diagram's lesson, with true if the run has completed that
     /// task by `at.now`.
     fn tasks(&self, at: RunAt<'_, Self>) -> Vec<(&'static str, bool)> {

@@ -56,12 +56,4 @@ impl Headline {
     pub fn explained_by(self, verdict: &'static str) -> Self {
         Self { verdict: Some(verdict), ..self }
     }
-
-    /// Creates a result from the first violated verdict, or else from the first verdict.
-    #[must_use]
-    pub fn from_verdicts(verdicts: &[Verdict]) -> Self {
-        let violated = verdicts.iter().find(|it| it.standing == VerdictStatus::Violated);
-        let chosen = violated.or(verdicts.first());
-        chosen.map(|it| Self::of(it, &it.label, &it.why)).unwrap_or_default()
-    }
 }

@@ -65,10 +65,7 @@ pub trait ClusterDiagram: Default + 'static {
         known: &ClusterReport<'_>,
         verdicts: &[Verdict],
         metrics: &[Metric],
-    ) -> Headline {
-        let _ = (params, known, metrics);
-        Headline::from_verdicts(verdicts)
-    }
+    ) -> Headline;
 
     /// Returns the id of each task in the lesson, with true if the run has completed that task.
     fn tasks(&self, params: &Self::Params, known: &ClusterReport<'_>) -> Vec<(&'static str, bool)> {
