@@ -4,6 +4,7 @@ mod example_run;
 pub mod glyph;
 mod round;
 mod triangle;
+mod votes;
 
 use super::claim::Witness;
 use super::params::{Params, Timing};

@@ -161,6 +161,18 @@ fn hold(world: &World<Protocol>, setup: &Setup<Protocol>) -> Vec<Intervention> {
     late.collect()
 }
 
+/// Returns the process whose vote the adversary delays on its way to `receiver`. `votes` tells
+/// whether a process votes for a value in this round.
+pub fn delayed_vote(
+    nodes: usize,
+    receiver: NodeId,
+    votes: &dyn Fn(NodeId, Bit) -> bool,
+) -> Option<NodeId> {
+    let all = NodeSet::first(nodes);
+    let sees_majority = all.iter().find(|&node| votes(node, 1)) == Some(receiver);
+    all.iter().find(|&node| node != receiver && votes(node, Bit::from(!sees_majority)))
+}
+
 /// Whether the adversary holds a message back, given all that were sent with it.
 ///
 /// In Ben-Or's protocol each process waits for all others but one, so one message for each may be
@@ -187,15 +199,7 @@ fn is_held(flight: &InFlightMessage<Msg>, fresh: &[&InFlightMessage<Msg>], nodes
     match &flight.msg {
         Msg::Naive(_) => reports(flight.to, 1) && reports(flight.from, 0),
         Msg::BenOr(msg) => match msg.says {
-            Payload::Report(_) => {
-                let seer = NodeSet::first(nodes).iter().find(|&node| reports(node, 1));
-                let hidden = if Some(flight.to) == seer {
-                    first(&|node| reports(node, 0), flight.to)
-                } else {
-                    first(&|node| reports(node, 1), flight.to)
-                };
-                hidden == Some(flight.from)
-            }
+            Payload::Report(_) => delayed_vote(nodes, flight.to, &reports) == Some(flight.from),
             Payload::Proposal(_) => {
                 let blind = flight.to.index() > nodes / 2;
                 let hidden = if blind {

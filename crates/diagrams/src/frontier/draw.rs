@@ -12,6 +12,7 @@ use crate::kit::parts::symbols::MIDDLE;
 use crate::kit::plot::Plot;
 use figure::{LegendSymbol, words};
 use scene::chart::format_short;
+use scene::metrics::text_width;
 use scene::{Hit, Point, Rect, Scene, Shape, Style, Token};
 
 /// The legend symbols that this diagram adds to those of the cluster and the map.
@@ -31,7 +32,7 @@ pub const SIGNS: &[LegendSymbol] = &[
         id: "better",
         name: words("design that beats yours"),
         draw: |scene| {
-            scene.arrow_head(MIDDLE.offset(-8.0, 0.0), MIDDLE, 7.0, Style::fill(Token::Ink));
+            scene.arrow_head(MIDDLE.offset(-8.0, 0.0), MIDDLE, 7.0, Style::fill(Token::Blue));
         },
     },
     LegendSymbol {
@@ -46,7 +47,7 @@ pub const SIGNS: &[LegendSymbol] = &[
     },
 ];
 
-const DOMINATED: Style = Style::fill(Token::Gray).alpha(80);
+const DOMINATED: Style = Style::fill(Token::Gray).alpha(150);
 const IMPOSSIBLE: Style = Style::fill(Token::Red).alpha(36);
 const HOLLOW: Style = Style::fill(Token::Surface).outlined(Token::Ink, 1.75);
 const UNBEATEN: Style = Style::fill(Token::Yellow).outlined(Token::Ink, 1.75);
@@ -104,7 +105,9 @@ impl Chart<'_> {
         canvas.plot.has_plates = self.is_detailed;
         let name = match shows_all {
             true => "Linearizable frontier",
-            false if canvas.plot.rect.w > 480.0 => "Frontier\nbest linearizable designs found",
+            false if canvas.plot.rect.w > 480.0 => {
+                "Frontier\nyellow dots: best linearizable designs"
+            }
             false => "Frontier",
         };
         canvas.label_frontier(&line, name);
@@ -118,8 +121,9 @@ impl Chart<'_> {
         if axis.is_configured() {
             return 112.0;
         }
-        let floor = if axis.is_time() { 2.5 * least(self.params) } else { 0.0 };
-        let mut end = floor.max(1.17 * own.unwrap_or(0.0)).max(4.0);
+        // On a time axis, the margin puts the frontier near the middle of the chart.
+        let (floor, margin) = if axis.is_time() { (2.5, 1.5) } else { (0.0, 1.17) };
+        let mut end = (floor * least(self.params)).max(margin * own.unwrap_or(0.0)).max(4.0);
         if self.designs.progress().is_none() {
             end = frontier.iter().fold(end, |end, one| end.max(1.15 * one.value(axis)));
         }
@@ -127,7 +131,7 @@ impl Chart<'_> {
             end = self
                 .designs
                 .named()
-                .fold(1.5 * end, |end, (_, one)| end.max(1.1 * one.value(axis)));
+                .fold(1.75 / margin * end, |end, (_, one)| end.max(1.1 * one.value(axis)));
         }
         end
     }
@@ -240,33 +244,39 @@ impl Canvas<'_> {
     /// otherwise.
     fn label_impossible(&mut self, text: &str, edge: Point) {
         let origin = self.plot.point(0.0, 0.0);
-        let is_large = edge.x - origin.x > 130.0 && origin.y - edge.y > 46.0;
         let mut text = text.to_owned();
         if self.axes.iter().all(|axis| axis.is_time()) {
-            let sum = least(self.chart.params).floor();
-            let rule = format!("read + write < {sum} ms");
-            if is_large {
-                let (style, beside) = (self.plot.text, edge.offset(38.0, -38.0));
-                let reason = format!("{sum} ms is the least time for a message");
-                let inside = ["Impossible", "if linearizable:", &rule];
-                let outside =
-                    ["Lipton–Sandberg bound", &reason, "between the two most distant users"];
-                for (mut at, lines) in [(origin.offset(8.0, -50.0), inside), (beside, outside)] {
-                    let mut current = style.bold().token(Token::Red);
-                    for line in lines {
-                        self.scene.text_middle(at, line, current);
-                        (at.y, current) = (at.y + 19.0, style);
-                    }
-                }
-                return self.plot.taken.push(Rect::new(beside.x, beside.y - 10.0, 265.0, 58.0));
+            let rule = format!("read + write ≥ {} ms", least(self.chart.params).floor());
+            if self.label_triangle(&rule, edge) {
+                return;
             }
-            text = format!("Impossible if linearizable\n{rule}");
-        } else if is_large {
+            text = format!("Impossible if linearizable\nLimit: {rule}");
+        } else if edge.x - origin.x > 130.0 && origin.y - edge.y > 46.0 {
             let middle = [origin.lerp(edge, 0.6)];
             self.plot.draw_label(self.scene, (&text, Token::Red), &middle, Point::new(0.0, 1.0));
             return;
         }
-        self.plot.draw_callout(self.scene, (&text, Token::Red), edge, Point::new(14.0, -10.0));
+        self.plot.draw_callout(self.scene, (&text, Token::Red), edge, Point::new(30.0, -6.0));
+    }
+
+    /// Names the latency bound's triangle inside it, and states the `rule` at the lower end of its
+    /// edge, whose middle is `edge`. Returns false if there is no room.
+    fn label_triangle(&mut self, rule: &str, edge: Point) -> bool {
+        let (origin, style) = (self.plot.point(0.0, 0.0), self.plot.text);
+        let end = Point::new(2.0 * edge.x - origin.x, origin.y);
+        let rule = format!("Limit for linearizable stores: {rule}");
+        let title = style.bold().token(Token::Red);
+        let width = text_width(&rule, title.font);
+        let is_small = edge.x - origin.x < 70.0 || origin.y - edge.y < 24.0;
+        if is_small || end.x + width > self.plot.rect.right() {
+            return false;
+        }
+        self.scene.text_middle(origin.offset(8.0, -13.0), "Impossible", title);
+        self.scene.text_middle(end.offset(0.0, -35.0), rule, title);
+        let reason = "the time for a message between the farthest users";
+        self.scene.text_middle(end.offset(0.0, -16.0), reason, style);
+        self.plot.taken.push(Rect::new(origin.x, end.y - 46.0, end.x - origin.x + width, 46.0));
+        true
     }
 
     /// Draws a frontier as a staircase, and tints the region that the linearizable one dominates.
@@ -284,7 +294,7 @@ impl Canvas<'_> {
         line.push(Point::new(rect.right(), y));
         if is_linearizable {
             let outline = self.scene.path().polyline(line.iter().copied());
-            let tint = Style::fill(Token::Green).alpha(36);
+            let tint = Style::fill(Token::Gray).alpha(24);
             outline.line_to(Point::new(rect.right(), rect.y)).close().draw(tint);
             self.plot.draw_line(self.scene, &line, Style::stroke(Token::Yellow, 9.0).alpha(170));
         }
@@ -293,8 +303,8 @@ impl Canvas<'_> {
         for one in designs {
             if self.is_visible(one) {
                 let at = self.add_design(one, "On the frontier", "unbeaten");
-                if marks.iter().flatten().all(|mark| mark.distance(at) > 20.0) {
-                    self.scene.circle(at, 6.5, UNBEATEN);
+                if marks.iter().flatten().all(|mark| mark.distance(at) > 8.0) {
+                    self.scene.circle(at, 5.0, UNBEATEN);
                     marks[1] = Some(at);
                 }
             }
@@ -323,14 +333,22 @@ impl Canvas<'_> {
         if let Some((own, better)) = designs.own().zip(self.better) {
             let to = self.add_design(better, "Better than yours", "better");
             if at.distance(to) > 36.0 {
-                let tip = to.toward(at, 18.0);
-                self.plot.draw_line(self.scene, &[at, tip.toward(at, 6.0)], LINE);
-                self.scene.arrow_head(at, tip, 8.0, Style::fill(Token::Ink));
+                let tip = to.toward(at, 8.0);
+                self.scene.line(at, tip, Style::stroke(Token::Surface, 8.0));
+                self.plot.draw_line(
+                    self.scene,
+                    &[at, tip.toward(at, 6.0)],
+                    Style::stroke(Token::Blue, 2.5),
+                );
+                self.scene.arrow_head(at, tip, 8.0, Style::fill(Token::Blue));
             }
-            let advice = better.plan.advice(&own.plan, &params.told.sites().matrix);
-            let mut text = format!("A better design{}\n{advice}", self.times(better));
-            if self.plot.rect.w <= 480.0 {
-                text = text.replace("'s replica", "");
+            let mut advice = better.plan.advice(&own.plan, &params.told.sites().matrix);
+            if self.plot.rect.w < 700.0 {
+                advice = advice.replace("'s replica", "");
+            }
+            let mut text = "A better design".to_owned();
+            if self.plot.rect.w > 480.0 {
+                text = format!("{text}{}\n{advice}", self.times(better));
             }
             self.plot.draw_callout(self.scene, (&text, Token::Ink), to, Point::new(-22.0, 0.0));
             self.scene.circle(to, 6.5, UNBEATEN);
@@ -345,7 +363,7 @@ impl Canvas<'_> {
             self.add_hit(FrontierTarget::Yours, "Your design, in the main run", rect, "yours");
             text += "\nin the main run";
         }
-        self.plot.draw_callout(self.scene, (&text, Token::Blue), at, Point::new(0.0, 22.0));
+        self.plot.draw_callout(self.scene, (&text, Token::Blue), at, Point::new(12.0, 42.0));
         draw_own(self.scene, at);
     }
 
@@ -359,10 +377,10 @@ impl Canvas<'_> {
         }
         let (bounds, style) = (self.scene.bounds(), self.plot.text);
         if let Some(top) = top {
-            let at = self.plot.point(1.0, 1.0).offset(0.0, -0.9 * style.font.size);
-            let texts = ["Possible but beaten: each dot is a worse design", "Beaten"];
-            let above = Rect { x: top.x, w: bounds.right() - top.x, ..bounds };
-            first_fit(self.scene, above, at, &texts, style.bold().end());
+            let text =
+                if self.plot.rect.w > 480.0 { "Dominated\nworse designs" } else { "Dominated" };
+            self.plot.has_plates = true;
+            self.plot.draw_label(self.scene, (text, Token::Ink), &[*top], Point::new(9.0, 9.0));
             if !shows_all && progress.is_none() {
                 self.label_gap(top.x);
             }
@@ -377,13 +395,11 @@ impl Canvas<'_> {
     /// Labels the space between the latency bound and the frontier, which starts at `right`.
     fn label_gap(&mut self, right: f32) {
         let rect = self.plot.rect;
-        let text = match right - rect.x {
-            _ if !self.axes.iter().all(|axis| axis.is_time()) => return,
-            240.0.. => "Not ruled out by the bound\nbut no design was found here",
-            105.0.. => "Not ruled out\nbut none found",
-            _ => return,
-        };
-        let at = Point::new(rect.x.midpoint(right), rect.y + rect.h * 0.1);
+        if right - rect.x < 130.0 || !self.axes.iter().all(|axis| axis.is_time()) {
+            return;
+        }
+        let text = "No design found";
+        let at = Point::new(rect.x.midpoint(right), rect.y + rect.h * 0.25);
         self.plot.draw_label(self.scene, (text, Token::Muted), &[at], Point::new(0.0, 1.0));
     }
 

@@ -6,13 +6,15 @@ use super::control_run::{ControlRun, retarget};
 use super::diagram::{Guardian, Store, at_stake, byzantine};
 use super::params::{Guard, Params};
 use super::target::GuardianTarget;
+use crate::kit::cluster::text::assignment;
 use crate::kit::cluster::{ClientOperation, ClusterMonitor, DrawContext, Run, process_name};
 use crate::kit::parts::label::{first_fit, labelled_box};
 use crate::kit::parts::symbols::arrow;
 use crate::kit::replica_row::{self, ReplicaRow, latest_of, result_labels};
 use figure::{RunTarget, VerdictStatus};
 use machine::{NodeSet, Time};
-use scene::metrics::wrap;
+use protocols::store::client::{Op, Outcome};
+use scene::metrics::{text_width, wrap};
 use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token};
 
 /// The name and colour of each link of the chain.
@@ -23,6 +25,9 @@ pub const LINKS: [(&str, Token); 5] = [
     ("Evidence", Token::Green),
     ("Action", Token::Cyan),
 ];
+
+/// The verb on the arrow from each link to the next.
+const VERBS: [&str; 4] = ["endangers", "needs", "gives", "allows"];
 
 /// The index of the mechanism in the chain.
 pub const MECHANISM: usize = 2;
@@ -79,9 +84,15 @@ fn chain_boxes(area: Rect, narrow: bool) -> [Rect; 5] {
         let lower = |x: f32| Rect::new(x, area.y + 66.0, half, 38.0);
         return [upper(0.0), upper(1.0), upper(2.0), lower(area.right() - half), lower(area.x)];
     }
-    let gap = if area.w < 820.0 { 22.0 } else { 38.0 };
-    let w = ((area.w - 4.0 * gap) / 5.0).max(0.0);
-    std::array::from_fn(|index| Rect { x: area.x + (w + gap) * index as f32, w, ..area })
+    let gaps = VERBS.map(|verb| match area.w {
+        ..760.0 => 22.0,
+        _ => text_width(verb, SMALL.font) + 12.0,
+    });
+    let w = ((area.w - gaps.iter().sum::<f32>()) / 5.0).max(0.0);
+    std::array::from_fn(|index| {
+        let x = area.x + w * index as f32 + gaps[..index].iter().sum::<f32>();
+        Rect { x, w, ..area }
+    })
 }
 
 /// Draws how the mechanism works when it is on. Only the switch shows whether it is.
@@ -92,7 +103,7 @@ fn draw_chain(scene: &mut Scene, params: &Params, boxes: &[Rect; 5]) {
         scene.rect(rect, 8.0, Style::stroke(token, 1.0));
         let hit = Hit::new(GuardianTarget::Chain(index), chain.sentences()[index], rect);
         scene.add_hit(hit.symbol("link-kept"));
-        let margin = if rect.w > 130.0 { 14.0 } else { 4.0 };
+        let margin = if rect.w > 120.0 { 12.0 } else { 4.0 };
         let lines = wrap(chain.labels[index], style.font, rect.w - margin);
         let step = if lines.len() == 1 && rect.h > 50.0 { 20.0 } else { 15.5 };
         let mut at = rect.center().offset(0.0, -step * lines.len() as f32 / 2.0);
@@ -106,11 +117,14 @@ fn draw_chain(scene: &mut Scene, params: &Params, boxes: &[Rect; 5]) {
             first_fit(scene, rect, at, &[&line], style);
         }
     }
-    for pair in boxes.windows(2) {
+    for (pair, verb) in boxes.windows(2).zip(VERBS) {
         let from = pair[0].nearest(pair[1].center());
         let from =
             if pair[1].y > pair[0].y { Point { x: pair[0].center().x, ..from } } else { from };
-        arrow(scene, from, pair[1].nearest(from));
+        let to = pair[1].nearest(from);
+        arrow(scene, from, to);
+        let gap = Rect { x: from.x, w: to.x - from.x, ..pair[0] };
+        first_fit(scene, gap, from.lerp(to, 0.5).offset(0.0, -11.0), &[verb], style);
     }
 }
 
@@ -150,9 +164,9 @@ impl Panel<'_> {
         let count = snapshot.servers;
         // Where there is room, the replicas stand far enough apart for a partition between them.
         let column = area.w / count as f32;
-        let radius = (column / 2.0 - 16.0).max((column * 0.39).min(21.0));
+        let radius = (column / 2.0 - 12.0).max((column * 0.39).min(21.0));
         let radius = radius.min(area.h / 2.0 - 1.0).clamp(3.0, 40.0);
-        let row = ReplicaRow { area, count, radius };
+        let row = ReplicaRow { area, count, radius, tags_stale: false };
         if self.narrow {
             list_clients(watch, run, (self.params.guard, strip), scene);
         } else {
@@ -250,17 +264,26 @@ fn label_sides(row: &ReplicaRow, x: f32, scene: &mut Scene) {
 fn request_heading(guard: Guard, (order, count): (usize, usize), client: usize) -> String {
     match (guard, order, count) {
         (Guard::Majority, 0, 1) => "Request".to_owned(),
-        (Guard::Majority, 0, 2) => "First".to_owned(),
-        (Guard::Majority, 1, 2) => "Then".to_owned(),
+        (Guard::Majority, 0, 2) => "First request".to_owned(),
+        (Guard::Majority, 1, 2) => "Later request".to_owned(),
         _ => format!("Client {client}"),
     }
 }
 
-/// Returns the labels of an operation and their colour, with staleness noted at the end.
+/// Returns the labels of an operation and their colour, with staleness or the outcome of a write
+/// noted at the end.
 fn request_labels(operation: &ClientOperation, now: Time) -> ([String; 3], Token) {
     let (mut labels, token) = result_labels(operation, now);
     if let Some(value) = labels[0].strip_prefix("stale read: ") {
         labels[0] = format!("read {value} (stale)");
+    }
+    if let Op::Write(key, value) = operation.op {
+        let write = assignment(key, value);
+        match operation.ended_by(now) {
+            Some(Outcome::Refused) => labels[0] = format!("write {write} (refused)"),
+            _ if operation.answered_by(now) => labels[0] = format!("write {write} (accepted)"),
+            _ => {}
+        }
     }
     (labels, token)
 }
@@ -290,8 +313,9 @@ fn draw_clients(
     } else {
         latest.iter().map(|it| it.id.client).collect()
     };
-    for (id, rect, home) in row.place_clients(watch, clients, strip, strip.w * 0.42) {
-        scene.line(Point::new(rect.center().x, rect.y), home, Style::stroke(Token::Gray, 1.25));
+    for (id, rect, home) in row.place_clients(watch, clients, strip, strip.w * 0.41) {
+        let from = Point::new(rect.center().x, rect.y);
+        arrow(scene, from, home.toward(from, row.radius + 2.0));
         let Some(order) = latest.iter().position(|it| it.id.client == id) else {
             replica_row::draw_client(watch, run, (id, rect), scene);
             continue;
@@ -305,7 +329,7 @@ fn draw_clients(
         }
         let name = request_heading(guard, (order, latest.len()), id.index() + 1 - snapshot.servers);
         let short = process_name(run, id);
-        let style = TextStyle::new(if rect.h < 42.0 { 13.0 } else { 15.0 }).token(token);
+        let style = TextStyle::new(if rect.h < 42.0 { 13.0 } else { 14.0 }).token(token);
         let lines: [(&[&str], TextStyle); 2] =
             [(&[&name, &short], style.bold()), (&labels.each_ref().map(String::as_str), style)];
         labelled_box(scene, rect, Style::stroke(token, 1.5), &lines);
@@ -328,6 +352,7 @@ fn list_clients(
         let (id, (labels, token)) = (latest.id.client, request_labels(latest, snapshot.at));
         let number = id.index() + 1 - snapshot.servers;
         let heading = request_heading(guard, (order, operations.len()), number);
+        let heading = heading.trim_end_matches(" request");
         let texts = [0, 1].map(|at| format!("{heading}: {}", labels[at]));
         let style = if latest.answered_by(snapshot.at) { SMALL.token(token) } else { SMALL };
         let at = Point::new(rest.x + 3.0, rest.center().y);

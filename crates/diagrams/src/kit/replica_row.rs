@@ -21,6 +21,8 @@ pub struct ReplicaRow {
     pub count: usize,
     /// The radius of a replica.
     pub radius: f32,
+    /// True if a replica with a stale value gets a tag, in addition to the value's colour.
+    pub tags_stale: bool,
 }
 
 impl ReplicaRow {
@@ -61,8 +63,8 @@ impl ReplicaRow {
                 _ if run.playhead().paused(id) => ("paused", "paused"),
                 _ if byzantine.contains(id) => ("Byzantine", "replica"),
                 _ if !face.apart.is_empty() => (face.apart, "replica"),
-                Role::Leader => (if stale { "stale leader" } else { "leader" }, "leader"),
-                _ => (if stale { "stale" } else { "" }, "replica"),
+                Role::Leader => ("leader", "leader"),
+                _ => (if stale && self.tags_stale { "stale" } else { "" }, "replica"),
             };
             let outline = match symbol {
                 "crashed" => Style::stroke(Token::Gray, 1.5).dashed(),
@@ -120,7 +122,7 @@ impl ReplicaRow {
     }
 
     fn draw_tag(&self, scene: &mut Scene, column: Rect, tag: &str) {
-        let is_fault = matches!(tag, "stale" | "stale leader" | "Byzantine");
+        let is_fault = matches!(tag, "stale" | "Byzantine");
         let style = TextStyle::new(13.0).token(if is_fault { Token::Red } else { Token::Ink });
         let at = column.center().offset(0.0, -self.radius - 4.0);
         let rect = Rect::around(at, metrics::text_width(tag, style.font) / 2.0 + 5.0, 8.5);

@@ -77,23 +77,14 @@ impl Leaf {
         }
     }
 
-    /// Returns the leaf's main number, the name of that number, and a second measurement.
-    fn figures(&self, tally: Option<Tally>) -> [String; 3] {
-        let known = tally.unwrap_or_default();
-        let failed = (known.failed_text(), "of requests fail");
-        let stale = (known.stale_text(), "of reads are stale");
-        let (main, second) = match (self.partitioned, self.consistent) {
-            (true, true) => (failed, stale),
-            (true, false) => (stale, failed),
-            (false, _) => ((known.median_text(), "median read latency"), stale),
+    /// Returns the two measurements that the leaves of a branch compare, each with its name: the
+    /// cost of consistency, and the cost of giving it up.
+    fn measurements(&self, tally: Tally) -> [(Option<String>, &'static str); 2] {
+        let first = match self.partitioned {
+            true => (tally.failed_text(), "failed requests"),
+            false => (tally.median_text(), "median read"),
         };
-        let second = match second {
-            (Some(value), name) => format!("{value} {name}"),
-            _ if tally.is_none() => "measuring\u{2026}".to_owned(),
-            _ if known.requests == 0 => "no results yet".to_owned(),
-            _ => "no read has returned".to_owned(),
-        };
-        [main.0.unwrap_or_else(|| "\u{2013}".to_owned()), main.1.to_owned(), second]
+        [first, (tally.stale_text(), "stale reads")]
     }
 
     /// Draws the leaf's card. `tally` is `None` while the leaf's run is being computed.
@@ -104,31 +95,33 @@ impl Leaf {
         }
         let outline = if chosen { Style::stroke(token, 3.0) } else { Style::stroke(token, 1.0) };
         scene.rect(card, 8.0, outline);
-        let [value, name, second] = self.figures(tally);
-        let source = if chosen {
-            "Your choice, measured in this run"
-        } else {
-            "Measured in the same run with the other choice, without your interventions"
-        };
-        let label = format!("{}: {value} {name}, {second}. {source}.", self.title);
-        scene.add_hit(Hit::new(PacelcTarget::Leaf(self.id), label, card).symbol("leaf"));
-        let size = if card.w >= 190.0 && card.h >= 180.0 { 15.0 } else { 13.0 };
-        let plain = TextStyle::new(size).middle();
-        let number = |size: f32| TextStyle::new(size).middle().bold();
-        let mut line = |share: f32, text: &str, style: TextStyle| {
-            scene.text_middle(Point::new(card.center().x, card.y + card.h * share), text, style);
-        };
-        if card.h < FULL_HEIGHT {
-            line(0.15, self.title, plain.bold());
-            line(0.41, &value, number(20.0));
-            line(0.66, &name, plain);
-            return line(0.85, &second, plain.muted());
+        let is_large = card.w >= 190.0 && card.h >= 180.0;
+        let plain = TextStyle::new(if is_large { 15.0 } else { 13.0 });
+        let number = TextStyle::new(if is_large { 23.0 } else { 15.0 }).bold().end();
+        let line = |share: f32| Point::new(card.center().x, card.y + card.h * share);
+        let [title, first, second] =
+            if card.h < FULL_HEIGHT { [0.2, 0.52, 0.8] } else { [0.11, 0.45, 0.66] };
+        scene.text_middle(line(title), self.title, plain.bold().middle());
+        if card.h >= FULL_HEIGHT {
+            scene.text_middle(line(0.235), self.behaviour, plain.middle());
         }
-        line(0.11, self.title, number(size + 1.0));
-        line(0.225, self.behaviour, plain);
-        line(0.425, &value, number(card.h.min(220.0) * 0.16));
-        line(0.585, &name, plain);
-        line(0.705, &second, plain.muted());
+        let mut results = Vec::new();
+        let measurements = self.measurements(tally.unwrap_or_default());
+        for ((value, name), share) in measurements.into_iter().zip([first, second]) {
+            let missing = if tally.is_none() { "\u{2026}" } else { "\u{2013}" };
+            let value = value.as_deref().unwrap_or(missing);
+            let at = line(share).offset(if is_large { -14.0 } else { -21.0 }, 0.0);
+            scene.text_middle(at, value, number);
+            scene.text_middle(at.offset(5.0, 0.0), name, plain);
+            results.push(format!("{value} {name}"));
+        }
+        let source = match (chosen, tally) {
+            (_, None) => "Still measuring",
+            (true, _) => "Your choice, measured in this run",
+            _ => "Measured in the same run with the other choice, without your interventions",
+        };
+        let label = format!("{}: {}. {source}.", self.title, results.join(", "));
+        scene.add_hit(Hit::new(PacelcTarget::Leaf(self.id), label, card).symbol("leaf"));
     }
 
     /// Draws the product names at the foot of the card, if there is room. Each name runs its store.

@@ -39,7 +39,7 @@ const REQUEST: Style = Style::fill(Token::Ink).outlined(Token::Surface, 1.0);
 /// The time that a request's dot takes from the root to its leaf.
 const TRAVEL: Time = Time::ms(700);
 /// The least distance between two dots, in pixels. A dot that would be closer is left out.
-const DOT_SPACING: f32 = 24.0;
+const DOT_SPACING: f32 = 40.0;
 
 /// The positions of the parts of the tree.
 struct Layout {
@@ -134,6 +134,10 @@ impl Tree<'_> {
                 let (dx, style) = if index % 2 == 0 { (-12.0, text.end()) } else { (12.0, text) };
                 scene.text_middle(twig[1].offset(dx, 22.0), answer, style);
             }
+            if let [.., from, tip] = twig[..] {
+                let token = if chosen { Token::Ink } else { Token::Gray };
+                scene.arrow_head(from, tip.toward(from, 1.0), 5.0, Style::fill(token));
+            }
             if chosen {
                 self.draw_branch(&layout, index, text, scene);
                 routes.push([layout.branch(index / 2), twig]);
@@ -179,10 +183,6 @@ impl Tree<'_> {
         if active && self.operations.first().is_some_and(|first| first.invoked <= self.now) {
             beside(branch[1].lerp(branch[2], 0.4), side == 0, "requests", text.muted(), scene);
         }
-        if !layout.narrow {
-            let at = twig[2].offset(0.0, -15.0);
-            beside(at, index % 2 == 1, "your choice", text.bold(), scene);
-        }
         let stroke = Style::stroke(Token::Ink, if active { 3.0 } else { 1.5 });
         scene.path().polyline(branch).polyline(twig).draw(stroke);
     }
@@ -204,7 +204,7 @@ impl Tree<'_> {
                 let part = ends[0].distance(ends[1]);
                 if rest < part {
                     let at = ends[0].lerp(ends[1], rest / part);
-                    scene.circle(at, 6.0, REQUEST);
+                    scene.circle(at, 4.5, REQUEST);
                     let place = Rect::around(at, 5.0, 5.0);
                     let hit = Hit::pointer_only(PacelcTarget::Request, "A recent request", place);
                     scene.add_hit(hit.symbol("tree-request"));

@@ -39,7 +39,7 @@ pub fn draw(stage: &DrawContext<'_, Register>, scene: &mut Scene) -> ReplicaRow 
     let share = if narrow { 0.35 } else { 0.31 };
     let radius = (middle.w / count as f32 * share).min(middle.h / 2.0 - 28.0).clamp(3.0, 58.0);
     let area = middle.inset(0.0, (middle.h / 2.0 - radius - 44.0).max(0.0));
-    let row = ReplicaRow { area, count, radius };
+    let row = ReplicaRow { area, count, radius, tags_stale: true };
     let size = if narrow { 14.0 } else { 16.0 };
     let picture = Overlap { stage, row, band, clients: [bottom, top], size };
 

@@ -329,3 +329,24 @@ fn every_view_is_drawn_at_every_moment_and_width() {
         }
     }
 }
+
+#[test]
+fn the_table_of_votes_shows_the_majorities_that_the_processes_heard() {
+    let mut figure = opened("?len=200ms");
+    let mut scene = Scene::default();
+    figure.draw(Frame { width: 902.0, height: 460.0, view: Some(0), zoom: 1.0 }, &mut scene);
+    let drawn: Vec<bool> = (scene.items.iter())
+        .filter_map(|item| match item {
+            scene::Item::Text { text, .. } if text == "majority" => Some(true),
+            scene::Item::Text { text, .. } if text == "no majority" => Some(false),
+            _ => None,
+        })
+        .collect();
+    // A process proposes a value only if it has heard a majority. Ids 7 to 12 are the proposals of
+    // A, C and B in the first round.
+    let proposes = |id: u8| {
+        let proposal = figure.describe(&Target::parse(&format!("m:{id}"))).expect("a message");
+        proposal.contains("which a majority reported")
+    };
+    assert_eq!(drawn, [7, 11, 9].map(proposes));
+}

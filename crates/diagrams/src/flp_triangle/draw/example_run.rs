@@ -2,6 +2,7 @@
 //! its status. Where there is no room for it, one row shows the current state of each process.
 
 use super::round::{self, History};
+use super::votes::Votes;
 use super::{Picture, write_lines};
 use crate::flp_triangle::claim::Witness;
 use crate::flp_triangle::report::ReportInput;
@@ -12,8 +13,8 @@ use machine::{NodeId, NodeSet};
 use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token, metrics};
 
 /// The reason why the adversary can prevent a decision.
-const REASON: &str = "A process cannot wait for a peer that may have crashed, so delays alone \
-                      can keep the vote split.";
+const REASON: &str = "No process waits for all votes, as one voter may have crashed. A decision \
+                      needs two processes that hear a majority.";
 
 /// The width of the ellipsis that stands for the rounds that are left out.
 const ELLIPSIS: f32 = 20.0;
@@ -45,7 +46,8 @@ fn report<'a>(picture: &Picture<'a>) -> ReportInput<'a> {
     ReportInput { params: picture.params, run: picture.run, now: picture.run.playhead().now() }
 }
 
-fn process_hit(picture: &Picture<'_>, node: NodeId, rect: Rect) -> Hit {
+/// Returns the hit region of a process.
+pub fn process_hit(picture: &Picture<'_>, node: NodeId, rect: Rect) -> Hit {
     let label = text::story(picture.params, picture.run).describe_process(node);
     Hit::new(RunTarget::Process(&node.to_string()), label, rect)
 }
@@ -84,11 +86,14 @@ pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
     let fixed = (lines + 1.0) * (size + 4.0) + size * 8.4;
     let height = (area.h - fixed).clamp(count, count * size * 3.6);
     let top = Point::new(middle, area.center().y - (fixed + height) / 2.0 + size);
-    let title = format!("One run of {}", witness.protocol_name());
+    let title = format!("Example: {}", witness.protocol_name());
     let y = write_lines(scene, top, &title, plain.bold(), area.w);
     let y = write_lines(scene, Point::new(middle, y + 4.0), note, plain, area.w);
     let rows = Rect { y: y + size * 3.4, h: height, ..area };
-    draw_rows(picture, rows, size, scene);
+    match Votes::of(picture).filter(|_| split && rows.w >= size * 9.4 + 75.0) {
+        Some(votes) => votes.draw(picture, rows, size, scene),
+        None => draw_rows(picture, rows, size, scene),
+    }
     let style = if report.repeats() { plain.bold().token(Token::Red) } else { plain.bold() };
     let at = Point::new(middle, rows.bottom() + size * 1.6);
     write_lines(scene, at, &report.annotation(), style, area.w);
@@ -106,7 +111,7 @@ fn draw_rows(picture: &Picture<'_>, area: Rect, size: f32, scene: &mut Scene) {
     let left = area.center().x - (name + boxes + status) / 2.0 + name;
     let column = |index: usize| left + step * (index as f32 + 0.5) + gap * (index / 3) as f32;
     let (plain, pitch) = (TextStyle::new(size).middle(), area.h / count as f32);
-    let (heading, y) = if last.is_some() { ("Value in round", 1.9) } else { ("Input", 0.5) };
+    let (heading, y) = if last.is_some() { ("Vote in round", 1.9) } else { ("Input", 0.5) };
     scene.text_middle(Point::new(left + boxes / 2.0, area.y - size * y), heading, plain.muted());
     for (index, round) in rounds.iter().enumerate().filter(|_| last.is_some()) {
         let at = Point::new(column(index), area.y - size * 0.5);

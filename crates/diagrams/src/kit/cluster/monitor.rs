@@ -285,8 +285,13 @@ impl ClusterMonitor {
     }
 
     /// Returns the actions for a target.
-    pub fn menu<S: ObservableStore>(&self, run: &Run<S>, target: &Target) -> Vec<MenuItem> {
-        menu::choices(run, self.picked, target)
+    pub fn menu<S: ObservableStore>(
+        &self,
+        run: &Run<S>,
+        target: &Target,
+        names_replicas: bool,
+    ) -> Vec<MenuItem> {
+        menu::choices(run, self.picked, target, names_replicas)
     }
 
     /// Returns the replicas inside a loop, using the most recently drawn cluster view.
