@@ -29,6 +29,10 @@ const GOALS: &[(&str, GoalDirection, f64)] = &[
     ("browser: frame p95", GoalDirection::Less, 8.0),
     ("browser: first picture", GoalDirection::Less, 150.0),
     ("browser: first live frame", GoalDirection::Less, 400.0),
+    ("page: first picture, worst page", GoalDirection::Less, 1_000.0),
+    ("page: live, worst page", GoalDirection::Less, 2_000.0),
+    ("page: frame p95, worst page", GoalDirection::Less, 8.0),
+    ("page: slider p95, worst page", GoalDirection::Less, 50.0),
     ("element: still", GoalDirection::Less, 150.0),
     ("element: live", GoalDirection::Less, 400.0),
     ("element: script in a frame p95, computing", GoalDirection::Less, 4.0),
@@ -95,6 +99,7 @@ pub(crate) fn run() -> Result<()> {
     xtask::site::build_bench()?;
     println!("measuring in Chromium ...");
     figures.extend(measured("suite", &["--example", "bench_browser"])?);
+    figures.extend(measured("suite", &["--example", "bench_pages"])?);
     figures.extend(measured("suite", &["--example", "bench_element"])?);
     // The site is again what its sources make.
     fs::remove_dir_all(xtask::site::dist().join("bench"))?;

@@ -129,7 +129,12 @@ impl Site {
             match self.reply(request.method().as_str(), &request.uri().to_string()) {
                 Reply::File(file) => {
                     self.served.lock().expect("no holder panics").insert(file.clone());
-                    (head, content_type(&file), fs::read(file)?)
+                    let kind = content_type(&file);
+                    // A benchmark puts compressed copies next to the files, as hosts compress them.
+                    match fs::read(file.with_added_extension("gz")) {
+                        Ok(bytes) => (head.header(header::CONTENT_ENCODING, "gzip"), kind, bytes),
+                        Err(_) => (head, kind, fs::read(file)?),
+                    }
                 }
                 Reply::Text(path, text) => (head, content_type(Path::new(path)), text.into()),
                 Reply::Moved(to) => (

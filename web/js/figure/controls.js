@@ -187,15 +187,18 @@ export class Controls {
 
   /** Sets at most once a frame while a range is dragged. */
   soon(row, value) {
-    if (!this.pending) requestAnimationFrame(() => this.flush());
+    if (!this.pending) requestAnimationFrame((time) => this.flush(time));
     this.pending = [row, value];
   }
 
-  flush() {
+  /** @param {number} time the time of the current frame, which then shows the new run */
+  flush(time) {
     if (!this.pending) return;
     const [row, value] = this.pending;
     this.pending = null;
     this.set(row, value);
+    cancelAnimationFrame(this.figure.loop.request);
+    this.figure.loop.frame(time);
   }
 
   /** Sets one parameter; what is wrong with the value is said beside it, and the run at hand stays. */

@@ -1,0 +1,110 @@
+//! Measures how quickly each diagram's page loads and responds, in Chromium, for
+//! `cargo xtask bench`. Prints one JSON object per line. Arguments select diagrams by id.
+
+use figure::{Entry, image};
+use flate2::{Compression, read::GzEncoder};
+use params::Link;
+use serde_json::{Value, json};
+use std::path::Path;
+use std::{env, fs, io};
+use suite::browser::{Browser, Screen, Theme};
+use xtask::server::Server;
+
+/// The speed of the slow network: 9 Mbit/s.
+const BYTES_PER_SECOND: u32 = 9_000_000 / 8;
+
+/// The round-trip time of the slow network, in milliseconds.
+const ROUND_TRIP: u32 = 60;
+
+/// The factor by which the CPU is slowed down while a page loads.
+const SLOWDOWN: u32 = 4;
+
+fn main() -> io::Result<()> {
+    let wanted: Vec<String> = env::args().skip(1).collect();
+    let is_wanted = |entry: &&&Entry| wanted.is_empty() || wanted.iter().any(|id| id == entry.id);
+    let copy = xtask::root().join("target/compressed-site");
+    copy_compressed(&xtask::site::dist(), &copy)?;
+    let site = Server::start_with(&copy, 0, &[("/sw.js", Some(""))]).expect("a free port").url();
+    let mut worst: Vec<(&str, f64)> = Vec::new();
+    for entry in diagrams::ENTRIES.iter().filter(is_wanted) {
+        let results = [loading(&site, entry), responding(&site, entry)].concat();
+        worst.resize(results.len(), ("", 0.0));
+        for ((name, value), worst) in results.into_iter().zip(&mut worst) {
+            print(&format!("{name}, {}", entry.id), value);
+            *worst = (name, value.max(worst.1));
+        }
+    }
+    for (name, value) in worst {
+        print(&format!("{name}, worst page"), value);
+    }
+    fs::remove_dir_all(copy)
+}
+
+fn print(name: &str, value: f64) {
+    println!("{}", json!({ "name": format!("page: {name}"), "value": value, "unit": "ms" }));
+}
+
+/// Copies a folder, and adds a compressed copy of each file, which the server then sends instead.
+fn copy_compressed(from: &Path, to: &Path) -> io::Result<()> {
+    fs::create_dir_all(to)?;
+    for entry in fs::read_dir(from)? {
+        let entry = entry?;
+        let (source, copy) = (entry.path(), to.join(entry.file_name()));
+        if source.is_dir() {
+            copy_compressed(&source, &copy)?;
+        } else {
+            fs::copy(&source, &copy)?;
+            let mut compressed = GzEncoder::new(fs::File::open(source)?, Compression::default());
+            io::copy(&mut compressed, &mut fs::File::create(copy.with_added_extension("gz"))?)?;
+        }
+    }
+    Ok(())
+}
+
+fn instrumented_browser() -> Browser {
+    let browser = Browser::start(Screen::DESKTOP, Theme::Light);
+    browser.before_each_page(include_str!("../pages.js"));
+    browser
+}
+
+/// Returns the times to the first picture and to the live figure, without a cache, on a slow
+/// network and a slow CPU. Each is the median of three loads.
+fn loading(site: &str, entry: &Entry) -> [(&'static str, f64); 2] {
+    let browser = instrumented_browser();
+    let network = json!({
+        "offline": false,
+        "latency": ROUND_TRIP,
+        "downloadThroughput": BYTES_PER_SECOND,
+        "uploadThroughput": BYTES_PER_SECOND,
+    });
+    browser.devtools("Network.enable", &json!({}));
+    browser.devtools("Network.setCacheDisabled", &json!({ "cacheDisabled": true }));
+    browser.devtools("Network.emulateNetworkConditions", &network);
+    browser.devtools("Emulation.setCPUThrottlingRate", &json!({ "rate": SLOWDOWN }));
+    let loads: [Value; 3] = std::array::from_fn(|_| {
+        browser.open(&format!("{site}{}/", entry.id));
+        browser.run_async("return bench.loadTimes()", &[])
+    });
+    ["first picture", "live"].map(|name| {
+        let mut times = loads.each_ref().map(|load| load[name].as_f64().expect("a time"));
+        times.sort_by(f64::total_cmp);
+        (name, times[1])
+    })
+}
+
+/// Returns the 95th percentiles of a frame's script time and of the time from a slider's move to
+/// the new picture. Both are measured in the default run, at the moment that a static image shows.
+fn responding(site: &str, entry: &Entry) -> [(&'static str, f64); 2] {
+    let mut figure = entry.open(&Link::default());
+    while figure.work(image::SLICE) {}
+    let address = format!("{site}{}/?v=1&t={}", entry.id, figure.representative_time());
+    let browser = instrumented_browser();
+    [("frame p95", "frameTimes"), ("slider p95", "sliderTimes")].map(|(name, function)| {
+        browser.open(&address);
+        let times = browser.run_async(&format!("return bench.{function}()"), &[]);
+        let times = times.as_array().expect("a list of times").iter();
+        let mut times: Vec<f64> = times.filter_map(Value::as_f64).collect();
+        times.sort_by(f64::total_cmp);
+        (name, times.get(times.len() * 95 / 100).copied().unwrap_or(0.0))
+    })
+}
