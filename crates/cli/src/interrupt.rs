@@ -2,16 +2,19 @@
 
 use anyhow::Result;
 use signal_hook::consts::TERM_SIGNALS;
-use signal_hook::iterator::Signals;
+use signal_hook::flag;
 use std::process::exit;
 use std::sync::Arc;
-use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
 use std::thread;
 use std::time::{Duration, Instant};
 
 /// Signals within this time of the first count as one, because `timeout` signals a program and
 /// then its whole process group.
 const GRACE_PERIOD: Duration = Duration::from_secs(1);
+
+/// The time between two checks for a repeated signal. Windows has no call that waits for a signal.
+const POLL_PERIOD: Duration = Duration::from_millis(50);
 
 /// A flag that is set when the process receives a termination signal.
 #[derive(Clone, Default)]
@@ -24,13 +27,18 @@ impl Interrupt {
     /// The signal handlers cannot be installed.
     pub fn watch() -> Result<Self> {
         let interrupt = Self::default();
-        let (mut signals, wanted) = (Signals::new(TERM_SIGNALS)?, Arc::clone(&interrupt.0));
+        let latest = Arc::new(AtomicUsize::new(0));
+        for &signal in TERM_SIGNALS {
+            flag::register(signal, Arc::clone(&interrupt.0))?;
+            flag::register_usize(signal, Arc::clone(&latest), signal as usize)?;
+        }
         thread::spawn(move || {
             let mut first = None;
-            for signal in signals.forever() {
-                wanted.store(true, Ordering::Relaxed);
-                if first.get_or_insert_with(Instant::now).elapsed() > GRACE_PERIOD {
-                    exit(128 + signal);
+            loop {
+                thread::sleep(POLL_PERIOD);
+                let signal = latest.swap(0, Ordering::Relaxed);
+                if signal != 0 && first.get_or_insert_with(Instant::now).elapsed() > GRACE_PERIOD {
+                    exit(128 + signal as i32);
                 }
             }
         });
