@@ -1,186 +1,182 @@
-//! Parsing of a `bivalent` code block, and checking of its run against the expected verdicts.
+//! Parsing of a `bivalent` code block: its link, its options and its steps.
 
-use diagrams::ENTRIES;
-use figure::VerdictStatus;
-use figure::{Figure, image};
+use crate::error::BlockError;
+use crate::steps::{self, BlockStep};
 use params::Link;
 
 /// The parsed contents of a `bivalent` code block.
-#[derive(Debug, Default, PartialEq, Eq)]
+#[derive(Debug, Default)]
 pub struct Block {
-    /// The link that identifies the run.
-    pub link: String,
-    /// The caption below the figure. Empty if the block has none.
-    pub caption: String,
-    /// Further attributes of the `<bivalent-figure>` element, with their values.
-    pub attributes: Vec<(&'static str, String)>,
-    /// The `expect` options, each with its line number.
-    expect: Vec<(usize, String)>,
-}
-
-/// An error in a block, with its position in the chapter.
-#[derive(Debug, PartialEq, Eq)]
-pub struct BlockError {
-    /// The line number, starting at 1.
+    /// The line number of the link, or of the option `story` if the block has no link.
     pub line: usize,
-    /// The error message.
-    pub message: String,
+    /// The link that identifies the run. It is empty until a block's story file has been read.
+    pub link: String,
+    /// The options, in the author's order.
+    pub options: Vec<BlockOption>,
+    /// The steps of the story. Empty if the block has no story.
+    pub steps: Vec<BlockStep>,
 }
 
-/// Options without a value, and those that take one of a few.
-const OPTIONS: [(&str, &[&str]); 4] = [
-    ("autoplay", &[]),
-    ("controls", &[]),
+/// One `key = value` line of a block.
+#[derive(Debug)]
+pub struct BlockOption {
+    /// The line number.
+    pub line: usize,
+    /// The key.
+    pub key: &'static str,
+    /// The value. It is empty for a switch that is on, and `false` for a switch that is off.
+    pub value: String,
+}
+
+/// The options that the preprocessor itself uses. All others are attributes of the element.
+const OWN: [&str; 5] = ["caption", "expect", "label", "alt", "story"];
+
+/// The attributes that are on or off.
+const SWITCHES: [&str; 2] = ["autoplay", "controls"];
+
+/// The attributes that take one of a few values.
+const CHOICES: [(&str, &[&str]); 3] = [
     ("reveal", &["interaction", "sight"]),
     ("theme", &["auto", "light", "dark"]),
+    ("transport", &["full", "play", "none"]),
 ];
 
-/// Options that take names, as on the element.
-const NAMED: [&str; 8] =
-    ["against", "view", "verdicts", "params", "transport", "actions", "steps", "clock"];
+/// The attributes that take any text.
+const TEXTS: [&str; 8] =
+    ["against", "view", "verdicts", "params", "actions", "steps", "clock", "names"];
 
 impl Block {
     /// Parses a block whose body starts at line number `first`.
     ///
     /// # Errors
-    /// Fails if the link is missing, or if an option is unknown, repeated or malformed.
+    /// Fails if the link is missing, if an option is unknown, repeated or malformed, or if the
+    /// steps are malformed.
     pub fn read(body: &str, first: usize) -> Result<Self, BlockError> {
-        let mut block = Self::default();
-        let lines = body.lines().enumerate().map(|(at, line)| (first + at, line.trim()));
-        let mut lines = lines.filter(|(_, line)| !line.is_empty());
-        let wrong = "a bivalent block must begin with a link, such as cap?n=5&seed=7";
-        let (_, link) =
-            lines.next().ok_or_else(|| BlockError { line: first, message: wrong.to_owned() })?;
-        block.link = bare(link);
-        for (line, option) in lines {
-            block.option(line, option).map_err(|message| BlockError { line, message })?;
+        let mut block = Self { line: first, ..Self::default() };
+        for (index, text) in body.lines().map(str::trim).enumerate() {
+            let line = first + index;
+            let at_line = |message| BlockError::new(line, message);
+            if text.starts_with('<') {
+                let html = body.lines().skip(index).collect::<Vec<_>>().join("\n");
+                block.steps = steps::parse(&html, line)?;
+                break;
+            } else if text.is_empty() {
+                continue;
+            }
+            let is_first = block.link.is_empty() && block.options.is_empty();
+            if is_first {
+                block.line = line;
+            }
+            if is_first && text.split('=').next().map(str::trim) != Some("story") {
+                block.link = bare(text).map_err(at_line)?;
+            } else {
+                block.add_option(line, text).map_err(at_line)?;
+            }
         }
-        Ok(block)
+        match block.option("story") {
+            Some(story) if !block.link.is_empty() || !block.steps.is_empty() => {
+                let message = "a story file has its own link and steps; remove them from the block";
+                Err(BlockError::new(story.line, message))
+            }
+            None if block.link.is_empty() => {
+                let message = "a bivalent block must begin with a link, such as cap?n=5&seed=7, \
+                               or with story = \"FILE.toml\"";
+                Err(BlockError::new(first, message))
+            }
+            _ => Ok(block),
+        }
     }
 
-    fn option(&mut self, line: usize, option: &str) -> Result<(), String> {
-        let (key, value) = match option.split_once('=') {
+    /// Returns the first option with this key.
+    pub fn option(&self, key: &str) -> Option<&BlockOption> {
+        self.options.iter().find(|option| option.key == key)
+    }
+
+    /// Returns the value of the option with this key, unless it is missing or empty.
+    pub fn value(&self, key: &str) -> Option<&str> {
+        self.option(key).map(|option| option.value.as_str()).filter(|value| !value.is_empty())
+    }
+
+    /// Returns the author's names for nodes, clients and keys, from the option or from the link.
+    pub fn names(&self) -> String {
+        self.value("names").map_or_else(|| Link::parse(&self.link).0.names, str::to_owned)
+    }
+
+    /// Returns the options that become attributes of the element.
+    pub fn attributes(&self) -> impl Iterator<Item = &BlockOption> {
+        let is_off = |it: &BlockOption| SWITCHES.contains(&it.key) && it.value == "false";
+        self.options.iter().filter(move |it| !OWN.contains(&it.key) && !is_off(it))
+    }
+
+    fn add_option(&mut self, line: usize, text: &str) -> Result<(), String> {
+        let (key, value) = match text.split_once('=') {
             Some((key, value)) => (key.trim(), Some(unquoted(value.trim())?)),
-            None => (option, None),
+            None => (text, None),
         };
-        let is_given = self.attributes.iter().any(|(name, _)| *name == key);
-        if is_given || key == "caption" && !self.caption.is_empty() {
+        let keys = [&OWN[..], &SWITCHES, &CHOICES.map(|(key, _)| key), &TEXTS].concat();
+        let Some(&key) = keys.iter().find(|known| **known == key) else {
+            return Err(format!("unknown option {key:?}; expected one of {}", keys.join(", ")));
+        };
+        if key != "expect" && self.option(key).is_some() {
             return Err(format!("{key} is given twice"));
         }
-        match (key, value.as_deref()) {
-            ("caption", Some(value)) => value.clone_into(&mut self.caption),
-            ("expect", Some(value)) => self.expect.push((line, value.to_owned())),
-            ("caption" | "expect", None) => {
-                return Err(format!("{key} needs a value: {key} = \"...\""));
-            }
-            (key, Some(names)) if NAMED.contains(&key) => {
-                let name = NAMED.into_iter().find(|name| *name == key).unwrap_or_default();
-                self.attributes.push((name, names.to_owned()));
-            }
-            (key, value) => {
-                let known = OPTIONS.iter().find(|(name, _)| *name == key);
-                let Some((name, values)) = known else {
-                    let names = "caption, expect, autoplay, controls, reveal, theme";
-                    let named = NAMED.join(", ");
-                    return Err(format!(
-                        "unknown option {key:?}; expected one of {names}, {named}"
-                    ));
-                };
-                let value = value.unwrap_or_default();
-                if !(values.is_empty() && value.is_empty() || values.contains(&value)) {
-                    let takes =
-                        if values.is_empty() { "no value".to_owned() } else { values.join(", ") };
-                    return Err(format!("invalid value {value:?} for {key}; expected {takes}"));
-                }
-                self.attributes.push((name, value.to_owned()));
-            }
-        }
+        self.options.push(BlockOption { line, key, value: checked(key, value)? });
         Ok(())
     }
+}
 
-    /// Simulates the run and checks the expected verdicts. Returns the figure, positioned at the
-    /// time that the static image should show.
-    ///
-    /// # Errors
-    /// Fails if the link names an unknown diagram or causes a warning, or if an expectation is not
-    /// met.
-    pub fn run(&self, first: usize) -> Result<Box<dyn Figure>, BlockError> {
-        let at_link = |message: String| BlockError { line: first, message };
-        let (link, mut issues) = Link::parse(&self.link);
-        let entry = ENTRIES.iter().find(|entry| entry.id == link.diagram);
-        let Some(entry) = entry else {
-            let ids = ENTRIES.iter().map(|entry| entry.id).collect::<Vec<_>>().join(", ");
-            return Err(at_link(format!(
-                "unknown diagram {:?}; expected one of {ids}",
-                link.diagram
-            )));
+impl BlockOption {
+    /// Returns the ids in a value that is a list. The value `none` is an empty list.
+    pub fn ids(&self) -> impl Iterator<Item = &str> {
+        self.value.split([',', ' ']).filter(|id| !["", "none"].contains(id))
+    }
+}
+
+/// Checks the value of an option, and returns it in the form of [`BlockOption::value`].
+fn checked(key: &str, value: Option<String>) -> Result<String, String> {
+    let invalid = |value: &str, expected: &str| {
+        Err(format!("invalid value {value:?} for {key}; expected {expected}"))
+    };
+    if SWITCHES.contains(&key) {
+        return match value.as_deref().unwrap_or_default() {
+            "" | "true" => Ok(String::new()),
+            "false" => Ok("false".to_owned()),
+            other => invalid(other, "true, false or no value"),
         };
-        let mut figure = entry.open(&link);
-        issues.extend_from_slice(figure.warnings());
-        issues.extend(image::run_to_end(figure.as_mut()));
-        issues.extend(figure.replay_warning().cloned());
-        if let Some(issue) = issues.first() {
-            return Err(at_link(format!("{}: {}: {}", self.link, issue.key, issue.message)));
+    }
+    let value = value.ok_or_else(|| format!("{key} needs a value: {key} = \"...\""))?;
+    let is_in_id = |char: char| char.is_alphanumeric() || "-_:.".contains(char);
+    match CHOICES.iter().find(|(name, _)| *name == key) {
+        Some((_, values)) if !values.contains(&&*value) => invalid(&value, &values.join(", ")),
+        _ if key == "label" && (value.is_empty() || !value.chars().all(is_in_id)) => {
+            invalid(&value, "an id such as fig-raft")
         }
-        figure.seek(figure.end());
-        self.keeps(figure.as_ref())?;
-        let moment = link.moment.map(machine::Time::us);
-        figure.seek(moment.unwrap_or_else(|| figure.representative_time()));
-        Ok(figure)
-    }
-
-    /// Returns a block for the comparison run that the `against` option names, if there is one.
-    pub fn against(&self) -> Option<Self> {
-        let (_, link) = self.attributes.iter().find(|(name, _)| *name == "against")?;
-        Some(Self { link: bare(link), ..Self::default() })
-    }
-
-    fn keeps(&self, figure: &dyn Figure) -> Result<(), BlockError> {
-        let verdicts = figure.report().verdicts;
-        for (line, claim) in &self.expect {
-            let wrong = |message: String| Err(BlockError { line: *line, message });
-            let (id, expected) = claim.split_once(':').unwrap_or((claim, ""));
-            let (id, expected) = (id.trim(), expected.trim());
-            let Some(verdict) = verdicts.iter().find(|verdict| verdict.id == id) else {
-                let ids = verdicts.iter().map(|verdict| verdict.id).collect::<Vec<_>>().join(", ");
-                return wrong(format!(
-                    "expect: this run has no verdict {id:?}; expected one of {ids}"
-                ));
-            };
-            if !["holds", "violated", "unknown"].contains(&expected) {
-                return wrong(format!(
-                    "expect: invalid status {expected:?} for {id}; expected holds, violated or \
-                     unknown"
-                ));
-            }
-            let found = word(verdict.standing);
-            if found != expected {
-                return wrong(format!(
-                    "expect: {id}: expected {expected}, found {found}: {}",
-                    verdict.why
-                ));
-            }
-        }
-        Ok(())
+        _ => Ok(value),
     }
 }
 
-/// A link without the address of a site before it.
-fn bare(link: &str) -> String {
-    let (path, query) = link.split_at(link.find('?').unwrap_or(link.len()));
-    let id = path.trim_end_matches('/').rsplit('/').next().unwrap_or_default();
-    format!("{id}{query}")
-}
-
-fn word(standing: VerdictStatus) -> &'static str {
-    match standing {
-        VerdictStatus::Holds => "holds",
-        VerdictStatus::Violated => "violated",
-        VerdictStatus::Unknown => "unknown",
+/// Returns the link in an address, without the site and without the fragment. Compressed settings
+/// move from the fragment to the query.
+///
+/// # Errors
+/// Fails if the fragment holds a story, which would otherwise be lost.
+pub fn bare(address: &str) -> Result<String, String> {
+    let (page, fragment) = address.split_once('#').unwrap_or((address, ""));
+    let in_fragment = |key| fragment.split('&').find(|piece| piece.starts_with(key));
+    if in_fragment("story=").is_some() {
+        let advice = "save the story as a file, and write story = \"FILE.toml\"";
+        return Err(format!("this address holds a story; {advice}"));
     }
+    let (path, query) = page.split_at(page.find('?').unwrap_or(page.len()));
+    let id = Link::parse(path).0.diagram;
+    let link = format!("{}{query}", if id.is_empty() { path } else { &id });
+    Ok(match in_fragment("z=") {
+        Some(data) => format!("{link}{}{data}", if query.is_empty() { '?' } else { '&' }),
+        None => link,
+    })
 }
 
-/// A value between quotation marks, in which a backslash keeps the character after it, or as it stands.
+/// Removes the quotation marks around a value, if it has any. A backslash escapes one character.
 fn unquoted(value: &str) -> Result<String, String> {
     let Some(rest) = value.strip_prefix('"') else { return Ok(value.to_owned()) };
     let (mut text, mut chars) = (String::new(), rest.chars());

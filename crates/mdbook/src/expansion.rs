@@ -1,26 +1,22 @@
 //! Replacement of the `bivalent` code blocks in a chapter with figures.
 
-use crate::block::{Block, BlockError};
-use crate::output::{OutputTarget, literal};
+use crate::block::Block;
+use crate::error::BlockError;
+use crate::output::OutputTarget;
+use crate::pictures::Pictures;
 use crate::reference::ReferenceWriter;
-use base64::Engine;
-use base64::engine::general_purpose::STANDARD;
-use figure::image;
-use figure::{Figure, Frame};
-use params::Link;
+use crate::{markup, story};
 use pulldown_cmark::{CodeBlockKind, Event, Options, Parser, Tag, TagEnd};
+use std::collections::BTreeSet;
 use std::ops::Range;
-use svg::Coloring;
-
-/// A still's size, in CSS pixels.
-const STILL: (f32, f32) = (640.0, 360.0);
 
 /// Returns the chapter with every `bivalent` block replaced.
 ///
 /// # Errors
 /// Returns one error for each invalid block.
 pub fn expand(chapter: &str, book: OutputTarget<'_>) -> Result<String, Vec<BlockError>> {
-    let mut writer = Writer { book, parts: ReferenceWriter::new(book), script: true };
+    let parts = ReferenceWriter::new(book);
+    let mut writer = Writer { book, parts, script: true, labels: BTreeSet::new() };
     Ok(expand_with(chapter, &mut writer)? + &writer.parts.answers())
 }
 
@@ -30,16 +26,46 @@ struct Writer<'a> {
     parts: ReferenceWriter<'a>,
     /// True until the `<script>` tag that loads the custom element has been written.
     script: bool,
+    /// The labels of the chapter's figures so far.
+    labels: BTreeSet<String>,
 }
 
 impl Writer<'_> {
-    /// What takes the place of a block that begins on a line.
+    /// Returns the replacement of a block whose body starts at this line.
     fn block(&mut self, body: &str, line: usize) -> Result<String, BlockError> {
         let Some(part) = self.parts.named(body) else {
-            return replaced(body, line, self.book, std::mem::take(&mut self.script));
+            return self.figure(body, line);
         };
         let part = part.map_err(|message| BlockError { line, message })?;
         expand_with(&part, self).map_err(|mut all| BlockError { line, ..all.remove(0) })
+    }
+
+    fn figure(&mut self, body: &str, line: usize) -> Result<String, BlockError> {
+        let mut block = Block::read(body, line)?;
+        let story = story::load(&mut block, self.book.folder)?;
+        if let Some(label) = block.option("label")
+            && !self.labels.insert(label.value.clone())
+        {
+            let message = format!("another figure in this chapter has the label {}", label.value);
+            return Err(BlockError::new(label.line, message));
+        }
+        if let Some(against) = block.option("against").filter(|_| !block.steps.is_empty()) {
+            let message = "against cannot be combined with steps; give a step data-src instead";
+            return Err(BlockError::new(against.line, message));
+        }
+        let pictures = Pictures::of(&block, story.as_ref(), self.book.html)?;
+        if !self.book.html {
+            let base = self.book.site.map(|site| site.url());
+            return Ok(markup::print(&block, &pictures, base.as_deref(), &mut self.parts));
+        }
+        let Some(site) = self.book.site else {
+            let message = "book.toml does not set the URL of the Bivalent site; add base = \
+                           \"https://...\" under [preprocessor.bivalent]";
+            return Err(BlockError::new(line, message));
+        };
+        let script =
+            if std::mem::take(&mut self.script) { markup::script(site) } else { String::new() };
+        Ok(markup::element(&block, &pictures, &script))
     }
 }
 
@@ -128,104 +154,23 @@ fn blocks(chapter: &str) -> Vec<(Range<usize>, String)> {
     blocks
 }
 
-fn replaced(
-    body: &str,
-    line: usize,
-    book: OutputTarget<'_>,
-    script: bool,
-) -> Result<String, BlockError> {
-    let block = Block::read(body, line)?;
-    let mut figure = block.run(line)?;
-    let caption = if block.caption.is_empty() { figure.entry().title } else { &block.caption };
-    let mut stills = vec![(printed(figure.as_ref(), &block), still(figure.as_mut(), &block))];
-    let against = block.against();
-    if let Some(against) = &against {
-        let mut other = against.run(line)?;
-        let ids = [&figure, &other].map(|run| run.entry().id);
-        if ids[0] != ids[1] {
-            let message = format!(
-                "against: {} are different diagrams; both runs must use the same diagram",
-                ids.join(" and ")
-            );
-            return Err(BlockError { line, message });
-        }
-        stills.push((printed(other.as_ref(), against), still(other.as_mut(), &block)));
-    }
-    if !book.html {
-        let which = if against.is_some() { [": first run", ": second run"] } else { [""; 2] };
-        let plates = stills.iter().zip(which).map(|((run, picture), which)| {
-            plate(run, &format!("{caption}{which}"), picture, book.base)
-        });
-        return Ok(plates.collect::<Vec<_>>().join("\n\n"));
-    }
-    let Some(base) = book.base else {
-        let message = "book.toml does not set the URL of the Bivalent site; add base = \
-                       \"https://...\" under [preprocessor.bivalent]";
-        return Err(BlockError { line, message: message.to_owned() });
-    };
-    let alt = escaped(caption);
-    let poster = |(_, src): &(_, String)| {
-        format!("<img slot=\"poster\" src=\"{src}\" alt=\"Static image: {alt}\">")
-    };
-    Ok(element(&block, caption, &stills.iter().map(poster).collect::<String>(), base, script))
-}
-
-/// The link for print: the author's link, with the fingerprint of its run.
-fn printed(figure: &dyn Figure, block: &Block) -> Link {
-    Link { fingerprint: figure.permalink(false).fingerprint, ..Link::parse(&block.link).0 }
-}
-
-/// The still as an address that needs no file beside the book.
-fn still(figure: &mut dyn Figure, block: &Block) -> String {
-    let attribute = block.attributes.iter().find(|(name, _)| *name == "view");
-    let id = attribute.map(|(_, id)| id.clone()).or(Link::parse(&block.link).0.view);
-    let view = figure.entry().view_index(id.as_deref()).unwrap_or(Some(0));
-    let (width, height) = STILL;
-    let svg = image::render_svg(figure, Frame { width, height, view, zoom: 1.0 }, Coloring::Auto);
-    format!("data:image/svg+xml;base64,{}", STANDARD.encode(svg))
-}
-
-/// The live figure, in one line, so that it may stand in a list or a quotation.
-fn element(block: &Block, caption: &str, posters: &str, base: &str, script: bool) -> String {
-    let script = if script {
-        format!("<script type=\"module\" src=\"{}bivalent.js\"></script>", escaped(base))
-    } else {
-        String::new()
-    };
-    let attributes: String = block
-        .attributes
-        .iter()
-        .map(|(name, value)| format!(" {name}=\"{}\"", escaped(value)))
-        .collect();
-    let caption = escaped(caption);
-    format!(
-        "<div>{script}<bivalent-figure src=\"{}\"{attributes}>{posters}\
-         <div slot=\"caption\">{caption}</div></bivalent-figure></div>",
-        escaped(&block.link)
-    )
-}
-
-/// The still for paper, with its caption, which is the link.
-fn plate(link: &Link, caption: &str, picture: &str, base: Option<&str>) -> String {
-    let plain = literal(caption);
-    let Some(base) = base else { return format!("![{plain}]({picture})  \n*{plain}*") };
-    format!("![{plain}]({picture})  \n[*{plain}*](<{base}{}/?{}>)", link.diagram, link.query())
-}
-
-fn escaped(text: &str) -> String {
-    text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;").replace('"', "&quot;")
-}
+#[cfg(test)]
+mod option_tests;
 
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::output::Site;
     use diagrams::ENTRIES;
 
-    const HTML: OutputTarget<'static> =
-        OutputTarget { html: true, base: Some("https://example.org/atlas/") };
-    const PAPER: OutputTarget<'static> = OutputTarget { html: false, ..HTML };
+    pub(super) const HTML: OutputTarget<'static> = OutputTarget {
+        html: true,
+        site: Some(Site { from_root: "https://example.org/atlas/", depth: 0 }),
+        folder: None,
+    };
+    pub(super) const PAPER: OutputTarget<'static> = OutputTarget { html: false, ..HTML };
 
-    fn error(chapter: &str) -> (usize, String) {
+    pub(super) fn error(chapter: &str) -> (usize, String) {
         let wrong = expand(chapter, HTML).expect_err("it is wrong").remove(0);
         (wrong.line, wrong.message)
     }
@@ -447,7 +392,7 @@ caption = "say \"x\" *now* <script>alert(1)</script> [a](b)"
         assert_eq!(says("").0, 4);
         assert!(says("cap?v=99").1.contains("v: "), "{:?}", says("cap?v=99"));
         assert!(says("cap?n=three").1.contains("n: "), "{:?}", says("cap?n=three"));
-        let no_base = expand("```bivalent\ncap?len=1s\n```", OutputTarget { base: None, ..HTML });
+        let no_base = expand("```bivalent\ncap?len=1s\n```", OutputTarget { site: None, ..HTML });
         assert!(no_base.expect_err("no base")[0].message.contains("[preprocessor.bivalent]"));
     }
 }

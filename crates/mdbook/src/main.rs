@@ -14,16 +14,22 @@
 //! caption and a link. The preprocessor never writes a file: it embeds images as data URLs.
 
 mod block;
+mod error;
 mod expansion;
+mod markup;
 mod output;
+mod pictures;
 mod reference;
+mod steps;
+mod story;
 
 use anyhow::{Context, Result, bail};
 use clap::{Parser, Subcommand};
 use expansion::expand;
 use mdbook_preprocessor::parse_input;
-use output::OutputTarget;
+use output::{OutputTarget, Site};
 use std::io::{self, Write};
+use std::path::{Component, Path};
 use std::process::ExitCode;
 
 /// An mdBook preprocessor that turns bivalent code blocks into live figures or static images.
@@ -78,28 +84,32 @@ fn run() -> Result<()> {
         );
     }
     let base = base.map(|base| format!("{}/", base.trim_end_matches('/')));
-    let to = OutputTarget { html: context.renderer == "html", base: base.as_deref() };
     let mut wrong = Vec::new();
-    book.for_each_chapter_mut(|chapter| match expand(&chapter.content, to) {
-        Ok(content) => {
-            if chapter.content.replace("\\{{#include", "").contains("{{#include") {
-                say(&format!(
-                    "{}: {{{{#include}}}} is expanded after this preprocessor, so bivalent blocks \
-                     in included files remain code blocks; add after = [\"links\"] under \
-                     [preprocessor.bivalent]",
-                    chapter.name
-                ));
+    book.for_each_chapter_mut(|chapter| {
+        let file = chapter.source_path.as_deref().unwrap_or_else(|| chapter.name.as_ref());
+        let file = context.config.book.src.join(file);
+        let source = context.root.join(&file);
+        let depth = chapter.path.as_deref().map_or(0, depth);
+        let to = OutputTarget {
+            html: context.renderer == "html",
+            site: base.as_deref().map(|from_root| Site { from_root, depth }),
+            folder: source.parent(),
+        };
+        match expand(&chapter.content, to) {
+            Ok(content) => {
+                if chapter.content.replace("\\{{#include", "").contains("{{#include") {
+                    say(&format!(
+                        "{}: {{{{#include}}}} is expanded after this preprocessor, so bivalent \
+                         blocks in included files remain code blocks; add after = [\"links\"] \
+                         under [preprocessor.bivalent]",
+                        chapter.name
+                    ));
+                }
+                chapter.content = content;
             }
-            chapter.content = content;
-        }
-        Err(errors) => {
-            let file = chapter.source_path.as_deref().unwrap_or_else(|| chapter.name.as_ref());
-            let file = context.config.book.src.join(file);
-            wrong.extend(
-                errors
-                    .iter()
-                    .map(|error| format!("{}:{}: {}", file.display(), error.line, error.message)),
-            );
+            Err(errors) => wrong.extend(
+                errors.iter().map(|it| format!("{}:{}: {}", file.display(), it.line, it.message)),
+            ),
         }
     });
     if !wrong.is_empty() {
@@ -108,7 +118,13 @@ fn run() -> Result<()> {
     serde_json::to_writer(io::stdout(), &book).context("cannot write the book to standard output")
 }
 
-/// Whether a link may lead there: to a page of the web, or to one beside the book.
+/// Returns the number of folders between the book's root and a chapter.
+fn depth(chapter: &Path) -> usize {
+    let names = chapter.components().filter(|part| matches!(part, Component::Normal(_)));
+    names.count().saturating_sub(1)
+}
+
+/// Returns true for a web address or a path, and false for any other scheme.
 fn is_address(base: &str) -> bool {
     let scheme = base.split(['/', '?', '#']).next().unwrap_or_default();
     ["http:", "https:"].contains(&scheme) || !scheme.contains(':')

@@ -1,12 +1,37 @@
 //! The kind of book that is being written, and the escaping of text in its Markdown.
 
+use std::path::Path;
+
 /// The output target of a book: its format, and the site that its figures refer to.
 #[derive(Clone, Copy)]
 pub struct OutputTarget<'a> {
     /// True for HTML, which gets live figures. Every other format gets static images.
     pub html: bool,
-    /// The URL of the Bivalent site, with a trailing slash.
-    pub base: Option<&'a str>,
+    /// The Bivalent site, if book.toml names it.
+    pub site: Option<Site<'a>>,
+    /// The folder of the chapter's source file, if the chapter has one.
+    pub folder: Option<&'a Path>,
+}
+
+/// The address of the Bivalent site, as seen from one chapter.
+#[derive(Clone, Copy)]
+pub struct Site<'a> {
+    /// The site's URL, with a trailing slash. A relative URL starts at the root of the built book.
+    pub from_root: &'a str,
+    /// The number of folders between the book's root and the chapter.
+    pub depth: usize,
+}
+
+impl Site<'_> {
+    /// Returns true if the site's URL depends on the place of the page that uses it.
+    pub fn is_relative(self) -> bool {
+        !["/", "http:", "https:"].iter().any(|start| self.from_root.starts_with(start))
+    }
+
+    /// Returns the site's URL for links in the chapter.
+    pub fn url(self) -> String {
+        "../".repeat(if self.is_relative() { self.depth } else { 0 }) + self.from_root
+    }
 }
 
 /// Escapes text so that Markdown renders it literally, without emphasis, links or HTML.

@@ -1,7 +1,7 @@
 //! Blocks that name a part of the reference or of the tours, such as `table results`. Each block
 //! expands to Markdown, in which figures are ordinary `bivalent` blocks.
 
-use crate::output::{OutputTarget, literal};
+use crate::output::{OutputTarget, Site, literal};
 use chapter::reference::{
     DEBUGGING, DUALITIES, Duality, INSIGHTS, Insight, Row, Run, Source, TABLES, Table,
 };
@@ -119,7 +119,8 @@ impl<'a> ReferenceWriter<'a> {
         .map(|text| literal(text));
         let choices: String =
             question.answers.iter().map(|answer| format!("- {}\n", literal(answer))).collect();
-        let link = self.book.base.map(|base| format!("[Open the run](<{base}{}>). ", it.page()));
+        let link =
+            self.book.site.map(|site| format!("[Open the run](<{}{}>). ", site.url(), it.page()));
         let link = link.unwrap_or_default();
         let answer = self.answer(format!("**{correct}.** {explanation} {link}({source})"));
         let figure = format!(
@@ -141,7 +142,7 @@ impl<'a> ReferenceWriter<'a> {
 
     /// Adds an answer to the end of the chapter, and returns a reference to it. In HTML, the
     /// reference is a collapsed copy of the answer.
-    fn answer(&mut self, answer: String) -> String {
+    pub fn answer(&mut self, answer: String) -> String {
         let number = self.answers.len() + 1;
         let folded =
             format!("<details><summary>Answer {number}</summary>\n\n{answer}\n\n</details>\n\n");
@@ -151,7 +152,7 @@ impl<'a> ReferenceWriter<'a> {
 
     /// Returns links to the runs, followed by the names of the sources.
     fn shown(&self, runs: &[Run], sources: &[Source]) -> String {
-        let run = |run: &Run| match self.book.base {
+        let run = |run: &Run| match self.book.site.map(Site::url) {
             Some(base) => format!("[{}](<{base}{}>). ", literal(&run.sentence()), run.page()),
             None => format!("{}. ", literal(&run.sentence())),
         };

@@ -1,0 +1,182 @@
+//! Tests of a block's options, addresses and steps.
+
+use super::expand;
+use super::tests::{HTML, PAPER, error};
+use crate::output::{OutputTarget, Site};
+use base64::Engine;
+use base64::engine::general_purpose::STANDARD;
+use std::fs;
+
+const RUN: &str = "cap?mode=cp&n=3&clients=2&pace=manual&part=none&len=2s&jitter=0%&ev=pB@0.8";
+
+const STEPS: &str = r#"<ol slot="steps">
+  <li data-t="0.7s" data-highlight="n:B result">Paris <em>leads</em> &amp; waits.<img alt="A ring"></li>
+
+  <li data-t=900ms data-src="cap?mode=cp&amp;n=3&amp;len=2s">Nothing &lt;fails&gt;.
+    <p data-question>Will it commit?</p>
+    <ul><li>Yes</li><li data-correct>No</li></ul>
+  </li>
+  <li data-t="1.5">The end.</li>
+</ol>"#;
+
+fn block(body: &str) -> String {
+    format!("```bivalent\n{body}\n```\n")
+}
+
+fn expanded(body: &str, book: OutputTarget<'_>) -> String {
+    expand(&block(body), book).expect("a valid block")
+}
+
+/// Returns the SVG source of each image in a text.
+fn images(text: &str) -> Vec<String> {
+    let decode = |rest: &str| {
+        let data = rest.split([')', '"']).next().unwrap_or_default();
+        String::from_utf8(STANDARD.decode(data).expect("base64")).expect("UTF-8")
+    };
+    text.split(";base64,").skip(1).map(decode).collect()
+}
+
+#[test]
+fn a_switch_takes_true_and_false() {
+    let html = expanded("cap?len=1s\nautoplay = true\ncontrols = false", HTML);
+    assert!(html.contains("src=\"cap?len=1s\" autoplay=\"\">"), "{html}");
+    assert_eq!(error(&block("cap\nautoplay = soon")).0, 3);
+}
+
+#[test]
+fn an_unknown_id_fails_at_its_line() {
+    for key in ["view", "verdicts", "params", "transport"] {
+        let (line, message) = error(&block(&format!("cap?len=1s\n\n{key} = nowhere")));
+        assert!(line == 4 && message.contains(&format!("\"nowhere\" for {key}")), "{message}");
+    }
+    assert_eq!(error(&block("cap?len=1s&view=nowhere")).0, 2);
+}
+
+#[test]
+fn an_address_may_have_a_fragment() {
+    for (address, link) in [
+        ("https://example.org/atlas/hol/#lanes", "hol"),
+        ("https://example.org/atlas/cap/index.html?len=1s#sweep?seeds=4", "cap?len=1s"),
+        (
+            "https://example.org/atlas/cap/?z#z=eJzLSc2zNSwGAAfLAiE",
+            "cap?z&amp;z=eJzLSc2zNSwGAAfLAiE",
+        ),
+    ] {
+        let html = expanded(address, HTML);
+        assert!(html.contains(&format!("<bivalent-figure src=\"{link}\">")), "{address}");
+    }
+    assert!(error(&block("cap#story=abc")).1.contains("story = "));
+}
+
+#[test]
+fn a_relative_base_starts_at_the_root_of_the_book() {
+    for (from_root, url) in [("atlas/", "../../atlas/"), ("/atlas/", "/atlas/")] {
+        let book = OutputTarget { site: Some(Site { from_root, depth: 2 }), ..PAPER };
+        for body in ["cap?len=1s", "insight 3"] {
+            assert!(expanded(body, book).contains(&format!("](<{url}")), "{body} at {from_root}");
+        }
+    }
+}
+
+#[test]
+fn every_format_has_the_label_the_alt_text_and_the_names() {
+    let body = format!("{RUN}\nlabel = fig-raft\nalt = \"Three servers\"\nnames = \"B:Paris\"");
+    let html = expanded(&body, HTML);
+    for part in ["<div id=\"fig-raft\">", " alt=\"Three servers\"", " names=\"B:Paris\""] {
+        assert!(html.contains(part), "{part}");
+    }
+    let paper = expanded(&body, PAPER);
+    assert!(paper.starts_with("<span id=\"fig-raft\"></span>![Three servers]("));
+    assert!(paper.contains("names=B:Paris"));
+    let image = images(&paper).remove(0);
+    assert!(image.contains("Paris") && !image.contains("var("), "{image}");
+    assert_eq!(error(&block("cap\nlabel = \"two words\"")).0, 3);
+    assert_eq!(error(&block("cap?len=1s\nlabel = a").repeat(2)).0, 7);
+}
+
+#[test]
+fn steps_become_children_of_the_element() {
+    let html = expanded(&format!("{RUN}\n{STEPS}"), HTML);
+    assert_eq!((html.lines().count(), images(&html).len()), (1, 4));
+    for part in [
+        "<ol slot=\"steps\"><li data-t=\"0.7s\" data-highlight=\"n:B result\">Paris leads &amp; w",
+        " alt=\"A ring\"></li><li data-t=\"0.9s\" data-src=\"cap?mode=cp&amp;n=3&amp;len=2s\">",
+        "Nothing &lt;fails&gt;.",
+        "<p data-question>Will it commit?</p><ul><li>Yes</li><li data-correct>No</li></ul>",
+    ] {
+        assert!(html.contains(part), "{part}");
+    }
+}
+
+#[test]
+fn print_has_a_numbered_picture_for_each_step_and_the_question() {
+    let body = format!("{RUN}\nnames = \"B:Paris\"\n{STEPS}");
+    let paper = expanded(&body, PAPER);
+    let drawn = images(&paper);
+    assert!(drawn.len() == 3 && drawn.iter().all(|image| image.contains("Paris")));
+    assert_ne!(drawn[1], drawn[2]);
+    let plain = images(&expanded(&body.replace("n:B result", ""), PAPER));
+    assert_ne!(drawn[0], plain[0], "the highlight is not drawn");
+    assert_eq!(drawn[1], plain[1], "the highlight outlasts its step");
+    for part in [
+        "![A ring](",
+        "[*Step 1. Paris leads \\& waits.*](",
+        "[*Step 3. The end.*](<https://example.org/atlas/cap/?v=1&mode=cp&n=3&len=2s&",
+        "**Question.** Will it commit\\?\n\n- Yes\n- No\n\n*See answer 1.*",
+        "## Answers\n\n1. No",
+    ] {
+        assert!(paper.contains(part), "{part}");
+    }
+}
+
+#[test]
+fn a_wrong_step_fails_at_its_line() {
+    for (old, new, line, message) in [
+        ("0.7s", "soon", 4, "invalid data-t \"soon\""),
+        ("\"1.5\"", "9s", 10, "step 3: at: 9 s is after the end"),
+        ("n:B", "n:Z", 4, "n:Z"),
+        ("data-highlight", "data-see", 4, "unknown attribute data-see"),
+        ("data-t=900ms", "data-view=nowhere", 6, "only the views"),
+        ("cap?mode=cp&amp;n=3&amp;len=2s", "hol", 6, "this step opens \"hol\""),
+        ("&amp;n=3", "&amp;n=many", 6, "step 2: link: "),
+        (" data-correct", "", 6, "exactly one"),
+        ("The end.", "", 10, "needs a caption"),
+        ("</ol>", "", 3, "no closing </ol>"),
+        ("</ol>", "</ol>\nautoplay", 12, "put the options before"),
+        (" slot=\"steps\"", "", 3, "expected <ol slot"),
+    ] {
+        let found = error(&block(&format!("{RUN}\n{}", STEPS.replace(old, new))));
+        assert!(found.0 == line && found.1.contains(message), "{new}: {found:?}");
+    }
+}
+
+#[test]
+fn a_story_file_supplies_the_link_the_names_and_the_steps() {
+    let folder = std::env::temp_dir().join(format!("mdbook-bivalent-{}", std::process::id()));
+    fs::create_dir_all(&folder).expect("a folder");
+    let story = format!(
+        "[[examples]]\nid = \"raft\"\ntitle = \"A lost leader\"\nlink = \"{RUN}\"\n\
+         names = {{ B = \"Paris\" }}\nat = \"0.7s\"\ncaption = \"Paris leads.\"\n\
+         [[examples.steps]]\nat = \"1.5s\"\ncaption = \"Paris is alone.\"\n\
+         expect.log = \"steps down\"\n"
+    );
+    let with = |text: &str, book| {
+        fs::write(folder.join("raft.toml"), text).expect("a file");
+        expand(&block("story = \"raft.toml\""), OutputTarget { folder: Some(&folder), ..book })
+    };
+    let html = with(&story, HTML).expect("a valid story");
+    for part in ["B:Paris", ">A lost leader</div>", "<li data-t=\"1.5s\">Paris is alone."] {
+        assert!(html.contains(part), "{part}");
+    }
+    let paper = with(&story, PAPER).expect("a valid story");
+    assert!(images(&paper)[0].contains("Paris") && paper.contains(". Paris is alone."));
+    for (old, new, message) in
+        [("steps down", "abdicates", "raft.toml"), ("at = \"1.5s\"", "at = 1.5", "raft.toml:9: ")]
+    {
+        let found = with(&story.replace(old, new), HTML).expect_err(new).remove(0);
+        assert!(found.line == 2 && found.message.contains(message), "{found:?}");
+    }
+    fs::remove_dir_all(&folder).expect("the folder");
+    assert!(error(&block("story = \"missing.toml\"")).1.contains("cannot read missing.toml"));
+    assert!(error(&block("cap\nstory = \"raft.toml\"")).1.contains("its own link"));
+}

@@ -1,0 +1,216 @@
+//! Parsing of the `<ol slot="steps">` that may follow the options of a block.
+
+use crate::error::BlockError;
+use html5ever::tokenizer::{
+    BufferQueue, Tag, TagKind, Token, TokenSink, TokenSinkResult, Tokenizer, TokenizerOpts,
+};
+use lessons::{Expectations, Question, Step};
+use machine::Time;
+use std::cell::RefCell;
+
+/// One step of a block's story.
+#[derive(Debug)]
+pub struct BlockStep {
+    /// The line of the chapter that errors in this step refer to.
+    pub line: usize,
+    /// The step. Its link is empty if it continues the previous run.
+    pub step: Step,
+    /// The alternative text of the step's picture, if the author gave one.
+    pub alt: Option<String>,
+}
+
+/// Parses a list of steps that starts at line number `first`. Markup in a caption is dropped, and
+/// its text is kept.
+///
+/// # Errors
+/// Fails if the text is not one complete list, or if a step or its question is malformed.
+pub fn parse(html: &str, first: usize) -> Result<Vec<BlockStep>, BlockError> {
+    let input = BufferQueue::default();
+    input.push_back(html.into());
+    let tokenizer = Tokenizer::new(Tokens::default(), TokenizerOpts::default());
+    // Only a sink that asks for it can suspend the tokenizer.
+    _ = tokenizer.feed(&input);
+    tokenizer.end();
+    let mut parser = Parser::default();
+    for (line, token) in tokenizer.sink.0.take() {
+        let line = first + line - 1;
+        parser.take(&token, line).map_err(|message| BlockError::new(line, message))?;
+    }
+    if parser.place != Place::After {
+        return Err(BlockError::new(first, "the list of steps has no closing </ol>"));
+    }
+    if parser.drafts.is_empty() {
+        return Err(BlockError::new(first, "the list of steps has no <li>"));
+    }
+    parser.drafts.into_iter().map(Draft::finish).collect()
+}
+
+/// The tokens of an HTML text, each with its line number.
+#[derive(Default)]
+struct Tokens(RefCell<Vec<(usize, Token)>>);
+
+impl TokenSink for Tokens {
+    type Handle = ();
+
+    fn process_token(&self, token: Token, line: u64) -> TokenSinkResult<()> {
+        self.0.borrow_mut().push((usize::try_from(line).unwrap_or(1), token));
+        TokenSinkResult::Continue
+    }
+}
+
+/// The part of the list that the parser is in.
+#[derive(Clone, Copy, Default, PartialEq, Eq)]
+enum Place {
+    #[default]
+    Before,
+    List,
+    Caption,
+    Question,
+    Answers,
+    Answer,
+    After,
+}
+
+#[derive(Default)]
+struct Parser {
+    place: Place,
+    drafts: Vec<Draft>,
+}
+
+impl Parser {
+    fn take(&mut self, token: &Token, line: usize) -> Result<(), String> {
+        match token {
+            Token::TagToken(tag) if tag.kind == TagKind::StartTag => self.open(tag, line),
+            Token::TagToken(tag) => {
+                self.place = match (self.place, &*tag.name) {
+                    (Place::List | Place::Caption, "ol") => Place::After,
+                    (Place::Caption | Place::Question, "li") => Place::List,
+                    (Place::Question, "p") | (Place::Answers | Place::Answer, "ul") => {
+                        Place::Caption
+                    }
+                    (Place::Answer, "li") => Place::Answers,
+                    (place, _) => place,
+                };
+                Ok(())
+            }
+            Token::CharacterTokens(text) => self.text(text),
+            _ => Ok(()),
+        }
+    }
+
+    fn open(&mut self, tag: &Tag, line: usize) -> Result<(), String> {
+        match (self.place, &*tag.name, self.drafts.last_mut()) {
+            (Place::Before, "ol", _) if attribute(tag, "slot").as_deref() == Some("steps") => {
+                self.place = Place::List;
+            }
+            (Place::Before, ..) => return Err("expected <ol slot=\"steps\">".to_owned()),
+            (Place::List | Place::Caption, "li", _) => {
+                self.drafts.push(Draft::new(tag, line)?);
+                self.place = Place::Caption;
+            }
+            (Place::List | Place::After, name, _) | (_, name, None) => {
+                return Err(format!("<{name}> is outside a step"));
+            }
+            (Place::Caption, "p", Some(draft)) if attribute(tag, "data-question").is_some() => {
+                if draft.question.replace(String::new()).is_some() {
+                    return Err("a step can have only one question".to_owned());
+                }
+                self.place = Place::Question;
+            }
+            (Place::Caption | Place::Question, "ul", _) => self.place = Place::Answers,
+            (Place::Answers | Place::Answer, "li", Some(draft)) => {
+                draft.answers.push((String::new(), attribute(tag, "data-correct").is_some()));
+                self.place = Place::Answer;
+            }
+            (_, "img", Some(draft)) => draft.alt = attribute(tag, "alt"),
+            (_, "br" | "p", _) => return self.text(" "),
+            _ => {}
+        }
+        Ok(())
+    }
+
+    fn text(&mut self, text: &str) -> Result<(), String> {
+        let target = self.drafts.last_mut().and_then(|draft| match self.place {
+            Place::Caption => Some(&mut draft.step.caption),
+            Place::Question => draft.question.as_mut(),
+            Place::Answer => draft.answers.last_mut().map(|(answer, _)| answer),
+            _ => None,
+        });
+        match target {
+            Some(target) => target.push_str(text),
+            None if text.trim().is_empty() => {}
+            None if self.place == Place::After => {
+                return Err("text follows the steps; put the options before <ol>".to_owned());
+            }
+            None => return Err(format!("the text {:?} is outside an <li>", text.trim())),
+        }
+        Ok(())
+    }
+}
+
+/// A step whose text is still being read.
+struct Draft {
+    line: usize,
+    step: Step,
+    alt: Option<String>,
+    question: Option<String>,
+    /// Each answer, and whether it is marked as correct.
+    answers: Vec<(String, bool)>,
+}
+
+impl Draft {
+    fn new(tag: &Tag, line: usize) -> Result<Self, String> {
+        let known = ["data-t", "data-src", "data-view", "data-highlight"];
+        let mut names = tag.attrs.iter().map(|attribute| &*attribute.name.local);
+        if let Some(name) = names.find(|name| name.starts_with("data-") && !known.contains(name)) {
+            return Err(format!("unknown attribute {name}; expected one of {}", known.join(", ")));
+        }
+        let time = attribute(tag, "data-t").unwrap_or_else(|| "0".to_owned());
+        let at = params::parse_duration_us(&time)
+            .map_err(|expected| format!("invalid data-t {time:?}; {expected}"))?;
+        let highlight = attribute(tag, "data-highlight").unwrap_or_default();
+        let step = Step {
+            link: attribute(tag, "data-src").unwrap_or_default(),
+            at: Time::us(at),
+            view: attribute(tag, "data-view"),
+            highlight: highlight.split_whitespace().map(str::to_owned).collect(),
+            caption: String::new(),
+            question: None,
+            expect: Expectations::default(),
+        };
+        Ok(Self { line, step, alt: None, question: None, answers: Vec::new() })
+    }
+
+    fn finish(self) -> Result<BlockStep, BlockError> {
+        let Self { line, mut step, alt, question, answers } = self;
+        step.caption = collapse(&step.caption);
+        if step.caption.is_empty() {
+            return Err(BlockError::new(line, "a step needs a caption"));
+        }
+        let correct: Vec<_> = answers.iter().filter(|(_, is_correct)| *is_correct).collect();
+        step.question = match (question, correct.as_slice()) {
+            (None, _) if answers.is_empty() => None,
+            (Some(text), [(correct, _)]) if answers.len() > 1 => Some(Question {
+                text: collapse(&text),
+                answers: answers.iter().map(|(answer, _)| collapse(answer)).collect(),
+                correct: collapse(correct),
+            }),
+            _ => {
+                let message = "a question needs a <p data-question> and a <ul> of two or more \
+                               answers, exactly one of which has data-correct";
+                return Err(BlockError::new(line, message));
+            }
+        };
+        Ok(BlockStep { line, step, alt: alt.filter(|alt| !alt.is_empty()) })
+    }
+}
+
+fn attribute(tag: &Tag, name: &str) -> Option<String> {
+    let found = tag.attrs.iter().find(|attribute| &*attribute.name.local == name);
+    found.map(|attribute| attribute.value.to_string())
+}
+
+/// Collapses white space, as a browser does.
+fn collapse(text: &str) -> String {
+    text.split_ascii_whitespace().collect::<Vec<_>>().join(" ")
+}

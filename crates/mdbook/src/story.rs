@@ -1,0 +1,117 @@
+//! The story of a block, which comes from a story file or from the block's own list of steps.
+
+use crate::block::{Block, BlockOption, bare};
+use crate::error::BlockError;
+use crate::steps::BlockStep;
+use diagrams::ENTRIES;
+use lessons::story::{self, Problem, ReachedStep, Story};
+use serde_json::json;
+use std::fs;
+use std::path::Path;
+
+/// Returns the story of a block, if it has one. If the block names a story file, this function
+/// fills in the block's link and steps, and any caption or names that the block lacks. `folder`
+/// holds the chapter.
+///
+/// # Errors
+/// Fails if the file cannot be read, or if the story is malformed.
+pub fn load(block: &mut Block, folder: Option<&Path>) -> Result<Option<Story>, BlockError> {
+    let mut story = match block.option("story") {
+        Some(BlockOption { line, value, .. }) => {
+            let line = *line;
+            let story = read(value, folder).map_err(|message| BlockError::new(line, message))?;
+            adopt(block, &story, line)?;
+            story
+        }
+        None if block.steps.is_empty() => return Ok(None),
+        None => from_steps(block)?,
+    };
+    story.names = block.names();
+    Ok(Some(story))
+}
+
+/// Computes the story of a block, and calls `visit` at each step.
+///
+/// # Errors
+/// Fails at the first step that does not fit its run, or whose expectation is not met.
+pub fn play(
+    story: &Story,
+    block: &Block,
+    mut visit: impl FnMut(ReachedStep<'_>),
+) -> Result<(), BlockError> {
+    let mut reached = 0;
+    let played = story.play(ENTRIES, |step| {
+        reached = step.number;
+        visit(step);
+    });
+    let Some(problem) = played.map_or_else(Some, |unmet| unmet.into_iter().next()) else {
+        return Ok(());
+    };
+    Err(match block.option("story") {
+        Some(file) => BlockError::new(file.line, in_file(&file.value, &problem)),
+        // Steps in a block have no expectations, so the problem is in the first step not reached.
+        None => {
+            let line = block.steps.get(reached).map_or(block.line, |step| step.line);
+            BlockError::new(line, format!("step {}: {}", reached + 1, problem.message))
+        }
+    })
+}
+
+/// Reads the story that `FILE` or `FILE#ID` names.
+fn read(name: &str, folder: Option<&Path>) -> Result<Story, String> {
+    let (file, id) = name.split_once('#').unwrap_or((name, ""));
+    let text = fs::read_to_string(folder.unwrap_or(Path::new("")).join(file)).map_err(|error| {
+        format!("cannot read {file}: {error}; the path starts at the chapter's folder")
+    })?;
+    let mut stories = story::parse(&text).map_err(|problem| in_file(name, &problem))?;
+    let ids = stories.iter().map(|story| story.id.as_str()).collect::<Vec<_>>().join(", ");
+    stories.retain(|story| id.is_empty() || story.id == id);
+    match <[Story; 1]>::try_from(stories) {
+        Ok([story]) => Ok(story),
+        Err(_) => Err(format!("name one story of {file} as \"{file}#ID\"; the ids are {ids}")),
+    }
+}
+
+fn in_file(name: &str, problem: &Problem) -> String {
+    format!("{}:{problem}", name.split('#').next().unwrap_or(name))
+}
+
+/// Copies a story from a file into its block. `line` is the line of the option `story`.
+fn adopt(block: &mut Block, story: &Story, line: usize) -> Result<(), BlockError> {
+    let link = |address: &str| bare(address).map_err(|message| BlockError::new(line, message));
+    let mut previous = &story.steps[0].link;
+    block.link = link(previous)?;
+    for original in &story.steps {
+        let mut step = original.clone();
+        step.link = if step.link == *previous { String::new() } else { link(&step.link)? };
+        previous = &original.link;
+        block.steps.push(BlockStep { line, step, alt: None });
+    }
+    for (key, value) in [("caption", &story.title), ("names", &story.names)] {
+        if block.option(key).is_none() && !value.is_empty() {
+            block.options.push(BlockOption { line, key, value: value.clone() });
+        }
+    }
+    Ok(())
+}
+
+/// Converts a block's own steps to the format of a story file, so that both have the same checks.
+fn from_steps(block: &Block) -> Result<Story, BlockError> {
+    // JSON's strings and arrays are valid TOML. Each step takes one line.
+    let table = |BlockStep { step, .. }: &BlockStep| {
+        let (link, caption, highlight) =
+            (json!(step.link), json!(step.caption), json!(step.highlight));
+        let view = step.view.as_ref().map(|view| format!(", view = {}", json!(view)));
+        let (at, view) = (step.at, view.unwrap_or_default());
+        format!(
+            "{{ at = '{at}s', link = {link}, caption = {caption}, highlight = {highlight}{view} }},\n"
+        )
+    };
+    let head = format!("[[examples]]\ntitle = ''\nlink = {}\nsteps = [\n", json!(block.link));
+    let file = format!("{head}{}]", block.steps.iter().map(table).collect::<String>());
+    story::parse(&file).map(|mut stories| stories.remove(0)).map_err(|Problem { line, message }| {
+        let index = line.checked_sub(head.lines().count() + 1);
+        let step = index.and_then(|index| block.steps.get(index));
+        BlockError::new(step.map_or(block.line, |step| step.line), message)
+    })
+}
