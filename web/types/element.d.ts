@@ -1,26 +1,57 @@
-// The element <bivalent-figure>, as the npm package declares it.
+// The declarations of <bivalent-figure> for the npm package.
 
 import type { Verdict } from "./wire.js";
 
 export interface BivalentEvents {
   /** The figure is live. */
   ready: CustomEvent<null>;
-  /** A verdict has turned at the playhead. */
+  /** A verdict has changed at the current time. */
   verdict: CustomEvent<Verdict>;
   /** The reader has changed the run. */
   change: CustomEvent<{ link: string }>;
-  /** It could not be loaded, or has stopped. */
+  /** The figure failed to load, has stopped, or has an invalid step. */
   error: CustomEvent<{ message: string }>;
 }
 
+/** Each property reflects the attribute of the same name. Null means that the attribute is absent. */
+export interface BivalentProperties {
+  /** A link, or the full address of a run. */
+  src: string | null;
+  /** A second link to compare with. */
+  against: string | null;
+  /** Names for nodes, clients and keys, such as "A:Oslo,B:Paris". */
+  names: string | null;
+  theme: "light" | "dark" | "auto" | null;
+  reveal: "interaction" | "auto" | null;
+  /** A CSS selector for the elements of the page that are steps. */
+  steps: string | null;
+  /** Figures with the same clock show the same time. */
+  clock: string | null;
+  /** The id of the only view to show, or "all". */
+  view: string | null;
+  /** The ids of the verdicts to show, separated by commas, or "none". */
+  verdicts: string | null;
+  /** The ids of the parameters whose controls are shown, separated by commas, or "none". */
+  params: string | null;
+  /** The names of the buttons to show, separated by commas, or "none". */
+  actions: string | null;
+  transport: "full" | "play" | "none" | null;
+  autoplay: boolean;
+  controls: boolean;
+}
+
 export interface BivalentMethods {
+  /** The live figure, or null. Its members are internal, and may change in any release. */
+  readonly figure: object | null;
+  /** Loads the figure now. Resolves to null if it cannot load. */
+  start(): Promise<object | null>;
   play(): Promise<void>;
   pause(): Promise<void>;
-  /** Goes to a moment of the run. */
+  /** Moves to a time in the run. */
   seek(seconds: number): Promise<void>;
-  /** Goes one event on, or back. */
+  /** Moves one event forward or back. */
   step(forward?: boolean): Promise<void>;
-  /** The run as `src` would have it; with the playhead's moment if asked for. */
+  /** Returns the link to the current run, with the current time if `moment` is true. */
   link(moment?: boolean): string;
 }
 
@@ -30,12 +61,33 @@ interface Listening {
     listener: (event: BivalentEvents[K]) => void,
     options?: boolean | AddEventListenerOptions,
   ): void;
+  removeEventListener<K extends keyof BivalentEvents>(
+    type: K,
+    listener: (event: BivalentEvents[K]) => void,
+    options?: boolean | EventListenerOptions,
+  ): void;
 }
 
-export type BivalentFigure = Listening & BivalentMethods & HTMLElement;
+export type BivalentFigure = Listening & BivalentProperties & BivalentMethods & HTMLElement;
+
+/** The element's own props in JSX. React 19 adds a listener for a prop such as `onready`. */
+export type BivalentProps = Partial<BivalentProperties> & {
+  [K in keyof BivalentEvents as `on${K}`]?: (event: BivalentEvents[K]) => void;
+} & {
+  ref?: ((element: BivalentFigure | null) => void) | { current: BivalentFigure | null } | null;
+};
+
+/** React's props for any HTML element. They are looked up, not imported, so React's types need not be installed. */
+type HtmlProps<Elements> = "span" extends keyof Elements ? Omit<Elements["span" & keyof Elements], "ref"> : unknown;
 
 declare global {
   interface HTMLElementTagNameMap {
     "bivalent-figure": BivalentFigure;
+  }
+
+  namespace React.JSX {
+    interface IntrinsicElements {
+      "bivalent-figure": BivalentProps & HtmlProps<IntrinsicElements>;
+    }
   }
 }

@@ -64,7 +64,7 @@ fn a_widget_shows_a_run_against_another() {
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn while_they_play_what_differs_is_marked_and_nothing_else() {
     let reader = Reader::at_a_desk("cap/");
-    let watch = "const [one, other] = document.querySelectorAll('bivalent-figure'); other.take(); await one.play(); let marks = 0; \
+    let watch = "const [one, other] = document.querySelectorAll('bivalent-figure'); await other.pause(); await one.play(); let marks = 0; \
                  while (one.figure.moment < 2.1e6) { await new Promise(requestAnimationFrame); \
                    if (one.figure.moment > 2.05e6) marks += one.figure.lights.pair?.length ?? 0 } \
                  return marks > 0";

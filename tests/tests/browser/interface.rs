@@ -29,7 +29,7 @@ fn the_site_keeps_its_addresses() {
 }
 
 /// Waits until an expression about the first element holds.
-fn holds(browser: &Browser, expression: &str) {
+pub fn holds(browser: &Browser, expression: &str) {
     let script = format!(
         "const figure = document.querySelector('bivalent-figure'); \
          const shown = css => [...figure.shadowRoot.querySelectorAll(css)].filter(el => el.checkVisibility()); \

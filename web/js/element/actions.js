@@ -23,6 +23,24 @@ const EARLIER_NAMES = new Map([
   ["back", / Return /],
 ]);
 
+/** The first words of the labels of all diagrams' actions. A run offers only some of them at a time. */
+const NAMES = "add clear deliver drop heal hide let open partition remove restore return search show switch take".split(" ");
+
+/**
+ * @param {Figure} figure
+ * @returns {Choice[]}
+ */
+const offered = (figure) => ["", "more-actions"].flatMap((target) => figure.call("menu", target) ?? []);
+
+/** @param {{ label: string }} choice */
+const nameOf = ({ label }) => label.split(" ")[0].toLowerCase();
+
+/**
+ * Returns the valid words of the attribute `actions`.
+ * @param {Figure} figure
+ */
+export const actionNames = (figure) => [...new Set(["draw", ...NAMES, ...EARLIER_NAMES.keys(), ...offered(figure).map(nameOf)])].sort();
+
 /**
  * Returns the actions on the whole figure that have one of the names. An action's name is the first
  * word of its label.
@@ -31,11 +49,8 @@ const EARLIER_NAMES = new Map([
  * @returns {Choice[]}
  */
 export function namedActions(figure, names) {
-  const all = ["", "more-actions"].flatMap((target) => figure.call("menu", target) ?? []);
   /** @param {Choice} choice */
   const isNamed = ({ action, label }) =>
-    names.some(
-      (name) => name === label.split(" ")[0].toLowerCase() || EARLIER_NAMES.get(name)?.test(`${action.kind} ${action.code} ${label}`),
-    );
-  return all.filter(isNamed);
+    names.some((name) => name === nameOf({ label }) || EARLIER_NAMES.get(name)?.test(`${action.kind} ${action.code} ${label}`));
+  return offered(figure).filter(isNamed);
 }

@@ -1,468 +1,398 @@
-// The element <bivalent-figure src="LINK">: a live figure in a page of somebody else's.
-// A still stands at once; what runs is loaded once for all figures, when the first is in sight.
+// The element <bivalent-figure src="LINK">, which shows a live figure in another site's page.
+// It shows a static image at once, and loads the simulation when the figure comes near the window.
 
-import { withData } from "../figure/fragment.js";
-import { namedActions } from "./actions.js";
-import { base, load, NAME, picture, plain } from "./loading.js";
-
-/** How far below the window a figure begins to load. */
-const AHEAD = "50%";
-
-/** The attributes that ask for a part of the figure. */
-const PARTS = ["view", "verdicts", "params", "transport", "actions"];
-
-/** @type {WeakMap<any, Map<string, CSSStyleSheet>>} the sheets by the window of their document, which alone takes them */
-const sheets = new WeakMap();
-
-function sheet(text, window) {
-  const made = sheets.get(window) ?? new Map();
-  sheets.set(window, made);
-  if (!made.has(text)) {
-    made.set(text, new window.CSSStyleSheet());
-    made.get(text).replaceSync(text);
-  }
-  return made.get(text);
-}
-
-/** The figures in the page. */
-const standing = new Set();
-/** @type {Map<string | null, BivalentFigure>} by the name of a clock that figures share, whose playhead the others follow */
-const leaders = new Map();
-const look = () => standing.forEach((figure) => figure.showTheme());
-matchMedia("(prefers-color-scheme: dark)").addEventListener("change", look);
-// Pages change their theme by an attribute of their root or body, some of them slowly.
-const surroundings = new MutationObserver(look);
-addEventListener("transitionend", ({ target }) => (target === document.documentElement || target === document.body) && look());
-
-/** Whether it is dark around an element: the first ground behind it is, or if there is none its text is light. */
-function inTheDark(el) {
-  for (let at = el; at; at = at.assignedSlot ?? at.parentElement ?? at.getRootNode().host) {
-    const [light, opacity] = lightness(getComputedStyle(at).backgroundColor);
-    if (opacity > 0.5) return light < 0.5;
-  }
-  return lightness(getComputedStyle(el).color)[0] > 0.5;
-}
-
-/** How light a computed colour is, and how opaque, each from 0 to 1. */
-function lightness(color) {
-  const [, space, values] = /^([a-z]+)\((?:[a-z][\w-]* )?(.*)\)$/.exec(color) ?? ["", "rgb", "0 0 0"];
-  const [first, green, blue, opacity = 1] = (values.match(/-?[\d.]+(?:e-?\d+)?/g) ?? []).map(Number);
-  const most = { rgb: 255, rgba: 255, lab: 100, lch: 100 }[space] ?? 1;
-  const light = /^(rgba?|color)$/.test(space) ? 0.3 * first + 0.59 * green + 0.11 * blue : first;
-  return [light / most, opacity];
-}
-
-const STILL =
-  ":host{display:block}.root[data-theme=dark]{color-scheme:dark}.root[data-theme=light]{color-scheme:light}:host([hidden]),[hidden]{display:none!important}.root{margin:0}" +
-  "img,::slotted([slot=poster]){display:block;width:100%;height:auto}img{aspect-ratio:16/9}.stand{position:relative}" +
-  // What comes into sight is live a moment later, and as high then, so that the text after it stays.
-  "figcaption{font-size:14px;line-height:1.4;padding-top:4px}" +
-  ":host{container-type:inline-size}.root{--high:610px;--foot:72px}" +
-  "@container (min-width:620px){.root{--high:476px;--foot:36px}}@container (min-width:860px){.root{--high:600px}}" +
-  ".root.small{--high:440px;--foot:0px}.small>figcaption{box-sizing:border-box;min-height:40px}@container (max-width:479.98px){.root.small{--high:484px}}" +
-  "@media screen{.coming{height:calc(var(--high) + var(--foot))}.coming img,.coming ::slotted(img){max-height:100%;object-fit:contain}" +
-  // The stills of two runs share the place of one.
-  ":host([against]) .coming{display:flex}:host([against]) .coming ::slotted(img){min-width:0}" +
-  "@container (max-width:479.98px){:host([against]) .coming{display:block}:host([against]) .coming ::slotted(img){max-height:50%}}}" +
-  // In a corner: what the still shows stays in sight.
-  ".start{position:absolute;inset:0;width:100%;border:0;background:none;font:600 16px system-ui;cursor:pointer;display:grid;place-items:end;padding:12px}" +
-  ".start span{padding:10px 18px;border-radius:6px;background:canvastext;color:canvas}@media print{.start{display:none}}";
-
-/** What a figure says, whatever the page around it is; but not its caption. */
-const ENGLISH = { dir: "ltr", lang: "en" };
-
-function make(tag, props, ...children) {
-  const el = Object.assign(document.createElement(tag), props);
-  el.append(...children);
-  return el;
-}
+import {
+  ATTRIBUTES,
+  diagramOf,
+  isOn,
+  isSmall,
+  keyOf,
+  PARTS,
+  reflectAttributes,
+  sourceOf,
+  upgradeProperties,
+  viewOf,
+  withKey,
+  wordsOf,
+} from "./attributes.js";
+import { setClock, takeLead } from "./clock.js";
+import { exposeParts, makeFooter } from "./footer.js";
+import { containKeys } from "./key-boundary.js";
+import { base, isDiagramId, load, NAME } from "./loading.js";
+import { applyHostStyles, applyStyles, ENGLISH, make } from "./markup.js";
+import { Placeholder } from "./placeholder.js";
+import { Selection } from "./selection.js";
+import { hasStory, stepElements, stepSources } from "./story-source.js";
+import { isOnDark, unwatchSurroundings, watchSurroundings } from "./surroundings.js";
 
 /** @import { BivalentMethods } from "../../types/element.d.ts" */
+/** @import { Figure } from "../figure/figure.js" */
+/** @import { Narration } from "./narration.js" */
+/** @import { Pair } from "./pair.js" */
+
+/** The distance from the window at which a figure starts to load. */
+const LOAD_MARGIN = "50%";
+
+/** The attributes that an element with `against` passes on to its two figures. */
+const SHARED = [...PARTS, "names", "theme", "autoplay", "controls", "clock"];
 
 /** @implements {BivalentMethods} */
 class BivalentFigure extends HTMLElement {
-  static observedAttributes = ["src", "against", "theme", "controls"];
+  static observedAttributes = ATTRIBUTES;
+
+  #shadow = this.attachShadow({ mode: "open" });
+  #placeholder = new Placeholder(this, () => this.play());
+  #live = make("div", { className: "running", hidden: true, ...ENGLISH });
+  #problem = make("p", { className: "problem", role: "alert", ...ENGLISH });
+  #body = make("div", { className: "body" }, this.#placeholder.el, this.#live, make("slot", { name: "steps" }));
+  #root = make("figure", { className: "root", part: "figure" }, this.#body);
+  #sensor = make("span", { className: "sensor" });
+  #figureStyle = "";
+  #children = new MutationObserver(
+    (records) => records.some((one) => one.target !== this || !one.attributeName) && this.#childrenChanged(),
+  );
+  #visibility = new IntersectionObserver((entries) => entries.some((entry) => entry.isIntersecting) && this.start(), {
+    rootMargin: LOAD_MARGIN,
+  });
+  /** @type {Figure | null} */
+  #figure = null;
+  /** @type {Pair | null} the two figures of an element with `against` */
+  #pair = null;
+  /** @type {Selection | null} */
+  #selection = null;
+  /** @type {Narration | null} */
+  #narration = null;
+  /** @type {HTMLElement | null} */
+  #footer = null;
+  /** @type {Promise<Figure | null> | null} */
+  #starting = null;
+  /** Counts the stops. A load that was started before the last stop is abandoned. */
+  #generation = 0;
+  /** @type {{ link: string, playing: boolean } | null} the state with which the next start continues */
+  #saved = null;
+  /** False until the element is first connected, and while it is disconnected. */
+  #connected = false;
 
   constructor() {
     super();
-    const shadow = (this.shadow = this.attachShadow({ mode: "open" }));
-    this.poster = make("img", { part: "poster", decoding: "async", onerror: () => (this.poster.hidden = true) });
-    const slot = make("slot", { name: "poster" }, this.poster);
-    this.stand = make("div", { className: "stand", ...ENGLISH }, slot);
-    this.live = make("div", { hidden: true, ...ENGLISH });
-    const caption = make("figcaption", { part: "caption" }, make("slot", { name: "caption" }));
-    this.frame = make("figure", { className: "root", part: "figure" }, this.stand, this.live, caption);
-    shadow.append(this.frame);
-    this.dressIn("");
-    this.addEventListener("error", () => this.foot?.remove());
-    for (const turned of ["pointerdown", "keydown"]) this.addEventListener(turned, () => this.take(), true);
+    this.#root.append(make("figcaption", { part: "caption" }, make("slot", { name: "caption" })));
+    this.#shadow.append(this.#root, this.#sensor);
+    applyStyles(this.#shadow, "");
+    containKeys(this.#shadow);
+    this.addEventListener("error", () => this.#figure && !this.#figure.player && this.#showStopped());
+    for (const type of ["pointerdown", "keydown"]) this.addEventListener(type, () => this.#figure && takeLead(this.#figure), true);
   }
 
   connectedCallback() {
-    standing.add(this);
-    for (const el of [document.documentElement, document.body]) el && surroundings.observe(el, { attributes: true });
-    this.showTheme();
-    // Moved, not removed: it goes on.
-    if (!this.figure && !this.pair) this.wait();
+    upgradeProperties(this);
+    this.#connected = true;
+    watchSurroundings(this, this.#sensor, (settled) => this.#followSurroundings(settled));
+    this.#children.observe(this, { childList: true, subtree: true, characterData: true, attributes: true });
+    this.#applyTheme();
+    this.#applyLayout();
+    // An element that was only moved keeps running.
+    if (!this.#figure && !this.#pair) this.#wait();
   }
 
-  /** In another document, which takes no sheet of the one before. */
   adoptedCallback() {
-    this.dressIn(this.worn);
+    applyStyles(this.#shadow, this.#figureStyle);
   }
 
   disconnectedCallback() {
-    standing.delete(this);
-    this.sight?.disconnect();
+    this.#connected = false;
+    unwatchSurroundings(this);
+    this.#children.disconnect();
+    this.#visibility.disconnect();
     queueMicrotask(() => {
-      if (!this.isConnected && this.pair) this.end();
-      if (this.isConnected || !this.figure) return;
-      // Put back later, it goes on where it was.
-      const playing = this.figure.playing;
-      this.kept = this.figure.player && { link: this.link(true), playing };
-      this.end();
+      if (this.isConnected || !(this.#figure || this.#pair)) return;
+      this.#saved = this.#state();
+      this.#stop();
     });
   }
 
+  /** @param {string} name @param {string | null} before @param {string | null} now */
   attributeChangedCallback(name, before, now) {
-    if (name === "theme") {
-      this.showTheme();
-    } else if (name === "controls") {
-      this.open(now != null && now !== "false");
-    } else if (before !== now) {
-      this.kept = null;
-      const live = this.figure ?? this.starting;
-      this.end();
-      if (!this.isConnected) return;
-      this.wait();
-      if (live) this.start();
-    }
+    // The reader may have toggled the controls, so setting the same value again has an effect.
+    if (name === "controls") this.#showControls(isOn(this, name));
+    if (before === now) return;
+    if (name === "src" || name === "against") return this.#restart(null);
+    if (name === "names") return this.#rename();
+    this.#applyLayout();
+    if (SHARED.includes(name)) this.#pair?.setAttribute(name, now);
+    if (name === "theme") this.#applyTheme();
+    if (name === "steps") this.#narrate();
+    if (!this.#starting && this.#connected && (name === "reveal" || PARTS.includes(name))) this.#wait();
+    const figure = this.#figure;
+    if (!figure?.player) return;
+    if (PARTS.includes(name)) this.#selection?.apply();
+    if (name === "view") figure.stage.lookAt(viewOf(this));
+    if (name === "clock") setClock(figure, now);
+    if (name === "autoplay" && !isOn(this, name)) figure.pause();
+    else if (name === "autoplay" && !figure.still) this.play();
   }
 
-  /** Waits for its moment behind the still. */
-  wait() {
-    const id = this.source.split("?")[0];
-    if (!id) return;
-    if (!plain(id)) {
-      this.poster.hidden = true;
-      return this.failed(new Error(`there is no diagram "${id}"`));
-    }
-    this.still();
-    if (this.getAttribute("reveal") === "interaction" && !this.kept) this.offer();
-    else this.watch();
+  /** The live figure, or null. Its members are internal, and may change in any release. */
+  get figure() {
+    return this.#figure;
   }
 
-  /** Shows the picture that stands until the figure is live. */
-  async still() {
-    const { source, poster, stand, frame } = this;
-    const [id] = source.split("?");
-    poster.alt = `A static image of the diagram ${id}.`;
-    frame.classList.toggle("small", this.small);
-    stand.hidden = false;
-    this.live.hidden = true;
-    // Where the page brings a still of its own, ours is not even fetched.
-    if (this.querySelector("[slot=poster]")) return;
-    const src = new URL(await picture(source), base).href;
-    if (source === this.source && !stand.hidden && poster.src !== src) Object.assign(poster, { src, hidden: false });
-  }
-
-  /** Has a tap start it. */
-  offer() {
-    this.button?.remove();
-    // A small figure is as high as its still, whoever starts it.
-    this.stand.className = this.small ? "stand coming" : "stand";
-    const start = () => this.start().then(() => this.play());
-    this.button = make(
-      "button",
-      { className: "start", part: "start", type: "button", onclick: start },
-      make("span", { textContent: "Run this figure" }),
-    );
-    this.stand.append(this.button);
-  }
-
-  /** Starts it when it comes into sight. */
-  watch() {
-    this.stand.className = "stand coming";
-    this.sight?.disconnect();
-    this.sight = new IntersectionObserver((entries) => entries.some((entry) => entry.isIntersecting) && this.start(), {
-      rootMargin: AHEAD,
-    });
-    this.sight.observe(this);
-  }
-
-  /** Makes it live, once; resolves to the figure. */
+  /** Loads the figure now, unless it is already loading. Resolves to the figure, or to null if it cannot load. */
   start() {
-    this.sight?.disconnect();
-    return (this.starting ??= this.begin());
-  }
-
-  async begin() {
-    const turn = (this.turn = {});
-    const link = this.kept?.link ?? this.source;
-    let parts, paired;
-    try {
-      parts = await load(link.split("?")[0]);
-      if (this.hasAttribute("against")) paired = await import("./pair.js");
-    } catch (error) {
-      if (turn === this.turn) this.failed(error);
-      return null;
-    }
-    // Removed or given another source meanwhile.
-    if (turn !== this.turn) return this.starting ?? null;
-    if (!this.isConnected) {
-      this.end();
-      return null;
-    }
-    const { Figure, Player, module, style } = parts;
-    this.dressIn(style);
-    this.stand.hidden = true;
-    this.live.hidden = false;
-    if (paired) return this.compare(paired.Pair);
-    const box = make("div", {});
-    this.live.replaceChildren(box);
-    const playing = this.kept ? this.kept.playing : this.wishes("autoplay");
-    // What the link itself says of it holds.
-    const linked = /[?&]play\b/i.test(link);
-    const whole = playing && !linked ? `${link}${link.includes("?") ? "&" : "?"}play` : link;
-    this.figure = new Figure(box, whole, { Player, module, base, host: this, themed: this.frame });
-    if (!this.figure.player) return this.figure;
-    if (!playing && !linked) this.figure.pause();
-    this.dress();
-    this.dispatchEvent(new CustomEvent("ready"));
-    return this.figure;
-  }
-
-  /** Shows its run beside that of `against`; what a page asks of it is asked of the first. */
-  async compare(Pair) {
-    const given = [...PARTS, "theme", "autoplay", "controls"].filter((name) => this.hasAttribute(name));
-    const attributes = Object.fromEntries(given.map((name) => [name, this.getAttribute(name)]));
-    this.pair = new Pair([this.source, this.getAttribute("against")], attributes);
-    this.live.replaceChildren(this.pair.el);
-    const figure = await this.pair.elements[0].start();
-    this.dispatchEvent(new CustomEvent("ready"));
-    return figure;
-  }
-
-  /** Puts on the still's styles, and those of the live figure. */
-  dressIn(style) {
-    this.worn = style;
-    const { defaultView } = this.ownerDocument;
-    if (defaultView) this.shadow.adoptedStyleSheets = [STILL, style].filter(Boolean).map((text) => sheet(text, defaultView));
-  }
-
-  /** Puts the theme in force that is asked for, or that of what is around it. */
-  showTheme() {
-    const asked = this.getAttribute("theme") ?? "";
-    if (/^(light|dark)$/.test(asked)) this.frame.dataset.theme = asked;
-    else if (this.isConnected) this.frame.dataset.theme = inTheDark(this) ? "dark" : "light";
-  }
-
-  /** Adds what only an embedded figure has. */
-  dress() {
-    const { figure } = this;
-    const named = {
-      stage: figure.stage.el,
-      verdicts: figure.panel.chips,
-      transport: figure.transport.el,
-      plate: figure.stage.el.parentNode,
-    };
-    for (const name of Object.keys(named)) named[name].part = name;
-    figure.panel.headline.el.part = "result verdicts";
-    figure.panel.onOpen = () => this.small || this.open(true);
-    this.switch = make("button", {
-      type: "button",
-      textContent: "Controls",
-      onclick: () => this.open(!this.frame.classList.contains("open")),
-    });
-    const whole = make("a", { textContent: "Open the full page", target: "_blank", rel: "noopener", href: figure.address(this.link()) });
-    whole.addEventListener("click", () => (whole.href = figure.address(this.link(true))));
-    const share = make("button", { type: "button", textContent: "Share", onclick: () => figure.share() });
-    // Under the caption, which belongs to the picture; what the run says has its place beside the buttons.
-    this.foot = make("div", { className: "foot", part: "foot", ...ENGLISH }, this.switch, share, figure.voice.el, whole);
-    this.frame.append(this.foot);
-    this.open(this.wishes("controls"));
-    this.trim();
-    this.follow();
-    figure.onMoved = (time) => this.leads(time);
-  }
-
-  /** The other live figures on the same clock. */
-  get fellows() {
-    const clock = this.getAttribute("clock");
-    return clock == null ? [] : [...standing].filter((one) => one !== this && one.figure?.player && one.getAttribute("clock") === clock);
-  }
-
-  /** Has the others on its clock follow, if it leads them. */
-  leads(time) {
-    const clock = this.getAttribute("clock");
-    if (!leaders.get(clock)?.figure?.player) leaders.set(clock, this);
-    if (leaders.get(clock) !== this) return;
-    for (const { figure } of this.fellows) {
-      if (figure.playing) figure.pause();
-      figure.seek(time);
-    }
-  }
-
-  /** Takes the lead as the reader turns to it, and goes on if the one before was playing. */
-  take() {
-    const clock = this.getAttribute("clock");
-    const before = leaders.get(clock);
-    if (clock == null || !this.figure || before === this) return;
-    leaders.set(clock, this);
-    if (!before?.figure?.playing) return;
-    before.figure.pause();
-    this.figure.speed = before.figure.speed;
-    this.figure.toggle();
-  }
-
-  /** Whether its page asks for a part of the figure alone. */
-  get small() {
-    return PARTS.some((name) => this.hasAttribute(name));
-  }
-
-  /** The names in an attribute, or null without it; `none` is a list of none. */
-  names(attribute) {
-    const value = this.getAttribute(attribute);
-    if (value == null) return null;
-    return value.split(/[\s,]+/).filter((name) => name && name !== "none");
-  }
-
-  /** Says which of the names in the attributes there are none of here. */
-  check() {
-    const { entry } = this.figure;
-    this.figure.tell(0);
-    const known = {
-      view: [...entry.views.map(({ id }) => id), "all"],
-      params: entry.specs.map(({ id }) => id),
-      transport: ["full", "play", "none"],
-      verdicts: this.figure.report.verdicts.map(({ id }) => id),
-    };
-    const issues = Object.entries(known).flatMap(([key, all]) =>
-      (this.names(key) ?? [])
-        .filter((name) => !all.includes(name))
-        .map((name) => ({ key, message: `unknown value "${name}"; the valid values are ${all.join(", ")}` })),
-    );
-    if (issues.length) this.figure.notice.show("Some attributes of this figure are invalid:", issues);
-  }
-
-  /** Leaves of the figure what the page asks for: one view, some verdicts, actions and controls. */
-  trim() {
-    const { figure, frame } = this;
-    if (!this.small) return;
-    this.check();
-    const [view] = this.names("view") ?? [];
-    if (view) figure.stage.lookAt(view);
-    const { panel, controls } = figure;
-    panel.only = this.names("verdicts");
-    if (panel.only) panel.headline.el.replaceWith(panel.chips);
-    panel.headline.why.remove();
-    const actions = this.names("actions");
-    if (actions) figure.stage.actions = () => namedActions(figure, actions);
-    figure.stage.part.hidden ||= Boolean(actions && !actions.includes("draw"));
-    figure.stage.deeds.prepend(figure.stage.part);
-    frame.dataset.transport = this.getAttribute("transport") ?? "full";
-    const rows = (this.names("params") ?? []).map((id) => controls.rows.find(({ spec }) => spec.id === id)?.el);
-    controls.el.replaceChildren(...rows.filter(Boolean));
-    controls.el.classList.add("params");
-    controls.el.hidden = !controls.el.firstChild;
-    panel.show(figure.report);
-    figure.anew();
-  }
-
-  /**
-   * Ties paragraphs of the page to moments: `steps` selects them, each has `data-t`, in seconds. The one
-   * in the middle of the window has the figure go to its moment.
-   */
-  follow() {
-    const selector = this.getAttribute("steps");
-    if (!selector) return;
-    const middle = new IntersectionObserver(
-      (entries) => {
-        const shown = entries.findLast((entry) => entry.isIntersecting);
-        /** @type {any} */
-        const step = shown?.target;
-        if (!step) return;
-        this.figure?.pause();
-        this.seek(parseFloat(step.dataset.t) / (/ms$/.test(step.dataset.t) ? 1000 : 1));
-      },
-      { rootMargin: "-45% 0px -45% 0px" },
-    );
-    for (const step of document.querySelectorAll(selector)) middle.observe(step);
-    this.steps = middle;
-  }
-
-  /** Shows or hides what is measured and the controls. */
-  open(on) {
-    this.frame.classList.toggle("open", on);
-    this.switch?.setAttribute("aria-expanded", on);
-  }
-
-  failed(error) {
-    console.error(error);
-    this.starting = null;
-    this.stand.className = "stand";
-    const message = `This figure could not be loaded: ${error.message}.`;
-    this.live.replaceChildren(make("p", { role: "alert", textContent: message }));
-    this.live.hidden = false;
-    this.dispatchEvent(new CustomEvent("error", { detail: { message } }));
-  }
-
-  end() {
-    this.steps?.disconnect();
-    this.figure?.close();
-    this.pair?.close();
-    this.pair = this.figure = this.starting = this.turn = null;
-    this.live.replaceChildren();
-    this.foot?.remove();
-    this.button?.remove();
-  }
-
-  /** Whether a switch is on; some frameworks write "false" for one that is not. */
-  wishes(name) {
-    return this.hasAttribute(name) && this.getAttribute(name) !== "false";
-  }
-
-  /** The link, though it may be given as an address. */
-  get source() {
-    const [address, hash = ""] = (this.getAttribute("src") ?? "").split(/(?=#)/);
-    return withData(address.replace(/^(?:[^?]*\/)?([^/?]+)\/?(?=\?|$)/, "$1"), hash);
-  }
-
-  // What a page may ask of it. All but `link` start it if need be.
-
-  /** The figure, leading the others on its clock. */
-  async leading() {
-    const figure = await this.start();
-    this.take();
-    return figure;
+    this.#visibility.disconnect();
+    return (this.#starting ??= this.#load());
   }
 
   async play() {
-    const figure = await this.leading();
-    if (figure?.player && !figure.playing) figure.toggle();
+    const figure = await this.#lead();
+    if (figure && !figure.playing) figure.toggle();
   }
 
   async pause() {
-    (await this.leading())?.pause();
+    (await this.#lead())?.pause();
   }
 
-  /** Goes to a moment, in seconds. */
+  /** @param {number} seconds */
   async seek(seconds) {
-    const figure = await this.leading();
-    if (figure?.player && Number.isFinite(seconds)) figure.seek(Math.round(seconds * 1e6));
+    const figure = await this.#lead();
+    if (Number.isFinite(seconds)) figure?.seek(Math.round(seconds * 1e6));
   }
 
-  /** Goes one event on, or back. */
+  /** Moves one event forward or back. */
   async step(forward = true) {
-    const figure = await this.leading();
-    if (figure?.player) figure.step(forward);
+    (await this.#lead())?.step(forward);
   }
 
-  /** The run at hand as `src` would have it; with the playhead's moment if asked for. */
+  /**
+   * Returns the link to the current run, optionally with the time of the playhead.
+   * @returns {string}
+   */
   link(moment = false) {
-    return this.figure?.link(moment) ?? this.source;
+    return this.#figure?.link(moment) ?? this.#pair?.elements[0].link(moment) ?? sourceOf(this);
+  }
+
+  /** Starts the figure, and makes it the leader of its clock. */
+  async #lead() {
+    const figure = await this.start();
+    if (!figure?.player) return null;
+    takeLead(figure);
+    return figure;
+  }
+
+  /** Shows the placeholder until the figure comes near the window, or until the reader starts it. */
+  #wait() {
+    const id = diagramOf(sourceOf(this));
+    if (!id) return;
+    if (!isDiagramId(id)) {
+      this.#placeholder.hideImage();
+      return this.#fail(new Error(`there is no diagram "${id}"`));
+    }
+    const onRequest = this.getAttribute("reveal") === "interaction" && !this.#saved;
+    this.#showLive(false);
+    this.#body.classList.toggle("coming", !onRequest || isSmall(this));
+    this.#placeholder.offerStart(onRequest);
+    this.#placeholder.update();
+    this.#visibility.disconnect();
+    if (!onRequest) this.#visibility.observe(this);
+  }
+
+  /** @returns {Promise<Figure | null>} */
+  async #load() {
+    const generation = this.#generation;
+    const link = this.#saved?.link ?? sourceOf(this);
+    let loaded, comparison;
+    try {
+      loaded = await load(diagramOf(link));
+      if (this.hasAttribute("against")) comparison = await import("./pair.js");
+    } catch (error) {
+      if (generation === this.#generation) this.#fail(error);
+      return null;
+    }
+    if (generation !== this.#generation) return this.#starting;
+    if (!this.isConnected) {
+      this.#stop();
+      return null;
+    }
+    applyStyles(this.#shadow, (this.#figureStyle = loaded.style));
+    this.#showLive(true);
+    const figure = comparison ? await this.#openPair(comparison) : this.#openFigure(link, loaded);
+    if (generation === this.#generation && (figure?.player || this.#pair)) await this.#narrate();
+    if (generation !== this.#generation) return this.#starting;
+    if (figure?.player || this.#pair) this.dispatchEvent(new CustomEvent("ready"));
+    return figure;
+  }
+
+  /**
+   * @param {string} link
+   * @param {Awaited<ReturnType<typeof load>>} loaded
+   */
+  #openFigure(link, { Figure, Player, module }) {
+    const box = make("div", {});
+    this.#live.replaceChildren(box);
+    const linkPlays = /[?&]play\b/i.test(link);
+    const plays = linkPlays || (this.#saved?.playing ?? isOn(this, "autoplay"));
+    const opened = plays && !linkPlays ? `${link}${link.includes("?") ? "&" : "?"}play` : link;
+    const figure = (this.#figure = new Figure(box, opened, { Player, module, base, host: this, themed: this.#root }));
+    if (!figure.player) return figure;
+    if (!plays) figure.pause();
+    exposeParts(figure);
+    figure.panel.onOpen = () => isSmall(this) || this.#showControls(true);
+    this.#footer = makeFooter(figure, () => this.#showControls(!this.#root.classList.contains("open")));
+    this.#root.append(this.#footer);
+    this.#showControls(isOn(this, "controls"));
+    if (wordsOf(this, "view")?.length) figure.stage.lookAt(viewOf(this));
+    this.#selection = new Selection(figure, this);
+    this.#selection.apply();
+    setClock(figure, this.getAttribute("clock"));
+    return figure;
+  }
+
+  /**
+   * Shows the run beside the run of `against`. The element's methods then apply to the first run.
+   * @param {typeof import("./pair.js")} module
+   * @returns {Promise<Figure | null>}
+   */
+  #openPair({ Pair }) {
+    const shared = SHARED.filter((name) => this.hasAttribute(name)).map((name) => [name, this.getAttribute(name)]);
+    const pair = (this.#pair = new Pair([sourceOf(this), this.getAttribute("against") ?? ""], Object.fromEntries(shared)));
+    this.#applyLayout();
+    this.#live.replaceChildren(pair.el);
+    pair.elements[0].addEventListener("change", ({ detail }) => this.dispatchEvent(new CustomEvent("change", { detail })));
+    return pair.elements[0].start();
+  }
+
+  /** Shows the story and follows the steps in the page's prose. The scripts for both load on demand. */
+  async #narrate() {
+    const generation = this.#generation;
+    const elements = this.#pair?.elements ?? (this.#figure?.player ? [this] : null);
+    if (!elements || !(this.#narration || hasStory(this) || this.hasAttribute("steps"))) return;
+    if (!this.#narration) this.#root.classList.add("narrated");
+    try {
+      const { Narration } = await import("./narration.js");
+      const figures = await Promise.all(elements.map((el) => el.figure ?? el.start()));
+      if (generation !== this.#generation) return;
+      if (!figures.every((figure) => figure?.player)) return this.#root.classList.remove("narrated");
+      this.#narration ??= new Narration(this, figures, {
+        sources: () => stepSources(this),
+        report: (message) => this.#showProblem(message),
+        lead: () => takeLead(figures[0]),
+      });
+      await this.#narration.update();
+    } catch (error) {
+      if (generation === this.#generation) this.#showProblem(`The steps could not be loaded: ${error.message}.`);
+    }
+  }
+
+  #childrenChanged() {
+    this.#applyLayout();
+    if (this.#narration?.hasStory && !hasStory(this)) this.#restart(this.#state());
+    else if (this.#figure || this.#pair) this.#narrate();
+    else if (isDiagramId(diagramOf(sourceOf(this)))) this.#placeholder.update();
+  }
+
+  /** Reopens the current run with new names. */
+  #rename() {
+    const state = this.#state() ?? this.#saved;
+    this.#restart(state && { ...state, link: withKey(state.link, "names", keyOf(sourceOf(this), "names")) });
+  }
+
+  #state() {
+    return this.#figure?.player ? { link: this.link(true), playing: Boolean(this.#figure.playing) } : null;
+  }
+
+  /** @param {{ link: string, playing: boolean } | null} state the state to continue with, or null to open `src` */
+  #restart(state) {
+    const started = this.#starting;
+    this.#stop();
+    this.#saved = state;
+    this.#applyLayout();
+    if (!this.#connected) return;
+    this.#wait();
+    if (started && isDiagramId(diagramOf(sourceOf(this)))) this.start();
+  }
+
+  #stop() {
+    this.#generation++;
+    this.#narration?.close();
+    this.#pair?.close();
+    this.#figure?.close();
+    if (this.#figure) setClock(this.#figure, null);
+    this.#footer?.remove();
+    this.#figure = this.#pair = this.#selection = this.#narration = this.#footer = this.#starting = null;
+    this.#live.replaceChildren();
+    this.#placeholder.offerStart(false);
+    this.#problem.remove();
+    this.#root.classList.remove("narrated");
+  }
+
+  /** @param {Error} error the reason why the figure cannot load */
+  #fail(error) {
+    console.error(error);
+    this.#starting = null;
+    this.#body.classList.remove("coming");
+    this.#showProblem(`This figure could not be loaded: ${error.message}.`);
+  }
+
+  /** The figure has replaced itself with an error message. */
+  #showStopped() {
+    this.#footer?.remove();
+    this.#root.classList.remove("narrated");
+  }
+
+  /**
+   * Shows an error message and the list of steps, or hides both.
+   * @param {string} message the message, or "" if the problem is solved
+   */
+  #showProblem(message) {
+    this.#root.classList.toggle("narrated", !message && Boolean(this.#pair ?? this.#figure?.player));
+    if (!message) return this.#problem.remove();
+    this.#problem.textContent = message;
+    this.#live.before(this.#problem);
+    this.dispatchEvent(new CustomEvent("error", { detail: { message } }));
+  }
+
+  /** @param {boolean} live true to show the figure, and false to show the placeholder */
+  #showLive(live) {
+    this.#placeholder.el.hidden = live;
+    this.#live.hidden = !live;
+    this.#problem.remove();
+    if (live) this.#body.classList.remove("coming");
+  }
+
+  /** @param {boolean} on */
+  #showControls(on) {
+    this.#root.classList.toggle("open", on);
+    this.#footer?.firstElementChild?.setAttribute("aria-expanded", String(on));
+  }
+
+  /** Sets the classes that the style sheets select by. */
+  #applyLayout() {
+    const { classList, dataset } = this.#root;
+    const illustrated = stepElements(this).some((step) => step.querySelector("img"));
+    classList.toggle("small", isSmall(this));
+    classList.toggle("guided", hasStory(this));
+    classList.toggle("illustrated", illustrated);
+    dataset.transport = this.getAttribute("transport") ?? "full";
+    this.#pair?.fold(isSmall(this));
+    if (illustrated || this.hasAttribute("steps")) applyHostStyles(this);
+  }
+
+  #applyTheme() {
+    const asked = this.getAttribute("theme");
+    const fixed = asked === "light" || asked === "dark";
+    if (!fixed && !this.isConnected) return;
+    const theme = fixed ? asked : isOnDark(this) ? "dark" : "light";
+    if (this.#root.dataset.theme !== theme) this.#root.dataset.theme = theme;
+  }
+
+  /** @param {boolean} settled true if the change is over, so that it is worth measuring the figure */
+  #followSurroundings(settled) {
+    this.#applyTheme();
+    const stage = settled && this.#figure?.player && this.#figure.stage;
+    if (stage && stage.scale !== stage.enlarged) stage.measure();
   }
 }
 
-// A second copy of this script leaves the first in charge.
+reflectAttributes(BivalentFigure.prototype);
+
+// If a page loads two copies of this script, the first copy runs all figures.
 if (!customElements.get(NAME)) customElements.define(NAME, BivalentFigure);

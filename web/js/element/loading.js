@@ -1,11 +1,13 @@
-// What the element fetches from the site, once for all figures of a page: stills, scripts, styles and modules.
+// Fetches static images, scripts, styles and WebAssembly modules from the site, once for all figures of a page.
+
+import { diagramOf, sourceOf } from "./attributes.js";
 
 export const base = new URL(".", import.meta.url);
 
 /** The element's name. */
 export const NAME = "bivalent-figure";
 
-/** Loads something once, and again if that failed. */
+/** Caches the result of a load. A load that failed is tried again on the next call. */
 function once(load) {
   let kept;
   return () =>
@@ -15,10 +17,10 @@ function once(load) {
     }));
 }
 
-/** What is the same for every figure of the page: scripts and styles. */
+/** The scripts and styles that all figures share. */
 const common = once(() => Promise.all([import("../figure/shell.js"), styles()]));
 
-/** @type {() => Promise<import("../../types/page.d.ts").Catalogue>} what the site has */
+/** @type {() => Promise<import("../../types/page.d.ts").Catalogue>} the site's catalogue */
 const listed = once(async () => (await file("catalogue.json")).json());
 
 async function file(name) {
@@ -27,12 +29,12 @@ async function file(name) {
   return answer;
 }
 
-/** Whether it can be the id of a figure; nothing else is looked for, here or elsewhere. */
-export const plain = (id) => /^[a-z0-9-]+$/.test(id);
+/** Returns true if a text has the form of a diagram's id. No other text ever becomes part of a request. */
+export const isDiagramId = (id) => /^[a-z0-9-]+$/.test(id);
 
-/** All that the figure `id` needs to be live: its class, its module with the player, the styles. */
+/** Loads everything that a live figure of the diagram `id` needs. */
 export async function load(id) {
-  if (!plain(id)) throw new Error(`there is no diagram "${id}"`);
+  if (!isDiagramId(id)) throw new Error(`there is no diagram "${id}"`);
   if (typeof WebAssembly !== "object") throw new Error("WebAssembly is unsupported or disabled in this browser");
   const [[{ Figure, module }, style], { figures, weights }] = await Promise.all([common(), listed()]);
   const ids = figures.map((one) => one.id);
@@ -42,14 +44,14 @@ export async function load(id) {
   return { Figure, Player, module: name, style };
 }
 
-/** The run that a link means, whatever its moment: its pairs in order. */
+/** Returns a canonical form of a link's run, without its moment and view. */
 function run(link) {
   const [id, query] = link.split("?");
   const pairs = [...new URLSearchParams(query)].filter(([key]) => !/^(v|t|play|view|zoom|fp)$/i.test(key));
   return [id, ...pairs.map(String).sort()].join("&");
 }
 
-/** The picture for a link: a still of this very run if the site has one, otherwise the title, which claims nothing. */
+/** Returns the path of a static image of the link's run. If the site has none, the image shows the diagram's title. */
 export async function picture(link) {
   const [id] = link.split("?");
   const stills = await listed().then(
@@ -63,23 +65,22 @@ export async function picture(link) {
 const ALL = "all";
 const loaded = new Set();
 
-/** The module for a figure: its own, or ALL where the modules that the page still needs weigh more. */
+/** Chooses the diagram's own module, or ALL if that is smaller than the modules that the page still needs. */
 function chosen(id, weights) {
-  /** @type {any[]} */
   const all = [...document.querySelectorAll(NAME)];
   const others = all.filter((figure) => figure.getAttribute("reveal") !== "interaction");
-  const needed = [...new Set([id, ...others.map((figure) => figure.source?.split("?")[0])])].filter((one) => !loaded.has(one));
+  const needed = [...new Set([id, ...others.map((figure) => diagramOf(sourceOf(figure)))])].filter((one) => !loaded.has(one));
   const sum = needed.reduce((sum, one) => sum + (weights[one] ?? 0), 0);
   const name = !loaded.has(id) && (loaded.has(ALL) || sum > weights[ALL]) ? ALL : id;
   loaded.add(name);
   return name;
 }
 
-/** The page's own styles, of which constructed sheets are made: those no policy of the host page forbids. */
+/** Fetches the styles as text for constructed style sheets, which a content security policy does not restrict. */
 async function styles() {
   const texts = await Promise.all(
     ["tokens.css", "style.css", "below.css", "embed.css", "compare.css"].map(async (name) => (await file(name)).text()),
   );
-  // In a shadow root neither the page's root nor its body is in reach: one element is both.
+  // A shadow tree has no root element and no body, so `.root` takes the rules of both.
   return texts.join("\n").replace(/:root|\bbody(?=\{)/g, ".root");
 }

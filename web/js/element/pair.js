@@ -1,5 +1,5 @@
-// Two runs of one diagram on one clock: what differs is marked in both, a worker finds the first event
-// that differs, and a slider leads from one link to the other.
+// Two runs of one diagram on one clock. Both figures mark their differences, a worker finds the first
+// event that differs, and a slider changes the second run's parameter towards the first run's value.
 
 import "./bivalent.js";
 import { Job } from "../workers/job.js";
@@ -17,17 +17,18 @@ export class Pair {
   /** @type {Job<"Compare"> | null} */
   job = null;
   waiting = 0;
-  /** Whether the slider is changing a run just now, and whether anything else has since it was offered. */
+  /** True while the slider is changing a run. */
   sliding = false;
+  /** True if something other than the slider has changed a run since the slider was created. */
   outdated = true;
 
   /**
    * @param {string[]} links
    * @param {Record<string, string>} [attributes] of both elements
-   * @param {string[]} [names] what the runs are called
+   * @param {string[]} [names] the captions of the runs
    */
   constructor(links, attributes = {}, names = NAMES) {
-    const clock = `pair ${++pairs}`;
+    const clock = (this.clock = `pair ${++pairs}`);
     this.names = names;
     this.elements = links.map((src, at) => {
       const el = h("bivalent-figure", { src, clock }, h("b", { slot: "caption" }, names[at]));
@@ -42,6 +43,30 @@ export class Pair {
     this.scroll = h("div.scroll", { tabIndex: 0, role: "group", "aria-label": "Differences", hidden: true }, this.table);
     this.el = h("div.pair", {}, this.between, h("div.runs", {}, ...this.elements), this.says, this.scroll);
     this.compare();
+  }
+
+  /**
+   * Sets or removes an attribute of both elements.
+   * @param {string} name
+   * @param {string | null} value
+   */
+  setAttribute(name, value) {
+    const shared = value ?? (name === "clock" ? this.clock : null);
+    for (const el of this.elements) {
+      if (shared == null) el.removeAttribute(name);
+      else el.setAttribute(name, shared);
+    }
+  }
+
+  /** @param {boolean} folded true to put the slider and the differences in a closed section */
+  fold(folded) {
+    if (folded === Boolean(this.folded)) return;
+    // A reason why the runs cannot be compared stays visible, above the runs.
+    const report = this.el.firstChild === this.says ? [this.scroll] : [this.says, this.scroll];
+    this.folded?.remove();
+    this.folded = folded ? h("details.section", {}, h("summary", {}, "Differences between the runs"), this.between, ...report) : null;
+    if (!folded) this.el.querySelector(".runs").before(this.between);
+    this.el.append(...(folded ? [this.folded] : report));
   }
 
   close() {
@@ -59,13 +84,13 @@ export class Pair {
     };
   }
 
-  /** Lights up in both figures the processes, verdicts and readings that differ at the moment shown. */
+  /** Highlights the nodes, verdicts and metrics that differ at the current time, in both figures. */
   mark(told) {
     const figures = this.elements.map((el) => el.figure);
     if (!figures.every((figure) => figure?.player)) return;
     const fellow = figures.find((figure) => figure !== told);
     if (fellow.playing) return;
-    // The one that follows is a frame behind.
+    // The following figure is a frame behind.
     if (told.playing) fellow.loop.catchUp();
     const comparable = figures.every((figure) => figure.want == null);
     const [one, other] = figures.map((figure) => (comparable ? shown(figure) : new Map()));
@@ -73,7 +98,7 @@ export class Pair {
     for (const figure of figures) if (String(figure.lights.pair) !== String(differing)) figure.light("pair", differing);
   }
 
-  /** Compares again, once the reader's hand rests. */
+  /** Compares again, once the reader stops making changes. */
   changed() {
     this.outdated ||= !this.sliding;
     this.close();
@@ -97,7 +122,7 @@ export class Pair {
     job.end();
   }
 
-  /** Says why they cannot be compared, and offers the nearest pair that can. */
+  /** Explains why the runs cannot be compared, and links to a pair that can. */
   async refuse(error) {
     text(this.says, `${error.message}. `);
     this.el.prepend(this.says);
@@ -122,7 +147,7 @@ export class Pair {
   }
 
   /**
-   * Offers the slider, which takes the second run towards the first.
+   * Shows the slider, which moves the second run's parameter towards the first run's value.
    * @param {Between | undefined} between
    */
   offer(between) {
@@ -151,7 +176,7 @@ export class Pair {
 }
 
 /**
- * What a figure shows, in words, by target.
+ * Returns the description of each target that a figure shows.
  * @param {Figure} figure
  */
 function shown(figure) {

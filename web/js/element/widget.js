@@ -1,37 +1,83 @@
-// A figure as an anywidget module, for Jupyter, marimo and MyST. Hosts copy this file elsewhere before
-// they load it, so it imports nothing: the model's `src` is the whole address of a run, and names the site.
+// A figure as an anywidget module, for Jupyter, marimo and MyST. Hosts copy this file before they load it,
+// so it has no static imports. The model's `src` is the full address of a run, which also locates the site.
 
-const ATTRIBUTES = [
-  "src",
-  "against",
-  "theme",
-  "autoplay",
-  "controls",
-  "reveal",
-  "view",
-  "verdicts",
-  "params",
-  "transport",
-  "actions",
-  "clock",
-];
+/** The same list as in attributes.js. */
+const ATTRIBUTES = "src against names theme reveal steps clock view verdicts params transport actions autoplay controls".split(" ");
 
-/** Shows the figure in `el` and follows the model; returns what ends it. */
+/** Shows the figure in `el`, and keeps it in step with the model. Returns a function that removes it. */
 function render({ model, el }) {
   const figure = document.createElement("bivalent-figure");
-  const follow = (name) => {
-    const put = () => (model.get(name) ? figure.setAttribute(name, model.get(name)) : figure.removeAttribute(name));
-    put();
-    model.on(`change:${name}`, put);
-  };
-  ATTRIBUTES.forEach(follow);
+  // JupyterLab captures its shortcuts before they reach the figure, except under this attribute.
+  figure.setAttribute("data-lm-suppress-shortcuts", "true");
+  /** The address that the figure last sent to the model. The figure already shows that run. */
+  let sent = "";
+  const listeners = ATTRIBUTES.map((name) => {
+    const update = () => {
+      const value = model.get(name);
+      if (name === "src") {
+        if (value === sent) return;
+        // After a change by the reader, the original address must open its run again.
+        if (sent && value === figure.getAttribute(name)) figure.removeAttribute(name);
+        sent = "";
+      }
+      if (value) figure.setAttribute(name, value);
+      else figure.removeAttribute(name);
+    };
+    update();
+    model.on(`change:${name}`, update);
+    return () => model.off?.(`change:${name}`, update);
+  });
+  const showStory = () => figure.replaceChildren(...parseSteps(model.get("story") ?? ""));
+  showStory();
+  model.on("change:story", showStory);
+  listeners.push(() => model.off?.("change:story", showStory));
+  figure.addEventListener("change", ({ detail }) => {
+    const address = model.get("src");
+    const story = /#story=[^&]*/.exec(address)?.[0] ?? "";
+    sent = siteOf(address) + detail.link.replace(/\?|$/, "/$&") + story;
+    save(model, sent);
+  });
   el.append(figure);
-  define(model.get("src")).catch((error) => (figure.textContent = `This figure could not be loaded: ${error.message}.`));
-  return () => figure.remove();
+  define(model.get("src")).catch((error) => el.replaceChildren(`This figure could not be loaded: ${error.message}.`));
+  return () => {
+    for (const remove of listeners) remove();
+    figure.remove();
+  };
 }
 
+/**
+ * Returns the lists of steps in an HTML text. Only their structure, text and data attributes are kept.
+ * @param {string} html
+ */
+function parseSteps(html) {
+  if (!html) return [];
+  const copy = (node) => {
+    if (!(node instanceof Element)) return node instanceof Text ? node.data : "";
+    if (node.matches("script,style")) return "";
+    const el = document.createElement(node.matches("ol,ul,li,p") ? node.localName : "span");
+    for (const { name, value } of node.attributes) if (/^data-[a-z]+$/.test(name)) el.setAttribute(name, value);
+    el.append(node.matches("br") ? " " : "", ...[...node.childNodes].map(copy));
+    return el;
+  };
+  const lists = new DOMParser().parseFromString(html, "text/html").querySelectorAll("body>ol");
+  return [...lists].map((list) => Object.assign(copy(list), { slot: "steps" }));
+}
+
+function save(model, address) {
+  try {
+    model.set("src", address);
+    model.save_changes();
+  } catch {
+    // The model of a static book has no kernel to save to.
+  }
+}
+
+/** @param {string} address */
+const siteOf = (address) => /^(https?:\/\/[^?#]+\/)[a-z0-9-]+\/?(?:[?#]|$)/.exec(address)?.[1] ?? "";
+
+/** @param {string} address */
 async function define(address) {
-  const [, site] = /^(https?:\/\/[^?#]+\/)[a-z0-9-]+\/?(?:[?#]|$)/.exec(address) ?? [];
+  const site = siteOf(address);
   if (!site) throw new Error("src must be the full address of a run, as shown in the Share dialog");
   await import(`${site}bivalent.js`);
 }

@@ -38,7 +38,7 @@ export class Stage {
     this.zoom = 1;
     this.width = 0;
     this.height = 0;
-    /** Its CSS zoom; asking for that lays out the page. */
+    /** The last value of `scale`, which is slow to read because it forces a layout. */
     this.enlarged = 1;
     this.canvas = h("canvas", { role: "img", "aria-label": figure.entry.title });
     this.hits = h("div.hits", { role: "group", "aria-label": "In the picture" });
@@ -150,9 +150,15 @@ export class Stage {
     if (!clientWidth || !clientHeight) return false;
     this.width = clientWidth;
     this.height = clientHeight;
-    this.enlarged = this.area.currentCSSZoom ?? 1;
+    this.enlarged = this.scale;
     if (this.figure.seen) this.frame();
     return this.figure.seen;
+  }
+
+  /** The factor by which CSS transforms and zoom enlarge the picture. */
+  get scale() {
+    const shown = Math.round((100 * this.area.getBoundingClientRect().width) / this.width) / 100;
+    return clamp(shown || 1, 1, 4);
   }
 
   /** Pixels of the screen to one of the picture, which the page may show larger than it is laid out. */

@@ -1,4 +1,5 @@
-// What keys do to a figure; help.js tells of them.
+// The figure's keyboard shortcuts, which help.js lists. A handled key is cancelled, and the element then
+// keeps it from the host page.
 
 /** @import { Choice } from "../../types/page.d.ts" */
 /** @import { Figure } from "./figure.js" */
@@ -25,7 +26,11 @@ export function pressed(figure, event) {
   if (figure.quiet && key.length === 1 && key !== " ") return;
   if (!figure.player || elsewhere || event.altKey || event.defaultPrevented) return;
   if (target.closest("[popover],dialog,select,textarea,input:not([type=range],[type=checkbox])")) return;
-  if (event.ctrlKey || event.metaKey) return void (key === "z" && figure.notes.edits.undo());
+  if (event.ctrlKey || event.metaKey) {
+    if (key !== "z") return;
+    event.preventDefault();
+    return figure.notes.edits.undo();
+  }
   if (key === " " && target.closest("button,summary,a,input")) return;
   if (/^(Arrow|Home|End)/.test(key) && target.closest("input,[role=tablist],.scroll")) return;
   const does = towards(target, key) ?? deed(figure, key, event.shiftKey);

@@ -58,7 +58,6 @@ export class Tabs {
     const step = { ArrowRight: 1, ArrowLeft: -1 }[event.key];
     if (!step) return;
     event.preventDefault();
-    event.stopPropagation();
     const shown = this.tabs.filter((tab) => !tab.hidden);
     const next = shown.at((shown.findIndex((tab) => tab === event.target) + step) % shown.length);
     next?.click();

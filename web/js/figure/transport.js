@@ -111,7 +111,6 @@ export class Transport {
     const step = { ArrowRight: 1, ArrowUp: 1, ArrowLeft: -1, ArrowDown: -1 }[event.key];
     if (!step) return;
     event.preventDefault();
-    event.stopPropagation();
     if (event.shiftKey) this.figure.step(step > 0);
     else this.figure.scrub(step);
   }

@@ -1,22 +1,34 @@
-// A figure's page in somebody else's frame: `?embed`. It tells its height, and listens to the
-// page around it for four wishes alone. Needs no more than sandbox="allow-scripts".
+// A diagram's page inside another site's iframe: `?embed`. The figure fills the frame, reports its natural
+// height, and obeys four messages from the parent page. It needs only sandbox="allow-scripts".
 
 import "../element/bivalent.js";
 
 const THEMES = ["auto", "light", "dark"];
 
-/** @type {any} */
-const figure = document.createElement("bivalent-figure");
-const own = (pair) => pair && !/^(embed|theme)(=|$)/.test(pair);
-const query = location.search.slice(1).split("&").filter(own).join("&");
+/** The keys that select parts of the figure, as the element's attributes do. */
+const PARTS = ["verdicts", "params", "transport", "actions"];
+
 const asked = new URLSearchParams(location.search);
 
-figure.setAttribute("src", document.body.dataset.page + (query && `?${query}`) + location.hash);
+// `view` is also a key of links. On its own, it only chooses the view in which the whole figure opens.
+const selectsView = [...PARTS, "against"].some((key) => asked.has(key));
+const options = ["against", "autoplay", "controls", "reveal", ...PARTS, ...(selectsView ? ["view"] : [])];
+
+/** @param {string} pair */
+const belongsToLink = (pair) => pair && !["embed", "theme", ...options].includes(pair.split("=")[0]);
+const query = location.search.slice(1).split("&").filter(belongsToLink).join("&");
+
+const figure = document.createElement("bivalent-figure");
+const openRun = () => (figure.src = document.body.dataset.page + (query && `?${query}`) + location.hash);
+openRun();
+addEventListener("hashchange", openRun);
+// As an attribute, the names also apply to the run of `against`.
+for (const name of [...options, "names"]) if (asked.has(name)) figure.setAttribute(name, asked.get(name) ?? "");
 setTheme(asked.get("theme"));
 document.documentElement.style.setProperty("scrollbar-gutter", "auto");
 document.body.replaceChildren(figure);
 
-/** Takes one of the three themes; leaves it alone otherwise. */
+/** Applies a theme, and ignores any other value. */
 function setTheme(theme) {
   if (!THEMES.includes(theme)) return;
   figure.setAttribute("theme", theme);
@@ -24,17 +36,38 @@ function setTheme(theme) {
   else document.documentElement.dataset.theme = theme;
 }
 
-const WISHES = {
+const COMMANDS = {
   "bivalent:theme": ({ theme }) => setTheme(theme),
   "bivalent:play": () => figure.play(),
   "bivalent:pause": () => figure.pause(),
   "bivalent:seek": ({ seconds }) => Number.isFinite(seconds) && seconds >= 0 && figure.seek(seconds),
 };
 
+/** @param {string} selector */
+const inside = (selector) => [...(figure.shadowRoot?.querySelectorAll(selector) ?? [])];
+
+/** Fits the figure to the frame, and tells the parent page the height that the figure would otherwise have. */
+function fit() {
+  const [scroller] = inside(".running");
+  const { scrollTop } = scroller;
+  figure.style.removeProperty("--bivalent-height");
+  const height = figure.offsetHeight;
+  figure.style.setProperty("--bivalent-height", "100vh");
+  scroller.scrollTop = scrollTop;
+  if (height) parent.postMessage({ type: "bivalent:height", height }, "*");
+}
+
 if (parent !== window) {
   addEventListener("message", ({ source, data }) => {
-    if (source === parent && Object.hasOwn(WISHES, data?.type)) WISHES[data.type](data);
+    if (source === parent && Object.hasOwn(COMMANDS, data?.type)) COMMANDS[data.type](data);
   });
-  const tell = () => parent.postMessage({ type: "bivalent:height", height: figure.offsetHeight }, "*");
-  new ResizeObserver(() => figure.offsetHeight && tell()).observe(figure);
+  fit();
+  // The figure keeps the frame's height, so a change of its content shows in the size of its picture.
+  const sizes = new ResizeObserver(fit);
+  const observe = () => {
+    sizes.disconnect();
+    for (const el of [figure, ...inside(".stand,.running>*,.area,.runs")]) sizes.observe(el);
+  };
+  observe();
+  figure.addEventListener("ready", observe);
 }

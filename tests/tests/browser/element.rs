@@ -1,0 +1,253 @@
+//! The element inside a host page: its keys, properties, theme and size, and the same in an iframe.
+
+use crate::embedding::{chapter_with, of_figure, reads, sees_live, shares};
+use crate::interface::holds;
+use serde_json::json;
+use suite::browser::{Browser, Screen, Theme, key};
+use suite::site;
+
+/// Opens a page that may have inline styles, with a column of 700 px, and waits for its figure.
+pub fn in_column(screen: Screen, body: &str) -> Browser {
+    let browser = Browser::start(screen, Theme::Light);
+    let page = format!("<style>main {{ max-width: 700px }}</style>{body}");
+    browser.open(&chapter_with("style-src 'unsafe-inline'", &page));
+    sees_live(&browser, 1);
+    browser
+}
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test"]
+fn handled_keys_do_not_reach_the_host() {
+    let browser = reads("<bivalent-figure src='cap?t=1' controls></bivalent-figure>");
+    holds(&browser, "figure.figure?.notes && shown('.hits button').length");
+    let listen = "window.heard = []; for (const type of ['keydown', 'keypress', 'keyup']) \
+                  document.addEventListener(type, event => heard.push(`${type} ${event.key}`))";
+    browser.run(listen, &[]);
+    let press = |css: &str, keys: &[char]| {
+        of_figure(&browser, &format!("inside('{css}').focus()"));
+        keys.iter().for_each(|&key| browser.press(key));
+        assert_eq!(browser.run("return heard", &[]), json!([]), "{css}");
+    };
+    press(".play", &[key::RIGHT, '.', ',', key::SPACE, key::SPACE]);
+    press(".track input", &[key::LEFT, key::HOME]);
+    press(".speed input", &[key::RIGHT]);
+    press("[role=tab]", &[key::RIGHT, key::LEFT]);
+    holds(&browser, "shown('.hits [aria-label^=Replica]').length");
+    press(".hits [aria-label^=Replica]", &[key::ENTER]);
+    holds(&browser, "shown('.menu').length");
+    press(".menu button", &[key::DOWN, key::RIGHT, key::ESCAPE]);
+    shares(&browser);
+    press("dialog .copy input", &['n', key::LEFT, key::ESCAPE]);
+
+    // A key that means nothing to the figure still belongs to the host.
+    of_figure(&browser, "inside('.play').focus()");
+    browser.press('/');
+    assert_eq!(browser.run("return heard", &[]), json!(["keydown /", "keypress /", "keyup /"]));
+}
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test"]
+fn every_documented_attribute_is_observed_and_reflected() {
+    let manual = include_str!("../../../docs/embedding.md");
+    let table = manual.split("### ").find(|part| part.starts_with("Attributes")).expect("a table");
+    let mut names: Vec<_> =
+        table.lines().filter_map(|line| line.strip_prefix("| `")?.split('`').next()).collect();
+    names.sort_unstable();
+    let browser = reads("<bivalent-figure src='cap?t=1'></bivalent-figure>");
+    sees_live(&browser, 1);
+    assert_eq!(
+        of_figure(&browser, "figure.constructor.observedAttributes.toSorted()"),
+        json!(names)
+    );
+    assert_eq!(of_figure(&browser, "Object.keys(figure)"), json!([]), "a field is public");
+
+    // The properties are set before the element is upgraded.
+    let upgrade = "const el = document.implementation.createHTMLDocument().createElement('bivalent-figure'); \
+                   for (const name of arguments[0]) el[name] = 'cap'; \
+                   document.body.append(el); el.remove(); \
+                   const lost = arguments[0].filter(name => !el.hasAttribute(name) || !el[name]); \
+                   for (const name of arguments[0]) el[name] = null; \
+                   return [lost, el.getAttributeNames()]";
+    assert_eq!(browser.run(upgrade, &[json!(names)]), json!([[], []]));
+}
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test"]
+fn a_live_figure_follows_its_properties() {
+    let browser = reads("<bivalent-figure src='cap?t=0.2' controls></bivalent-figure>");
+    holds(&browser, "figure.figure?.notes && shown('.acts button').length");
+    let outline = "[...inside('.side').querySelectorAll('.row,.chips,.headline,.tools>*')]\
+                   .map(el => [el.className, el.parentNode.className, el.hidden])";
+    let whole = of_figure(&browser, outline);
+    for (change, expected) in [
+        ("view = 'lanes'", "figure.link(true) && figure.figure.stage.viewKeys() === '&view=lanes'"),
+        ("verdicts = 'available'", "shown('.chip').length === 1 && !shown('.headline').length"),
+        ("params = 'lat,mode'", "shown('.row').length === 2"),
+        ("params = 'lat'", "shown('.row').length === 1"),
+        ("transport = 'none'", "!shown('.bar').length"),
+        (
+            "actions = 'cut'",
+            "/actions unknown value \"cut\".*heal/.test(shown('.notice')[0]?.innerText)",
+        ),
+        ("actions = 'heal'", "!shown('.notice,.acts button').length"),
+    ] {
+        of_figure(&browser, &format!("figure.{change}"));
+        holds(&browser, expected);
+    }
+    let reset = "['view', 'verdicts', 'params', 'transport', 'actions'].forEach(name => figure[name] = null)";
+    of_figure(&browser, reset);
+    holds(&browser, "shown('.headline,.bar,.tabs').length === 3 && !figure.figure.stage.view");
+    assert_eq!(of_figure(&browser, outline), whole);
+    for (change, expected) in [
+        ("autoplay = true", "seconds(figure) > 0.2"),
+        ("autoplay = false", "shown('[aria-label=Play]').length"),
+        ("src = 'hol'", "figure.figure?.entry.id === 'hol'"),
+        ("against = 'hol?seed=2'", "shown('bivalent-figure').length === 2"),
+        ("transport = 'play'", "shown('bivalent-figure[transport=play]').length === 2"),
+    ] {
+        of_figure(&browser, &format!("figure.{change}"));
+        holds(&browser, expected);
+    }
+    assert_eq!(browser.console_errors(), Vec::<String>::new());
+}
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test"]
+fn new_names_keep_the_readers_run() {
+    let browser = reads("<bivalent-figure src='cap?t=1' names='A:Oslo'></bivalent-figure>");
+    holds(&browser, "shown('.hits [aria-label*=Oslo]').length");
+    of_figure(&browser, "(figure.figure.set('n', '3'), figure.names = 'A:São Paulo')");
+    holds(&browser, "shown('.hits [aria-label*=\"São Paulo\"]').length");
+    of_figure(&browser, "figure.names = null");
+    holds(&browser, "figure.link(true) === 'cap?v=1&n=3&t=1'");
+}
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test"]
+fn every_offered_action_has_a_name_that_is_always_valid() {
+    let browser = reads("<bivalent-figure src=partitions></bivalent-figure>");
+    let mut words = std::collections::BTreeSet::new();
+    for link in suite::runs::links() {
+        let figure = suite::runs::open(&link);
+        for target in ["", "more-actions"] {
+            let items = figure.menu(&scene::Target::parse(target));
+            words.extend(
+                items.iter().filter_map(|item| item.label.split(' ').next().map(str::to_lowercase)),
+            );
+        }
+    }
+    assert!(words.contains("partition"), "{words:?}");
+    sees_live(&browser, 1);
+    of_figure(&browser, &format!("figure.actions = {}.join()", json!(words)));
+    assert_eq!(of_figure(&browser, "inside('.notice ul')?.textContent ?? ''"), json!(""));
+}
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test"]
+fn the_theme_follows_a_style_sheet_that_is_swapped_later() {
+    let browser = in_column(
+        Screen::DESKTOP,
+        "<style id=dark media=none>body { background: #222; color: #eee }</style>\
+         <bivalent-figure src='cap?t=1'></bivalent-figure>",
+    );
+    holds(&browser, "shown('[data-theme=light]').length");
+    let swap = "document.body.className = 'dark'; \
+                setTimeout(() => document.getElementById('dark').media = 'all', 600)";
+    browser.run(swap, &[]);
+    holds(&browser, "shown('[data-theme=dark]').length");
+    browser.run("document.getElementById('dark').sheet.disabled = true", &[]);
+    holds(&browser, "shown('[data-theme=light]').length");
+}
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test"]
+fn a_figure_fits_a_column_and_a_slide_and_stays_sharp() {
+    let figure =
+        "<bivalent-figure src='cap?t=1'><span slot=caption>Caption</span></bivalent-figure>";
+    let browser = in_column(Screen::DESKTOP, figure);
+    holds(&browser, "shown('.hits button').length && figure.offsetHeight <= 520");
+    for (height, controls) in [(380, false), (640, false), (420, true)] {
+        let set = format!("figure.style.setProperty('--bivalent-height', '{height}px')");
+        of_figure(&browser, &format!("({set}, figure.controls = {controls})"));
+        let gap = "figure.getBoundingClientRect().bottom - shown('.foot')[0].getBoundingClientRect().bottom";
+        holds(&browser, &format!("figure.offsetHeight === {height} && Math.abs({gap}) < 1"));
+    }
+    browser.run("document.querySelector('main').style.transform = 'scale(1.5)'", &[]);
+    let canvas = "shown('canvas')[0]";
+    holds(
+        &browser,
+        &format!("Math.abs({canvas}.width - {canvas}.getBoundingClientRect().width) < 2"),
+    );
+}
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test"]
+fn a_small_comparison_is_compact() {
+    let figure = "<bivalent-figure src='cap?mode=cp' against='cap?mode=ap' view=cluster transport=play></bivalent-figure>";
+    let browser = in_column(Screen::DESKTOP, figure);
+    holds(&browser, "figure.shadowRoot.querySelector('.differs td') && figure.offsetHeight <= 620");
+    of_figure(&browser, "inside('summary').click()");
+    holds(&browser, "shown('.differs').length");
+}
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test"]
+fn a_frame_takes_the_elements_options_and_fits_its_height() {
+    let state = "const figure = document.querySelector('bivalent-figure'); \
+                 const shown = css => figure.shadowRoot.querySelector(css).checkVisibility(); \
+                 return figure.start().then(() => [figure.offsetHeight, document.documentElement.scrollHeight, \
+                   shown('.notice'), shown('.bar'), figure.figure.stage.viewKeys()])";
+    for (keys, height, bar, view) in [
+        ("", 560, true, ""),
+        ("&view=lanes", 400, true, "&view=lanes"),
+        ("&view=lanes&transport=none&verdicts=available&actions=none", 300, false, "&view=lanes"),
+    ] {
+        let src = format!("{}cap/?embed&t=1{keys}", site::url());
+        let browser = reads(&format!("<iframe src='{src}' width=700 height={height}></iframe>"));
+        browser
+            .wait_for("its natural height", "return told.some(({ data }) => data?.height > 450)");
+        assert_eq!(browser.in_frame("iframe", state), json!([height, height, false, bar, view]));
+    }
+}
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test"]
+fn a_widget_and_its_model_follow_each_other() {
+    let browser = Browser::start(Screen::DESKTOP, Theme::Light);
+    browser.open(&format!("{}docs/", site::url()));
+    let render = "const { render } = (await imported(arguments[0], 'widget.js')).default; \
+                  const values = new Map([['src', arguments[0] + 'cap/?n=3']]), listeners = {}; \
+                  window.model = { listeners, get: key => values.get(key), on: (type, call) => listeners[type] = call, \
+                    set(key, value) { values.set(key, value); listeners[`change:${key}`]() }, \
+                    save_changes() { window.saved = values.get('src') } }; \
+                  const el = document.createElement('div'); document.body.prepend(el); render({ model, el })";
+    browser.run_async(render, &[site::url().into()]);
+    holds(&browser, "figure.figure?.notes");
+    let unfollowed =
+        "figure.constructor.observedAttributes.filter(name => !model.listeners[`change:${name}`])";
+    assert_eq!(of_figure(&browser, unfollowed), json!([]));
+    of_figure(&browser, "(window.live = figure.figure).set('mode', 'cp')");
+    assert_eq!(of_figure(&browser, "saved"), json!(format!("{}cap/?v=1&mode=cp&n=3", site::url())));
+    assert_eq!(of_figure(&browser, "figure.figure === live"), json!(true), "it started again");
+    of_figure(&browser, "model.set('src', figure.src)");
+    holds(&browser, "figure.link() === 'cap?v=1&n=3'");
+    of_figure(
+        &browser,
+        "model.set('story', '<ol slot=steps><li data-t=1>A <b>step</b>.</li></ol>')",
+    );
+    holds(&browser, "shown('.caption')[0]?.innerText.includes('A step.')");
+}
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test"]
+fn define_loads_the_element_or_explains_why_not() {
+    let browser = Browser::start(Screen::DESKTOP, Theme::Light);
+    browser.open(&format!("{}docs/", site::url()));
+    let source = include_str!("../../../web/js/element/define.js").replace("export ", "");
+    let script = format!(
+        "{source}; const error = await define('../nowhere').catch(error => error.message); \
+         await Promise.all([define('..'), define('..')]); \
+         return [error.includes('/nowhere/bivalent.js'), Boolean(customElements.get(NAME))]"
+    );
+    assert_eq!(browser.run_async(&script, &[]), json!([true, true]));
+}

@@ -1,0 +1,32 @@
+// The additions to a figure that is embedded: its CSS parts, and the row of buttons under its caption.
+
+import { ENGLISH, make } from "./markup.js";
+
+/** @import { Figure } from "../figure/figure.js" */
+
+/**
+ * Names the parts of a figure for `::part()`.
+ * @param {Figure} figure
+ */
+export function exposeParts({ stage, panel, transport, guide }) {
+  stage.el.part = "stage";
+  stage.el.parentNode.part = "plate";
+  panel.chips.part = "verdicts";
+  panel.headline.el.part = "result verdicts";
+  transport.el.part = "transport";
+  guide.el.part = "guide";
+}
+
+/**
+ * Creates the footer. Its first child is the button "Controls".
+ * @param {Figure} figure
+ * @param {() => void} toggleControls
+ * @returns {HTMLElement}
+ */
+export function makeFooter(figure, toggleControls) {
+  const controls = make("button", { type: "button", onclick: toggleControls }, "Controls");
+  const share = make("button", { type: "button", onclick: () => figure.share() }, "Share");
+  const page = make("a", { target: "_blank", rel: "noopener", href: figure.address(figure.link(false)) }, "Open the full page");
+  page.addEventListener("click", () => (page.href = figure.address(figure.link(true))));
+  return make("div", { className: "foot", part: "foot", ...ENGLISH }, controls, share, figure.voice.el, page);
+}

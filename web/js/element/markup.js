@@ -1,0 +1,106 @@
+// Builds the element's shadow tree, and applies style sheets to it and to the host page.
+
+/** The figure's text is English, whatever the language of the host page. The caption is the host's own. */
+export const ENGLISH = { dir: "ltr", lang: "en" };
+
+/**
+ * Creates an element with properties and children.
+ * @param {string} tag
+ * @param {Record<string, any>} props
+ * @param {...(Node | string)} children
+ * @returns {any}
+ */
+export function make(tag, props, ...children) {
+  const el = Object.assign(document.createElement(tag), props);
+  el.append(...children);
+  return el;
+}
+
+/**
+ * The styles that the element needs before the figure's own styles are loaded.
+ *
+ * `--high` and `--foot` are the heights of the live figure and of its footer. The placeholder reserves
+ * them, so that the text after the figure does not move. `--zero` and `--full` are valid only if the page
+ * sets `--bivalent-height`, so `var(--zero, LENGTH)` is a length that applies only to a figure without it.
+ */
+const BASE_STYLE = [
+  ":host{display:block;container-type:inline-size;height:var(--bivalent-height,auto)}",
+  ":host([hidden]),[hidden]{display:none!important}",
+  ".root{--zero:calc(0*var(--bivalent-height));--full:calc(var(--zero) + 100%);--high:610px;--foot:72px;--guide:0px;",
+  "margin:0;height:var(--full,auto);display:grid;grid-template:1fr/minmax(0,1fr) auto}",
+  ".root>*{grid-column:1/-1}.body{display:flex;flex-direction:column}",
+  ".root[data-theme=dark]{color-scheme:dark}.root[data-theme=light]{color-scheme:light}",
+  ".root.guided{--guide:130px}",
+  "@container (min-width:620px){.root{--high:460px;--foot:36px}.root.guided{--guide:80px}}",
+  "@container (min-width:860px){.root{--high:600px}}",
+  ".root.small{--high:440px;--foot:0px}@container (max-width:479.98px){.root.small{--high:484px}}",
+  "@container (min-width:584px){:host([against]) .root.small{--high:560px}}",
+  "figcaption{font-size:14px;line-height:1.4;padding-top:4px}.small>figcaption{box-sizing:border-box;min-height:40px}",
+  ".stand{position:relative}img{aspect-ratio:16/9}",
+  "img,::slotted([slot=poster]){display:block;width:100%;height:auto;max-height:calc(var(--bivalent-height) - 40px);object-fit:contain}",
+  ".blank{display:grid;place-items:center;box-sizing:border-box;height:100%;min-height:160px;border:1px solid #8886;border-radius:8px;font:14px system-ui}",
+  ".problem{margin:0 0 8px;padding:8px 12px;border-left:3px solid #d33;font:14px/1.4 system-ui}",
+  // The button is in a corner, so that it does not cover the picture.
+  ".start{position:absolute;inset:0;width:100%;border:0;background:none;font:600 16px system-ui;cursor:pointer;display:grid;place-items:end;padding:12px}",
+  ".start span{padding:10px 18px;border-radius:6px;background:canvastext;color:canvas}",
+  // surroundings.js listens for this transition.
+  ".sensor{position:absolute;visibility:hidden;transition:color 1ms}",
+  "@media screen{.narrated slot[name=steps]{display:none}",
+  ".coming{min-height:var(--zero,calc(var(--high) + var(--guide) + var(--foot)))}.coming .stand{flex:1;min-height:160px}",
+  ".coming slot[name=poster]{display:block;position:absolute;inset:0}.coming img,.coming ::slotted(img){max-height:100%}",
+  // The static images of two runs share the space of one.
+  ":host([against]) .coming slot[name=poster]{display:flex}:host([against]) .coming ::slotted(img){min-width:0}",
+  "@container (max-width:479.98px){:host([against]) .coming slot[name=poster]{display:block}:host([against]) .coming ::slotted(img){max-height:50%}}}",
+  "@media print{:host,.root{height:auto}.root,.body{display:block}",
+  ".start,.blank,.illustrated :is(.stand,.running,.foot){display:none!important}}",
+].join("");
+
+/** The styles for steps. They belong to the host page, because `::slotted` cannot select descendants. */
+const HOST_STYLE = [
+  "@media screen{bivalent-figure>[slot=steps] img{display:none!important}",
+  ":where([data-bivalent-step]){cursor:pointer}",
+  ":where([data-bivalent-step][aria-current]){border-image:linear-gradient(90deg,",
+  "var(--bivalent-accent,currentcolor) 3px,color-mix(in srgb,currentcolor 8%,transparent) 0) fill 0//4px 0 4px 8px}}",
+  "@media (forced-colors:active){:where([data-bivalent-step][aria-current]){outline:1px dashed}}",
+  "@media print{:where(bivalent-figure>[slot=steps] img){display:block;max-width:100%;height:auto}",
+  ":where(bivalent-figure>[slot=steps]>li){break-inside:avoid}}",
+].join("");
+
+/** @type {WeakMap<Window, Map<string, CSSStyleSheet>>} A constructed sheet works only in the window that created it. */
+const sheets = new WeakMap();
+
+/**
+ * @param {string} text
+ * @param {Window & typeof globalThis} window
+ */
+function sheet(text, window) {
+  const known = sheets.get(window) ?? new Map();
+  sheets.set(window, known);
+  if (!known.has(text)) {
+    known.set(text, new window.CSSStyleSheet());
+    known.get(text).replaceSync(text);
+  }
+  return known.get(text);
+}
+
+/**
+ * Applies the base styles and, once they are loaded, the styles of the live figure.
+ * @param {ShadowRoot} shadow
+ * @param {string} figureStyle
+ */
+export function applyStyles(shadow, figureStyle) {
+  const { defaultView } = shadow.ownerDocument;
+  if (defaultView) shadow.adoptedStyleSheets = [BASE_STYLE, figureStyle].filter(Boolean).map((text) => sheet(text, defaultView));
+}
+
+/**
+ * Adds the styles for steps to the document or shadow root that contains an element.
+ * @param {Element} el
+ */
+export function applyHostStyles(el) {
+  const { defaultView } = el.ownerDocument;
+  if (!defaultView || !el.isConnected) return;
+  const root = /** @type {Document | ShadowRoot} */ (el.getRootNode());
+  const styles = sheet(HOST_STYLE, defaultView);
+  if (!root.adoptedStyleSheets.includes(styles)) root.adoptedStyleSheets = [...root.adoptedStyleSheets, styles];
+}

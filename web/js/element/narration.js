@@ -1,0 +1,170 @@
+// Shows an author's steps in a live figure: a story in the guide, or steps in the page's prose.
+// The element loads this script only if it has steps.
+
+import { readSteps } from "../story/steps.js";
+import { openLinkedStory, showStep, showStory } from "../story/story.js";
+import { ScrollSteps } from "./scroll-steps.js";
+
+/** @import { Step } from "../../types/page.d.ts" */
+/** @import { Figure } from "../figure/figure.js" */
+
+/**
+ * The steps that an element has now.
+ * @typedef {object} Sources
+ * @property {string} link the link of the first run
+ * @property {string | undefined} view the view of a step that names none
+ * @property {HTMLElement[]} slotted the steps in the slot `steps`
+ * @property {string} fragment a fragment with a story, or ""
+ * @property {string | null} selector the attribute `steps`
+ */
+
+/** The attributes that make an element of the page a step. */
+const STEP_ATTRIBUTES = ["data-t", "data-src", "data-view", "data-highlight"];
+
+/** @param {Error} error */
+const describe = (error) => `The steps of this figure are invalid: ${error.message}.`;
+
+export class Narration {
+  /** True if the guide shows a story. */
+  hasStory = false;
+  #host;
+  #figures;
+  #sources;
+  #report;
+  #lead;
+  /** The story that the guide shows, as a text, so that an unchanged story does not start again. */
+  #story = "";
+  #problem = "";
+  /** @type {ScrollSteps | null} */
+  #prose = null;
+  #until = new AbortController();
+  #request = 0;
+  #page = new MutationObserver(() => (this.#request ||= requestAnimationFrame(() => this.update())));
+
+  /**
+   * @param {HTMLElement} host
+   * @param {Figure[]} figures the element's figure, or its two figures
+   * @param {object} callbacks
+   * @param {() => Sources} callbacks.sources
+   * @param {(message: string) => void} callbacks.report called with an error message, or with "" once the error is fixed
+   * @param {() => void} callbacks.lead makes the first figure the leader of its clock
+   */
+  constructor(host, figures, { sources, report, lead }) {
+    this.#host = host;
+    this.#figures = figures;
+    this.#sources = sources;
+    this.#report = report;
+    this.#lead = lead;
+    host.ownerDocument.addEventListener("DOMContentLoaded", () => this.update(), this.#until);
+  }
+
+  close() {
+    this.#until.abort();
+    this.#page.disconnect();
+    this.#prose?.close();
+  }
+
+  /** Reads the steps again, and shows them if they have changed. */
+  async update() {
+    this.#request = 0;
+    // When a figure's texts arrive, its guide opens the built-in example. That must happen first.
+    await Promise.allSettled(this.#figures.map((figure) => figure.texts));
+    if (this.#until.signal.aborted || !this.#figures.every((figure) => figure.player)) return;
+    const sources = this.#sources();
+    const results = await Promise.allSettled([this.#updateStory(sources), this.#updateProse(sources)]);
+    const error = results.find((result) => result.status === "rejected")?.reason;
+    // A step that is still being parsed may look invalid.
+    if (this.#until.signal.aborted || (error && this.#host.ownerDocument.readyState === "loading")) return;
+    const problem = error ? describe(error) : "";
+    if (problem !== this.#problem) this.#report((this.#problem = problem));
+  }
+
+  /** @param {Sources} sources */
+  async #updateStory({ link, view, slotted, fragment }) {
+    if (!slotted.length && !fragment) return;
+    const [figure] = this.#figures;
+    const { classList } = figure.guide.el;
+    this.hasStory = true;
+    try {
+      const steps = readSteps(slotted, link).map((step) => ({ ...step, view: step.view ?? view }));
+      const story = slotted.length ? JSON.stringify(steps) : fragment;
+      if (story === this.#story) return;
+      this.#story = story;
+      this.#lead();
+      const title = this.#host.querySelector(":scope>[slot=caption]")?.textContent?.trim() || figure.entry.title;
+      if (slotted.length) showStory(figure, { title, steps });
+      classList.toggle("authored", slotted.length > 0 || (await openLinkedStory(figure, fragment)));
+    } catch (error) {
+      this.#story = "";
+      classList.remove("authored");
+      throw error;
+    }
+  }
+
+  /** @param {Sources} sources */
+  async #updateProse({ link, view, selector }) {
+    this.#page.disconnect();
+    try {
+      if (!selector) return this.#follow([], []);
+      const root = /** @type {Document | ShadowRoot} */ (this.#host.getRootNode());
+      this.#page.observe(root, { childList: true, subtree: true, attributeFilter: STEP_ATTRIBUTES });
+      const elements = findSteps(root, selector);
+      const steps = readSteps(elements, link);
+      // The reader's own changes to the run and the view are kept, unless the steps choose them.
+      const choosesRun = elements.some((el) => el.hasAttribute("data-src"));
+      const choosesView = steps.some((step) => step.view);
+      const moments = steps.map(({ link, at, highlight, view: own }) => ({
+        link: choosesRun ? link : "",
+        view: choosesView ? (own ?? view ?? this.#figures[0].entry.views[0].id) : undefined,
+        at,
+        highlight,
+        caption: "",
+      }));
+      this.#follow(elements, moments);
+    } catch (error) {
+      this.#follow([], []);
+      throw error;
+    }
+  }
+
+  /**
+   * @param {HTMLElement[]} elements
+   * @param {Step[]} steps their steps, in which an empty link stands for the figure's current run
+   */
+  #follow(elements, steps) {
+    if (this.#prose?.isFor(elements, steps)) return;
+    if (this.#prose) for (const figure of this.#figures) figure.guide.highlight([]);
+    this.#prose?.close();
+    this.#prose = elements.length ? new ScrollSteps(this.#host, elements, steps, (step) => this.#show(step)) : null;
+  }
+
+  /** @param {Step} step */
+  #show(step) {
+    this.#lead();
+    try {
+      for (const [index, figure] of this.#figures.entries())
+        if (figure.player) showStep(figure, { ...step, link: (index === 0 && step.link) || figure.plain });
+    } catch (error) {
+      this.#figures[0].notice.show("", [], describe(error));
+    }
+  }
+}
+
+/**
+ * @param {Document | ShadowRoot} root
+ * @param {string} selector
+ * @returns {HTMLElement[]}
+ */
+function findSteps(root, selector) {
+  let matches;
+  try {
+    matches = [...root.querySelectorAll(selector)];
+    // A figure in a shadow tree may be driven by the prose of the document.
+    if (!matches.length && root.ownerDocument) matches = [...root.ownerDocument.querySelectorAll(selector)];
+  } catch {
+    throw new Error(`"${selector}" is not a CSS selector`);
+  }
+  const steps = matches.filter((el) => STEP_ATTRIBUTES.some((name) => el.hasAttribute(name)));
+  if (!steps.length) throw new Error(`no element that matches "${selector}" has the attribute data-t`);
+  return /** @type {HTMLElement[]} */ (steps);
+}

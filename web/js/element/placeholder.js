@@ -1,0 +1,61 @@
+// The static image that a reader sees until the figure is live, and the button that starts the figure.
+
+import { diagramOf, sourceOf } from "./attributes.js";
+import { base, picture } from "./loading.js";
+import { ENGLISH, make } from "./markup.js";
+import { hasStory, stepElements } from "./story-source.js";
+
+export class Placeholder {
+  #host;
+  #image = make("img", { part: "poster", decoding: "async", onerror: () => (this.#image.hidden = true) });
+  #blank = make("div", { className: "blank", part: "poster", hidden: true }, "Interactive figure");
+  #button;
+  /** Counts the updates, so that a slow one does not overwrite a later one. */
+  #updates = 0;
+  el = make("div", { className: "stand", ...ENGLISH }, make("slot", { name: "poster" }, this.#image, this.#blank));
+
+  /**
+   * @param {HTMLElement} host
+   * @param {() => void} onclick called when the reader presses the button
+   */
+  constructor(host, onclick) {
+    this.#host = host;
+    this.#button = make("button", { className: "start", part: "start", type: "button", onclick }, make("span", {}, "Run this figure"));
+  }
+
+  /** @param {boolean} on true to show the button */
+  offerStart(on) {
+    if (on) this.el.append(this.#button);
+    else this.#button.remove();
+  }
+
+  hideImage() {
+    this.#updates++;
+    this.#image.hidden = this.#blank.hidden = true;
+  }
+
+  /** Shows the image that fits the host's link or story. */
+  async update() {
+    const host = this.#host;
+    // If the page has its own image, ours is not even fetched.
+    if (host.querySelector(":scope>[slot=poster]")) return;
+    if (hasStory(host)) {
+      // The diagram's title is not the subject of an author's story.
+      const first = stepElements(host)[0]?.querySelector("img");
+      this.hideImage();
+      if (first) this.#show(first.src, first.alt);
+      else this.#blank.hidden = false;
+      return;
+    }
+    const [update, link] = [++this.#updates, sourceOf(host)];
+    const alt = (this.#image.alt = `A static image of the diagram ${diagramOf(link)}.`);
+    const path = await picture(link);
+    if (update === this.#updates && !this.el.hidden) this.#show(new URL(path, base).href, alt);
+  }
+
+  /** @param {string} src @param {string} alt */
+  #show(src, alt) {
+    Object.assign(this.#image, { src, alt, hidden: false });
+    this.#blank.hidden = true;
+  }
+}
