@@ -7,7 +7,6 @@ mod sheet;
 mod write;
 
 use scene::number::push_pixels;
-use scene::tokens::{self, Theme};
 use scene::{Hit, Scene, Style, Token};
 use sheet::StyleSheet;
 use write::{Body, push_attribute, push_escaped};
@@ -19,8 +18,8 @@ pub enum Coloring {
     Light,
     /// The dark theme's values.
     Dark,
-    /// CSS custom properties. An inline picture uses those of the page. A standalone picture
-    /// defines both themes and follows the reader's system setting.
+    /// The reader's theme. An inline picture uses the page's CSS custom properties. A standalone
+    /// picture has the light theme's values, which a media query overrides on a dark system.
     #[default]
     Auto,
 }
@@ -41,7 +40,7 @@ pub struct Options<'a> {
 /// Writes `scene` as one `svg` element.
 #[must_use]
 pub fn to_svg(scene: &Scene, options: &Options) -> String {
-    let mut sheet = StyleSheet::new(options.theme);
+    let mut sheet = StyleSheet::new(options.theme, options.standalone);
     let mut body = Body::new(&mut sheet);
     if options.standalone {
         body.rect(scene.bounds(), 0.0, Style::fill(Token::Surface));
@@ -50,16 +49,13 @@ pub fn to_svg(scene: &Scene, options: &Options) -> String {
     let body = body.finish();
 
     let mut out = String::with_capacity(body.len() + 2048);
-    push_root(&mut out, scene, options);
+    push_root(&mut out, scene, options, sheet.root_class());
     for (tag, text) in [("title", options.title), ("desc", options.description)] {
         if !text.is_empty() {
             push_element(&mut out, tag, text);
         }
     }
     out.push_str("<style>");
-    if options.standalone && options.theme == Coloring::Auto {
-        push_properties(&mut out, &sheet);
-    }
     sheet.push_css(&mut out);
     out.push_str("</style>\n");
     out.push_str(&body);
@@ -68,7 +64,7 @@ pub fn to_svg(scene: &Scene, options: &Options) -> String {
     out
 }
 
-fn push_root(out: &mut String, scene: &Scene, options: &Options) {
+fn push_root(out: &mut String, scene: &Scene, options: &Options, class: &str) {
     out.push_str("<svg");
     if options.standalone {
         out.push_str(" xmlns=\"http://www.w3.org/2000/svg\"");
@@ -80,27 +76,8 @@ fn push_root(out: &mut String, scene: &Scene, options: &Options) {
     out.push(' ');
     push_pixels(out, scene.height);
     out.push_str("\" class=\"");
-    out.push_str(sheet::root_class(options.theme));
+    out.push_str(class);
     out.push_str("\" role=\"img\">");
-}
-
-/// Both themes' values of the tokens that the picture uses.
-fn push_properties(out: &mut String, sheet: &StyleSheet) {
-    for (theme, open, close) in
-        [(Theme::Light, "", ""), (Theme::Dark, "@media (prefers-color-scheme:dark){", "}")]
-    {
-        out.push_str(open);
-        out.push_str(".bv{");
-        for token in sheet.tokens() {
-            out.push_str("--");
-            out.push_str(tokens::name(token));
-            out.push(':');
-            out.push_str(&tokens::color(token, theme).hex());
-            out.push(';');
-        }
-        out.push('}');
-        out.push_str(close);
-    }
 }
 
 /// Returns true if a target is an HTTP or HTTPS URL. Its hit region then becomes a link.

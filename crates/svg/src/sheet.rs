@@ -11,24 +11,43 @@ use crate::Coloring;
 
 /// The classes used so far, in order of first use.
 pub(crate) struct StyleSheet {
-    coloring: Coloring,
-    rules: Vec<(String, String)>,
+    /// The theme whose values the rules hold, or `None` if they use the page's custom properties.
+    theme: Option<Theme>,
+    /// True if a media query switches the picture to the dark theme.
+    follows_system: bool,
+    rules: Vec<Rule>,
     series: Vec<SeriesId>,
-    used: [bool; tokens::COUNT],
 }
 
-/// The class of the root element.
-pub(crate) fn root_class(coloring: Coloring) -> &'static str {
-    match coloring {
-        Coloring::Light => "bv-light",
-        Coloring::Dark => "bv-dark",
-        Coloring::Auto => "bv",
-    }
+/// The declarations of one class.
+#[derive(Default)]
+struct Rule {
+    class: String,
+    declarations: String,
+    /// The colours that the dark media query overrides.
+    dark: String,
 }
 
 impl StyleSheet {
-    pub(crate) fn new(coloring: Coloring) -> Self {
-        Self { coloring, rules: Vec::new(), series: Vec::new(), used: [false; tokens::COUNT] }
+    pub(crate) fn new(coloring: Coloring, standalone: bool) -> Self {
+        let theme = match coloring {
+            Coloring::Light => Some(Theme::Light),
+            Coloring::Dark => Some(Theme::Dark),
+            // librsvg and Typst do not resolve custom properties, and would paint them black.
+            Coloring::Auto => standalone.then_some(Theme::Light),
+        };
+        let follows_system = standalone && coloring == Coloring::Auto;
+        Self { theme, follows_system, rules: Vec::new(), series: Vec::new() }
+    }
+
+    /// The class of the root element.
+    pub(crate) fn root_class(&self) -> &'static str {
+        match self.theme {
+            None => "bv",
+            Some(_) if self.follows_system => "bv-auto",
+            Some(Theme::Light) => "bv-light",
+            Some(Theme::Dark) => "bv-dark",
+        }
     }
 
     /// Writes a `class` attribute for a fill and stroke.
@@ -85,14 +104,9 @@ impl StyleSheet {
         }
     }
 
-    /// The tokens used so far.
-    pub(crate) fn tokens(&self) -> impl Iterator<Item = Token> {
-        tokens::ALL.into_iter().filter(|&token| self.used[token as usize])
-    }
-
     /// Writes all rules.
     pub(crate) fn push_css(&self, out: &mut String) {
-        let root = root_class(self.coloring);
+        let root = self.root_class();
         for part in [
             ".",
             root,
@@ -105,10 +119,8 @@ impl StyleSheet {
         }
         out.push_str(tokens::FAMILY);
         out.push('}');
-        for (class, rule) in &self.rules {
-            for part in [".", root, " .", class, "{", rule, "}"] {
-                out.push_str(part);
-            }
+        for rule in &self.rules {
+            out.extend([".", root, " .", &rule.class, "{", &rule.declarations, "}"]);
         }
         for id in &self.series {
             let (SeriesId { chart, series }, target) = (id, id.target());
@@ -116,34 +128,30 @@ impl StyleSheet {
                 ".{root}:has([data-target=\"{target}\"]:is(:hover,:focus)) .k{chart}:not(.k{chart}-{series}){{opacity:.2}}"
             ));
         }
+        if self.follows_system {
+            out.push_str("@media (prefers-color-scheme:dark){");
+            for rule in self.rules.iter().filter(|rule| !rule.dark.is_empty()) {
+                out.extend([".", root, " .", &rule.class, "{", &rule.dark, "}"]);
+            }
+            out.push('}');
+        }
     }
 
-    fn push_class(
-        &mut self,
-        out: &mut String,
-        class: String,
-        rule: impl FnOnce(&mut Self) -> String,
-    ) {
+    fn push_class(&mut self, out: &mut String, class: String, rule: impl FnOnce(&Self) -> Rule) {
         out.push_str(" class=\"");
         out.push_str(&class);
         out.push('"');
-        if !self.rules.iter().any(|(known, _)| *known == class) {
-            let rule = rule(self);
-            self.rules.push((class, rule));
+        if !self.rules.iter().any(|known| known.class == class) {
+            self.rules.push(Rule { class, ..rule(self) });
         }
     }
 
-    fn style_rule(&mut self, style: Style) -> String {
-        let mut rule = String::from("fill:");
-        match style.fill {
-            Some(token) => self.push_color(&mut rule, token),
-            None => rule.push_str("none"),
-        }
-        if let Some(token) = style.stroke {
-            rule.push_str(";stroke:");
-            self.push_color(&mut rule, token);
+    fn style_rule(&self, style: Style) -> Rule {
+        let mut whole = self.color_rule(style.fill, style.stroke);
+        let rule = &mut whole.declarations;
+        if style.stroke.is_some() {
             rule.push_str(";stroke-width:");
-            push_pixels(&mut rule, style.width);
+            push_pixels(rule, style.width);
             rule.push_str(match style.dash {
                 Dash::Solid => "",
                 Dash::Dashed => ";stroke-dasharray:4 3",
@@ -154,17 +162,17 @@ impl StyleSheet {
             let painted = [(style.fill, ";fill-opacity:"), (style.stroke, ";stroke-opacity:")];
             for (_, property) in painted.into_iter().filter(|(token, _)| token.is_some()) {
                 rule.push_str(property);
-                push_pixels(&mut rule, f32::from(style.alpha) / 255.0);
+                push_pixels(rule, f32::from(style.alpha) / 255.0);
             }
         }
-        rule
+        whole
     }
 
-    fn text_rule(&mut self, font: Font, anchor: Anchor, token: Token) -> String {
-        let mut rule = String::from("fill:");
-        self.push_color(&mut rule, token);
+    fn text_rule(&self, font: Font, anchor: Anchor, token: Token) -> Rule {
+        let mut whole = self.color_rule(Some(token), None);
+        let rule = &mut whole.declarations;
         rule.push_str(";font-size:");
-        push_pixels(&mut rule, font.size);
+        push_pixels(rule, font.size);
         rule.push_str("px");
         if font.bold {
             rule.push_str(";font-weight:600");
@@ -174,22 +182,25 @@ impl StyleSheet {
             Anchor::Middle => ";text-anchor:middle",
             Anchor::End => ";text-anchor:end",
         });
-        rule
+        whole
     }
 
-    fn push_color(&mut self, out: &mut String, token: Token) {
-        self.used[token as usize] = true;
-        let theme = match self.coloring {
-            Coloring::Light => Theme::Light,
-            Coloring::Dark => Theme::Dark,
-            Coloring::Auto => {
-                for part in ["var(--", tokens::name(token), ")"] {
-                    out.push_str(part);
-                }
-                return;
+    /// Starts a rule with its colours.
+    fn color_rule(&self, fill: Option<Token>, stroke: Option<Token>) -> Rule {
+        let colors = |theme: Option<Theme>| {
+            let value = |token| match theme {
+                Some(theme) => tokens::color(token, theme).hex(),
+                None => format!("var(--{})", tokens::name(token)),
+            };
+            let fill = fill.map_or_else(|| "none".to_owned(), value);
+            match stroke {
+                Some(token) => format!("fill:{fill};stroke:{}", value(token)),
+                None => format!("fill:{fill}"),
             }
         };
-        out.push_str(&tokens::color(token, theme).hex());
+        let (declarations, dark) = (colors(self.theme), colors(Some(Theme::Dark)));
+        let dark = if dark == declarations { String::new() } else { dark };
+        Rule { declarations, dark, ..Rule::default() }
     }
 }
 
